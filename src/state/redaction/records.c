@@ -109,9 +109,9 @@ bool wf_sweep_message(struct wf_sweep_batch *b, ProtobufCMessage *m, enum wf_tex
         edit.open_alert = (Wf__Alert *)m;
     if (*b->sweep->user) {
         edit.changed = wf_erasure_clear(b, m);
-        wf_text_walk(&(struct wf_text_walk){.visit = find_user, .ctx = b}, m, NULL);
+        wf_text_walk(&(struct wf_text_walk){.visit = find_user, .ctx = b}, m, "");
     }
-    wf_text_walk(&(struct wf_text_walk){.visit = edit_field, .ctx = &edit}, m, NULL);
+    wf_text_walk(&(struct wf_text_walk){.visit = edit_field, .ctx = &edit}, m, "");
     b->redactor.name = WF_REDACTED;
     return edit.changed;
 }

@@ -65,7 +65,7 @@ void wf_text_walk(const struct wf_text_walk *walk, ProtobufCMessage *m, const ch
         for (size_t i = 0; i < n; i++) {
             if (is_text ? !texts[i] || !*texts[i] : !messages[i])
                 continue;
-            const char *path = walk->paths ? path_of(walk->paths, prefix, f, i) : NULL;
+            const char *path = walk->paths ? path_of(walk->paths, prefix, f, i) : "";
             if (is_text)
                 walk->visit(walk->ctx, &(struct wf_text_field){m, f->name, &texts[i], path});
             else

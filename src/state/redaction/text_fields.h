@@ -16,7 +16,7 @@ struct wf_text_field {
     ProtobufCMessage *message;
     const char *name;
     const char **value;
-    const char *path; // NULL unless the walk has an arena
+    const char *path; // empty unless the walk has an arena
 };
 
 struct wf_text_walk {

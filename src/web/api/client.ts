@@ -31,13 +31,14 @@ export function explain(error: unknown) {
 }
 
 // Control characters, and those that turn the direction of what follows, are shown by their numbers.
-const visible = (text: string) =>
+export const visible = (text: string) =>
   text.replace(/[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g,
     (c) => `<U+${c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`);
 
 // Does so for all texts of an answer, so that no screen can forget it.
 export function defuse<T extends object>(message: T): T {
   const fields = message as Record<string, unknown>;
+  if (fields.$typeName === 'watchfire.v1.RedactableField') return message; // selections count its exact bytes
   for (const name in fields) {
     const value = fields[name];
     if (typeof value === 'string') fields[name] = visible(value);

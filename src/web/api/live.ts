@@ -133,7 +133,7 @@ export function query<T>(read: () => Promise<T>, concerns: (event: Event) => boo
     if (outdated) refresh();
   }
   const store = new Store<Answer<T>>({}, () => {
-    const stop = listen((event) => (!event || concerns(event)) && refresh());
+    const stop = listen((event) => (!event || event.what.case === 'redactionJob' || concerns(event)) && refresh());
     const timer = everyMs ? setInterval(() => document.hidden || refresh(), everyMs) : undefined;
     active = true;
     void reload();

@@ -32,6 +32,7 @@ export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boo
       const stop = listen((event) => {
         if (!event) this.#inTurn(() => this.#catchUp());
         else if (event.incidentId === incidentId) this.#add([event]);
+        if (event?.pins.length) this.#inTurn(() => this.#reread(new Set(event.pins.map(({ seq }) => seq))));
       });
       this.#active = true;
       this.#inTurn(() => this.#catchUp());
@@ -74,6 +75,16 @@ export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boo
       this.#whole = events.at(-1)?.seq ?? this.#whole;
       this.#add(events);
       more = nextPageToken !== '';
+    }
+  }
+
+  // Replaces the events that a redaction has changed.
+  async #reread(stale: Set<bigint>) {
+    for (let first; (first = this.value.events.find(({ seq }) => stale.has(seq))); ) {
+      const { events } = await log.listEvents({ incidentId: this.incidentId, afterSeq: first.seq - 1n, pageSize: PAGE });
+      const fresh = new Map(events.filter(({ seq }) => stale.delete(seq)).map((event) => [event.seq, event]));
+      stale.delete(first.seq);
+      this.set({ ...this.value, events: this.value.events.map((event) => fresh.get(event.seq) ?? event) });
     }
   }
 

@@ -8,4 +8,5 @@ export default [
   { path: '/people', load: () => import('../screens/People.svelte'), section: 'settings', title: 'People', order: 0 },
   { path: '/people/*', load: () => import('../screens/people/Details.svelte'), section: 'settings' },
   { path: '/settings/sso', load: () => import('../screens/SingleSignOn.svelte'), section: 'settings', title: 'Single sign-on', order: 40, needs: 'admin' },
+  { path: '/settings/redactions', load: () => import('../screens/redaction/Redactions.svelte'), section: 'settings', title: 'Redactions', order: 83, needs: 'admin' },
 ] satisfies Screen[];

@@ -12,6 +12,7 @@
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import Questions, { type Questionnaire } from '../../parts/Questions.svelte';
+  import RedactButton from '../../parts/RedactButton.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import Title from '../../parts/Title.svelte';
   import { offer, type Action } from '../../shell/actions.svelte';
@@ -114,6 +115,7 @@
       {#if mayDeclare}<button class="compact" onclick={declare}><Icon name="flame" />Declare an incident</button>{/if}
       {#if mayAct && !isRequest && incidents.length}<button class="compact" onclick={attach}>Add to incident</button>{/if}
       {#if me.responds && service}<button class="compact" onclick={() => (silencing = true)}><Icon name="mute" />Silence alerts like this</button>{/if}
+      {#if !alert.noQuorum}<RedactButton alertId={alert.id} />{/if}
     </div>
   </div>
   {#if !alert.noQuorum && me.name}<Notes alertId={alert.id} />{/if}

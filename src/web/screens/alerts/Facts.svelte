@@ -45,7 +45,7 @@
   {#if /^docs\/runbooks\/[a-zA-Z-]+\.md$/.test(signal.runbookText)}<dt>Runbook</dt><dd><a href="/{signal.runbookText}" target="_blank">Open the runbook</a></dd>
   {:else if signal.runbookText}<dt>Runbook</dt><dd><bdi>{signal.runbookText}</bdi></dd>{/if}
   {#if summary !== signal.summary}<dt>First sent as</dt><dd><bdi>{signal.summary}</bdi></dd>{/if}
-  {#if cuts.length}<dt>Truncated</dt><dd><bdi>{cuts.join('; ')}</bdi></dd>{/if}
+  {#if cuts.length}<dt>{alert.redacted ? 'Redacted or truncated' : 'Truncated'}</dt><dd><bdi>{cuts.join('; ')}</bdi></dd>{/if}
   {#if signal.labels.length}
     <dt>Labels</dt>
     <dd class="row wrap labels">{#each signal.labels as { name, value, moreValues }, i (i)}<bdi class="badge dim">{name}: {[value, ...moreValues].join(', ')}</bdi>{/each}</dd>

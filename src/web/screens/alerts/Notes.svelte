@@ -10,6 +10,7 @@
   import Avatar from '../../parts/Avatar.svelte';
   import { draft } from '../../parts/draft.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import RedactButton from '../../parts/RedactButton.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import When from '../../parts/When.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
@@ -41,6 +42,7 @@
       <Avatar user={author} mini />
       <div class="grow">
         <b><bdi>{onBehalfOf || nameOf(author)}</bdi></b> <span class="dim">{onBehalfOf ? `via ${author}, ` : ''}<When at={createdAt} /></span>
+        <RedactButton {seq} />
         <p dir="auto">{text}</p>
       </div>
     </div>

@@ -15,6 +15,7 @@
   const events = $derived($timeline.events);
   const firstNew = $derived(unread.among(events).at(0)?.seq);
   const corrected = $derived(correctedAmong(events));
+  let choosing = $state(false), redacting = $state<bigint>();
 
   // Blocks are counted from one event, and one that has not changed stays the same object: it is not drawn again.
   interface Block { number: number; events: Event[]; before?: Event }
@@ -24,7 +25,7 @@
     const zero = events.findIndex(({ seq }) => seq === anchor), list: Block[] = [];
     for (let number = Math.floor(-zero / BLOCK); zero >= 0 && zero + number * BLOCK < events.length; number++) {
       const from = Math.max(0, zero + number * BLOCK), some = events.slice(from, zero + (number + 1) * BLOCK), old = drawn.get(number);
-      const same = old?.events.length === some.length && old.events.at(-1) === some.at(-1) && old.before === events[from - 1];
+      const same = old?.events.length === some.length && old.events.every((event, i) => event === some[i]) && old.before === events[from - 1];
       list.push(same ? old : { number, events: some, before: events[from - 1] });
     }
     drawn = new Map(list.map((block) => [block.number, block]));
@@ -50,6 +51,7 @@
           {#if !before || dayOf(before) !== dayOf(event)}<li class="day">{localDate(moment(event.at))}, {zoneName()}</li>{/if}
           {#if event.seq === firstNew}<li class="new" id="new">New</li>{/if}
           <li class={{ all: event.announcement, wrong: corrected.has(event.seq) }}><Line {event} /></li>
+          {#if choosing}<li class="choose"><button class="compact" onclick={() => (redacting = event.seq)}>Redact event {event.seq}</button></li>{/if}
         {/each}
       </ol>
     {/each}
@@ -61,6 +63,16 @@
         </li>
       {/each}
     </ul>
+    {#if me.admin && $timeline.loaded}
+      <p class="more"><button class="link" onclick={() => (choosing = !choosing)}>{choosing ? 'Done redacting' : 'Redact text'}</button></p>
+    {/if}
   </div>
 </section>
 <p class="off" aria-live="polite">{events.length ? sentence(lineOf(events.at(-1)!)) : ''}</p>
+{#if redacting}
+  {#await import('../redaction/Redact.svelte') then { default: Redact }}<Redact seq={redacting} onclose={() => (redacting = undefined)} />{/await}
+{/if}
+
+<style>
+  .choose button { grid-column: 3; justify-self: start; }
+</style>

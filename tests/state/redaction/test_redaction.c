@@ -1,0 +1,402 @@
+// SPDX-License-Identifier: Apache-2.0
+// Redaction and erasure, checked by searching every column of every table.
+#include <string.h>
+
+#include "pager/redactor.h"
+#include "paging_rig.h"
+#include "state/core/event_archive.h"
+#include "state/core/machine.h"
+
+#define SECRET   "Xq7-hunter2-Zk9"
+#define INCIDENT "'incident_id':'INC-1',"
+#define TEN      "123456789 "
+#define SEVENTY  TEN TEN TEN TEN TEN TEN TEN
+
+static bool table_holds(sqlite3 *db, const char *table, const char *text)
+{
+    char sql[100];
+    sqlite3_stmt *q;
+    bool found = false;
+
+    snprintf(sql, sizeof sql, "SELECT * FROM %s", table);
+    assert_int_equal(sqlite3_prepare_v2(db, sql, -1, &q, NULL), SQLITE_OK);
+    while (sqlite3_step(q) == SQLITE_ROW)
+        for (int i = 0; i < sqlite3_column_count(q); i++) {
+            const void *value = sqlite3_column_blob(q, i);
+            found |= value && memmem(value, (size_t)sqlite3_column_bytes(q, i), text, strlen(text));
+        }
+    sqlite3_finalize(q);
+    return found;
+}
+
+// Returns the tables that hold the text.
+static const char *holders(const char *text)
+{
+    static char names[2000];
+    sqlite3 *db = rig.w.s->db.conn;
+    sqlite3_stmt *q;
+    size_t n = 0;
+
+    names[0] = '\0';
+    sqlite3_prepare_v2(db, "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY 1", -1, &q,
+                       NULL);
+    while (sqlite3_step(q) == SQLITE_ROW)
+        if (table_holds(db, wf_db_text(q, 0), text))
+            n += (size_t)snprintf(names + n, sizeof names - n, "%s%s", n ? " " : "",
+                                  wf_db_text(q, 0));
+    sqlite3_finalize(q);
+    return names;
+}
+
+static void assert_gone(const char *text)
+{
+    uint8_t head[WF_HASH_SIZE];
+    uint64_t events, broken;
+
+    assert_string_equal(holders(text), "");
+    assert_int_equal(wf_state_verify(rig.w.r, &events, &broken, head, NULL), WF_OK);
+    assert_int_equal(broken, 0);
+}
+
+static int last_seq(void)
+{
+    return (int)wf_state_last_seq(rig.w.s);
+}
+
+static void drain(void)
+{
+    while (next_message())
+        continue;
+}
+
+static const Wf__RedactionJob *newest_job(void)
+{
+    Wf__ListRedactionsRequest q = WF__LIST_REDACTIONS_REQUEST__INIT;
+
+    return ((Wf__ListRedactionsResponse *)query(&rig.w, &q.base))->jobs[0];
+}
+
+static int redact_part(int seq, const char *alert_id, const char *text)
+{
+    Wf__GetRedactableTextRequest q = WF__GET_REDACTABLE_TEXT_REQUEST__INIT;
+    size_t i = 0;
+
+    q.seq = (uint64_t)seq;
+    q.alert_id = alert_id;
+    const Wf__GetRedactableTextResponse *r = query(&rig.w, &q.base);
+    while (i < r->n_fields && !strstr(r->fields[i]->text, text))
+        i++;
+    assert_true(i < r->n_fields);
+    const Wf__RedactableField *f = r->fields[i];
+    return ask("ada", "redact_text",
+               "'seq':%d,'alert_id':'%s','everywhere':true,'reason':'leaked %s','selections':"
+               "[{'path':'%s','checksum':%u,'offset':%td,'length':%zu}]",
+               seq, alert_id, text, f->path, f->checksum, strstr(f->text, text) - f->text,
+               strlen(text));
+}
+
+static void set_up_paging(void)
+{
+    int number = contact("sam", "SMS", "");
+
+    ok("sam", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'", number);
+    contact("tia", "SMS", "");
+    steps(STEP("sam", 300) "," STEP("tia", 300));
+}
+
+static void trigger(const char *signal)
+{
+    ok("ada", "trigger_alert", "'service':'web','signal':{%s}", signal);
+}
+
+static void a_secret_leaves_every_table(void **state)
+{
+    (void)state;
+    set_up_paging();
+    trigger("'summary':'bad " SECRET "','details':'" SECRET "','source':'" SECRET "',"
+            "'url':'https://h/" SECRET "','labels':[{'name':'dsn','value':'u:" SECRET "@db'}]");
+    rig.request_id = "remembered";
+    ok("sam", "add_alert_note", "'alert_id':'ALT-1','text':'try\\n" SECRET "'");
+    act("ada", "resolve", 1);
+    assert_int_equal(declare(&rig.w, "ricardo", "Leak of " SECRET), WF_OK);
+    assert_int_equal(sitrep(&rig.w, "ricardo", SECRET), WF_OK);
+    assert_int_equal(status(&rig.w, "ricardo", 1, "We lost " SECRET), WF_OK);
+    ok("ricardo", "add_task", INCIDENT "'title':'rotate " SECRET "'");
+    ok("ricardo", "add_link", INCIDENT "'url':'https://h/" SECRET "','title':'" SECRET "'");
+    ok("ricardo", "add_vendor_ticket",
+       INCIDENT "'ticket':{'vendor':'v " SECRET "','ticket':'" SECRET "','state':'" SECRET "'}");
+    ok("ada", "create_silence",
+       "'silence':{'name':'s','service':'web','comment':'" SECRET "',"
+       "'matchers':['a=b'],'ends_at':'2012-08-01T00:00:00Z'}");
+    assert_int_equal(note(&rig.w, "sam", "the password is " SECRET "."), WF_OK);
+    int seq = last_seq();
+    assert_int_equal(change(&rig.w, "ricardo", WF__INCIDENT_STATE__RESOLVED), WF_OK);
+    ok("ricardo", "update_postmortem", "'postmortem':{" INCIDENT "'what_happened':'" SECRET "'}");
+    ok("ricardo", "add_action",
+       INCIDENT "'action':{'title':'" SECRET "','owner':'sam',"
+                "'due_at':'2012-08-01T00:00:00Z'}");
+    until(100);
+    assert_string_equal(holders(SECRET),
+                        "actions alert_notes alerts bulletins events incidents links "
+                        "pages postmortems requests tasks things vendor_tickets");
+
+    assert_int_equal(redact_part(seq, "", SECRET), WF_OK);
+    until(101);
+    assert_gone(SECRET);
+    assert_string_equal(holders("the password is [redacted]."), "events");
+    assert_int_equal(newest_job()->n_remaining, 0);
+    assert_string_equal(alert(1)->signal->url, "");
+    rig.request_id = "remembered";
+    ok("sam", "add_alert_note", "'alert_id':'ALT-1','text':'try\\n" SECRET "'");
+    assert_true(rig.w.result->repeated);
+    assert_gone(SECRET);
+    drain();
+}
+
+static void whole_text_leaves_other_incidents_and_alerts_alone(void **state)
+{
+    (void)state;
+    set_up_paging();
+    int seq = last_seq() + 1;
+    declare(&rig.w, "ricardo", "Database down");
+    declare(&rig.w, "chris", "Database down");
+    ok("ada", "redact_text", "'seq':%d", seq);
+    assert_string_equal(incident(&rig.w, "INC-1")->title, WF_REDACTED);
+    assert_string_equal(incident(&rig.w, "INC-2")->title, "Database down");
+    assert_int_equal(recorded("Ricardo declared INC-1: [redacted]"), 1);
+
+    trigger("'key':'a','summary':'first " SECRET "','labels':[{'name':'owner','value':'sam'}]");
+    until(1);
+    trigger("'key':'a','summary':'second " SECRET "'");
+    until(2);
+    trigger("'key':'a','summary':'Disk full'");
+    trigger("'key':'b','summary':'Disk full'");
+    unsigned pages = recorded("ALT-1 to sam");
+    ok("ada", "redact_text", "'alert_id':'ALT-1'");
+    assert_gone(SECRET);
+    assert_string_equal(alert(1)->signal->labels[0]->value, WF_REDACTED);
+    assert_string_equal(alert(2)->signal->summary, "Disk full");
+    assert_true(pages > 0 && recorded("ALT-1 to sam") == pages);
+    drain();
+}
+
+static void truncated_copies_go_too(void **state)
+{
+    (void)state;
+    set_up_paging();
+    trigger("'summary':'" SEVENTY "pw " SECRET " rejected'");
+    act("ada", "acknowledge", 1);
+    until(100);
+    assert_string_equal(holders("Xq7-hun..."), "pages");
+    assert_int_equal(redact_part(0, "ALT-1", SECRET), WF_OK);
+    assert_gone("Xq7-");
+
+    declare(&rig.w, "ricardo", "Outage");
+    sitrep(&rig.w, "ricardo", SECRET "\n" SEVENTY SEVENTY SEVENTY SEVENTY SEVENTY);
+    ok("ada", "redact_text", "'seq':%d", last_seq());
+    assert_gone("Xq7-");
+    drain();
+}
+
+#define LEAKY                                                                                      \
+    "'key':'k-" SECRET "','summary':'" SECRET "','labels':[{'name':'env','value':'" SECRET "'}]"
+
+static void an_open_alert_pages_deduplicates_and_resolves(void **state)
+{
+    (void)state;
+    set_up_paging();
+    ok("ada", "create_silence",
+       "'silence':{'name':'s','service':'web','matchers':['env!~X.*'],"
+       "'ends_at':'2012-08-01T00:00:00Z'}");
+    trigger(LEAKY);
+    got("0 sam SMS ALT-1");
+    assert_int_equal(redact_part(0, "ALT-1", SECRET), WF_OK);
+    assert_string_equal(newest_job()->remaining[0], "the key of ALT-1, until it is resolved");
+    until(10);
+    trigger(LEAKY);
+    trigger(LEAKY ",'severity':'ALERT_SEVERITY_CRITICAL'");
+    assert_int_equal(alert(1)->count, 3);
+    assert_int_equal(alert(1)->signal->severity, WF__ALERT_SEVERITY__CRITICAL);
+    until(300);
+    got("300 tia SMS ALT-1");
+    assert_int_equal(intake("RESOLVE", "k-" SECRET), WF_OK);
+    until(400);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    assert_gone(SECRET);
+    drain();
+}
+
+static void a_long_history_takes_batches_and_pages_go_out_meanwhile(void **state)
+{
+    (void)state;
+    set_up_paging();
+    declare(&rig.w, "ricardo", "Outage");
+    for (int i = 0; i < 2500; i++)
+        assert_int_equal(note(&rig.w, "sam", i % 5 == 4 ? SECRET : "harmless"), WF_OK);
+    int seq = last_seq();
+    assert_int_equal(redact_part(seq, "", SECRET), WF_OK);
+    assert_null(newest_job()->finished_at);
+    assert_in_range(newest_job()->events, 1, 101);
+    ask("ada", "redact_text", "'seq':%d", seq - 1);
+    refused(&rig.w, "REDACTION_RUNNING", "another redaction");
+    ok("ricardo", "add_task", INCIDENT "'title':'" SECRET "'"); // behind the sweep
+    fire("a");
+    got("0 sam SMS ALT-1");
+    until(5);
+    assert_int_equal(newest_job()->events, 501);
+    assert_gone(SECRET);
+}
+
+static const char *no_outcome(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return NULL;
+}
+
+static void queued_messages_are_redacted(void **state)
+{
+    (void)state;
+    set_up_paging();
+    ok("ada", "create_provider",
+       "'provider':{'name':'slack','channel':'CHANNEL_SLACK','chat_channel':'#ops'}");
+    trigger("'summary':'" SECRET "'");
+    rig.outcome = no_outcome;
+    act("ada", "acknowledge", 1);
+    declare(&rig.w, "ricardo", SECRET);
+    sitrep(&rig.w, "ricardo", SECRET);
+    assert_non_null(strstr(holders(SECRET), "chat_queue"));
+    assert_non_null(strstr(holders(SECRET), "waiting"));
+    assert_int_equal(redact_part(0, "ALT-1", SECRET), WF_OK);
+    assert_gone(SECRET);
+    drain();
+}
+
+static void archived_events_are_redacted(void **state)
+{
+    (void)state;
+    set_up_paging();
+    trigger("'summary':'" SECRET "'");
+    act("sam", "resolve", 1);
+    until(10 * 86400L);
+    ok("ada", "set_event_archive", "'days':8");
+    until(11 * 86400L);
+    assert_null(strstr(holders(SECRET), "events"));
+    assert_true(wf_archive_totals(&rig.w.s->db).events > 0);
+    assert_int_equal(recorded(SECRET), 1);
+    ok("ada", "redact_text", "'alert_id':'ALT-1'");
+    assert_int_equal(recorded(SECRET), 0);
+    assert_gone(SECRET);
+    drain();
+}
+
+static void erasure_removes_what_providers_quote(void **state)
+{
+    (void)state;
+    set_up_paging();
+    rig.outcome = no_outcome;
+    fire("a");
+    const struct message *m = got("0 sam SMS ALT-1");
+    ok(NULL, "outcome",
+       "'page':%u,'attempt':1,'outcome':'OUTCOME_REFUSED','detail':'%s is invalid'", m->page,
+       phone_of("sam"));
+    assert_true(recorded("has failed") > 0);
+    assert_non_null(strstr(holders(phone_of("sam")), "pages"));
+    act("ada", "resolve", 1);
+    ok("ada", "revoke_role", "'name':'sam'");
+    wf_db_exec(&rig.w.s->db, "DELETE FROM identifiers"); // as after a removal by release 8e970c2b
+    ok("ada", "erase_user", "'name':'sam'");
+    assert_gone(phone_of("sam"));
+    assert_true(recorded("ALT-1 to sam") > 1);
+    drain();
+}
+
+static void settings_in_use_stay_and_are_reported(void **state)
+{
+    (void)state;
+    ok("ada", "create_silence",
+       "'silence':{'name':'s','service':'web','matchers':['a=" SECRET "'],"
+       "'ends_at':'2012-08-01T00:00:00Z'}");
+    assert_int_equal(redact_part(last_seq(), "", SECRET), WF_OK);
+    assert_string_equal(holders(SECRET), "things");
+    assert_string_equal(newest_job()->remaining[0], "silence s");
+}
+
+static void bad_requests_are_refused_and_a_redaction_cannot_be_hidden(void **state)
+{
+    (void)state;
+    declare(&rig.w, "ricardo", "Outage");
+    note(&rig.w, "sam", "Zürich");
+    int seq = last_seq();
+    assert_int_equal(ask("ricardo", "redact_text", "'seq':%d", seq), WF_PERMISSION_DENIED);
+    assert_int_equal(ask("ada", "redact_text", "'seq':9999"), WF_NOT_FOUND);
+    assert_int_equal(ask("ada", "redact_text", "'seq':1,'alert_id':'ALT-1'"), WF_INVALID_ARGUMENT);
+    assert_int_equal(ask("ada", "redact_text", "'seq':%d,'everywhere':true", seq),
+                     WF_INVALID_ARGUMENT);
+    assert_int_equal(ask("ada", "redact_text", "'seq':%d,'selections':[{'path':'note.text'}]", seq),
+                     WF_ABORTED);
+    redact_part(seq, "", "ich");
+    refused(&rig.w, "OUT_OF_RANGE", "too short");
+    ok("ada", "redact_text", "'seq':%d", seq);
+    ask("ada", "redact_text", "'seq':%d", seq);
+    refused(&rig.w, "NOTHING_TO_CHANGE", "no text");
+    ask("ada", "redact_text", "'seq':%d", seq + 1);
+    refused(&rig.w, "NOT_CHANGEABLE", "records a redaction");
+    note(&rig.w, "ada", "ada redacted text");
+    assert_int_equal(redact_part(last_seq(), "", "ada redacted text"), WF_OK);
+    assert_int_equal(recorded("ada redacted text"), 2);
+    assert_string_equal(holders("ada redacted text"), "audit events");
+}
+
+static void erasure_keeps_who_did_what(void **state)
+{
+    char phone[32];
+
+    (void)state;
+    snprintf(phone, sizeof phone, "%s", phone_of("chris"));
+    contact("chris", "SMS", "");
+    ok("ada", "set_login_email", "'user':'chris','email':'cs@example.com'");
+    declare(&rig.w, "chris", "Outage");
+    rig.request_id = "profile";
+    ok("chris", "update_user",
+       "'user':{'name':'chris','display_name':'Kit','time_zone':'Asia/Tokyo'}");
+    ok("sam", "update_user", "'user':{'name':'sam','display_name':'Kit Carson'}");
+    ok("sam", "add_note",
+       INCIDENT "'text':'Ask Kit (Stolty) at %s or CS@example.com. Kitchen, Kit Carson'", phone);
+    ask("ada", "erase_user", "'name':'chris'");
+    refused(&rig.w, "USER_ACTIVE", "remove the user first");
+    assert_int_equal(ask("ada", "erase_user", "'name':'nobody'"), WF_NOT_FOUND);
+    ok("ada", "revoke_role", "'name':'chris'");
+    ok("ada", "erase_user", "'name':'chris','fingerprints':['%llu']",
+       (unsigned long long)wf_address_fingerprint("stolty", 6));
+    assert_non_null(newest_job()->finished_at);
+    assert_gone("Chris Stolt");
+    assert_gone(phone);
+    assert_gone("Asia/Tokyo");
+    assert_string_equal(
+        holders("Ask [redacted] ([redacted]) at [redacted] or [redacted]. Kitchen, Kit Carson"),
+        "events");
+    assert_int_equal(recorded("chris declared INC-1"), 1);
+    assert_null(strstr(holders("chris"), "identifiers"));
+    assert_non_null(strstr(holders("chris"), "removed_users"));
+    assert_int_equal(note(&rig.w, "chris", "back again"), WF_PERMISSION_DENIED);
+    drain();
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_secret_leaves_every_table),
+        PAGING_TEST(whole_text_leaves_other_incidents_and_alerts_alone),
+        PAGING_TEST(truncated_copies_go_too),
+        PAGING_TEST(an_open_alert_pages_deduplicates_and_resolves),
+        PAGING_TEST(a_long_history_takes_batches_and_pages_go_out_meanwhile),
+        PAGING_TEST(settings_in_use_stay_and_are_reported),
+        PAGING_TEST(bad_requests_are_refused_and_a_redaction_cannot_be_hidden),
+        PAGING_TEST(erasure_keeps_who_did_what),
+        PAGING_TEST(erasure_removes_what_providers_quote),
+        PAGING_TEST(queued_messages_are_redacted),
+        PAGING_TEST(archived_events_are_redacted),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
