@@ -309,6 +309,7 @@ int wf_query_probes(struct wf_state_reader *r, const Wf__ListProbesRequest *q,
 
     all.page_size = WF_PAGE_SIZE_MAX;
     all.page_token = q->page_token;
+    all.search = q->search;
     int rc = wf_things_query(r, &all.base, &found, err);
     if (rc != WF_OK || (rc = wf_things_query(r, &q->base, out, err)) != WF_OK)
         return rc;
