@@ -193,8 +193,8 @@ def show_pages(results):
         print("%-18s" % name + "".join("%14s" % result["figures"][name] for result in results))
     print()
     for result in results:
-        print("no-quorum {} alerts={alerts} lost={lost} repeated={repeated} unlabelled={unlabelled}".format(
-            result["system"], **result["figures"]))
+        print("no-quorum {} alerts={alerts} lost={lost} repeated={repeated} unlabelled={unlabelled} "
+              "median_s={median_s} worst_s={worst_s}".format(result["system"], **result["figures"]))
     return BROKEN if any(result["broken"] for result in results if result["system"] == "watchfire") else OK
 
 

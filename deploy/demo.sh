@@ -384,7 +384,7 @@ lose_the_quorum() {
   kill -KILL "$(pid_of iad-1)" "$(pid_of syd-1)"
   say "  $(date -u +%T.%3N)  kill -9 iad-1 syd-1"
   enqueue "$key" primary "The primary does not answer"
-  say "  fra looks for a quorum for 10 s (30 s by default), and then pages by itself"
+  say "  fra looks for a quorum for 10 s, and then pages by itself"
   ring hana
   curl -fsS --cacert "$dir/public.pem" -o "$dir/site.html" "$site/"
   grep -q "We have lost connectivity" "$dir/site.html" || die "the status page lacks a post; see $dir/site.html"

@@ -521,6 +521,7 @@ static int check_identity(const struct run *r, struct wf_err *err)
 static int open_lifeboat(struct run *r, struct wf_err *err)
 {
     struct wf_lifeboat_options o = {.config = r->config,
+                                    .liaison = wf_consensus_liaison(r->consensus),
                                     .cluster = wf_consensus_hub(r->consensus),
                                     .state = r->state,
                                     .key = r->pager_key,

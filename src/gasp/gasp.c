@@ -6,8 +6,7 @@
 #include <sys/param.h>
 
 #include "base/telemetry/log.h"
-#include "gasp/backlog.h"
-#include "gasp/copy.h"
+#include "gasp/gasp_internal.h"
 #include "pager/way.h"
 #include "state/core/rows.h"
 #include "state/paging/spool/spooled.h"
@@ -23,34 +22,7 @@ enum {
     DISPUTE = 300, // between two pages about alerts that are left out
     KEPT = 60,     // an item that was handed over: the others may fail before they have paged
 };
-enum { TICKS = 4, BORROW_MS = 200 }; // of a beat; until a front does without the copy
-
-struct wf_gasp {
-    struct wf_gasp_options o;
-    struct wf_backlog backlog;
-    struct wf_arena arena; // of one call
-    struct wf_alone alone;
-    pthread_mutex_t lock; // guards copy, and all of it
-    struct wf_copy *copy; // NULL: none is needed
-    uint64_t copied;      // the real state's index in it
-    uint32_t copy_told;   // alone.told.distinct when it was made
-    bool bare;            // a working cluster sees to its own alerts, and the copy to the spool's
-    bool renewed;         // since the last beat
-    bool misjudged;       // the copy has judged by other oustings, or other trust in its time
-    bool told_anew;       // since the last beat; the teller may be ousted by now
-    struct wf_pulse pulse;
-    wf_unix_ms now;
-    int64_t skew_ms;
-    bool quorum, had_quorum, handing, poison_told;
-    bool on_disk;    // the disk has records
-    size_t appended; // bytes of them since it was cleared
-    // When it was last so.
-    wf_unix_ms quorum_at, moved_at, well_at, unwell_at, calm_at, helped_at, copied_at, distress_at;
-    wf_unix_ms more_at, disputed_at;
-    bool disputed; // the owners have yet to hear that the copy leaves an alert out
-    atomic_bool well, holds, diverts, stranded, pages;
-    struct wf_gasp_metrics metric;
-};
+enum { TICKS = 4 }; // of a beat
 
 static int64_t ms(const struct wf_gasp *g, int seconds)
 {
@@ -359,22 +331,6 @@ static const Wf__Result *merge(struct wf_gasp *g, const Wf__SpoolItem *item, boo
     return r;
 }
 
-struct wf_state_reader *wf_gasp_borrow(struct wf_gasp *g)
-{
-    for (int waited = 0; pthread_mutex_trylock(&g->lock) != 0; uv_sleep(1))
-        if (waited++ == BORROW_MS)
-            return NULL;
-    if (g->copy)
-        return g->copy->reader;
-    pthread_mutex_unlock(&g->lock);
-    return NULL;
-}
-
-void wf_gasp_give_back(struct wf_gasp *g)
-{
-    pthread_mutex_unlock(&g->lock);
-}
-
 // --- commands ------------------------------------------------------------------------------------
 
 bool wf_gasp_takes(int request_case)
@@ -485,7 +441,7 @@ int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *re
 
 bool wf_gasp_troubled(const struct wf_gasp *g)
 {
-    return g->backlog.unmerged || ago(g, g->calm_at, ELECTION);
+    return g->backlog.unmerged || g->loss.suspected || ago(g, g->calm_at, ELECTION);
 }
 
 static bool is_time(const struct wf_gasp *g, const struct wf_gasp_way *way)
@@ -524,6 +480,8 @@ void wf_gasp_answered(struct wf_gasp *g, struct wf_gasp_way *way, enum wf_gasp_a
 {
     way->busy = false;
     way->well = answer == WF_GASP_WELL;
+    if (!way->own)
+        wf_quorum_loss_polled(&g->loss, g->now, way, way->well);
     if (!way->own && !way->shares)
         g->handing = false;
     if (answer == WF_GASP_KEPT && way->shares)
@@ -566,9 +524,11 @@ static const char *cause(const struct wf_gasp *g, const struct wf_gasp_moment *m
 
 void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now)
 {
-    wf_unix_ms *all[] = {&g->quorum_at,  &g->moved_at,   &g->well_at,   &g->unwell_at,
-                         &g->calm_at,    &g->helped_at,  &g->copied_at, &g->distress_at,
-                         &g->alone.from, &g->alone.news, &g->more_at,   &g->disputed_at};
+    wf_unix_ms *all[] = {
+        &g->quorum_at,  &g->moved_at,          &g->well_at,           &g->unwell_at,
+        &g->calm_at,    &g->helped_at,         &g->copied_at,         &g->distress_at,
+        &g->alone.from, &g->alone.news,        &g->more_at,           &g->disputed_at,
+        &g->on_time_at, &g->loss.suspected_at, &g->loss.confirmed_at, &g->loss.reported_at};
     for (size_t i = 0; now < g->now && i < sizeof all / sizeof *all; i++)
         *all[i] -= g->now - now;
     // The machine may have been suspended, and has dated what it took since by the old time.
@@ -599,18 +559,30 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
     follow_oustings(g, ousted);
     if ((g->well && !g->backlog.unmerged) || g->pulse.rank == 0)
         g->calm_at = g->now;
-    g->stranded = ago(g, g->calm_at, SEARCH) && ago(g, g->helped_at, SEARCH);
+    if (wf_quorum_loss_update(&g->loss, g->now, g->quorum || g->pulse.rank == 0, m->rank,
+                              m->survivors))
+        g->misjudged |= g->copied != g->pulse.applied; // a copy from an earlier outage
+    wf_unix_ms served_at = MAX(g->calm_at, g->helped_at);
+    g->stranded = ago(g, served_at, SEARCH) || g->loss.confirmed_at > served_at;
     // Just after a heal nothing may overtake the spool.
     g->diverts = g->stranded || m->parked || ago(g, g->well_at, ELECTION) ||
                  (g->backlog.unmerged && !ago(g, g->unwell_at, ELECTION));
 }
 
+static int64_t stagger_ms(const struct wf_gasp *g)
+{
+    unsigned others = g->pulse.n > 1 ? g->pulse.n - 1 : 1;
+    return ms(g, FIRST) + (g->loss.confirmed ? g->loss.stagger_ms
+                                             : ms(g, LAST - FIRST) * (g->pulse.rank - 1) / others);
+}
+
 static void set_paging(struct wf_gasp *g, const char *why)
 {
+    if (why && (!g->pages || g->loss.confirmed))
+        g->alone.stagger_ms = stagger_ms(g);
     if (why && !g->pages) {
-        unsigned others = g->pulse.n > 1 ? g->pulse.n - 1 : 1;
-        g->alone.from = g->now;
-        g->alone.stagger_ms = ms(g, FIRST) + ms(g, LAST - FIRST) * (g->pulse.rank - 1) / others;
+        // The time that confirmed the loss counts towards a working cluster's head start.
+        g->alone.from = g->now - (g->loss.confirmed ? WF_LOSS_CONFIRM_MS : 0);
         wf_log(WF_LOG_ERROR, "degraded mode: this node pages without a quorum", "why", why,
                "stagger_ms", wf_log_u((uint64_t)g->alone.stagger_ms), NULL);
     } else if (!why && g->pages) {
@@ -631,7 +603,8 @@ static Wf__DistressCommand distress(struct wf_gasp *g, const char *why, bool poi
 static void page(struct wf_gasp *g, const char *why, bool poison)
 {
     static const Wf__TickCommand tick = WF__TICK_COMMAND__INIT;
-    if (g->now >= g->alone.from + g->alone.stagger_ms && ago(g, g->distress_at, LATE)) {
+    if (g->now >= MAX(g->alone.from, g->on_time_at) + g->alone.stagger_ms &&
+        ago(g, g->distress_at, LATE)) {
         Wf__DistressCommand d = distress(g, why, poison);
         wf_copy_apply(g->copy, WF__COMMAND__REQUEST_DISTRESS, &d);
         g->distress_at = g->now;
@@ -710,6 +683,10 @@ void wf_gasp_beat(struct wf_gasp *g, const struct wf_gasp_moment *m)
     wf_arena_reset(&g->arena);
     look(g, m);
     const char *why = g->stranded && g->copy ? cause(g, m) : NULL;
+    if (!why && g->copy && g->loss.confirmed) {
+        why = "it cannot reach a majority of the voters";
+        g->on_time_at = g->now; // alerts page early, but a short outage does not wake the owners
+    }
     set_paging(g, why);
     if (m->poisoned && !g->poison_told && !ago(g, g->helped_at, SEARCH))
         hand_over_poison(g, m->parked);
@@ -769,32 +746,7 @@ void wf_gasp_free(struct wf_gasp *g)
     free(g);
 }
 
-bool wf_gasp_well(const struct wf_gasp *g)
-{
-    return g->well;
-}
-
 bool wf_gasp_is_empty(const struct wf_gasp *g)
 {
     return !g->backlog.unmerged && g->backlog.lent == 0;
-}
-
-bool wf_gasp_holds(const struct wf_gasp *g)
-{
-    return g->holds;
-}
-
-bool wf_gasp_diverts(const struct wf_gasp *g)
-{
-    return g->diverts;
-}
-
-bool wf_gasp_stranded(const struct wf_gasp *g)
-{
-    return g->stranded;
-}
-
-bool wf_gasp_pages(const struct wf_gasp *g)
-{
-    return g->pages;
 }

@@ -51,6 +51,9 @@ struct wf_gasp_moment {
     bool quorum;        // the node is ready, and has heard of its leader lately
     const char *parked; // why the node takes no part in the cluster; NULL: it does
     bool poisoned;      // the owners must hear that also if others have a quorum
+    // If gossip reaches no majority: how many members it does reach, and this node's place among
+    // them, from 0. With no survivors the node waits for late_ms (gasp/quorum_loss.h).
+    unsigned survivors, rank;
 };
 // Call some times a second, and wf_gasp_turn() at both ends of a turn of the loop.
 void wf_gasp_beat(struct wf_gasp *g, const struct wf_gasp_moment *m);

@@ -66,4 +66,11 @@ const char *wf_health_name(enum wf_health health);
 // Returns the member with that id, or NULL.
 const struct wf_gossip_seen *wf_gossip_find(const struct wf_gossip_view *v, uint64_t id);
 
+// The members that a node reaches, directly or through a peer, if they lack a majority of the voters.
+struct wf_minority {
+    uint16_t size; // including the node; 0: it may reach a majority
+    uint16_t rank; // the node's place among them by name, from 0
+};
+struct wf_minority wf_gossip_minority(const struct wf_gossip_view *v);
+
 #endif

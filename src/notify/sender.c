@@ -19,6 +19,7 @@ enum {
     FIRST_POLL_MS = 1000, // most SMS have arrived by then
     CATCH_UP_MS = 1000,   // a node that was away has applied what it missed by then
     STOP_TRIES = 3,
+    DELAYED_MS = 3000, // an outage of this length lets a node in degraded mode send the same page
     RENEW_MS = WF_ATTEMPT_MS / 3, // one renewal may be lost
 };
 
@@ -55,9 +56,10 @@ struct job {
     struct lane *lane;
     struct wf_trip *trip; // NULL: none is under way
     bool queued;
-    bool late;   // it was all but over when the node learned of it
-    bool news;   // to a subscriber of the status site
-    bool deputy; // another node has sent it, and may die before the receipt comes
+    bool delayed; // it was DELAYED_MS old when the node learned of it
+    bool late;    // it was all but over when the node learned of it
+    bool news;    // to a subscriber of the status site
+    bool deputy;  // another node has sent it, and may die before the receipt comes
     bool renewable, takes_keys, no_receipts;
     wf_unix_ms ends;
     uint64_t next; // the loop's time for the next poll, stop or renewal, or to send what is late
@@ -257,7 +259,7 @@ static void send_page(struct job *j, int64_t ms)
     if (!a)
         return;
     struct wf_bytes sealed = {d->sealed_secret.data, d->sealed_secret.len};
-    d->page->attempts[j->attempt - 1]->repeat |= j->late; // its successor may have left
+    d->page->attempts[j->attempt - 1]->repeat |= j->late || j->delayed; // another may have left
     if (a->outcome || j->attempt != d->page->n_attempts)
         j->phase = OVER;
     else if (!*d->address)
@@ -379,6 +381,8 @@ static void take(struct job *j, uint64_t floor)
     j->ends = a->ends_ms;
     j->renewable = a->renewable;
     j->late = time_left(j) < LEAST_MS;
+    j->delayed = d->page->kind == WF__PAGE_KIND__ALERT &&
+                 time_left(j) <= WF_ATTEMPT_MS - WF_OUTCOME_MS - DELAYED_MS;
     j->next = uv_now(o->o.loop) + CATCH_UP_MS;
     j->news = d->page->news != NULL;
     j->deputy = a->outcome && strcmp(a->node, o->o.node) != 0;

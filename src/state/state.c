@@ -335,8 +335,7 @@ static void take_time(struct wf_state *s, wf_unix_ms time)
         return;
     s->meta.time = time;
     wf_requests_after_step(s, time - before);
-    if (time - before >= s->gasp_ms)
-        wf_covers_after_pause(s, before);
+    wf_covers_after_pause(s, before);
     if (time - before > WF_CLOCK_SKEW_MS)
         wf_tokens_after_step(s, time - before);
     if (time < before && s->meta.genesis)

@@ -148,9 +148,12 @@ static void work(struct node *n)
     size_t before = n_sent;
     wf_gasp_beat(n->g, &(struct wf_gasp_moment){.now = rig.w.now,
                                                 .quorum = n->quorum,
+                                                .survivors = n->survivors,
+                                                .rank = n->rank,
                                                 .time_in_doubt = n->time_in_doubt});
     for (wf_gasp_turn(n->g); before < n_sent; wf_gasp_turn(n->g), before++)
-        sent[before].done(sent[before].ctx, &taken);
+        if (!n->hangs || !strstr(sent[before].text, n->hangs))
+            sent[before].done(sent[before].ctx, &taken);
     for (int k = 0; k < NODES; k++)
         if ((part = wf_gasp_offer(n->g, &n->ways[k])))
             wf_gasp_answered(n->g, &n->ways[k], carry(n, &nodes[k], part));

@@ -91,7 +91,7 @@ static void it_takes_back_what_the_thief_has_swallowed(void **state)
     tell(IAD, FRA, SYD);
     run(110);
     gasped(104, FRA, "sam");
-    gasped(104, FRA, "tia");
+    gasped(105, FRA, "tia"); // after step 1
 }
 
 static void also_another_members_alert(void **state)

@@ -245,6 +245,16 @@ static void slow_commits_keep_no_page_back(void **state)
     assert_int_equal(w.outcomes[0], WF__OUTCOME__SENT);
 }
 
+static void an_attempt_that_commits_after_a_short_outage_is_labelled(void **state)
+{
+    (void)state;
+    add(WF__CHANNEL__WEBHOOK);
+    add(WF__CHANNEL__WEBHOOK)->attempt.ends_ms = wf_clock_unix_ms() + WF_ATTEMPT_MS - 3000;
+    run();
+    assert_false(w.trips[0].says_repeat);
+    assert_true(w.trips[1].says_repeat);
+}
+
 static void a_fenced_node_sends_nothing(void **state)
 {
     (void)state;
@@ -413,6 +423,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(what_is_old_late_or_locked_is_given_back, begin, end),
         cmocka_unit_test_setup_teardown(a_fenced_node_sends_nothing, begin, end),
         cmocka_unit_test_setup_teardown(slow_commits_keep_no_page_back, begin, end),
+        cmocka_unit_test_setup_teardown(an_attempt_that_commits_after_a_short_outage_is_labelled,
+                                        begin, end),
         cmocka_unit_test_setup_teardown(a_provider_that_hangs_fills_only_its_lane, begin, end),
         cmocka_unit_test_setup_teardown(what_is_cancelled_on_its_way_is_stopped, begin, end),
         cmocka_unit_test_setup_teardown(a_call_rings_on_although_its_report_is_late, begin, end),

@@ -239,6 +239,11 @@ static void beat(struct sim *s, struct event *e)
     int64_t mono = (int64_t)(s->now / MS(1));
     bool paged = wf_gasp_pages(b->gasp);
 
+    if (l->gossip && wf_state_schema(l->state) >= WF_SCHEMA_3) {
+        struct wf_minority minority = wf_gossip_minority(&l->gossip->view);
+        m.survivors = minority.size;
+        m.rank = minority.rank;
+    }
     if (m.quorum)
         b->time_base = wf_node_time(l->node) - mono;
     m.now = b->time_base + mono;

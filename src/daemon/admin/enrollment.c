@@ -38,7 +38,8 @@ void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
     GPtrArray *settings = g_ptr_array_new();
     share_number(settings, "raft.election_timeout_ms", c->raft.election_timeout_ms);
     share_number(settings, "raft.heartbeat_ms", c->raft.heartbeat_ms);
-    share_number(settings, "pager.last_gasp_seconds", c->pager.last_gasp_seconds);
+    if (wf_config_sets_last_gasp(c))
+        share_number(settings, "pager.last_gasp_seconds", c->pager.last_gasp_seconds);
     share_number(settings, "pager.heartbeat_seconds", c->pager.heartbeat_seconds);
     share_text(settings, "pager.heartbeat_url", c->pager.heartbeat_url);
     if (!is_own_url(c, c->pager.public_url))

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "base/limits.h"
 #include "base/result.h"
@@ -89,5 +90,11 @@ int wf_config_load(struct wf_config **out, const char *path, struct wf_err *err)
 int wf_config_load_with(struct wf_config **out, const char *path, const char *const *overrides,
                         struct wf_err *err);
 void wf_config_free(struct wf_config *c);
+
+// True if the operator has set pager.last_gasp_seconds. As with every number, 0 means the default.
+static inline bool wf_config_sets_last_gasp(const struct wf_config *c)
+{
+    return strpbrk(c->pager.last_gasp_seconds_text, "123456789") != NULL;
+}
 
 #endif

@@ -141,7 +141,7 @@
       "Where phones and providers reach the cluster. Links in pages begin with it, so keep it short. Without it pages have no links, and calls ignore key presses.", \
       .rule = bad_public_url, .value = "\"https://page.example.org\"") \
     X(pager, number, last_gasp_seconds, OPTIONAL, \
-      "How late what is due may be until the node [pages by itself](operate/degraded-mode.md). Alike on all nodes.", \
+      "How long the cluster may stall before the node enters [degraded mode](operate/degraded-mode.md). If unset, a confirmed loss of the quorum starts it within seconds. Use the same value on all nodes.", \
       .low = 3, .high = 300, .standard = WF_GASP_MS / 1000) \
     X(pager, texts, public_addresses, OPTIONAL, \
       "Alternative `host:port` addresses of the other nodes, for when the network between members fails. A node without a quorum transfers its spool there.", \

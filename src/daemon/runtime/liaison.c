@@ -114,8 +114,18 @@ void wf_liaison_tidings(struct wf_liaison *l, struct wf_tidings *out)
     pthread_mutex_unlock(&l->lock);
 }
 
+struct wf_minority wf_liaison_minority(const struct wf_liaison *l)
+{
+    enum { FRESH_NS = 1000000000 };
+    if (wf_clock_mono_ns() > l->shown_at + FRESH_NS)
+        return (struct wf_minority){0};
+    return l->minority;
+}
+
 void wf_liaison_show(struct wf_liaison *l, const struct wf_gossip_view *view, bool changed)
 {
+    l->minority = wf_gossip_minority(view);
+    l->shown_at = wf_clock_mono_ns();
     pthread_mutex_lock(&l->lock);
     l->shown = *view;
     pthread_mutex_unlock(&l->lock);

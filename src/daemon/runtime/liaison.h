@@ -41,6 +41,8 @@ struct wf_liaison {
     struct wf_gossip_metrics metric;
     struct wf_mailbox *outgoing;
     atomic_bool changed; // a verdict, since the last look
+    _Atomic struct wf_minority minority;
+    _Atomic wf_mono_ns shown_at;
 
     pthread_mutex_t lock; // guards these two
     struct wf_tidings tidings;
@@ -53,6 +55,9 @@ struct wf_liaison {
 
 void wf_liaison_init(struct wf_liaison *l, struct wf_thread *consensus, struct wf_metrics *metrics);
 void wf_liaison_destroy(struct wf_liaison *l);
+
+// Any thread; never blocks. The size is 0 while the gossip thread is stuck or not running.
+struct wf_minority wf_liaison_minority(const struct wf_liaison *l);
 
 // --- consensus thread ----------------------------------------------------------------------------
 

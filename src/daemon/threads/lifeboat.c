@@ -181,6 +181,20 @@ static void follow_time(struct wf_lifeboat *b, struct wf_gasp_moment *m)
     m->time_in_doubt = b->time.in_doubt;
 }
 
+// Before schema 3 the cluster does not label repeats after a short outage, so nodes do not page early.
+static void follow_gossip(const struct wf_lifeboat *b, struct wf_gasp_moment *m)
+{
+    enum { LEADER_SILENT_MS = 1000 };
+    struct wf_minority minority = wf_liaison_minority(b->o.liaison);
+    if (minority.size == 0 || wf_config_sets_last_gasp(b->o.config) ||
+        b->port.board->schema < WF_SCHEMA_3)
+        return;
+    m->survivors = minority.size;
+    m->rank = minority.rank;
+    // Do not wait for the election timeout.
+    m->quorum &= wf_board_age_ms(b->port.board) < LEADER_SILENT_MS + b->o.config->raft.heartbeat_ms;
+}
+
 static void beat(void *ctx, uint64_t n)
 {
     struct wf_lifeboat *b = ctx;
@@ -193,6 +207,7 @@ static void beat(void *ctx, uint64_t n)
     struct wf_gasp_moment m = {.quorum = view.ready && wf_board_age_ms(board) < WF_WATCH_AGE_MS,
                                .parked = b->o.parking->parked ? b->o.parking->why : NULL,
                                .poisoned = b->o.parking->poisoned};
+    follow_gossip(b, &m);
     follow_time(b, &m);
     wf_gasp_beat(b->gasp, &m);
     b->well = wf_gasp_well(b->gasp);

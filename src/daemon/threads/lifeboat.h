@@ -5,6 +5,7 @@
 #define WF_DAEMON_LIFEBOAT_H
 
 #include "daemon/runtime/config.h"
+#include "daemon/runtime/liaison.h"
 #include "daemon/runtime/parking.h"
 #include "daemon/runtime/thread.h"
 #include "daemon/threads/handover.h"
@@ -15,6 +16,7 @@
 struct wf_lifeboat_options {
     const struct wf_config *config;
     struct wf_hub *cluster;
+    const struct wf_liaison *liaison;
     const struct wf_state *state;
     const struct wf_pager_key *key; // may be NULL
     const struct wf_parking *parking;

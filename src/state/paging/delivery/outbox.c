@@ -242,7 +242,8 @@ static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider,
     note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
          wf_arena_printf(op->arena, "%s sends through %s%s", t->node, t->provider,
                          t->repeat ? ", may be a repeat" : ""));
-    wait_for(op, p, WF_AWAITS_OUTCOME, t->ends_ms);
+    bool hedged = op->s->alone && p->kind == WF__PAGE_KIND__ALERT;
+    wait_for(op, p, WF_AWAITS_OUTCOME, hedged ? op->time + WF_HEDGE_MS : t->ends_ms);
 }
 
 // Narrows the n providers of a per_webhook channel to the one that the page or its address names. A
@@ -387,6 +388,34 @@ static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
     go_on(op, p, meant, false);
 }
 
+static bool has_untried_provider(struct wf_op *op, const Wf__Page *p)
+{
+    struct wf_way_provider all[WF_PROVIDERS_MAX];
+
+    for (size_t i = 0, n = providers_for(op, p, all); i < n; i++)
+        if (strcmp(all[i].m->name, last_attempt(p)->provider) != 0 &&
+            !wf_way_spent(p, all[i].m->name))
+            return true;
+    return false;
+}
+
+// In degraded mode, tries the next provider or else the next contact method while a slow request goes
+// on. If that request succeeds after all, its outcome still counts.
+static void hedge(struct wf_op *op, Wf__Page *p, Wf__Attempt *t)
+{
+    if (!has_untried_provider(op, p)) {
+        pass_on(op, p);
+        wait_for(op, p, WF_AWAITS_OUTCOME, t->ends_ms);
+        return;
+    }
+    t->outcome = WF__OUTCOME__UNKNOWN;
+    t->detail = "slow to respond";
+    t->ends_turn = true;
+    t->ends_ms = 0;
+    note(op, p, p->n_attempts, WF__PAGER_ACTION__FAILED, 0, result_of(op->arena, t));
+    failed(op, p, op->due_at);
+}
+
 void wf_outbox_fall_due(struct wf_op *op, const char *page)
 {
     Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, wf_due_number(page));
@@ -399,6 +428,10 @@ void wf_outbox_fall_due(struct wf_op *op, const char *page)
         return;
     }
     Wf__Attempt *t = last_attempt(p);
+    if (op->s->alone && what == WF_AWAITS_OUTCOME && op->time < t->ends_ms) {
+        hedge(op, p, t);
+        return;
+    }
     t->detail = "no receipt came";
     t->ends_ms = 0;
     if (what == WF_AWAITS_OUTCOME) {

@@ -69,6 +69,7 @@ static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const stru
 void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_alert *a,
                     const char *why, wf_unix_ms meant)
 {
+    wf_covers_check_delay(op);
     if (!wf_covered(op, a->number, wf_contact_number(c->id), meant))
         add(op, wf_contact_number(c->id), WF__PAGE_KIND__ALERT, a, why, meant);
 }

@@ -166,6 +166,27 @@ void wf_alone_page_changed(struct wf_op *op, const Wf__Page *p)
         wf_mark_set(&op->s->db, WF_MARK_CHANGED, p->key, "", (int64_t)p->number);
 }
 
+// True if each alert that waits for the contact has an earlier page to another person that no provider
+// has accepted yet. That page may never succeed, so the wait is bounded.
+static bool would_overtake(struct wf_op *op, int64_t contact, wf_unix_ms turn)
+{
+    enum { START_MS = 500, SEND_MS = WF_ATTEMPT_MS + WF_HEDGE_MS }; // one timeout, and its retry
+
+    return op->time < turn + SEND_MS &&
+           !wf_db_int(&op->s->db, 0,
+                      "SELECT 1 FROM waiting w CROSS JOIN contacts own ON own.id = w.contact"
+                      " WHERE w.contact = ?1 AND w.kind = 1"
+                      " AND NOT EXISTS(SELECT 1 FROM told t INDEXED BY told_alive"
+                      " CROSS JOIN outbox o USING(page) CROSS JOIN contacts c ON c.id = t.contact"
+                      " WHERE t.alert = w.alert AND live AND t.since < w.since AND t.at > ?2"
+                      " AND o.awaits <> ?3 AND c.user <> own.user)"
+                      " AND NOT EXISTS(SELECT 1 FROM waiting e INDEXED BY waiting_alert"
+                      " CROSS JOIN contacts c ON c.id = e.contact WHERE ?4 AND e.alert = w.alert"
+                      " AND e.kind = 1 AND e.since < w.since AND c.user <> own.user)",
+                      "iiii", contact, op->time - SEND_MS, (int64_t)WF_AWAITS_RECEIPT,
+                      (int64_t)(op->time < turn + START_MS));
+}
+
 wf_unix_ms wf_alone_turn(struct wf_op *op, int64_t contact, wf_unix_ms allowed)
 {
     const struct wf_alone *alone = op->s->alone;
@@ -182,8 +203,12 @@ wf_unix_ms wf_alone_turn(struct wf_op *op, int64_t contact, wf_unix_ms allowed)
         db, 0, "SELECT made_at FROM pages WHERE kind = 1 ORDER BY id DESC LIMIT 1 OFFSET ?", "i",
         (int64_t)WF_GASP_PAGES_MINUTE - 1);
 
-    return busy >= alone->from && busy + 60000 > op->time ? busy + 60000
-                                                          : wanted + alone->stagger_ms;
+    enum { RECHECK_MS = 250 };
+    wf_unix_ms turn = wanted + alone->stagger_ms;
+
+    if (busy >= alone->from && busy + 60000 > op->time)
+        return busy + 60000;
+    return turn <= op->time && would_overtake(op, contact, turn) ? op->time + RECHECK_MS : turn;
 }
 
 bool wf_alone_is_far(const struct wf_op *op, const Wf__Provider *p)

@@ -3,6 +3,8 @@
 // pager needs, and the same rules but for these:
 //
 // - This node sends every page, when its turn has come, and at a limited rate.
+// - Pages are late already, so the next provider is tried after WF_HEDGE_MS without a response. Steps
+//   that are overdue together leave in order.
 // - New alerts and pages get provisional numbers (state/paging/spool/spooled.h).
 // - Only alerts and their pages fall due. No heartbeat is missed and no lease ends, since their
 //   sources may talk to other nodes. Chat channels and news of answers wait for the cluster.
@@ -49,6 +51,8 @@ size_t wf_state_others(struct wf_state_reader *r, const char *node,
 bool wf_state_has_item(struct wf_state_reader *r, uint64_t id, wf_unix_ms at);
 
 // --- for the rules, in a copy -------------------------------------------------------------------
+
+enum { WF_HEDGE_MS = 2000 };
 
 struct wf_op;
 // False in the real state.

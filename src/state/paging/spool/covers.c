@@ -17,6 +17,9 @@
 enum {
     SOONEST_MS = WF_GASP_MS / 10, // no node pages by itself what is less late
     STEPS_MAX = 8,                // that an alert takes at once to come to where a page was
+    // After a member's "down" verdict: when it can first page, and when sources have failed over.
+    PARTITION_FROM_MS = 2000,
+    PARTITION_UNTIL_MS = 60000,
 };
 
 // --- waiting for spools -------------------------------------------------------------------------
@@ -43,9 +46,16 @@ void wf_covers_expect(struct wf_state *s)
 
 void wf_covers_after_pause(struct wf_state *s, wf_unix_ms before)
 {
-    if (s->due > s->meta.time - SOONEST_MS)
+    // Since schema 3, nodes page early, so a pause of 3 s labels pages. It does not delay them: after
+    // a short stall of another cause, nobody has paged.
+    bool early = s->schema >= WF_SCHEMA_3;
+    int64_t pause = s->meta.time - before;
+
+    if (pause < (early ? s->gasp_ms / 10 : s->gasp_ms) || s->due > s->meta.time - SOONEST_MS)
         return;
     wf_mark_set(&s->db, WF_MARK_STALL, "doubt", "", s->meta.time);
+    if (pause < s->gasp_ms)
+        return;
     // A quorum that has not outlived its last wait may not outlive this one.
     if (mark(s, "ends") <= before || s->due > mark(s, "ends"))
         wf_covers_expect(s);
@@ -60,6 +70,14 @@ void wf_covers_after_item(struct wf_op *op)
 void wf_covers_before_finding(struct wf_op *op)
 {
     wf_mark_set(&op->s->db, WF_MARK_STALL, "finding", "", op->time + 1);
+}
+
+void wf_covers_check_delay(struct wf_op *op)
+{
+    wf_unix_ms received = op->cmd ? op->cmd->said_ms : 0;
+
+    if (received > 0 && received <= op->time - SOONEST_MS && wf_has_schema(op, WF_SCHEMA_3))
+        wf_covers_before_finding(op);
 }
 
 wf_unix_ms wf_covers_wait(struct wf_op *op, int64_t contact)
@@ -88,8 +106,18 @@ wf_unix_ms wf_covers_wait_again(struct wf_op *op, const Wf__Page *p)
     return ends > op->time && wanted_before(op, p, mark(op->s, "began")) ? ends : 0;
 }
 
+static bool may_be_partitioned(struct wf_op *op)
+{
+    return wf_db_int(
+        &op->s->db, 0,
+        "SELECT 1 FROM marks WHERE kind = ? AND part = 'down_at' AND n BETWEEN ? AND ?", "iii",
+        (int64_t)WF_MARK_MEMBER, op->time - PARTITION_UNTIL_MS, op->time - PARTITION_FROM_MS);
+}
+
 bool wf_covers_doubt(struct wf_op *op, const Wf__Page *p)
 {
+    if (p->kind == WF__PAGE_KIND__ALERT && may_be_partitioned(op))
+        return true;
     if (!op->s->alone && wanted_before(op, p, mark(op->s, "finding")))
         return true;
     return op->s->alone ? p->kind != WF__PAGE_KIND__REPLY
