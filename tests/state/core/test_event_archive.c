@@ -108,10 +108,11 @@ static int utc(const char *name, wf_unix_ms from, wf_unix_ms to, struct wf_zone 
 // Hashes the export, the event list, a notification log and a report.
 static void hash_reads(uint8_t out[WF_HASH_SIZE])
 {
-    const struct wf_report_ask report_ask = {"ada", rig.began + 9000LL * DAY, UNLIMITED, utc};
+    const struct wf_report_ask report_ask = {"ada", rig.w.now, UNLIMITED, utc};
     Wf__GetShadowReportRequest report = WF__GET_SHADOW_REPORT_REQUEST__INIT;
     Wf__ProveAlertRequest prove = WF__PROVE_ALERT_REQUEST__INIT;
     ProtobufCMessage *response;
+    Google__Protobuf__Timestamp end;
     struct wf_hash h;
 
     wf_hash_init(&h);
@@ -120,6 +121,8 @@ static void hash_reads(uint8_t out[WF_HASH_SIZE])
     hash_pages(&h, true);
     prove.alert_id = "ALT-200";
     hash_message(&h, query(&rig.w, &prove.base));
+    wf_timestamp_init(&end, rig.began + 1000LL * DAY);
+    report.ends_at = &end;
     report.days = 30;
     assert_int_equal(wf_state_report(rig.w.r, &report_ask, &report.base, &response, NULL), WF_OK);
     assert_int_equal(((Wf__GetShadowReportResponse *)response)->total->alerts, ALERTS + 1);
