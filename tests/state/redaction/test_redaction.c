@@ -262,6 +262,7 @@ static void queued_messages_are_redacted(void **state)
     trigger("'summary':'" SECRET "'");
     rig.outcome = no_outcome;
     act("ada", "acknowledge", 1);
+    act("ada", "resolve", 1); // this update waits behind the first
     declare(&rig.w, "ricardo", SECRET);
     sitrep(&rig.w, "ricardo", SECRET);
     assert_non_null(strstr(holders(SECRET), "chat_queue"));
