@@ -382,20 +382,30 @@ static void judge(struct wf_lookout *l, struct wf_probe_watch *w)
     wf_arena_reset(&l->arena);
 }
 
-// Only another verdict is in a hurry, unless all are to be looked at.
+static bool has_new_verdict(const struct wf_lookout *l, const struct wf_probe_watch *w)
+{
+    Wf__ProbeVerdict verdict = w->target.ruling.verdict;
+    return may_submit(l, verdict != WF__PROBE_VERDICT__UP) && l->now - w->proposed_at >= RETRY_MS &&
+           verdict != w->record.condition->verdict;
+}
+
+// Only another verdict is in a hurry, unless all are to be looked at. A backlog is worked off in
+// turns: otherwise, when commits are slow, retries of the first verdicts would take all the room.
 static void judge_all(struct wf_lookout *l, bool all)
 {
     unsigned n[WF__PROBE_VERDICT__FLAPPING + 1] = {0};
     l->signals_left = SIGNALS_A_BEAT;
-    for (size_t i = 0; i < l->poll.n; i++) {
-        struct wf_probe_watch *w = watch_at(l, i);
+    for (size_t i = l->next_judged, end = i + l->poll.n; i < end; i++) {
+        struct wf_probe_watch *w = watch_at(l, i % l->poll.n);
         const struct wf_ruling *r = &w->target.ruling;
+        unsigned before = l->proposals;
         n[r->verdict ? r->verdict : r->settled]++;
         if (!r->verdict)
             w->untidy_at = w->unopened_at = w->unpaged_at = 0;
-        else if (all || (may_submit(l, true) && l->now - w->proposed_at >= RETRY_MS &&
-                         r->verdict != w->record.condition->verdict))
+        else if (all || has_new_verdict(l, w))
             judge(l, w);
+        if (l->proposals > before && !may_submit(l, false))
+            l->next_judged = (i + 1) % l->poll.n;
     }
     for (size_t i = 0; i < sizeof n / sizeof *n; i++)
         wf_metric_set(l->judged[i].probes, n[i]);

@@ -67,6 +67,7 @@ struct wf_lookout {
     int64_t led_at;            // when it last knew a leader
     int64_t merged_at;         // spools come first: they may have paged for the same
     size_t cursors[WF_QUEUES]; // the first target that had to wait
+    size_t next_judged;        // where a backlog of verdicts continues
     unsigned proposals;
     unsigned signals_left; // for degraded mode, in this beat
     struct wf_lookout_metrics metric;

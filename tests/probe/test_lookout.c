@@ -12,7 +12,7 @@
 #include "state/probes/probe.h"
 #include "state/probes/vital.h"
 
-enum { NODES = 3, PROBES = 5000, BEAT_MS = 50, COMMIT_MS = 100 };
+enum { NODES = 3, PROBES = 5000, BEAT_MS = 50 };
 
 struct wf_check {
     wf_check_fn *done; // NULL: the slot is free
@@ -40,7 +40,7 @@ static struct {
     unsigned n, n_asks, reads, signals;
     unsigned verdicts[WF__PROBE_VERDICT__PAUSED]; // changes that were committed
     bool leaderless;
-    int64_t now, latency_ms;
+    int64_t now, latency_ms, commit_ms;
     struct wf_arena arena;
 } w;
 
@@ -176,7 +176,7 @@ static void run(int64_t ms)
 {
     for (; ms > 0; ms -= BEAT_MS) {
         w.now += BEAT_MS;
-        if (w.now % COMMIT_MS == 0)
+        if (w.now % w.commit_ms == 0)
             commit();
         for (struct node *n = w.nodes; n < w.nodes + NODES; n++)
             beat(n);
@@ -208,6 +208,7 @@ static void begin(unsigned probes, int64_t latency_ms)
     static const Wf__ProbeCondition none = WF__PROBE_CONDITION__INIT;
     memset(&w, 0, sizeof w);
     wf_arena_init_sure(&w.arena);
+    w.commit_ms = 100;
     w.latency_ms = latency_ms;
     for (struct target *t = w.targets; w.n < probes; t++) {
         *t = (struct target){
@@ -288,6 +289,17 @@ static void a_queue_of_slow_first_checks_opens_no_tickets(void **state)
     assert_int_equal(COMMITTED(UNKNOWN), 0);
 }
 
+// Ten commits are the minimum, after up to three seconds for the first checks.
+static void slow_commits_are_not_filled_with_retries(void **state)
+{
+    (void)state;
+    begin(10 * WF_VERDICTS_AT_WORK, 100);
+    reaches(&COMMITTED(UP), w.n, 15);
+    w.commit_ms = 2000;
+    set_all(WF_CHECK_CLOSED);
+    reaches(&COMMITTED(DOWN), w.n, 25);
+}
+
 static void an_alert_that_a_user_resolves_is_reopened(void **state)
 {
     (void)state;
@@ -318,6 +330,7 @@ int main(void)
         cmocka_unit_test_teardown(five_thousand_probes_keep_their_interval_and_all_page, tear_down),
         cmocka_unit_test_teardown(hanging_targets_page_before_all_have_been_tried, tear_down),
         cmocka_unit_test_teardown(a_queue_of_slow_first_checks_opens_no_tickets, tear_down),
+        cmocka_unit_test_teardown(slow_commits_are_not_filled_with_retries, tear_down),
         cmocka_unit_test_teardown(an_alert_that_a_user_resolves_is_reopened, tear_down),
         cmocka_unit_test_teardown(without_a_quorum_all_failures_reach_degraded_mode, tear_down),
     };
