@@ -43,9 +43,10 @@ with InitCluster() as cluster:
     step("each fix removes its finding")
     cli.ok("provider", "create", "phone", "exec", "--program", "phone")
     cli.ok("service", "create", "web")
-    policies = ["p%d" % i for i in range(12)]  # more than one page
-    for name in policies:
-        cli.ok("policy", "create", name, "--step", "root")
+    policies = ["p%d" % i for i in range(210)]  # more than one page
+    setup = messages.with_name("policies.yaml")
+    setup.write_text(json.dumps({"policies": [{"name": name, "steps": [{"users": ["root"]}]} for name in policies]}))
+    cli.ok("apply", "-y", str(setup))
     expect_critical(("SERVICES", "service web"), *[("PEOPLE", "policy " + name) for name in policies])
     cli.ok("service", "update", "web", "--policy", "p0")
     contact = cli.ok("contact", "add", "exec", "root", "-q").strip()
@@ -73,4 +74,4 @@ with InitCluster() as cluster:
     wait_for("the lost quorum", lambda: ("QUORUM", "") in findings("CRITICAL"), 60, 0.3)
     code, out, _ = cli("doctor")
     print(out)
-    check(code == 8 and "may be out of date" in out and "and 12 more" in out, "exit code %d" % code)
+    check(code == 8 and "may be out of date" in out and "and 210 more" in out, "exit code %d" % code)
