@@ -243,7 +243,8 @@ static void a_large_idle_state_is_not_stored_again(void **state)
     setup(&w, "backups", NULL);
     w.section.every_minutes = 0; // a backup is always due
     begin_at_schema(&w, 3);
-    wf_db_exec(&w.state->db, "CREATE TABLE ballast AS SELECT randomblob(1200000)");
+    wf_db_exec(&w.state->db, "INSERT INTO audit VALUES(NULL, 0, '', 0, 0, '', '', 0,"
+                             " hex(randomblob(1200000)), '', 0, 0, 0)");
     start(&w);
     struct wf_backup_ages *ages = &wf_backup_feed_of(w.backup)->ages;
     look_until(&w, &ages->state);
