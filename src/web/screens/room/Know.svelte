@@ -143,7 +143,7 @@
 
   {#if brief.status}
     <details bind:open={showsPosts}>
-      <summary>Status posts</summary>
+      <summary>Status posts <small>{showsPosts ? 'hide' : 'show'}</small></summary>
       {#if showsPosts}
         {#await import('./Posts.svelte') then { default: Posts }}
           <Posts {incident} />
