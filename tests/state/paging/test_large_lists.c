@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The filters that spare a client from reading whole lists.
 #include "paging_rig.h"
+#include "state/core/reader.h"
+#include "state/reports/tally.h"
 
 static size_t teams_matching(const char *search)
 {
@@ -67,12 +69,25 @@ static void every_member_of_a_large_team_is_checked(void **state)
     assert_int_equal(((const Wf__ListRisksResponse *)query(&rig.w, &q.base))->n_risks, MEMBERS);
 }
 
+static void a_report_needs_memory_in_proportion_to_the_services(void **state)
+{
+    (void)state;
+    enum { SERVICES = 2000, BYTES_EACH = 2048 };
+    const struct wf_report_ask request = {.user = "ada", .now = rig.w.now};
+    for (int i = 0; i < SERVICES; i++)
+        ok("ada", "create_service", "'service':{'name':'svc%d'}", i);
+    wf_arena_reset(&rig.w.r->arena);
+    assert_true(wf_tally_new(rig.w.r, &request)->services.n >= SERVICES);
+    assert_in_range(rig.w.r->arena.total, 0, SERVICES * BYTES_EACH);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_search_needs_every_word_and_ignores_case),
         PAGING_TEST(a_named_user_is_a_risk_only_if_paged_and_unreachable),
         PAGING_TEST(every_member_of_a_large_team_is_checked),
+        PAGING_TEST(a_report_needs_memory_in_proportion_to_the_services),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
