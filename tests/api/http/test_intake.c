@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/core/context.h"
 #include "check.h"
 #include "http/request.h"
 #include "outside.h"
