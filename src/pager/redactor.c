@@ -110,8 +110,34 @@ static bool contains(const uint64_t *list, size_t n, uint64_t value)
     return false;
 }
 
-static size_t match_identifier(struct wf_redactor *r, const char *s, const char **replacement)
+// Like is_word(), but also true for the first byte of an accented Latin, a Greek or a Cyrillic letter.
+// Scripts that do not separate words, such as Chinese, must not count.
+static bool starts_letter(char c)
 {
+    return is_word(c) || ((uint8_t)c >= 0xc3 && (uint8_t)c <= 0xd4);
+}
+
+static bool follows_letter(const char *s, size_t at)
+{
+    if (at >= 2 && ((uint8_t)s[at - 1] & 0xc0) == 0x80)
+        return starts_letter(s[at - 2]);
+    return at > 0 && is_word(s[at - 1]);
+}
+
+// True for lee@example.com in amy.lee@example.com or lee@example.com.au.
+static bool is_in_longer_email(const char *s, size_t at, size_t n)
+{
+    const char *rest = s + at + n;
+
+    return memchr(s + at, '@', n) &&
+           ((at > 0 && strchr("._-", s[at - 1]) && follows_letter(s, at - 1)) ||
+            (*rest == '.' && rest[1] >= 'a' && rest[1] <= 'z'));
+}
+
+static size_t match_identifier(struct wf_redactor *r, const char *text, size_t at,
+                               const char **replacement)
+{
+    const char *s = text + at;
     const Wf__Sweep *w = r->sweep;
     uint64_t name = FNV_BASIS, address = FNV_BASIS;
     size_t found = 0;
@@ -119,7 +145,7 @@ static size_t match_identifier(struct wf_redactor *r, const char *s, const char 
     for (size_t n = 1; n <= r->longest_identifier && s[n - 1]; n++, r->steps++) {
         name = fnv(name, s[n - 1]);
         address = fnv(address, lower(s[n - 1]));
-        if (is_word(s[n]) || ((uint8_t)s[n] & 0xc0) == 0x80)
+        if (starts_letter(s[n]) || ((uint8_t)s[n] & 0xc0) == 0x80)
             continue;
         r->steps += w->n_names + w->n_addresses;
         bool is_name = contains(w->names, w->n_names, name << 8 | n);
@@ -128,7 +154,9 @@ static size_t match_identifier(struct wf_redactor *r, const char *s, const char 
             *replacement = is_name ? r->name : WF_REDACTED;
         }
     }
-    return found > 0 && r->spare && r->spare(r->ctx, s, found) ? 0 : found;
+    if (found == 0 || is_in_longer_email(text, at, found))
+        return 0;
+    return r->spare && r->spare(r->ctx, text, at, found) ? 0 : found;
 }
 
 // Moves *at to the next match and returns its length; 0 at the end of s.
@@ -137,9 +165,8 @@ static size_t next_match(struct wf_redactor *r, const char *s, size_t *at, const
     for (size_t i = *at; s[i]; i++, r->steps++) {
         size_t n = 0;
         *replacement = WF_REDACTED;
-        if (r->longest_identifier > 0 && ((uint8_t)s[i] & 0xc0) != 0x80 &&
-            (i == 0 || !is_word(s[i - 1])))
-            n = match_identifier(r, s + i, replacement);
+        if (r->longest_identifier > 0 && ((uint8_t)s[i] & 0xc0) != 0x80 && !follows_letter(s, i))
+            n = match_identifier(r, s, i, replacement);
         for (size_t k = 0; r->starts[flat(s[i])] && k < r->sweep->n_texts; k++) {
             size_t len = match_text(r, r->sweep->texts[k], s, i);
             n = len > n ? len : n;

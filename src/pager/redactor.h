@@ -19,8 +19,8 @@ enum {
 struct wf_redactor {
     const Wf__Sweep *sweep;
     const char *name; // replaces a display name
-    // May veto the match of a fingerprint at text[0..len). NULL: none.
-    bool (*spare)(void *ctx, const char *text, size_t len);
+    // May veto the match of a fingerprint at text[at..at + len). NULL: none.
+    bool (*spare)(void *ctx, const char *text, size_t at, size_t len);
     void *ctx;
     size_t steps; // about one per byte compared
     size_t longest_identifier;

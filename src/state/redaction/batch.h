@@ -55,7 +55,7 @@ bool wf_sweep_tables(struct wf_sweep_batch *b);
 void wf_erasure_learn(struct wf_sweep_batch *b, uint64_t seq);
 // Clears the fields of an event or a page that are personal whatever they say. True if m has changed.
 bool wf_erasure_clear(struct wf_sweep_batch *b, ProtobufCMessage *m);
-// For wf_redactor.spare: true if the text is a current user's name.
-bool wf_erasure_spares(void *batch, const char *text, size_t len);
+// For wf_redactor.spare: true if the match is a current user's name, or a part of it.
+bool wf_erasure_spares(void *batch, const char *text, size_t at, size_t len);
 
 #endif

@@ -116,12 +116,11 @@ bool wf_erasure_clear(struct wf_sweep_batch *b, ProtobufCMessage *m)
     return changed;
 }
 
-// Erasing "Ada" must leave "Ada Lovelace" alone while she is a user.
-bool wf_erasure_spares(void *batch, const char *text, size_t len)
+// True if text[0..len) is a user name, or begins a current user's display name that text spells out.
+// In the erased user's own record, an identical display name does not count.
+static bool begins_name(struct wf_sweep_batch *b, const char *text, size_t len, bool own_record)
 {
-    struct wf_sweep_batch *b = batch;
     const char *match = wf_arena_copy(b->op->arena, text, len);
-    bool own_record = b->redactor.name == b->sweep->user;
 
     b->redactor.steps += WF_SWEEP_READ;
     return strcmp(match, b->sweep->user) == 0 ||
@@ -131,6 +130,24 @@ bool wf_erasure_spares(void *batch, const char *text, size_t len)
                      " AND display_name = substr(?2, 1, length(display_name))"
                      " UNION ALL SELECT 1 FROM users WHERE name = ?1",
                      "ssi", match, text, (int64_t)own_record);
+}
+
+// Erasing "Ada" must leave "Ada Lovelace" and "Augusta Ada" alone while they are users.
+bool wf_erasure_spares(void *batch, const char *text, size_t at, size_t len)
+{
+    enum { WORDS_BEFORE = 3, BYTES_BEFORE = 64 };
+    struct wf_sweep_batch *b = batch;
+
+    for (size_t back = 1, words = 0; back <= at && back <= BYTES_BEFORE && words < WORDS_BEFORE;
+         back++) {
+        const char *start = text + at - back;
+        if (start > text && !strchr(" \n(\"@", start[-1]))
+            continue;
+        if (begins_name(b, start, back + len, false))
+            return true;
+        words++;
+    }
+    return begins_name(b, text + at, len, b->redactor.name == b->sweep->user);
 }
 
 static bool need_former_user(struct wf_op *op, const char *name)

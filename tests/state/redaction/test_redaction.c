@@ -383,6 +383,23 @@ static void erasure_keeps_who_did_what(void **state)
     drain();
 }
 
+#define OTHERS "Kylo Ren, René, ÉRen, amy.lee@example.com, lee@example.com.au"
+
+static void erasure_leaves_similar_names_and_addresses_alone(void **state)
+{
+    (void)state;
+    ok("ada", "set_login_email", "'user':'chris','email':'lee@example.com'");
+    ok("chris", "update_user", "'user':{'name':'chris','display_name':'Ren'}");
+    ok("sam", "update_user", "'user':{'name':'sam','display_name':'Kylo Ren'}");
+    declare(&rig.w, "sam", "Outage");
+    note(&rig.w, "sam", OTHERS "; ask Ren, «Ren», 找Ren吧, lee@example.com.");
+    ok("ada", "revoke_role", "'name':'chris'");
+    ok("ada", "erase_user", "'name':'chris'");
+    assert_int_equal(recorded("Kylo Ren declared INC-1"), 1);
+    assert_string_equal(holders(OTHERS "; ask ***, «***», 找***吧, ***************."), "events");
+    drain();
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -394,6 +411,7 @@ int main(void)
         PAGING_TEST(settings_in_use_stay_and_are_reported),
         PAGING_TEST(bad_requests_are_refused_and_a_redaction_cannot_be_hidden),
         PAGING_TEST(erasure_keeps_who_did_what),
+        PAGING_TEST(erasure_leaves_similar_names_and_addresses_alone),
         PAGING_TEST(erasure_removes_what_providers_quote),
         PAGING_TEST(queued_messages_are_redacted),
         PAGING_TEST(archived_events_are_redacted),
