@@ -741,6 +741,7 @@ static void say(const struct restore *r)
            "Do the same, with the same files, on each of %s.\n"
            "When all print the same digest, start them.\n"
            "What was revoked or removed after the backup is valid again: revoke it again.\n"
+           "Text that was redacted after the backup is back: redact it again.\n"
            "Then check that a page arrives: watchfire contact test CONTACT\n",
            as_of, wf_state_applied(r->state), wf_state_last_seq(r->state),
            wf_hex(bytes, sizeof bytes, digest), r->begins, r->config->cluster.id, founders);

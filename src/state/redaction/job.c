@@ -100,7 +100,7 @@ static void record_progress(struct wf_sweep_batch *b)
     b->op->actor = &wf_the_pager;
     record(b, wf_arena_printf(b->op->arena, "The %s of %s by %s %s",
                               *b->sweep->user ? "erasure" : "redaction", job->target,
-                              job->started_by, job->finished_at ? "has finished" : "continues"));
+                              job->started_by, job->finished_at ? "has finished" : "made changes"));
     b->op->actor = caller;
 }
 
