@@ -8,6 +8,7 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
+#include "state/core/actors.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/near.h"
@@ -178,6 +179,25 @@ Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user)
         if (strcmp(m->people[i]->user, user) == 0)
             return m->people[i];
     return NULL;
+}
+
+Wf__PagedPerson *wf_alert_add_person(struct wf_op *op, Wf__Alert *m, const char *user)
+{
+    Wf__PagedPerson *p = WF_NEW(op->arena, Wf__PagedPerson, wf__paged_person__init);
+    const Wf__PagedPerson *old = wf_alert_person(m, user);
+    size_t n = 0;
+
+    for (size_t i = !old && m->n_people == wf_alert_people_max(op->s->schema); i < m->n_people; i++)
+        if (m->people[i] != old)
+            m->people[n++] = m->people[i];
+    p->user = user;
+    p->failing = old && old->failing && !old->earlier;
+    if (n < m->n_people)
+        m->people[n] = p;
+    else
+        m->people = wf_arena_grow(op->arena, m->people, n, p);
+    m->n_people = n + 1;
+    return p;
 }
 
 bool wf_person_reached(const Wf__PagedPerson *p)

@@ -41,6 +41,9 @@ bool wf_need_alert(struct wf_op *op, const char *id, struct wf_alert *out);
 // due: when to look at it again; INT64_MAX: never. Store a resolved alert only once.
 void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due);
 
+// Gives the user a new place at the end. If the list is full, its first person leaves it.
+Wf__PagedPerson *wf_alert_add_person(struct wf_op *op, Wf__Alert *m, const char *user);
+
 // Returns the user's place in the alert, or NULL.
 Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user);
 // True if the alert has reached the person, or will.

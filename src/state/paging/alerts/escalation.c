@@ -95,26 +95,6 @@ static void note_trigger(struct wf_op *op, const struct wf_alert *a, const Wf__A
 
 // --- people -------------------------------------------------------------------------------------
 
-// Gives the user a new place at the end. If the list is full, its first person leaves it.
-static Wf__PagedPerson *add_person(struct wf_op *op, Wf__Alert *m, const char *user)
-{
-    Wf__PagedPerson *p = WF_NEW(op->arena, Wf__PagedPerson, wf__paged_person__init);
-    const Wf__PagedPerson *old = wf_alert_person(m, user);
-    size_t n = 0;
-
-    for (size_t i = !old && m->n_people == wf_alert_people_max(op->s->schema); i < m->n_people; i++)
-        if (m->people[i] != old)
-            m->people[n++] = m->people[i];
-    p->user = user;
-    p->failing = old && old->failing && !old->earlier;
-    if (n < m->n_people)
-        m->people[n] = p;
-    else
-        m->people = wf_arena_grow(op->arena, m->people, n, p);
-    m->n_people = n + 1;
-    return p;
-}
-
 // Records those of the last n people who can be paged, or those who cannot. Returns their number.
 static size_t note_people(struct wf_op *op, const struct wf_alert *a, size_t n, bool reached,
                           wf_unix_ms meant)
@@ -152,7 +132,7 @@ static size_t come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chos
 {
     for (size_t i = 0; i < c->n; i++) {
         const struct wf_memo_contacts *own = wf_memo_contacts(op, c->user[i]);
-        Wf__PagedPerson *p = add_person(op, a->m, c->user[i]);
+        Wf__PagedPerson *p = wf_alert_add_person(op, a->m, c->user[i]);
         p->why = c->why[i];
         p->paged_at = wf_arena_time(op->arena, meant);
         p->rules_done_at = a->m->shadow ? NULL : wf_arena_time(op->arena, meant - 1);
@@ -684,7 +664,7 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
         return false;
     }
     if (person && !p && m->n_people < wf_alert_people_max(op->s->schema))
-        p = add_person(op, m, by->name);
+        p = wf_alert_add_person(op, m, by->name);
     if (p) {
         p->answer = answer;
         p->answered_at = wf_arena_time(op->arena, wf_quieted_at(op, m));
