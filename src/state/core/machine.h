@@ -94,17 +94,17 @@ struct wf_state {
     struct wf_alone
         *alone; // of a private copy (state/paging/spool/alone.h); NULL: the cluster's state
     struct wf_change_order *planning; // of a scratch copy (state/change_plan.h); otherwise NULL
-    wf_unix_ms oldest_request;    // time of the oldest request that may be deleted by age; 0: none
-    wf_unix_ms due;         // when the next thing falls due (state/core/due.h); INT64_MAX: none
-    bool contested;         // an incident is contested (see the schema)
-    bool due_changed;       // due and contested must be looked up again
-    bool chat;              // there may be a provider of a chat; false only saves looking
-    uint64_t access;        // see wf_state_access(): when it grows, callers are looked up again
-    uint64_t revocations;   // see wf_state_revocations()
-    size_t people;          // of the alerts that this batch has worked on: see WF_ENTRY_PEOPLE
-    uint64_t pages;         // see wf_state_pages()
-    uint64_t moves;         // see wf_state_moves()
-    uint64_t life, life_of; // see wf_state_life(); life_of: its incarnation, 0: look it up
+    wf_unix_ms oldest_request; // time of the oldest request that may be deleted by age; 0: none
+    wf_unix_ms due;            // when the next thing falls due (state/core/due.h); INT64_MAX: none
+    bool contested;            // an incident is contested (see the schema)
+    bool due_changed;          // due and contested must be looked up again
+    bool chat;                 // there may be a provider of a chat; false only saves looking
+    uint64_t access;           // see wf_state_access(): when it grows, callers are looked up again
+    uint64_t revocations;      // see wf_state_revocations()
+    size_t people;             // of the alerts that this batch has worked on: see WF_ENTRY_PEOPLE
+    uint64_t pages;            // see wf_state_pages()
+    uint64_t moves;            // see wf_state_moves()
+    uint64_t life, life_of;    // see wf_state_life(); life_of: its incarnation, 0: look it up
     uint8_t tick[WF_OWN_COMMAND_MAX];
     size_t tick_len;
     int schema;        // of the file
