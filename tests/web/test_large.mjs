@@ -21,6 +21,7 @@ async function checkCli(server) {
   assert.equal(distinct(await cli('oncall', 'now', '-n', '5000'), /rota\d+/g), MANY);
   const { probes, heartbeats } = JSON.parse(await cli('probe', 'list', '--json', '-n', '5000'));
   assert.deepEqual([probes.length, heartbeats.length], [MANY, MANY]);
+  assert.equal(JSON.parse(await cli('probe', 'list', '--json', '-n', '10')).probes.length, 10); // heartbeats sort first
   assert.equal(distinct(await cli('report', 'pager', '--csv'), /svc\d+/g), SERVICES);
   const risks = await cli('oncall', 'check').catch((error) => error.stdout);
   assert.equal(distinct(risks, /rota\d+/g), MANY);

@@ -415,6 +415,10 @@ int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_sho
         code = may_show_meanwhile(cli, request)
                    ? call_and_show_meanwhile(cli, request, &response, show)
                    : wf_cli_call(cli, request, &response);
+    if (code == WF_CLI_EXIT_OK && response && wf_cli_page_is_short(request, response)) {
+        protobuf_c_message_free_unpacked(response, NULL);
+        code = wf_cli_call_joined(cli, request, &response);
+    }
     if (code == WF_CLI_EXIT_OK && response &&
         (code = wf_cli_check_user_filter(cli, request, response)) != WF_CLI_EXIT_OK)
         protobuf_c_message_free_unpacked(response, NULL);

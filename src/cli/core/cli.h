@@ -83,6 +83,8 @@ int wf_cli_call_pages(struct wf_cli *cli, const char *method, ProtobufCMessage *
 
 // True if a list request may need several calls: it searches, or its limit exceeds one page.
 bool wf_cli_spans_pages(ProtobufCMessage *request);
+// True if heartbeats have filled a page of probes before it reached the request's limit.
+bool wf_cli_page_is_short(ProtobufCMessage *request, const ProtobufCMessage *response);
 // Like wf_cli_call(), but joins pages until the request's limit is reached, or all if it has none.
 int wf_cli_call_joined(struct wf_cli *cli, ProtobufCMessage *request, ProtobufCMessage **response);
 

@@ -96,6 +96,15 @@ bool wf_cli_spans_pages(ProtobufCMessage *request)
     return size && (*size > WF_PAGE_SIZE_MAX || *wf_field_text(request, "search"));
 }
 
+bool wf_cli_page_is_short(ProtobufCMessage *request, const ProtobufCMessage *response)
+{
+    if (response->descriptor != &wf__list_probes_response__descriptor)
+        return false;
+    const Wf__ListProbesResponse *page = (const void *)response;
+    uint32_t limit = ((Wf__ListProbesRequest *)request)->page_size;
+    return *page->next_page_token && page->n_probes < (limit ? limit : WF_PAGE_SIZE_DEFAULT);
+}
+
 // The fields of a response that continue on its next page. The limit counts the first.
 struct paged_fields {
     const char *names[4];
