@@ -2,7 +2,8 @@
 include(CheckLinkerFlag)
 check_linker_flag(C -fuse-ld=mold WF_HAS_MOLD)
 if(WF_HAS_MOLD)
-  add_link_options(-fuse-ld=mold)
+  # With some code sizes, Debian 12's mold starts RELRO in an unmapped page, and the test cannot load.
+  add_link_options(-fuse-ld=mold -Wl,-z,norelro)
 endif()
 
 # Certificates made when a test runs, for all that speak TLS.
