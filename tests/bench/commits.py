@@ -125,7 +125,7 @@ class Writer:
 
 
 def table(ours, theirs):
-    print("\n%-24s %12s %12s %8s" % ("", "etcd " + theirs.cluster.version, "watchfire", "ratio"))
+    print("\n%-24s %12s %12s %8s" % ("", "etcd " + theirs.cluster.version, ours.cluster.name, "ratio"))
     for kind, outstanding in KINDS:
         a, b = theirs.rate(kind, outstanding), ours.rate(kind, outstanding)
         print("%-24s %12.0f %12.0f %8.2f" % ("%ss/s at %d" % (kind, outstanding), a, b, b / a))
@@ -140,24 +140,31 @@ def main():
     parser.add_argument("--seconds", type=float, default=2, help="per measurement")
     parser.add_argument("--at", choices=("leader", "follower"), default="leader",
                         help="which node all connections go to, in both systems")
+    parser.add_argument("--baseline", metavar="WATCHFIRED", help="another version's binary, measured in the same rounds")
     options = parser.parse_args()
     folder = procs.directory("watchfire-commits.")
     theirs, ours = (Bench(system.Cluster(folder), folder, options.seconds, options.at)
                     for system in (etcd, watchfire))
-    for bench in (theirs, ours):
+    benches = [theirs, ours]
+    if options.baseline:
+        cluster = watchfire.Cluster(procs.directory("watchfire-baseline."))
+        cluster.name, cluster.program = "baseline", os.path.abspath(options.baseline)
+        benches.append(Bench(cluster, folder, options.seconds, options.at))
+    for bench in benches:
         bench.start()
     print("three nodes each, TLS, all connections at a %s; %d rounds of %g s" % (
         options.at, options.rounds, options.seconds))
     for i in range(options.rounds):
         for kind, outstanding in KINDS:
-            for bench in (theirs, ours) if i % 2 == 0 else (ours, theirs):
+            for bench in benches if i % 2 == 0 else benches[::-1]:
                 bench.measure(kind, outstanding)
             a, b = (bench.results[kind, outstanding][-1].rate for bench in (theirs, ours))
             print("round %d of %d, %9s, %3d outstanding: etcd %8.0f/s, watchfire %8.0f/s" % (
                 i + 1, options.rounds, kind, outstanding, a, b), flush=True)
-    table(ours, theirs)
+    for bench in benches[1:]:
+        table(bench, theirs)
     print()
-    exact = [bench.check() for bench in (theirs, ours)]
+    exact = [bench.check() for bench in benches]
     print("ratio_writes_512=%.2f ratio_latency_1=%.2f ratio_reads_512=%.2f ratio_new_reads_512=%.2f" % (
         ours.rate("write", 512) / theirs.rate("write", 512),
         ours.latency_ms("write") / theirs.latency_ms("write"),
