@@ -10,6 +10,7 @@ int wf_capacity_of(Wf__ConfigChanged__ThingCase kind)
         return WF_USERS_MAX;
     case WF__CONFIG_CHANGED__THING_SERVICE:
         return WF_SERVICES_MAX;
+    // NOLINTNEXTLINE(bugprone-branch-clone): separate limits that happen to be equal
     case WF__CONFIG_CHANGED__THING_TEAM:
         return WF_TEAMS_MAX;
     case WF__CONFIG_CHANGED__THING_SCHEDULE:

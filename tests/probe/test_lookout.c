@@ -46,6 +46,7 @@ static struct {
 
 #define COMMITTED(v) w.verdicts[WF__PROBE_VERDICT__##v]
 
+// NOLINTBEGIN(bugprone-reserved-identifier): the linker prescribes these names
 typeof(wf_check_start) __wrap_wf_check_start;
 typeof(wf_check_cancel) __wrap_wf_check_cancel;
 typeof(wf_checker_lookups) __wrap_wf_checker_lookups;
@@ -55,6 +56,7 @@ typeof(wf_state_probe_names) __wrap_wf_state_probe_names;
 typeof(wf_state_probe_overview) __wrap_wf_state_probe_overview;
 typeof(wf_state_vital_alerts) __wrap_wf_state_vital_alerts;
 typeof(wf_board_time) __wrap_wf_board_time;
+// NOLINTEND(bugprone-reserved-identifier)
 
 wf_unix_ms __wrap_wf_board_time(const struct wf_board *b)
 {

@@ -52,7 +52,8 @@ with Cluster() as c:
         check(code == 0 and "Pages may be delayed" in err and "in batches" not in err, err)
 
     step("a team is deleted after its services have moved or gone")
-    code, _, err = cli("apply", "-y", "--prune", write(teams=[{"name": "sre"}], services=[{"name": "svc0", "team": "sre"}]))
+    code, _, err = cli(
+        "apply", "-y", "--prune", write(teams=[{"name": "sre"}], services=[{"name": "svc0", "team": "sre"}]))
     check(code == 0 and "in batches" in err and count("svc") == 1 and count("ops") == 0, err)
 
     step("the last of 32 layers puts its user on call")
