@@ -135,13 +135,13 @@ static void a_long_list_continues_on_the_next_page(void **state)
     struct world *w = *state;
     char token[200];
     int code;
-    for (int i = 0; i < 110; i++)
-        outside_call(w, "ServiceService/CreateService", "{'service':{'name':'s%03d'}}", i);
+    for (int i = 0; i < 1010; i++)
+        outside_call(w, "ServiceService/CreateService", "{'service':{'name':'s%04d'}}", i);
     world_value(diagnose(w), "nextPageToken", token, sizeof token);
     const char *text = outside_call(w, DIAGNOSE, "{'pageToken':'%s'}", token);
-    assert_has(text, FINDING("SERVICES", "CRITICAL") ABOUT("service s109"));
+    assert_has(text, FINDING("SERVICES", "CRITICAL") ABOUT("service s1009"));
     assert_has(text, "policy p");
-    assert_null(strstr(text, "s000"));
+    assert_null(strstr(text, "s0000"));
     assert_null(strstr(text, "HEARTBEAT"));
     world_text(w, DIAGNOSE, NULL, "{\"pageToken\":\"other\"}", &code);
     assert_int_equal(code, 400);
