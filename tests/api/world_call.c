@@ -34,7 +34,7 @@ struct wf_exchange *world_call(struct world *w, const char *method, const char *
 const char *world_text(struct world *w, const char *method, const char *token, const char *body,
                        int *status)
 {
-    static char text[64 * 1024];
+    static char text[1024 * 1024];
     struct wf_exchange *ex = world_call(w, method, token, body);
     snprintf(text, sizeof text, "%s", fake_text(ex));
     if (status)
