@@ -1,9 +1,9 @@
-# Hundreds of programs are linked here, which mold does much faster.
+# Hundreds of programs are linked here, which gold does much faster. With some code sizes, Debian 12's mold
+# writes a binary that cannot be loaded, or hangs.
 include(CheckLinkerFlag)
-check_linker_flag(C -fuse-ld=mold WF_HAS_MOLD)
-if(WF_HAS_MOLD)
-  # With some code sizes, Debian 12's mold starts RELRO in an unmapped page, and the test cannot load.
-  add_link_options(-fuse-ld=mold -Wl,-z,norelro)
+check_linker_flag(C -fuse-ld=gold WF_HAS_GOLD)
+if(WF_HAS_GOLD)
+  add_link_options(-fuse-ld=gold)
 endif()
 
 # Certificates made when a test runs, for all that speak TLS.
