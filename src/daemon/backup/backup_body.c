@@ -4,9 +4,11 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 #include <zstd.h>
 
+#include "base/seal.h"
 #include "daemon/backup/backup_io.h"
 #include "state/image_stream.h"
 
@@ -88,6 +90,26 @@ static int add_page(void *ctx, const uint8_t *page, size_t n, uint64_t offset, s
     return rc == WF_OK ? prepend(e, page, n, err) : rc;
 }
 
+// Extends a small body beyond the first encrypted chunk with a skippable frame. That chunk holds the
+// label, which then survives damage to the file's end. Restore needs the label to know that a newer
+// incarnation exists.
+static int pad(struct encoder *e, struct wf_err *err)
+{
+    enum { HEADER = 8 };
+    _Static_assert(HEADER + WF_SEAL_CHUNK <= FIRST_FRAME_MAX, "the padding fits the buffer");
+    off_t end = lseek(e->file.fd, 0, SEEK_END);
+    if (end < 0)
+        return wf_fail_errno(err, errno, "cannot seek");
+    uint64_t size = (uint64_t)end - e->start;
+    if (size >= WF_SEAL_CHUNK)
+        return WF_OK;
+    size_t missing = WF_SEAL_CHUNK - size;
+    wf_put_le(e->buffer, ZSTD_MAGIC_SKIPPABLE_START, 4);
+    wf_put_le(e->buffer + 4, missing, 4);
+    memset(e->buffer + HEADER, 0, missing);
+    return wf_paced_write(&e->file, e->buffer, HEADER + missing, err);
+}
+
 static int describe(struct encoder *e, struct wf_backup_label *label, struct wf_backup_body *out,
                     struct wf_err *err)
 {
@@ -116,6 +138,8 @@ static int compress_state(struct encoder *e, struct wf_state_image *pin,
     int rc = seek(e, FIRST_FRAME_MAX, err);
     if (rc == WF_OK)
         rc = wf_state_image_stream(pin, add_page, e, err);
+    if (rc == WF_OK)
+        rc = pad(e, err);
     if (rc == WF_OK)
         rc = describe(e, label, out, err);
     close(e->file.fd); // no sync: a lost write shows when the backup is read back

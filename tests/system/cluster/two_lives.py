@@ -86,6 +86,14 @@ with Cluster(1) as c:
     flip_last_byte(states)
     code, text = restore(node, secret, folder)
     check(code == REFUSED and "no state of it can be read" in text, "%d %s" % (code, text))
+    # The same without its logs: the labels of the damaged states must still be readable.
+    logs = [name for name in third if not name.endswith(".state.age")]
+    for name in logs:
+        os.rename(os.path.join(folder, name), os.path.join(c.home, name))
+    code, text = restore(node, secret, folder)
+    check(code == REFUSED and "no state of it can be read" in text, "%d %s" % (code, text))
+    for name in logs:
+        os.rename(os.path.join(c.home, name), os.path.join(folder, name))
     flip_last_byte(states)
     code, text = restore(node, secret, folder)
     check(code == 0, text)
