@@ -6,6 +6,7 @@
 
 #include "cli/core/cli.h"
 #include "cli/core/command_params.h"
+#include "cli/core/prompt.h"
 #include "watchfire/v1/redaction.pb-c.h"
 
 #define REDACTION_CALL(m) .service = &wf__redaction_service__descriptor, .method = m
@@ -166,13 +167,10 @@ static int redact(struct wf_cli *cli, Wf__RedactTextRequest request, const char 
 // Reads one line from a terminal, or else everything.
 static const char *read_text(struct wf_cli *cli, char input[INPUT_MAX])
 {
-    size_t n = 0;
+    size_t n = cli->terminal_in
+                   ? wf_prompt_hidden(cli->in, cli->err, "Text to redact", input, INPUT_MAX - 1)
+                   : fread(input, 1, INPUT_MAX - 1, cli->in);
 
-    if (cli->terminal_in)
-        fputs("Text to redact: ", cli->err);
-    for (int c;
-         n < INPUT_MAX - 1 && (c = fgetc(cli->in)) != EOF && !(c == '\n' && cli->terminal_in);)
-        input[n++] = (char)c;
     while (n > 0 && (input[n - 1] == '\n' || input[n - 1] == '\r'))
         n--;
     input[n] = '\0';

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <termios.h>
+#include <unistd.h>
 #include <wchar.h>
 
 // Terminals send these before and after pasted text if they are asked to (xterm's "bracketed
@@ -235,4 +236,24 @@ bool wf_prompt_ask(struct wf_prompt *p, const char *question, struct wf_buf *ans
 void wf_prompt_forget(struct wf_prompt *p)
 {
     tcflush(fileno(p->in), TCIFLUSH);
+}
+
+size_t wf_prompt_hidden(FILE *in, FILE *out, const char *label, char *text, size_t size)
+{
+    struct termios before, hidden;
+    int fd = fileno(in);
+    if (tcgetattr(fd, &before) != 0)
+        return 0;
+    // Ctrl-C ends the line: as a signal it would leave the terminal without echo.
+    hidden = before;
+    hidden.c_lflag &= ~(tcflag_t)(ECHO | ISIG);
+    hidden.c_cc[VEOL] = before.c_cc[VINTR];
+    if (tcsetattr(fd, TCSAFLUSH, &hidden) != 0)
+        return 0;
+    fprintf(out, "%s (not shown): ", label);
+    fflush(out);
+    ssize_t n = read(fd, text, size);
+    tcsetattr(fd, TCSAFLUSH, &before);
+    fputc('\n', out);
+    return n > 0 && (cc_t)text[n - 1] != before.c_cc[VINTR] ? (size_t)n : 0;
 }

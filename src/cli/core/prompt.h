@@ -23,4 +23,7 @@ bool wf_prompt_ask(struct wf_prompt *prompt, const char *question, struct wf_buf
 // Discard what was typed before the next question can be read, because it answers something else.
 void wf_prompt_forget(struct wf_prompt *prompt);
 
+// Reads a line from the terminal without echo. Returns its length, or 0 after Ctrl-C or an error.
+size_t wf_prompt_hidden(FILE *in, FILE *out, const char *label, char *text, size_t size);
+
 #endif

@@ -3,44 +3,23 @@
 // everybody on a machine can read a command line.
 #include <openssl/crypto.h>
 #include <string.h>
-#include <termios.h>
-#include <unistd.h>
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
+#include "cli/core/prompt.h"
 #include "cli/core/request.h"
 #include "cli/core/text.h"
 #include "cli/paging/key_setup.h"
 #include "cli/paging/runs.h"
 #include "proto/fields.h"
 
-// Read a line without echo, and return its length. Ctrl-C ends the line and gives 0: as a signal it
-// would leave the terminal without echo.
-static size_t ask(struct wf_cli *cli, char *text, size_t size)
-{
-    struct termios before, hidden;
-    int fd = fileno(cli->in);
-    if (tcgetattr(fd, &before) != 0)
-        return 0;
-    hidden = before;
-    hidden.c_lflag &= ~(tcflag_t)(ECHO | ISIG);
-    hidden.c_cc[VEOL] = before.c_cc[VINTR];
-    if (tcsetattr(fd, TCSAFLUSH, &hidden) != 0)
-        return 0;
-    fputs("Secret (not shown): ", cli->err);
-    fflush(cli->err);
-    ssize_t n = read(fd, text, size);
-    tcsetattr(fd, TCSAFLUSH, &before);
-    fputc('\n', cli->err);
-    return n > 0 && (cc_t)text[n - 1] != before.c_cc[VINTR] ? (size_t)n : 0;
-}
-
 int wf_cli_read_secret(struct wf_cli *cli, ProtobufCMessage *request, const char *field,
                        struct wf_err *err)
 {
     char text[WF_SECRET_MAX + 4] = ""; // with CR, LF, a byte too many, and NUL
-    size_t n = cli->terminal_in ? ask(cli, text, sizeof text - 1)
-                                : fread(text, 1, sizeof text - 1, cli->in);
+    size_t n = cli->terminal_in
+                   ? wf_prompt_hidden(cli->in, cli->err, "Secret", text, sizeof text - 1)
+                   : fread(text, 1, sizeof text - 1, cli->in);
     int rc;
     while (n > 0 && (text[n - 1] == '\n' || text[n - 1] == '\r'))
         text[--n] = '\0';

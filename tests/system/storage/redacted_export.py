@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every verifier accepts and lists a redaction, and an export with any other change is rejected."""
 import json
+import os
 import pathlib
+import pty
 import struct
 import subprocess
 
@@ -30,6 +32,19 @@ def seq_of(text):
     return next(seq for seq, record in enumerate(export(), 1) if text.encode() in record)
 
 
+def redact_at_terminal(seq, text):
+    """Types the text at the prompt, and returns what the terminal echoed."""
+    keyboard, terminal = pty.openpty()
+    with subprocess.Popen([*cli.argv, "log", "redact", str(seq), "--text", "-", "--yes"], env=cli.env, stdin=terminal,
+                          stderr=subprocess.PIPE) as process:
+        check(process.stderr.read(14) == b"Text to redact", "no prompt")
+        os.write(keyboard, text + b"\n")
+        errors = process.stderr.read()
+    check(process.returncode == 0, errors.decode())
+    os.write(terminal, b"$ ")
+    return os.read(keyboard, 1000)
+
+
 def rejected(records, why):
     path.write_bytes(MAGIC + b"".join(records))
     code, _, err = cli("log", "verify", str(path))
@@ -41,7 +56,7 @@ with Cluster(1) as c:
     cli, node, path = Cli(c), c.nodes[0], pathlib.Path(c.home, "export")
     note("The password is hunter2hunter2")
     seq, original = seq_of("hunter2"), export()
-    cli.ok("log", "redact", str(seq), "--text", "hunter2hunter2", "--yes")
+    check(b"hunter2" not in redact_at_terminal(seq, b"hunter2hunter2"), "the terminal showed the secret")
 
     step("the CLI, the API and an independent verifier accept the redaction")
     records = export()
