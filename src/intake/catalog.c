@@ -439,7 +439,7 @@ const struct wf_integration wf_integrations[] = {
          "          subject: '{EVENT.NAME}'\n"
          "          message: '{EVENT.OPDATA}'\n",
      .mapping = {
-         .key = "{id}",
+         .key = "{id}/{host}|{id}", // each server counts from 1
          .summary = "{name} on {host}|{name}",
          .details = "{message}",
          .source = "{host}",

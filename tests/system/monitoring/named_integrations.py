@@ -198,13 +198,16 @@ def other_payloads():
 
 
 def false_recoveries():
-    step("neither the start of flapping nor another Uptime Kuma's monitor resolves an alert")
+    step("neither the start of flapping nor the same ID from another server resolves an alert")
     for kind, state, left in ("PROBLEM", "CRITICAL", 1), ("FLAPPINGSTART", "OK", 1), ("FLAPPINGSTOP", "OK", 0):
         send(f"{types['checkmk']['url']}/{secret}", {"type": kind, "state": state, "host": "db1", "check": "Disk"})
         check(len(open_alerts()) == left, f"{kind} did not leave {left} open")
     for name, status in ("Shop", 0), ("Wiki", 0), ("Wiki", 1):
         send(types["uptime-kuma"]["url"], {"heartbeat": {"status": status}, "monitor": {"id": 1, "name": name}})
     resolve_only("Shop is down")
+    for host, value in ("db1", "1"), ("db2", "1"), ("db2", "0"):
+        send(f"{types['zabbix']['url']}/{secret}", {"id": "17", "value": value, "name": "Disk full", "host": host})
+    resolve_only("Disk full on db1")
 
 
 def activity():
