@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Committed writes and linearizable reads, side by side with etcd: see README.md."""
 import argparse
+import itertools
 import os
 import statistics
 import subprocess
@@ -154,9 +155,10 @@ def main():
         bench.start()
     print("three nodes each, TLS, all connections at a %s; %d rounds of %g s" % (
         options.at, options.rounds, options.seconds))
+    orders = list(itertools.permutations(benches))  # a system's background work slows the next one down
     for i in range(options.rounds):
         for kind, outstanding in KINDS:
-            for bench in benches if i % 2 == 0 else benches[::-1]:
+            for bench in orders[i % len(orders)]:
                 bench.measure(kind, outstanding)
             a, b = (bench.results[kind, outstanding][-1].rate for bench in (theirs, ours))
             print("round %d of %d, %9s, %3d outstanding: etcd %8.0f/s, watchfire %8.0f/s" % (
