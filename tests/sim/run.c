@@ -277,7 +277,15 @@ static void make_records(struct sim *s)
     s->tainted_at = calloc(SIM_INDEX_MAX, sizeof *s->tainted_at);
     if (!s->digest_at || !s->tainted_at || !s->leader_of)
         abort();
-    sqlite3_randomness(0, NULL); // SQLite draws from ours again, from the beginning
+}
+
+// Seeds SQLite's generator from ours now. Its first use depends on what the process has cached.
+static void seed_sqlite(void)
+{
+    char unused;
+
+    sqlite3_randomness(0, NULL);
+    sqlite3_randomness(1, &unused);
 }
 
 int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
@@ -290,6 +298,7 @@ int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
     }
     make_records(s);
     draw_profile(s);
+    seed_sqlite();
     if (opts->gasp)
         sim_dark_start(s);
     if (opts->misled)
