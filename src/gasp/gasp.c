@@ -471,6 +471,7 @@ Wf__SpoolCommand *wf_gasp_offer(struct wf_gasp *g, struct wf_gasp_way *way)
     g->handing |= !way->own && !way->shares;
     Wf__SpoolCommand *c = wf_backlog_part(&g->backlog, &g->arena, way->shares, &way->offered);
     c->now_ms = g->now;
+    c->after_outage = way->own && !ago(g, g->outage_at, ELECTION);
     c->more |= g->copy && !wf_sender_idle(g->copy->sender);
     c->more |= !ago(g, g->more_at, SEARCH); // it may have only the beginning of another's spool
     return c;
@@ -524,11 +525,12 @@ static const char *cause(const struct wf_gasp *g, const struct wf_gasp_moment *m
 
 void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now)
 {
-    wf_unix_ms *all[] = {
-        &g->quorum_at,  &g->moved_at,          &g->well_at,           &g->unwell_at,
-        &g->calm_at,    &g->helped_at,         &g->copied_at,         &g->distress_at,
-        &g->alone.from, &g->alone.news,        &g->more_at,           &g->disputed_at,
-        &g->on_time_at, &g->loss.suspected_at, &g->loss.confirmed_at, &g->loss.reported_at};
+    wf_unix_ms *all[] = {&g->quorum_at,        &g->moved_at,          &g->well_at,
+                         &g->unwell_at,        &g->calm_at,           &g->helped_at,
+                         &g->copied_at,        &g->distress_at,       &g->alone.from,
+                         &g->alone.news,       &g->more_at,           &g->disputed_at,
+                         &g->on_time_at,       &g->loss.suspected_at, &g->loss.confirmed_at,
+                         &g->loss.reported_at, &g->outage_at};
     for (size_t i = 0; now < g->now && i < sizeof all / sizeof *all; i++)
         *all[i] -= g->now - now;
     // The machine may have been suspended, and has dated what it took since by the old time.
@@ -553,6 +555,8 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
         g->moved_at = g->now;
     if ((g->quorum = m->quorum))
         g->quorum_at = g->now;
+    else if (ago(g, g->quorum_at, ELECTION))
+        g->outage_at = g->now;
     g->had_quorum |= g->quorum;
     g->well = g->quorum && !stands_still(g, SEARCH);
     *(g->well ? &g->well_at : &g->unwell_at) = g->now;

@@ -29,7 +29,7 @@ struct wf_gasp {
     size_t appended; // bytes of them since it was cleared
     // When it was last so.
     wf_unix_ms quorum_at, moved_at, well_at, unwell_at, calm_at, helped_at, copied_at, distress_at;
-    wf_unix_ms more_at, disputed_at, on_time_at;
+    wf_unix_ms more_at, disputed_at, on_time_at, outage_at;
     bool disputed; // the owners have yet to hear that the copy leaves an alert out
     atomic_bool well, holds, diverts, stranded, pages;
     struct wf_gasp_metrics metric;

@@ -49,6 +49,23 @@ static void the_second_survivor_pages_if_the_first_cannot(void **state)
     gasped(8, SYD, "sam");
 }
 
+static void a_failed_page_does_not_cancel_a_simultaneous_delivered_one(void **state)
+{
+    (void)state;
+    nodes[FRA].dead = nodes[SYD].mute = true;
+    for (int node = IAD; node <= SYD; node++) {
+        nodes[node].cut = true;
+        nodes[node].survivors = 1;
+        fire_at(node, "a");
+    }
+    run(9);
+    gasped(5, IAD, "sam");
+    heal();
+    run(95);
+    assert_true(recorded("was not reached") > 0);
+    got("nothing");
+}
+
 static void a_brief_suspicion_pages_nobody(void **state)
 {
     (void)state;
@@ -158,6 +175,42 @@ static void the_majority_labels_what_a_partitioned_node_may_have_sent(void **sta
     assert_string_equal(got("10 sam NTFY ALT-1")->way, "fra push repeat");
 }
 
+static void an_alert_spooled_just_before_the_heal_is_labelled(void **state)
+{
+    (void)state;
+    nodes[SYD].cut = true;
+    nodes[SYD].survivors = 1;
+    fire_at(SYD, "a");
+    run(7);
+    gasped(5, SYD, "sam");
+    fire_at(FRA, "a");
+    heal();
+    nodes[SYD].quorum = false;
+    run(12);
+    assert_string_equal(got("8 sam NTFY ALT-1")->way, "fra push repeat");
+}
+
+static void an_alert_spooled_during_an_election_is_not_labelled(void **state)
+{
+    (void)state;
+    run(1);
+    fire_at(FRA, "a");
+    heal();
+    run(12);
+    assert_string_equal(got("2 sam NTFY ALT-1")->way, "fra push");
+}
+
+// With a bare majority and one bad link, too few members agree to call the node down.
+static void a_node_that_stays_suspect_also_causes_the_label(void **state)
+{
+    (void)state;
+    ok(NULL, "liveness", "'members':[{'name':'syd','health':'MEMBER_HEALTH_SUSPECT'}]");
+    until(10);
+    ok(NULL, "liveness", "'members':[{'name':'syd','health':'MEMBER_HEALTH_DOWN'}]");
+    fire("a");
+    assert_string_equal(got("10 sam NTFY ALT-1")->way, "fra push repeat");
+}
+
 static void an_alert_that_waited_for_a_paused_leader_is_labelled(void **state)
 {
     (void)state;
@@ -173,6 +226,7 @@ int main(void)
         CASE(alerts_page_early_and_owners_after_30_seconds),
         CASE(two_survivors_page_once),
         CASE(the_second_survivor_pages_if_the_first_cannot),
+        CASE(a_failed_page_does_not_cancel_a_simultaneous_delivered_one),
         CASE(a_brief_suspicion_pages_nobody),
         CASE(a_member_with_a_quorum_overrules_gossip),
         CASE(a_hanging_provider_costs_two_seconds_and_steps_keep_their_order),
@@ -183,6 +237,9 @@ int main(void)
         CASE_SCHEMA_2(schema_2_adds_no_label),
         CASE(an_alert_that_waited_for_a_paused_leader_is_labelled),
         CASE(the_majority_labels_what_a_partitioned_node_may_have_sent),
+        CASE(an_alert_spooled_just_before_the_heal_is_labelled),
+        CASE(an_alert_spooled_during_an_election_is_not_labelled),
+        CASE(a_node_that_stays_suspect_also_causes_the_label),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

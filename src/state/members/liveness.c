@@ -277,6 +277,11 @@ static void note_spare(struct wf_op *op, const Wf__MemberVerdict *v)
     follow_troubles(op, &is, &was);
 }
 
+static bool is_unreachable(const Wf__MemberVerdict *v)
+{
+    return v->health == DOWN || v->health == WF__MEMBER_HEALTH__SUSPECT;
+}
+
 void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
 {
     struct wf_db *db = &op->s->db;
@@ -301,9 +306,9 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
         m->was = wf_liveness_of(op->s, v->name);
         m->region = region_of(op, v->name);
         m->was_lost = is_lost(op, m->region);
-        if (v->health != m->was.health && wf_has_schema(op, WF_SCHEMA_3)) // see spool/covers.h
-            wf_mark_set(db, WF_MARK_MEMBER, v->name, "down_at",
-                        v->health == WF__MEMBER_HEALTH__DOWN ? op->time : 0);
+        // See spool/covers.h.
+        if (is_unreachable(v) != is_unreachable(&m->was) && wf_has_schema(op, WF_SCHEMA_3))
+            wf_mark_set(db, WF_MARK_MEMBER, v->name, "down_at", is_unreachable(v) ? op->time : 0);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "health", v->health == UP ? 0 : v->health);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "skew", v->skew_ms);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "digest", v->digest_differs);

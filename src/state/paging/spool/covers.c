@@ -17,7 +17,7 @@
 enum {
     SOONEST_MS = WF_GASP_MS / 10, // no node pages by itself what is less late
     STEPS_MAX = 8,                // that an alert takes at once to come to where a page was
-    // After a member's "down" verdict: when it can first page, and when sources have failed over.
+    // After a member is found unreachable: when it can first page, and when sources have failed over.
     PARTITION_FROM_MS = 2000,
     PARTITION_UNTIL_MS = 60000,
 };
@@ -168,6 +168,10 @@ static void uncover(struct wf_op *op, const Wf__Page *p, const Wf__Contact *c, i
     struct wf_db *db = &op->s->db;
     struct wf_alert a;
 
+    // If this page never arrived, the cover is that of another node's page from the same millisecond.
+    if (wf_has_schema(op, WF_SCHEMA_3) &&
+        !wf_db_int(db, 0, "SELECT kind FROM pages WHERE id = ?", "i", (int64_t)p->number))
+        return;
     wf_db_run(db, "DELETE FROM covers WHERE alert = ? AND contact = ? AND at = ?", "iii", alert,
               (int64_t)p->contact, made);
     if (sqlite3_changes(db->conn) > 0 && wf_alert_load(op, alert, &a) &&

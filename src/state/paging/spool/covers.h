@@ -7,7 +7,7 @@
 //   WF_MERGE_WAIT_MS, and WF_MERGE_MS at most. New ones do not.
 // - A spool may never come. And a node that is still cut off may have had an alert sooner, and be
 //   steps ahead. So what is wanted before WF_MERGE_MS have passed says that it may be a repeat.
-// - A member that has just gone down may be partitioned, and page for an alert before its source
+// - A member that is newly down or suspect may be partitioned, and page for an alert before its source
 //   retries at the majority. Pages of the following minute carry the label too.
 #ifndef WF_STATE_COVERS_H
 #define WF_STATE_COVERS_H

@@ -571,6 +571,8 @@ void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c)
               "ii", (int64_t)(op->time - WF_SPOOL_KEPT_MS), (int64_t)(2 * cost));
     if (c->more)
         wf_covers_expect(op->s);
+    if (c->after_outage && wf_has_schema(op, WF_SCHEMA_3))
+        wf_covers_before_finding(op);
     for (size_t i = 0; i < c->n_items; i++) {
         wf_arena_back(op->arena, mark);
         last = merge(op, *c->items[i]);
