@@ -24,7 +24,7 @@ enum { PROMISE_S = 60, LOOK_MS = 250, TRIPS = 2048, OWNER = PEOPLE, REGIONS = 5 
 struct message {
     struct wf_trip trip; // first
     int person;          // -1: it is not of this night
-    bool marked;
+    bool marked, clock_behind;
     char alert[24];
     uint64_t at;
 };
@@ -40,6 +40,7 @@ struct alert {
     struct server *by;
     unsigned wait_s, opened;
     bool answered, acknowledged; // says a node; says the record
+    struct server *again_by;     // another node accepted it after the first one could have paged
     // The source's answer.
     Wf__IntakeAction action; // 0: there is none
     uint64_t acts;           // when it is sent; 0: it has been
@@ -52,6 +53,7 @@ struct sim_dark {
     uint64_t dusk, dawn;          // 0: not yet
     uint64_t unable[SERVERS_MAX]; // when it last could not page
     bool three, offline[SERVERS_MAX];
+    bool migrated; // before schema 3, an answer that overtakes its alert is lost
     unsigned n;
     struct message messages[TRIPS];
 };
@@ -87,6 +89,7 @@ struct wf_trip *sim_dark_trip(struct life *l, const char *body)
     m->person = strcmp(kind, person_of(user) == OWNER ? "cluster" : "alert") ? -1 : person_of(user);
     snprintf(mark, sizeof mark, "[no quorum, region r%u]", sim_region_of(l->sim, l->server->at));
     m->marked = strstr(title, mark) != NULL;
+    m->clock_behind = m->marked && sim_lifeboat_is_behind(l);
     snprintf(m->alert, sizeof m->alert, "%s", id);
     strcpy(m->trip.node, l->server->name);
     sim_trace(l->sim, "%s PAGES %s: %s", l->server->name, user, title);
@@ -102,6 +105,13 @@ static void check_repeat(struct sim *s, const struct message *m, const struct me
     s->repeats++;
     if (!m->trip.labelled)
         sim_fail(s, "%s repeats a page to p%d, and does not say so", m->trip.node, m->person);
+    // A page does not cover a later firing whose spool is merged first (docs/internals/spool.md).
+    const struct server *again =
+        m->person < OWNER ? s->dark->alerts[m->person / STEPS].again_by : NULL;
+    if (again && again != first->trip.from->server)
+        return;
+    if (first->clock_behind) // nor one that it seems to precede
+        return;
     if (dawn && !m->marked && s->now > dawn + SEC(1) && first->at + SEC(1) < dawn &&
         !first->trip.from->dead)
         sim_fail(s, "p%d is paged again after the heal", m->person);
@@ -158,6 +168,8 @@ static void on_accepted(struct life *l, void *alert)
     struct alert *a = alert;
 
     sim_trace(l->sim, "%s ACCEPTS s%d", l->server->name, (int)(a - l->sim->dark->alerts));
+    if (l->gossip && a->by && a->by != l->server && l->sim->now > a->accepted + SEC(2))
+        a->again_by = l->server;
     if (a->by)
         return;
     a->by = l->server;
@@ -367,7 +379,7 @@ static void check_record(struct sim *s)
             sim_fail(s, "s%u has %u alerts on the record", i, a->opened);
         if (a->answered && !a->acknowledged)
             sim_fail(s, "the ack of s%u is lost", i);
-        if (a->accepted_action &&
+        if (s->dark->migrated && a->accepted_action &&
             !(a->action == WF__INTAKE_ACTION__RESOLVE ? a->resolved : a->acknowledged))
             sim_fail(s, "the source's answer to s%u was accepted, and does not count", i);
     }
@@ -393,6 +405,7 @@ void sim_dark_try(struct sim *s)
     settle(s);
     if (s->failure[0])
         return;
+    d->migrated = sim_state_schema(sim_leader(s)) >= WF_SCHEMA_3;
     set_up(s, sim_leader(s));
     for (struct alert *a = d->alerts; a < d->alerts + ALERTS; a++) {
         a->fires[0] = s->now + sim_random(s, 0, a < d->alerts + 2 ? SEC(4) : MS(ms));

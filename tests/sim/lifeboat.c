@@ -258,6 +258,14 @@ static void beat(struct sim *s, struct event *e)
         offer(l, &s->servers[i]);
 }
 
+bool sim_lifeboat_is_behind(const struct life *l)
+{
+    for (const struct server *v = l->sim->servers; v < l->sim->servers + l->sim->n_servers; v++)
+        if (afloat(v->life) && v->life->lifeboat->time_base > l->lifeboat->time_base + 2000)
+            return true;
+    return false;
+}
+
 bool sim_lifeboat_calm(const struct life *l)
 {
     return afloat(l) && !wf_gasp_troubled(l->lifeboat->gasp) && !wf_gasp_pages(l->lifeboat->gasp);
