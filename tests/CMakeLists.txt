@@ -113,7 +113,7 @@ target_link_options(test_replication_node_memory PRIVATE
   -Wl,--wrap=malloc -Wl,--wrap=calloc -Wl,--wrap=realloc)
 target_link_options(test_replication_guard PRIVATE -Wl,--wrap=malloc)
 target_link_options(test_replication_guard_feed PRIVATE -Wl,--wrap=malloc)
-target_link_options(test_api_draft PRIVATE -Wl,--wrap=wf_word_is)
+target_link_options(test_site_draft PRIVATE -Wl,--wrap=wf_word_is)
 
 # Completion in the shells it is for; tests/cli/test_run.c has bash.
 add_test(NAME cli.completion COMMAND /usr/bin/python3

@@ -8,15 +8,15 @@
 #include <openssl/x509v3.h>
 #include <string.h>
 
+#include "base/text/base64.h"
+
 #define ACME_IDENTIFIER_OID "1.3.6.1.5.5.7.1.31"
 
 enum { FIELD_SIZE = 32, DAY_SECONDS = 86400 };
 
 static char *base64url(const uint8_t *data, size_t len)
 {
-    char *text = g_base64_encode(data, len);
-    text[strcspn(text, "=")] = '\0';
-    return g_strdelimit(g_strdelimit(text, "+", '-'), "/", '_');
+    return wf_base64_url(data, len, g_malloc((4 * len + 2) / 3 + 1));
 }
 
 static EVP_PKEY *generate(void)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "pager/matcher_syntax.h"
+#include "pager/match/matcher_syntax.h"
 #include "pager/normalize.h"
 #include "pager/probe_request.h"
 #include "proto/fields.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/matcher.h"
+#include "pager/match/matcher.h"
 
 enum { SHOWN_MAX = 80, NESTING_MAX = 16, COMPARISONS_MAX = 128, GROUPS = 8 };
 

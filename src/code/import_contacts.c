@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/contact.h"
+#include "pager/delivery/contact.h"
 
 enum { DAY_S = 86400 };
 

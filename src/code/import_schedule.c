@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "code/importer.h"
-#include "pager/plan.h"
-#include "pager/rota.h"
+#include "pager/time/plan.h"
+#include "pager/time/rota.h"
 #include "proto/time.h"
 
 static const int64_t MINUTE = 60000, HOUR = 3600000, DAY = 24 * 3600000;

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "code/import_contacts.h"
-#include "pager/zone.h"
+#include "pager/time/zone.h"
 
 enum { DAY_S = 86400 };
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "code/import_routes.h"
-#include "pager/zone.h"
+#include "pager/time/zone.h"
 
 enum { MINUTE_MS = 60000, WEEK_S = 7 * 86400, SETS_MAX = 64 };
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "pager/way.h"
+#include "pager/delivery/way.h"
 #include "proto/validate.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/spool/spooled.h"

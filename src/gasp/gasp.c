@@ -7,7 +7,7 @@
 
 #include "base/telemetry/log.h"
 #include "gasp/gasp_internal.h"
-#include "pager/way.h"
+#include "pager/delivery/way.h"
 #include "state/core/rows.h"
 #include "state/paging/spool/spooled.h"
 

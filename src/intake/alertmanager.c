@@ -6,10 +6,10 @@
 
 #include "http/url.h"
 #include "intake/reading.h"
-#include "pager/matcher.h"
-#include "pager/matcher_syntax.h"
-#include "pager/pattern.h"
-#include "pager/signal.h"
+#include "pager/match/matcher.h"
+#include "pager/match/matcher_syntax.h"
+#include "pager/match/pattern.h"
+#include "pager/match/signal.h"
 #include "proto/arena.h"
 #include "proto/time.h"
 

@@ -43,7 +43,7 @@ struct wf_intake {
     int (*fetch)(void *ctx, const char *url, struct wf_bytes *body);
     void *ctx;
 
-    // What it says. Signals fit the limits (pager/signal.h).
+    // What it says. Signals fit the limits (pager/match/signal.h).
     Wf__IntakeItem **items;
     size_t n_items;
     bool repeats;    // the sender says all of it again and again

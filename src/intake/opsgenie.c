@@ -7,7 +7,7 @@
 #include "base/text/utf8.h"
 #include "intake/opsgenie/request.h"
 #include "intake/reading.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 
 static void add_responder(struct wf_intake *in, Wf__Signal *s, const json_t *who)
 {

@@ -9,7 +9,7 @@
 #include "base/text/base64.h"
 #include "base/text/utf8.h"
 #include "intake/body.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "rpc/json.h"
 #include "rpc/json_tree.h"
 

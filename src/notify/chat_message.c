@@ -4,7 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 
 static const char everybody[] = "@all: ";
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "notify/provider_internal.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 
 enum { TEXT_MAX = 300, SECRET_PART_MIN = 8 };
 

@@ -3,7 +3,7 @@
 
 #include "notify/provider_internal.h"
 #include "pager/bulletin.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 
 static const char *link_to(const struct wf_letter *l, const char *what)
 {

@@ -5,7 +5,7 @@
 #include "base/assert.h"
 #include "base/text/utf8.h"
 #include "notify/provider_internal.h"
-#include "pager/channel.h"
+#include "pager/delivery/channel.h"
 
 static const char plain[] = WF_ID_CHARACTERS;
 

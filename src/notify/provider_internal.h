@@ -6,7 +6,7 @@
 #include <jansson.h>
 
 #include "notify/provider.h"
-#include "pager/channel_table.h"
+#include "pager/delivery/channel_table.h"
 
 #define WF_CARRIER_(value, driver, ...) extern const struct wf_carrier wf_carrier_##driver;
 WF_CHANNELS(WF_CARRIER_)

@@ -10,8 +10,8 @@
 #include "notify/newsletter.h"
 #include "notify/reports.h"
 #include "notify/twilio.h"
-#include "pager/channel.h"
-#include "pager/way.h"
+#include "pager/delivery/channel.h"
+#include "pager/delivery/way.h"
 #include "state/paging.h"
 
 enum {

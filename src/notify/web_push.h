@@ -8,7 +8,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/hash.h"
-#include "pager/contact.h"
+#include "pager/delivery/contact.h"
 
 enum {
     WF_PUSH_PRIVATE_SIZE = 32,

@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "pager/zone.h"
+#include "pager/time/zone.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/vital.pb-c.h"
 #include "base/limits.h"

@@ -7,7 +7,7 @@
 #include "base/buf.h"
 #include "base/limits/outbound.h"
 #include "base/memory.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/arena.h"
 #include "proto/names.h"
 #include "proto/time.h"

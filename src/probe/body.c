@@ -11,7 +11,7 @@
 
 #include "base/limits.h"
 #include "base/text/utf8.h"
-#include "pager/pattern.h"
+#include "pager/match/pattern.h"
 #include "probe/answer.h"
 #include "probe/charset.h"
 

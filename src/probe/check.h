@@ -38,7 +38,7 @@ struct wf_check_spec {
 
     const char *send;    // HTTP: the body. TCP: what is sent first.
     const char *expect;  // HTTP, TCP: a part of the answer. DNS: one of the records.
-    const char *pattern; // HTTP: matches a part of the body (pager/pattern.h)
+    const char *pattern; // HTTP: matches a part of the body (pager/match/pattern.h)
 
     const char *method;         // HTTP; otherwise GET, or POST with a body
     const char *const *headers; // HTTP and GRPC: "Name: value"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/result.h"
-#include "pager/pattern.h"
+#include "pager/match/pattern.h"
 #include "probe/check_internal.h"
 #include "proto/wire.h"
 #include "probe/json_check.h"

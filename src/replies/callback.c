@@ -10,8 +10,8 @@
 #include "base/limits.h"
 #include "base/text/words.h"
 #include "http/url.h"
-#include "pager/reply.h"
-#include "pager/twilio_status.h"
+#include "pager/delivery/reply.h"
+#include "pager/delivery/twilio_status.h"
 
 static int by_name(const void *a, const void *b)
 {

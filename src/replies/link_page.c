@@ -8,7 +8,7 @@
 #include "base/limits.h"
 #include "base/text/markup.h"
 #include "base/text/words.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/time.h"
 
 // Bytes of HTML that each part may take. Together they stay below WF_LINK_PAGE_MAX.

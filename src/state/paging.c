@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/text/utf8.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/users.h"

@@ -5,7 +5,7 @@
 #define WF_STATE_PAGING_H
 
 #include "pager/beside.h"
-#include "pager/ical.h"
+#include "pager/time/ical.h"
 #include "proto/arena.h"
 #include "state/state.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Opens the private copy of the state on which a node pages without a quorum (state/paging/spool/alone.h).
-#include "pager/throttle.h"
+#include "pager/delivery/throttle.h"
 #include "state/core/due.h"
 #include "state/core/reader.h"
 #include "state/core/schema.h"

@@ -6,8 +6,8 @@
 
 #include "base/assert.h"
 #include "intake/alertmanager.h"
-#include "pager/matcher.h"
-#include "pager/pattern.h"
+#include "pager/match/matcher.h"
+#include "pager/match/pattern.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

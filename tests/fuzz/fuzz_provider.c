@@ -8,8 +8,8 @@
 #include "base/text/utf8.h"
 #include "notify/access_tokens.h"
 #include "notify/key.h"
-#include "pager/channel.h"
-#include "pager/mail_address.h"
+#include "pager/delivery/channel.h"
+#include "pager/delivery/mail_address.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -9,8 +9,8 @@
 #include "base/text/utf8.h"
 #include "base/text/value.h"
 #include "base/text/weekly.h"
-#include "pager/contact.h"
-#include "pager/zone.h"
+#include "pager/delivery/contact.h"
+#include "pager/time/zone.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

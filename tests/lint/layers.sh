@@ -33,6 +33,12 @@ grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' --include='*.[
     exit bad
   }' "$root/tests/lint/layers.txt" -
 
+# Background jobs reach api/core only through the table that the daemon passes in.
+if grep -rn '#include "api/jobs/' api --exclude-dir=jobs; then
+  echo "only src/daemon may include api/jobs: add the job to src/api/jobs/table.c"
+  exit 1
+fi
+
 # A part of a node sees the members of its own struct only (decision 0044); all may ask for the time.
 cd replication/node
 parts='cluster_clock|read_index|propose|images|membership|peers'

@@ -4,9 +4,9 @@
 
 #include "check.h"
 #include "notify/provider.h"
-#include "pager/channel.h"
-#include "pager/provider_forms.h"
-#include "pager/throttle.h"
+#include "pager/delivery/channel.h"
+#include "pager/delivery/provider_forms.h"
+#include "pager/delivery/throttle.h"
 
 static unsigned count_words(const char *s)
 {

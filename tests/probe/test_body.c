@@ -5,7 +5,7 @@
 
 #include "base/limits.h"
 #include "check.h"
-#include "pager/pattern.h"
+#include "pager/match/pattern.h"
 #include "probe/body.h"
 #include "probe/charset.h"
 

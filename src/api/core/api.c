@@ -17,12 +17,9 @@
 #include "api/core/visit.h"
 #include "api/core/write.h"
 #include "api/http/intake.h"
-#include "api/services/clocks.h"
-#include "api/services/mailing.h"
 #include "api/services/rules.h"
 #include "api/services/schedule.h"
 #include "api/services/search.h"
-#include "api/services/telegram_poller.h"
 #include "api/services/watch.h"
 #include "base/assert.h"
 #include "base/hash.h"
@@ -421,13 +418,11 @@ static void on_second(uv_timer_t *t)
     struct wf_api *api = t->data;
     wf_ratelimit_reset(&api->looks);
     wf_visits_tick(api);
-    wf_mailing_tick(api);
-    wf_telegram_poller_tick(api);
     wf_refusals_flush(api);
     wf_intakes_tick(api);
     wf_watches_tick(api);
-    wf_plans_extend(api);
-    wf_clocks_renew(api);
+    for (const struct wf_api_job *job = api->o.jobs; job->tick; job++)
+        job->tick(api);
     if (api->scratch.cap > SCRATCH_KEEP)
         wf_buf_free(&api->scratch);
 }
@@ -578,7 +573,9 @@ void wf_api_drain(struct wf_api *api)
     api->draining = true;
     wf_watches_end(api);
     wf_searches_interrupt_index(api->searches);
-    wf_mailing_end(api);
+    for (const struct wf_api_job *job = api->o.jobs; job->tick; job++)
+        if (job->stop)
+            job->stop(api);
 }
 
 bool wf_api_idle(const struct wf_api *api)

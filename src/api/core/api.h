@@ -20,6 +20,12 @@ struct wf_api;
 struct wf_enrollment;
 struct wf_revoked;
 
+// Background work on the worker's loop.
+struct wf_api_job {
+    void (*tick)(struct wf_api *api); // called once a second
+    void (*stop)(struct wf_api *api); // called when the node shuts down; may be NULL
+};
+
 // All pointers must outlive the api.
 struct wf_api_options {
     uv_loop_t *loop;
@@ -48,6 +54,7 @@ struct wf_api_options {
     const char *programs;                // the directory of exec providers, or NULL
     bool polls;                          // fetches Telegram updates; one API worker of a node does
     const struct wf_enrollment *enrollment; // for joins and renewals; may be NULL
+    const struct wf_api_job *jobs;          // ends with a job whose tick is NULL
 };
 
 int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct wf_err *err);

@@ -5,7 +5,7 @@
 #include "api/core/visit.h"
 #include "base/telemetry/log.h"
 #include "gasp/backlog.h"
-#include "pager/reply.h"
+#include "pager/delivery/reply.h"
 #include "proto/fields.h"
 #include "state/core/page.h"
 #include "state/paging/alerts/alerts.h"

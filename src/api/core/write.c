@@ -15,7 +15,7 @@
 #include "base/hash.h"
 #include "base/text/utf8.h"
 #include "http/usual.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/downgrade.h"
 #include "proto/fields.h"
 #include "proto/names.h"

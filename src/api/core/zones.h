@@ -7,7 +7,7 @@
 #define WF_API_ZONES_H
 
 #include "base/result.h"
-#include "pager/zone.h"
+#include "pager/time/zone.h"
 
 enum { WF_ZONES_VERSION_SIZE = 16 };
 

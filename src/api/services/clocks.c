@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/services/clocks.h"
 
-#include <stdio.h>
-
-#include "pager/plan.h"
+#include "pager/time/plan.h"
 #include "proto/fields.h"
-#include "state/paging.h"
 
 static const wf_unix_ms DAY = 24 * 3600000;
-enum { DAYS_BEFORE = 7, DAYS_AHEAD = 5 * 366, PAUSE_S = 600 };
+enum { DAYS_BEFORE = 7, DAYS_AHEAD = 5 * 366 };
 
-static Wf__ZoneClock *read_clock(const char *name, wf_unix_ms now, struct wf_zone_clock *c)
+Wf__ZoneClock *wf_clock_read(const char *name, wf_unix_ms now, struct wf_zone_clock *c)
 {
     struct wf_zone zone;
     struct wf_err err;
@@ -38,28 +35,5 @@ Wf__ZoneClock *wf_clock_for(struct wf_api *api, const ProtobufCMessage *request,
     thing = thing ? thing : wf_field_message(request, "service");
     thing = thing ? thing : wf_field_message(request, "route");
     thing = thing ? thing : wf_field_message(request, "schedule");
-    return thing ? read_clock(wf_field_text(thing, "time_zone"), wf_api_time(api), c) : NULL;
-}
-
-void wf_clocks_renew(struct wf_api *api)
-{
-    struct wf_planning *w = &api->clocks;
-    struct wf_zone_clock c;
-    struct wf_command command;
-    struct wf_view view;
-    struct wf_err err;
-    wf_board_view(api->o.port->board, &view);
-    if (!view.leading || wf_api_now(api) < w->not_before)
-        return;
-    const char *name =
-        wf_zones_version(c.version, &err) == WF_OK
-            ? wf_state_clock_wanted(api->reader, w->last, c.version, wf_api_time(api))
-            : NULL;
-    snprintf(w->last, sizeof w->last, "%s", name ? name : "");
-    if (!name) {
-        w->not_before = wf_api_now(api) + PAUSE_S * 1000000000ull;
-    } else if (read_clock(name, wf_api_time(api), &c)) {
-        wf_command_by_node(&command, api->o.node, "", WF__COMMAND__REQUEST_RENEW_CLOCK, &c.m);
-        (void)wf_port_ask(api->o.port, wf_ask_command(&command, wf_ask_free, NULL));
-    }
+    return thing ? wf_clock_read(wf_field_text(thing, "time_zone"), wf_api_time(api), c) : NULL;
 }

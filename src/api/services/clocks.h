@@ -20,7 +20,7 @@ struct wf_zone_clock {
 Wf__ZoneClock *wf_clock_for(struct wf_api *api, const ProtobufCMessage *request,
                             struct wf_zone_clock *c);
 
-// Renews one clock that wants it, if there is one. Call each second.
-void wf_clocks_renew(struct wf_api *api);
+// Returns the clock of the time zone with that name, or NULL if this node does not know the zone.
+Wf__ZoneClock *wf_clock_read(const char *name, wf_unix_ms now, struct wf_zone_clock *c);
 
 #endif

@@ -6,7 +6,7 @@
 #include "api/core/context.h"
 #include "api/services/rules.h"
 #include "intake/catalog.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/arena.h"
 #include "state/core/page.h"
 

@@ -12,8 +12,8 @@
 #include "api/services/rules.h"
 #include "base/assert.h"
 #include "base/telemetry/log.h"
-#include "pager/plan.h"
-#include "pager/rota.h"
+#include "pager/time/plan.h"
+#include "pager/time/rota.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 
@@ -293,7 +293,7 @@ static void on_extended(struct wf_ask *ask)
     wf_ask_free(ask); // what was refused is wanted still
 }
 
-static void extend(struct wf_api *api, const Wf__Schedule *s, const Wf__SchedulePlan *old)
+void wf_plan_extend(struct wf_api *api, const Wf__Schedule *s, const Wf__SchedulePlan *old)
 {
     Wf__ExtendScheduleCommand c = WF__EXTEND_SCHEDULE_COMMAND__INIT;
     wf_unix_ms now = wf_api_time(api), from = (wf_unix_ms)old->ends * WF_MINUTE_MS;
@@ -324,25 +324,6 @@ static void extend(struct wf_api *api, const Wf__Schedule *s, const Wf__Schedule
                        WF__COMMAND__REQUEST_EXTEND_SCHEDULE, &c);
     (void)wf_port_ask(api->o.port, wf_ask_command(&command, on_extended, NULL));
     planned_free(&p);
-}
-
-void wf_plans_extend(struct wf_api *api)
-{
-    enum { PAUSE_S = 600 }; // before what was refused is tried again
-    struct wf_planning *w = api->planning;
-    const Wf__Schedule *s;
-    const Wf__SchedulePlan *old;
-    struct wf_view view;
-    wf_board_view(api->o.port->board, &view);
-    if (!view.leading || wf_api_now(api) < w->not_before)
-        return;
-    if (!wf_state_plan_wanted(api->reader, w->last, &s, &old)) {
-        *w->last = '\0';
-        w->not_before = wf_api_now(api) + PAUSE_S * 1000000000ull;
-        return;
-    }
-    snprintf(w->last, sizeof w->last, "%s", s->name);
-    extend(api, s, old);
 }
 
 // --- reads ---------------------------------------------------------------------------------------

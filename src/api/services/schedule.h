@@ -22,7 +22,7 @@ struct wf_planning {
 int wf_plan_change(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms now,
                    struct wf_arena *a, Wf__SchedulePlan **out, struct wf_err *err);
 
-// Extends one schedule that wants it, if there is one. Call each second.
-void wf_plans_extend(struct wf_api *api);
+// Proposes the shifts that follow the schedule's stored plan.
+void wf_plan_extend(struct wf_api *api, const Wf__Schedule *s, const Wf__SchedulePlan *old);
 
 #endif

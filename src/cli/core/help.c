@@ -11,7 +11,7 @@
 #include "cli/core/runs.h"
 #include "cli/core/topics.h"
 #include "cli/core/wrap.h"
-#include "pager/channel.h"
+#include "pager/delivery/channel.h"
 #include "proto/names.h"
 
 enum { NAME_WIDTH = 26, LINE_WIDTH = 80, NAMES_MAX = 4096 };

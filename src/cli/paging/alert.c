@@ -9,7 +9,7 @@
 #include "cli/paging/alert.h"
 #include "cli/paging/runs.h"
 #include "cli/paging/triage.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"

@@ -2,7 +2,7 @@
 #include "cli/paging/matchers.h"
 
 #include "cli/core/cli.h"
-#include "pager/matcher_syntax.h"
+#include "pager/match/matcher_syntax.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
 #include "watchfire/v1/alert.pb-c.h"

@@ -6,7 +6,7 @@
 #include "base/limits.h"
 #include "cli/core/request.h"
 #include "cli/paging/triage.h"
-#include "pager/matcher.h"
+#include "pager/match/matcher.h"
 #include "proto/arena.h"
 #include "watchfire/v1/silence.pb-c.h"
 

@@ -19,7 +19,7 @@
 #include "base/text/name.h"
 #include "base/text/value.h"
 #include "base/text/yaml_error.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 
 enum { FILE_MAX = 1024 * 1024, TEXT_MAX = 4096 };
 

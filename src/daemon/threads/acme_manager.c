@@ -8,7 +8,7 @@
 #include "acme/https.h"
 #include "base/memory.h"
 #include "base/telemetry/log.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/arena.h"
 #include "state/members/acme.h"
 

@@ -7,6 +7,7 @@
 #include <sys/param.h>
 
 #include "api/core/api.h"
+#include "api/jobs/table.h"
 #include "base/assert.h"
 #include "base/telemetry/log.h"
 #include "daemon/consensus/raft_link.h"
@@ -411,6 +412,7 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .programs = f->o.config->pager.programs,
                                .polls = f->o.first,
                                .enrollment = f->o.enrollment,
+                               .jobs = wf_api_jobs,
                                .backups = f->o.backups};
     return wf_api_open(&f->api, &o, err);
 }

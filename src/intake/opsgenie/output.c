@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "intake/reading.h"
-#include "pager/labels.h"
-#include "pager/signal.h"
+#include "pager/match/labels.h"
+#include "pager/match/signal.h"
 #include "proto/names.h"
 #include "proto/time.h"
 

@@ -7,8 +7,8 @@
 
 #include "base/text/words.h"
 #include "intake/opsgenie/output.h"
-#include "pager/labels.h"
-#include "pager/signal.h"
+#include "pager/match/labels.h"
+#include "pager/match/signal.h"
 #include "proto/time.h"
 
 enum { TERMS_MAX = 64, DEPTH_MAX = 16, TEXT_MAX = 4096 };

@@ -8,7 +8,7 @@
 #include "intake/body.h"
 #include "intake/opsgenie/output.h"
 #include "intake/reading.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 
 enum { ADDRESS_MAX = 254 };
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "notify/chat_message.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 
 static const char slack_url[] = "https://slack.com";
 

@@ -7,7 +7,7 @@
 #include "notify/newsletter.h"
 #include "notify/provider_internal.h"
 #include "pager/bulletin.h"
-#include "pager/mail_address.h"
+#include "pager/delivery/mail_address.h"
 
 // Bytes that fit a line of 76 as base64: in the body, and as a word of the subject (RFC 2047).
 enum { LINE = 57, WORD = 39, SUBJECT_MAX = 200 };

@@ -12,8 +12,8 @@
 #include "base/text/words.h"
 #include "notify/provider_internal.h"
 #include "notify/twilio.h"
-#include "pager/reply.h"
-#include "pager/twilio_status.h"
+#include "pager/delivery/reply.h"
+#include "pager/delivery/twilio_status.h"
 
 static void request(const struct wf_letter *l, const char *path, struct wf_dispatch *e)
 {

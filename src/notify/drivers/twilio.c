@@ -5,7 +5,7 @@
 #include "notify/language.h"
 #include "notify/provider_internal.h"
 #include "notify/twilio.h"
-#include "pager/twilio_status.h"
+#include "pager/delivery/twilio_status.h"
 
 static const char twilio[] = "https://api.twilio.com";
 

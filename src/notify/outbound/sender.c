@@ -7,7 +7,7 @@
 
 #include "notify/courier.h"
 #include "notify/outbound/request.h"
-#include "pager/channel.h"
+#include "pager/delivery/channel.h"
 
 enum { LANES_PER_BEAT = 32 };
 

@@ -4,8 +4,8 @@
 
 #include "notify/outbound/request.h"
 #include "pager/bulletin.h"
-#include "pager/channel.h"
-#include "pager/signal.h"
+#include "pager/delivery/channel.h"
+#include "pager/match/signal.h"
 #include "proto/names.h"
 #include "proto/time.h"
 

@@ -4,8 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "pager/contact.h"
-#include "pager/mail_address.h"
+#include "pager/delivery/contact.h"
+#include "pager/delivery/mail_address.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/identifiers.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/owners.h"

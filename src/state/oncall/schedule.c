@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "pager/plan.h"
-#include "pager/rota.h"
+#include "pager/time/plan.h"
+#include "pager/time/rota.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

@@ -6,7 +6,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "pager/plan.h"
+#include "pager/time/plan.h"
 #include "proto/arena.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "pager/channel.h"
+#include "pager/delivery/channel.h"
 #include "pager/event_type.h"
 #include "state/auth/grants.h"
 #include "state/auth/access.h"

@@ -5,7 +5,7 @@
 
 #include "base/limits/outbound.h"
 #include "pager/event_type.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "state/auth/grants.h"
 #include "state/core/events.h"
 #include "state/core/refuse.h"

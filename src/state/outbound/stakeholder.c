@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "base/limits/outbound.h"
-#include "pager/channel.h"
-#include "pager/contact.h"
-#include "pager/mail_address.h"
+#include "pager/delivery/channel.h"
+#include "pager/delivery/contact.h"
+#include "pager/delivery/mail_address.h"
 #include "state/auth/grants.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"

@@ -6,7 +6,7 @@
 
 #include "base/limits/outbound.h"
 #include "pager/event_type.h"
-#include "pager/matcher.h"
+#include "pager/match/matcher.h"
 #include "pager/webhook_body.h"
 #include "state/auth/grants.h"
 #include "state/core/reader.h"

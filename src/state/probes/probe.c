@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/address.h"
-#include "pager/pattern.h"
+#include "pager/match/pattern.h"
 #include "pager/json_condition.h"
 #include "proto/fields.h"
 #include "proto/time.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "state/auth/grants.h"
 #include "state/core/events.h"
 #include "state/core/reader.h"

@@ -2,7 +2,7 @@
 // The alerts of health metrics.
 #include <string.h>
 
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "state/auth/grants.h"
 #include "state/core/reader.h"
 #include "state/core/things.h"

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "state/core/events.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/alerts.h"

@@ -4,7 +4,7 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
-#include "pager/plan.h"
+#include "pager/time/plan.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/page.h"

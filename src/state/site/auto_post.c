@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/matcher.h"
+#include "pager/match/matcher.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/events.h"

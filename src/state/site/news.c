@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/way.h"
+#include "pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/rows.h"

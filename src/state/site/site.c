@@ -5,7 +5,7 @@
 
 #include "pager/bulletin.h"
 #include "pager/logo.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/reader.h"

@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/names.h"
 #include "state/core/audit.h"
 #include "state/core/due.h"

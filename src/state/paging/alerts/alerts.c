@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "pager/signal.h"
-#include "pager/way.h"
+#include "pager/match/signal.h"
+#include "pager/delivery/way.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "pager/reply.h"
-#include "pager/way.h"
+#include "pager/delivery/reply.h"
+#include "pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/labels.h"
+#include "pager/match/labels.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/rules/service.h"

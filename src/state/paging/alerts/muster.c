@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/methods.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "pager/self_alerts.h"
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alert_text.h"

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "pager/channel.h"
-#include "pager/channel_table.h"
+#include "pager/delivery/channel.h"
+#include "pager/delivery/channel_table.h"
 #include "state/core/due.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"

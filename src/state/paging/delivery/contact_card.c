@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "pager/contact.h"
-#include "pager/ical.h"
-#include "pager/mail_address.h"
+#include "pager/delivery/contact.h"
+#include "pager/time/ical.h"
+#include "pager/delivery/mail_address.h"
 #include "state/core/reader.h"
 #include "state/core/things.h"
 

@@ -4,8 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "pager/channel.h"
-#include "pager/contact.h"
+#include "pager/delivery/channel.h"
+#include "pager/delivery/contact.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/delivery/devices.h"
 
-#include "pager/contact.h"
+#include "pager/delivery/contact.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/channel.h"
+#include "pager/delivery/channel.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"

@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "pager/channel.h"
-#include "pager/signal.h"
-#include "pager/way.h"
+#include "pager/delivery/channel.h"
+#include "pager/match/signal.h"
+#include "pager/delivery/way.h"
 #include "proto/names.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "pager/channel.h"
-#include "pager/contact.h"
-#include "pager/mail_address.h"
+#include "pager/delivery/channel.h"
+#include "pager/delivery/contact.h"
+#include "pager/delivery/mail_address.h"
 #include "proto/names.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"

@@ -4,7 +4,7 @@
 #ifndef WF_STATE_PROVIDER_H
 #define WF_STATE_PROVIDER_H
 
-#include "pager/way.h"
+#include "pager/delivery/way.h"
 #include "state/core/machine.h"
 
 void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand *c);

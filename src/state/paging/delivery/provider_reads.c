@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/channel.h"
+#include "pager/delivery/channel.h"
 #include "pager/normalize.h"
 #include "proto/arena.h"
 #include "state/core/reader.h"

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "pager/channel.h"
-#include "pager/signal.h"
+#include "pager/delivery/channel.h"
+#include "pager/match/signal.h"
 #include "state/core/due.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"

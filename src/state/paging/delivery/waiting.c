@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "pager/channel.h"
-#include "pager/throttle.h"
-#include "pager/way.h"
+#include "pager/delivery/channel.h"
+#include "pager/delivery/throttle.h"
+#include "pager/delivery/way.h"
 #include "proto/names.h"
 #include "state/core/actors.h"
 #include "state/core/due.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "proto/time.h"
-#include "pager/cron.h"
+#include "pager/time/cron.h"
 #include "state/paging/rules/clocks.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

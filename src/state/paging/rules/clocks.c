@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "pager/hours.h"
-#include "pager/plan.h"
+#include "pager/time/hours.h"
+#include "pager/time/plan.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/rows.h"

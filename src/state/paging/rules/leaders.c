@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "pager/labels.h"
-#include "pager/matcher.h"
+#include "pager/match/labels.h"
+#include "pager/match/matcher.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/rules/matches.h"
 
-#include "pager/matcher.h"
-#include "pager/matcher_syntax.h"
+#include "pager/match/matcher.h"
+#include "pager/match/matcher_syntax.h"
 #include "state/core/reader.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"

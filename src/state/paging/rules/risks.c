@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/limits/reports.h"
-#include "pager/channel.h"
-#include "pager/matcher_syntax.h"
+#include "pager/delivery/channel.h"
+#include "pager/match/matcher_syntax.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/core/page.h"

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "pager/labels.h"
-#include "pager/matcher.h"
-#include "pager/signal.h"
+#include "pager/match/labels.h"
+#include "pager/match/matcher.h"
+#include "pager/match/signal.h"
 #include "state/core/near.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
@@ -16,7 +16,7 @@
 #include "state/paging/alerts/fan_out.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/rules/silence.h"
-#include "pager/hours.h"
+#include "pager/time/hours.h"
 #include "state/paging/ingest/late.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/rules/service.h"

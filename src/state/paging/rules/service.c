@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/hours.h"
+#include "pager/time/hours.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"

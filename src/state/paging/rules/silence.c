@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "pager/hours.h"
-#include "pager/labels.h"
-#include "pager/matcher.h"
-#include "pager/matcher_syntax.h"
+#include "pager/time/hours.h"
+#include "pager/match/labels.h"
+#include "pager/match/matcher.h"
+#include "pager/match/matcher_syntax.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"

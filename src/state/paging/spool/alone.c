@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "pager/signal.h"
-#include "pager/throttle.h"
+#include "pager/match/signal.h"
+#include "pager/delivery/throttle.h"
 #include "state/core/due.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"

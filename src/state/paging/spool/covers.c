@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/spool/covers.h"
 
-#include "pager/signal.h"
-#include "pager/throttle.h"
-#include "pager/way.h"
+#include "pager/match/signal.h"
+#include "pager/delivery/throttle.h"
+#include "pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"

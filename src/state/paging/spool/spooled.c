@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "pager/reply.h"
-#include "pager/signal.h"
+#include "pager/delivery/reply.h"
+#include "pager/match/signal.h"
 #include "proto/time.h"
 #include "proto/validate.h"
 #include "state/core/hooks.h"

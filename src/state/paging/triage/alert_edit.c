@@ -4,8 +4,8 @@
 #include <glib.h>
 #include <string.h>
 
-#include "pager/labels.h"
-#include "pager/signal.h"
+#include "pager/match/labels.h"
+#include "pager/match/signal.h"
 #include "state/auth/access.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/signal.h"
+#include "pager/match/signal.h"
 #include "state/auth/access.h"
 #include "state/core/page.h"
 #include "state/core/refuse.h"

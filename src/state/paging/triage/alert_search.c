@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "pager/labels.h"
-#include "pager/matcher.h"
-#include "pager/signal.h"
+#include "pager/match/labels.h"
+#include "pager/match/matcher.h"
+#include "pager/match/signal.h"
 #include "proto/wire.h"
 #include "state/auth/access.h"
 #include "state/core/page.h"
