@@ -1,9 +1,9 @@
 #!/usr/bin/python3
-"""new_files.py [FILE...]: lints the files that were added after 8e970c2b, or the given files.
+"""new_files.py [--format] [FILE...]: lints the files that were added after 8e970c2b, or the given files.
 
-C goes to clang-tidy, shell to shellcheck, JavaScript, TypeScript and Svelte to ESLint, Python to flake8, and
-Python outside tests/ also to mypy. Older files are exempt, also after they have moved. clang-tidy needs a
-finished build: WF_BUILD, or .build/release.
+C goes to clang-tidy, shell to shellcheck, JavaScript, TypeScript and Svelte to ESLint and Prettier, CSS to Prettier,
+Python to flake8, and Python outside tests/ also to mypy. Older files are exempt, also after they have moved.
+clang-tidy needs a finished build: WF_BUILD, or .build/release. --format only rewrites the files with Prettier.
 """
 import functools
 import hashlib
@@ -20,8 +20,11 @@ SKIPPED = 77
 PASSED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "watchfire/clang-tidy")
 # The default budget for the paths through one function takes minutes over all files.
 ANALYZER_BUDGET = ["--extra-arg=" + arg for arg in ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=30000")]
-LANGUAGES = {".c": "c", ".h": "header", ".sh": "shell", ".py": "python",
+LANGUAGES = {".c": "c", ".h": "header", ".sh": "shell", ".py": "python", ".css": "css",
              **dict.fromkeys((".js", ".mjs", ".cjs", ".ts", ".svelte"), "javascript")}
+PRETTIER = [ROOT / "tests/tools/run.sh", "prettier", "--config", ROOT / ".build/tools/prettier.config.js",
+            "--log-level=warn"]
+FORMATTED = ("javascript", "css")
 
 
 def git(*args):
@@ -62,6 +65,7 @@ def commands(paths):
     yield ["shellcheck", "--external-sources"], written_in("shell")
     yield ([ROOT / "tests/tools/run.sh", "eslint", "--max-warnings=0", "-c", ROOT / ".build/tools/eslint.config.js"],
            written_in("javascript"))
+    yield [*PRETTIER, "--check"], [path for path in paths if language(path) in FORMATTED]
     # E402: tests extend sys.path before they import the harness.
     yield [sys.executable, "-m", "flake8", "--max-line-length=120", "--extend-ignore=E402"], written_in("python")
     for path in written_in("python"):
@@ -120,12 +124,14 @@ def findings(paths):
 
 
 def main():
-    paths = [os.path.relpath(path, ROOT) for path in sys.argv[1:]]
+    paths = [os.path.relpath(path, ROOT) for path in sys.argv[1:] if path != "--format"]
     os.chdir(ROOT)
     if not paths and subprocess.run(["git", "cat-file", "-e", EXEMPT_COMMIT]).returncode != 0:
         print(f"cannot tell which files are new: this checkout lacks commit {EXEMPT_COMMIT}")
         return SKIPPED
     paths = [path for path in paths or added_after(EXEMPT_COMMIT) if language(path)]
+    if "--format" in sys.argv:
+        return subprocess.call([*PRETTIER, "--write", *(path for path in paths if language(path) in FORMATTED)])
     found = findings(paths)
     print(*found, f"{len(paths)} files checked, {len(found)} linter runs failed", sep="\n")
     return 1 if found else 0

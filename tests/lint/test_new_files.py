@@ -37,6 +37,7 @@ class NewFiles(unittest.TestCase):
                     "a.mjs": ("missing();\n", "no-undef"),
                     "a.ts": ("export let a: any;\n", "no-explicit-any"),
                     "A.svelte": ("<script lang='ts'>const a: string = '';</script>{@html a}\n", "no-at-html-tags"),
+                    "a.css": ("a{color:red}\n", "[warn] a.css"),
                     "a.py": ("import os\n", "F401"),
                     "b.py": ("def f(x):\n    return x\n", "no-untyped-def")}
         for path, (text, _) in mistakes.items():

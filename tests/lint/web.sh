@@ -11,6 +11,6 @@ while read -r path; do
   below=${path#/}
   grep -qF -e "CONSOLE(\"/${below%%/*}\")" -e "{\"GET\", \"$path\"," ../api/http/pages.c ||
     { echo "src/api/http/pages.c has no row for the screen $path"; bad=1; }
-done < <(grep -ohP "\{ path: '\K/[^']+" routes/*.ts)
+done < <(grep -ohP "\bpath: '\K/[^']+" routes/*.ts)
 ./build.sh --run svelte-check --workspace src --tsconfig ./tsconfig.json --fail-on-warnings --output machine || bad=1
 exit $bad

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a tool from package.json (eslint, buf), and installs the tools into .build/tools when needed.
+# Runs a tool from package.json (eslint, prettier, buf), and installs the tools into .build/tools when needed.
 #
 #   tests/tools/run.sh TOOL ARGUMENT...
 set -euo pipefail
@@ -15,6 +15,8 @@ mkdir -p "$tools"
     cp package-lock.json installed.json
   fi
   # Node.js looks for the plugins beside the configuration.
-  cmp -s "$here/eslint.config.js" eslint.config.js || cp "$here/eslint.config.js" .
+  for config in {eslint,prettier}.config.js; do
+    cmp -s "$here/$config" "$config" || cp "$here/$config" .
+  done
 ) 9>"$tools/lock"
 exec "$tools/node_modules/.bin/$1" "${@:2}"
