@@ -10,7 +10,11 @@ function render(path, markdown) {
   let title = '';
   const renderer = {
     heading({ tokens, depth, text }) {
-      const html = this.parser.parseInline(tokens), id = text.toLowerCase().replace(/[^\w\- ]/g, '').replaceAll(' ', '-');
+      const html = this.parser.parseInline(tokens),
+        id = text
+          .toLowerCase()
+          .replace(/[^\w\- ]/g, '')
+          .replaceAll(' ', '-');
       title ||= html.replace(/<[^>]*>/g, '');
       return `<h${depth} id="${id}">${html}</h${depth}>\n`;
     },
@@ -30,7 +34,12 @@ function render(path, markdown) {
 
 // Returns the files as [path, bytes]. root is the top of the source tree.
 export function manual(root) {
-  const paths = FOLDERS.flatMap((folder) => readdirSync(`${root}/docs/${folder}`).filter((name) => name.endsWith('.md')).sort().map((name) => `docs/${folder}/${name}`));
+  const paths = FOLDERS.flatMap((folder) =>
+    readdirSync(`${root}/docs/${folder}`)
+      .filter((name) => name.endsWith('.md'))
+      .sort()
+      .map((name) => `docs/${folder}/${name}`),
+  );
   return [
     [STYLE, readFileSync(new URL('style/manual.css', import.meta.url))],
     ...paths.map((path) => [path, Buffer.from(render(path, readFileSync(`${root}/${path}`, 'utf8')))]),

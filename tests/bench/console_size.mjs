@@ -8,7 +8,9 @@ import { populate } from '../web/setups.mjs';
 await withServer(async (server) => {
   for (const user of ['blake', 'chris']) await server.addUser(user, 'commander');
   const paths = examplePaths(await populate(server, (await receiver()).url));
-  const page = await server.open('blake', '/'), visit = visitor(page), sizes = {};
+  const page = await server.open('blake', '/'),
+    visit = visitor(page),
+    sizes = {};
   for (const path of paths.filter((screen) => !/\/(new|edit)$/.test(screen))) {
     sizes[path] = await firstLoad(page, visit, path);
     console.log(`${(sizes[path] / 1000).toFixed(1).padStart(6)} kB  ${path}`);

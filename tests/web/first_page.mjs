@@ -6,7 +6,8 @@ import { look, PHONE, receiver, sees, step } from './harness.mjs';
 export async function firstPage(server) {
   const ntfy = await receiver();
   const page = await server.login();
-  const click = (role, name, within = page) => within.getByRole(role, { name }).filter({ visible: true }).first().click();
+  const click = (role, name, within = page) =>
+    within.getByRole(role, { name }).filter({ visible: true }).first().click();
   const checklist = page.getByRole('region', { name: 'Checklist' });
   const phone = await server.stranger({ viewport: PHONE });
 
@@ -60,7 +61,10 @@ export async function firstPage(server) {
   await click('link', 'Connect your monitoring');
   await page.getByLabel('Monitoring tool').selectOption('json');
   await click('button', 'Create integration');
-  const url = await page.locator('code', { hasText: /^http\S+$/ }).first().innerText();
+  const url = await page
+    .locator('code', { hasText: /^http\S+$/ })
+    .first()
+    .innerText();
   const response = await fetch(url, { method: 'POST', body: JSON.stringify({ summary: 'Checkout is failing' }) });
   assert.ok(response.ok, await response.text());
   await click('link', 'Dashboard');

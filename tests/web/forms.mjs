@@ -6,7 +6,13 @@ export function formSteps(page) {
   const field = (label) => page.getByLabel(label, { exact: true });
   const press = (name, within = page) => within.getByRole('button', { name, exact: true }).click();
   const confirm = (name) => press(name, page.getByRole('dialog'));
-  const errorAt = (label, text) => page.locator('.field', { has: page.getByText(label, { exact: true }) }).last().getByRole('alert').getByText(text).waitFor();
+  const errorAt = (label, text) =>
+    page
+      .locator('.field', { has: page.getByText(label, { exact: true }) })
+      .last()
+      .getByRole('alert')
+      .getByText(text)
+      .waitFor();
 
   async function pick(label, text) {
     await field(label).fill(text);

@@ -14,7 +14,10 @@ export async function submit(page, name) {
 
 // Calls the API in the page's session, so that what it creates depends on that session.
 export async function callAs(page, method, data = {}) {
-  const response = await page.request.post(`/watchfire.v1.${method}`, { data, headers: { origin: new URL(page.url()).origin } });
+  const response = await page.request.post(`/watchfire.v1.${method}`, {
+    data,
+    headers: { origin: new URL(page.url()).origin },
+  });
   assert.ok(response.ok(), `${method}: ${await response.text()}`);
   return response.json();
 }

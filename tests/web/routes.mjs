@@ -7,22 +7,33 @@ import { require } from './harness.mjs';
 const folder = fileURLToPath(new URL('../../src/web/routes/', import.meta.url));
 const withoutScreens = {
   name: 'without-screens',
-  setup: (build) => build.onResolve({ filter: /./ }, ({ kind }) => (kind === 'dynamic-import' ? { external: true } : undefined)),
+  setup: (build) =>
+    build.onResolve({ filter: /./ }, ({ kind }) => (kind === 'dynamic-import' ? { external: true } : undefined)),
 };
 const { outputFiles } = await require('esbuild').build({
-  entryPoints: fs.readdirSync(folder).map((file) => folder + file), bundle: true, format: 'esm', write: false, outdir: 'unused', plugins: [withoutScreens],
+  entryPoints: fs.readdirSync(folder).map((file) => folder + file),
+  bundle: true,
+  format: 'esm',
+  write: false,
+  outdir: 'unused',
+  plugins: [withoutScreens],
 });
-const modules = await Promise.all(outputFiles.map(({ text }) => import(`data:text/javascript,${encodeURIComponent(text)}`)));
+const modules = await Promise.all(
+  outputFiles.map(({ text }) => import(`data:text/javascript,${encodeURIComponent(text)}`)),
+);
 const registered = modules.flatMap((module) => module.default).map(({ path }) => path);
 
 // A resource with an edit form also has a form at /new.
 export const screenPaths = [...new Set(registered.flatMap((path) => [path, path.replace('*/edit', 'new')]))];
 
 // `names` gives an example for each star: { '/alerts': '1' } turns /alerts/* into /alerts/1.
-export const examplePaths = (names) => screenPaths.map((path) => path.replace(/^(.*)\/\*/, (_, list) => {
-  if (!names[list]) throw new Error(`no example for ${path}: add one to populate() in setups.mjs`);
-  return `${list}/${names[list]}`;
-}));
+export const examplePaths = (names) =>
+  screenPaths.map((path) =>
+    path.replace(/^(.*)\/\*/, (_, list) => {
+      if (!names[list]) throw new Error(`no example for ${path}: add one to populate() in setups.mjs`);
+      return `${list}/${names[list]}`;
+    }),
+  );
 
 export const FIRST_LOAD_BYTES = 100_000;
 
@@ -32,7 +43,10 @@ export async function firstLoad(page, visit, path) {
   await devtools.send('Network.clearBrowserCache');
   await devtools.detach();
   await visit(path, { reload: true });
-  return page.evaluate(() => performance.getEntries()
-    .filter(({ name, encodedBodySize }) => encodedBodySize && !name.includes('/watchfire.v1.'))
-    .reduce((sum, entry) => sum + entry.encodedBodySize, 0));
+  return page.evaluate(() =>
+    performance
+      .getEntries()
+      .filter(({ name, encodedBodySize }) => encodedBodySize && !name.includes('/watchfire.v1.'))
+      .reduce((sum, entry) => sum + entry.encodedBodySize, 0),
+  );
 }

@@ -11,17 +11,25 @@ import { button, callAs } from './people.mjs';
 const build = process.env.WF_BUILD ?? fileURLToPath(new URL('../../.build/release', import.meta.url));
 
 await withServer(async (server) => {
-  const page = await server.login(), home = `${server.dir}/laptop`;
+  const page = await server.login(),
+    home = `${server.dir}/laptop`;
 
   function run(...words) {
-    const child = spawn('setpriv', ['--pdeathsig', 'KILL', '--', `${build}/watchfire`, ...words], { env: { HOME: home, PATH: process.env.PATH } });
+    const child = spawn('setpriv', ['--pdeathsig', 'KILL', '--', `${build}/watchfire`, ...words], {
+      env: { HOME: home, PATH: process.env.PATH },
+    });
     let output = '';
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => (output += data));
-    return { stdin: child.stdin, exit: once(child, 'close').then(([code]) => code), prints: (pattern) => until(pattern, () => pattern.exec(output)?.[0] ?? assert.fail(output)) };
+    return {
+      stdin: child.stdin,
+      exit: once(child, 'close').then(([code]) => code),
+      prints: (pattern) => until(pattern, () => pattern.exec(output)?.[0] ?? assert.fail(output)),
+    };
   }
 
   step('the browser hands the login to the waiting CLI, which ignores other requests');
-  const local = run('login', `${server.url}/alerts`), url = new URL(await local.prints(/http\S+port=\d+\n/));
+  const local = run('login', `${server.url}/alerts`),
+    url = new URL(await local.prints(/http\S+port=\d+\n/));
   local.stdin.end();
   assert.equal((await fetch(`http://127.0.0.1:${url.searchParams.get('port')}/?state=other`)).status, 400);
   await page.goto(url.href);
@@ -37,7 +45,8 @@ await withServer(async (server) => {
   const remote = run('login', server.url, '--no-browser');
   await page.goto(await remote.prints(/http\S+port=0/));
   await button(page, 'Approve').click();
-  const response = await page.getByLabel('Login code').inputValue(), { code, state } = Object.fromEntries(new URLSearchParams(response));
+  const response = await page.getByLabel('Login code').inputValue(),
+    { code, state } = Object.fromEntries(new URLSearchParams(response));
   for (const token of [code, code + state]) assert.notEqual(await run('whoami', '--token', token).exit, 0);
   remote.stdin.write(`${response.replace('endpoints=', 'endpoints=%22%0A')}\n`);
   await remote.prints(/not this login's code/);

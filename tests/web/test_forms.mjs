@@ -79,16 +79,26 @@ await withServer(async (server) => {
   await field('Acknowledgement timeout: unit').selectOption('minutes');
   await submit('Save service', '/services/web');
   const { service } = await call('ServiceService/GetService', { name: 'web' });
-  assert.deepEqual([service.ackTimeout, service.groupWindow, service.checks[0].evidence, service.supportHours[0].ends, service.timeZone],
-    ['2700s', '90s', 'done', '17:00', 'UTC']);
+  assert.deepEqual(
+    [
+      service.ackTimeout,
+      service.groupWindow,
+      service.checks[0].evidence,
+      service.supportHours[0].ends,
+      service.timeZone,
+    ],
+    ['2700s', '90s', 'done', '17:00', 'UTC'],
+  );
 
   step("lists and references search beyond the API's first page");
-  await server.apply({ services: Array.from({ length: 520 }, (_, i) => ({ name: `svc-${i}`, team: i < 5 ? 'platform' : '' })) });
+  await server.apply({
+    services: Array.from({ length: 520 }, (_, i) => ({ name: `svc-${i}`, team: i < 5 ? 'platform' : '' })),
+  });
   await goTo(page, '/services');
   await press('Show more');
   await sees(page, 'Showing the first 100');
   await page.getByRole('searchbox').fill('svc-99');
-  await until('one row', async () => await page.locator('tbody tr').count() === 1);
+  await until('one row', async () => (await page.locator('tbody tr').count()) === 1);
   assert.match(page.url(), /q=svc-99/);
   await page.getByRole('searchbox').fill('nothing');
   await sees(page, 'All are hidden by the search');

@@ -8,18 +8,30 @@ import { addWebhookContact, button, callAs, followLink, submit } from './people.
 async function scan(image) {
   const SIZE = 300;
   const pixels = await image.evaluate((svg, size) => {
-    const canvas = new OffscreenCanvas(size, size).getContext('2d'), scale = size / svg.viewBox.baseVal.width;
+    const canvas = new OffscreenCanvas(size, size).getContext('2d'),
+      scale = size / svg.viewBox.baseVal.width;
     canvas.scale(scale, scale);
     canvas.fill(new Path2D(svg.querySelector('path').getAttribute('d')));
-    return canvas.getImageData(0, 0, size, size).data.filter((_, i) => i % 4 === 3).join();
+    return canvas
+      .getImageData(0, 0, size, size)
+      .data.filter((_, i) => i % 4 === 3)
+      .join();
   }, SIZE);
-  return require('jsqr')(Uint8ClampedArray.from(pixels.split(',').flatMap((ink) => [255 - ink, 255 - ink, 255 - ink, 255])), SIZE, SIZE).data;
+  return require('jsqr')(
+    Uint8ClampedArray.from(pixels.split(',').flatMap((ink) => [255 - ink, 255 - ink, 255 - ink, 255])),
+    SIZE,
+    SIZE,
+  ).data;
 }
 
 await withServer(async (server) => {
-  const admin = await server.login(), mail = await mailbox(), hook = await receiver();
+  const admin = await server.login(),
+    mail = await mailbox(),
+    hook = await receiver();
   await callAs(admin, 'ProviderService/CreateProvider', { provider: mail.provider });
-  await callAs(admin, 'ProviderService/CreateProvider', { provider: { name: 'hook', channel: 'CHANNEL_WEBHOOK', url: hook.url } });
+  await callAs(admin, 'ProviderService/CreateProvider', {
+    provider: { name: 'hook', channel: 'CHANNEL_WEBHOOK', url: hook.url },
+  });
   await callAs(admin, 'TeamService/CreateTeam', { team: { name: 'platform' } });
 
   step('the admin invites three people into a team; a wrong address stays in the form');
@@ -37,7 +49,11 @@ await withServer(async (server) => {
   await button(admin, 'Send 1 invitation').click();
   await sees(admin, '3 invitations created');
   await submit(admin, 'Close');
-  assert.deepEqual((await callAs(admin, 'TeamService/GetTeam', { name: 'platform' })).team.members, ['noor', 'felix', 'sam']);
+  assert.deepEqual((await callAs(admin, 'TeamService/GetTeam', { name: 'platform' })).team.members, [
+    'noor',
+    'felix',
+    'sam',
+  ]);
 
   step('the first admin gets a login address by verifying an email contact method');
   await goTo(admin, '/me?add=1');
@@ -106,7 +122,14 @@ await withServer(async (server) => {
   await button(phone.getByRole('main'), 'Log out').click();
   await phone.getByLabel('Email address').waitFor();
   assert.equal((await callAs(tablet, 'AccessService/WhoAmI')).actor.name, 'noor');
-  assert.ok((await phone.request.post('/watchfire.v1.AccessService/WhoAmI', { data: {}, headers: { authorization: `Bearer ${token}` } })).ok());
+  assert.ok(
+    (
+      await phone.request.post('/watchfire.v1.AccessService/WhoAmI', {
+        data: {},
+        headers: { authorization: `Bearer ${token}` },
+      })
+    ).ok(),
+  );
 
   step('she logs in again by email, after a scanner has opened the link');
   await phone.goto('/me');

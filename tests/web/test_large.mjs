@@ -7,8 +7,10 @@ import { company, recordCalls, SCREENS } from './company.mjs';
 import { formSteps } from './forms.mjs';
 import { look, receiver, sees, step, until, visitor, withServer } from './harness.mjs';
 
-const MANY = 1050, SERVICES = 5100; // one call searches 5,000 rows
-const CALLS_MAX = 40, ELEMENTS_MAX = 6000;
+const MANY = 1050,
+  SERVICES = 5100; // one call searches 5,000 rows
+const CALLS_MAX = 40,
+  ELEMENTS_MAX = 6000;
 const distinct = (text, pattern) => new Set(text.match(pattern)).size;
 
 async function checkCli(server) {
@@ -26,13 +28,23 @@ async function checkCli(server) {
   const risks = await cli('oncall', 'check').catch((error) => error.stdout);
   assert.equal(distinct(risks, /rota\d+/g), MANY);
   const { onCall } = await server.call('ricardo', 'ScheduleService/GetOnCall', { user: 'user999' });
-  assert.deepEqual(onCall.map(({ schedule }) => schedule), ['rota999']);
+  assert.deepEqual(
+    onCall.map(({ schedule }) => schedule),
+    ['rota999'],
+  );
 }
 
 async function checkSearches(page, visit) {
   for (const [path, name] of Object.entries({
-    '/services': 'svc999', '/services/lifecycle/board': 'svc999', '/policies': 'policy999', '/teams': 'team999', '/oncall': 'rota999',
-    '/probes': 'probe999', '/heartbeats': 'job999', '/integrations': 'monitor0', '/people': 'Person 999',
+    '/services': 'svc999',
+    '/services/lifecycle/board': 'svc999',
+    '/policies': 'policy999',
+    '/teams': 'team999',
+    '/oncall': 'rota999',
+    '/probes': 'probe999',
+    '/heartbeats': 'job999',
+    '/integrations': 'monitor0',
+    '/people': 'Person 999',
   })) {
     await visit(path);
     await page.getByRole('searchbox').fill(name);
@@ -54,7 +66,9 @@ async function checkEditors(server, page, visit) {
   await press('Remove Person 123');
   await pick('Members', 'Person 1049');
   await submit('Save team', '/teams');
-  const { team: { members } } = await server.call('ricardo', 'TeamService/GetTeam', { name: 'everyone' });
+  const {
+    team: { members },
+  } = await server.call('ricardo', 'TeamService/GetTeam', { name: 'everyone' });
   assert.deepEqual([members.length, members.includes('user123'), members.includes('user1049')], [1000, false, true]);
 
   await visit('/people');
@@ -74,18 +88,28 @@ async function checkEditors(server, page, visit) {
 }
 
 await withServer(async (server) => {
-  const size = { users: MANY, teams: MANY, schedules: MANY, services: SERVICES, keys: MANY, probes: MANY, heartbeats: MANY };
+  const size = {
+    users: MANY,
+    teams: MANY,
+    schedules: MANY,
+    services: SERVICES,
+    keys: MANY,
+    probes: MANY,
+    heartbeats: MANY,
+  };
   await server.apply(company(size, (await receiver()).url));
   step('the CLI lists everything');
   await checkCli(server);
 
   step('screens stay small');
-  const page = await server.open('ricardo', '/me'), visit = visitor(page), calls = recordCalls(page);
+  const page = await server.open('ricardo', '/me'),
+    visit = visitor(page),
+    calls = recordCalls(page);
   for (const path of SCREENS) {
     calls.length = 0;
     await visit(path);
     assert.ok(calls.length <= CALLS_MAX, `${path} calls ${calls}`);
-    assert.ok(await page.locator('*').count() <= ELEMENTS_MAX, `${path} has too many elements`);
+    assert.ok((await page.locator('*').count()) <= ELEMENTS_MAX, `${path} has too many elements`);
   }
 
   step('searches and pickers find the last item');
@@ -95,12 +119,17 @@ await withServer(async (server) => {
   step('a long list follows changes');
   await visit('/heartbeats?q=added');
   for (let i = 0; i < 20; i++)
-    await server.call('ricardo', 'HeartbeatService/CreateHeartbeat', { heartbeat: { name: `added${i}`, service: 'svc0', every: '3600s' } });
-  await until('the new heartbeats', async () => await page.locator('[data-row]').count() === 20);
+    await server.call('ricardo', 'HeartbeatService/CreateHeartbeat', {
+      heartbeat: { name: `added${i}`, service: 'svc0', every: '3600s' },
+    });
+  await until('the new heartbeats', async () => (await page.locator('[data-row]').count()) === 20);
 
   step('the exported report has every service');
   await visit('/reports');
   await sees(page, 'export the CSV to see the others');
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export CSV' }).click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Export CSV' }).click(),
+  ]);
   assert.equal(distinct(fs.readFileSync(await download.path(), 'utf8'), /svc\d+/g), SERVICES);
 });

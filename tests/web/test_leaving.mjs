@@ -7,7 +7,8 @@ import { addWebhookContact, button, callAs, followLink, manage, submit } from '.
 const LAYER = { users: ['ricardo'], unit: 'TURN_UNIT_WEEK', firstHandover: '2024-01-01T09:00' };
 
 await withServer(async (server) => {
-  const first = await server.login(), hook = await receiver();
+  const first = await server.login(),
+    hook = await receiver();
 
   async function invite(by, name, role) {
     await goTo(by, '/people');
@@ -21,12 +22,19 @@ await withServer(async (server) => {
   }
 
   step('the first admin sets up everything, and is on call without a contact method');
-  await callAs(first, 'ProviderService/CreateProvider', { provider: { name: 'hook', channel: 'CHANNEL_WEBHOOK', url: hook.url } });
-  await callAs(first, 'ScheduleService/CreateSchedule', { schedule: { name: 'primary', timeZone: 'UTC', layers: [LAYER] } });
-  await callAs(first, 'PolicyService/CreatePolicy', { policy: { name: 'default', steps: [{ schedules: ['primary'] }] } });
+  await callAs(first, 'ProviderService/CreateProvider', {
+    provider: { name: 'hook', channel: 'CHANNEL_WEBHOOK', url: hook.url },
+  });
+  await callAs(first, 'ScheduleService/CreateSchedule', {
+    schedule: { name: 'primary', timeZone: 'UTC', layers: [LAYER] },
+  });
+  await callAs(first, 'PolicyService/CreatePolicy', {
+    policy: { name: 'default', steps: [{ schedules: ['primary'] }] },
+  });
   await callAs(first, 'ServiceService/CreateService', { service: { name: 'checkout', policy: 'default' } });
   const { secret } = await callAs(first, 'ServiceService/CreateRoutingKey', { service: 'checkout' });
-  const maria = await invite(first, 'Maria Keller', 'Responder'), yuki = await invite(first, 'Yuki Mori', 'Responder');
+  const maria = await invite(first, 'Maria Keller', 'Responder'),
+    yuki = await invite(first, 'Yuki Mori', 'Responder');
   await addWebhookContact(yuki, hook, 'yuki-pager');
   await manage(first, 'Maria Keller', 'Change role');
   await first.getByRole('radio', { name: /^Admin/ }).check();
@@ -57,16 +65,28 @@ await withServer(async (server) => {
   await button(yuki, 'Log out everywhere').click();
   await button(yuki, 'End all sessions').click();
   await sees(yuki, 'Log in to Watchfire');
-  const event = { routing_key: secret, event_action: 'trigger', payload: { summary: 'Checkout fails', source: 'test', severity: 'critical' } };
+  const event = {
+    routing_key: secret,
+    event_action: 'trigger',
+    payload: { summary: 'Checkout fails', source: 'test', severity: 'critical' },
+  };
   assert.ok((await yuki.request.post('/v2/enqueue', { data: event })).ok());
   const page = await yuki.context().newPage();
-  await page.goto(/\/a\/[\w-]+/.exec(JSON.stringify(await hook.take((m) => m.kind === 'alert' && JSON.stringify(m).includes('Checkout fails'))))[0]);
+  await page.goto(
+    /\/a\/[\w-]+/.exec(
+      JSON.stringify(await hook.take((m) => m.kind === 'alert' && JSON.stringify(m).includes('Checkout fails'))),
+    )[0],
+  );
   await page.getByRole('button', { name: 'Acknowledge' }).click();
-  await until('the acknowledgement', async () => (await callAs(maria, 'AlertService/ListAlerts')).alerts.some((alert) => alert.acknowledgedBy === 'yuki-mori'));
+  await until('the acknowledgement', async () =>
+    (await callAs(maria, 'AlertService/ListAlerts')).alerts.some((alert) => alert.acknowledgedBy === 'yuki-mori'),
+  );
 
   step('revoking an account suspends what it created, until an admin takes ownership');
   const sam = await invite(maria, 'sam', 'Responder');
-  await callAs(sam, 'SilenceService/CreateSilence', { silence: { name: 'quiet', service: 'checkout', endsAt: new Date(Date.now() + 3600_000) } });
+  await callAs(sam, 'SilenceService/CreateSilence', {
+    silence: { name: 'quiet', service: 'checkout', endsAt: new Date(Date.now() + 3600_000) },
+  });
   await manage(maria, 'sam', 'Revoke as compromised…');
   await submit(maria, 'Revoke account');
   await button(maria, 'Take ownership of silence/quiet').click();

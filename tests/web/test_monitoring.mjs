@@ -7,10 +7,13 @@ import { goTo, look, sees, step, until, withServer } from './harness.mjs';
 
 let lag = 1;
 const authorizations = new Set();
-const target = http.createServer((request, response) => {
-  authorizations.add(request.headers.authorization);
-  response.end(JSON.stringify({ lag }));
-}).listen(0, '127.0.0.1').unref();
+const target = http
+  .createServer((request, response) => {
+    authorizations.add(request.headers.authorization);
+    response.end(JSON.stringify({ lag }));
+  })
+  .listen(0, '127.0.0.1')
+  .unref();
 await once(target, 'listening');
 const url = `http://127.0.0.1:${target.address().port}/health`;
 
@@ -28,7 +31,13 @@ async function probes(page) {
   await goTo(page, '/services/web');
   await follow(page, 'Create probe');
   await field(page, 'Send credentials').check();
-  await fill(page, { Name: 'Shop', Target: url, Interval: '1', 'JSON conditions': 'lag < five\n', 'Secret headers': 'Authorization: Bearer s3cret' });
+  await fill(page, {
+    Name: 'Shop',
+    Target: url,
+    Interval: '1',
+    'JSON conditions': 'lag < five\n',
+    'Secret headers': 'Authorization: Bearer s3cret',
+  });
   await page.getByRole('group', { name: 'Regions' }).getByRole('checkbox').check();
   await press(page, 'Create probe');
   await sees(page, 'expected a number');
@@ -48,7 +57,7 @@ async function probes(page) {
   for (const range of ['30 days', '24 hours']) {
     await page.getByText(range).click();
     assert.match(await read('Home'), /no data/);
-    assert.match(await read('End') + await read('ArrowLeft'), /[\d.]+ ms/); // a new hour may just have begun
+    assert.match((await read('End')) + (await read('ArrowLeft')), /[\d.]+ ms/); // a new hour may just have begun
   }
   await look(page, 'probe');
 
@@ -75,7 +84,10 @@ async function heartbeats(page) {
   await press(page, 'Create integration key');
   await sees(page, 'shown only once');
   const ping = await page.locator('.copy code').textContent();
-  for (const [suffix, status] of [['/start', 'Running'], ['/0', 'Up']]) {
+  for (const [suffix, status] of [
+    ['/start', 'Running'],
+    ['/0', 'Up'],
+  ]) {
     await page.request.get(ping + suffix, { ignoreHTTPSErrors: true });
     await hasStatus(page, status);
   }
@@ -102,7 +114,10 @@ async function healthMetrics(page, server) {
 }
 
 await withServer(async (server) => {
-  await server.apply({ policies: [{ name: 'p', steps: [{ users: ['ricardo'] }] }], services: [{ name: 'web', policy: 'p' }] });
+  await server.apply({
+    policies: [{ name: 'p', steps: [{ users: ['ricardo'] }] }],
+    services: [{ name: 'web', policy: 'p' }],
+  });
   const page = await server.login();
   await probes(page);
   await heartbeats(page);
@@ -111,16 +126,26 @@ await withServer(async (server) => {
   step('a viewer has no controls, and the owner deletes');
   await server.addUser('vic', 'viewer');
   const viewer = await server.open('vic', '/');
-  for (const [path, title, noun] of [['probes', 'Shop', 'probe'], ['heartbeats', 'Backup', 'heartbeat'], ['health-metrics', 'Queue', 'health metric']]) {
+  for (const [path, title, noun] of [
+    ['probes', 'Shop', 'probe'],
+    ['heartbeats', 'Backup', 'heartbeat'],
+    ['health-metrics', 'Queue', 'health metric'],
+  ]) {
     await goTo(viewer, `/${path}`);
     await viewer.getByRole('link', { name: title, exact: true }).waitFor();
     await look(viewer, path);
     await follow(viewer, title);
     await viewer.getByRole('heading', { name: title, exact: true }).waitFor();
-    assert.equal(await viewer.locator('main :is(a, button)', { hasText: /Create|Edit|Pause|Resume|Save|Delete/ }).count(), 0);
+    assert.equal(
+      await viewer.locator('main :is(a, button)', { hasText: /Create|Edit|Pause|Resume|Save|Delete/ }).count(),
+      0,
+    );
     await goTo(page, `/${path}/${title.toLowerCase()}/edit`);
     await press(page, 'Delete');
     await press(page, `Delete ${noun}`);
-    await page.locator('.empty').getByRole('link', { name: `Create ${noun}` }).waitFor();
+    await page
+      .locator('.empty')
+      .getByRole('link', { name: `Create ${noun}` })
+      .waitFor();
   }
 });

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { goTo, look, PHONE, receiver, sees, step, withServer } from './harness.mjs';
 
-const DAY = 86_400_000, START = Date.now();
+const DAY = 86_400_000,
+  START = Date.now();
 const day = (n) => new Date(START + n * DAY).toISOString().slice(0, 10);
 const press = (scope, name) => scope.getByRole('button', { name, exact: true }).first().click();
 const region = (page, name) => page.getByRole('region', { name });
@@ -16,7 +17,10 @@ async function pick(field, text) {
 
 await withServer(async (server) => {
   const call = (method, request) => server.call('ricardo', method, request);
-  const onCall = async (n) => (await call('ScheduleService/GetOnCall', { schedule: 'platform', at: `${day(n)}T12:00:00Z` })).onCall[0].users?.join();
+  const onCall = async (n) =>
+    (
+      await call('ScheduleService/GetOnCall', { schedule: 'platform', at: `${day(n)}T12:00:00Z` })
+    ).onCall[0].users?.join();
   const phones = await receiver();
   const notified = (user, text) => phones.take((message) => message.user === user && message.title.includes(text));
 
@@ -34,10 +38,17 @@ await withServer(async (server) => {
   const ana = await join('ana', 'Ana Lima', 'ROLE_RESPONDER', { viewport: PHONE });
   const blake = await join('blake', 'Blake Turner', 'ROLE_RESPONDER');
   const viewer = await join('vic', 'Vic', 'ROLE_VIEWER');
-  await call('ProviderService/CreateProvider', { provider: { name: 'phones', channel: 'CHANNEL_WEBHOOK', url: phones.url } });
+  await call('ProviderService/CreateProvider', {
+    provider: { name: 'phones', channel: 'CHANNEL_WEBHOOK', url: phones.url },
+  });
   for (const user of ['ana', 'blake']) {
-    const { contact } = await call('ContactService/CreateContact', { contact: { user, channel: 'CHANNEL_WEBHOOK', address: user } });
-    await call('ContactService/VerifyContact', { contactId: contact.id, code: /\b\d{6}\b/.exec((await phones.take('code')).title)[0] });
+    const { contact } = await call('ContactService/CreateContact', {
+      contact: { user, channel: 'CHANNEL_WEBHOOK', address: user },
+    });
+    await call('ContactService/VerifyContact', {
+      contactId: contact.id,
+      code: /\b\d{6}\b/.exec((await phones.take('code')).title)[0],
+    });
   }
 
   step('a schedule is previewed and created');
@@ -122,7 +133,9 @@ await withServer(async (server) => {
   await blake.getByText('Timeline').click();
   await region(blake, 'Calendar').getByRole('img', { name: 'Ana Lima' }).first().waitFor();
   await look(blake, 'schedule');
-  const bars = await blake.locator('.shift').evaluateAll((all) => all.map((bar) => [bar.firstElementChild.textContent, getComputedStyle(bar).backgroundColor]));
+  const bars = await blake
+    .locator('.shift')
+    .evaluateAll((all) => all.map((bar) => [bar.firstElementChild.textContent, getComputedStyle(bar).backgroundColor]));
   assert.deepEqual([new Set(bars.map(String)).size, new Set(bars.map(([, colour]) => colour)).size], [3, 3]);
 
   step('an escalation policy is created and edited with a preview');
@@ -147,14 +160,23 @@ await withServer(async (server) => {
 
   step('a viewer gets no write controls');
   const writes = /Create|Edit|Save|Delete|Cancel|Accept|Take over|Time off|Remove|Add/;
-  for (const [path, text] of [['/oncall', 'On call now'], ['/oncall/platform', 'Overrides'], ['/policies/web', 'Paged after'], ['/oncall/settings/commanders', 'On call:']]) {
+  for (const [path, text] of [
+    ['/oncall', 'On call now'],
+    ['/oncall/platform', 'Overrides'],
+    ['/policies/web', 'Paged after'],
+    ['/oncall/settings/commanders', 'On call:'],
+  ]) {
     await goTo(viewer, path);
     await sees(viewer, text);
-    for (const role of ['button', 'link']) assert.equal(await viewer.locator('main').getByRole(role, { name: writes }).count(), 0, path);
+    for (const role of ['button', 'link'])
+      assert.equal(await viewer.locator('main').getByRole(role, { name: writes }).count(), 0, path);
   }
 
   step('the policy and the schedule are deleted');
-  for (const [path, noun] of [['/policies/web', 'escalation policy'], ['/oncall/platform/edit', 'schedule']]) {
+  for (const [path, noun] of [
+    ['/policies/web', 'escalation policy'],
+    ['/oncall/platform/edit', 'schedule'],
+  ]) {
     await goTo(admin, path);
     await press(admin, 'Delete');
     await press(admin, `Delete ${noun}`);

@@ -10,22 +10,33 @@ const read = (path) => fs.readFileSync(new URL(`../../${path}`, import.meta.url)
 
 // A workflow in Microsoft Teams.
 const posts = [];
-const teams = http.createServer(async (request, response) => {
-  posts.push(await readText(request));
-  response.writeHead(202).end();
-}).listen(0, '127.0.0.1').unref();
+const teams = http
+  .createServer(async (request, response) => {
+    posts.push(await readText(request));
+    response.writeHead(202).end();
+  })
+  .listen(0, '127.0.0.1')
+  .unref();
 
 await withServer(async (server) => {
   const call = (method, request) => server.call('ricardo', method, request);
-  const hook = await receiver(), page = await server.login();
+  const hook = await receiver(),
+    page = await server.login();
   const click = (name, role = 'button') => page.getByRole(role, { name }).filter({ visible: true }).last().click();
   const field = (label) => page.getByLabel(label, { exact: true });
-  const enter = (label, text) => field(label).fill(text).then(() => field(label).press('Enter'));
+  const enter = (label, text) =>
+    field(label)
+      .fill(text)
+      .then(() => field(label).press('Enter'));
   await call('ProviderService/CreateProvider', { provider: { name: 'chat', channel: 'CHANNEL_TEAMS' } });
-  await call('ProviderService/SetProviderSecret', { name: 'chat', secret: `http://127.0.0.1:${teams.address().port}/` });
+  await call('ProviderService/SetProviderSecret', {
+    name: 'chat',
+    secret: `http://127.0.0.1:${teams.address().port}/`,
+  });
   await call('ServiceService/CreateService', { service: { name: 'shop' } });
   await call('IncidentService/DeclareIncident', { title: 'Checkout is failing', severity: 'SEVERITY_SEV1' });
-  for (const summary of ['Errors', 'Latency']) await call('AlertService/TriggerAlert', { service: 'shop', incidentId: 'INC-1', signal: { summary, severity: 3 } });
+  for (const summary of ['Errors', 'Latency'])
+    await call('AlertService/TriggerAlert', { service: 'shop', incidentId: 'INC-1', signal: { summary, severity: 3 } });
 
   step('a sitrep without recipients offers the fix, keeps its draft, and then arrives');
   await page.goto('/i/1');
@@ -52,7 +63,11 @@ await withServer(async (server) => {
   await click('Create status page', 'link');
   await field('Title').fill('Acme status');
   await field('URL').fill('https://status.example.com/');
-  await field('Logo').setInputFiles({ name: 'logo.svg', mimeType: 'image/svg+xml', buffer: read('src/web/style/icon.svg') });
+  await field('Logo').setInputFiles({
+    name: 'logo.svg',
+    mimeType: 'image/svg+xml',
+    buffer: read('src/web/style/icon.svg'),
+  });
   await page.getByAltText('Current logo').waitFor();
   for (const component of ['Checkout', 'Search']) await enter('Components', component);
   await click('Create status page');
@@ -68,7 +83,10 @@ await withServer(async (server) => {
   await look(page, 'post-component');
   await page.getByRole('checkbox', { name: 'Checkout' }).check();
   await click('Post to customers');
-  const status = await until('the post', async () => (await call('IncidentService/GetBrief', { incidentId: 'INC-1' })).status);
+  const status = await until(
+    'the post',
+    async () => (await call('IncidentService/GetBrief', { incidentId: 'INC-1' })).status,
+  );
   assert.deepEqual(status.componentGroups, ['Checkout']);
   await page.goto('/status-page');
   await page.getByLabel('Show uptime').uncheck();
@@ -85,7 +103,10 @@ await withServer(async (server) => {
   await field('Name').fill('Tickets');
   for (const recipe of ['jira', 'github']) {
     await click(recipe);
-    assert.deepEqual(JSON.parse(await field('Body template').inputValue()), JSON.parse(read(`docs/examples/webhook-${recipe}.json`)));
+    assert.deepEqual(
+      JSON.parse(await field('Body template').inputValue()),
+      JSON.parse(read(`docs/examples/webhook-${recipe}.json`)),
+    );
   }
   await field('URL').fill(hook.url);
   await field('Secret headers').fill('Authorization: Bearer token');
@@ -113,12 +134,19 @@ await withServer(async (server) => {
   await sees(page, 'Notifies');
   await look(page, 'resolve');
   await click(/^Resolve$/);
-  await until('no open alert', async () => !(await call('AlertService/ListAlerts', { open: true, service: 'shop' })).alerts);
+  await until(
+    'no open alert',
+    async () => !(await call('AlertService/ListAlerts', { open: true, service: 'shop' })).alerts,
+  );
 
   step('a viewer can change nothing, and a runbook needs no login');
   await server.addUser('vic', 'viewer');
   const viewer = await server.open('vic', '/');
-  for (const [path, text] of [['/status-page', 'Only admins'], ['/webhooks/tickets', 'Deliveries'], ['/stakeholders/company', 'Deliveries']]) {
+  for (const [path, text] of [
+    ['/status-page', 'Only admins'],
+    ['/webhooks/tickets', 'Deliveries'],
+    ['/stakeholders/company', 'Deliveries'],
+  ]) {
     await viewer.goto(path);
     await sees(viewer, text);
     assert.equal(await viewer.locator('main :is(button, input, textarea, select):enabled').count(), 0, path);

@@ -4,11 +4,16 @@ import assert from 'node:assert/strict';
 import { look, sees, step, withServer } from './harness.mjs';
 
 await withServer(async (server) => {
-  const call = (method, request) => server.call('ricardo', method, request), incidentId = 'INC-1';
-  await call('SiteService/CreateSite', { site: { name: 'status', url: 'https://status.example.net', groups: ['Web', 'API'] } });
+  const call = (method, request) => server.call('ricardo', method, request),
+    incidentId = 'INC-1';
+  await call('SiteService/CreateSite', {
+    site: { name: 'status', url: 'https://status.example.net', groups: ['Web', 'API'] },
+  });
   await call('IncidentService/DeclareIncident', { title: 'Logins fail', severity: 1, componentGroups: ['Web'] });
-  for (const body of ['Acme cannot log in.', 'Posted by mistake.']) await call('StatusService/PostStatus', { incidentId, kind: 'STATUS_KIND_ISSUE', body });
-  const page = await server.open('ricardo', '/i/1'), dialog = page.getByRole('dialog');
+  for (const body of ['Acme cannot log in.', 'Posted by mistake.'])
+    await call('StatusService/PostStatus', { incidentId, kind: 'STATUS_KIND_ISSUE', body });
+  const page = await server.open('ricardo', '/i/1'),
+    dialog = page.getByRole('dialog');
   const click = (name) => page.getByRole('button', { name, exact: true }).click();
   await page.getByText('Status posts').click();
 
@@ -33,5 +38,8 @@ await withServer(async (server) => {
   await page.getByRole('button', { name: 'Edit post 2' }).waitFor({ state: 'detached' });
   await look(page, 'posts');
   const { posts } = await call('StatusService/ListStatusPosts', { incidentId });
-  assert.deepEqual(posts.map(({ body, componentGroups }) => [body, componentGroups]), [['Logins will be fixed in 10 minutes.', ['API']]]);
+  assert.deepEqual(
+    posts.map(({ body, componentGroups }) => [body, componentGroups]),
+    [['Logins will be fixed in 10 minutes.', ['API']]],
+  );
 });

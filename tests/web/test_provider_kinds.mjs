@@ -7,12 +7,15 @@ import { formSteps } from './forms.mjs';
 import { goTo, look, sees, step, withServer } from './harness.mjs';
 
 let lastRequest = '';
-const mock = http.createServer((request, response) => {
-  // Telegram's polls for button presses arrive at any time.
-  if (!request.url.includes('/getUpdates')) lastRequest = `${request.url} ${request.headers.authorization}`;
-  response.statusCode = 202;
-  response.end(JSON.stringify({ ok: true, id: '1', name: 'm', event_id: '$1', call_sid: 'v3:1', data: { id: '1' } }));
-}).listen(0, '127.0.0.1').unref();
+const mock = http
+  .createServer((request, response) => {
+    // Telegram's polls for button presses arrive at any time.
+    if (!request.url.includes('/getUpdates')) lastRequest = `${request.url} ${request.headers.authorization}`;
+    response.statusCode = 202;
+    response.end(JSON.stringify({ ok: true, id: '1', name: 'm', event_id: '$1', call_sid: 'v3:1', data: { id: '1' } }));
+  })
+  .listen(0, '127.0.0.1')
+  .unref();
 await once(mock, 'listening');
 
 const url = `http://127.0.0.1:${mock.address().port}`;
@@ -23,9 +26,19 @@ const kinds = [
   ['discord', { 'Webhook URL': `${url}/1/sesame` }, '', /^\/1\/sesame\?wait=true /],
   ['google-chat', { 'Webhook URL': `${url}/m?token=sesame` }, '', /^\/m\?token=sesame /],
   ['telegram', { 'Server URL': url, 'Bot token': '1:sesame' }, '1001', /^\/bot1:sesame\/sendMessage /],
-  ['matrix', { 'Homeserver URL': url, 'Access token': 'sesame', 'Room for all alerts': '!a:b' }, '', /%21a%3Ab.* Bearer sesame$/],
+  [
+    'matrix',
+    { 'Homeserver URL': url, 'Access token': 'sesame', 'Room for all alerts': '!a:b' },
+    '',
+    /%21a%3Ab.* Bearer sesame$/,
+  ],
   ['telnyx-sms', telnyx, '+15551230100', /messages Bearer sesame$/],
-  ['telnyx-voice', { ...telnyx, 'Account ID': 'acme', 'TeXML application ID': '77' }, '+15551230100', /acme\/Calls Bearer sesame$/],
+  [
+    'telnyx-voice',
+    { ...telnyx, 'Account ID': 'acme', 'TeXML application ID': '77' },
+    '+15551230100',
+    /acme\/Calls Bearer sesame$/,
+  ],
 ];
 
 await withServer(async (server) => {

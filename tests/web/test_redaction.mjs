@@ -17,8 +17,11 @@ await withServer(async (server) => {
   }
 
   await call('IncidentService/DeclareIncident', { title: `Leak of ${SECRET}`, severity: 'SEVERITY_SEV2' });
-  for (const text of ['Blake Miller is away', `Zürich \u001b[1m uses ${SECRET} today`, 'Still looking']) await call('IncidentService/AddNote', { incidentId: 'INC-1', text });
-  const { seq } = (await call('LogService/ListEvents', { incidentId: 'INC-1' })).events.find(({ note }) => note?.text.includes(SECRET));
+  for (const text of ['Blake Miller is away', `Zürich \u001b[1m uses ${SECRET} today`, 'Still looking'])
+    await call('IncidentService/AddNote', { incidentId: 'INC-1', text });
+  const { seq } = (await call('LogService/ListEvents', { incidentId: 'INC-1' })).events.find(({ note }) =>
+    note?.text.includes(SECRET),
+  );
 
   step('a part of a note leaves the timeline and the title in both tabs');
   await goTo(page, '/i/1');
@@ -44,7 +47,10 @@ await withServer(async (server) => {
   step('all text of an alert');
   await call('PolicyService/CreatePolicy', { policy: { name: 'p', steps: [{ users: ['ricardo'] }] } });
   await call('ServiceService/CreateService', { service: { name: 'shop', policy: 'p', shadow: true } });
-  const { alert } = await call('AlertService/TriggerAlert', { service: 'shop', signal: { summary: 'Order of Jo Doe failed', labels: [{ name: 'customer', value: 'Jo Doe' }] } });
+  const { alert } = await call('AlertService/TriggerAlert', {
+    service: 'shop',
+    signal: { summary: 'Order of Jo Doe failed', labels: [{ name: 'customer', value: 'Jo Doe' }] },
+  });
   await call('AlertService/AddAlertNote', { alertId: alert.id, text: 'Refunded by voucher' });
   await goTo(page, `/alerts/${alert.id.slice(4)}`);
   await button(`Redact ${alert.id}`).click();

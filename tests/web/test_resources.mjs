@@ -6,10 +6,13 @@ import { formSteps } from './forms.mjs';
 import { goTo, look, sees, step, until, withServer } from './harness.mjs';
 
 async function provider({ page, field, press, submit, errorAt }) {
-  const ntfy = http.createServer((request, response) => {
-    response.statusCode = { 'Bearer tk_secret': 200, 'Bearer tk_wrong': 401 }[request.headers.authorization] ?? 403;
-    response.end('{"id":"1","event":"message"}');
-  }).listen(0, '127.0.0.1').unref();
+  const ntfy = http
+    .createServer((request, response) => {
+      response.statusCode = { 'Bearer tk_secret': 200, 'Bearer tk_wrong': 401 }[request.headers.authorization] ?? 403;
+      response.end('{"id":"1","event":"message"}');
+    })
+    .listen(0, '127.0.0.1')
+    .unref();
   await goTo(page, '/providers/new?type=ntfy');
   await page.getByLabel(/URL/).fill('ftp://127.0.0.1');
   await page.locator('[type=password]').fill('tk_secret');
@@ -43,7 +46,10 @@ async function serviceAndIntegration({ server, page, call, field, press, confirm
   await field('Monitoring tool').selectOption('Datadog');
   const first = await call('ServiceService/ListIntegrationTypes', { pageSize: 5 });
   const rest = await call('ServiceService/ListIntegrationTypes', { pageToken: first.nextPageToken });
-  assert.deepEqual(await field('Monitoring tool').locator('option').allTextContents(), [...first.types, ...rest.types].map(({ label }) => label));
+  assert.deepEqual(
+    await field('Monitoring tool').locator('option').allTextContents(),
+    [...first.types, ...rest.types].map(({ label }) => label),
+  );
   await field('Name').fill('x'.repeat(200));
   await press('Create integration');
   await errorAt('Name', '120');
@@ -52,7 +58,10 @@ async function serviceAndIntegration({ server, page, call, field, press, confirm
   await sees(page, 'Waiting for first event');
   const [url, key] = await page.locator('.copy code').allInnerTexts();
   assert.equal(url, `${server.url}/hooks/datadog/${key}`);
-  await fetch(url, { method: 'POST', body: JSON.stringify({ cycle: '1', title: 'Checkout 5xx rate above 30%', host: 'web "1"' }) });
+  await fetch(url, {
+    method: 'POST',
+    body: JSON.stringify({ cycle: '1', title: 'Checkout 5xx rate above 30%', host: 'web "1"' }),
+  });
   await sees(page, 'Receiving events');
   await fetch(url, { method: 'POST' });
   await sees(page, 'HTTP 400');
@@ -74,7 +83,11 @@ async function servicePage({ page, press, confirm }) {
   await confirm('Start maintenance');
   await press('End maintenance');
   await page.getByRole('button', { name: 'End maintenance' }).waitFor({ state: 'detached' });
-  for (const [name, text] of [[/^Alerts/, '5xx rate'], ['Alert rules', 'Deploy'], ['Dependencies', 'to-db']]) {
+  for (const [name, text] of [
+    [/^Alerts/, '5xx rate'],
+    ['Alert rules', 'Deploy'],
+    ['Dependencies', 'to-db'],
+  ]) {
     await page.getByRole('navigation', { name: 'Service', exact: true }).getByRole('link', { name }).click();
     await sees(page, text);
   }
@@ -163,8 +176,15 @@ async function drill({ page, field, press, confirm, errorAt }) {
 }
 
 // List, noun, and the label of the name, in an order in which they can be deleted.
-const kinds = [['routes', 'route'], ['silences', 'silence'], ['maintenance', 'maintenance', 'Title'], ['checklists', 'checklist'],
-  ['providers', 'provider'], ['integrations', 'integration'], ['services', 'service']];
+const kinds = [
+  ['routes', 'route'],
+  ['silences', 'silence'],
+  ['maintenance', 'maintenance', 'Title'],
+  ['checklists', 'checklist'],
+  ['providers', 'provider'],
+  ['integrations', 'integration'],
+  ['services', 'service'],
+];
 const paths = {};
 
 async function concurrentEdits({ page, call, field, press }) {
@@ -174,7 +194,8 @@ async function concurrentEdits({ page, call, field, press }) {
     if (['services', 'integrations'].includes(list)) await look(page, list);
     await goTo(page, `${paths[noun]}/edit`);
     await field(label).fill(`My ${noun}`);
-    const name = paths[noun].split('/')[2], type = noun[0].toUpperCase() + noun.slice(1);
+    const name = paths[noun].split('/')[2],
+      type = noun[0].toUpperCase() + noun.slice(1);
     if (noun === 'integration') await call('ServiceService/UpdateRoutingKey', { key: { id: name, name: 'Theirs' } });
     else await call(`${type}Service/Update${type}`, { [noun]: { name, displayName: 'Theirs' } });
     await press(`Save ${noun}`);
@@ -192,7 +213,11 @@ async function viewerChangesNothing({ server }) {
       await goTo(page, path);
       await sees(page, `My ${noun}`);
       const controls = await page.locator('main :is(button, .button):visible, main form input:enabled').allInnerTexts();
-      assert.deepEqual(controls.filter((text) => !/^(Copy|View)/.test(text)), [], path);
+      assert.deepEqual(
+        controls.filter((text) => !/^(Copy|View)/.test(text)),
+        [],
+        path,
+      );
     }
   }
   await page.close();
@@ -202,8 +227,13 @@ async function deletion({ page, call, press, remove }) {
   await goTo(page, '/services/checkout/edit');
   await press('Delete');
   await sees(page, 'My service is in use');
-  assert.deepEqual((await page.getByRole('dialog').getByRole('link').allInnerTexts()).sort(), ['2 open alerts', 'deploy', 'to-db']);
-  for (const { id } of (await call('AlertService/ListAlerts', { service: 'checkout' })).alerts) await call('AlertService/ResolveAlert', { alertId: id });
+  assert.deepEqual((await page.getByRole('dialog').getByRole('link').allInnerTexts()).sort(), [
+    '2 open alerts',
+    'deploy',
+    'to-db',
+  ]);
+  for (const { id } of (await call('AlertService/ListAlerts', { service: 'checkout' })).alerts)
+    await call('AlertService/ResolveAlert', { alertId: id });
   for (const [list, noun] of kinds) {
     if (noun === 'service') await call('ServiceService/DeleteService', { name: 'db' });
     await remove(paths[noun], noun, `No ${list} yet`);
@@ -214,14 +244,25 @@ await withServer(async (server) => {
   const call = (method, request) => server.call('ricardo', method, request);
   await server.addUser('dana', 'responder', 'Dana Novak');
   await server.addUser('vic', 'viewer');
-  for (const { name } of (await call('ProviderService/ListProviders')).providers ?? []) await call('ProviderService/DeleteProvider', { name });
+  for (const { name } of (await call('ProviderService/ListProviders')).providers ?? [])
+    await call('ProviderService/DeleteProvider', { name });
   await server.apply({
     policies: [{ name: 'default', steps: [{ users: ['ricardo'] }, { users: ['dana'] }] }],
     services: [{ name: 'db' }],
     sites: [{ name: 'status', display_name: 'Example', url: 'https://status.localhost', groups: ['Shop'] }],
   });
   const page = await server.login();
-  for (const part of [provider, serviceAndIntegration, routeAndSilence, maintenanceAndChecklist, servicePage, drill, concurrentEdits, viewerChangesNothing, deletion]) {
+  for (const part of [
+    provider,
+    serviceAndIntegration,
+    routeAndSilence,
+    maintenanceAndChecklist,
+    servicePage,
+    drill,
+    concurrentEdits,
+    viewerChangesNothing,
+    deletion,
+  ]) {
     step(part.name);
     await part({ server, page, call, ...formSteps(page) }).catch(async (error) => {
       console.error(page.url(), (await page.locator('main').innerText()).replaceAll('\n', ' '));

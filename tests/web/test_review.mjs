@@ -6,12 +6,18 @@ import { goTo, look, receiver, sees, step, until, withServer } from './harness.m
 import { usual } from './setups.mjs';
 
 await withServer(async (server) => {
-  const cli = (...words) => server.cli('ricardo', ...words), call = (method, request) => server.call('ricardo', method, request);
-  const trigger = (service, summary, key = '') => call('AlertService/TriggerAlert', { service, signal: { summary, key } });
+  const cli = (...words) => server.cli('ricardo', ...words),
+    call = (method, request) => server.call('ricardo', method, request);
+  const trigger = (service, summary, key = '') =>
+    call('AlertService/TriggerAlert', { service, signal: { summary, key } });
   const phone = await receiver();
   await server.addUser('blake', 'commander', 'Blake Turner');
   await server.addUser('chris', 'responder', 'Chris Okafor');
-  await server.apply({ ...usual(phone.url), probes: [], providers: [{ name: 'hook', channel: 'webhook', url: phone.url }] });
+  await server.apply({
+    ...usual(phone.url),
+    probes: [],
+    providers: [{ name: 'hook', channel: 'webhook', url: phone.url }],
+  });
   const page = await server.open('blake', '/', { timezoneId: 'America/New_York' });
   const click = (name, role = 'button') => page.getByRole(role, { name }).first().click();
   const region = (name) => page.getByRole('region', { name });
@@ -33,7 +39,12 @@ await withServer(async (server) => {
   step('the dashboard leads with all triggered alerts and their latest summary');
   await sees(page, 'No triggered alerts');
   await trigger('router', 'Checkout is *failing*', 'checkout');
-  for (const [used, host] of [[91, 4], [94.5, 7], [100, 12]]) await trigger('router', `Disk ${used}% full on db-${host}`);
+  for (const [used, host] of [
+    [91, 4],
+    [94.5, 7],
+    [100, 12],
+  ])
+    await trigger('router', `Disk ${used}% full on db-${host}`);
   await trigger('postgres', 'Disk 80% full on db-1');
   await trigger('router', 'Checkout is down', 'checkout');
   await call('IncidentService/DeclareIncident', { title: 'Card payments fail', severity: 'SEVERITY_SEV2' });
@@ -63,13 +74,17 @@ await withServer(async (server) => {
   await click('Post-mortems', 'link');
   await click('Card payments fail', 'link');
   const { triggeredAt } = (await call('AlertService/GetAlert', { alertId: 'ALT-1' })).alert;
-  const start = (timeZone) => `${new Date(triggeredAt).toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' })}ALT-1 triggered on router`;
+  const start = (timeZone) =>
+    `${new Date(triggeredAt).toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' })}ALT-1 triggered on router`;
   await sees(page, start('America/New_York'));
   await cli('user', 'profile', 'blake', '--zone', 'Asia/Tokyo');
   await sees(page, start('Asia/Tokyo'));
   assert.match(await cli('postmortem', 'show', '1'), /ALT-1 triggered[^]*declared[^]*ALT-1 acknowledged/);
   const { timeline, timelineSeqs } = JSON.parse(await cli('postmortem', 'show', '1', '--json')).postmortem;
-  assert.deepEqual(timeline.map(({ seq }) => seq), timelineSeqs);
+  assert.deepEqual(
+    timeline.map(({ seq }) => seq),
+    timelineSeqs,
+  );
 
   step('the export keeps the Markdown of the author, but not of the alert');
   const markdown = '* **Disk** `db_1` filled up\n* See [the graph](https://example.org/a_b)';
@@ -95,7 +110,14 @@ await withServer(async (server) => {
   await cli('alert', 'resolve', '2', '--no-action');
   const report = async (...flags) => JSON.parse(await cli('report', 'pager', '--json', ...flags));
   const { noisiest, total } = await report('--noisiest', '10');
-  assert.deepEqual(noisiest[0], { service: 'router', summary: 'Disk 100% full on db-12', alertId: 'ALT-4', alerts: 3, pages: 3, noAction: 1 });
+  assert.deepEqual(noisiest[0], {
+    service: 'router',
+    summary: 'Disk 100% full on db-12',
+    alertId: 'ALT-4',
+    alerts: 3,
+    pages: 3,
+    noAction: 1,
+  });
   assert.deepEqual([noisiest.length, noisiest.reduce((sum, { pages = 0 }) => sum + pages, 0)], [3, total.pages]);
   assert.match(await cli('report', 'pager', '--noisiest', '1'), /3 +3 +1 +ALT-4 router: Disk 100% full on db-12$/);
   assert.match((await report('--timezone', 'Asia/Tokyo')).startsAt, /T15:00:00/);
@@ -106,7 +128,12 @@ await withServer(async (server) => {
   await click('Reports', 'link');
   await sees(region('Noisiest alerts'), 'Disk 100% full on db-12');
   await look(page, 'reports');
-  for (const [name, value] of [['Pages by week and team', /runtime 4/], ['MTTA', /MTTA \d/], ['MTTR', /MTTR \d/], ['Off-hours', /Nights [0-5]/]]) {
+  for (const [name, value] of [
+    ['Pages by week and team', /runtime 4/],
+    ['MTTA', /MTTA \d/],
+    ['MTTR', /MTTR \d/],
+    ['Off-hours', /Nights [0-5]/],
+  ]) {
     const chart = page.getByRole('slider', { name });
     await chart.press('End');
     assert.match(await chart.getAttribute('aria-valuetext'), value);
@@ -119,7 +146,10 @@ await withServer(async (server) => {
   await click('Later');
   await sees(page, '4 acknowledged');
   await page.getByRole('combobox', { name: 'Team' }).selectOption('data');
-  await until('only the alert of that team', async () => (await region('Noisiest alerts').getByRole('link').allInnerTexts()).join() === 'Disk 80% full on db-1');
+  await until(
+    'only the alert of that team',
+    async () => (await region('Noisiest alerts').getByRole('link').allInnerTexts()).join() === 'Disk 80% full on db-1',
+  );
 
   step('the dashboard pages a person manually');
   await goTo(page, '/');

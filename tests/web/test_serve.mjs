@@ -12,23 +12,42 @@ import { freePort, require, sees, step, until } from './harness.mjs';
 
 const build = process.env.WF_BUILD;
 const dir = fs.mkdtempSync(`${tmpdir()}/wf-web-`);
-const cli = async (...words) => (await promisify(execFile)(`${build}/watchfire`, ['--config', `${dir}/admin/config.yaml`, ...words])).stdout.trim();
+const cli = async (...words) =>
+  (await promisify(execFile)(`${build}/watchfire`, ['--config', `${dir}/admin/config.yaml`, ...words])).stdout.trim();
 
 const messages = [];
-const receiver = http.createServer(async (request, response) => {
-  messages.push(await json(request));
-  response.end();
-}).listen(0, '127.0.0.1');
+const receiver = http
+  .createServer(async (request, response) => {
+    messages.push(await json(request));
+    response.end();
+  })
+  .listen(0, '127.0.0.1');
 const message = (kind) => until(`a message of kind ${kind}`, () => messages.find((m) => m.kind === kind));
 
 const browser = await require('playwright-core').chromium.launch({
-  executablePath: process.env.WF_CHROMIUM ?? execFileSync('sh', ['-c', 'command -v chromium'], { encoding: 'utf8' }).trim(),
+  executablePath:
+    process.env.WF_CHROMIUM ?? execFileSync('sh', ['-c', 'command -v chromium'], { encoding: 'utf8' }).trim(),
   args: ['--disable-gpu', '--no-proxy-server'],
 });
 let output = '';
-const server = spawn('setpriv', ['--pdeathsig', 'KILL', '--', `${build}/watchfired`, 'serve', '--dir', dir,
-  '--listen', `127.0.0.1:${await freePort()}`], { stdio: ['ignore', 'pipe', 'inherit'] });
-server.stdout.on('data', (data) => { output += data; });
+const server = spawn(
+  'setpriv',
+  [
+    '--pdeathsig',
+    'KILL',
+    '--',
+    `${build}/watchfired`,
+    'serve',
+    '--dir',
+    dir,
+    '--listen',
+    `127.0.0.1:${await freePort()}`,
+  ],
+  { stdio: ['ignore', 'pipe', 'inherit'] },
+);
+server.stdout.on('data', (data) => {
+  output += data;
+});
 const printed = (pattern) => until(`${pattern} in the output`, () => output.match(pattern)[0]);
 
 try {

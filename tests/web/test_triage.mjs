@@ -6,11 +6,15 @@ import { LONG, times } from './setups.mjs';
 
 await withServer(async (server) => {
   const call = (method, request) => server.call('ricardo', method, request);
-  const trigger = async (service, summary, more) => (await call('AlertService/TriggerAlert', { service, signal: { summary, ...more } })).alert.id;
-  const open = async (filter) => (await call('AlertService/ListAlerts', { open: true, pageSize: 1000, ...filter })).alerts ?? [];
+  const trigger = async (service, summary, more) =>
+    (await call('AlertService/TriggerAlert', { service, signal: { summary, ...more } })).alert.id;
+  const open = async (filter) =>
+    (await call('AlertService/ListAlerts', { open: true, pageSize: 1000, ...filter })).alerts ?? [];
   const page = await server.login({ viewport: PHONE, timezoneId: 'Asia/Kolkata' });
   const button = (name, within = page) => within.getByRole('button', { name, exact: true }).first();
-  const dialog = page.getByRole('dialog'), bar = page.getByRole('toolbar'), panel = page.getByRole('region', { name: 'Alert details' });
+  const dialog = page.getByRole('dialog'),
+    bar = page.getByRole('toolbar'),
+    panel = page.getByRole('region', { name: 'Alert details' });
   async function pick(label, text) {
     await page.getByRole('combobox', { name: label }).last().fill(text);
     await page.getByRole('listbox').getByRole('option', { name: text }).first().click();
@@ -23,11 +27,21 @@ await withServer(async (server) => {
   await page.getByRole('alert').getByText('ALT-9').waitFor();
   await goTo(page, '/');
   const phone = await receiver();
-  await call('ProviderService/CreateProvider', { provider: { name: 'phone', channel: 'CHANNEL_WEBHOOK', url: phone.url } });
-  const { contact } = await call('ContactService/CreateContact', { contact: { channel: 'CHANNEL_WEBHOOK', address: 'ricardo' } });
-  await call('ContactService/VerifyContact', { contactId: contact.id, code: /\d{6}/.exec((await phone.take('code')).text)[0] });
-  await call('PolicyService/CreatePolicy', { policy: { name: 'platform', steps: [{ users: ['ricardo'] }, { users: ['ricardo'] }] } });
-  for (const name of ['checkout', 'orders']) await call('ServiceService/CreateService', { service: { name, policy: 'platform' } });
+  await call('ProviderService/CreateProvider', {
+    provider: { name: 'phone', channel: 'CHANNEL_WEBHOOK', url: phone.url },
+  });
+  const { contact } = await call('ContactService/CreateContact', {
+    contact: { channel: 'CHANNEL_WEBHOOK', address: 'ricardo' },
+  });
+  await call('ContactService/VerifyContact', {
+    contactId: contact.id,
+    code: /\d{6}/.exec((await phone.take('code')).text)[0],
+  });
+  await call('PolicyService/CreatePolicy', {
+    policy: { name: 'platform', steps: [{ users: ['ricardo'] }, { users: ['ricardo'] }] },
+  });
+  for (const name of ['checkout', 'orders'])
+    await call('ServiceService/CreateService', { service: { name, policy: 'platform' } });
 
   step('a storm of 40 is closed in at most 5 taps from the dashboard');
   await Promise.all(times(40, (i) => trigger('orders', `Disk full on db-${i}`)));
@@ -69,7 +83,11 @@ await withServer(async (server) => {
   await button('Clear search and filters').click();
 
   step('a selection is snoozed, reassigned and merged');
-  for (const [verb, done] of [['Snooze', 'Snoozed 2'], ['Reassign', 'Reassigned 2'], ['Merge', 'Merged 1']]) {
+  for (const [verb, done] of [
+    ['Snooze', 'Snoozed 2'],
+    ['Reassign', 'Reassigned 2'],
+    ['Merge', 'Merged 1'],
+  ]) {
     for (const id of ['ALT-159', 'ALT-160']) await page.getByLabel(`Select ${id}`).check();
     await button(verb, bar).click();
     if (verb === 'Reassign') await pick('Reassign to', 'ricardo');
@@ -79,7 +97,13 @@ await withServer(async (server) => {
   await sees(page, 'Merged into ALT-160');
 
   step('a note shows again when the alert recurs');
-  const signal = { key: '5xx', severity: 'ALERT_SEVERITY_CRITICAL', source: 'checkout-fra-2', runbookUrl: 'https://example.org/5xx', labels: [{ name: 'env', value: 'production' }] };
+  const signal = {
+    key: '5xx',
+    severity: 'ALERT_SEVERITY_CRITICAL',
+    source: 'checkout-fra-2',
+    runbookUrl: 'https://example.org/5xx',
+    labels: [{ name: 'env', value: 'production' }],
+  };
   const first = await trigger('checkout', 'Checkout "5xx" rate above 30%', signal);
   await goTo(page, `/alerts/${first.slice(4)}`);
   await sees(page, /Assigned to you. Escalates in \d:\d\d/);
@@ -89,7 +113,10 @@ await withServer(async (server) => {
   await button('Add note').click();
   await page.locator('.note').waitFor();
   const { lines } = await call('AlertService/ProveAlert', { alertId: first });
-  assert.equal(await page.locator('.log time').first().innerText(), new Date(lines[0].at).toLocaleTimeString('en-GB', { timeZone: 'Asia/Kolkata' }));
+  assert.equal(
+    await page.locator('.log time').first().innerText(),
+    new Date(lines[0].at).toLocaleTimeString('en-GB', { timeZone: 'Asia/Kolkata' }),
+  );
   await button('More actions').click();
   await look(page, 'alert');
   await button('Unacknowledge').click();
@@ -130,7 +157,12 @@ await withServer(async (server) => {
   await call('IncidentService/ChangeIncidentState', { incidentId: 'INC-1', to: 'INCIDENT_STATE_RESOLVED' });
   await call('AccessService/GrantRole', { name: 'vic', kind: 'ACTOR_KIND_USER', role: 'ROLE_VIEWER' });
   await page.keyboard.press('Control+k');
-  for (const [text, name] of [['payments', 'Payments are down Incident'], ['vic', 'vic Person'], ['db-7', 'Resolved alert'], ['checkout', 'checkout Service']]) {
+  for (const [text, name] of [
+    ['payments', 'Payments are down Incident'],
+    ['vic', 'vic Person'],
+    ['db-7', 'Resolved alert'],
+    ['checkout', 'checkout Service'],
+  ]) {
     await dialog.getByRole('combobox').fill(text);
     await dialog.getByRole('option', { name }).waitFor();
   }

@@ -4,8 +4,12 @@ import { look, sees, step, withCluster } from './harness.mjs';
 import { times } from './setups.mjs';
 
 await withCluster(async (cluster) => {
-  const trigger = (summary) => cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'db', signal: { summary } });
-  await cluster.apply({ policies: [{ name: 'p', steps: [{ users: ['blake'] }] }], services: [{ name: 'db', policy: 'p' }] });
+  const trigger = (summary) =>
+    cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'db', signal: { summary } });
+  await cluster.apply({
+    policies: [{ name: 'p', steps: [{ users: ['blake'] }] }],
+    services: [{ name: 'db', policy: 'p' }],
+  });
   await Promise.all(times(24, (i) => trigger(`Disk ${i} is full`)));
   const page = await cluster.open('blake', '/alerts?q=disk');
   await sees(page, '24 of 24 alerts');

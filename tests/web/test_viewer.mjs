@@ -11,7 +11,9 @@ const OWN_ACCOUNT = ['/me', '/welcome', '/login/cli'];
 async function pressEverything() {
   const found = new Set();
   const scan = () => {
-    for (const control of document.querySelectorAll('form button:enabled:not([type=button]), button.go:enabled, textarea:read-write, a[href*="/new"], .problem'))
+    for (const control of document.querySelectorAll(
+      'form button:enabled:not([type=button]), button.go:enabled, textarea:read-write, a[href*="/new"], .problem',
+    ))
       found.add(control.textContent.trim() || control.outerHTML);
   };
   scan();
@@ -29,14 +31,19 @@ await withServer(async (server) => {
   await server.addUser('chris', 'responder');
   const names = await populate(server, (await receiver()).url);
   await server.cli('ricardo', 'user', 'set', 'blake', 'viewer'); // still owns resources, and has been paged
-  const page = await server.open('blake', '/'), visit = visitor(page), found = [];
+  const page = await server.open('blake', '/'),
+    visit = visitor(page),
+    found = [];
   page.on('request', (request) => {
     const method = request.url().split('/watchfire.v1.')[1];
-    if (method && takesRequestId(method) && !method.startsWith('SessionService/Renew')) found.push(`${page.url()} sent ${method}`);
+    if (method && takesRequestId(method) && !method.startsWith('SessionService/Renew'))
+      found.push(`${page.url()} sent ${method}`);
   });
 
   step('no screen offers or sends a change');
-  for (const path of [...examplePaths({ ...names, '/people': 'chris' }), '/i/2'].filter((screen) => !OWN_ACCOUNT.includes(screen))) {
+  for (const path of [...examplePaths({ ...names, '/people': 'chris' }), '/i/2'].filter(
+    (screen) => !OWN_ACCOUNT.includes(screen),
+  )) {
     await visit(path);
     found.push(...(await page.evaluate(pressEverything)).map((control) => `${path}: ${control}`));
   }
@@ -48,9 +55,15 @@ await withServer(async (server) => {
   assert.ok((await admin.evaluate(pressEverything)).includes('Declare'));
 
   step('the server refuses a write with the session of a viewer');
-  const answer = await page.evaluate(async () => (await fetch('/watchfire.v1.AlertService/ResolveAlert', {
-    method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ requestId: crypto.randomUUID(), alertId: 'ALT-1' }),
-  })).json());
+  const answer = await page.evaluate(async () =>
+    (
+      await fetch('/watchfire.v1.AlertService/ResolveAlert', {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ requestId: crypto.randomUUID(), alertId: 'ALT-1' }),
+      })
+    ).json(),
+  );
   assert.equal(answer.code, 'permission_denied');
   assert.match(answer.message, /responder/i);
 });

@@ -8,13 +8,17 @@ const codes: Record<number, Code> = { 401: Code.Unauthenticated, 503: Code.Unava
 
 // Retries with one request id, like the calls of client.ts. method is like "ContactService/UpdateContact".
 export async function writeJson(method: string, request: object) {
-  const body = JSON.stringify({ ...request, requestId: crypto.randomUUID() }), began = Date.now();
+  const body = JSON.stringify({ ...request, requestId: crypto.randomUUID() }),
+    began = Date.now();
   for (let tries = 0; ; tries++) {
     try {
       const response = await fetch(`/watchfire.v1.${method}`, {
-        method: 'POST', headers: { 'content-type': 'application/json' }, body, signal: AbortSignal.timeout(TRY_MS),
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body,
+        signal: AbortSignal.timeout(TRY_MS),
       });
-      const { message } = await response.json() as { message: string };
+      const { message } = (await response.json()) as { message: string };
       if (response.ok) return;
       throw new ConnectError(message, codes[response.status] ?? Code.InvalidArgument);
     } catch (error) {

@@ -10,17 +10,24 @@ import { changes, changesRoles } from './words';
 const affectsPaging = changes('schedule', 'override', 'policy', 'contact', 'provider', 'user', 'team');
 const BATCH = 200;
 const watched = new Set<string[]>();
-let checked = new Set<string>(), queued = false;
+let checked = new Set<string>(),
+  queued = false;
 
-export const unreachable = query(async () => {
-  checked = new Set([...watched].flat().filter(Boolean));
-  const users = [...checked], reasons = new Map<string, string>();
-  while (users.length) {
-    const { risks } = await client(ScheduleService).listRisks({ users: users.splice(0, BATCH) });
-    for (const { kind, user, text } of risks) if (kind === RiskKind.UNREACHABLE) reasons.set(user, text);
-  }
-  return reasons;
-}, (event) => changesRoles(event) || affectsPaging(event), 0, () => checked.size);
+export const unreachable = query(
+  async () => {
+    checked = new Set([...watched].flat().filter(Boolean));
+    const users = [...checked],
+      reasons = new Map<string, string>();
+    while (users.length) {
+      const { risks } = await client(ScheduleService).listRisks({ users: users.splice(0, BATCH) });
+      for (const { kind, user, text } of risks) if (kind === RiskKind.UNREACHABLE) reasons.set(user, text);
+    }
+    return reasons;
+  },
+  (event) => changesRoles(event) || affectsPaging(event),
+  0,
+  () => checked.size,
+);
 
 // Includes these users in `unreachable` until the returned function is called: $effect(() => checkReachability([user])).
 export function checkReachability(users: string[]) {

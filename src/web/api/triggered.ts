@@ -13,11 +13,16 @@ const isPagerEvent = ({ what }: Event) => what.case === 'pager';
 
 // The most severe triggered alerts, and the counts of all open alerts.
 export const triggeredAlerts = query(
-  () => alerts.listAlerts({ open: true, state: AlertState.TRIGGERED, problemsFirst: true, count: true, pageSize: 6 }), isPagerEvent);
+  () => alerts.listAlerts({ open: true, state: AlertState.TRIGGERED, problemsFirst: true, count: true, pageSize: 6 }),
+  isPagerEvent,
+);
 
 // The first 200 alerts that are paging the viewer, or that the viewer has acknowledged.
 export const myAlerts = query(
-  async () => (await alerts.listAlerts({ open: true, assignee: await callerName, problemsFirst: true, pageSize: 200 })).alerts, isPagerEvent);
+  async () =>
+    (await alerts.listAlerts({ open: true, assignee: await callerName, problemsFirst: true, pageSize: 200 })).alerts,
+  isPagerEvent,
+);
 
 export function reloadAlerts() {
   triggeredAlerts.reload();

@@ -7,7 +7,8 @@
 
   const WIDEST = 48;
   // The height of the first `count` series in column i.
-  const stacked = (i: number, count: number) => chart.series.slice(0, count).reduce((sum, { values }) => sum + (values[i] || 0), 0);
+  const stacked = (i: number, count: number) =>
+    chart.series.slice(0, count).reduce((sum, { values }) => sum + (values[i] || 0), 0);
 </script>
 
 <Frame {...chart} low={0} high={Math.max(0, ...chart.labels.map((_, i) => stacked(i, chart.series.length)))}>
@@ -15,12 +16,21 @@
     {const width = $derived(Math.min(band * 0.7, WIDEST))}
     {#each chart.series as { values }, s (s)}
       {#each values as value, i (i)}
-        {#if value}<rect x={x(i) - width / 2} y={y(stacked(i, s + 1))} {width} height={y(0) - y(value)} style:fill={color(s)} />{/if}
+        {#if value}<rect
+            x={x(i) - width / 2}
+            y={y(stacked(i, s + 1))}
+            {width}
+            height={y(0) - y(value)}
+            style:fill={color(s)}
+          />{/if}
       {/each}
     {/each}
   {/snippet}
 </Frame>
 
 <style>
-  rect { stroke: var(--paper); stroke-width: .5; }
+  rect {
+    stroke: var(--paper);
+    stroke-width: 0.5;
+  }
 </style>

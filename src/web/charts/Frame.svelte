@@ -4,14 +4,30 @@
   import { color, isValue, ticks, valuesOf, type ChartProps, type Scale } from './chart';
 
   const {
-    title, labels, details, series, unit, integers, low, high, marks,
-    format = (value) => value.toLocaleString('en-GB'), empty = 'No data in this period.',
+    title,
+    labels,
+    details,
+    series,
+    unit,
+    integers,
+    low,
+    high,
+    marks,
+    format = (value) => value.toLocaleString('en-GB'),
+    empty = 'No data in this period.',
   }: ChartProps & { low: number; high: number; marks: Snippet<[Scale, number | undefined]> } = $props();
 
-  const HEIGHT = 200, TOP = 10, BOTTOM = 24, CHARACTER = 7, GAP = 8;
+  const HEIGHT = 200,
+    TOP = 10,
+    BOTTOM = 24,
+    CHARACTER = 7,
+    GAP = 8;
   const widest = (texts: string[]) => Math.max(0, ...texts.map((text) => text.length)) * CHARACTER;
 
-  let width = $state(300), chosen = $state(Infinity), hovered = $state(false), focused = $state(false);
+  let width = $state(300),
+    chosen = $state(Infinity),
+    hovered = $state(false),
+    focused = $state(false);
   const last = $derived(labels.length - 1);
   const index = $derived(Math.max(0, Math.min(chosen, last)));
   const active = $derived(hovered || focused ? index : undefined);
@@ -19,14 +35,17 @@
   const left = $derived(widest(grid.map((value) => format(value))) + 2 * GAP);
   const band = $derived(Math.max(1, width - left) / labels.length);
   const x = (i: number) => left + (i + 0.5) * band;
-  const y = (value: number) => HEIGHT - BOTTOM - ((value - grid[0]) / (grid[grid.length - 1] - grid[0])) * (HEIGHT - TOP - BOTTOM);
+  const y = (value: number) =>
+    HEIGHT - BOTTOM - ((value - grid[0]) / (grid[grid.length - 1] - grid[0])) * (HEIGHT - TOP - BOTTOM);
   const labelWidth = $derived(widest(labels));
   const stride = $derived(Math.ceil((labelWidth + 3 * GAP) / band));
   const heading = $derived((details ?? labels)[index]);
-  const readings = $derived(series.map(({ name, values }) => {
-    const value = values[index];
-    return { name, text: isValue(value) ? format(value) : 'no data' };
-  }));
+  const readings = $derived(
+    series.map(({ name, values }) => {
+      const value = values[index];
+      return { name, text: isValue(value) ? format(value) : 'no data' };
+    }),
+  );
 
   function point(event: PointerEvent & { currentTarget: HTMLElement }) {
     chosen = Math.floor((event.clientX - event.currentTarget.getBoundingClientRect().left - left) / band);
@@ -34,7 +53,14 @@
   }
 
   function press(event: KeyboardEvent) {
-    const targets: Record<string, number> = { ArrowLeft: index - 1, ArrowDown: index - 1, ArrowRight: index + 1, ArrowUp: index + 1, Home: 0, End: last };
+    const targets: Record<string, number> = {
+      ArrowLeft: index - 1,
+      ArrowDown: index - 1,
+      ArrowRight: index + 1,
+      ArrowUp: index + 1,
+      Home: 0,
+      End: last,
+    };
     if (event.key === 'Escape') hovered = focused = false;
     if (!(event.key in targets)) return;
     event.preventDefault();
@@ -46,26 +72,52 @@
 <figure>
   <figcaption>{title}</figcaption>
   {#if valuesOf(series).length}
-    <div class="chart-plot" role="slider" tabindex="0" aria-label={title} aria-valuemin={0} aria-valuemax={last} aria-valuenow={index}
-      aria-valuetext="{heading}: {readings.map(({ name, text }) => `${name} ${text}`).join(', ')}" bind:clientWidth={width}
-      onpointerdown={point} onpointermove={point} onpointerleave={() => (hovered = false)}
-      onfocus={() => (focused = true)} onblur={() => (focused = false)} onkeydown={press}>
+    <div
+      class="chart-plot"
+      role="slider"
+      tabindex="0"
+      aria-label={title}
+      aria-valuemin={0}
+      aria-valuemax={last}
+      aria-valuenow={index}
+      aria-valuetext="{heading}: {readings.map(({ name, text }) => `${name} ${text}`).join(', ')}"
+      bind:clientWidth={width}
+      onpointerdown={point}
+      onpointermove={point}
+      onpointerleave={() => (hovered = false)}
+      onfocus={() => (focused = true)}
+      onblur={() => (focused = false)}
+      onkeydown={press}
+    >
       <svg aria-hidden="true" style:height="{HEIGHT}px">
-        {#if active !== undefined}<rect x={x(active) - band / 2} y={TOP} width={band} height={HEIGHT - TOP - BOTTOM} />{/if}
+        {#if active !== undefined}<rect
+            x={x(active) - band / 2}
+            y={TOP}
+            width={band}
+            height={HEIGHT - TOP - BOTTOM}
+          />{/if}
         {#each grid as value (value)}
           <line x1={left} x2={width} y1={y(value)} y2={y(value)} />
           <text x={left - GAP} y={y(value) + 4} text-anchor="end">{format(value)}</text>
         {/each}
         {#each labels as label, i (i)}
-          {#if i % stride === 0 && x(i) + labelWidth / 2 <= width}<text x={x(i)} y={HEIGHT - 6} text-anchor="middle">{label}</text>{/if}
+          {#if i % stride === 0 && x(i) + labelWidth / 2 <= width}<text x={x(i)} y={HEIGHT - 6} text-anchor="middle">
+              {label}
+            </text>{/if}
         {/each}
         {@render marks({ x, y, band }, active)}
       </svg>
       {#if active !== undefined}
-        <div class="chart-tip" aria-hidden="true" style:left={x(active) < width / 2 ? `${x(active) + GAP}px` : null}
-          style:right={x(active) < width / 2 ? null : `${width - x(active) + GAP}px`}>
+        <div
+          class="chart-tip"
+          aria-hidden="true"
+          style:left={x(active) < width / 2 ? `${x(active) + GAP}px` : null}
+          style:right={x(active) < width / 2 ? null : `${width - x(active) + GAP}px`}
+        >
           <b>{heading}</b>
-          {#each readings as { name, text }, i (i)}<span><i style:background={color(i)}></i><bdi>{name}</bdi><b>{text}</b></span>{/each}
+          {#each readings as { name, text }, i (i)}<span>
+              <i style:background={color(i)}></i><bdi>{name}</bdi><b>{text}</b>
+            </span>{/each}
         </div>
       {/if}
     </div>
@@ -79,29 +131,104 @@
 
 <style>
   figure {
-    --series-0: #2465d6; --series-1: #b8770a; --series-2: #12866f; --series-3: #9350c8;
-    --series-4: #c8407f; --series-5: #5f7f12; --series-6: #1789ad; --series-7: #6f7982;
-    margin: 0; min-width: 0;
+    --series-0: #2465d6;
+    --series-1: #b8770a;
+    --series-2: #12866f;
+    --series-3: #9350c8;
+    --series-4: #c8407f;
+    --series-5: #5f7f12;
+    --series-6: #1789ad;
+    --series-7: #6f7982;
+    margin: 0;
+    min-width: 0;
   }
   @media (prefers-color-scheme: dark) {
     figure {
-      --series-0: #6ea8ff; --series-1: #e8bd5c; --series-2: #4cc9ad; --series-3: #c197ec;
-      --series-4: #f088b7; --series-5: #a9c95a; --series-6: #6bd0ee; --series-7: #9ca6ae;
+      --series-0: #6ea8ff;
+      --series-1: #e8bd5c;
+      --series-2: #4cc9ad;
+      --series-3: #c197ec;
+      --series-4: #f088b7;
+      --series-5: #a9c95a;
+      --series-6: #6bd0ee;
+      --series-7: #9ca6ae;
     }
   }
-  figcaption { font-weight: 600; margin-bottom: .5rem; }
-  .chart-plot { position: relative; touch-action: pan-y pinch-zoom; border-radius: var(--round); }
-  svg { display: block; width: 100%; stroke: none; overflow: visible; }
-  line { stroke: var(--line); stroke-width: 1; shape-rendering: crispEdges; }
-  rect { fill: var(--line); opacity: .6; }
-  text { fill: var(--ink-2); font-size: 12px; font-variant-numeric: tabular-nums; }
-  .chart-tip {
-    position: absolute; top: 0; z-index: 1; padding: .375rem .625rem; pointer-events: none; font-size: var(--small);
-    background: var(--paper); border: 1px solid var(--line); border-radius: var(--round); box-shadow: 0 4px 12px rgb(0 0 0 / .15);
+  figcaption {
+    font-weight: 600;
+    margin-bottom: 0.5rem;
   }
-  span b { margin-left: auto; padding-left: .5rem; white-space: nowrap; }
-  ul { display: flex; flex-wrap: wrap; gap: 0 1rem; margin: .25rem 0 0; padding: 0; font-size: var(--small); color: var(--ink-2); }
-  li, span { display: flex; align-items: center; gap: .375rem; overflow-wrap: anywhere; }
-  i { flex: none; width: .625rem; height: .625rem; border-radius: 2px; forced-color-adjust: none; }
-  p { display: grid; place-items: center; margin: 0; color: var(--ink-2); background: var(--wash); border-radius: var(--round); }
+  .chart-plot {
+    position: relative;
+    touch-action: pan-y pinch-zoom;
+    border-radius: var(--round);
+  }
+  svg {
+    display: block;
+    width: 100%;
+    stroke: none;
+    overflow: visible;
+  }
+  line {
+    stroke: var(--line);
+    stroke-width: 1;
+    shape-rendering: crispEdges;
+  }
+  rect {
+    fill: var(--line);
+    opacity: 0.6;
+  }
+  text {
+    fill: var(--ink-2);
+    font-size: 12px;
+    font-variant-numeric: tabular-nums;
+  }
+  .chart-tip {
+    position: absolute;
+    top: 0;
+    z-index: 1;
+    padding: 0.375rem 0.625rem;
+    pointer-events: none;
+    font-size: var(--small);
+    background: var(--paper);
+    border: 1px solid var(--line);
+    border-radius: var(--round);
+    box-shadow: 0 4px 12px rgb(0 0 0 / 0.15);
+  }
+  span b {
+    margin-left: auto;
+    padding-left: 0.5rem;
+    white-space: nowrap;
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1rem;
+    margin: 0.25rem 0 0;
+    padding: 0;
+    font-size: var(--small);
+    color: var(--ink-2);
+  }
+  li,
+  span {
+    display: flex;
+    align-items: center;
+    gap: 0.375rem;
+    overflow-wrap: anywhere;
+  }
+  i {
+    flex: none;
+    width: 0.625rem;
+    height: 0.625rem;
+    border-radius: 2px;
+    forced-color-adjust: none;
+  }
+  p {
+    display: grid;
+    place-items: center;
+    margin: 0;
+    color: var(--ink-2);
+    background: var(--wash);
+    border-radius: var(--round);
+  }
 </style>

@@ -9,13 +9,22 @@
   // Dashes keep a line visible where a later series has the same values.
   const DASHES = ['none', '16 3', '9 3', '5 3'];
   const path = (values: Series['values'], { x, y }: Scale) =>
-    values.map((value, i) => (isValue(value) ? `${isValue(values[i - 1]) ? 'L' : 'M'}${x(i)},${y(value)}` : '')).join('');
+    values
+      .map((value, i) => (isValue(value) ? `${isValue(values[i - 1]) ? 'L' : 'M'}${x(i)},${y(value)}` : ''))
+      .join('');
 </script>
 
 <Frame {...chart} low={Math.min(min, ...all)} high={Math.max(max, ...all)}>
   {#snippet marks(scale, active)}
     {#each chart.series as { values }, s (s)}
-      <path d={path(values, scale)} fill="none" stroke-width="2" stroke-linejoin="round" stroke-dasharray={DASHES[s % DASHES.length]} style:stroke={color(s)} />
+      <path
+        d={path(values, scale)}
+        fill="none"
+        stroke-width="2"
+        stroke-linejoin="round"
+        stroke-dasharray={DASHES[s % DASHES.length]}
+        style:stroke={color(s)}
+      />
       {#each values as value, i (i)}
         {#if isValue(value) && (i === active || (!isValue(values[i - 1]) && !isValue(values[i + 1])))}
           <circle cx={scale.x(i)} cy={scale.y(value)} r="3.5" style:fill={color(s)} />

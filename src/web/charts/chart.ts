@@ -43,6 +43,7 @@ export function ticks(low: number, high: number, unit = 1, integers = false) {
   const power = 10 ** Math.floor(Math.log10(rough));
   const step = ([1, 2, 5].find((factor) => factor * power >= rough) ?? 10) * power * unit;
   const exact = (value: number) => Number(value.toPrecision(12));
-  const first = Math.floor(exact(low / step)), last = Math.ceil(exact(top / step));
+  const first = Math.floor(exact(low / step)),
+    last = Math.ceil(exact(top / step));
   return Array.from({ length: last - first + 1 }, (_, i) => exact((first + i) * step));
 }

@@ -22,11 +22,19 @@
 
 {#snippet list(items: Cell[])}
   <ul class="list boxed">
-    {#each items as { text, note, href }, i (i)}<li><a class="link grow" {href}><bdi>{text}</bdi></a><small>{note}</small></li>{/each}
+    {#each items as { text, note, href }, i (i)}<li>
+        <a class="link grow" {href}><bdi>{text}</bdi></a><small>{note}</small>
+      </li>{/each}
   </ul>
 {/snippet}
 
-<button type="button" aria-disabled={loading.busy} onclick={() => loading.run(async () => (found = await dependentsOf(kind, name)))}>Delete</button>
+<button
+  type="button"
+  aria-disabled={loading.busy}
+  onclick={() => loading.run(async () => (found = await dependentsOf(kind, name)))}
+>
+  Delete
+</button>
 <Problem text={loading.error} />
 {#if found?.blocking.length}
   <Dialog title="{title} is in use" {onclose}>
@@ -36,10 +44,14 @@
 {:else if found}
   <Dialog title="Delete {title}?" verb="Delete {noun}" danger submit={remove} {onclose}>
     <p>{consequence} This cannot be undone.</p>
-    {#if found.deleted.length}<p>Deleted with the {noun}:</p>{@render list(found.deleted)}{/if}
+    {#if found.deleted.length}<p>Deleted with the {noun}:</p>
+      {@render list(found.deleted)}{/if}
   </Dialog>
 {/if}
 
 <style>
-  ul { max-height: 45vh; overflow: auto; }
+  ul {
+    max-height: 45vh;
+    overflow: auto;
+  }
 </style>

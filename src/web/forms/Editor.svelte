@@ -16,7 +16,13 @@
   const { api, noun, path, schema } = resource;
   const idOf = (item: M) => resource.id?.(item) ?? item.name;
   const form: Form<M> = new Form({
-    schema, fields, saved, save, initial: resource.initial?.(), draft: `${path}/${saved ? idOf(saved) : ''}`, reload: () => api.get(idOf(form.base)),
+    schema,
+    fields,
+    saved,
+    save,
+    initial: resource.initial?.(),
+    draft: `${path}/${saved ? idOf(saved) : ''}`,
+    reload: () => api.get(idOf(form.base)),
   });
   const allowed = $derived(saved ? mayEdit(resource, saved) : mayCreate(resource));
 
@@ -35,8 +41,11 @@
 
   async function remove() {
     await api.remove(form.base).catch(async (error) => {
-      if (!await form.showConflict(error)) throw error;
-      throw new ConnectError(`Someone else has changed this ${noun}. Cancel to review the change, or delete it anyway.`, Code.Aborted);
+      if (!(await form.showConflict(error))) throw error;
+      throw new ConnectError(
+        `Someone else has changed this ${noun}. Cancel to review the change, or delete it anyway.`,
+        Code.Aborted,
+      );
     });
     form.discard();
     go(returnPath(path));
@@ -45,16 +54,30 @@
   const onsaved = () => (resource.stayOpen ? go(returnPath(pathOf(resource, form.base)), true) : leave());
 
   function leave() {
-    const own = resource.detail && !form.creating ? pathOf(resource, form.base) : path, next = returnPath('');
+    const own = resource.detail && !form.creating ? pathOf(resource, form.base) : path,
+      next = returnPath('');
     if (next && resource.finishOnDetail && !saved && !form.creating) go(`${own}?${new URLSearchParams({ next })}`);
     else go(next || own);
   }
 </script>
 
 <PageHead title={saved ? titleOf(saved) : `Create ${noun}`} text={resource.about} parent={[resource.title, path]}>
-  {#if saved && allowed}<DeleteButton kind={api.kind} name={idOf(saved)} {noun} title={titleOf(saved)} consequence={resource.deleting} {remove} />{/if}
+  {#if saved && allowed}<DeleteButton
+      kind={api.kind}
+      name={idOf(saved)}
+      {noun}
+      title={titleOf(saved)}
+      consequence={resource.deleting}
+      {remove}
+    />{/if}
 </PageHead>
-{#if !allowed}<div class="notice"><p>You do not have permission to {saved ? 'edit' : 'create'} this {noun}. Ask {saved && 'manager' in saved ? 'its owner or ' : ''}an admin.</p></div>{/if}
+{#if !allowed}<div class="notice">
+    <p>
+      You do not have permission to {saved ? 'edit' : 'create'} this {noun}. Ask {saved && 'manager' in saved
+        ? 'its owner or '
+        : ''}an admin.
+    </p>
+  </div>{/if}
 {#if saved || allowed}
   <div class="columns">
     <FormCard {form} verb="{form.creating ? 'Create' : 'Save'} {noun}" readonly={!allowed} {onsaved} oncancel={leave} />

@@ -10,19 +10,34 @@
   import { getAt, join, setAt } from './values';
 
   type Props = InputProps<unknown, AnyField['kind']>;
-  const { form, field, at = '', children }: { form: Form; field: AnyField; at?: string; children?: Snippet<[Props['control']]> } = $props();
+  const {
+    form,
+    field,
+    at = '',
+    children,
+  }: { form: Form; field: AnyField; at?: string; children?: Snippet<[Props['control']]> } = $props();
   const id = $props.id();
   const path = $derived(join(at, field.key));
   const value = $derived(field.get ? field.get(getAt(form.value, at) ?? {}) : getAt(form.value, path));
   const error = $derived(form.errors[path]);
   const disabled = $derived(field.fixed && !form.creating);
   const notesId = $derived(error || field.hint ? `${id}-notes` : undefined);
-  const control = $derived({ id, required: field.required, placeholder: field.placeholder, 'aria-invalid': !!error, 'aria-describedby': notesId });
-  const manyControls = $derived(field.kind === 'choice' ? field.many || field.choices.some((choice) => choice.hint)
-    : ['group', 'repeat', 'matchers', 'hours'].includes(field.kind));
+  const control = $derived({
+    id,
+    required: field.required,
+    placeholder: field.placeholder,
+    'aria-invalid': !!error,
+    'aria-describedby': notesId,
+  });
+  const manyControls = $derived(
+    field.kind === 'choice'
+      ? field.many || field.choices.some((choice) => choice.hint)
+      : ['group', 'repeat', 'matchers', 'hours'].includes(field.kind),
+  );
 
   $effect(() => {
-    const place = { path, field }, { mounted } = form;
+    const place = { path, field },
+      { mounted } = form;
     if (field.key) mounted.add(place);
     return () => void mounted.delete(place);
   });
@@ -45,21 +60,38 @@
 
 {#if field.kind === 'section'}
   <details open={!field.folded}>
-    <summary class="row"><span class="grow"><b>{field.label}</b>{#if field.hint}<small>{field.hint}</small>{/if}</span><Icon name="down" /></summary>
+    <summary class="row">
+      <span class="grow">
+        <b>{field.label}</b>{#if field.hint}<small>{field.hint}</small>{/if}
+      </span><Icon name="down" />
+    </summary>
     <Fields {form} fields={field.fields} {at} />
   </details>
 {:else if field.kind === 'toggle'}
   {const inverted = $derived(!!field.inverted)}
   <div class="field">
     <label class="check">
-      <input type="checkbox" {...control} {disabled} bind:checked={() => !!value !== inverted, (on) => onchange(on !== inverted)} />{field.label}
+      <input
+        type="checkbox"
+        {...control}
+        {disabled}
+        bind:checked={() => !!value !== inverted, (on) => onchange(on !== inverted)}
+      />{field.label}
     </label>
     {@render notes()}
   </div>
 {:else}
-  <fieldset class="field" {disabled} role={manyControls ? undefined : 'none'} aria-describedby={manyControls ? notesId : undefined}>
+  <fieldset
+    class="field"
+    {disabled}
+    role={manyControls ? undefined : 'none'}
+    aria-describedby={manyControls ? notesId : undefined}
+  >
     {#if manyControls}<legend class={{ heading: field.kind === 'group' }}>{field.label}</legend>
-    {:else}<span><label for={id}>{field.label}</label> {#if field.required && !disabled}<span class="dim required" aria-hidden="true">(required)</span>{/if}</span>{/if}
+    {:else}<span>
+        <label for={id}>{field.label}</label>
+        {#if field.required && !disabled}<span class="dim required" aria-hidden="true">(required)</span>{/if}
+      </span>{/if}
     {#if children}{@render children(control)}
     {:else if field.kind === 'group'}<Fields {form} fields={field.fields} at={path} />
     {:else if field.kind === 'repeat'}<Repeat {form} {field} {path} />
@@ -72,10 +104,27 @@
 {/if}
 
 <style>
-  details { margin-top: .25rem; padding-top: .875rem; border-top: 1px solid var(--line); }
-  details[open] > summary { margin-bottom: .875rem; }
-  .required { font-weight: 400; }
-  .heading { margin-block: .5rem .75rem; font-size: var(--text); font-weight: 600; }
-  fieldset:disabled :global(:is(input, select, textarea, .tokens)) { border-color: var(--line-2); background-color: var(--wash); }
-  fieldset:disabled :global(button) { display: none; }
+  details {
+    margin-top: 0.25rem;
+    padding-top: 0.875rem;
+    border-top: 1px solid var(--line);
+  }
+  details[open] > summary {
+    margin-bottom: 0.875rem;
+  }
+  .required {
+    font-weight: 400;
+  }
+  .heading {
+    margin-block: 0.5rem 0.75rem;
+    font-size: var(--text);
+    font-weight: 600;
+  }
+  fieldset:disabled :global(:is(input, select, textarea, .tokens)) {
+    border-color: var(--line-2);
+    background-color: var(--wash);
+  }
+  fieldset:disabled :global(button) {
+    display: none;
+  }
 </style>

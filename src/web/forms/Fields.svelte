@@ -17,6 +17,10 @@
 </div>
 
 <style>
-  div { min-width: 0; }
-  .whole { grid-column: 1 / -1; }
+  div {
+    min-width: 0;
+  }
+  .whole {
+    grid-column: 1 / -1;
+  }
 </style>

@@ -34,9 +34,13 @@
     </fieldset>
     {#if !readonly}
       <footer>
-        <span class="grow" role="status">{#if form.dirty}<span class="wide">Unsaved changes</span>{:else if saved}Saved{/if}</span>
+        <span class="grow" role="status">
+          {#if form.dirty}<span class="wide">Unsaved changes</span>{:else if saved}Saved{/if}
+        </span>
         <div class="actions">
-          {#if oncancel || form.dirty}<button type="button" onclick={cancel}>{oncancel ? 'Cancel' : 'Discard'}</button>{/if}
+          {#if oncancel || form.dirty}<button type="button" onclick={cancel}>
+              {oncancel ? 'Cancel' : 'Discard'}
+            </button>{/if}
           <button class="go" aria-disabled={form.busy}>{form.busy ? 'Saving…' : verb}</button>
         </div>
       </footer>
@@ -45,7 +49,16 @@
 </FormFrame>
 
 <style>
-  .card { overflow: visible; }
-  footer { position: sticky; bottom: var(--tabbar); border-radius: 0 0 var(--round-2) var(--round-2); background: var(--paper); }
-  fieldset :global(:is(input, select, textarea, button)) { scroll-margin-bottom: calc(var(--tabbar) + 5rem); }
+  .card {
+    overflow: visible;
+  }
+  footer {
+    position: sticky;
+    bottom: var(--tabbar);
+    border-radius: 0 0 var(--round-2) var(--round-2);
+    background: var(--paper);
+  }
+  fieldset :global(:is(input, select, textarea, button)) {
+    scroll-margin-bottom: calc(var(--tabbar) + 5rem);
+  }
 </style>

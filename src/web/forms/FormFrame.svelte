@@ -4,7 +4,8 @@
   import type { Form } from './form.svelte';
   import Notices from './Notices.svelte';
 
-  const { form, id, onsaved, children }: { form: Form; id?: string; onsaved?: () => void; children: Snippet } = $props();
+  const { form, id, onsaved, children }: { form: Form; id?: string; onsaved?: () => void; children: Snippet } =
+    $props();
   let element: HTMLFormElement | null;
 
   function unfold(inner: Element) {
@@ -24,7 +25,14 @@
   }
 </script>
 
-<form {id} class="stack" autocomplete="off" bind:this={element} {onsubmit} oninvalidcapture={(event) => unfold(event.target as Element)}>
+<form
+  {id}
+  class="stack"
+  autocomplete="off"
+  bind:this={element}
+  {onsubmit}
+  oninvalidcapture={(event) => unfold(event.target as Element)}
+>
   <Notices {form} />
   {@render children()}
 </form>

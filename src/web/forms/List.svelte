@@ -23,16 +23,26 @@
   const { plural, page, columns, concerns, everyMs, order, empty }: Props = $props();
   const ROWS = 50;
   let search = $state(new URLSearchParams(location.search).get('q') ?? '');
-  let limit = ROWS, cache: PageCache<T> | undefined, reuse = false;
+  let limit = ROWS,
+    cache: PageCache<T> | undefined,
+    reuse = false;
 
-  const textOf = (item: T) => columns.map((column) => cellOf(column, item)).map(({ text, note, keywords }) => `${text} ${keywords ?? note ?? ''}`).join(' ');
+  const textOf = (item: T) =>
+    columns
+      .map((column) => cellOf(column, item))
+      .map(({ text, note, keywords }) => `${text} ${keywords ?? note ?? ''}`)
+      .join(' ');
 
   async function read() {
     if (!reuse || !cache) cache = new PageCache(page);
     reuse = false;
-    const pages = cache, text = search;
-    const onServer = !!text && !order && await pages.searchesOnServer(); // an ordered list is loaded whole anyway
-    const result = await pages.find((item) => !text || onServer || matches(textOf(item), text), limit, { order, search: onServer ? text : '' });
+    const pages = cache,
+      text = search;
+    const onServer = !!text && !order && (await pages.searchesOnServer()); // an ordered list is loaded whole anyway
+    const result = await pages.find((item) => !text || onServer || matches(textOf(item), text), limit, {
+      order,
+      search: onServer ? text : '',
+    });
     return { ...result, onServer };
   }
 
@@ -62,17 +72,39 @@
 
 <Problem text={$found.error} />
 {#if $found.data?.searched === 0 && !$found.data.onServer}
-  <div class="card empty"><h2>No {plural} yet</h2>{@render empty()}</div>
+  <div class="card empty">
+    <h2>No {plural} yet</h2>
+    {@render empty()}
+  </div>
 {:else if $found.data}
   {const { items, more, searched } = $derived($found.data)}
   <div class="toolbar" role="search">
-    <label class="search"><Icon name="search" /><input type="search" placeholder="Search {plural}" aria-label="Search {plural}" bind:this={input} bind:value={() => search, find} /></label>
+    <label class="search">
+      <Icon name="search" /><input
+        type="search"
+        placeholder="Search {plural}"
+        aria-label="Search {plural}"
+        bind:this={input}
+        bind:value={() => search, find}
+      />
+    </label>
   </div>
   <div class="card">
     {#if items.length}<Table {items} {columns} />
     {:else}
-      <div class="empty"><h2>No matching {plural}</h2><p>{searched || 'All are'} hidden by the search.</p><button onclick={() => find('')}>Clear search</button></div>
+      <div class="empty">
+        <h2>No matching {plural}</h2>
+        <p>{searched || 'All are'} hidden by the search.</p>
+        <button onclick={() => find('')}>Clear search</button>
+      </div>
     {/if}
-    {#if more}<footer><span class="grow">Showing the first {items.length}</span><button class="compact" onclick={() => show(limit + ROWS)}>Show more</button></footer>{/if}
+    {#if more}<footer>
+        <span class="grow">Showing the first {items.length}</span><button
+          class="compact"
+          onclick={() => show(limit + ROWS)}
+        >
+          Show more
+        </button>
+      </footer>{/if}
   </div>
 {/if}

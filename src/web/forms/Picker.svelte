@@ -13,24 +13,52 @@
     many?: boolean;
     free?: boolean; // Enter adds the typed text instead of the first match
   }
-  const { source, values, onchange, many = false, free = false, required, placeholder, ...attributes }: Props = $props();
-  const id = $props.id(), SHOWN = 8, TOKENS = 40;
-  let text = $state(''), open = $state(false), active = $state(-1), note = $state('');
+  const {
+    source,
+    values,
+    onchange,
+    many = false,
+    free = false,
+    required,
+    placeholder,
+    ...attributes
+  }: Props = $props();
+  const id = $props.id(),
+    SHOWN = 8,
+    TOKENS = 40;
+  let text = $state(''),
+    open = $state(false),
+    active = $state(-1),
+    note = $state('');
   let options = $state.raw<Option[]>([]);
-  let cache: PageCache<Option> | undefined, searching = Promise.resolve();
+  let cache: PageCache<Option> | undefined,
+    searching = Promise.resolve();
   let filter = $state('');
-  const chosen = $derived(new Set(values)), crowded = $derived(values.length > TOKENS);
-  const tokens = $derived(values.map((name, i) => ({ i, name, label: source?.label?.(name) ?? name }))
-    .filter(({ name, label }) => !crowded || matches(`${name} ${label}`, filter)));
+  const chosen = $derived(new Set(values)),
+    crowded = $derived(values.length > TOKENS);
+  const tokens = $derived(
+    values
+      .map((name, i) => ({ i, name, label: source?.label?.(name) ?? name }))
+      .filter(({ name, label }) => !crowded || matches(`${name} ${label}`, filter)),
+  );
   let tokenLimit = $state(TOKENS);
   const expanded = $derived(open && options.length > 0);
-  const isTyped = ({ name, displayName }: Option) => [name, displayName].some((one) => one && one.toLowerCase() === text.trim().toLowerCase());
+  const isTyped = ({ name, displayName }: Option) =>
+    [name, displayName].some((one) => one && one.toLowerCase() === text.trim().toLowerCase());
 
   async function load({ page, plural }: Source) {
-    const pages = (cache ??= new PageCache(page)), search = text.trim();
-    const found = await pages.find(({ name, displayName }) => !chosen.has(name) && matches(`${name} ${displayName ?? ''}`, search), SHOWN, { search });
+    const pages = (cache ??= new PageCache(page)),
+      search = text.trim();
+    const found = await pages.find(
+      ({ name, displayName }) => !chosen.has(name) && matches(`${name} ${displayName ?? ''}`, search),
+      SHOWN,
+      { search },
+    );
     // An exact match must be reachable however many other names contain it.
-    const exact = search && found.more ? (await pages.find(isTyped, 1, { search: `"${search}"` })).items : found.items.filter(isTyped);
+    const exact =
+      search && found.more
+        ? (await pages.find(isTyped, 1, { search: `"${search}"` })).items
+        : found.items.filter(isTyped);
     options = [...new Map([...exact, ...found.items].map((option) => [option.name, option])).values()];
     active = text && !free ? 0 : -1;
     if (found.more) note = 'Type to find more';
@@ -74,10 +102,17 @@
   <div class="row wrap">
     <span class="search grow">
       <Icon name="search" />
-      <input type="search" aria-label="Filter the selection" placeholder="Filter {values.length} selected" bind:value={filter}
-        onkeydown={(event) => event.key === 'Enter' && event.preventDefault()} />
+      <input
+        type="search"
+        aria-label="Filter the selection"
+        placeholder="Filter {values.length} selected"
+        bind:value={filter}
+        onkeydown={(event) => event.key === 'Enter' && event.preventDefault()}
+      />
     </span>
-    {#if tokens.length > tokenLimit}<button type="button" onclick={() => (tokenLimit = Infinity)}>Show all {tokens.length}</button>{/if}
+    {#if tokens.length > tokenLimit}<button type="button" onclick={() => (tokenLimit = Infinity)}>
+        Show all {tokens.length}
+      </button>{/if}
   </div>
 {/if}
 <!-- The last tokens are shown, so that a new token is visible. A read-only form has no working filter, and shows all. -->
@@ -85,13 +120,34 @@
   {#each tokens.slice(-tokenLimit) as { i, label } (i)}
     <span class="token">
       <bdi>{label}</bdi>
-      <button type="button" class="square plain" aria-label="Remove {label}" onclick={() => onchange(values.filter((_, k) => k !== i))}><Icon name="x" /></button>
+      <button
+        type="button"
+        class="square plain"
+        aria-label="Remove {label}"
+        onclick={() => onchange(values.filter((_, k) => k !== i))}
+      >
+        <Icon name="x" />
+      </button>
     </span>
   {/each}
-  <input {...attributes} required={required && !values.length} autocomplete="off" autocapitalize="off" bind:value={text}
-    placeholder={values.length && !many ? '' : placeholder ?? (source ? `Search ${source.plural}` : 'Type and press Enter')}
-    role={source && 'combobox'} aria-expanded={source && expanded} aria-controls={expanded ? id : undefined}
-    aria-activedescendant={expanded && active >= 0 ? `${id}-${active}` : undefined} onclick={search} oninput={search} {onblur} {onkeydown} />
+  <input
+    {...attributes}
+    required={required && !values.length}
+    autocomplete="off"
+    autocapitalize="off"
+    bind:value={text}
+    placeholder={values.length && !many
+      ? ''
+      : (placeholder ?? (source ? `Search ${source.plural}` : 'Type and press Enter'))}
+    role={source && 'combobox'}
+    aria-expanded={source && expanded}
+    aria-controls={expanded ? id : undefined}
+    aria-activedescendant={expanded && active >= 0 ? `${id}-${active}` : undefined}
+    onclick={search}
+    oninput={search}
+    {onblur}
+    {onkeydown}
+  />
   {#if expanded || (open && note)}
     <div class="popup" role="presentation" onmousedown={(event) => event.preventDefault()}>
       {#if expanded}
@@ -110,15 +166,56 @@
 </div>
 
 <style>
-  .tokens { position: relative; padding-block: .125rem; }
-  .tokens:has(:global([aria-invalid="true"])) { border-color: var(--warn); box-shadow: 0 0 0 1px var(--warn); }
-  .token { min-height: 1.75rem; overflow-wrap: anywhere; }
-  .token:has(:disabled) { padding-right: .5rem; }
-  input { padding-left: .375rem; box-shadow: none; }
-  input:disabled::placeholder { color: transparent; }
-  .popup { position: absolute; inset: calc(100% + .25rem) 0 auto; z-index: 6; padding: .25rem; border: 1px solid var(--line-2); border-radius: .5rem; background: var(--paper); box-shadow: var(--float); }
-  :global(:is(.card, dialog)):has(.popup) { overflow: visible; }
-  li, .popup > small { display: flex; align-items: center; gap: .5rem; min-height: var(--touch); padding: 0 .5rem; }
-  li { border-radius: var(--round); color: var(--ink); cursor: pointer; }
-  li:hover, [aria-selected="true"] { background: var(--you-wash); }
+  .tokens {
+    position: relative;
+    padding-block: 0.125rem;
+  }
+  .tokens:has(:global([aria-invalid='true'])) {
+    border-color: var(--warn);
+    box-shadow: 0 0 0 1px var(--warn);
+  }
+  .token {
+    min-height: 1.75rem;
+    overflow-wrap: anywhere;
+  }
+  .token:has(:disabled) {
+    padding-right: 0.5rem;
+  }
+  input {
+    padding-left: 0.375rem;
+    box-shadow: none;
+  }
+  input:disabled::placeholder {
+    color: transparent;
+  }
+  .popup {
+    position: absolute;
+    inset: calc(100% + 0.25rem) 0 auto;
+    z-index: 6;
+    padding: 0.25rem;
+    border: 1px solid var(--line-2);
+    border-radius: 0.5rem;
+    background: var(--paper);
+    box-shadow: var(--float);
+  }
+  :global(:is(.card, dialog)):has(.popup) {
+    overflow: visible;
+  }
+  li,
+  .popup > small {
+    display: flex;
+    align-items: center;
+    gap: 0.5rem;
+    min-height: var(--touch);
+    padding: 0 0.5rem;
+  }
+  li {
+    border-radius: var(--round);
+    color: var(--ink);
+    cursor: pointer;
+  }
+  li:hover,
+  [aria-selected='true'] {
+    background: var(--you-wash);
+  }
 </style>

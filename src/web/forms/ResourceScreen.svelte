@@ -16,7 +16,11 @@
   const { api, path, title, noun, about, refresh, fields } = resource;
   const [, name, action] = location.pathname.slice(path.length).split('/').map(decodeURIComponent);
   const creating = $derived(name === 'new' && !action && !new URLSearchParams(address.search).has('view'));
-  const nameCell = (item: M) => ({ text: titleOf(item), note: titleOf(item) === item.name ? '' : item.name, href: pathOf(resource, item) });
+  const nameCell = (item: M) => ({
+    text: titleOf(item),
+    note: titleOf(item) === item.name ? '' : item.name,
+    href: pathOf(resource, item),
+  });
 
   async function load(creating: boolean) {
     const [saved] = await Promise.all([creating ? undefined : api.get(name), myName()]);
@@ -25,7 +29,9 @@
 </script>
 
 {#snippet create(primary: boolean)}
-  {#if mayCreate(resource)}<a class={['button', { go: primary }]} href="{path}/new"><Icon name="plus" />Create {noun}</a>{/if}
+  {#if mayCreate(resource)}<a class={['button', { go: primary }]} href="{path}/new">
+      <Icon name="plus" />Create {noun}
+    </a>{/if}
 {/snippet}
 
 {#if name && !creating && action !== 'edit' && resource.detail}
@@ -41,9 +47,16 @@
       {/await}
     {:else}
       <PageHead {title}><resource.actions />{@render create(true)}</PageHead>
-      <List plural={title.toLowerCase()} page={api.list} columns={[{ label: 'Name', cell: nameCell }, ...resource.columns]} order={resource.order}
-        concerns={(event) => changes(api.kind)(event) || !!refresh?.on?.(event)} everyMs={refresh?.everyMs}>
-        {#snippet empty()}<p>{about}</p>{@render create(false)}{/snippet}
+      <List
+        plural={title.toLowerCase()}
+        page={api.list}
+        columns={[{ label: 'Name', cell: nameCell }, ...resource.columns]}
+        order={resource.order}
+        concerns={(event) => changes(api.kind)(event) || !!refresh?.on?.(event)}
+        everyMs={refresh?.everyMs}
+      >
+        {#snippet empty()}<p>{about}</p>
+          {@render create(false)}{/snippet}
       </List>
     {/if}
   </main>

@@ -13,13 +13,20 @@
 </script>
 
 <table>
-  <thead><tr>{#each columns as { label } (label)}<th>{label}</th>{/each}</tr></thead>
+  <thead>
+    <tr>
+      {#each columns as { label } (label)}<th>{label}</th>{/each}
+    </tr>
+  </thead>
   <tbody>
     {#each items as item, row (row)}
       <tr>
         {#each columns as column, i (i)}
           {const { text, note, href, tone } = $derived(cellOf(column, item))}
-          <td class={{ name: i === 0, wide: column.wide || !text, full: note }} data-label={i && !tone ? `${column.label}:` : undefined}>
+          <td
+            class={{ name: i === 0, wide: column.wide || !text, full: note }}
+            data-label={i && !tone ? `${column.label}:` : undefined}
+          >
             {#if i === 0}<b><a {href} data-row><bdi>{text}</bdi></a></b>
             {:else if tone}<span class="badge {tone}">{text}</span>
             {:else if href}<a class="link" {href}><bdi>{text}</bdi></a>
@@ -33,8 +40,21 @@
 </table>
 
 <style>
-  td { max-width: 26rem; overflow-wrap: break-word; }
-  .name { position: relative; }
-  .name a::after { content: ""; position: absolute; inset: 0; }
-  @media (max-width: 47.99rem) { td { max-width: 100%; } }
+  td {
+    max-width: 26rem;
+    overflow-wrap: break-word;
+  }
+  .name {
+    position: relative;
+  }
+  .name a::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+  }
+  @media (max-width: 47.99rem) {
+    td {
+      max-width: 100%;
+    }
+  }
 </style>

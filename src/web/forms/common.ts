@@ -5,7 +5,13 @@ import { users } from './sources';
 
 // "Zürich DB" becomes "zurich-db".
 export const slug = (text: string) =>
-  text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/[^a-z0-9_.]+/g, '-').slice(0, 63).replace(/^[-_.]+|-$/g, '');
+  text
+    .normalize('NFKD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .replace(/[^a-z0-9_.]+/g, '-')
+    .slice(0, 63)
+    .replace(/^[-_.]+|-$/g, '');
 
 // The ID follows the name until the user edits the ID.
 function setName(item: { name: string; displayName: string }, text: string, creating: boolean) {
@@ -13,20 +19,40 @@ function setName(item: { name: string; displayName: string }, text: string, crea
   item.displayName = text;
 }
 
-export const nameFields = (example: string, label = 'Name') => [
-  { kind: 'text', key: 'displayName', label, placeholder: example, half: true, set: setName },
-  { kind: 'text', key: 'name', label: 'ID', placeholder: slug(example), half: true, required: true, fixed: true, hint: 'Used in URLs and the API. Cannot be changed.' },
-] as const;
+export const nameFields = (example: string, label = 'Name') =>
+  [
+    { kind: 'text', key: 'displayName', label, placeholder: example, half: true, set: setName },
+    {
+      kind: 'text',
+      key: 'name',
+      label: 'ID',
+      placeholder: slug(example),
+      half: true,
+      required: true,
+      fixed: true,
+      hint: 'Used in URLs and the API. Cannot be changed.',
+    },
+  ] as const;
 
 export const ownerField = {
-  kind: 'reference', key: 'manager', label: 'Owner', to: users, hint: 'The owner and admins can make changes. Defaults to the creator.',
+  kind: 'reference',
+  key: 'manager',
+  label: 'Owner',
+  to: users,
+  hint: 'The owner and admins can make changes. Defaults to the creator.',
 } as const;
 
 export const timeZoneField = {
-  kind: 'text', key: 'timeZone', label: 'Time zone', placeholder: 'Europe/Berlin', suggest: () => [...new Set(['UTC', ...Intl.supportedValuesOf('timeZone')])],
+  kind: 'text',
+  key: 'timeZone',
+  label: 'Time zone',
+  placeholder: 'Europe/Berlin',
+  suggest: () => [...new Set(['UTC', ...Intl.supportedValuesOf('timeZone')])],
 } as const;
 
-interface WithZone { timeZone: string }
+interface WithZone {
+  timeZone: string;
+}
 
 // Weekly hours with their time zone, which starts as the viewer's.
 export function hoursFields<K extends string>(key: K, label: string, hint: string) {
@@ -35,9 +61,15 @@ export function hoursFields<K extends string>(key: K, label: string, hint: strin
     item.timeZone ||= zone.value || Intl.DateTimeFormat().resolvedOptions().timeZone;
   }
   const when = (item: Record<K, object[]>) => item[key].length > 0;
-  return [{ kind: 'hours', key, label, hint, set }, { ...timeZoneField, required: true, when }] as const;
+  return [
+    { kind: 'hours', key, label, hint, set },
+    { ...timeZoneField, required: true, when },
+  ] as const;
 }
 
 export const holidaysField = {
-  kind: 'list', key: 'holidays', label: 'Holidays', hint: 'Days on which the hours do not apply: 2027-03-26, or 12-25 for every year.',
+  kind: 'list',
+  key: 'holidays',
+  label: 'Holidays',
+  hint: 'Days on which the hours do not apply: 2027-03-26, or 12-25 for every year.',
 } as const;

@@ -16,7 +16,10 @@ export interface Dependents {
 
 // The kinds whose label and path do not follow from their name.
 const irregular: Record<string, [label: string, path: string]> = {
-  policy: ['Escalation policy', '/policies'], schedule: ['Schedule', '/oncall'], vital: ['Health metric', '/health-metrics'], maintenance: ['Maintenance', '/maintenance'],
+  policy: ['Escalation policy', '/policies'],
+  schedule: ['Schedule', '/oncall'],
+  vital: ['Health metric', '/health-metrics'],
+  maintenance: ['Maintenance', '/maintenance'],
 };
 
 function link({ kind, name }: Dependent): Cell {
@@ -27,16 +30,28 @@ function link({ kind, name }: Dependent): Cell {
 
 // One page is enough to read: an escalation policy may serve thousands of services.
 export async function referencesTo(kind: string, name: string): Promise<Cell[]> {
-  const { dependents, nextPageToken } = await client(ConfigService).listDependents({ kind: kind.replace(/[A-Z]/g, '_$&').toLowerCase(), name, pageSize: PAGE_SIZE });
-  return [...dependents.map(link), ...(nextPageToken ? [{ text: 'And more', note: `Showing the first ${dependents.length}` }] : [])];
+  const { dependents, nextPageToken } = await client(ConfigService).listDependents({
+    kind: kind.replace(/[A-Z]/g, '_$&').toLowerCase(),
+    name,
+    pageSize: PAGE_SIZE,
+  });
+  return [
+    ...dependents.map(link),
+    ...(nextPageToken ? [{ text: 'And more', note: `Showing the first ${dependents.length}` }] : []),
+  ];
 }
 
 export async function dependentsOf(kind: string, name: string): Promise<Dependents> {
   const blocking = kind in ConfigChangedSchema.field ? await referencesTo(kind, name) : [];
   if (kind !== 'service') return { blocking, deleted: [] };
   const [open, { keys }] = await Promise.all([
-    client(AlertService).listAlerts({ service: name, open: true }), client(ServiceService).listRoutingKeys({ service: name, pageSize: PAGE_SIZE })]);
+    client(AlertService).listAlerts({ service: name, open: true }),
+    client(ServiceService).listRoutingKeys({ service: name, pageSize: PAGE_SIZE }),
+  ]);
   const text = `${open.nextPageToken ? 'More than ' : ''}${count(open.alerts.length, 'open alert')}`;
   if (open.alerts.length) blocking.unshift({ text, note: 'Resolve first', href: `/alerts?service=${name}` });
-  return { blocking, deleted: keys.map((key) => ({ text: key.name || key.id, note: 'Integration', href: `/integrations/${key.id}` })) };
+  return {
+    blocking,
+    deleted: keys.map((key) => ({ text: key.name || key.id, note: 'Integration', href: `/integrations/${key.id}` })),
+  };
 }

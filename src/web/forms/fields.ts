@@ -28,7 +28,13 @@ interface Common<T> {
 }
 
 type Input =
-  | { kind: 'text'; type?: 'url' | 'email' | 'tel' | 'date' | 'time'; rows?: number; code?: boolean; suggest?: () => string[] }
+  | {
+      kind: 'text';
+      type?: 'url' | 'email' | 'tel' | 'date' | 'time';
+      rows?: number;
+      code?: boolean;
+      suggest?: () => string[];
+    }
   | { kind: 'number'; min?: number; max?: number; decimals?: boolean; unit?: string }
   | { kind: 'duration' }
   | { kind: 'time'; presets?: Record<string, number> } // buttons, in milliseconds from now
@@ -47,36 +53,47 @@ type Nested<T> = {
     : { kind: 'group'; key: K; fields: Field<NonNullable<T[K]>>[] };
 }[keyof T & string];
 
-export type Field<T> = Common<T> & (
-  | (Input & { key: Key<T> })
-  | Nested<T>
-  | { kind: 'secret'; key: string; rows?: number } // the key need not be a field of the message
-  | { kind: 'section'; key?: undefined; fields: Field<T>[]; folded?: boolean });
+export type Field<T> = Common<T> &
+  (
+    | (Input & { key: Key<T> })
+    | Nested<T>
+    | { kind: 'secret'; key: string; rows?: number } // the key need not be a field of the message
+    | { kind: 'section'; key?: undefined; fields: Field<T>[]; folded?: boolean }
+  );
 
 // A field of any message, as the mechanism sees it.
 export type AnyField = Common<unknown> & { key?: string } & (
-  | Input
-  | { kind: 'secret'; rows?: number }
-  | { kind: 'repeat'; noun: string; fields: AnyField[]; blank?: () => object; max?: number }
-  | { kind: 'group'; fields: AnyField[] }
-  | { kind: 'section'; fields: AnyField[]; folded?: boolean });
+    | Input
+    | { kind: 'secret'; rows?: number }
+    | { kind: 'repeat'; noun: string; fields: AnyField[]; blank?: () => object; max?: number }
+    | { kind: 'group'; fields: AnyField[] }
+    | { kind: 'section'; fields: AnyField[]; folded?: boolean }
+  );
 
 // What the component of an input gets. It spreads `control` on its main element.
 export interface InputProps<V, K extends AnyField['kind'] = 'custom'> {
   field: Extract<AnyField, { kind: K }>;
   value: V | undefined;
   onchange: (value: V | undefined) => void;
-  control: { id: string; required?: boolean; placeholder?: string; 'aria-invalid'?: boolean; 'aria-describedby'?: string };
+  control: {
+    id: string;
+    required?: boolean;
+    placeholder?: string;
+    'aria-invalid'?: boolean;
+    'aria-describedby'?: string;
+  };
 }
 
 // The fields without their sections. With a parent, only those that it shows.
-export const flatten = (fields: AnyField[], parent?: unknown): AnyField[] => fields
-  .filter((field) => !parent || (field.when?.(parent) ?? true))
-  .flatMap((field) => (field.kind === 'section' ? flatten(field.fields, parent) : [field]));
+export const flatten = (fields: AnyField[], parent?: unknown): AnyField[] =>
+  fields
+    .filter((field) => !parent || (field.when?.(parent) ?? true))
+    .flatMap((field) => (field.kind === 'section' ? flatten(field.fields, parent) : [field]));
 
 // Clears the fields that the edit has hidden. A field that was already hidden keeps its saved value.
 export function clearHidden(fields: AnyField[], value: object, saved?: object) {
-  const shown = flatten(fields, value), shownBefore = saved ? flatten(fields, saved) : [];
+  const shown = flatten(fields, value),
+    shownBefore = saved ? flatten(fields, saved) : [];
   for (const { key = '' } of flatten(fields)) {
     const same = (field: AnyField) => field.key === key;
     if (!shown.some(same)) setAt(value, key, shownBefore.some(same) ? undefined : getAt(saved, key));
@@ -91,27 +108,39 @@ export function clearHidden(fields: AnyField[], value: object, saved?: object) {
 function parse(field: AnyField, texts: string[]) {
   const [text] = texts;
   switch (field.kind) {
-    case 'text': return text;
-    case 'number': return Number(text) || undefined;
-    case 'toggle': return text !== 'false' && text !== '0';
-    case 'duration': return /^\d{1,10}$/.test(text) ? wire(Number(text) * 1000) : undefined;
-    case 'time': return Date.parse(text) ? wire(Date.parse(text)) : undefined;
-    case 'reference': return field.many ? texts : text;
-    case 'list': case 'matchers': return texts;
+    case 'text':
+      return text;
+    case 'number':
+      return Number(text) || undefined;
+    case 'toggle':
+      return text !== 'false' && text !== '0';
+    case 'duration':
+      return /^\d{1,10}$/.test(text) ? wire(Number(text) * 1000) : undefined;
+    case 'time':
+      return Date.parse(text) ? wire(Date.parse(text)) : undefined;
+    case 'reference':
+      return field.many ? texts : text;
+    case 'list':
+    case 'matchers':
+      return texts;
     case 'choice': {
       const wanted = texts.map((one) => one.toLowerCase());
-      const found = field.choices.filter(({ value, label }) => wanted.includes(String(value)) || wanted.includes(label.toLowerCase()));
+      const found = field.choices.filter(
+        ({ value, label }) => wanted.includes(String(value)) || wanted.includes(label.toLowerCase()),
+      );
       return field.many ? found.map(({ value }) => value) : found[0]?.value;
     }
   }
 }
 
-export const prefillParameters = (search: string) => new URLSearchParams([...new URLSearchParams(search)].filter(([name]) => name !== 'next'));
+export const prefillParameters = (search: string) =>
+  new URLSearchParams([...new URLSearchParams(search)].filter(([name]) => name !== 'next'));
 
 // Sets fields from URL parameters: ?service=web&matchers=env%3Dprod. Durations are seconds, times ISO 8601.
 export function prefill(fields: AnyField[], value: object, parameters: URLSearchParams) {
   for (const field of flatten(fields)) {
-    const texts = parameters.getAll(field.param ?? field.key!), parsed = texts.length ? parse(field, texts) : undefined;
+    const texts = parameters.getAll(field.param ?? field.key!),
+      parsed = texts.length ? parse(field, texts) : undefined;
     if (parsed === undefined) continue;
     if (field.set) field.set(value, parsed as never, true);
     else setAt(value, field.key!, parsed);
@@ -125,6 +154,11 @@ export function describe(value: unknown, field?: AnyField): string {
   if (typeof value === 'boolean') return value !== (field?.kind === 'toggle' && !!field.inverted) ? 'on' : 'off';
   if (!value || typeof value !== 'object') return String(value ?? '');
   if (value instanceof Uint8Array) return value.length ? 'another file' : '';
-  if ('seconds' in value) return (getAt(value, '$typeName') === 'google.protobuf.Timestamp' ? local : duration)(span(value as Duration));
-  return Object.entries(value).filter(([key, item]) => item && !key.startsWith('$')).map(([, item]) => describe(item)).join(' ').trim();
+  if ('seconds' in value)
+    return (getAt(value, '$typeName') === 'google.protobuf.Timestamp' ? local : duration)(span(value as Duration));
+  return Object.entries(value)
+    .filter(([key, item]) => item && !key.startsWith('$'))
+    .map(([, item]) => describe(item))
+    .join(' ')
+    .trim();
 }

@@ -35,7 +35,10 @@ export interface Conflict {
 
 // Thrown by a save function to show a message at a field.
 export class FieldError extends Error {
-  constructor(readonly field: string, message: string) {
+  constructor(
+    readonly field: string,
+    message: string,
+  ) {
     super(message);
   }
 }
@@ -86,9 +89,14 @@ export class Form<M extends Message = Message> {
 
   get change(): Change {
     const paths = differences(this.#schema, this.base, this.message)
-      .flatMap((member) => (member.kind === 'oneof' ? member.fields : [member])).map(({ name }) => name);
+      .flatMap((member) => (member.kind === 'oneof' ? member.fields : [member]))
+      .map(({ name }) => name);
     const secrets = Object.entries(this.value).filter(([, item]) => item instanceof SecretValue);
-    return { creating: this.creating, updateMask: { paths }, secrets: Object.fromEntries(copy(secrets)) as Change['secrets'] };
+    return {
+      creating: this.creating,
+      updateMask: { paths },
+      secrets: Object.fromEntries(copy(secrets)) as Change['secrets'],
+    };
   }
 
   get dirty() {
@@ -100,11 +108,13 @@ export class Form<M extends Message = Message> {
   }
 
   #store() {
-    if (this.#draftKey) keep(this.#draftKey, this.#edited().length ? serialise({ base: this.base, value: this.value }) : undefined);
+    if (this.#draftKey)
+      keep(this.#draftKey, this.#edited().length ? serialise({ base: this.base, value: this.value }) : undefined);
   }
 
   #restore(key: string) {
-    const draft = deserialise(recall(key, 'null')) as { base: M; value: M } | null, latest = this.base;
+    const draft = deserialise(recall(key, 'null')) as { base: M; value: M } | null,
+      latest = this.base;
     this.#draftKey = key;
     if (!draft || this.dirty) return;
     this.base = this.#complete(draft.base);
@@ -116,9 +126,13 @@ export class Form<M extends Message = Message> {
 
   // Applies the user's changes on top of a newer version.
   #rebase(latest: M) {
-    const mine = this.#edited(), unequal = this.#edited(latest);
-    const conflicts = this.#edited(this.base, latest)
-      .map((key) => ({ key, theirs: getAt(latest, key), clashes: mine.includes(key) && unequal.includes(key) }));
+    const mine = this.#edited(),
+      unequal = this.#edited(latest);
+    const conflicts = this.#edited(this.base, latest).map((key) => ({
+      key,
+      theirs: getAt(latest, key),
+      clashes: mine.includes(key) && unequal.includes(key),
+    }));
     for (const { key, theirs } of conflicts) if (!mine.includes(key)) setAt(this.value, key, copy(theirs));
     this.base = latest;
     return conflicts;
@@ -159,7 +173,7 @@ export class Form<M extends Message = Message> {
       const needed = change.creating || change.updateMask.paths.length || Object.keys(change.secrets).length;
       const saved = needed ? await this.#server.save(message, change) : undefined;
       // Not the message that was sent: the base is stored in drafts, and must not contain secrets.
-      if (saved || !this.creating) this.base = this.#complete(saved ?? deserialise(serialise(this.value)) as M);
+      if (saved || !this.creating) this.base = this.#complete(saved ?? (deserialise(serialise(this.value)) as M));
       if (saved) this.creating = false;
       this.discard();
       return true;
@@ -168,7 +182,7 @@ export class Form<M extends Message = Message> {
         this.discard();
         return true;
       }
-      if (!await this.showConflict(error)) this.showError(error);
+      if (!(await this.showConflict(error))) this.showError(error);
       return false;
     } finally {
       this.busy = false;
@@ -177,15 +191,19 @@ export class Form<M extends Message = Message> {
 
   // If the error reports a concurrent edit, merges and shows that edit, and returns true.
   async showConflict(error: unknown) {
-    const latest = reasonOf(error) === 'STALE_REVISION' && await this.#server.reload?.().catch(() => undefined);
+    const latest = reasonOf(error) === 'STALE_REVISION' && (await this.#server.reload?.().catch(() => undefined));
     if (latest) this.conflicts = this.#rebase(latest as M);
     return !!latest;
   }
 
   // Shows each violation at its field, and the rest above the form.
   showError(error: unknown) {
-    const violations = error instanceof FieldError ? [error] : ConnectError.from(error).findDetails(ErrorDetailSchema)[0]?.violations ?? [];
-    const errors: Record<string, string> = {}, rest = violations.length ? [] : [explain(error)];
+    const violations =
+      error instanceof FieldError
+        ? [error]
+        : (ConnectError.from(error).findDetails(ErrorDetailSchema)[0]?.violations ?? []);
+    const errors: Record<string, string> = {},
+      rest = violations.length ? [] : [explain(error)];
     for (const { field, message } of violations) {
       const place = this.#locate(field);
       if (place) errors[place.path] ??= reword(message, field, place.field.label);

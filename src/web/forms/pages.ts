@@ -12,7 +12,11 @@ export type FetchPage<T> = (pageToken: string, search?: string) => Promise<Page<
 export const PAGE_SIZE = 500;
 
 // True if the text contains every word of the search.
-export const matches = (text: string, search: string) => search.toLowerCase().split(/\s+/).every((word) => text.toLowerCase().includes(word));
+export const matches = (text: string, search: string) =>
+  search
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.toLowerCase().includes(word));
 
 export class PageCache<T> {
   #pages = new Map<string, Page<T>>();
@@ -20,7 +24,8 @@ export class PageCache<T> {
   constructor(private fetch: FetchPage<T>) {}
 
   async #page(token: string, search: string) {
-    const key = `${token}\n${search}`, page = this.#pages.get(key) ?? await this.fetch(token, search);
+    const key = `${token}\n${search}`,
+      page = this.#pages.get(key) ?? (await this.fetch(token, search));
     this.#pages.set(key, page);
     return page;
   }
@@ -33,9 +38,15 @@ export class PageCache<T> {
 
   // Returns the first matches, whether there are more, and how many items were searched.
   // With a search, the server may leave out the items that do not match it.
-  async find(wanted: (item: T) => boolean, limit: number, { order, search = '' }: { order?: (a: T, b: T) => number; search?: string } = {}) {
-    const found: T[] = [], sent = search && await this.searchesOnServer() ? search : '';
-    let token = '', searched = 0;
+  async find(
+    wanted: (item: T) => boolean,
+    limit: number,
+    { order, search = '' }: { order?: (a: T, b: T) => number; search?: string } = {},
+  ) {
+    const found: T[] = [],
+      sent = search && (await this.searchesOnServer()) ? search : '';
+    let token = '',
+      searched = 0;
     do {
       const page = await this.#page(token, sent);
       found.push(...page.items.filter(wanted));

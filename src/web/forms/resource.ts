@@ -68,8 +68,10 @@ export const mayEdit = <M extends Named>(resource: Resource<M>, item: M) =>
   resource.mayEdit?.(item) ?? (me.admin || (mayCreate(resource) && getAt(item, 'manager') === me.name));
 
 // "?view" tells an item called "new" from the form that creates items.
-export const itemPath = (path: string, name: string) => `${path}/${encodeURIComponent(name)}${name === 'new' ? '?view' : ''}`;
-export const pathOf = <M extends Named>(resource: Resource<M>, item: M) => itemPath(resource.path, resource.id?.(item) ?? item.name);
+export const itemPath = (path: string, name: string) =>
+  `${path}/${encodeURIComponent(name)}${name === 'new' ? '?view' : ''}`;
+export const pathOf = <M extends Named>(resource: Resource<M>, item: M) =>
+  itemPath(resource.path, resource.id?.(item) ?? item.name);
 export const linkTo = (path: string, name: string): Cell => ({ text: name, href: name && itemPath(path, name) });
 
 // The local page that ?next= names, or else the fallback.
@@ -82,7 +84,13 @@ type Method<S extends DescService> = keyof S['method'] & string;
 
 // The API of a service that follows team.proto. The methods are spelled out because slim.js drops unnamed ones.
 export function crud<M extends Named, S extends DescService>(
-  service: S, create: Method<S>, update: Method<S>, remove: Method<S>, get: Method<S>, list: Method<S>): Api<M> {
+  service: S,
+  create: Method<S>,
+  update: Method<S>,
+  remove: Method<S>,
+  get: Method<S>,
+  list: Method<S>,
+): Api<M> {
   const calls = client(service) as unknown as Record<string, (request: object) => Promise<Values>>;
   const [kind, plural] = [get, list].map((method) => service.method[method].output.fields[0].localName);
   return {
@@ -93,7 +101,11 @@ export function crud<M extends Named, S extends DescService>(
     remove: (item) => calls[remove]({ name: item.name, revision: getAt(item, 'revision') }),
     async list(pageToken, search) {
       const page = await calls[list]({ pageToken, pageSize: PAGE_SIZE, search });
-      return { items: page[plural] as M[], next: page.nextPageToken as string, searchable: 'search' in service.method[list].input.field };
+      return {
+        items: page[plural] as M[],
+        next: page.nextPageToken as string,
+        searchable: 'search' in service.method[list].input.field,
+      };
     },
   };
 }

@@ -23,7 +23,11 @@ export interface Source {
 }
 
 export function source<R extends { nextPageToken: string }>(
-  plural: string, list: (request: { pageToken: string; pageSize: number; search: string }) => Promise<R>, items: (response: R) => Option[], searchable = false): Source {
+  plural: string,
+  list: (request: { pageToken: string; pageSize: number; search: string }) => Promise<R>,
+  items: (response: R) => Option[],
+  searchable = false,
+): Source {
   async function page(pageToken: string, search = '') {
     const response = await list({ pageToken, pageSize: PAGE_SIZE, search });
     return { items: items(response), next: response.nextPageToken, searchable };
@@ -35,10 +39,18 @@ export function source<R extends { nextPageToken: string }>(
 export const searchedSource: typeof source = (plural, list, items) => source(plural, list, items, true);
 
 export const users: Source = {
-  ...searchedSource('people', (page) => client(UserService).listUsers({ ...page, kind: ActorKind.USER }), (list) => list.users),
+  ...searchedSource(
+    'people',
+    (page) => client(UserService).listUsers({ ...page, kind: ActorKind.USER }),
+    (list) => list.users,
+  ),
   label: nameOf,
 };
 export const teams = searchedSource('teams', client(TeamService).listTeams, (list) => list.teams);
 export const services = searchedSource('services', client(ServiceService).listServices, (list) => list.services);
-export const policies = searchedSource('escalation policies', client(PolicyService).listPolicies, (list) => list.policies);
+export const policies = searchedSource(
+  'escalation policies',
+  client(PolicyService).listPolicies,
+  (list) => list.policies,
+);
 export const schedules = searchedSource('schedules', client(ScheduleService).listSchedules, (list) => list.schedules);

@@ -11,11 +11,14 @@ export class SecretValue {
 }
 
 // A path is like "layers.0.users".
-export const join = (...parts: (string | number | undefined)[]) => parts.filter((part) => part !== '' && part !== undefined).join('.');
-export const getAt = (root: unknown, path: string) => (path ? path.split('.') : []).reduce((at, key) => (at as Values | undefined)?.[key], root);
+export const join = (...parts: (string | number | undefined)[]) =>
+  parts.filter((part) => part !== '' && part !== undefined).join('.');
+export const getAt = (root: unknown, path: string) =>
+  (path ? path.split('.') : []).reduce((at, key) => (at as Values | undefined)?.[key], root);
 
 export function setAt(root: object, path: string, value: unknown) {
-  const keys = path.split('.'), last = keys.pop()!;
+  const keys = path.split('.'),
+    last = keys.pop()!;
   let at = root as Values;
   for (const key of keys) {
     if (!at[key] && value === undefined) return;
@@ -49,16 +52,20 @@ const SET_BY_SERVER = ['revision', 'updatedAt', 'condition', 'lastUsedAt', 'last
 // The top-level fields and oneofs in which two messages differ.
 export function differences(schema: DescMessage, a: Message, b: Message) {
   const only = (message: Message, key: string) => create(schema, { [key]: getAt(message, key) });
-  return schema.members.filter(({ localName: key }) => !SET_BY_SERVER.includes(key) && !equals(schema, only(a, key), only(b, key)));
+  return schema.members.filter(
+    ({ localName: key }) => !SET_BY_SERVER.includes(key) && !equals(schema, only(a, key), only(b, key)),
+  );
 }
 
-export const serialise = (value: unknown) => JSON.stringify(value, (_, item) => {
-  if (item instanceof SecretValue) return undefined;
-  if (item instanceof Uint8Array) return { $bytes: base64Encode(item) };
-  return typeof item === 'bigint' ? { $bigint: String(item) } : item;
-});
+export const serialise = (value: unknown) =>
+  JSON.stringify(value, (_, item) => {
+    if (item instanceof SecretValue) return undefined;
+    if (item instanceof Uint8Array) return { $bytes: base64Encode(item) };
+    return typeof item === 'bigint' ? { $bigint: String(item) } : item;
+  });
 
-export const deserialise = (text: string): unknown => JSON.parse(text, (_, item) => {
-  if (item?.$bytes !== undefined) return base64Decode(item.$bytes);
-  return item?.$bigint === undefined ? item : BigInt(item.$bigint);
-});
+export const deserialise = (text: string): unknown =>
+  JSON.parse(text, (_, item) => {
+    if (item?.$bytes !== undefined) return base64Decode(item.$bytes);
+    return item?.$bigint === undefined ? item : BigInt(item.$bigint);
+  });

@@ -11,12 +11,16 @@
     focus?: boolean;
   }
   let { label, choices, value = $bindable(), required = false, bare = false, focus = false }: Props = $props();
-  const id = $props.id(), MENU_MAX = 100;
+  const id = $props.id(),
+    MENU_MAX = 100;
   const labels = $derived(new Map(choices));
   const source = {
     plural: 'options',
     label: (name: string) => labels.get(name) ?? name,
-    page: async () => ({ items: choices.filter(([name]) => name).map(([name, displayName]) => ({ name, displayName })), next: '' }),
+    page: async () => ({
+      items: choices.filter(([name]) => name).map(([name, displayName]) => ({ name, displayName })),
+      next: '',
+    }),
   };
   const takeFocus = (control: HTMLElement) => (focus ? control.focus() : undefined);
 
@@ -35,7 +39,15 @@
   <div class={bare ? 'bare' : 'field'}>
     <span class={{ off: bare }}><label for={id}>{label}</label></span>
     {#await import('../forms/Picker.svelte') then { default: Picker }}
-      <Picker {id} {source} {required} {onchange} values={value ? [value] : []} placeholder={labels.get('') ?? 'Search'} {@attach takeFocus} />
+      <Picker
+        {id}
+        {source}
+        {required}
+        {onchange}
+        values={value ? [value] : []}
+        placeholder={labels.get('') ?? 'Search'}
+        {@attach takeFocus}
+      />
     {:catch}
       <Problem text="The search could not be loaded. Check your connection and reload." />
     {/await}
@@ -44,5 +56,7 @@
 {:else}<label>{label} {@render menu()}</label>{/if}
 
 <style>
-  .bare { width: 14rem; }
+  .bare {
+    width: 14rem;
+  }
 </style>

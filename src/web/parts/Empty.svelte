@@ -5,4 +5,8 @@
   const { title, text, children }: { title: string; text: string; children?: Snippet } = $props();
 </script>
 
-<div class="empty"><h2>{title}</h2><p>{text}</p>{@render children?.()}</div>
+<div class="empty">
+  <h2>{title}</h2>
+  <p>{text}</p>
+  {@render children?.()}
+</div>

@@ -5,5 +5,14 @@
   const { name, class: tone }: { name: IconName; class?: string } = $props();
 </script>
 
-<svg class={['icon', tone, { filled: name === 'diamond' || name === 'triangle', dots: name === 'more' || name === 'grip' }]}
-  viewBox="0 0 16 16" aria-hidden="true"><path d={icons[name]} /></svg>
+<svg
+  class={[
+    'icon',
+    tone,
+    { filled: name === 'diamond' || name === 'triangle', dots: name === 'more' || name === 'grip' },
+  ]}
+  viewBox="0 0 16 16"
+  aria-hidden="true"
+>
+  <path d={icons[name]} />
+</svg>

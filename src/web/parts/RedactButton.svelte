@@ -7,12 +7,25 @@
 </script>
 
 {#if me.admin}
-  <button class={alertId ? 'compact' : 'link redact'} aria-label="Redact {alertId ?? `event ${seq}`}" onclick={() => (open = true)}>Redact</button>
+  <button
+    class={alertId ? 'compact' : 'link redact'}
+    aria-label="Redact {alertId ?? `event ${seq}`}"
+    onclick={() => (open = true)}
+  >
+    Redact
+  </button>
 {/if}
 {#if open}
-  {#await import('../screens/redaction/Redact.svelte') then { default: Redact }}<Redact {seq} {alertId} onclose={() => (open = false)} />{/await}
+  {#await import('../screens/redaction/Redact.svelte') then { default: Redact }}<Redact
+      {seq}
+      {alertId}
+      onclose={() => (open = false)}
+    />{/await}
 {/if}
 
 <style>
-  .redact { font-size: var(--small); font-weight: 400; }
+  .redact {
+    font-size: var(--small);
+    font-weight: 400;
+  }
 </style>

@@ -8,4 +8,6 @@
 </script>
 
 <!-- eslint-disable-next-line svelte/no-useless-mustaches -- Svelte would trim a plain space -->
-{#if reason}{' '}<span class="badge fire" title={reason}>{reason.includes('has no contact') ? 'No contact method' : 'Unreachable'}</span>{/if}
+{#if reason}{' '}<span class="badge fire" title={reason}>
+    {reason.includes('has no contact') ? 'No contact method' : 'Unreachable'}
+  </span>{/if}

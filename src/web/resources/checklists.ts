@@ -14,18 +14,58 @@ function setText(item: ChecklistPoint, text: string) {
 }
 
 export default screen<Checklist>({
-  schema: ChecklistSchema, path: '/checklists', title: 'Checklists', noun: 'checklist',
-  about: 'A service must complete a checklist to enter its lifecycle stage. Production has a built-in checklist until you create your own.',
+  schema: ChecklistSchema,
+  path: '/checklists',
+  title: 'Checklists',
+  noun: 'checklist',
+  about:
+    'A service must complete a checklist to enter its lifecycle stage. Production has a built-in checklist until you create your own.',
   deleting: 'Services can then enter the stage freely. Production returns to its built-in checklist.',
-  api: crud(ChecklistService, 'createChecklist', 'updateChecklist', 'deleteChecklist', 'getChecklist', 'listChecklists'),
+  api: crud(
+    ChecklistService,
+    'createChecklist',
+    'updateChecklist',
+    'deleteChecklist',
+    'getChecklist',
+    'listChecklists',
+  ),
   mayCreate: () => me.admin,
-  columns: [{ label: 'Items', cell: ({ points }) => ({ text: count(points.length, 'item'), note: points.map(({ text }) => text).join(' · ') }) }],
+  columns: [
+    {
+      label: 'Items',
+      cell: ({ points }) => ({ text: count(points.length, 'item'), note: points.map(({ text }) => text).join(' · ') }),
+    },
+  ],
   fields: [
-    { kind: 'choice', key: 'name', label: 'Stage', required: true, fixed: true, half: true, choices: stages.map(stageName).map((label) => ({ label, value: slug(label) })) },
+    {
+      kind: 'choice',
+      key: 'name',
+      label: 'Stage',
+      required: true,
+      fixed: true,
+      half: true,
+      choices: stages.map(stageName).map((label) => ({ label, value: slug(label) })),
+    },
     { kind: 'text', key: 'displayName', label: 'Name', half: true, placeholder: 'Production readiness' },
-    { kind: 'repeat', key: 'points', label: 'Items', noun: 'item', blank: () => ({ name: '', text: '' }), hint: 'Items with the same ID share their evidence across checklists.', fields: [
-      { kind: 'text', key: 'text', label: 'Requirement', required: true, half: true, placeholder: 'Backups are tested', set: setText },
-      { kind: 'text', key: 'name', label: 'ID', required: true, half: true },
-    ] },
+    {
+      kind: 'repeat',
+      key: 'points',
+      label: 'Items',
+      noun: 'item',
+      blank: () => ({ name: '', text: '' }),
+      hint: 'Items with the same ID share their evidence across checklists.',
+      fields: [
+        {
+          kind: 'text',
+          key: 'text',
+          label: 'Requirement',
+          required: true,
+          half: true,
+          placeholder: 'Backups are tested',
+          set: setText,
+        },
+        { kind: 'text', key: 'name', label: 'ID', required: true, half: true },
+      ],
+    },
   ],
 });

@@ -4,4 +4,6 @@ import { client } from '../api/client';
 import { source } from '../forms/sources';
 
 // The components of the status page, for reference fields.
-export const components = source('components', client(SiteService).listSites, ({ sites }) => sites.flatMap((site) => site.groups).map((name) => ({ name })));
+export const components = source('components', client(SiteService).listSites, ({ sites }) =>
+  sites.flatMap((site) => site.groups).map((name) => ({ name })),
+);

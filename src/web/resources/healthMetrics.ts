@@ -17,16 +17,25 @@ const probes = searchedSource('probes', client(ProbeService).listProbes, (page) 
 
 async function list(pageToken: string) {
   const { vitals, health, nextPageToken } = await client(VitalService).listVitals({ pageToken });
-  return { items: vitals.map((vital): Listed => ({ ...vital, reading: health.find(({ name }) => name === vital.name) })), next: nextPageToken };
+  return {
+    items: vitals.map((vital): Listed => ({ ...vital, reading: health.find(({ name }) => name === vital.name) })),
+    next: nextPageToken,
+  };
 }
 
 const levels: Partial<Record<VitalLevel, Cell>> = {
-  [VitalLevel.GOOD]: badge('Good', 'ok'), [VitalLevel.WARNING]: badge('Warning', 'warn'), [VitalLevel.BAD]: badge('Bad', 'fire'),
+  [VitalLevel.GOOD]: badge('Good', 'ok'),
+  [VitalLevel.WARNING]: badge('Warning', 'warn'),
+  [VitalLevel.BAD]: badge('Bad', 'fire'),
 };
 const status = ({ reading }: Listed) => levels[reading?.level ?? VitalLevel.UNKNOWN] ?? badge('Unknown', 'dim');
 
 const sources = [
-  { value: VitalSource.AVAILABILITY, label: 'Availability', hint: 'The percentage of regions in which the chosen probes pass.' },
+  {
+    value: VitalSource.AVAILABILITY,
+    label: 'Availability',
+    hint: 'The percentage of regions in which the chosen probes pass.',
+  },
   { value: VitalSource.LATENCY, label: 'Latency', hint: 'The slowest of the chosen probes, in milliseconds.' },
   { value: VitalSource.PUSHED, label: 'Pushed', hint: 'Any number that your own script sends.' },
 ];
@@ -35,40 +44,104 @@ const alerts = (vital: Vital) => !!vital.service;
 const threshold = (key: keyof Vital, label: string): Field<Vital> => ({ kind: 'text', key, label, half: true });
 
 export default screen<Vital>({
-  schema: VitalSchema, path: '/health-metrics', title: 'Health metrics', noun: 'health metric',
-  about: 'Up to three numbers show responders whether the product is healthy. Each can page when it crosses a threshold.',
+  schema: VitalSchema,
+  path: '/health-metrics',
+  title: 'Health metrics',
+  noun: 'health metric',
+  about:
+    'Up to three numbers show responders whether the product is healthy. Each can page when it crosses a threshold.',
   api: { ...api, list },
   columns: [
     { label: 'Status', cell: status },
-    { label: 'Value', cell: ({ reading }: Listed) => ({ text: reading?.value ? `${reading.value} ${reading.unit}` : 'None', note: reading?.why }) },
-    { label: 'Source', cell: (vital) => ({ text: sources.find(({ value }) => value === vital.source)?.label ?? '', note: vital.probes.join(', ') }) },
+    {
+      label: 'Value',
+      cell: ({ reading }: Listed) => ({
+        text: reading?.value ? `${reading.value} ${reading.unit}` : 'None',
+        note: reading?.why,
+      }),
+    },
+    {
+      label: 'Source',
+      cell: (vital) => ({
+        text: sources.find(({ value }) => value === vital.source)?.label ?? '',
+        note: vital.probes.join(', '),
+      }),
+    },
     { label: 'Service', cell: (vital) => (vital.service ? linkTo('/services', vital.service) : 'None') },
   ],
   initial: () => ({ source: VitalSource.AVAILABILITY }),
   fields: [
     ...nameFields('Checkout availability'),
     { kind: 'choice', key: 'source', label: 'Source', choices: sources },
-    { kind: 'reference', key: 'probes', label: 'Probes', to: probes, many: true, required: true, when: (vital) => !isPushed(vital) },
+    {
+      kind: 'reference',
+      key: 'probes',
+      label: 'Probes',
+      to: probes,
+      many: true,
+      required: true,
+      when: (vital) => !isPushed(vital),
+    },
     { kind: 'text', key: 'unit', label: 'Unit', placeholder: 'orders', half: true, when: isPushed },
     { kind: 'duration', key: 'freshFor', label: 'Stale after', placeholder: '5 minutes', half: true, when: isPushed },
-    { kind: 'list', key: 'pushers', label: 'Accounts that may push', suggest: users, hint: 'Besides the owner and admins.', when: isPushed },
     {
-      kind: 'section', label: 'Thresholds', hint: 'Set at least one.', fields: [
-        threshold('warnBelow', 'Warning below'), threshold('badBelow', 'Bad below'), threshold('warnAbove', 'Warning above'), threshold('badAbove', 'Bad above')],
+      kind: 'list',
+      key: 'pushers',
+      label: 'Accounts that may push',
+      suggest: users,
+      hint: 'Besides the owner and admins.',
+      when: isPushed,
     },
     {
-      kind: 'section', label: 'Alerting and owner', fields: [
-        { kind: 'reference', key: 'service', label: 'Service', to: services, hint: 'Receives the alerts. Without a service, nobody is paged.' },
+      kind: 'section',
+      label: 'Thresholds',
+      hint: 'Set at least one.',
+      fields: [
+        threshold('warnBelow', 'Warning below'),
+        threshold('badBelow', 'Bad below'),
+        threshold('warnAbove', 'Warning above'),
+        threshold('badAbove', 'Bad above'),
+      ],
+    },
+    {
+      kind: 'section',
+      label: 'Alerting and owner',
+      fields: [
         {
-          kind: 'choice', key: 'onWarning', label: 'On a warning', half: true, choices: actionChoices, when: alerts,
+          kind: 'reference',
+          key: 'service',
+          label: 'Service',
+          to: services,
+          hint: 'Receives the alerts. Without a service, nobody is paged.',
+        },
+        {
+          kind: 'choice',
+          key: 'onWarning',
+          label: 'On a warning',
+          half: true,
+          choices: actionChoices,
+          when: alerts,
           get: ({ onWarning, onBad }) => onWarning || (onBad === ProbeAction.NOTE ? onBad : ProbeAction.TICKET),
         },
-        { kind: 'choice', key: 'onBad', label: 'On a bad value', half: true, choices: actionChoices, when: alerts, get: ({ onBad }) => onBad || ProbeAction.PAGE },
         {
-          kind: 'duration', key: 'alertAfter', label: 'Alert after', placeholder: '30 seconds', when: (vital) => alerts(vital) && !isPushed(vital),
+          kind: 'choice',
+          key: 'onBad',
+          label: 'On a bad value',
+          half: true,
+          choices: actionChoices,
+          when: alerts,
+          get: ({ onBad }) => onBad || ProbeAction.PAGE,
+        },
+        {
+          kind: 'duration',
+          key: 'alertAfter',
+          label: 'Alert after',
+          placeholder: '30 seconds',
+          when: (vital) => alerts(vital) && !isPushed(vital),
           hint: 'How long the value must stay across a threshold.',
         },
-        ownerField],
+        ownerField,
+      ],
     },
   ],
   order: problemsFirst(status),

@@ -5,13 +5,28 @@ import { linkTo } from '../forms/resource';
 import { screen } from '../forms/screen';
 import * as sources from '../forms/sources';
 import Integration from '../screens/integrations/Integration.svelte';
-import { concernsKeys, getKey, keyColumns, listKeys, loadTypes, mayEditKey, newSecrets, typeOf } from '../screens/integrations/integrations';
+import {
+  concernsKeys,
+  getKey,
+  keyColumns,
+  listKeys,
+  loadTypes,
+  mayEditKey,
+  newSecrets,
+  typeOf,
+} from '../screens/integrations/integrations';
 import { services } from '../screens/services/stages';
 import { me } from '../shell/who.svelte';
 
 async function create(value: RoutingKey, { secrets }: Change) {
   const { service, type, scopes } = value;
-  const { key, secret } = await services.createRoutingKey({ service, type, scopes, name: value.name || typeOf(value).label, secret: secrets.secret });
+  const { key, secret } = await services.createRoutingKey({
+    service,
+    type,
+    scopes,
+    name: value.name || typeOf(value).label,
+    secret: secrets.secret,
+  });
   newSecrets.set(key!.id, secret);
   return key!;
 }
@@ -24,11 +39,17 @@ const scopes = [
 ];
 
 export default screen<RoutingKey>({
-  schema: RoutingKeySchema, path: '/integrations', title: 'Integrations', noun: 'integration',
+  schema: RoutingKeySchema,
+  path: '/integrations',
+  title: 'Integrations',
+  noun: 'integration',
   about: 'An integration lets a monitoring tool send alerts to a service.',
   deleting: 'The key stops working immediately, and alerts sent with it page nobody.',
   api: {
-    kind: 'key', list: listKeys, get: getKey, create,
+    kind: 'key',
+    list: listKeys,
+    get: getKey,
+    create,
     update: async (key, { updateMask }) => (await services.updateRoutingKey({ key, updateMask })).key!,
     remove: ({ id }) => services.deleteRoutingKey({ id }),
   },
@@ -39,12 +60,47 @@ export default screen<RoutingKey>({
   finishOnDetail: true,
   columns: [...keyColumns, { label: 'Service', cell: (key) => linkTo('/services', key.service) }],
   fields: async (saved) => [
-    { kind: 'choice', key: 'type', label: 'Monitoring tool', required: !saved, half: true, choices: (await loadTypes()).map(({ id, label }) => ({ value: id, label })) },
-    { kind: 'reference', key: 'service', label: 'Service', to: sources.services, required: true, fixed: true, half: true },
+    {
+      kind: 'choice',
+      key: 'type',
+      label: 'Monitoring tool',
+      required: !saved,
+      half: true,
+      choices: (await loadTypes()).map(({ id, label }) => ({ value: id, label })),
+    },
+    {
+      kind: 'reference',
+      key: 'service',
+      label: 'Service',
+      to: sources.services,
+      required: true,
+      fixed: true,
+      half: true,
+    },
     { kind: 'text', key: 'name', label: 'Name', placeholder: 'prometheus-fra' },
-    { kind: 'section', label: 'Advanced', folded: !saved?.scopes.length, when: () => me.admin || !saved, fields: [
-      { kind: 'secret', key: 'secret', label: 'Existing key', when: () => !saved, hint: 'Reuse a PagerDuty or Opsgenie key, so that only the URL changes in the tool.' },
-      { kind: 'choice', key: 'scopes', label: 'Scopes', many: true, choices: scopes, when: () => me.admin, hint: 'For scripts that use the Opsgenie API. Without scopes, the key reaches only its own service.' },
-    ] },
+    {
+      kind: 'section',
+      label: 'Advanced',
+      folded: !saved?.scopes.length,
+      when: () => me.admin || !saved,
+      fields: [
+        {
+          kind: 'secret',
+          key: 'secret',
+          label: 'Existing key',
+          when: () => !saved,
+          hint: 'Reuse a PagerDuty or Opsgenie key, so that only the URL changes in the tool.',
+        },
+        {
+          kind: 'choice',
+          key: 'scopes',
+          label: 'Scopes',
+          many: true,
+          choices: scopes,
+          when: () => me.admin,
+          hint: 'For scripts that use the Opsgenie API. Without scopes, the key reaches only its own service.',
+        },
+      ],
+    },
   ],
 });

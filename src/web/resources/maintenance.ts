@@ -12,10 +12,21 @@ import { activeFirst, periodColumns } from './period';
 const [title, id] = nameFields('Database upgrade', 'Title');
 
 export default screen<Maintenance>({
-  schema: MaintenanceSchema, path: '/maintenance', title: 'Maintenance', noun: 'maintenance',
-  about: 'Announce planned work on the status page and to its subscribers. To stop alerts from paging, also create a silence.',
+  schema: MaintenanceSchema,
+  path: '/maintenance',
+  title: 'Maintenance',
+  noun: 'maintenance',
+  about:
+    'Announce planned work on the status page and to its subscribers. To stop alerts from paging, also create a silence.',
   deleting: 'The status page shows the maintenance as cancelled, or as completed if it has started.',
-  api: crud(MaintenanceService, 'createMaintenance', 'updateMaintenance', 'deleteMaintenance', 'getMaintenance', 'listMaintenances'),
+  api: crud(
+    MaintenanceService,
+    'createMaintenance',
+    'updateMaintenance',
+    'deleteMaintenance',
+    'getMaintenance',
+    'listMaintenances',
+  ),
   mayCreate: () => me.admin || people().some(({ name, role }) => name === me.name && role === Role.COMMANDER),
   order: activeFirst,
   refresh: { everyMs: MINUTE },
@@ -23,7 +34,14 @@ export default screen<Maintenance>({
   fields: [
     { ...title, required: true },
     id,
-    { kind: 'text', key: 'body', label: 'Message', rows: 4, required: true, hint: 'The title and the message are public.' },
+    {
+      kind: 'text',
+      key: 'body',
+      label: 'Message',
+      rows: 4,
+      required: true,
+      hint: 'The title and the message are public.',
+    },
     { kind: 'reference', key: 'groups', label: 'Affected components', to: components, many: true },
     { kind: 'time', key: 'startsAt', label: 'Starts', required: true, half: true },
     { kind: 'time', key: 'endsAt', label: 'Ends', required: true, half: true },

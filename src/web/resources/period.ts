@@ -14,7 +14,8 @@ const hasEnded = ({ endsAt }: Period) => !!endsAt && moment(endsAt) <= clock();
 
 function status(period: Period): Cell {
   if (hasEnded(period)) return { text: 'Ended', tone: 'dim' };
-  if (moment(period.startsAt) > clock()) return { text: 'Scheduled', tone: 'you', note: `Starts ${local(moment(period.startsAt))}` };
+  if (moment(period.startsAt) > clock())
+    return { text: 'Scheduled', tone: 'you', note: `Starts ${local(moment(period.startsAt))}` };
   return { text: period.hours?.length ? 'Recurring' : 'Active', tone: 'warn' };
 }
 
@@ -23,4 +24,5 @@ export const periodColumns: Column<Period>[] = [
   { label: 'Ends', cell: ({ endsAt }) => (endsAt ? local(moment(endsAt)) : 'Never') },
 ];
 
-export const activeFirst = (a: Period, b: Period) => +hasEnded(a) - +hasEnded(b) || moment(a.startsAt) - moment(b.startsAt);
+export const activeFirst = (a: Period, b: Period) =>
+  +hasEnded(a) - +hasEnded(b) || moment(a.startsAt) - moment(b.startsAt);

@@ -18,9 +18,17 @@ const NEED_CREDENTIALS = ['authenticated', 'url', 'address', 'method', 'headers'
 const hasSecrets = ({ secrets }: Change) => Object.values(secrets).some((text) => text.trim());
 
 function prepare(probe: Probe, change: Change): Probe {
-  if (probe.authenticated && !hasSecrets(change) && (change.creating || change.updateMask.paths.some((path) => NEED_CREDENTIALS.includes(path)))) {
-    throw new FieldError('authenticated', probe.condition?.credentials
-      ? 'Enter the credentials again. Changing the target or request deletes them.' : 'Enter the credentials, or turn this option off.');
+  if (
+    probe.authenticated &&
+    !hasSecrets(change) &&
+    (change.creating || change.updateMask.paths.some((path) => NEED_CREDENTIALS.includes(path)))
+  ) {
+    throw new FieldError(
+      'authenticated',
+      probe.condition?.credentials
+        ? 'Enter the credentials again. Changing the target or request deletes them.'
+        : 'Enter the credentials, or turn this option off.',
+    );
   }
   return { ...probe, headers: probe.headers.flatMap(lines), jsonConditions: probe.jsonConditions.flatMap(lines) };
 }
@@ -33,11 +41,14 @@ async function saveCredentials({ name, revision, authenticated }: Probe, change:
 
 async function fields(saved?: Probe) {
   const { members } = await client(ClusterService).getClusterStatus({});
-  return probeFields([...new Set([...members.map(({ region }) => region), ...saved?.regions ?? []])].sort(), saved);
+  return probeFields([...new Set([...members.map(({ region }) => region), ...(saved?.regions ?? [])])].sort(), saved);
 }
 
 export default screen<Probe>({
-  schema: ProbeSchema, path: '/probes', title: 'Probes', noun: 'probe',
+  schema: ProbeSchema,
+  path: '/probes',
+  title: 'Probes',
+  noun: 'probe',
   about: 'A probe checks a website, port, DNS record or host from your regions, and pages when it is down.',
   api: {
     ...api,

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 import { ScalarType } from '@bufbuild/protobuf';
-import { ProviderSchema, ProviderService, type Provider, type ProviderField, type ProviderKind } from '$proto/provider_pb';
+import {
+  ProviderSchema,
+  ProviderService,
+  type Provider,
+  type ProviderField,
+  type ProviderKind,
+} from '$proto/provider_pb';
 import { explain } from '../api/client';
 import { nameFields, slug } from '../forms/common';
 import type { Field } from '../forms/fields';
@@ -18,24 +24,50 @@ const secretKey = (kind: ProviderKind, i: number) => `${kind.id}-secret-${i}`;
 const only = (kind: ProviderKind) => (provider: Provider) => kindOf(provider) === kind;
 
 function settings(kind: ProviderKind, advanced: boolean) {
-  return kind.fields.filter((field) => field.advanced === advanced && descriptorOf(field)).map((field) => {
-    const { fieldKind, scalar, localName: key } = descriptorOf(field)!, { label, hint, required } = field;
-    const input = fieldKind === 'list' ? 'list' : scalar === ScalarType.BOOL ? 'toggle' : scalar === ScalarType.STRING ? 'text' : 'number';
-    return { kind: input, key, label, hint, required, placeholder: field.defaultValue || field.example || undefined, when: only(kind) } as Field<Provider>;
-  });
+  return kind.fields
+    .filter((field) => field.advanced === advanced && descriptorOf(field))
+    .map((field) => {
+      const { fieldKind, scalar, localName: key } = descriptorOf(field)!,
+        { label, hint, required } = field;
+      const input =
+        fieldKind === 'list'
+          ? 'list'
+          : scalar === ScalarType.BOOL
+            ? 'toggle'
+            : scalar === ScalarType.STRING
+              ? 'text'
+              : 'number';
+      return {
+        kind: input,
+        key,
+        label,
+        hint,
+        required,
+        placeholder: field.defaultValue || field.example || undefined,
+        when: only(kind),
+      } as Field<Provider>;
+    });
 }
 
-const secretFields = (kind: ProviderKind, saved: boolean) => kind.secrets.map(({ label, hint, example, required }, i): Field<Provider> => ({
-  kind: 'secret', key: secretKey(kind, i), label, hint: saved ? 'Leave empty to keep the stored secret.' : hint,
-  required: required && !saved, placeholder: saved ? 'Unchanged' : example, when: only(kind),
-}));
+const secretFields = (kind: ProviderKind, saved: boolean) =>
+  kind.secrets.map(({ label, hint, example, required }, i): Field<Provider> => ({
+    kind: 'secret',
+    key: secretKey(kind, i),
+    label,
+    hint: saved ? 'Leave empty to keep the stored secret.' : hint,
+    required: required && !saved,
+    placeholder: saved ? 'Unchanged' : example,
+    when: only(kind),
+  }));
 
 // The parts of a secret are stored as one, so they can only be replaced together.
 async function saveSecret(provider: Provider, { secrets }: Change) {
-  const kind = kindOf(provider), parts = kind?.secrets.map((_, i) => secrets[secretKey(kind, i)]?.trim() ?? '') ?? [];
+  const kind = kindOf(provider),
+    parts = kind?.secrets.map((_, i) => secrets[secretKey(kind, i)]?.trim() ?? '') ?? [];
   if (!kind || !parts.some(Boolean)) return;
   const missing = kind.secrets.findIndex(({ required }, i) => required && !parts[i]);
-  if (missing >= 0) throw new FieldError(secretKey(kind, missing), 'Enter this too: the secrets are replaced together.');
+  if (missing >= 0)
+    throw new FieldError(secretKey(kind, missing), 'Enter this too: the secrets are replaced together.');
   await providers.setProviderSecret({ name: provider.name, secret: parts.join(' ').trim() }).catch((error) => {
     throw new FieldError(secretKey(kind, 0), `The provider was saved, but not this secret. ${explain(error)}`);
   });
@@ -46,7 +78,8 @@ function setKind(provider: Provider, kind: ProviderKind) {
   if (provider.displayName === (previous?.label ?? '')) provider.displayName = kind.label;
   if (provider.name === slug(previous?.label ?? '')) provider.name = slug(kind.label);
   for (const field of previous?.fields ?? []) setAt(provider, descriptorOf(field)?.localName ?? field.name, undefined);
-  for (const field of kind.fields) if (field.defaultValue) setAt(provider, descriptorOf(field)?.localName ?? field.name, field.defaultValue);
+  for (const field of kind.fields)
+    if (field.defaultValue) setAt(provider, descriptorOf(field)?.localName ?? field.name, field.defaultValue);
   provider.channel = kind.channel;
   provider.vendor = kind.vendor;
 }
@@ -54,31 +87,74 @@ function setKind(provider: Provider, kind: ProviderKind) {
 async function fields(saved?: Provider): Promise<Field<Provider>[]> {
   const kinds = await loadKinds();
   return [
-    { kind: 'choice', key: 'channel', param: 'type', label: 'Type', required: true, fixed: true, choices: kinds.map(({ id, label }) => ({ value: id, label })),
-      get: (provider) => kindOf(provider)?.id, set: (provider, id: string) => setKind(provider, kinds.find((kind) => kind.id === id)!) },
+    {
+      kind: 'choice',
+      key: 'channel',
+      param: 'type',
+      label: 'Type',
+      required: true,
+      fixed: true,
+      choices: kinds.map(({ id, label }) => ({ value: id, label })),
+      get: (provider) => kindOf(provider)?.id,
+      set: (provider, id: string) =>
+        setKind(
+          provider,
+          kinds.find((kind) => kind.id === id)!,
+        ),
+    },
     ...nameFields('Twilio US'),
     ...kinds.flatMap((kind) => [...settings(kind, false), ...secretFields(kind, !!saved)]),
     { kind: 'toggle', key: 'disabled', inverted: true, label: 'Enabled' },
-    { kind: 'section', label: 'Advanced', folded: true, fields: [
-      ...kinds.flatMap((kind) => settings(kind, true)),
-      { kind: 'number', key: 'rank', label: 'Priority', half: true, hint: 'Providers with a lower number are tried first.' },
-      { kind: 'number', key: 'maxConcurrency', label: 'Concurrent requests', half: true, placeholder: 'Default' },
-      { kind: 'list', key: 'regions', label: 'Preferred regions', hint: 'Nodes in these regions send first.' },
-      { kind: 'toggle', key: 'oneWay', label: 'One-way: leave reply codes out of messages' },
-      { kind: 'toggle', key: 'unprobed', inverted: true, label: 'Run health checks from every node' },
-      { kind: 'reference', key: 'testSchedule', label: 'Test at each handoff of', to: schedules, hint: 'Whoever comes on call gets a test page through this provider.' },
-      { kind: 'reference', key: 'testService', label: 'Service to alert if that test fails', to: services, required: true, when: (provider) => !!provider.testSchedule },
-    ] },
+    {
+      kind: 'section',
+      label: 'Advanced',
+      folded: true,
+      fields: [
+        ...kinds.flatMap((kind) => settings(kind, true)),
+        {
+          kind: 'number',
+          key: 'rank',
+          label: 'Priority',
+          half: true,
+          hint: 'Providers with a lower number are tried first.',
+        },
+        { kind: 'number', key: 'maxConcurrency', label: 'Concurrent requests', half: true, placeholder: 'Default' },
+        { kind: 'list', key: 'regions', label: 'Preferred regions', hint: 'Nodes in these regions send first.' },
+        { kind: 'toggle', key: 'oneWay', label: 'One-way: leave reply codes out of messages' },
+        { kind: 'toggle', key: 'unprobed', inverted: true, label: 'Run health checks from every node' },
+        {
+          kind: 'reference',
+          key: 'testSchedule',
+          label: 'Test at each handoff of',
+          to: schedules,
+          hint: 'Whoever comes on call gets a test page through this provider.',
+        },
+        {
+          kind: 'reference',
+          key: 'testService',
+          label: 'Service to alert if that test fails',
+          to: services,
+          required: true,
+          when: (provider) => !!provider.testSchedule,
+        },
+      ],
+    },
   ];
 }
 
 const failing = (provider: Provider) => Number(statusOf(provider).tone === 'fire');
 
 export default screen<Provider>({
-  schema: ProviderSchema, path: '/providers', title: 'Providers', noun: 'provider',
+  schema: ProviderSchema,
+  path: '/providers',
+  title: 'Providers',
+  noun: 'provider',
   about: 'A provider is the account through which Watchfire sends push, SMS, voice, email or chat notifications.',
   deleting: 'Contact methods on its channel stop working, unless the channel has another provider.',
-  api: { ...crud(ProviderService, 'createProvider', 'updateProvider', 'deleteProvider', 'getProvider', 'listProviders'), list: listWithHealth },
+  api: {
+    ...crud(ProviderService, 'createProvider', 'updateProvider', 'deleteProvider', 'getProvider', 'listProviders'),
+    list: listWithHealth,
+  },
   mayCreate: () => me.admin,
   refresh: { everyMs: 10_000 },
   order: (a, b) => failing(b) - failing(a) || a.channel - b.channel || a.rank - b.rank,

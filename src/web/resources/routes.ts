@@ -10,7 +10,10 @@ import MatchPreview from '../screens/services/MatchPreview.svelte';
 const timed = (route: Route) => route.hours.length > 0;
 
 export default screen<Route>({
-  schema: RouteSchema, path: '/routes', title: 'Routes', noun: 'route',
+  schema: RouteSchema,
+  path: '/routes',
+  title: 'Routes',
+  noun: 'route',
   about: "A route sends some of a service's alerts to another service or escalation policy.",
   deleting: 'New alerts go to the next matching route, or stay with their service.',
   api: crud(RouteService, 'createRoute', 'updateRoute', 'deleteRoute', 'getRoute', 'listRoutes'),
@@ -19,18 +22,53 @@ export default screen<Route>({
   aside: MatchPreview,
   fields: [
     ...nameFields('Database alerts'),
-    { kind: 'reference', key: 'service', label: 'Service', to: services, required: true, half: true, hint: 'Where the alerts arrive.' },
-    { kind: 'number', key: 'position', label: 'Position', half: true, hint: 'The matching route with the lowest position applies.' },
+    {
+      kind: 'reference',
+      key: 'service',
+      label: 'Service',
+      to: services,
+      required: true,
+      half: true,
+      hint: 'Where the alerts arrive.',
+    },
+    {
+      kind: 'number',
+      key: 'position',
+      label: 'Position',
+      half: true,
+      hint: 'The matching route with the lowest position applies.',
+    },
     { kind: 'matchers', key: 'matchers', label: 'Matchers', hint: 'Without matchers, every alert matches.' },
-    { kind: 'matchers', key: 'detailMatchers', label: 'Matchers on details', hint: 'These test the "name: value" lines of the details. The label "details" is the whole text.' },
+    {
+      kind: 'matchers',
+      key: 'detailMatchers',
+      label: 'Matchers on details',
+      hint: 'These test the "name: value" lines of the details. The label "details" is the whole text.',
+    },
     ...hoursFields('hours', 'Hours', 'Without time windows, the route always applies.'),
     { ...holidaysField, when: timed },
     { kind: 'toggle', key: 'outsideHours', label: 'Apply outside these hours instead', when: timed },
-    { kind: 'section', label: 'Destination', fields: [
-      { kind: 'reference', key: 'toService', label: 'Send to service', to: services, half: true },
-      { kind: 'reference', key: 'policy', label: 'Escalation policy', to: policies, half: true, placeholder: "The service's policy" },
-      { kind: 'text', key: 'toLabel', label: 'Or send to the service named by this label', when: (route) => !route.toService && !route.policy },
-    ] },
+    {
+      kind: 'section',
+      label: 'Destination',
+      fields: [
+        { kind: 'reference', key: 'toService', label: 'Send to service', to: services, half: true },
+        {
+          kind: 'reference',
+          key: 'policy',
+          label: 'Escalation policy',
+          to: policies,
+          half: true,
+          placeholder: "The service's policy",
+        },
+        {
+          kind: 'text',
+          key: 'toLabel',
+          label: 'Or send to the service named by this label',
+          when: (route) => !route.toService && !route.policy,
+        },
+      ],
+    },
     ownerField,
   ],
 });

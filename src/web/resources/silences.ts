@@ -10,7 +10,10 @@ import { nameOf } from '../shell/who.svelte';
 import { activeFirst, periodColumns } from './period';
 
 export default screen<Silence>({
-  schema: SilenceSchema, path: '/silences', title: 'Silences', noun: 'silence',
+  schema: SilenceSchema,
+  path: '/silences',
+  title: 'Silences',
+  noun: 'silence',
   about: 'A silence stops matching alerts from paging for a while.',
   deleting: 'Matching alerts that are still open start paging.',
   api: crud(SilenceService, 'createSilence', 'updateSilence', 'deleteSilence', 'getSilence', 'listSilences'),
@@ -18,7 +21,10 @@ export default screen<Silence>({
   refresh: { everyMs: MINUTE },
   columns: [
     ...periodColumns,
-    { label: 'Matches', cell: ({ service, matchers }) => ({ text: service || 'All services', note: matchers.join(', ') }) },
+    {
+      label: 'Matches',
+      cell: ({ service, matchers }) => ({ text: service || 'All services', note: matchers.join(', ') }),
+    },
     { label: 'Owner', wide: true, cell: (silence) => nameOf(silence.manager) },
   ],
   initial: () => ({ endsAt: wire(clock() + 2 * HOUR) }),
@@ -28,7 +34,13 @@ export default screen<Silence>({
     { kind: 'reference', key: 'service', label: 'Service', to: services, placeholder: 'All services' },
     { kind: 'matchers', key: 'matchers', label: 'Matchers', hint: 'An alert must satisfy every matcher.' },
     { kind: 'time', key: 'startsAt', label: 'Starts', half: true, hint: 'Leave empty to start now.' },
-    { kind: 'time', key: 'endsAt', label: 'Ends', half: true, presets: { 'In 1 h': HOUR, 'In 8 h': 8 * HOUR, 'In 1 day': DAY, 'In 1 week': 7 * DAY } },
+    {
+      kind: 'time',
+      key: 'endsAt',
+      label: 'Ends',
+      half: true,
+      presets: { 'In 1 h': HOUR, 'In 8 h': 8 * HOUR, 'In 1 day': DAY, 'In 1 week': 7 * DAY },
+    },
     ...hoursFields('hours', 'Repeat weekly', 'Limits the silence to these hours. The end can then be empty.'),
     { kind: 'text', key: 'comment', label: 'Comment' },
     ownerField,

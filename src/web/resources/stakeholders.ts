@@ -5,31 +5,71 @@ import { client } from '../api/client';
 import { nameFields, ownerField } from '../forms/common';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
-import { enabledField, providers, servicesField, severityField, severityLabel, statusCell } from '../screens/outbound/common';
+import {
+  enabledField,
+  providers,
+  servicesField,
+  severityField,
+  severityLabel,
+  statusCell,
+} from '../screens/outbound/common';
 import StakeholderAside from '../screens/outbound/StakeholderAside.svelte';
 
 async function chatProviders() {
   const { channels } = await client(ProviderService).listProviderKinds({});
-  return providers('chat providers', (wanted) => channels.some(({ channel, chatPrefix }) => channel === wanted && chatPrefix));
+  return providers('chat providers', (wanted) =>
+    channels.some(({ channel, chatPrefix }) => channel === wanted && chatPrefix),
+  );
 }
 
 export default screen<Stakeholder>({
-  schema: StakeholderSchema, path: '/stakeholders', title: 'Stakeholders', noun: 'stakeholder',
+  schema: StakeholderSchema,
+  path: '/stakeholders',
+  title: 'Stakeholders',
+  noun: 'stakeholder',
   about: 'Stakeholders receive sitreps and incident state changes by email or chat, and are never paged.',
-  api: crud(StakeholderService, 'createStakeholder', 'updateStakeholder', 'deleteStakeholder', 'getStakeholder', 'listStakeholders'),
+  api: crud(
+    StakeholderService,
+    'createStakeholder',
+    'updateStakeholder',
+    'deleteStakeholder',
+    'getStakeholder',
+    'listStakeholders',
+  ),
   refresh: { everyMs: 5000 },
   aside: StakeholderAside,
   columns: [
     { label: 'Status', cell: statusCell },
-    { label: 'Recipients', cell: ({ emails, chatChannel, chatProvider }) => [...emails, chatChannel || chatProvider].filter(Boolean).join(', ') },
-    { label: 'Incidents', cell: ({ minSeverity, services }) => ({ text: severityLabel(minSeverity), note: services.join(', ') }) },
+    {
+      label: 'Recipients',
+      cell: ({ emails, chatChannel, chatProvider }) =>
+        [...emails, chatChannel || chatProvider].filter(Boolean).join(', '),
+    },
+    {
+      label: 'Incidents',
+      cell: ({ minSeverity, services }) => ({ text: severityLabel(minSeverity), note: services.join(', ') }),
+    },
   ],
   fields: async () => [
     ...nameFields('Leadership'),
-    { kind: 'list', key: 'emails', label: 'Email addresses', placeholder: 'staff@example.com', hint: 'People or mailing lists. Every user can see them.',
-      set: (stakeholder, typed: string[] = []) => (stakeholder.emails = [...new Set(typed.flatMap((text) => text.split(/\s*[,;]\s*/)).filter(Boolean))]) },
+    {
+      kind: 'list',
+      key: 'emails',
+      label: 'Email addresses',
+      placeholder: 'staff@example.com',
+      hint: 'People or mailing lists. Every user can see them.',
+      set: (stakeholder, typed: string[] = []) =>
+        (stakeholder.emails = [...new Set(typed.flatMap((text) => text.split(/\s*[,;]\s*/)).filter(Boolean))]),
+    },
     { kind: 'reference', key: 'chatProvider', label: 'Chat provider', to: await chatProviders(), half: true },
-    { kind: 'text', key: 'chatChannel', label: 'Chat channel', placeholder: '#incidents', half: true, hint: 'The channel, room or chat ID. Not needed for Teams, Discord and Google Chat.' },
+    {
+      kind: 'text',
+      key: 'chatChannel',
+      label: 'Chat channel',
+      placeholder: '#incidents',
+      half: true,
+      hint: 'The channel, room or chat ID. Not needed for Teams, Discord and Google Chat.',
+    },
     severityField,
     servicesField,
     ownerField,

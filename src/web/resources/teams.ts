@@ -10,13 +10,17 @@ import { nameOf } from '../shell/who.svelte';
 const NAMES_SHOWN = 8;
 
 function membersCell({ members }: Team) {
-  const names = members.map(nameOf), others = names.length - NAMES_SHOWN;
+  const names = members.map(nameOf),
+    others = names.length - NAMES_SHOWN;
   const note = names.slice(0, NAMES_SHOWN).join(', ') + (others > 0 ? ` and ${others} more` : '');
   return { text: count(names.length, 'person', 'people'), note, keywords: names.join(' ') };
 }
 
 export default screen<Team>({
-  schema: TeamSchema, path: '/teams', title: 'Teams', noun: 'team',
+  schema: TeamSchema,
+  path: '/teams',
+  title: 'Teams',
+  noun: 'team',
   about: 'A team owns services and can be paged as a group.',
   api: crud(TeamService, 'createTeam', 'updateTeam', 'deleteTeam', 'getTeam', 'listTeams'),
   columns: [
@@ -27,7 +31,13 @@ export default screen<Team>({
   fields: [
     ...nameFields('Platform'),
     { kind: 'reference', key: 'members', label: 'Members', to: users, many: true },
-    { kind: 'text', key: 'chatChannel', label: 'Chat channel', placeholder: '#platform', hint: "Receives the alerts of the team's services." },
+    {
+      kind: 'text',
+      key: 'chatChannel',
+      label: 'Chat channel',
+      placeholder: '#platform',
+      hint: "Receives the alerts of the team's services.",
+    },
     ownerField,
   ],
 });

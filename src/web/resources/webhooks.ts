@@ -11,8 +11,12 @@ import WebhookAside from '../screens/outbound/WebhookAside.svelte';
 import { me } from '../shell/who.svelte';
 
 const events = [
-  ...['*', 'triggered', 'acknowledged', 'escalated', 'reassigned', 'reopened', 'updated', 'resolved'].map((what) => `alert.${what}`),
-  ...['*', 'declared', 'updated', 'state_changed', 'sitrep', 'status_posted', 'resolved'].map((what) => `incident.${what}`),
+  ...['*', 'triggered', 'acknowledged', 'escalated', 'reassigned', 'reopened', 'updated', 'resolved'].map(
+    (what) => `alert.${what}`,
+  ),
+  ...['*', 'declared', 'updated', 'state_changed', 'sitrep', 'status_posted', 'resolved'].map(
+    (what) => `incident.${what}`,
+  ),
 ];
 const eventTypes = { plural: 'event types', page: async () => ({ items: events.map((name) => ({ name })), next: '' }) };
 
@@ -23,12 +27,19 @@ function parseHeader(line: string) {
 }
 
 async function storeSecrets({ name }: Webhook, { secrets: { signingKey, secretHeaders = '', urlSuffix } }: Change) {
-  const all = [...lines(secretHeaders).map(parseHeader), { secret: signingKey }, { secret: urlSuffix, urlSuffix: true }];
+  const all = [
+    ...lines(secretHeaders).map(parseHeader),
+    { secret: signingKey },
+    { secret: urlSuffix, urlSuffix: true },
+  ];
   for (const one of all) if (one.secret) await client(WebhookService).setWebhookSecret({ name, ...one });
 }
 
 export default screen<Webhook>({
-  schema: WebhookSchema, path: '/webhooks', title: 'Outgoing webhooks', noun: 'webhook',
+  schema: WebhookSchema,
+  path: '/webhooks',
+  title: 'Outgoing webhooks',
+  noun: 'webhook',
   about: 'A webhook sends alert and incident events to another system, such as Jira or GitHub.',
   api: crud(WebhookService, 'createWebhook', 'updateWebhook', 'deleteWebhook', 'getWebhook', 'listWebhooks'),
   mayCreate: () => me.admin,
@@ -43,22 +54,60 @@ export default screen<Webhook>({
   ],
   fields: [
     ...nameFields('Tickets'),
-    { kind: 'text', type: 'url', key: 'url', label: 'URL', required: true, hint: 'Every user can read it. If it ends in a token, enter that part as the secret URL suffix.' },
-    { kind: 'reference', key: 'events', label: 'Events', many: true, to: eventTypes, hint: 'Leave empty for all events.' },
-    { kind: 'section', label: 'Filters', fields: [
-      servicesField,
-      { kind: 'matchers', key: 'matchers', label: 'Alert conditions' },
-      severityField,
-    ] },
-    { kind: 'section', label: 'Request', fields: [
-      { kind: 'text', key: 'bodyTemplate', label: 'Body template', rows: 7, code: true, placeholder: '{"title": "{{alert.summary}}"}', hint: 'JSON. Variables are escaped. Leave empty to send the whole event.' },
-      { kind: 'list', key: 'headers', label: 'Headers', placeholder: 'Accept: application/json' },
-    ] },
-    { kind: 'section', label: 'Secrets', hint: 'Encrypted and never shown again. An empty field keeps the stored secret.', fields: [
-      { kind: 'secret', key: 'signingKey', label: 'Signing key', half: true },
-      { kind: 'secret', key: 'urlSuffix', label: 'Secret URL suffix', placeholder: '/TOKEN', half: true },
-      { kind: 'secret', key: 'secretHeaders', label: 'Secret headers', rows: 2, placeholder: 'Authorization: Bearer TOKEN', hint: 'One per line.' },
-    ] },
+    {
+      kind: 'text',
+      type: 'url',
+      key: 'url',
+      label: 'URL',
+      required: true,
+      hint: 'Every user can read it. If it ends in a token, enter that part as the secret URL suffix.',
+    },
+    {
+      kind: 'reference',
+      key: 'events',
+      label: 'Events',
+      many: true,
+      to: eventTypes,
+      hint: 'Leave empty for all events.',
+    },
+    {
+      kind: 'section',
+      label: 'Filters',
+      fields: [servicesField, { kind: 'matchers', key: 'matchers', label: 'Alert conditions' }, severityField],
+    },
+    {
+      kind: 'section',
+      label: 'Request',
+      fields: [
+        {
+          kind: 'text',
+          key: 'bodyTemplate',
+          label: 'Body template',
+          rows: 7,
+          code: true,
+          placeholder: '{"title": "{{alert.summary}}"}',
+          hint: 'JSON. Variables are escaped. Leave empty to send the whole event.',
+        },
+        { kind: 'list', key: 'headers', label: 'Headers', placeholder: 'Accept: application/json' },
+      ],
+    },
+    {
+      kind: 'section',
+      label: 'Secrets',
+      hint: 'Encrypted and never shown again. An empty field keeps the stored secret.',
+      fields: [
+        { kind: 'secret', key: 'signingKey', label: 'Signing key', half: true },
+        { kind: 'secret', key: 'urlSuffix', label: 'Secret URL suffix', placeholder: '/TOKEN', half: true },
+        {
+          kind: 'secret',
+          key: 'secretHeaders',
+          label: 'Secret headers',
+          rows: 2,
+          placeholder: 'Authorization: Bearer TOKEN',
+          hint: 'One per line.',
+        },
+      ],
+    },
     enabledField,
   ],
 });

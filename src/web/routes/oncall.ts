@@ -5,9 +5,22 @@ const editor = () => import('../screens/oncall/editor');
 const policies = () => import('../screens/policies/policies');
 
 export default [
-  { path: '/oncall', load: () => import('../screens/OnCall.svelte'), section: 'oncall', title: 'Schedules', order: 0, key: 'o' },
+  {
+    path: '/oncall',
+    load: () => import('../screens/OnCall.svelte'),
+    section: 'oncall',
+    title: 'Schedules',
+    order: 0,
+    key: 'o',
+  },
   { path: '/oncall/new', load: editor, section: 'oncall' },
-  { path: '/oncall/settings/commanders', load: () => import('../screens/oncall/Commanders.svelte'), section: 'oncall', title: 'Commander rotation', order: 20 },
+  {
+    path: '/oncall/settings/commanders',
+    load: () => import('../screens/oncall/Commanders.svelte'),
+    section: 'oncall',
+    title: 'Commander rotation',
+    order: 20,
+  },
   { path: '/oncall/*/edit', load: editor, section: 'oncall' },
   { path: '/oncall/*', load: () => import('../screens/Schedule.svelte'), section: 'oncall' },
   { path: '/policies', load: policies, section: 'oncall', title: 'Escalation policies', order: 10 },

@@ -7,6 +7,20 @@ export default [
   { path: '/login/cli', load: () => import('../screens/CliLogin.svelte') },
   { path: '/people', load: () => import('../screens/People.svelte'), section: 'settings', title: 'People', order: 0 },
   { path: '/people/*', load: () => import('../screens/people/Details.svelte'), section: 'settings' },
-  { path: '/settings/sso', load: () => import('../screens/SingleSignOn.svelte'), section: 'settings', title: 'Single sign-on', order: 40, needs: 'admin' },
-  { path: '/settings/redactions', load: () => import('../screens/redaction/Redactions.svelte'), section: 'settings', title: 'Redactions', order: 83, needs: 'admin' },
+  {
+    path: '/settings/sso',
+    load: () => import('../screens/SingleSignOn.svelte'),
+    section: 'settings',
+    title: 'Single sign-on',
+    order: 40,
+    needs: 'admin',
+  },
+  {
+    path: '/settings/redactions',
+    load: () => import('../screens/redaction/Redactions.svelte'),
+    section: 'settings',
+    title: 'Redactions',
+    order: 83,
+    needs: 'admin',
+  },
 ] satisfies Screen[];

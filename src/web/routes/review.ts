@@ -2,9 +2,28 @@
 import type { Screen } from '../shell/screens';
 
 export default [
-  { path: '/incidents', load: () => import('../screens/Incidents.svelte'), section: 'incidents', title: 'Incidents', order: 0, key: 'i' },
-  { path: '/postmortems', load: () => import('../screens/Postmortems.svelte'), section: 'incidents', title: 'Post-mortems', order: 1 },
-  { path: '/actions', load: () => import('../screens/ActionItems.svelte'), section: 'incidents', title: 'Action items', order: 2 },
+  {
+    path: '/incidents',
+    load: () => import('../screens/Incidents.svelte'),
+    section: 'incidents',
+    title: 'Incidents',
+    order: 0,
+    key: 'i',
+  },
+  {
+    path: '/postmortems',
+    load: () => import('../screens/Postmortems.svelte'),
+    section: 'incidents',
+    title: 'Post-mortems',
+    order: 1,
+  },
+  {
+    path: '/actions',
+    load: () => import('../screens/ActionItems.svelte'),
+    section: 'incidents',
+    title: 'Action items',
+    order: 2,
+  },
   { path: '/i/*/review', load: () => import('../screens/Review.svelte'), section: 'incidents' },
   { path: '/reports', load: () => import('../screens/Reports.svelte'), section: 'reports', title: 'Reports', key: 'r' },
 ] satisfies Screen[];

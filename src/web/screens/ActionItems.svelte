@@ -14,10 +14,17 @@
 
   const show = param('show', 'open');
   const filter = $derived(show.value);
-  const plurals: Record<string, string> = { open: 'open action items', mine: 'action items for you', overdue: 'overdue action items' };
+  const plurals: Record<string, string> = {
+    open: 'open action items',
+    mine: 'action items for you',
+    overdue: 'overdue action items',
+  };
 
   const columns: Column<Action>[] = [
-    { label: 'Action item', cell: ({ title, incidentId }) => ({ text: title, note: incidentId, href: `${roomOf(incidentId)}/review` }) },
+    {
+      label: 'Action item',
+      cell: ({ title, incidentId }) => ({ text: title, note: incidentId, href: `${roomOf(incidentId)}/review` }),
+    },
     { label: 'Status', cell: actionStatus },
     { label: 'Owner', cell: ({ owner }) => nameOf(owner) },
     { label: 'Due', cell: ({ dueAt }) => localDate(moment(dueAt)) },
@@ -25,18 +32,29 @@
 
   async function page(pageToken: string) {
     const owner = filter === 'mine' ? await myName() : '';
-    const response = await client(PostmortemService).listActions({ all: filter === 'all', overdue: filter === 'overdue', owner, pageToken, pageSize: 500 });
+    const response = await client(PostmortemService).listActions({
+      all: filter === 'all',
+      overdue: filter === 'overdue',
+      owner,
+      pageToken,
+      pageSize: 500,
+    });
     return { items: response.actions, next: response.nextPageToken };
   }
 </script>
 
 <main class="page">
   <PageHead title="Action items">
-    <Segments label="Show" choices={{ open: 'Open', mine: 'Mine', overdue: 'Overdue', all: 'All' }} bind:value={show.value} />
+    <Segments
+      label="Show"
+      choices={{ open: 'Open', mine: 'Mine', overdue: 'Overdue', all: 'All' }}
+      bind:value={show.value}
+    />
   </PageHead>
   {#key filter}
     <List plural={plurals[filter] ?? 'action items'} {page} {columns} concerns={({ what }) => what.case === 'action'}>
-      {#snippet empty()}<p>Action items are the follow-up work of a post-mortem.</p><a class="button" href="/postmortems">View post-mortems</a>{/snippet}
+      {#snippet empty()}<p>Action items are the follow-up work of a post-mortem.</p>
+        <a class="button" href="/postmortems">View post-mortems</a>{/snippet}
     </List>
   {/key}
 </main>

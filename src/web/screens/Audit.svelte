@@ -15,13 +15,29 @@
   const refusalsOnly = $derived(show.value === 'denied');
 
   // Stored events keep the terms of earlier releases.
-  const terms: Record<string, string> = { 'routing key': 'integration key', vital: 'health metric', site: 'status page' };
-  const reword = (message: string) => message.replace(' made the ', ' created the ').replace(/(?<= the )(routing key|vital|site)(?= )/, (term) => terms[term]);
+  const terms: Record<string, string> = {
+    'routing key': 'integration key',
+    vital: 'health metric',
+    site: 'status page',
+  };
+  const reword = (message: string) =>
+    message
+      .replace(' made the ', ' created the ')
+      .replace(/(?<= the )(routing key|vital|site)(?= )/, (term) => terms[term]);
 
   const columns: Column<AuditEntry>[] = [
     { label: 'Event', cell: ({ message }) => reword(message) },
-    { label: 'Result', cell: ({ code, count }) => (code ? { text: count > 1 ? `Denied ${count} times` : 'Denied', tone: 'warn' } : { text: 'Allowed', tone: 'dim' }) },
-    { label: 'Actor', cell: ({ actor, code }) => nameOf(actor?.name ?? '') || (code ? 'Unauthenticated client' : 'Watchfire') },
+    {
+      label: 'Result',
+      cell: ({ code, count }) =>
+        code
+          ? { text: count > 1 ? `Denied ${count} times` : 'Denied', tone: 'warn' }
+          : { text: 'Allowed', tone: 'dim' },
+    },
+    {
+      label: 'Actor',
+      cell: ({ actor, code }) => nameOf(actor?.name ?? '') || (code ? 'Unauthenticated client' : 'Watchfire'),
+    },
     { label: 'Time', cell: ({ at }) => local(moment(at)) },
   ];
 
@@ -32,9 +48,17 @@
 </script>
 
 <main class="page">
-  <PageHead title="Audit log"><Segments label="Show" choices={{ all: 'All', denied: 'Denied' }} bind:value={show.value} /></PageHead>
+  <PageHead title="Audit log">
+    <Segments label="Show" choices={{ all: 'All', denied: 'Denied' }} bind:value={show.value} />
+  </PageHead>
   {#key refusalsOnly}
-    <List plural="entries" {page} {columns} everyMs={REFRESH_MS} concerns={({ what }) => ['access', 'config', 'cluster'].includes(what.case!)}>
+    <List
+      plural="entries"
+      {page}
+      {columns}
+      everyMs={REFRESH_MS}
+      concerns={({ what }) => ['access', 'config', 'cluster'].includes(what.case!)}
+    >
       {#snippet empty()}<p>The audit log records changes to access and configuration, and denied requests.</p>{/snippet}
     </List>
   {/key}

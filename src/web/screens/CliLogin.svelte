@@ -10,19 +10,25 @@
   import { me, nameOf } from '../shell/who.svelte';
   import { accounts } from './people/accounts';
 
-  const parameters = new URLSearchParams(location.search), sending = new Sending();
-  const challenge = parameters.get('challenge') ?? '', port = Number(parameters.get('port') ?? NaN); // 0: the user pastes the code
+  const parameters = new URLSearchParams(location.search),
+    sending = new Sending();
+  const challenge = parameters.get('challenge') ?? '',
+    port = Number(parameters.get('port') ?? NaN); // 0: the user pastes the code
   const valid = /^[\w-]{43}$/.test(challenge) && Number.isInteger(port) && port >= 0 && port < 65536;
   let response = $state('');
 
-  const approve = () => sending.run(async () => {
-    const [{ ca, endpoint }, { members }] = await Promise.all([accounts.getClientConfig({}), client(ClusterService).getClusterStatus({})]);
-    const endpoints = [...new Set([endpoint, ...members.map(({ address }) => address)])].join();
-    const { secret: code } = await client(AccessService).createToken({ name: 'CLI login', challenge });
-    const query = String(new URLSearchParams({ code, endpoints, ca, state: challenge }));
-    if (port) location.assign(`http://127.0.0.1:${port}/?${query}`);
-    else response = query;
-  });
+  const approve = () =>
+    sending.run(async () => {
+      const [{ ca, endpoint }, { members }] = await Promise.all([
+        accounts.getClientConfig({}),
+        client(ClusterService).getClusterStatus({}),
+      ]);
+      const endpoints = [...new Set([endpoint, ...members.map(({ address }) => address)])].join();
+      const { secret: code } = await client(AccessService).createToken({ name: 'CLI login', challenge });
+      const query = String(new URLSearchParams({ code, endpoints, ca, state: challenge }));
+      if (port) location.assign(`http://127.0.0.1:${port}/?${query}`);
+      else response = query;
+    });
 </script>
 
 <main class="page">
@@ -37,14 +43,23 @@
       <p>Paste it into your own terminal. <b>Never send it to anybody.</b></p>
       <div class="actions"><Copy text={response} main /></div>
     {:else}
-      <p>The CLI gets an API token to act as <b><bdi>{nameOf(me.name)}</bdi></b> for up to 90 days. You can revoke it in your profile.</p>
+      <p>
+        The CLI gets an API token to act as <b><bdi>{nameOf(me.name)}</bdi></b> for up to 90 days. You can revoke it in your
+        profile.
+      </p>
       <p>Approve only if you have just run <code>watchfire login</code> yourself.</p>
       <Problem text={sending.error} />
-      <div class="actions"><button class="go" aria-disabled={sending.busy} onclick={approve}>Approve</button><a class="button" href="/">Cancel</a></div>
+      <div class="actions">
+        <button class="go" aria-disabled={sending.busy} onclick={approve}>Approve</button><a class="button" href="/">
+          Cancel
+        </a>
+      </div>
     {/if}
   </section>
 </main>
 
 <style>
-  main { max-width: 40rem; }
+  main {
+    max-width: 40rem;
+  }
 </style>

@@ -45,13 +45,19 @@
       {#if $overview.data}<OpenIncidents overview={$overview.data} />{/if}
       {#if me.admin && $findings.data?.some(needsSetup)}
         <section class="card">
-          <Empty title="Watchfire cannot page anyone yet" text="A short checklist takes you to a test page on your phone.">
+          <Empty
+            title="Watchfire cannot page anyone yet"
+            text="A short checklist takes you to a test page on your phone."
+          >
             <a class="button go" href="/setup">Set up Watchfire</a>
           </Empty>
         </section>
       {/if}
       {#if $overview.data?.health.length}
-        <section class="card"><header><h2>Health metrics</h2></header><div class="body"><Health readings={$overview.data.health} /></div></section>
+        <section class="card">
+          <header><h2>Health metrics</h2></header>
+          <div class="body"><Health readings={$overview.data.health} /></div>
+        </section>
       {/if}
       <Findings title="Paging readiness" />
     </div>
@@ -61,7 +67,9 @@
       {#if $link.regions && $link.state !== 'offline'}
         <a class="card body row" href="/cluster">
           <h2 class="grow">Watchfire regions</h2>
-          <span class={['status', $link.regionsUp < $link.regions ? 'fire' : 'ok']}>{$link.regionsUp} of {$link.regions} up</span><Icon name="right" class="dim" />
+          <span class={['status', $link.regionsUp < $link.regions ? 'fire' : 'ok']}>
+            {$link.regionsUp} of {$link.regions} up
+          </span><Icon name="right" class="dim" />
         </a>
       {/if}
     </div>

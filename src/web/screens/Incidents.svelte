@@ -24,9 +24,15 @@
     <DeclareButton primary />
   </PageHead>
   {#key open}
-    <List plural={open ? 'open incidents' : 'incidents'} {page} columns={incidentColumns} everyMs={MINUTE}
-      concerns={({ incidentId, what }) => !!incidentId && what.case !== 'note' && what.case !== 'pager'}>
-      {#snippet empty()}<p>An incident coordinates the response to an outage: roles, sitreps and customer updates.</p><DeclareButton />{/snippet}
+    <List
+      plural={open ? 'open incidents' : 'incidents'}
+      {page}
+      columns={incidentColumns}
+      everyMs={MINUTE}
+      concerns={({ incidentId, what }) => !!incidentId && what.case !== 'note' && what.case !== 'pager'}
+    >
+      {#snippet empty()}<p>An incident coordinates the response to an outage: roles, sitreps and customer updates.</p>
+        <DeclareButton />{/snippet}
     </List>
   {/key}
 </main>

@@ -24,54 +24,110 @@
   import Row from './people/Row.svelte';
   import Suspended from './people/Suspended.svelte';
 
-  const ROWS = 100, WARNINGS = 3, pageSize = 1000;
-  const everybody = query(() => all((pageToken) => accounts.listAccounts({ pageToken, pageSize }), (page) => page.accounts),
-    changesAccounts, 0, ({ length }) => length);
-  const teams = query(() => all((pageToken) => client(TeamService).listTeams({ pageToken, pageSize }), (page) => page.teams),
-    changes('team'), 0, ({ length }) => length);
-  const teamChoices = $derived(($teams.data ?? []).map(({ name, displayName }): [string, string] => [name, displayName || name]));
-  const onCall = query(() => all((pageToken) => client(ScheduleService).getOnCall({ pageToken, pageSize }), (page) => page.onCall),
-    (event) => changesRoles(event) || changes('schedule', 'override')(event), MINUTE, ({ length }) => length);
+  const ROWS = 100,
+    WARNINGS = 3,
+    pageSize = 1000;
+  const everybody = query(
+    () =>
+      all(
+        (pageToken) => accounts.listAccounts({ pageToken, pageSize }),
+        (page) => page.accounts,
+      ),
+    changesAccounts,
+    0,
+    ({ length }) => length,
+  );
+  const teams = query(
+    () =>
+      all(
+        (pageToken) => client(TeamService).listTeams({ pageToken, pageSize }),
+        (page) => page.teams,
+      ),
+    changes('team'),
+    0,
+    ({ length }) => length,
+  );
+  const teamChoices = $derived(
+    ($teams.data ?? []).map(({ name, displayName }): [string, string] => [name, displayName || name]),
+  );
+  const onCall = query(
+    () =>
+      all(
+        (pageToken) => client(ScheduleService).getOnCall({ pageToken, pageSize }),
+        (page) => page.onCall,
+      ),
+    (event) => changesRoles(event) || changes('schedule', 'override')(event),
+    MINUTE,
+    ({ length }) => length,
+  );
 
-  const search = param('q'), status = param('status'), role = param('with-role'), team = param('team'), inviting = param('invite', 'no');
+  const search = param('q'),
+    status = param('status'),
+    role = param('with-role'),
+    team = param('team'),
+    inviting = param('invite', 'no');
   const order = Object.keys(statuses);
-  const sorted = $derived(order.flatMap((wanted) => $everybody.data?.filter((account) => statusOf(account) === wanted) ?? []));
+  const sorted = $derived(
+    order.flatMap((wanted) => $everybody.data?.filter((account) => statusOf(account) === wanted) ?? []),
+  );
   const atRisk = $derived(sorted.filter((account) => account.risk === RiskKind.UNREACHABLE || !isPaged(account)));
   $effect(() => checkReachability(atRisk.map(({ user }) => user!.name)));
   const missed = $derived(sorted.filter(({ user }) => $unreachable.data?.has(user!.name)));
   const shown = $derived.by(() => {
     const [text, wantedStatus, wantedRole] = [search.value, status.value, role.value];
-    const wantedTeam = $teams.data?.find(({ name }) => name === team.value), members = wantedTeam && new Set(wantedTeam.members);
+    const wantedTeam = $teams.data?.find(({ name }) => name === team.value),
+      members = wantedTeam && new Set(wantedTeam.members);
     return sorted.filter((account) => {
       const user = account.user!;
-      return matches(`${user.name} ${user.displayName} ${account.email}`, text) && (members?.has(user.name) ?? true) &&
-        (!wantedStatus || statusOf(account) === wantedStatus) && (!wantedRole || roleName(user.role) === wantedRole);
+      return (
+        matches(`${user.name} ${user.displayName} ${account.email}`, text) &&
+        (members?.has(user.name) ?? true) &&
+        (!wantedStatus || statusOf(account) === wantedStatus) &&
+        (!wantedRole || roleName(user.role) === wantedRole)
+      );
     });
   });
-  let limit = $state(ROWS), chosen = $state.raw<{ action: Action; account: Account }>();
+  let limit = $state(ROWS),
+    chosen = $state.raw<{ action: Action; account: Account }>();
 
   offer(() => [me.admin && { label: 'Invite people', cli: 'user invite NAME', run: () => (inviting.value = '1') }]);
 </script>
 
 <main class="page">
   <PageHead title="People">
-    {#if me.admin}<button class="go" onclick={() => (inviting.value = '1')}><Icon name="plus" />Invite people</button>{/if}
+    {#if me.admin}<button class="go" onclick={() => (inviting.value = '1')}>
+        <Icon name="plus" />Invite people
+      </button>{/if}
   </PageHead>
   <Problem text={$everybody.error} />
   {#each missed.slice(0, WARNINGS) as account (account.user!.name)}
     {const name = $derived(account.user!.name)}
     <div class="notice fire">
       <Icon name="mute" />
-      <p><b><bdi>{nameOf(name)}</bdi> has on-call duties but is unreachable.</b> Pages skip them until they have a working contact method.</p>
+      <p>
+        <b><bdi>{nameOf(name)}</bdi> has on-call duties but is unreachable.</b> Pages skip them until they have a working
+        contact method.
+      </p>
       {#if name === me.name}<a class="button compact" href="/me?add=1">Add one</a>
-      {:else if me.admin}<button class="compact" onclick={() => (chosen = { action: 'invite', account })}>Send setup link</button>{/if}
+      {:else if me.admin}<button class="compact" onclick={() => (chosen = { action: 'invite', account })}>
+          Send setup link
+        </button>{/if}
     </div>
   {/each}
-  {#if missed.length > WARNINGS}<p class="fire">The same applies to {count(missed.length - WARNINGS, 'more person', 'more people')}.</p>{/if}
+  {#if missed.length > WARNINGS}<p class="fire">
+      The same applies to {count(missed.length - WARNINGS, 'more person', 'more people')}.
+    </p>{/if}
   {#if me.admin}<Suspended />{/if}
 
   <div class="toolbar" role="search">
-    <label class="search"><Icon name="search" /><input type="search" placeholder="Search people" aria-label="Search people" bind:value={search.value} /></label>
+    <label class="search">
+      <Icon name="search" /><input
+        type="search"
+        placeholder="Search people"
+        aria-label="Search people"
+        bind:value={search.value}
+      />
+    </label>
     <select aria-label="Filter by reachability" bind:value={status.value}>
       <option value="">Any reachability</option>
       {#each Object.entries(statuses) as [value, { label }] (value)}<option {value}>{label}</option>{/each}
@@ -88,10 +144,14 @@
   {#if shown.length}
     <div class="card">
       <table class="people">
-        <thead><tr>
-          <th>Name</th><th>Reachability</th><th>Contact methods</th><th>Role</th><th>On call</th><th class="optional">Last notified</th>
-          {#if me.admin}<th><span class="off">Actions</span></th>{/if}
-        </tr></thead>
+        <thead>
+          <tr>
+            <th>Name</th><th>Reachability</th><th>Contact methods</th><th>Role</th><th>On call</th><th class="optional">
+              Last notified
+            </th>
+            {#if me.admin}<th><span class="off">Actions</span></th>{/if}
+          </tr>
+        </thead>
         <tbody>
           {#each shown.slice(0, limit) as account (account.user!.name)}
             <Row {account} onCall={$onCall.data ?? []} onaction={(action) => (chosen = { action, account })} />
@@ -117,7 +177,13 @@
 {:else if chosen}<Manage {...chosen} onclose={() => (chosen = undefined)} />{/if}
 
 <style>
-  .card { overflow: visible; } /* for the rows' menus */
-  thead th { background: none; }
-  .toolbar .search { flex-basis: 16rem; }
+  .card {
+    overflow: visible;
+  } /* for the rows' menus */
+  thead th {
+    background: none;
+  }
+  .toolbar .search {
+    flex-basis: 16rem;
+  }
 </style>

@@ -15,12 +15,16 @@
   const owed = $derived(show.value === 'due');
 
   function status({ state, onStatusSite }: Postmortem): Cell {
-    if (state === PostmortemState.PUBLISHED) return { text: onStatusSite ? 'Published on status page' : 'Published', tone: 'ok' };
+    if (state === PostmortemState.PUBLISHED)
+      return { text: onStatusSite ? 'Published on status page' : 'Published', tone: 'ok' };
     return state === PostmortemState.DRAFT ? { text: 'Due', tone: 'warn' } : { text: 'Skipped', tone: 'dim' };
   }
 
   const columns: Column<Postmortem>[] = [
-    { label: 'Incident', cell: ({ title, incidentId }) => ({ text: title, note: incidentId, href: `${roomOf(incidentId)}/review` }) },
+    {
+      label: 'Incident',
+      cell: ({ title, incidentId }) => ({ text: title, note: incidentId, href: `${roomOf(incidentId)}/review` }),
+    },
     { label: 'Status', cell: status },
     { label: 'Owner', cell: ({ owner }) => nameOf(owner) },
     { label: 'Resolved', cell: ({ resolvedAt }) => (resolvedAt ? local(moment(resolvedAt)) : '') },
@@ -33,10 +37,18 @@
 </script>
 
 <main class="page">
-  <PageHead title="Post-mortems"><Segments label="Show" choices={{ all: 'All', due: 'Due' }} bind:value={show.value} /></PageHead>
+  <PageHead title="Post-mortems">
+    <Segments label="Show" choices={{ all: 'All', due: 'Due' }} bind:value={show.value} />
+  </PageHead>
   {#key owed}
-    <List plural={owed ? 'due post-mortems' : 'post-mortems'} {page} {columns} concerns={({ what }) => what.case === 'postmortem' || what.case === 'stateChanged'}>
-      {#snippet empty()}<p>Resolving an incident creates its post-mortem.</p><a class="button" href="/incidents">View incidents</a>{/snippet}
+    <List
+      plural={owed ? 'due post-mortems' : 'post-mortems'}
+      {page}
+      {columns}
+      concerns={({ what }) => what.case === 'postmortem' || what.case === 'stateChanged'}
+    >
+      {#snippet empty()}<p>Resolving an incident creates its post-mortem.</p>
+        <a class="button" href="/incidents">View incidents</a>{/snippet}
     </List>
   {/key}
 </main>

@@ -26,22 +26,55 @@
   }
 
   const names = (items: { name: string; displayName?: string }[] = []) =>
-    items.slice(0, 3).map(({ name, displayName }) => displayName || name).join(', ') + (items.length > 3 ? ' and more' : '');
+    items
+      .slice(0, 3)
+      .map(({ name, displayName }) => displayName || name)
+      .join(', ') + (items.length > 3 ? ' and more' : '');
   const logged = (action: PagerAction) => !!$testPage.data?.lines.some(({ record }) => record?.action === action);
 
   const data = $derived($progress.data);
-  const passed = $derived((logged(PagerAction.SENT) || logged(PagerAction.DELIVERED)) && logged(PagerAction.ACKNOWLEDGED));
+  const passed = $derived(
+    (logged(PagerAction.SENT) || logged(PagerAction.DELIVERED)) && logged(PagerAction.ACKNOWLEDGED),
+  );
   const steps: Step[] = $derived([
-    { title: 'Connect a provider', hint: 'A provider delivers pages by push, SMS, phone call, email or chat. ntfy needs no account.',
-      result: names(data?.providers), link: ['Add provider', '/providers/new?next=/setup'] },
-    { title: 'Add your contact method', hint: 'Watchfire sends a code to verify that it can reach you.',
-      result: names(data?.contacts.map(({ address }) => ({ name: address }))), form: contactForm },
-    { title: 'Invite your team', hint: 'Each person adds and tests their own contact method.', optional: true,
-      result: names(people().filter(({ name, kind }) => name !== me.name && kind === ActorKind.USER)), link: ['Invite people', '/people?invite=1'] },
-    { title: 'Create an on-call schedule', hint: 'A schedule rotates who is paged first.', optional: true,
-      result: names(data?.schedules), link: ['Create schedule', '/oncall/new?next=/setup'] },
-    { title: 'Create a service', hint: 'A service receives alerts from your monitoring.', result: names(data?.services), form: serviceForm },
-    { title: 'Send a test page', hint: 'Respond on your phone to finish.', result: passed ? 'Sent and acknowledged' : '', form: testForm },
+    {
+      title: 'Connect a provider',
+      hint: 'A provider delivers pages by push, SMS, phone call, email or chat. ntfy needs no account.',
+      result: names(data?.providers),
+      link: ['Add provider', '/providers/new?next=/setup'],
+    },
+    {
+      title: 'Add your contact method',
+      hint: 'Watchfire sends a code to verify that it can reach you.',
+      result: names(data?.contacts.map(({ address }) => ({ name: address }))),
+      form: contactForm,
+    },
+    {
+      title: 'Invite your team',
+      hint: 'Each person adds and tests their own contact method.',
+      optional: true,
+      result: names(people().filter(({ name, kind }) => name !== me.name && kind === ActorKind.USER)),
+      link: ['Invite people', '/people?invite=1'],
+    },
+    {
+      title: 'Create an on-call schedule',
+      hint: 'A schedule rotates who is paged first.',
+      optional: true,
+      result: names(data?.schedules),
+      link: ['Create schedule', '/oncall/new?next=/setup'],
+    },
+    {
+      title: 'Create a service',
+      hint: 'A service receives alerts from your monitoring.',
+      result: names(data?.services),
+      form: serviceForm,
+    },
+    {
+      title: 'Send a test page',
+      hint: 'Respond on your phone to finish.',
+      result: passed ? 'Sent and acknowledged' : '',
+      form: testForm,
+    },
   ]);
 
   const skipped = $state(recall<string[]>('setup skipped', []));
@@ -72,23 +105,40 @@
       <section class="card" aria-label="Checklist">
         <header>
           <h2>{done} of {steps.length} steps done</h2>
-          <span class="progress" aria-hidden="true">{#each steps as step (step.title)}<i class={{ done: finished(step) }}></i>{/each}</span>
+          <span class="progress" aria-hidden="true">
+            {#each steps as step (step.title)}<i class={{ done: finished(step) }}></i>{/each}
+          </span>
         </header>
         {#each steps as step, i (step.title)}
           {#key current}
             <details class="fold step" {@attach (details) => void (details.open = i === current)}>
               <summary>
-                <span class={['number', step.result ? 'ok' : i === current && 'now']}>{#if step.result}<Icon name="check" />{:else}{i + 1}{/if}</span>
+                <span class={['number', step.result ? 'ok' : i === current && 'now']}>
+                  {#if step.result}<Icon name="check" />{:else}{i + 1}{/if}
+                </span>
                 <span class="grow"><b>{step.title}</b><small><bdi>{step.result || step.hint}</bdi></small></span>
-                {#if step.result}<span class="status ok">Done</span>{:else if finished(step)}<span class="status dim">Skipped</span>{/if}
+                {#if step.result}<span class="status ok">Done</span>{:else if finished(step)}<span class="status dim">
+                    Skipped
+                  </span>{/if}
                 <Icon name="down" class="dim" />
               </summary>
               <div class="body stack">
                 {@render step.form?.()}
                 {#if step.link}
                   <div class="actions">
-                    <a class={['button', { go: i === current }]} href={step.link[1]} onclick={() => (setup.active = true)}>{step.link[0]}</a>
-                    {#if step.optional && !finished(step)}<button class="plain" onclick={() => skipped.push(step.title)}>Skip for now</button>{/if}
+                    <a
+                      class={['button', { go: i === current }]}
+                      href={step.link[1]}
+                      onclick={() => (setup.active = true)}
+                    >
+                      {step.link[0]}
+                    </a>
+                    {#if step.optional && !finished(step)}<button
+                        class="plain"
+                        onclick={() => skipped.push(step.title)}
+                      >
+                        Skip for now
+                      </button>{/if}
                   </div>
                 {/if}
               </div>
@@ -101,9 +151,12 @@
           <section class="card">
             <header><h2>Next steps</h2></header>
             <ul class="list">
-              {#each [['key', 'Connect your monitoring', `/integrations/new?service=${data.services[0].name}&next=/setup`],
-                ['pulse', 'Create a probe', '/probes/new'], ['globe', 'Publish a status page', '/status-page']] as const as [icon, label, href] (icon)}
-                <li><span class="tile dim"><Icon name={icon} /></span><a class="row grow" {href}><b class="grow">{label}</b><Icon name="right" class="dim" /></a></li>
+              {#each [['key', 'Connect your monitoring', `/integrations/new?service=${data.services[0].name}&next=/setup`], ['pulse', 'Create a probe', '/probes/new'], ['globe', 'Publish a status page', '/status-page']] as const as [icon, label, href] (icon)}
+                <li>
+                  <span class="tile dim"><Icon name={icon} /></span><a class="row grow" {href}>
+                    <b class="grow">{label}</b><Icon name="right" class="dim" />
+                  </a>
+                </li>
               {/each}
             </ul>
           </section>

@@ -10,7 +10,8 @@
   import { changesAccess } from './people/accounts';
   import OidcForm from './people/OidcForm.svelte';
 
-  const sessions = client(SessionService), redirect = `${location.origin}/login/oidc/callback`;
+  const sessions = client(SessionService),
+    redirect = `${location.origin}/login/oidc/callback`;
   const settings = query(() => sessions.getOidc({}), changesAccess);
   const enabled = $derived(!!$settings.data?.oidc);
   let removing = $state(false);
@@ -18,7 +19,9 @@
 
 <main class="page">
   <PageHead title="Single sign-on" text="Log in with Okta, Entra ID, Google or another OpenID Connect provider.">
-    {#if enabled}<span class="badge ok">Enabled</span><button class="danger" onclick={() => (removing = true)}>Turn off</button>{/if}
+    {#if enabled}<span class="badge ok">Enabled</span><button class="danger" onclick={() => (removing = true)}>
+        Turn off
+      </button>{/if}
   </PageHead>
   <Problem text={$settings.error} />
   {#if $settings.data}
@@ -29,7 +32,10 @@
         <div class="body stack tight">
           <p>Register a web application with this redirect URI:</p>
           <p class="copy"><code>{redirect}</code><Copy text={redirect} /></p>
-          <small>After saving, try the login in a private window. Changing the issuer, client or user name rules logs out everybody who used single sign-on.</small>
+          <small>
+            After saving, try the login in a private window. Changing the issuer, client or user name rules logs out
+            everybody who used single sign-on.
+          </small>
         </div>
       </section>
     </div>
@@ -37,7 +43,16 @@
 </main>
 
 {#if removing}
-  <Dialog title="Turn off single sign-on?" verb="Turn off single sign-on" danger submit={() => sessions.setOidc({})} onclose={() => (removing = false)}>
-    <p>Its settings are deleted. Sessions that began with it end, along with their API tokens. Accounts and paging are not affected.</p>
+  <Dialog
+    title="Turn off single sign-on?"
+    verb="Turn off single sign-on"
+    danger
+    submit={() => sessions.setOidc({})}
+    onclose={() => (removing = false)}
+  >
+    <p>
+      Its settings are deleted. Sessions that began with it end, along with their API tokens. Accounts and paging are
+      not affected.
+    </p>
   </Dialog>
 {/if}

@@ -12,8 +12,13 @@
   import Settings from './status/Settings.svelte';
   import Subscribers from './status/Subscribers.svelte';
 
-  const api = client(SiteService), configured = changes('site');
-  const sites = query(() => api.listSites({}), (event) => configured(event) || event.what.case === 'site', 15_000);
+  const api = client(SiteService),
+    configured = changes('site');
+  const sites = query(
+    () => api.listSites({}),
+    (event) => configured(event) || event.what.case === 'site',
+    15_000,
+  );
   const site = $derived($sites.data?.sites.at(0));
   // The plain HTTP port serves the page under this name, before DNS and a certificate exist.
   const preview = location.protocol === 'http:' ? `http://status.localhost:${location.port || 80}` : '';
@@ -31,20 +36,34 @@
       {#if preview}<a class="button" href={preview} target="_blank" rel="noreferrer">Local preview</a>{/if}
       <a class="button" href={site.url} target="_blank" rel="noreferrer">Open status page</a>
       {#if me.admin}
-        <DeleteButton kind="site" name={site.name} noun="status page" title="the status page" {remove}
-          consequence="Its subscribers are deleted. Status posts are kept, and a mirror stays online." />
+        <DeleteButton
+          kind="site"
+          name={site.name}
+          noun="status page"
+          title="the status page"
+          {remove}
+          consequence="Its subscribers are deleted. Status posts are kept, and a mirror stays online."
+        />
       {/if}
     {/if}
   </PageHead>
   <Problem text={$sites.error} />
-  {#if site?.condition?.publishFailure}<div class="notice warn"><p><b>The mirror could not be updated:</b> {site.condition.publishFailure}</p></div>{/if}
+  {#if site?.condition?.publishFailure}<div class="notice warn">
+      <p><b>The mirror could not be updated:</b> {site.condition.publishFailure}</p>
+    </div>{/if}
   {#if site}
     <div class="columns"><Settings saved={site} /><Subscribers total={site.condition?.subscribers ?? 0} /></div>
   {:else if $sites.data && creating && me.admin}
-    <div class="columns"><Settings /><div class="notice warn"><p>Status posts of earlier incidents become public too.</p></div></div>
+    <div class="columns">
+      <Settings />
+      <div class="notice warn"><p>Status posts of earlier incidents become public too.</p></div>
+    </div>
   {:else if $sites.data}
     <div class="card">
-      <Empty title="No status page yet" text="Customers cannot see status posts until an admin creates the status page.">
+      <Empty
+        title="No status page yet"
+        text="Customers cannot see status posts until an admin creates the status page."
+      >
         {#if me.admin}<button class="go" onclick={() => (creating = true)}>Create status page</button>{/if}
       </Empty>
     </div>

@@ -11,10 +11,12 @@
   import { accountOf, isPaged } from './people/accounts';
   import EditProfile from './people/EditProfile.svelte';
 
-  const account = accountOf(), sending = new Sending();
+  const account = accountOf(),
+    sending = new Sending();
   const verified = $derived($account.data?.contacts.some((contact) => contact.verified && !contact.disabled));
-  let tested = $state(false), editing = $state(false);
-  const test = async () => (tested = await sending.run(() => contacts.testContact({})) || tested);
+  let tested = $state(false),
+    editing = $state(false);
+  const test = async () => (tested = (await sending.run(() => contacts.testContact({}))) || tested);
 </script>
 
 <main class="page">
@@ -40,7 +42,9 @@
         <Problem text={sending.error} />
         <div class="actions">
           {#if tested}<a class="button go" href={returnPath('/')}>It arrived: finish</a>{/if}
-          <button class={{ go: verified && !tested }} disabled={!verified} onclick={test}>{tested ? 'Send again' : 'Send me a test page'}</button>
+          <button class={{ go: verified && !tested }} disabled={!verified} onclick={test}>
+            {tested ? 'Send again' : 'Send me a test page'}
+          </button>
         </div>
       </section>
       <SilentMode />
@@ -54,5 +58,7 @@
 </main>
 
 <style>
-  main { max-width: 46rem; }
+  main {
+    max-width: 46rem;
+  }
 </style>

@@ -11,6 +11,8 @@
   <a class="card" href="/oncall/{shift.schedule}">
     <b>{active ? 'You are on call' : 'Your next shift'}</b>
     <small class="two"><bdi>{shift.displayName || shift.schedule}</bdi></small>
-    {#if !active}<small>{local(moment(shift.startsAt))}</small>{:else if shift.endsAt}<small>Until {local(moment(shift.endsAt))}</small>{/if}
+    {#if !active}<small>{local(moment(shift.startsAt))}</small>{:else if shift.endsAt}<small>
+        Until {local(moment(shift.endsAt))}
+      </small>{/if}
   </a>
 {/if}

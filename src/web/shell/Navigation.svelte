@@ -16,32 +16,52 @@
   const { screen, onsearch, onskip }: { screen?: Screen; onsearch: () => void; onskip: () => void } = $props();
   let more = $state(false);
 
-  const entries = $derived(sections
-    .map((section) => ({ ...section, pages: screens.filter((page) => page.section === section.id && page.title && permitted(page)) }))
-    .filter(({ pages }) => pages.length));
+  const entries = $derived(
+    sections
+      .map((section) => ({
+        ...section,
+        pages: screens.filter((page) => page.section === section.id && page.title && permitted(page)),
+      }))
+      .filter(({ pages }) => pages.length),
+  );
   const active = $derived(entries.find(({ id }) => id === screen?.section));
   const siblings = $derived(active && active.pages.length > 1 ? active.pages : []);
-  const current = $derived(siblings.filter(({ path }) => `${address.path}/`.startsWith(`${path}/`)).sort((a, b) => b.path.length - a.path.length)[0]);
+  const current = $derived(
+    siblings
+      .filter(({ path }) => `${address.path}/`.startsWith(`${path}/`))
+      .sort((a, b) => b.path.length - a.path.length)[0],
+  );
   const triggered = $derived($triggeredAlerts.data?.counts?.triggered);
   const incidents = $derived($overview.data?.open.length);
 
   $effect(() => {
-    if (current) document.querySelector('.tabs.section [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
+    if (current)
+      document.querySelector('.tabs.section [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
   });
 </script>
 
-{#snippet brand()}<a class="brand" href="/"><img class="logo" src={logo} alt="">Watchfire</a>{/snippet}
+{#snippet brand()}<a class="brand" href="/"><img class="logo" src={logo} alt="" />Watchfire</a>{/snippet}
 
 {#snippet item({ id, title, icon, pages }: (typeof entries)[number])}
   <a class="nav-item" href={pages[0].path} aria-current={id === active?.id || undefined} onclick={() => (more = false)}>
     <Icon name={icon} />{title}
-    {#if id === 'alerts' && triggered}<span class="count fire">{triggered} <span class="off">triggered</span></span>{/if}
-    {#if id === 'incidents' && incidents}<span class="count">{incidents}{$overview.data?.moreOpen ? '+' : ''} <span class="off">open</span></span>{/if}
+    {#if id === 'alerts' && triggered}<span class="count fire">
+        {triggered} <span class="off">triggered</span>
+      </span>{/if}
+    {#if id === 'incidents' && incidents}<span class="count">
+        {incidents}{$overview.data?.moreOpen ? '+' : ''} <span class="off">open</span>
+      </span>{/if}
   </a>
 {/snippet}
 
 {#snippet links(kind?: string)}
-  {#each siblings as page (page.path)}<a class={kind} href={page.path} aria-current={page === current ? 'page' : undefined}>{page.title}</a>{/each}
+  {#each siblings as page (page.path)}<a
+      class={kind}
+      href={page.path}
+      aria-current={page === current ? 'page' : undefined}
+    >
+      {page.title}
+    </a>{/each}
 {/snippet}
 
 <aside class="sidebar" aria-label="Sidebar">
@@ -50,7 +70,7 @@
   <button class="find" onclick={onsearch}><Icon name="search" />Search <kbd class="end">Ctrl K</kbd></button>
   <nav class="nav" aria-label="Main">
     {#each entries as entry, i (entry.id)}
-      {#if i && entries[i - 1].group !== entry.group}<hr>{/if}
+      {#if i && entries[i - 1].group !== entry.group}<hr />{/if}
       {@render item(entry)}
       {#if entry === active && siblings.length}<div class="subnav">{@render links()}</div>{/if}
     {/each}
@@ -59,7 +79,9 @@
     <MyShift />
     <a class="person" href="/me">
       <Avatar user={me.name} />
-      <span class="grow"><span class="off">Profile:</span> <b class="two"><bdi>{nameOf(me.name)}</bdi></b><small><Live /></small></span>
+      <span class="grow">
+        <span class="off">Profile:</span> <b class="two"><bdi>{nameOf(me.name)}</bdi></b><small><Live /></small>
+      </span>
     </a>
   </footer>
 </aside>
@@ -73,10 +95,14 @@
 {#if screen?.title && siblings.length}<nav class="tabs section" aria-label="Section">{@render links('tab')}</nav>{/if}
 <nav class="tabbar" aria-label="Main">
   {#each entries.filter(({ group }) => !group) as entry (entry.id)}{@render item(entry)}{/each}
-  <button class="nav-item" aria-current={!!active?.group || undefined} onclick={() => (more = true)}><Icon name="menu" />More</button>
+  <button class="nav-item" aria-current={!!active?.group || undefined} onclick={() => (more = true)}>
+    <Icon name="menu" />More
+  </button>
 </nav>
 {#if more}
   <Dialog title="More" onclose={() => (more = false)}>
-    <nav class="nav" aria-label="More">{#each entries.filter(({ group }) => group) as entry (entry.id)}{@render item(entry)}{/each}</nav>
+    <nav class="nav" aria-label="More">
+      {#each entries.filter(({ group }) => group) as entry (entry.id)}{@render item(entry)}{/each}
+    </nav>
   </Dialog>
 {/if}

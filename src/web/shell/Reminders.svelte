@@ -15,15 +15,25 @@
 
 {#if setup.active && address.path !== '/setup'}
   <aside class="notice" aria-label="Setup">
-    <Icon name="list" /><p>Setup is in progress.</p><a class="button compact" href="/setup">Back to setup</a>
+    <Icon name="list" />
+    <p>Setup is in progress.</p>
+    <a class="button compact" href="/setup">Back to setup</a>
   </aside>
 {:else if me.responds && $unreachable.data?.has(me.name) && !/^\/(me|setup)\b/.test(address.path)}
   <aside class="notice fire" aria-label="Warning">
-    <Icon name="mute" /><p><b>Pages cannot reach you.</b> <span class="wide">You are in a schedule or escalation policy, but have no working contact method.</span></p>
+    <Icon name="mute" />
+    <p>
+      <b>Pages cannot reach you.</b>
+      <span class="wide">You are in a schedule or escalation policy, but have no working contact method.</span>
+    </p>
     <a class="button compact" href="/me">Fix now</a>
   </aside>
 {/if}
 
 <style>
-  aside { padding: .375rem var(--gutter); border-bottom: 1px solid var(--line); border-radius: 0; }
+  aside {
+    padding: 0.375rem var(--gutter);
+    border-bottom: 1px solid var(--line);
+    border-radius: 0;
+  }
 </style>

@@ -4,7 +4,8 @@ import type { IconName } from '../parts/icons';
 import type { Screen } from './screens';
 import { me } from './who.svelte';
 
-export type SectionId = 'dashboard' | 'alerts' | 'incidents' | 'oncall' | 'services' | 'probes' | 'status' | 'reports' | 'settings';
+export type SectionId =
+  'dashboard' | 'alerts' | 'incidents' | 'oncall' | 'services' | 'probes' | 'status' | 'reports' | 'settings';
 
 // Group 0 also forms the tab bar on phones.
 export const sections: { id: SectionId; title: string; icon: IconName; group: number }[] = [

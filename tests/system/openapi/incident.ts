@@ -7,10 +7,18 @@ export async function run(baseUrl: string, token: string) {
   const declared = await api.incidentServiceDeclareIncident({ title: 'Checkout fails', severity: 'SEVERITY_SEV2' });
   const incidentId = declared.incident?.id;
   await api.incidentServiceAddNote({ incidentId, text: 'Rolling back' });
-  await api.incidentServiceUpdateIncident({ incident: { id: incidentId, title: 'Checkout is slow' }, updateMask: 'title' });
+  await api.incidentServiceUpdateIncident({
+    incident: { id: incidentId, title: 'Checkout is slow' },
+    updateMask: 'title',
+  });
   await api.incidentServiceChangeIncidentState({ incidentId, to: 'INCIDENT_STATE_CONFIRMED' });
   await api.incidentServicePostSitrep({
-    incidentId, whatIsBroken: 'Checkout', impact: 'No orders', beingDone: 'Rollback', who: 'root', nextDueIn: '900s',
+    incidentId,
+    whatIsBroken: 'Checkout',
+    impact: 'No orders',
+    beingDone: 'Rollback',
+    who: 'root',
+    nextDueIn: '900s',
   });
   await api.incidentServiceChangeIncidentState({ incidentId, to: 'INCIDENT_STATE_RESOLVED', reason: 'Rolled back' });
   return {

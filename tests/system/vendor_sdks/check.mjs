@@ -47,6 +47,9 @@ assert.deepEqual(await telegram.getUpdates({ offset: update.update_id + 1 }), []
 
 const { messages } = google.chat({ version: 'v1' }).spaces;
 const post = () =>
-  messages.create({ parent: 'spaces/google_chat', token: secret, requestBody: sent.google_chat }, { rootUrl: `${url}google_chat/`, retry: false });
+  messages.create(
+    { parent: 'spaces/google_chat', token: secret, requestBody: sent.google_chat },
+    { rootUrl: `${url}google_chat/`, retry: false },
+  );
 await assert.rejects(post(), { message: 'Quota exceeded' });
 assert.match((await post()).data.name, /^spaces\/google_chat\/messages\//);

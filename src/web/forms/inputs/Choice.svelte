@@ -16,9 +16,16 @@
   <div class="choices">
     {#each field.choices as choice (choice.value)}
       <label class="check">
-        <input type={field.many ? 'checkbox' : 'radio'} name={control.id} required={field.required && !field.many}
-          checked={field.many ? chosen.includes(choice.value) : choice === current} onchange={() => toggle(choice.value)} />
-        <span class="grow">{choice.label}{#if choice.hint}<small>{choice.hint}</small>{/if}</span>
+        <input
+          type={field.many ? 'checkbox' : 'radio'}
+          name={control.id}
+          required={field.required && !field.many}
+          checked={field.many ? chosen.includes(choice.value) : choice === current}
+          onchange={() => toggle(choice.value)}
+        />
+        <span class="grow">
+          {choice.label}{#if choice.hint}<small>{choice.hint}</small>{/if}
+        </span>
       </label>
     {/each}
   </div>

@@ -12,7 +12,9 @@
   const { amount, unit } = $derived.by(() => {
     const ms = value && span(value);
     if (typed && typed.ms === ms) return typed;
-    const unit = ms ? Object.values(units).findLast((size) => ms % size === 0)! : units[usualUnit] ?? units[`${usualUnit}s`] ?? MINUTE;
+    const unit = ms
+      ? Object.values(units).findLast((size) => ms % size === 0)!
+      : (units[usualUnit] ?? units[`${usualUnit}s`] ?? MINUTE);
     return { amount: ms === undefined ? null : ms / unit, unit };
   });
 
@@ -23,12 +25,22 @@
 </script>
 
 <div class="row">
-  <input {...control} {placeholder} type="number" min="0" max="100000000" step="any" bind:value={() => amount, (next) => set(next, unit)} />
+  <input
+    {...control}
+    {placeholder}
+    type="number"
+    min="0"
+    max="100000000"
+    step="any"
+    bind:value={() => amount, (next) => set(next, unit)}
+  />
   <select aria-label="{field.label}: unit" bind:value={() => unit, (next) => set(amount, next)}>
     {#each Object.entries(units) as [name, size] (name)}<option value={size}>{name}</option>{/each}
   </select>
 </div>
 
 <style>
-  input { width: 7rem; }
+  input {
+    width: 7rem;
+  }
 </style>

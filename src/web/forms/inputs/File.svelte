@@ -4,14 +4,18 @@
   import { SecretValue } from '../values';
 
   const { field, value, onchange, control }: InputProps<Uint8Array | string | SecretValue, 'file'> = $props();
-  let input: HTMLInputElement, problem = $state('');
+  let input: HTMLInputElement,
+    problem = $state('');
   const size = $derived((value instanceof SecretValue ? value.value : value)?.length ?? 0);
   const kib = (bytes: number) => `${Math.ceil(bytes / 1024)} KiB`;
 
   async function read() {
     const file = input.files?.[0];
     if (!file) return;
-    problem = file.size > field.maxBytes ? `${file.name} is ${kib(file.size)}. Choose a file of at most ${kib(field.maxBytes)}.` : '';
+    problem =
+      file.size > field.maxBytes
+        ? `${file.name} is ${kib(file.size)}. Choose a file of at most ${kib(field.maxBytes)}.`
+        : '';
     if (problem) return void (input.value = '');
     const content = field.text ? await file.text() : new Uint8Array(await file.arrayBuffer());
     onchange(field.secret ? new SecretValue(content) : content);
@@ -24,11 +28,21 @@
 </script>
 
 <div class="row">
-  <input {...control} class="grow" type="file" required={field.required && !size} accept={field.accept} bind:this={input} onchange={read} />
+  <input
+    {...control}
+    class="grow"
+    type="file"
+    required={field.required && !size}
+    accept={field.accept}
+    bind:this={input}
+    onchange={read}
+  />
   {#if size}<button type="button" class="compact" onclick={remove}>Remove file ({kib(size)})</button>{/if}
 </div>
 {#if problem}<small class="warn" role="alert">{problem}</small>{/if}
 
 <style>
-  input { padding: .3125rem; }
+  input {
+    padding: 0.3125rem;
+  }
 </style>

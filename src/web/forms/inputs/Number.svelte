@@ -14,11 +14,19 @@
 </script>
 
 <div class="row">
-  <input {...control} type="number" step={field.decimals ? 'any' : 1} bind:value={get, set}
-    min={field.min ?? (field.decimals ? undefined : 0)} max={field.max ?? (field.decimals ? undefined : 2 ** 31 - 1)} />
+  <input
+    {...control}
+    type="number"
+    step={field.decimals ? 'any' : 1}
+    bind:value={get, set}
+    min={field.min ?? (field.decimals ? undefined : 0)}
+    max={field.max ?? (field.decimals ? undefined : 2 ** 31 - 1)}
+  />
   {#if field.unit}<span class="dim">{field.unit}</span>{/if}
 </div>
 
 <style>
-  input { width: 7rem; }
+  input {
+    width: 7rem;
+  }
 </style>

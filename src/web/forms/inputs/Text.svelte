@@ -6,12 +6,28 @@
 </script>
 
 {#if field.rows}
-  <textarea {...control} class={{ code: field.code }} rows={field.rows} spellcheck={!field.code} bind:value={() => value ?? '', onchange}></textarea>
+  <textarea
+    {...control}
+    class={{ code: field.code }}
+    rows={field.rows}
+    spellcheck={!field.code}
+    bind:value={() => value ?? '', onchange}></textarea>
 {:else}
-  <input {...control} class={{ code: field.code }} type={field.type ?? 'text'} {list} autocapitalize="off" bind:value={() => value ?? '', onchange} />
-  {#if field.suggest}<datalist id={list}>{#each field.suggest() as text, i (i)}<option value={text}></option>{/each}</datalist>{/if}
+  <input
+    {...control}
+    class={{ code: field.code }}
+    type={field.type ?? 'text'}
+    {list}
+    autocapitalize="off"
+    bind:value={() => value ?? '', onchange}
+  />
+  {#if field.suggest}<datalist id={list}>
+      {#each field.suggest() as text, i (i)}<option value={text}></option>{/each}
+    </datalist>{/if}
 {/if}
 
 <style>
-  .code { font-family: var(--mono); }
+  .code {
+    font-family: var(--mono);
+  }
 </style>

@@ -7,5 +7,11 @@
   const many = $derived(field.kind === 'list' || !!field.many);
 </script>
 
-<Picker {...control} {many} free={field.kind === 'list'} source={field.kind === 'list' ? field.suggest : field.to}
-  values={[value || []].flat()} onchange={(values) => onchange(many ? values : values[0] ?? '')} />
+<Picker
+  {...control}
+  {many}
+  free={field.kind === 'list'}
+  source={field.kind === 'list' ? field.suggest : field.to}
+  values={[value || []].flat()}
+  onchange={(values) => onchange(many ? values : (values[0] ?? ''))}
+/>

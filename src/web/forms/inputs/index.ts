@@ -11,4 +11,16 @@ import text from './Text.svelte';
 import time from './Time.svelte';
 import tokens from './Tokens.svelte';
 
-export const inputs = { choice, duration, file, hours, list: tokens, matchers, number, reference: tokens, secret, text, time };
+export const inputs = {
+  choice,
+  duration,
+  file,
+  hours,
+  list: tokens,
+  matchers,
+  number,
+  reference: tokens,
+  secret,
+  text,
+  time,
+};

@@ -21,47 +21,90 @@
   const title = $derived(`${word(BulkAction[action])} ${ids.length === 1 ? ids[0] : count(ids.length, 'alert')}`);
   const sources = { user: users, team: teams, schedule: schedules, service: services };
   const canLead = (alert: Alert) => !!alert.service && !alert.mergedInto && alert.state !== AlertState.SILENCED;
-  const openAlerts = source('open alerts', (page) => alerts.listAlerts({ ...page, open: true }),
-    (page) => page.alerts.filter(canLead).map((alert) => ({ name: alert.id, displayName: summaryOf(alert) })));
+  const openAlerts = source(
+    'open alerts',
+    (page) => alerts.listAlerts({ ...page, open: true }),
+    (page) => page.alerts.filter(canLead).map((alert) => ({ name: alert.id, displayName: summaryOf(alert) })),
+  );
 
-  let noAction = $state(false), snoozeMs = $state(DURATIONS['1 hour']);
-  let kind = $state<keyof typeof sources>('user'), names = $state<string[]>([]);
-  let into = $state(untrack(() => (ids.length > 1 ? candidates.filter(canLead).slice(0, 1).map(({ id }) => id) : [])));
-  const submit = () => apply({
-    action, noAction, duration: wire(snoozeMs), targets: names.map((name) => `${kind}:${name}`), into: action === BulkAction.MERGE ? into[0] : '',
-  });
+  let noAction = $state(false),
+    snoozeMs = $state(DURATIONS['1 hour']);
+  let kind = $state<keyof typeof sources>('user'),
+    names = $state<string[]>([]);
+  let into = $state(
+    untrack(() =>
+      ids.length > 1
+        ? candidates
+            .filter(canLead)
+            .slice(0, 1)
+            .map(({ id }) => id)
+        : [],
+    ),
+  );
+  const submit = () =>
+    apply({
+      action,
+      noAction,
+      duration: wire(snoozeMs),
+      targets: names.map((name) => `${kind}:${name}`),
+      into: action === BulkAction.MERGE ? into[0] : '',
+    });
 </script>
 
 <Dialog {title} verb={title} {submit} {onclose}>
   {#if action === BulkAction.RESOLVE}
     <p>Paging stops. If the problem is reported again, a new alert is triggered.</p>
-    <label class="tick"><input type="checkbox" bind:checked={noAction}> No action was needed (counts as noise in reports)</label>
+    <label class="tick">
+      <input type="checkbox" bind:checked={noAction} /> No action was needed (counts as noise in reports)
+    </label>
   {:else if action === BulkAction.SNOOZE}
-    <label>Page again in
-      <select bind:value={snoozeMs}>{#each Object.entries(DURATIONS) as [text, ms] (ms)}<option value={ms}>{text}</option>{/each}</select>
+    <label>
+      Page again in
+      <select bind:value={snoozeMs}>
+        {#each Object.entries(DURATIONS) as [text, ms] (ms)}<option value={ms}>{text}</option>{/each}
+      </select>
     </label>
   {:else if action === BulkAction.ESCALATE}
     <p>The next step of the escalation policy is paged now.</p>
   {:else if action === BulkAction.REASSIGN}
     <div class="segments" role="radiogroup" aria-label="Kind of recipient">
       {#each Object.entries(sources) as [value, { plural }] (value)}
-        <label><input type="radio" name="kind" {value} bind:group={kind} onchange={() => (names = [])}>{word(plural.toUpperCase())}</label>
+        <label>
+          <input type="radio" name="kind" {value} bind:group={kind} onchange={() => (names = [])} />{word(
+            plural.toUpperCase(),
+          )}
+        </label>
       {/each}
     </div>
     <div class="field roomy">
       <span>Reassign to</span>
-      {#key kind}<Picker source={sources[kind]} values={names} onchange={(chosen) => (names = chosen)} many required aria-label="Reassign to" />{/key}
+      {#key kind}<Picker
+          source={sources[kind]}
+          values={names}
+          onchange={(chosen) => (names = chosen)}
+          many
+          required
+          aria-label="Reassign to"
+        />{/key}
       <small>They are paged now. If nobody acknowledges within 5 minutes, the escalation continues.</small>
     </div>
   {:else}
     <div class="field roomy">
       <span>Merge into</span>
-      <Picker source={openAlerts} values={into} onchange={(chosen) => (into = chosen)} required aria-label="Merge into" />
+      <Picker
+        source={openAlerts}
+        values={into}
+        onchange={(chosen) => (into = chosen)}
+        required
+        aria-label="Merge into"
+      />
       <small>Only this alert keeps paging. When a person resolves it, the merged alerts are resolved too.</small>
     </div>
   {/if}
 </Dialog>
 
 <style>
-  .roomy { min-height: 14rem; } /* for the picker's list */
+  .roomy {
+    min-height: 14rem;
+  } /* for the picker's list */
 </style>

@@ -10,8 +10,15 @@
   import { updateAlerts, type Change, type Outcome } from './bulk';
   import More from './More.svelte';
 
-  const { selected, total, list, selectAll, ondone }: { selected: Set<string>; total: number; list: Alert[]; selectAll: () => unknown; ondone: () => void } = $props();
-  const FAILURES_SHOWN = 10, NOTICE_MS = 8000;
+  const {
+    selected,
+    total,
+    list,
+    selectAll,
+    ondone,
+  }: { selected: Set<string>; total: number; list: Alert[]; selectAll: () => unknown; ondone: () => void } = $props();
+  const FAILURES_SHOWN = 10,
+    NOTICE_MS = 8000;
   const sending = new Sending();
   let asking = $state.raw<{ action: BulkAction; ids: string[] }>();
   let failures = $state.raw<Outcome['failures']>([]);
@@ -30,12 +37,21 @@
   });
 
   const acknowledge = () => sending.run(() => apply({ action: BulkAction.ACKNOWLEDGE }));
-  const [resolve, ...others] = [BulkAction.RESOLVE, BulkAction.SNOOZE, BulkAction.ESCALATE, BulkAction.REASSIGN, BulkAction.MERGE]
-    .map((action) => ({ label: word(BulkAction[action]), run: () => (asking = { action, ids: [...selected] }) }));
+  const [resolve, ...others] = [
+    BulkAction.RESOLVE,
+    BulkAction.SNOOZE,
+    BulkAction.ESCALATE,
+    BulkAction.REASSIGN,
+    BulkAction.MERGE,
+  ].map((action) => ({ label: word(BulkAction[action]), run: () => (asking = { action, ids: [...selected] }) }));
   const clear = { label: 'Clear selection', run: () => selected.clear() };
   offer(() => [
     total > 0 && { label: 'Select all matching alerts', key: '*', run: selectAll },
-    total > 0 && { label: 'Select the focused alert', key: 'x', run: () => document.activeElement?.closest('tbody tr')?.querySelector('input')?.click() },
+    total > 0 && {
+      label: 'Select the focused alert',
+      key: 'x',
+      run: () => document.activeElement?.closest('tbody tr')?.querySelector('input')?.click(),
+    },
     selected.size > 0 && { label: 'Acknowledge the selected alerts', key: 'a', run: acknowledge },
     selected.size > 0 && { label: 'Resolve the selected alerts', key: 'r', run: resolve.run },
   ]);
@@ -43,7 +59,11 @@
 
 {#if selected.size}
   <div class="bulk" role="toolbar" aria-label="Selected alerts">
-    <p><b>{selected.size} selected</b>{#if selected.size < total}<button class="link" onclick={selectAll}>Select all {total}</button>{/if}</p>
+    <p>
+      <b>{selected.size} selected</b>{#if selected.size < total}<button class="link" onclick={selectAll}>
+          Select all {total}
+        </button>{/if}
+    </p>
     <button class="go compact" aria-disabled={sending.busy} onclick={acknowledge}>Acknowledge</button>
     <button class="plain compact" onclick={resolve.run}>Resolve</button>
     {#each others as { label, run } (label)}<button class="plain compact wide" onclick={run}>{label}</button>{/each}
@@ -55,17 +75,32 @@
 {/if}
 
 {#if asking}
-  <ActionDialog {...asking} candidates={list.filter(({ id }) => selected.has(id))} {apply} onclose={() => (asking = undefined)} />
+  <ActionDialog
+    {...asking}
+    candidates={list.filter(({ id }) => selected.has(id))}
+    {apply}
+    onclose={() => (asking = undefined)}
+  />
 {:else if sending.error}
   <Dialog title="The acknowledgement failed" onclose={() => (sending.error = '')}><p>{sending.error}</p></Dialog>
 {:else if failures.length}
   <Dialog title="{count(failures.length, 'alert was', 'alerts were')} not changed" onclose={() => (failures = [])}>
-    <ul>{#each failures.slice(0, FAILURES_SHOWN) as { alertId, message } (alertId)}<li><b>{alertId}:</b> {message}</li>{/each}</ul>
+    <ul>
+      {#each failures.slice(0, FAILURES_SHOWN) as { alertId, message } (alertId)}<li>
+          <b>{alertId}:</b>
+          {message}
+        </li>{/each}
+    </ul>
     {#if failures.length > FAILURES_SHOWN}<p class="dim">and {failures.length - FAILURES_SHOWN} more</p>{/if}
   </Dialog>
 {/if}
 
 <style>
-  .bulk { flex-wrap: wrap; }
-  .done { gap: .5rem; min-height: 2.875rem; }
+  .bulk {
+    flex-wrap: wrap;
+  }
+  .done {
+    gap: 0.5rem;
+    min-height: 2.875rem;
+  }
 </style>

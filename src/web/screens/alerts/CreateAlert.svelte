@@ -24,7 +24,11 @@
     <Picker source={services} values={chosen} onchange={(names) => (chosen = names)} required aria-label="Service" />
     <small>The service's escalation policy decides who is paged.</small>
   </div>
-  <label>Summary <input bind:value={signal.summary} required dir="auto"></label>
-  <label>Severity <select bind:value={signal.severity}>{#each SEVERITIES as name, i (name)}<option value={i + 1}>{name}</option>{/each}</select></label>
+  <label>Summary <input bind:value={signal.summary} required dir="auto" /></label>
+  <label>
+    Severity <select bind:value={signal.severity}>
+      {#each SEVERITIES as name, i (name)}<option value={i + 1}>{name}</option>{/each}
+    </select>
+  </label>
   <label>Details (optional) <textarea bind:value={signal.details} rows="3" dir="auto"></textarea></label>
 </Dialog>

@@ -30,43 +30,72 @@
   import Steps from './Steps.svelte';
 
   const { name, onclose, shortcuts = true }: { name: string; onclose?: () => void; shortcuts?: boolean } = $props();
-  const number = $derived(name.replace(/^alt-/i, '')), alertId = $derived(`ALT-${number}`);
+  const number = $derived(name.replace(/^alt-/i, '')),
+    alertId = $derived(`ALT-${number}`);
   const ifDeleted = (error: unknown) => (reasonOf(error) === 'UNKNOWN_NAME' ? undefined : Promise.reject(error));
 
-  const answer = query(async () => {
-    const alert = (await alerts.getAlert({ alertId })).alert!;
-    const service = alert.service ? (await client(ServiceService).getService({ name: alert.service }).catch(ifDeleted))?.service : undefined;
-    const policy = service?.policy ? (await client(PolicyService).getPolicy({ name: service.policy }).catch(ifDeleted))?.policy : undefined;
-    return { alert, service, policy };
-  }, (event) => concernsAlerts(event) || changes('service', 'policy')(event), ALONE_MS);
+  const answer = query(
+    async () => {
+      const alert = (await alerts.getAlert({ alertId })).alert!;
+      const service = alert.service
+        ? (await client(ServiceService).getService({ name: alert.service }).catch(ifDeleted))?.service
+        : undefined;
+      const policy = service?.policy
+        ? (await client(PolicyService).getPolicy({ name: service.policy }).catch(ifDeleted))?.policy
+        : undefined;
+      return { alert, service, policy };
+    },
+    (event) => concernsAlerts(event) || changes('service', 'policy')(event),
+    ALONE_MS,
+  );
 
   const alert = $derived($answer.data?.alert);
   const mayAct = $derived(me.responds && !!alert && alert.state !== AlertState.RESOLVED);
   const unanswered = $derived(!!alert && (alert.state === AlertState.TRIGGERED || waitsForMe(alert)));
   const isRequest = $derived(!alert?.service); // a person has asked for responders
   const mayDeclare = $derived(mayAct && me.commands && !isRequest && !alert?.drill && !alert?.incidentId);
-  const incidents = $derived(($overview.data?.open ?? []).map(({ incident }) => incident!).filter(({ id }) => id !== alert?.incidentId));
+  const incidents = $derived(
+    ($overview.data?.open ?? []).map(({ incident }) => incident!).filter(({ id }) => id !== alert?.incidentId),
+  );
 
   const sending = new Sending();
-  let asking = $state<BulkAction>(), ask = $state.raw<Questionnaire>(), silencing = $state(false);
-  const send = (call: (request: { alertId: string }) => Promise<unknown>) => () => sending.run(() => call({ alertId }).then(answer.reload));
+  let asking = $state<BulkAction>(),
+    ask = $state.raw<Questionnaire>(),
+    silencing = $state(false);
+  const send = (call: (request: { alertId: string }) => Promise<unknown>) => () =>
+    sending.run(() => call({ alertId }).then(answer.reload));
   const confirm = (action: BulkAction) => () => (asking = action);
-  const acknowledge = send(alerts.acknowledgeAlert), escalate = send(alerts.escalateAlert), resolve = confirm(BulkAction.RESOLVE);
+  const acknowledge = send(alerts.acknowledgeAlert),
+    escalate = send(alerts.escalateAlert),
+    resolve = confirm(BulkAction.RESOLVE);
   const declare = () => (ask = declaration(alert));
-  const attach = () => (ask = {
-    title: `Add ${alertId} to an incident`, verb: 'Add to incident',
-    fields: [{ label: 'Incident', choices: incidents.map(({ id, title }) => [id, `${id} ${title}`]) }],
-    submit: (incidentId) => alerts.attachAlert({ alertId, incidentId }),
-  });
+  const attach = () =>
+    (ask = {
+      title: `Add ${alertId} to an incident`,
+      verb: 'Add to incident',
+      fields: [{ label: 'Incident', choices: incidents.map(({ id, title }) => [id, `${id} ${title}`]) }],
+      submit: (incidentId) => alerts.attachAlert({ alertId, incidentId }),
+    });
 
-  const action = (label: string, verb: string, run: () => unknown, key?: string): Action => ({ label, cli: `alert ${verb} ${number}`, run, key: shortcuts ? key : undefined });
-  const others = $derived(isRequest ? [action('Join later', 'snooze', send(alerts.snoozeAlert))] : [
-    action('Snooze', 'snooze', confirm(BulkAction.SNOOZE)),
-    action('Reassign', 'reassign', confirm(BulkAction.REASSIGN)),
-    action('Merge', 'merge', confirm(BulkAction.MERGE)),
-    ...(alert?.state === AlertState.ACKNOWLEDGED ? [action('Unacknowledge', 'unack', send(alerts.unacknowledgeAlert))] : []),
-    action('Page the incident commander', 'ic', send(alerts.callCommander)),
-  ]);
+  const action = (label: string, verb: string, run: () => unknown, key?: string): Action => ({
+    label,
+    cli: `alert ${verb} ${number}`,
+    run,
+    key: shortcuts ? key : undefined,
+  });
+  const others = $derived(
+    isRequest
+      ? [action('Join later', 'snooze', send(alerts.snoozeAlert))]
+      : [
+          action('Snooze', 'snooze', confirm(BulkAction.SNOOZE)),
+          action('Reassign', 'reassign', confirm(BulkAction.REASSIGN)),
+          action('Merge', 'merge', confirm(BulkAction.MERGE)),
+          ...(alert?.state === AlertState.ACKNOWLEDGED
+            ? [action('Unacknowledge', 'unack', send(alerts.unacknowledgeAlert))]
+            : []),
+          action('Page the incident commander', 'ic', send(alerts.callCommander)),
+        ],
+  );
   // Actions that wake somebody or delay a page have no key that could be pressed by accident.
   offer(() => [
     onclose && { label: 'Close the alert panel', key: 'Escape', run: onclose },
@@ -88,14 +117,23 @@
   <div class="row wrap">
     <span class="dim">{alertId}</span>
     {#if alert}<Status {alert} /><Severity {alert} />{/if}
-    {#if onclose}<button class="square plain end" aria-label="Close" onclick={onclose} {@attach takeFocus}><Icon name="x" /></button>{/if}
+    {#if onclose}<button class="square plain end" aria-label="Close" onclick={onclose} {@attach takeFocus}>
+        <Icon name="x" />
+      </button>{/if}
   </div>
-  <svelte:element this={onclose ? 'h2' : 'h1'} class={{ title: onclose }}><bdi>{alert ? summaryOf(alert) : 'Alert'}</bdi></svelte:element>
-  {#if alert}<div class={['notice', { fire: burns(alert) }]}><Icon name="clock" /><p>{standing(alert, $now)}</p></div>{/if}
+  <svelte:element this={onclose ? 'h2' : 'h1'} class={{ title: onclose }}>
+    <bdi>{alert ? summaryOf(alert) : 'Alert'}</bdi>
+  </svelte:element>
+  {#if alert}<div class={['notice', { fire: burns(alert) }]}>
+      <Icon name="clock" />
+      <p>{standing(alert, $now)}</p>
+    </div>{/if}
   <Problem text={sending.error || $answer.error} />
   {#if mayAct}
     <div class="actions respond">
-      {#if unanswered}<button class="go grow" aria-disabled={sending.busy} onclick={acknowledge}>{isRequest ? 'I am coming' : 'Acknowledge'}</button>{/if}
+      {#if unanswered}<button class="go grow" aria-disabled={sending.busy} onclick={acknowledge}>
+          {isRequest ? 'I am coming' : 'Acknowledge'}
+        </button>{/if}
       <button class={{ go: !unanswered, grow: !unanswered }} onclick={resolve}>Resolve</button>
       <button aria-disabled={sending.busy} onclick={escalate}>{isRequest ? 'Decline' : 'Escalate'}</button>
       <More actions={others} />
@@ -109,12 +147,16 @@
   <div class="stack tight">
     <Facts {alert} serviceName={service?.displayName || alert.service} />
     <div class="actions">
-      {#each [['Runbook', runbookUrl], [isRequest ? 'Join the call' : 'Source', url]].filter(([, href]) => /^https?:\/\//i.test(href)) as [text, href] (text)}
+      {#each [['Runbook', runbookUrl], [isRequest ? 'Join the call' : 'Source', url]].filter( ([, href]) => /^https?:\/\//i.test(href) ) as [text, href] (text)}
         <a class="button compact" {href} title={href} target="_blank" rel="noreferrer">{text}<Icon name="out" /></a>
       {/each}
       {#if mayDeclare}<button class="compact" onclick={declare}><Icon name="flame" />Declare an incident</button>{/if}
-      {#if mayAct && !isRequest && incidents.length}<button class="compact" onclick={attach}>Add to incident</button>{/if}
-      {#if me.responds && service}<button class="compact" onclick={() => (silencing = true)}><Icon name="mute" />Silence alerts like this</button>{/if}
+      {#if mayAct && !isRequest && incidents.length}<button class="compact" onclick={attach}>
+          Add to incident
+        </button>{/if}
+      {#if me.responds && service}<button class="compact" onclick={() => (silencing = true)}>
+          <Icon name="mute" />Silence alerts like this
+        </button>{/if}
       {#if !alert.noQuorum}<RedactButton alertId={alert.id} />{/if}
     </div>
   </div>
@@ -123,27 +165,48 @@
     <section class="stack tight">
       <div class="row wrap">
         <h2>Escalation policy</h2>
-        <small class="end"><a href="/policies/{policy.name}"><bdi>{policy.displayName || policy.name}</bdi></a>{alert.round ? `, round ${alert.round + 1}` : ''}</small>
+        <small class="end">
+          <a href="/policies/{policy.name}"><bdi>{policy.displayName || policy.name}</bdi></a>{alert.round
+            ? `, round ${alert.round + 1}`
+            : ''}
+        </small>
       </div>
       <Steps {policy} at={alert.step} nextAt={alert.state === AlertState.TRIGGERED ? moment(alert.escalatesAt) : 0} />
     </section>
   {/if}
   <NotificationLog {alert} />
   {#if silencing}
-    {#await import('./SilenceLike.svelte') then { default: SilenceLike }}<SilenceLike {alert} onclose={() => (silencing = false)} />{/await}
+    {#await import('./SilenceLike.svelte') then { default: SilenceLike }}<SilenceLike
+        {alert}
+        onclose={() => (silencing = false)}
+      />{/await}
   {/if}
 {/if}
 
 {#if ask}<Questions {ask} onclose={() => (ask = undefined)} />{/if}
-{#if asking}<ActionDialog action={asking} ids={[alertId]} apply={(change) => updateAlerts([alertId], change).then(answer.reload)} onclose={() => (asking = undefined)} />{/if}
+{#if asking}<ActionDialog
+    action={asking}
+    ids={[alertId]}
+    apply={(change) => updateAlerts([alertId], change).then(answer.reload)}
+    onclose={() => (asking = undefined)}
+  />{/if}
 
 <style>
-  :global(.panel > dialog) { padding: 0; }
+  :global(.panel > dialog) {
+    padding: 0;
+  }
   @media (min-width: 48rem) {
-    .respond { max-width: 26rem; }
+    .respond {
+      max-width: 26rem;
+    }
   }
   @media (max-width: 26rem) {
-    .respond { gap: .375rem; }
-    .respond button { padding-inline: .5rem; font-size: var(--small); }
+    .respond {
+      gap: 0.375rem;
+    }
+    .respond button {
+      padding-inline: 0.5rem;
+      font-size: var(--small);
+    }
   }
 </style>

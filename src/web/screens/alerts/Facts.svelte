@@ -11,11 +11,21 @@
   let expanded = $state(false);
   const signal = $derived(alert.signal!);
   const { summary, details } = $derived(alert.latest ?? signal);
-  const cuts = $derived([...signal.cutFields, ...signal.labels.filter(({ cut }) => cut).map(({ name }) => `label ${name}`),
-    ...(signal.droppedLabels ? [`${signal.droppedLabels} dropped: ${signal.droppedNames}`] : [])]);
-  const related = $derived([['Merged into', [alert.mergedInto]], ['Merged alerts', alert.merged], ['Commander page', [alert.commanderCallId]]] as const);
-  const responses = $derived((alert.service ? ['No response', 'Acknowledged', 'Resolved', 'Escalated', 'Snoozed']
-    : ['No response', 'Coming', 'Resolved', 'Declined', 'Later']) satisfies Record<Answer, string>);
+  const cuts = $derived([
+    ...signal.cutFields,
+    ...signal.labels.filter(({ cut }) => cut).map(({ name }) => `label ${name}`),
+    ...(signal.droppedLabels ? [`${signal.droppedLabels} dropped: ${signal.droppedNames}`] : []),
+  ]);
+  const related = $derived([
+    ['Merged into', [alert.mergedInto]],
+    ['Merged alerts', alert.merged],
+    ['Commander page', [alert.commanderCallId]],
+  ] as const);
+  const responses = $derived(
+    (alert.service
+      ? ['No response', 'Acknowledged', 'Resolved', 'Escalated', 'Snoozed']
+      : ['No response', 'Coming', 'Resolved', 'Declined', 'Later']) satisfies Record<Answer, string>,
+  );
 
   function responseOf({ answer, unreachable, relieved }: PagedPerson) {
     if (!answer && unreachable) return 'Cannot be paged';
@@ -24,42 +34,73 @@
 </script>
 
 <dl class="facts">
-  {#if alert.service}<dt>Service</dt><dd><a href="/services/{alert.service}"><bdi>{serviceName}</bdi></a>{alert.urgency === Urgency.LOW ? ' · Low urgency' : ''}</dd>{/if}
+  {#if alert.service}<dt>Service</dt>
+    <dd>
+      <a href="/services/{alert.service}"><bdi>{serviceName}</bdi></a>{alert.urgency === Urgency.LOW
+        ? ' · Low urgency'
+        : ''}
+    </dd>{/if}
   {#if alert.people.length}
     <dt>{alert.shadow ? 'Would page' : 'Responders'}</dt>
     <dd>
       {#each alert.people as person (person.user)}
         <div>
-          <Person user={person.user} /> · <span class={{ fire: person.unreachable && !person.answer }}>{responseOf(person)}</span> <When at={person.answeredAt} />
+          <Person user={person.user} /> ·
+          <span class={{ fire: person.unreachable && !person.answer }}>{responseOf(person)}</span>
+          <When at={person.answeredAt} />
           <small>{person.why}</small>
         </div>
       {/each}
     </dd>
   {/if}
-  <dt>Triggered</dt><dd><When at={alert.triggeredAt} /> {#if alert.count > 1n}· {alert.count} events, last <When at={alert.repeatedAt} />{/if}</dd>
-  {#if alert.incidentId}<dt>Incident</dt><dd><a href="/i/{numberOf(alert.incidentId)}">{alert.incidentId}</a></dd>{/if}
-  {#if signal.source}<dt>{alert.service ? 'Source' : 'Requested by'}</dt><dd><bdi>{signal.source}</bdi></dd>{/if}
+  <dt>Triggered</dt>
+  <dd>
+    <When at={alert.triggeredAt} />
+    {#if alert.count > 1n}· {alert.count} events, last <When at={alert.repeatedAt} />{/if}
+  </dd>
+  {#if alert.incidentId}<dt>Incident</dt>
+    <dd><a href="/i/{numberOf(alert.incidentId)}">{alert.incidentId}</a></dd>{/if}
+  {#if signal.source}<dt>{alert.service ? 'Source' : 'Requested by'}</dt>
+    <dd><bdi>{signal.source}</bdi></dd>{/if}
   {#each related as [title, ids] (title)}
-    {#if ids[0]}<dt>{title}</dt><dd class="row wrap">{#each ids as id (id)}<a href="/alerts/{numberOf(id)}">{id}</a>{/each}</dd>{/if}
+    {#if ids[0]}<dt>{title}</dt>
+      <dd class="row wrap">
+        {#each ids as id (id)}<a href="/alerts/{numberOf(id)}">{id}</a>{/each}
+      </dd>{/if}
   {/each}
-  {#if /^docs\/runbooks\/[a-zA-Z-]+\.md$/.test(signal.runbookText)}<dt>Runbook</dt><dd><a href="/{signal.runbookText}" target="_blank">Open the runbook</a></dd>
-  {:else if signal.runbookText}<dt>Runbook</dt><dd><bdi>{signal.runbookText}</bdi></dd>{/if}
-  {#if summary !== signal.summary}<dt>First sent as</dt><dd><bdi>{signal.summary}</bdi></dd>{/if}
-  {#if cuts.length}<dt>{alert.redacted ? 'Redacted or truncated' : 'Truncated'}</dt><dd><bdi>{cuts.join('; ')}</bdi></dd>{/if}
+  {#if /^docs\/runbooks\/[a-zA-Z-]+\.md$/.test(signal.runbookText)}<dt>Runbook</dt>
+    <dd><a href="/{signal.runbookText}" target="_blank">Open the runbook</a></dd>
+  {:else if signal.runbookText}<dt>Runbook</dt>
+    <dd><bdi>{signal.runbookText}</bdi></dd>{/if}
+  {#if summary !== signal.summary}<dt>First sent as</dt>
+    <dd><bdi>{signal.summary}</bdi></dd>{/if}
+  {#if cuts.length}<dt>{alert.redacted ? 'Redacted or truncated' : 'Truncated'}</dt>
+    <dd><bdi>{cuts.join('; ')}</bdi></dd>{/if}
   {#if signal.labels.length}
     <dt>Labels</dt>
-    <dd class="row wrap labels">{#each signal.labels as { name, value, moreValues }, i (i)}<bdi class="badge dim">{name}: {[value, ...moreValues].join(', ')}</bdi>{/each}</dd>
+    <dd class="row wrap labels">
+      {#each signal.labels as { name, value, moreValues }, i (i)}<bdi class="badge dim">
+          {name}: {[value, ...moreValues].join(', ')}
+        </bdi>{/each}
+    </dd>
   {/if}
   {#if details}
     <dt>Details</dt>
     <dd>
       <p dir="auto">{expanded ? details : details.slice(0, PREVIEW)}</p>
-      {#if !expanded && details.length > PREVIEW}<button class="link" onclick={() => (expanded = true)}>Show all</button>{/if}
+      {#if !expanded && details.length > PREVIEW}<button class="link" onclick={() => (expanded = true)}>
+          Show all
+        </button>{/if}
     </dd>
   {/if}
 </dl>
 
 <style>
-  p, .badge { white-space: pre-wrap; }
-  .labels { gap: .25rem; }
+  p,
+  .badge {
+    white-space: pre-wrap;
+  }
+  .labels {
+    gap: 0.25rem;
+  }
 </style>

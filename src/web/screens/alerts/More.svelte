@@ -8,17 +8,43 @@
   let place = $state({ top: 'auto', bottom: 'auto', right: '0' });
 
   function position({ currentTarget }: { currentTarget: HTMLElement }) {
-    const { top, bottom, right } = currentTarget.getBoundingClientRect(), upwards = top > innerHeight / 2;
-    place = { top: upwards ? 'auto' : `${bottom}px`, bottom: upwards ? `${innerHeight - top}px` : 'auto', right: `${innerWidth - right}px` };
+    const { top, bottom, right } = currentTarget.getBoundingClientRect(),
+      upwards = top > innerHeight / 2;
+    place = {
+      top: upwards ? 'auto' : `${bottom}px`,
+      bottom: upwards ? `${innerHeight - top}px` : 'auto',
+      right: `${innerWidth - right}px`,
+    };
   }
 </script>
 
-<button class="square plain" aria-label="More actions" popovertarget={id} onclick={position}><Icon name="more" /></button>
+<button class="square plain" aria-label="More actions" popovertarget={id} onclick={position}>
+  <Icon name="more" />
+</button>
 <div {id} popover style:top={place.top} style:bottom={place.bottom} style:right={place.right}>
-  {#each actions as { label, run } (label)}<button class="nav-item" popovertarget={id} popovertargetaction="hide" onclick={run}>{label}</button>{/each}
+  {#each actions as { label, run } (label)}<button
+      class="nav-item"
+      popovertarget={id}
+      popovertargetaction="hide"
+      onclick={run}
+    >
+      {label}
+    </button>{/each}
 </div>
 
 <style>
-  [popover] { left: auto; margin: .25rem 0; padding: .25rem; border: 1px solid var(--line-2); border-radius: .5rem; background: var(--paper); box-shadow: var(--float); }
-  .nav-item { justify-content: start; width: 100%; color: var(--ink); }
+  [popover] {
+    left: auto;
+    margin: 0.25rem 0;
+    padding: 0.25rem;
+    border: 1px solid var(--line-2);
+    border-radius: 0.5rem;
+    background: var(--paper);
+    box-shadow: var(--float);
+  }
+  .nav-item {
+    justify-content: start;
+    width: 100%;
+    color: var(--ink);
+  }
 </style>

@@ -18,9 +18,20 @@
 
   const { alertId }: { alertId: string } = $props();
   let pageSize = $state(5);
-  const noted = ({ what }: Event) => what.case === 'pager' && what.value.action === PagerAction.NOTED && what.value.alertId === alertId;
-  const notes = query(() => all((pageToken) => alerts.listAlertNotes({ alertId, pageToken }), (page) => page.notes), noted);
-  const earlier = query(() => alerts.listAlertOccurrences({ alertId, pageSize }), () => false);
+  const noted = ({ what }: Event) =>
+    what.case === 'pager' && what.value.action === PagerAction.NOTED && what.value.alertId === alertId;
+  const notes = query(
+    () =>
+      all(
+        (pageToken) => alerts.listAlertNotes({ alertId, pageToken }),
+        (page) => page.notes,
+      ),
+    noted,
+  );
+  const earlier = query(
+    () => alerts.listAlertOccurrences({ alertId, pageSize }),
+    () => false,
+  );
   const { fields, drop } = draft(`note ${untrack(() => alertId)}`, { text: '' });
   const sending = new Sending();
 
@@ -41,7 +52,8 @@
     <div class="note">
       <Avatar user={author} mini />
       <div class="grow">
-        <b><bdi>{onBehalfOf || nameOf(author)}</bdi></b> <span class="dim">{onBehalfOf ? `via ${author}, ` : ''}<When at={createdAt} /></span>
+        <b><bdi>{onBehalfOf || nameOf(author)}</bdi></b>
+        <span class="dim">{onBehalfOf ? `via ${author}, ` : ''}<When at={createdAt} /></span>
         <RedactButton {seq} />
         <p dir="auto">{text}</p>
       </div>
@@ -50,11 +62,20 @@
 {/snippet}
 
 <section class="stack tight" aria-label="Notes">
-  <h2>Notes {#if $notes.data?.length}<span class="count">{$notes.data.length}</span>{/if}</h2>
+  <h2>
+    Notes {#if $notes.data?.length}<span class="count">{$notes.data.length}</span>{/if}
+  </h2>
   {@render list($notes.data ?? [])}
   {#if me.responds}
     <form class="row" onsubmit={add}>
-      <textarea class="grow" rows="1" placeholder="Write a note" aria-label="Note" required dir="auto" bind:value={fields.text}></textarea>
+      <textarea
+        class="grow"
+        rows="1"
+        placeholder="Write a note"
+        aria-label="Note"
+        required
+        dir="auto"
+        bind:value={fields.text}></textarea>
       <button aria-disabled={sending.busy}>Add note</button>
     </form>
   {:else if $notes.data?.length === 0}<small>No notes.</small>{/if}
@@ -68,15 +89,25 @@
       {const { id, triggeredAt, resolvedAt, noAction } = $derived(occurrence.alert!)}
       <small>
         <a href="/alerts/{numberOf(id)}">{id}</a> · <When at={triggeredAt} /> ·
-        {resolvedAt ? `Resolved after ${duration(moment(resolvedAt) - moment(triggeredAt))}` : 'Still open'}{noAction ? ', no action needed' : ''}
+        {resolvedAt ? `Resolved after ${duration(moment(resolvedAt) - moment(triggeredAt))}` : 'Still open'}{noAction
+          ? ', no action needed'
+          : ''}
       </small>
       {@render list(occurrence.notes)}
     {/each}
-    {#if $earlier.data.nextPageToken && $earlier.data.occurrences.length === pageSize}<div><button class="compact" onclick={showMore}>Show older occurrences</button></div>{/if}
+    {#if $earlier.data.nextPageToken && $earlier.data.occurrences.length === pageSize}<div>
+        <button class="compact" onclick={showMore}>Show older occurrences</button>
+      </div>{/if}
   </section>
 {/if}
 
 <style>
-  p { white-space: pre-wrap; }
-  textarea { field-sizing: content; padding-block: .4375rem; resize: none; }
+  p {
+    white-space: pre-wrap;
+  }
+  textarea {
+    field-sizing: content;
+    padding-block: 0.4375rem;
+    resize: none;
+  }
 </style>

@@ -20,18 +20,31 @@
   const lines = $derived(($log.data?.lines ?? []).filter(({ record }) => record?.action !== PagerAction.NOTED));
 
   const outcomes: Partial<Record<PagerAction, [text: string, tone: string]>> = {
-    [PagerAction.ATTEMPT]: ['Sending', 'dim'], [PagerAction.SENT]: ['Sent', 'dim'], [PagerAction.DELIVERED]: ['Delivered', 'ok'],
-    [PagerAction.FAILED]: ['Failed', 'fire'], [PagerAction.GIVEN_UP]: ['Undeliverable', 'fire'], [PagerAction.NOBODY]: ['Not paged', 'fire'],
-    [PagerAction.CANCELLED]: ['Cancelled', 'dim'], [PagerAction.SUPPRESSED]: ['Suppressed', 'dim'], [PagerAction.HELD]: ['Rate limited', 'warn'],
+    [PagerAction.ATTEMPT]: ['Sending', 'dim'],
+    [PagerAction.SENT]: ['Sent', 'dim'],
+    [PagerAction.DELIVERED]: ['Delivered', 'ok'],
+    [PagerAction.FAILED]: ['Failed', 'fire'],
+    [PagerAction.GIVEN_UP]: ['Undeliverable', 'fire'],
+    [PagerAction.NOBODY]: ['Not paged', 'fire'],
+    [PagerAction.CANCELLED]: ['Cancelled', 'dim'],
+    [PagerAction.SUPPRESSED]: ['Suppressed', 'dim'],
+    [PagerAction.HELD]: ['Rate limited', 'warn'],
   };
   // Stored events keep their wording for compatibility.
   const wording: [RegExp, string][] = [
-    [/^ALT-\d+ comes to /, 'Assigned to '], [/^ALT-\d+ would come to /, 'Would be assigned to '], [/^ALT-\d+ is held back /, 'Suppressed '],
-    [/^ALT-\d+ is at its first step/, 'Escalation restarted'], [/^ALT-\d+ is over/, 'Resolved'], [/^ALT-\d+ to /, 'To '], [/^Its source /, 'The integration '],
-    [/^ALT-\d+ cannot reach (.*): no contact for/, 'Cannot page $1: no contact method for'], [/^ALT-\d+ of \S+ is (\w+):/, 'Triggered ($1):'],
+    [/^ALT-\d+ comes to /, 'Assigned to '],
+    [/^ALT-\d+ would come to /, 'Would be assigned to '],
+    [/^ALT-\d+ is held back /, 'Suppressed '],
+    [/^ALT-\d+ is at its first step/, 'Escalation restarted'],
+    [/^ALT-\d+ is over/, 'Resolved'],
+    [/^ALT-\d+ to /, 'To '],
+    [/^Its source /, 'The integration '],
+    [/^ALT-\d+ cannot reach (.*): no contact for/, 'Cannot page $1: no contact method for'],
+    [/^ALT-\d+ of \S+ is (\w+):/, 'Triggered ($1):'],
     [/ for the limit on how often a phone rings$/, ' because of the rate limit'],
   ];
-  const textOf = ({ text }: ProofLine) => wording.reduce((shown, [stored, better]) => shown.replace(stored, better), text);
+  const textOf = ({ text }: ProofLine) =>
+    wording.reduce((shown, [stored, better]) => shown.replace(stored, better), text);
   const delayOf = ({ at, record }: ProofLine) => (record?.meantAt ? moment(at) - moment(record.meantAt) : 0);
 
   function showMore() {
@@ -41,9 +54,16 @@
 </script>
 
 <section class="stack tight">
-  <div class="row"><h2>Notification log</h2><small class="end">{zoneName()}</small></div>
-  {#if alert.noQuorum}<div class="notice warn"><p>There is no quorum. Events from region {alert.noQuorum} appear here when it returns.</p></div>
-  {:else if $log.data?.overdueAt}<Problem text="A step or notification was due at {stamp(moment($log.data.overdueAt))} and has not happened." />
+  <div class="row">
+    <h2>Notification log</h2>
+    <small class="end">{zoneName()}</small>
+  </div>
+  {#if alert.noQuorum}<div class="notice warn">
+      <p>There is no quorum. Events from region {alert.noQuorum} appear here when it returns.</p>
+    </div>
+  {:else if $log.data?.overdueAt}<Problem
+      text="A step or notification was due at {stamp(moment($log.data.overdueAt))} and has not happened."
+    />
   {:else}<Problem text={$log.error} />{/if}
   <ol class="log">
     {#each lines as line, i (line.seq)}
@@ -52,7 +72,11 @@
       {#if localDate(at) !== localDate(i ? moment(lines[i - 1].at) : $now)}<li><b>{localDate(at)}</b></li>{/if}
       <li>
         <time>{timeOfDay(at, true)}</time>
-        <span><bdi>{textOf(line)}</bdi>{#if delayOf(line) >= 1000}<small class={{ fire: line.fault }}>{duration(delayOf(line))} late</small>{/if}</span>
+        <span>
+          <bdi>{textOf(line)}</bdi>{#if delayOf(line) >= 1000}<small class={{ fire: line.fault }}>
+              {duration(delayOf(line))} late
+            </small>{/if}
+        </span>
         {#if outcome}<span class={['status', outcome[1]]}>{outcome[0]}</span>{/if}
       </li>
     {/each}

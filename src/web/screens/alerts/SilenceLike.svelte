@@ -13,31 +13,55 @@
   const { alert, onclose }: { alert: Alert; onclose: () => void } = $props();
   const { id, service, signal } = untrack(() => alert);
   // As in a silence, a label takes precedence over the alert's own field of the same name.
-  const values = new Map([['summary', signal!.summary], ['source', signal!.source],
-    ...signal!.labels.filter(({ cut }) => !cut).map(({ name, value }) => [name, value] as const)]);
+  const values = new Map([
+    ['summary', signal!.summary],
+    ['source', signal!.source],
+    ...signal!.labels.filter(({ cut }) => !cut).map(({ name, value }) => [name, value] as const),
+  ]);
   let names = $state([values.get('alertname') ? 'alertname' : 'summary']);
-  let ms = $state(DURATIONS['1 hour']), comment = $state('');
+  let ms = $state(DURATIONS['1 hour']),
+    comment = $state('');
   const matchers = $derived(names.map((name) => `${name}=${JSON.stringify(values.get(name))}`));
 
-  const submit = () => client(SilenceService).createSilence({
-    silence: { name: `like-${id.toLowerCase()}-${clock().toString(36)}`, displayName: `Alerts like ${id}`, service, matchers, comment, endsAt: wire(clock() + ms) },
-  });
+  const submit = () =>
+    client(SilenceService).createSilence({
+      silence: {
+        name: `like-${id.toLowerCase()}-${clock().toString(36)}`,
+        displayName: `Alerts like ${id}`,
+        service,
+        matchers,
+        comment,
+        endsAt: wire(clock() + ms),
+      },
+    });
 </script>
 
 <Dialog title="Silence alerts like this" verb="Create silence" {submit} {onclose}>
   <fieldset>
     <legend>Alerts of {service} with the same</legend>
     {#each [...values].filter(([, value]) => value) as [name, value] (name)}
-      <label class="tick"><input type="checkbox" value={name} bind:group={names}><span class="two"><bdi class="dim">{name}:</bdi> <bdi>{value}</bdi></span></label>
+      <label class="tick">
+        <input type="checkbox" value={name} bind:group={names} /><span class="two">
+          <bdi class="dim">{name}:</bdi> <bdi>{value}</bdi>
+        </span>
+      </label>
     {/each}
   </fieldset>
-  <label>Duration <select bind:value={ms}>{#each Object.entries(DURATIONS) as [text, value] (value)}<option {value}>{text}</option>{/each}</select></label>
-  <label>Reason (optional) <input bind:value={comment} dir="auto"></label>
-  {#if !names.length}<div class="notice warn"><p>With nothing ticked, every alert of {service} is silenced.</p></div>{/if}
+  <label>
+    Duration <select bind:value={ms}>
+      {#each Object.entries(DURATIONS) as [text, value] (value)}<option {value}>{text}</option>{/each}
+    </select>
+  </label>
+  <label>Reason (optional) <input bind:value={comment} dir="auto" /></label>
+  {#if !names.length}<div class="notice warn">
+      <p>With nothing ticked, every alert of {service} is silenced.</p>
+    </div>{/if}
   <div aria-live="polite">
     {#await alerts.matchAlerts({ service, matchers }) then { matched, incomplete, alerts: found }}
       <b>Matches {incomplete ? 'at least ' : ''}{count(matched, 'open alert')}</b>
-      {#each found.slice(0, 3) as match (match.id)}<small class="two">{match.id} <bdi>{summaryOf(match)}</bdi></small>{/each}
+      {#each found.slice(0, 3) as match (match.id)}<small class="two">
+          {match.id} <bdi>{summaryOf(match)}</bdi>
+        </small>{/each}
     {:catch error}
       <Problem text={explain(error)} />
     {/await}

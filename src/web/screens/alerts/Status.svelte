@@ -9,6 +9,11 @@
   const icons = ['bell', 'bell', 'check', 'mute', 'check'] as const;
 </script>
 
-<span class={['badge', { fire: burns(alert), dim: alert.state === AlertState.SILENCED, ok: alert.state === AlertState.RESOLVED }]}>
+<span
+  class={[
+    'badge',
+    { fire: burns(alert), dim: alert.state === AlertState.SILENCED, ok: alert.state === AlertState.RESOLVED },
+  ]}
+>
   <Icon name={icons[alert.state]} />{word(AlertState[alert.state])}
 </span>

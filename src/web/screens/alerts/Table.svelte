@@ -14,7 +14,9 @@
     href?: (number: string) => string;
   }
   const { list, selection, current, href = (number) => `/alerts/${number}` }: Props = $props();
-  const everything = $derived(!!selection && selection.selected.size >= selection.total && list.every(({ id }) => selection.selected.has(id)));
+  const everything = $derived(
+    !!selection && selection.selected.size >= selection.total && list.every(({ id }) => selection.selected.has(id)),
+  );
   let lastClicked = '';
 
   // Shift extends the change back to the previous click.
@@ -32,8 +34,14 @@
     <tr>
       {#if selection}
         <th class="pick">
-          <label><span class="off">Select all</span><input type="checkbox" checked={everything} indeterminate={!everything && selection.selected.size > 0}
-            onchange={() => (everything ? selection.selected.clear() : selection.selectAll())}></label>
+          <label>
+            <span class="off">Select all</span><input
+              type="checkbox"
+              checked={everything}
+              indeterminate={!everything && selection.selected.size > 0}
+              onchange={() => (everything ? selection.selected.clear() : selection.selectAll())}
+            />
+          </label>
         </th>
       {/if}
       <th class="status-column">Status</th><th>Alert</th><th>Severity</th><th>Assigned to</th><th class="age">Age</th>
@@ -45,22 +53,50 @@
       {const assignee = $derived(assigneeOf(alert))}
       <tr class={{ triggered: alert.state === AlertState.TRIGGERED }} aria-current={number === current || undefined}>
         {#if selection}
-          <td class="pick"><label><input type="checkbox" aria-label="Select {alert.id}" checked={selection.selected.has(alert.id)} onclick={({ shiftKey }) => toggle(selection.selected, i, shiftKey)}></label></td>
+          <td class="pick">
+            <label>
+              <input
+                type="checkbox"
+                aria-label="Select {alert.id}"
+                checked={selection.selected.has(alert.id)}
+                onclick={({ shiftKey }) => toggle(selection.selected, i, shiftKey)}
+              />
+            </label>
+          </td>
         {/if}
         <td><Status {alert} /></td>
         <td class="name">
           <a href={href(number)} data-row><b class="two"><bdi>{summaryOf(alert)}</bdi></b></a>
-          <small>{[alert.id, alert.service, alert.incidentId, alert.count > 1n && `${alert.count} events`].filter(Boolean).join(' · ')}</small>
+          <small>
+            {[alert.id, alert.service, alert.incidentId, alert.count > 1n && `${alert.count} events`]
+              .filter(Boolean)
+              .join(' · ')}
+          </small>
         </td>
         <td><Severity {alert} /></td>
-        <td class="who wide"><b class={['clip', { fire: !assignee && burns(alert) }]}>{assignee || 'Nobody'}</b><small>{nextEvent(alert, $now)}</small></td>
-        <td class="age"><span class="narrow clip">{assignee || 'Nobody'} ·</span> {duration(Math.max($now - moment(alert.triggeredAt), 0))}</td>
+        <td class="who wide">
+          <b class={['clip', { fire: !assignee && burns(alert) }]}>{assignee || 'Nobody'}</b><small>
+            {nextEvent(alert, $now)}
+          </small>
+        </td>
+        <td class="age">
+          <span class="narrow clip">{assignee || 'Nobody'} ·</span>
+          {duration(Math.max($now - moment(alert.triggeredAt), 0))}
+        </td>
       </tr>
     {/each}
   </tbody>
 </table>
 
 <style>
-  .status-column { width: 8rem; }
-  .clip { display: inline-block; max-width: 10rem; overflow: hidden; text-overflow: ellipsis; vertical-align: bottom; }
+  .status-column {
+    width: 8rem;
+  }
+  .clip {
+    display: inline-block;
+    max-width: 10rem;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    vertical-align: bottom;
+  }
 </style>

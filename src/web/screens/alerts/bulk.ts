@@ -22,12 +22,18 @@ const alerts = client(AlertService);
 
 function updateOne(alertId: string, { action, duration, targets, into, noAction }: Change) {
   switch (action) {
-    case BulkAction.ACKNOWLEDGE: return alerts.acknowledgeAlert({ alertId });
-    case BulkAction.RESOLVE: return alerts.resolveAlert({ alertId, noAction });
-    case BulkAction.ESCALATE: return alerts.escalateAlert({ alertId });
-    case BulkAction.SNOOZE: return alerts.snoozeAlert({ alertId, duration });
-    case BulkAction.REASSIGN: return alerts.reassignAlert({ alertId, targets });
-    default: return alerts.mergeAlert({ alertId, into });
+    case BulkAction.ACKNOWLEDGE:
+      return alerts.acknowledgeAlert({ alertId });
+    case BulkAction.RESOLVE:
+      return alerts.resolveAlert({ alertId, noAction });
+    case BulkAction.ESCALATE:
+      return alerts.escalateAlert({ alertId });
+    case BulkAction.SNOOZE:
+      return alerts.snoozeAlert({ alertId, duration });
+    case BulkAction.REASSIGN:
+      return alerts.reassignAlert({ alertId, targets });
+    default:
+      return alerts.mergeAlert({ alertId, into });
   }
 }
 
@@ -37,7 +43,10 @@ async function updateInBatches(queue: string[], change: Change, outcome: Outcome
   const unsubscribe = link.subscribe(({ state }) => state === 'no quorum' && lost.abort());
   try {
     while (queue.length && !lost.signal.aborted) {
-      const { updated, failures, remaining } = await alerts.bulkUpdateAlerts({ ...change, alertIds: queue.slice(0, BATCH) }, { signal: lost.signal });
+      const { updated, failures, remaining } = await alerts.bulkUpdateAlerts(
+        { ...change, alertIds: queue.slice(0, BATCH) },
+        { signal: lost.signal },
+      );
       queue.splice(0, BATCH, ...remaining);
       outcome.updated.push(...updated);
       outcome.failures.push(...failures);
@@ -59,7 +68,8 @@ export async function updateAlerts(ids: string[], change: Change) {
       await updateOne(alertId, change);
       outcome.updated.push(alertId);
     } catch (error) {
-      if (ids.length === 1 || ![Code.FailedPrecondition, Code.NotFound].includes(ConnectError.from(error).code)) throw error;
+      if (ids.length === 1 || ![Code.FailedPrecondition, Code.NotFound].includes(ConnectError.from(error).code))
+        throw error;
       outcome.failures.push({ alertId, message: explain(error) });
     }
   }

@@ -9,7 +9,11 @@ const PARAMS = ['q', 'state', 'team', 'service', 'severity', 'assignee', 'incide
 const read = (name: string) => param(name).value;
 
 export const currentFilter = () => ({
-  query: read('q').trim(), team: read('team'), service: read('service'), assignee: read('assignee'), incidentId: read('incident'),
+  query: read('q').trim(),
+  team: read('team'),
+  service: read('service'),
+  assignee: read('assignee'),
+  incidentId: read('incident'),
   state: (Number(AlertState[read('state').toUpperCase() as keyof typeof AlertState]) || 0) as AlertState,
   severity: (Number(AlertSeverity[read('severity').toUpperCase() as keyof typeof AlertSeverity]) || 0) as AlertSeverity,
 });
@@ -20,18 +24,29 @@ export const clearFilters = () => setParams(Object.fromEntries(PARAMS.map((name)
 
 // The current URL with some parameters changed.
 export function linkWith(changes: Record<string, string>) {
-  const params = Object.entries({ ...Object.fromEntries(new URLSearchParams(address.search)), ...changes }).filter(([, value]) => value);
+  const params = Object.entries({ ...Object.fromEntries(new URLSearchParams(address.search)), ...changes }).filter(
+    ([, value]) => value,
+  );
   return params.length ? `/alerts?${new URLSearchParams(params)}` : '/alerts';
 }
 
 // Reads enough rows for that many presses of "Show more", and the counts for the tabs.
 export async function search(filter: Filter, pages: number) {
-  const open = filter.state !== AlertState.RESOLVED, wanted = pages * PAGE_SIZE;
+  const open = filter.state !== AlertState.RESOLVED,
+    wanted = pages * PAGE_SIZE;
   const found = new Map<string, Alert>(); // an alert that changes its state can be on two pages
-  let page, requests = 0;
+  let page,
+    requests = 0;
   do {
     const pageToken: string = page?.nextPageToken ?? '';
-    page = await alerts.listAlerts({ ...filter, open, count: open, problemsFirst: open, pageToken, pageSize: Math.min(wanted - found.size, 1000) });
+    page = await alerts.listAlerts({
+      ...filter,
+      open,
+      count: open,
+      problemsFirst: open,
+      pageToken,
+      pageSize: Math.min(wanted - found.size, 1000),
+    });
     for (const alert of page.alerts) found.set(alert.id, alert);
   } while (page.nextPageToken && found.size < wanted && ++requests < pages);
   const { counts } = open ? page : await alerts.listAlerts({ ...filter, open: true, count: true, pageSize: 1 });

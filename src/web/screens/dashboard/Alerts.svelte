@@ -19,41 +19,90 @@
   const ROWS = 6;
   const counts = $derived($triggeredAlerts.data?.counts);
   const mine = $derived(me.responds ? waitingFor($myAlerts.data, me.name) : []);
-  const rows = $derived([...new Map([...mine, ...($triggeredAlerts.data?.alerts ?? [])].map((alert) => [alert.id, alert])).values()]);
+  const rows = $derived([
+    ...new Map([...mine, ...($triggeredAlerts.data?.alerts ?? [])].map((alert) => [alert.id, alert])).values(),
+  ]);
   const total = $derived(Math.max(counts?.triggered ?? 0, rows.length));
-  const acknowledged = $derived(($myAlerts.data ?? []).filter((alert) => alert.service && alert.state === AlertState.ACKNOWLEDGED && alert.acknowledgedBy === me.name));
-  const others = $derived([total > ROWS && `${total - ROWS} more triggered`, counts?.acknowledged && `${counts.acknowledged} acknowledged`,
-    counts?.silenced && `${counts.silenced} silenced`].filter(Boolean).join(', '));
+  const acknowledged = $derived(
+    ($myAlerts.data ?? []).filter(
+      (alert) => alert.service && alert.state === AlertState.ACKNOWLEDGED && alert.acknowledgedBy === me.name,
+    ),
+  );
+  const others = $derived(
+    [
+      total > ROWS && `${total - ROWS} more triggered`,
+      counts?.acknowledged && `${counts.acknowledged} acknowledged`,
+      counts?.silenced && `${counts.silenced} silenced`,
+    ]
+      .filter(Boolean)
+      .join(', '),
+  );
 
   // The viewer's most urgent alert also gets its service's runbook.
   const serviceName = $derived((mine.at(0) ?? acknowledged.at(0))?.service);
-  const service = $derived(serviceName ? query(() => client(ServiceService).getService({ name: serviceName }), () => false) : undefined);
-  const runbookOf = ({ signal, service: name }: Alert) => signal?.runbookUrl || (name === serviceName && !signal?.runbookText && $service?.data?.service?.runbookUrl);
+  const service = $derived(
+    serviceName
+      ? query(
+          () => client(ServiceService).getService({ name: serviceName }),
+          () => false,
+        )
+      : undefined,
+  );
+  const runbookOf = ({ signal, service: name }: Alert) =>
+    signal?.runbookUrl || (name === serviceName && !signal?.runbookText && $service?.data?.service?.runbookUrl);
 
   function recipients(alert: Alert) {
     if (alert.shadow) return 'Shadow mode';
     if (alert.mergedInto) return `Merged into ${alert.mergedInto}`;
     if (waitsFor(alert, me.name)) return 'Paging you';
     const reached = awaited(alert).filter(({ unreachable, failing }) => !unreachable && !failing);
-    return reached.length ? `Paging ${isolate(nameOf(reached.at(-1)!.user))}${reached.length > 1 ? ` +${reached.length - 1}` : ''}` : 'Nobody reached';
+    return reached.length
+      ? `Paging ${isolate(nameOf(reached.at(-1)!.user))}${reached.length > 1 ? ` +${reached.length - 1}` : ''}`
+      : 'Nobody reached';
   }
 
   const sending = new Sending();
   let failure = $state<string>();
-  const acknowledge = (alerts: Alert[]) => sending.run(async () => {
-    failure = (await updateAlerts(alerts.map(({ id }) => id), { action: BulkAction.ACKNOWLEDGE })).failures.at(0)?.message;
-    reloadAlerts();
-  });
+  const acknowledge = (alerts: Alert[]) =>
+    sending.run(async () => {
+      failure = (
+        await updateAlerts(
+          alerts.map(({ id }) => id),
+          { action: BulkAction.ACKNOWLEDGE },
+        )
+      ).failures.at(0)?.message;
+      reloadAlerts();
+    });
 
-  offer(() => mine.slice(0, 1).map((alert) => ({ label: `Acknowledge ${alert.id}`, key: 'a', cli: `ack ${numberOf(alert.id)}`, run: () => acknowledge([alert]) })));
+  offer(() =>
+    mine
+      .slice(0, 1)
+      .map((alert) => ({
+        label: `Acknowledge ${alert.id}`,
+        key: 'a',
+        cli: `ack ${numberOf(alert.id)}`,
+        run: () => acknowledge([alert]),
+      })),
+  );
 </script>
 
 {#snippet describe(alert: Alert)}
   {const severity = $derived(alert.signal!.severity)}
   {const runbook = $derived(runbookOf(alert))}
   <td class="severity">
-    <span class={['status', severity === AlertSeverity.CRITICAL ? 'fire' : severity === AlertSeverity.ERROR ? 'warn' : 'dim']}>
-      <Icon name={severity === AlertSeverity.CRITICAL ? 'diamond' : severity === AlertSeverity.ERROR ? 'triangle' : 'circle'} />{word(AlertSeverity[severity])}
+    <span
+      class={[
+        'status',
+        severity === AlertSeverity.CRITICAL ? 'fire' : severity === AlertSeverity.ERROR ? 'warn' : 'dim',
+      ]}
+    >
+      <Icon
+        name={severity === AlertSeverity.CRITICAL
+          ? 'diamond'
+          : severity === AlertSeverity.ERROR
+            ? 'triangle'
+            : 'circle'}
+      />{word(AlertSeverity[severity])}
     </span>
   </td>
   <td class="name">
@@ -74,24 +123,36 @@
       <a class="see" href="/alerts">All alerts<Icon name="right" /></a>
     </header>
     {#if total}
-      <table class="alerts"><tbody>
-        {#each rows.slice(0, ROWS) as alert (alert.id)}
-          <tr class="triggered">
-            {@render describe(alert)}
-            <td class="who"><b>{recipients(alert)}</b>{#if alert.escalatesAt}<small>Escalates in {countdown(moment(alert.escalatesAt) - $now)}</small>{/if}</td>
-            {#if me.responds}
-              <td class="act wide"><button class="compact" aria-label="Acknowledge {alert.id}" onclick={() => acknowledge([alert])}>Acknowledge</button></td>
-            {/if}
-          </tr>
-        {/each}
-      </tbody></table>
+      <table class="alerts">
+        <tbody>
+          {#each rows.slice(0, ROWS) as alert (alert.id)}
+            <tr class="triggered">
+              {@render describe(alert)}
+              <td class="who">
+                <b>{recipients(alert)}</b>{#if alert.escalatesAt}<small>
+                    Escalates in {countdown(moment(alert.escalatesAt) - $now)}
+                  </small>{/if}
+              </td>
+              {#if me.responds}
+                <td class="act wide">
+                  <button class="compact" aria-label="Acknowledge {alert.id}" onclick={() => acknowledge([alert])}>
+                    Acknowledge
+                  </button>
+                </td>
+              {/if}
+            </tr>
+          {/each}
+        </tbody>
+      </table>
     {/if}
     {#if others || mine.length}
       <footer>
         {#if others}<span>{total ? 'Also' : 'Still'} open: {others}</span>{/if}
         {#if mine.length}
           <button class="go end" aria-disabled={sending.busy} onclick={() => acknowledge(mine)}>
-            <Icon name="check" />{sending.busy ? 'Sending' : `Acknowledge my ${mine.length > 1 ? `${mine.length} alerts` : 'alert'}`}
+            <Icon name="check" />{sending.busy
+              ? 'Sending'
+              : `Acknowledge my ${mine.length > 1 ? `${mine.length} alerts` : 'alert'}`}
           </button>
         {/if}
       </footer>
@@ -100,18 +161,42 @@
 {/if}
 {#if acknowledged.length}
   <section class="card">
-    <header><h2>Acknowledged by you</h2><a class="see" href="/alerts?assignee={me.name}">My alerts<Icon name="right" /></a></header>
-    <table class="alerts"><tbody>{#each acknowledged.slice(0, ROWS) as alert (alert.id)}<tr>{@render describe(alert)}</tr>{/each}</tbody></table>
+    <header>
+      <h2>Acknowledged by you</h2>
+      <a class="see" href="/alerts?assignee={me.name}">My alerts<Icon name="right" /></a>
+    </header>
+    <table class="alerts">
+      <tbody>
+        {#each acknowledged.slice(0, ROWS) as alert (alert.id)}<tr>{@render describe(alert)}</tr>{/each}
+      </tbody>
+    </table>
   </section>
 {/if}
 
 <style>
-  header { margin-bottom: -1px; }
-  small a { position: relative; }
-  .who { max-width: 100%; overflow: hidden; text-overflow: ellipsis; }
-  footer { position: sticky; bottom: var(--tabbar); background: var(--paper); }
+  header {
+    margin-bottom: -1px;
+  }
+  small a {
+    position: relative;
+  }
+  .who {
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  footer {
+    position: sticky;
+    bottom: var(--tabbar);
+    background: var(--paper);
+  }
   @media (min-width: 48rem) {
-    .severity { width: 6.5rem; }
-    .who { width: 9rem; max-width: 11rem; }
+    .severity {
+      width: 6.5rem;
+    }
+    .who {
+      width: 9rem;
+      max-width: 11rem;
+    }
   }
 </style>

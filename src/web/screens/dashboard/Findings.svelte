@@ -9,19 +9,24 @@
   import { findings, remedy } from './findings';
 
   const { title, hide }: { title: string; hide?: (finding: DoctorFinding) => boolean } = $props();
-  let limit = $state(5), explained = $state.raw<DoctorFinding>();
+  let limit = $state(5),
+    explained = $state.raw<DoctorFinding>();
   const list = $derived($findings.data?.filter((finding) => !hide?.(finding)));
   const capitalise = (text: string) => text.replace(/^[a-z]+ /, (first) => first[0].toUpperCase() + first.slice(1));
 
   // "it has no escalation policy" becomes "Service web has no escalation policy".
   function sentence({ problem, subject, user }: DoctorFinding) {
-    if (user && problem.startsWith(`${user} `)) return nameOf(user) + problem.slice(user.length).replace('contact for', 'contact method for');
+    if (user && problem.startsWith(`${user} `))
+      return nameOf(user) + problem.slice(user.length).replace('contact for', 'contact method for');
     return capitalise(subject ? problem.replace(/^it(s?) /, (_, s) => `${subject}${s && '’s'} `) : problem);
   }
 </script>
 
 <section class="card" aria-label={title}>
-  <header><h2>{title}</h2>{#if list?.length}<span class="count">{list.length}</span>{/if}</header>
+  <header>
+    <h2>{title}</h2>
+    {#if list?.length}<span class="count">{list.length}</span>{/if}
+  </header>
   <Problem text={$findings.error} />
   {#if list}
     <ul class="list">
@@ -29,10 +34,20 @@
         {const critical = $derived(finding.severity === DoctorSeverity.CRITICAL)}
         {const fix = $derived(remedy(finding))}
         <li class="wrap">
-          <span class={['tile', critical ? 'fire' : 'warn']}><Icon name={finding.user && critical ? 'mute' : 'warning'} /></span>
+          <span class={['tile', critical ? 'fire' : 'warn']}>
+            <Icon name={finding.user && critical ? 'mute' : 'warning'} />
+          </span>
           <span class="grow">
             <b>{sentence(finding)}</b>
-            <small>{[critical ? 'Critical' : 'Warning', finding.subject, finding.startsAt && `from ${local(moment(finding.startsAt))}`].filter(Boolean).join(' · ')}</small>
+            <small>
+              {[
+                critical ? 'Critical' : 'Warning',
+                finding.subject,
+                finding.startsAt && `from ${local(moment(finding.startsAt))}`,
+              ]
+                .filter(Boolean)
+                .join(' · ')}
+            </small>
           </span>
           {#if fix}<a class="button compact" href={fix[1]}>{fix[0]}</a>
           {:else if me.admin}<button class="compact" onclick={() => (explained = finding)}>How to fix</button>{/if}
@@ -41,20 +56,32 @@
         <li class="dim">No problems found in schedules, contact methods, providers or the cluster.</li>
       {/each}
     </ul>
-    {#if list.length > limit}<footer><button class="compact" onclick={() => (limit += 50)}>Show more</button></footer>{/if}
+    {#if list.length > limit}<footer>
+        <button class="compact" onclick={() => (limit += 50)}>Show more</button>
+      </footer>{/if}
   {/if}
 </section>
 
 {#if explained}
   <Dialog title="For the server’s operator" onclose={() => (explained = undefined)}>
     <p><b>{sentence(explained)}.</b></p>
-    <p>{#each capitalise(explained.fix).split('`') as piece, i (i)}{#if i % 2}<code>{piece}</code>{:else}{piece}{/if}{/each}.</p>
+    <p>
+      {#each capitalise(explained.fix).split('`') as piece, i (i)}{#if i % 2}<code>
+            {piece}
+          </code>{:else}{piece}{/if}{/each}.
+    </p>
     <p><a href="/cluster">View the cluster</a></p>
   </Dialog>
 {/if}
 
 <style>
-  .wrap { row-gap: .5rem; }
-  .grow { flex-basis: 13rem; }
-  li > .compact { margin-left: 2.75rem; }
+  .wrap {
+    row-gap: 0.5rem;
+  }
+  .grow {
+    flex-basis: 13rem;
+  }
+  li > .compact {
+    margin-left: 2.75rem;
+  }
 </style>

@@ -12,49 +12,79 @@
   import { me, myName, nameOf } from '../../shell/who.svelte';
 
   const ROWS = 6;
-  const schedules = client(ScheduleService), changed = changes('schedule', 'override');
+  const schedules = client(ScheduleService),
+    changed = changes('schedule', 'override');
   const rank = ({ own, users }: OnCall) => (own.length ? 0 : users.length ? 2 : 1);
-  const onCall = query(async () => {
-    const aheadFor = await myName();
-    const first = await schedules.getOnCall({ aheadFor }), more = !!first.nextPageToken;
-    const own = more ? (await schedules.getOnCall({ aheadFor, user: aheadFor, pageToken: first.nextPageToken })).onCall : [];
-    return { rows: [...first.onCall, ...own].sort((a, b) => rank(a) - rank(b)), more };
-  }, changed, MINUTE);
-  const cover = query(async () => (await schedules.listCoverRequests({ user: await myName() })).requests, changed, MINUTE);
+  const onCall = query(
+    async () => {
+      const aheadFor = await myName();
+      const first = await schedules.getOnCall({ aheadFor }),
+        more = !!first.nextPageToken;
+      const own = more
+        ? (await schedules.getOnCall({ aheadFor, user: aheadFor, pageToken: first.nextPageToken })).onCall
+        : [];
+      return { rows: [...first.onCall, ...own].sort((a, b) => rank(a) - rank(b)), more };
+    },
+    changed,
+    MINUTE,
+  );
+  const cover = query(
+    async () => (await schedules.listCoverRequests({ user: await myName() })).requests,
+    changed,
+    MINUTE,
+  );
 </script>
 
 <section class="card" aria-label="On call now">
-  <header><h2>On call now</h2><a class="see" href="/oncall">Schedules<Icon name="right" /></a></header>
+  <header>
+    <h2>On call now</h2>
+    <a class="see" href="/oncall">Schedules<Icon name="right" /></a>
+  </header>
   <Problem text={$onCall.error} />
   {#if $onCall.data}
     <ul class="list">
       {#each $onCall.data.rows.slice(0, ROWS) as { schedule, displayName, users, until, next } (schedule)}
         <li>
-          {#if users.length}<Avatar user={users[0]} />{:else}<span class="tile fire"><Icon name="calendar" /></span>{/if}
+          {#if users.length}<Avatar user={users[0]} />{:else}<span class="tile fire">
+              <Icon name="calendar" />
+            </span>{/if}
           <a class="grow" href="/oncall/{schedule}" data-row>
             <b><Crew {users} /></b>
             <small class="two">
-              <bdi>{displayName || schedule}</bdi>{until ? ` · until ${wallClock(moment(until))}` : ''}{next.length ? `, then ${next.map(nameOf).map(isolate).join(', ')}` : ''}
+              <bdi>{displayName || schedule}</bdi>{until ? ` · until ${wallClock(moment(until))}` : ''}{next.length
+                ? `, then ${next.map(nameOf).map(isolate).join(', ')}`
+                : ''}
             </small>
           </a>
         </li>
       {:else}
-        <li><span class="grow dim">No schedules yet.</span>{#if me.responds}<a class="button compact" href="/oncall/new">Create schedule</a>{/if}</li>
+        <li>
+          <span class="grow dim">No schedules yet.</span>{#if me.responds}<a class="button compact" href="/oncall/new">
+              Create schedule
+            </a>{/if}
+        </li>
       {/each}
     </ul>
-    {#if $onCall.data.rows.length > ROWS}<footer><a class="link" href="/oncall">All {$onCall.data.more ? '' : $onCall.data.rows.length} schedules</a></footer>{/if}
+    {#if $onCall.data.rows.length > ROWS}<footer>
+        <a class="link" href="/oncall">All {$onCall.data.more ? '' : $onCall.data.rows.length} schedules</a>
+      </footer>{/if}
   {/if}
 </section>
 
 {#if me.responds && $cover.data?.length}
   <section class="card">
-    <header><h2>Cover requests</h2><span class="count">{$cover.data.length}</span><a class="see" href="/oncall">Review<Icon name="right" /></a></header>
+    <header>
+      <h2>Cover requests</h2>
+      <span class="count">{$cover.data.length}</span><a class="see" href="/oncall">Review<Icon name="right" /></a>
+    </header>
     <ul class="list">
       {#each $cover.data.slice(0, ROWS) as { id, insteadOf, inReturn, schedule, startsAt, endsAt } (id)}
         <li>
           <Avatar user={insteadOf} />
           <a class="grow" href="/oncall">
-            <b><bdi>{insteadOf === me.name ? 'You' : nameOf(insteadOf)}</bdi> requested {inReturn ? 'a swap' : 'cover'}</b>
+            <b>
+              <bdi>{insteadOf === me.name ? 'You' : nameOf(insteadOf)}</bdi> requested {inReturn ? 'a swap' : 'cover'}
+            </b>
             <small>{schedule} · {wallClock(moment(startsAt))} to {wallClock(moment(endsAt))}</small>
           </a>
         </li>

@@ -11,7 +11,9 @@
 
   const { onclose }: { onclose: () => void } = $props();
   const id = $props.id();
-  let kind = $state('user'), names = $state<string[]>([]), why = $state('');
+  let kind = $state('user'),
+    names = $state<string[]>([]),
+    why = $state('');
 
   async function submit() {
     const { alert } = await client(AlertService).callPeople({ targets: names.map((name) => `${kind}:${name}`), why });
@@ -20,10 +22,21 @@
 </script>
 
 <Dialog title="Page someone" verb="Send page" {submit} {onclose}>
-  <Segments label="Recipient type" choices={{ user: 'People', schedule: 'On call', team: 'Teams' }} bind:value={() => kind, (chosen) => ([kind, names] = [chosen, []])} />
+  <Segments
+    label="Recipient type"
+    choices={{ user: 'People', schedule: 'On call', team: 'Teams' }}
+    bind:value={() => kind, (chosen) => ([kind, names] = [chosen, []])}
+  />
   <div class="field">
     <label for={id}>Recipients</label>
-    {#key kind}<Picker {id} source={{ user: users, schedule: schedules, team: teams }[kind]} values={names} onchange={(chosen) => (names = chosen)} many required />{/key}
+    {#key kind}<Picker
+        {id}
+        source={{ user: users, schedule: schedules, team: teams }[kind]}
+        values={names}
+        onchange={(chosen) => (names = chosen)}
+        many
+        required
+      />{/key}
   </div>
-  <label>Message <input required dir="auto" bind:value={why}></label>
+  <label>Message <input required dir="auto" bind:value={why} /></label>
 </Dialog>

@@ -15,11 +15,21 @@
   }
 
   const columns: Column<Drill>[] = [
-    { label: 'Scenario', cell: ({ scenario, incidentId }) => ({ text: scenario, note: incidentId, href: `/drills/${incidentId}` }) },
-    { label: 'Status', cell: ({ endedAt }) => (endedAt ? { text: 'Ended', tone: 'dim' } : { text: 'Running', tone: 'warn' }) },
+    {
+      label: 'Scenario',
+      cell: ({ scenario, incidentId }) => ({ text: scenario, note: incidentId, href: `/drills/${incidentId}` }),
+    },
+    {
+      label: 'Status',
+      cell: ({ endedAt }) => (endedAt ? { text: 'Ended', tone: 'dim' } : { text: 'Running', tone: 'warn' }),
+    },
     { label: 'Started', cell: ({ startedAt }) => local(moment(startedAt)) },
     { label: 'Director', wide: true, cell: ({ director }) => nameOf(director) },
-    { label: 'Time to acknowledge', wide: true, cell: ({ toAcknowledge }) => (toAcknowledge ? duration(span(toAcknowledge)) : '') },
+    {
+      label: 'Time to acknowledge',
+      wide: true,
+      cell: ({ toAcknowledge }) => (toAcknowledge ? duration(span(toAcknowledge)) : ''),
+    },
   ];
 </script>
 
@@ -30,6 +40,7 @@
 <main class="page">
   <PageHead title="Drills">{@render create(true)}</PageHead>
   <List plural="drills" {page} {columns} concerns={(event) => !!event.incidentId}>
-    {#snippet empty()}<p>A drill is a practice incident that follows a scenario.</p>{@render create(false)}{/snippet}
+    {#snippet empty()}<p>A drill is a practice incident that follows a scenario.</p>
+      {@render create(false)}{/snippet}
   </List>
 </main>

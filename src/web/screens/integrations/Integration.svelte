@@ -13,20 +13,29 @@
   import { ago, concernsKeys, getKey, mayEditKey, newSecrets, REFRESH_MS, statusOf, typeOf } from './integrations';
 
   const { name: id }: { name: string } = $props();
-  const PLACEHOLDER = 'YOUR_INTEGRATION_KEY', next = returnPath('');
+  const PLACEHOLDER = 'YOUR_INTEGRATION_KEY',
+    next = returnPath('');
   const answer = query(() => getKey(id), concernsKeys, REFRESH_MS);
-  const key = $derived($answer.data), secret = $derived(newSecrets.get(id));
+  const key = $derived($answer.data),
+    secret = $derived(newSecrets.get(id));
   const withKey = (text: string) => text.replaceAll(PLACEHOLDER, secret ?? PLACEHOLDER);
 
   onDestroy(() => newSecrets.clear());
 </script>
 
 {#snippet copyable(label: string, text: string)}
-  <div class="field" role="group" aria-label={label}><span>{label}</span><div class="copy"><code>{text}</code><Copy {text} /></div></div>
+  <div class="field" role="group" aria-label={label}>
+    <span>{label}</span>
+    <div class="copy"><code>{text}</code><Copy {text} /></div>
+  </div>
 {/snippet}
 
 <main class="page">
-  <PageHead title={key?.name || id} parent={['Integrations', '/integrations']} text={key && `Created ${localDate(moment(key.createdAt))} by ${nameOf(key.createdBy)}`}>
+  <PageHead
+    title={key?.name || id}
+    parent={['Integrations', '/integrations']}
+    text={key && `Created ${localDate(moment(key.createdAt))} by ${nameOf(key.createdBy)}`}
+  >
     {#if key}<TestAlert service={key.service} subject={key.name || id} />{/if}
     {#if key && mayEditKey(key)}<a class="button" href="/integrations/{id}/edit">Edit</a>{/if}
     {#if next}<a class="button go" href={next}>Done</a>{/if}
@@ -36,28 +45,41 @@
     {const type = $derived(typeOf(key))}
     {const status = $derived(statusOf(key))}
     <section class="card">
-      <header><h2>Activity</h2><span class="badge {status.tone}" role="status">{status.text}</span></header>
+      <header>
+        <h2>Activity</h2>
+        <span class="badge {status.tone}" role="status">{status.text}</span>
+      </header>
       <dl class="body facts">
-        <dt>Service</dt><dd><a class="link" href={itemPath('/services', key.service)}>{key.service}</a></dd>
-        {#if key.scopes.length}<dt>Scopes</dt><dd>{key.scopes.join(', ')}</dd>{/if}
-        <dt>Last event received</dt><dd>{ago(key.lastUsedAt)}</dd>
+        <dt>Service</dt>
+        <dd><a class="link" href={itemPath('/services', key.service)}>{key.service}</a></dd>
+        {#if key.scopes.length}<dt>Scopes</dt>
+          <dd>{key.scopes.join(', ')}</dd>{/if}
+        <dt>Last event received</dt>
+        <dd>{ago(key.lastUsedAt)}</dd>
         <dt>Last rejected request</dt>
         <dd>
           {#if key.lastRejection}
             {const last = $derived(key.lastRejection)}
-            <b><bdi>{last.message}</bdi></b><small>{ago(last.at)} · HTTP {last.status} · {last.route} · node {last.node}</small>
+            <b><bdi>{last.message}</bdi></b><small>
+              {ago(last.at)} · HTTP {last.status} · {last.route} · node {last.node}
+            </small>
           {:else}None<small>Requests with a wrong key cannot be shown here.</small>{/if}
         </dd>
       </dl>
     </section>
     <section class="card connect">
       <div class="stack tight">
-        <div><h2>Connect {type.label}</h2><small>{type.instructions}</small></div>
+        <div>
+          <h2>Connect {type.label}</h2>
+          <small>{type.instructions}</small>
+        </div>
         {@render copyable('URL', withKey(type.url))}
         {#if secret}
           {@render copyable('Integration key', secret)}
           <small class="warn"><Icon name="key" /> Copy it now. The key is shown only once.</small>
-        {:else}<small>Replace {PLACEHOLDER} with the key that was shown at creation. If the key is lost, create a new integration.</small>{/if}
+        {:else}<small>
+            Replace {PLACEHOLDER} with the key that was shown at creation. If the key is lost, create a new integration.
+          </small>{/if}
       </div>
       <figure class="snippet">
         <figcaption>{type.snippetName}<Copy text={withKey(type.snippet)} label="Copy snippet" /></figcaption>
@@ -69,8 +91,21 @@
 </main>
 
 <style>
-  .connect { background: var(--paper); }
-  .connect :global(button) { min-height: var(--touch-2); border-color: transparent; background: none; box-shadow: none; font-size: var(--small); }
-  figcaption, dd { overflow-wrap: anywhere; }
-  pre { max-height: 28rem; }
+  .connect {
+    background: var(--paper);
+  }
+  .connect :global(button) {
+    min-height: var(--touch-2);
+    border-color: transparent;
+    background: none;
+    box-shadow: none;
+    font-size: var(--small);
+  }
+  figcaption,
+  dd {
+    overflow-wrap: anywhere;
+  }
+  pre {
+    max-height: 28rem;
+  }
 </style>

@@ -11,8 +11,21 @@
 </script>
 
 <section class="card">
-  <header><h2>Integrations</h2>{#if manages}<a class="button compact end" href="/integrations/new?{prefill}"><Icon name="plus" />Create integration</a>{/if}</header>
+  <header>
+    <h2>Integrations</h2>
+    {#if manages}<a class="button compact end" href="/integrations/new?{prefill}">
+        <Icon name="plus" />Create integration
+      </a>{/if}
+  </header>
   {#if $keys.data?.items.length}
-    <Table items={$keys.data.items} columns={[{ label: 'Name', cell: ({ id, name }) => ({ text: name || id, href: `/integrations/${id}` }) }, ...keyColumns]} />
-  {:else}<p class="body dim">{$keys.data ? 'No monitoring tool is connected to this service yet.' : $keys.error}</p>{/if}
+    <Table
+      items={$keys.data.items}
+      columns={[
+        { label: 'Name', cell: ({ id, name }) => ({ text: name || id, href: `/integrations/${id}` }) },
+        ...keyColumns,
+      ]}
+    />
+  {:else}<p class="body dim">
+      {$keys.data ? 'No monitoring tool is connected to this service yet.' : $keys.error}
+    </p>{/if}
 </section>

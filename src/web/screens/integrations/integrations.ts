@@ -16,7 +16,8 @@ export const concernsKeys = ({ what }: Event) => what.case === 'access' || what.
 export const newSecrets = new Map<string, string>();
 
 let types: IntegrationType[] | undefined;
-export const loadTypes = async () => (types ??= (await services.listIntegrationTypes({ baseUrl: location.origin })).types);
+export const loadTypes = async () =>
+  (types ??= (await services.listIntegrationTypes({ baseUrl: location.origin })).types);
 // Requires loadTypes(). The last type is the generic one.
 export const typeOf = (key: RoutingKey) => types!.find(({ id }) => id === key.type) ?? types!.at(-1)!;
 
@@ -32,7 +33,10 @@ export async function getKey(id: string) {
 }
 
 export async function listKeys(pageToken: string, search = '', service = '') {
-  const [page] = await Promise.all([services.listRoutingKeys({ service, search, pageToken, pageSize: PAGE_SIZE }), loadTypes()]);
+  const [page] = await Promise.all([
+    services.listRoutingKeys({ service, search, pageToken, pageSize: PAGE_SIZE }),
+    loadTypes(),
+  ]);
   return { items: page.keys, next: page.nextPageToken, searchable: true };
 }
 
@@ -40,14 +44,20 @@ export const ago = (at?: Timestamp) => (at ? age(clock() - moment(at)) : 'Never'
 
 export function statusOf({ lastUsedAt, lastRejection }: RoutingKey): Cell {
   // A rejected request can also count as a use, and the two times come from different nodes' clocks.
-  if (lastRejection && moment(lastRejection.at) + 1000 > moment(lastUsedAt)) return { text: 'Request rejected', tone: 'fire' };
+  if (lastRejection && moment(lastRejection.at) + 1000 > moment(lastUsedAt))
+    return { text: 'Request rejected', tone: 'fire' };
   if (!lastUsedAt) return { text: 'Waiting for first event', tone: 'dim' };
-  return clock() - moment(lastUsedAt) > 14 * DAY ? { text: 'No recent events', tone: 'warn' } : { text: 'Receiving events', tone: 'ok' };
+  return clock() - moment(lastUsedAt) > 14 * DAY
+    ? { text: 'No recent events', tone: 'warn' }
+    : { text: 'Receiving events', tone: 'ok' };
 }
 
 export const keyColumns: Column<RoutingKey>[] = [
   { label: 'Status', cell: statusOf },
   { label: 'Type', cell: (key) => (key.type ? typeOf(key).label : '') },
   { label: 'Last event', cell: (key) => ago(key.lastUsedAt) },
-  { label: 'Last rejected request', cell: ({ lastRejection: last }) => (last ? { text: ago(last.at), note: last.message } : '') },
+  {
+    label: 'Last rejected request',
+    cell: ({ lastRejection: last }) => (last ? { text: ago(last.at), note: last.message } : ''),
+  },
 ];

@@ -14,10 +14,24 @@
     saved,
     fields: [
       { kind: 'toggle', key: 'disabled', inverted: true, label: 'Enabled' },
-      { kind: 'toggle', key: 'noUpdates', inverted: true, label: 'Also notify when an alert is acknowledged or resolved' },
+      {
+        kind: 'toggle',
+        key: 'noUpdates',
+        inverted: true,
+        label: 'Also notify when an alert is acknowledged or resolved',
+      },
       { kind: 'toggle', key: 'ownRules', inverted: true, label: 'Use the default notification rules' },
-      { kind: 'repeat', key: 'rules', label: 'Notification rules', noun: 'rule', max: 10, fields: [...ruleFields], blank: () => ({ urgency: Urgency.HIGH }),
-        when: ({ ownRules }) => ownRules, hint: 'Without rules, this contact method is used only when another one fails.' },
+      {
+        kind: 'repeat',
+        key: 'rules',
+        label: 'Notification rules',
+        noun: 'rule',
+        max: 10,
+        fields: [...ruleFields],
+        blank: () => ({ urgency: Urgency.HIGH }),
+        when: ({ ownRules }) => ownRules,
+        hint: 'Without rules, this contact method is used only when another one fails.',
+      },
     ],
     async save(value, { updateMask }) {
       const paths = updateMask.paths.filter((path) => value.ownRules || path !== 'rules'); // sending rules sets own_rules

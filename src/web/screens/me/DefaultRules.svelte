@@ -9,17 +9,39 @@
   import { availableChannels, channelName, ruleFields } from './channels';
 
   const { user, onclose }: { user: User; onclose: () => void } = $props();
-  const saved = untrack(() => user), users = client(UserService);
-  const channels = [...new Set([...$availableChannels.data ?? [], ...saved.defaultRules, { channel: Channel.EMAIL }].map(({ channel }) => channel))];
+  const saved = untrack(() => user),
+    users = client(UserService);
+  const channels = [
+    ...new Set(
+      [...($availableChannels.data ?? []), ...saved.defaultRules, { channel: Channel.EMAIL }].map(
+        ({ channel }) => channel,
+      ),
+    ),
+  ];
   const form = new Form({
     schema: UserSchema,
     draft: `rules/${saved.name}`,
     saved,
-    fields: [{
-      kind: 'repeat', key: 'defaultRules', label: 'Rules', noun: 'rule', max: 10, blank: () => ({ channel: channels[0], urgency: Urgency.HIGH }),
-      hint: 'A channel without a rule is notified immediately of high-urgency alerts. Email also gets low-urgency alerts.',
-      fields: [{ kind: 'choice', key: 'channel', label: 'Channel', choices: channels.map((value) => ({ value, label: channelName(value) })) }, ...ruleFields],
-    }],
+    fields: [
+      {
+        kind: 'repeat',
+        key: 'defaultRules',
+        label: 'Rules',
+        noun: 'rule',
+        max: 10,
+        blank: () => ({ channel: channels[0], urgency: Urgency.HIGH }),
+        hint: 'A channel without a rule is notified immediately of high-urgency alerts. Email also gets low-urgency alerts.',
+        fields: [
+          {
+            kind: 'choice',
+            key: 'channel',
+            label: 'Channel',
+            choices: channels.map((value) => ({ value, label: channelName(value) })),
+          },
+          ...ruleFields,
+        ],
+      },
+    ],
     save: async (value, { updateMask }) => (await users.updateUser({ user: value, updateMask })).user,
     reload: async () => (await users.getUser({ name: saved.name })).user,
   });

@@ -15,9 +15,23 @@
     initial: { name: 'API token' },
     fields: [
       { kind: 'text', key: 'name', label: 'Name', required: true, hint: 'Say what uses the token.' },
-      { kind: 'number', key: 'expiresIn', label: 'Expires in', unit: 'days', placeholder: '90', min: 1, max: 3650,
-        get: ({ expiresIn }) => span(expiresIn) / DAY, set: (request, days: number) => Object.assign(request, { expiresIn: days ? wire(days * DAY) : undefined }) },
-      { kind: 'toggle', key: 'role', label: 'Read-only', set: (request, on: boolean) => (request.role = on ? Role.VIEWER : Role.UNSPECIFIED) },
+      {
+        kind: 'number',
+        key: 'expiresIn',
+        label: 'Expires in',
+        unit: 'days',
+        placeholder: '90',
+        min: 1,
+        max: 3650,
+        get: ({ expiresIn }) => span(expiresIn) / DAY,
+        set: (request, days: number) => Object.assign(request, { expiresIn: days ? wire(days * DAY) : undefined }),
+      },
+      {
+        kind: 'toggle',
+        key: 'role',
+        label: 'Read-only',
+        set: (request, on: boolean) => (request.role = on ? Role.VIEWER : Role.UNSPECIFIED),
+      },
     ],
     async save(request) {
       ({ secret } = await client(AccessService).createToken({ ...request, owner }));

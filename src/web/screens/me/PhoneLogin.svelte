@@ -11,7 +11,8 @@
 
   const sending = new Sending();
   let url = $state('');
-  const show = () => sending.run(async () => ({ url } = await client(SessionService).createLoginLink({ next: location.pathname })));
+  const show = () =>
+    sending.run(async () => ({ url } = await client(SessionService).createLoginLink({ next: location.pathname })));
   offer(() => [{ label: 'Log in on a phone', cli: 'login', run: show }]);
 </script>
 
@@ -22,7 +23,9 @@
     <p>Scan this code with the phone's camera within 10 minutes. It works once, for whoever scans it first.</p>
     <QrCode text={url} label="QR code of the login link" />
     {#if /^(localhost|127\.|\[::1\])/.test(new URL(url).host)}
-      <div class="notice warn"><p>This address works only on the server's machine. Its operator has to set up a public hostname for phones.</p></div>
+      <div class="notice warn">
+        <p>This address works only on the server's machine. Its operator has to set up a public hostname for phones.</p>
+      </div>
     {/if}
     <p class="secret"><code>{url}</code><Copy text={url} /></p>
   </Dialog>

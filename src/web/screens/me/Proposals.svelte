@@ -10,9 +10,11 @@
   import { channelName, describeRules } from './channels';
 
   const { account }: { account: Account } = $props();
-  const sending = new Sending(), declined = $state<Record<string, boolean>>({});
+  const sending = new Sending(),
+    declined = $state<Record<string, boolean>>({});
   const key = ({ channel, address }: Contact) => `${channel} ${address}`;
-  const user = $derived(account.user!.name), own = $derived(user === me.name);
+  const user = $derived(account.user!.name),
+    own = $derived(user === me.name);
   const accepted = $derived(account.proposedContacts.filter((contact) => !declined[key(contact)]));
 </script>
 
@@ -22,8 +24,13 @@
     {#each account.proposedContacts as contact (key(contact))}
       <li>
         <label class="check grow">
-          {#if own}<input type="checkbox" bind:checked={() => !declined[key(contact)], (on) => (declined[key(contact)] = !on)} />{/if}
-          <span><b>{channelName(contact.channel)}</b> <bdi>{contact.address}</bdi><small>{describeRules(contact)}</small></span>
+          {#if own}<input
+              type="checkbox"
+              bind:checked={() => !declined[key(contact)], (on) => (declined[key(contact)] = !on)}
+            />{/if}
+          <span>
+            <b>{channelName(contact.channel)}</b> <bdi>{contact.address}</bdi><small>{describeRules(contact)}</small>
+          </span>
         </label>
       </li>
     {/each}
@@ -31,7 +38,11 @@
   <footer>
     <span class="grow">{own ? 'An admin proposed them.' : 'Proposed contact methods receive no pages yet.'}</span>
     {#if own}
-      <button class="go" aria-disabled={sending.busy} onclick={() => sending.run(() => accounts.confirmContacts({ contacts: accepted }))}>
+      <button
+        class="go"
+        aria-disabled={sending.busy}
+        onclick={() => sending.run(() => accounts.confirmContacts({ contacts: accepted }))}
+      >
         {accepted.length ? `Confirm ${count(accepted.length, 'contact method')}` : 'Discard all'}
       </button>
     {:else if me.admin}

@@ -12,5 +12,10 @@
 </svg>
 
 <style>
-  svg { display: block; width: 15rem; margin-inline: auto; border-radius: .5rem; }
+  svg {
+    display: block;
+    width: 15rem;
+    margin-inline: auto;
+    border-radius: 0.5rem;
+  }
 </style>

@@ -16,7 +16,9 @@
       {#if numbers.length}
         <p class="row wrap">
           Pages come from {numbers.join(', ')}.
-          <button class="compact" onclick={() => download('watchfire.vcf', 'text/vcard', vcard)}>Save contact card</button>
+          <button class="compact" onclick={() => download('watchfire.vcf', 'text/vcard', vcard)}>
+            Save contact card
+          </button>
         </p>
       {/if}
       {#each advice as line (line)}

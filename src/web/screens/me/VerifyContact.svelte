@@ -7,7 +7,8 @@
   import { contacts } from './channels';
 
   const { account, contact, onclose }: { account: Account; contact: Contact; onclose: () => void } = $props();
-  let code = $state(''), forLogin = $state(true);
+  let code = $state(''),
+    forLogin = $state(true);
   const offerLogin = $derived(contact.channel === Channel.EMAIL && !account.email);
 
   async function submit() {
@@ -18,7 +19,17 @@
 
 <Dialog title="Verify the contact method" verb="Verify" {submit} {onclose}>
   <p>Enter the six digits sent to <b><bdi>{contact.address}</bdi></b>.</p>
-  <label>Verification code <input required inputmode="numeric" autocomplete="one-time-code" pattern={'\\d{6}'} bind:value={code} /></label>
+  <label>
+    Verification code <input
+      required
+      inputmode="numeric"
+      autocomplete="one-time-code"
+      pattern={'\\d{6}'}
+      bind:value={code}
+    />
+  </label>
   {#if contact.lastResult}<small>Delivery: {contact.lastResult}</small>{/if}
-  {#if offerLogin}<label class="check"><input type="checkbox" bind:checked={forLogin} />Also send login links here. This mailbox is not shared.</label>{/if}
+  {#if offerLogin}<label class="check">
+      <input type="checkbox" bind:checked={forLogin} />Also send login links here. This mailbox is not shared.
+    </label>{/if}
 </Dialog>

@@ -11,24 +11,48 @@ import type { IconName } from '../../parts/icons';
 export const contacts = client(ContactService);
 
 const names: Record<string, string> = { SMS: 'SMS', NTFY: 'ntfy', EXEC: 'Script', GOOGLE_CHAT: 'Google Chat' };
-const icons: Record<string, IconName> = { EMAIL: 'mail', VOICE: 'voice', NTFY: 'push', PUSHOVER: 'push', WEB_PUSH: 'push', WEBHOOK: 'send', EXEC: 'send' };
+const icons: Record<string, IconName> = {
+  EMAIL: 'mail',
+  VOICE: 'voice',
+  NTFY: 'push',
+  PUSHOVER: 'push',
+  WEB_PUSH: 'push',
+  WEBHOOK: 'send',
+  EXEC: 'send',
+};
 export const channelName = (channel: Channel) => names[Channel[channel]] ?? word(Channel[channel] ?? 'OTHER');
 export const channelIcon = (channel: Channel) => icons[Channel[channel]] ?? 'sms';
 
 // The channels that have an enabled provider, each with the description of its addresses.
 export const availableChannels = query(async () => {
   const service = client(ProviderService);
-  const [{ providers }, { channels }] = await Promise.all([service.listProviders({ pageSize: 1000 }), service.listProviderKinds({})]);
-  return channels.filter(({ channel }) => providers.some((provider) => provider.channel === channel && !provider.disabled));
+  const [{ providers }, { channels }] = await Promise.all([
+    service.listProviders({ pageSize: 1000 }),
+    service.listProviderKinds({}),
+  ]);
+  return channels.filter(({ channel }) =>
+    providers.some((provider) => provider.channel === channel && !provider.disabled),
+  );
 }, changes('provider'));
 
-export const urgencies = [{ value: Urgency.HIGH, label: 'High urgency' }, { value: Urgency.LOW, label: 'Low urgency' }];
+export const urgencies = [
+  { value: Urgency.HIGH, label: 'High urgency' },
+  { value: Urgency.LOW, label: 'Low urgency' },
+];
 
 // "High urgency: immediately, after 5 min".
-export const describeRules = ({ rules }: Contact) => urgencies.flatMap(({ value, label }) => {
-  const delays = rules.filter(({ urgency }) => urgency === value).map(({ after }) => span(after)).sort((a, b) => a - b);
-  return delays.length ? [`${label}: ${delays.map((ms) => (ms ? `after ${duration(ms)}` : 'immediately')).join(', ')}`] : [];
-}).join('. ');
+export const describeRules = ({ rules }: Contact) =>
+  urgencies
+    .flatMap(({ value, label }) => {
+      const delays = rules
+        .filter(({ urgency }) => urgency === value)
+        .map(({ after }) => span(after))
+        .sort((a, b) => a - b);
+      return delays.length
+        ? [`${label}: ${delays.map((ms) => (ms ? `after ${duration(ms)}` : 'immediately')).join(', ')}`]
+        : [];
+    })
+    .join('. ');
 
 export const ruleFields = [
   { kind: 'choice', key: 'urgency', label: 'For alerts of', choices: urgencies, half: true },

@@ -20,7 +20,9 @@
 
 <PageHead title={item?.displayName || name} {parent}>
   {#if item && mayManage(item)}
-    <button type="button" onclick={() => sending.run(() => setPaused(!item.paused))}>{item.paused ? 'Resume' : 'Pause'}</button>
+    <button type="button" onclick={() => sending.run(() => setPaused(!item.paused))}>
+      {item.paused ? 'Resume' : 'Pause'}
+    </button>
     <a class="button" href="{parent[1]}/{name}/edit">Edit</a>
   {/if}
 </PageHead>

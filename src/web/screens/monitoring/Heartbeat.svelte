@@ -15,7 +15,8 @@
   const heartbeats = client(HeartbeatService);
   const answer = query(() => heartbeats.getHeartbeat({ name }), changes('heartbeat'), 3000); // pings are not events
   const heartbeat = $derived($answer.data?.heartbeat);
-  const setPaused = (paused: boolean) => heartbeats.updateHeartbeat({ heartbeat: { name, paused }, updateMask: { paths: ['paused'] } });
+  const setPaused = (paused: boolean) =>
+    heartbeats.updateHeartbeat({ heartbeat: { name, paused }, updateMask: { paths: ['paused'] } });
 </script>
 
 <main class="page">
@@ -23,13 +24,34 @@
   {#if heartbeat}
     <section class="card" aria-label="Status">
       <dl class="body stats">
-        <div><dt>Status</dt><dd><Badge {...heartbeatStatus(heartbeat)} /></dd></div>
-        <div><dt>Last ping</dt><dd>{lastPing(heartbeat)}</dd></div>
-        {#if heartbeat.condition?.startedAt}<div><dt>Started</dt><dd><When at={heartbeat.condition.startedAt} /></dd></div>{/if}
-        {#if heartbeat.condition?.dueAt}<div><dt>Next ping due by</dt><dd><When at={heartbeat.condition.dueAt} /></dd></div>{/if}
-        <div><dt>Schedule</dt><dd>{schedule(heartbeat)}</dd></div>
-        <div><dt>Grace period</dt><dd>{interval(heartbeat.grace, MINUTE)}</dd></div>
-        <div><dt>Service</dt><dd><a class="link" href="/services/{heartbeat.service}">{heartbeat.service}</a></dd></div>
+        <div>
+          <dt>Status</dt>
+          <dd><Badge {...heartbeatStatus(heartbeat)} /></dd>
+        </div>
+        <div>
+          <dt>Last ping</dt>
+          <dd>{lastPing(heartbeat)}</dd>
+        </div>
+        {#if heartbeat.condition?.startedAt}<div>
+            <dt>Started</dt>
+            <dd><When at={heartbeat.condition.startedAt} /></dd>
+          </div>{/if}
+        {#if heartbeat.condition?.dueAt}<div>
+            <dt>Next ping due by</dt>
+            <dd><When at={heartbeat.condition.dueAt} /></dd>
+          </div>{/if}
+        <div>
+          <dt>Schedule</dt>
+          <dd>{schedule(heartbeat)}</dd>
+        </div>
+        <div>
+          <dt>Grace period</dt>
+          <dd>{interval(heartbeat.grace, MINUTE)}</dd>
+        </div>
+        <div>
+          <dt>Service</dt>
+          <dd><a class="link" href="/services/{heartbeat.service}">{heartbeat.service}</a></dd>
+        </div>
       </dl>
     </section>
     {#key heartbeat.service}<PingSetup {heartbeat} />{/key}
@@ -37,5 +59,7 @@
 </main>
 
 <style>
-  dd { overflow-wrap: anywhere; }
+  dd {
+    overflow-wrap: anywhere;
+  }
 </style>

@@ -13,10 +13,17 @@
   import { mayManage } from './status';
 
   const { heartbeat }: { heartbeat: Heartbeat } = $props();
-  const services = client(ServiceService), sending = new Sending();
-  const service = query(async () => (await services.getService({ name: heartbeat.service })).service, changes('service'));
+  const services = client(ServiceService),
+    sending = new Sending();
+  const service = query(
+    async () => (await services.getService({ name: heartbeat.service })).service,
+    changes('service'),
+  );
   // The generic integration's URL begins with the public URL, if the cluster has one.
-  const base = query(async () => (await loadTypes()).at(-1)?.url.replace(/\/hooks\/.*/, ''), () => false);
+  const base = query(
+    async () => (await loadTypes()).at(-1)?.url.replace(/\/hooks\/.*/, ''),
+    () => false,
+  );
   let key = $state('');
   const url = $derived(`${$base.data ?? location.origin}/ping/${key || 'YOUR_INTEGRATION_KEY'}/${heartbeat.name}`);
   const curl = $derived(`curl -fsS -m 10 --retry 5 -o /dev/null ${url}`);
@@ -37,9 +44,16 @@
     <Problem text={sending.error} />
     <div class="copy"><code>{url}</code><Copy text={url} /></div>
     {#if key}<small class="warn" role="status">Copy the URL now. The key is shown only once.</small>
-    {:else}<small>Use any integration key of the service {heartbeat.service}. The service's owner and admins can create a key.</small>{/if}
-    <Snippet title={heartbeat.cron ? `Crontab (${heartbeat.timeZone || 'UTC'})` : 'Report the exit code'} text={`${heartbeat.cron} your-job; ${curl}/$?`.trim()} />
+    {:else}<small>
+        Use any integration key of the service {heartbeat.service}. The service's owner and admins can create a key.
+      </small>{/if}
+    <Snippet
+      title={heartbeat.cron ? `Crontab (${heartbeat.timeZone || 'UTC'})` : 'Report the exit code'}
+      text={`${heartbeat.cron} your-job; ${curl}/$?`.trim()}
+    />
     <Snippet title="Also detect a job that hangs" text={`${curl}/start\nyour-job\n${curl}/$?`} />
-    <small>An exit code other than 0 alerts immediately. After /start, the job must finish within the grace period.</small>
+    <small>
+      An exit code other than 0 alerts immediately. After /start, the job must finish within the grace period.
+    </small>
   </div>
 </section>

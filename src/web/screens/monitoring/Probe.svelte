@@ -13,23 +13,55 @@
 
   const { name }: { name: string } = $props();
   const probes = client(ProbeService);
-  const answer = query(() => probes.getProbe({ name, days: 90, hours: 168 }),
-    (event) => event.what.case === 'probe' || changes('probe')(event), 10_000);
+  const answer = query(
+    () => probes.getProbe({ name, days: 90, hours: 168 }),
+    (event) => event.what.case === 'probe' || changes('probe')(event),
+    10_000,
+  );
   const probe = $derived($answer.data?.probe);
-  const setPaused = (paused: boolean) => probes.updateProbe({ probe: { name, paused }, updateMask: { paths: ['paused'] } });
+  const setPaused = (paused: boolean) =>
+    probes.updateProbe({ probe: { name, paused }, updateMask: { paths: ['paused'] } });
 </script>
 
 <main class="page">
-  <Head {name} item={probe} parent={['Probes', '/probes']} {setPaused} error={$answer.data?.heartbeat ? `There is no probe "${name}".` : $answer.error} />
+  <Head
+    {name}
+    item={probe}
+    parent={['Probes', '/probes']}
+    {setPaused}
+    error={$answer.data?.heartbeat ? `There is no probe "${name}".` : $answer.error}
+  />
   {#if $answer.data && probe}
-    {#if lacksCredentials(probe)}<div class="notice warn"><p>This probe runs no checks until its credentials are entered under Edit.</p></div>{/if}
-    {#if !probe.service && !probe.canary}<div class="notice warn"><p>This probe has no service, so it pages nobody.</p></div>{/if}
+    {#if lacksCredentials(probe)}<div class="notice warn">
+        <p>This probe runs no checks until its credentials are entered under Edit.</p>
+      </div>{/if}
+    {#if !probe.service && !probe.canary}<div class="notice warn">
+        <p>This probe has no service, so it pages nobody.</p>
+      </div>{/if}
     <section class="card" aria-label="Status">
       <dl class="body stats">
-        <div><dt>Status</dt><dd><Badge {...probeStatus(probe)} /></dd></div>
-        <div><dt>Since</dt><dd><When at={probe.condition?.since} /></dd></div>
-        <div><dt>Alert</dt><dd>{#if probe.condition?.alertId}<a class="link" href="/alerts/{probe.condition.alertId}">{probe.condition.alertId}</a>{:else}None{/if}</dd></div>
-        <div><dt>Service</dt><dd>{#if probe.service}<a class="link" href="/services/{probe.service}">{probe.service}</a>{:else}None{/if}</dd></div>
+        <div>
+          <dt>Status</dt>
+          <dd><Badge {...probeStatus(probe)} /></dd>
+        </div>
+        <div>
+          <dt>Since</dt>
+          <dd><When at={probe.condition?.since} /></dd>
+        </div>
+        <div>
+          <dt>Alert</dt>
+          <dd>
+            {#if probe.condition?.alertId}<a class="link" href="/alerts/{probe.condition.alertId}">
+                {probe.condition.alertId}
+              </a>{:else}None{/if}
+          </dd>
+        </div>
+        <div>
+          <dt>Service</dt>
+          <dd>
+            {#if probe.service}<a class="link" href="/services/{probe.service}">{probe.service}</a>{:else}None{/if}
+          </dd>
+        </div>
       </dl>
     </section>
     <div class="columns">
@@ -39,7 +71,11 @@
           <header><h2>Regions</h2></header>
           <ul class="list">
             {#each probe.condition?.votes ?? [] as vote (vote.region)}
-              <li><span class="grow"><b>{vote.region}</b><small>{voteError(probe, vote)}</small></span><Badge {...voteStatus(vote)} /></li>
+              <li>
+                <span class="grow"><b>{vote.region}</b><small>{voteError(probe, vote)}</small></span><Badge
+                  {...voteStatus(vote)}
+                />
+              </li>
             {:else}
               <li class="dim">No current results.</li>
             {/each}
@@ -48,14 +84,22 @@
         <section class="card">
           <header><h2>Settings</h2></header>
           <dl class="body facts">
-            <dt>Target</dt><dd>{probe.url}</dd>
-            <dt>Interval</dt><dd>{interval(probe.every, 10_000)}</dd>
-            <dt>Regions</dt><dd>{probe.regions.join(', ') || 'All'}</dd>
-            {#if probe.expect}<dt>Expects</dt><dd><bdi>{probe.expect}</bdi></dd>{/if}
-            {#each probe.jsonConditions as condition, i (i)}<dt>Condition</dt><dd><code>{condition}</code></dd>{/each}
-            {#if probe.maxLatencyMs}<dt>Latency limit</dt><dd>{probe.maxLatencyMs} ms</dd>{/if}
-            <dt>Credentials</dt><dd>{word(probe.condition?.credentials.toUpperCase()) || 'None'}</dd>
-            <dt>Owner</dt><dd><bdi>{nameOf(probe.manager)}</bdi></dd>
+            <dt>Target</dt>
+            <dd>{probe.url}</dd>
+            <dt>Interval</dt>
+            <dd>{interval(probe.every, 10_000)}</dd>
+            <dt>Regions</dt>
+            <dd>{probe.regions.join(', ') || 'All'}</dd>
+            {#if probe.expect}<dt>Expects</dt>
+              <dd><bdi>{probe.expect}</bdi></dd>{/if}
+            {#each probe.jsonConditions as condition, i (i)}<dt>Condition</dt>
+              <dd><code>{condition}</code></dd>{/each}
+            {#if probe.maxLatencyMs}<dt>Latency limit</dt>
+              <dd>{probe.maxLatencyMs} ms</dd>{/if}
+            <dt>Credentials</dt>
+            <dd>{word(probe.condition?.credentials.toUpperCase()) || 'None'}</dd>
+            <dt>Owner</dt>
+            <dd><bdi>{nameOf(probe.manager)}</bdi></dd>
           </dl>
         </section>
       </div>
@@ -64,5 +108,8 @@
 </main>
 
 <style>
-  dd, small { overflow-wrap: anywhere; }
+  dd,
+  small {
+    overflow-wrap: anywhere;
+  }
 </style>

@@ -15,24 +15,53 @@
 
 <section class="card">
   <header>
-    <div class="grow"><h2>History</h2>{#if total !== undefined}<small>{total}% of checks passed</small>{/if}</div>
+    <div class="grow">
+      <h2>History</h2>
+      {#if total !== undefined}<small>{total}% of checks passed</small>{/if}
+    </div>
     <div class="segments" role="radiogroup" aria-label="Period">
       {#each RANGES as { id, label } (id)}
-        <label><input type="radio" name="range" checked={id === range.id} onchange={() => (chosen.value = id)} />{label}</label>
+        <label>
+          <input type="radio" name="range" checked={id === range.id} onchange={() => (chosen.value = id)} />{label}
+        </label>
       {/each}
     </div>
   </header>
   <div class="body stack">
-    <LineChart title="Latency ({hourly ? 'hourly mean' : 'daily median'})" {labels} {details} series={latency} format={milliseconds}
-      empty="No successful checks in this period." />
-    <LineChart title="Availability" {labels} {details} series={availability} format={(value) => `${value}%`} min={99} max={100}
-      empty="No checks in this period." />
+    <LineChart
+      title="Latency ({hourly ? 'hourly mean' : 'daily median'})"
+      {labels}
+      {details}
+      series={latency}
+      format={milliseconds}
+      empty="No successful checks in this period."
+    />
+    <LineChart
+      title="Availability"
+      {labels}
+      {details}
+      series={availability}
+      format={(value) => `${value}%`}
+      min={99}
+      max={100}
+      empty="No checks in this period."
+    />
   </div>
 </section>
 
 <style>
-  header { flex-wrap: wrap; }
-  .grow { min-width: 11rem; }
-  .stack { gap: 1.5rem; }
-  @media (max-width: 47.99rem) { .segments { width: 100%; } }
+  header {
+    flex-wrap: wrap;
+  }
+  .grow {
+    min-width: 11rem;
+  }
+  .stack {
+    gap: 1.5rem;
+  }
+  @media (max-width: 47.99rem) {
+    .segments {
+      width: 100%;
+    }
+  }
 </style>

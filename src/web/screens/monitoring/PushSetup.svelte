@@ -5,11 +5,13 @@
   import Snippet from './Snippet.svelte';
 
   const { form }: { form: Form<Vital> } = $props();
-  const text = $derived([
-    `curl ${location.origin}/watchfire.v1.VitalService/PushVital`,
-    '-H "Authorization: Bearer $TOKEN"',
-    `--json '{"name": "${form.value.name.replace(/[^\w.-]/g, '') || 'ID'}", "value": "12"}'`,
-  ].join(' \\\n  '));
+  const text = $derived(
+    [
+      `curl ${location.origin}/watchfire.v1.VitalService/PushVital`,
+      '-H "Authorization: Bearer $TOKEN"',
+      `--json '{"name": "${form.value.name.replace(/[^\w.-]/g, '') || 'ID'}", "value": "12"}'`,
+    ].join(' \\\n  '),
+  );
 </script>
 
 {#if form.value.source === VitalSource.PUSHED}

@@ -11,6 +11,13 @@
 </figure>
 
 <style>
-  pre { white-space: pre-wrap; overflow-wrap: anywhere; }
-  figure :global(button), figure :global(button:hover) { border: 0; background: none; }
+  pre {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  figure :global(button),
+  figure :global(button:hover) {
+    border: 0;
+    background: none;
+  }
 </style>

@@ -36,10 +36,13 @@ export function history({ hours, days }: GetProbeResponse, { step, points }: (ty
   const times = Array.from({ length: points }, (_, i) => end - (points - 1 - i) * step);
   const samples = all.filter(({ at }) => at >= times[0]);
   const regions = [...new Set(samples.map(({ region }) => region))].sort();
-  const series = (value: (sample: Sample) => number | undefined) => regions.map((name) => {
-    const byTime = new Map(samples.filter(({ region }) => region === name).map((sample) => [sample.at, value(sample)]));
-    return { name, values: times.map((time) => byTime.get(time)) };
-  });
+  const series = (value: (sample: Sample) => number | undefined) =>
+    regions.map((name) => {
+      const byTime = new Map(
+        samples.filter(({ region }) => region === name).map((sample) => [sample.at, value(sample)]),
+      );
+      return { name, values: times.map((time) => byTime.get(time)) };
+    });
   const hourLabel = (time: number) => (points * step > DAY ? `${localDate(time).slice(0, 3)} ` : '') + timeOfDay(time);
   return {
     hourly,

@@ -40,7 +40,9 @@ export const lacksCredentials = (probe: Probe) => probe.authenticated && !probe.
 
 export function probeStatus(probe: Probe) {
   if (lacksCredentials(probe) && !probe.paused) return badge('Needs credentials', 'warn');
-  return probe.condition?.fearedDown ? badge('Probably down', 'fire') : verdicts[probe.condition?.verdict ?? ProbeVerdict.WAITING] ?? UNKNOWN;
+  return probe.condition?.fearedDown
+    ? badge('Probably down', 'fire')
+    : (verdicts[probe.condition?.verdict ?? ProbeVerdict.WAITING] ?? UNKNOWN);
 }
 
 export const voteStatus = ({ vote }: ProbeVote) => votes[vote] ?? badge('No result', 'dim');
@@ -48,15 +50,35 @@ export const voteStatus = ({ vote }: ProbeVote) => votes[vote] ?? badge('No resu
 // Explains a class of failure, such as "refused over IPv6".
 export function voteError(probe: Probe, { error }: ProbeVote) {
   const reasons = new Map([
-    ['name', 'DNS lookup failed'], ['refused', 'Connection refused'], ['unreachable', 'No route to the host'],
-    ['connect-timeout', 'Connection timed out'], ['timeout', 'Response timed out'], ['closed', 'Connection closed early'],
-    ['tls-timeout', 'TLS handshake timed out'], ['tls-handshake', 'TLS handshake failed'], ['cert-chain', 'Untrusted certificate'],
-    ['cert-name', 'Certificate is for another name'], ['cert-expired', 'Certificate expired'], ['cert-expiring', 'Certificate expires soon'],
-    ['status', 'Status'], ['mismatch', 'Expected content not found'], ['not-json', 'Response is not JSON'], ['too-large', 'Response is too large'],
-    ['slow', `Slower than ${probe.maxLatencyMs} ms`], ['redirects', 'Too many redirects'], ['forbidden', 'Address is blocked for probes'],
-    ['no-credentials', 'Credentials are not available'], ['protocol', 'Unexpected protocol'], ['invalid', 'Invalid settings'],
+    ['name', 'DNS lookup failed'],
+    ['refused', 'Connection refused'],
+    ['unreachable', 'No route to the host'],
+    ['connect-timeout', 'Connection timed out'],
+    ['timeout', 'Response timed out'],
+    ['closed', 'Connection closed early'],
+    ['tls-timeout', 'TLS handshake timed out'],
+    ['tls-handshake', 'TLS handshake failed'],
+    ['cert-chain', 'Untrusted certificate'],
+    ['cert-name', 'Certificate is for another name'],
+    ['cert-expired', 'Certificate expired'],
+    ['cert-expiring', 'Certificate expires soon'],
+    ['status', 'Status'],
+    ['mismatch', 'Expected content not found'],
+    ['not-json', 'Response is not JSON'],
+    ['too-large', 'Response is too large'],
+    ['slow', `Slower than ${probe.maxLatencyMs} ms`],
+    ['redirects', 'Too many redirects'],
+    ['forbidden', 'Address is blocked for probes'],
+    ['no-credentials', 'Credentials are not available'],
+    ['protocol', 'Unexpected protocol'],
+    ['invalid', 'Invalid settings'],
     ['expected', 'Condition not met:'],
-    ['local', probe.url.startsWith('icmp:') ? 'The node cannot ping: check net.ipv4.ping_group_range' : 'The node could not run the check'],
+    [
+      'local',
+      probe.url.startsWith('icmp:')
+        ? 'The node cannot ping: check net.ipv4.ping_group_range'
+        : 'The node could not run the check',
+    ],
   ]);
   return error.replace(/^[a-z-]+/, (name) => reasons.get(name) ?? name);
 }
@@ -67,19 +89,27 @@ export function heartbeatStatus({ condition }: Heartbeat) {
 }
 
 const urgency = ({ tone }: Cell) => (tone === 'fire' ? 2 : Number(tone === 'warn'));
-export const problemsFirst = <T>(status: (item: T) => Cell) => (a: T, b: T) => urgency(status(b)) - urgency(status(a));
+export const problemsFirst =
+  <T>(status: (item: T) => Cell) =>
+  (a: T, b: T) =>
+    urgency(status(b)) - urgency(status(a));
 
 // "90 seconds", "2 days": exact, unlike duration().
 export function interval(value: Duration | undefined, defaultMs = 0) {
   const ms = value ? span(value) : defaultMs;
-  const [name, unit] = Object.entries({ day: DAY, hour: HOUR, minute: MINUTE }).find(([, size]) => ms && ms % size === 0) ?? ['second', 1000];
+  const [name, unit] = Object.entries({ day: DAY, hour: HOUR, minute: MINUTE }).find(
+    ([, size]) => ms && ms % size === 0,
+  ) ?? ['second', 1000];
   return count(ms / unit, name);
 }
 
-export const schedule = ({ cron, timeZone, every }: Heartbeat) => (cron ? `${cron} (${timeZone || 'UTC'})` : `Every ${interval(every).replace(/^1 /, '')}`);
-export const lastPing = ({ condition }: Heartbeat) => (condition?.pingedAt ? age(clock() - moment(condition.pingedAt)) : 'never');
+export const schedule = ({ cron, timeZone, every }: Heartbeat) =>
+  cron ? `${cron} (${timeZone || 'UTC'})` : `Every ${interval(every).replace(/^1 /, '')}`;
+export const lastPing = ({ condition }: Heartbeat) =>
+  condition?.pingedAt ? age(clock() - moment(condition.pingedAt)) : 'never';
 
-export const mayManage = (item: { manager: string; canary?: boolean }) => me.admin || (me.responds && item.manager === me.name && !item.canary);
+export const mayManage = (item: { manager: string; canary?: boolean }) =>
+  me.admin || (me.responds && item.manager === me.name && !item.canary);
 
 export const actionChoices: Choice[] = [
   { value: ProbeAction.PAGE, label: 'Page' },

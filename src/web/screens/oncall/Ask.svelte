@@ -11,5 +11,6 @@
 <Choose label="Ask" choices={[['', 'Everyone in the schedule'], ...responders(me.name)]} bind:value={to} />
 <label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
 <p class="dim">
-  This notifies {to ? names([to]) : "the schedule's members, owner and chat channel"}<Unreachable user={to} />. You stay on call until someone accepts.
+  This notifies {to ? names([to]) : "the schedule's members, owner and chat channel"}<Unreachable user={to} />. You stay
+  on call until someone accepts.
 </p>

@@ -15,17 +15,34 @@
   import { concernsShifts, schedulePath, schedules } from './shifts';
 
   let listed = 0;
-  const rotation = query(async () => {
-    const list = await all((pageToken) => schedules.listSchedules({ pageToken, pageSize: 1000 }), (page) => page.schedules);
-    listed = list.length;
-    return Promise.all(list.filter(({ commanders }) => commanders)
-      .map(async ({ name, displayName }) => ({ name, title: displayName || name, on: (await schedules.getOnCall({ schedule: name })).onCall[0] })));
-  }, concernsShifts, MINUTE, () => listed);
+  const rotation = query(
+    async () => {
+      const list = await all(
+        (pageToken) => schedules.listSchedules({ pageToken, pageSize: 1000 }),
+        (page) => page.schedules,
+      );
+      listed = list.length;
+      return Promise.all(
+        list
+          .filter(({ commanders }) => commanders)
+          .map(async ({ name, displayName }) => ({
+            name,
+            title: displayName || name,
+            on: (await schedules.getOnCall({ schedule: name })).onCall[0],
+          })),
+      );
+    },
+    concernsShifts,
+    MINUTE,
+    () => listed,
+  );
 
   const sending = new Sending();
   let chosen = $state<string[]>([]);
   const include = (name: string, commanders: boolean) =>
-    sending.run(() => schedules.updateSchedule({ schedule: { name, commanders }, updateMask: { paths: ['commanders'] } }));
+    sending.run(() =>
+      schedules.updateSchedule({ schedule: { name, commanders }, updateMask: { paths: ['commanders'] } }),
+    );
 
   async function onsubmit(event: Event) {
     event.preventDefault();
@@ -34,8 +51,16 @@
 </script>
 
 <main class="page">
-  <PageHead title="Commander rotation" text="When an incident needs a commander, Watchfire pages whoever is on call in these schedules.">
-    {#if me.admin}<a class="button go" href="/oncall/new?commanders=1&displayName=Incident+commanders&next={location.pathname}">Create commander schedule</a>{/if}
+  <PageHead
+    title="Commander rotation"
+    text="When an incident needs a commander, Watchfire pages whoever is on call in these schedules."
+  >
+    {#if me.admin}<a
+        class="button go"
+        href="/oncall/new?commanders=1&displayName=Incident+commanders&next={location.pathname}"
+      >
+        Create commander schedule
+      </a>{/if}
   </PageHead>
   <Problem text={$rotation.error || sending.error} />
   {#if $rotation.data}
@@ -47,21 +72,42 @@
             <li>
               <div class="grow">
                 <a href={schedulePath(name)}><b><bdi>{title}</bdi></b></a>
-                <small>On call: <Crew users={on.users} />{#if on.next.length}. Next: <Crew users={on.next} />, {wallClock(moment(on.nextAt))}{/if}</small>
+                <small>
+                  On call: <Crew users={on.users} />{#if on.next.length}. Next: <Crew users={on.next} />, {wallClock(
+                      moment(on.nextAt),
+                    )}{/if}
+                </small>
               </div>
-              {#if me.admin}<button class="compact" aria-label="Remove {title} from the rotation" onclick={() => include(name, false)}>Remove</button>{/if}
+              {#if me.admin}<button
+                  class="compact"
+                  aria-label="Remove {title} from the rotation"
+                  onclick={() => include(name, false)}
+                >
+                  Remove
+                </button>{/if}
             </li>
           {/each}
         </ul>
       {:else}
-        <Empty title="No commander rotation yet" text="An admin can create a schedule for it, or add up to four existing schedules." />
+        <Empty
+          title="No commander rotation yet"
+          text="An admin can create a schedule for it, or add up to four existing schedules."
+        />
       {/if}
     </div>
     {#if me.admin}
       <form class="field" {onsubmit}>
         <span><label for="existing">Existing schedule</label></span>
         <div class="row">
-          <div class="grow"><Picker id="existing" required source={scheduleSource} values={chosen} onchange={(values) => (chosen = values)} /></div>
+          <div class="grow">
+            <Picker
+              id="existing"
+              required
+              source={scheduleSource}
+              values={chosen}
+              onchange={(values) => (chosen = values)}
+            />
+          </div>
           <button>Add to rotation</button>
         </div>
       </form>
@@ -70,5 +116,7 @@
 </main>
 
 <style>
-  form { max-width: 32rem; }
+  form {
+    max-width: 32rem;
+  }
 </style>

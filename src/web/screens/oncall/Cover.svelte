@@ -7,10 +7,19 @@
   import { schedules, titleOf } from './shifts';
 
   let { shift, onclose }: { shift: UserShift; onclose: () => void } = $props();
-  let to = $state(''), reason = $state('');
-  let from = $derived(toField(Math.max(moment(shift.startsAt), clock()))), until = $derived(toField(moment(shift.endsAt)));
+  let to = $state(''),
+    reason = $state('');
+  let from = $derived(toField(Math.max(moment(shift.startsAt), clock()))),
+    until = $derived(toField(moment(shift.endsAt)));
 
-  const submit = () => schedules.offerShift({ schedule: shift.schedule, to, reason, startsAt: wire(fromField(from)), endsAt: wire(fromField(until)) });
+  const submit = () =>
+    schedules.offerShift({
+      schedule: shift.schedule,
+      to,
+      reason,
+      startsAt: wire(fromField(from)),
+      endsAt: wire(fromField(until)),
+    });
 </script>
 
 <Dialog title="Request cover for {titleOf(shift)}" verb="Send request" {submit} {onclose}>

@@ -8,11 +8,14 @@
 
   let { impact }: { impact?: ScheduleImpact } = $props();
   const users = $derived(impact?.users ?? []);
-  const immediate = $derived(impact?.changes.find((change) => moment(change.startsAt) === moment(impact.compared?.startsAt)));
+  const immediate = $derived(
+    impact?.changes.find((change) => moment(change.startsAt) === moment(impact.compared?.startsAt)),
+  );
   const notified = $derived(users.filter(({ user }) => user !== me.name).map(({ user }) => names([user])));
 
   function firstChange({ user, firstChangeAt, lost }: UserImpact) {
-    const at = moment(firstChangeAt), change = impact?.changes.find(({ startsAt }) => moment(startsAt) === at);
+    const at = moment(firstChangeAt),
+      change = impact?.changes.find(({ startsAt }) => moment(startsAt) === at);
     if (change) return `${change.after.includes(user) ? 'On call' : 'No longer on call'}: ${periodOf(change)}`;
     return `${lost ? 'Shifts change' : 'On call'} from ${at < clock() + MINUTE ? 'now' : wallClock(at)}`;
   }
@@ -22,7 +25,13 @@
   <header>
     <div>
       <h2>What changes for whom</h2>
-      <small>{notified.length ? `Saving notifies ${notified.join(', ')}.` : users.length ? 'Only your shifts change.' : 'No shifts change.'}</small>
+      <small>
+        {notified.length
+          ? `Saving notifies ${notified.join(', ')}.`
+          : users.length
+            ? 'Only your shifts change.'
+            : 'No shifts change.'}
+      </small>
     </div>
   </header>
   {#if users.length}
@@ -32,19 +41,44 @@
         {#each users as one (one.user)}
           {const hours = $derived(Math.round((span(one.gained) - span(one.lost)) / HOUR))}
           <tr>
-            <td class="name"><span class="person"><Avatar user={one.user} mini /><b><bdi>{nameOf(one.user)}</bdi></b></span></td>
+            <td class="name">
+              <span class="person"><Avatar user={one.user} mini /><b><bdi>{nameOf(one.user)}</bdi></b></span>
+            </td>
             <td>{firstChange(one)}</td>
-            <td class="num"><span class={['badge', { you: hours > 0 }]}>{hours ? `${hours > 0 ? '+' : '−'}${Math.abs(hours)} h` : 'Same hours'}</span></td>
+            <td class="num">
+              <span class={['badge', { you: hours > 0 }]}>
+                {hours ? `${hours > 0 ? '+' : '−'}${Math.abs(hours)} h` : 'Same hours'}
+              </span>
+            </td>
           </tr>
         {/each}
       </tbody>
     </table>
   {/if}
-  {#if immediate}<footer><p><b class="warn">Immediate handoff.</b> On call after saving: {names(immediate.after)} (now: {names(immediate.before)}).</p></footer>{/if}
+  {#if immediate}<footer>
+      <p>
+        <b class="warn">Immediate handoff.</b> On call after saving: {names(immediate.after)} (now: {names(
+          immediate.before,
+        )}).
+      </p>
+    </footer>{/if}
   {#each impact?.overrides ?? [] as { override, remaining } (override?.id)}
     {#if override}
-      <footer><p><b class="warn">{override.offered ? 'A cover request' : 'An override'} {remaining ? 'partly loses' : 'loses'} its effect:</b> {names([override.insteadOf || override.user])}, {periodOf(override)}.</p></footer>
+      <footer>
+        <p>
+          <b class="warn">
+            {override.offered ? 'A cover request' : 'An override'}
+            {remaining ? 'partly loses' : 'loses'} its effect:
+          </b>
+          {names([override.insteadOf || override.user])}, {periodOf(override)}.
+        </p>
+      </footer>
     {/if}
   {/each}
-  {#if impact?.neverOnCall.length}<footer><p><b class="warn">Never on call:</b> {names(impact.neverOnCall)}. Check the active hours and the later layers.</p></footer>{/if}
+  {#if impact?.neverOnCall.length}<footer>
+      <p>
+        <b class="warn">Never on call:</b>
+        {names(impact.neverOnCall)}. Check the active hours and the later layers.
+      </p>
+    </footer>{/if}
 </section>

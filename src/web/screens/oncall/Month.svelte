@@ -17,34 +17,61 @@
   let { month = $bindable(), turns, before = [], note = '', children }: Props = $props();
   const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
   const COLOURS = ['p1', 'p2', 'p3', 'p4', 'p5', 'p6', 'p7', 'p8'];
-  const format = (date: string, options: Intl.DateTimeFormatOptions) => new Date(date).toLocaleDateString('en-GB', { ...options, timeZone: 'UTC' });
+  const format = (date: string, options: Intl.DateTimeFormatOptions) =>
+    new Date(date).toLocaleDateString('en-GB', { ...options, timeZone: 'UTC' });
 
   const grid = $derived(gridOf(month));
-  const weeks = $derived(Array.from({ length: 6 }, (_, i) => ({ from: startOfDay(grid.from, 7 * i), until: startOfDay(grid.from, 7 * i + 7) })));
+  const weeks = $derived(
+    Array.from({ length: 6 }, (_, i) => ({
+      from: startOfDay(grid.from, 7 * i),
+      until: startOfDay(grid.from, 7 * i + 7),
+    })),
+  );
   const users = $derived([...new Set(cut(turns, grid.from, grid.until).flatMap((turn) => turn.users))].sort());
   const inMonth = $derived(cut(turns, fromField(`${month}-01`), fromField(`${addMonths(month, 1)}-01`)));
-  const hoursOf = (user: string) => Math.round(inMonth.reduce((ms, turn) => ms + (turn.users.includes(user) ? turn.until - turn.from : 0), 0) / HOUR);
+  const hoursOf = (user: string) =>
+    Math.round(inMonth.reduce((ms, turn) => ms + (turn.users.includes(user) ? turn.until - turn.from : 0), 0) / HOUR);
 
   // People keep their usual colour, unless two of them share it.
   const colours = $derived.by(() => {
-    const usual = users.map(colourOf), free = COLOURS.filter((colour) => !usual.includes(colour));
-    return usual.map((colour, i) => (usual.indexOf(colour) < i ? free.shift() ?? colour : colour));
+    const usual = users.map(colourOf),
+      free = COLOURS.filter((colour) => !usual.includes(colour));
+    return usual.map((colour, i) => (usual.indexOf(colour) < i ? (free.shift() ?? colour) : colour));
   });
 
   const previous = (turn: Turn) =>
-    cut(before, Math.max(turn.from, clock() + MINUTE), turn.until).find((old) => old.users.toSorted().join() !== turn.users.toSorted().join());
+    cut(before, Math.max(turn.from, clock() + MINUTE), turn.until).find(
+      (old) => old.users.toSorted().join() !== turn.users.toSorted().join(),
+    );
 </script>
 
 {#snippet bar(turn: Turn, from: number, until: number)}
   {const share = (ms: number) => `${(100 * (Math.min(Math.max(ms, from), until) - from)) / (until - from)}%`}
   {const was = $derived(previous(turn))}
-  {const label = $derived(`${names(turn.users)}: ${period(turn.from, turn.until)}${was ? ` (was ${names(was.users)})` : ''}`)}
-  <div class="bar" role="img" aria-label={label} title={label} style:--from={share(turn.from)} style:--until={share(turn.until)}>
+  {const label = $derived(
+    `${names(turn.users)}: ${period(turn.from, turn.until)}${was ? ` (was ${names(was.users)})` : ''}`,
+  )}
+  <div
+    class="bar"
+    role="img"
+    aria-label={label}
+    title={label}
+    style:--from={share(turn.from)}
+    style:--until={share(turn.until)}
+  >
     {#each turn.users as user (user)}
       <div class={['shift', colours[users.indexOf(user)], { changed: was || turn.preview }]}>
         <b><bdi>{nameOf(user)}</bdi></b>
         {#if turn.users.length === 1}
-          <span>{was ? `Was ${names(was.users)}` : Math.max(from, turn.from) <= clock() && clock() < Math.min(until, turn.until) ? 'On call now' : turn.from >= from ? `From ${timeOfDay(turn.from)}` : ''}</span>
+          <span>
+            {was
+              ? `Was ${names(was.users)}`
+              : Math.max(from, turn.from) <= clock() && clock() < Math.min(until, turn.until)
+                ? 'On call now'
+                : turn.from >= from
+                  ? `From ${timeOfDay(turn.from)}`
+                  : ''}
+          </span>
         {/if}
       </div>
     {:else}
@@ -55,19 +82,32 @@
 
 <section class="card" aria-label="Calendar">
   <header class="wrap">
-    <div class="grow title-block"><h2 aria-live="polite">{format(month, { month: 'long', year: 'numeric' })}</h2><small>{note}Times in {zone.value}</small></div>
+    <div class="grow title-block">
+      <h2 aria-live="polite">{format(month, { month: 'long', year: 'numeric' })}</h2>
+      <small>{note}Times in {zone.value}</small>
+    </div>
     {@render children?.()}
-    {#if month !== thisMonth()}<button type="button" class="compact" onclick={() => (month = thisMonth())}>Today</button>{/if}
-    <button type="button" class="square" aria-label="Previous month" onclick={() => (month = addMonths(month, -1))}><Icon name="left" /></button>
-    <button type="button" class="square" aria-label="Next month" onclick={() => (month = addMonths(month, 1))}><Icon name="right" /></button>
+    {#if month !== thisMonth()}<button type="button" class="compact" onclick={() => (month = thisMonth())}>
+        Today
+      </button>{/if}
+    <button type="button" class="square" aria-label="Previous month" onclick={() => (month = addMonths(month, -1))}>
+      <Icon name="left" />
+    </button>
+    <button type="button" class="square" aria-label="Next month" onclick={() => (month = addMonths(month, 1))}>
+      <Icon name="right" />
+    </button>
   </header>
-  <div class="weekdays" aria-hidden="true">{#each WEEKDAYS as day (day)}<span>{day}</span>{/each}</div>
+  <div class="weekdays" aria-hidden="true">
+    {#each WEEKDAYS as day (day)}<span>{day}</span>{/each}
+  </div>
   {#each weeks as { from, until } (from)}
     {const shown = $derived(turns.filter((turn) => turn.until > from && turn.from < until))}
     <div class="week">
       {#each WEEKDAYS as day, i (day)}
         {const date = $derived(isoDate(startOfDay(from, i)))}
-        <time datetime={date} aria-hidden="true" aria-current={date === isoDate(clock()) ? 'date' : undefined}>{format(date, { day: 'numeric', month: date.endsWith('-01') ? 'short' : undefined })}</time>
+        <time datetime={date} aria-hidden="true" aria-current={date === isoDate(clock()) ? 'date' : undefined}>
+          {format(date, { day: 'numeric', month: date.endsWith('-01') ? 'short' : undefined })}
+        </time>
       {/each}
       {#if shown.length}
         <div class="bars" style:--rows={Math.max(2, ...shown.map((turn) => turn.users.length))}>
@@ -84,12 +124,52 @@
 </section>
 
 <style>
-  .title-block { flex-basis: 9rem; }
-  .bars { position: relative; grid-column: 1 / -1; height: calc(var(--rows) * 1.3125rem); }
-  .bar { position: absolute; inset: 0 auto 0 var(--from); display: grid; gap: 1px; width: max(1px, var(--until) - var(--from) - 2px); overflow: hidden; container-type: inline-size; }
-  .shift { height: auto; margin: 0; }
-  .shift > * { overflow: hidden; text-overflow: ellipsis; }
-  i { display: inline-block; width: .75rem; height: .75rem; margin-right: .375rem; border: 2px solid var(--solid); border-radius: .1875rem; background: var(--tint); vertical-align: -.0625rem; }
-  @container (max-width: 5rem) { .shift { padding: 0 .125rem; } .shift span { display: none; } }
-  @container (max-width: 2.25rem) { .shift b { display: none; } }
+  .title-block {
+    flex-basis: 9rem;
+  }
+  .bars {
+    position: relative;
+    grid-column: 1 / -1;
+    height: calc(var(--rows) * 1.3125rem);
+  }
+  .bar {
+    position: absolute;
+    inset: 0 auto 0 var(--from);
+    display: grid;
+    gap: 1px;
+    width: max(1px, var(--until) - var(--from) - 2px);
+    overflow: hidden;
+    container-type: inline-size;
+  }
+  .shift {
+    height: auto;
+    margin: 0;
+  }
+  .shift > * {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  i {
+    display: inline-block;
+    width: 0.75rem;
+    height: 0.75rem;
+    margin-right: 0.375rem;
+    border: 2px solid var(--solid);
+    border-radius: 0.1875rem;
+    background: var(--tint);
+    vertical-align: -0.0625rem;
+  }
+  @container (max-width: 5rem) {
+    .shift {
+      padding: 0 0.125rem;
+    }
+    .shift span {
+      display: none;
+    }
+  }
+  @container (max-width: 2.25rem) {
+    .shift b {
+      display: none;
+    }
+  }
 </style>

@@ -10,21 +10,32 @@
 
   let { shifts, requests }: { shifts: UserShift[]; requests: Override[] } = $props();
   let limit = $state(5);
-  let covering = $state.raw<UserShift>(), swapping = $state.raw<UserShift>();
-  const pending = (shift: UserShift) => requests.some((one) => one.insteadOf === me.name && one.schedule === shift.schedule && overlaps(one, shift));
+  let covering = $state.raw<UserShift>(),
+    swapping = $state.raw<UserShift>();
+  const pending = (shift: UserShift) =>
+    requests.some((one) => one.insteadOf === me.name && one.schedule === shift.schedule && overlaps(one, shift));
 
-  offer(() => [me.responds && shifts.length > 0 && { label: 'Request cover for your next shift', run: () => (covering = shifts[0]) }]);
+  offer(() => [
+    me.responds &&
+      shifts.length > 0 && { label: 'Request cover for your next shift', run: () => (covering = shifts[0]) },
+  ]);
 </script>
 
 {#if shifts.length}
   <section class="card" aria-label="Your shifts">
-    <header><h2>Your shifts</h2><a class="see" href="/me">Add to your calendar</a></header>
+    <header>
+      <h2>Your shifts</h2>
+      <a class="see" href="/me">Add to your calendar</a>
+    </header>
     <ul class="list">
       {#each shifts.slice(0, limit) as shift (`${shift.schedule} ${moment(shift.startsAt)}`)}
         <li class="wrap">
           <div class="grow">
-            <b>{periodOf(shift)}</b> {#if pending(shift)}<span class="badge warn">Request pending</span>{/if}
-            <small><bdi>{titleOf(shift)}</bdi> · {lasting(moment(shift.endsAt) - Math.max(clock(), moment(shift.startsAt)))}</small>
+            <b>{periodOf(shift)}</b>
+            {#if pending(shift)}<span class="badge warn">Request pending</span>{/if}
+            <small>
+              <bdi>{titleOf(shift)}</bdi> · {lasting(moment(shift.endsAt) - Math.max(clock(), moment(shift.startsAt)))}
+            </small>
           </div>
           {#if me.responds}
             <div class="row">
@@ -35,12 +46,16 @@
         </li>
       {/each}
     </ul>
-    {#if shifts.length > limit}<footer><button class="link" onclick={() => (limit *= 4)}>Show later shifts</button></footer>{/if}
+    {#if shifts.length > limit}<footer>
+        <button class="link" onclick={() => (limit *= 4)}>Show later shifts</button>
+      </footer>{/if}
   </section>
 {/if}
 {#if covering}<Cover shift={covering} onclose={() => (covering = undefined)} />{/if}
 {#if swapping}<Swap shift={swapping} onclose={() => (swapping = undefined)} />{/if}
 
 <style>
-  .grow { flex-basis: 14rem; }
+  .grow {
+    flex-basis: 14rem;
+  }
 </style>

@@ -7,7 +7,11 @@
   import { me } from '../../shell/who.svelte';
   import { names, periodOf, schedules } from './shifts';
 
-  let { requests, titleOf, manages = false }: { requests: Override[]; titleOf: (schedule: string) => string; manages?: boolean } = $props();
+  let {
+    requests,
+    titleOf,
+    manages = false,
+  }: { requests: Override[]; titleOf: (schedule: string) => string; manages?: boolean } = $props();
   const sending = new Sending();
   const who = (user: string) => (user === me.name ? 'you' : user ? names([user]) : 'everyone');
 </script>
@@ -15,7 +19,10 @@
 <Problem text={sending.error} />
 {#if requests.length}
   <section class="card" aria-label="Cover requests">
-    <header><h2>Cover requests</h2><span class="count">{requests.length}</span></header>
+    <header>
+      <h2>Cover requests</h2>
+      <span class="count">{requests.length}</span>
+    </header>
     <ul class="list">
       {#each requests as request (request.id)}
         {const { id, user, insteadOf, inReturn, reason, declinedBy } = $derived(request)}
@@ -23,18 +30,36 @@
         <li class="wrap">
           <Avatar user={insteadOf} />
           <div class="grow">
-            <b>{mine ? 'You' : names([insteadOf])} asked {who(user)} to {inReturn ? 'swap in' : 'cover'} <bdi>{titleOf(request.schedule)}</bdi></b>
-            <small>{periodOf(request)}{#if reason}&nbsp;· <bdi>{reason}</bdi>{/if}</small>
-            {#if inReturn}<small>In return, {mine ? 'you take' : `${names([insteadOf])} takes`} {periodOf(inReturn)}</small>{/if}
+            <b>
+              {mine ? 'You' : names([insteadOf])} asked {who(user)} to {inReturn ? 'swap in' : 'cover'}
+              <bdi>{titleOf(request.schedule)}</bdi>
+            </b>
+            <small>
+              {periodOf(request)}{#if reason}&nbsp;· <bdi>{reason}</bdi>{/if}
+            </small>
+            {#if inReturn}<small>
+                In return, {mine ? 'you take' : `${names([insteadOf])} takes`}
+                {periodOf(inReturn)}
+              </small>{/if}
             {#if declinedBy.length}<small class="warn">Declined by {declinedBy.map(who).join(', ')}</small>{/if}
           </div>
           {#if me.responds}
             <div class="row">
               {#if !mine && (!user || user === me.name)}
                 <button class="compact" onclick={() => sending.run(() => schedules.acceptShift({ id }))}>Accept</button>
-                {#if !declinedBy.includes(me.name)}<button class="compact" onclick={() => sending.run(() => schedules.declineShift({ id }))}>Decline</button>{/if}
+                {#if !declinedBy.includes(me.name)}<button
+                    class="compact"
+                    onclick={() => sending.run(() => schedules.declineShift({ id }))}
+                  >
+                    Decline
+                  </button>{/if}
               {/if}
-              {#if mine || manages}<button class="compact plain" onclick={() => sending.run(() => schedules.deleteOverride({ id }))}>Cancel request</button>{/if}
+              {#if mine || manages}<button
+                  class="compact plain"
+                  onclick={() => sending.run(() => schedules.deleteOverride({ id }))}
+                >
+                  Cancel request
+                </button>{/if}
             </div>
           {/if}
         </li>
@@ -44,5 +69,7 @@
 {/if}
 
 <style>
-  .grow { flex-basis: 14rem; }
+  .grow {
+    flex-basis: 14rem;
+  }
 </style>

@@ -12,12 +12,21 @@
 {#if all.length}
   <div class="notice fire wrap">
     <Icon name="warning" />
-    <p><b>{all.slice(0, SHOWN).map((user) => names([user])).join(', ')}{all.length > SHOWN ? ` and ${all.length - SHOWN} more` : ''} cannot be paged:</b> no working contact method for urgent alerts.</p>
+    <p>
+      <b>
+        {all
+          .slice(0, SHOWN)
+          .map((user) => names([user]))
+          .join(', ')}{all.length > SHOWN ? ` and ${all.length - SHOWN} more` : ''} cannot be paged:
+      </b> no working contact method for urgent alerts.
+    </p>
     {#if all.includes(me.name)}<a class="button compact" href="/me">Add contact method</a>
     {:else if me.admin}<a class="button compact" href="/people">Open People</a>{/if}
   </div>
 {/if}
 
 <style>
-  p { min-width: 12rem; }
+  p {
+    min-width: 12rem;
+  }
 </style>

@@ -18,16 +18,38 @@
       {const name = $derived(nameOf(user) || 'Nobody')}
       <li>
         {#if user}<Avatar {user} mini />{/if}
-        <span class="grow">{#if user}<Person {user} />{:else}Nobody{/if}</span>
-        {#if i > 0}<button type="button" class="square plain" aria-label="Move {name} up" onclick={() => moveUp(i)}><Icon name="up" /></button>{/if}
-        <button type="button" class="square plain" aria-label="Remove {name}" onclick={() => onchange(value.toSpliced(i, 1))}><Icon name="x" /></button>
+        <span class="grow">
+          {#if user}<Person {user} />{:else}Nobody{/if}
+        </span>
+        {#if i > 0}<button type="button" class="square plain" aria-label="Move {name} up" onclick={() => moveUp(i)}>
+            <Icon name="up" />
+          </button>{/if}
+        <button
+          type="button"
+          class="square plain"
+          aria-label="Remove {name}"
+          onclick={() => onchange(value.toSpliced(i, 1))}
+        >
+          <Icon name="x" />
+        </button>
       </li>
     {/each}
   </ol>
 {/if}
-<Picker {...control} source={responderSource} values={[]} required={!value.length} placeholder="Add person" onchange={(added) => onchange([...value, ...added])} />
+<Picker
+  {...control}
+  source={responderSource}
+  values={[]}
+  required={!value.length}
+  placeholder="Add person"
+  onchange={(added) => onchange([...value, ...added])}
+/>
 
 <style>
-  ol { background: var(--paper); }
-  li { padding-left: .625rem; }
+  ol {
+    background: var(--paper);
+  }
+  li {
+    padding-left: 0.625rem;
+  }
 </style>

@@ -12,25 +12,42 @@
   import { periodOf, schedules, spanOf, thisMonth, turnOf } from './shifts';
 
   let { form }: { form: Form<Schedule> } = $props();
-  const RULES = ['time_zone', 'layers', 'temporary'], UNUSED_NAME = `preview-${Date.now()}`;
-  let month = $state(thisMonth()), showSaved = $state(false);
+  const RULES = ['time_zone', 'layers', 'temporary'],
+    UNUSED_NAME = `preview-${Date.now()}`;
+  let month = $state(thisMonth()),
+    showSaved = $state(false);
 
   function request() {
-    const { name, timeZone, layers, temporary } = form.message, { creating, updateMask } = form.change;
+    const { name, timeZone, layers, temporary } = form.message,
+      { creating, updateMask } = form.change;
     const paths = updateMask.paths.filter((path) => RULES.includes(path));
     if (!creating && !paths.length) return undefined;
-    return { schedule: { name: creating ? UNUSED_NAME : name, timeZone, layers, temporary }, updateMask: { paths }, dryRun: true, preview: spanOf(month) };
+    return {
+      schedule: { name: creating ? UNUSED_NAME : name, timeZone, layers, temporary },
+      updateMask: { paths },
+      dryRun: true,
+      preview: spanOf(month),
+    };
   }
 
-  const saved = new Preview(() => (form.creating ? undefined : { schedule: form.base.name, ...spanOf(month) }), schedules.getShifts);
-  const edited = new Preview(request, async (asked, options) => (form.creating ? schedules.createSchedule(asked, options) : schedules.updateSchedule(asked, options)));
-  const before = $derived(saved.result?.shifts.map(turnOf) ?? []), after = $derived(edited.result?.shifts.map(turnOf) ?? before);
+  const saved = new Preview(
+    () => (form.creating ? undefined : { schedule: form.base.name, ...spanOf(month) }),
+    schedules.getShifts,
+  );
+  const edited = new Preview(request, async (asked, options) =>
+    form.creating ? schedules.createSchedule(asked, options) : schedules.updateSchedule(asked, options),
+  );
+  const before = $derived(saved.result?.shifts.map(turnOf) ?? []),
+    after = $derived(edited.result?.shifts.map(turnOf) ?? before);
   const gaps = $derived(edited.result?.gaps ?? []);
   const risks = $derived((edited.result ?? saved.result)?.risks ?? []);
 </script>
 
 <div class="stack schedule-preview">
-  {#if edited.error || saved.error}<div class="notice warn" role="status"><Icon name="warning" /><p>No preview yet: {edited.error || saved.error}</p></div>{/if}
+  {#if edited.error || saved.error}<div class="notice warn" role="status">
+      <Icon name="warning" />
+      <p>No preview yet: {edited.error || saved.error}</p>
+    </div>{/if}
   <Month bind:month turns={showSaved ? before : after} {before} note="Live preview · ">
     {#if !form.creating}
       <div class="segments" role="radiogroup" aria-label="Version">
@@ -40,7 +57,14 @@
     {/if}
   </Month>
   {#if gaps.length}
-    <div class="notice fire"><Icon name="warning" /><p><b>{gaps.length < 10 ? count(gaps.length, 'gap') : '10 or more gaps'}.</b> Nobody is on call: {periodOf(gaps[0])}.</p></div>
+    <div class="notice fire">
+      <Icon name="warning" />
+      <p>
+        <b>{gaps.length < 10 ? count(gaps.length, 'gap') : '10 or more gaps'}.</b> Nobody is on call: {periodOf(
+          gaps[0],
+        )}.
+      </p>
+    </div>
   {/if}
   <Risks users={risks.filter(({ kind }) => kind === RiskKind.UNREACHABLE).map(({ user }) => user)} />
   {#if edited.result}<Impact impact={edited.result.shiftReport?.schedules[0]} />{/if}
@@ -48,6 +72,8 @@
 
 <style>
   @media (min-width: 75rem) {
-    :global(.columns:has(.schedule-preview)) { grid-template-columns: 27rem minmax(0, 1fr); }
+    :global(.columns:has(.schedule-preview)) {
+      grid-template-columns: 27rem minmax(0, 1fr);
+    }
   }
 </style>

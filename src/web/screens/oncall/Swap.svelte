@@ -11,25 +11,49 @@
   import { overlaps, periodOf, responders, schedules, titleOf } from './shifts';
 
   let { shift, onclose }: { shift: UserShift; onclose: () => void } = $props();
-  let to = $state(''), reason = $state('');
-  const found = new Preview(() => to, async (user, options) =>
-    ({ user, ...await schedules.listUserShifts({ user, schedule: shift.schedule, endsAt: wire(clock() + 400 * DAY), pageSize: 1000 }, options) }));
-  const theirs = $derived(found.result?.user === to ? found.result.shifts.filter((one) => !overlaps(one, shift)) : undefined);
+  let to = $state(''),
+    reason = $state('');
+  const found = new Preview(
+    () => to,
+    async (user, options) => ({
+      user,
+      ...(await schedules.listUserShifts(
+        { user, schedule: shift.schedule, endsAt: wire(clock() + 400 * DAY), pageSize: 1000 },
+        options,
+      )),
+    }),
+  );
+  const theirs = $derived(
+    found.result?.user === to ? found.result.shifts.filter((one) => !overlaps(one, shift)) : undefined,
+  );
   let chosen = $derived(theirs?.find((one) => moment(one.startsAt) > moment(shift.startsAt)) ?? theirs?.at(-1));
 
-  const submit = () => schedules.offerShift({
-    schedule: shift.schedule, to, reason, startsAt: shift.startsAt, endsAt: shift.endsAt, inReturn: { startsAt: chosen?.startsAt, endsAt: chosen?.endsAt },
-  });
+  const submit = () =>
+    schedules.offerShift({
+      schedule: shift.schedule,
+      to,
+      reason,
+      startsAt: shift.startsAt,
+      endsAt: shift.endsAt,
+      inReturn: { startsAt: chosen?.startsAt, endsAt: chosen?.endsAt },
+    });
 </script>
 
 <Dialog title="Swap a shift in {titleOf(shift)}" verb="Send request" {submit} {onclose}>
   <p>Your shift: <b>{periodOf(shift)}</b></p>
   <Choose label="Swap with" choices={responders(me.name)} required bind:value={to} />
-  <label>Shift that you take in return
-    <select required bind:value={chosen}>{#each theirs ?? [] as one (one)}<option value={one}>{periodOf(one)}</option>{/each}</select>
+  <label>
+    Shift that you take in return
+    <select required bind:value={chosen}>
+      {#each theirs ?? [] as one (one)}<option value={one}>{periodOf(one)}</option>{/each}
+    </select>
   </label>
-  {#if theirs?.length === 0}<p class="warn" role="status"><bdi>{nameOf(to)}</bdi> has no shifts in this schedule. Choose someone else, or request cover.</p>{/if}
+  {#if theirs?.length === 0}<p class="warn" role="status">
+      <bdi>{nameOf(to)}</bdi> has no shifts in this schedule. Choose someone else, or request cover.
+    </p>{/if}
   <Problem text={found.error} />
   <label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
-  {#if to}<p class="dim">This notifies <bdi>{nameOf(to)}</bdi><Unreachable user={to} />. Nothing changes until they accept.</p>{/if}
+  {#if to}<p class="dim">
+      This notifies <bdi>{nameOf(to)}</bdi><Unreachable user={to} />. Nothing changes until they accept.
+    </p>{/if}
 </Dialog>

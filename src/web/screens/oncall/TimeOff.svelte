@@ -9,11 +9,23 @@
   import { periodOf, schedules } from './shifts';
 
   let { titleOf, onclose }: { titleOf: (schedule: string) => string; onclose: () => void } = $props();
-  let first = $state(''), last = $state(''), to = $state(''), reason = $state('');
-  const absence = $derived(fromField(first) && fromField(last) ? { startsAt: wire(fromField(first)), endsAt: wire(startOfDay(fromField(last), 1)) } : undefined);
-  const found = new Preview(() => absence, (span, options) => schedules.requestTimeOff({ ...span, dryRun: true }, options));
+  let first = $state(''),
+    last = $state(''),
+    to = $state(''),
+    reason = $state('');
+  const absence = $derived(
+    fromField(first) && fromField(last)
+      ? { startsAt: wire(fromField(first)), endsAt: wire(startOfDay(fromField(last), 1)) }
+      : undefined,
+  );
+  const found = new Preview(
+    () => absence,
+    (span, options) => schedules.requestTimeOff({ ...span, dryRun: true }, options),
+  );
   const requests = $derived(found.result?.requests);
-  const verb = $derived(!requests ? 'Send requests' : requests.length ? `Send ${count(requests.length, 'request')}` : undefined);
+  const verb = $derived(
+    !requests ? 'Send requests' : requests.length ? `Send ${count(requests.length, 'request')}` : undefined,
+  );
 </script>
 
 <Dialog title="Time off" {verb} submit={() => schedules.requestTimeOff({ ...absence, to, reason })} {onclose}>
@@ -24,10 +36,16 @@
   <div role="status">
     {#if requests?.length}
       <ul class="list boxed" aria-label="Shifts that need cover">
-        {#each requests as request (request.id)}<li><div><b><bdi>{titleOf(request.schedule)}</bdi></b><small>{periodOf(request)}</small></div></li>{/each}
+        {#each requests as request (request.id)}<li>
+            <div><b><bdi>{titleOf(request.schedule)}</bdi></b><small>{periodOf(request)}</small></div>
+          </li>{/each}
       </ul>
     {:else if !found.error}
-      <p class="dim">{requests ? 'You have no shifts on these days that still need a cover request.' : 'Choose the days to find your shifts in all schedules.'}</p>
+      <p class="dim">
+        {requests
+          ? 'You have no shifts on these days that still need a cover request.'
+          : 'Choose the days to find your shifts in all schedules.'}
+      </p>
     {/if}
   </div>
   <Problem text={found.error} />

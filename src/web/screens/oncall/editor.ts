@@ -19,22 +19,49 @@ function newLayer(users: string[] = []) {
 }
 
 const units = [
-  { value: TurnUnit.HOUR, label: 'Hours' }, { value: TurnUnit.DAY, label: 'Days' },
-  { value: TurnUnit.WEEK, label: 'Weeks' }, { value: TurnUnit.MONTH, label: 'Months' },
+  { value: TurnUnit.HOUR, label: 'Hours' },
+  { value: TurnUnit.DAY, label: 'Days' },
+  { value: TurnUnit.WEEK, label: 'Weeks' },
+  { value: TurnUnit.MONTH, label: 'Months' },
 ];
 
 const layerFields: Field<Layer>[] = [
   { kind: 'custom', key: 'users', label: 'People, in rotation order', component: Rotation },
   { kind: 'number', key: 'length', label: 'Shift length', placeholder: '1', min: 1, max: 366, half: true },
   { kind: 'choice', key: 'unit', label: 'Unit', choices: units, half: true },
-  { kind: 'custom', key: 'firstHandover', label: 'First handoff', component: LocalTime, required: true, hint: "In the schedule's time zone." },
+  {
+    kind: 'custom',
+    key: 'firstHandover',
+    label: 'First handoff',
+    component: LocalTime,
+    required: true,
+    hint: "In the schedule's time zone.",
+  },
   { kind: 'hours', key: 'hours', label: 'Active hours', hint: 'Without hours, the layer is always active.' },
-  { kind: 'section', label: 'Layer name and overlap', folded: true, fields: [
-    { kind: 'text', key: 'name', label: 'Layer name', placeholder: 'Weekends' },
-    { kind: 'toggle', key: 'joins', label: 'On call alongside earlier layers', hint: 'Otherwise this layer replaces them while it is active.' },
-  ] },
+  {
+    kind: 'section',
+    label: 'Layer name and overlap',
+    folded: true,
+    fields: [
+      { kind: 'text', key: 'name', label: 'Layer name', placeholder: 'Weekends' },
+      {
+        kind: 'toggle',
+        key: 'joins',
+        label: 'On call alongside earlier layers',
+        hint: 'Otherwise this layer replaces them while it is active.',
+      },
+    ],
+  },
 ];
-const layers = { kind: 'repeat', key: 'layers', label: 'Layers', noun: 'layer', max: 32, blank: newLayer, fields: layerFields } as const;
+const layers = {
+  kind: 'repeat',
+  key: 'layers',
+  label: 'Layers',
+  noun: 'layer',
+  max: 32,
+  blank: newLayer,
+  fields: layerFields,
+} as const;
 
 const fields: Field<Schedule>[] = [
   ...nameFields('Platform primary'),
@@ -42,22 +69,54 @@ const fields: Field<Schedule>[] = [
   layers,
   { kind: 'toggle', key: 'notices', label: 'Notify people at each handoff' },
   { kind: 'toggle', key: 'commanders', label: 'Part of the commander rotation', when: () => me.admin },
-  { kind: 'section', label: 'Owner and chat', folded: true, fields: [
-    ownerField,
-    { kind: 'text', key: 'chatChannel', label: 'Chat channel', placeholder: '#platform', hint: 'Gets handoffs and cover requests.' },
-    { kind: 'text', key: 'chatGroup', label: 'Slack user group ID', hint: 'Its members are replaced by whoever is on call.', when: () => me.admin },
-  ] },
-  { kind: 'section', label: 'Temporary layers', hint: 'For example, a rotation for the year-end holidays.', folded: true, fields: [
-    {
-      kind: 'toggle', key: 'temporary', label: 'Replace all layers for a period',
-      set: (schedule, on: boolean) => Object.assign(schedule, { temporary: on ? { layers: [newLayer()] } : undefined }),
-    },
-    { kind: 'group', key: 'temporary', label: 'Period', when: (schedule) => !!schedule.temporary, fields: [
-      { kind: 'time', key: 'startsAt', label: 'Start', required: true },
-      { kind: 'time', key: 'endsAt', label: 'End', required: true },
-      { ...layers, noun: 'temporary layer' },
-    ] },
-  ] },
+  {
+    kind: 'section',
+    label: 'Owner and chat',
+    folded: true,
+    fields: [
+      ownerField,
+      {
+        kind: 'text',
+        key: 'chatChannel',
+        label: 'Chat channel',
+        placeholder: '#platform',
+        hint: 'Gets handoffs and cover requests.',
+      },
+      {
+        kind: 'text',
+        key: 'chatGroup',
+        label: 'Slack user group ID',
+        hint: 'Its members are replaced by whoever is on call.',
+        when: () => me.admin,
+      },
+    ],
+  },
+  {
+    kind: 'section',
+    label: 'Temporary layers',
+    hint: 'For example, a rotation for the year-end holidays.',
+    folded: true,
+    fields: [
+      {
+        kind: 'toggle',
+        key: 'temporary',
+        label: 'Replace all layers for a period',
+        set: (schedule, on: boolean) =>
+          Object.assign(schedule, { temporary: on ? { layers: [newLayer()] } : undefined }),
+      },
+      {
+        kind: 'group',
+        key: 'temporary',
+        label: 'Period',
+        when: (schedule) => !!schedule.temporary,
+        fields: [
+          { kind: 'time', key: 'startsAt', label: 'Start', required: true },
+          { kind: 'time', key: 'endsAt', label: 'End', required: true },
+          { ...layers, noun: 'temporary layer' },
+        ],
+      },
+    ],
+  },
 ];
 
 export default screen<Schedule>({
@@ -67,9 +126,17 @@ export default screen<Schedule>({
   noun: 'schedule',
   about: 'A schedule decides who is on call, and when the next person takes over.',
   api: {
-    ...crud<Schedule, typeof ScheduleService>(ScheduleService, 'createSchedule', 'updateSchedule', 'deleteSchedule', 'getSchedule', 'listSchedules'),
+    ...crud<Schedule, typeof ScheduleService>(
+      ScheduleService,
+      'createSchedule',
+      'updateSchedule',
+      'deleteSchedule',
+      'getSchedule',
+      'listSchedules',
+    ),
     create: async (schedule) => (await schedules.createSchedule({ schedule, notify: true })).schedule!,
-    update: async (schedule, { updateMask }) => (await schedules.updateSchedule({ schedule, updateMask, notify: true })).schedule!,
+    update: async (schedule, { updateMask }) =>
+      (await schedules.updateSchedule({ schedule, updateMask, notify: true })).schedule!,
   },
   columns: [],
   fields,

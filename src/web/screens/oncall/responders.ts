@@ -7,6 +7,10 @@ import { nameOf } from '../../shell/who.svelte';
 
 // The people who can be paged, for pickers.
 export const responderSource: Source = {
-  ...searchedSource('responders', (page) => client(UserService).listUsers({ ...page, kind: ActorKind.USER }), ({ users }) => users.filter(({ role }) => role >= Role.RESPONDER)),
+  ...searchedSource(
+    'responders',
+    (page) => client(UserService).listUsers({ ...page, kind: ActorKind.USER }),
+    ({ users }) => users.filter(({ role }) => role >= Role.RESPONDER),
+  ),
   label: nameOf,
 };

@@ -16,7 +16,8 @@
     children?: Snippet<[OutboundStatus]>;
   }
   const { read, test, hint, children }: Props = $props();
-  const item = query(() => read(), changes('webhook', 'stakeholder'), 2000), sending = new Sending();
+  const item = query(() => read(), changes('webhook', 'stakeholder'), 2000),
+    sending = new Sending();
   const status = $derived($item.data?.condition);
   const testing = $derived(sending.busy || !!status?.pendingTests);
   const send = () => testing || sending.run(() => test!().then(item.reload));
@@ -25,18 +26,32 @@
 {#if $item.data && status}
   {const { text, tone, note } = $derived(statusCell($item.data))}
   <section class="card">
-    <header><h2 class="grow">Deliveries</h2><span class="badge {tone}">{text}</span></header>
+    <header>
+      <h2 class="grow">Deliveries</h2>
+      <span class="badge {tone}">{text}</span>
+    </header>
     <div class="body stack">
       {#if note}<p><bdi>{note}</bdi></p>{/if}
       <dl class="stats">
-        <div><dt>Delivered</dt><dd>{status.delivered}</dd></div>
-        <div><dt>Pending</dt><dd>{status.pending}</dd></div>
-        <div><dt>Failed</dt><dd>{status.dropped}</dd></div>
+        <div>
+          <dt>Delivered</dt>
+          <dd>{status.delivered}</dd>
+        </div>
+        <div>
+          <dt>Pending</dt>
+          <dd>{status.pending}</dd>
+        </div>
+        <div>
+          <dt>Failed</dt>
+          <dd>{status.dropped}</dd>
+        </div>
       </dl>
       {#if test}
         <div class="actions">
           <button aria-disabled={testing} onclick={send}>{testing ? 'Sending…' : 'Send test'}</button>
-          <span role="status" class={status.lastTest?.ok ? 'ok' : 'fire'}>{#if status.lastTest && !testing}Last test {status.lastTest.ok ? 'delivered' : 'failed'}{/if}</span>
+          <span role="status" class={status.lastTest?.ok ? 'ok' : 'fire'}>
+            {#if status.lastTest && !testing}Last test {status.lastTest.ok ? 'delivered' : 'failed'}{/if}
+          </span>
         </div>
         <small>{hint}</small>
         <Problem text={sending.error} />

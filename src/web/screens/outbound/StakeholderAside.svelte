@@ -7,13 +7,17 @@
   import Deliveries from './Deliveries.svelte';
 
   const { form }: { form: Form<Stakeholder> } = $props();
-  const api = client(StakeholderService), name = $derived(form.base.name);
+  const api = client(StakeholderService),
+    name = $derived(form.base.name);
   const allowed = $derived(me.admin || (me.responds && form.base.manager === me.name));
 </script>
 
 {#if !form.creating}
-  <Deliveries read={async () => (await api.getStakeholder({ name })).stakeholder} test={allowed ? () => api.testStakeholder({ name }) : undefined}
-    hint="The test goes to every saved recipient." />
+  <Deliveries
+    read={async () => (await api.getStakeholder({ name })).stakeholder}
+    test={allowed ? () => api.testStakeholder({ name }) : undefined}
+    hint="The test goes to every saved recipient."
+  />
 {/if}
 <section class="card">
   <header><h2>What they receive</h2></header>

@@ -14,18 +14,30 @@ const block = (type: string, text: string) => ({ type, content: [{ type: 'text',
 
 export const recipes: Recipe[] = [
   {
-    label: 'Jira', url: 'https://YOUR_SITE.atlassian.net/rest/api/3/issue', headers: ['Accept: application/json'],
+    label: 'Jira',
+    url: 'https://YOUR_SITE.atlassian.net/rest/api/3/issue',
+    headers: ['Accept: application/json'],
     body: {
       fields: {
-        project: { key: 'OPS' }, issuetype: { name: 'Task' }, summary: title,
-        description: { type: 'doc', version: 1, content: [block('paragraph', facts), block('codeBlock', '{{alert.summary}}\n{{alert.details}}')] },
+        project: { key: 'OPS' },
+        issuetype: { name: 'Task' },
+        summary: title,
+        description: {
+          type: 'doc',
+          version: 1,
+          content: [block('paragraph', facts), block('codeBlock', '{{alert.summary}}\n{{alert.details}}')],
+        },
       },
     },
-    steps: 'Replace YOUR_SITE in the URL and the project key OPS in the template. Add the secret header "Authorization: Basic EMAIL:API_TOKEN".',
+    steps:
+      'Replace YOUR_SITE in the URL and the project key OPS in the template. Add the secret header "Authorization: Basic EMAIL:API_TOKEN".',
   },
   {
-    label: 'GitHub issues', url: 'https://api.github.com/repos/OWNER/REPO/issues', headers: ['Accept: application/vnd.github+json'],
+    label: 'GitHub issues',
+    url: 'https://api.github.com/repos/OWNER/REPO/issues',
+    headers: ['Accept: application/vnd.github+json'],
     body: { title, body: `${facts}{{alert.details | codeblock}}` },
-    steps: 'Replace OWNER/REPO in the URL. Add the secret header "Authorization: Bearer TOKEN", with a token that can write issues.',
+    steps:
+      'Replace OWNER/REPO in the URL. Add the secret header "Authorization: Bearer TOKEN", with a token that can write issues.',
   },
 ];

@@ -14,10 +14,15 @@
   import ShiftEffects from './ShiftEffects.svelte';
 
   const { user, onclose }: { user: User; onclose: () => void } = $props();
-  const { name, role: before } = untrack(() => user), access = client(AccessService);
-  const admin = name !== me.name ? me.name
-    : people().find((other) => other.role === Role.ADMIN && other.kind === ActorKind.USER && other.name !== name)?.name;
-  const grant = (role: Role, dryRun: boolean) => access.grantRole({ name, role, dryRun, successor: role < before ? admin : '' });
+  const { name, role: before } = untrack(() => user),
+    access = client(AccessService);
+  const admin =
+    name !== me.name
+      ? me.name
+      : people().find((other) => other.role === Role.ADMIN && other.kind === ActorKind.USER && other.name !== name)
+          ?.name;
+  const grant = (role: Role, dryRun: boolean) =>
+    access.grantRole({ name, role, dryRun, successor: role < before ? admin : '' });
 
   const form = new Form({
     schema: GrantRoleRequestSchema,
@@ -31,6 +36,8 @@
 
 <FormDialog {form} title="Role of {nameOf(name)}" verb="Save role" {onclose}>
   <Problem text={form.error ? '' : preview.error} />
-  {#if preview.data && admin}<p class="dim">Resources that need the old role are transferred to <bdi>{nameOf(admin)}</bdi>.</p>{/if}
+  {#if preview.data && admin}<p class="dim">
+      Resources that need the old role are transferred to <bdi>{nameOf(admin)}</bdi>.
+    </p>{/if}
   <ShiftEffects report={preview.data?.shiftReport} />
 </FormDialog>

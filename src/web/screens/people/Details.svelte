@@ -17,7 +17,9 @@
 <main class="page">
   <PageHead title={nameOf(name)} parent={['People', '/people']}>
     {#each me.admin && $account.data ? actionsFor($account.data) : [] as [action, label] (action)}
-      {#if action !== 'edit'}<button class={{ danger: action === 'revoke' }} onclick={() => (chosen = action)}>{label}</button>{/if}
+      {#if action !== 'edit'}<button class={{ danger: action === 'revoke' }} onclick={() => (chosen = action)}>
+          {label}
+        </button>{/if}
     {/each}
   </PageHead>
   <Problem text={$account.error} />
@@ -25,6 +27,10 @@
     <Profile account={$account.data} />
     {#if chosen}<Manage action={chosen} account={$account.data} onclose={() => (chosen = undefined)} />{/if}
   {:else if $account.data === null}
-    <div class="card"><Empty title="No such user" text="{name} was removed, or never had an account."><a class="button" href="/people">Show all people</a></Empty></div>
+    <div class="card">
+      <Empty title="No such user" text="{name} was removed, or never had an account.">
+        <a class="button" href="/people">Show all people</a>
+      </Empty>
+    </div>
   {/if}
 </main>

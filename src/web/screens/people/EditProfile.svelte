@@ -14,7 +14,8 @@
   const { account, onclose }: { account: Account; onclose: () => void } = $props();
   const name = untrack(() => account.user!.name);
   // A suspended address shows as empty, so that entering it again is a change.
-  const editable = ({ user, email, emailSuspended }: Account) => create(AccountSchema, { user, email: emailSuspended ? '' : email });
+  const editable = ({ user, email, emailSuspended }: Account) =>
+    create(AccountSchema, { user, email: emailSuspended ? '' : email });
 
   const form: Form<Account> = new Form({
     schema: AccountSchema,
@@ -22,9 +23,21 @@
     saved: untrack(() => editable(account)),
     fields: [
       { kind: 'text', key: 'user.displayName', label: 'Full name' },
-      { kind: 'text', key: 'email', type: 'email', label: 'Login email', when: isPerson,
-        hint: me.admin ? 'Whoever reads this mailbox can log in to the account.' : 'Receives your login links. It must be one of your verified contact methods.' },
-      { ...timeZoneField, key: 'user.timeZone', hint: "For times in the console and off-hours reports. If empty, the console uses the browser's." },
+      {
+        kind: 'text',
+        key: 'email',
+        type: 'email',
+        label: 'Login email',
+        when: isPerson,
+        hint: me.admin
+          ? 'Whoever reads this mailbox can log in to the account.'
+          : 'Receives your login links. It must be one of your verified contact methods.',
+      },
+      {
+        ...timeZoneField,
+        key: 'user.timeZone',
+        hint: "For times in the console and off-hours reports. If empty, the console uses the browser's.",
+      },
       { kind: 'toggle', key: 'user.noReports', inverted: true, label: 'Send reports on owned services by email' },
     ],
     async save({ user, email }, { updateMask: { paths } }) {

@@ -7,7 +7,11 @@
   import Notices from '../../forms/Notices.svelte';
   import Dialog from '../../parts/Dialog.svelte';
 
-  const { form, children, ...dialog }: { form: Form; title: string; verb: string; onclose: () => void; children?: Snippet } = $props();
+  const {
+    form,
+    children,
+    ...dialog
+  }: { form: Form; title: string; verb: string; onclose: () => void; children?: Snippet } = $props();
 
   // The form shows its own errors. An error without text only keeps the dialog open.
   async function submit() {

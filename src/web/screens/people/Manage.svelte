@@ -3,7 +3,13 @@
   import type { Account } from '$proto/account_pb';
   import { isPerson } from './accounts';
 
-  const labels = { edit: 'Edit profile', role: 'Change role', invite: 'Send invitation', offboard: 'Offboard…', revoke: 'Revoke as compromised…' };
+  const labels = {
+    edit: 'Edit profile',
+    role: 'Change role',
+    invite: 'Send invitation',
+    offboard: 'Offboard…',
+    revoke: 'Revoke as compromised…',
+  };
   export type Action = keyof typeof labels;
   export const actionsFor = (account: Account) =>
     (Object.entries(labels) as [Action, string][]).filter(([action]) => action !== 'invite' || isPerson(account));

@@ -15,8 +15,10 @@
   import ShiftEffects from './ShiftEffects.svelte';
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
-  const id = $props.id(), access = client(AccessService);
-  let owner = $state(untrack(() => (name === me.name ? [] : [me.name]))), responder = $state<string[]>([]);
+  const id = $props.id(),
+    access = client(AccessService);
+  let owner = $state(untrack(() => (name === me.name ? [] : [me.name]))),
+    responder = $state<string[]>([]);
   // With shiftsSuccessor always set, a missing successor is an error instead of a revocation.
   const request = $derived({ name, successor: owner[0], shiftsSuccessor: responder[0] ?? owner[0] ?? name });
   const preview = new Preview(() => (owner.length ? access.revokeRole({ ...request, dryRun: true }) : undefined));
@@ -29,7 +31,9 @@
 
 <Dialog title="Offboard {nameOf(name)}" verb="Transfer and offboard" {submit} {onclose}>
   <!-- svelte-ignore a11y_autofocus (a focused picker would open its list over the preview) -->
-  <p class="dim" tabindex="-1" autofocus>{name === me.name ? 'You lose' : 'This user loses'} access now. The history is kept, and nobody else is logged out.</p>
+  <p class="dim" tabindex="-1" autofocus>
+    {name === me.name ? 'You lose' : 'This user loses'} access now. The history is kept, and nobody else is logged out.
+  </p>
   <div class="fields">
     <div class="field">
       <span><label for={id}>Successor</label></span>
@@ -37,28 +41,48 @@
     </div>
     <div class="field">
       <span><label for="{id}-shifts">On-call duties go to</label></span>
-      <Picker id="{id}-shifts" placeholder="The successor" source={users} values={responder} onchange={(values) => (responder = values)} />
+      <Picker
+        id="{id}-shifts"
+        placeholder="The successor"
+        source={users}
+        values={responder}
+        onchange={(values) => (responder = values)}
+      />
     </div>
   </div>
   <Problem text={preview.error} />
   {#if preview.data}
     {const { transfers, shiftReport, left } = $derived(preview.data)}
     {#if transfers.length && paged.data?.accounts[0]?.risk === RiskKind.UNREACHABLE}
-      <div class="notice fire"><p><b>No page can reach <bdi>{nameOf(request.shiftsSuccessor)}</bdi>.</b> Give the on-call duties to somebody with a contact method.</p></div>
+      <div class="notice fire">
+        <p>
+          <b>No page can reach <bdi>{nameOf(request.shiftsSuccessor)}</bdi>.</b> Give the on-call duties to somebody with
+          a contact method.
+        </p>
+      </div>
     {/if}
     <div class="field">
       <span>What is transferred</span>
       <ul class="boxed list">
         {#each transfers as { kind, count: total, names } (kind)}
-          <li><p>
-            <b>{kind === 'policy' ? count(total, 'escalation policy', 'escalation policies') : count(total, kind === 'vital' ? 'health metric' : kind)}</b>
-            <small>{names.join(', ')}{total > names.length ? ` and ${total - names.length} more` : ''}</small>
-          </p></li>
+          <li>
+            <p>
+              <b>
+                {kind === 'policy'
+                  ? count(total, 'escalation policy', 'escalation policies')
+                  : count(total, kind === 'vital' ? 'health metric' : kind)}
+              </b>
+              <small>{names.join(', ')}{total > names.length ? ` and ${total - names.length} more` : ''}</small>
+            </p>
+          </li>
         {:else}
           <li class="dim">This user has no shifts or resources.</li>
         {/each}
       </ul>
-      <small>The user's own API tokens are revoked. Keys and secrets that they have seen keep working: replace those if needed.</small>
+      <small>
+        The user's own API tokens are revoked. Keys and secrets that they have seen keep working: replace those if
+        needed.
+      </small>
     </div>
     <ShiftEffects report={shiftReport} />
     {#each left as duty (duty)}<div class="notice warn"><p><b>Reassign by hand:</b> {name} {duty}</p></div>{/each}
@@ -66,5 +90,7 @@
 </Dialog>
 
 <style>
-  p:focus { outline: 0; }
+  p:focus {
+    outline: 0;
+  }
 </style>

@@ -13,7 +13,8 @@
   import EditProfile from './EditProfile.svelte';
 
   const { account }: { account: Account } = $props();
-  const user = $derived(account.user!), own = $derived(user.name === me.name);
+  const user = $derived(account.user!),
+    own = $derived(user.name === me.name);
   let editing = $state(false);
   $effect(() => checkReachability([user.name]));
 </script>
@@ -23,7 +24,9 @@
   <div class={['notice', scheduled ? 'fire' : 'warn']}>
     <Icon name="mute" />
     <p>
-      <b>No page can reach <bdi>{own ? 'you' : nameOf(user.name)}</bdi>{scheduled ? ', despite on-call duties' : ''}.</b>
+      <b>
+        No page can reach <bdi>{own ? 'you' : nameOf(user.name)}</bdi>{scheduled ? ', despite on-call duties' : ''}.
+      </b>
       Paging needs a verified contact method for high-urgency alerts.
     </p>
   </div>
@@ -31,15 +34,26 @@
 <div class="columns">
   <div class="stack">
     <section class="card">
-      <header><h2>Account</h2>{#if own || me.admin}<button class="compact end" onclick={() => (editing = true)}>Edit profile</button>{/if}</header>
+      <header>
+        <h2>Account</h2>
+        {#if own || me.admin}<button class="compact end" onclick={() => (editing = true)}>Edit profile</button>{/if}
+      </header>
       <dl class="body facts">
-        <dt>Name</dt><dd><bdi>{nameOf(user.name)}</bdi>{#if user.displayName}&nbsp;<span class="dim">({user.name})</span>{/if}</dd>
-        <dt>Role</dt><dd>{roleName(user.role)}</dd>
+        <dt>Name</dt>
+        <dd>
+          <bdi>{nameOf(user.name)}</bdi>{#if user.displayName}&nbsp;<span class="dim">({user.name})</span>{/if}
+        </dd>
+        <dt>Role</dt>
+        <dd>{roleName(user.role)}</dd>
         {#if isPerson(account) && (own || me.responds)}
           <dt>Login email</dt>
-          <dd>{account.email || 'Not set, so login by email is not possible'} {#if account.emailSuspended}<span class="badge fire">Suspended: set it again</span>{/if}</dd>
+          <dd>
+            {account.email || 'Not set, so login by email is not possible'}
+            {#if account.emailSuspended}<span class="badge fire">Suspended: set it again</span>{/if}
+          </dd>
         {/if}
-        <dt>Time zone</dt><dd>{user.timeZone || 'Same as the browser'}</dd>
+        <dt>Time zone</dt>
+        <dd>{user.timeZone || 'Same as the browser'}</dd>
       </dl>
     </section>
     {#if isPaged(account) && me.responds}

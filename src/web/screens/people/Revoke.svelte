@@ -14,14 +14,27 @@
   const preview = new Preview(() => access.revokeRole({ name, dryRun: true }));
 </script>
 
-<Dialog title="Revoke {nameOf(name)}?" verb="Revoke account" danger submit={() => access.revokeRole({ name })} {onclose}>
-  <p>Use this if an attacker may have had the account. It is removed, everything that it created is suspended, and the people it invited
-    are logged out. If the person is just leaving, offboard them instead.</p>
+<Dialog
+  title="Revoke {nameOf(name)}?"
+  verb="Revoke account"
+  danger
+  submit={() => access.revokeRole({ name })}
+  {onclose}
+>
+  <p>
+    Use this if an attacker may have had the account. It is removed, everything that it created is suspended, and the
+    people it invited are logged out. If the person is just leaving, offboard them instead.
+  </p>
   <Problem text={preview.error} />
   {#if preview.data}
     {const { orphans, shiftReport, left, endsOwnSession } = $derived(preview.data)}
     {#if endsOwnSession}
-      <div class="notice fire"><p><b>You will be logged out too,</b> because your login depends on this account. You may need the server's operator to get back in.</p></div>
+      <div class="notice fire">
+        <p>
+          <b>You will be logged out too,</b> because your login depends on this account. You may need the server's operator
+          to get back in.
+        </p>
+      </div>
     {/if}
     {#if orphans}
       <div class="field">
@@ -30,8 +43,10 @@
           {#each orphans.grants as grant (grant.id)}<li><bdi>{describeGrant(grant)}</bdi></li>{/each}
           {#if orphans.more}<li class="dim">and {orphans.more} more</li>{/if}
         </ul>
-        <small>Suspended providers and contact methods deliver pages, but accept no acknowledgements.
-          Roles, integration keys and silences stay in effect until you delete them.</small>
+        <small>
+          Suspended providers and contact methods deliver pages, but accept no acknowledgements. Roles, integration keys
+          and silences stay in effect until you delete them.
+        </small>
       </div>
     {/if}
     <ShiftEffects report={shiftReport} />

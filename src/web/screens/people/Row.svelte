@@ -10,11 +10,16 @@
   import { isPerson, roleName, statuses, statusOf } from './accounts';
   import { actionsFor, type Action } from './Manage.svelte';
 
-  const { account, onCall, onaction }: { account: Account; onCall: OnCall[]; onaction: (action: Action) => void } = $props();
+  const { account, onCall, onaction }: { account: Account; onCall: OnCall[]; onaction: (action: Action) => void } =
+    $props();
   const { name, role } = $derived(account.user!);
-  const status = $derived(statuses[statusOf(account)]), expires = $derived(moment(account.invitationExpiresAt));
-  const shift = $derived(onCall.find(({ users }) => users.includes(name)) ?? onCall.find(({ next }) => next.includes(name)));
-  let open = $state(false), summary = $state<HTMLElement>();
+  const status = $derived(statuses[statusOf(account)]),
+    expires = $derived(moment(account.invitationExpiresAt));
+  const shift = $derived(
+    onCall.find(({ users }) => users.includes(name)) ?? onCall.find(({ next }) => next.includes(name)),
+  );
+  let open = $state(false),
+    summary = $state<HTMLElement>();
 
   function choose(action: Action) {
     summary?.focus(); // the dialog returns the focus there
@@ -22,14 +27,20 @@
   }
 </script>
 
-<svelte:window onclick={({ target }) => (open &&= !!summary?.contains(target as Node))} onkeydown={({ key }) => (open &&= key !== 'Escape')} />
+<svelte:window
+  onclick={({ target }) => (open &&= !!summary?.contains(target as Node))}
+  onkeydown={({ key }) => (open &&= key !== 'Escape')}
+/>
 
 <tr>
   <td class="name">
     <span class="person">
       <Avatar user={name} />
       <span class="grow">
-        <b><a href="/people/{name}" data-row><bdi>{nameOf(name)}</bdi></a> {#if name === me.name}<span class="badge you">You</span>{/if}</b>
+        <b>
+          <a href="/people/{name}" data-row><bdi>{nameOf(name)}</bdi></a>
+          {#if name === me.name}<span class="badge you">You</span>{/if}
+        </b>
         <small>{isPerson(account) ? account.email || name : 'Service account'}</small>
       </span>
     </span>
@@ -38,8 +49,13 @@
   <td class="full">
     <span class="methods">
       {#each account.contacts as { id, channel, verified, disabled, orphaned } (id)}
-        {const fault = $derived((!verified && 'not verified') || (disabled && 'disabled') || (orphaned && 'suspended') || '')}
-        <span class={['status', fault ? 'fire' : 'dim']}><Icon name={channelIcon(channel)} />{channelName(channel)} {fault}</span>
+        {const fault = $derived(
+          (!verified && 'not verified') || (disabled && 'disabled') || (orphaned && 'suspended') || '',
+        )}
+        <span class={['status', fault ? 'fire' : 'dim']}>
+          <Icon name={channelIcon(channel)} />{channelName(channel)}
+          {fault}
+        </span>
       {/each}
       {#if account.proposedContacts.length}<small>{account.proposedContacts.length} to confirm</small>{/if}
       {#if expires}
@@ -61,9 +77,16 @@
   {#if me.admin}
     <td class="act">
       <details class="menu" bind:open>
-        <summary class="button square plain" aria-label="Actions for {nameOf(name)}" bind:this={summary}><Icon name="more" /></summary>
+        <summary class="button square plain" aria-label="Actions for {nameOf(name)}" bind:this={summary}>
+          <Icon name="more" />
+        </summary>
         <div class="nav">
-          {#each actionsFor(account) as [action, label] (action)}<button class="nav-item" onclick={() => choose(action)}>{label}</button>{/each}
+          {#each actionsFor(account) as [action, label] (action)}<button
+              class="nav-item"
+              onclick={() => choose(action)}
+            >
+              {label}
+            </button>{/each}
         </div>
       </details>
     </td>
@@ -71,5 +94,7 @@
 </tr>
 
 <style>
-  .nav-item { justify-content: start; }
+  .nav-item {
+    justify-content: start;
+  }
 </style>

@@ -12,9 +12,19 @@
   {const gap = $derived(changes.find(({ after }) => !after.length))}
   {const next = $derived(users.find(({ gained }) => gained))}
   {#if gap}
-    <div class="notice fire"><Icon name="warning" /><p><b>Nobody is on call in {schedule}</b> from {local(moment(gap.startsAt))}.</p></div>
+    <div class="notice fire">
+      <Icon name="warning" />
+      <p><b>Nobody is on call in {schedule}</b> from {local(moment(gap.startsAt))}.</p>
+    </div>
   {:else if next}
-    <div class="notice ok"><Icon name="check" /><p><bdi>{nameOf(next.user)}</bdi> takes over shifts in <b>{schedule}</b>, starting {local(moment(next.firstChangeAt))}.</p></div>
+    <div class="notice ok">
+      <Icon name="check" />
+      <p>
+        <bdi>{nameOf(next.user)}</bdi> takes over shifts in <b>{schedule}</b>, starting {local(
+          moment(next.firstChangeAt),
+        )}.
+      </p>
+    </div>
   {/if}
 {/each}
 {#if report?.omittedCount}<small>{report.omittedCount} more schedules are not previewed.</small>{/if}

@@ -7,18 +7,31 @@
   import { Sending } from '../../parts/sending.svelte';
   import { describeGrant } from './grants';
 
-  const access = client(AccessService), sending = new Sending();
-  const found = query(() => access.listGrants({}), ({ what }) => what.case === 'access' || what.case === 'config');
+  const access = client(AccessService),
+    sending = new Sending();
+  const found = query(
+    () => access.listGrants({}),
+    ({ what }) => what.case === 'access' || what.case === 'config',
+  );
   // A session cannot take over credentials, because it may depend on them.
-  const remedies: Record<string, string> = { tok: 'Create a new token', oidc: 'Enter the client secret again', email: 'Set the address again' };
+  const remedies: Record<string, string> = {
+    tok: 'Create a new token',
+    oidc: 'Enter the client secret again',
+    email: 'Set the address again',
+  };
 </script>
 
 {#if $found.data?.grants.length}
   <section class="card">
-    <header><div>
-      <h2>Suspended resources</h2>
-      <small>They were created with a credential that is now revoked. Take ownership of those that you have checked, and delete the others.</small>
-    </div></header>
+    <header>
+      <div>
+        <h2>Suspended resources</h2>
+        <small>
+          They were created with a credential that is now revoked. Take ownership of those that you have checked, and
+          delete the others.
+        </small>
+      </div>
+    </header>
     <ul class="list">
       {#each $found.data.grants as grant (grant.id)}
         {const { id, madeBy } = $derived(grant)}
@@ -26,7 +39,15 @@
         <li>
           <p class="grow"><b><bdi>{describeGrant(grant)}</bdi></b><small>Created by {madeBy}</small></p>
           {#if remedy}<small>{remedy}</small>
-          {:else}<span><button class="compact" aria-label="Take ownership of {id}" onclick={() => sending.run(() => access.adoptGrants({ ids: [id] }))}>Take ownership</button></span>{/if}
+          {:else}<span>
+              <button
+                class="compact"
+                aria-label="Take ownership of {id}"
+                onclick={() => sending.run(() => access.adoptGrants({ ids: [id] }))}
+              >
+                Take ownership
+              </button>
+            </span>{/if}
         </li>
       {/each}
     </ul>

@@ -15,7 +15,10 @@ export const changesAccounts = (event: Event) => changesAccess(event) || changes
 
 // The account of a user, by default the caller. Its data is null if there is no such user.
 export const accountOf = (user?: string) =>
-  query(async () => (await accounts.listAccounts({ user: user ?? await myName() })).accounts.at(0) ?? null, changesAccounts);
+  query(
+    async () => (await accounts.listAccounts({ user: user ?? (await myName()) })).accounts.at(0) ?? null,
+    changesAccounts,
+  );
 
 export const roleName = (role: Role) => word(Role[role]);
 export const roles = [
@@ -26,7 +29,8 @@ export const roles = [
 ];
 
 export const isPerson = ({ user }: Account) => user!.kind === ActorKind.USER;
-export const isPaged = (account: Account) => isPerson(account) && account.user!.role >= Role.RESPONDER && account.user!.role <= Role.ADMIN;
+export const isPaged = (account: Account) =>
+  isPerson(account) && account.user!.role >= Role.RESPONDER && account.user!.role <= Role.ADMIN;
 
 // Problems come first.
 export const statuses = {

@@ -10,7 +10,10 @@ export class Preview<T> {
     $effect(() => {
       let current = true;
       [this.data, this.error] = [undefined, ''];
-      run()?.then((data) => current && (this.data = data), (error) => current && (this.error = explain(error)));
+      run()?.then(
+        (data) => current && (this.data = data),
+        (error) => current && (this.error = explain(error)),
+      );
       return () => (current = false);
     });
   }

@@ -17,32 +17,61 @@
   const at = $derived(fromField(time) ? wire(fromField(time)) : undefined);
   const policy = $derived(form.message);
   const saved = new Preview(() => (form.creating ? undefined : { name: form.base.name, at }), policies.previewPolicy);
-  const edited = new Preview(() => (policy.steps.length ? { steps: policy.steps, at } : undefined), policies.previewPolicy);
-  const before = $derived(saved.result?.steps ?? []), after = $derived(edited.result?.steps ?? []);
+  const edited = new Preview(
+    () => (policy.steps.length ? { steps: policy.steps, at } : undefined),
+    policies.previewPolicy,
+  );
+  const before = $derived(saved.result?.steps ?? []),
+    after = $derived(edited.result?.steps ?? []);
 
   const SHOWN = 20;
   const others = ({ length }: unknown[]) => (length > SHOWN ? ` and ${length - SHOWN} more` : '');
   const delay = (step: StepPreview) => (span(step.after) ? `after ${lasting(span(step.after))}` : 'immediately');
-  const whenPaged = (steps: StepPreview[], user: string) => steps.filter(({ users }) => users.includes(user)).map(delay).join(' and ');
-  const changes = $derived([...new Set([...after, ...before].flatMap(({ users }) => users))]
-    .map((user) => ({ user, was: whenPaged(before, user), is: whenPaged(after, user) })).filter(({ was, is }) => was !== is));
+  const whenPaged = (steps: StepPreview[], user: string) =>
+    steps
+      .filter(({ users }) => users.includes(user))
+      .map(delay)
+      .join(' and ');
+  const changes = $derived(
+    [...new Set([...after, ...before].flatMap(({ users }) => users))]
+      .map((user) => ({ user, was: whenPaged(before, user), is: whenPaged(after, user) }))
+      .filter(({ was, is }) => was !== is),
+  );
 </script>
 
 <section class="card" aria-label="Who is paged">
-  <header><div><h2>Who is paged</h2><small>Live preview of an urgent alert that nobody acknowledges</small></div></header>
+  <header>
+    <div>
+      <h2>Who is paged</h2>
+      <small>Live preview of an urgent alert that nobody acknowledges</small>
+    </div>
+  </header>
   <ol class="list">
     {#each after as step, i (i)}
       <li>
         <span class="number">{step.step}</span>
         <div class="grow">
-          <b class={{ warn: !step.users.length }}>{step.users.slice(0, SHOWN).map((user) => names([user])).join(policy.steps[i]?.roundRobin ? ' or ' : ', ') || 'Nobody'}{others(step.users)}</b>
-          <small>{step.users.length > step.unreachable.length ? `Paged ${delay(step)}` : 'This step reaches nobody'}</small>
+          <b class={{ warn: !step.users.length }}>
+            {step.users
+              .slice(0, SHOWN)
+              .map((user) => names([user]))
+              .join(policy.steps[i]?.roundRobin ? ' or ' : ', ') || 'Nobody'}{others(step.users)}
+          </b>
+          <small>
+            {step.users.length > step.unreachable.length ? `Paged ${delay(step)}` : 'This step reaches nobody'}
+          </small>
         </div>
       </li>
     {/each}
-    <li class="dim">{policy.steps.length ? `${policy.repeats ? `The steps repeat ${count(policy.repeats, 'time')}. ` : ''}Then the service's owner is paged.` : 'A policy without steps pages nobody.'}</li>
+    <li class="dim">
+      {policy.steps.length
+        ? `${policy.repeats ? `The steps repeat ${count(policy.repeats, 'time')}. ` : ''}Then the service's owner is paged.`
+        : 'A policy without steps pages nobody.'}
+    </li>
   </ol>
-  <footer><label class="field grow"><span>Preview another time</span><input type="datetime-local" bind:value={time} /></label></footer>
+  <footer>
+    <label class="field grow"><span>Preview another time</span><input type="datetime-local" bind:value={time} /></label>
+  </footer>
 </section>
 <Problem text={edited.error || saved.error} />
 <Risks users={after.flatMap(({ unreachable }) => unreachable)} />
@@ -51,7 +80,12 @@
     <header><h2>What changes for whom</h2></header>
     <ul class="list">
       {#each changes.slice(0, SHOWN) as { user, was, is } (user)}
-        <li><Avatar {user} mini /><div><b>{names([user])}</b><small>{is ? `Paged ${is}` : 'No longer paged'} (before: {was || 'not paged'})</small></div></li>
+        <li>
+          <Avatar {user} mini />
+          <div>
+            <b>{names([user])}</b><small>{is ? `Paged ${is}` : 'No longer paged'} (before: {was || 'not paged'})</small>
+          </div>
+        </li>
       {:else}<li class="dim">The same people are paged at the same times.</li>{/each}
       {#if others(changes)}<li class="dim">{others(changes)}</li>{/if}
     </ul>
@@ -60,7 +94,8 @@
 {/if}
 {#if saved.result?.services.length}
   <p class="dim">
-    Used by {#each saved.result.services.slice(0, SHOWN) as name, i (name)}{i ? ', ' : ''}<a href="/services/{name}">{name}</a>{/each}{#if others(saved.result.services)},
-      and <a href="/services?q={form.base.name}">more services</a>{/if}.
+    Used by {#each saved.result.services.slice(0, SHOWN) as name, i (name)}{i ? ', ' : ''}<a href="/services/{name}">
+        {name}
+      </a>{/each}{#if others(saved.result.services)}, and <a href="/services?q={form.base.name}">more services</a>{/if}.
   </p>
 {/if}

@@ -13,13 +13,27 @@ import { setTargets, targetLabel, targetsOf, targetSource } from './targets';
 
 const stepFields: Field<PolicyStep>[] = [
   {
-    kind: 'reference', key: 'users', label: 'Who to page', placeholder: 'Schedule, person or team', to: targetSource, many: true, required: true,
-    get: targetsOf, set: setTargets,
+    kind: 'reference',
+    key: 'users',
+    label: 'Who to page',
+    placeholder: 'Schedule, person or team',
+    to: targetSource,
+    many: true,
+    required: true,
+    get: targetsOf,
+    set: setTargets,
   },
   { kind: 'duration', key: 'wait', label: 'Escalate after', placeholder: '5', half: true },
   {
-    kind: 'choice', key: 'everybody', label: 'With several people', half: true,
-    choices: [{ value: 'any', label: 'Page all at once' }, { value: 'rotate', label: 'Round robin' }, { value: 'all', label: 'All must acknowledge' }],
+    kind: 'choice',
+    key: 'everybody',
+    label: 'With several people',
+    half: true,
+    choices: [
+      { value: 'any', label: 'Page all at once' },
+      { value: 'rotate', label: 'Round robin' },
+      { value: 'all', label: 'All must acknowledge' },
+    ],
     get: (step) => (step.everybody ? 'all' : step.roundRobin ? 'rotate' : 'any'),
     set: (step, mode: string) => Object.assign(step, { everybody: mode === 'all', roundRobin: mode === 'rotate' }),
   },
@@ -33,7 +47,14 @@ export default screen<Policy>({
   about: 'An escalation policy decides who is paged first, and who is next if nobody acknowledges.',
   api: crud(PolicyService, 'createPolicy', 'updatePolicy', 'deletePolicy', 'getPolicy', 'listPolicies'),
   columns: [
-    { label: 'Steps', cell: ({ steps }) => steps.map((step) => targetsOf(step).map(targetLabel).join(', ')).join(' → ') || { text: 'Pages nobody', tone: 'warn' } },
+    {
+      label: 'Steps',
+      cell: ({ steps }) =>
+        steps.map((step) => targetsOf(step).map(targetLabel).join(', ')).join(' → ') || {
+          text: 'Pages nobody',
+          tone: 'warn',
+        },
+    },
     { label: 'Repeats', cell: ({ repeats }) => (repeats ? count(repeats, 'time') : 'No'), wide: true },
     { label: 'Owner', cell: ({ manager }) => nameOf(manager), wide: true },
   ],
@@ -43,6 +64,8 @@ export default screen<Policy>({
     { kind: 'number', key: 'repeats', label: 'Repeat all steps', unit: 'times', placeholder: '0', min: 0, max: 9 },
     ownerField,
   ],
-  initial: () => ({ steps: [{ schedules: new URLSearchParams(location.search).getAll('schedule'), wait: wire(5 * MINUTE) }] }),
+  initial: () => ({
+    steps: [{ schedules: new URLSearchParams(location.search).getAll('schedule'), wait: wire(5 * MINUTE) }],
+  }),
   aside: PolicyPreview,
 });

@@ -13,11 +13,16 @@ const KINDS = [
   { field: 'managersOf', source: teams, note: 'Team owner', label: (name: string) => `Owner of team ${name}` },
 ] as const;
 
-export const targetsOf = (step: Partial<PolicyStep>) =>
-  [...KINDS.flatMap(({ field }) => step[field]?.map((name) => `${field}:${name}`) ?? []), ...(step.commanders ? [COMMANDERS] : [])];
+export const targetsOf = (step: Partial<PolicyStep>) => [
+  ...KINDS.flatMap(({ field }) => step[field]?.map((name) => `${field}:${name}`) ?? []),
+  ...(step.commanders ? [COMMANDERS] : []),
+];
 
 export function setTargets(step: PolicyStep, targets: string[] = []) {
-  for (const { field } of KINDS) step[field] = targets.filter((target) => target.startsWith(`${field}:`)).map((target) => target.slice(field.length + 1));
+  for (const { field } of KINDS)
+    step[field] = targets
+      .filter((target) => target.startsWith(`${field}:`))
+      .map((target) => target.slice(field.length + 1));
   step.commanders = targets.includes(COMMANDERS);
 }
 
@@ -32,10 +37,16 @@ export const targetSource: Source = {
   label: targetLabel,
   async page(token, search) {
     const index = Number(token.slice(0, 1));
-    if (index === KINDS.length) return { items: [{ name: COMMANDERS, displayName: targetLabel(COMMANDERS), note: 'On call' }], next: '' };
-    const { field, source, note } = KINDS[index], { items, next } = await source.page(token.slice(1), search);
+    if (index === KINDS.length)
+      return { items: [{ name: COMMANDERS, displayName: targetLabel(COMMANDERS), note: 'On call' }], next: '' };
+    const { field, source, note } = KINDS[index],
+      { items, next } = await source.page(token.slice(1), search);
     return {
-      items: items.map(({ name, displayName }) => ({ name: `${field}:${name}`, displayName: displayName || name, note })),
+      items: items.map(({ name, displayName }) => ({
+        name: `${field}:${name}`,
+        displayName: displayName || name,
+        note,
+      })),
       next: next ? `${index}${next}` : `${index + 1}`,
       searchable: true,
     };

@@ -10,9 +10,12 @@
   import { channelOf, kindOf, providers } from './providers';
 
   const { form }: { form: Form<Provider> } = $props();
-  const kind = $derived(kindOf(form.value)), channel = $derived(channelOf(form.value));
+  const kind = $derived(kindOf(form.value)),
+    channel = $derived(channelOf(form.value));
   const sending = new Sending();
-  let address = $state(''), clearing = $state(false), result = $state.raw<TestProviderResponse>();
+  let address = $state(''),
+    clearing = $state(false),
+    result = $state.raw<TestProviderResponse>();
 
   function onsubmit(event: Event) {
     event.preventDefault();
@@ -31,12 +34,19 @@
           <small>{channel?.addressLabel}. Leave empty to use your own contact method.</small>
         </label>
       {/if}
-      <div><button disabled={form.dirty} aria-disabled={sending.busy}><Icon name="send" />{sending.busy ? 'Sending…' : 'Send test'}</button></div>
+      <div>
+        <button disabled={form.dirty} aria-disabled={sending.busy}>
+          <Icon name="send" />{sending.busy ? 'Sending…' : 'Send test'}
+        </button>
+      </div>
       {#if form.dirty}<small>Save your changes before testing.</small>{/if}
       <Problem text={sending.error} />
       {#if result}
         <div class="notice {result.accepted ? 'ok' : 'fire'}" role="status">
-          <p><b>{result.accepted ? 'The provider accepted the test message.' : 'The test failed.'}</b> <bdi>{result.accepted ? result.address : result.detail}</bdi> <bdi>{result.providerMessage}</bdi></p>
+          <p>
+            <b>{result.accepted ? 'The provider accepted the test message.' : 'The test failed.'}</b>
+            <bdi>{result.accepted ? result.address : result.detail}</bdi> <bdi>{result.providerMessage}</bdi>
+          </p>
         </div>
       {/if}
     </form>
@@ -46,12 +56,23 @@
   <div><button onclick={() => (clearing = true)}>Remove stored secret</button></div>
 {/if}
 {#if clearing}
-  <Dialog title="Remove the secret?" verb="Remove secret" danger submit={() => providers.setProviderSecret({ name: form.base.name })} onclose={() => (clearing = false)}>
+  <Dialog
+    title="Remove the secret?"
+    verb="Remove secret"
+    danger
+    submit={() => providers.setProviderSecret({ name: form.base.name })}
+    onclose={() => (clearing = false)}
+  >
     <p>The provider then sends without credentials.</p>
   </Dialog>
 {/if}
-{#if kind?.hint}<section class="card"><header><h2>Setting up {kind.label}</h2></header><p class="body">{kind.hint}</p></section>{/if}
+{#if kind?.hint}<section class="card">
+    <header><h2>Setting up {kind.label}</h2></header>
+    <p class="body">{kind.hint}</p>
+  </section>{/if}
 
 <style>
-  p { overflow-wrap: anywhere; }
+  p {
+    overflow-wrap: anywhere;
+  }
 </style>

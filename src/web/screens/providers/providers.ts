@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The server's table of provider types, and the health of providers.
 import {
-  ProviderService, SoundingState, Vendor, type ListProviderKindsResponse, type Provider, type ProviderCondition, type Sounding,
+  ProviderService,
+  SoundingState,
+  Vendor,
+  type ListProviderKindsResponse,
+  type Provider,
+  type ProviderCondition,
+  type Sounding,
 } from '$proto/provider_pb';
 import { client } from '../../api/client';
 import { age, clock, moment } from '../../api/time';
@@ -15,7 +21,9 @@ export const loadKinds = async () => (table ??= await providers.listProviderKind
 
 // These two require loadKinds().
 export const kindOf = ({ channel, vendor }: Provider) =>
-  table?.kinds.find((kind) => kind.channel === channel && kind.vendor === (vendor === Vendor.TWILIO ? Vendor.UNSPECIFIED : vendor));
+  table?.kinds.find(
+    (kind) => kind.channel === channel && kind.vendor === (vendor === Vendor.TWILIO ? Vendor.UNSPECIFIED : vendor),
+  );
 export const channelOf = ({ channel }: Provider) => table?.channels.find((one) => one.channel === channel);
 
 const health = new WeakMap<Provider, { condition?: ProviderCondition; checks: Sounding[] }>();
@@ -36,6 +44,9 @@ export function statusOf(provider: Provider): Cell {
   if (provider.disabled) return { text: 'Disabled', tone: 'dim' };
   if (condition?.failing) return { text: 'Failing', tone: 'fire', note: condition.failure };
   if (failed) return { text: `Failing from ${failed.region}`, tone: 'fire', note: failed.failure };
-  if (condition?.succeededAt) return { text: 'Working', tone: 'ok', note: `Last notification ${age(clock() - moment(condition.succeededAt))}` };
-  return checks.some(({ state }) => state === SoundingState.GOOD) ? { text: 'Reachable', tone: 'ok' } : { text: 'Not used yet', tone: 'dim' };
+  if (condition?.succeededAt)
+    return { text: 'Working', tone: 'ok', note: `Last notification ${age(clock() - moment(condition.succeededAt))}` };
+  return checks.some(({ state }) => state === SoundingState.GOOD)
+    ? { text: 'Reachable', tone: 'ok' }
+    : { text: 'Not used yet', tone: 'dim' };
 }

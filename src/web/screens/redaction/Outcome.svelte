@@ -7,7 +7,10 @@
   import Problem from '../../parts/Problem.svelte';
 
   const { id, onclose }: { id: bigint; onclose: () => void } = $props();
-  const recent = query(() => client(RedactionService).listRedactions({ pageSize: 20 }), () => false);
+  const recent = query(
+    () => client(RedactionService).listRedactions({ pageSize: 20 }),
+    () => false,
+  );
   const job = $derived($recent.data?.jobs.find((candidate) => candidate.id === id));
 </script>
 
@@ -15,9 +18,12 @@
   <Problem text={$recent.error} />
   <p role="status">
     {#if job?.finishedAt}
-      Changed events: {job.events}. Other records: {job.records}. The <a href="/cluster">Cluster</a> page warns until every node has compacted its files.
+      Changed events: {job.events}. Other records: {job.records}. The <a href="/cluster">Cluster</a> page warns until every
+      node has compacted its files.
     {:else}
-      Watchfire is searching the history. You can close this, and see the result under <a href="/settings/redactions">Redactions</a>.
+      Watchfire is searching the history. You can close this, and see the result under <a href="/settings/redactions">
+        Redactions
+      </a>.
     {/if}
   </p>
   {#if job?.remaining.length}

@@ -10,18 +10,28 @@
 
   const { seq, alertId, onclose }: { seq?: bigint; alertId?: string; onclose: () => void } = $props();
   const redactions = client(RedactionService);
-  const target = query(() => redactions.getRedactableText({ seq, alertId }), () => false);
+  const target = query(
+    () => redactions.getRedactableText({ seq, alertId }),
+    () => false,
+  );
   const fields = $derived($target.data?.fields ?? []);
   const defaults = $derived(fields.filter(({ byDefault }) => byDefault));
-  let whole = $state(false), part = $state(''), reason = $state(''), jobId = $state<bigint>(), submitted = $state(false);
+  let whole = $state(false),
+    part = $state(''),
+    reason = $state(''),
+    jobId = $state<bigint>(),
+    submitted = $state(false);
 
   const bytes = (text: string) => new TextEncoder().encode(text).length;
-  const label = ({ path }: RedactableField) => (path.includes('labels[') ? 'label' : path.replace(/.*\./, '').replaceAll('_', ' '));
+  const label = ({ path }: RedactableField) =>
+    path.includes('labels[') ? 'label' : path.replace(/.*\./, '').replaceAll('_', ' ');
 
   function selections() {
     if (whole) return defaults.map(({ path, checksum }) => ({ path, checksum }));
-    const wanted = part.trim(), field = wanted && fields.find(({ text }) => text.includes(wanted));
-    if (!field) throw new ConnectError('That text does not occur here. Check its spelling and case.', Code.InvalidArgument);
+    const wanted = part.trim(),
+      field = wanted && fields.find(({ text }) => text.includes(wanted));
+    if (!field)
+      throw new ConnectError('That text does not occur here. Check its spelling and case.', Code.InvalidArgument);
     if (reason.includes(wanted)) throw new ConnectError('The reason must not contain the text.', Code.InvalidArgument);
     const { path, checksum, text } = field;
     return [{ path, checksum, offset: bytes(text.slice(0, text.indexOf(wanted))), length: bytes(wanted) }];
@@ -36,24 +46,61 @@
 {#if submitted && jobId}
   <Outcome id={jobId} {onclose} />
 {:else}
-  <Dialog title="Redact {alertId ?? `event ${seq}`}" verb="Redact permanently" danger {submit} onclose={() => (jobId ? (submitted = true) : onclose())}>
+  <Dialog
+    title="Redact {alertId ?? `event ${seq}`}"
+    verb="Redact permanently"
+    danger
+    {submit}
+    onclose={() => (jobId ? (submitted = true) : onclose())}
+  >
     <Problem text={$target.error} />
     <ul class="boxed list">
-      {#each defaults.length ? defaults : fields as field (field.path)}<li><small>{label(field)}</small> <bdi>{visible(field.text)}</bdi></li>{/each}
+      {#each defaults.length ? defaults : fields as field (field.path)}<li>
+          <small>{label(field)}</small> <bdi>{visible(field.text)}</bdi>
+        </li>{/each}
     </ul>
     <div role="radiogroup" aria-label="What to redact" class="stack tight">
-      <label class="check"><input type="radio" name="scope" value={false} bind:group={whole} />A part, wherever it occurs in the history</label>
-      <label class="check"><input type="radio" name="scope" value={true} bind:group={whole} disabled={!defaults.length} />All of this text, in this incident or alert</label>
+      <label class="check">
+        <input type="radio" name="scope" value={false} bind:group={whole} />A part, wherever it occurs in the history
+      </label>
+      <label class="check">
+        <input type="radio" name="scope" value={true} bind:group={whole} disabled={!defaults.length} />All of this text,
+        in this incident or alert
+      </label>
     </div>
     {#if !whole}
-      <label class="field"><span>Text to remove</span><input required autocomplete="off" autocapitalize="off" spellcheck="false" bind:value={part} /></label>
+      <label class="field">
+        <span>Text to remove</span><input
+          required
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck="false"
+          bind:value={part}
+        />
+      </label>
     {/if}
-    <label class="field"><span>Reason (optional, kept in the event log)</span><input maxlength="200" autocomplete="off" bind:value={reason} /></label>
-    <div class="notice warn"><p><b>This cannot be undone.</b> Earlier backups and sent messages keep the text. If it is a secret, change the secret too.</p></div>
+    <label class="field">
+      <span>Reason (optional, kept in the event log)</span><input
+        maxlength="200"
+        autocomplete="off"
+        bind:value={reason}
+      />
+    </label>
+    <div class="notice warn">
+      <p>
+        <b>This cannot be undone.</b> Earlier backups and sent messages keep the text. If it is a secret, change the secret
+        too.
+      </p>
+    </div>
   </Dialog>
 {/if}
 
 <style>
-  bdi { white-space: pre-wrap; overflow-wrap: anywhere; }
-  small { flex: 0 0 5rem; }
+  bdi {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  small {
+    flex: 0 0 5rem;
+  }
 </style>

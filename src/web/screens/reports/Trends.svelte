@@ -15,7 +15,9 @@
     const paged = report.teams.filter(({ pages }) => pages);
     const series = paged.slice(0, TEAMS).map(({ name, weeklyPages }) => ({ name, values: weeklyPages }));
     const rest = weeks.map(({ pages }, i) => series.reduce((left, { values }) => left - values[i], pages));
-    return rest.some(Boolean) ? [...series, { name: paged.length > TEAMS ? 'Other' : 'No team', values: rest }] : series;
+    return rest.some(Boolean)
+      ? [...series, { name: paged.length > TEAMS ? 'Other' : 'No team', values: rest }]
+      : series;
   });
   const offHours = $derived([
     { name: 'Evenings and weekends', values: weeks.map(({ afterHours, sleepingHours }) => afterHours - sleepingHours) },
@@ -31,12 +33,32 @@
 </script>
 
 <div class="trends">
-  <div class="card body"><BarChart title="Pages by week and team" {labels} series={byTeam} integers empty="No pages" /></div>
+  <div class="card body">
+    <BarChart title="Pages by week and team" {labels} series={byTeam} integers empty="No pages" />
+  </div>
   <div class="card body"><BarChart title="Off-hours pages" {labels} series={offHours} integers /></div>
-  <div class="card body"><LineChart title="Mean time to acknowledge (MTTA)" {labels} {...meanTime('MTTA', 'timeToAcknowledge')} empty="No acknowledged alerts" /></div>
-  <div class="card body"><LineChart title="Mean time to resolve (MTTR)" {labels} {...meanTime('MTTR', 'timeToResolve')} empty="No resolved alerts" /></div>
+  <div class="card body">
+    <LineChart
+      title="Mean time to acknowledge (MTTA)"
+      {labels}
+      {...meanTime('MTTA', 'timeToAcknowledge')}
+      empty="No acknowledged alerts"
+    />
+  </div>
+  <div class="card body">
+    <LineChart
+      title="Mean time to resolve (MTTR)"
+      {labels}
+      {...meanTime('MTTR', 'timeToResolve')}
+      empty="No resolved alerts"
+    />
+  </div>
 </div>
 
 <style>
-  .trends { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(27rem, 100%), 1fr)); gap: inherit; }
+  .trends {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(27rem, 100%), 1fr));
+    gap: inherit;
+  }
 </style>

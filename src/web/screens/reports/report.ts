@@ -12,10 +12,17 @@ export const WEEK = 7 * DAY;
 const TREND_WEEKS = 8;
 
 // "7 Dec" for the week "2026-12-07".
-export const weekLabel = (monday: string) => new Date(monday).toLocaleDateString('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
+export const weekLabel = (monday: string) =>
+  new Date(monday).toLocaleDateString('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
 
 // The server may not know the browser's name for its zone. The response then names the zone that was used.
-async function getReport(request: { weeks: number; team?: string; noisiest?: number; pageToken?: string; endsAt?: Pick<Timestamp, 'seconds' | 'nanos'> }) {
+async function getReport(request: {
+  weeks: number;
+  team?: string;
+  noisiest?: number;
+  pageToken?: string;
+  endsAt?: Pick<Timestamp, 'seconds' | 'nanos'>;
+}) {
   const reports = client(ReportService);
   try {
     return await reports.getPagerReport({ ...request, timeZone: zone.value });
@@ -43,7 +50,12 @@ export async function readReport(weeks: number, team: string, lastMonday: string
   const endsAt = following && Date.parse(following.weeks[0].name) > last ? following.startsAt : undefined;
   const report = await getReport({ weeks, team, endsAt, noisiest: 10 });
   const trend = weeks < TREND_WEEKS ? await getReport({ weeks: TREND_WEEKS, team, endsAt }) : report;
-  return { report, trend, past: !!endsAt, incidents: await incidentsBetween(moment(report.startsAt), moment(endsAt) || Infinity) };
+  return {
+    report,
+    trend,
+    past: !!endsAt,
+    incidents: await incidentsBetween(moment(report.startsAt), moment(endsAt) || Infinity),
+  };
 }
 
 // Adds the rows of the report's later pages. The page token names the period's end.
@@ -51,7 +63,12 @@ export async function withAllRows(report: GetPagerReportResponse, team: string) 
   let whole = report;
   while (whole.nextPageToken) {
     const page = await getReport({ weeks: report.weeks.length, team, pageToken: whole.nextPageToken });
-    whole = { ...page, teams: whole.teams.concat(page.teams), services: whole.services.concat(page.services), people: whole.people.concat(page.people) };
+    whole = {
+      ...page,
+      teams: whole.teams.concat(page.teams),
+      services: whole.services.concat(page.services),
+      people: whole.people.concat(page.people),
+    };
   }
   return whole;
 }
@@ -63,7 +80,13 @@ export function exportCsv({ total, weeks, teams, services, people }: GetPagerRep
     if (typeof value === 'string') return value.replace(/^[=+@-]/, "'$&"); // not a formula
     return typeof value === 'object' ? (value as Duration).seconds : typeof value === 'boolean' ? +value : value;
   };
-  const rows = Object.entries({ week: weeks, team: teams, service: services, person: people, total: [total!] }).flatMap(([by, group]) =>
-    group.map((figures) => [by, ...fields.map(({ localName }) => cell(figures[localName as keyof typeof figures]))]));
-  download(`pages-${weeks[0].name}.csv`, 'text/csv', [['by', ...fields.map(({ name }) => name)], ...rows].map((row) => `${row.join(',')}\n`).join(''));
+  const rows = Object.entries({ week: weeks, team: teams, service: services, person: people, total: [total!] }).flatMap(
+    ([by, group]) =>
+      group.map((figures) => [by, ...fields.map(({ localName }) => cell(figures[localName as keyof typeof figures]))]),
+  );
+  download(
+    `pages-${weeks[0].name}.csv`,
+    'text/csv',
+    [['by', ...fields.map(({ name }) => name)], ...rows].map((row) => `${row.join(',')}\n`).join(''),
+  );
 }

@@ -21,7 +21,10 @@
 </script>
 
 <section class="card" aria-label={title}>
-  <header><h2>{title}</h2><span class={['badge', { ok: days }]}>{days ? `After ${days} days` : 'Off'}</span></header>
+  <header>
+    <h2>{title}</h2>
+    <span class={['badge', { ok: days }]}>{days ? `After ${days} days` : 'Off'}</span>
+  </header>
   <div class="body stack tight">
     <p>{effect}</p>
     {@render children?.()}
@@ -37,11 +40,21 @@
 
 {#if draft}
   <Dialog {title} verb="Save" {danger} submit={() => save(draft!.days)} onclose={() => (draft = undefined)}>
-    <label class="field"><span>Days after an alert is resolved</span><input type="number" required min="8" max="3650" bind:value={draft.days} /></label>
+    <label class="field">
+      <span>Days after an alert is resolved</span><input
+        type="number"
+        required
+        min="8"
+        max="3650"
+        bind:value={draft.days}
+      />
+    </label>
     <p>This also applies to existing alerts. {effect}</p>
   </Dialog>
 {/if}
 
 <style>
-  section { max-width: 44rem; }
+  section {
+    max-width: 44rem;
+  }
 </style>

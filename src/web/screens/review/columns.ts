@@ -12,9 +12,16 @@ function status(incident: Incident): Cell {
 }
 
 export const incidentColumns: Column<Incident>[] = [
-  { label: 'Incident', cell: ({ id, title, severity }) => ({ text: title, note: `${id} · SEV${severity}`, href: roomOf(id) }) },
+  {
+    label: 'Incident',
+    cell: ({ id, title, severity }) => ({ text: title, note: `${id} · SEV${severity}`, href: roomOf(id) }),
+  },
   { label: 'Status', cell: status },
   { label: 'Commander', cell: ({ commander }) => nameOf(commander), wide: true },
   { label: 'Declared', cell: ({ declaredAt }) => local(moment(declaredAt)) },
-  { label: 'Duration', cell: (incident) => duration((isOpen(incident) ? clock() : moment(incident.resolvedAt)) - moment(incident.declaredAt)) },
+  {
+    label: 'Duration',
+    cell: (incident) =>
+      duration((isOpen(incident) ? clock() : moment(incident.resolvedAt)) - moment(incident.declaredAt)),
+  },
 ];

@@ -18,11 +18,19 @@
   {#if drill}
     <p class="notice">This is a drill, so customers do not see the post.</p>
   {:else if site}
-    <div class="notice"><p>Appears on <b>{site.url.replace('https://', '')}</b>{subscribers ? ` and goes to up to ${count(subscribers, 'subscriber')}` : ', which has no subscribers'}.</p></div>
+    <div class="notice">
+      <p>
+        Appears on <b>{site.url.replace('https://', '')}</b>{subscribers
+          ? ` and goes to up to ${count(subscribers, 'subscriber')}`
+          : ', which has no subscribers'}.
+      </p>
+    </div>
   {:else if $sites.data}
     <div class="notice warn">
       <p><b>Customers will not see this.</b> There is no status page.{me.admin ? '' : ' An admin can create it.'}</p>
-      {#if me.admin}<a class="button compact" href="/status-page?next={encodeURIComponent(location.pathname)}">Create status page</a>{/if}
+      {#if me.admin}<a class="button compact" href="/status-page?next={encodeURIComponent(location.pathname)}">
+          Create status page
+        </a>{/if}
     </div>
   {/if}
 </div>

@@ -10,9 +10,13 @@
   import { asCommander } from './questions';
 
   let { incident, post, onclose }: { incident: Incident; post: StatusPost; onclose: () => void } = $props();
-  const api = client(StatusService), saved = untrack(() => post);
-  let body = $state(saved.body), title = $state(saved.title), components = $state.raw(saved.componentGroups);
-  let advised = $state(false), overrideFindings = $state(false);
+  const api = client(StatusService),
+    saved = untrack(() => post);
+  let body = $state(saved.body),
+    title = $state(saved.title),
+    components = $state.raw(saved.componentGroups);
+  let advised = $state(false),
+    overrideFindings = $state(false);
 
   // Sends only what has changed, so that it does not undo another person's edit.
   async function submit() {
@@ -31,8 +35,12 @@
 
 <Dialog title="Edit status post {saved.number}" verb="Save" {submit} {onclose}>
   <label>Text <textarea class="field" dir="auto" rows="5" required bind:value={body}></textarea></label>
-  <label>Heading <input class="field" dir="auto" required={saved.title !== ''} placeholder="Unchanged" bind:value={title}></label>
+  <label>
+    Heading <input class="field" dir="auto" required={saved.title !== ''} placeholder="Unchanged" bind:value={title} />
+  </label>
   <Groups chosen={components} onchange={(names) => (components = names)} />
-  {#if advised}<label class="tick"><input type="checkbox" bind:checked={overrideFindings}> Save despite the wording advice</label>{/if}
+  {#if advised}<label class="tick">
+      <input type="checkbox" bind:checked={overrideFindings} /> Save despite the wording advice
+    </label>{/if}
   <p class="dim">Subscribers are not notified again.</p>
 </Dialog>

@@ -15,17 +15,24 @@
     drill?: boolean;
   }
   const { incidentId = '', severity = 0, service = '', sitrep = false, drill = false }: Props = $props();
-  const SHOWN = 6, configured = changes('stakeholder', 'provider'), next = encodeURIComponent(location.pathname);
+  const SHOWN = 6,
+    configured = changes('stakeholder', 'provider'),
+    next = encodeURIComponent(location.pathname);
   const level = $derived(severity);
-  const answer = query(() => client(StakeholderService).getRecipients({ incidentId, severity, services: service ? [service] : [] }),
-    (event) => configured(event) || event.what.case === 'updated');
+  const answer = query(
+    () => client(StakeholderService).getRecipients({ incidentId, severity, services: service ? [service] : [] }),
+    (event) => configured(event) || event.what.case === 'updated',
+  );
   $effect(() => {
     if (level) answer.reload();
   });
 
   const recipients = $derived($answer.data?.recipients ?? []);
   const failing = $derived(recipients.filter(({ problem }) => problem));
-  const reached = $derived([...recipients.filter(({ problem }) => !problem).map(({ address }) => address), ...(sitrep ? [] : $answer.data?.announcementChannels ?? [])]);
+  const reached = $derived([
+    ...recipients.filter(({ problem }) => !problem).map(({ address }) => address),
+    ...(sitrep ? [] : ($answer.data?.announcementChannels ?? [])),
+  ]);
 
   function names(addresses: string[]) {
     const all = [...new Set(addresses)];
@@ -50,7 +57,12 @@
     {const { problem, stakeholder } = $derived(failing[0])}
     <div class="notice warn">
       <p>May not reach <b><bdi>{names(failing.map(({ address }) => address))}</bdi></b>: {problem}.</p>
-      {#if me.admin && problem.endsWith('no email provider')}<a class="button compact" href="/providers/new?type=email&next={next}">Add provider</a>
+      {#if me.admin && problem.endsWith('no email provider')}<a
+          class="button compact"
+          href="/providers/new?type=email&next={next}"
+        >
+          Add provider
+        </a>
       {:else}<a class="button compact" href="/stakeholders/{stakeholder}">Review</a>{/if}
     </div>
   {/if}

@@ -10,16 +10,26 @@
 
   // onalerts is given when resolving, and receives the alerts to resolve as well.
   const { incident, onalerts }: { incident: Incident; onalerts?: (ids: string[]) => void } = $props();
-  let ids = $state.raw<string[]>([]), checked = $state(true), failed = $state(false);
+  let ids = $state.raw<string[]>([]),
+    checked = $state(true),
+    failed = $state(false);
 
   // Read once, so that an alert that is attached while the dialog is open is not resolved unseen.
-  untrack(() => onalerts && client(AlertService).listAlerts({ open: true, incidentId: incident.id, allIds: true, pageSize: 1 })
-    .then(({ alertIds }) => (ids = alertIds), () => (failed = true)));
+  untrack(
+    () =>
+      onalerts &&
+      client(AlertService)
+        .listAlerts({ open: true, incidentId: incident.id, allIds: true, pageSize: 1 })
+        .then(
+          ({ alertIds }) => (ids = alertIds),
+          () => (failed = true),
+        ),
+  );
   $effect(() => onalerts?.(checked ? ids : []));
 </script>
 
 {#if ids.length}
-  <label class="tick"><input type="checkbox" bind:checked> Also resolve its {count(ids.length, 'open alert')}</label>
+  <label class="tick"><input type="checkbox" bind:checked /> Also resolve its {count(ids.length, 'open alert')}</label>
   {#if !checked}<small>Alerts that stay open page again.</small>{/if}
 {:else if failed}
   <small>The incident's alerts could not be loaded, and stay open.</small>

@@ -15,13 +15,26 @@
   import { services, stageName, stages } from './stages';
 
   const SHOWN = 200; // for each stage
-  const board = query(() => all((pageToken) => services.getBoard({ pageToken, pageSize: 1000 }), (page) => page.entries),
-    changes('service', 'checklist'), 0, ({ length }) => length);
+  const board = query(
+    () =>
+      all(
+        (pageToken) => services.getBoard({ pageToken, pageSize: 1000 }),
+        (page) => page.entries,
+      ),
+    changes('service', 'checklist'),
+    0,
+    ({ length }) => length,
+  );
   const search = param('q');
   const entries = $derived($board.data ?? []);
-  const found = $derived(entries.filter((e) => matches([e.service, e.displayName, e.team, e.boardGroup, e.manager, nameOf(e.manager)].join(' '), search.value)));
+  const found = $derived(
+    entries.filter((e) =>
+      matches([e.service, e.displayName, e.team, e.boardGroup, e.manager, nameOf(e.manager)].join(' '), search.value),
+    ),
+  );
   // By name, and services without a group last.
-  const groups = (some: BoardEntry[]) => [...new Set(some.map((e) => e.boardGroup))].sort((a, b) => +!a - +!b || a.localeCompare(b));
+  const groups = (some: BoardEntry[]) =>
+    [...new Set(some.map((e) => e.boardGroup))].sort((a, b) => +!a - +!b || a.localeCompare(b));
 </script>
 
 {#snippet tile(e: BoardEntry)}
@@ -31,16 +44,29 @@
     {#if e.stage === Stage.PRODUCTION && !e.policy}<small class="warn">No escalation policy</small>
     {:else if e.stage === Stage.SUNSET}<small>Since {localDate(moment(e.since))}</small>
     {:else if e.owed}<small>{count(e.owed, 'checklist item')} due</small>
-    {:else if e.nextPoints}<small>{e.nextDone === e.nextPoints ? 'Ready to advance' : `${e.nextDone} of ${e.nextPoints} to advance`}</small>{/if}
+    {:else if e.nextPoints}<small>
+        {e.nextDone === e.nextPoints ? 'Ready to advance' : `${e.nextDone} of ${e.nextPoints} to advance`}
+      </small>{/if}
   </li>
 {/snippet}
 
 <main class="page">
-  <PageHead title="Lifecycle board" text={$board.data && `${count(entries.length, 'service')}, ${entries.filter((e) => e.stage === Stage.PRODUCTION).length} in production`} />
+  <PageHead
+    title="Lifecycle board"
+    text={$board.data &&
+      `${count(entries.length, 'service')}, ${entries.filter((e) => e.stage === Stage.PRODUCTION).length} in production`}
+  />
   <Problem text={$board.error} />
   {#if entries.length}
     <div class="toolbar" role="search">
-      <label class="search"><Icon name="search" /><input type="search" aria-label="Search services" placeholder="Name, team or owner" bind:value={search.value} /></label>
+      <label class="search">
+        <Icon name="search" /><input
+          type="search"
+          aria-label="Search services"
+          placeholder="Name, team or owner"
+          bind:value={search.value}
+        />
+      </label>
     </div>
     <div class="card">
       {#each [...stages, Stage.UNSPECIFIED] as stage (stage)}
@@ -51,7 +77,9 @@
           <div class="stack tight">
             {#each groups(shown) as group (group)}
               {#if shown.some((e) => e.boardGroup)}<h3 class="dim"><bdi>{group || 'Other'}</bdi></h3>{/if}
-              <ul>{#each shown.filter((e) => e.boardGroup === group) as e (e.service)}{@render tile(e)}{/each}</ul>
+              <ul>
+                {#each shown.filter((e) => e.boardGroup === group) as e (e.service)}{@render tile(e)}{/each}
+              </ul>
             {/each}
             {#if here.length > SHOWN}<small>Search to find the other {here.length - SHOWN}.</small>{/if}
           </div>
@@ -60,17 +88,45 @@
     </div>
   {:else if $board.data}
     <div class="card">
-      <Empty title="No services yet" text="The board shows each service's stage and owner.">{#if me.responds}<a class="button go" href="/services/new">Create service</a>{/if}</Empty>
+      <Empty title="No services yet" text="The board shows each service's stage and owner.">
+        {#if me.responds}<a class="button go" href="/services/new">Create service</a>{/if}
+      </Empty>
     </div>
   {/if}
 </main>
 
 <style>
-  section { display: grid; grid-template-columns: 11rem minmax(0, 1fr); gap: .5rem; }
-  section + section { border-top: 1px solid var(--line); }
-  ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(12rem, 45%), 1fr)); gap: .5rem; }
-  li { position: relative; padding: .5rem .75rem; border-radius: var(--round); background: var(--wash); overflow-wrap: anywhere; }
-  .mine { background: var(--you-wash); }
-  li a::after { content: ""; position: absolute; inset: 0; }
-  @media (max-width: 47.99rem) { section { grid-template-columns: minmax(0, 1fr); } }
+  section {
+    display: grid;
+    grid-template-columns: 11rem minmax(0, 1fr);
+    gap: 0.5rem;
+  }
+  section + section {
+    border-top: 1px solid var(--line);
+  }
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(12rem, 45%), 1fr));
+    gap: 0.5rem;
+  }
+  li {
+    position: relative;
+    padding: 0.5rem 0.75rem;
+    border-radius: var(--round);
+    background: var(--wash);
+    overflow-wrap: anywhere;
+  }
+  .mine {
+    background: var(--you-wash);
+  }
+  li a::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+  }
+  @media (max-width: 47.99rem) {
+    section {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
 </style>

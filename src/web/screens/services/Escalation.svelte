@@ -13,22 +13,35 @@
   import { me, nameOf } from '../../shell/who.svelte';
 
   const { service, manages }: { service: Service; manages: boolean } = $props();
-  const follow = (name: string) => query(async () => (name ? client(PolicyService).getPolicy({ name }) : undefined), changes('policy'));
+  const follow = (name: string) =>
+    query(async () => (name ? client(PolicyService).getPolicy({ name }) : undefined), changes('policy'));
   const policyName = $derived(service.policy);
   const answer = $derived(follow(policyName));
   const policy = $derived($answer.data?.policy);
 
   const targets = (step: PolicyStep) => [
-    ...step.schedules.map((name) => `On call in ${name}`), ...step.teams.map((name) => `Team ${name}`),
-    ...step.managersOf.map((name) => `Owner of ${name}`), ...(step.commanders ? ['Incident commander'] : []), ...step.users.map(nameOf),
+    ...step.schedules.map((name) => `On call in ${name}`),
+    ...step.teams.map((name) => `Team ${name}`),
+    ...step.managersOf.map((name) => `Owner of ${name}`),
+    ...(step.commanders ? ['Incident commander'] : []),
+    ...step.users.map(nameOf),
   ];
-  const mode = (step: PolicyStep) => (step.roundRobin ? 'Round robin' : step.everybody ? 'All must acknowledge' : 'Page all at once');
+  const mode = (step: PolicyStep) =>
+    step.roundRobin ? 'Round robin' : step.everybody ? 'All must acknowledge' : 'Page all at once';
 </script>
 
 <section class="card">
   <header>
-    <div class="grow"><h2>Escalation policy</h2><small><bdi>{policy?.displayName || policyName || 'None'}</bdi></small></div>
-    {#if policy}<a class="button compact" href="/policies/{policy.name}/edit?next={itemPath('/services', service.name)}">{me.admin || (me.responds && policy.manager === me.name) ? 'Edit' : 'View'} policy</a>{/if}
+    <div class="grow">
+      <h2>Escalation policy</h2>
+      <small><bdi>{policy?.displayName || policyName || 'None'}</bdi></small>
+    </div>
+    {#if policy}<a
+        class="button compact"
+        href="/policies/{policy.name}/edit?next={itemPath('/services', service.name)}"
+      >
+        {me.admin || (me.responds && policy.manager === me.name) ? 'Edit' : 'View'} policy
+      </a>{/if}
   </header>
   {#if !policyName}
     <Empty title="This service pages nobody" text="An escalation policy says who is paged, and in which order.">
@@ -42,7 +55,9 @@
           <li>
             <span class="number"><span class="off">Step </span>{i + 1}</span>
             <div class="grow stack">
-              <div class="row wrap">{#each targets(step) as target, k (k)}<span class="token"><bdi>{target}</bdi></span>{/each}</div>
+              <div class="row wrap">
+                {#each targets(step) as target, k (k)}<span class="token"><bdi>{target}</bdi></span>{/each}
+              </div>
               <small>{mode(step)} · Escalate after {duration(span(step.wait) || 5 * MINUTE)}</small>
             </div>
           </li>
@@ -50,7 +65,9 @@
         {#if policy?.steps.length}
           <li>
             <span class="number dim"><Icon name="repeat" /></span>
-            <div class="inline grow last">{policy.repeats ? `Repeat ${count(policy.repeats, 'time')}, then` : 'Then'} page the service's owner</div>
+            <div class="inline grow last">
+              {policy.repeats ? `Repeat ${count(policy.repeats, 'time')}, then` : 'Then'} page the service's owner
+            </div>
           </li>
         {/if}
       </ol>
@@ -59,6 +76,10 @@
 </section>
 
 <style>
-  .row { margin-top: .3125rem; }
-  .token { padding: .3125rem .625rem; }
+  .row {
+    margin-top: 0.3125rem;
+  }
+  .token {
+    padding: 0.3125rem 0.625rem;
+  }
 </style>

@@ -6,23 +6,34 @@
   const timestamp = (field: string) => (field ? wire(fromField(field)) : undefined);
 
   // Without times, it ends the maintenance.
-  export const setMaintenance = (name: string, starts = '', ends = '') => services.updateService({
-    service: { name, maintenanceStartsAt: timestamp(starts), maintenanceEndsAt: timestamp(ends) },
-    updateMask: { paths: ['maintenance_starts_at', 'maintenance_ends_at'] },
-  });
+  export const setMaintenance = (name: string, starts = '', ends = '') =>
+    services.updateService({
+      service: { name, maintenanceStartsAt: timestamp(starts), maintenanceEndsAt: timestamp(ends) },
+      updateMask: { paths: ['maintenance_starts_at', 'maintenance_ends_at'] },
+    });
 </script>
 
 <script lang="ts">
   import Dialog from '../../parts/Dialog.svelte';
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
-  let starts = $state(''), ends = $state(toField(clock() + HOUR));
+  let starts = $state(''),
+    ends = $state(toField(clock() + HOUR));
 </script>
 
-<Dialog title="Maintenance of {name}" verb="{starts ? 'Schedule' : 'Start'} maintenance" submit={() => setMaintenance(name, starts, ends)} {onclose}>
+<Dialog
+  title="Maintenance of {name}"
+  verb="{starts ? 'Schedule' : 'Start'} maintenance"
+  submit={() => setMaintenance(name, starts, ends)}
+  {onclose}
+>
   <p>New alerts page nobody during maintenance. Alerts that are still open afterwards start paging.</p>
   <div class="fields">
-    <label class="field"><span>Starts</span><input type="datetime-local" bind:value={starts} /><small>Leave empty to start now.</small></label>
-    <label class="field"><span>Ends</span><input type="datetime-local" required min={starts || toField(clock())} bind:value={ends} /></label>
+    <label class="field">
+      <span>Starts</span><input type="datetime-local" bind:value={starts} /><small>Leave empty to start now.</small>
+    </label>
+    <label class="field">
+      <span>Ends</span><input type="datetime-local" required min={starts || toField(clock())} bind:value={ends} />
+    </label>
   </div>
 </Dialog>

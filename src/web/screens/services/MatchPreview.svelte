@@ -11,9 +11,16 @@
   const { form }: { form: Form<Silence | Route> } = $props();
   const route = $derived(form.base.$typeName === 'watchfire.v1.Route');
   // A matcher without a label is still being typed.
-  const request = $derived({ route, service: form.value.service, matchers: form.value.matchers.filter((text) => !/^[=!]/.test(text)) });
+  const request = $derived({
+    route,
+    service: form.value.service,
+    matchers: form.value.matchers.filter((text) => !/^[=!]/.test(text)),
+  });
   const ready = $derived(!!request.service || (!route && request.matchers.length > 0));
-  const preview = query(async () => (ready ? client(AlertService).matchAlerts(request) : undefined), ({ what }) => what.case === 'pager');
+  const preview = query(
+    async () => (ready ? client(AlertService).matchAlerts(request) : undefined),
+    ({ what }) => what.case === 'pager',
+  );
 
   $effect(() => {
     void request;
@@ -35,8 +42,18 @@
   </header>
   <ul class="list">
     {#each $preview.data?.alerts ?? [] as { id, service, signal } (id)}
-      <li><span class="grow"><a href="/alerts/{id}"><b><bdi>{signal?.summary}</bdi></b></a><small>{id} · {service}</small></span></li>
+      <li>
+        <span class="grow">
+          <a href="/alerts/{id}"><b><bdi>{signal?.summary}</bdi></b></a><small>{id} · {service}</small>
+        </span>
+      </li>
     {/each}
   </ul>
-  <p class="body"><small>{route ? 'The preview ignores hours and details. The route applies only to new alerts.' : 'Alerts that are still open when the silence ends start paging.'}</small></p>
+  <p class="body">
+    <small>
+      {route
+        ? 'The preview ignores hours and details. The route applies only to new alerts.'
+        : 'Alerts that are still open when the silence ends start paging.'}
+    </small>
+  </p>
 </section>

@@ -12,11 +12,16 @@
   import { services, stageName, stages } from './stages';
 
   const { name, manages }: { name: string; manages: boolean } = $props();
-  const answer = query(async () => {
-    const ahead = await services.getReadiness({ name }), entry = ahead.entry!;
-    const own = entry.owed && ahead.stage !== entry.stage ? [await services.getReadiness({ name, stage: entry.stage })] : [];
-    return { entry, lists: [...own, ahead].filter(({ points }) => points.length) };
-  }, changes('service', 'checklist'));
+  const answer = query(
+    async () => {
+      const ahead = await services.getReadiness({ name }),
+        entry = ahead.entry!;
+      const own =
+        entry.owed && ahead.stage !== entry.stage ? [await services.getReadiness({ name, stage: entry.stage })] : [];
+      return { entry, lists: [...own, ahead].filter(({ points }) => points.length) };
+    },
+    changes('service', 'checklist'),
+  );
   const stage = $derived($answer.data?.entry.stage ?? Stage.UNSPECIFIED);
   const due = $derived($answer.data?.lists.find((list) => stage && list.open && list.stage <= stage + 1));
   // Stages after production need the dialog.
@@ -28,7 +33,12 @@
   const choose = () => (target = stage ? Math.min(stage + 1, Stage.SUNSET) : Stage.PRODUCTION);
 
   offer(() => [
-    mayAdvance && { label: `Advance to ${stageName(stage + 1)}`, key: 'v', cli: `service advance ${name}`, run: advance },
+    mayAdvance && {
+      label: `Advance to ${stageName(stage + 1)}`,
+      key: 'v',
+      cli: `service advance ${name}`,
+      run: advance,
+    },
     manages && { label: 'Change stage', cli: `service advance ${name} STAGE`, run: choose },
   ]);
 </script>
@@ -43,30 +53,58 @@
       </div>
       <div class="actions">
         {#if manages}<button onclick={choose}>Change stage</button>{/if}
-        {#if mayAdvance}<button class="go" aria-disabled={sending.busy} onclick={advance}>Advance to {stageName(stage + 1)}</button>{/if}
+        {#if mayAdvance}<button class="go" aria-disabled={sending.busy} onclick={advance}>
+            Advance to {stageName(stage + 1)}
+          </button>{/if}
       </div>
     </header>
     <ol class="body" aria-label="Stages">
-      {#each stages as one (one)}<li class={{ passed: one < stage }} aria-current={one === stage ? 'step' : undefined}>{stageName(one)}</li>{/each}
+      {#each stages as one (one)}<li class={{ passed: one < stage }} aria-current={one === stage ? 'step' : undefined}>
+          {stageName(one)}
+        </li>{/each}
     </ol>
   </section>
   {#each $answer.data.lists as list (list.stage)}<Checklist {list} {manages} />{/each}
 {/if}
 
 {#if target}
-  <Dialog title="Change the stage of {name}" verb="Move to {stageName(target)}" submit={() => services.advanceService({ name, stage: target })} onclose={() => (target = 0)}>
+  <Dialog
+    title="Change the stage of {name}"
+    verb="Move to {stageName(target)}"
+    submit={() => services.advanceService({ name, stage: target })}
+    onclose={() => (target = 0)}
+  >
     <label class="field">
       <span>Stage</span>
-      <select bind:value={target}>{#each stages as one (one)}<option value={one}>{stageName(one)}</option>{/each}</select>
+      <select bind:value={target}>
+        {#each stages as one (one)}<option value={one}>{stageName(one)}</option>{/each}
+      </select>
       <small>The stage does not affect paging.{target === Stage.SUNSET ? ' A sunset is announced in chat.' : ''}</small>
     </label>
   </Dialog>
 {/if}
 
 <style>
-  .grow { flex-basis: 14rem; }
-  ol { display: grid; grid-template-columns: repeat(auto-fit, minmax(6rem, 1fr)); gap: .75rem .25rem; color: var(--ink-2); font-size: var(--small); }
-  li { padding-top: .25rem; border-top: 4px solid var(--line); }
-  .passed { border-color: var(--edge); }
-  [aria-current] { border-color: var(--you); color: var(--ink); font-weight: 600; }
+  .grow {
+    flex-basis: 14rem;
+  }
+  ol {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(6rem, 1fr));
+    gap: 0.75rem 0.25rem;
+    color: var(--ink-2);
+    font-size: var(--small);
+  }
+  li {
+    padding-top: 0.25rem;
+    border-top: 4px solid var(--line);
+  }
+  .passed {
+    border-color: var(--edge);
+  }
+  [aria-current] {
+    border-color: var(--you);
+    color: var(--ink);
+    font-weight: 600;
+  }
 </style>

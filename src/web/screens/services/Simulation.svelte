@@ -10,23 +10,46 @@
   import { severities } from './status';
 
   const { service }: { service: string } = $props();
-  let severity = $state(AlertSeverity.CRITICAL), time = $state('');
+  let severity = $state(AlertSeverity.CRITICAL),
+    time = $state('');
 
-  const answer = query(async () => {
-    const start = time ? fromField(time) : clock();
-    return { start, ...await client(AlertService).simulateAlert({ service, signal: { severity }, at: time ? wire(start) : undefined }) };
-  }, ({ what }) => what.case === 'config', MINUTE);
+  const answer = query(
+    async () => {
+      const start = time ? fromField(time) : clock();
+      return {
+        start,
+        ...(await client(AlertService).simulateAlert({
+          service,
+          signal: { severity },
+          at: time ? wire(start) : undefined,
+        })),
+      };
+    },
+    ({ what }) => what.case === 'config',
+    MINUTE,
+  );
   const delay = (ms: number) => (ms < MINUTE / 2 ? 'At once' : `+${duration(Math.round(ms / MINUTE) * MINUTE)}`);
 </script>
 
 <section class="card first">
-  <header><div><h2>Who would be paged{time ? '' : ' now'}</h2><small>If nobody acknowledges.</small></div></header>
+  <header>
+    <div>
+      <h2>Who would be paged{time ? '' : ' now'}</h2>
+      <small>If nobody acknowledges.</small>
+    </div>
+  </header>
   <div class="body stack">
     <div class="inline">
       <select aria-label="Severity" bind:value={severity} onchange={answer.reload}>
         {#each severities as { value, label } (value)}<option {value}>{label}</option>{/each}
       </select>
-      <input class="grow" type="datetime-local" aria-label="At another time" bind:value={time} onchange={answer.reload} />
+      <input
+        class="grow"
+        type="datetime-local"
+        aria-label="At another time"
+        bind:value={time}
+        onchange={answer.reload}
+      />
     </div>
     <Problem text={$answer.error} />
     {#if $answer.data}
@@ -36,7 +59,14 @@
           <li>
             <span class="when">{delay(moment(pagedAt) - start)}</span><Avatar {user} />
             <span class="grow">
-              <b><bdi>{nameOf(user)}</bdi> {#if unreachable}<span class="badge fire">Unreachable</span>{:else if user === me.name}<span class="badge you">You</span>{/if}</b>
+              <b>
+                <bdi>{nameOf(user)}</bdi>
+                {#if unreachable}<span class="badge fire">Unreachable</span>{:else if user === me.name}<span
+                    class="badge you"
+                  >
+                    You
+                  </span>{/if}
+              </b>
               <small>{why.replace(/^step/, 'Step')}</small>
             </span>
           </li>
@@ -48,5 +78,7 @@
 </section>
 
 <style>
-  section.card > div.body { align-content: start; }
+  section.card > div.body {
+    align-content: start;
+  }
 </style>

@@ -9,8 +9,12 @@
 
   const { service, subject = service }: { service: string; subject?: string } = $props();
   const alerts = client(AlertService);
-  const request = $derived({ service, signal: { summary: `Test alert for ${subject}`, severity: AlertSeverity.CRITICAL } });
-  let asking = $state(false), opened = $state('');
+  const request = $derived({
+    service,
+    signal: { summary: `Test alert for ${subject}`, severity: AlertSeverity.CRITICAL },
+  });
+  let asking = $state(false),
+    opened = $state('');
 
   async function submit() {
     opened = (await alerts.triggerAlert(request)).alert!.id;

@@ -3,7 +3,10 @@ import type { Route } from '$proto/route_pb';
 import type { Column } from '../../forms/resource';
 
 function conditions({ matchers, detailMatchers, hours, outsideHours }: Route) {
-  return { text: [...matchers, ...detailMatchers].join(', ') || 'All alerts', note: hours.length ? `${outsideHours ? 'Outside' : 'During'} its hours` : '' };
+  return {
+    text: [...matchers, ...detailMatchers].join(', ') || 'All alerts',
+    note: hours.length ? `${outsideHours ? 'Outside' : 'During'} its hours` : '',
+  };
 }
 
 const destination = ({ toService, toLabel, policy }: Route) =>

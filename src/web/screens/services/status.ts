@@ -5,13 +5,15 @@ import { moment } from '../../api/time';
 import { word } from '../../api/words';
 import type { Cell } from '../../forms/resource';
 
-export const severities = [AlertSeverity.CRITICAL, AlertSeverity.ERROR, AlertSeverity.WARNING, AlertSeverity.INFO]
-  .map((value) => ({ value, label: word(AlertSeverity[value]) }));
+export const severities = [AlertSeverity.CRITICAL, AlertSeverity.ERROR, AlertSeverity.WARNING, AlertSeverity.INFO].map(
+  (value) => ({ value, label: word(AlertSeverity[value]) }),
+);
 
 // Whether a new alert of the service would page.
 export function pagingStatus(service: Service, now: number): Cell {
   if (!service.policy) return { text: 'No policy', tone: 'warn' };
   if (service.shadow) return { text: 'Shadow mode', tone: 'warn' };
-  if (moment(service.maintenanceStartsAt) <= now && now < moment(service.maintenanceEndsAt)) return { text: 'In maintenance', tone: 'warn' };
+  if (moment(service.maintenanceStartsAt) <= now && now < moment(service.maintenanceEndsAt))
+    return { text: 'In maintenance', tone: 'warn' };
   return { text: 'Enabled', tone: 'ok' };
 }

@@ -18,21 +18,34 @@
   async function save({ name, displayName }: Service) {
     await services.createService({ service: { name, displayName }, dryRun: true });
     const steps = [...(schedule ? [{ schedules: [schedule.name] }] : []), { users: [me.name] }];
-    policy ||= await client(PolicyService).createPolicy({ policy: { name, displayName, steps, repeats: 2 } }).then(() => name, (error) => {
-      throw ConnectError.from(error).code === Code.AlreadyExists ? new FieldError('name', 'An escalation policy already has this ID. Choose another.') : error;
-    });
+    policy ||= await client(PolicyService)
+      .createPolicy({ policy: { name, displayName, steps, repeats: 2 } })
+      .then(
+        () => name,
+        (error) => {
+          throw ConnectError.from(error).code === Code.AlreadyExists
+            ? new FieldError('name', 'An escalation policy already has this ID. Choose another.')
+            : error;
+        },
+      );
     await services.createService({ service: { name, displayName, policy } });
   }
 
-  const form = new Form<Service>({ schema: ServiceSchema, draft: 'setup/service', fields: [...nameFields('Checkout')], save });
+  const form = new Form<Service>({
+    schema: ServiceSchema,
+    draft: 'setup/service',
+    fields: [...nameFields('Checkout')],
+    save,
+  });
 </script>
 
 <FormFrame {form}>
   <div class="stack">
     <Fields {form} />
     <p class="dim">
-      Its escalation policy pages {#if schedule}whoever is on call in <bdi>{schedule.displayName || schedule.name}</bdi>, then you after 5 minutes{:else}you{/if},
-      and repeats twice. You can change the policy later.
+      Its escalation policy pages {#if schedule}whoever is on call in <bdi>
+          {schedule.displayName || schedule.name}
+        </bdi>, then you after 5 minutes{:else}you{/if}, and repeats twice. You can change the policy later.
     </p>
     <div class="actions"><button class="go" aria-disabled={form.busy}>Create service</button></div>
   </div>

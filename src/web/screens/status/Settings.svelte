@@ -14,29 +14,86 @@
   import LogoInput from './LogoInput.svelte';
 
   const props: { saved?: Site } = $props();
-  const saved = untrack(() => props.saved), api = client(SiteService);
+  const saved = untrack(() => props.saved),
+    api = client(SiteService);
   const fields: Field<Site>[] = [
     { kind: 'text', key: 'displayName', label: 'Title', placeholder: 'Acme status', half: true },
-    { kind: 'text', type: 'url', key: 'url', label: 'URL', placeholder: 'https://status.example.com', required: true, half: true, hint: "Point this hostname at Watchfire's public listener." },
-    { kind: 'custom', key: 'logo', label: 'Logo', component: LogoInput, hint: 'Shown 40 pixels high, on light and dark backgrounds.' },
-    { kind: 'list', key: 'groups', label: 'Components', placeholder: 'Add a component', hint: 'The parts of your product, in display order.' },
+    {
+      kind: 'text',
+      type: 'url',
+      key: 'url',
+      label: 'URL',
+      placeholder: 'https://status.example.com',
+      required: true,
+      half: true,
+      hint: "Point this hostname at Watchfire's public listener.",
+    },
+    {
+      kind: 'custom',
+      key: 'logo',
+      label: 'Logo',
+      component: LogoInput,
+      hint: 'Shown 40 pixels high, on light and dark backgrounds.',
+    },
+    {
+      kind: 'list',
+      key: 'groups',
+      label: 'Components',
+      placeholder: 'Add a component',
+      hint: 'The parts of your product, in display order.',
+    },
     { kind: 'toggle', key: 'hideUptime', inverted: true, label: 'Show uptime percentages for the last 90 days' },
-    { kind: 'section', label: 'Subscriptions', fields: [
-      { kind: 'reference', key: 'mailProvider', label: 'Email provider', to: providers('email providers', (channel) => channel === Channel.EMAIL), hint: 'Lets customers subscribe by email.' },
-      { kind: 'toggle', key: 'webhooks', label: 'Let customers subscribe a webhook' },
-    ] },
-    { kind: 'section', label: 'Automatic first post', folded: true, fields: [
-      { kind: 'matchers', key: 'autoPost', label: 'Post when an urgent alert matches' },
-      { kind: 'list', key: 'autoGroups', label: 'Affected components' },
-      { kind: 'duration', key: 'autoAfter', label: 'Wait before posting', hint: 'Defaults to 1 minute.' },
-    ] },
-    { kind: 'section', label: 'Mirror', folded: true, fields: [
-      { kind: 'text', key: 'publish', label: 'Upload script', placeholder: 'publish-s3', hint: "Copies the page to another host. The operator installs it in each node's script folder." },
-      { kind: 'duration', key: 'publishWithin', label: 'Page when the mirror is older than', hint: 'Defaults to 5 minutes.' },
-    ] },
+    {
+      kind: 'section',
+      label: 'Subscriptions',
+      fields: [
+        {
+          kind: 'reference',
+          key: 'mailProvider',
+          label: 'Email provider',
+          to: providers('email providers', (channel) => channel === Channel.EMAIL),
+          hint: 'Lets customers subscribe by email.',
+        },
+        { kind: 'toggle', key: 'webhooks', label: 'Let customers subscribe a webhook' },
+      ],
+    },
+    {
+      kind: 'section',
+      label: 'Automatic first post',
+      folded: true,
+      fields: [
+        { kind: 'matchers', key: 'autoPost', label: 'Post when an urgent alert matches' },
+        { kind: 'list', key: 'autoGroups', label: 'Affected components' },
+        { kind: 'duration', key: 'autoAfter', label: 'Wait before posting', hint: 'Defaults to 1 minute.' },
+      ],
+    },
+    {
+      kind: 'section',
+      label: 'Mirror',
+      folded: true,
+      fields: [
+        {
+          kind: 'text',
+          key: 'publish',
+          label: 'Upload script',
+          placeholder: 'publish-s3',
+          hint: "Copies the page to another host. The operator installs it in each node's script folder.",
+        },
+        {
+          kind: 'duration',
+          key: 'publishWithin',
+          label: 'Page when the mirror is older than',
+          hint: 'Defaults to 5 minutes.',
+        },
+      ],
+    },
   ];
   const form = new Form<Site>({
-    schema: SiteSchema, draft: `status-page/${saved?.name ?? ''}`, saved, fields, initial: { name: 'status' },
+    schema: SiteSchema,
+    draft: `status-page/${saved?.name ?? ''}`,
+    saved,
+    fields,
+    initial: { name: 'status' },
     reload: async () => (await api.listSites({})).sites.at(0),
     async save(typed, { creating, updateMask }) {
       const site = { ...typed, url: typed.url.replace(/\/$/, '') }; // browsers add the slash to a copied address
@@ -46,4 +103,9 @@
   });
 </script>
 
-<FormCard {form} verb="{saved ? 'Save' : 'Create'} status page" readonly={!me.admin} onsaved={() => returnPath('') && go(returnPath(''))} />
+<FormCard
+  {form}
+  verb="{saved ? 'Save' : 'Create'} status page"
+  readonly={!me.admin}
+  onsaved={() => returnPath('') && go(returnPath(''))}
+/>

@@ -10,37 +10,68 @@
   import { me } from '../../shell/who.svelte';
 
   const { total }: { total: number } = $props();
-  let containing = $state(''), asked = $state.raw<Questionnaire>();
+  let containing = $state(''),
+    asked = $state.raw<Questionnaire>();
   const api = client(SiteService);
-  const list = query(async () => (me.admin ? api.listSubscribers({ containing, pageSize: 10 }) : undefined), ({ what }) => what.case === 'site');
+  const list = query(
+    async () => (me.admin ? api.listSubscribers({ containing, pageSize: 10 }) : undefined),
+    ({ what }) => what.case === 'site',
+  );
   $effect(() => {
     void containing;
     if (me.admin) list.reload();
   });
 
-  const add = () => (asked = {
-    title: 'Add a subscriber', text: 'No confirmation is requested. Select no component to send all updates.', verb: 'Add subscriber',
-    fields: [{ label: 'Email address or webhook URL' }, { label: '', type: 'groups' }],
-    submit: (address, groups) => api.createSubscriber({ subscriber: { address, groups: lines(groups) } }),
-  });
-  const remove = ({ id, address }: Subscriber) => (asked = {
-    title: 'Remove subscriber?', text: `${address} will receive no more updates.`, verb: 'Remove subscriber', fields: [], submit: () => api.deleteSubscriber({ id }),
-  });
+  const add = () =>
+    (asked = {
+      title: 'Add a subscriber',
+      text: 'No confirmation is requested. Select no component to send all updates.',
+      verb: 'Add subscriber',
+      fields: [{ label: 'Email address or webhook URL' }, { label: '', type: 'groups' }],
+      submit: (address, groups) => api.createSubscriber({ subscriber: { address, groups: lines(groups) } }),
+    });
+  const remove = ({ id, address }: Subscriber) =>
+    (asked = {
+      title: 'Remove subscriber?',
+      text: `${address} will receive no more updates.`,
+      verb: 'Remove subscriber',
+      fields: [],
+      submit: () => api.deleteSubscriber({ id }),
+    });
 </script>
 
 <section class="card">
-  <header><h2>Subscribers</h2><span class="count">{total}</span>{#if me.admin}<button class="compact end" onclick={add}>Add subscriber</button>{/if}</header>
+  <header>
+    <h2>Subscribers</h2>
+    <span class="count">{total}</span>{#if me.admin}<button class="compact end" onclick={add}>
+        Add subscriber
+      </button>{/if}
+  </header>
   {#if containing || $list.data?.nextPageToken}
-    <label class="body field">Search all subscribers<input type="search" bind:value={containing}></label>
+    <label class="body field">Search all subscribers<input type="search" bind:value={containing} /></label>
   {/if}
   <ul class="list">
     {#each $list.data?.subscribers ?? [] as one (one.id)}
       <li>
-        <div class="grow"><bdi>{one.address}</bdi><small>{!one.confirmed ? 'Not confirmed' : one.failingSince ? 'Deliveries fail' : one.groups.join(', ') || 'All components'}</small></div>
+        <div class="grow">
+          <bdi>{one.address}</bdi><small>
+            {!one.confirmed
+              ? 'Not confirmed'
+              : one.failingSince
+                ? 'Deliveries fail'
+                : one.groups.join(', ') || 'All components'}
+          </small>
+        </div>
         <button class="compact" aria-label="Remove {one.address}" onclick={() => remove(one)}>Remove</button>
       </li>
     {:else}
-      <li class="dim">{!me.admin ? 'Only admins can see the addresses.' : containing ? 'No subscriber matches.' : 'Nobody has subscribed yet.'}</li>
+      <li class="dim">
+        {!me.admin
+          ? 'Only admins can see the addresses.'
+          : containing
+            ? 'No subscriber matches.'
+            : 'Nobody has subscribed yet.'}
+      </li>
     {/each}
   </ul>
   <Problem text={$list.error} />
