@@ -8,12 +8,13 @@
 // The schema version covers the tables and the behaviour of the state machine. A cluster moves to a
 // new version by a command in the log, once every member's binary knows that version.
 enum {
-    WF_SCHEMA_2 = 2, // release 8e970c2b
-    WF_SCHEMA_3 = 3,
-    WF_SCHEMA_VERSION = WF_SCHEMA_3, // the newest that this build knows
+    WF_SCHEMA_2 = 2, // release 0.1.0
+    WF_SCHEMA_3 = 3, // release 0.2.0
+    WF_SCHEMA_4 = 4,
+    WF_SCHEMA_VERSION = WF_SCHEMA_4, // the newest that this build knows
 };
 
-// Prints the output of --version: "watchfired 0.2.0 (commit 0123abcd, schema 3)".
+// Prints the output of --version: "watchfired 0.3.0 (commit 0123abcd, schema 4)".
 void wf_version_print(FILE *out, const char *program);
 
 #endif

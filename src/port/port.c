@@ -30,13 +30,15 @@ void wf_port_close(struct wf_port *p)
     wf_mailbox_free(p->answers);
 }
 
-// Removes from a command what members that still run the previous release do not know.
+// Removes from a command what members that still run an older release do not know.
 static bool fit_to_schema(const struct wf_port *p, struct wf_ask *ask)
 {
-    if (ask->kind != WF_ASK_COMMAND || p->board->schema >= WF_SCHEMA_VERSION)
+    int schema = p->board->schema;
+
+    if (ask->kind != WF_ASK_COMMAND || schema >= WF_SCHEMA_VERSION)
         return true;
-    struct wf_downgrade d =
-        wf_proto_downgrade(&wf__command__descriptor, (uint8_t *)(ask + 1), ask->command.len);
+    struct wf_downgrade d = wf_proto_downgrade(&wf__command__descriptor, (uint8_t *)(ask + 1),
+                                               ask->command.len, schema);
     ask->command.len = d.len;
     return !d.meaning_lost;
 }

@@ -297,7 +297,8 @@ static bool downgrade(struct wf_op *op, struct wf_bytes *command)
     if (command->len == 0)
         return true;
     uint8_t *copy = wf_arena_copy(op->arena, command->data, command->len);
-    struct wf_downgrade rest = wf_proto_downgrade(&wf__command__descriptor, copy, command->len);
+    struct wf_downgrade rest =
+        wf_proto_downgrade(&wf__command__descriptor, copy, command->len, op->s->schema);
 
     *command = (struct wf_bytes){copy, rest.len};
     return !rest.meaning_lost || wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
@@ -313,7 +314,7 @@ static int unpack(struct wf_op *op, struct wf_bytes command, struct wf_err *err)
         refuse_malformed(op, &why);
         return WF_OK;
     }
-    if (!wf_has_schema(op, WF_SCHEMA_3) && !downgrade(op, &command))
+    if (!wf_has_schema(op, WF_SCHEMA_VERSION) && !downgrade(op, &command))
         return WF_OK;
     op->cmd = wf_arena_unpack(op->arena, d, command.len, command.data);
     WF_ASSERT(op->cmd); // it was checked, and the arena does not fail

@@ -88,9 +88,9 @@ class Protobuf(unittest.TestCase):
         self.assertNotEqual(status, 0)
         self.assertIn('field "1" with name "name" on message "Actor" was deleted', text)
 
-    def test_the_upgrade_gate_uses_a_recorded_release(self):
+    def test_the_upgrade_gate_uses_the_recorded_releases(self):
         table = (ROOT / "src/proto/released_numbers.inc").read_text()
-        self.assertTrue(table in map(baseline.released_numbers, RELEASES), "released_numbers.inc was edited")
+        self.assertTrue(table == baseline.released_numbers(), "released_numbers.inc was edited")
 
 
 class Abi(unittest.TestCase):

@@ -10,7 +10,8 @@ import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-RELEASES = [HERE / name for name in (HERE / "releases.txt").read_text().split()]
+RELEASES = [folder for line in (HERE / "releases.txt").read_text().splitlines()
+            if (folder := HERE / line.split()[0]).exists()]
 sys.path.append(str(ROOT / "tests" / "system"))
 
 

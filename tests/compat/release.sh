@@ -5,7 +5,7 @@
 # builds them from the git history. WF_RELEASE_BUILD names an existing build folder of the latest release.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
-latest=$(tail -n 1 "$here/releases.txt")
+latest=$(tail -n 1 "$here/releases.txt" | cut -d ' ' -f 1)
 wanted=${1:-$latest}
 die() { printf 'release.sh: %s\n' "$*" >&2; exit 1; }
 

@@ -287,16 +287,17 @@ static int check_schema(struct wf_api *api, const struct wf_rule *rule,
     WF_SCOPED_BUF(packed, WF_MESSAGE_MAX);
     if (wf_wire_pack(&packed, request) != WF_OK)
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY, "out of memory");
-    const char *newer =
-        wf_proto_is_released(wf__command__descriptor.name, (uint64_t)rule->command_case)
-            ? wf_proto_downgrade(request->descriptor, packed.data, packed.len).newer
-            : rule->path;
-    if (!newer)
+    struct wf_downgrade d = {
+        .newer = rule->path,
+        .needs = wf_proto_since(wf__command__descriptor.name, (uint64_t)rule->command_case)};
+    if (d.needs <= schema)
+        d = wf_proto_downgrade(request->descriptor, packed.data, packed.len, schema);
+    if (!d.newer)
         return WF_OK;
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
                           "%s needs schema version %d and the cluster is at %d: finish the upgrade "
                           "first (`watchfire cluster status` shows each node's version)",
-                          newer, WF_SCHEMA_VERSION, schema);
+                          d.newer, d.needs, schema);
 }
 
 void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,

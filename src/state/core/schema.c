@@ -357,6 +357,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE webhook_secrets(webhook TEXT NOT NULL, slot TEXT NOT NULL COLLATE NOCASE,"
         " sealed BLOB NOT NULL, PRIMARY KEY(webhook, slot)) STRICT, WITHOUT ROWID",
     },
+    // Schema 4, not released yet. The first statement replaces the NULL.
+    {
+        NULL,
+    },
 };
 
 int wf_schema_version(struct wf_db *db)

@@ -22,7 +22,7 @@ known_field(const struct wf_op *op, const ProtobufCMessageDescriptor *d, const c
 {
     const ProtobufCFieldDescriptor *f = protobuf_c_message_descriptor_get_field_by_name(d, name);
 
-    return f && (wf_has_schema(op, WF_SCHEMA_3) || wf_proto_is_released(d->name, f->id)) ? f : NULL;
+    return f && wf_has_schema(op, wf_proto_since(d->name, f->id)) ? f : NULL;
 }
 
 // Lists the fields that the request changes, such as "title, severity".

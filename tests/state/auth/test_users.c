@@ -222,7 +222,7 @@ static void joiners_are_allowed_from_schema_3(void **state)
     world_open(&w);
     assert_int_equal(update(&w, "sam", "sam", with, false), WF_INVALID_ARGUMENT);
     world_close(&w);
-    world_schema = 3;
+    world_schema = WF_SCHEMA_VERSION;
     world_open(&w);
     assert_int_equal(update(&w, "sam", "sam", "S\u200Cam", false), WF_INVALID_ARGUMENT);
     assert_int_equal(update(&w, "sam", "sam", with, false), WF_OK);

@@ -286,7 +286,7 @@ static void a_mask_names_new_fields_only_after_the_migration(void **state)
     mask.n_paths = 2;
     made.provider = change.provider = &p;
     change.update_mask = &mask;
-    for (int schema = 2; schema <= 3; schema++) {
+    for (int schema = 2; schema <= WF_SCHEMA_VERSION; schema++) {
         world_schema = schema;
         world_open(&w);
         assert_int_equal(world_do(&w, "ada", &made.base), WF_OK);
