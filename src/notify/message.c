@@ -6,7 +6,6 @@
 #include "base/limits.h"
 #include "base/text/utf8.h"
 #include "notify/gsm.h"
-#include "notify/phrases.h"
 #include "pager/self_alerts.h"
 
 enum { SPOKEN_MAX = 300 };   // of a title: twenty seconds until the call names its keys
@@ -84,7 +83,7 @@ const char *wf_message_no_quorum(const Wf__Page *p)
 // An SMS has room for one label before what is wrong.
 static const char *title(struct wf_arena *a, const Wf__Delivery *d)
 {
-    const char *what = is_alert(d) ? headline(a, d) : wf_page_text(a, d->page);
+    const char *what = is_alert(d) ? headline(a, d) : d->page->text;
     const char *region = wf_message_no_quorum(d->page);
     bool repeat = is_repeat(d->page);
     return line(a, *region ? wf_arena_printf(a, "[no quorum, region %s] %s%s", region, what,
@@ -178,7 +177,7 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
         w.link = link;
         add(a, &w.text, "Page the incident commander", way_to_commander(a, d, link));
     }
-    const char *text = wf_page_text(a, d->page);
+    const char *text = d->page->text;
     const char *body = d->page->kind == WF__PAGE_KIND__REPORT ? strchr(text, '\n') : NULL;
     if (body) {
         w.title = line(a, wf_arena_cut(a, text, (size_t)(body - text)));
@@ -243,8 +242,7 @@ static bool squeeze(struct sms *m, const char *more)
 static struct sms begin_sms(struct wf_arena *a, const Wf__Delivery *d)
 {
     struct sms m = {a, wf_gsm_text, WF_SMS_SEPTETS, title(a, d)};
-    if (!wf_gsm_readable(wf_arena_printf(a, "%s %s", m.text, line(a, wf_page_text(a, d->page))),
-                         m.capacity)) {
+    if (!wf_gsm_readable(wf_arena_printf(a, "%s %s", m.text, line(a, d->page->text)), m.capacity)) {
         m.encode = wf_ucs2_text;
         m.capacity = WF_SMS_UCS2_UNITS;
     }
@@ -279,7 +277,7 @@ const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char
     if (links && by_hand(d) && *d->alert->signal->url)
         fit(&m, "Join: ", d->alert->signal->url);
     if (*d->page->text)
-        fit(&m, "", m.encode(a, line(a, wf_page_text(a, d->page)), m.capacity));
+        fit(&m, "", m.encode(a, line(a, d->page->text), m.capacity));
     if (links && !by_hand(d))
         fit(&m, "Runbook: ", runbook(a, d, link));
     return m.text;
@@ -311,8 +309,7 @@ const char *wf_message_spoken_help(struct wf_arena *a, const Wf__Delivery *d, bo
                       : by_hand(d) ? "Press 4 if you are coming, 5 if not."
                                    : "Press 4 to acknowledge, 5 to escalate, 6 to resolve.";
     return wf_arena_printf(a, " Why you: %s. %s%s",
-                           line(a, wf_arena_cut(a, wf_page_text(a, d->page), SPOKEN_MAX)), how,
-                           more);
+                           line(a, wf_arena_cut(a, d->page->text, SPOKEN_MAX)), how, more);
 }
 
 const char *wf_message_speech(struct wf_arena *a, const Wf__Delivery *d, bool keys)

@@ -83,6 +83,7 @@ static char *bare_email(char *text)
 
 static void normalize_contact(Wf__Contact *c, struct wf_arena *arena)
 {
+    c->last_result_description = ""; // a client may send back what it has read
     normalize_phone(&c->address, c->channel, arena);
     char *address = wf_contact_fault(c->channel, c->address) ? tidy_copy(c->address, arena) : NULL;
     if (address && c->channel == WF__CHANNEL__EMAIL)

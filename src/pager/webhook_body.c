@@ -7,12 +7,15 @@
 #include "base/buf.h"
 #include "base/limits/outbound.h"
 #include "base/memory.h"
+#include "base/version.h"
+#include "pager/match/labels.h"
 #include "pager/match/signal.h"
 #include "proto/arena.h"
 #include "proto/names.h"
 #include "proto/time.h"
 
-#define LABELS "alert.labels."
+#define LABELS       "alert.labels."
+#define LABEL_VALUES "alert.label_values."
 
 // --- the default body, whose members are also the variables ---------------------------------------
 
@@ -29,15 +32,22 @@ static const char *lower(struct wf_arena *a, const ProtobufCEnumDescriptor *type
 static json_t *alert_json(struct wf_arena *a, const Wf__Alert *m)
 {
     Wf__Signal s = wf_signal_current(m);
-    json_t *labels = json_object();
+    json_t *labels = json_object(), *label_values = json_object();
 
-    for (size_t i = 0; i < s.n_labels; i++)
-        json_object_set_new(labels, s.labels[i]->name, json_string(s.labels[i]->value));
-    return json_pack("{ss ss ss ss ss ss ss ss ss ss ss so}", "id", m->id, "service", m->service,
+    for (size_t i = 0; i < s.n_labels; i++) {
+        const Wf__Label *l = s.labels[i];
+        json_t *values = json_array();
+        for (size_t k = wf_label_first_shown(l); k <= l->n_more_values; k++)
+            json_array_append_new(values, json_string(wf_label_value(l, k)));
+        json_object_set_new(labels, l->name, json_string(l->value));
+        json_object_set_new(label_values, l->name, values);
+    }
+    return json_pack("{ss ss ss ss ss ss ss ss ss ss ss so so}", "id", m->id, "service", m->service,
                      "state", lower(a, &wf__alert_state__descriptor, m->state), "severity",
                      lower(a, &wf__alert_severity__descriptor, s.severity), "summary", s.summary,
                      "details", s.details, "source", s.source, "key", s.key, "source_url", s.url,
-                     "runbook_url", s.runbook_url, "incident_id", m->incident_id, "labels", labels);
+                     "runbook_url", s.runbook_url, "incident_id", m->incident_id, "labels", labels,
+                     "label_values", label_values);
 }
 
 static json_t *incident_json(struct wf_arena *a, const Wf__Incident *inc)
@@ -65,10 +75,11 @@ static json_t *default_body(struct wf_arena *a, const struct wf_outbound_event *
     char at[WF_RFC3339_SIZE];
 
     return json_pack(
-        "{ss ss ss ss ss ss so* so* so*}", "id", e->id, "type", e->type, "at",
+        "{ss ss ss ss ss ss ss so* so* so*}", "id", e->id, "type", e->type, "at",
         wf_rfc3339(wf_timestamp_ms(event->at), at), "actor", event->actor ? event->actor->name : "",
-        "text", event->text, "url", e->url, "alert", e->alert ? alert_json(a, e->alert) : NULL,
-        "incident", e->incident ? incident_json(a, e->incident) : NULL, "sitrep",
+        "text", event->text, "description", event->description, "url", e->url, "alert",
+        e->alert ? alert_json(a, e->alert) : NULL, "incident",
+        e->incident ? incident_json(a, e->incident) : NULL, "sitrep",
         event->what_case == WF__EVENT__WHAT_SITREP ? sitrep_json(event->sitrep) : NULL);
 }
 
@@ -81,7 +92,7 @@ struct wf_outbound_event wf_outbound_example(struct wf_arena *a)
     Wf__Sitrep *sitrep = e->sitrep = (void *)wf_arena_message(a, &wf__sitrep__descriptor);
 
     e->what_case = WF__EVENT__WHAT_SITREP;
-    e->text = s->summary = inc->title = "Test from Watchfire";
+    e->text = e->description = s->summary = inc->title = "Test from Watchfire";
     s->details = sitrep->what_is_broken = sitrep->impact = sitrep->being_done =
         "This is a test. No action is needed.";
     s->source = s->key = alert->service = inc->commander = sitrep->who = "example";
@@ -101,6 +112,7 @@ struct expansion {
     struct wf_arena *arena;
     json_t *variables;
     bool strict;       // a missing variable is a fault; otherwise it is empty
+    int schema;        // in strict mode: later variables are unknown
     size_t room;       // for further values
     const char *fault; // or NULL
 };
@@ -115,7 +127,9 @@ static char *trim(char *s)
 
 static const char *variable(struct expansion *x, const char *name)
 {
-    bool label = strncmp(name, LABELS, strlen(LABELS)) == 0;
+    bool label =
+        strncmp(name, LABELS, strlen(LABELS)) == 0 ||
+        (x->schema >= WF_SCHEMA_4 && strncmp(name, LABEL_VALUES, strlen(LABEL_VALUES)) == 0);
     const json_t *v = x->variables;
     char *rest = wf_arena_text(x->arena, name);
     const char *list = "";
@@ -231,6 +245,8 @@ static json_t *render(struct expansion *x, const char *template, const struct wf
     x->variables = default_body(x->arena, e);
     if (!x->variables && x->strict) // every node must come to the same verdict
         wf_out_of_memory("a webhook's template");
+    if (x->strict && x->schema < WF_SCHEMA_4)
+        json_object_del(x->variables, "description");
     if (!body)
         x->fault = wf_arena_printf(x->arena,
                                    "invalid JSON at line %d, column %d; variables go inside "
@@ -247,10 +263,10 @@ static json_t *render(struct expansion *x, const char *template, const struct wf
     return NULL;
 }
 
-const char *wf_webhook_template_fault(struct wf_arena *a, const char *template)
+const char *wf_webhook_template_fault(struct wf_arena *a, const char *template, int schema)
 {
     struct wf_outbound_event example = wf_outbound_example(a);
-    struct expansion x = {.arena = a, .strict = true};
+    struct expansion x = {.arena = a, .strict = true, .schema = schema};
 
     if (*template)
         json_decref(render(&x, template, &example));

@@ -11,10 +11,10 @@
 #include "watchfire/v1/log.pb-c.h"
 
 struct wf_outbound_event {
-    const char *id;   // the same for every attempt
-    const char *type; // see pager/event_type.h; or "test"
-    const char *url;  // of the alert or incident in the console, or ""
-    const Wf__Event *event;
+    const char *id;               // the same for every attempt
+    const char *type;             // see pager/event_type.h; or "test"
+    const char *url;              // of the alert or incident in the console, or ""
+    const Wf__Event *event;       // with its description
     const Wf__Alert *alert;       // or NULL
     const Wf__Incident *incident; // or NULL
 };
@@ -22,8 +22,8 @@ struct wf_outbound_event {
 // Returns an event of type "test" with an example value for every variable.
 struct wf_outbound_event wf_outbound_example(struct wf_arena *a);
 
-// Returns what is wrong with a template, or NULL.
-const char *wf_webhook_template_fault(struct wf_arena *a, const char *template);
+// Returns what is wrong with a template, or NULL. The schema version decides which variables exist.
+const char *wf_webhook_template_fault(struct wf_arena *a, const char *template, int schema);
 
 // Returns the body, which the caller frees. An empty template gives the default body. NULL: out of
 // memory, or the template is invalid.

@@ -131,7 +131,9 @@ static void timeline(const struct writer *w, const Wf__Postmortem *p)
     begin_table(w, "Timeline", (const char *const[]){"UTC", "Who", "What", NULL});
     for (size_t i = 0; i < p->n_timeline; i++) {
         const Wf__TimelineLine *l = p->timeline[i];
-        row(w, w->f->cell, (const char *const[]){utc(l->at, MINUTE, at), l->actor, l->text, NULL});
+        row(w, w->f->cell,
+            (const char *const[]){utc(l->at, MINUTE, at), l->actor,
+                                  *l->description ? l->description : l->text, NULL});
     }
     wf_buf_puts(w->out, w->f->table[1]);
 }

@@ -187,7 +187,7 @@ static void put_step(struct wf_buf *out, const Wf__ShadowStep *s)
     size_t line = out->len;
     wf_buf_printf(out, "  %s  step %u%s:%s", s->local_time, s->step,
                   s->low_urgency ? ", low urgency" : "", *s->fault ? " FAULT" : "");
-    put_words(out, &line, s->fault);
+    put_words(out, &line, *s->fault_description ? s->fault_description : s->fault);
     for (size_t i = 0; i < s->n_users; i++) {
         put_words(out, &line, s->users[i]);
         wf_buf_puts(out, i + 1 < s->n_users ? "," : "");

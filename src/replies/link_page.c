@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/text/markup.h"
 #include "base/text/words.h"
+#include "pager/match/labels.h"
 #include "pager/match/signal.h"
 #include "proto/time.h"
 
@@ -286,10 +287,11 @@ static void put_details(struct wf_buf *out, const Wf__Signal *s)
         *s->details && s->n_labels > 0 ? "\n\n" : "");
     size_t end = out->len + LIST, i;
     for (i = 0; i < s->n_labels && out->len < end; i++) {
-        put(out, "", s->labels[i]->name, NAME, ": ");
-        put(out, "", s->labels[i]->value, LINE, "");
-        for (size_t k = 0; k < s->labels[i]->n_more_values && out->len < end; k++)
-            put(out, ", ", s->labels[i]->more_values[k], LINE, "");
+        const Wf__Label *l = s->labels[i];
+        size_t first = wf_label_first_shown(l);
+        put(out, "", l->name, NAME, ": ");
+        for (size_t k = first; k <= l->n_more_values && (k == first || out->len < end); k++)
+            put(out, k > first ? ", " : "", wf_label_value(l, k), LINE, "");
         wf_buf_puts(out, "\n");
     }
     wf_buf_printf(out, "%s</pre></details>\n", i < s->n_labels ? "…" : "");

@@ -8,6 +8,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/users.h"
+#include "state/core/audience.h"
 #include "state/core/due.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
@@ -47,6 +48,7 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     const Wf__Contact *c = wf_contact_read(db, a, (int64_t)p->contact);
     const char *provider = p->n_attempts > 0 ? p->attempts[p->n_attempts - 1]->provider : "";
     struct wf_bytes sealed = wf_provider_secret(db, a, provider);
+    struct wf_state_audience audience;
 
     d->page = p;
     d->under_way = wf_db_int(db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", (int64_t)p->number);
@@ -70,6 +72,7 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
         p->number = p->alias;
     if (d->provider && d->provider->one_way)
         p->reply_code = 0;
+    p->text = wf_describe_page(wf_state_audience_init(&audience, db, a), p);
     return d;
 }
 

@@ -58,14 +58,6 @@ void wf_revoked_refuse_nodes(struct wf_revoked *r, char *const *nodes, unsigned 
 // True if a node of that name is refused, or was revoked by its name. *until is then the latest
 // "not before" that is refused; INT64_MAX: any.
 bool wf_revoked_has_node(struct wf_revoked *r, const char *name, wf_unix_ms *until);
-// In the cluster's status, the warning of such a member begins with its name and these words.
-#define WF_SHUT_OUT " was shut out: "
-// It ends with these if the revocation reaches into the future.
-#define WF_NEW_ONES_TOO ", new ones too"
-// Such a machine has misled a member (decision 0130): these words follow that member's name.
-#define WF_WAS_MISLED " was misled: "
-// A member takes this node for none (decision 0153): these words follow that member's name.
-#define WF_RUNS_APART " runs apart: "
 
 // An error with the reason CERTIFICATE_REFUSED has these words if the peer has our certificate on its list.
 #define WF_ALERT_REVOKED "certificate revoked"

@@ -7,6 +7,7 @@
 #include "base/assert.h"
 #include "base/limits/outbound.h"
 #include "base/text/utf8.h"
+#include "base/version.h"
 #include "pager/logo.h"
 #include "pager/webhook_body.h"
 
@@ -49,7 +50,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     wf_arena_init_sure(&a);
     char *rest = wf_arena_copy(&a, data, size);
     const char *template = strsep(&rest, "\n"), *text = rest ? rest : "";
-    if (!wf_webhook_template_fault(&a, template)) {
+    if (!wf_webhook_template_fault(&a, template, WF_SCHEMA_VERSION)) {
         json_t *plain = received(&a, template, "x"), *hostile = received(&a, template, text);
         assert_same_shape(plain, hostile);
         json_decref(plain);

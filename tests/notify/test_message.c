@@ -130,18 +130,6 @@ static void self_monitoring_links_to_its_runbook(void **state)
     assert_non_null(strstr(sms(), "/docs/runbooks/lost-quorum.md"));
 }
 
-static void stored_phrases_are_reworded_and_titles_are_not(void **state)
-{
-    (void)state;
-    s.page.kind = WF__PAGE_KIND__CHAT;
-    s.page.alert = 4;
-    s.page.text = "ALT-4 comes to tia (step 2)";
-    assert_string_equal(words().title, "ALT-4 now pages tia (step 2)");
-    s.page.alert = 0;
-    s.page.text = "New: Ada declared INC-1: Billing comes to a halt";
-    assert_string_equal(words().title, s.page.text);
-}
-
 static void a_call_by_hand_asks_who_comes(void **state)
 {
     (void)state;
@@ -188,7 +176,6 @@ int main(void)
         cmocka_unit_test_setup_teardown(other_characters_are_mapped, begin, end),
         cmocka_unit_test_setup_teardown(bundles_count, begin, end),
         cmocka_unit_test_setup_teardown(a_call_by_hand_asks_who_comes, begin, end),
-        cmocka_unit_test_setup_teardown(stored_phrases_are_reworded_and_titles_are_not, begin, end),
         cmocka_unit_test_setup_teardown(self_monitoring_links_to_its_runbook, begin, end),
         cmocka_unit_test_setup_teardown(a_voice_names_keys_that_work_and_spells_codes, begin, end),
         cmocka_unit_test_setup_teardown(other_scripts_are_sent_as_ucs2, begin, end),

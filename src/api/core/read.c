@@ -7,11 +7,13 @@
 #include "api/core/context.h"
 #include "api/core/spooling.h"
 #include "api/core/turns.h"
+#include "api/core/zones.h"
 #include "api/services/vitals.h"
 #include "base/assert.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "proto/wire.h"
+#include "state/descriptions.h"
 
 enum {
     READ_FIELD = 15,
@@ -163,6 +165,7 @@ static int query(struct wf_api *api, const ProtobufCMessage *request, struct wf_
     int rc = wf_state_query(api->reader, request, &response, err);
     if (rc != WF_OK)
         return rc;
+    wf_state_describe(api->reader, NULL, response, wf_zone_named(options_of(request)->time_zone));
     wf_buf_reset(&api->scratch);
     rc = wf_wire_pack(&api->scratch, response);
     return rc == WF_OK ? WF_OK : wf_fail(err, rc, "the response is too large: ask for fewer rows");

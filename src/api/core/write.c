@@ -21,6 +21,7 @@
 #include "proto/names.h"
 #include "proto/wire.h"
 #include "state/core/allowance.h"
+#include "state/descriptions.h"
 
 typedef Wf__Result result;
 
@@ -95,12 +96,32 @@ static bool done_well(struct wf_bytes packed, struct wf_bytes *response, bool *r
     return w.p == w.end;
 }
 
+// The state machine's response is replicated, so text for people is added here. False if it has none.
+static bool reply_described(struct wf_api *api, struct wf_call *call, struct wf_bytes response)
+{
+    static const char *const described[] = {"risks", "alert", "orphans"};
+    const ProtobufCMessageDescriptor *type = wf_call_method(call)->response;
+    bool any = false;
+    for (size_t i = 0; i < sizeof described / sizeof *described; i++)
+        any = any || protobuf_c_message_descriptor_get_field_by_name(type, described[i]);
+    struct wf_arena arena;
+    if (!any || !wf_arena_try_sure(&arena))
+        return false;
+    ProtobufCMessage *m = wf_arena_unpack(&arena, type, response.len, response.data);
+    if (m) {
+        wf_state_describe(api->reader, &arena, m, (struct wf_time_zone){0});
+        wf_call_reply(call, m);
+    }
+    wf_arena_free(&arena);
+    return m != NULL;
+}
+
 static void reply(struct wf_api *api, const struct write *w, struct wf_bytes response,
                   bool repeated)
 {
     if (w->x.finish)
         w->x.finish(api, w->call, response, repeated, w->x.extra);
-    else
+    else if (!reply_described(api, w->call, response))
         wf_call_reply_packed(w->call, response.data, response.len);
 }
 

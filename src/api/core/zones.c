@@ -48,6 +48,23 @@ static int interval_at(GTimeZone *tz, int64_t second)
     return g_time_zone_find_interval(tz, G_TIME_TYPE_UNIVERSAL, second);
 }
 
+static bool lookup(const char *name, wf_unix_ms at, int64_t *offset_ms,
+                   char abbreviation[WF_ZONE_ABBREVIATION_SIZE])
+{
+    g_autoptr(GTimeZone) tz = wf_zone_hold(name);
+    if (!tz)
+        return false;
+    int interval = interval_at(tz, at / 1000);
+    *offset_ms = (int64_t)g_time_zone_get_offset(tz, interval) * 1000;
+    g_strlcpy(abbreviation, g_time_zone_get_abbreviation(tz, interval), WF_ZONE_ABBREVIATION_SIZE);
+    return true;
+}
+
+struct wf_time_zone wf_zone_named(const char *name)
+{
+    return (struct wf_time_zone){name, lookup};
+}
+
 // The first second from low on that is in that interval or a later one; high is.
 static int64_t first_of(GTimeZone *tz, int interval, int64_t low, int64_t high)
 {

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "api/core/read.h"
+#include "wording/describe.h"
 
 // A page token is the prefix of a list, followed by that list's own token.
 static const struct {
@@ -25,8 +26,9 @@ struct pending_call {
     struct wf_read_info info;
 };
 
-Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, bool critical,
-                                 const char *subject, const char *problem, const char *fix)
+Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *code,
+                                 bool critical, const char *subject, const char *problem,
+                                 const char *fix)
 {
     Wf__DiagnoseResponse *r = &d->response;
     Wf__DoctorFinding *f = wf_arena_message(&d->arena, &wf__doctor_finding__descriptor);
@@ -35,6 +37,8 @@ Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, 
     f->subject = wf_arena_text(&d->arena, subject);
     f->problem = wf_arena_text(&d->arena, problem);
     f->fix = wf_arena_text(&d->arena, fix);
+    f->code = wf_arena_text(&d->arena, code);
+    wf_describe_finding(&(struct wf_audience){.arena = &d->arena}, f);
     r->findings = wf_arena_grow(&d->arena, r->findings, r->n_findings++, f);
     return f;
 }

@@ -19,9 +19,10 @@ struct wf_diagnosis {
 
 #define WF_DOCTOR_TEXT(d, ...) wf_arena_printf(&(d)->arena, __VA_ARGS__)
 
-// Adds a finding and returns it. The texts are copied.
-Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, bool critical,
-                                 const char *subject, const char *problem, const char *fix);
+// Adds a finding and returns it. The texts are copied. docs/reference/findings.md lists the codes.
+Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *code,
+                                 bool critical, const char *subject, const char *problem,
+                                 const char *fix);
 
 // Checks the cluster and this node's configuration, given the answer to a WF_ASK_STATUS.
 void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answer);

@@ -47,7 +47,7 @@ static void check_quorum(struct wf_diagnosis *d, const struct wf_node_status *s)
     bool quorum = in_touch > voters / 2;
     if (!quorum || s->leader_id == 0)
         wf_doctor_add(
-            d, WF__DOCTOR_CHECK__QUORUM, true, "",
+            d, WF__DOCTOR_CHECK__QUORUM, quorum ? "NO_LEADER" : "NO_QUORUM", true, "",
             WF_DOCTOR_TEXT(
                 d, "there is no %s (%u of %u voters reachable), so pages are sent in degraded mode",
                 quorum ? "leader" : "quorum", in_touch, voters),
@@ -56,18 +56,19 @@ static void check_quorum(struct wf_diagnosis *d, const struct wf_node_status *s)
     for (const struct wf_member_status *m = s->members; m < s->members + s->n; m++)
         if (!m->connected && m->member.id != s->self.id && m->member.role != WF_SPARE)
             wf_doctor_add(
-                d, WF__DOCTOR_CHECK__QUORUM, false, WF_DOCTOR_TEXT(d, "node %s", m->member.name),
+                d, WF__DOCTOR_CHECK__QUORUM, "NODE_UNREACHABLE", false,
+                WF_DOCTOR_TEXT(d, "node %s", m->member.name),
                 WF_DOCTOR_TEXT(d, "%s cannot reach it at %s", d->api->o.node, m->member.address),
                 "start the node or repair the network; " RUNBOOK("node-down"));
 }
 
-static void check_expiry(struct wf_diagnosis *d, const char *node, const char *what,
-                         wf_unix_ms expires, const char *fix)
+static void check_expiry(struct wf_diagnosis *d, const char *node, const char *code,
+                         const char *what, wf_unix_ms expires, const char *fix)
 {
     char when[WF_RFC3339_SIZE];
     if (expires - d->now < EXPIRY_WARNING_MS)
         wf_doctor_add(
-            d, WF__DOCTOR_CHECK__CERTIFICATES, expires - d->now < WF_DOCTOR_HORIZON_MS, node,
+            d, WF__DOCTOR_CHECK__CERTIFICATES, code, expires - d->now < WF_DOCTOR_HORIZON_MS, node,
             WF_DOCTOR_TEXT(d, "its %s %s at %s", what, expires < d->now ? "expired" : "expires",
                            wf_rfc3339(expires, when)),
             fix);
@@ -78,11 +79,11 @@ static void check_certificates(struct wf_diagnosis *d, const char *node)
     const struct wf_api_options *o = &d->api->o;
     double public = wf_gauge_value(o->metrics, "watchfire_public_certificate_expires_at_seconds");
     check_expiry(
-        d, node, "certificate or CA", o->expires(),
+        d, node, "CERTIFICATE_EXPIRING", "certificate or CA", o->expires(),
         "run `watchfire cluster renew` where the CA is kept; " RUNBOOK("certificate-expiry"));
     if (public > 0)
-        check_expiry(d, node, "public certificate", (wf_unix_ms)(public * 1000),
-                     "renew it; " RUNBOOK("certificate-expiry"));
+        check_expiry(d, node, "PUBLIC_CERTIFICATE_EXPIRING", "public certificate",
+                     (wf_unix_ms)(public * 1000), "renew it; " RUNBOOK("certificate-expiry"));
 }
 
 static void check_public_url(struct wf_diagnosis *d, const char *node)
@@ -91,8 +92,8 @@ static void check_public_url(struct wf_diagnosis *d, const char *node)
     if (!text)
         return;
     size_t n = strcspn(text, ":"); // "problem: fix"
-    wf_doctor_add(d, WF__DOCTOR_CHECK__PUBLIC_URL, false, node, wf_arena_cut(&d->arena, text, n),
-                  text + n + strspn(text + n, ": "));
+    wf_doctor_add(d, WF__DOCTOR_CHECK__PUBLIC_URL, "PUBLIC_URL_UNUSABLE", false, node,
+                  wf_arena_cut(&d->arena, text, n), text + n + strspn(text + n, ": "));
 }
 
 static void check_heartbeat(struct wf_diagnosis *d, const char *node)
@@ -100,11 +101,11 @@ static void check_heartbeat(struct wf_diagnosis *d, const char *node)
     double failing = wf_gauge_value(d->api->o.metrics, "watchfire_outside_heartbeat_failing");
     if (isnan(failing))
         wf_doctor_add(
-            d, WF__DOCTOR_CHECK__HEARTBEAT, false, node,
+            d, WF__DOCTOR_CHECK__HEARTBEAT, "NO_OUTSIDE_HEARTBEAT", false, node,
             "it sends no outside heartbeat, so nobody is told if all of Watchfire is down",
             "set pager.heartbeat_url to the ping URL of an outside monitor");
     else if (failing > 0)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__HEARTBEAT, false, node,
+        wf_doctor_add(d, WF__DOCTOR_CHECK__HEARTBEAT, "OUTSIDE_HEARTBEAT_FAILING", false, node,
                       "its last outside heartbeat failed",
                       "check pager.heartbeat_url; the node's log has the error");
 }
@@ -118,7 +119,7 @@ void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answ
     for (unsigned i = 0; i < w.n; i++) {
         enum wf_warning_kind kind = w.kind[i];
         if (advice[kind].fix)
-            wf_doctor_add(d, advice[kind].check, advice[kind].critical, "", w.text[i],
+            wf_doctor_add(d, advice[kind].check, w.code[i], advice[kind].critical, "", w.text[i],
                           advice[kind].fix);
     }
     check_certificates(d, node);

@@ -4,6 +4,7 @@
 
 #include "api/doctor/diagnosis.h"
 #include "proto/time.h"
+#include "state/descriptions.h"
 #include "watchfire/v1/provider.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/service.pb-c.h"
@@ -14,7 +15,10 @@ static const void *query(struct wf_diagnosis *d, const ProtobufCMessage *request
                          struct wf_err *err)
 {
     ProtobufCMessage *response;
-    return wf_state_query(d->api->reader, request, &response, err) == WF_OK ? response : NULL;
+    if (wf_state_query(d->api->reader, request, &response, err) != WF_OK)
+        return NULL;
+    wf_state_describe(d->api->reader, NULL, response, (struct wf_time_zone){0});
+    return response;
 }
 
 struct provider_health {
@@ -67,15 +71,16 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
     for (size_t i = 0; i < r->n_providers; i++) {
         const Wf__Provider *p = r->providers[i];
         if (health[i].problem)
-            wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, !(working >> p->channel & 1),
-                          WF_DOCTOR_TEXT(d, "provider %s", p->name), health[i].problem,
+            wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "PROVIDER_FAILING",
+                          !(working >> p->channel & 1), WF_DOCTOR_TEXT(d, "provider %s", p->name),
+                          health[i].problem,
                           WF_DOCTOR_TEXT(d,
                                          "check its settings with `watchfire provider show %s`, "
                                          "then send a test with `watchfire contact test CONTACT`",
                                          p->name));
     }
     if (!any)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, true, "",
+        wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "NO_PROVIDER", true, "",
                       "no provider is enabled, so no page can be sent",
                       r->n_providers ? "run `watchfire provider enable NAME`"
                                      : "run `watchfire provider create NAME CHANNEL`");
@@ -85,14 +90,14 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
 
 // Warns of a period without pages if it overlaps the next 24 hours. Either time may be absent.
 static void check_suppression(struct wf_diagnosis *d, const Google__Protobuf__Timestamp *start,
-                              const Google__Protobuf__Timestamp *end, const char *subject,
-                              const char *problem, const char *fix)
+                              const Google__Protobuf__Timestamp *end, const char *code,
+                              const char *subject, const char *problem, const char *fix)
 {
     wf_unix_ms from = start ? wf_timestamp_ms(start) : 0;
     if (from > d->now + WF_DOCTOR_HORIZON_MS || (end && wf_timestamp_ms(end) <= d->now))
         return;
     Wf__DoctorFinding *f =
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, false, subject, problem, fix);
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, code, false, subject, problem, fix);
     if (from > d->now)
         f->starts_at = wf_arena_time(&d->arena, from);
 }
@@ -105,15 +110,16 @@ static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
         return;
     if (!*s->policy)
         wf_doctor_add(
-            d, WF__DOCTOR_CHECK__SERVICES, !unreleased, subject, "it has no escalation policy",
+            d, WF__DOCTOR_CHECK__SERVICES, "NO_POLICY", !unreleased, subject,
+            "it has no escalation policy",
             WF_DOCTOR_TEXT(d, "run `watchfire service update %s --policy POLICY`", s->name));
     if (s->shadow)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, false, subject,
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "SHADOW_MODE", false, subject,
                       "it is in shadow mode and pages nobody",
                       WF_DOCTOR_TEXT(d, "run `watchfire service live %s`", s->name));
     if (s->maintenance_ends_at)
         check_suppression(
-            d, s->maintenance_starts_at, s->maintenance_ends_at, subject,
+            d, s->maintenance_starts_at, s->maintenance_ends_at, "IN_MAINTENANCE", subject,
             "it is in maintenance and pages nobody",
             WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire service resume %s`",
                            s->name));
@@ -128,7 +134,7 @@ int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct 
     if (!r)
         return (int)err->code;
     if (r->n_services == 0 && !**token)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, true, "",
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "NO_SERVICE", true, "",
                       "there is no service to receive alerts",
                       "run `watchfire policy create POLICY --step USER`, then `watchfire service "
                       "create NAME --policy POLICY`");
@@ -150,7 +156,8 @@ int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct 
         const Wf__Silence *s = r->silences[i];
         if (s->n_matchers == 0)
             check_suppression(
-                d, s->starts_at, s->ends_at, WF_DOCTOR_TEXT(d, "silence %s", s->name),
+                d, s->starts_at, s->ends_at, "SERVICE_SILENCED",
+                WF_DOCTOR_TEXT(d, "silence %s", s->name),
                 WF_DOCTOR_TEXT(d, "it suppresses every alert of %s%s", s->service,
                                s->n_hours ? " during its hours" : ""),
                 WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire silence delete %s`",
@@ -210,8 +217,9 @@ int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_
                                 : *risk->user ? WF__DOCTOR_CHECK__PEOPLE
                                               : WF__DOCTOR_CHECK__SCHEDULES;
         Wf__DoctorFinding *f =
-            wf_doctor_add(d, check, loses_pages && from < d->now + WF_DOCTOR_HORIZON_MS,
+            wf_doctor_add(d, check, risk->code, loses_pages && from < d->now + WF_DOCTOR_HORIZON_MS,
                           risk->where, risk->text, fix_for(d, risk));
+        f->description = wf_arena_text(&d->arena, risk->description);
         f->user = wf_arena_text(&d->arena, risk->user);
         if (from > d->now)
             f->starts_at = wf_arena_time(&d->arena, from);

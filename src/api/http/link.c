@@ -11,6 +11,7 @@
 #include "state/core/methods.h"
 #include "state/paging.h"
 #include "state/paging/spool/spooled.h"
+#include "wording/describe.h"
 
 int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *err)
 {
@@ -37,7 +38,7 @@ const char *wf_link_said(struct wf_visit *v)
         return "";
     const Wf__AnswerResult *r = wf_arena_unpack(v->arena, &wf__answer_result__descriptor,
                                                 v->response.len, v->response.data);
-    return r ? r->text : "";
+    return r ? wf_describe_reply(&(struct wf_audience){.arena = v->arena}, r->text) : "";
 }
 
 static int expired(struct wf_err *err)

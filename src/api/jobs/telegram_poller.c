@@ -13,6 +13,7 @@
 #include "state/paging.h"
 #include "state/paging/delivery/provider_reads.h"
 #include "state/paging/spool/spooled.h"
+#include "wording/describe.h"
 
 enum {
     LONG_POLL_S = 20,
@@ -103,7 +104,9 @@ static const char *result_text(struct wf_arena *a, struct wf_bytes packed)
         return r && r->n_messages > 0 ? r->messages[0] : try_again;
     const Wf__AnswerResult *answer =
         wf_arena_unpack(a, &wf__answer_result__descriptor, r->response.len, r->response.data);
-    return answer && *answer->text ? answer->text : "Saved.";
+    return answer && *answer->text
+               ? wf_describe_reply(&(struct wf_audience){.arena = a}, answer->text)
+               : "Saved.";
 }
 
 static void on_stored(struct wf_ask *ask)

@@ -14,12 +14,14 @@
 #include "base/hash.h"
 #include "base/text/name.h"
 #include "base/version.h"
+#include "proto/arena.h"
 #include "proto/time.h"
 #include "state/compaction.h"
 #include "state/paging.h"
 #include "tls/revoked.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
+#include "wording/describe.h"
 
 typedef Wf__Member member;
 
@@ -189,6 +191,27 @@ static void fill_parts(const struct wf_api *api, const struct wf_node_status *s,
     out->set_back_from = moment(&p->set_back_from, wf_state_reach(api->reader, ""));
 }
 
+static void reply_with_warnings(struct wf_call *call, Wf__GetClusterStatusResponse *r,
+                                struct wf_cluster_warnings *w)
+{
+    Wf__ClusterWarning details[WF_WARNINGS_MAX], *pointers[WF_WARNINGS_MAX];
+    struct wf_arena arena;
+    wf_arena_init(&arena, WF_CALL_MEMORY_MAX);
+    for (unsigned i = 0; i < w->n; i++) {
+        wf__cluster_warning__init(&details[i]);
+        details[i].code = w->code[i];
+        details[i].node = w->node[i];
+        details[i].description =
+            wf_describe_cluster_warning(&(struct wf_audience){.arena = &arena}, w->text[i]);
+        pointers[i] = &details[i];
+    }
+    r->n_warnings = r->n_warning_details = w->n;
+    r->warnings = w->text;
+    r->warning_details = pointers;
+    wf_call_reply(call, &r->base);
+    wf_arena_free(&arena);
+}
+
 static void on_status(struct wf_ask *ask)
 {
     struct question *q = ask->user;
@@ -215,9 +238,7 @@ static void on_status(struct wf_ask *ask)
         fill_status(q->api, answer, &r, id, origin, digest);
         fill_parts(q->api, s, &r, &parts);
         wf_cluster_warnings(q->api, answer, &warnings);
-        r.n_warnings = warnings.n;
-        r.warnings = warnings.text;
-        wf_call_reply(q->call, &r.base);
+        reply_with_warnings(q->call, &r, &warnings);
     }
     question_end(q, ask);
 }

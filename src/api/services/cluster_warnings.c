@@ -14,11 +14,38 @@
 #include "state/paging.h"
 #include "tls/revoked.h"
 
+// The CLI of releases 0.1.0 and 0.2.0 looks for these words after a member's name.
+#define WF_SHUT_OUT     " was shut out: "
+#define WF_NEW_ONES_TOO ", new ones too"
+#define WF_WAS_MISLED   " was misled: "
+#define WF_RUNS_APART   " runs apart: "
+
 #define SEE_MISLED " (docs/runbooks/quarantined-node.md)"
 
 static void add(struct wf_cluster_warnings *w, enum wf_warning_kind kind, const char *text)
 {
+    static const char *const codes[WF_WARNING_KINDS] = {
+        [WF_WARNING_NO_LEADER] = "NO_LEADER",
+        [WF_WARNING_STALLED] = "STALLED",
+        [WF_WARNING_SPLIT_BRAIN] = "SPLIT_BRAIN",
+        [WF_WARNING_OLD_CA] = "OLD_CA",
+        [WF_WARNING_DISKS_FULL] = "DISKS_FULL",
+        [WF_WARNING_DISK_LOW] = "DISK_LOW",
+        [WF_WARNING_CLOCK] = "CLOCK_SKEW",
+        [WF_WARNING_ENCRYPTION_KEY] = "WRONG_ENCRYPTION_KEY",
+        [WF_WARNING_LAST_VOTER] = "LAST_VOTER",
+        [WF_WARNING_REGIONS] = "VOTER_PLACEMENT",
+        [WF_WARNING_CERTIFICATE] = "CERTIFICATE_EXPIRING",
+        [WF_WARNING_ADDRESS] = "WRONG_ADDRESS",
+        [WF_WARNING_BACKUPS] = "BACKUPS_UNSAFE",
+        [WF_WARNING_COMPACTION] = "COMPACTION_PENDING",
+        [WF_WARNING_MEMBERSHIP_CHANGE] = "MEMBERSHIP_CHANGE",
+        [WF_WARNING_PUBLIC_URL] = "PUBLIC_URL_UNUSABLE",
+        [WF_WARNING_ACME] = "ACME_FAILING",
+    };
     WF_ASSERT(w->n < WF_WARNINGS_MAX);
+    w->code[w->n] = codes[kind];
+    w->node[w->n] = "";
     w->kind[w->n] = kind;
     w->text[w->n++] = text;
 }
@@ -146,21 +173,23 @@ static bool warn_of_secret(const struct wf_api *api, const char *node, char text
 }
 
 // Writes a warning if this node refuses by its name the member's certificate that was issued then.
-static bool warn_of_name(const struct wf_api *api, const char *name, wf_unix_ms issued,
-                         char text[WF_WARNING_SIZE])
+// Like the next two, returns the warning's code, or NULL.
+static const char *warn_of_name(const struct wf_api *api, const char *name, wf_unix_ms issued,
+                                char text[WF_WARNING_SIZE])
 {
     char when[WF_RFC3339_SIZE];
     wf_unix_ms until;
     if (!api->o.revoked || !wf_revoked_has_node(api->o.revoked, name, &until) || issued > until)
-        return false;
+        return NULL;
+    bool new_ones_too = until != INT64_MAX && wf_is_in_future(api, until);
     if (until == INT64_MAX)
         snprintf(text, WF_WARNING_SIZE,
                  "%s" WF_SHUT_OUT "refuse_nodes of this node names it, or it was removed", name);
     else
         snprintf(text, WF_WARNING_SIZE,
                  "%s" WF_SHUT_OUT "its certificates issued until %s are revoked%s", name,
-                 wf_rfc3339(until, when), wf_is_in_future(api, until) ? WF_NEW_ONES_TOO : "");
-    return true;
+                 wf_rfc3339(until, when), new_ones_too ? WF_NEW_ONES_TOO : "");
+    return new_ones_too ? "NODE_NAME_REVOKED" : "NODE_REVOKED";
 }
 
 // True if a member calls this node's certificate revoked. A node with a leader would know it from the log.
@@ -170,51 +199,76 @@ static bool is_refused(const struct wf_node_ask *answer)
 }
 
 // Writes a warning if this node knows that its own certificate is revoked, or another one says so.
-static bool warn_of_self(const struct wf_api *api, const struct wf_node_ask *answer,
-                         char text[WF_WARNING_SIZE])
+static const char *warn_of_self(const struct wf_api *api, const struct wf_node_ask *answer,
+                                char text[WF_WARNING_SIZE])
 {
     const char *name = answer->status.self.name;
-    bool refused = is_refused(answer);
-    if (answer->revoked && !warn_of_name(api, name, 0, text))
+    const char *code = answer->revoked ? warn_of_name(api, name, 0, text) : NULL;
+    if (code || (!answer->revoked && !is_refused(answer)))
+        return code;
+    if (answer->revoked)
         snprintf(text, WF_WARNING_SIZE, "%s" WF_SHUT_OUT "its certificate is revoked", name);
-    else if (!answer->revoked && refused)
+    else
         snprintf(text, WF_WARNING_SIZE, "%s" WF_SHUT_OUT "%s refuses its certificate as revoked",
                  name, answer->refused_by);
-    return answer->revoked || refused;
+    return "NODE_REVOKED";
 }
 
 // Writes a warning if this node and another member take nothing from each other. Only a handshake would
 // show whether a member without a link has a later certificate.
-static bool warn_of_other(const struct wf_api *api, const struct wf_node_ask *answer,
-                          const struct wf_member_status *m, char text[WF_WARNING_SIZE])
+static const char *warn_of_other(const struct wf_api *api, const struct wf_node_ask *answer,
+                                 const struct wf_member_status *m, char text[WF_WARNING_SIZE])
 {
     const char *name = m->member.name;
-    bool still = m->stands_still && m->connected; // a missing link has its own warning
-    bool apart = m->spurns && !answer->revoked && !is_refused(answer);
-    if (m->proven)
+    if (m->proven) {
         snprintf(text, WF_WARNING_SIZE,
                  "%s" WF_WAS_MISLED "it accepted data from a removed or revoked peer", name);
-    else if (!m->connected && warn_of_name(api, name, m->issued, text))
-        return true;
-    else if (m->misled)
+        return "NODE_QUARANTINED";
+    }
+    const char *revoked = m->connected ? NULL : warn_of_name(api, name, m->issued, text);
+    if (revoked)
+        return revoked;
+    if (m->misled) {
         snprintf(
             text, WF_WARNING_SIZE,
             "%s may have accepted data from a removed or revoked peer, and is ignored" SEE_MISLED,
             name);
-    else if (apart)
+        return "NODE_IGNORED";
+    }
+    if (m->spurns && !answer->revoked && !is_refused(answer)) {
         snprintf(
             text, WF_WARNING_SIZE,
             "%s" WF_RUNS_APART
             "it does not list %s as a member: possible split brain (docs/runbooks/split-brain.md)",
             name, api->o.node);
-    else if (m->accuses)
+        return "NODE_SPLIT_OFF";
+    }
+    if (m->accuses) {
         snprintf(text, WF_WARNING_SIZE,
                  "%s reports this node as quarantined; check the other nodes" SEE_MISLED, name);
-    else if (still)
-        snprintf(text, WF_WARNING_SIZE,
-                 "%s is stalled: unless it is installing a snapshot, check its disk and its log",
-                 name);
-    return m->misled || apart || m->accuses || still;
+        return "NODE_REPORTS_QUARANTINE";
+    }
+    if (!m->stands_still || !m->connected) // a missing link has its own warning
+        return NULL;
+    snprintf(text, WF_WARNING_SIZE,
+             "%s is stalled: unless it is installing a snapshot, check its disk and its log", name);
+    return "NODE_STALLED";
+}
+
+static void warn_of_members(const struct wf_api *api, const struct wf_node_ask *answer,
+                            char (*text)[WF_WARNING_SIZE], struct wf_cluster_warnings *w)
+{
+    const struct wf_node_status *s = &answer->status;
+    for (unsigned i = 0; i < s->n; i++) {
+        const struct wf_member_status *m = &s->members[i];
+        const char *code = m->member.id == s->self.id ? warn_of_self(api, answer, text[i])
+                                                      : warn_of_other(api, answer, m, text[i]);
+        if (!code)
+            continue;
+        add(w, WF_WARNING_MEMBER, text[i]);
+        w->code[w->n - 1] = code;
+        w->node[w->n - 1] = m->member.name;
+    }
 }
 
 static bool warn_of_foreign(const struct wf_node_status *s, char text[WF_WARNING_SIZE])
@@ -298,11 +352,7 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
             "one; stop one of them (docs/runbooks/split-brain.md)");
     if (warn_of_foreign(s, text[2]))
         add(w, WF_WARNING_SPLIT_BRAIN, text[2]);
-    for (unsigned i = 0; i < s->n; i++)
-        if (s->members[i].member.id == s->self.id
-                ? warn_of_self(api, answer, text[3 + i])
-                : warn_of_other(api, answer, &s->members[i], text[3 + i]))
-            add(w, WF_WARNING_MEMBER, text[3 + i]);
+    warn_of_members(api, answer, text + 3, w);
     if (api->o.cas && api->o.cas() > 1)
         add(w, WF_WARNING_OLD_CA,
             "this node trusts more than one CA, and each can create admins: remove the old CA "

@@ -35,6 +35,8 @@ struct wf_cluster_warnings {
     unsigned n;
     const char *text[WF_WARNINGS_MAX]; // the most important first
     enum wf_warning_kind kind[WF_WARNINGS_MAX];
+    const char *code[WF_WARNINGS_MAX]; // see docs/reference/findings.md
+    const char *node[WF_WARNINGS_MAX]; // for WF_WARNING_MEMBER; otherwise ""
     char storage[3 + WF_MEMBERS_MAX][WF_WARNING_SIZE];
     char compaction[WF_WARNING_SIZE + WF_MEMBERS_MAX * (WF_NODE_NAME_MAX + 2)];
 };

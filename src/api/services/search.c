@@ -16,6 +16,7 @@
 #include "base/budget.h"
 #include "proto/fields.h"
 #include "state/change_plan.h"
+#include "state/descriptions.h"
 #include "state/reports/report.h"
 #include "watchfire/v1/log.pb-c.h"
 
@@ -107,9 +108,13 @@ static void run(uv_work_t *work)
     if (s->rc == WF_OK)
         s->rc = wf_state_index(s->reader, &limit, &s->complete, &s->err);
     s->until = wf_clock_mono_ns() + WF_SEARCH_MS * 1000000ull;
-    if (s->rc == WF_OK && s->now)
-        s->rc = wf_state_search(s->reader, wf_call_request(s->now->call), &limit, &s->response,
-                                &s->err);
+    if (s->rc != WF_OK || !s->now)
+        return;
+    const Wf__SearchEventsRequest *request = (const void *)wf_call_request(s->now->call);
+    s->rc = wf_state_search(s->reader, &request->base, &limit, &s->response, &s->err);
+    if (s->rc == WF_OK)
+        wf_state_describe(s->reader, NULL, s->response,
+                          wf_zone_named(request->read ? request->read->time_zone : ""));
 }
 
 // --- on the front --------------------------------------------------------------------------------

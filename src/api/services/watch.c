@@ -7,10 +7,13 @@
 #include <sys/queue.h>
 
 #include "api/core/context.h"
+#include "api/core/zones.h"
 #include "api/services/rules.h"
 #include "base/assert.h"
 #include "base/text/line.h"
+#include "proto/arena.h"
 #include "proto/wire.h"
+#include "state/descriptions.h"
 #include "watchfire/v1/log.pb-c.h"
 
 enum {
@@ -19,7 +22,7 @@ enum {
     TURN_BYTES = 64 * 1024, // that all watches together catch up on in one turn of the loop
     // The same for new events: a usual one for each of WF_SUBSCRIBERS_MAX watches.
     NEWS_BYTES = 2 * 1024 * 1024,
-    FIELD_HASH = 60,
+    TIME_ZONE_MAX = 64,
     INCIDENT_ID_MAX = 32,
 };
 static const wf_mono_ns ALIVE_NS = (wf_mono_ns)WF_WATCH_ALIVE_MS * 1000000;
@@ -31,6 +34,7 @@ struct subscriber {
     struct wf_api *api;
     struct wf_call *call;
     char incident_id[INCIDENT_ID_MAX];
+    char time_zone[TIME_ZONE_MAX];
     struct wf_streamer *by;
     uint64_t seen; // the last seq sent or skipped
     bool blocked;  // the client's window is full
@@ -43,6 +47,7 @@ struct item {
     uint64_t seq;
     size_t at, len;
     char incident_id[INCIDENT_ID_MAX];
+    bool has_time; // its description has a time, in UTC
 };
 
 struct wf_watches {
@@ -60,13 +65,16 @@ struct wf_watches {
     unsigned n_items;
     struct item items[CHUNK_EVENTS];
     struct wf_buf bytes;
+    struct wf_arena arena; // of the event that is being described
 };
 
 struct wf_watches *wf_watches_new(void)
 {
     struct wf_watches *w = calloc(1, sizeof *w);
-    if (!w)
+    if (!w || !wf_arena_try_sure(&w->arena)) {
+        free(w);
         return NULL;
+    }
     wf_buf_init(&w->bytes, CHUNK_BYTES + WF_COMMAND_MAX * 2);
     wf_line_init(&w->behind);
     return w;
@@ -78,35 +86,37 @@ void wf_watches_free(struct wf_watches *w)
         return;
     WF_ASSERT(LIST_EMPTY(&w->all));
     wf_buf_free(&w->bytes);
+    wf_arena_free(&w->arena);
     free(w);
 }
 
 // --- messages ------------------------------------------------------------------------------------
 
-// Appends a packed WatchEventsResponse. The event's canonical bytes are copied unchanged, followed
-// by the hash.
-static int append_response(struct wf_buf *b, const uint8_t *canonical, size_t len,
-                           const uint8_t hash[WF_HASH_SIZE], uint64_t last_seq)
+// Returns the event in the watches' arena, or NULL if the bytes are damaged.
+static Wf__Event *unpack(struct wf_watches *w, const uint8_t *canonical, size_t len,
+                         const uint8_t hash[WF_HASH_SIZE])
 {
-    wf_wire_put_varint(b, 1 << 3 | WF_WIRE_BYTES);
-    wf_wire_put_varint(b, len + 2 + 1 + WF_HASH_SIZE);
-    wf_buf_append(b, canonical, len);
-    wf_wire_put_bytes(b, FIELD_HASH, hash, WF_HASH_SIZE);
-    wf_wire_put_varint(b, 2 << 3);
-    wf_wire_put_varint(b, last_seq);
-    return b->failed ? WF_RESOURCE_EXHAUSTED : WF_OK;
+    wf_arena_reset(&w->arena);
+    Wf__Event *e = wf_arena_unpack(&w->arena, &wf__event__descriptor, len, canonical);
+    if (e)
+        e->hash = (ProtobufCBinaryData){WF_HASH_SIZE, wf_arena_copy(&w->arena, hash, WF_HASH_SIZE)};
+    return e;
 }
 
-// Reads the incident id from a packed Event: field 2. "" if there is none.
-static void incident_of(const uint8_t *p, size_t len, char out[INCIDENT_ID_MAX])
+// Describes the event, and appends it as a packed WatchEventsResponse. *has_time may be NULL.
+static int append_response(struct wf_api *api, struct wf_buf *b, Wf__Event *e, uint64_t last_seq,
+                           const char *time_zone, bool *has_time)
 {
-    struct wf_wire w = wf_wire_of(p, len);
-    struct wf_wire_field f;
-    out[0] = 0;
-    while (wf_wire_next(&w, &f) && f.number < 2)
-        ;
-    if (f.number == 2 && f.data && f.len < INCIDENT_ID_MAX)
-        snprintf(out, INCIDENT_ID_MAX, "%.*s", (int)f.len, (const char *)f.data);
+    Wf__WatchEventsResponse r = WF__WATCH_EVENTS_RESPONSE__INIT;
+    if (!e)
+        return WF_DATA_LOSS;
+    r.event = e;
+    r.last_seq = last_seq;
+    bool timed =
+        wf_state_describe(api->reader, &api->watches->arena, &e->base, wf_zone_named(time_zone));
+    if (has_time)
+        *has_time = timed;
+    return wf_wire_pack(b, &r.base);
 }
 
 // --- reading -------------------------------------------------------------------------------------
@@ -114,12 +124,14 @@ static void incident_of(const uint8_t *p, size_t len, char out[INCIDENT_ID_MAX])
 static bool keep(void *ctx, uint64_t seq, const uint8_t *canonical, size_t len,
                  const uint8_t hash[WF_HASH_SIZE])
 {
-    struct wf_watches *w = ctx;
+    struct wf_api *api = ctx;
+    struct wf_watches *w = api->watches;
     struct item *item = &w->items[w->n_items];
     *item = (struct item){.seq = seq, .at = w->bytes.len};
-    incident_of(canonical, len, item->incident_id);
-    if (append_response(&w->bytes, canonical, len, hash, seq) != WF_OK)
+    Wf__Event *e = unpack(w, canonical, len, hash);
+    if (append_response(api, &w->bytes, e, seq, "", &item->has_time) != WF_OK)
         return false;
+    snprintf(item->incident_id, sizeof item->incident_id, "%s", e->incident_id);
     item->len = w->bytes.len - item->at;
     w->n_items++;
     w->last_seq = seq;
@@ -137,7 +149,7 @@ static bool read_new(struct wf_api *api)
     wf_buf_reset(&w->bytes);
     // Ignore the error: a read with a waiting caller will report it, and the watches are woken
     // again.
-    if (wf_state_events(api->reader, "", w->base, CHUNK_EVENTS, keep, w, &err) != WF_OK)
+    if (wf_state_events(api->reader, "", w->base, CHUNK_EVENTS, keep, api, &err) != WF_OK)
         w->n_items = 0;
     return w->n_items > 0;
 }
@@ -181,6 +193,23 @@ static void sign_of_life(struct subscriber *s)
         block(s);
 }
 
+// All subscribers share the chunk's bytes, except for the few events that mention a time.
+static void send_item(struct subscriber *s, const struct item *item)
+{
+    struct wf_watches *w = s->api->watches;
+    struct wf_bytes packed = {w->bytes.data + item->at, item->len};
+    struct wf_buf *b = &s->api->scratch;
+    if (item->has_time && *s->time_zone) {
+        wf_arena_reset(&w->arena);
+        wf_buf_reset(b);
+        Wf__WatchEventsResponse *r = wf_arena_unpack(
+            &w->arena, &wf__watch_events_response__descriptor, packed.len, packed.data);
+        if (r && append_response(s->api, b, r->event, item->seq, s->time_zone, NULL) == WF_OK)
+            packed = (struct wf_bytes){b->data, b->len};
+    }
+    send_event(s, packed.data, packed.len, item->seq);
+}
+
 // Sends a subscriber the events of the chunk that it needs.
 static void deliver_chunk(struct wf_watches *w, struct subscriber *s)
 {
@@ -191,7 +220,7 @@ static void deliver_chunk(struct wf_watches *w, struct subscriber *s)
         if (*s->incident_id && strcmp(s->incident_id, item->incident_id) != 0)
             s->seen = item->seq;
         else
-            send_event(s, w->bytes.data + item->at, item->len, item->seq);
+            send_item(s, item);
     }
 }
 
@@ -202,7 +231,8 @@ static bool send_from_table(void *ctx, uint64_t seq, const uint8_t *canonical, s
     struct wf_buf *b = &s->api->scratch;
     uint64_t last = s->api->watches->last_seq;
     wf_buf_reset(b);
-    if (append_response(b, canonical, len, hash, seq > last ? seq : last) != WF_OK)
+    Wf__Event *e = unpack(s->api->watches, canonical, len, hash);
+    if (append_response(s->api, b, e, seq > last ? seq : last, s->time_zone, NULL) != WF_OK)
         return false;
     send_event(s, b->data, b->len, seq);
     return !s->blocked && s->api->watches->spent < TURN_BYTES;
@@ -315,6 +345,7 @@ static void subscribe(struct wf_api *api, struct wf_call *call, struct subscribe
     s->api = api;
     s->call = call;
     strncpy(s->incident_id, q->incident_id, sizeof s->incident_id - 1);
+    strncpy(s->time_zone, q->time_zone, sizeof s->time_zone - 1);
     s->seen = q->from_now ? w->last_seq : q->after_seq;
     s->sent_at = wf_api_now(api);
     LIST_INSERT_HEAD(&w->all, s, others);

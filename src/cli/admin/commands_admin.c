@@ -254,7 +254,7 @@ const struct wf_cli_part wf_cli_admin = {
                  AGO("ENDS", "expires_at"), AGO("USED", "last_used_at"), TEXT("REVOKED", "revoked"),
                  TEXT("SUSPENDED", "orphaned"), TEXT("CREATED WITH", "made_with"))},
         {&wf__grant__descriptor,
-         COLUMNS(TEXT("ID", "id"), TEXT("WHAT", "what"), TEXT("BY", "made_by"),
+         COLUMNS(TEXT("ID", "id"), DESCRIBED("WHAT", "description", "what"), TEXT("BY", "made_by"),
                  TEXT("WITH", "made_with"), TEXT("AS AN ORPHAN", "effect"))},
         {&wf__account__descriptor,
          COLUMNS(TEXT("NAME", "user.name"), TEXT("ROLE", "user.role"), TEXT("LOGIN EMAIL", "email"),
@@ -271,4 +271,4 @@ const struct wf_cli_part wf_cli_admin = {
                  {.header = "CODE", .path = "code", .code = true},
                  {.header = "TIMES", .path = "count", .right = true, .beyond = 1},
                  TEXT("TARGET", "target"), {.header = "METHOD", .path = "method", .method = true},
-                 TEXT("WHAT", "message"))})};
+                 DESCRIBED("WHAT", "description", "message"))})};

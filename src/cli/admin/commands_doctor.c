@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text/words.h"
 #include "cli/core/cli.h"
 #include "cli/core/command_params.h"
 #include "cli/core/wrap.h"
@@ -64,7 +65,8 @@ static void print_finding(struct wf_cli *cli, const Wf__DoctorFinding *f, size_t
     wf_buf_printf(&line, "%s: %s", titles[check_of(f)], f->subject);
     if (more > 0)
         wf_buf_printf(&line, " and %zu more", more);
-    wf_buf_printf(&line, "%s%s", *f->subject ? ": " : "", f->problem);
+    wf_buf_printf(&line, "%s%s", *f->subject ? ": " : "",
+                  *f->user || !*f->subject ? wf_text_or(f->description, f->problem) : f->problem);
     if (f->starts_at)
         wf_text_fill(&line, ", from {starts_at}", &f->base, &cli->args, cli->printer.now);
     wf_cli_put_clean(cli->out, is_critical(f) ? "CRITICAL  " : "warning   ", wf_buf_text(&line),

@@ -13,7 +13,6 @@
 #include "cli/core/cli.h"
 #include "cli/core/text.h"
 #include "cli/core/wrap.h"
-#include "tls/revoked.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 enum { ANSWERS_MAX = 64, SOON_MS = 1500, HINT_MAX = 8192 };
@@ -30,18 +29,7 @@ static const char WARNING[] = "Warning: ";
 
 static void put_warning(struct wf_cli *cli, const char *text)
 {
-    // Released clients look for these markers in warnings, so they are reworded only for display.
-    static const char *const markers[][2] = {{WF_WAS_MISLED, " is quarantined: "},
-                                             {WF_RUNS_APART, " has split off: "}};
     WF_SCOPED_BUF(line, 4096);
-    for (size_t i = 0; i < sizeof markers / sizeof *markers; i++) {
-        const char *at = strstr(text, markers[i][0]);
-        if (!at)
-            continue;
-        wf_text_clean(&line, text, (size_t)(at - text), true);
-        wf_buf_puts(&line, markers[i][1]);
-        text = at + strlen(markers[i][0]);
-    }
     wf_text_clean(&line, text, strlen(text), true);
     fputs(WARNING, cli->out);
     wf_wrap_print(cli->out, wf_buf_text(&line), sizeof WARNING - 1, cli->printer.width);
@@ -52,14 +40,21 @@ static bool is_silent(const Wf__Member *m)
     return !m->connected && m->role != WF__MEMBER_ROLE__SPARE && wf_name_ok(m->name);
 }
 
-// Returns the warning that begins with that name and those words; NULL: there is none.
-static const char *warning_of(const status *s, const char *name, const char *words)
+// A member that is NAME_REVOKED counts as REVOKED, too.
+static const char REVOKED[] = "NODE_REVOKED", NAME_REVOKED[] = "NODE_NAME_REVOKED",
+                  QUARANTINED[] = "NODE_QUARANTINED", SPLIT_OFF[] = "NODE_SPLIT_OFF";
+
+static bool has_code(const Wf__ClusterWarning *w, const char *code)
 {
-    size_t n = strlen(name);
-    for (size_t i = 0; i < s->n_warnings; i++)
-        if (strncmp(s->warnings[i], name, n) == 0 &&
-            strncmp(s->warnings[i] + n, words, strlen(words)) == 0)
-            return s->warnings[i];
+    return strcmp(w->code, code) == 0 || (code == REVOKED && strcmp(w->code, NAME_REVOKED) == 0);
+}
+
+// Returns the warning about that member with that code, or NULL.
+static const Wf__ClusterWarning *warning_of(const status *s, const char *name, const char *code)
+{
+    for (size_t i = 0; i < s->n_warning_details; i++)
+        if (strcmp(s->warning_details[i]->node, name) == 0 && has_code(s->warning_details[i], code))
+            return s->warning_details[i];
     return NULL;
 }
 
@@ -68,9 +63,9 @@ static void warn_of_silent(struct wf_cli *cli, const status *s)
 {
     WF_SCOPED_BUF(text, HINT_MAX);
     for (size_t i = 0; i < s->n_members; i++)
-        if (is_silent(s->members[i]) && !warning_of(s, s->members[i]->name, WF_SHUT_OUT) &&
-            !warning_of(s, s->members[i]->name, WF_WAS_MISLED) &&
-            !warning_of(s, s->members[i]->name, WF_RUNS_APART))
+        if (is_silent(s->members[i]) && !warning_of(s, s->members[i]->name, REVOKED) &&
+            !warning_of(s, s->members[i]->name, QUARANTINED) &&
+            !warning_of(s, s->members[i]->name, SPLIT_OFF))
             wf_buf_printf(&text, "%s%s", text.len > 0 ? ", " : "no link to ", s->members[i]->name);
     wf_buf_printf(&text, " from %s: start what is down, or fix the network", s->node);
     const char *warning = wf_buf_cstr(&text);
@@ -83,7 +78,7 @@ static void warn_of_health(struct wf_cli *cli, const status *s, Wf__MemberHealth
 {
     WF_SCOPED_BUF(text, HINT_MAX);
     for (size_t i = 0; i < s->n_members; i++)
-        if (s->members[i]->health == health && !warning_of(s, s->members[i]->name, WF_RUNS_APART))
+        if (s->members[i]->health == health && !warning_of(s, s->members[i]->name, SPLIT_OFF))
             wf_buf_printf(&text, "%s%s", text.len > 0 ? ", " : "", s->members[i]->name);
     if (text.len == 0)
         return;
@@ -124,7 +119,8 @@ static void put_status(struct wf_cli *cli, const status *s)
                    "unreachable from some nodes, or in one direction; check routes and firewalls. "
                    "If one has moved: watchfire cluster set-address NAME HOST:PORT");
     for (size_t i = 0; i < s->n_warnings; i++)
-        put_warning(cli, s->warnings[i]);
+        put_warning(cli,
+                    i < s->n_warning_details ? s->warning_details[i]->description : s->warnings[i]);
 }
 
 // --- asking --------------------------------------------------------------------------------------
@@ -141,7 +137,7 @@ static const status *best(const struct answers *a)
     const status *found = answer(a, 0);
     for (size_t i = 1; i < a->n && !found->leader[0]; i++)
         if ((answer(a, i)->leader[0] || (answer(a, i)->quorum && !found->quorum)) &&
-            !warning_of(found, answer(a, i)->node, WF_WAS_MISLED))
+            !warning_of(found, answer(a, i)->node, QUARANTINED))
             found = answer(a, i);
     return found;
 }
@@ -188,14 +184,15 @@ static bool answered(const struct answers *a, const char *node)
 
 // Returns such a warning of any node that has answered. A node that was shut out or misled knows least
 // about it, so its own comes last. Only a node with a leader is believed while there is one.
-static const char *any_warning_of(const struct answers *a, const char *name, const char *words)
+static const Wf__ClusterWarning *any_warning_of(const struct answers *a, const char *name,
+                                                const char *code)
 {
     const status *s = best(a);
-    const char *own = NULL;
+    const Wf__ClusterWarning *own = NULL;
     if (s->leader[0])
-        return warning_of(s, name, words);
+        return warning_of(s, name, code);
     for (size_t i = 0; i < a->n; i++) {
-        const char *found = warning_of(answer(a, i), name, words);
+        const Wf__ClusterWarning *found = warning_of(answer(a, i), name, code);
         if (found && strcmp(answer(a, i)->node, name) != 0)
             return found;
         own = found ? found : own;
@@ -206,19 +203,20 @@ static const char *any_warning_of(const struct answers *a, const char *name, con
 // Prints what only the other nodes know about members that are left out.
 static void put_warnings_of_others(const struct answers *a, const status *s)
 {
-    static const char *const kinds[] = {WF_SHUT_OUT, WF_WAS_MISLED};
+    static const char *const kinds[] = {REVOKED, QUARANTINED};
     for (size_t i = 0; i < s->n_members; i++)
         for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
-            const char *name = s->members[i]->name, *found = any_warning_of(a, name, kinds[k]);
+            const char *name = s->members[i]->name;
+            const Wf__ClusterWarning *found = any_warning_of(a, name, kinds[k]);
             if (found && !warning_of(s, name, kinds[k]))
-                put_warning(a->cli, found);
+                put_warning(a->cli, found->description);
         }
 }
 
-static void put_way_in(struct wf_cli *cli, const char *name, const char *warning)
+static void put_way_in(struct wf_cli *cli, const char *name, const Wf__ClusterWarning *warning)
 {
     WF_SCOPED_BUF(hint, HINT_MAX);
-    if (strstr(warning, WF_NEW_ONES_TOO))
+    if (has_code(warning, NAME_REVOKED))
         wf_buf_printf(&hint,
                       "a new certificate does not help %s; with a quorum:\n"
                       "watchfire cluster replace %s NEW --dir DIR --address HOST:PORT",
@@ -250,8 +248,8 @@ static bool put_left_out(const struct answers *a, const status *s)
         const Wf__Member *m = s->members[i];
         if (m->role == WF__MEMBER_ROLE__SPARE || !wf_name_ok(m->name))
             continue;
-        const char *misled = any_warning_of(a, m->name, WF_WAS_MISLED);
-        const char *shut_out = any_warning_of(a, m->name, WF_SHUT_OUT);
+        const Wf__ClusterWarning *misled = any_warning_of(a, m->name, QUARANTINED);
+        const Wf__ClusterWarning *shut_out = any_warning_of(a, m->name, REVOKED);
         if (misled)
             put_way_out(a->cli, m->name);
         else if (shut_out)
@@ -268,8 +266,8 @@ static void put_lost(const struct answers *a, const status *s, bool left_out)
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
         if (m->role != WF__MEMBER_ROLE__VOTER || !wf_name_ok(m->name) || m->connected ||
-            answered(a, m->name) || any_warning_of(a, m->name, WF_SHUT_OUT) ||
-            any_warning_of(a, m->name, WF_WAS_MISLED))
+            answered(a, m->name) || any_warning_of(a, m->name, REVOKED) ||
+            any_warning_of(a, m->name, QUARANTINED))
             continue;
         wf_buf_printf(&hint, "%s%s", gap, m->name);
         gap = ", ";
@@ -292,10 +290,10 @@ static void put_replacement(struct wf_cli *cli, const status *s)
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
         char hint[2 * WF_NODE_NAME_MAX + 256];
-        const char *shut_out = warning_of(s, m->name, WF_SHUT_OUT);
+        const Wf__ClusterWarning *shut_out = warning_of(s, m->name, REVOKED);
         // A standby, too: the autopilot makes one of a lost voter.
-        if (!is_silent(m) || warning_of(s, m->name, WF_WAS_MISLED) ||
-            (shut_out && strstr(shut_out, WF_NEW_ONES_TOO)))
+        if (!is_silent(m) || warning_of(s, m->name, QUARANTINED) ||
+            (shut_out && has_code(shut_out, NAME_REVOKED)))
             continue;
         snprintf(hint, sizeof hint,
                  "if %s is gone for good, where the folder DIR of `watchfire init` is:\n"
@@ -341,9 +339,9 @@ static int show(const struct answers *a, bool all)
         char text[WF_NODE_NAME_MAX + 64];
         snprintf(text, sizeof text, "%s is cut off from the others", first->node);
         put_warning(cli, text);
-        const char *apart = warning_of(first, s->node, WF_RUNS_APART);
-        if (apart && !warning_of(s, first->node, WF_SHUT_OUT))
-            put_warning(cli, apart);
+        const Wf__ClusterWarning *apart = warning_of(first, s->node, SPLIT_OFF);
+        if (apart && !warning_of(s, first->node, REVOKED))
+            put_warning(cli, apart->description);
     }
     put_other_time(cli, s);
     put_warnings_of_others(a, s);

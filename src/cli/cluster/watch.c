@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text/value.h"
+#include "base/text/words.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/cli.h"
 #include "cli/core/text.h"
@@ -30,12 +31,13 @@ static void put_event(struct wf_cli *cli, const Wf__Event *e)
     WF_SCOPED_BUF(line, 64 * 1024);
     wf_text_time(&line, wf_timestamp_ms(e->at), 0, WF_TIME_UTC);
     wf_buf_printf(&line, "  %" PRIu64 "  %s  ", e->seq, e->incident_id[0] ? e->incident_id : "-");
-    const char *said = e->announcement[0] ? e->announcement : e->text;
-    if (!said[0] && e->what_case == WF__EVENT__WHAT_NOTE)
-        said = e->note->text;            // a note has its text as the sentence
+    const char *sentence = wf_text_or(e->description, e->text);
+    const char *said = e->announcement[0]                                    ? e->announcement
+                       : e->what_case == WF__EVENT__WHAT_NOTE && !e->text[0] ? e->note->text
+                                                                             : sentence;
     if (e->drill && !e->announcement[0]) // an announcement has the mark
         wf_buf_puts(&line, "[DRILL] ");
-    if (said != e->text && e->actor) // a sentence already names the person
+    if (said != sentence && e->actor) // a sentence already names the person
         wf_buf_printf(&line, "%s: ", e->actor->name);
     wf_text_clean(&line, said, strlen(said), true);
     bool bold = cli->printer.color && e->announcement[0];

@@ -13,7 +13,7 @@ struct wf_column {
     const char *header; // NULL ends the list
     const char *path;
     bool right;
-    const char *otherwise[2]; // paths to show if the ones before are empty; may be NULL
+    const char *otherwise[3]; // paths to show if the ones before are empty; may be NULL
     enum wf_text_time time;
     bool code;         // a gRPC code, shown by its name
     bool method;       // the path of a call, shown by its last part

@@ -107,6 +107,11 @@
             0                                                                                      \
         }                                                                                          \
     }
+// Text for people. Servers before 0.3.0 send only the stored text.
+#define DESCRIBED(header_, path_, stored_)                                                         \
+    {                                                                                              \
+        .header = header_, .path = path_, .otherwise = { stored_ }                                 \
+    }
 #define TEXT(h, p)                                                                                 \
     {                                                                                              \
         .header = h, .path = p                                                                     \

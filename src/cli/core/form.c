@@ -10,6 +10,7 @@
 #include "base/text/value.h"
 #include "cli/core/request.h"
 #include "cli/core/text.h"
+#include "pager/match/labels.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"
@@ -273,10 +274,11 @@ void wf_cli_form_write(struct wf_buf *out, const ProtobufCMessage *msg)
         const Wf__Label *label = (const void *)msg;
         wf_text_clean(out, label->name, strlen(label->name), true);
         wf_buf_putc(out, '=');
-        wf_text_clean(out, label->value, strlen(label->value), true);
-        for (size_t i = 0; i < label->n_more_values; i++) {
-            wf_buf_putc(out, '|');
-            wf_text_clean(out, label->more_values[i], strlen(label->more_values[i]), true);
+        for (size_t first = wf_label_first_shown(label), i = first; i <= label->n_more_values;
+             i++) {
+            const char *value = wf_label_value(label, i);
+            wf_buf_puts(out, i > first ? "|" : "");
+            wf_text_clean(out, value, strlen(value), true);
         }
     }
 }

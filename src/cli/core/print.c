@@ -39,8 +39,9 @@ static void put_cell(struct wf_table *t, const struct wf_column *col, const Prot
     WF_SCOPED_BUF(text, OUTPUT_MAX);
     const ProtobufCMessage *owner;
     const ProtobufCFieldDescriptor *f;
-    const char *const paths[] = {col->path, col->otherwise[0], col->otherwise[1]};
-    for (size_t i = 0; i < 3 && paths[i] && text.len == 0; i++)
+    const char *const paths[] = {col->path, col->otherwise[0], col->otherwise[1],
+                                 col->otherwise[2]};
+    for (size_t i = 0; i < sizeof paths / sizeof *paths && paths[i] && text.len == 0; i++)
         if (wf_text_find(item, paths[i], 0, &owner, &f) && !wf_text_is_default(owner, f))
             wf_text_field(&text, owner, f, now, col->time);
     const char *cell = wf_buf_text(&text);

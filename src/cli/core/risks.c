@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text/words.h"
 #include "cli/core/runs.h"
 #include "cli/core/text.h"
 #include "watchfire/v1/schedule.pb-c.h"
@@ -26,7 +27,8 @@ void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response)
             wf_text_clean(&line, risks[i]->where, strlen(risks[i]->where), true);
             wf_buf_puts(&line, ": ");
         }
-        wf_text_clean(&line, risks[i]->text, strlen(risks[i]->text), true);
+        const char *text = wf_text_or(risks[i]->description, risks[i]->text);
+        wf_text_clean(&line, text, strlen(text), true);
         if (risks[i]->kind == WF__RISK_KIND__GAP && risks[i]->starts_at)
             wf_text_fill(&line, " at {starts_at}", &risks[i]->base, &cli->args, cli->printer.now);
         const char *s = wf_buf_cstr(&line);

@@ -183,4 +183,5 @@ const struct wf_cli_part wf_cli_incident = {
                               AGO("UPDATED", "updated_at"), TEXT("TITLE", "title"))},
                      {&wf__timeline_line__descriptor,
                       COLUMNS(NUMBER("SEQ", "seq"), UTC("TIME", "at"), TEXT("WHO", "actor"),
-                              NUMBER("CORRECTED IN", "corrected_by"), TEXT("WHAT", "text"))})};
+                              NUMBER("CORRECTED IN", "corrected_by"),
+                              DESCRIBED("WHAT", "description", "text"))})};

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text/words.h"
 #include "cli/core/cli.h"
 #include "cli/core/table.h"
 #include "cli/core/text.h"
@@ -92,7 +93,7 @@ static void put_people(struct wf_cli *cli, const Wf__Alert *a, unsigned indent)
                                                             : answer_of(p, !*a->service),
                  p->answer ? p->answered_at : NULL, cli->printer.now);
         put_cell(&t, "", p->unreachable ? NULL : p->paged_at, cli->printer.now);
-        put_cell(&t, p->why, NULL, 0);
+        put_cell(&t, wf_text_or(p->why_description, p->why), NULL, 0);
     }
     put_table(cli, &t, indent);
     if (a->n_people == 0)
@@ -308,7 +309,7 @@ static void put_ledger(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
         put_clock(&t, line->record ? line->record->meant_at : NULL);
         put_clock(&t, line->at);
         wf_table_cell(&t, line->fault ? "FAULT" : "");
-        put_cell(&t, line->text, NULL, 0);
+        put_cell(&t, wf_text_or(line->description, line->text), NULL, 0);
     }
     put_table(cli, &t, 0);
     for (size_t i = 0; i < r->alert->n_people; i++)

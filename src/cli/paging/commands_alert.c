@@ -277,11 +277,11 @@ const struct wf_cli_part wf_cli_alert = {
                  {.header = "SUMMARY", .path = "latest.summary", .otherwise = {"signal.summary"}})},
         {&wf__paged_person__descriptor,
          COLUMNS(UTC("WHEN", "paged_at"), TEXT("WHO", "user"), TEXT("UNREACHABLE", "unreachable"),
-                 TEXT("WHY", "why"))},
+                 DESCRIBED("WHY", "why_description", "why"))},
         {&wf__alert_note__descriptor, COLUMNS(AGO("ADDED", "created_at"), TEXT("BY", "author"),
                                               TEXT("FOR", "on_behalf_of"), TEXT("NOTE", "text"))},
         {&wf__alert_occurrence__descriptor,
          COLUMNS(TEXT("ID", "alert.id"), TEXT("SUMMARY", "alert.signal.summary"))},
         {&wf__label__descriptor, COLUMNS(TEXT("NAME", "name"), TEXT("VALUE", "value"))},
-        {&wf__proof_line__descriptor,
-         COLUMNS(UTC("TIME", "at"), TEXT("FAULT", "fault"), TEXT("WHAT", "text"))})};
+        {&wf__proof_line__descriptor, COLUMNS(UTC("TIME", "at"), TEXT("FAULT", "fault"),
+                                              DESCRIBED("WHAT", "description", "text"))})};

@@ -102,15 +102,16 @@ static const struct wf_cli_command commands[] = {
 const struct wf_cli_part wf_cli_contact = {
     .nouns = NOUNS({"contact", NULL, "Contact methods: phone, push, email, chat"}),
     .commands = commands,
-    .tables = TABLES({&wf__contact__descriptor,
-                      COLUMNS(TEXT("ID", "id"), TEXT("USER", "user"), TEXT("CHANNEL", "channel"),
-                              TEXT("ADDRESS", "address"),
-                              {.header = "VERIFIED", .path = "verified", .empty = "no"},
-                              TEXT("OFF", "disabled"), TEXT("SUSPENDED", "orphaned"),
-                              TEXT("RULES", "rules"), TEXT("LAST MESSAGE", "last_result"))},
-                     {&wf__default_rule__descriptor,
-                      COLUMNS(TEXT("CHANNEL", "channel"), TEXT("URGENCY", "urgency"),
-                              {.header = "AFTER", .path = "after", .empty = "at once"})},
-                     {&wf__contact_rule__descriptor,
-                      COLUMNS(TEXT("URGENCY", "urgency"),
-                              {.header = "AFTER", .path = "after", .empty = "at once"})})};
+    .tables = TABLES(
+        {&wf__contact__descriptor,
+         COLUMNS(TEXT("ID", "id"), TEXT("USER", "user"), TEXT("CHANNEL", "channel"),
+                 TEXT("ADDRESS", "address"),
+                 {.header = "VERIFIED", .path = "verified", .empty = "no"}, TEXT("OFF", "disabled"),
+                 TEXT("SUSPENDED", "orphaned"), TEXT("RULES", "rules"),
+                 DESCRIBED("LAST MESSAGE", "last_result_description", "last_result"))},
+        {&wf__default_rule__descriptor,
+         COLUMNS(TEXT("CHANNEL", "channel"), TEXT("URGENCY", "urgency"),
+                 {.header = "AFTER", .path = "after", .empty = "at once"})},
+        {&wf__contact_rule__descriptor,
+         COLUMNS(TEXT("URGENCY", "urgency"),
+                 {.header = "AFTER", .path = "after", .empty = "at once"})})};

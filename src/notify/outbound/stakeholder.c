@@ -74,7 +74,7 @@ static struct wf_wording wording(struct wf_arena *a, const struct wf_outbound_jo
     const char *text = wf_arena_printf(
         a, "\n%s%s%s%s%s%s%s",
         e->what_case == WF__EVENT__WHAT_SITREP ? sitrep_text(a, e->sitrep, chat)
-                                               : wf_arena_printf(a, "%s\n", e->text),
+                                               : wf_arena_printf(a, "%s\n", e->description),
         line(a, "State", merged ? "Merged" : state_name(inc->state)),
         line(a, "Incident commander", job->commander ? job->commander : inc->commander),
         line(a, "Services", wf_bulletin_list(a, inc->services, inc->n_services)),

@@ -67,6 +67,11 @@ size_t wf_recipients_start(const Wf__Label *l)
     return l->n_more_values > 0 && strncmp(l->value, "[\"", 2) == 0;
 }
 
+size_t wf_label_first_shown(const Wf__Label *l)
+{
+    return strcmp(l->name, "tags") == 0 ? wf_tags_start(l) : wf_recipients_start(l);
+}
+
 size_t wf_tags_start(const Wf__Label *l)
 {
     return wf_recipients_start(l) || strcmp(l->value, "[]") == 0 || strcmp(l->value, "[\"\"]") == 0;

@@ -29,5 +29,7 @@ const Wf__Label *wf_recipients_label(const Wf__Signal *s);
 size_t wf_recipients_start(const Wf__Label *l);
 // The same for the label "tags", whose list may be empty.
 size_t wf_tags_start(const Wf__Label *l);
+// Returns the index of the first value to show, which skips the JSON copy of a list.
+size_t wf_label_first_shown(const Wf__Label *l);
 
 #endif

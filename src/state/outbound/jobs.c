@@ -8,6 +8,7 @@
 #include "pager/event_type.h"
 #include "state/auth/grants.h"
 #include "state/auth/access.h"
+#include "state/core/audience.h"
 #include "state/core/events.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
@@ -32,9 +33,11 @@ bool wf_outbound_next_lane(struct wf_state_reader *r, char lane[WF_LANE_SIZE])
 static void read_event(struct wf_db *db, struct wf_arena *a, struct wf_outbound_job *job)
 {
     struct wf_outbound_event *about = &job->about;
-    const Wf__Event *e = wf_event_read(db, a, job->row.seq);
+    Wf__Event *e = wf_event_read(db, a, job->row.seq);
+    struct wf_state_audience audience;
 
     if (e) {
+        wf_describe_event(wf_state_audience_init(&audience, db, a), e);
         *about = (struct wf_outbound_event){.type = wf_event_type(e), .url = "", .event = e};
         about->incident = wf_incident_of_event(db, a, e);
         if (e->what_case == WF__EVENT__WHAT_PAGER)

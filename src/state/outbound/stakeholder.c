@@ -157,20 +157,25 @@ void wf_stakeholder_test(struct wf_op *op, const Wf__TestStakeholderRequest *r)
 
 // --- GetRecipients -------------------------------------------------------------------------------
 
-static const char *problem_of(struct wf_state_reader *r, const Wf__OutboundStatus *status,
-                              const Wf__UpdateRecipient *to)
+static void set_problem(struct wf_state_reader *r, const Wf__OutboundStatus *status,
+                        Wf__UpdateRecipient *to)
 {
-    if (status->suspended)
-        return "the stakeholder is suspended";
-    if (*to->provider &&
-        !wf_db_int(r->db, 0, "SELECT channel FROM providers WHERE name = ?", "s", to->provider))
-        return "the chat provider is disabled";
-    if (!*to->provider && !wf_db_int(r->db, 0, "SELECT 1 FROM providers WHERE channel = ?", "i",
-                                     (int64_t)WF__CHANNEL__EMAIL))
-        return "there is no email provider";
-    if (status->failure && strcmp(status->failure->recipient, to->address) == 0)
-        return wf_arena_printf(&r->arena, "the last delivery failed: %s", status->failure->detail);
-    return "";
+    if (status->suspended) {
+        to->problem_code = "SUSPENDED";
+        to->problem = "the stakeholder is suspended";
+    } else if (*to->provider && !wf_db_int(r->db, 0, "SELECT channel FROM providers WHERE name = ?",
+                                           "s", to->provider)) {
+        to->problem_code = "PROVIDER_DISABLED";
+        to->problem = "the chat provider is disabled";
+    } else if (!*to->provider && !wf_db_int(r->db, 0, "SELECT 1 FROM providers WHERE channel = ?",
+                                            "i", (int64_t)WF__CHANNEL__EMAIL)) {
+        to->problem_code = "NO_EMAIL_PROVIDER";
+        to->problem = "there is no email provider";
+    } else if (status->failure && strcmp(status->failure->recipient, to->address) == 0) {
+        to->problem_code = "DELIVERY_FAILED";
+        to->problem =
+            wf_arena_printf(&r->arena, "the last delivery failed: %s", status->failure->detail);
+    }
 }
 
 static void add_recipients(struct wf_state_reader *r, const Wf__Stakeholder *s,
@@ -185,7 +190,7 @@ static void add_recipients(struct wf_state_reader *r, const Wf__Stakeholder *s,
         to->stakeholder = s->name;
         to->address = i < s->n_emails ? s->emails[i] : chat_address(s);
         to->provider = i < s->n_emails ? "" : s->chat_provider;
-        to->problem = problem_of(r, status, to);
+        set_problem(r, status, to);
         out->recipients[out->n_recipients++] = to;
     }
 }

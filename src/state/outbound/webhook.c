@@ -106,7 +106,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
             check_header(op, w->headers[i]);
     if (!wf_need_text(op, "body_template", w->body_template, 0, WF_WEBHOOK_TEMPLATE_MAX))
         return;
-    const char *fault = wf_webhook_template_fault(op->arena, w->body_template);
+    const char *fault = wf_webhook_template_fault(op->arena, w->body_template, op->s->schema);
     if (fault)
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "body_template", 0,
                         "the body template cannot be used: %s", fault);

@@ -7,6 +7,7 @@
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
+#include "state/core/audience.h"
 #include "state/core/page.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
@@ -169,7 +170,13 @@ static void list_step(struct wf_tally *t, const Wf__Event *e)
     s->summary = summary_of(t->r, did->alert_id);
     s->step = did->step;
     s->low_urgency = did->low_urgency;
-    s->fault = fault ? wf_arena_text(a, e->text) : "";
+    if (fault) {
+        struct wf_state_audience audience;
+        Wf__Event described = *e;
+        wf_describe_event(wf_state_audience_init(&audience, t->r->db, a), &described);
+        s->fault = wf_arena_text(a, e->text);
+        s->fault_description = wf_arena_text(a, described.description);
+    }
     s->users = wf_reader_rows(t->r, did->n_users + 1);
     for (; !fault && s->n_users < did->n_users; s->n_users++)
         s->users[s->n_users] = wf_arena_text(a, did->users[s->n_users]);

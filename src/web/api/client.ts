@@ -8,7 +8,8 @@ import { Code, ConnectError, createClient, type Interceptor } from '@connectrpc/
 import { createConnectTransport } from '@connectrpc/connect-web';
 import { ErrorDetailSchema, ReadOptionsSchema, type ReadInfo, type ReadOptions } from '$proto/common_pb';
 import { backOff, link, report } from './link';
-import { clock, span } from './time';
+import { clock, span, zone } from './time';
+import { capitalise } from './words';
 
 export const TRY_MS = 8_000; // a node that hangs looks like a slow one
 const FRESH_MS = 3_000; // longer than an election
@@ -27,7 +28,7 @@ export function passing(error: unknown) {
 export function explain(error: unknown) {
   const { code, rawMessage } = ConnectError.from(error);
   if (code === Code.Unknown || code === Code.Canceled) return 'The cluster cannot be reached.';
-  return visible(rawMessage).replace(/^[a-z]+ /, (word) => word[0].toUpperCase() + word.slice(1));
+  return capitalise(visible(rawMessage));
 }
 
 // Control characters, and those that turn the direction of what follows, are shown by their numbers.
@@ -70,6 +71,7 @@ const persist: Interceptor = (next) => async (request) => {
   for (let tries = 0; ; tries++) {
     if (mayBeStale && (tries > 0 || link.value.state === 'no quorum'))
       message.read = create(ReadOptionsSchema, { stale: true });
+    if (mayBeStale) (message.read ??= create(ReadOptionsSchema)).timeZone = zone.value;
     if (changes && !['AlertService', 'IncidentService'].includes(request.service.name)) editedAt = performance.now();
     const limit = AbortSignal.timeout(mayBeStale && !message.read?.stale ? FRESH_MS : TRY_MS);
     try {

@@ -6,7 +6,7 @@ import { LogService, type Event } from '$proto/log_pb';
 import { client, defuse, editedSince, explain, logInIfNeeded, passing, reasonOf } from './client';
 import { backOff, link, pause, report } from './link';
 import { Store } from './store';
-import { clock } from './time';
+import { clock, zone } from './time';
 
 const SILENCE_MS = 12_000; // a node gives a sign of life every 5 s
 const REGIONS_MS = 15_000;
@@ -47,7 +47,7 @@ async function stream() {
   let first = true;
   addEventListener('offline', end);
   try {
-    for await (const { event, lastSeq, lastHash } of log.watchEvents(place ?? { fromNow: true }, { signal: silence.signal })) {
+    for await (const { event, lastSeq, lastHash } of log.watchEvents({ ...(place ?? { fromNow: true }), timeZone: zone.value }, { signal: silence.signal })) {
       clearTimeout(timer);
       timer = setTimeout(end, SILENCE_MS);
       if (event) place = { afterSeq: event.seq, afterHash: event.hash };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The people in schedules and escalation policies whom a page would not reach, each with the reason.
 // Only the people on the screen are checked: see checkReachability().
-import { RiskKind } from '$proto/common_pb';
+import { RiskKind, type Risk } from '$proto/common_pb';
 import { ScheduleService } from '$proto/schedule_pb';
 import { client } from './client';
 import { query } from './live';
@@ -17,10 +17,10 @@ export const unreachable = query(
   async () => {
     checked = new Set([...watched].flat().filter(Boolean));
     const users = [...checked],
-      reasons = new Map<string, string>();
+      reasons = new Map<string, Risk>();
     while (users.length) {
       const { risks } = await client(ScheduleService).listRisks({ users: users.splice(0, BATCH) });
-      for (const { kind, user, text } of risks) if (kind === RiskKind.UNREACHABLE) reasons.set(user, text);
+      for (const risk of risks) if (risk.kind === RiskKind.UNREACHABLE) reasons.set(risk.user, risk);
     }
     return reasons;
   },

@@ -31,3 +31,6 @@ export function download(name: string, type: string, text: string) {
 }
 
 export { fromField, toField } from './time';
+
+// The server's messages begin in lower case. A first word such as "fra-1" stays as it is.
+export const capitalise = (text: string) => text.replace(/^[a-z]+ /, (first) => first[0].toUpperCase() + first.slice(1));

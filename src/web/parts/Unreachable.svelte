@@ -8,6 +8,6 @@
 </script>
 
 <!-- eslint-disable-next-line svelte/no-useless-mustaches -- Svelte would trim a plain space -->
-{#if reason}{' '}<span class="badge fire" title={reason}>
-    {reason.includes('has no contact') ? 'No contact method' : 'Unreachable'}
+{#if reason}{' '}<span class="badge fire" title={reason.description}>
+    {reason.code === 'NO_CONTACT_METHOD' ? 'No contact method' : 'Unreachable'}
   </span>{/if}

@@ -11,11 +11,10 @@ export interface Line {
   all?: boolean;
 }
 
-export function lineOf({ actor, announcement, text, what }: Event): Line {
+export function lineOf({ actor, announcement, shortDescription: done, what }: Event): Line {
   const who = !actor || actor.kind === ActorKind.NODE ? 'Watchfire' : nameOf(actor.name);
-  const done = text.startsWith(who) ? text.slice(who.length).replace(/^:? /, '') : text;
   const reason = what.case === 'stateChanged' || what.case === 'role' ? what.value.reason : '';
-  if (announcement) return { who: '@all', all: true, wrote: announcement.replace(/^@all: /, '').replace(' -> ', ' → '), did: reason === 'declared' ? '' : reason };
+  if (announcement) return { who: '@all', all: true, wrote: done, did: reason === 'declared' ? '' : reason };
   switch (what.case) {
     case 'note':
       return { who, wrote: what.value.text };

@@ -14,19 +14,8 @@
   const show = param('show', 'all');
   const refusalsOnly = $derived(show.value === 'denied');
 
-  // Stored events keep the terms of earlier releases.
-  const terms: Record<string, string> = {
-    'routing key': 'integration key',
-    vital: 'health metric',
-    site: 'status page',
-  };
-  const reword = (message: string) =>
-    message
-      .replace(' made the ', ' created the ')
-      .replace(/(?<= the )(routing key|vital|site)(?= )/, (term) => terms[term]);
-
   const columns: Column<AuditEntry>[] = [
-    { label: 'Event', cell: ({ message }) => reword(message) },
+    { label: 'Event', cell: ({ description }) => description },
     {
       label: 'Result',
       cell: ({ code, count }) =>

@@ -48,7 +48,7 @@
   <Problem text={$status.error} />
   {#if $status.data}
     {const s = $derived($status.data)}
-    {#each [s.fenceReason, ...s.warnings].filter(Boolean) as warning, i (i)}
+    {#each [s.fenceReason, ...s.warningDetails.map(({ description }) => description)].filter(Boolean) as warning, i (i)}
       <div class="notice warn"><Icon name="warning" /><p>{warning[0].toUpperCase() + warning.slice(1)}</p></div>
     {/each}
 

@@ -16,8 +16,8 @@
 
 // Of the voters fra-1, iad-1 and syd-1, the one of this name is down.
 static const char *_Atomic trio_lacks;
-static atomic_bool trio_sold;            // syd-1 has no link either
-static const char *_Atomic trio_warning; // NULL: none
+static atomic_bool trio_sold;                                  // syd-1 has no link either
+static const char *_Atomic trio_warning, *_Atomic trio_warned; // a code and a node; NULL: none
 
 static void get_trio(struct wf_call *call)
 {
@@ -30,9 +30,13 @@ static void get_trio(struct wf_call *call)
         m[i].role = WF__MEMBER_ROLE__VOTER;
         m[i].connected = strcmp(names[i], trio_lacks) != 0;
     }
-    const char *warnings[] = {trio_warning};
-    a.n_warnings = warnings[0] != NULL;
-    a.warnings = warnings;
+    Wf__ClusterWarning warning = WF__CLUSTER_WARNING__INIT, *details = &warning;
+    warning.code = trio_warning;
+    warning.node = trio_warned;
+    warning.description = "words that no client reads";
+    a.n_warnings = a.n_warning_details = warning.code != NULL;
+    a.warnings = &warning.description;
+    a.warning_details = &details;
     m[2].connected &= !trio_sold;
     m[0].region = m[1].region = m[2].region = "r";
     m[0].address = m[1].address = m[2].address = "127.0.0.1:1";
@@ -148,7 +152,8 @@ static void nobody_is_sent_to_start_a_sold_machine(void **state)
     (void)state;
     trio_lacks = "iad-1";
     trio_sold = true;
-    trio_warning = "syd-1" WF_SHUT_OUT "its certificates are revoked";
+    trio_warned = "syd-1";
+    trio_warning = "NODE_REVOKED";
     assert_int_equal(RUN(NULL, "cluster", "status"), 0);
     assert_non_null(strstr(errors, "Next: start iad-1\n"));
     assert_non_null(strstr(errors, "only if the machine of syd-1 is still yours"));
@@ -159,11 +164,12 @@ static void nobody_is_sent_to_start_a_sold_machine(void **state)
 }
 
 // Returns the advice of a status without a quorum, in which the node has that warning.
-static const char *advice_after(const char *warning)
+static const char *advice_after(const char *node, const char *code)
 {
     trio_lacks = "nobody";
     trio_sold = true;
-    trio_warning = warning;
+    trio_warned = node;
+    trio_warning = code;
     assert_int_equal(RUN(NULL, "cluster", "status"), 0);
     trio_sold = false;
     trio_warning = NULL;
@@ -173,18 +179,18 @@ static const char *advice_after(const char *warning)
 static void a_revoked_node_is_told_how_it_gets_in(void **state)
 {
     (void)state;
-    assert_non_null(strstr(advice_after("fra-1" WF_SHUT_OUT "its certificate is revoked"),
-                           "watchfire init --ca DIR --renew fra-1\n"));
+    assert_non_null(
+        strstr(advice_after("fra-1", "NODE_REVOKED"), "watchfire init --ca DIR --renew fra-1\n"));
     assert_null(strstr(errors, "does not help"));
-    assert_non_null(strstr(advice_after("syd-1" WF_SHUT_OUT "revoked" WF_NEW_ONES_TOO),
-                           "watchfire cluster replace syd-1 NEW"));
+    assert_non_null(
+        strstr(advice_after("syd-1", "NODE_NAME_REVOKED"), "watchfire cluster replace syd-1 NEW"));
     assert_null(strstr(errors, "--renew syd-1"));
 }
 
 static void a_misled_member_is_to_be_replaced_and_not_started(void **state)
 {
     (void)state;
-    assert_non_null(strstr(advice_after("syd-1" WF_WAS_MISLED "it is not heeded"),
+    assert_non_null(strstr(advice_after("syd-1", "NODE_QUARANTINED"),
                            "watchfire cluster replace syd-1 NEW --dir DIR\n"));
     assert_null(strstr(errors, "start syd-1"));
     assert_null(strstr(errors, "fix the network"));

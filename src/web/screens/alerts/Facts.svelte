@@ -1,6 +1,6 @@
 <!-- What an alert's source has reported, and who was paged. -->
 <script lang="ts">
-  import type { Alert, Answer, PagedPerson } from '$proto/alert_pb';
+  import type { Alert, Answer, Label, PagedPerson } from '$proto/alert_pb';
   import { Urgency } from '$proto/contact_pb';
   import { numberOf } from '../../api/incident';
   import Person from '../../parts/Person.svelte';
@@ -27,6 +27,12 @@
       : ['No response', 'Coming', 'Resolved', 'Declined', 'Later']) satisfies Record<Answer, string>,
   );
 
+  // The first value of a list may be the whole list as JSON, which older matchers compare with.
+  function valuesOf({ name, value, moreValues }: Label) {
+    const isCopy = moreValues.length ? value.startsWith('["') : name === 'tags' && ['[]', '[""]'].includes(value);
+    return isCopy ? moreValues : [value, ...moreValues];
+  }
+
   function responseOf({ answer, unreachable, relieved }: PagedPerson) {
     if (!answer && unreachable) return 'Cannot be paged';
     return !answer && relieved ? 'Reassigned' : responses[answer];
@@ -48,7 +54,7 @@
           <Person user={person.user} /> ·
           <span class={{ fire: person.unreachable && !person.answer }}>{responseOf(person)}</span>
           <When at={person.answeredAt} />
-          <small>{person.why}</small>
+          <small>{person.whyDescription}</small>
         </div>
       {/each}
     </dd>
@@ -79,8 +85,8 @@
   {#if signal.labels.length}
     <dt>Labels</dt>
     <dd class="row wrap labels">
-      {#each signal.labels as { name, value, moreValues }, i (i)}<bdi class="badge dim">
-          {name}: {[value, ...moreValues].join(', ')}
+      {#each signal.labels as label, i (i)}<bdi class="badge dim">
+          {label.name}: {valuesOf(label).join(', ')}
         </bdi>{/each}
     </dd>
   {/if}

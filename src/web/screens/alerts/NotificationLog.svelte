@@ -30,21 +30,6 @@
     [PagerAction.SUPPRESSED]: ['Suppressed', 'dim'],
     [PagerAction.HELD]: ['Rate limited', 'warn'],
   };
-  // Stored events keep their wording for compatibility.
-  const wording: [RegExp, string][] = [
-    [/^ALT-\d+ comes to /, 'Assigned to '],
-    [/^ALT-\d+ would come to /, 'Would be assigned to '],
-    [/^ALT-\d+ is held back /, 'Suppressed '],
-    [/^ALT-\d+ is at its first step/, 'Escalation restarted'],
-    [/^ALT-\d+ is over/, 'Resolved'],
-    [/^ALT-\d+ to /, 'To '],
-    [/^Its source /, 'The integration '],
-    [/^ALT-\d+ cannot reach (.*): no contact for/, 'Cannot page $1: no contact method for'],
-    [/^ALT-\d+ of \S+ is (\w+):/, 'Triggered ($1):'],
-    [/ for the limit on how often a phone rings$/, ' because of the rate limit'],
-  ];
-  const textOf = ({ text }: ProofLine) =>
-    wording.reduce((shown, [stored, better]) => shown.replace(stored, better), text);
   const delayOf = ({ at, record }: ProofLine) => (record?.meantAt ? moment(at) - moment(record.meantAt) : 0);
 
   function showMore() {
@@ -73,7 +58,7 @@
       <li>
         <time>{timeOfDay(at, true)}</time>
         <span>
-          <bdi>{textOf(line)}</bdi>{#if delayOf(line) >= 1000}<small class={{ fire: line.fault }}>
+          <bdi>{line.description}</bdi>{#if delayOf(line) >= 1000}<small class={{ fire: line.fault }}>
               {duration(delayOf(line))} late
             </small>{/if}
         </span>

@@ -2,24 +2,17 @@
 <script lang="ts">
   import { DoctorSeverity, type DoctorFinding } from '$proto/doctor_pb';
   import { local, moment } from '../../api/time';
+  import { capitalise } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { me } from '../../shell/who.svelte';
   import { findings, remedy } from './findings';
 
   const { title, hide }: { title: string; hide?: (finding: DoctorFinding) => boolean } = $props();
   let limit = $state(5),
     explained = $state.raw<DoctorFinding>();
   const list = $derived($findings.data?.filter((finding) => !hide?.(finding)));
-  const capitalise = (text: string) => text.replace(/^[a-z]+ /, (first) => first[0].toUpperCase() + first.slice(1));
-
-  // "it has no escalation policy" becomes "Service web has no escalation policy".
-  function sentence({ problem, subject, user }: DoctorFinding) {
-    if (user && problem.startsWith(`${user} `))
-      return nameOf(user) + problem.slice(user.length).replace('contact for', 'contact method for');
-    return capitalise(subject ? problem.replace(/^it(s?) /, (_, s) => `${subject}${s && '’s'} `) : problem);
-  }
 </script>
 
 <section class="card" aria-label={title}>
@@ -38,7 +31,7 @@
             <Icon name={finding.user && critical ? 'mute' : 'warning'} />
           </span>
           <span class="grow">
-            <b>{sentence(finding)}</b>
+            <b>{capitalise(finding.description)}</b>
             <small>
               {[
                 critical ? 'Critical' : 'Warning',
@@ -64,7 +57,7 @@
 
 {#if explained}
   <Dialog title="For the server’s operator" onclose={() => (explained = undefined)}>
-    <p><b>{sentence(explained)}.</b></p>
+    <p><b>{capitalise(explained.description)}.</b></p>
     <p>
       {#each capitalise(explained.fix).split('`') as piece, i (i)}{#if i % 2}<code>
             {piece}

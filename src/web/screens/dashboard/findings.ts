@@ -11,8 +11,7 @@ const isConfiguration = ({ check }: DoctorFinding) =>
   [DoctorCheck.PROVIDERS, DoctorCheck.PEOPLE, DoctorCheck.SCHEDULES, DoctorCheck.SERVICES].includes(check);
 
 // There is no provider, or no service.
-export const needsSetup = (finding: DoctorFinding) =>
-  isConfiguration(finding) && !finding.subject && !finding.fix.includes('pager.key');
+export const needsSetup = ({ code }: DoctorFinding) => code === 'NO_PROVIDER' || code === 'NO_SERVICE';
 
 // The first page checks the cluster and the providers, and all of a small configuration. A large configuration
 // is checked again after a few minutes, or after the viewer has changed it.
@@ -45,7 +44,7 @@ export const findings = query(
     const seen = new Set<string>();
     return found
       .sort((a, b) => b.severity - a.severity || +isConfiguration(b) - +isConfiguration(a) || a.check - b.check)
-      .filter(({ user, problem }) => !user || (!seen.has(problem) && seen.add(problem)));
+      .filter(({ user, code }) => !user || (!seen.has(`${code} ${user}`) && seen.add(`${code} ${user}`)));
   },
   ({ what }) => ['config', 'access', 'cluster'].includes(what.case!),
   MINUTE,

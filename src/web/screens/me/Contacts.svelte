@@ -72,7 +72,7 @@
             {:else if !served.includes(contact.channel)}<span class="badge fire">No provider for this channel</span>
             {:else}<small>{describeRules(contact) || 'Used only when another contact method fails'}</small>{/if}
             {#if contact.orphaned}<small class="fire">Receives pages but cannot acknowledge them, because the credential that added it was revoked.</small>{/if}
-            {#if contact.lastResult}<small>Last message: {contact.lastResult.replace('has taken it', 'accepted it').replace('is asked', 'is sending it')}</small>{/if}
+            {#if contact.lastResult}<small>Last message: {contact.lastResultDescription}</small>{/if}
             {#if contact.testAt}<small>Test page scheduled for <When at={contact.testAt} /></small>{/if}
             {#if editable}
               <div class="actions">

@@ -28,7 +28,7 @@
       bind:value={code}
     />
   </label>
-  {#if contact.lastResult}<small>Delivery: {contact.lastResult}</small>{/if}
+  {#if contact.lastResult}<small>Delivery: {contact.lastResultDescription}</small>{/if}
   {#if offerLogin}<label class="check">
       <input type="checkbox" bind:checked={forLogin} />Also send login links here. This mailbox is not shared.
     </label>{/if}

@@ -71,7 +71,7 @@
         </p>
       {/each}
       {#if turns.length > 3}<p>and {turns.length - 3} more shifts</p>{/if}
-      {#each outcome?.risks ?? [] as risk, i (i)}<small class="warn">{risk.text}</small>{/each}
+      {#each outcome?.risks ?? [] as risk, i (i)}<small class="warn">{risk.description}</small>{/each}
       <Problem text={sending.error || refusal} />
     </div>
     <button type="button" class="plain" onclick={onclose}>Cancel</button>

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { AccessService } from '$proto/access_pb';
   import { client } from '../../api/client';
+  import { capitalise } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { nameOf } from '../../shell/who.svelte';
-  import { describeGrant } from './grants';
   import { Preview } from './preview.svelte';
   import ShiftEffects from './ShiftEffects.svelte';
 
@@ -40,7 +40,7 @@
       <div class="field">
         <span>What is suspended</span>
         <ul class="boxed list">
-          {#each orphans.grants as grant (grant.id)}<li><bdi>{describeGrant(grant)}</bdi></li>{/each}
+          {#each orphans.grants as grant (grant.id)}<li><bdi>{capitalise(grant.description)}</bdi></li>{/each}
           {#if orphans.more}<li class="dim">and {orphans.more} more</li>{/if}
         </ul>
         <small>

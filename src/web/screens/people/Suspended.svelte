@@ -5,7 +5,6 @@
   import { query } from '../../api/live';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
-  import { describeGrant } from './grants';
 
   const access = client(AccessService),
     sending = new Sending();
@@ -37,7 +36,7 @@
         {const { id, madeBy } = $derived(grant)}
         {const remedy = $derived(remedies[id.split(/[-/]/)[0]])}
         <li>
-          <p class="grow"><b><bdi>{describeGrant(grant)}</bdi></b><small>Created by {madeBy}</small></p>
+          <p class="grow"><b><bdi>{capitalise(grant.description)}</bdi></b><small>Created by {madeBy}</small></p>
           {#if remedy}<small>{remedy}</small>
           {:else}<span>
               <button

@@ -61,7 +61,7 @@
             <span><Line event={row} /></span>
           {:else}
             <input type="checkbox" checked disabled>
-            <span><time>{timeOfDay(moment(row.at))}</time><bdi>{row.text}</bdi> <bdi class="dim">{nameOf(row.actor)}</bdi></span>
+            <span><time>{timeOfDay(moment(row.at))}</time><bdi>{row.description}</bdi> <bdi class="dim">{nameOf(row.actor)}</bdi></span>
           {/if}
         </label>
       </li>

@@ -54,10 +54,10 @@
     </div>
   {/if}
   {#if failing.length}
-    {const { problem, stakeholder } = $derived(failing[0])}
+    {const { problem, problemCode, stakeholder } = $derived(failing[0])}
     <div class="notice warn">
       <p>May not reach <b><bdi>{names(failing.map(({ address }) => address))}</bdi></b>: {problem}.</p>
-      {#if me.admin && problem.endsWith('no email provider')}<a
+      {#if me.admin && problemCode === 'NO_EMAIL_PROVIDER'}<a
           class="button compact"
           href="/providers/new?type=email&next={next}"
         >

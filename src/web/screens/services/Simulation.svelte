@@ -4,6 +4,7 @@
   import { client } from '../../api/client';
   import { query } from '../../api/live';
   import { clock, duration, fromField, MINUTE, moment, wire } from '../../api/time';
+  import { capitalise } from '../../api/words';
   import Avatar from '../../parts/Avatar.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
@@ -55,7 +56,7 @@
     {#if $answer.data}
       {const { people, notes, start } = $derived($answer.data)}
       <ol class="timeline">
-        {#each people as { user, why, pagedAt, unreachable }, i (i)}
+        {#each people as { user, whyDescription, pagedAt, unreachable }, i (i)}
           <li>
             <span class="when">{delay(moment(pagedAt) - start)}</span><Avatar {user} />
             <span class="grow">
@@ -67,7 +68,7 @@
                     You
                   </span>{/if}
               </b>
-              <small>{why.replace(/^step/, 'Step')}</small>
+              <small>{capitalise(whyDescription)}</small>
             </span>
           </li>
         {:else}<li class="warn">Nobody would be paged.</li>{/each}

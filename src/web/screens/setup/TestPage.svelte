@@ -28,7 +28,7 @@
       await alerts.callPeople({ targets: [`user:${me.name}`], why: TEST_SUMMARY });
     });
 
-  function describe({ record, text, fault }: ProofLine) {
+  function describe({ record, description, fault }: ProofLine) {
     const address = contacts.find(({ id }) => id === record?.contactId)?.address ?? 'you';
     switch (record?.action) {
       case PagerAction.TRIGGERED:
@@ -41,9 +41,9 @@
         return 'Acknowledged';
       case PagerAction.FAILED:
       case PagerAction.HELD:
-        return text;
+        return description;
       default:
-        return fault ? text : '';
+        return fault ? description : '';
     }
   }
 </script>

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Gives wording/describe.h the users' display names. For reads only: worded text must never reach
+// the state machine's tables, events or results.
+#ifndef WF_STATE_AUDIENCE_H
+#define WF_STATE_AUDIENCE_H
+
+#include "state/core/actors.h"
+#include "wording/describe.h"
+
+// Must not be copied.
+struct wf_state_audience {
+    struct wf_audience to;
+    struct wf_db *db;
+    struct wf_user_row last; // neighbouring events often name the same user
+};
+
+// Returns &s->to, with times in UTC.
+struct wf_audience *wf_state_audience_init(struct wf_state_audience *s, struct wf_db *db,
+                                           struct wf_arena *arena);
+
+#endif

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/descriptions.h"
+
+#include "state/core/audience.h"
+#include "state/core/events.h"
+#include "state/core/reader.h"
+
+struct walk {
+    struct wf_audience *to;
+    struct wf_archive_cursor archive;
+};
+
+static const Wf__Event *described_event(struct walk *w, uint64_t seq)
+{
+    Wf__Event *e = seq != 0 ? wf_event_read_with(&w->archive, w->to->arena, seq) : NULL;
+
+    if (e)
+        wf_describe_event(w->to, e);
+    return e;
+}
+
+static void describe_proof_line(struct walk *w, Wf__ProofLine *line)
+{
+    const Wf__Event *e = described_event(w, line->seq);
+
+    line->description = e ? e->description : line->text;
+}
+
+// Only incidents have long texts, in which the reader needs to be shown the passage.
+static void describe_hit(struct walk *w, Wf__SearchHit *hit)
+{
+    wf_describe_event(w->to, hit->event);
+    hit->description = *hit->event->incident_id ? hit->snippet : hit->event->description;
+}
+
+// False for a type without text of its own.
+static bool describe_own(struct walk *w, ProtobufCMessage *m)
+{
+    const ProtobufCMessageDescriptor *type = m->descriptor;
+    Wf__AuditEntry *entry = (void *)m;
+    Wf__TimelineLine *line = (void *)m;
+    Wf__PagedPerson *person = (void *)m;
+    Wf__Contact *contact = (void *)m;
+
+    if (type == &wf__event__descriptor)
+        wf_describe_event(w->to, (Wf__Event *)m);
+    else if (type == &wf__search_hit__descriptor)
+        describe_hit(w, (Wf__SearchHit *)m);
+    else if (type == &wf__proof_line__descriptor)
+        describe_proof_line(w, (Wf__ProofLine *)m);
+    else if (type == &wf__audit_entry__descriptor)
+        wf_describe_audit_entry(w->to, entry, described_event(w, entry->seq));
+    else if (type == &wf__timeline_line__descriptor)
+        wf_describe_timeline_line(w->to, line, described_event(w, line->seq));
+    else if (type == &wf__paged_person__descriptor)
+        person->why_description = wf_describe_reason(w->to, person->why);
+    else if (type == &wf__contact__descriptor)
+        contact->last_result_description = wf_describe_delivery(w->to, contact->last_result);
+    else if (type == &wf__risk__descriptor)
+        wf_describe_risk(w->to, (Wf__Risk *)m);
+    else if (type == &wf__grant__descriptor)
+        wf_describe_grant(w->to, (Wf__Grant *)m);
+    else
+        return type == &wf__signal__descriptor; // has no such text, and may have many labels
+    return true;
+}
+
+// NOLINTNEXTLINE(misc-no-recursion): the API's messages do not contain themselves
+static void describe(struct walk *w, ProtobufCMessage *m)
+{
+    if (!m || describe_own(w, m))
+        return;
+    for (unsigned i = 0; i < m->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *f = &m->descriptor->fields[i];
+        ProtobufCMessage **values = (void *)((char *)m + f->offset);
+        const void *quantifier = (char *)m + f->quantifier_offset;
+        size_t n = 1;
+        if (f->type != PROTOBUF_C_TYPE_MESSAGE)
+            continue;
+        if (f->label == PROTOBUF_C_LABEL_REPEATED) {
+            n = *(const size_t *)quantifier;
+            values = *(void **)values;
+        } else if (f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) {
+            n = *(const uint32_t *)quantifier == f->id;
+        }
+        for (size_t k = 0; k < n; k++)
+            describe(w, values[k]);
+    }
+}
+
+bool wf_state_describe(struct wf_state_reader *r, struct wf_arena *arena, ProtobufCMessage *m,
+                       struct wf_time_zone zone)
+{
+    struct wf_state_audience audience;
+    struct walk w = {wf_state_audience_init(&audience, r->db, arena ? arena : &r->arena),
+                     {.db = r->db}};
+
+    w.to->zone = zone;
+    describe(&w, m);
+    wf_archive_close(&w.archive);
+    return w.to->has_time;
+}

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// Adds the fields with text for people (wording/describe.h) to a response. The reader's thread.
+#ifndef WF_STATE_DESCRIPTIONS_H
+#define WF_STATE_DESCRIPTIONS_H
+
+#include "state/state.h"
+#include "wording/describe.h"
+
+// Fills those fields in m and its submessages. The texts are allocated in the arena; NULL means the
+// reader's own, for a response to its latest query. If the database fails, the stored wording is
+// used, and the reader's next call reports the failure.
+// Returns true if a text contains a time, and so depends on the zone.
+bool wf_state_describe(struct wf_state_reader *r, struct wf_arena *arena, ProtobufCMessage *m,
+                       struct wf_time_zone zone);
+
+#endif

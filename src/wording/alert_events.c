@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rules for PagerRecord: the lines of an alert's notification log.
+#include "wording/rules.h"
+
+#define ON(action, ...)                                                                            \
+    [WF__PAGER_ACTION__##action] = (const struct wf_phrase[])                                      \
+    {                                                                                              \
+        __VA_ARGS__,                                                                               \
+        {                                                                                          \
+            0                                                                                      \
+        }                                                                                          \
+    }
+
+// "ALT-4 to ada by SMS: twilio has taken it"
+#define PAGE(stored, shown)                                                                        \
+    {                                                                                              \
+        "* to * by $: " stored, "{1:page} to {2:user} by {3:channel}: " shown                      \
+    }
+
+static const struct wf_phrase *const by_action[] = {
+    ON(TRIGGERED, {"$ is a call by *: *", "{2:user} requested responders in {alert_id}: {3}"},
+       {"$ of $ is now $: *", "{alert_id} on {service} is now {3:lower}: {4}"},
+       {"$ of $ (shadow) is now $: *", "{alert_id} on {service} (shadow) is now {3:lower}: {4}"},
+       {"$ of $ is $: *", "{alert_id} triggered on {service} ({3:lower}): {4}"},
+       {"$ of $ (shadow) is $: *", "{alert_id} triggered on {service} ({3:lower}, shadow): {4}"}),
+    ON(SUPPRESSED,
+       {"$ is held back by * until $ at the latest",
+        "{alert_id} is suppressed by {2} until {3:time} at the latest"},
+       {"$ is held back by * until $", "{alert_id} is suppressed by {2} until {3:time}"},
+       {"$ is held back by *", "{alert_id} is suppressed by {2}"},
+       {"$ has low urgency by its severity", "{alert_id} has low urgency because of its severity"},
+       {"$ has low urgency until the support hours begin at $",
+        "{alert_id} has low urgency until the support hours begin at {2:time}"},
+       {"A spooled alert pages nobody: $ was resolved after it. It said: *",
+        "An alert that was accepted without a quorum pages nobody, because {1} was resolved later: "
+        "{2}"}),
+    ON(ROUTED, {"$ came from $ by the route $", "{alert_id} was routed from {2} by the route {3}"}),
+    ON(UPDATED, {"$ has new text (update $): *", "{alert_id} was updated (update {2}): {3}"}),
+    ON(TRUNCATED, {"$ was cut to fit: *", "{alert_id} was truncated: {2}"}),
+    ON(NOTED, {"@ added a note to $: *", "{actor} added a note to {alert_id}: {2}"}),
+    ON(ESCALATED, {"$ comes to *", "{alert_id} is assigned to {2:people}"},
+       {"$ would come to *", "{alert_id} would be assigned to {2:people}"}),
+    ON(NOBODY,
+       {"$ cannot reach $ any more: their contacts or their role are gone",
+        "{alert_id} can no longer page {2:user}: their contact methods or their role were removed"},
+       {"$ cannot reach *: no contact for $ urgency",
+        "{alert_id} cannot page {2:people}: no contact method for {3} urgency"},
+       {"$ at step $: *", "{alert_id} at step {2}: {3:gap}"},
+       {"$ lacks somebody: *", "{alert_id} cannot page everybody: {2:gap}"},
+       {"$ pages nobody: its policy has no steps",
+        "{alert_id} pages nobody: its escalation policy has no steps"},
+       {"$ pages nobody: its service has no policy",
+        "{alert_id} pages nobody: its service has no escalation policy"},
+       {"$ does not wait: *", "{alert_id} escalates at once: {2}"},
+       {"A spooled command is refused: *",
+        "A request that was accepted without a quorum was rejected later: {1}"},
+       {"*", "{1:notice}"}),
+    ON(ACKNOWLEDGED, {"@ acknowledged ALT-$", "{actor} acknowledged {alert_id}"},
+       {"@ snoozed ALT-$", "{actor} snoozed {alert_id}"},
+       {"@ is coming for ALT-$", "{actor} accepted {alert_id}"},
+       {"@ comes later for ALT-$", "{actor} will respond to {alert_id} later"},
+       {"@ acknowledged an earlier firing of ALT-$",
+        "{actor} acknowledged an earlier firing of {alert_id}"},
+       {"@ came too late to acknowledge ALT-$",
+        "{actor} acknowledged {alert_id} too late: the alert had changed"}),
+    ON(DECLINED, {"@ escalated ALT-$", "{actor} escalated {alert_id}"},
+       {"@ cannot come for ALT-$", "{actor} declined {alert_id}"}),
+    ON(REASSIGNED, {"@ reassigned ALT-$", "{actor} reassigned {alert_id}"}),
+    ON(LINKED,
+       {"@ called the incident commander for $: see $",
+        "{actor} paged the incident commander for {alert_id}: see {2}"},
+       {"@ attached ALT-$ to $", "{actor} attached {alert_id} to {2}"},
+       {"@ merged ALT-$ into $", "{actor} merged {alert_id} into {2}"}),
+    ON(HELD, {"Pages to $ by $ wait $ s for the limit on how often a phone rings",
+              "Pages to {1:user} by {2:channel} wait {3} s because of the rate limit"}),
+    ON(REOPENED, {"$ is at its first step: *", "{alert_id} restarts its escalation: {2:cause}"},
+       {"* had $ ALT-$ with an access that is revoked",
+        "{1:user} had {2} {alert_id} with a credential that is now revoked"}),
+    ON(DOUBTED, {"$ *: its next firing pages", "{alert_id} {2:cause}: its next firing pages"}),
+    ON(RESOLVED, {"ALT-$ is over (*)", "{alert_id} is resolved ({2:cause})"},
+       {"@ resolved ALT-$", "{actor} resolved {alert_id}"}),
+    ON(ATTEMPT,
+       PAGE("$ sends through *",
+            "{node} is sending it through {provider}<{?repeat}, may be a repeat>"),
+       PAGE("$ sent through *", "{node} tried it through {provider}<{?repeat}, a repeat>")),
+    ON(SENT, PAGE("*", "{4:delivery}")),
+    ON(DELIVERED, PAGE("*", "{4:delivery}")),
+    ON(FAILED, PAGE("*", "{4:delivery}")),
+    ON(CANCELLED, PAGE("*", "{4:delivery}")),
+    ON(GIVEN_UP, PAGE("*", "undeliverable, {4}")),
+    ON(CHANGE, {"Change of $: *", "Change to {1}: {2}"}),
+    ON(ON_CALL, {"*", "{1:notice}"}),
+    ON(RETENTION,
+       {"@ has resolved alerts kept for ever",
+        "{actor} turned off the deletion of resolved alerts"},
+       {"@ has resolved alerts kept for *", "{actor} set resolved alerts to be kept for {1}"}),
+};
+
+const struct wf_phrase *wf_alert_event_phrases(Wf__PagerAction action)
+{
+    return (size_t)action < sizeof by_action / sizeof by_action[0] ? by_action[action] : NULL;
+}

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rules for all events but PagerRecord.
+#include "wording/rules.h"
+
+#include "proto/fields.h"
+
+#define PHRASES(...)  ((const struct wf_phrase[]){__VA_ARGS__, {0}})
+#define ON(what, ...) [WF__EVENT__WHAT_##what] = PHRASES(__VA_ARGS__)
+
+static const struct wf_phrase access[] = {
+    {"@ added $ as *", "{?object=USER}{actor} added {name:user} as {2}"},
+    {"@ removed $ and revoked their tokens*",
+     "{?object=USER}{actor} removed {name} and revoked their tokens<{2}>"},
+    {"@ made $ *", "{?object=USER}{actor} changed the role of {name:user} to {2}"},
+    {"@ made token $ (*) for $ with $",
+     "{actor} created the token {name} ({2}) for {3:user} with {4}"},
+    {"@ made token $ (*) for $", "{actor} created the token {name} ({2}) for {3:user}"},
+    {"@ revoked token $ (*) of *", "{actor} revoked the token {name} ({2}) of {3:user}"},
+    {"@ made a login link for $ (tok-$)*",
+     "{actor} created a login link for {1:user} ({name})<{3:session}>"},
+    {"@ invited $ (tok-$)*", "{actor} invited {1:user} ({name})<{3:session}>"},
+    {"@ logged in with *; tok-$ has made room",
+     "{actor} logged in with {1}; the session tok-{2} was ended to stay within the limit"},
+    {"@ logged in with *", "{?object=SESSION}{actor} logged in with {1}"},
+    {"@ logged out (tok-$)", "{actor} logged out ({name})"},
+    {"@ ended session $ of $", "{actor} revoked the session {name} of {2:user}"},
+    {"@ ended all sessions of $", "{actor} revoked all sessions of {name:user}"},
+    {"@ let users log in at $, by the claim *",
+     "{actor} set up single sign-on at {name}, with the claim {2}"},
+    {"@ ended the login at $, and its sessions",
+     "{actor} removed single sign-on at {name}, and revoked its sessions"},
+    {"@ let $ and above command incidents",
+     "{actor} allowed the role {role:lower} and above to command incidents"},
+    {"@ made the routing key $ for $", "{actor} created the integration key {name} for {2}"},
+    {"@ deleted the routing key $ of $", "{actor} deleted the integration key {name} of {2}"},
+    {"@ made the calendar $ of *", "{actor} created the calendar feed {name} of {2}"},
+    {"@ revoked the calendar $ of $", "{actor} revoked the calendar feed {name} of {2:user}"},
+    {"@ adopted $ (*) from $", "{actor} took ownership of {name} ({2:resource}) from {3:user}"},
+    {"@ transferred resources of $ to $",
+     "{actor} transferred the resources of {name:user} to {2:user}"},
+    {NULL,
+     "{?object=PROVIDER_SECRET}{?action=CREATED}{actor} set the secret of the provider {name}"},
+    {NULL, "{?object=PROVIDER_SECRET}{actor} removed the secret of the provider {name}"},
+    {0}};
+
+// The subject of these rules is the resource.
+static const struct wf_phrase config[] = {
+    {"@ made the $ $", "{actor} created the {1:noun} {name}"},
+    {"@ changed the profile of $", "{actor} updated the profile of {name:user}"},
+    {"@ changed the $ $", "{actor} updated the {1:noun} {name}"},
+    {"@ deleted the $ $", "{actor} deleted the {1:noun} {name}"},
+    {"@ replaced $ in the $ $", "{actor} replaced {1:user} in the {2:noun} {name}"},
+    {"The $ $ has ended, and is deleted", "The {1:noun} {name} has expired and was deleted"},
+    {"The $ $ is over, and is deleted", "The {1:noun} {name} has ended and was deleted"},
+    {0}};
+
+#define CONTACT "the contact method {id} ({channel:channel}) of {user:user}"
+static const struct wf_phrase contact[] = {
+    {"An answer by phone $ the contact *", "A reply by phone {1} " CONTACT},
+    {"The end of its subscription disabled the contact *",
+     "An expired push subscription disabled " CONTACT},
+    {"@ gave new default rules to the contact *",
+     "{actor} applied new default notification rules to " CONTACT},
+    {"@ added the contact *", "{actor} added " CONTACT},
+    {"@ confirmed the contact *", "{actor} confirmed " CONTACT},
+    {"@ verified the contact *", "{actor} verified " CONTACT},
+    {"@ changed the contact *", "{actor} updated " CONTACT},
+    {"@ deleted the contact *", "{actor} deleted " CONTACT},
+    {0}};
+
+#define PERIOD "in {schedule} from {starts_at:time} until {ends_at:time}"
+static const struct wf_phrase override[] = {
+    {"@ took $ off call in *", "{actor} took {instead_of:user} off call " PERIOD},
+    {"@ put $ on call *",
+     "{actor} put {user:user} on call<{?taken} alone>< instead of {instead_of:user}> " PERIOD},
+    {"@ took back ovr-*", "{actor} cancelled the override {id} " PERIOD},
+    {"@ offered $ their hours in *", "{actor} requested cover< from {user:user}> " PERIOD},
+    {"@ requested cover in *", "{actor} requested cover " PERIOD},
+    {"@ declined ovr-*", "{actor} declined the cover request {id} of {instead_of:user} " PERIOD},
+    {0}};
+
+static const struct wf_phrase cluster[] = {
+    {NULL, "{?action=MIGRATED}The data was migrated to schema version {detail}"},
+    {"@ took a backup of everything from node $",
+     "{actor} downloaded a full backup from node {node}"},
+    {"@ switched the autopilot $", "{actor} turned the autopilot {detail}"},
+    {"Time zones of $ moved hand-overs of $, the first one on $",
+     "The time zone database {1} moved handoffs of {detail}, the first one on {3:time}"},
+    {NULL,
+     "{?action=DIGEST_DIFFERS}The data of node {node} differs from the other nodes': see its log"},
+    {NULL, "{?action=DIGEST_AGREES}The data of node {node} matches the other nodes' again"},
+    {0}};
+
+static const struct wf_phrase *const by_kind[] = {
+    ON(DECLARED, {NULL, "{actor} declared {id}: {title} ({severity})"}),
+    ON(STATE_CHANGED, {NULL, "{actor} merged {/incident_id} into {duplicate_of}<: {reason}>"},
+       {NULL, "{?from=RESOLVED}{actor} reopened {/incident_id}<: {reason}>"},
+       {NULL, "{?to=MAJOR}{actor} escalated {/incident_id}<: {reason}>"},
+       {NULL, "{?from=MAJOR}{?to=CONFIRMED}{actor} downgraded {/incident_id}<: {reason}>"},
+       {NULL, "{?to=CONFIRMED}{actor} confirmed {/incident_id}<: {reason}>"},
+       {NULL, "{?to=INVESTIGATING}{actor} set {/incident_id} back to investigating<: {reason}>"},
+       {"@ resolved INC-*", "{actor} resolved {/incident_id}<: {reason}>"}),
+    ON(UPDATED, {"@ corrected INC-$: *", "{actor} corrected {id}: {2}"}),
+    ON(ROLE, {"@ offered * to *", "{?action=OFFERED}{actor} offered {1} to {to:user}"},
+       {"The offer of * to * lapsed", "The offer of {1} to {to:user} expired"},
+       {"@ gave up *", "{?action=RELEASED}{actor} released {1}"}),
+    ON(SITREP, {NULL, "{?version=1}{actor} posted sitrep {number}: {what_is_broken}"},
+       {NULL, "{actor} amended sitrep {number} (version {version}): {what_is_broken}"}),
+    ON(STATUS, {NULL, "{actor} published status post {number} ({kind:lower}): {body}"}),
+    ON(STATUS_CHANGED, {NULL, "{?withdrawn_at}{actor} withdrew status post {number}"},
+       {NULL, "{actor} edited status post {number}: {body}"}),
+    ON(NOTE, {"", "{actor} added a note: {text}"}),
+    ON(LINK, {NULL, "{actor} added a link: {title}"}, {NULL, "{actor} added a link: {url}"}),
+    ON(VENDOR_TICKET, {NULL, "{actor} recorded the ticket {ticket} with {vendor}: {state}"}),
+    ON(IMPACT, {NULL, "{actor} recorded the impact: {support_tickets} support tickets, "
+                      "{customers_affected} customers affected"}),
+    ON(TASK, {"@ added task *", "{actor} added task {number}: {title}<, for {owner:user}>"},
+       {"@ closed task *", "{actor} closed task {number}: {title}"},
+       {"@ left task *", "{actor} unassigned task {number}: {title}"},
+       {"@ gave task *", "{actor} assigned task {number} to {owner:user}: {title}"}),
+    ON(CORRECTION, {NULL, "{actor} corrected event {seq}: {text}"}),
+    ON(PROMPT, {NULL, "{?later}{actor} postponed \"{question}\"<: {answer}>"},
+       {NULL, "{actor} answered \"{question}\"<: {answer}>"}),
+    ON(LOOP, {NULL, "{?off}{actor} turned off the commander's prompts"},
+       {"@ set the loop to a question every *",
+        "{actor} set the commander's prompts to every {1}"}),
+    ON(POSTMORTEM,
+       {"@ left the post-mortem as it is, and took it off the status site",
+        "{actor} removed the post-mortem from the status page"},
+       {"@ published the post-mortem, also on the status site",
+        "{actor} published the post-mortem, also on the status page"},
+       {"@ published the post-mortem, and took it off the status site",
+        "{actor} published the post-mortem, and removed it from the status page"}),
+    ON(SITE, {NULL, "The status page was updated automatically: {post.body}"}),
+};
+
+static const ProtobufCMessage *oneof_message(const ProtobufCMessage *m, unsigned number)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field(m->descriptor, number);
+    return f ? wf_field_message(m, f->name) : NULL;
+}
+
+const struct wf_phrase *wf_event_phrases(const Wf__Event *e, const ProtobufCMessage **subject)
+{
+    *subject = oneof_message(&e->base, e->what_case);
+    if (!*subject)
+        return NULL;
+    switch (e->what_case) {
+    case WF__EVENT__WHAT_PAGER:
+        return wf_alert_event_phrases(e->pager->action);
+    case WF__EVENT__WHAT_ACCESS:
+        return access;
+    case WF__EVENT__WHAT_CLUSTER:
+        return cluster;
+    case WF__EVENT__WHAT_CONFIG:
+        *subject = oneof_message(*subject, e->config->thing_case);
+        return e->config->thing_case == WF__CONFIG_CHANGED__THING_CONTACT    ? contact
+               : e->config->thing_case == WF__CONFIG_CHANGED__THING_OVERRIDE ? override
+                                                                             : config;
+    default:
+        return e->what_case < sizeof by_kind / sizeof by_kind[0] ? by_kind[e->what_case] : NULL;
+    }
+}

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "wording/rules.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/assert.h"
+#include "base/buf.h"
+#include "base/limits.h"
+#include "base/result.h"
+#include "base/text/utf8.h"
+#include "proto/fields.h"
+#include "proto/names.h"
+#include "proto/time.h"
+
+enum {
+    CAPTURES = 6,              // capture 0 is the @
+    MATCH_STEPS = 20000,       // for one sentence, so that no user's text makes matching slow
+    NESTING_MAX = 32,          // of phrase lists; a list of people takes one level for each person
+    SENTENCE_MAX = 128 * 1024, // an emailed report is one text
+};
+
+struct slice {
+    const char *p;
+    size_t n;
+};
+
+struct writer {
+    struct wf_audience *to;
+    const struct wf_wording_input *in;
+    struct wf_buf *out;
+    int steps, nesting;
+};
+
+static struct slice slice_of(const char *s)
+{
+    return (struct slice){s, strlen(s)};
+}
+
+static bool equals(struct slice s, const char *text)
+{
+    return strlen(text) == s.n && (s.n == 0 || memcmp(s.p, text, s.n) == 0);
+}
+
+// False if the text does not fit.
+static bool copy(char *out, size_t size, struct slice s)
+{
+    return (size_t)snprintf(out, size, "%.*s", (int)s.n, s.p) < size;
+}
+
+// NOLINTBEGIN(misc-no-recursion): bounded by CAPTURES and NESTING_MAX
+
+// --- reading a stored sentence -------------------------------------------------------------------
+
+// Each wildcard takes as little as it can.
+static bool match(struct writer *w, const char *format, struct slice s, struct slice *captures,
+                  int next)
+{
+    for (; *format && !strchr("$*@", *format); format++, s.p++, s.n--)
+        if (s.n == 0 || *s.p != *format)
+            return false;
+    if (!*format)
+        return s.n == 0;
+    int own = *format == '@' ? 0 : next++;
+    size_t max = s.n;
+    WF_ASSERT(own < CAPTURES);
+    const char *space = *format == '$' ? memchr(s.p, ' ', s.n) : NULL;
+    if (space)
+        max = (size_t)(space - s.p);
+    for (size_t n = format[1] ? 0 : s.n; n <= max; n++) {
+        if (n < s.n && s.p[n] != format[1])
+            continue;
+        if (--w->steps < 0)
+            return false;
+        captures[own] = (struct slice){s.p, n};
+        if (match(w, format + 1, (struct slice){s.p + n, s.n - n}, captures, next))
+            return true;
+    }
+    return false;
+}
+
+// --- filters -------------------------------------------------------------------------------------
+
+static bool apply(struct writer *w, const struct wf_phrase *phrases, struct slice stored);
+
+static void put_user(struct writer *w, struct slice user)
+{
+    char name[WF_USER_NAME_MAX + 1];
+    const char *shown = w->to->display_name && copy(name, sizeof name, user)
+                            ? w->to->display_name(w->to->ctx, name)
+                            : NULL;
+    user = shown ? slice_of(shown) : user;
+    wf_buf_append(w->out, user.p, user.n);
+}
+
+// Turns "2026-12-30T13:05:00Z" into "2026-12-30 14:05 CET".
+static void put_time(struct writer *w, struct slice rfc3339)
+{
+    const struct wf_time_zone *zone = &w->to->zone;
+    char text[WF_RFC3339_SIZE], abbreviation[WF_ZONE_ABBREVIATION_SIZE];
+    int64_t offset = 0;
+    wf_unix_ms at;
+    if (!copy(text, sizeof text, rfc3339) || wf_rfc3339_parse(text, &at) != WF_OK) {
+        wf_buf_append(w->out, rfc3339.p, rfc3339.n);
+        return;
+    }
+    bool local = zone->lookup && zone->lookup(zone->name, at, &offset, abbreviation);
+    at += local ? offset : 0;
+    wf_rfc3339(at, text);
+    wf_buf_printf(w->out, "%.10s %.*s %s", text, at / 1000 % 60 ? 8 : 5, text + sizeof "2026-12-30",
+                  local ? abbreviation : "UTC");
+    w->to->has_time = true;
+}
+
+static void put_filtered(struct writer *w, struct slice value, struct slice filter)
+{
+    if (filter.n == 0) {
+        wf_buf_append(w->out, value.p, value.n);
+    } else if (equals(filter, "user")) {
+        put_user(w, value);
+    } else if (equals(filter, "time")) {
+        put_time(w, value);
+    } else if (equals(filter, "lower")) {
+        for (const char *c = value.p; c < value.p + value.n; c++)
+            wf_buf_putc(w->out, (char)(*c >= 'A' && *c <= 'Z' ? *c - 'A' + 'a' : *c));
+    } else {
+        const struct wf_phrase_list *list = wf_phrase_lists;
+        while (list->name && !equals(filter, list->name))
+            list++;
+        WF_ASSERT(list->name);
+        if (!apply(w, list->phrases, value))
+            wf_buf_append(w->out, value.p, value.n);
+    }
+}
+
+// --- values --------------------------------------------------------------------------------------
+
+const char *wf_actor_name(struct wf_audience *to, const Wf__Event *e)
+{
+    const Wf__Actor *a = e ? e->actor : NULL;
+    if (!a || a->kind == WF__ACTOR_KIND__NODE || a->role == WF__ROLE__INGEST || !to->display_name)
+        return NULL;
+    return to->display_name(to->ctx, a->name);
+}
+
+// The stored name stands in for somebody who has left, and for what is not a person.
+static bool put_actor(struct writer *w, struct slice stored)
+{
+    static const struct wf_phrase others[] = {{"Its source", "The integration"},
+                                              {"The time-out", "The idle timeout"},
+                                              {"The rotation", "The rotation"},
+                                              {"Single sign-on", "Single sign-on"},
+                                              {0}};
+    static const char admin[] = " (admin)";
+    const Wf__Event *e = w->in->event;
+    if (stored.n > 0 && apply(w, others, stored))
+        return true;
+    const char *name = wf_actor_name(w->to, e);
+    if (!name) {
+        wf_buf_append(w->out, stored.p, stored.n);
+        return stored.n > 0;
+    }
+    wf_buf_puts(w->out, name);
+    size_t subject_len = stored.n > 0 ? stored.n : strcspn(e->text, ":\"");
+    if (e->actor->role == WF__ROLE__ADMIN && !strstr(name, admin) &&
+        memmem(e->text, subject_len, admin, strlen(admin)))
+        wf_buf_puts(w->out, admin);
+    return true;
+}
+
+// Returns a field as text, which may be in buffer. "" if it is not set; a count of 0 is "0".
+static const char *field_text(const struct writer *w, struct slice path,
+                              char buffer[WF_RFC3339_SIZE])
+{
+    bool of_event = *path.p == '/';
+    const ProtobufCMessage *m = of_event ? &w->in->event->base : w->in->subject;
+    char names[64], *rest = names + of_event;
+    bool fits = copy(names, sizeof names, path);
+    WF_ASSERT(fits);
+    const char *name = strsep(&rest, ".");
+    for (; m && rest; name = strsep(&rest, "."))
+        m = wf_field_message(m, name);
+    const ProtobufCFieldDescriptor *f =
+        m ? protobuf_c_message_descriptor_get_field_by_name(m->descriptor, name) : NULL;
+    if (!f)
+        return "";
+    const void *value = (const char *)m + f->offset;
+    WF_ASSERT(f->label != PROTOBUF_C_LABEL_REPEATED);
+    if (f->type == PROTOBUF_C_TYPE_UINT32 || f->type == PROTOBUF_C_TYPE_UINT64) {
+        snprintf(buffer, WF_RFC3339_SIZE, "%" PRIu64,
+                 f->type == PROTOBUF_C_TYPE_UINT32 ? *(const uint32_t *)value
+                                                   : *(const uint64_t *)value);
+        return buffer;
+    }
+    if (!wf_field_is_set(f, m))
+        return "";
+    if (f->type == PROTOBUF_C_TYPE_STRING)
+        return *(const char *const *)value;
+    if (f->type == PROTOBUF_C_TYPE_ENUM)
+        return wf_enum_name(f->descriptor, *(const int *)value);
+    if (f->descriptor == &google__protobuf__timestamp__descriptor)
+        return wf_rfc3339(wf_timestamp_ms(*(const void *const *)value), buffer);
+    return "true";
+}
+
+// Writes what is between { and }. False if the value is empty, or the condition does not hold.
+static bool put_value(struct writer *w, struct slice name, const struct slice *captures)
+{
+    bool condition = *name.p == '?';
+    struct slice argument = {"", 0};
+    const char *mark = memchr(name.p, condition ? '=' : ':', name.n);
+    char buffer[WF_RFC3339_SIZE];
+    if (mark)
+        argument = (struct slice){mark + 1, (size_t)(name.p + name.n - mark - 1)};
+    name =
+        (struct slice){name.p + condition, (mark ? (size_t)(mark - name.p) : name.n) - condition};
+    if (equals(name, "actor"))
+        return put_actor(w, captures[0]);
+    bool captured = *name.p >= '1' && *name.p < '0' + CAPTURES;
+    struct slice value = captured ? captures[*name.p - '0'] : slice_of(field_text(w, name, buffer));
+    if (value.n == 0)
+        return false;
+    if (condition)
+        return !mark || (value.n == argument.n && memcmp(value.p, argument.p, value.n) == 0);
+    size_t whole = value.n;
+    if (!captured && whole > WF_FIELD_SHOWN)
+        value.n = wf_utf8_valid_prefix(value.p, WF_FIELD_SHOWN);
+    put_filtered(w, value, argument);
+    wf_buf_puts(w->out, value.n < whole ? "…" : "");
+    return true;
+}
+
+// Writes a template, or nothing if one of its values is empty.
+static bool expand(struct writer *w, struct slice shown, const struct slice *captures)
+{
+    size_t start = w->out->len;
+    for (const char *p = shown.p; p < shown.p + shown.n; p++) {
+        if (*p != '{' && *p != '<') {
+            wf_buf_putc(w->out, *p);
+            continue;
+        }
+        const char *end = strchr(p, *p == '{' ? '}' : '>');
+        WF_ASSERT(end);
+        struct slice inside = {p + 1, (size_t)(end - p - 1)};
+        if (*p == '<') {
+            expand(w, inside, captures);
+        } else if (!put_value(w, inside, captures)) {
+            w->out->len = start;
+            return false;
+        }
+        p = end;
+    }
+    return true;
+}
+
+static bool apply(struct writer *w, const struct wf_phrase *phrases, struct slice stored)
+{
+    bool done = false;
+    w->nesting++;
+    for (const struct wf_phrase *p = phrases; p->shown && !done && w->nesting < NESTING_MAX; p++) {
+        struct slice captures[CAPTURES] = {{0}};
+        done = (p->stored ? match(w, p->stored, stored, captures, 1) : !w->in->stored_only) &&
+               expand(w, slice_of(p->shown), captures);
+    }
+    w->nesting--;
+    return done;
+}
+
+// NOLINTEND(misc-no-recursion)
+
+const char *wf_phrases_apply(struct wf_audience *to, const struct wf_phrase *phrases,
+                             const struct wf_wording_input *in)
+{
+    WF_SCOPED_BUF(out, SENTENCE_MAX);
+    struct writer w = {.to = to, .in = in, .out = &out, .steps = MATCH_STEPS};
+    return phrases && apply(&w, phrases, slice_of(in->stored)) && !out.failed && w.steps >= 0
+               ? wf_arena_copy(to->arena, out.data, out.len)
+               : NULL;
+}
+
+const char *wf_phrases_reword(struct wf_audience *to, const struct wf_phrase *phrases,
+                              const char *stored)
+{
+    const char *text = wf_phrases_apply(to, phrases, &(struct wf_wording_input){.stored = stored});
+    return text ? text : stored;
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rules by which src/wording builds a sentence. The first rule of a list that applies wins.
+//
+// `stored` is the format of the whole stored sentence, or NULL if the typed fields say everything:
+//
+//     $   one word          *   any text          @   the name of the actor
+//
+// `shown` is the result. A rule does not apply if one of its values is empty:
+//
+//     {1}            the first $ or * of `stored`
+//     {actor}        who did it
+//     {title}        a field of the subject, such as Event.declared; {/seq} is one of the event
+//     {owner:user}   a value through a filter: user, time, lower, or a list in wf_phrase_lists
+//     {?closed}      only a condition: the field is set. {?to=MAJOR}: it has that value
+//     <: {reason}>   a part that is left out if one of its values is empty
+#ifndef WF_WORDING_RULES_H
+#define WF_WORDING_RULES_H
+
+#include "wording/describe.h"
+
+enum { WF_FIELD_SHOWN = 300 }; // bytes of a field, as in the stored sentences
+
+struct wf_phrase {
+    const char *stored, *shown; // a list ends with {0}
+};
+
+// Parts that occur in several sentences. Text that no phrase matches stays as it is.
+struct wf_phrase_list {
+    const char *name;
+    const struct wf_phrase *phrases;
+};
+extern const struct wf_phrase_list wf_phrase_lists[];
+
+// Returns the rules for an event, or NULL, and sets *subject to the message that their fields are in.
+const struct wf_phrase *wf_event_phrases(const Wf__Event *e, const ProtobufCMessage **subject);
+const struct wf_phrase *wf_alert_event_phrases(Wf__PagerAction action);
+
+struct wf_wording_input {
+    const char *stored;
+    const ProtobufCMessage *subject; // may be NULL
+    const Wf__Event *event;          // may be NULL
+    bool stored_only;                // skip the rules that have no `stored` format
+};
+
+// Returns the result of the first rule that applies, or NULL.
+const char *wf_phrases_apply(struct wf_audience *to, const struct wf_phrase *phrases,
+                             const struct wf_wording_input *in);
+// The same for a text without fields. Returns that text if no rule applies.
+const char *wf_phrases_reword(struct wf_audience *to, const struct wf_phrase *phrases,
+                              const char *stored);
+
+// Returns the current display name of the person or service account that caused the event, or NULL.
+const char *wf_actor_name(struct wf_audience *to, const Wf__Event *e);
+
+#endif

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rules by themselves. system.wording checks them against what a real cluster stores.
+#include "wording/describe.h"
+
+#include <string.h>
+
+#include "check.h"
+#include "rpc/json.h"
+
+#define ADA "'actor':{'name':'ada','kind':1,'role':2},"
+
+static struct wf_arena arena;
+static struct wf_schema *schema;
+static struct wf_audience to;
+
+static const char *display_name(void *ctx, const char *user)
+{
+    (void)ctx;
+    return strcmp(user, "ada") == 0    ? "Ada King"
+           : strcmp(user, "dana") == 0 ? "Dana <D> {1}"
+                                       : NULL;
+}
+
+static bool in_kolkata(const char *name, wf_unix_ms at, int64_t *offset_ms,
+                       char abbreviation[WF_ZONE_ABBREVIATION_SIZE])
+{
+    (void)at;
+    *offset_ms = 330 * 60000LL;
+    memcpy(abbreviation, "IST", sizeof "IST");
+    return strcmp(name, "Asia/Kolkata") == 0;
+}
+
+static int begin(void **state)
+{
+    struct wf_schema_source source = wf_schema_embedded();
+    struct wf_err err;
+    (void)state;
+    wf_arena_init_sure(&arena);
+    to = (struct wf_audience){
+        .arena = &arena, .display_name = display_name, .zone = {"Asia/Kolkata", in_kolkata}};
+    return wf_schema_new(&source, &schema, &err);
+}
+
+static int end(void **state)
+{
+    (void)state;
+    wf_schema_free(schema);
+    wf_arena_free(&arena);
+    return 0;
+}
+
+static void *parse(const ProtobufCMessageDescriptor *type, const char *members)
+{
+    char *json = wf_arena_printf(&arena, "{%s}", members);
+    ProtobufCMessage *m;
+    struct wf_err err;
+    for (char *p = json; (p = strchr(p, '\''));)
+        *p = '"';
+    if (wf_json_read(schema, type, json, strlen(json), &arena, &m, &err) != WF_OK)
+        fail_msg("%s in %s", err.msg, json);
+    return m;
+}
+
+static Wf__Event *described(const char *members)
+{
+    Wf__Event *e = parse(&wf__event__descriptor, members);
+    const char *stored = wf_arena_text(&arena, e->text);
+    wf_describe_event(&to, e);
+    assert_string_equal(e->text, stored);
+    return e;
+}
+
+static void events_are_worded_from_their_fields(void **state)
+{
+    static const char *const cases[][2] = {
+        {ADA
+         "'text':'Ada L made the routing key key-9 for web','access':{'object':5,'name':'key-9'}",
+         "Ada King created the integration key key-9 for web"},
+        {ADA "'text':'Ada L made the vital signups','config':{'vital':{'name':'signups'}}",
+         "Ada King created the health metric signups"},
+        {ADA "'text':'x','incidentId':'INC-4','stateChanged':{'from':4,'to':1,'reason':'back'}",
+         "Ada King reopened INC-4: back"},
+        {ADA "'text':'x','sitrep':{'number':2,'version':1,'whatIsBroken':'DNS'}",
+         "Ada King posted sitrep 2: DNS"},
+        {ADA "'note':{'text':'Rolled back'}", "Ada King added a note: Rolled back"},
+        {"'actor':{'name':'ada','kind':1,'role':4},'text':'Ada (admin) resolved INC-4',"
+         "'incidentId':'INC-4','stateChanged':{'from':1,'to':4}",
+         "Ada King (admin) resolved INC-4"},
+        {"'text':'ALT-1 comes to dana (a commander, and no other comes), bob (step 2, by name) and "
+         "3 more','pager':{'action':2,'alertId':'ALT-1'}",
+         "ALT-1 is assigned to Dana <D> {1} (incident commander; nobody else has accepted), bob "
+         "(step 2, named directly) and 3 more"},
+        {"'text':'ALT-1 to ada by EMAIL: mail has taken it (250 OK)','pager':{'action':9}",
+         "ALT-1 to Ada King by email: accepted by mail (250 OK)"},
+        {"'actor':{'name':'key-9','kind':2,'role':5},'text':'Its source resolved ALT-1',"
+         "'pager':{'action':7,'alertId':'ALT-1'}",
+         "The integration resolved ALT-1"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        assert_string_equal(described(cases[i][0])->description, cases[i][1]);
+    assert_false(to.has_time);
+}
+
+static void times_are_in_the_given_zone(void **state)
+{
+    static const char held[] =
+        "'text':'ALT-1 is held back by the silence x until 2026-12-30T20:00:00Z [no quorum, region "
+        "fra, 09:05:07 UTC]','pager':{'action':20,'alertId':'ALT-1','noQuorum':'fra',"
+        "'spooledAt':'2026-12-30T09:05:07Z'}";
+    (void)state;
+    assert_string_equal(described(held)->description,
+                        "ALT-1 is suppressed by the silence x until 2026-12-31 01:30 IST [no "
+                        "quorum, region fra, 2026-12-30 14:35:07 IST]");
+    assert_true(to.has_time);
+    to.zone.name = "Nowhere/Else";
+    assert_non_null(strstr(described(held)->description, "until 2026-12-30 20:00 UTC"));
+}
+
+static void users_text_stays_as_it_is(void **state)
+{
+    Wf__Page chat = WF__PAGE__INIT;
+    (void)state;
+    assert_string_equal(
+        described("'text':'ALT-1 of web is CRITICAL: x is now ERROR: {actor} comes "
+                  "to $ * <a>','pager':{'action':1,'alertId':'ALT-1','service':'web'}")
+            ->description,
+        "ALT-1 triggered on web (critical): x is now ERROR: {actor} comes to $ * <a>");
+    chat.kind = WF__PAGE_KIND__CHAT;
+    chat.text = "New: Ada declared INC-1: Billing comes to a halt";
+    assert_string_equal(wf_describe_page(&to, &chat), chat.text);
+    chat.alert = 4;
+    chat.text = "ALT-4 comes to ada (step 2, by name)";
+    assert_string_equal(wf_describe_page(&to, &chat),
+                        "ALT-4 now pages Ada King (step 2, named directly)");
+}
+
+static void the_stored_text_is_the_fallback(void **state)
+{
+    static const char *const cases[] = {
+        "'text':'An event of a later version'",
+        ADA "'text':'Ada did something new','access':{'object':2}",
+        "'text':'An action without a rule','pager':{'action':22}",
+        // Bob has left, and only the sentence still has his name.
+        "'actor':{'name':'bob','kind':1},'text':'Bob B added a link: x','link':{'title':'x'}",
+        ADA "'text':'[redacted]','redactedBy':9,'link':{'title':'secret'}",
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const Wf__Event *e = described(cases[i]);
+        assert_string_equal(e->description, e->text);
+    }
+}
+
+static void a_timeline_gets_the_text_without_its_actor(void **state)
+{
+    (void)state;
+    assert_string_equal(described(ADA "'text':'x','link':{'url':'https://x'}")->short_description,
+                        "added a link: https://x");
+    assert_string_equal(
+        described(ADA "'text':'x','announcement':'@all: IC -> Ada','role':{}")->short_description,
+        "IC → Ada");
+}
+
+static void a_long_field_is_cut_between_characters(void **state)
+{
+    const char *text = "x";
+    (void)state;
+    for (int i = 0; i < 400; i++)
+        text = wf_arena_printf(&arena, "%sż", text);
+    const Wf__Event *e = described(wf_arena_printf(&arena, ADA "'note':{'text':'%s'}", text));
+    assert_string_equal(e->description,
+                        wf_arena_printf(&arena, "Ada King added a note: %.299s…", text));
+}
+
+static void an_audit_entry_keeps_its_token(void **state)
+{
+    Wf__AuditEntry entry = WF__AUDIT_ENTRY__INIT;
+    (void)state;
+    entry.message = "Ada made the policy p [tok-3]";
+    wf_describe_audit_entry(
+        &to, &entry,
+        described(ADA "'text':'Ada made the policy p','config':{'policy':{'name':'p'}}"));
+    assert_string_equal(entry.description, "Ada King created the escalation policy p [tok-3]");
+    wf_describe_audit_entry(&to, &entry, NULL);
+    assert_string_equal(entry.description, entry.message);
+}
+
+static void risks_get_codes(void **state)
+{
+    Wf__Risk *r = parse(&wf__risk__descriptor,
+                        "'kind':2,'user':'ada','text':'ada has no contact for urgent pages'");
+    (void)state;
+    wf_describe_risk(&to, r);
+    assert_string_equal(r->code, "NO_CONTACT_METHOD");
+    assert_string_equal(r->description, "Ada King has no contact method for urgent pages");
+    r = parse(&wf__risk__descriptor, "'kind':1,'text':'nobody is on call'");
+    wf_describe_risk(&to, r);
+    assert_string_equal(r->code, "GAP");
+    assert_string_equal(r->description, r->text);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(events_are_worded_from_their_fields),
+        TEST(times_are_in_the_given_zone),
+        TEST(users_text_stays_as_it_is),
+        TEST(the_stored_text_is_the_fallback),
+        TEST(a_timeline_gets_the_text_without_its_actor),
+        TEST(a_long_field_is_cut_between_characters),
+        TEST(an_audit_entry_keeps_its_token),
+        TEST(risks_get_codes),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
