@@ -151,7 +151,8 @@ static void draw_profile(struct sim *s)
     p->clogs = sim_chance(s, 300);
     p->core_only = !p->membership && !p->corrupt && sim_chance(s, 400);
     p->upgrade = sim_chance(s, 300);
-    p->schema = WF_SCHEMA_VERSION - (p->upgrade || sim_chance(s, 300));
+    int released = WF_SCHEMA_2 + (int)(s->seed % (WF_SCHEMA_VERSION - WF_SCHEMA_2));
+    p->schema = p->upgrade || sim_chance(s, 300) ? released : WF_SCHEMA_VERSION;
     p->grow = p->membership && sim_chance(s, 150);
     p->election_ms = p->wan ? 1000 : (unsigned)sim_random(s, 3, 6) * 100;
     p->heartbeat_ms = p->wan ? 100 : (unsigned)sim_random(s, 4, 8) * 10;

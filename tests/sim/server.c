@@ -28,7 +28,7 @@ struct server *sim_server_new(struct sim *s, uint64_t id, const char *name)
     if (s->profile.clocks)
         v->drift_ppm = (int64_t)sim_random(s, 0, 1000) - 500;
     v->wall_ms = 3 * (int64_t)v->at;
-    v->knows = s->profile.upgrade && !s->upgrading ? WF_SCHEMA_VERSION - 1 : WF_SCHEMA_VERSION;
+    v->knows = s->profile.upgrade && !s->upgrading ? s->profile.schema : WF_SCHEMA_VERSION;
     s->n_servers++;
     return v;
 }
