@@ -1,8 +1,9 @@
 #!/usr/bin/python3
-"""baseline.py NAME: records the public interfaces of this checkout's release build in tests/baseline/NAME.
+"""baseline.py COMMIT: records the public interfaces of this checkout's release build in tests/baseline/COMMIT.
 
-Run it once for each release. It also rewrites src/proto/released_numbers.inc. test_baseline.py compares every later
-build with the recorded files, which are never edited:
+Run it once for each release: see "Adding a release" in tests/compat/README.md. It also rewrites
+src/proto/released_numbers.inc. test_baseline.py compares every later build with the recorded files, which are never
+edited:
 
     interfaces.tsv        CLI commands and flags, config keys, routes, roles, metrics, reason and exit codes
     descriptors.binpb.gz  the protobuf descriptors, for `buf breaking`
@@ -109,4 +110,6 @@ def record(release):
 if __name__ == "__main__":
     if len(sys.argv) != 2 or sys.argv[1].startswith("-"):
         sys.exit(__doc__)
+    if HERE / sys.argv[1] not in SCHEMAS:
+        sys.exit(f"baseline.py: add {sys.argv[1]} to tests/compat/releases.txt first")
     record(HERE / sys.argv[1])

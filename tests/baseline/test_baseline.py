@@ -12,7 +12,7 @@ from pathlib import Path
 import baseline
 from baseline import BUF, HERE, ROOT
 
-RELEASES = sorted(path.parent for path in HERE.glob("*/interfaces.tsv"))
+RELEASES = list(baseline.SCHEMAS)
 assert RELEASES
 
 # Properties that may become more generous. All others must stay as they are.
