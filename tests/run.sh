@@ -145,8 +145,10 @@ everyday)
   ;;
 full)
   timed "build release" build release all
-  echo "== build the previous release"
-  timed "build the previous release" run tests/compat/release.sh
+  for commit in $(cut -d ' ' -f 1 tests/compat/releases.txt); do
+    echo "== build release $commit"
+    timed "build release $commit" run tests/compat/release.sh "$commit"
+  done
   start_real
   timed_check "release: units, simulator, lints" release -LE real
   timed "build asan" build asan all

@@ -3,16 +3,28 @@ add_executable(state_driver state_driver.c ../state/generate.c ../state/generate
 target_include_directories(state_driver PRIVATE ../state)
 target_link_libraries(state_driver PRIVATE wf_state wf_rpc)
 
-function(wf_compat_test name labels timeout)
-  add_test(NAME compat.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
+function(wf_compat_test name script release labels timeout)
+  add_test(NAME compat.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
   set_tests_properties(compat.${name} PROPERTIES LABELS "${labels}" TIMEOUT ${timeout}
-    ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
+    ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};WF_RELEASE=${release};PYTHONDONTWRITEBYTECODE=1")
 endfunction()
 
-wf_compat_test(replay "compat" 600)
-wf_compat_test(stored_data "compat;real" 600)
-wf_compat_test(redaction "compat;real" 600)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS releases.txt)
+file(STRINGS releases.txt releases)
+list(TRANSFORM releases REPLACE " .*" "")
+list(POP_BACK releases latest)
 
-# These need the release's binaries. The timeout includes building them once.
-wf_compat_test(differential "upgrade" 2400)
-wf_compat_test(rolling_upgrade "upgrade;real" 2400)
+wf_compat_test(replay replay ${latest} "compat" 600) # covers every release
+foreach(script stored_data redaction)
+  wf_compat_test(${script} ${script} ${latest} "compat;real" 600)
+endforeach()
+
+# The label "upgrade" runs only in --full. The long timeouts include building a release once.
+wf_compat_test(differential differential ${latest} "upgrade" 2400)
+wf_compat_test(rolling_upgrade rolling_upgrade ${latest} "upgrade;real" 2400)
+foreach(release ${releases})
+  wf_compat_test(differential.${release} differential ${release} "upgrade" 2400)
+  foreach(script stored_data redaction rolling_upgrade)
+    wf_compat_test(${script}.${release} ${script} ${release} "upgrade;real" 2400)
+  endforeach()
+endforeach()

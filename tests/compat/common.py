@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Where the releases and their fixtures are. Importing this module also makes tests/system/lib.py importable."""
 import contextlib
+import dataclasses
 import functools
+import os
 import pathlib
 import re
 import sqlite3
@@ -10,27 +12,37 @@ import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-RELEASES = [folder for line in (HERE / "releases.txt").read_text().splitlines()
-            if (folder := HERE / line.split()[0]).exists()]
 sys.path.append(str(ROOT / "tests" / "system"))
 
 
-@functools.cache
-def release_build():
-    """The build folder of the latest release."""
-    return pathlib.Path(subprocess.check_output([HERE / "release.sh"], text=True).strip())
+@dataclasses.dataclass(frozen=True)
+class Release:
+    commit: str
+    schema: int
+
+    @property
+    def fixtures(self):
+        return HERE / self.commit
+
+    @functools.cached_property
+    def build(self):
+        """The folder with the release's binaries. The first use may build them."""
+        return pathlib.Path(subprocess.check_output([HERE / "release.sh", self.commit], text=True).strip())
+
+    @functools.cached_property
+    def sources(self):
+        cache = (self.build / "CMakeCache.txt").read_text()
+        return pathlib.Path(re.search(r"^CMAKE_HOME_DIRECTORY:INTERNAL=(.*)", cache, re.M)[1])
 
 
-def release_sources():
-    cache = (release_build() / "CMakeCache.txt").read_text()
-    return pathlib.Path(re.search(r"^CMAKE_HOME_DIRECTORY:INTERNAL=(.*)", cache, re.M)[1])
-
-
-def schema_version(sources):
-    """The newest schema version that a source tree knows."""
-    headers = [sources / "src/base/version.h", sources / "src/state/schema.h"]
-    text = "".join(path.read_text() for path in headers if path.exists())
-    return int(re.search(r"WF_SCHEMA_VERSION = (?:WF_SCHEMA_)?(\d+)", text)[1])
+RELEASES = [Release(commit, int(schema))
+            for commit, schema in map(str.split, (HERE / "releases.txt").read_text().splitlines())]
+# The release under test: the commit in WF_RELEASE, or the latest.
+RELEASE = {release.commit: release for release in RELEASES}.get(os.environ.get("WF_RELEASE", RELEASES[-1].commit))
+if not RELEASE:
+    sys.exit(f"WF_RELEASE={os.environ['WF_RELEASE']} is not a commit in tests/compat/releases.txt")
+# The newest schema version of this build.
+SCHEMA = int(re.search(r"WF_SCHEMA_VERSION = WF_SCHEMA_(\d+)", (ROOT / "src/base/version.h").read_text())[1])
 
 
 def query_state(data_dir, sql):

@@ -18,7 +18,7 @@ import threading
 import types
 import uuid
 
-import common  # noqa: F401
+import common
 from lib import check, clock_ahead, procs, wait_for
 
 NODES = {"fra-1": "127.0.0.1:7411", "iad-1": "127.0.0.1:7412", "syd-1": "127.0.0.1:7413"}
@@ -42,14 +42,18 @@ def real_time():
 
 
 class Webhook(http.server.BaseHTTPRequestHandler):
-    """Keeps the pages that are signed with the provider's secret."""
+    """Keeps the requests that are signed with the secret: pages at /, and events of outgoing webhooks elsewhere."""
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         signed = dict(part.split("=") for part in self.headers.get("Watchfire-Signature", "t=,v1=").split(","))
-        if signed["v1"] == hmac.new(WEBHOOK_SECRET.encode(), signed["t"].encode() + b"." + body, "sha256").hexdigest():
+        valid = hmac.new(WEBHOOK_SECRET.encode(), signed["t"].encode() + b"." + body, "sha256").hexdigest()
+        refused = self.path in self.server.unavailable
+        if signed["v1"] == valid and self.path == "/":
             self.server.pages.append(json.loads(body))
-        self.send_response(204)
+        elif signed["v1"] == valid and not refused:
+            self.server.events.append((self.path, self.headers.get("Authorization"), body.decode()))
+        self.send_response(503 if refused else 204)
         self.end_headers()
 
     def log_message(self, *args):
@@ -63,7 +67,7 @@ class Deployment:
         self.folder = self.home / "acme"
         self.processes = {}
         self.webhook = http.server.ThreadingHTTPServer(("127.0.0.1", WEBHOOK_PORT), Webhook)
-        self.webhook.pages = []
+        self.webhook.pages, self.webhook.events, self.webhook.unavailable = [], [], {"/backlog"}
         threading.Thread(target=self.webhook.serve_forever, args=[0.05], daemon=True).start()
 
     def __enter__(self):
@@ -109,6 +113,19 @@ class Deployment:
                      lambda: not process.alive() or self.http("/readyz", node=node).status == 200, PATIENCE_S)
             check(process.alive(), f"{node} exited with {process.child.returncode}")
 
+    def unpack(self, release):
+        subprocess.run(["tar", "-x", "--no-same-owner", "-f", release.fixtures / "cluster.tar.xz", "-C", self.home],
+                       check=True)
+
+    def start_and_migrate(self):
+        self.start()
+        wait_for("the migration", lambda: all(common.stored_schema(self.data(node)) == common.SCHEMA for node in NODES),
+                 PATIENCE_S)
+
+    def stop(self):
+        for node, process in self.processes.items():
+            check(process.stop(PATIENCE_S) == 0, node + " did not stop cleanly")
+
     def http(self, path, body=None, node="fra-1", user=None, **headers):
         """The status is 503 if the node does not answer. user names a client certificate."""
         tls = ssl.create_default_context(cafile=self.folder / "ca/ca.pem")
@@ -151,6 +168,11 @@ class Deployment:
 
     def page(self, user, words):
         return wait_for(f'a page to {user} with "{words}"', lambda: self.pages(user, words), PATIENCE_S)[0]
+
+    def webhook_event(self, path, words):
+        """Waits for an event of an outgoing webhook, and returns its Authorization header."""
+        return wait_for(f'an event at {path} with "{words}"', lambda: [
+            header for at, header, body in self.webhook.events if at == path and words in body], PATIENCE_S)[0]
 
     def alert(self, key):
         """The newest alert with that deduplication key, or {}."""

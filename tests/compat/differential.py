@@ -7,10 +7,16 @@ The release and this build apply the same random commands at the release's schem
 import random
 import sys
 
+import common
 import recording
 import workloads
+import workloads_schema3
+
+WORKLOADS = [workloads.paging, workloads.any_commands]
+if common.RELEASE.schema >= 3:
+    WORKLOADS.append(workloads_schema3.features)
 
 for seed in [int(word) for word in sys.argv[1:]] or random.sample(range(1 << 30), 6):
-    for workload in workloads.paging, workloads.any_commands:
-        if not recording.replay(f"{workload.__name__}, seed {seed}", workload(seed), with_release=True):
-            sys.exit(f"Repeat with: tests/compat/differential.py {seed}")
+    for workload in WORKLOADS:
+        if not recording.replay(f"{workload.__name__}, seed {seed}", workload(seed), common.RELEASE):
+            sys.exit(f"Repeat with: WF_RELEASE={common.RELEASE.commit} tests/compat/differential.py {seed}")

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Writes the fixtures of the last release in releases.txt, with that release's binaries."""
+"""Writes the fixtures of the latest release in releases.txt, with that release's binaries."""
 import contextlib
 import re
 import shutil
@@ -12,13 +12,15 @@ import urllib.parse
 import common
 import recording
 import workloads
+import workloads_schema3
 from deployment import NODES, PATIENCE_S, PUBLIC_URL, WEBHOOK_SECRET, Deployment, enter_private_network
 from lib import check, covered, step, wait_for
 
-# 2016-06-14 10:00 UTC. All certificates, the CA's too, have expired, so a test that needs the real date fails at once.
-START = 1465898400
+# 2024-06-14 10:00 UTC. Nodes take a clock before 2023 for unset, and their cluster time would not follow it.
+START = 1718359200
 RAFT_COMMAND = 1
-ODD_MATCHERS = ["stage='test'", "a=b,c=d", "team==db"] if common.RELEASES[-1].name == "8e970c2b" else []
+ARCHIVE_DAYS = 8
+HISTORY_S = (ARCHIVE_DAYS + 1) * 86400
 
 
 def initialize(d):
@@ -35,6 +37,21 @@ def initialize(d):
     return re.search(r"AGE-SECRET-KEY-1\w+", said)[0]
 
 
+def add_history(d):
+    """Resolves an alert, lets nine days pass, and archives the alert's events."""
+    d.write("Policy/CreatePolicy", policy=dict(name="retired", steps=[dict(users=["root"])]))
+    d.write("Service/CreateService", service=dict(name="retired", policy="retired"))
+    alert = d.write("Alert/TriggerAlert", service="retired", signal=dict(key="old", summary="nine days old"))["alert"]
+    d.write("Alert/ResolveAlert", alertId=alert["id"])
+    d.write("Service/DeleteService", name="retired")
+    d.write("Policy/DeletePolicy", name="retired")
+    d.stop()
+    d.offset += HISTORY_S
+    d.start()
+    d.write("Report/SetEventArchive", days=ARCHIVE_DAYS)
+    wait_for("the archive", lambda: d.call("Report/GetRetention", {})["archive"].get("events"), PATIENCE_S)
+
+
 def add_resources(d):
     """Returns the integration keys by service."""
     d.cli("apply", shutil.copy(common.HERE / "resources.yaml", d.folder), "-y")
@@ -45,11 +62,17 @@ def add_resources(d):
                 code=re.search(r"\d{6}", d.page(user, "")["title"])[0])
     d.write("Contact/CreateContact", contact=dict(user="bob", channel="CHANNEL_WEBHOOK", address="unverified", rules=[
         dict(urgency="URGENCY_LOW", after="300s")]))
-    for number, matcher in enumerate(ODD_MATCHERS):
-        d.write("Silence/CreateSilence", silence=dict(name=f"odd-{number}", service="db", matchers=[matcher],
-                                                      endsAt="2016-06-20T00:00:00Z"))
-    d.write("Schedule/OfferShift", by="ada", schedule="primary", startsAt="2016-06-20T08:00:00Z",
-            endsAt="2016-06-21T08:00:00Z", reason="Conference")
+    for name in "tickets", "backlog":
+        d.write("Webhook/SetWebhookSecret", name=name, secret=WEBHOOK_SECRET)
+    d.write("Webhook/SetWebhookSecret", name="tickets", header="Authorization", secret="Bearer secret")
+    d.write("Webhook/SetWebhookSecret", name="tickets", urlSuffix=True, secret="/secret-path")
+    d.write("Probe/SetProbeCredentials", name="home", username="monitor", password="fixture-probe-password")
+    d.write("Service/CreateRoutingKey", service="shop", name="scoped", type="opsgenie", scopes=["alerts:read"])
+    for request in d.write("Schedule/RequestTimeOff", by="ada", startsAt="2024-07-01T00:00:00Z",
+                           endsAt="2024-07-22T00:00:00Z", to="bob", reason="Holiday")["requests"][:1]:
+        d.write("Schedule/DeclineShift", by="bob", id=request["id"])
+    d.write("Schedule/OfferShift", by="ada", schedule="primary", startsAt="2024-06-20T08:00:00Z",
+            endsAt="2024-06-21T08:00:00Z", reason="Conference")
     d.write("Vital/PushVital", name="orders", value="120")
     d.write("Report/SetRetention", days=400)
     return {service: d.write("Service/CreateRoutingKey", service=service, name="monitoring")["secret"]
@@ -70,8 +93,12 @@ def add_credentials(d):
         issuer="https://127.0.0.1:7443", clientId="watchfire", displayName="Acme", suffix="@example.org"))
     used, unused = [path(d.write("Session/CreateLoginLink", owner="ada", linkLife="3600s")) for _ in range(2)]
     cookie = d.request(used, "", origin="https://" + NODES["fra-1"]).headers["set-cookie"].split(";")[0]
+    invitation = d.write("Account/InviteUser", name="fay", email="fay@example.org")
+    d.write("Account/ProposeContacts", user="fay", contacts=[dict(channel="CHANNEL_SMS", address="+15551230100")])
+    d.write("Account/SetLoginEmail", user="cat", email="cat@example.org")
     return dict(token=valid["secret"], revoked_token=revoked["secret"], login_link=unused, cookie=cookie,
-                calendar=path(d.write("Calendar/CreateCalendar", by="ada", schedule="primary")))
+                calendar=path(d.write("Calendar/CreateCalendar", by="ada", schedule="primary")),
+                invitation=path(invitation))
 
 
 def add_incident(d, title):
@@ -104,11 +131,12 @@ def add_incidents(d):
     write = add_incident(d, "Checkout fails")
     write("Incident/ChangeIncidentState", to="INCIDENT_STATE_RESOLVED", reason="Rolled back")
     write("Status/PostStatus", kind="STATUS_KIND_RESOLVED", body="Orders work again.", componentGroups=["Shop"])
-    write("Postmortem/AddAction", action=dict(title="Add a canary", owner="cat", dueAt="2016-07-01T00:00:00Z"))
+    write("Postmortem/AddAction", action=dict(title="Add a canary", owner="cat", dueAt="2024-07-01T00:00:00Z"))
     draft = d.write("Postmortem/UpdatePostmortem", updateMask="apology,whatHappened,remedy", postmortem=dict(
         incidentId="INC-1", apology="We are sorry.", whatHappened="A release broke checkout.", remedy="A canary."))
     write("Postmortem/PublishPostmortem", revision=draft["postmortem"]["revision"], onStatusSite=True)
-    add_incident(d, "Checkout is slow")
+    write("Status/EditStatusPost", number=2, body="All orders work again.", componentGroups=["Shop"])
+    add_incident(d, "Checkout is slow")("Status/WithdrawStatusPost", number=1)
     d.write("Drill/StartDrill", scenario=dict(name="short", title="Practice", cues=[dict(at="600s", fact="DNS fails")]))
     d.write("Drill/StopDrill", incidentId="INC-3")
     d.write("Site/CreateSubscriber", subscriber=dict(address="https://customer.example.org/hook", groups=["API"]))
@@ -129,10 +157,22 @@ def add_alerts(d, keys):
         d.write("Alert/TriggerAlert", service="db", signal=dict(key=name, summary=name, labels=[
             dict(name=label, value=value) for label, value in labels.items()]))
     d.write("Alert/ResolveAlert", alertId=d.alert("routed")["id"], noAction=True)
+    d.write("Alert/AddAlertNote", by="ada", alertId=d.alert("acknowledged")["id"], text="Freed 10 GB")
     for suffix in "/start", "/fail", "":
         check(d.request(f"/ping/{keys['db']}/backup{suffix}").status == 200, "a ping failed")
     d.event(keys["web"], "escalating")
     return d.page("ada", "escalating")["link"].removeprefix(PUBLIC_URL)
+
+
+def add_redactions(d):
+    """Redacts a note and erases a user. Every node then compacts its files."""
+    note = d.write("Alert/AddAlertNote", alertId=d.alert("snoozed")["id"], text="The password is hunter2")["note"]
+    d.write("Redaction/RedactText", seq=note["seq"], reason="Leaked password")
+    d.write("Account/InviteUser", name="gus", displayName="Gus Erased", role="ROLE_VIEWER", email="gus@example.org")
+    d.write("Access/RevokeRole", name="gus")
+    d.write("Redaction/EraseUser", name="gus")
+    wait_for("the redactions", lambda: all(
+        "finishedAt" in job for job in d.call("Redaction/ListRedactions", {})["jobs"]), PATIENCE_S)
 
 
 def with_unset_fields(value, descriptor):
@@ -149,14 +189,14 @@ def read(d, method, request):
     response = d.call(method, request)
     check("nextPageToken" not in response, method + " returns more than one page")
     name = f"watchfire.v1.{method.split('/')[1]}Response"
-    return with_unset_fields(response, recording.descriptors(common.release_sources()).FindMessageTypeByName(name))
+    return with_unset_fields(response, recording.descriptors(common.RELEASE.sources).FindMessageTypeByName(name))
 
 
 def read_contents(d):
     """All stored contents, as [method, request, response]. Reports that are computed from them are left out."""
     reads = [(f"{kind}/List{kind}s", {}) for kind in (
         "Checklist Drill Heartbeat Incident Maintenance Postmortem Probe Provider Route Schedule Service Silence Site "
-        "Team User Vital").split()]
+        "Team User Vital Account Redaction Stakeholder Webhook").split()]
     reads += [(method, {}) for method in (
         "Policy/ListPolicies Site/ListSubscribers Access/ListRevokedCertificates Session/GetOidc "
         "Access/GetCommandRole Cluster/GetAutopilot Report/GetRetention Postmortem/ListActions").split()]
@@ -164,12 +204,14 @@ def read_contents(d):
               ("Session/ListSessions", dict(allOwners=True)), ("Access/ListAuditEntries", dict(pageSize=1000)),
               ("Access/ListGrants", dict(of="root", pageSize=1000)), ("Access/ListGrants", dict(of="ada")),
               ("Postmortem/GetPostmortem", dict(incidentId="INC-1")), ("Log/SearchEvents", dict(query="Geneva")),
-              ("Schedule/GetShifts", dict(schedule="primary", startsAt="2016-06-15T00:00:00Z",
-                                          endsAt="2016-07-15T00:00:00Z"))]
+              ("Schedule/GetShifts", dict(schedule="primary", startsAt="2024-06-15T00:00:00Z",
+                                          endsAt="2024-07-15T00:00:00Z"))]
     reads += [("Contact/ListContacts", dict(user=user["name"])) for user in d.call("User/ListUsers", {})["users"]]
     reads += [(method, dict(service=service["name"])) for service in d.call("Service/ListServices", {})["services"]
               for method in ("Service/ListRoutingKeys", "Alert/ListAlerts")]
-    reads += [("Alert/GetAlert", dict(alertId=alert["id"])) for alert in d.call("Alert/ListAlerts", {})["alerts"]]
+    reads += [(method, dict(alertId=alert["id"])) for alert in d.call("Alert/ListAlerts", {})["alerts"]
+              for method in ("Alert/GetAlert", "Alert/ListAlertNotes")]
+    reads.append(("Schedule/ListCoverRequests", dict(user="ada")))
     for incident in "INC-1", "INC-2", "INC-3":
         reads += [(method, dict(incidentId=incident))
                   for method in ("Incident/GetIncident", "Incident/GetBrief", "Status/ListStatusPosts")]
@@ -218,6 +260,7 @@ def main(d, out):
     step("create a cluster with every kind of resource")
     facts = dict(backup_key=initialize(d))
     d.start("--bootstrap")
+    add_history(d)
     keys = add_resources(d)
     d.cli("cluster", "snapshot", "--node", NODES["syd-1"])
     facts.update(add_credentials(d), keys=keys)
@@ -225,12 +268,18 @@ def main(d, out):
     facts["page_link"] = add_alerts(d, keys)
     wait_for("all notifications to be sent", lambda: is_quiet(d), 400)
 
+    step("copy the Raft log, which a redaction truncates, and redact")
+    log_end = d.settle()
+    for path in d.data("iad-1").glob("log.db*"):
+        shutil.copy(path, d.home)
+    add_redactions(d)
+
     step("export and back up")
     facts["contents"] = read_contents(d)
     d.cli("export", d.folder / "export")
     d.cli("log", "export", d.folder / "log-export")
     d.cli("cluster", "backup", d.folder / "backup.db")
-    index, digest = d.settle()
+    index, _ = d.settle()
     wait_for("the automatic backup", lambda: covered(d.data("fra-1") / "backups")[0] >= index, PATIENCE_S)
 
     step("lose the quorum, and spool")
@@ -244,11 +293,12 @@ def main(d, out):
 
     step("record the logs")
     recording.save(out / "logs.json.xz", {
-        "cluster": record_raft_log(d.data("iad-1") / "log.db", index, digest),
+        "cluster": record_raft_log(d.home / "log.db", *log_end),
         "any-commands": workloads.any_commands(1), "edge-cases": workloads.edge_cases(1),
-        **{f"paging-{seed}": workloads.paging(seed) for seed in range(1, 7)}})
+        **{f"paging-{seed}": workloads.paging(seed) for seed in range(1, 4)},
+        **{f"features-{seed}": workloads_schema3.features(seed) for seed in range(1, 4)}})
 
 
 enter_private_network()
-with Deployment(common.release_build(), START) as deployment:
-    main(deployment, common.RELEASES[-1])
+with Deployment(common.RELEASE.build, START - HISTORY_S) as deployment:
+    main(deployment, common.RELEASE.fixtures)

@@ -19,8 +19,10 @@ from lib import procs, watchfire
 
 TABLES_EVERY = 100
 DIGEST_DIGITS = 6
-# The digest covers the events. The wording of a refusal may change.
-UNCOMPARED = {"events.canonical", "events.hash", "audit.message"}
+# The wording of a refusal may change, and compressed bytes depend on the version of zstd.
+UNCOMPARED = {"audit.message", "event_archive.data", "event_archive_totals.bytes"}
+# The digest covers each event as it was appended, so these matter only after a redaction has rewritten events.
+IN_DIGEST = {"events.canonical", "events.hash"}
 
 
 @functools.cache
@@ -43,15 +45,16 @@ def message_types(sources):
 
 
 @functools.cache
-def release_driver():
+def release_driver(release):
     """Compiles state_driver against the release's libraries."""
-    build, sources = common.release_build(), common.release_sources()
+    build, sources = release.build, release.sources
     program = procs.directory("wf-driver-") + "/state_driver"
     includes = [f"-I{path}" for path in (sources / "src", sources / "tests/state", build / "proto/gen")]
     subprocess.run(["cc", "-D_GNU_SOURCE", "-o", program, *includes, common.HERE / "state_driver.c",
                     *sources.glob("tests/state/generate*.c"),
                     "-Wl,--start-group", *build.glob("libwf_*.a"), *build.glob("proto/*.a"), "-Wl,--end-group",
-                    "-lprotobuf-c", "-lsqlite3", "-ljansson", "-lssl", "-lcrypto", "-lm"], check=True)
+                    "-lprotobuf-c", "-lsqlite3", "-ljansson", "-lssl", "-lcrypto", "-lzstd", "-lglib-2.0", "-lm"],
+                   check=True)
     return program
 
 
@@ -85,9 +88,10 @@ class StateMachine:
     def tables(self):
         """The sorted rows of each table that is not empty."""
         columns = {}
-        for table, column in self.select("t.name, c.name",
-                                         "sqlite_schema t, pragma_table_info(t.name) c WHERE t.type = 'table'"):
-            if f"{table}.{column}" not in UNCOMPARED:
+        names = self.select("t.name, c.name", "sqlite_schema t, pragma_table_info(t.name) c WHERE t.type = 'table'")
+        redacted = ["redaction_jobs", "id"] in names and self.select("id", "redaction_jobs")
+        for table, column in names:
+            if f"{table}.{column}" not in (UNCOMPARED if redacted else UNCOMPARED | IN_DIGEST):
                 columns.setdefault(table, []).append(f'quote("{column}")')
         return {table: sorted(rows) for table in columns if (rows := self.select(", ".join(columns[table]), table))}
 
@@ -100,7 +104,7 @@ class Recorder(StateMachine):
     """The release's state machine."""
 
     def __init__(self):
-        super().__init__(release_driver())
+        super().__init__(release_driver(common.RELEASE))
         self.entries = []
 
     def record(self, time_ms, commands, term=1):
@@ -162,8 +166,8 @@ def first_difference(program, entries):
     return None
 
 
-def replay(name, entries, with_release=False):
-    """True if this build does what was recorded. with_release also shows the release's side of a difference."""
+def replay(name, entries, release=None):
+    """True if this build does what was recorded. With a release, its side of a difference is shown too."""
     program = watchfire.binary("state_driver", "tests/compat")
     difference = first_difference(program, entries)
     if not difference:
@@ -174,8 +178,8 @@ def replay(name, entries, with_release=False):
     for command in entries[index - 1]["apply"].split()[3::2]:
         show("command", message_types(common.ROOT)[0], bytes.fromhex(command))
     ours = explain("This build:", program, entries[:index])
-    if with_release:
-        theirs = explain("The release:", release_driver(), entries[:index])
+    if release:
+        theirs = explain("The release:", release_driver(release), entries[:index])
         for row in sorted(ours ^ theirs)[:20]:
             print(f"Row only in {'this build' if row in ours else 'the release'}: {row:.600}")
     else:

@@ -4,7 +4,6 @@
 import json
 import os
 import shlex
-import subprocess
 
 import common
 import recording
@@ -68,11 +67,8 @@ def test(d, facts):
 
 
 enter_private_network()
-for release in common.RELEASES:
-    expected = recording.load(release / "expected.json.xz")
-    with Deployment(BUILD, expected["stopped_at"] + 10) as cluster:
-        subprocess.run(["tar", "-x", "--no-same-owner", "-f", release / "cluster.tar.xz", "-C", cluster.home],
-                       check=True)
-        cluster.start()
-        wait_for("the migration", lambda: all(common.stored_schema(cluster.data(n)) >= 3 for n in NODES), PATIENCE_S)
-        test(cluster, expected)
+expected = recording.load(common.RELEASE.fixtures / "expected.json.xz")
+with Deployment(BUILD, expected["stopped_at"] + 10) as cluster:
+    cluster.unpack(common.RELEASE)
+    cluster.start_and_migrate()
+    test(cluster, expected)

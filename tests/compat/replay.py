@@ -6,6 +6,6 @@ import sys
 import common
 import recording
 
-passed = [recording.replay(f"{release.name}/{name}", entries, "--with-release" in sys.argv)
-          for release in common.RELEASES for name, entries in recording.load(release / "logs.json.xz").items()]
+passed = [recording.replay(f"{release.commit}/{name}", entries, release if "--with-release" in sys.argv else None)
+          for release in common.RELEASES for name, entries in recording.load(release.fixtures / "logs.json.xz").items()]
 sys.exit(0 if passed and all(passed) else 1)

@@ -5,6 +5,7 @@ users:
   - {name: cat}
   - {name: dan}
   - {name: eve}
+  - {name: fay}
   - {name: deploy, kind: service, role: viewer}
 teams:
   - {name: runtime, display_name: Runtime, manager: ada, members: &all [ada, bob, cat], chat_channel: "#runtime"}
@@ -12,12 +13,12 @@ schedules:
   - name: primary
     time_zone: Europe/Prague
     layers:
-      - {users: *all, unit: week, first_handover: "2016-01-04T09:00"}
+      - {users: *all, unit: week, first_handover: "2024-01-04T09:00"}
       - name: nights
         users: [bob, "", cat]
         unit: day
         length: 2
-        first_handover: "2016-01-04T22:00"
+        first_handover: "2024-01-04T22:00"
         hours: [{starts: "22:00", ends: "06:00", weekdays: [monday, friday]}]
 policies:
   - {name: two-steps, steps: [{users: [ada], wait: 30m}, {users: [bob], wait: 1h}]}
@@ -41,20 +42,26 @@ services:
     group_by: [env]
     time_zone: America/Lima
     support_hours: [{starts: "09:00", ends: "17:00"}]
+    holidays: ["12-25"]
+    wait_before_paging: 1m
   - {name: old-router, stage: deactivated, board_group: kernel, checks: [{point: data, owner: ada, evidence: archived}]}
 routes:
   - {name: shop, service: db, matchers: [app=shop], to_service: shop}
   - {name: by-label, service: db, matchers: ['owner=~".+"'], to_label: owner, position: 5}
+  - {name: by-detail, service: db, detail_matchers: [region=eu], policy: eve, position: 6}
 silences:
-  - {name: staging, service: db, matchers: [env=staging], ends_at: "2016-06-20T00:00:00Z", comment: Load test}
+  - {name: staging, service: db, matchers: [env=staging], ends_at: "2024-06-20T00:00:00Z", comment: Load test}
   - name: reindexing
     matchers: ['job=~"index.*"']
     time_zone: Asia/Tokyo
     hours: [{starts: "02:00", ends: "03:00", weekdays: [sunday]}]
 heartbeats:
   - {name: backup, service: db, every: 25h, grace: 10m}
+  - {name: yearly, service: db, cron: 30 2 1 1 *, time_zone: Europe/Prague, grace: 1h}
 probes:
-  - {name: home, url: "https://www.example.org/", service: web, every: 1m, expect: Welcome, paused: true}
+  - {name: home, url: "https://www.example.org/", service: web, every: 1m, expect: Welcome, paused: true,
+     authenticated: true}
+  - {name: api, url: "https://api.example.org/", service: web, json_conditions: [status == ok], paused: true}
 vitals:
   - {name: orders, source: pushed, warn_below: 100, bad_below: 70, unit: /min, fresh_for: 1h}
 providers:
@@ -66,17 +73,29 @@ providers:
   - {name: pushover, channel: pushover, url: *closed, disabled: true}
   - {name: slack, channel: slack, url: *closed, chat_channel: "#alerts", disabled: true}
   - {name: mattermost, channel: mattermost, url: *closed, disabled: true}
+  - {name: telegram, channel: telegram, url: *closed, max_concurrency: 2, disabled: true}
   - {name: script, channel: exec, program: ring, disabled: true}
 sites:
-  - {name: status, display_name: Acme Status, url: "https://status.example.org", groups: [Shop, API], webhooks: true}
+  - {name: status, display_name: Acme Status, url: "https://status.example.org", groups: [Shop, API], webhooks: true,
+     hide_uptime: true}
 maintenances:
   - name: upgrade
     display_name: Database upgrade
     body: The shop is read-only.
     groups: [Shop]
-    starts_at: "2016-06-18T02:00:00Z"
-    ends_at: "2016-06-18T04:00:00Z"
+    starts_at: "2024-06-18T02:00:00Z"
+    ends_at: "2024-06-18T04:00:00Z"
 overrides:
-  - {schedule: primary, user: dan, starts_at: "2016-06-16T08:00:00Z", ends_at: "2016-06-17T08:00:00Z", reason: Dentist}
+  - {schedule: primary, user: dan, starts_at: "2024-06-16T08:00:00Z", ends_at: "2024-06-17T08:00:00Z", reason: Dentist}
+stakeholders:
+  - {name: leadership, emails: [cto@example.org], min_severity: sev1, services: [shop], manager: ada}
+webhooks:
+  - name: tickets
+    url: "http://127.0.0.1:7400/tickets"
+    events: [alert.resolved]
+    services: [web]
+    headers: ["X-Team: runtime"]
+    body_template: '{"title": "{{alert.summary}}"}'
+  - {name: backlog, url: "http://127.0.0.1:7400/backlog", events: [alert.triggered], services: [web]}
 keys:
   - {service: shop, name: imported, sha256: "5f54227b74fbba7743c47cd286b4873f2e17331518d56facfc03e34cde4a0950"}

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A cluster of the latest release is upgraded node by node, while alerts page and the release's CLI is in use."""
+"""A cluster of a release is upgraded node by node, while alerts page and the release's CLI is in use."""
 import contextlib
 import itertools
 import json
@@ -8,15 +8,17 @@ import os
 import pathlib
 import threading
 import time
+import uuid
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import common
+import new_writes
 from lib import Cli, InitCluster, check, step, wait_for, watchfire
 from harness.pages import PATIENCE_S, Pager
 
-OLD, NEW = str(common.release_build() / "watchfired"), watchfire.binary("watchfired")
-OLD_SCHEMA, NEW_SCHEMA = common.schema_version(common.release_sources()), common.schema_version(common.ROOT)
+OLD, NEW = str(common.RELEASE.build / "watchfired"), watchfire.binary("watchfired")
+OLD_SCHEMA, NEW_SCHEMA = common.RELEASE.schema, common.SCHEMA
 ALERTS_PER_PHASE = 6
 EXIT_TOO_OLD = 67
 RESOURCES = """
@@ -37,7 +39,7 @@ def new_service():
 
 
 def send_alerts(services):
-    """Spreads them over the nodes and over time. Half have more labels than the release keeps."""
+    """Spreads them over the nodes and over time. Half have more labels than schema 2 keeps."""
     for number in services:
         labels = {f"label{i}": "v" for i in range(number % 2 * 40)}
         for summary in "disk is full", "disk is still full":
@@ -110,33 +112,50 @@ def install(node, program):
     check(os.path.samefile(f"/proc/{node.process.pid}/exe", program), f"{node.name} does not run {program}")
 
 
-def write_new_field(node):
-    """Returns the response or the error, as text. The release does not have Provider.max_concurrency."""
-    request = dict(requestId="new-field", provider=dict(name="hook", maxConcurrency=7), updateMask="maxConcurrency")
-
+def write(node, path, request):
+    """Returns the HTTP status and the body."""
     def answer():
         with contextlib.closing(pager.connect(node, PATIENCE_S)) as connection:
-            connection.request("POST", "/watchfire.v1.ProviderService/UpdateProvider", json.dumps(request),
+            connection.request("POST", path, json.dumps(dict(request, requestId=uuid.uuid4().hex)),
                                {"Content-Type": "application/json"})
             response = connection.getresponse()
-            return response.status < 500 and response.read().decode()
-    return wait_for("an answer from " + node.name, answer, PATIENCE_S)
+            return response.status < 500 and response.status != 429 and (response.status, response.read().decode())
+    return wait_for(f"an answer from {node.name} to {path}", answer, PATIENCE_S)
 
 
-with mock.patch.dict(os.environ, WF_BUILD=str(common.release_build())):
+def refuse_new_writes(node):
+    """Returns the writes that wait for the migration. The API rejects the others earlier, as incomplete."""
+    writes, pending = new_writes.since(common.RELEASE), []
+    for path, request in writes:
+        status, body = write(node, path, request)
+        check(status != 200, f"{path} accepts {request} before the migration")
+        if "UPGRADE_PENDING" in body:
+            check("finish the upgrade first" in body, body)
+            pending.append((path, request))
+    print(f"{len(pending)} of {len(writes)} new writes wait for the migration")
+    check(pending or not writes, f"none of {writes} is complete enough to get UPGRADE_PENDING: see new_writes.py")
+    return pending
+
+
+def send_new_sections():
+    step("an old node accepts the empty sections that an upgraded node exports")
+    path = pathlib.Path(c.home, "new-sections.yaml")
+    path.write_text("stakeholders: []\nwebhooks: []\n")
+    new_cli.ok("apply", str(path), "-y", "--prune")
+    path.write_text("webhooks: [{name: tickets}]\n")
+    code, _, error = new_cli("apply", str(path), "-y")
+    check(code == 1 and "older than this CLI" in error, error)
+
+
+with mock.patch.dict(os.environ, WF_BUILD=str(common.RELEASE.build)):
     c = InitCluster()
     old_cli = Cli(c)
 with c:
     c.start()
     fra, iad, syd = c.nodes
     pager, new_cli, notes = Pager(c), Cli(c), []
-    step("an old node accepts the empty sections that an upgraded node exports")
-    new_sections = pathlib.Path(c.home, "new-sections.yaml")
-    new_sections.write_text("stakeholders: []\nwebhooks: []\n")
-    new_cli.ok("apply", str(new_sections), "-y", "--prune")
-    new_sections.write_text("webhooks: [{name: tickets}]\n")
-    code, _, error = new_cli("apply", str(new_sections), "-y")
-    check(code == 1 and "older than this CLI" in error, error)
+    if OLD_SCHEMA < 3:
+        send_new_sections()
     old_cli.ok("schedule", "create", "primary", "-u", "root", "--every", "week", "--since", "2026-01-05T00:00",
                "--zone", "UTC")
 
@@ -145,11 +164,9 @@ with c:
         install(fra, NEW)
     with phase("the upgraded node leads two nodes of the release"):
         c.lead(fra)
-    with phase("upgrade a second node; a new field is still refused"):
+    with phase("upgrade a second node; new fields and methods are still refused"):
         install(iad, NEW)
-        for upgraded in [fra, iad] if NEW_SCHEMA > OLD_SCHEMA else []:
-            refusal = write_new_field(upgraded)
-            check("UPGRADE_PENDING" in refusal and "finish the upgrade first" in refusal, refusal)
+        waiting = refuse_new_writes(fra) + refuse_new_writes(iad) if NEW_SCHEMA > OLD_SCHEMA else []
     with phase("roll both back, after they have written snapshots"):
         for upgraded in fra, iad:
             old_cli.ok("cluster", "snapshot", "--node", upgraded.address)
@@ -162,15 +179,17 @@ with c:
         install(fra, NEW)
         wait_for("the migration", lambda: common.stored_schema(fra.data) == NEW_SCHEMA, PATIENCE_S)
     if NEW_SCHEMA > OLD_SCHEMA:
-        with phase("the new field works, and the release refuses the migrated data", NEW_SCHEMA):
-            accepted = write_new_field(fra)
-            check(json.loads(accepted).get("provider", {}).get("maxConcurrency") == 7, accepted)
-            pager.call("ProviderService/UpdateProvider", provider=dict(name="hook"), updateMask="maxConcurrency")
+        with phase("the release refuses the migrated data", NEW_SCHEMA):
             restart(syd, OLD)
             check(syd.process.child.wait(PATIENCE_S) == EXIT_TOO_OLD, "the release exited with another code")
             syd.program = NEW
             c.start_node(syd)
             c.wait()
+
+    step("no write waits for the migration any more")
+    for method, fields in waiting:
+        check("UPGRADE_PENDING" not in write(fra, method, fields)[1], f"{method} still refuses {fields}")
+    c.settle()
 
     step("every node has each acknowledged write once, and the old CLI verifies the event log")
     for member in c.nodes:

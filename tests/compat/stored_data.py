@@ -1,10 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""This build opens, migrates and goes on using everything that each release has written."""
+"""This build opens, migrates and goes on using everything that a release has written."""
 import contextlib
 import os
 import shutil
-import subprocess
 
 import common
 import recording
@@ -12,7 +11,6 @@ from deployment import NODES, PATIENCE_S, Deployment, enter_private_network
 from lib import check, step, wait_for, watchfire
 
 BUILD = os.path.abspath(os.path.dirname(watchfire.binary("watchfired")))
-SCHEMA = common.schema_version(common.ROOT)
 # These fields describe the moment of the read or the running cluster, not stored contents.
 UNCOMPARED = {"read", "indexedSeq"}
 # A restore sets these times of open alerts to the present, as the release does.
@@ -20,7 +18,7 @@ SET_BY_RESTORE = {"heldAt", "rulesDoneAt"}
 
 
 def differences(old, new, path, ignored):
-    """Fields that the release does not have are the only tolerated difference."""
+    """old has a key for each field that the release knows, also if unset. So only added fields are tolerated."""
     if isinstance(old, dict) and isinstance(new, dict):
         for field in old.keys() - ignored:
             yield from differences(old[field], new.get(field), f"{path}.{field}", ignored)
@@ -40,20 +38,16 @@ def compare_contents(d, facts, node, ignored=UNCOMPARED):
         new = d.call(method, request, node)
         if method == "Access/ListAuditEntries":  # it has grown since, and lists the newest first
             new["entries"] = new["entries"][-len(old["entries"]):]
-        found += differences(old, new, f"{method}({request})", ignored)
+        retried = {"at"} if method == "Webhook/ListWebhooks" else set()  # the time of the backlog's latest attempt
+        found += differences(old, new, f"{method}({request})", ignored | retried)
     check(not found, f"the contents at {node} have changed:\n" + "\n".join(found))
 
 
 @contextlib.contextmanager
 def unpacked(release, now):
     with Deployment(BUILD, now) as d:
-        subprocess.run(["tar", "-x", "--no-same-owner", "-f", release / "cluster.tar.xz", "-C", d.home], check=True)
+        d.unpack(release)
         yield d
-
-
-def start_and_migrate(d):
-    d.start()
-    wait_for("the migration", lambda: all(common.stored_schema(d.data(node)) == SCHEMA for node in NODES), PATIENCE_S)
 
 
 def check_credentials(d, facts):
@@ -69,6 +63,8 @@ def check_credentials(d, facts):
     check("set-cookie" in d.request(facts["login_link"], "", origin=origin).headers, "the login link is refused")
     check("BEGIN:VEVENT" in d.request(facts["calendar"]).text, "the calendar link shows no shifts")
     check(d.request(f"/ping/{facts['keys']['db']}/backup").status == 200, "the heartbeat URL is refused")
+    if "invitation" in facts:
+        check("set-cookie" in d.request(facts["invitation"], "", origin=origin).headers, "the invitation is refused")
 
 
 def check_stored_matchers(d):
@@ -91,7 +87,7 @@ def test_contents(release, facts):
         step("all contents survive the migration, also on a node that has only its snapshot and log")
         (d.data("fra-1") / "spool").unlink()  # it would add alerts: see test_spools()
         shutil.rmtree(d.data("syd-1") / "state")
-        start_and_migrate(d)
+        d.start_and_migrate()
         d.settle()
         for node in NODES:
             compare_contents(d, facts, node)
@@ -109,14 +105,15 @@ def test_contents(release, facts):
 
         step("credentials and stored matchers keep their meaning")
         check_credentials(d, facts)
-        if release.name == "8e970c2b":
+        if release.commit == "8e970c2b":
             check_stored_matchers(d)
 
         step("the migrated data directories open again")
-        for node, process in d.processes.items():
-            check(process.stop(PATIENCE_S) == 0, node + " did not stop cleanly")
+        d.stop()
+        for node in NODES:
             d.run("watchfired", "verify", "--config", d.config(node))
         d.offset += 1800
+        d.webhook.unavailable.clear()
         d.start()
 
         step("half an hour later the alert escalates; its old link acknowledges, and its old key resolves")
@@ -125,6 +122,10 @@ def test_contents(release, facts):
         acknowledge_by_link(d, facts["page_link"], "escalating", "ada")
         d.event(facts["keys"]["web"], "escalating", "resolve")
         wait_for("the resolve", lambda: d.alert("escalating")["state"] == "ALERT_STATE_RESOLVED", PATIENCE_S)
+        if release.schema >= 3:
+            step("outgoing webhooks send their backlog and new events, with their secrets")
+            d.webhook_event("/backlog", "escalating")
+            check(d.webhook_event("/tickets/secret-path", "escalating") == "Bearer secret", "the header differs")
         d.settle()
 
 
@@ -138,7 +139,7 @@ def acknowledge_by_link(d, link, key, user):
 def test_spools(release, facts):
     with unpacked(release, facts["stopped_at"] + 10) as d:
         step("the node's spool is merged, and the link that was sent without a quorum works")
-        start_and_migrate(d)
+        d.start_and_migrate()
         wait_for("the spool", lambda: d.alert("spooled and resolved").get("resolvedAt"), PATIENCE_S)
         proof = d.call("Alert/ProveAlert", dict(alertId=d.alert("spooled")["id"]))
         spooled = {line["record"]["action"] for line in proof["lines"] if line["record"].get("noQuorum") == "fra"}
@@ -159,7 +160,7 @@ def test_restore(release, facts, backup):
             shutil.rmtree(d.data(node))
             d.data(node).mkdir(0o700)
             d.cli("cluster", "restore", source, "-y", "--config", d.config(node), stdin=facts["backup_key"] + "\n")
-        start_and_migrate(d)
+        d.start_and_migrate()
         compare_contents(d, facts, "fra-1", UNCOMPARED | SET_BY_RESTORE)
         d.event(facts["keys"]["mail"], "after the restore")
         d.page("eve", "after the restore")
@@ -178,10 +179,9 @@ def test_yaml(release, facts):
 
 
 enter_private_network()
-for folder in common.RELEASES:
-    expected = recording.load(folder / "expected.json.xz")
-    test_contents(folder, expected)
-    test_spools(folder, expected)
-    test_restore(folder, expected, "backup.db")
-    test_restore(folder, expected, "nodes/fra-1/data/backups")
-    test_yaml(folder, expected)
+expected = recording.load(common.RELEASE.fixtures / "expected.json.xz")
+test_contents(common.RELEASE, expected)
+test_spools(common.RELEASE, expected)
+test_restore(common.RELEASE, expected, "backup.db")
+test_restore(common.RELEASE, expected, "nodes/fra-1/data/backups")
+test_yaml(common.RELEASE, expected)

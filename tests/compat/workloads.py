@@ -46,8 +46,12 @@ def encoded(data):
     return base64.b64encode(data).decode()
 
 
+def key_digest(service):
+    return hashlib.sha256(service.encode()).digest()
+
+
 def key_hash(service):
-    return encoded(hashlib.sha256(service.encode()).digest())
+    return encoded(key_digest(service))
 
 
 def sms_reply(user, text):
@@ -63,7 +67,7 @@ class Paging:
 
     def __init__(self, recorder, seed):
         self.state, self.random, self.now = recorder, random.Random(seed), START_MS
-        self.command_type = recording.message_types(common.release_sources())[0]
+        self.command_type = recording.message_types(common.RELEASE.sources)[0]
         self.nodes = NODES[:1] if seed % 3 == 0 else NODES
         self.spool_id = PROVISIONAL
 
@@ -96,8 +100,7 @@ class Paging:
         self.send("ada", **{"update_" + kind: {kind: dict(fields, name=name), "update_mask": mask}})
 
     def set_up(self):
-        self.send(genesis=dict(cluster_id=encoded(b"7" * 16), cluster_name="compat",
-                               schema=common.schema_version(common.release_sources()),
+        self.send(genesis=dict(cluster_id=encoded(b"7" * 16), cluster_name="compat", schema=common.RELEASE.schema,
                                users=[dict(name="ada", kind="ACTOR_KIND_USER", role="ROLE_ADMIN")]))
         self.send(members=dict(incarnation=1, configuration=1, members=[
             dict(name=node, region=node[:3], address=node + ":7411", role="MEMBER_ROLE_VOTER") for node in self.nodes]))
@@ -276,9 +279,9 @@ class Paging:
         self.random.choices(list(weights), list(weights.values()))[0]()
 
 
-def paging(seed):
+def paging(seed, kind=Paging):
     with recording.Recorder() as recorder:
-        workload = Paging(recorder, seed)
+        workload = kind(recorder, seed)
         workload.set_up()
         while recorder.index < 800:
             workload.step()
@@ -346,12 +349,12 @@ def as_proposed(data):
     """The command as a node of the release could propose it, or nothing. The generator also damages commands, which
     yields field numbers that a later version may define."""
     try:
-        command = recording.message_types(common.release_sources())[0].FromString(data)
+        command = recording.message_types(common.RELEASE.sources)[0].FromString(data)
     except message.DecodeError:
         return b""
     command.DiscardUnknownFields()
     if command.HasField("genesis"):
-        command.genesis.schema = common.schema_version(common.release_sources())
+        command.genesis.schema = common.RELEASE.schema
     return b"" if command.HasField("migrate") else command.SerializeToString()
 
 
