@@ -132,11 +132,11 @@ unpack_sysroot() { # ARCHITECTURE PACKAGE...
   rm -rf "$sysroot.new"
 }
 
-# Debian 12 has no ntfy server. Without one its test is skipped, and says so.
-fetch_ntfy() {
-  [ ! -x "$root/.build/ntfy/bin/ntfy" ] && ! command -v ntfy >/dev/null && command -v micromamba >/dev/null || return 0
-  echo "taking ntfy from conda-forge into .build/ntfy" >&2
-  quietly timeout 300 micromamba create -y -p "$root/.build/ntfy" --override-channels -c conda-forge ntfy=2.21 || true
+# For test tools that Debian 12 lacks. Without the program, its test is skipped and says so.
+fetch_conda() { # PROGRAM VERSION
+  [ ! -x "$root/.build/$1/bin/$1" ] && ! command -v "$1" >/dev/null && command -v micromamba >/dev/null || return 0
+  echo "taking $1 from conda-forge into .build/$1" >&2
+  quietly timeout 300 micromamba create -y -p "$root/.build/$1" --override-channels -c conda-forge "$1=$2" || true
 }
 
 case $what in
@@ -162,4 +162,7 @@ case $what in
   test | bench) unpack_peers peers prometheus prometheus-alertmanager ;;
   arm64) unpack_sysroot arm64 "${libraries[@]}" libraft-dev dash ;;
 esac
-[ "$what" != test ] || fetch_ntfy
+if [ "$what" = test ]; then
+  fetch_conda ntfy 2.21
+  fetch_conda actionlint 1.7.12
+fi
