@@ -608,7 +608,7 @@
       "replace the node: a new name and an empty data directory") \
     X(OTHER_TABLES, "FAILED_PRECONDITION", \
       "the state was written by a version with different tables", \
-      "for data of ed3c0644, run [`watchfired convert`](converting.md)") \
+      "for data from [before 0.1.0](compatibility.md#versions), run [`watchfired convert`](converting.md)") \
     X(OTHER_STATE, "DATA_LOSS", \
       "replaying an entry of a backup's log gives a different state than it did on that node", \
       "no action is needed: the restore continues with other nodes' logs, if it has them") \

@@ -143,8 +143,8 @@ static int attach_old_state(struct job *j, struct wf_db *db, struct wf_err *err)
                            "");
     if (!known && !db->broken)
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_OTHER_TABLES,
-                              "release ed3c0644 did not write this data. Data of later releases "
-                              "needs no conversion");
+                              "this data is not from before Watchfire 0.1.0. Data of 0.1.0 and "
+                              "later needs no conversion");
     return wf_db_fault(db, err);
 }
 

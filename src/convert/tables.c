@@ -146,7 +146,7 @@ static void record_conversion(struct conversion *c)
     e.at = wf_arena_time(&c->arena, wf_db_int(c->db, 0, "SELECT time FROM old.meta", ""));
     e.actor = &actor;
     e.text = wf_arena_printf(&c->arena,
-                             "Converted from release ed3c0644. The original event log has %" PRIu64
+                             "Converted from before 0.1.0. The original event log has %" PRIu64
                              " events and head %s",
                              c->report->events, wf_hex(c->report->old_head, WF_HASH_SIZE, hex));
     e.what_case = WF__EVENT__WHAT_CLUSTER;

@@ -383,8 +383,8 @@ static int need_our_tables(struct wf_db *db, struct wf_err *err)
     if (rc == WF_OK || db->broken)
         return rc;
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_OTHER_TABLES,
-                          "another release wrote this data. If it was ed3c0644, run `watchfired "
-                          "convert --from DATA_DIR --to FILE` (docs/converting.md)");
+                          "another release wrote this data. If it is from before 0.1.0, run "
+                          "`watchfired convert --from DATA_DIR --to FILE` (docs/converting.md)");
 }
 
 int wf_schema_prepare(struct wf_db *db, struct wf_err *err)
@@ -438,7 +438,7 @@ int wf_schema_check(struct wf_db *db, struct wf_err *err)
     wf_migration_fingerprint(db, found);
     if (!db->broken && memcmp(found, expected, sizeof found) != 0)
         return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_SCHEMA,
-                              "not the tables of a watchfire state; a backup of release ed3c0644 "
+                              "not the tables of a watchfire state; a backup from before 0.1.0 "
                               "needs `watchfired convert`");
     return wf_db_fault(db, err);
 }
