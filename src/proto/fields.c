@@ -112,6 +112,42 @@ void wf_field_share(const ProtobufCFieldDescriptor *f, ProtobufCMessage *to,
         *(size_t *)((char *)to + f->quantifier_offset) = count(f, from);
 }
 
+struct wf_field_iter wf_fields_of(const ProtobufCMessage *m)
+{
+    const ProtobufCMessageDescriptor *d = m->descriptor;
+
+    return (struct wf_field_iter){.message = m,
+                                  .field = d->fields,
+                                  .end = d->n_fields > 0 ? d->fields + d->n_fields : d->fields};
+}
+
+struct wf_field_iter wf_field_values(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *m)
+{
+    return (struct wf_field_iter){.message = m, .field = f, .end = f + 1};
+}
+
+bool wf_field_next(struct wf_field_iter *it)
+{
+    for (; it->field != it->end; it->field++, it->next = 0) {
+        const ProtobufCFieldDescriptor *f = it->field;
+        bool is_text = f->type == PROTOBUF_C_TYPE_STRING;
+        if ((!is_text && f->type != PROTOBUF_C_TYPE_MESSAGE) || !wf_field_is_set(f, it->message))
+            continue;
+        bool list = f->label == PROTOBUF_C_LABEL_REPEATED;
+        void *values = (void *)(uintptr_t)value(f, it->message); // drops const, like strchr()
+        if (list)
+            values = *(void **)values;
+        while (it->next < (list ? count(f, it->message) : 1)) {
+            it->index = it->next++;
+            it->text = is_text ? (const char **)values + it->index : NULL;
+            it->nested = is_text ? NULL : ((ProtobufCMessage **)values)[it->index];
+            if (is_text ? *it->text && **it->text : it->nested != NULL)
+                return true;
+        }
+    }
+    return false;
+}
+
 void *wf_field_at(ProtobufCMessage *m, const char *name)
 {
     const ProtobufCFieldDescriptor *f =

@@ -22,6 +22,29 @@ bool wf_field_equal(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *a
 void wf_field_share(const ProtobufCFieldDescriptor *f, ProtobufCMessage *to,
                     const ProtobufCMessage *from);
 
+// Iterates over the non-empty strings and the nested messages of one message, by field number and
+// then by position in a list. It does not descend into the nested messages.
+//
+//     for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);)
+struct wf_field_iter {
+    const ProtobufCFieldDescriptor *field;
+    size_t index;             // in a repeated field; otherwise 0
+    const char **text;        // where the string is stored, or NULL for a message
+    ProtobufCMessage *nested; // NULL for a string
+
+    // Private.
+    const ProtobufCMessage *message;
+    const ProtobufCFieldDescriptor *end;
+    size_t next;
+};
+
+// The caller may write through text and nested only if it may change m.
+struct wf_field_iter wf_fields_of(const ProtobufCMessage *m);
+// The same for the values of one field of m.
+struct wf_field_iter wf_field_values(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *m);
+// Advances to the next value. False at the end.
+bool wf_field_next(struct wf_field_iter *it);
+
 // Returns the place of the field with that name in m. The type must have such a field.
 void *wf_field_at(ProtobufCMessage *m, const char *name);
 

@@ -5,6 +5,7 @@
 
 #include "proto/names.h"
 #include "state/apply.h"
+#include "proto/fields.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/leaving.h"
@@ -66,19 +67,17 @@ static bool replace_at(const struct handover *h, ProtobufCMessage *m, const char
     size_t len = strcspn(path, ".");
     const ProtobufCFieldDescriptor *f = protobuf_c_message_descriptor_get_field_by_name(
         m->descriptor, wf_arena_copy(h->op->arena, path, len));
-    bool repeated = f->label == PROTOBUF_C_LABEL_REPEATED, paged = false;
-    void *field = (char *)m + f->offset;
-    size_t *count = (size_t *)((char *)m + f->quantifier_offset);
+    bool paged = false;
 
-    if (path[len] == '.') {
-        ProtobufCMessage **items = repeated ? *(ProtobufCMessage ***)field : field;
-        for (size_t i = 0; i < (repeated ? *count : 1); i++)
-            paged |= items[i] && replace_at(h, items[i], path + len + 1);
-    } else if (repeated) {
-        paged = replace_in_list(h, *(const char ***)field, count,
-                                m->descriptor == &wf__layer__descriptor);
-    } else if (strcmp(*(const char **)field, h->leaver) == 0) {
-        *(const char **)field = h->owner;
+    if (!path[len] && f->label == PROTOBUF_C_LABEL_REPEATED)
+        return replace_in_list(h, *(const char ***)((char *)m + f->offset),
+                               (size_t *)((char *)m + f->quantifier_offset),
+                               m->descriptor == &wf__layer__descriptor);
+    for (struct wf_field_iter it = wf_field_values(f, m); wf_field_next(&it);) {
+        if (it.nested)
+            paged |= replace_at(h, it.nested, path + len + 1);
+        else if (strcmp(*it.text, h->leaver) == 0)
+            *it.text = h->owner;
     }
     return paged;
 }

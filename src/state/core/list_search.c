@@ -39,18 +39,9 @@ static bool text_matches(struct wf_list_search *s, const char *text, const char 
 
 static bool contains_word(struct wf_list_search *s, const ProtobufCMessage *row, const char *word)
 {
-    for (unsigned i = 0; i < row->descriptor->n_fields; i++) {
-        const ProtobufCFieldDescriptor *f = &row->descriptor->fields[i];
-        if (f->type != PROTOBUF_C_TYPE_STRING || !wf_field_is_set(f, row))
-            continue;
-        const void *value = (const char *)row + f->offset;
-        const void *count = (const char *)row + f->quantifier_offset;
-        bool repeated = f->label == PROTOBUF_C_LABEL_REPEATED;
-        const char *const *texts = repeated ? *(const void *const *)value : value;
-        for (size_t k = 0; k < (repeated ? *(const size_t *)count : 1); k++)
-            if (text_matches(s, texts[k], word))
-                return true;
-    }
+    for (struct wf_field_iter it = wf_fields_of(row); wf_field_next(&it);)
+        if (it.text && text_matches(s, *it.text, word))
+            return true;
     return false;
 }
 
