@@ -52,6 +52,11 @@ jobs:
           fetch-depth: 0 # the compatibility tests and lint.new_files read the history
           persist-credentials: false
 
+      # The linters need a later Node.js than Debian 12's.
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+
       # deploy/deps.sh takes actionlint and ntfy from conda-forge. Without micromamba, their tests are skipped.
       - uses: mamba-org/setup-micromamba@v2
         with:
