@@ -90,7 +90,8 @@ _Static_assert(WF_DUE_ALERT == 9 && WF_DUE_LEASE == 21 && WF_DUE_ROLES == 1 && W
                    WF_MARK_SUMMONS == 33 && WF_MARK_REVIEW == 78 && WF_MARK_PROMPT == 80,
                "the statements say so");
 
-// Tables that grow with the cluster's age, and which of their rows are copied. Others are whole.
+// Every table, and which of its rows are copied. A table that grows with the cluster's age needs a
+// condition, or "0" if paging and reading alerts work without it.
 // ?1 lists the alerts that are left out, and ?2 the incidents.
 static const struct {
     const char *table, *rows;
@@ -122,6 +123,7 @@ static const struct {
                  " ON r.caller = c.id AND r.n IN (SELECT n FROM requests WHERE caller = c.id"
                  " ORDER BY n DESC LIMIT 1000)) AND at > (SELECT time FROM meta) - 600000"
                  " AND bytes < 32768"},
+    // Not copied.
     {"actions", "0"},
     {"alert_notes", "0"},
     {"audit", "0"},
@@ -148,7 +150,57 @@ static const struct {
     {"subscribers", "0"},
     {"tasks", "0"},
     {"vendor_tickets", "0"},
+    // Copied whole.
+    {"calendars", "1"},
+    {"clocks", "1"},
+    {"conditions", "1"},
+    {"contacts", "1"},
+    {"covers", "1"},
+    {"devices", "1"},
+    {"event_archive_totals", "1"},
+    {"grants", "1"},
+    {"left_behind", "1"},
+    {"login_emails", "1"},
+    {"login_providers", "1"},
+    {"member_plans", "1"},
+    {"members", "1"},
+    {"meta", "1"},
+    {"named", "1"},
+    {"noticed", "1"},
+    {"oidc", "1"},
+    {"outbound_status", "1"},
+    {"outbox", "1"},
+    {"overrides", "1"},
+    {"probe_credentials", "1"},
+    {"probes", "1"},
+    {"proposed_contacts", "1"},
+    {"providers", "1"},
+    {"recoveries", "1"},
+    {"removed_users", "1"},
+    {"replies", "1"},
+    {"reply_codes", "1"},
+    {"request_callers", "1"},
+    {"resolves", "1"},
+    {"revoked", "1"},
+    {"routes", "1"},
+    {"routing_keys", "1"},
+    {"session_terms", "1"},
+    {"shifts", "1"},
+    {"silences", "1"},
+    {"soundings", "1"},
+    {"spooled", "1"},
+    {"stand_ins", "1"},
+    {"things", "1"},
+    {"token_makers", "1"},
+    {"tokens", "1"},
+    {"users", "1"},
+    {"webhook_secrets", "1"},
 };
+
+const char *wf_cargo_table(size_t i)
+{
+    return i < sizeof parts / sizeof *parts ? parts[i].table : NULL;
+}
 
 static bool copy_table(sqlite3 *to, sqlite3 *from, struct wf_arena *a, const char *table,
                        struct wf_buf *alerts, struct wf_buf *incidents)

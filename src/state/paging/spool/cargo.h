@@ -14,4 +14,8 @@
 // Copies the rows. Requires that both have the same tables, and are in a transaction.
 int wf_cargo_copy(struct wf_db *to, struct wf_db *from, struct wf_arena *a, struct wf_err *err);
 
+// Returns the name of table i in the list of cargo.c, or NULL after the last. Tests check that the
+// list has every table.
+const char *wf_cargo_table(size_t i);
+
 #endif
