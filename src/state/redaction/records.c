@@ -72,7 +72,7 @@ static void edit_field(void *ctx, const struct wf_text_field *f)
 
     if (!text || (!b->job->everywhere && wf_text_field_in(f, " Label.name ")))
         return;
-    if (wf_text_class_of(f) < edit->least) {
+    if (wf_text_class_of(f, b->op->s->schema) < edit->least) {
         b->kept |= b->job->everywhere;
         return;
     }

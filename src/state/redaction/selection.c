@@ -6,6 +6,7 @@
 #include "state/core/events.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/schema.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/redaction/batch.h"
 #include "state/redaction/redaction.h"
@@ -21,6 +22,7 @@ enum {
 struct target {
     struct wf_db *db;
     struct wf_arena *arena;
+    int schema;
     int64_t incident, alert;
     Wf__RedactableField **fields;
     bool *quoted; // for each field: Watchfire copies it into sentences
@@ -48,11 +50,12 @@ static void add(struct target *t, const char *path, const char *text, bool by_de
 
 static void add_field(void *ctx, const struct wf_text_field *f)
 {
-    enum wf_text_class class = wf_text_class_of(f);
+    struct target *t = ctx;
+    enum wf_text_class class = wf_text_class_of(f, t->schema);
 
-    if (class != WF_TEXT_NAME &&
+    if (class > WF_TEXT_NAME &&
         !wf_text_field_in(f, " Event.text announcement PagedPerson.why Label.name "))
-        add(ctx, f->path, *f->value, class == WF_TEXT_PROSE,
+        add(t, f->path, *f->value, class == WF_TEXT_PROSE,
             !wf_text_field_in(f, " value more_values source details on_behalf_of who "));
 }
 
@@ -153,7 +156,7 @@ int wf_query_redactable_text(struct wf_state_reader *r, const Wf__GetRedactableT
 {
     Wf__GetRedactableTextResponse *answer =
         WF_NEW(&r->arena, Wf__GetRedactableTextResponse, wf__get_redactable_text_response__init);
-    struct target t = {.db = r->db, .arena = &r->arena};
+    struct target t = {.db = r->db, .arena = &r->arena, .schema = wf_schema_version(r->db)};
     int rc = load(&t, q->seq, q->alert_id, err);
 
     answer->fields = t.fields;
@@ -235,7 +238,7 @@ static Wf__Sweep *plan(struct wf_op *op, const struct target *t, const Wf__Redac
 
 void wf_redact_text(struct wf_op *op, const Wf__RedactTextRequest *r)
 {
-    struct target t = {.db = &op->s->db, .arena = op->arena};
+    struct target t = {.db = &op->s->db, .arena = op->arena, .schema = op->s->schema};
     struct wf_err why;
 
     wf_need_line(op, "reason", r->reason, 0, REASON_MAX);

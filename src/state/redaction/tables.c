@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The columns that can hold users' text, and the sweep through them.
+// The columns that can hold users' text, the sweep through them, and the columns that it leaves alone.
+#include "state/redaction/tables.h"
+
 #include <string.h>
 
 #include "state/core/rows.h"
@@ -20,9 +22,10 @@ enum treatment {
 };
 
 struct column {
-    const char *select, *update;
+    const char *table, *name, *select, *update;
     const ProtobufCMessageDescriptor *type; // NULL: text
     enum treatment treatment;
+    int since; // the first schema version that sweeps it, if that is later than 3
 };
 
 // What a row belongs to, as SQL for INCIDENT, ALERT, SEQ and USER.
@@ -32,19 +35,21 @@ struct column {
 #define OF_NOTHING       OF_USER("''")
 #define COPY_OF(user)    "-1, 0, 0, " user // a message or a response, which every job covers
 #define COPY             COPY_OF("''")
+#define ONLY_IF(sql)     "iif(" sql ", 0, -1)" // for SEQ: no job covers other rows
 
 // place: SQL for the row's name in RedactionJob.remaining.
-#define SQL(table, column, keys, marks, owner, place)                                              \
-    .select = "SELECT " column ", " owner ", " place ", " keys " FROM " table " WHERE (" keys      \
+#define SQL(from, column, keys, marks, owner, place)                                               \
+    .table = (from), .name = (column),                                                             \
+    .select = "SELECT " column ", " owner ", " place ", " keys " FROM " from " WHERE (" keys       \
               ") > (" marks ") ORDER BY " keys " LIMIT ?4",                                        \
-    .update = "UPDATE OR REPLACE " table " SET " column " = ?4 WHERE (" keys ") = (" marks ")"
+    .update = "UPDATE OR REPLACE " from " SET " column " = ?4 WHERE (" keys ") = (" marks ")"
 #define BY1(table, column, keys, owner, place) SQL(table, column, keys, "?1", owner, place)
 #define BY2(table, column, keys, owner, place) SQL(table, column, keys, "?1, ?2", owner, place)
 #define BY3(table, column, keys, owner, place) SQL(table, column, keys, "?1, ?2, ?3", owner, place)
 #define INCIDENT_PART(by, table, column, keys)                                                     \
     by(table, column, "incident" keys, OF_INCIDENT("incident"), "'INC-' || incident")
 
-// Originals come before their copies. A running job stores an index, so append new columns.
+// Originals come before their copies. A running job stores an index, so append new columns, with .since.
 // clang-format off
 static const struct column columns[] = {
     {BY1("bulletins", "doc", "id", OF_INCIDENT("(SELECT substr(owner, 5) FROM stories s WHERE s.id = story)"),
@@ -86,8 +91,130 @@ static const struct column columns[] = {
     {BY1("proposed_contacts", "doc", "user", OF_NOTHING, "'contact method of ' || user"), .treatment = REPORT},
     {BY1("subscribers", "address", "id", OF_NOTHING, "'status page subscribers'"), .treatment = REPORT},
     {BY1("staged", "doc", "id", OF_NOTHING, "'unfinished apply of ' || owner"), .treatment = REPORT},
+    // A refused request names whatever its caller typed.
+    {BY1("audit", "target", "id", "0, 0, " ONLY_IF("code <> 0") ", ''", "''"), .since = WF_SCHEMA_4},
+    // The output of the program that failed to publish the status page.
+    {BY3("marks", "part", "kind, name, part", "-1, 0, " ONLY_IF("kind = 76 AND name = 'failure'") ", ''", "''"),
+     .since = WF_SCHEMA_4},
+    {BY1("oidc", "doc", "id", OF_NOTHING, "'single sign-on'"), .treatment = REPORT, .since = WF_SCHEMA_4},
+};
+_Static_assert(WF_MARK_PUBLISHED == 76, "the statement above has this number");
+
+// The other TEXT and BLOB columns, by the reason why the sweep above leaves them out.
+static const struct wf_text_columns other_columns[] = {
+    // The sweep through the events covers these.
+    {"events", "canonical", .type = &wf__event__descriptor, .swept = true},
+    {"event_archive", "data", .type = &wf__event__descriptor, .swept = true},
+
+    // The deduplication keys of open alerts. The job reports them, and they go when the alert resolves.
+    {"open_alerts", .columns = "key"},
+    {"routed", .columns = "service key"},
+    // A stakeholder's address. The job reports it, and its queued messages go when it is removed.
+    {"outbound", .columns = "address"},
+
+    // Messages without prose. Addresses in them have a column of their own above, or are never shown.
+    {"calendars", "doc", .type = &wf__calendar__descriptor},
+    {"clocks", "doc", .type = &wf__zone_clock__descriptor},
+    {"contacts", "doc", .type = &wf__contact__descriptor},
+    {"devices", "doc", .type = &wf__push_subscription__descriptor},
+    {"drills", "doc", .type = &wf__drill__descriptor},
+    {"noticed", "doc", .type = &wf__shift__descriptor},
+    {"plans", "doc", .type = &wf__schedule_plan__descriptor},
+    {"probe_credentials", "doc", .type = &wf__set_probe_credentials_command__descriptor},
+    {"redaction_jobs", "doc", .type = &wf__redaction_job__descriptor},
+    {"redaction_jobs", "sweep", .type = &wf__sweep__descriptor},
+    {"shifts", "doc", .type = &wf__shift_row__descriptor},
+    {"subscribers", "doc", .type = &wf__subscriber__descriptor},
+    {"users", "defaults", .type = &wf__contact_rule__descriptor},
+
+    // Names, IDs, hashes and encrypted secrets.
+    {"actions", .columns = "owner"},
+    {"alerts", .columns = "owner"},
+    {"audit", .columns = "actor method node"},
+    {"calendars", .columns = "secret_hash owner schedule"},
+    {"chat_cards", .columns = "room shows provider message"},
+    {"chat_queue", .columns = "room"},
+    {"clocks", .columns = "name version"},
+    {"conditions", .columns = "provider"},
+    {"contacts", .columns = "user"},
+    {"drills", .columns = "director"},
+    {"due", .columns = "id"},
+    {"early_answers", .columns = "subject source"},
+    {"events", .columns = "hash"},
+    {"grants", .columns = "id owner maker parent serial"},
+    {"identifiers", .columns = "user"},
+    {"incidents", .columns = "commander"},
+    {"lapsed", .columns = "ops_group recipient"},
+    {"leaders", .columns = "service likeness"},
+    {"left_behind", .columns = "name"},
+    {"links", .columns = "added_by"},
+    {"login_emails", .columns = "user"},
+    {"login_providers", .columns = "name"},
+    {"marks", .columns = "name"},
+    {"member_plans", .columns = "node actor token"},
+    {"members", .columns = "name region address"},
+    {"meta", .columns = "digest head cluster_id cluster_name"},
+    {"named", .columns = "user thing"},
+    {"noticed", .columns = "schedule"},
+    {"oidc", .columns = "sealed"},
+    {"open_alerts", .columns = "owner"},
+    {"outbound", .columns = "name lane"},
+    {"outbound_events", .columns = "name"},
+    {"outbound_incidents", .columns = "name"},
+    {"outbound_status", .columns = "name"},
+    {"outbox", .columns = "node"},
+    {"overrides", .columns = "schedule user"},
+    {"paged", .columns = "user"},
+    {"pages", .columns = "subject"},
+    {"plans", .columns = "schedule"},
+    {"probe_credentials", .columns = "name"},
+    {"probes", .columns = "name"},
+    {"proposed_contacts", .columns = "user"},
+    {"providers", .columns = "name sealed"},
+    {"quiet", .columns = "person"},
+    {"recoveries", .columns = "signed_hello"},
+    {"removed_users", .columns = "name"},
+    {"replies", .columns = "id"},
+    {"request_callers", .columns = "name"},
+    {"requests", .columns = "request_id fingerprint"},
+    {"revoked", .columns = "serial name revoked_by"},
+    {"routes", .columns = "service name"},
+    {"routing_keys", .columns = "secret_hash service"},
+    {"shifts", .columns = "schedule"},
+    {"silences", .columns = "service name"},
+    {"soundings", .columns = "provider node"},
+    {"staged", .columns = "owner name"},
+    {"stand_ins", .columns = "node voter"},
+    {"stories", .columns = "owner"},
+    {"story_groups", .columns = "name"},
+    {"subscribers", .columns = "key"},
+    {"tasks", .columns = "owner added_by"},
+    {"things", .columns = "name made_by"},
+    {"tokens", .columns = "secret_hash owner scopes created_by"},
+    {"told", .columns = "owner"},
+    {"users", .columns = "name time_zone"},
+    {"vendor_tickets", .columns = "opened_by"},
+    {"waiting", .columns = "owner"},
+    {"webhook_secrets", .columns = "webhook slot sealed"},
 };
 // clang-format on
+
+enum { SWEPT = sizeof columns / sizeof *columns };
+
+bool wf_text_columns_at(size_t i, struct wf_text_columns *out)
+{
+    if (i >= SWEPT + sizeof other_columns / sizeof *other_columns)
+        return false;
+    if (i >= SWEPT) {
+        *out = other_columns[i - SWEPT];
+        return true;
+    }
+    const struct column *c = &columns[i];
+    *out = (struct wf_text_columns){
+        c->table, c->name, c->treatment == RESOURCE ? &wf__config_changed__descriptor : c->type,
+        true};
+    return true;
+}
 
 struct row {
     char *value; // ends with NUL
@@ -155,7 +282,7 @@ static bool covers_row(struct wf_sweep_batch *b, sqlite3_stmt *q)
 {
     int64_t incident = sqlite3_column_int64(q, INCIDENT), seq = sqlite3_column_int64(q, SEQ);
 
-    if (seq < 0) // a redaction's own audit entry
+    if (seq < 0) // ONLY_IF, or a redaction's own audit entry
         return false;
     return incident < 0 || (seq > 0 && (uint64_t)seq == b->sweep->seq) ||
            wf_sweep_covers(b, incident, sqlite3_column_int64(q, ALERT));
@@ -224,7 +351,7 @@ bool wf_sweep_tables(struct wf_sweep_batch *b)
 {
     Wf__Sweep *w = b->sweep;
 
-    while (w->column < sizeof columns / sizeof *columns) {
+    while (w->column < SWEPT && wf_has_schema(b->op, columns[w->column].since)) {
         if (!wf_sweep_has_time(b))
             return false;
         if (w->n_after_key != KEYS) {

@@ -4,18 +4,148 @@
 #include <stdio.h>
 #include <string.h>
 
-static const char prose[] =
-    " text announcement title summary other_summary details body reason comment evidence why"
-    " display_name what_is_broken impact being_done who answer apology what_happened remedy"
-    " waived_because on_behalf_of error call_url runbook_url runbook_text dropped_names"
-    " Signal.source Signal.url Label.value Label.more_values Link.url"
-    " VendorTicket.vendor VendorTicket.ticket VendorTicket.state VendorTicket.url"
-    " Cue.alert Cue.fact Cue.message Cue.from Attempt.detail OutboundResult.detail"
-    " RejectedRequest.message RoutingKey.name ";
+#include "base/version.h"
+#include "proto/fields.h"
 
-static const char settings[] =
-    " url headers send expect pattern json_conditions matchers detail_matchers body_template emails"
-    " account sender api_key oauth_token_url program publish Probe.address Signal.key Label.name ";
+// clang-format off
+const struct wf_message_texts wf_message_texts[] = {
+    {"AccessChanged", .names = "name"},
+    {"Action", .prose = "title", .names = "incident_id owner"},
+    {"Actor", .names = "name"},
+    {"Alert",
+     .prose = "other_summary",
+     .names = "id service routing_key_ids acknowledged_by resolved_by policy merged_into merged"
+              " commander_call_id incident_id no_quorum"},
+    {"AlertNote", .prose = "on_behalf_of text", .names = "author"},
+    {"AlertText", .prose = "summary details"},
+    {"Attempt", .prose = "detail", .names = "provider node receipt no_quorum"},
+    {"Bulletin", .prose = "title body", .names = "groups"},
+    {"Calendar", .names = "id owner schedule"},
+    {"ChatPost", .names = "address message"},
+    {"Check", .prose = "evidence", .names = "point owner"},
+    {"Checklist", .prose = "display_name", .names = "name"},
+    {"ChecklistPoint", .prose = "text", .names = "name"},
+    {"ClusterChanged", .names = "node detail"},
+    {"CommandRotation", .names = "users next asked"},
+    // Events omit the address, and tables.c reports it while it is in use.
+    {"Contact", .names = "id user address", .unstored = "last_result"},
+    {"Correction", .prose = "text"},
+    {"Crew", .names = "users"},
+    {"Cue", .prose = "alert fact message from"},
+    {"DraftFinding", .prose = "text", .names = "advice"},
+    {"Drill", .names = "incident_id scenario director participants"},
+    {"Event", .prose = "announcement text", .names = "incident_id request_id hash"},
+    {"Heartbeat", .prose = "display_name", .names = "name manager service cron time_zone"},
+    {"Hold", .names = "name alert_id cause"},
+    {"Hours", .names = "starts ends"},
+    {"Incident",
+     .prose = "title call_url",
+     .names = "id services component_groups commander duplicate_of"},
+    {"Label", .prose = "value more_values", .settings = "name"},
+    {"Layer", .settings = "name", .names = "users first_handover"},
+    {"Link", .prose = "url title", .names = "added_by"},
+    {"Maintenance", .prose = "display_name body", .names = "name manager groups"},
+    {"NoteAdded", .prose = "text"},
+    {"OutboundResult", .prose = "detail", .names = "event recipient"},
+    {"OutboundStatus", .unstored = "secret_headers"},
+    {"Override", .prose = "reason", .names = "id schedule user instead_of made_by declined_by"},
+    // erasure.c clears login_email.
+    {"Page", .prose = "text", .names = "key user login_email encrypted_url provider"},
+    {"PagedPerson", .prose = "why", .names = "user"},
+    {"PagerRecord", .names = "alert_id service users page_key contact_id provider node no_quorum"},
+    {"Policy", .prose = "display_name", .names = "name manager"},
+    {"PolicyStep", .names = "users schedules teams managers_of"},
+    {"Postmortem",
+     .prose = "title apology what_happened remedy waived_because",
+     .names = "incident_id owner"},
+    {"Probe",
+     .prose = "display_name",
+     .settings = "url address headers send expect pattern ca json_conditions",
+     .names = "name manager service method regions"},
+    {"ProbeChanged", .names = "probe region"},
+    {"ProbeCondition", .prose = "summary", .names = "alert_id", .unstored = "credentials"},
+    {"ProbeVote", .prose = "error", .names = "region node"},
+    {"PromptAnswered", .prose = "answer", .names = "question"},
+    {"Provider",
+     .prose = "display_name",
+     .settings = "url account sender program chat_channel incident_channels api_key"
+                 " oauth_token_url oauth_client_id oauth_scope application_id",
+     .names = "name regions test_schedule test_service language voice"},
+    {"PushSubscription", .names = "endpoint p256dh auth"},
+    // A redaction cannot be redacted.
+    {"RedactionJob", .names = "target started_by reason remaining"},
+    {"RedactionPin", .names = "previous_hash hash content_hash"},
+    {"RejectedRequest", .prose = "message", .names = "route node"},
+    {"RoleAssignment", .names = "group holder"},
+    {"RoleChanged", .prose = "reason", .names = "from to"},
+    {"RoleClaim", .prose = "reason", .names = "by"},
+    {"RoleOffer", .names = "to by"},
+    {"Route",
+     .prose = "display_name",
+     .settings = "matchers detail_matchers to_label",
+     .names = "name manager service to_service policy time_zone holidays"},
+    {"RoutingKey", .prose = "name", .names = "id service created_by type scopes"},
+    {"Schedule",
+     .prose = "display_name",
+     .settings = "chat_channel chat_group",
+     .names = "name manager time_zone"},
+    {"SchedulePlan", .names = "time_zones"},
+    {"Service",
+     .prose = "display_name runbook_url",
+     .settings = "group_by board_group",
+     .names = "name manager team policy time_zone holidays depends_on"},
+    {"SetProbeCredentialsCommand", .names = "name parts description"},
+    {"Shift", .names = "users"},
+    {"ShiftRow", .names = "names"},
+    {"Signal",
+     .prose = "summary source details url runbook_url runbook_text dropped_names",
+     .settings = "key",
+     .names = "cut_fields"},
+    {"Silence",
+     .prose = "display_name comment",
+     .settings = "matchers",
+     .names = "name manager service time_zone"},
+    {"Site",
+     .prose = "display_name",
+     .settings = "url auto_post publish",
+     .names = "name groups auto_groups mail_provider logo",
+     .unstored = "condition"},
+    {"SiteChanged", .names = "subscriber_id"},
+    {"Sitrep", .prose = "what_is_broken impact being_done who"},
+    {"Stakeholder",
+     .prose = "display_name",
+     .settings = "emails chat_channel",
+     .names = "name chat_provider services manager"},
+    {"StateChanged", .prose = "reason", .names = "duplicate_of"},
+    {"StatusPost", .prose = "body title", .settings = "url", .names = "component_groups"},
+    {"Subscriber", .names = "id address groups added_by"},
+    {"Sweep", .names = "user after_key"},
+    // Deleted when the redaction finishes.
+    {"SweepText", .names = "text before"},
+    {"Task", .prose = "title", .names = "owner"},
+    {"Team", .prose = "display_name", .settings = "chat_channel", .names = "name manager members"},
+    {"TimelineLine", .prose = "text", .names = "actor"},
+    {"User", .prose = "display_name", .names = "name time_zone"},
+    {"VendorTicket", .prose = "vendor ticket state url", .names = "opened_by"},
+    {"Vital",
+     .prose = "display_name",
+     .settings = "unit",
+     .names = "name manager probes warn_below bad_below warn_above bad_above pushers service"},
+    {"Webhook",
+     .prose = "display_name",
+     .settings = "url matchers body_template headers",
+     .names = "name events services"},
+    {"ZoneClock", .names = "name time_zones"},
+    {0},
+};
+// clang-format on
+
+// Settings that a redaction treats as names until the migration to schema 4.
+static const char names_before_schema_4[] =
+    " Layer.name Probe.ca Provider.application_id Provider.chat_channel"
+    " Provider.incident_channels Provider.oauth_client_id Provider.oauth_scope Route.to_label"
+    " Schedule.chat_channel Schedule.chat_group Service.board_group Service.group_by"
+    " Site.auto_post Stakeholder.chat_channel Team.chat_channel Vital.unit ";
 
 bool wf_text_field_in(const struct wf_text_field *f, const char *list)
 {
@@ -26,11 +156,36 @@ bool wf_text_field_in(const struct wf_text_field *f, const char *list)
     return strstr(list, plain) || strstr(list, qualified);
 }
 
-enum wf_text_class wf_text_class_of(const struct wf_text_field *f)
+static bool has_word(const char *list, const char *word)
 {
-    if (wf_text_field_in(f, prose))
+    size_t len = strlen(word);
+
+    for (const char *at = list; at && (at = strstr(at, word)); at++)
+        if ((at == list || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0'))
+            return true;
+    return false;
+}
+
+enum wf_text_class wf_text_class_named(const char *message, const char *field)
+{
+    const struct wf_message_texts *t = wf_message_texts;
+
+    while (t->message && strcmp(t->message, message) != 0)
+        t++;
+    if (has_word(t->prose, field))
         return WF_TEXT_PROSE;
-    return wf_text_field_in(f, settings) ? WF_TEXT_SETTING : WF_TEXT_NAME;
+    if (has_word(t->settings, field))
+        return WF_TEXT_SETTING;
+    if (has_word(t->names, field))
+        return WF_TEXT_NAME;
+    return has_word(t->unstored, field) ? WF_TEXT_UNSTORED : WF_TEXT_UNCLASSIFIED;
+}
+
+enum wf_text_class wf_text_class_of(const struct wf_text_field *f, int schema)
+{
+    if (schema < WF_SCHEMA_4 && wf_text_field_in(f, names_before_schema_4))
+        return WF_TEXT_NAME;
+    return wf_text_class_named(f->message->descriptor->short_name, f->name);
 }
 
 static const char *path_of(struct wf_arena *a, const char *prefix,
@@ -46,30 +201,11 @@ static const char *path_of(struct wf_arena *a, const char *prefix,
 // NOLINTNEXTLINE(misc-no-recursion): no stored message contains its own type
 void wf_text_walk(const struct wf_text_walk *walk, ProtobufCMessage *m, const char *prefix)
 {
-    const ProtobufCMessageDescriptor *d = m->descriptor;
-
-    for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++) {
-        bool is_text = f->type == PROTOBUF_C_TYPE_STRING;
-        const void *quantifier = (char *)m + f->quantifier_offset;
-        if ((!is_text && f->type != PROTOBUF_C_TYPE_MESSAGE) ||
-            (f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF && *(const uint32_t *)quantifier != f->id))
-            continue;
-        void *values = (char *)m + f->offset;
-        size_t n = 1;
-        if (f->label == PROTOBUF_C_LABEL_REPEATED) {
-            n = *(const size_t *)quantifier;
-            values = *(void **)values;
-        }
-        const char **texts = values;
-        ProtobufCMessage **messages = values;
-        for (size_t i = 0; i < n; i++) {
-            if (is_text ? !texts[i] || !*texts[i] : !messages[i])
-                continue;
-            const char *path = walk->paths ? path_of(walk->paths, prefix, f, i) : "";
-            if (is_text)
-                walk->visit(walk->ctx, &(struct wf_text_field){m, f->name, &texts[i], path});
-            else
-                wf_text_walk(walk, messages[i], path);
-        }
+    for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);) {
+        const char *path = walk->paths ? path_of(walk->paths, prefix, it.field, it.index) : "";
+        if (it.text)
+            walk->visit(walk->ctx, &(struct wf_text_field){m, it.field->name, it.text, path});
+        else
+            wf_text_walk(walk, it.nested, path);
     }
 }

@@ -322,6 +322,76 @@ static void settings_in_use_stay_and_are_reported(void **state)
     assert_string_equal(newest_job()->remaining[0], "silence s");
 }
 
+// Leaves the secret in four places that only schema 4 covers, and redacts it.
+static void leak_into_settings_and_failures(void)
+{
+    ok("ada", "create_site",
+       "'site':{'name':'s','url':'https://s.example','publish':'rsync','auto_post':['a=" SECRET
+       "']}");
+    ok(NULL, "published", "'failure':'cannot log in with " SECRET "'");
+    assert_int_equal(ask("sam", "create_site", "'site':{'name':'" SECRET "'}"),
+                     WF_PERMISSION_DENIED);
+    ok("ada", "set_oidc",
+       "'oidc':{'issuer':'https://id.example','client_id':'" SECRET "','suffix':'@example.org'}");
+    declare(&rig.w, "ricardo", "Outage");
+    note(&rig.w, "sam", SECRET);
+    assert_string_equal(holders(SECRET), "audit events marks oidc things");
+    assert_int_equal(redact_part(last_seq(), "", SECRET), WF_OK);
+}
+
+static void refusals_and_publish_failures_are_redacted(void **state)
+{
+    (void)state;
+    leak_into_settings_and_failures();
+    assert_string_equal(holders(SECRET), "oidc things");
+    assert_string_equal(holders("fra: cannot log in with [redacted]"), "marks");
+    assert_int_equal(newest_job()->n_remaining, 2);
+    assert_string_equal(newest_job()->remaining[0], "site s");
+    assert_string_equal(newest_job()->remaining[1], "single sign-on");
+}
+
+static int open_at_schema_3(void **state)
+{
+    world_schema = WF_SCHEMA_3;
+    int rc = rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
+static void schema_3_redacts_as_its_release_does(void **state)
+{
+    (void)state;
+    leak_into_settings_and_failures();
+    assert_string_equal(holders(SECRET), "audit events marks oidc things");
+    assert_int_equal(newest_job()->n_remaining, 2);
+    assert_string_equal(newest_job()->remaining[0], "site s");
+    assert_non_null(strstr(newest_job()->remaining[1], "event "));
+}
+
+static void a_deleted_setting_can_be_selected_and_redacted(void **state)
+{
+    (void)state;
+    ok("ada", "create_team", "'team':{'name':'t','chat_channel':'#" SECRET "'}");
+    int seq = last_seq();
+    ok("ada", "delete_team", "'name':'t'");
+    assert_int_equal(redact_part(seq, "", SECRET), WF_OK);
+    assert_gone(SECRET);
+}
+
+// Redaction skips these fields, so a client must not be able to store them.
+static void response_only_fields_are_not_stored(void **state)
+{
+    (void)state;
+    ok("ada", "create_site",
+       "'site':{'name':'s','url':'https://s.example','condition':{'publish_failure':'" SECRET
+       "'}}");
+    ok("sam", "create_contact",
+       "'request':{'contact':{'channel':'CHANNEL_SMS','address':'+15551230100','last_result':"
+       "'" SECRET "'}},'code':123456");
+    assert_gone(SECRET);
+    drain();
+}
+
 static void bad_requests_are_refused_and_a_redaction_cannot_be_hidden(void **state)
 {
     (void)state;
@@ -409,6 +479,11 @@ int main(void)
         PAGING_TEST(an_open_alert_pages_deduplicates_and_resolves),
         PAGING_TEST(a_long_history_takes_batches_and_pages_go_out_meanwhile),
         PAGING_TEST(settings_in_use_stay_and_are_reported),
+        PAGING_TEST(refusals_and_publish_failures_are_redacted),
+        cmocka_unit_test_setup_teardown(schema_3_redacts_as_its_release_does, open_at_schema_3,
+                                        rig_close),
+        PAGING_TEST(a_deleted_setting_can_be_selected_and_redacted),
+        PAGING_TEST(response_only_fields_are_not_stored),
         PAGING_TEST(bad_requests_are_refused_and_a_redaction_cannot_be_hidden),
         PAGING_TEST(erasure_keeps_who_did_what),
         PAGING_TEST(erasure_leaves_similar_names_and_addresses_alone),
