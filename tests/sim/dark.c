@@ -7,7 +7,8 @@
 //   dead or reached no provider, the 60 s begin when that is over.
 // - Each repeat says so. With three regions dark, pages are marked and the owners hear of it.
 // - After the heal all nodes agree. Each alert is on the record once, with its attempts and its
-//   answer, and repeats are counted. Nobody is paged again.
+//   answer, and repeats are counted. Nobody is paged again, except in the two cases of
+//   is_exempt().
 // - Sources resolve or acknowledge some alerts at any node, half of them as the quorum returns. Each
 //   such answer that was accepted is on the record in the end, and no resolved alert escalates.
 #include "dark.h"
@@ -18,13 +19,17 @@
 #include <string.h>
 
 #include "gossip.h"
+#include "proto/time.h"
 
 enum { PROMISE_S = 60, LOOK_MS = 250, TRIPS = 2048, OWNER = PEOPLE, REGIONS = 5 };
+enum { SLOW_CLOCK_MS = 3000 };
 
 struct message {
     struct wf_trip trip; // first
     int person;          // -1: it is not of this night
-    bool marked, clock_behind;
+    bool marked;
+    wf_unix_ms dated;  // if it is marked: its node's time when it left
+    int64_t behind_ms; // and how far that was behind the true time
     char alert[24];
     uint64_t at;
 };
@@ -32,6 +37,7 @@ struct message {
 struct person {
     char contact[24];
     const struct message *first;
+    wf_unix_ms due;                     // of the person's step, by the record
     unsigned marked, recorded, counted; // pages without a quorum; their attempts; repeats
 };
 
@@ -40,7 +46,9 @@ struct alert {
     struct server *by;
     unsigned wait_s, opened;
     bool answered, acknowledged; // says a node; says the record
-    struct server *again_by;     // another node accepted it after the first one could have paged
+    struct server *again_by;     // another node that accepted it later
+    uint64_t accepted_again;
+    bool later_merged_first; // the record's alert was opened by that node's spool
     // The source's answer.
     Wf__IntakeAction action; // 0: there is none
     uint64_t acts;           // when it is sent; 0: it has been
@@ -71,6 +79,11 @@ static int person_of(const char *user)
     return user[0] == 'p' ? atoi(user + 1) : -1;
 }
 
+static wf_unix_ms true_time(uint64_t now)
+{
+    return SIM_BEGAN_MS + (wf_unix_ms)(now / MS(1));
+}
+
 struct wf_trip *sim_dark_trip(struct life *l, const char *body)
 {
     struct sim_dark *d = l->sim->dark;
@@ -89,7 +102,8 @@ struct wf_trip *sim_dark_trip(struct life *l, const char *body)
     m->person = strcmp(kind, person_of(user) == OWNER ? "cluster" : "alert") ? -1 : person_of(user);
     snprintf(mark, sizeof mark, "[no quorum, region r%u]", sim_region_of(l->sim, l->server->at));
     m->marked = strstr(title, mark) != NULL;
-    m->clock_behind = m->marked && sim_lifeboat_is_behind(l);
+    m->dated = m->marked ? sim_lifeboat_time(l) : 0;
+    m->behind_ms = m->marked ? true_time(l->sim->now) - m->dated : 0;
     snprintf(m->alert, sizeof m->alert, "%s", id);
     strcpy(m->trip.node, l->server->name);
     sim_trace(l->sim, "%s PAGES %s: %s", l->server->name, user, title);
@@ -98,22 +112,48 @@ struct wf_trip *sim_dark_trip(struct life *l, const char *body)
 }
 
 // A page that was under way at the heal, or whose sender has died, may have no known outcome.
+static bool is_known_at_heal(const struct sim_dark *d, const struct message *m)
+{
+    return m->at != 0 && m->at + SEC(1) < d->dawn && !m->trip.from->dead;
+}
+
+// A spooled page does not count for a step that was due after it. docs/internals/spool.md allows two
+// causes: the spool of a node that got the alert later was merged first, or the sender's clock was
+// slow. True if one of them explains each page that the person had before the heal.
+static bool is_exempt(struct sim *s, int person)
+{
+    const struct sim_dark *d = s->dark;
+    bool slow_clock = false;
+
+    if (person == OWNER)
+        return false;
+    const struct alert *a = &d->alerts[person / STEPS];
+    for (const struct message *m = d->messages; m < d->messages + d->n; m++) {
+        if (m->person != person || !is_known_at_heal(d, m))
+            continue;
+        if (!m->marked || m->dated >= d->people[person].due)
+            return false;
+        if (a->later_merged_first && m->trip.from->server != a->again_by)
+            continue;
+        if (m->behind_ms <= SLOW_CLOCK_MS)
+            return false;
+        slow_clock = true;
+    }
+    sim_trace(s, "p%d is EXEMPT: %s", person, slow_clock ? "slow clock" : "merge order");
+    s->exempt_slow_clock += slow_clock;
+    s->exempt_merge_order += !slow_clock;
+    return true;
+}
+
 static void check_repeat(struct sim *s, const struct message *m, const struct message *first)
 {
-    uint64_t dawn = s->dark->dawn;
+    const struct sim_dark *d = s->dark;
 
     s->repeats++;
     if (!m->trip.labelled)
         sim_fail(s, "%s repeats a page to p%d, and does not say so", m->trip.node, m->person);
-    // A page does not cover a later firing whose spool is merged first (docs/internals/spool.md).
-    const struct server *again =
-        m->person < OWNER ? s->dark->alerts[m->person / STEPS].again_by : NULL;
-    if (again && again != first->trip.from->server)
-        return;
-    if (first->clock_behind) // nor one that it seems to precede
-        return;
-    if (dawn && !m->marked && s->now > dawn + SEC(1) && first->at + SEC(1) < dawn &&
-        !first->trip.from->dead)
+    if (d->dawn && !m->marked && s->now > d->dawn + SEC(1) && is_known_at_heal(d, first) &&
+        !is_exempt(s, m->person))
         sim_fail(s, "p%d is paged again after the heal", m->person);
 }
 
@@ -140,6 +180,15 @@ bool sim_dark_arrives(struct wf_trip *t)
     return true;
 }
 
+// True if the record is of the later node's spooled firing. Two nodes can share a region, so its time
+// must fit too.
+static bool is_later_firing(const struct sim *s, const struct alert *a, const Wf__PagerRecord *r)
+{
+    return a->again_by && r->no_quorum[0] &&
+           (unsigned)atoi(r->no_quorum + 1) == sim_region_of(s, a->again_by->at) &&
+           wf_timestamp_ms(r->spooled_at) > true_time((a->accepted + a->accepted_again) / 2);
+}
+
 void sim_dark_event(struct sim *s, const Wf__Event *e)
 {
     if (e->what_case != WF__EVENT__WHAT_PAGER)
@@ -153,7 +202,10 @@ void sim_dark_event(struct sim *s, const Wf__Event *e)
         p->counted += r->repeat;
     } else if (r->service[0] == 's') {
         struct alert *a = &s->dark->alerts[atoi(r->service + 1)];
-        a->opened += r->action == WF__PAGER_ACTION__TRIGGERED;
+        if (r->action == WF__PAGER_ACTION__TRIGGERED && a->opened++ == 0)
+            a->later_merged_first = is_later_firing(s, a, r);
+        if (r->action == WF__PAGER_ACTION__ESCALATED && person_of(r->users[0]) >= 0)
+            s->dark->people[person_of(r->users[0])].due = wf_timestamp_ms(r->meant_at);
         a->acknowledged |= r->action == WF__PAGER_ACTION__ACKNOWLEDGED;
         a->resolved |= r->action == WF__PAGER_ACTION__RESOLVED;
         if (r->action == WF__PAGER_ACTION__ESCALATED && a->resolved && !r->no_quorum[0])
@@ -168,8 +220,10 @@ static void on_accepted(struct life *l, void *alert)
     struct alert *a = alert;
 
     sim_trace(l->sim, "%s ACCEPTS s%d", l->server->name, (int)(a - l->sim->dark->alerts));
-    if (l->gossip && a->by && a->by != l->server && l->sim->now > a->accepted + SEC(2))
+    if (a->by && a->by != l->server) {
         a->again_by = l->server;
+        a->accepted_again = l->sim->now;
+    }
     if (a->by)
         return;
     a->by = l->server;

@@ -13,8 +13,8 @@ typedef void sim_taken_fn(struct life *l, void *ctx);
 void sim_lifeboat_submit(struct life *l, struct wf_bytes command, sim_taken_fn *taken, void *ctx);
 void sim_lifeboat_signal(struct life *l, const char *service, const Wf__Signal *s, bool resolve);
 bool sim_lifeboat_calm(const struct life *l);
-// True if its time is over 2 s behind that of another node.
-bool sim_lifeboat_is_behind(const struct life *l);
+// Returns the time with which the node dates its spooled items.
+wf_unix_ms sim_lifeboat_time(const struct life *l);
 
 // dark.c
 void sim_dark_start(struct sim *s);

@@ -7,6 +7,7 @@
 
 #include "dark.h"
 #include "gasp/gasp.h"
+#include "gasp/spool_time.h"
 #include "gossip.h"
 #include "state/paging/spool/spooled.h"
 
@@ -30,7 +31,7 @@ struct sim_lifeboat {
     struct wf_state_reader *reader;
     struct wf_metrics *metrics;
     struct wf_gasp_way ways[SERVERS_MAX];
-    int64_t time_base;
+    struct wf_spool_time time;
     char region[16];
 };
 
@@ -227,6 +228,31 @@ static bool has_quorum(struct life *l)
     return false;
 }
 
+wf_unix_ms sim_lifeboat_time(const struct life *l)
+{
+    return l->lifeboat->time.base + (int64_t)(l->sim->now / MS(1));
+}
+
+static void follow_time(struct life *l, struct wf_gasp_moment *m)
+{
+    struct sim_lifeboat *b = l->lifeboat;
+    const struct wf_time_sources sources = {.cluster = wf_node_time(l->node) -
+                                                       (int64_t)(l->sim->now / MS(1)),
+                                            .machine = SIM_BEGAN_MS + l->server->wall_ms,
+                                            .applied = wf_state_applied(l->state),
+                                            .quorum = m->quorum,
+                                            .cluster_unknown = !wf_node_knows_time(l->node),
+                                            .behind = wf_gasp_is_behind(b->gasp)};
+
+    if (m->quorum && sources.cluster_unknown)
+        sim_trace(l->sim, "%s has a quorum, but its TIME is unknown and %lld ms off",
+                  l->server->name, (long long)(sources.cluster - SIM_BEGAN_MS));
+    wf_spool_time_follow(&b->time, &sources);
+    m->now = sim_lifeboat_time(l);
+    m->skew_ms = sources.cluster - b->time.base;
+    m->time_in_doubt = b->time.in_doubt;
+}
+
 static void beat(struct sim *s, struct event *e)
 {
     struct life *l = e->to;
@@ -236,7 +262,6 @@ static void beat(struct sim *s, struct event *e)
         return;
     sim_at(s, s->now + MS(BEAT_MS), beat, NULL)->to = l;
     struct wf_gasp_moment m = {.quorum = has_quorum(l)};
-    int64_t mono = (int64_t)(s->now / MS(1));
     bool paged = wf_gasp_pages(b->gasp);
 
     if (l->gossip && wf_state_schema(l->state) >= WF_SCHEMA_3) {
@@ -244,9 +269,7 @@ static void beat(struct sim *s, struct event *e)
         m.survivors = minority.size;
         m.rank = minority.rank;
     }
-    if (m.quorum)
-        b->time_base = wf_node_time(l->node) - mono;
-    m.now = b->time_base + mono;
+    follow_time(l, &m);
     turning = true;
     wf_gasp_turn(b->gasp);
     wf_gasp_beat(b->gasp, &m);
@@ -256,14 +279,6 @@ static void beat(struct sim *s, struct event *e)
         sim_trace(s, "%s GASP %s", l->server->name, paged ? "ends" : "begins");
     for (unsigned i = 0; i < s->n_servers; i++)
         offer(l, &s->servers[i]);
-}
-
-bool sim_lifeboat_is_behind(const struct life *l)
-{
-    for (const struct server *v = l->sim->servers; v < l->sim->servers + l->sim->n_servers; v++)
-        if (afloat(v->life) && v->life->lifeboat->time_base > l->lifeboat->time_base + 2000)
-            return true;
-    return false;
 }
 
 bool sim_lifeboat_calm(const struct life *l)
@@ -299,7 +314,7 @@ void sim_lifeboat_start(struct life *l)
         abort();
     b->reader = reader;
     b->metrics = wf_metrics_new();
-    b->time_base = SIM_BEGAN_MS + v->wall_ms;
+    wf_spool_time_init(&b->time, SIM_BEGAN_MS + v->wall_ms, wf_state_applied(l->state));
     b->ways[v->at].own = true;
     snprintf(b->region, sizeof b->region, "r%u", sim_region_of(l->sim, v->at));
     struct wf_gasp_options o = {.sender = {.loop = (void *)l->sender,
@@ -312,7 +327,7 @@ void sim_lifeboat_start(struct life *l)
                                 .store = store,
                                 .clear = clear,
                                 .ctx = v};
-    b->gasp = wf_gasp_new(&o, b->time_base + (int64_t)(l->sim->now / MS(1)));
+    b->gasp = wf_gasp_new(&o, sim_lifeboat_time(l));
     for (size_t at = 0, len; at < v->spool.len; at += sizeof len + len) {
         memcpy(&len, v->spool.data + at, sizeof len);
         wf_gasp_load(b->gasp, (struct wf_bytes){v->spool.data + at + sizeof len, len});

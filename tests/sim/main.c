@@ -30,6 +30,7 @@ struct board {
     _Atomic bool enough; // the time is over
     _Atomic uint64_t next, done, failures;
     _Atomic uint64_t writes, reads, changes, crashes, images, installs, steps, pages, repeats;
+    _Atomic uint64_t exempt_merge_order, exempt_slow_clock;
     _Atomic uint64_t served, pieces, waits;
     _Atomic uint64_t links, messages, overtaken, simulated_ms;
     struct slot slots[JOBS_MAX];
@@ -195,6 +196,8 @@ static void one_seed(const struct arguments *a, uint64_t seed)
     board->waits += sim.waits;
     board->pages += sim.pages;
     board->repeats += sim.repeats;
+    board->exempt_merge_order += sim.exempt_merge_order;
+    board->exempt_slow_clock += sim.exempt_slow_clock;
     board->links += sim.links;
     board->messages += sim.messages;
     board->overtaken += sim.overtaken;
@@ -326,9 +329,13 @@ static void summary(const struct arguments *a)
         printf("sim: runs_served_from_disk=%llu pieces=%llu reads_waited_for=%llu\n",
                (unsigned long long)board->served, (unsigned long long)board->pieces,
                (unsigned long long)board->waits);
-    if (a->run.pager)
+    if (a->run.pager || a->run.gasp)
         printf("sim: pages=%llu repeats=%llu\n", (unsigned long long)board->pages,
                (unsigned long long)board->repeats);
+    if (a->run.gasp)
+        printf("sim: exempt_merge_order=%llu exempt_slow_clock=%llu\n",
+               (unsigned long long)board->exempt_merge_order,
+               (unsigned long long)board->exempt_slow_clock);
     printf("sim: seeds=%llu simulated_hours=%.2f events=%llu failures=%llu\n",
            (unsigned long long)board->done, (double)board->simulated_ms / 3600000.0,
            (unsigned long long)board->steps, (unsigned long long)board->failures);

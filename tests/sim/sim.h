@@ -263,6 +263,7 @@ struct sim {
     uint64_t reads_arrived, writes_arrived, writes_arrived_late;
     uint64_t changes, changes_refused, transfers, images_made, crashes, flips, installs, pages,
         repeats;
+    uint64_t exempt_merge_order, exempt_slow_clock; // documented repeats after the heal (dark.c)
     uint64_t pieces, waits; // reads of the log: for a follower, and those that a node waited for
     // With --links. overtaken: messages that a second connection has completed.
     uint64_t links, messages, overtaken;
