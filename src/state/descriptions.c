@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/descriptions.h"
 
+#include "proto/fields.h"
 #include "state/core/audience.h"
 #include "state/core/events.h"
 #include "state/core/reader.h"
@@ -68,24 +69,11 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
 // NOLINTNEXTLINE(misc-no-recursion): the API's messages do not contain themselves
 static void describe(struct walk *w, ProtobufCMessage *m)
 {
-    if (!m || describe_own(w, m))
+    if (describe_own(w, m))
         return;
-    for (unsigned i = 0; i < m->descriptor->n_fields; i++) {
-        const ProtobufCFieldDescriptor *f = &m->descriptor->fields[i];
-        ProtobufCMessage **values = (void *)((char *)m + f->offset);
-        const void *quantifier = (char *)m + f->quantifier_offset;
-        size_t n = 1;
-        if (f->type != PROTOBUF_C_TYPE_MESSAGE)
-            continue;
-        if (f->label == PROTOBUF_C_LABEL_REPEATED) {
-            n = *(const size_t *)quantifier;
-            values = *(void **)values;
-        } else if (f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) {
-            n = *(const uint32_t *)quantifier == f->id;
-        }
-        for (size_t k = 0; k < n; k++)
-            describe(w, values[k]);
-    }
+    for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);)
+        if (it.nested)
+            describe(w, it.nested);
 }
 
 bool wf_state_describe(struct wf_state_reader *r, struct wf_arena *arena, ProtobufCMessage *m,

@@ -61,7 +61,7 @@ def an_alert():
     shows("contact list dana", "accepted by mail")
     for command in "log show --all", "audit", "log search key", "watch --after 0 --count 20":
         shows(command, "root created the integration key key-")
-    shows("grant list", "integration key of web")
+    shows("grant list --of root", "integration key of web")
     sent = dict(bodies.get(timeout=60) for _ in range(2))
     check(sent["/own"] == {"text": "ALT-1 triggered on web (critical): Disk [db, eu]"}, str(sent["/own"]))
     body = sent["/plain"]
