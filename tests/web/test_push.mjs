@@ -159,7 +159,7 @@ await withCluster(async (cluster) => {
   assert.deepEqual([message.headers.urgency, message.headers.ttl], ['high', '3600']);
   await deliver(message);
   assert.deepEqual(await until('the notification', () => shown('ALT-1')),
-    { title: 'ALT-1 router, critical', body: '30 % of "requests" fail\nWhy you: step 1, by name', stays: true, actions: ['Acknowledge'] });
+    { title: 'ALT-1 router, critical', body: '30 % of "requests" fail\nWhy you: step 1, named directly', stays: true, actions: ['Acknowledge'] });
   const cookies = await context.cookies();
   await page.goto('about:blank');
   await context.clearCookies();

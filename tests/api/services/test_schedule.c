@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/jobs/renewals.h"
 #include "api/services/schedule.h"
 #include "base/clock.h"
 #include "check.h"
