@@ -47,7 +47,7 @@ static Wf__SpoolItem new_item(struct wf_gasp *g, const Wf__Command *c)
     item.givers = WF_NO_GIVERS;
     item.giver = WF_NO_GIVERS;
     item.issued_ms = INT64_MAX;
-    item.own_clock = !g->had_quorum;
+    item.own_clock = !g->had_time;
     item.command = (ProtobufCBinaryData){packed.len, (uint8_t *)(uintptr_t)packed.data};
     wf_backlog_date(&g->backlog, &g->arena, &item);
     return item;
@@ -557,7 +557,7 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
         g->quorum_at = g->now;
     else if (ago(g, g->quorum_at, ELECTION))
         g->outage_at = g->now;
-    g->had_quorum |= g->quorum;
+    g->had_time |= g->quorum && !m->time_unknown;
     g->well = g->quorum && !stands_still(g, SEARCH);
     *(g->well ? &g->well_at : &g->unwell_at) = g->now;
     follow_oustings(g, ousted);

@@ -48,6 +48,7 @@ struct wf_gasp_moment {
     wf_unix_ms now;     // the cluster's time; it must go on without a quorum
     int64_t skew_ms;    // how far the time that dates commands is ahead of that
     bool time_in_doubt; // see struct wf_alone
+    bool time_unknown;  // no majority's clocks were heard, so a quorum does not confirm now
     bool quorum;        // the node is ready, and has heard of its leader lately
     const char *parked; // why the node takes no part in the cluster; NULL: it does
     bool poisoned;      // the owners must hear that also if others have a quorum

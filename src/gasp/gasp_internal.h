@@ -24,7 +24,8 @@ struct wf_gasp {
     struct wf_quorum_loss loss;
     wf_unix_ms now;
     int64_t skew_ms;
-    bool quorum, had_quorum, handing, poison_told;
+    bool quorum, handing, poison_told;
+    bool had_time;   // since the start, a quorum has given this node the cluster's time
     bool on_disk;    // the disk has records
     size_t appended; // bytes of them since it was cleared
     // When it was last so.

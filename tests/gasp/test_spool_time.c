@@ -74,6 +74,42 @@ static void nor_is_one_that_goes_wrong_later(void **state)
     assert_int_equal(t.base, 0);
 }
 
+// The cluster resolves an alert in second 80. In second 90 fra hears a leader, and then spools a firing
+// that it dates to second 70. It restarts before the merge, so it never sees its time jump.
+static void spool_a_firing_dated_before_the_resolve(bool time_unknown)
+{
+    heal();
+    nodes[FRA].dead = true;
+    run(10);
+    fire("a");
+    got("10 sam NTFY ALT-1");
+    run(80);
+    intake("RESOLVE", "a");
+    run(90);
+    wf_gasp_beat(nodes[FRA].g, &(struct wf_gasp_moment){.now = rig.began + 70000,
+                                                        .quorum = true,
+                                                        .time_unknown = time_unknown});
+    fire_at(FRA, "a");
+    end(FRA);
+    start(FRA);
+    nodes[FRA].dead = false;
+    run(100);
+}
+
+static void a_quorum_without_the_time_does_not_confirm_a_slow_clock(void **state)
+{
+    (void)state;
+    spool_a_firing_dated_before_the_resolve(true);
+    got("91 sam NTFY ALT-2");
+}
+
+static void a_firing_with_a_confirmed_time_is_dropped(void **state)
+{
+    (void)state;
+    spool_a_firing_dated_before_the_resolve(false);
+    assert_int_equal(recorded("ALT-1 was resolved after it"), 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -84,6 +120,8 @@ int main(void)
         cmocka_unit_test(a_clock_that_was_mended_is_no_floor),
         cmocka_unit_test(nor_is_one_that_goes_wrong_later),
         cmocka_unit_test(one_that_stays_wrong_leaves_the_time_in_doubt),
+        CASE(a_quorum_without_the_time_does_not_confirm_a_slow_clock),
+        CASE(a_firing_with_a_confirmed_time_is_dropped),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -251,6 +251,7 @@ static void follow_time(struct life *l, struct wf_gasp_moment *m)
     m->now = sim_lifeboat_time(l);
     m->skew_ms = sources.cluster - b->time.base;
     m->time_in_doubt = b->time.in_doubt;
+    m->time_unknown = sources.cluster_unknown;
 }
 
 static void beat(struct sim *s, struct event *e)

@@ -179,6 +179,7 @@ static void follow_time(struct wf_lifeboat *b, struct wf_gasp_moment *m)
     m->now = time_of(b);
     m->skew_ms = sources.cluster - b->time.base;
     m->time_in_doubt = b->time.in_doubt;
+    m->time_unknown = sources.cluster_unknown;
 }
 
 // Before schema 3 the cluster does not label repeats after a short outage, so nodes do not page early.
