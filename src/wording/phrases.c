@@ -113,7 +113,7 @@ static const struct wf_phrase deliveries[] = {
 // Messages that are both sent to a person and recorded.
 static const struct wf_phrase notices[] = {
     {"On call in $ now: *. No longer: *",
-     "On call in {1} now: {2:names}. No longer on call: {3:names}"},
+     "On call in {1} now: {2:names}. No longer: {3:names}"},
     {"On call in $ now: *", "On call in {1} now: {2:names}"},
     {"$'s * does NOT count: it rests on a revoked access. *",
      "{1:user}'s {2} does NOT count: it depends on a revoked credential. {3}"},

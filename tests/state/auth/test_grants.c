@@ -102,7 +102,7 @@ static void next_has(const char *words)
         fail_msg("%s", m ? m->line : "nothing");
 }
 
-#define SAM_IS_TOLD(channel) next_has("sam " channel " A contact of yours cannot answer")
+#define SAM_IS_TOLD(channel) next_has("sam " channel " One of your contact methods is suspended")
 
 // ada has no contact, so the owners' alert reaches nobody.
 static void owners_were_told(void)
@@ -415,7 +415,7 @@ static void an_admin_without_a_rule_for_low_urgency_is_told(void **state)
     admin("tia");
     slack("tia");
     ok("ada", "revoke_role", "'name':'tia'");
-    next_has("ada SMS Contacts or providers were set up");
+    next_has("ada SMS Contact methods or providers are suspended");
     owners_were_told();
 }
 

@@ -74,7 +74,7 @@ static void resolving_gives_it_an_owner_who_is_asked_until_it_is_published(void 
     until(23 * DAY);
     static const int days[] = {1, 2, 4, 8, 15, 22};
     for (size_t i = 0; i < sizeof days / sizeof *days; i++)
-        reminded(days[i], "ricardo", "The post-mortem of INC-1 is yours");
+        reminded(days[i], "ricardo", "The post-mortem of INC-1 is assigned to you");
     ok("sam", "update_postmortem", "'postmortem':{" ONE "," PARTS "}");
     ok("ricardo", "publish_postmortem", ONE);
     assert_int_equal(overview()->postmortems_owed, 0);
