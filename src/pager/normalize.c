@@ -12,6 +12,7 @@
 #include "pager/time/zone.h"
 #include "proto/names.h"
 #include "watchfire/v1/access.pb-c.h"
+#include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/provider.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"
@@ -119,6 +120,8 @@ static void normalize_string(const char *field, const char **value, struct wf_ar
 
 static void normalize_by_type(ProtobufCMessage *m, struct wf_arena *arena)
 {
+    if (m->descriptor == &wf__timeline_line__descriptor) // as in normalize_contact()
+        ((Wf__TimelineLine *)m)->description = "";
     if (m->descriptor == &wf__hours__descriptor) {
         normalize_time(&((Wf__Hours *)m)->starts, DAY - MINUTE, arena);
         normalize_time(&((Wf__Hours *)m)->ends, DAY, arena);

@@ -33,12 +33,13 @@ static const char *sentence(struct wf_audience *to, const Wf__Event *e)
 {
     static const struct wf_phrase no_quorum[] = {
         {NULL, " [no quorum, region {no_quorum}, {spooled_at:time}]"}, {0}};
-    // An admin may have redacted only the sentence, so the fields must not bring it back.
-    struct wf_wording_input in = {.event = e, .stored_only = e->redacted_by != 0};
+    struct wf_wording_input in = {.event = e, .stored = e->text};
     const struct wf_phrase *phrases = wf_event_phrases(e, &in.subject);
     const char *mark = quorum_mark(e);
-    in.stored = mark ? wf_arena_copy(to->arena, e->text, (size_t)(mark - e->text)) : e->text;
-    const char *text = in.stored ? wf_phrases_apply(to, phrases, &in) : NULL;
+    if (mark && !(in.stored = wf_arena_copy(to->arena, e->text, (size_t)(mark - e->text))))
+        return e->text;
+    // An admin may have redacted only the sentence, so the fields must not bring its text back.
+    const char *text = e->redacted_by == 0 ? wf_phrases_apply(to, phrases, &in) : NULL;
     if (!text && e->what_case == WF__EVENT__WHAT_NOTE && !*e->text)
         text = wf_arena_cut(to->arena, e->note->text, WF_FIELD_SHOWN);
     if (!text)
@@ -52,13 +53,16 @@ static const char *sentence(struct wf_audience *to, const Wf__Event *e)
 void wf_describe_event(struct wf_audience *to, Wf__Event *e)
 {
     static const struct wf_phrase announcements[] = {{"* -> *", "{1} → {2}"}, {0}};
+    to->seq = e->seq;
     e->description = sentence(to, e);
+    const char *actor = wf_actor_name(to, e);
+    const char *rest = actor ? after(e->description, actor) : NULL;
+    to->seq = 0;
     if (*e->announcement) {
         const char *all = after(e->announcement, "@all: ");
         e->short_description = wf_phrases_reword(to, announcements, all ? all : e->announcement);
         return;
     }
-    const char *actor = wf_actor_name(to, e), *rest = actor ? after(e->description, actor) : NULL;
     e->short_description = rest && *rest == ' ' ? rest + 1 : e->description;
 }
 

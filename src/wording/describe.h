@@ -32,6 +32,7 @@ struct wf_audience {
     // Returns the display name, which is valid until the next call, or NULL if there is no such user.
     const char *(*display_name)(void *ctx, const char *user);
     void *ctx;
+    uint64_t seq; // for display_name: the event being worded, or 0. A user name can be reused
     struct wf_time_zone zone;
     bool has_time; // set when a result contains a time, and so depends on the zone
 };

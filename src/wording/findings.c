@@ -60,7 +60,7 @@ void wf_describe_grant(struct wf_audience *to, Wf__Grant *grant)
                                              {"tok-*", "{what:resource}"},
                                              {"cal-*", "{what:resource}"},
                                              {"email/*", "{what:resource}"},
-                                             {"role/*", "role {what:lower} of {1:user}"},
+                                             {"role/*", "{what:lower} role of {1:user}"},
                                              {"secret/*", "secret of the provider {1}"},
                                              {"oidc/*", "single sign-on at {what}"},
                                              {"provider/*", "provider {1}"},

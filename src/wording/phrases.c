@@ -5,6 +5,8 @@
 static const struct wf_phrase nouns[] = {
     {"policy", "escalation policy"}, {"site", "status page"}, {"vital", "health metric"}, {0}};
 
+static const struct wf_phrase roles[] = {{"$", "{1:lower}"}, {0}};
+
 static const struct wf_phrase channels[] = {{"SMS", "SMS"},
                                             {"PUSHOVER", "Pushover"},
                                             {"SLACK", "Slack"},
@@ -63,6 +65,7 @@ static const struct wf_phrase causes[] = {
     {"an incident needs its people", "an incident needs its responders"},
     {"it has fired anew, and goes to $", "it has fired again, and is routed to {1}"},
     {"it is worse now, and goes to $", "its severity has increased, and it is routed to {1}"},
+    {"its cause is settled", "it is no longer needed"},
     {"a new call follows", "a new request replaces it"},
     {"a newer one takes its place", "a newer alert replaces it"},
     {"the node goes on, or is down", "the node is no longer stalled, or is down"},
@@ -112,8 +115,7 @@ static const struct wf_phrase deliveries[] = {
 
 // Messages that are both sent to a person and recorded.
 static const struct wf_phrase notices[] = {
-    {"On call in $ now: *. No longer: *",
-     "On call in {1} now: {2:names}. No longer: {3:names}"},
+    {"On call in $ now: *. No longer: *", "On call in {1} now: {2:names}. No longer: {3:names}"},
     {"On call in $ now: *", "On call in {1} now: {2:names}"},
     {"$'s * does NOT count: it rests on a revoked access. *",
      "{1:user}'s {2} does NOT count: it depends on a revoked credential. {3}"},
@@ -138,10 +140,18 @@ static const struct wf_phrase cluster_faults[] = {
      "the cluster accepts no more alerts; check its disks"},
     {0}};
 
-const struct wf_phrase_list wf_phrase_lists[] = {{"noun", nouns},           {"channel", channels},
-                                                 {"reason", reasons},       {"people", people},
-                                                 {"names", names},          {"gap", gaps},
-                                                 {"cause", causes},         {"page", pages},
-                                                 {"delivery", deliveries},  {"notice", notices},
-                                                 {"session", sessions},     {"resource", resources},
-                                                 {"fault", cluster_faults}, {0}};
+const struct wf_phrase_list wf_phrase_lists[] = {{"noun", nouns},
+                                                 {"role", roles},
+                                                 {"channel", channels},
+                                                 {"reason", reasons},
+                                                 {"people", people},
+                                                 {"names", names},
+                                                 {"gap", gaps},
+                                                 {"cause", causes},
+                                                 {"page", pages},
+                                                 {"delivery", deliveries},
+                                                 {"notice", notices},
+                                                 {"session", sessions},
+                                                 {"resource", resources},
+                                                 {"fault", cluster_faults},
+                                                 {0}};

@@ -21,6 +21,8 @@ enum {
     SENTENCE_MAX = 128 * 1024, // an emailed report is one text
 };
 
+static const char ADMIN[] = " (admin)"; // follows an admin who acts in another's place
+
 struct slice {
     const char *p;
     size_t n;
@@ -49,6 +51,16 @@ static bool copy(char *out, size_t size, struct slice s)
     return (size_t)snprintf(out, size, "%.*s", (int)s.n, s.p) < size;
 }
 
+// Quoted text follows one of these signs, so the search for the sentence's verb ends there.
+static size_t actor_length_max(struct slice s)
+{
+    size_t n = 0;
+    while (n < s.n && !strchr(":\"(", s.p[n]))
+        n++;
+    size_t marked = n - (n > 0) + strlen(ADMIN);
+    return n > 0 && marked <= s.n && memcmp(s.p + n - 1, ADMIN, strlen(ADMIN)) == 0 ? marked : n;
+}
+
 // NOLINTBEGIN(misc-no-recursion): bounded by CAPTURES and NESTING_MAX
 
 // --- reading a stored sentence -------------------------------------------------------------------
@@ -68,6 +80,8 @@ static bool match(struct writer *w, const char *format, struct slice s, struct s
     const char *space = *format == '$' ? memchr(s.p, ' ', s.n) : NULL;
     if (space)
         max = (size_t)(space - s.p);
+    if (*format == '@')
+        max = actor_length_max(s);
     for (size_t n = format[1] ? 0 : s.n; n <= max; n++) {
         if (n < s.n && s.p[n] != format[1])
             continue;
@@ -147,25 +161,20 @@ const char *wf_actor_name(struct wf_audience *to, const Wf__Event *e)
 // The stored name stands in for somebody who has left, and for what is not a person.
 static bool put_actor(struct writer *w, struct slice stored)
 {
-    static const struct wf_phrase others[] = {{"Its source", "The integration"},
-                                              {"The time-out", "The idle timeout"},
-                                              {"The rotation", "The rotation"},
-                                              {"Single sign-on", "Single sign-on"},
-                                              {0}};
-    static const char admin[] = " (admin)";
+    static const struct wf_phrase others[] = {
+        {"Its source", "The integration"}, {"The time-out", "The idle timeout"}, {0}};
     const Wf__Event *e = w->in->event;
-    if (stored.n > 0 && apply(w, others, stored))
-        return true;
     const char *name = wf_actor_name(w->to, e);
     if (!name) {
-        wf_buf_append(w->out, stored.p, stored.n);
+        if (stored.n > 0 && !apply(w, others, stored))
+            wf_buf_append(w->out, stored.p, stored.n);
         return stored.n > 0;
     }
     wf_buf_puts(w->out, name);
     size_t subject_len = stored.n > 0 ? stored.n : strcspn(e->text, ":\"");
-    if (e->actor->role == WF__ROLE__ADMIN && !strstr(name, admin) &&
-        memmem(e->text, subject_len, admin, strlen(admin)))
-        wf_buf_puts(w->out, admin);
+    if (e->actor->role == WF__ROLE__ADMIN && !strstr(name, ADMIN) &&
+        memmem(e->text, subject_len, ADMIN, strlen(ADMIN)))
+        wf_buf_puts(w->out, ADMIN);
     return true;
 }
 
@@ -260,7 +269,7 @@ static bool apply(struct writer *w, const struct wf_phrase *phrases, struct slic
     w->nesting++;
     for (const struct wf_phrase *p = phrases; p->shown && !done && w->nesting < NESTING_MAX; p++) {
         struct slice captures[CAPTURES] = {{0}};
-        done = (p->stored ? match(w, p->stored, stored, captures, 1) : !w->in->stored_only) &&
+        done = (!p->stored || match(w, p->stored, stored, captures, 1)) &&
                expand(w, slice_of(p->shown), captures);
     }
     w->nesting--;

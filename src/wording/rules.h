@@ -5,6 +5,8 @@
 //
 //     $   one word          *   any text          @   the name of the actor
 //
+// A display name may contain any words, so rules with @ also test the typed fields that tell them apart.
+//
 // `shown` is the result. A rule does not apply if one of its values is empty:
 //
 //     {1}            the first $ or * of `stored`
@@ -39,7 +41,6 @@ struct wf_wording_input {
     const char *stored;
     const ProtobufCMessage *subject; // may be NULL
     const Wf__Event *event;          // may be NULL
-    bool stored_only;                // skip the rules that have no `stored` format
 };
 
 // Returns the result of the first rule that applies, or NULL.

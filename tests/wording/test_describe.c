@@ -73,10 +73,11 @@ static Wf__Event *described(const char *members)
 static void events_are_worded_from_their_fields(void **state)
 {
     static const char *const cases[][2] = {
-        {ADA
-         "'text':'Ada L made the routing key key-9 for web','access':{'object':5,'name':'key-9'}",
+        {ADA "'text':'Ada L made the routing key key-9 for "
+             "web','access':{'object':5,'action':1,'name':'key-9'}",
          "Ada King created the integration key key-9 for web"},
-        {ADA "'text':'Ada L made the vital signups','config':{'vital':{'name':'signups'}}",
+        {ADA
+         "'text':'Ada L made the vital signups','config':{'action':1,'vital':{'name':'signups'}}",
          "Ada King created the health metric signups"},
         {ADA "'text':'x','incidentId':'INC-4','stateChanged':{'from':4,'to':1,'reason':'back'}",
          "Ada King reopened INC-4: back"},
@@ -135,6 +136,26 @@ static void users_text_stays_as_it_is(void **state)
                         "ALT-4 now pages Ada King (step 2, named directly)");
 }
 
+static void quoted_text_and_names_do_not_change_the_action(void **state)
+{
+    static const char *const cases[][2] = {
+        {ADA "'text':'Ada gave task 1 to Ada: who added task "
+             "queues','task':{'number':1,'title':'T','owner':'ada'}",
+         "Ada King assigned task 1 to Ada King: T"},
+        {ADA "'text':'Ada adopted tok-6 (token of bob: x revoked token a (b) of c) from bob',"
+             "'access':{'object':200,'action':200,'name':'tok-6'}",
+         "Ada King took ownership of tok-6 (token of bob: x revoked token a (b) of c) from bob"},
+        {ADA "'text':'E added the contact x deleted the contact con-9 (SMS) of ada',"
+             "'config':{'action':3,'contact':{'id':'con-9','user':'ada','channel':2}}",
+         "Ada King deleted the contact method con-9 (SMS) of Ada King"},
+        {ADA "'text':'The time-out resolved ALT-4','pager':{'action':7,'alertId':'ALT-4'}",
+         "Ada King resolved ALT-4"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        assert_string_equal(described(cases[i][0])->description, cases[i][1]);
+}
+
 static void the_stored_text_is_the_fallback(void **state)
 {
     static const char *const cases[] = {
@@ -144,6 +165,7 @@ static void the_stored_text_is_the_fallback(void **state)
         // Bob has left, and only the sentence still has his name.
         "'actor':{'name':'bob','kind':1},'text':'Bob B added a link: x','link':{'title':'x'}",
         ADA "'text':'[redacted]','redactedBy':9,'link':{'title':'secret'}",
+        ADA "'text':'Ada added task [redacted]','redactedBy':9,'task':{'title':'secret'}",
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -180,7 +202,8 @@ static void an_audit_entry_keeps_its_token(void **state)
     entry.message = "Ada made the policy p [tok-3]";
     wf_describe_audit_entry(
         &to, &entry,
-        described(ADA "'text':'Ada made the policy p','config':{'policy':{'name':'p'}}"));
+        described(ADA
+                  "'text':'Ada made the policy p','config':{'action':1,'policy':{'name':'p'}}"));
     assert_string_equal(entry.description, "Ada King created the escalation policy p [tok-3]");
     wf_describe_audit_entry(&to, &entry, NULL);
     assert_string_equal(entry.description, entry.message);
@@ -208,6 +231,7 @@ int main(void)
         TEST(events_are_worded_from_their_fields),
         TEST(times_are_in_the_given_zone),
         TEST(users_text_stays_as_it_is),
+        TEST(quoted_text_and_names_do_not_change_the_action),
         TEST(the_stored_text_is_the_fallback),
         TEST(a_timeline_gets_the_text_without_its_actor),
         TEST(a_long_field_is_cut_between_characters),

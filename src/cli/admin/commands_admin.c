@@ -255,7 +255,7 @@ const struct wf_cli_part wf_cli_admin = {
                  TEXT("SUSPENDED", "orphaned"), TEXT("CREATED WITH", "made_with"))},
         {&wf__grant__descriptor,
          COLUMNS(TEXT("ID", "id"), DESCRIBED("WHAT", "description", "what"), TEXT("BY", "made_by"),
-                 TEXT("WITH", "made_with"), TEXT("AS AN ORPHAN", "effect"))},
+                 TEXT("WITH", "made_with"), TEXT("WHILE SUSPENDED", "effect"))},
         {&wf__account__descriptor,
          COLUMNS(TEXT("NAME", "user.name"), TEXT("ROLE", "user.role"), TEXT("LOGIN EMAIL", "email"),
                  TEXT("RISK", "risk"), AGO("INVITATION EXPIRES", "invitation_expires_at"))},

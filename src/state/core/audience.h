@@ -11,7 +11,9 @@
 struct wf_state_audience {
     struct wf_audience to;
     struct wf_db *db;
+    int schema;              // 0: not read yet
     struct wf_user_row last; // neighbouring events often name the same user
+    uint64_t removed_seq;    // the event that removed an earlier user of that name, or 0
 };
 
 // Returns &s->to, with times in UTC.

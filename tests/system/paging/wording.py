@@ -12,7 +12,8 @@ import threading
 from lib import Cli, check, step, wait_for
 from providers import Pager
 
-OLD_WORDS = r"made the|routing key|comes to|has taken it|no other comes|held back|is over|Its source|by name|contact for"
+OLD_WORDS = ("made the|routing key|comes to|has taken it|no other comes|held back|is over|Its source|by name"
+             "|contact for")
 CODES = (pathlib.Path(__file__).resolve().parents[3] / "docs/reference/findings.md").read_text()
 bodies = queue.Queue()
 
@@ -132,11 +133,19 @@ def findings():
     shows("doctor", "eve has no contact method")
 
 
+def reused_name():
+    step("a new user with a leaver's user name is not named in the leaver's events")
+    cli.ok("user", "set", "blake", "viewer", "--display-name", "Blake Miller")
+    cli.ok("user", "remove", "blake", "-y")
+    cli.ok("user", "set", "blake", "responder", "--display-name", "Blake Jones")
+    shows("audit -n 8", "root added blake as viewer", "root added Blake Jones as responder")
+
+
 server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver)
 threading.Thread(target=server.serve_forever, daemon=True).start()
 URL = "http://127.0.0.1:%d" % server.server_port
 with Pager() as c:
     c.start()
     cli = Cli(c)
-    for part in set_up, an_alert, time_zones, findings:
+    for part in set_up, an_alert, time_zones, findings, reused_name:
         part()

@@ -75,14 +75,12 @@
     });
 
   offer(() =>
-    mine
-      .slice(0, 1)
-      .map((alert) => ({
-        label: `Acknowledge ${alert.id}`,
-        key: 'a',
-        cli: `ack ${numberOf(alert.id)}`,
-        run: () => acknowledge([alert]),
-      })),
+    mine.slice(0, 1).map((alert) => ({
+      label: `Acknowledge ${alert.id}`,
+      key: 'a',
+      cli: `ack ${numberOf(alert.id)}`,
+      run: () => acknowledge([alert]),
+    })),
   );
 </script>
 

@@ -3,6 +3,7 @@
   import { AccessService } from '$proto/access_pb';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
+  import { capitalise } from '../../api/words';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
 
