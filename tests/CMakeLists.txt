@@ -190,6 +190,12 @@ set_tests_properties(lint.new_files lint.linters lint.links lint.runbooks lint.v
   ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
 set_tests_properties(lint.format lint.new_files lint.workflows PROPERTIES SKIP_RETURN_CODE 77)
 
+# Without a warm cache this test takes the longest, on one core. It starts first, and the others run beside it.
+set_tests_properties(lint.new_files PROPERTIES COST 1000)
+
+# Exhaustive tests that take a large part of a minute each. Only tests/run.sh --full runs them.
+set_property(TEST chaos.check_damage replication.node_memory state.sums cli.completion APPEND PROPERTY LABELS full)
+
 # Folders with tests of another kind bring their own CMakeLists.txt. The label "real" marks those with
 # real processes: tests/run.sh gives them a second try, and names each that needed it.
 foreach(folder sim fuzz system interop examples crash hostile web compat baseline convert)

@@ -125,12 +125,12 @@ quick)
     check "$folder" release -L unit -R "^$folder\\."
   else
     build release all
-    check quick release -L 'unit|lint'
+    check quick release -L 'unit|lint' -LE full
   fi
   ;;
 sanitize)
   build asan all
-  check "asan: units" asan -L unit
+  check "asan: units" asan -L unit -LE full
   ;;
 everyday)
   timed "build release" build release all
