@@ -122,7 +122,9 @@ grafana_oncall() {
   year=$(jq -nr 'now | "start_date=\(todate[:10])&end_date=\(. + 364 * 86400 | todate[:10])"')
   for path in users on_call_shifts escalation_chains escalation_policies integrations routes schedules; do need "/api/v1/$path/"; done
   for id in $ids; do need "/api/v1/schedules/$id/final_shifts" "$year"; done
-  for path in teams personal_notification_rules webhooks; do get "/api/v1/$path/"; done
+  for path in teams webhooks personal_notification_rules; do get "/api/v1/$path/"; done
+  [ -n "$ids" ] || [ -z "${GRAFANA_URL:-}" ] ||
+    echo "a service account cannot read notification rules: use an OnCall API token, without GRAFANA_URL" >&2
 }
 
 "${pager/-/_}"

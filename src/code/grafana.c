@@ -21,11 +21,6 @@ static json_t *group_by(struct wf_importer *im, const char *collection, const ch
     return groups;
 }
 
-static int64_t wait_of(json_t *v)
-{
-    return wf_dump_number(v, "duration") > 0 ? wf_dump_number(v, "duration") : DEFAULT_WAIT_S;
-}
-
 // --- people --------------------------------------------------------------------------------------
 
 static Wf__Channel channel_of(json_t *rule)
@@ -50,17 +45,26 @@ static Wf__Channel channel_of(json_t *rule)
     return WF__CHANNEL__UNSPECIFIED;
 }
 
+static int64_t delay_of(const Wf__DefaultRule *r)
+{
+    return r->after ? r->after->seconds : 0;
+}
+
+static void set_delay(struct wf_importer *im, Wf__DefaultRule *r, int64_t seconds)
+{
+    r->after = seconds > 0 ? wf_import_seconds(im, "a notification rule's delay", seconds, 1, DAY_S)
+                           : NULL;
+}
+
 static void add_default_rule(struct wf_importer *im, Wf__User *u, json_t *v, int64_t after)
 {
     Wf__DefaultRule *r = wf_arena_message(im->a, &wf__default_rule__descriptor);
     r->channel = channel_of(v);
     r->urgency = WF__URGENCY__HIGH;
-    r->after =
-        after > 0 ? wf_import_seconds(im, "a notification rule's delay", after, 1, DAY_S) : NULL;
+    set_delay(im, r, after);
     for (size_t i = 0; i < u->n_default_rules; i++) {
         const Wf__DefaultRule *known = u->default_rules[i];
-        if (known->channel == r->channel &&
-            (known->after ? known->after->seconds : 0) == MIN(after, DAY_S))
+        if (known->channel == r->channel && delay_of(known) == delay_of(r))
             return;
     }
     if (!r->channel || u->n_default_rules == WF_RULES_MAX)
@@ -69,21 +73,57 @@ static void add_default_rule(struct wf_importer *im, Wf__User *u, json_t *v, int
         u->default_rules = wf_arena_grow(im->a, u->default_rules, u->n_default_rules++, r);
 }
 
+// Ranks channels by how well they wake a person. Web push does not ring through silent mode, and
+// nobody has such a device after an import.
+static int loudness_of(Wf__Channel channel)
+{
+    switch (channel) {
+    case WF__CHANNEL__SMS:
+    case WF__CHANNEL__VOICE:
+        return 3;
+    case WF__CHANNEL__EMAIL:
+        return 1;
+    case WF__CHANNEL__WEB_PUSH:
+    case WF__CHANNEL__UNSPECIFIED:
+        return 0;
+    default:
+        return 2;
+    }
+}
+
+// Moves the first of the loudest rules to the time at which the mobile app rang.
+static void replace_app(struct wf_importer *im, Wf__User *u, int64_t after)
+{
+    Wf__DefaultRule *best = NULL;
+    for (size_t i = 0; i < u->n_default_rules; i++)
+        if (loudness_of(u->default_rules[i]->channel) > (best ? loudness_of(best->channel) : 0))
+            best = u->default_rules[i];
+    if (!best || delay_of(best) <= after)
+        return;
+    set_delay(im, best, after);
+    wf_import_grouped(im, "the first SMS, call or other notification comes earlier, to replace "
+                          "the mobile app or a notification rule that is left out");
+}
+
 // The API has no phone numbers, so the rules become defaults for contact methods added later.
 static void read_notification_rules(struct wf_importer *im, Wf__User *u, json_t *rules)
 {
     bool important = false;
-    int64_t after = 0;
+    int64_t after = 0, app_after = INT64_MAX;
     WF_DUMP_EACH (v, rules)
         important = important || wf_dump_is(v, "important", "true");
     WF_DUMP_EACH (v, rules) {
         if (wf_dump_is(v, "important", "true") != important)
             continue;
-        if (wf_dump_is(v, "type", "wait"))
-            after += wait_of(v);
-        else
-            add_default_rule(im, u, v, after);
+        if (wf_dump_is(v, "type", "wait")) {
+            after += wf_dump_number(v, "duration"); // unlike in a chain, there is no default
+            continue;
+        }
+        add_default_rule(im, u, v, after);
+        if (loudness_of(channel_of(v)) == 0)
+            app_after = MIN(app_after, after);
     }
+    replace_app(im, u, app_after);
 }
 
 static void read_user(struct wf_importer *im, json_t *v, json_t *rules)
@@ -141,35 +181,125 @@ static char *wait_key(struct wf_importer *im, const char *policy)
     return wf_arena_printf(im->a, "wait/%s", policy);
 }
 
-// The notifications between two waits form one step. A leading wait moves to the chain's services.
-static void read_chain(struct wf_importer *im, json_t *chain, json_t *steps)
+// Returns the seconds that a step waits; 0 for other steps.
+static int64_t wait_of(json_t *v)
+{
+    int64_t seconds = wf_dump_number(v, "duration");
+    return !wf_dump_is(v, "type", "wait") ? 0 : seconds > 0 ? seconds : DEFAULT_WAIT_S;
+}
+
+static bool is_paging(json_t *v)
 {
     static const char *const paging[] = {"notify_persons", "notify_person_next_each_time",
                                          "notify_on_call_from_schedule", "notify_team_members",
                                          NULL};
-    Wf__Policy *p = wf_import_new(im, &wf__policy__descriptor, wf_dump_text(chain, "id"),
-                                  wf_dump_text(chain, "name"));
-    Wf__PolicyStep *step = NULL;
-    int64_t waited = 0;
-    WF_DUMP_EACH (v, steps) {
-        if (wf_dump_is(v, "type", "wait")) {
-            waited += wait_of(v);
-            Google__Protobuf__Duration *wait = wf_import_seconds(im, "wait", waited, 1, DAY_S);
-            if (step)
-                step->wait = wait;
-            else
-                g_hash_table_insert(im->things, wait_key(im, p->name), wait);
-        } else if (wf_dump_is(v, "type", "repeat_escalation")) {
-            p->repeats = REPEATS;
-        } else if (!g_strv_contains(paging, wf_dump_text(v, "type"))) {
-            wf_import_remark(im, "the step \"%s\" is left out", wf_dump_text(v, "type"));
-        } else {
-            step = step && waited == 0 ? step : wf_import_step(im, p);
-            if (!step)
-                return;
-            waited = 0;
-            add_targets(im, step, v);
-        }
+    return g_strv_contains(paging, wf_dump_text(v, "type"));
+}
+
+// Returns the index of the first step of that type, or the number of steps.
+static size_t find_step(json_t *steps, const char *type)
+{
+    size_t i = 0;
+    while (i < json_array_size(steps) && !wf_dump_is(json_array_get(steps, i), "type", type))
+        i++;
+    return i;
+}
+
+struct chain {
+    struct wf_importer *im;
+    json_t *steps;
+    Wf__Policy *policy;
+    Wf__PolicyStep *last; // NULL: none yet
+    int64_t waited;       // since the last notification
+};
+
+// Returns how many steps of a policy that part of the chain needs.
+static size_t count_steps(const struct chain *c, size_t from, size_t until)
+{
+    size_t n = 0;
+    for (bool waited = true; from < until; from++) {
+        json_t *v = json_array_get(c->steps, from);
+        n += waited && is_paging(v);
+        waited = wait_of(v) > 0 || (waited && !is_paging(v));
+    }
+    return n;
+}
+
+// A leading wait moves to the chain's services.
+static void add_wait(struct chain *c, int64_t seconds)
+{
+    if (seconds == 0)
+        return;
+    c->waited += seconds;
+    Google__Protobuf__Duration *wait = wf_import_seconds(c->im, "wait", c->waited, 1, DAY_S);
+    if (c->last)
+        c->last->wait = wait;
+    else
+        g_hash_table_insert(c->im->things, wait_key(c->im, c->policy->name), wait);
+}
+
+// The notifications between two waits form one step.
+static void add_steps(struct chain *c, size_t from, size_t until, bool only_waits)
+{
+    for (size_t i = from; i < until; i++) {
+        json_t *v = json_array_get(c->steps, i);
+        add_wait(c, wait_of(v));
+        if (only_waits || !is_paging(v))
+            continue;
+        Wf__PolicyStep *step =
+            c->last && c->waited == 0 ? c->last : wf_import_step(c->im, c->policy);
+        if (!step)
+            return;
+        c->last = step;
+        c->waited = 0;
+        add_targets(c->im, step, v);
+    }
+}
+
+// OnCall reaches the steps after a repeat only after the last round, whereas a policy repeats all
+// its steps. So the rounds become steps, as far as they fit, and the others only take their time.
+static void unroll_repeat(struct chain *c, size_t repeat, size_t end)
+{
+    size_t needed = count_steps(c, 0, repeat) + count_steps(c, repeat, end);
+    int skipped = 0;
+    for (int round = 0; round < REPEATS; round++) {
+        bool fits = c->policy->n_steps + needed <= WF_STEPS_MAX;
+        skipped += !fits;
+        add_steps(c, 0, repeat, !fits);
+    }
+    add_steps(c, repeat, end, false);
+    wf_import_remark(c->im, "steps follow its repeat, so each round has steps of its own");
+    if (skipped > 0)
+        wf_import_remark(c->im,
+                         "its last %d repeats notify nobody, because a policy has at most %d "
+                         "steps. The steps after the repeat keep their time",
+                         skipped, WF_STEPS_MAX);
+    if (find_step(c->steps, "notify_person_next_each_time") < repeat)
+        wf_import_remark(c->im, "its round robin may page the same person in each repeat");
+}
+
+static void read_chain(struct wf_importer *im, json_t *chain, json_t *steps)
+{
+    struct chain c = {im, steps,
+                      .policy =
+                          wf_import_new(im, &wf__policy__descriptor, wf_dump_text(chain, "id"),
+                                        wf_dump_text(chain, "name"))};
+    size_t end = find_step(steps, "resolve"); // OnCall goes no further
+    size_t repeat = MIN(end, find_step(steps, "repeat_escalation"));
+    for (size_t i = 0; i < json_array_size(steps); i++) {
+        json_t *v = json_array_get(steps, i);
+        if (i >= end || (i != repeat && !is_paging(v) && wait_of(v) == 0))
+            wf_import_remark(im, "the step \"%s\" is left out%s", wf_dump_text(v, "type"),
+                             i > end ? ": it follows \"resolve\"" : "");
+    }
+    add_steps(&c, 0, repeat, false);
+    if (count_steps(&c, repeat, end) > 0) {
+        unroll_repeat(&c, repeat, end);
+    } else if (repeat < end && c.last) {
+        const Google__Protobuf__Duration *leading =
+            g_hash_table_lookup(im->things, wait_key(im, c.policy->name));
+        c.policy->repeats = REPEATS;
+        add_wait(&c, leading ? leading->seconds : 0); // it is part of every round
     }
 }
 
@@ -200,8 +330,16 @@ static struct wf_import_condition read_json_pair(struct wf_importer *im, const c
     wf_import_grouped(im,
                       "a route searched the whole payload for \"%s\", and now tests only the label",
                       groups[1]);
-    return wf_when_label(
-        im, (struct wf_label_test){groups[1], groups[2], WF_COMPARE_REGEX, .negated = negated});
+    struct wf_import_condition when =
+        wf_when_label(im, (struct wf_label_test){groups[1], groups[2], WF_COMPARE_REGEX,
+                                                 .negated = negated, .partial = true});
+    if (when.unsupported ||
+        !g_regex_match_simple(wf_arena_printf(im->a, "\\A(?:%s)\\z", groups[2]), "", 0, 0))
+        return when;
+    // A matcher takes a missing label for an empty one, but the member had to exist.
+    return wf_when_combine(
+        im, !negated, when,
+        wf_when_label(im, (struct wf_label_test){groups[1], "", .negated = !negated}));
 }
 
 // Understands Jinja2 comparisons of labels, and regular expressions for one JSON member.
@@ -281,6 +419,9 @@ void wf_import_grafana(struct wf_importer *im)
     json_t *users = wf_dump_all(im, "results", "/api/v1/users/");
     wf_import_remark(im, "every step uses a person's important notification rules if there are "
                          "any, and an acknowledgement lasts at most 7 days");
+    if (!wf_dump_optional(im, "results", "/api/v1/personal_notification_rules/"))
+        wf_import_remark(im, "notification rules are left out. OnCall does not show them to a "
+                             "service account: create the dump with an OnCall API token");
     WF_DUMP_EACH (v, wf_dump_all(im, "results", "/api/v1/teams/"))
         wf_import_new(im, &wf__team__descriptor, wf_dump_text(v, "id"), wf_dump_text(v, "name"));
     WF_DUMP_EACH (v, users)

@@ -65,7 +65,10 @@ struct wf_import_condition wf_when_label(struct wf_importer *im, struct wf_label
                         escape(im->a, pattern ? pattern_of(im->a, test) : test.value, "\\\""));
     if (strpbrk(test.value, "\t\r\n") || wf_matcher_fault(one->matchers[0]))
         return wf_when_unsupported(im, "the pattern", test.value);
-    return (struct wf_import_condition){.n = 1, .any = one};
+    return (struct wf_import_condition){.n = 1,
+                                        .any = one,
+                                        .narrower = test.partial && !test.negated,
+                                        .wider = test.partial && test.negated};
 }
 
 struct wf_import_condition wf_when_time(struct wf_importer *im, const bool *minutes,
@@ -123,7 +126,8 @@ struct wf_import_condition wf_when_combine(struct wf_importer *im, bool all,
             if (!intersect(im, &any[i * b.n + k], &b.any[k]))
                 return TOO_COMPLEX;
         }
-    return (struct wf_import_condition){.n = n, .any = any};
+    return (struct wf_import_condition){
+        .n = n, .any = any, .narrower = a.narrower || b.narrower, .wider = a.wider || b.wider};
 }
 
 // --- expressions ---------------------------------------------------------------------------------

@@ -18,6 +18,7 @@ struct wf_import_condition {
     size_t n; // 0: it never matches
     const struct wf_alternative *any;
     const char *unsupported; // what routes cannot express, or NULL
+    bool narrower, wider;    // it may match fewer, or more alerts than in the old pager
 };
 
 enum wf_comparison {
@@ -33,6 +34,7 @@ struct wf_label_test {
     const char *label, *value;
     enum wf_comparison how;
     bool negated, any_case, on_details;
+    bool partial; // the old pager also found the value in places that the label does not cover
 };
 
 struct wf_import_condition wf_when_constant(bool matches);

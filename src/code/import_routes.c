@@ -76,7 +76,9 @@ static const char *add_routes(struct wf_rule_list *l, const char *title,
     if (when.unsupported)
         return wf_arena_printf(a, "routes do not support %s", when.unsupported);
     if (action.suppress && l->incomplete)
-        return "it could suppress the alerts of an earlier rule that is left out";
+        return "it could suppress the alerts of an earlier rule that is left out or narrowed";
+    if (action.suppress && when.wider)
+        return "it could suppress more alerts than before";
     for (size_t i = 0; i < when.n; i++) {
         if (when.any[i].minutes && !memchr(when.any[i].minutes, true, WF_WEEK_MINUTES))
             continue;
@@ -99,10 +101,10 @@ void wf_rule_list_add(struct wf_rule_list *l, const char *title, struct wf_impor
     const char *why = add_routes(l, title, when, action);
     if (!l->first_policy && *policy && !action.suppress)
         l->first_policy = policy;
-    if (!why)
-        return;
-    l->incomplete = l->incomplete || !action.suppress;
-    wf_import_remark(l->im, "the routing rule \"%s\" is left out: %s", title, why);
+    if ((why || when.narrower) && !action.suppress)
+        l->incomplete = true;
+    if (why)
+        wf_import_remark(l->im, "the routing rule \"%s\" is left out: %s", title, why);
 }
 
 static bool changes_nothing(const Wf__Route *r, const Wf__Service *s)

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Turns an ordered list of routing rules into the routes of one service.
 //
-// A rule that cannot be imported must not cost a page. Later rules that suppress are then left out,
-// and alerts that match no route follow the first escalation policy that any rule names.
+// A rule that cannot be imported, or that matches fewer alerts than before, must not cost a page.
+// Later rules that suppress are then left out, and alerts that match no route follow the first
+// escalation policy that any rule names.
 #ifndef WF_CODE_IMPORT_ROUTES_H
 #define WF_CODE_IMPORT_ROUTES_H
 

@@ -69,6 +69,9 @@ static struct wf_import_condition read_condition(struct wf_importer *im, json_t 
     if (strcmp(t.label, "source") == 0)
         wf_import_grouped(im, "a routing rule tests source or entity. Routes see the entity, or "
                               "the source of an alert without one");
+    // An entity hides the source, and a source hides that there is no entity.
+    t.partial = wf_dump_is(v, "field", "source") ||
+                (wf_dump_is(v, "field", "entity") && wf_dump_is(v, "operation", "is-empty"));
     if (has_key || wf_dump_is(v, "operation", "is-empty")) {
         t.value = "";
         t.negated = t.negated != has_key;

@@ -39,7 +39,10 @@ static const char *imported(const char *text)
     struct wf_err err;
     unsigned agreeing;
     g_string_truncate(result, 0);
-    if (wf_import(s, strstr(dump, "/v2/") ? "opsgenie" : "pagerduty",
+    if (wf_import(s,
+                  strstr(dump, "/v2/")    ? "opsgenie"
+                  : strstr(dump, "/api/") ? "grafana-oncall"
+                                          : "pagerduty",
                   (struct wf_bytes){(const uint8_t *)dump, strlen(dump)}, 1798178400000, &agreeing,
                   &err) != WF_OK)
         g_string_printf(result, "error: %s", err.msg);
@@ -156,6 +159,100 @@ static void a_dump_of_error_responses_fails(void **state)
                "error: the response for /services");
 }
 
+#define GO(kind, items) LINE("/api/v1/" kind "/", "results", "[" items "]")
+#define GO_USERS                                                                                   \
+    GO("users", "{'id':'a','username':'ann','role':'user'},"                                       \
+                "{'id':'b','username':'bob','role':'user'}")
+#define GO_CHAIN(steps)                                                                            \
+    GO_USERS GO("escalation_chains", "{'id':'c','name':'ops'}") GO("escalation_policies", steps)
+#define STEP(type, more) "{'escalation_chain_id':'c','type':'" type "'" more "}"
+#define NOTIFY(user)     STEP("notify_persons", ",'persons_to_notify':['" user "']")
+#define WAIT(s)          "," STEP("wait", ",'duration':" #s) ","
+#define REPEAT           STEP("repeat_escalation", "")
+#define GO_ROUTE(regex, chain, default_chain)                                                      \
+    GO_CHAIN(NOTIFY("a"))                                                                          \
+    GO("integrations",                                                                             \
+       "{'id':'i','name':'in','default_route':{'escalation_chain_id':'" default_chain "'}}")       \
+    GO("routes", "{'integration_id':'i','escalation_chain_id':'" chain "',"                        \
+                 "'routing_regex':'" regex "'}")
+#define RULE(type, more) "{'user_id':'a','type':'" type "'" more "}"
+#define GO_RULES(first, second, third)                                                             \
+    GO_USERS GO("personal_notification_rules",                                                     \
+                RULE(first, "") "," RULE("wait", ",'duration':300") "," RULE(second, "") "," RULE( \
+                    "wait", ",'duration':600") "," RULE(third, ""))
+
+// Like imported(), on one line with single spaces.
+static const char *flat(const char *dump)
+{
+    imported(dump);
+    g_strdelimit(result->str, "\n", ' ');
+    while (g_string_replace(result, "  ", " ", 0) > 0)
+        continue;
+    return result->str;
+}
+
+static void assert_lacks(const char *text, const char *part)
+{
+    if (strstr(text, part))
+        fail_msg("\"%s\" in:\n%s", part, text);
+}
+
+static void a_narrowed_rule_is_followed_by_no_suppression(void **state)
+{
+    (void)state;
+    const char *text = imported(GO_ROUTE("\\'receiver\\': \\'db\\'", "c", ""));
+    assert_lacks(text, "in-suppressed");
+    assert_has(text, "alerts that match no route follow the escalation policy ops");
+    text = imported(GO_ROUTE("\\'muted\\': \\'.*\\'", "", "c"));
+    assert_has(text, "in-suppressed");
+    assert_has(text, "muted!=");
+#define SOURCE "'field':'source','operation':'equals','expectedValue':'db'"
+    assert_lacks(imported(OG_TEAM OG_POLICY("") OG_RULE("escalation", SOURCE)
+                              OG_RULE("none", "'field':'tags','operation':'is-empty'")),
+                 "x-suppressed");
+    assert_has(imported(OG_TEAM OG_POLICY("") OG_RULE("none", SOURCE)), "x-suppressed");
+    assert_has(imported(OG_TEAM OG_POLICY("") OG_RULE("none", SOURCE ",'not':true")),
+               "it could suppress more alerts than before");
+}
+
+static void the_phone_replaces_the_app_of_oncall(void **state)
+{
+    static const char *const cases[][2] = {
+        {GO_RULES("notify_by_mobile_app_critical", "notify_by_slack", "notify_by_phone_call"),
+         "slack urgency: high after: 5m - channel: voice urgency: high - name"},
+        {GO_RULES("notify_by_email", "notify_by_mobile_app", "notify_by_sms"),
+         "sms urgency: high after: 5m"},
+        {GO_RULES("notify_by_pigeon", "notify_by_email", "notify_by_slack"),
+         "slack urgency: high - name"},
+        {GO_RULES("notify_by_sms", "notify_by_mobile_app", "notify_by_phone_call"),
+         "voice urgency: high after: 15m"},
+        {GO_USERS GO("personal_notification_rules", RULE("wait", "") "," RULE("notify_by_sms", "")),
+         "sms urgency: high - name"},
+        {GO_USERS, "create the dump with an OnCall API token"},
+    };
+    (void)state;
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+        assert_has(flat(cases[i][0]), cases[i][1]);
+}
+
+static void steps_after_a_repeat_keep_their_time(void **state)
+{
+#define ANN "- users: [ann] wait: 5m "
+    (void)state;
+    const char *text = flat(GO_CHAIN(NOTIFY("a") WAIT(300) REPEAT "," NOTIFY("b")));
+    assert_has(text, "steps: " ANN ANN ANN ANN ANN ANN "- users: [bob]");
+    assert_lacks(text, "repeats:");
+    text = flat(GO_CHAIN(NOTIFY("a") WAIT(60) NOTIFY("a") WAIT(60) NOTIFY("a") WAIT(60) REPEAT
+                         "," NOTIFY("b")));
+    assert_has(text, "wait: 4m - users: [bob]");
+    assert_has(text, "its last 1 repeats notify nobody");
+    assert_has(
+        flat(GO_CHAIN(NOTIFY("a") WAIT(300) REPEAT WAIT(3600) STEP("resolve", "") "," NOTIFY("b"))),
+        "steps: " ANN "repeats: 5");
+    assert_has(flat(GO_CHAIN(STEP("wait", ",'duration':60") "," NOTIFY("a") WAIT(240) REPEAT)),
+               "steps: " ANN "repeats: 5");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -165,6 +262,9 @@ int main(void)
         cmocka_unit_test(what_apply_would_refuse_is_named),
         cmocka_unit_test(doubtful_rules_suppress_nothing),
         cmocka_unit_test(a_dump_of_error_responses_fails),
+        cmocka_unit_test(a_narrowed_rule_is_followed_by_no_suppression),
+        cmocka_unit_test(the_phone_replaces_the_app_of_oncall),
+        cmocka_unit_test(steps_after_a_repeat_keep_their_time),
     };
     struct wf_schema_source source = wf_schema_embedded();
     struct wf_schema *schema;
