@@ -3,6 +3,14 @@
 
 #include <string.h>
 
+// Azure's health events each have their own alertId, and their monitorCondition stays "Fired".
+#define AZURE_CONDITION "{data.essentials.monitorCondition}"
+#define AZURE_TARGET    "{data.essentials.alertTargetIDs.0}"
+#define AZURE_STATUS    "{data.alertContext.status}"
+#define AZURE_RESOURCE  "{?data.alertContext.eventSource=ResourceHealth}"
+#define AZURE_HEALTH    "{?data.alertContext.eventSource=*Health}"
+#define AZURE_TRACKED   "{?data.alertContext.properties.trackingId=*}"
+
 // Sorted by label, with the generic webhook last. The formatter would break the snippets' lines.
 // clang-format off
 const struct wf_integration wf_integrations[] = {
@@ -44,14 +52,20 @@ const struct wf_integration wf_integrations[] = {
      .path = "/hooks/azure-monitor/@KEY@",
      .instructions =
          "Create an action group with a webhook action that uses the common alert schema, in the "
-         "portal or with this command. Then add the group to your alert rules.",
+         "portal or with this command. Then add the group to your alert rules. Turn on "
+         "\"Automatically resolve alerts\" in each rule, and let health rules also report "
+         "resolved events.",
      .snippet_name = "Azure CLI",
      .snippet =
          "az monitor action-group create --name watchfire --short-name watchfire \\\n"
          "  --resource-group \"$RESOURCE_GROUP\" \\\n"
          "  --action webhook watchfire '@URL@' usecommonalertschema\n",
      .mapping = {
-         .key = "{data.essentials.alertId}",
+         .key = AZURE_RESOURCE "health" AZURE_TARGET "|"
+             "{?data.alertContext.status=*}health" AZURE_TARGET // a metric alert has no status
+                 "/{data.alertContext.properties.trackingId}|"
+             AZURE_HEALTH "health/{data.alertContext.correlationId}|"
+             "{data.essentials.alertId}",
          .summary = "{data.essentials.alertRule} on {data.essentials.configurationItems.0}|"
              "{data.essentials.alertRule}",
          .details = "{data.essentials.description}\n{data.alertContext}|"
@@ -59,8 +73,16 @@ const struct wf_integration wf_integrations[] = {
              "{data.alertContext}",
          .source = "{data.essentials.configurationItems.0}|{data.essentials.alertTargetIDs.0}",
          .url = "{data.essentials.investigationLink}",
-         .status = "{data.essentials.monitorCondition}",
-         .resolves = "Resolved",
+         .status = AZURE_RESOURCE AZURE_CONDITION "/" AZURE_STATUS
+                 "/{data.alertContext.properties.currentHealthStatus}|"
+             AZURE_TRACKED AZURE_CONDITION "/{data.alertContext.properties.stage}/" AZURE_STATUS "|"
+             AZURE_TRACKED AZURE_CONDITION "/" AZURE_STATUS "|"
+             AZURE_HEALTH AZURE_CONDITION "/" AZURE_STATUS "|"
+             AZURE_CONDITION,
+         // An event can be resolved while its resource is still down, or updated while it is up.
+         .resolves = "Resolved* */Resolved */Resolved/Available */Resolved/Unknown "
+             "*/Complete/* */Cancel*/*",
+         .ignores = "*/Resolved/* */Updated/Available */In*Progress/Available",
          .severity = "{data.essentials.severity}",
          .critical = "Sev0",
          .info = "Sev3 Sev4",
@@ -444,9 +466,10 @@ const struct wf_integration wf_integrations[] = {
          .details = "{message}",
          .source = "{host}",
          .url = "{url}",
-         .status = "{value}/{update}/{acknowledged}|{value}/",
+         .status = "{value}/{update}/{acknowledged}|{value}/{update}/|{value}/",
          .resolves = "0/*",
          .acknowledges = "1/1/Yes",
+         .updates = "1/1/*",
          .severity = "{severity}",
          .critical = "5",
          .info = "1",

@@ -11,13 +11,16 @@ enum { WF_MAPPING_LABELS = 5 };
 // Turns a tool's JSON or form into an alert. Members may be NULL.
 //
 // A template has paths in braces and alternatives between bars: "{host}/{check.name}|{host}". The
-// first alternative whose paths all have a value is used. Patterns are shell patterns, separated by
-// spaces, and ignore case.
+// first alternative whose paths all have a value is used. "{?path=patterns}" adds no text, and has a
+// value only if the path's value matches. Patterns are shell patterns, separated by spaces, and ignore
+// case.
 struct wf_mapping {
     const char *key, *summary, *details, *source, *url, *runbook_url; // templates
     const char *status;                                               // a template
-    const char *resolves, *acknowledges, *ignores; // patterns for the status; all else triggers
-    const char *severity;                          // a template
+    // Patterns for the status, in this order; all else triggers. An update opens no alert, but changes
+    // the text of an open alert, or raises its severity.
+    const char *resolves, *acknowledges, *updates, *ignores;
+    const char *severity; // a template
     const char *critical, *info, *warning,
         *error;                                // patterns for it, in this order; then common words
     const char *tags;                          // the path of a list, or of "a,b"

@@ -112,7 +112,7 @@ static int grafana_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     s.summary = wf_intake_member(in, root, "title");
     s.details = wf_intake_member(in, root, "message");
     s.url = WF_INTAKE_FIRST(in, root, "link_to_upstream_details", "ruleUrl");
-    wf_intake_labels(in, &s, json_object_get(root, "tags"));
+    wf_intake_tag_set(in, &s, json_object_get(root, "tags"));
     wf_intake_grafana_state(in, &s, wf_word_among(state, "no_data") ? state : "");
     if (wf_word_among(state, "ok"))
         add_resolve(in, s.key);

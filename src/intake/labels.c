@@ -85,6 +85,15 @@ static void add_members(struct wf_intake *in, Wf__Signal *s, json_t *object)
         wf_intake_label_values(in, s, json_object_iter_key(i), json_object_iter_value(i));
 }
 
+// A matcher cannot tell an empty label from a missing one, so a name without a value is a tag.
+static void add_named(struct wf_intake *in, Wf__Signal *s, const char *name, const json_t *value)
+{
+    if (*wf_intake_text(in, value))
+        wf_intake_label_values(in, s, name, value);
+    else
+        wf_intake_label(in, s, "tags", name);
+}
+
 // An entry is {"name": "env", "value": "prod"}, {"env": "prod"}, ["env", "prod"], "env=prod" or a tag.
 static void add_entry(struct wf_intake *in, Wf__Signal *s, json_t *entry)
 {
@@ -93,12 +102,11 @@ static void add_entry(struct wf_intake *in, Wf__Signal *s, json_t *entry)
     const json_t *value =
         json_object_get(entry, json_object_get(entry, "Value") ? "Value" : "value");
     if (*name && value)
-        wf_intake_label_values(in, s, name, value);
+        add_named(in, s, name, value);
     else if (json_is_object(entry))
         add_members(in, s, entry);
     else if (json_array_size(entry) == 2)
-        wf_intake_label_values(in, s, wf_intake_text(in, json_array_get(entry, 0)),
-                               json_array_get(entry, 1));
+        add_named(in, s, wf_intake_text(in, json_array_get(entry, 0)), json_array_get(entry, 1));
     else if (json_is_array(entry) || strpbrk(text, "=:"))
         add_pairs(in, s, text);
     else
@@ -136,4 +144,12 @@ void wf_intake_labels(struct wf_intake *in, Wf__Signal *s, json_t *labels)
         add_collection(in, s, labels);
     else if (labels)
         wf_intake_labels_text(in, s, wf_intake_text(in, labels));
+}
+
+void wf_intake_tag_set(struct wf_intake *in, Wf__Signal *s, json_t *tags)
+{
+    if (!json_is_object(tags))
+        wf_intake_labels(in, s, tags);
+    for (void *i = json_object_iter(tags); i; i = json_object_iter_next(tags, i))
+        add_named(in, s, json_object_iter_key(i), json_object_iter_value(i));
 }

@@ -28,16 +28,27 @@ static const char *take(struct wf_arena *a, const char **rest, const char *separ
     return part;
 }
 
-// Returns "" if a path has no value.
+static bool matches(struct wf_intake *in, const char *text, const char *patterns)
+{
+    while (patterns && *patterns)
+        if (fnmatch(take(in->arena, &patterns, " "), text, FNM_CASEFOLD) == 0)
+            return true;
+    return false;
+}
+
+// Returns "" if a path has no value, or a condition does not hold.
 static const char *render_alternative(struct wf_intake *in, json_t *root, const char *rest)
 {
     const char *text = take(in->arena, &rest, "{");
     while (*rest) {
+        bool condition = *rest == '?';
+        const char *patterns = take(in->arena, &rest, "}") + condition;
         const char *value =
-            wf_intake_text(in, wf_mapping_follow(root, take(in->arena, &rest, "}")));
-        if (!*value)
+            wf_intake_text(in, wf_mapping_follow(root, take(in->arena, &patterns, "=")));
+        if (!*value || (condition && !matches(in, value, patterns)))
             return "";
-        text = wf_arena_printf(in->arena, "%s%s%s", text, value, take(in->arena, &rest, "{"));
+        text = wf_arena_printf(in->arena, "%s%s%s", text, condition ? "" : value,
+                               take(in->arena, &rest, "{"));
     }
     return text;
 }
@@ -48,14 +59,6 @@ static const char *render(struct wf_intake *in, json_t *root, const char *templa
     while (template && *template && !*text)
         text = render_alternative(in, root, take(in->arena, &template, "|"));
     return text;
-}
-
-static bool matches(struct wf_intake *in, const char *text, const char *patterns)
-{
-    while (patterns && *patterns)
-        if (fnmatch(take(in->arena, &patterns, " "), text, FNM_CASEFOLD) == 0)
-            return true;
-    return false;
 }
 
 static const char *severity_of(struct wf_intake *in, const struct wf_mapping *m, json_t *root)
@@ -82,7 +85,7 @@ static void describe(struct wf_intake *in, const struct wf_mapping *m, json_t *r
     for (size_t i = 0; i < WF_MAPPING_LABELS && m->labels[i].name; i++)
         wf_intake_label(in, s, m->labels[i].name, render(in, root, m->labels[i].value));
     for (size_t i = 0; i < WF_MAPPING_LABELS && m->label_sets[i]; i++)
-        wf_intake_labels(in, s, wf_mapping_follow(root, m->label_sets[i]));
+        wf_intake_tag_set(in, s, wf_mapping_follow(root, m->label_sets[i]));
     if (m->tags)
         wf_intake_tags(in, s, wf_mapping_follow(root, m->tags));
 }
@@ -98,6 +101,12 @@ void wf_mapping_apply(struct wf_intake *in, const struct wf_integration *tool, j
         wf_intake_add(in, WF__INTAKE_ACTION__RESOLVE, &s);
     } else if (matches(in, status, m->acknowledges)) {
         wf_intake_add(in, WF__INTAKE_ACTION__ACKNOWLEDGE, &s);
+    } else if (matches(in, status, m->updates)) {
+        if (in->schema_2)
+            return;
+        describe(in, m, root, &s);
+        wf_intake_add(in, WF__INTAKE_ACTION__UPDATE, &s);
+        in->items[in->n_items - 1]->raises_severity = true;
     } else if (!matches(in, status, m->ignores)) {
         describe(in, m, root, &s);
         if (!*s.summary) {

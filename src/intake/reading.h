@@ -57,6 +57,9 @@ void wf_intake_label(struct wf_intake *in, Wf__Signal *s, const char *name, cons
 // Adds the labels of an object, a list, or a text: "env=prod,host=a", or JSON.
 void wf_intake_labels(struct wf_intake *in, Wf__Signal *s, json_t *labels);
 void wf_intake_labels_text(struct wf_intake *in, Wf__Signal *s, const char *text);
+// Like wf_intake_labels(), for a tool whose tags need no value. The name of such a tag becomes a
+// value of the label "tags".
+void wf_intake_tag_set(struct wf_intake *in, Wf__Signal *s, json_t *tags);
 // Records that labels may be missing, so that no rule suppresses the alert for lack of a label.
 void wf_intake_labels_unread(Wf__Signal *s);
 // Adds a value for each part of "a,b".

@@ -401,6 +401,79 @@ static void a_ping_that_reports_trouble_is_a_failure(void **state)
     assert_int_equal(in.n_items, 0);
 }
 
+static void a_tag_without_a_value_is_kept(void **state)
+{
+    static const char *const bodies[][2] = {
+        {"uptime-kuma", "{'msg':'down','monitor':{'tags':[{'name':'payments','value':''}]}}"},
+        {"uptime-kuma", "{'msg':'down','monitor':{'tags':[{'name':'payments','value':null}]}}"},
+        {"zabbix", "{'name':'down','tags':'[{\\'tag\\':\\'payments\\',\\'value\\':\\'\\'}]'}"},
+        {"sentry", "{'data':{'event':{'title':'down','tags':[['payments','']]}}}"},
+        {"google-cloud", "{'incident':{'summary':'down','policy_user_labels':{'payments':''}}}"},
+        {NULL, "{'ruleId':7,'tags':{'payments':''}}"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof bodies / sizeof *bodies; i++) {
+        if (bodies[i][0])
+            SEND(wf_hook_named, bodies[i][1], .parts = {bodies[i][0], "K"});
+        else
+            SEND(wf_hook_grafana, bodies[i][1], HOOK);
+        assert_true(got->n_labels > 0);
+        assert_string_equal(got->labels[got->n_labels - 1]->name, "tags");
+        assert_string_equal(got->labels[got->n_labels - 1]->value, "payments");
+    }
+    SEND(wf_hook_alertmanager, "{'alerts':[{'labels':{'env':''}}]}", HOOK);
+    assert_int_equal(got->n_labels, 0); // as in Prometheus
+}
+
+static void a_zabbix_update_opens_nothing(void **state)
+{
+    const char *comment = "{'id':'7','value':'1','update':'1','acknowledged':'No','severity':'5'}";
+    (void)state;
+    SEND(wf_hook_named, comment, .parts = {"zabbix", "K"});
+    assert_item(0, UPDATE, "zabbix/7");
+    assert_true(in.items[0]->raises_severity && got->severity == WF__ALERT_SEVERITY__CRITICAL);
+    assert_int_equal(SEND(wf_hook_named, comment, .parts = {"zabbix", "K"}, .schema_2 = true), 200);
+    assert_int_equal(in.n_items, 0);
+    SEND(wf_hook_named, "{'id':'7','value':'1','update':'0'}", .parts = {"zabbix", "K"});
+    assert_item(0, TRIGGER, "zabbix/7");
+}
+
+static void azure_health_events_share_an_alert(void **state)
+{
+#define RESOURCE(now)                                                                              \
+    "'eventSource':'ResourceHealth','properties':{'currentHealthStatus':'" now "'}"
+#define SERVICE(stage) "'eventSource':2,'properties':{'trackingId':'T1','stage':'" stage "'}"
+    enum { NOTHING, FIRES = WF__INTAKE_ACTION__TRIGGER, ENDS = WF__INTAKE_ACTION__RESOLVE };
+    static const struct {
+        const char *status, *context, *key;
+        int action;
+    } rows[] = {
+        {"Active", RESOURCE("Unavailable"), "health/vm", FIRES},
+        {"Updated", RESOURCE("Degraded"), "health/vm", FIRES},
+        {"Updated", RESOURCE("Available"), "", NOTHING},
+        {"Resolved", RESOURCE("Unavailable"), "", NOTHING},
+        {"Resolved", RESOURCE("Available"), "health/vm", ENDS},
+        {"Resolved", "'eventSource':'ResourceHealth'", "health/vm", ENDS},
+        {"Active", SERVICE("Active"), "health/vm/T1", FIRES},
+        {"Resolved", SERVICE("RCA"), "health/vm/T1", ENDS},
+        {"Active", SERVICE("Canceled"), "health/vm/T1", ENDS},
+        {"Resolved", "'eventSource':'ServiceHealth','correlationId':'c'", "health/c", ENDS},
+        {"Resolved", "'eventSource':'Security','correlationId':'c'", "id", FIRES},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        SEND(wf_hook_named,
+             TEXT("{'data':{'alertContext':{'status':'%s',%s},'essentials':{'alertId':'id',"
+                  "'alertRule':'r','monitorCondition':'Fired','alertTargetIDs':['/vm']}}}",
+                  rows[i].status, rows[i].context),
+             .parts = {"azure-monitor", "K"});
+        if ((got ? (int)in.items[0]->action : NOTHING) != rows[i].action)
+            fail_msg("row %zu", i);
+        if (got)
+            assert_string_equal(got->key, TEXT("azure-monitor/%s", rows[i].key));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -420,6 +493,9 @@ int main(void)
         cmocka_unit_test(a_mapping_finds_the_fields),
         cmocka_unit_test(a_ping_says_how_a_job_has_ended),
         cmocka_unit_test(senders_get_a_status_after_which_they_try_again),
+        cmocka_unit_test(a_tag_without_a_value_is_kept),
+        cmocka_unit_test(a_zabbix_update_opens_nothing),
+        cmocka_unit_test(azure_health_events_share_an_alert),
     };
     wf_arena_init_sure(&arena);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -385,6 +385,16 @@ static void apply_to_open(struct wf_op *op, const Wf__Actor *by, const Wf__Servi
     }
 }
 
+static bool is_raising_update(struct wf_op *op, const char *service, const Wf__IntakeItem *item)
+{
+    struct wf_alert a;
+
+    return item->action == WF__INTAKE_ACTION__UPDATE && item->raises_severity &&
+           wf_has_schema(op, WF_SCHEMA_4) &&
+           wf_alert_load(op, wf_route_alert(op, service, item->signal->key), &a) &&
+           item->signal->severity < a.m->signal->severity;
+}
+
 static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                     const Wf__IntakeItem *item)
 {
@@ -397,6 +407,8 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
         fire_in_doubt(op, by, service, item);
     else if (item->action == WF__INTAKE_ACTION__TRIGGER)
         all_go_on(op, by, service, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
+    else if (is_raising_update(op, service->name, item))
+        wf_route_signal(op, by, service, s);
     else if (item->action == WF__INTAKE_ACTION__CHANGE)
         note_change(op, by, service->name, s);
     else if (item->action == WF__INTAKE_ACTION__PING_STARTED &&
