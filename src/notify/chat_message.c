@@ -43,6 +43,22 @@ const char *wf_chat_escape(const struct wf_letter *l, const char *s, const char 
     return out;
 }
 
+// Headings, lists and quotes work only at the start of a line.
+const char *wf_chat_markdown(const struct wf_letter *l, const char *s, const char *less_than)
+{
+    const char *const by[] = {"\\\\", "\\`", "\\*", "\\_",     "\\~",
+                              "\\|",  "\\[", "\\]", less_than, WF_INERT_AT};
+    const char *rest = wf_chat_escape(l, s, "\\`*_~|[]<@", by);
+    char *out = wf_arena_calloc(l->arena, strlen(rest) + 1, 2), *to = out;
+    for (bool at_start = true; *rest; rest++) {
+        if (at_start && strchr("#->", *rest))
+            *to++ = '\\';
+        at_start = *rest == '\n' || (at_start && *rest == ' ');
+        *to++ = *rest;
+    }
+    return out;
+}
+
 const char *wf_chat_plain(const struct wf_letter *l, const char *s)
 {
     return wf_chat_escape(l, s, "@", (const char *const[]){WF_INERT_AT});

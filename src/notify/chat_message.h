@@ -11,6 +11,8 @@
 // An underscore within a word formats nothing, and stays.
 const char *wf_chat_escape(const struct wf_letter *l, const char *s, const char *signs,
                            const char *const *by);
+// Escapes Markdown and mentions. less_than replaces "<", which services escape differently.
+const char *wf_chat_markdown(const struct wf_letter *l, const char *s, const char *less_than);
 // Escapes for a service that formats nothing, but detects mentions.
 const char *wf_chat_plain(const struct wf_letter *l, const char *s);
 

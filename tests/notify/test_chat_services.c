@@ -105,6 +105,8 @@ static void alert_text_cannot_mention_or_format(void **state)
         {WF__CHANNEL__DISCORD, "content", "@here <@1> [a](b) ||c|| _d_ e_f",
          "@\u200bhere \\<@\u200b1> \\[a\\](b) \\|\\|c\\|\\| \\_d\\_ e_f"},
         {WF__CHANNEL__DISCORD, "content", "https://h/a_b?q=*@c *", "https://h/a_b?q=%2A%40c \\*"},
+        {WF__CHANNEL__MATTERMOST, "text", "__name__ ~~a~~ e_f <b>",
+         "\\_\\_name\\_\\_ \\~\\~a\\~\\~ e_f ‹b>"},
         {WF__CHANNEL__GOOGLE_CHAT, "text", "<users/all> *a* e_f", "‹users/all> ∗a∗ e_f"},
         {WF__CHANNEL__TELEGRAM, "text", "@ada *a*", "@\u200bada *a*"},
         {WF__CHANNEL__MATRIX, "body", "@room", "@\u200broom"},

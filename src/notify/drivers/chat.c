@@ -14,8 +14,7 @@ static bool is_slack(const struct wf_letter *l)
 
 static const char *escape(const struct wf_letter *l, const char *s)
 {
-    static const char *const by[] = {"\\\\", "\\`", "\\*", "\\[", "\\]", "\\|", WF_INERT_AT, "‹"};
-    return is_slack(l) ? wf_letter_xml(l, s) : wf_chat_escape(l, s, "\\`*[]|@<", by);
+    return is_slack(l) ? wf_letter_xml(l, s) : wf_chat_markdown(l, s, "‹");
 }
 
 // A card has the rest in its attachment.

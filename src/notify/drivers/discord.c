@@ -1,26 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Discord, through a channel's webhook.
-#include <string.h>
-
 #include "notify/chat_message.h"
 
 enum { CONTENT_MAX = 2000, SUPPRESS_EMBEDS = 1 << 2 };
 
-// Headings, lists and quotes work only at the start of a line.
 static const char *escape(const struct wf_letter *l, const char *s)
 {
-    static const char *const by[] = {"\\\\", "\\`", "\\*", "\\_", "\\~",
-                                     "\\|",  "\\[", "\\]", "\\<", WF_INERT_AT};
-    char *rest = wf_arena_text(
-        l->arena, wf_chat_escape(l, wf_arena_cut(l->arena, s, CONTENT_MAX), "\\`*_~|[]<@", by));
-    char *out = wf_arena_calloc(l->arena, strlen(rest) + 1, 2), *to = out;
-    for (bool at_start = true; *rest; rest++) {
-        if (at_start && strchr("#->", *rest))
-            *to++ = '\\';
-        at_start = *rest == '\n' || (at_start && *rest == ' ');
-        *to++ = *rest;
-    }
-    return out;
+    return wf_chat_markdown(l, wf_arena_cut(l->arena, s, CONTENT_MAX), "\\<");
 }
 
 static void identify(const struct wf_letter *l, struct wf_dispatch *e)
