@@ -104,12 +104,22 @@ bool wf_callback_outcome(const struct wf_callback *c, Wf__OutcomeCommand *out)
     return s.outcome != WF__OUTCOME__UNSPECIFIED;
 }
 
+// True for a toll-free number of the US or Canada, such as +1800 or +1888.
+static bool is_toll_free(const char *number)
+{
+    return strncmp(number, "+18", 3) == 0 && number[3] && strchr("0345678", number[3]) &&
+           number[4] == number[3];
+}
+
 const char *wf_callback_reply(const struct wf_callback *c)
 {
     const char *text = wf_callback_field(c, "Body", WF_SMS_SEPTETS);
     const char *type = wf_callback_field(c, "OptOutType", WF_SMS_SEPTETS);
     if (strcmp(type, "STOP") == 0 || !strcasecmp(text, "revoke") || !strcasecmp(text, "optout"))
         return "STOP";
+    // The network blocks a toll-free number, whatever keywords the Twilio account has.
+    if (is_toll_free(wf_callback_field(c, "To", WF_SMS_SEPTETS)))
+        return wf_reply_without_false_start(text);
     // Whoever answers a page with "yes" has to learn that this acknowledges nothing.
     return strcmp(type, "START") == 0 && !wf_reply_is_yes(text) ? "START" : text;
 }

@@ -125,7 +125,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         if self.route == "GET v2/balance":
             return 200, {"data": {"record_type": "balance", "available_credit": self.mock.credit}}
         if self.route == "POST v2/messages":
-            assert f["from"]
+            assert f["from"].startswith("+") or f["messaging_profile_id"]
             return 200, {"data": {"id": str(self.keep(f["to"], f["text"])), "to": [{"status": "queued"}], "errors": []}}
         if self.route == "POST v2/texml/Accounts/acme/Calls":
             assert f["ApplicationSid"] == "77" and f["From"]

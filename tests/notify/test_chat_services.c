@@ -5,6 +5,7 @@
 #include "check.h"
 #include "notify/error_text.h"
 #include "notify/provider_internal.h"
+#include "notify/telnyx.h"
 #include "sample.h"
 
 static struct wf_arena a;
@@ -139,6 +140,40 @@ static void an_error_text_has_no_part_of_the_secret(void **state)
     assert_string_equal(wf_provider_error_text(&a, json_bytes("<html>"), ""), "");
 }
 
+static void telnyx_gets_the_messaging_profile(void **state)
+{
+    struct sample s;
+    struct wf_dispatch e = {0};
+    struct wf_fate f = {0};
+    (void)state;
+    sample_init(&s, WF__CHANNEL__SMS);
+    struct wf_letter l = sample_letter(&s, &a);
+    wf_carrier_telnyx_sms.send(&l, &e, &f);
+    assert_null(strstr(e.body, "messaging_profile_id"));
+    s.provider.messaging_profile_id = "4001-af";
+    wf_carrier_telnyx_sms.send(&l, &e, &f);
+    assert_non_null(strstr(e.body, "\"messaging_profile_id\":\"4001-af\""));
+}
+
+static void only_what_lifts_a_stop_at_telnyx_opts_in(void **state)
+{
+    static const char *const rows[][3] = {
+        {"YES", "", ""},         {"start!", "", ""},        {" Unstop ", "", " Unstop "},
+        {"YES", "START", "YES"}, {"oui", "START", "START"}, {"ack 4", "", "ack 4"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        Wf__ReplyCommand reply = WF__REPLY_COMMAND__INIT;
+        const char *event =
+            wf_arena_printf(&a,
+                            "{'data':{'event_type':'message.received','payload':{'text':'%s',"
+                            "'autoresponse_type':'%s','from':{'phone_number':'+1'}}}}",
+                            rows[i][0], rows[i][1]);
+        assert_true(wf_telnyx_reply(&a, json_bytes(event), &reply));
+        assert_string_equal(reply.text, rows[i][2]);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -146,6 +181,8 @@ int main(void)
         cmocka_unit_test(alert_text_cannot_mention_or_format),
         cmocka_unit_test(a_long_summary_leaves_room_for_the_link),
         cmocka_unit_test(an_error_text_has_no_part_of_the_secret),
+        cmocka_unit_test(telnyx_gets_the_messaging_profile),
+        cmocka_unit_test(only_what_lifts_a_stop_at_telnyx_opts_in),
     };
     wf_arena_init_sure(&a);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);

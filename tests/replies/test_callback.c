@@ -96,6 +96,12 @@ static void opt_out_keywords_are_normalised(void **state)
     assert_string_equal(wf_callback_reply(&c), "START");
     form("Body=Yes&OptOutType=START");
     assert_string_equal(wf_callback_reply(&c), "Yes");
+    form("Body=Yes&OptOutType=START&To=%2B18885550100"); // toll-free
+    assert_string_equal(wf_callback_reply(&c), "");
+    form("Body=Unstop&To=%2B18885550100");
+    assert_string_equal(wf_callback_reply(&c), "Unstop");
+    form("Body=Yes&To=%2B18185550100");
+    assert_string_equal(wf_callback_reply(&c), "Yes");
 }
 
 int main(void)

@@ -12,6 +12,8 @@
         FLAG("vendor", 0, "provider.vendor", ENUM, "sms, voice: whose API to use (twilio)"),       \
         CLEARABLE_FLAG("application-id", "provider.application_id", STRING, "none",                \
                        "voice: the ID of a Telnyx TeXML application, or none"),                    \
+        CLEARABLE_FLAG("messaging-profile-id", "provider.messaging_profile_id", STRING, "none",    \
+                       "sms: the Telnyx messaging profile of a named sender, or none"),            \
         FLAG("account", 0, "provider.account", STRING, "account or user name at the provider"),    \
         FLAG("sender", 0, "provider.sender", STRING,                                               \
              "the number or address that messages come from; for web-push, your email address"),   \

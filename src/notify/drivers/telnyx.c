@@ -65,13 +65,14 @@ static void checked(const struct wf_dispatch_end *end, struct wf_fate *f)
 
 static void sms_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
+    const char *profile = l->provider->messaging_profile_id;
     wf_provider_has(l->secret, "secret", f);
     request(l, "/v2/messages", e);
     wf_dispatch_json(l, e,
-                     json_pack("{ss ss ss ss*}", "from", l->provider->sender, "to",
+                     json_pack("{ss ss ss ss* ss*}", "from", l->provider->sender, "to",
                                l->delivery->address, "text",
                                wf_message_sms(l->arena, l->delivery, l->words.link), "webhook_url",
-                               status_url(l)),
+                               status_url(l), "messaging_profile_id", *profile ? profile : NULL),
                      f);
 }
 
@@ -278,6 +279,8 @@ bool wf_telnyx_reply(struct wf_arena *a, struct wf_bytes body, Wf__ReplyCommand 
         out->text = "STOP";
     else if (strcasecmp(keyword, "START") == 0 && !wf_reply_is_yes(out->text))
         out->text = "START";
+    else if (strcasecmp(keyword, "START") != 0)
+        out->text = wf_reply_without_false_start(out->text);
     json_decref(message);
     return *out->from != '\0';
 }

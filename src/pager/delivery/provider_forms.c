@@ -29,6 +29,7 @@ static const struct input usual[] = {
     {"account", "Username", "", "Leave empty if the server needs none.", SHOWN},
     {"application_id", "TeXML application ID", "", "An application with an outbound voice profile and the method POST.", SHOWN},
     {"sender", "From number", "+15551230100", "A phone number of your account.", SHOWN},
+    {"messaging_profile_id", "Messaging profile ID", "", "Required to send from a name instead of a number.", ADVANCED},
     {"program", "Script", "", "A file name in each node's pager.programs directory.", SHOWN},
     {"chat_channel", "Channel for all alerts", "#ops", "Receives every alert and incident announcement.", SHOWN},
     {"incident_channels", "Incident channels", "", "Each open incident gets one of these channels.", ADVANCED},

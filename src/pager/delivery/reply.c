@@ -97,3 +97,15 @@ bool wf_reply_is_yes(const char *p)
     read_word(&p, word);
     return strcmp(word, " yes ") == 0 && p[strspn(p, ignored)] == '\0';
 }
+
+const char *wf_reply_without_false_start(const char *text)
+{
+    static const char spaces[] = " \t\r\n";
+    const char *p = text + strspn(text, spaces);
+    char word[WORD_MAX + 3];
+
+    read_word(&p, word);
+    bool one_word = p[strspn(p, spaces)] == '\0';
+    bool starts = wf_reply_parse(text).kind == WF_REPLY_START;
+    return wf_reply_is_yes(text) || (starts && !one_word) ? "" : text;
+}

@@ -21,4 +21,8 @@ struct wf_sms_reply wf_reply_parse(const char *text);
 // True for "YES", with which carriers let a number opt in again after STOP.
 bool wf_reply_is_yes(const char *text);
 
+// For carriers that lift a STOP only for exactly START or UNSTOP. Returns "" for any other text that
+// would enable a contact method, such as "YES" or "start!", and otherwise the text.
+const char *wf_reply_without_false_start(const char *text);
+
 #endif

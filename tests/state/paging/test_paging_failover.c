@@ -141,8 +141,9 @@ static void a_pushover_page_that_rang_out_has_arrived(void **state)
     assert_true(wf_way_arrived(d->page));
 }
 
-#define EMAIL "'channel':'CHANNEL_EMAIL','url':'smtp://m','sender':'Pager <a@b>'"
-#define VOICE "'channel':'CHANNEL_VOICE',"
+#define EMAIL  "'channel':'CHANNEL_EMAIL','url':'smtp://m','sender':'Pager <a@b>'"
+#define VOICE  "'channel':'CHANNEL_VOICE',"
+#define TELNYX "'vendor':'VENDOR_TELNYX','sender':'Pager',"
 
 static void a_slow_email_is_repeated_only_when_its_node_falls_silent(void **state)
 {
@@ -184,6 +185,9 @@ static void settings_that_cannot_work_are_refused(void **state)
         {EMAIL ",'account':'a','oauth_token_url':'https://t'", "oauth_client_id"},
         {EMAIL ",'no_receipts':true", "not apply to EMAIL"},
         {EMAIL ",'max_concurrency':17", "max_concurrency"},
+        {EMAIL ",'messaging_profile_id':'a'", "not apply to EMAIL"},
+        {TELNYX "'channel':'CHANNEL_SMS'", "needs a messaging profile"},
+        {TELNYX VOICE "'account':'a','application_id':'7'", "cannot call from a name"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -191,6 +195,9 @@ static void settings_that_cannot_work_are_refused(void **state)
                          WF_INVALID_ARGUMENT);
         assert_non_null(strstr(rig.w.result->messages[0], rows[i][1]));
     }
+    ok("ada", "create_provider",
+       "'provider':{'name':'x'," TELNYX
+       "'channel':'CHANNEL_SMS','messaging_profile_id':'4001-af'}");
 }
 
 int main(void)

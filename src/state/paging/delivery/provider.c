@@ -169,6 +169,27 @@ static void check_identity(struct wf_op *op, const Wf__Provider *before, const W
                         "sender must look like pager@example.com or \"Pager <pager@example.com>\"");
 }
 
+// Telnyx sends from a name only through a messaging profile, and cannot call from one. Stored values
+// pass, as above.
+static void check_named_sender(struct wf_op *op, const Wf__Provider *before, const Wf__Provider *p)
+{
+    const char *profile = p->messaging_profile_id;
+
+    check_accepted(op, p, "messaging_profile_id", *profile);
+    check_identifier(op, "messaging_profile_id", profile, "400174af-0a13-4e28-b4f5-0123456789ab");
+    if (p->vendor != WF__VENDOR__TELNYX || !p->sender[strspn(p->sender, "+0123456789 -().")] ||
+        (before && before->vendor == p->vendor && strcmp(before->sender, p->sender) == 0 &&
+         strcmp(before->messaging_profile_id, profile) == 0))
+        return;
+    if (p->channel == WF__CHANNEL__VOICE)
+        wf_refuse_field(op, WF_WHY_BAD_CONTACT, "sender", 0,
+                        "sender must be a phone number: Telnyx cannot call from a name");
+    else if (!*profile)
+        wf_refuse_field(op, WF_WHY_REQUIRED, "messaging_profile_id", 0,
+                        "Telnyx needs a messaging profile to send from a name: set "
+                        "messaging_profile_id, or use a phone number as the sender");
+}
+
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     const Wf__Provider *p = (Wf__Provider *)thing;
@@ -198,6 +219,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         check_smtp(op, p);
         check_identity(op, before, p);
     }
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        check_named_sender(op, before, p);
     if (p->test_schedule[0] != '\0' && p->test_service[0] == '\0')
         wf_refuse_field(
             op, WF_WHY_REQUIRED, "test_service", 0,
