@@ -157,6 +157,7 @@ class Vendors(http.server.ThreadingHTTPServer):
         self.url = "http://127.0.0.1:%d/" % self.server_port
         self.world, self.numbers, self.messages, self.transactions = world, itertools.count(1), {}, {}
         self.updates, self.toasts, self.poller, self.changed = [], {}, None, threading.Condition()
+        self.bot_has_webhook = False
         self.credit, self.key = "10.00", Ed25519PrivateKey.generate()
         raw = self.key.public_key().public_bytes(serialization.Encoding.Raw, serialization.PublicFormat.Raw)
         self.public_key = base64.b64encode(raw).decode()
@@ -184,6 +185,9 @@ class Vendors(http.server.ThreadingHTTPServer):
 
     def get_updates(self, f):
         """An offset confirms the updates below it, and a new poll ends the previous one."""
+        if self.bot_has_webhook:
+            return 409, {"ok": False, "error_code": 409,
+                         "description": "Conflict: can't use getUpdates method while webhook is active"}
         with self.changed:
             self.updates = [u for u in self.updates if u["update_id"] >= f.get("offset", 0)]
             self.poller = f

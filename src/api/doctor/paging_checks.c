@@ -51,6 +51,21 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
         !passed};
 }
 
+static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r)
+{
+    for (size_t i = 0; i < r->n_soundings; i++) {
+        const Wf__Sounding *s = r->soundings[i];
+        if (s->state == WF__SOUNDING_STATE__GOOD && *s->failure)
+            wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "BUTTONS_FAILING", false,
+                          WF_DOCTOR_TEXT(d, "provider %s", s->provider),
+                          WF_DOCTOR_TEXT(d, "its %s", s->failure),
+                          WF_DOCTOR_TEXT(d,
+                                         "use a bot that has no webhook and serves nothing else, "
+                                         "or run `watchfire provider update %s --one-way`",
+                                         s->provider));
+    }
+}
+
 int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListProvidersRequest request = WF__LIST_PROVIDERS_REQUEST__INIT;
@@ -79,6 +94,7 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
                                          "then send a test with `watchfire contact test CONTACT`",
                                          p->name));
     }
+    check_buttons(d, r);
     if (!any)
         wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "NO_PROVIDER", true, "",
                       "no provider is enabled, so no page can be sent",

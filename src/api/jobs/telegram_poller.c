@@ -8,6 +8,7 @@
 #include "api/core/fetches.h"
 #include "api/core/spooling.h"
 #include "base/telemetry/log.h"
+#include "base/text/words.h"
 #include "notify/courier.h"
 #include "notify/telegram.h"
 #include "state/paging.h"
@@ -18,11 +19,12 @@
 enum {
     LONG_POLL_S = 20,
     REQUEST_MS = 8000,
-    SHARE_MS = 10000,    // a press stays unconfirmed for other nodes; Telegram keeps it for 150 s
-    PAUSE_MS = 1500,     // between short polls, and after a failure
-    REFUSED_MS = 30000,  // after a rejected token
-    FAILURES_LOGGED = 5, // in a row; a change of leader causes one or two
-    ID_REPLIES_MAX = 5,  // per poll: anybody can write to a bot, and pages share its rate limit
+    SHARE_MS = 10000,   // a press stays unconfirmed for other nodes; Telegram keeps it for 150 s
+    PAUSE_MS = 1500,    // between short polls, and after a failure
+    REFUSED_MS = 30000, // after a rejected token
+    FAILURES_SHOWN = 5, // in a row; a change of leader causes one or two
+    REPORT_MS = 3000,   // between reports of the same problem
+    ID_REPLIES_MAX = 5, // per poll: anybody can write to a bot, and pages share its rate limit
     TOAST_MAX = 200,
 };
 
@@ -32,10 +34,11 @@ struct wf_telegram_bot {
     uint8_t secret_hash[WF_HASH_SIZE]; // update IDs belong to one token
     unsigned busy;                     // a poll, or presses that are not stored yet
     unsigned failures;
-    long long handled;                           // the newest update that is not confirmed, or 0
-    bool confirming;                             // the current poll confirms it
-    bool singly;                                 // the last batch was too large to read
-    uint64_t next_poll, shared_until, wanted_at; // the loop's time
+    long long handled;                // the newest update that is not confirmed, or 0
+    bool confirming;                  // the current poll confirms it
+    bool singly;                      // the last batch was too large to read
+    char problem[WF_ACCOUNT_MAX + 1]; // why polls keep failing, or ""
+    uint64_t next_poll, next_report, shared_until, wanted_at; // the loop's time
 };
 
 struct press {
@@ -252,12 +255,20 @@ static void back_off(struct wf_telegram_bot *bot, const struct wf_dispatch_end *
     wf_carrier_judge(wf_carrier_of(WF__CHANNEL__TELEGRAM), end, &f);
     bot->next_poll = uv_now(bot->api->o.loop) + (rejected ? REFUSED_MS : PAUSE_MS) +
                      f.retry_after_seconds * UINT64_C(1000);
-    if (++bot->failures == FAILURES_LOGGED)
-        wf_log(WF_LOG_WARN, "cannot fetch button presses from Telegram", "provider", bot->provider,
-               "why",
-               end->status == 409 ? "the bot has a webhook, or another program or node polls it"
-                                  : f.detail,
-               NULL);
+    if (++bot->failures != FAILURES_SHOWN)
+        return;
+    const char *why = end->status == 409
+                          ? "the bot has a webhook, or another program or node polls it"
+                          : wf_text_or(f.detail, "Telegram's response is invalid");
+    wf_log(WF_LOG_WARN, "cannot fetch button presses from Telegram", "provider", bot->provider,
+           "why", why, NULL);
+    snprintf(bot->problem, sizeof bot->problem, "buttons do not work: %.160s", why);
+}
+
+static void forget_failures(struct wf_telegram_bot *bot)
+{
+    bot->failures = 0;
+    *bot->problem = '\0';
 }
 
 static void on_updates(void *ctx, const struct wf_dispatch_end *end)
@@ -269,7 +280,7 @@ static void on_updates(void *ctx, const struct wf_dispatch_end *end)
         return; // the next poller gets the same updates
     wf_arena_init_sure(&arena);
     if (end->status == 200 && handle_updates(bot, &arena, end->body))
-        bot->failures = 0;
+        forget_failures(bot);
     else
         back_off(bot, end);
     wf_arena_free(&arena);
@@ -317,23 +328,58 @@ static struct wf_telegram_bot *find_bot(struct wf_api *api, const char *name)
     return oldest;
 }
 
+static void on_reported(struct wf_ask *ask)
+{
+    struct wf_api *api = ask->user;
+    api->jobs--;
+    wf_ask_free(ask);
+}
+
+// Adds the bot's problem to this node's health check, or removes it. The check stays GOOD, so that
+// the provider keeps its place in the order of attempts.
+static void report_problem(struct wf_telegram_bot *bot, uint32_t milliseconds)
+{
+    struct wf_api *api = bot->api;
+    Wf__SoundingCommand check = WF__SOUNDING_COMMAND__INIT;
+    struct wf_command c;
+    if (uv_now(api->o.loop) < bot->next_report)
+        return;
+    bot->next_report = uv_now(api->o.loop) + REPORT_MS;
+    check.provider = bot->provider;
+    check.state = WF__SOUNDING_STATE__GOOD;
+    check.failure = bot->problem;
+    check.milliseconds = milliseconds;
+    wf_command_by_node(&c, api->o.node, "", WF__COMMAND__REQUEST_SOUNDING, &check);
+    if (wf_port_ask(api->o.port, wf_ask_command(&c, on_reported, api)) == WF_OK)
+        api->jobs++;
+}
+
 void wf_telegram_poller_tick(struct wf_api *api)
 {
     char name[WF_NAME_MAX + 1] = "";
-    const Wf__Provider *p;
-    const char *poller;
+    struct wf_polled_provider p;
     struct wf_view view;
     if (!api->o.polls || api->draining)
         return;
     wf_board_view(api->o.port->board, &view);
     if (view.fenced || !(view.ready || is_degraded(api)))
         return;
-    while ((
-        p = wf_state_next_polled(api->reader, WF__CHANNEL__TELEGRAM, name, view.leader, &poller))) {
-        bool ours = !p->one_way && (is_degraded(api) || strcmp(poller, api->o.node) == 0);
-        snprintf(name, sizeof name, "%s", p->name);
-        struct wf_telegram_bot *bot = ours ? find_bot(api, name) : NULL;
-        if (bot)
+    while (wf_state_next_polled(api->reader, WF__CHANNEL__TELEGRAM, name, view.leader, api->o.node,
+                                &p)) {
+        bool ours =
+            !p.provider->one_way && (is_degraded(api) || strcmp(p.poller, api->o.node) == 0);
+        // The next read frees p's contents.
+        bool checked = p.check && !is_degraded(api), shown = checked && *p.check->failure;
+        uint32_t milliseconds = checked ? p.check->milliseconds : 0;
+        snprintf(name, sizeof name, "%s", p.provider->name);
+        struct wf_telegram_bot *bot = ours || shown ? find_bot(api, name) : NULL;
+        if (!bot)
+            continue;
+        if (ours)
             poll_bot(bot);
+        else
+            forget_failures(bot);
+        if (checked && shown != (*bot->problem != '\0'))
+            report_problem(bot, milliseconds);
     }
 }

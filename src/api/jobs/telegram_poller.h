@@ -4,7 +4,7 @@
 //
 // Telegram allows one poller per bot, normally the leader. Nodes without a quorum poll briefly, too.
 // They leave a press unconfirmed for some seconds, so that each side of a partition sees it; the state
-// machine counts it once.
+// machine counts it once. While polls keep failing, the node's health check of the provider says why.
 #ifndef WF_API_SERVICES_TELEGRAM_POLLER_H
 #define WF_API_SERVICES_TELEGRAM_POLLER_H
 

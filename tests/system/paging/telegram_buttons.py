@@ -20,19 +20,30 @@ class Cluster(VendorCluster):
         InitCluster.start_node(self, node, self.world.environment(node.name) + broken)
 
 
+def button_problems():
+    checks = c.call("ProviderService/ListProviders")["soundings"]
+    return [s["failure"] for s in checks if s["state"].endswith("GOOD") and s.get("failure")]
+
+
 with socket.socket() as closed, Cluster(public=False, probe_seconds=2) as c:
     closed.bind(("127.0.0.1", 0))
     c.start()
     last = c.nodes[0]
     c.lead(c.nodes[1])
+    c.vendors.bot_has_webhook = True
     for name in ALL:
         c.vendor(name)
+
+    step("the health check shows that a webhook takes the button presses, until it is deleted")
+    check("has a webhook" in wait_for("the problem", button_problems, 60)[0], "the reason")
+    c.vendors.bot_has_webhook = False
 
     step("the bot tells a person and a group their IDs, also behind an update that is too large")
     c.vendors.write_to_bot("9", "x" * 100000)
     for chat, text in ("2002", "/start"), ("-1005", "/id@pager_bot"):
         c.vendors.write_to_bot(chat, text)
         check("ID is " + chat in c.take(chat).text, "the ID")
+    wait_for("the problem to clear", lambda: not button_problems(), 60)
     c.responder("ada", ALL)
     c.responder("bob", dict(telegram=["2002"] * 2))
     c.call("ServiceService/CreateRoutingKey", service="ada", secret=KEY)

@@ -78,8 +78,8 @@ int wf_state_test_delivery(struct wf_state_reader *r, const Wf__TestProviderRequ
     return wf_reader_end(r, begun, choose_recipient(r, user, d, err), err);
 }
 
-const Wf__Provider *wf_state_next_polled(struct wf_state_reader *r, Wf__Channel channel,
-                                         const char *after, const char *leader, const char **poller)
+bool wf_state_next_polled(struct wf_state_reader *r, Wf__Channel channel, const char *after,
+                          const char *leader, const char *node, struct wf_polled_provider *out)
 {
     bool begun = wf_reader_begin(r), leader_fails = false;
     Wf__Provider *p = (void *)(uintptr_t)wf_provider_next(r->db, &r->arena, channel, after);
@@ -87,12 +87,15 @@ const Wf__Provider *wf_state_next_polled(struct wf_state_reader *r, Wf__Channel 
     Wf__Sounding **checks = NULL;
     struct wf_err err;
 
+    *out = (struct wf_polled_provider){.provider = p};
     for (size_t i = p ? wf_soundings_read(r, &p, 1, &checks) : 0; i-- > 0;) {
+        if (checks[i]->state == WF__SOUNDING_STATE__GOOD && strcmp(checks[i]->node, node) == 0)
+            out->check = checks[i];
         if (checks[i]->state == WF__SOUNDING_STATE__GOOD)
             healthy = checks[i]->node;
         else if (checks[i]->state != WF__SOUNDING_STATE__UNKNOWN)
             leader_fails |= strcmp(checks[i]->node, leader) == 0;
     }
-    *poller = leader_fails ? healthy : leader;
-    return wf_reader_end(r, begun, WF_OK, &err) == WF_OK ? p : NULL;
+    out->poller = leader_fails ? healthy : leader;
+    return wf_reader_end(r, begun, WF_OK, &err) == WF_OK && p;
 }

@@ -10,10 +10,16 @@
 int wf_state_test_delivery(struct wf_state_reader *r, const Wf__TestProviderRequest *q,
                            const char *user, Wf__Delivery **out, struct wf_err *err);
 
-// Returns the channel's first enabled provider behind after, or NULL. *poller is the node that should
-// fetch its inbound messages: the leader, unless the leader's health check fails and another node's passes.
-const Wf__Provider *wf_state_next_polled(struct wf_state_reader *r, Wf__Channel channel,
-                                         const char *after, const char *leader,
-                                         const char **poller);
+struct wf_polled_provider {
+    const Wf__Provider *provider;
+    // The node that should fetch its inbound messages: the leader, unless the leader's health check
+    // fails and another node's passes.
+    const char *poller;
+    const Wf__Sounding *check; // the asking node's health check if it passes, or NULL
+};
+
+// Finds the channel's first enabled provider behind after. False if there is none.
+bool wf_state_next_polled(struct wf_state_reader *r, Wf__Channel channel, const char *after,
+                          const char *leader, const char *node, struct wf_polled_provider *out);
 
 #endif

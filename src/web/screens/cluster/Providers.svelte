@@ -12,7 +12,7 @@
   // What a region that is not up has found may be old.
   let { regions, up }: { regions: string[]; up: Set<string> } = $props();
   const answer = query(() => client(ProviderService).listProviders({ pageSize: 1000 }), changes('provider'), 10_000);
-  const fails = (s: Sounding) => s.state === SoundingState.FAILING || s.state === SoundingState.REFUSED;
+  const fails = (s: Sounding) => s.state === SoundingState.FAILING || s.state === SoundingState.REFUSED || (s.state === SoundingState.GOOD && !!s.failure);
 </script>
 
 <section class="card">
