@@ -91,3 +91,52 @@ const char *wf_json_condition_parse(const char *text, struct wf_json_condition *
         return "expected a number after the operator";
     return NULL;
 }
+
+// Returns what replaces a placeholder at the start of the text, or NULL.
+static const char *placeholder_advice(const char *at)
+{
+    static const char *const advice[][2] = {
+        {"[BODY]", "a condition compares one JSON path with a fixed value, as in status == UP; "
+                   "expect and pattern search the whole body"},
+        {"[STATUS]", "set the probe's statuses"},
+        {"[RESPONSE_TIME]", "set the probe's max_latency_ms"},
+        {"[CERTIFICATE_EXPIRATION]", "set the probe's warn_days or fail_days"},
+        {"[CONNECTED]", "leave it out, because every probe must connect"},
+        {"[DNS_RCODE]", "leave it out, because a dns:// probe fails on an error"},
+        {"[IP]", "use a dns:// probe with expect"},
+        {"[DOMAIN_EXPIRATION]", "probes do not check domain registrations"},
+    };
+
+    for (size_t i = 0; i < sizeof advice / sizeof *advice; i++)
+        if (take(&at, advice[i][0]))
+            return advice[i][1];
+    return NULL;
+}
+
+const char *wf_json_condition_gatus_advice(struct wf_arena *a, const char *text)
+{
+    const char *left = text + strspn(text, " "), *right = left;
+    struct wf_json_token quoted;
+    struct wf_json_condition parsed;
+
+    while (*right && !strchr("=!<>", *right))
+        if (!strchr("\"'", *right) || !read_token(&right, "", &quoted))
+            right++;
+    skip(&right, "=!<> ");
+    if (take(&right, "pat(") || take(&right, "any("))
+        return placeholder_advice(left) && strncmp(left, "[BODY]", strlen("[BODY]")) != 0
+                   ? placeholder_advice(left)
+                   : "pat() and any() are not supported: set the probe's pattern";
+    if (placeholder_advice(right))
+        return placeholder_advice(right);
+    bool length = take(&left, "len(");
+    if (take(&left, "has("))
+        return "has() is not supported: a missing path fails every condition, as in id != null";
+    const char *rest = left;
+    if (!take(&rest, "[BODY]") || !*rest || !strchr(".[)", *rest))
+        return placeholder_advice(left);
+    const char *ours = wf_arena_printf(a, "%s%s%s", length ? "len(" : "", *rest == '.' ? "" : "$",
+                                       rest + (*rest == '.'));
+    return wf_json_condition_parse(ours, &parsed) ? placeholder_advice(left)
+                                                  : wf_arena_printf(a, "write %s", ours);
+}

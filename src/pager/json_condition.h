@@ -7,6 +7,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/arena.h"
+
 enum { WF_JSON_PATH_MAX = 32 };
 
 // How a value compares with the operand. Values that are not numbers are equal or different.
@@ -29,6 +31,10 @@ struct wf_json_condition {
 
 // Returns NULL, or a static error message. The result points into the text.
 const char *wf_json_condition_parse(const char *text, struct wf_json_condition *out);
+
+// Gatus's conditions, such as `[BODY].status == UP`, often parse, but never hold. Returns what to
+// write instead, or NULL if the text is not one of them. The arena must not fail.
+const char *wf_json_condition_gatus_advice(struct wf_arena *a, const char *text);
 
 // True for a decimal number such as "-1.5e3". The byte after the text must not be a digit.
 bool wf_json_is_number(const char *text, size_t len);

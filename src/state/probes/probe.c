@@ -129,6 +129,21 @@ static void check_http(struct wf_op *op, const Wf__Probe *p)
         wf_refuse_field(op, WF_WHY_MALFORMED, "pattern", 0, "pattern cannot be read: %s", fault);
 }
 
+// A condition that the probe already has passes, so that the probe can still be paused.
+static const char *gatus_advice(struct wf_op *op, const char *probe, const char *condition)
+{
+    const char *advice = wf_has_schema(op, WF_SCHEMA_4)
+                             ? wf_json_condition_gatus_advice(op->arena, condition)
+                             : NULL;
+    const Wf__Probe *old =
+        advice ? (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_probe, probe) : NULL;
+
+    for (size_t i = 0; old && i < old->n_json_conditions; i++)
+        if (strcmp(old->json_conditions[i], condition) == 0)
+            return NULL;
+    return advice;
+}
+
 static void check_conditions(struct wf_op *op, const Wf__Probe *p)
 {
     struct wf_json_condition parsed;
@@ -142,7 +157,11 @@ static void check_conditions(struct wf_op *op, const Wf__Probe *p)
         if (!wf_need_line(op, "json_conditions", p->json_conditions[i], 1, WF_PROBE_TEXT_MAX / 2))
             return;
         const char *error = wf_json_condition_parse(p->json_conditions[i], &parsed);
-        if (error)
+        const char *advice = gatus_advice(op, p->name, p->json_conditions[i]);
+        if (advice)
+            wf_refuse_field(op, WF_WHY_MALFORMED, "json_conditions", 0,
+                            "JSON condition %zu is in Gatus's syntax: %s", i + 1, advice);
+        else if (error)
             wf_refuse_field(op, WF_WHY_MALFORMED, "json_conditions", 0, "JSON condition %zu: %s",
                             i + 1, error);
     }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/version.h"
 #include "state/paging/spool/lost_time.h"
 #include "state/probes/probe.h"
 
@@ -203,6 +204,47 @@ static void heartbeats_beyond_one_page_are_listed(void **state)
     assert_string_equal(page->next_page_token, "");
 }
 
+#define CONDITION "'probe':{'name':'p','url':'https://shop/','json_conditions':['%s']}"
+
+static void conditions_of_gatus_are_refused_with_advice(void **state)
+{
+    static const char *const rows[][2] = {
+        {"[BODY].status == UP", "write status == UP"},
+        {"len([BODY].data) < 5", "write len(data) < 5"},
+        {"[BODY][0].id == 1", "write $[0].id == 1"},
+        {"[BODY] == OK", "expect and pattern"},
+        {"[BODY].a == [BODY].b", "fixed value"},
+        {"[BODY].name == pat(a*)", "pat() and any()"},
+        {"status == any(UP,OK)", "pat() and any()"},
+        {"has([BODY].errors) == false", "has()"},
+        {"[STATUS] == any(200, 429)", "statuses"},
+        {"200 == [STATUS]", "statuses"},
+        {"[RESPONSE_TIME] < 300", "max_latency_ms"},
+        {"[CERTIFICATE_EXPIRATION] > 48h", "warn_days"},
+        {"[CONNECTED] == true", "leave it out"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        assert_int_equal(ask("sam", "create_probe", CONDITION, rows[i][0]), WF_INVALID_ARGUMENT);
+        refused(&rig.w, "MALFORMED", rows[i][1]);
+    }
+    ok("sam", "create_probe", CONDITION, "[\\'STATUS\\'] == \\'pat(a)\\'");
+}
+
+static int open_at_schema_3(void **state)
+{
+    world_schema = WF_SCHEMA_3;
+    int rc = rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
+static void schema_3_accepts_conditions_of_gatus(void **state)
+{
+    (void)state;
+    ok("sam", "create_probe", CONDITION, "[BODY].status == UP");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -214,6 +256,9 @@ int main(void)
         PAGING_TEST(heartbeats_beyond_one_page_are_listed),
         PAGING_TEST(what_cannot_work_is_refused),
         PAGING_TEST(an_alert_that_may_have_ended_in_a_lost_time_pages_again),
+        PAGING_TEST(conditions_of_gatus_are_refused_with_advice),
+        cmocka_unit_test_setup_teardown(schema_3_accepts_conditions_of_gatus, open_at_schema_3,
+                                        rig_close),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
