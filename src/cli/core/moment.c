@@ -17,14 +17,16 @@ static wf_unix_ms from_local(int64_t local_ms)
     return (wf_unix_ms)mktime(&tm) * 1000;
 }
 
-static bool parse_upcoming(char *text, wf_unix_ms now, wf_unix_ms *out)
+static bool parse_upcoming(char *text, wf_unix_ms now, wf_unix_ms start, wf_unix_ms *out)
 {
-    time_t seconds = (time_t)(now / 1000);
     struct tm tm;
     int64_t time;
     int weekday, days = 0, period = 0;
-    localtime_r(&seconds, &tm);
     const char *day = *text >= 'a' ? strsep(&text, " ") : NULL;
+    if (start > now && (!day || wf_parse_weekday(day, &weekday)))
+        now = start;
+    time_t seconds = (time_t)(now / 1000);
+    localtime_r(&seconds, &tm);
     if (!text || !wf_parse_time_of_day(text, &time))
         return false;
     if (!day) {
@@ -46,6 +48,11 @@ static bool parse_upcoming(char *text, wf_unix_ms now, wf_unix_ms *out)
 
 bool wf_cli_parse_moment(const char *text, wf_unix_ms now, wf_unix_ms *out)
 {
+    return wf_cli_parse_end(text, now, now, out);
+}
+
+bool wf_cli_parse_end(const char *text, wf_unix_ms now, wf_unix_ms start, wf_unix_ms *out)
+{
     char folded[WF_VALUE_SIZE];
     struct wf_datetime t;
     int64_t ms = 0;
@@ -57,7 +64,7 @@ bool wf_cli_parse_moment(const char *text, wf_unix_ms now, wf_unix_ms *out)
         return false;
     const char *duration = text + (strncmp(text, "in ", 3) == 0 ? 3 : *text == '+');
     if (strcmp(folded, "now") != 0 && !wf_parse_duration(duration, &ms))
-        return parse_upcoming(folded, now, out);
+        return parse_upcoming(folded, now, start, out);
     *out = now / 1000 * 1000 + ms;
     return ms / 1000 <= UINT32_MAX;
 }

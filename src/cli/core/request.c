@@ -390,15 +390,35 @@ static int check_values(const struct wf_cli_param *p, const char *text, struct w
                : WF_OK;
 }
 
-static int set_value(ProtobufCMessage *msg, const struct wf_cli_value *v, FILE *in,
-                     struct wf_err *err)
+// Returns the text of the value. The end of a period whose start is given too, such as --until with
+// --from, is converted to a date and time in buffer.
+static const char *resolve_end(const struct wf_cli_args *args, const struct wf_cli_value *v,
+                               char buffer[WF_RFC3339_SIZE])
+{
+    const char *field = v->param->field, *suffix = strstr(field, "ends_at"), *from = NULL;
+    wf_unix_ms now = wf_clock_unix_ms(), start, end, plain;
+    for (size_t i = 0; suffix && v->param->kind == WF_PARAM_WHEN && i < args->n; i++) {
+        const char *other = args->values[i].param->field;
+        size_t n = (size_t)(suffix - field);
+        if (other && strncmp(other, field, n) == 0 && strcmp(other + n, "starts_at") == 0)
+            from = args->values[i].text;
+    }
+    bool moves = from && wf_cli_parse_moment(from, now, &start) &&
+                 wf_cli_parse_moment(v->text, now, &plain) &&
+                 wf_cli_parse_end(v->text, now, start, &end) && end != plain;
+    return moves ? wf_rfc3339(end, buffer) : v->text;
+}
+
+static int set_value(ProtobufCMessage *msg, const struct wf_cli_args *args,
+                     const struct wf_cli_value *v, FILE *in, struct wf_err *err)
 {
     const struct wf_cli_param *p = v->param;
+    char end[WF_RFC3339_SIZE];
     int rc = check_values(p, v->text, err);
     if (rc == WF_OK)
         rc = p->kind == WF_PARAM_TEXT && strcmp(v->text, "-") == 0
                  ? set_text(msg, p, "-", in, err)
-                 : set_param(msg, p, v->text, err);
+                 : set_param(msg, p, resolve_end(args, v, end), err);
     return rc == WF_OK ? rc : wf_wrap(err, rc, "%s%s", p->flag ? "--" : "", p->name);
 }
 
@@ -409,7 +429,8 @@ static int set_values(ProtobufCMessage *msg, const struct wf_cli_args *args, FIL
     struct wf_err first = {0}, next;
     int rc = WF_OK;
     for (size_t i = 0; i < args->n; i++) {
-        if (!args->values[i].param->field || set_value(msg, &args->values[i], in, &next) == WF_OK)
+        if (!args->values[i].param->field ||
+            set_value(msg, args, &args->values[i], in, &next) == WF_OK)
             continue;
         size_t used = strlen(first.msg);
         if (rc == WF_OK)

@@ -278,6 +278,35 @@ static void bad_values_are_named(void **state)
                                  "--customers: \"abc\" is not a number from 0 to 4294967295");
 }
 
+static void an_end_follows_its_start(void **state)
+{
+    const wf_unix_ms hour = 3600000, now = 1798135200000; // a Thursday, 18:00
+    const wf_unix_ms start = now + 39 * hour;             // Saturday, 09:00
+    ProtobufCMessage *m;
+    wf_unix_ms t;
+    (void)state;
+    setenv("TZ", "UTC", 1);
+    tzset();
+    assert_true(wf_cli_parse_end("5pm", now, start, &t) && t == start + 8 * hour);
+    assert_true(wf_cli_parse_end("08:00", now, start, &t) && t == start + 23 * hour);
+    assert_true(wf_cli_parse_end("fri 9am", now, start, &t) && t == start + 6 * 24 * hour);
+    assert_true(wf_cli_parse_end("48h", now, start, &t) && t == now + 48 * hour);
+    assert_true(wf_cli_parse_end("tomorrow 6pm", now, start, &t) && t == now + 24 * hour);
+    assert_true(wf_cli_parse_end("19:00", now, now - 72 * hour, &t) && t == now + hour);
+    assert_int_equal(BUILD(&m, "", "oncall", "request", "ops", "--until", "8am", "--from",
+                           "2099-01-01T22:00", "--return-from", "2099-02-01T09:00",
+                           "--return-until", "5pm"),
+                     WF_OK);
+    const Wf__OfferShiftRequest *r = (void *)m;
+    assert_int_equal(wf_timestamp_ms(r->ends_at) - wf_timestamp_ms(r->starts_at), 10 * hour);
+    assert_int_equal(wf_timestamp_ms(r->in_return->ends_at) -
+                         wf_timestamp_ms(r->in_return->starts_at),
+                     8 * hour);
+    protobuf_c_message_free_unpacked(m, NULL);
+    unsetenv("TZ");
+    tzset();
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -292,6 +321,7 @@ int main(void)
         cmocka_unit_test(texts_come_from_standard_input_and_files),
         cmocka_unit_test(what_is_typed_in_haste_is_understood),
         cmocka_unit_test(bad_values_are_named),
+        cmocka_unit_test(an_end_follows_its_start),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
