@@ -76,6 +76,8 @@ static const struct wf_phrase override[] = {
     {"@ took back ovr-*", "{actor} cancelled the override {id} " PERIOD},
     {"@ offered $ their hours in *", "{actor} requested cover< from {user:user}> " PERIOD},
     {"@ requested cover in *", "{actor} requested cover " PERIOD},
+    {"The cover request $ was closed, because $ replaces it",
+     "The cover request {id} of {instead_of:user} " PERIOD " was closed, because {2} replaces it"},
     {"@ declined ovr-*", "{actor} declined the cover request {id} of {instead_of:user} " PERIOD},
     {0}};
 

@@ -143,6 +143,18 @@ static bool is_on_call(struct wf_op *op, const char *schedule, const char *user,
     return wf_shifts_find(&op->s->db, op->arena, schedule, &q, &list) == 0;
 }
 
+// True if that user is on call at some time between.
+static bool has_hours(struct wf_op *op, const char *schedule, const char *user,
+                      const Google__Protobuf__Timestamp *starts,
+                      const Google__Protobuf__Timestamp *ends)
+{
+    const struct wf_shifts_asked q = {MAX(op->time, wf_timestamp_ms(starts)), wf_timestamp_ms(ends),
+                                      1, WF_SHIFTS_WITH, user};
+    Wf__Shift **list;
+
+    return wf_shifts_find(&op->s->db, op->arena, schedule, &q, &list) > 0;
+}
+
 // Whether one that was made before has already done what o is to do, in a part of its hours.
 static bool collides(struct wf_op *op, const Wf__Override *o, const Wf__Override *before)
 {
@@ -287,6 +299,37 @@ static void check_people(struct wf_op *op, const Wf__Override *o)
         wf_refuse_field(op, WF_WHY_TWICE, "instead_of", 0, "%s cannot replace themselves", o->user);
 }
 
+static void drop(struct wf_op *op, Wf__Override *o, const char *sentence)
+{
+    wf_db_run(&op->s->db, "DELETE FROM overrides WHERE id = ?", "i",
+              (int64_t)wf_id_number("ovr-", o->id));
+    wf_thing_event(op, WF__CONFIG_ACTION__DELETED, &o->base, sentence);
+}
+
+// Deletes the cover requests for which a new override leaves no hours. Call after the refresh.
+static void close_covered_requests(struct wf_op *op, const Wf__Override *cover)
+{
+    Wf__Override **list;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4) || (!*cover->instead_of && !cover->taken))
+        return;
+    size_t n = wf_overrides_between(&op->s->db, op->arena, cover->schedule,
+                                    wf_timestamp_ms(cover->starts_at),
+                                    wf_timestamp_ms(cover->ends_at), &list);
+    for (size_t i = 0; i < n; i++) {
+        Wf__Override *o = list[i];
+        if (!o->offered || (!cover->taken && strcmp(o->instead_of, cover->instead_of) != 0))
+            continue;
+        op->work++;
+        wf_shifts_catch_up(op, o->schedule);
+        if (!has_hours(op, o->schedule, o->instead_of, o->starts_at, o->ends_at))
+            drop(op, o,
+                 wf_arena_printf(op->arena,
+                                 "The cover request %s was closed, because %s replaces it", o->id,
+                                 cover->id));
+    }
+}
+
 void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
 {
     if (!wf_need_message(op, "override", r->override))
@@ -309,6 +352,7 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
         return;
     put(op, o, say(op, o));
     wf_shifts_refresh(op, o->schedule);
+    close_covered_requests(op, o);
     if (op->bulk)
         return;
     op->s->hooks->notify_cover(op, WF_COVER_ASSIGNED, &o, 1);
@@ -333,12 +377,10 @@ void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
 
     if (!o || !need_say(op, o->schedule, wf_is(op, o->made_by) || wf_is(op, o->user)))
         return;
-    wf_db_run(&op->s->db, "DELETE FROM overrides WHERE id = ?", "i",
-              (int64_t)wf_id_number("ovr-", o->id));
-    wf_thing_event(op, WF__CONFIG_ACTION__DELETED, &o->base,
-                   wf_arena_printf(op->arena, "%s took back %s: %s%s%s in %s", op->display, o->id,
-                                   o->user, o->instead_of[0] != '\0' ? " instead of " : "",
-                                   o->instead_of, o->schedule));
+    drop(op, o,
+         wf_arena_printf(op->arena, "%s took back %s: %s%s%s in %s", op->display, o->id, o->user,
+                         o->instead_of[0] != '\0' ? " instead of " : "", o->instead_of,
+                         o->schedule));
     wf_shifts_refresh(op, o->schedule);
     op->s->hooks->notify_cover(
         op, o->offered && wf_is(op, o->user) ? WF_COVER_DECLINED : WF_COVER_CANCELLED, &o, 1);
@@ -353,14 +395,40 @@ void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
 
 static bool need_own_hours(struct wf_op *op, const Wf__Override *o)
 {
-    const struct wf_shifts_asked q = {wf_timestamp_ms(o->starts_at), wf_timestamp_ms(o->ends_at), 1,
-                                      WF_SHIFTS_WITH, o->instead_of};
-    Wf__Shift **list;
-
-    return wf_shifts_find(&op->s->db, op->arena, o->schedule, &q, &list) > 0 ||
+    return has_hours(op, o->schedule, o->instead_of, o->starts_at, o->ends_at) ||
            wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_ON_CALL,
                      "%s is not on call in %s from %s until %s", o->instead_of, o->schedule,
                      utc(op, o->starts_at), utc(op, o->ends_at));
+}
+
+// True if an earlier request asks the same people for all of o's hours, on the same terms.
+static bool repeats_request(const Wf__Override *o, const Wf__Override *before)
+{
+    const Wf__TimeSpan *a = o->in_return, *b = before->in_return;
+    bool same_return = a && b ? wf_timestamp_ms(a->ends_at) == wf_timestamp_ms(b->ends_at) : a == b;
+
+    return before->offered && same_return && strcmp(o->instead_of, before->instead_of) == 0 &&
+           strcmp(o->user, before->user) == 0 &&
+           wf_timestamp_ms(before->starts_at) <= wf_timestamp_ms(o->starts_at) &&
+           wf_timestamp_ms(o->ends_at) <= wf_timestamp_ms(before->ends_at);
+}
+
+static bool need_new_request(struct wf_op *op, const Wf__Override *o)
+{
+    Wf__Override **list;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return true;
+    size_t n =
+        wf_overrides_between(&op->s->db, op->arena, o->schedule, wf_timestamp_ms(o->starts_at),
+                             wf_timestamp_ms(o->ends_at), &list);
+    for (size_t i = 0; i < n; i++)
+        if (repeats_request(o, list[i]))
+            return wf_refuse(op, WF_ALREADY_EXISTS, WF_WHY_OVERLAPS,
+                             "%s already requests cover for these hours; to ask again, cancel it "
+                             "first: watchfire oncall cancel %s",
+                             list[i]->id, list[i]->id);
+    return true;
 }
 
 void wf_shift_offer(struct wf_op *op, const Wf__OfferShiftRequest *r)
@@ -385,8 +453,8 @@ void wf_shift_offer(struct wf_op *op, const Wf__OfferShiftRequest *r)
         need_hours(op, o->schedule, &o->in_return->starts_at, o->in_return->ends_at);
         op->within = "";
     }
-    if (!wf_fits(op) || !need_own_hours(op, o) || !need_override_room(op, o->schedule, 1) ||
-        !need_roster_room(op, o->schedule, o->user, ""))
+    if (!wf_fits(op) || !need_own_hours(op, o) || !need_new_request(op, o) ||
+        !need_override_room(op, o->schedule, 1) || !need_roster_room(op, o->schedule, o->user, ""))
         return;
     put(op, o,
         wf_arena_printf(op->arena, "%s offered %s their hours in %s from %s until %s", op->display,
@@ -433,7 +501,9 @@ void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
     need_hours(op, o->schedule, &o->starts_at, o->ends_at);
     if (back)
         need_hours(op, o->schedule, &back->starts_at, back->ends_at);
-    if (!wf_fits(op) || !need_own_hours(op, o) || !need_free_hours(op, o) ||
+    // A request that is partly covered can be accepted. It takes only the hours that are left.
+    if (!wf_fits(op) || !need_own_hours(op, o) ||
+        (!wf_has_schema(op, WF_SCHEMA_4) && !need_free_hours(op, o)) ||
         !need_roster_room(op, o->schedule, o->user, back ? back->user : "") ||
         (back && (!need_own_hours(op, back) || !need_free_hours(op, back) ||
                   !need_override_room(op, o->schedule, 1))))
@@ -442,6 +512,9 @@ void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
     if (back)
         put(op, back, say(op, back));
     wf_shifts_refresh(op, o->schedule);
+    close_covered_requests(op, o);
+    if (back)
+        close_covered_requests(op, back);
     op->s->hooks->notify_cover(op, WF_COVER_ACCEPTED, &o, 1);
     Wf__AcceptShiftResponse *answer =
         WF_NEW(op->arena, Wf__AcceptShiftResponse, wf__accept_shift_response__init);
@@ -470,9 +543,7 @@ void wf_shift_decline(struct wf_op *op, const Wf__DeclineShiftRequest *r)
     const char *sentence = wf_arena_printf(op->arena, "%s declined %s, the request of %s in %s",
                                            op->display, o->id, o->instead_of, o->schedule);
     if (*o->user) {
-        wf_db_run(&op->s->db, "DELETE FROM overrides WHERE id = ?", "i",
-                  (int64_t)wf_id_number("ovr-", o->id));
-        wf_thing_event(op, WF__CONFIG_ACTION__DELETED, &o->base, sentence);
+        drop(op, o, sentence);
     } else {
         if (o->n_declined_by == WF_LIST_MAX) {
             o->declined_by++;
@@ -691,6 +762,7 @@ void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r)
     Wf__Override *o = take_from(op, schedule, k == 1 ? from[0] : "", until);
     answer->overrides = wf_arena_grow(op->arena, NULL, answer->n_overrides++, o);
     wf_shifts_refresh(op, schedule);
+    close_covered_requests(op, o);
     for (size_t i = 0; i < k; i++) {
         Wf__Override replaced = *o, *one = &replaced;
         replaced.instead_of = from[i];
