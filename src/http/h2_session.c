@@ -215,8 +215,18 @@ static void h2_writable(struct wf_http_session *s)
     }
 }
 
+// The client has left. Complete requests that wait for their turn in the stash may be alerts.
+static void feed_rest(struct h2 *h2)
+{
+    if (h2->stash.len > 0 && !h2->ended)
+        (void)nghttp2_session_mem_recv(h2->ng, h2->stash.data, h2->stash.len);
+    wf_buf_free(&h2->stash);
+}
+
 static void h2_eof(struct wf_http_session *s)
 {
+    if (!s->closing)
+        feed_rest(h2_of(s));
     // A client that does not read settings and window updates cannot receive answers.
     wf_http_session_close(s, true);
 }
@@ -333,7 +343,10 @@ static void h2_tick(struct wf_http_session *s, uint64_t now)
 static void h2_lost(struct wf_http_session *s)
 {
     struct h2 *h2 = h2_of(s);
+    bool closed_by_us = s->closing;
     s->closing = true;
+    if (!closed_by_us)
+        feed_rest(h2);
     wf_http_forget_unread(s);
     while (!LIST_EMPTY(&h2->streams)) {
         struct h2_stream *st = LIST_FIRST(&h2->streams);

@@ -57,8 +57,6 @@ void wf_ask_free(struct wf_ask *ask)
 {
     if (!ask)
         return;
-    if (ask->result.data != ask->inline_result)
-        free((void *)ask->result.data);
     wf_ask_clear(ask);
     free(ask);
 }
@@ -68,6 +66,9 @@ void wf_ask_clear(struct wf_ask *ask)
     if (ask->err != &no_memory)
         free((void *)ask->err);
     ask->err = NULL;
+    if (ask->result.data != ask->inline_result)
+        free((void *)ask->result.data);
+    ask->result = (struct wf_bytes){NULL, 0};
 }
 
 void wf_ask_set_err(struct wf_ask *ask, const struct wf_err *err)

@@ -46,7 +46,7 @@ struct wf_ask *wf_ask_command(const struct wf_command *c, void (*done)(struct wf
 struct wf_ask *wf_ask_read(void (*done)(struct wf_ask *), void *user);
 void wf_ask_free(struct wf_ask *ask);
 
-// Takes the error off an ask, so that it can be sent again.
+// Takes the answer off an ask, so that it can be sent again.
 void wf_ask_clear(struct wf_ask *ask);
 
 // For whoever answers: copy an error or a result into the ask. If memory runs out, the ask's error

@@ -708,6 +708,34 @@ static void a_read_ends_with_its_turn(void **state)
     client_free(&c);
 }
 
+static void requests_that_wait_for_a_turn_are_read_when_the_client_leaves(void **state)
+{
+    enum { N = 5 };
+    const uint8_t *data;
+    (void)state;
+    for (int graceful = 0; graceful < 2; graceful++) {
+        struct client c;
+        client_init(&c);
+        talk(&c);
+        struct pipe seen = {0};
+        c.p->handler = pipe_handler(&seen); // outlasts the session
+        c.p->time_is_up = c.p->others_first = true;
+        WF_SCOPED_BUF(all, 65536);
+        for (int i = 0; i < N; i++)
+            ask(&c, "GET", "/silent");
+        for (ssize_t n; (n = nghttp2_session_mem_send(c.ng, &data)) > 0;)
+            wf_buf_append(&all, data, (size_t)n);
+        pipe_feed(c.p, all.data, all.len, 0);
+        assert_int_equal(seen.ended, 1);
+        if (graceful)
+            c.p->session->ops->eof(c.p->session);
+        client_free(&c);
+        assert_int_equal(seen.ended, N);
+        assert_int_equal(seen.over, N);
+        pipe_forget(&seen);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -733,6 +761,7 @@ int main(void)
         cmocka_unit_test(too_much_buffered_is_refused_retryably),
         cmocka_unit_test(unread_answers_are_given_up),
         cmocka_unit_test(a_read_ends_with_its_turn),
+        cmocka_unit_test(requests_that_wait_for_a_turn_are_read_when_the_client_leaves),
         cmocka_unit_test(a_stream_keeps_only_what_is_unread),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -270,8 +270,8 @@ static void judge(struct wf_api *api, struct wf_call *call, const struct wf_cred
 static void on_fence(struct wf_ask *ask)
 {
     struct second_look *l = ask->user;
-    wf_ask_free(ask);           // without a leader, use what is known
-    if (!wf_call_over(l->call)) // the client may have left
+    wf_ask_free(ask); // without a leader, use what is known
+    if (!wf_call_is_abandoned(l->call))
         judge(l->api, l->call, &l->shown, BEHIND_THE_FENCE);
     wf_call_unref(l->call);
     free(l);
@@ -434,7 +434,7 @@ static bool serve(struct wf_api *api, struct wf_turns *queue)
     struct wf_call *call;
     wf_mono_ns work = 0;
     while (!is_long(work) && (call = wf_turns_next(queue, &shown))) {
-        if (!wf_call_over(call)) {
+        if (!wf_call_is_abandoned(call)) {
             wf_mono_ns began = uv_hrtime();
             judge(api, call, &shown, ITS_TURN);
             work += uv_hrtime() - began;

@@ -136,6 +136,11 @@ static bool may_spool(const struct wf_visit *v)
     return v->api->o.spool && (v->kind->person || v->kind->alerts);
 }
 
+static bool is_abandoned(const struct wf_visit *v)
+{
+    return v->http->over && !v->kind->outlives_sender;
+}
+
 // An alert that no disk has is paged, but its source should try another node, too.
 static void end(struct wf_visit *v)
 {
@@ -160,7 +165,7 @@ static void finish(struct wf_visit *v)
         (v->err.code == WF_UNAVAILABLE && !wf_reason_is(v->err.reason, WF_WHY_TOO_LATE)))
         unavailable(&v->err);
     wf_buf_reset(&v->api->scratch);
-    if (!v->http->over)
+    if (!is_abandoned(v))
         end(v);
     wf_arena_reset(v->arena);
     wf_request_unref(v->http);
@@ -224,7 +229,7 @@ static void on_result(struct wf_ask *ask)
     v->unsynced |= ask->unsynced;
     if (ask->port == v->api->o.spool) {
         v->spooled = true;
-    } else if (ask->err && may_spool(v) && !v->http->over && wf_spools_after(v->api, ask->err)) {
+    } else if (ask->err && may_spool(v) && !is_abandoned(v) && wf_spools_after(v->api, ask->err)) {
         wf_ask_clear(ask);
         if (wf_port_ask(v->api->o.spool, ask) == WF_OK)
             return;
@@ -306,7 +311,7 @@ static void take_turns(struct wf_visits *all)
 {
     while (all->at_work < WF_VISITS_AT_WORK && all->line.n > 0) {
         struct wf_visit *v = (struct wf_visit *)wf_line_next(&all->line);
-        if (v->http->over) // its sender has given up, and may have said something newer since
+        if (is_abandoned(v))
             drop_steps(v);
         else
             send_step(v);
@@ -379,18 +384,38 @@ void wf_visits_wake(struct wf_visit_queue *queue)
     for (struct wf_visit *v; (v = STAILQ_FIRST(queue));) {
         STAILQ_REMOVE_HEAD(queue, others);
         v->waits = NULL;
-        if (v->http->over)
+        if (is_abandoned(v))
             finish(v);
         else
             begin(v);
     }
 }
 
+struct wf_visit_head wf_visit_head_of(const struct wf_request *r)
+{
+    return (struct wf_visit_head){wf_exchange_query(r->ex), wf_request_header(r, "authorization"),
+                                  wf_request_header(r, "content-type"),
+                                  wf_request_header(r, "content-encoding")};
+}
+
+// False if memory runs out.
+static bool copy_head(struct wf_request *r, struct wf_visit_head *head)
+{
+    const char **texts[] = {&head->query, &head->authorization, &head->content_type,
+                            &head->content_encoding};
+    *head = wf_visit_head_of(r);
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+        if (*texts[i] && !(*texts[i] = wf_arena_text(&r->arena, *texts[i])))
+            return false;
+    return true;
+}
+
 void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *parts,
                   const struct wf_visit_kind *kind)
 {
     struct wf_visit *v = calloc(1, sizeof *v);
-    if (!v) {
+    if (!v || !copy_head(r, &v->head)) {
+        free(v);
         wf_request_reply_error(r, 503, "the node is out of memory: try again");
         return;
     }
@@ -414,7 +439,7 @@ static void pass_fence(struct wf_visits *all, bool current)
         if (!v->begun && !current)
             unavailable(&v->err);
         v->alone = !current && may_spool(v);
-        if (v->begun || (!current && !v->alone) || v->http->over)
+        if (v->begun || (!current && !v->alone) || is_abandoned(v))
             finish(v);
         else
             begin(v);

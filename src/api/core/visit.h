@@ -13,7 +13,8 @@ STAILQ_HEAD(wf_visit_queue, wf_visit);
 
 struct wf_visit_kind {
     // Checks the request by the local state, sets sender, and adds commands. After NOT_FOUND or
-    // UNAUTHENTICATED it is called once more, when the node has caught up. The client is there.
+    // UNAUTHENTICATED it is called once more, when the node has caught up. The client is still
+    // connected, unless the kind has outlives_sender.
     int (*begin)(struct wf_visit *v, struct wf_err *err);
     // Answers. err is NULL if all commands were carried out, else the first error. It is UNAVAILABLE
     // for whatever is the cluster's fault.
@@ -21,22 +22,33 @@ struct wf_visit_kind {
     bool person; // somebody waits for it, so it has every other turn
     bool alerts; // it brings alerts. These and a person's go to the spool if the cluster fails
     bool shows;  // end() reads the state, so the node catches up before if it can
+    // The request is carried out even if its sender hangs up or its deadline passes. The state machine
+    // skips what the sender has superseded since (state/paging/ingest/late.h).
+    bool outlives_sender;
 };
+
+// The parts of a request's head that are needed to read its body. Missing headers are NULL.
+struct wf_visit_head {
+    const char *query, *authorization, *content_type, *content_encoding;
+};
+// Requires a connected client. The strings belong to its exchange.
+struct wf_visit_head wf_visit_head_of(const struct wf_request *r);
 
 struct wf_visit {
     struct wf_line_place place; // must be first
     struct wf_api *api;
     struct wf_request *http;
     const char *const *parts;
-    struct wf_arena *arena;   // does not fail; emptied after begin() and end()
-    uint64_t sender;          // tells senders apart; 0: a stranger
-    const Wf__Caller *caller; // during begin(): in whose name commands are; NULL: the node's
-    const char *note;         // from begin() for end(), in memory of http
-    void *kept;               // likewise, and for the next begin()
-    struct wf_bytes response; // of the last command
-    bool current;             // the node has caught up since the request came and was carried out
-    bool alone;               // the cluster is not asked
-    bool spooled, unsynced;   // a command is only in the spool; and not on its disk
+    struct wf_visit_head head; // a copy, which stays valid after the client has left
+    struct wf_arena *arena;    // does not fail; emptied after begin() and end()
+    uint64_t sender;           // tells senders apart; 0: a stranger
+    const Wf__Caller *caller;  // during begin(): in whose name commands are; NULL: the node's
+    const char *note;          // from begin() for end(), in memory of http
+    void *kept;                // likewise, and for the next begin()
+    struct wf_bytes response;  // of the last command
+    bool current;              // the node has caught up since the request came and was carried out
+    bool alone;                // the cluster is not asked
+    bool spooled, unsynced;    // a command is only in the spool; and not on its disk
     // Set by a begin() that fails for now: the visit waits there for wf_visits_wake().
     struct wf_visit_queue *waits;
 

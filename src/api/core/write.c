@@ -41,6 +41,12 @@ const char *wf_assign_id(struct wf_api *api, char out[WF_ASSIGNED_ID_SIZE])
     return wf_id_text(api->id_prefix, ++api->id_next, out);
 }
 
+bool wf_call_is_abandoned(const struct wf_call *call)
+{
+    return wf_call_over(call) &&
+           wf_call_method(call)->request != &wf__trigger_alert_request__descriptor;
+}
+
 // Computes the SHA-256 of the method and the original request. Data that the front adds, such as
 // the hash of a secret, differs each time and is left out.
 static int fingerprint(struct wf_api *api, const char *path, const ProtobufCMessage *request,
@@ -165,9 +171,11 @@ static void answer(struct wf_api *api, const struct write *w, const struct wf_as
     protobuf_c_message_free_unpacked(&r->base, NULL);
 }
 
+// ask is NULL if the call is over and the spool has no room.
 static void finish(struct write *w, struct wf_ask *ask)
 {
-    answer(w->api, w, ask);
+    if (ask)
+        answer(w->api, w, ask);
     wf_turns_end(w->api->turns, w->cost);
     wf_call_unref(w->call);
     free(w->x.extra);
@@ -194,10 +202,32 @@ static bool settle(struct write *w, struct wf_ask *ask)
     return wf_port_ask(port, wf_ask_read(on_settled, w)) == WF_OK;
 }
 
+static bool came_too_late(const struct wf_ask *ask)
+{
+    result *r = wf__result__unpack(NULL, ask->result.len, ask->result.data);
+    bool late = r && r->detail && wf_reason_is(r->detail->reason, WF_WHY_TOO_LATE);
+    wf__result__free_unpacked(r, NULL);
+    return late;
+}
+
+// A client that waits tries again after such a failure. For a client that has left, the spool does.
+static bool needs_spool(const struct write *w, const struct wf_ask *ask)
+{
+    const struct wf_api *api = w->api;
+    if (!wf_call_over(w->call) || wf_call_is_abandoned(w->call) || !api->o.spool ||
+        ask->port == api->o.spool || api->o.port->board->shut_out)
+        return false;
+    return ask->err ? wf_spools_after(api, ask->err) : came_too_late(ask);
+}
+
 static void on_done(struct wf_ask *ask)
 {
     struct write *w = ask->user;
-    if (!settle(w, ask))
+    if (needs_spool(w, ask)) {
+        wf_ask_clear(ask);
+        if (wf_port_ask(w->api->o.spool, ask) != WF_OK)
+            finish(w, NULL);
+    } else if (!settle(w, ask))
         finish(w, ask);
 }
 
@@ -272,6 +302,8 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     // Grants rest on the certificate's serial. Notes come in thousands, and make none.
     bool note = rule->command_case == WF__COMMAND__REQUEST_ADD_NOTE;
     wf_write_caller(api, who, note ? NULL : wf_call_peer(call), &c.caller);
+    if (!wf_call_http(call)->ex) // only open connections are checked against revocations
+        c.caller.good_at = 0;
     wf_date_command(&c.m, wf_api_date(api, wf_call_http(call)));
     struct wf_zone_clock clock;
     c.m.clock = wf_clock_for(api, x->body, &clock);

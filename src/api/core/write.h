@@ -31,6 +31,9 @@ struct wf_write_extra {
 void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                    const struct wf_principal *who, const struct wf_write_extra *x);
 
+// True if the call has ended and is to be dropped. An alert is stored even if its sender has left.
+bool wf_call_is_abandoned(const struct wf_call *call);
+
 // Ends the call with a refusal from the state machine. Moves its messages into its violations.
 void wf_write_refuse(struct wf_api *api, struct wf_call *call, const Wf__Result *r);
 

@@ -135,11 +135,11 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     wf_unix_ms now = wf_api_time(v->api), other = wf_api_other_time(v->api);
     struct wf_intake in = {.arena = v->arena,
                            .parts = v->parts,
-                           .query = wf_exchange_query(v->http->ex),
-                           .authorization = wf_request_header(v->http, "authorization"),
+                           .query = v->head.query,
+                           .authorization = v->head.authorization,
                            .body = {v->http->body.data, v->http->body.len},
-                           .content_type = wf_request_header(v->http, "content-type"),
-                           .content_encoding = wf_request_header(v->http, "content-encoding"),
+                           .content_type = v->head.content_type,
+                           .content_encoding = v->head.content_encoding,
                            .body_max = wf_request_route(v->http)->body_max,
                            .body_skipped = wf_request_body_skipped(v->http),
                            .schema_2 = v->api->o.port->board->schema < WF_SCHEMA_3,
@@ -211,7 +211,8 @@ static void end(struct wf_visit *v, const struct wf_err *err)
 
 void wf_take_in(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {.begin = begin, .end = end, .alerts = true};
+    static const struct wf_visit_kind kind = {
+        .begin = begin, .end = end, .alerts = true, .outlives_sender = true};
     wf_visit_run(api, r, parts, &kind);
 }
 

@@ -253,12 +253,14 @@ static void what_the_front_refuses_takes_turns(void **state)
 
 static unsigned under_way(struct world *w, const char *method)
 {
-    unsigned before = w->proposed;
     ask_all(w, method, "{}");
+    unsigned n = w->port.under_way;
     for (int i = 0; i < CROWD; i++)
         fake_close(crowd[i], WF_CANCELLED);
-    world_turn(w);
-    return w->proposed - before;
+    do // alerts are carried out although their senders have left
+        world_turn(w);
+    while (!wf_api_idle(w->api));
+    return n;
 }
 
 // All that is under way may become one entry, which every node applies without a pause.

@@ -174,11 +174,48 @@ static void a_flood_holds_up_only_its_own_key(void **state)
     assert_int_equal(w->port.under_way, WF_VISITS_AT_WORK);
     outside_expect(w, event(w, OUTSIDE_OTHER_KEY, "trigger"), 202, "success");
     assert_int_equal(ex[n - 1]->status, 0);
-    unsigned before = w->proposed;
-    while (n-- > 0)
-        fake_close(ex[n], WF_CANCELLED);
+    for (int i = 0; i < n; i++)
+        fake_close(ex[i], WF_CANCELLED);
+    while (!wf_api_idle(w->api))
+        world_turn(w);
+    assert_int_equal(w->proposed, n + 1); // the senders have left, and their alerts count
+}
+
+static void an_alert_is_kept_if_its_sender_leaves_while_the_node_catches_up(void **state)
+{
+    struct world *w = *state;
+    struct wf_exchange *ex = fake_new("POST", "/hooks/json?summary=title", 11);
+    fake_header(ex, "authorization", "Bearer new" OUTSIDE_KEY);
+    fake_header(ex, "content-type", "application/json; charset=iso-8859-1");
+    fake_close(outside_send(w, ex, "{\"title\":\"caf\xe9\"}"), WF_CANCELLED);
+    outside_call(w, "ServiceService/CreateRoutingKey", "{'service':'runtime','secret':'new%s'}",
+                 OUTSIDE_KEY);
+    assert_has(newest(w), "\"summary\":\"caf\xc3\xa9\"");
+}
+
+static void all_commands_of_a_body_are_sent_after_its_sender_has_left(void **state)
+{
+    struct world *w = *state;
+    fake_close(group(w, 8 * WF_INTAKE_MAX, 1), WF_CANCELLED);
+    while (!wf_api_idle(w->api))
+        world_turn(w);
+    assert_has(newest(w), "ALT-800");
+}
+
+static void a_queued_trigger_call_is_kept_after_its_sender_has_left(void **state)
+{
+    enum { N = 2 * WF_FIRINGS_AT_WORK };
+    struct world *w = *state;
+    char body[100];
+    for (int i = 0; i < N; i++) {
+        snprintf(body, sizeof body, "{\"service\":\"runtime\",\"signal\":{\"summary\":\"%d\"}}", i);
+        fake_close(world_send(w, "AlertService/TriggerAlert", NULL, body), WF_CANCELLED);
+    }
+    assert_true(w->port.under_way < N);
+    while (!wf_api_idle(w->api))
+        world_turn(w);
     world_turn(w);
-    assert_int_equal(w->proposed, before); // what was given up is not sent
+    assert_has(newest(w), "ALT-256");
 }
 
 static void a_job_that_fails_opens_an_alert_until_its_next_ping(void **state)
@@ -215,6 +252,13 @@ int main(void)
                                         outside_end),
         cmocka_unit_test_setup_teardown(a_flood_holds_up_only_its_own_key, outside_make,
                                         outside_end),
+        cmocka_unit_test_setup_teardown(
+            an_alert_is_kept_if_its_sender_leaves_while_the_node_catches_up, outside_make,
+            outside_end),
+        cmocka_unit_test_setup_teardown(all_commands_of_a_body_are_sent_after_its_sender_has_left,
+                                        outside_make, outside_end),
+        cmocka_unit_test_setup_teardown(a_queued_trigger_call_is_kept_after_its_sender_has_left,
+                                        outside_make, outside_end),
         cmocka_unit_test_setup_teardown(a_job_that_fails_opens_an_alert_until_its_next_ping,
                                         outside_make, outside_end),
     };

@@ -24,11 +24,12 @@ def stall(how, begin, end, may_open=()):
     def say(action, key):
         pager.post("/v2/enqueue", event(action, how + key), pager.connect(leader))
 
-    step("%s: three requests wait at a follower, and their senders go elsewhere" % how)
+    step("%s: requests wait at a follower, and their senders go elsewhere" % how)
     c.lead(leader)
     say("trigger", "-db")
     lost = [("/v2/enqueue", event("resolve", how + "-db")), ("/v2/enqueue", event("trigger", how + "-web")),
-            ("/watchfire.v1.AccessService/GrantRole", dict(name="eve", kind="ACTOR_KIND_USER", role="ROLE_ADMIN"))]
+            ("/watchfire.v1.AccessService/GrantRole", dict(name="eve", kind="ACTOR_KIND_USER", role="ROLE_ADMIN")),
+            ("/watchfire.v1.AlertService/TriggerAlert", dict(service="s0", signal=dict(key="only-" + how, summary=how)))]
     lines = [pager.connect(follower) for _ in lost]
     for line in lines:
         pager.post("/watchfire.v1.AlertService/ListAlerts", {}, line)
@@ -42,7 +43,7 @@ def stall(how, begin, end, may_open=()):
         say(action, key)
     time.sleep(STALL_S)
 
-    step("it goes on, and carries none of them out")
+    step("it goes on, and carries out only the alert that was sent nowhere else")
     end()
     c.settle()
     time.sleep(2)  # what it has spooled
@@ -50,6 +51,7 @@ def stall(how, begin, end, may_open=()):
     check([key for key in open_keys() if key.startswith(how) and key not in may_open] == [how + "-db"],
           "open: %s" % open_keys())
     check("eve" not in cli.ok("user", "list"), "eve has a role")
+    wait_for("the alert", lambda: "only-" + how in open_keys(), 60)
 
 
 def pipelined():
