@@ -131,11 +131,11 @@
 #define WF_DRAFT_BURST   (4 * WF_BODY_MAX)
 #define WF_DRAFT_RATE    (WF_BODY_MAX / 2)
 #define WF_DRAFT_BUCKETS 1021
-// One caller's lists for amtool get an eighth of a front's time, and a quarter of a second at once.
-#define WF_LISTING_SHARE    8
-#define WF_LISTING_BURST_MS 250
-#define WF_LISTING_BUCKETS  1021
-#define WF_SERIAL_MAX       40 // hexadecimal digits: RFC 5280 4.1.2.2 allows 20 bytes
+// A caller who uses more than an eighth of a pool queue's time waits for others (api/core/pool.h).
+#define WF_POOL_SHARE 8
+// An alert body that costs more than parsing this many bytes, about 10 ms, is read on the pool.
+#define WF_BODY_WORK_MAX (128 * 1024)
+#define WF_SERIAL_MAX    40 // hexadecimal digits: RFC 5280 4.1.2.2 allows 20 bytes
 // Sessions and login links of one owner: a few browsers, at the address of each node.
 #define WF_SESSIONS_OF_ONE_MAX 32
 // A session lasts through a week on call, whenever in the week before it began.

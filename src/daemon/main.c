@@ -244,8 +244,8 @@ int main(int argc, char **argv)
     struct wf_err err;
     struct wf_config *c = NULL;
     wf_streams_open();
-    // libuv has four threads. Reports take two more, so that no image waits for them.
-    setenv("UV_THREADPOOL_SIZE", "6", 0);
+    // libuv has four threads. An API worker's queues take five more, so that no image waits for them.
+    setenv("UV_THREADPOOL_SIZE", "9", 0);
     // SQLite would count its memory under one lock for all threads, and nobody reads the count.
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (argc > 1 && strcmp(argv[1], "serve") == 0)

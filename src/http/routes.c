@@ -20,6 +20,8 @@ struct visit {
     const struct wf_http_route *row;
     const char *parts[WF_ROUTE_PARTS_MAX];
     bool body_skipped;
+    void (*on_over)(void *ctx);
+    void *over_ctx;
 };
 
 // --- the row ---
@@ -190,7 +192,22 @@ bool wf_request_body_skipped(const struct wf_request *r)
     return ((const struct visit *)r)->body_skipped;
 }
 
-static const struct wf_request_kind kind = {.whole = on_whole, .fail = on_fail};
+void wf_request_on_over(struct wf_request *r, void (*fn)(void *ctx), void *ctx)
+{
+    struct visit *v = (struct visit *)r;
+    v->on_over = fn;
+    v->over_ctx = ctx;
+}
+
+static void on_over(struct wf_request *r, int code)
+{
+    const struct visit *v = (struct visit *)r;
+    (void)code;
+    if (v->on_over)
+        v->on_over(v->over_ctx);
+}
+
+static const struct wf_request_kind kind = {.whole = on_whole, .fail = on_fail, .over = on_over};
 
 static int begin(struct visit *v, struct wf_exchange *ex, struct wf_err *err)
 {

@@ -46,6 +46,10 @@ const struct wf_http_route *wf_request_route(const struct wf_request *r);
 // Returns that table.
 const struct wf_routes *wf_request_routes(const struct wf_request *r);
 
+// Has fn called when the request is over: answered, left by its client, or past its deadline. fn may
+// be NULL.
+void wf_request_on_over(struct wf_request *r, void (*fn)(void *ctx), void *ctx);
+
 // For refuse(), if the body is too large: discards the body and calls the row's function anyway.
 void wf_request_skip_body(struct wf_request *r);
 bool wf_request_body_skipped(const struct wf_request *r);

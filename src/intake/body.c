@@ -2,6 +2,7 @@
 #include "intake/body.h"
 
 #define ZLIB_CONST
+#include <errno.h>
 #include <glib.h>
 #include <string.h>
 #include <zlib.h>
@@ -49,22 +50,53 @@ static size_t decompress(struct wf_bytes from, int format, uint8_t *to, size_t s
     return format == RAW_DEFLATE && rc != Z_STREAM_END && z.avail_out > 0 ? 0 : size - z.avail_out;
 }
 
-static void convert_charset(struct wf_intake *in)
+static bool is_compressed(const struct wf_intake *in)
 {
-    const char *data = (const char *)in->body.data;
-    bool utf16 = starts_with(in->body, "\xff\xfe") || starts_with(in->body, "\xfe\xff");
+    return starts_with(in->body, GZIP_MAGIC) ||
+           (in->content_encoding && wf_word_among(in->content_encoding, "gzip x-gzip deflate"));
+}
+
+// Returns at most max + 1 decompressed bytes; none if the body is no such stream.
+static struct wf_bytes decompress_body(const struct wf_intake *in, size_t max)
+{
+    uint8_t *plain = wf_arena_alloc(in->arena, max + 1);
+    size_t len = decompress(in->body, GZIP_OR_ZLIB, plain, max + 1);
+    if (len == 0 && !starts_with(in->body, GZIP_MAGIC))
+        len = decompress(in->body, RAW_DEFLATE, plain, max + 1);
+    return (struct wf_bytes){plain, len};
+}
+
+// Returns the character set from which the decompressed body must be converted, or NULL.
+static const char *charset_of(const struct wf_intake *in, struct wf_bytes body)
+{
+    bool utf16 = starts_with(body, "\xff\xfe") || starts_with(body, "\xfe\xff");
     const char *charset = utf16 ? "UTF-16" : parameter(in->arena, in->content_type, "charset=");
-    gsize len;
-    if (!*charset || in->body.len == 0 || wf_utf8_valid(data, in->body.len))
-        return;
+    return *charset && body.len > 0 && !wf_utf8_valid((const char *)body.data, body.len) ? charset
+                                                                                         : NULL;
+}
+
+// Returns false if the result is longer than max. in->body is then its start. A body that is not in
+// its character set stays as it is.
+static bool convert_charset(struct wf_intake *in, size_t max)
+{
+    const char *charset = charset_of(in, in->body);
     // An unauthenticated client does not get to load arbitrary converters.
-    if (!in->routing_key &&
-        !wf_word_among(charset, "utf-16 utf-16le utf-16be iso-8859-1 windows-1252"))
-        return;
-    char *text = g_convert(data, (gssize)in->body.len, "UTF-8", charset, NULL, &len, NULL);
-    if (text)
-        in->body = (struct wf_bytes){wf_arena_copy(in->arena, text, len), len};
-    g_free(text);
+    if (!charset || (!in->routing_key &&
+                     !wf_word_among(charset, "utf-16 utf-16le utf-16be iso-8859-1 windows-1252")))
+        return true;
+    GIConv converter = g_iconv_open("UTF-8", charset);
+    if ((intptr_t)converter == -1)
+        return true;
+    char *text = wf_arena_alloc(in->arena, max), *to = text;
+    char *from = (char *)(uintptr_t)in->body.data; // NOLINT(performance-no-int-to-ptr): not written
+    gsize left = in->body.len, room = max;
+    bool converted = g_iconv(converter, &from, &left, &to, &room) != (gsize)-1 &&
+                     g_iconv(converter, NULL, NULL, &to, &room) != (gsize)-1;
+    bool too_long = !converted && errno == E2BIG;
+    g_iconv_close(converter);
+    if (converted || too_long)
+        in->body = (struct wf_bytes){(const uint8_t *)text, max - room};
+    return !too_long;
 }
 
 int wf_body_decode(struct wf_intake *in, struct wf_err *err)
@@ -77,17 +109,14 @@ int wf_body_decode(struct wf_intake *in, struct wf_err *err)
     if (in->body_skipped || in->body.len > max)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "the body is larger than %zu bytes", max);
-    if (gzip || wf_word_among(encoding, "gzip x-gzip deflate")) {
-        uint8_t *plain = wf_arena_alloc(in->arena, max + 1);
-        size_t len = decompress(in->body, GZIP_OR_ZLIB, plain, max + 1);
-        if (len == 0 && !gzip)
-            len = decompress(in->body, RAW_DEFLATE, plain, max + 1);
-        if (len > 0) // else a proxy has decompressed it and left the header
-            in->body = (struct wf_bytes){plain, len};
-        if (len > max)
+    if (is_compressed(in)) {
+        struct wf_bytes plain = decompress_body(in, max);
+        if (plain.len > 0) // else a proxy has decompressed it and left the header
+            in->body = plain;
+        if (plain.len > max)
             return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                                   "the decompressed body is larger than %zu bytes", max);
-        if (len == 0 && gzip)
+        if (plain.len == 0 && gzip)
             return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
                                   "the gzip body is damaged or empty");
     } else if (wf_word_among(encoding, "br zstd snappy compress") &&
@@ -95,11 +124,34 @@ int wf_body_decode(struct wf_intake *in, struct wf_err *err)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
                               "the Content-Encoding %s is not supported: use gzip", encoding);
     }
-    convert_charset(in);
+    if (!convert_charset(in, max))
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                              "the body is larger than %zu bytes in UTF-8", max);
     if (starts_with(in->body, "\xef\xbb\xbf"))
         in->body = (struct wf_bytes){in->body.data + 3, in->body.len - 3};
     in->decoded = true;
     return WF_OK;
+}
+
+bool wf_body_is_costly(const struct wf_intake *in)
+{
+    // A comma or brace may begin an alert, for which the query is read again.
+    enum { ALERT_COST = 32 };
+    const size_t most = WF_BODY_WORK_MAX, per_alert = ALERT_COST + strlen(in->query);
+    struct wf_arena_mark mark = wf_arena_here(in->arena);
+    struct wf_bytes body = in->body;
+    if (body.len <= most && is_compressed(in)) {
+        struct wf_bytes plain = decompress_body(in, most);
+        body = plain.len > 0 ? plain : body;
+    }
+    size_t work = body.len;
+    for (size_t i = 0; i < body.len && work <= most; i++)
+        work += body.data[i] == ',' || body.data[i] == '{' ? per_alert : 0;
+    // A character set can turn one byte into twelve, or hide the commas.
+    if (work <= most && charset_of(in, body))
+        work = body.len * per_alert;
+    wf_arena_back(in->arena, mark);
+    return work > most;
 }
 
 // --- forms ---

@@ -9,8 +9,11 @@
 // Replaces in->body by its decompressed (gzip, deflate) UTF-8 form without a byte order mark. A damaged
 // stream gives the bytes before the damage. Errors have the reason TOO_LONG, or MALFORMED for an
 // encoding that cannot be read. After TOO_LONG, in->body may be the start of the decompressed body.
-// Does nothing after a success.
+// The size limit applies after each step. Does nothing after a success.
 int wf_body_decode(struct wf_intake *in, struct wf_err *err);
+
+// True if decoding and reading the body may cost more than WF_BODY_WORK_MAX. Finding that out costs less.
+bool wf_body_is_costly(const struct wf_intake *in);
 
 // Returns a URL-encoded or multipart form as a JSON object, or NULL if the text is not a form. The
 // names "a.b" and "a[b]" nest, and a repeated name gives a list. A form that only wraps JSON, such

@@ -50,12 +50,13 @@ struct wf_intake {
     bool skewed;     // it fires for alerts whose end has passed: its clock or ours is wrong
     const char *key; // of the alert that the answer names, or NULL
 
+    const char *routing_key; // the last one that was given to admit(), or NULL
+
     // For this folder only.
-    const char *routing_key; // that was admitted
-    bool decoded;            // wf_body_decode() has succeeded
-    bool alerting;           // the request is authenticated, and may be meant to open an alert
-    bool damaged;            // the body was not read as it was sent, so labels may be missing
-    const char *warning;     // for the details of its alerts, or NULL
+    bool decoded;        // wf_body_decode() has succeeded
+    bool alerting;       // the request is authenticated, and may be meant to open an alert
+    bool damaged;        // the body was not read as it was sent, so labels may be missing
+    const char *warning; // for the details of its alerts, or NULL
 };
 
 struct wf_protocol {

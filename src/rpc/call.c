@@ -146,32 +146,39 @@ int wf_call_decode(struct wf_call *call, const uint8_t *data, size_t len, struct
     return WF_OK;
 }
 
-static int put_message(struct wf_call *call, const ProtobufCMessage *message, struct wf_buf *out)
+// If the codec uses frames, leaves room for the frame's head.
+static void open_message(const struct wf_call *call, struct wf_buf *out)
 {
-    return call->json ? wf_json_write(wf_rpc_server_schema(call->server), message, 0, out)
-                      : wf_wire_pack(out, message);
+    if (call->codec->framed)
+        wf_buf_append(out, (uint8_t[WF_FRAME_HEAD]){0}, WF_FRAME_HEAD);
 }
 
-static int put_packed(struct wf_call *call, const uint8_t *data, size_t len, struct wf_buf *out)
+void wf_call_encode(const struct wf_call *call, const ProtobufCMessage *response,
+                    struct wf_buf *out)
 {
-    if (!call->json)
-        return wf_buf_append(out, data, len);
+    WF_ASSERT(response->descriptor == call->method->response);
+    open_message(call, out);
+    int rc = call->json ? wf_json_write(wf_rpc_server_schema(call->server), response, 0, out)
+                        : wf_wire_pack(out, response);
+    out->failed |= rc != WF_OK;
+}
+
+void wf_call_encode_packed(const struct wf_call *call, const uint8_t *data, size_t len,
+                           struct wf_buf *out)
+{
+    if (!call->json) {
+        open_message(call, out);
+        wf_buf_append(out, data, len);
+        return;
+    }
     struct wf_arena a;
     wf_arena_init(&a, WF_CALL_MEMORY_MAX);
     ProtobufCMessage *message = wf_arena_unpack(&a, call->method->response, len, data);
-    int rc = message ? put_message(call, message, out) : WF_RESOURCE_EXHAUSTED;
+    if (message)
+        wf_call_encode(call, message, out);
+    else
+        out->failed = true;
     wf_arena_reset(&a);
-    return rc;
-}
-
-// Returns an empty buffer. If the codec uses frames, leaves room for the frame's head.
-static struct wf_buf *open_message(struct wf_call *call)
-{
-    struct wf_buf *out = wf_rpc_server_scratch(call->server);
-
-    if (call->codec->framed)
-        wf_buf_append(out, (uint8_t[WF_FRAME_HEAD]){0}, WF_FRAME_HEAD);
-    return out;
 }
 
 // True if the answer may be queued. Results of changes are small and always sent.
@@ -181,9 +188,9 @@ static bool may_wait(const struct wf_call *call, size_t len)
     return !reads || len <= WF_RESPONSE_SMALL || wf_exchange_room(call->http.ex, len);
 }
 
-static int write_message(struct wf_call *call, struct wf_buf *out, int rc)
+static int write_message(struct wf_call *call, struct wf_buf *out)
 {
-    if (rc != WF_OK || out->failed) {
+    if (out->failed) {
         wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_LONG,
                        "the answer is larger than %d bytes: ask for less", WF_RESPONSE_MAX);
         return WF_RESOURCE_EXHAUSTED;
@@ -224,24 +231,31 @@ void wf_call_finish(struct wf_call *call)
     end(call, NULL, NULL, NULL);
 }
 
+void wf_call_reply_encoded(struct wf_call *call, struct wf_buf *out)
+{
+    if (call->http.over)
+        return;
+    WF_ASSERT(!call->method->server_streaming);
+    if (write_message(call, out) == WF_OK)
+        end(call, NULL, NULL, NULL);
+}
+
 void wf_call_reply(struct wf_call *call, const ProtobufCMessage *response)
 {
     if (call->http.over)
         return;
-    WF_ASSERT(!call->method->server_streaming && response->descriptor == call->method->response);
-    struct wf_buf *out = open_message(call);
-    if (write_message(call, out, put_message(call, response, out)) == WF_OK)
-        end(call, NULL, NULL, NULL);
+    struct wf_buf *out = wf_rpc_server_scratch(call->server);
+    wf_call_encode(call, response, out);
+    wf_call_reply_encoded(call, out);
 }
 
 void wf_call_reply_packed(struct wf_call *call, const uint8_t *data, size_t len)
 {
     if (call->http.over)
         return;
-    WF_ASSERT(!call->method->server_streaming);
-    struct wf_buf *out = open_message(call);
-    if (write_message(call, out, put_packed(call, data, len, out)) == WF_OK)
-        end(call, NULL, NULL, NULL);
+    struct wf_buf *out = wf_rpc_server_scratch(call->server);
+    wf_call_encode_packed(call, data, len, out);
+    wf_call_reply_encoded(call, out);
 }
 
 // Ends the call with an error and its packed detail. A detail too large for a header is left out.
@@ -310,15 +324,16 @@ bool wf_call_send(struct wf_call *call, const ProtobufCMessage *message)
 {
     if (call->http.over || !may_send(call))
         return false;
-    WF_ASSERT(message->descriptor == call->method->response);
-    struct wf_buf *out = open_message(call);
-    return write_message(call, out, put_message(call, message, out)) == WF_OK;
+    struct wf_buf *out = wf_rpc_server_scratch(call->server);
+    wf_call_encode(call, message, out);
+    return write_message(call, out) == WF_OK;
 }
 
 bool wf_call_send_packed(struct wf_call *call, const uint8_t *data, size_t len)
 {
     if (call->http.over || !may_send(call))
         return false;
-    struct wf_buf *out = open_message(call);
-    return write_message(call, out, put_packed(call, data, len, out)) == WF_OK;
+    struct wf_buf *out = wf_rpc_server_scratch(call->server);
+    wf_call_encode_packed(call, data, len, out);
+    return write_message(call, out) == WF_OK;
 }

@@ -58,6 +58,13 @@ void wf_call_set_metadata(struct wf_call *call, const char *name, const char *va
 // packed bytes on unchanged.
 void wf_call_reply(struct wf_call *call, const ProtobufCMessage *response);
 void wf_call_reply_packed(struct wf_call *call, const uint8_t *data, size_t len);
+// The same in two steps, of which encoding may run on any thread that holds a reference. out must be
+// empty, with room for WF_RESPONSE_MAX + WF_FRAME_HEAD bytes. The reply reports a failure to encode.
+void wf_call_encode(const struct wf_call *call, const ProtobufCMessage *response,
+                    struct wf_buf *out);
+void wf_call_encode_packed(const struct wf_call *call, const uint8_t *data, size_t len,
+                           struct wf_buf *out);
+void wf_call_reply_encoded(struct wf_call *call, struct wf_buf *out);
 // Ends the call with an error. detail is sent as a google.rpc.Status detail; here it is always a
 // watchfire.v1.ErrorDetail. If detail is NULL and err has a reason, a detail is made of the reason
 // and the field with which the message begins ("title: ..."), if any.

@@ -74,7 +74,7 @@ struct wf_exchange *outside_twilio(struct world *w, const char *path, const char
 
 void outside_expect(struct world *w, struct wf_exchange *ex, int status, const char *words)
 {
-    for (int i = 0; i < 100 && !ex->status; i++)
+    for (int i = 0; !ex->status && (i < 100 || w->api->jobs > 0); i += w->api->jobs == 0)
         world_step(w);
     assert_has(fake_text(ex), words);
     assert_int_equal(ex->status, status);

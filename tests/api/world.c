@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/statvfs.h>
 
+#include "api/core/context.h"
 #include "api/jobs/table.h"
 #include "base/assert.h"
 #include "base/disk.h"
@@ -139,8 +140,12 @@ void world_step(struct world *w)
 
 void world_turn(struct world *w)
 {
-    for (int i = 0; i < 3; i++)
+    for (int i = 0; i < 3; i++) {
         world_step(w);
+        for (int kind = 0; kind < WF_POOL_SEARCHES; kind++)
+            while (wf_pool_is_running(w->api->pools[kind]))
+                uv_run(w->loop, UV_RUN_ONCE);
+    }
 }
 
 // --- life ----------------------------------------------------------------------------------------

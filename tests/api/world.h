@@ -45,7 +45,7 @@ void world_fill(struct world *w, bool full);
 
 // One turn of the loop, and the answers to what was asked before it ended.
 void world_step(struct world *w);
-// Answer what was asked, and what that asks again.
+// Answer what was asked, and what that asks again. Waits for the pool, except for searches and reports.
 void world_turn(struct world *w);
 
 // Time passes, and what has fallen due is settled.

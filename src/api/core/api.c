@@ -502,8 +502,9 @@ static void discard(struct wf_api *api)
     wf_refusals_free(api->refusals);
     wf_reads_free(api->reads);
     wf_watches_free(api->watches);
-    wf_searches_free(api->searches);
-    wf_searches_free(api->reports);
+    free(api->indexer);
+    for (int i = 0; i < WF_POOL_KINDS; i++)
+        wf_pool_free(api->pools[i]);
     wf_turns_free(api->turns);
     wf_visits_free(api->visits);
     free(api->intakes);
@@ -529,8 +530,7 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
     api->refusals = wf_refusals_new();
     api->reads = wf_reads_new();
     api->watches = wf_watches_new();
-    api->searches = wf_searches_new(api);
-    api->reports = wf_searches_new(api);
+    api->indexer = wf_indexer_new(api);
     api->turns = wf_turns_new();
     api->began = uv_hrtime();
     api->visits = wf_visits_new();
@@ -538,9 +538,11 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
     api->local = wf_turns_new();
     api->planning = calloc(1, sizeof *api->planning);
     int rc = WF_OK;
-    if (!api->identities || !api->refusals || !api->reads || !api->watches || !api->searches ||
-        !api->reports || !api->turns || !api->local || !api->visits || !api->intakes ||
-        !api->planning)
+    bool pools = true;
+    for (int i = 0; i < WF_POOL_KINDS; i++)
+        pools = (api->pools[i] = wf_pool_new(api, (enum wf_pool_kind)i)) && pools;
+    if (!api->identities || !api->refusals || !api->reads || !api->watches || !api->indexer ||
+        !pools || !api->turns || !api->local || !api->visits || !api->intakes || !api->planning)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK && RAND_bytes(random, sizeof random) != 1)
         rc = wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
@@ -572,7 +574,7 @@ void wf_api_drain(struct wf_api *api)
 {
     api->draining = true;
     wf_watches_end(api);
-    wf_searches_interrupt_index(api->searches);
+    wf_indexer_interrupt(api->indexer);
     for (const struct wf_api_job *job = api->o.jobs; job->tick; job++)
         if (job->stop)
             job->stop(api);

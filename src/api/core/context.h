@@ -4,6 +4,7 @@
 #define WF_API_CONTEXT_H
 
 #include "api/core/api.h"
+#include "api/core/pool.h"
 #include "api/core/streams.h"
 #include "api/services/schedule.h"
 #include "base/buf.h"
@@ -23,8 +24,7 @@ struct wf_api {
     struct wf_refusals *refusals;     // refusals.c
     struct wf_reads *reads;           // read.c
     struct wf_watches *watches;       // watch.c
-    struct wf_searches *searches;     // search.c
-    struct wf_searches *reports;      // search.c
+    struct wf_indexer *indexer;       // search.c
     struct wf_mailing *mailing;       // mailing.c; NULL: no report is being written
     int64_t mailed;                   // the round in which it has looked last
     struct wf_fetches *fetches;       // fetches.c; NULL until the first one
@@ -60,8 +60,7 @@ struct wf_api {
     wf_mono_ns began;             // when this front was made
     struct wf_ratelimit looks;    // second lookups of unknown callers in this second
 
-    // alertmanager.c: a caller's lists have used up its time until then.
-    wf_mono_ns listing[WF_LISTING_BUCKETS];
+    struct wf_pool *pools[WF_POOL_KINDS];
 
     struct wf_line exports; // those that may send; log.c
     struct wf_streams exporters;

@@ -5,31 +5,49 @@
 #include <string.h>
 
 #include "api/core/context.h"
+#include "api/core/pool_call.h"
 #include "api/core/spooling.h"
 #include "api/core/turns.h"
 #include "api/core/zones.h"
 #include "api/services/vitals.h"
 #include "base/assert.h"
+#include "proto/arena.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "proto/wire.h"
 #include "state/descriptions.h"
+#include "state/paging/triage/alert_search.h"
+#include "watchfire/v1/log.pb-c.h"
 
 enum {
     READ_FIELD = 15,
     ANSWERS = 64,           // cached answers for the newest index
     ANSWER_MAX = 32 * 1024, // longer answers are not cached
     QUESTION_MAX = 256,
+    COPY_SEARCH_MS = 10, // degraded mode cannot page while its copy of the state is searched
+    PACKED_MAX = 64 * 1024 * 1024,
 };
 
 // A cached answer. During an incident many people ask the same question, and the answer stays valid
 // until something new is applied.
 struct answered {
-    uint8_t digest[WF_HASH_SIZE];
+    struct wf_state_view view;
+    wf_mono_ns pinned_after; // the state was current at this time or later
     const ProtobufCMessageDescriptor *type;
     size_t len;
     uint8_t question[QUESTION_MAX];
     struct wf_buf answer; // without ReadInfo
+};
+
+// Where a query runs: on the loop or on the pool.
+struct source {
+    struct wf_state_reader *reader;
+    struct wf_buf *out;                 // receives the packed answer, without ReadInfo
+    struct answered *cache;             // ANSWERS of them, or NULL
+    const struct wf_state_limit *limit; // for searches of alerts, or NULL
+    struct wf_state_view view;          // to which the reader is pinned
+    wf_mono_ns pinned_after;
+    wf_mono_ns asked_at; // an answer from a state that was pinned later will do; 0: it will not
 };
 
 struct waiting {
@@ -49,6 +67,7 @@ struct batch {
 struct wf_reads {
     struct batch *open; // collects new reads; NULL: none since the last flush
     struct answered answered[ANSWERS];
+    struct answered of_lists[ANSWERS]; // belongs to WF_POOL_LISTS
 };
 
 struct wf_reads *wf_reads_new(void)
@@ -72,8 +91,10 @@ void wf_reads_free(struct wf_reads *r)
         return;
     WF_ASSERT(!r->open || r->open->n == 0);
     batch_free(r->open);
-    for (int i = 0; i < ANSWERS; i++)
+    for (int i = 0; i < ANSWERS; i++) {
         wf_buf_free(&r->answered[i].answer);
+        wf_buf_free(&r->of_lists[i].answer);
+    }
     free(r);
 }
 
@@ -129,79 +150,186 @@ void wf_read_reply(struct wf_api *api, struct wf_call *call, int rc, const Wf__R
 
 // Returns the cache slot for a request, or NULL if the request is too long. question receives the
 // packed request.
-static struct answered *slot_of(struct wf_reads *r, const ProtobufCMessage *request,
+static struct answered *slot_of(struct answered *cache, const ProtobufCMessage *request,
                                 uint8_t question[QUESTION_MAX], size_t *len)
 {
     uint32_t h = 2166136261u;
     *len = protobuf_c_message_get_packed_size(request);
-    if (*len > QUESTION_MAX)
+    if (!cache || *len > QUESTION_MAX)
         return NULL;
     protobuf_c_message_pack(request, question);
     for (size_t i = 0; i < *len; i++)
         h = (h ^ question[i]) * 16777619u;
     h ^= (uint32_t)((uintptr_t)request->descriptor >> 4);
-    return &r->answered[h % ANSWERS];
+    return &cache[h % ANSWERS];
 }
 
-static void remember(struct answered *a, const uint8_t *digest, const ProtobufCMessage *request,
-                     const uint8_t *question, size_t len, const struct wf_buf *answer)
+static void remember(struct answered *a, const struct source *s, const ProtobufCMessage *request,
+                     const uint8_t *question, size_t len)
 {
     if (a->answer.max == 0)
         wf_buf_init(&a->answer, ANSWER_MAX);
     wf_buf_reset(&a->answer);
     a->type = NULL;
-    if (answer->len > ANSWER_MAX || wf_buf_append(&a->answer, answer->data, answer->len) != WF_OK)
+    if (s->out->len > ANSWER_MAX || wf_buf_append(&a->answer, s->out->data, s->out->len) != WF_OK)
         return;
     a->type = request->descriptor;
-    memcpy(a->digest, digest, WF_HASH_SIZE);
+    a->view = s->view;
+    a->pinned_after = s->pinned_after;
     a->len = len;
     memcpy(a->question, question, len);
 }
 
-// Queries the state. The packed answer, without ReadInfo, is in the scratch buffer.
-static int query(struct wf_api *api, const ProtobufCMessage *request, struct wf_err *err)
+// Queries the state.
+static int query(const struct source *s, const ProtobufCMessage *request, struct wf_err *err)
 {
     ProtobufCMessage *response = NULL;
-    int rc = wf_state_query(api->reader, request, &response, err);
+    int rc =
+        s->limit && wf_searches_alerts(request)
+            ? wf_state_search_alerts(s->reader, (const void *)request, s->limit, &response, err)
+            : wf_state_query(s->reader, request, &response, err);
     if (rc != WF_OK)
         return rc;
-    wf_state_describe(api->reader, NULL, response, wf_zone_named(options_of(request)->time_zone));
-    wf_buf_reset(&api->scratch);
-    rc = wf_wire_pack(&api->scratch, response);
+    wf_state_describe(s->reader, NULL, response, wf_zone_named(options_of(request)->time_zone));
+    wf_buf_reset(s->out);
+    rc = wf_wire_pack(s->out, response);
     return rc == WF_OK ? WF_OK : wf_fail(err, rc, "the response is too large: ask for fewer rows");
 }
 
-// Like query(), but uses the cache. The reader is pinned to the state with that digest.
-static int query_at(struct wf_api *api, const ProtobufCMessage *request, const uint8_t *digest,
-                    struct wf_err *err)
+// Like query(), but uses the cache. s->view becomes that of the answer.
+static int query_cached(struct source *s, const ProtobufCMessage *request, struct wf_err *err)
 {
     uint8_t question[QUESTION_MAX];
     size_t len;
-    struct answered *a = slot_of(api->reads, request, question, &len);
+    struct answered *a = slot_of(s->cache, request, question, &len);
     if (a && a->type == request->descriptor && a->len == len &&
-        memcmp(a->question, question, len) == 0 && memcmp(a->digest, digest, WF_HASH_SIZE) == 0) {
-        wf_buf_reset(&api->scratch);
-        return wf_buf_append(&api->scratch, a->answer.data, a->answer.len);
+        memcmp(a->question, question, len) == 0 &&
+        (memcmp(a->view.digest, s->view.digest, WF_HASH_SIZE) == 0 ||
+         (s->asked_at != 0 && a->pinned_after > s->asked_at))) {
+        if (memcmp(a->view.digest, s->view.digest, WF_HASH_SIZE) != 0)
+            s->view = a->view;
+        wf_buf_reset(s->out);
+        return wf_buf_append(s->out, a->answer.data, a->answer.len) == WF_OK
+                   ? WF_OK
+                   : wf_fail(err, WF_RESOURCE_EXHAUSTED, "the node is out of memory");
     }
-    int rc = query(api, request, err);
+    int rc = query(s, request, err);
     if (rc == WF_OK && a)
-        remember(a, digest, request, question, len, &api->scratch);
+        remember(a, s, request, question, len);
     return rc;
 }
 
-// Like query(), with what the node has spooled. False if that gives no answer.
+// Queries on the loop, into the scratch buffer. The reader is pinned to that view.
+static int query_at(struct wf_api *api, const ProtobufCMessage *request,
+                    const struct wf_state_view *view, struct wf_err *err)
+{
+    struct source s = {
+        .reader = api->reader, .out = &api->scratch, .cache = api->reads->answered, .view = *view};
+    return query_cached(&s, request, err);
+}
+
+static bool has_passed(void *deadline)
+{
+    return uv_hrtime() >= *(wf_mono_ns *)deadline;
+}
+
+// Like query_at(), with what the node has spooled. False if that gives no answer, or takes too long.
 static bool query_copy(struct wf_api *api, const ProtobufCMessage *request)
 {
     struct wf_state_reader *real = wf_spool_view(api, wf_spool_answers(api, request));
+    wf_mono_ns deadline = uv_hrtime() + COPY_SEARCH_MS * UINT64_C(1000000);
+    const struct wf_state_limit limit = {has_passed, &deadline};
+    const struct source s = {.reader = api->reader, .out = &api->scratch, .limit = &limit};
     struct wf_err err;
-    bool found = api->reader != real && query(api, request, &err) == WF_OK;
+    bool found = api->reader != real && query(&s, request, &err) == WF_OK;
     wf_spool_unview(api, real);
     return found;
 }
 
-// Answers a query from the state to which the reader is pinned. digest is that of the state.
+static int state_is_replaced(struct wf_err *err)
+{
+    return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_FENCED,
+                          "this node's state is being replaced: try another node");
+}
+
+// A read on the pool.
+struct pooled {
+    struct wf_pool_call c; // must be first
+    const ProtobufCMessage *request;
+    struct answered *cache;
+    wf_mono_ns asked_at;
+};
+
+static bool is_stopped(void *job)
+{
+    return atomic_load(&((struct wf_pool_job *)job)->stop);
+}
+
+static int run_pooled(struct wf_pool_job *job, struct wf_state_reader *reader,
+                      struct wf_arena *arena)
+{
+    struct pooled *p = (struct pooled *)job;
+    Wf__ReadInfo *info = &p->c.info.m;
+    const struct wf_state_limit limit = {is_stopped, job};
+    WF_SCOPED_BUF(packed, PACKED_MAX);
+    (void)arena;
+    if (wf_searches_alerts(p->request))
+        (void)wf_state_give_way(reader, &job->err); // if others hold the WAL, they give way next
+    struct source s = {.reader = reader,
+                       .out = &packed,
+                       .cache = p->cache,
+                       .limit = &limit,
+                       .pinned_after = uv_hrtime(),
+                       .asked_at = p->asked_at};
+    int rc = wf_state_reader_pin(reader, &s.view, &job->err);
+    if (rc != WF_OK)
+        return rc;
+    rc = s.view.index < info->applied_index ? state_is_replaced(&job->err)
+                                            : query_cached(&s, p->request, &job->err);
+    wf_state_reader_unpin(reader);
+    info->applied_index = s.view.index;
+    info->seq = s.view.seq;
+    if (rc == WF_OK && (rc = wf_read_append_info(&packed, info, &job->err)) == WF_OK)
+        wf_call_encode_packed(p->c.call, packed.data, packed.len, &p->c.response);
+    return rc;
+}
+
+// request must live as long as the call. It is NULL if memory has run out.
+static void answer_on_pool(struct wf_api *api, struct wf_call *call,
+                           const ProtobufCMessage *request, const Wf__ReadInfo *info)
+{
+    const struct wf_principal *who;
+    struct wf_err err;
+    api->judged = api->o.port->board->access;
+    if (wf_api_judge_again(api, call, &who, &err) != WF_OK) {
+        wf_api_fail(api, call, &err);
+        return;
+    }
+    struct pooled *p = request ? calloc(1, sizeof *p) : NULL;
+    bool scans = p && wf_searches_alerts(request);
+    if (p) {
+        p->c.job.run = run_pooled;
+        p->c.job.done = wf_pool_call_done;
+        p->request = request;
+        p->cache = scans ? NULL : api->reads->of_lists;
+        p->asked_at = uv_hrtime();
+    }
+    wf_pool_call_submit(api, scans ? WF_POOL_SCANS : WF_POOL_LISTS, p ? &p->c : NULL, call, who,
+                        info);
+}
+
+// True for the reads that responders need first, and whose work does not grow with the tables.
+static bool stays_on_loop(const ProtobufCMessage *request)
+{
+    const ProtobufCMessageDescriptor *d = request->descriptor;
+    return d == &wf__get_incident_request__descriptor || d == &wf__get_brief_request__descriptor ||
+           d == &wf__get_alert_request__descriptor || d == &wf__get_user_request__descriptor ||
+           d == &wf__list_vitals_request__descriptor;
+}
+
+// Answers a query from the state to which the reader is pinned, or from a newer state.
 static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo *info,
-                   const uint8_t *digest)
+                   const struct wf_state_view *view)
 {
     const ProtobufCMessage *request = wf_call_request(call);
     Wf__ReadInfo own = *info;
@@ -212,7 +340,11 @@ static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo 
     int rc = wf_read_check(api, request, &err);
     if (rc == WF_OK && !(own.stale && query_copy(api, request))) {
         own.lacks_spool = own.stale && wf_spool_adds_to(api, request);
-        rc = query_at(api, request, digest, &err);
+        if (!stays_on_loop(request)) {
+            answer_on_pool(api, call, request, &own);
+            return;
+        }
+        rc = query_at(api, request, view, &err);
     }
     if (rc == WF_OK)
         rc = wf_vitals_append(api, request, &err);
@@ -254,7 +386,7 @@ int wf_read_query(struct wf_api *api, const ProtobufCMessage *request, Wf__ReadI
     int rc = pin(api, &seen, info, err);
     if (rc != WF_OK)
         return rc;
-    rc = query_at(api, request, seen.digest, err);
+    rc = query_at(api, request, &seen, err);
     if (rc == WF_OK)
         rc = wf_vitals_append(api, request, err);
     wf_state_reader_unpin(api->reader);
@@ -264,10 +396,8 @@ int wf_read_query(struct wf_api *api, const ProtobufCMessage *request, Wf__ReadI
 void wf_read_answer(struct wf_api *api, struct wf_call *call, const ProtobufCMessage *request,
                     const Wf__ReadInfo *info)
 {
-    Wf__ReadInfo now = *info;
-    struct wf_err err;
-    int rc = wf_read_query(api, request, &now, &err);
-    wf_read_reply(api, call, rc, &now, &err);
+    struct wf_arena *arena = (struct wf_arena *)(uintptr_t)&wf_call_http(call)->arena;
+    answer_on_pool(api, call, wf_arena_clone(arena, request), info);
 }
 
 static void answer_stale(struct wf_api *api, const struct waiting *w)
@@ -282,7 +412,7 @@ static void answer_stale(struct wf_api *api, const struct waiting *w)
         return;
     }
     if (w->rule->kind == WF_RULE_READ)
-        answer(api, w->call, &info.m, seen.digest);
+        answer(api, w->call, &info.m, &seen);
     wf_state_reader_unpin(api->reader);
     if (w->rule->kind == WF_RULE_LOOK)
         look(api, w, &info.m);
@@ -298,7 +428,8 @@ static bool is_late(wf_mono_ns *first)
     return now - *first > WF_ANSWERING_MS * UINT64_C(1000000);
 }
 
-static void answer_queries(struct batch *b, const Wf__ReadInfo *info, const uint8_t *digest)
+static void answer_queries(struct batch *b, const Wf__ReadInfo *info,
+                           const struct wf_state_view *view)
 {
     struct wf_err err;
     // The callers may have been accepted by an outdated state. Check them again if access has
@@ -314,7 +445,7 @@ static void answer_queries(struct batch *b, const Wf__ReadInfo *info, const uint
         else if (is_late(&first))
             wf_api_put_back(b->api, call);
         else
-            answer(b->api, call, info, digest);
+            answer(b->api, call, info, view);
     }
 }
 
@@ -332,12 +463,11 @@ static void on_index(struct wf_ask *ask)
         pinned = !ask->err;
     // The state differed from the others' and is being rebuilt from an older image and the log.
     if (pinned && info.applied_index < ask->index) {
-        wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_FENCED,
-                       "this node's state is being replaced: try another node");
+        state_is_replaced(&err);
         wf_ask_set_err(ask, &err);
     }
     if (!ask->err)
-        answer_queries(b, &info, seen.digest);
+        answer_queries(b, &info, &seen);
     if (pinned)
         wf_state_reader_unpin(b->api->reader);
     for (unsigned i = 0; i < b->n; i++) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Read requests. All linearizable reads of one loop turn share one request to the node, which
-// answers when the local state is new enough; then they are queried here. Stale reads are answered
-// at once, with index and age. Front thread.
+// answers when the local state is new enough; then they are queried. Stale reads are queried at once,
+// with index and age. Only reads of a few rows run on the loop, all others on the pool. Front thread.
 #ifndef WF_API_READ_H
 #define WF_API_READ_H
 
@@ -44,7 +44,7 @@ void wf_read_info_age(struct wf_read_info *i, int64_t ms);
 // scratch buffer. Updates *info for the answer.
 int wf_read_query(struct wf_api *api, const ProtobufCMessage *request, Wf__ReadInfo *info,
                   struct wf_err *err);
-// The same, and answers the call with it: for a request in which the front has filled something in.
+// Answers the call on the pool, for a request in which the front has filled something in.
 void wf_read_answer(struct wf_api *api, struct wf_call *call, const ProtobufCMessage *request,
                     const Wf__ReadInfo *info);
 

@@ -168,6 +168,7 @@ static void finish(struct wf_visit *v)
     if (!is_abandoned(v))
         end(v);
     wf_arena_reset(v->arena);
+    wf_buf_free(&v->output);
     wf_request_unref(v->http);
     free(v);
 }
@@ -185,15 +186,24 @@ static void finish_if_done(struct wf_visit *v)
         finish(v);
 }
 
-void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type)
+static void reply(struct wf_request *r, int status, const char *type, const struct wf_buf *b)
 {
-    const struct wf_buf *b = &api->scratch;
     wf_request_set_header(r, "cache-control", "no-store");
     wf_request_set_header(r, "x-content-type-options", "nosniff");
     if (b->failed || (r->ex && b->len > WF_RESPONSE_SMALL && !wf_exchange_room(r->ex, b->len)))
         wf_request_reply_error(r, 503, "the node has no room for the answer: try again");
     else
         wf_request_reply(r, status, type, b->data, b->len);
+}
+
+void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type)
+{
+    reply(r, status, type, &api->scratch);
+}
+
+void wf_visit_reply_output(struct wf_visit *v, const char *type)
+{
+    reply(v->http, 200, type, &v->output);
 }
 
 // --- commands ---
@@ -319,6 +329,65 @@ static void take_turns(struct wf_visits *all)
     }
 }
 
+// --- work on the pool ---
+
+static void begin(struct wf_visit *v);
+
+static struct wf_visit *visit_of(struct wf_pool_job *job)
+{
+    return (struct wf_visit *)(void *)((char *)job - offsetof(struct wf_visit, job));
+}
+
+static int run_work(struct wf_pool_job *job, struct wf_state_reader *reader, struct wf_arena *arena)
+{
+    struct wf_visit *v = visit_of(job);
+    return v->work(v, reader, arena, &job->err);
+}
+
+static void stop_work(void *visit)
+{
+    struct wf_visit *v = visit;
+    if (is_abandoned(v))
+        atomic_store(&v->job.stop, true);
+}
+
+static void on_worked(struct wf_pool_job *job)
+{
+    struct wf_visit *v = visit_of(job);
+    wf_request_on_over(v->http, NULL, NULL);
+    v->worked = true;
+    if (is_abandoned(v))
+        finish(v);
+    else
+        begin(v);
+}
+
+int wf_visit_offload(struct wf_visit *v, enum wf_pool_kind kind, uint64_t caller,
+                     wf_visit_work *work, struct wf_err *err)
+{
+    v->pool = v->api->pools[kind];
+    v->caller_id = caller;
+    v->work = work;
+    return wf_fail(err, WF_UNAVAILABLE, "the request waits for the pool");
+}
+
+int wf_visit_outcome(const struct wf_visit *v, struct wf_err *err)
+{
+    if (v->job.rc != WF_OK)
+        *err = v->job.err;
+    return v->job.rc;
+}
+
+static bool submit_work(struct wf_visit *v)
+{
+    v->job.run = run_work;
+    v->job.done = on_worked;
+    if (!wf_pool_submit(v->pool, &v->job, v->caller_id, 1))
+        return false;
+    wf_request_on_over(v->http, stop_work, v);
+    return true;
+}
+
 // --- the beginning ---
 
 static int check(struct wf_visit *v)
@@ -349,7 +418,9 @@ static void begin(struct wf_visit *v)
 {
     struct wf_visits *all = v->api->visits;
     release(v);
+    v->pool = NULL;
     int rc = choose_and_check(v);
+    v->worked = false;
     bool unsure = (rc == WF_NOT_FOUND || rc == WF_UNAUTHENTICATED) && !v->current;
     if (unsure && v->alone) {
         rc = unavailable(&v->err);
@@ -358,13 +429,15 @@ static void begin(struct wf_visit *v)
     wf_arena_reset(v->arena);
     v->err.code = (enum wf_code)rc;
     v->begun = rc == WF_OK;
-    if (!v->begun && !unsure && !v->waits) {
+    if (!v->begun && !unsure && !v->waits && !v->pool) {
         finish(v);
-    } else if (!hold(v)) {
+    } else if (!hold(v) || (v->pool && !submit_work(v))) {
         wf_metric_add(v->api->m.queue_full, 1);
         wf_fail_reason(&v->err, unsure ? WF_UNAVAILABLE : WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
                        "too many of your requests wait at this node: try again later");
         finish(v);
+    } else if (v->pool) {
+        return;
     } else if (v->waits) {
         STAILQ_INSERT_TAIL(v->waits, v, others);
     } else if (unsure) {
@@ -422,9 +495,11 @@ void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *p
     v->api = api;
     v->http = wf_request_ref(r);
     v->parts = parts;
+    v->address = r->holdings->address;
     v->arena = &api->visits->arena;
     v->kind = kind;
     v->date = wf_api_date(api, r);
+    wf_buf_init(&v->output, WF_RESPONSE_BYTES_MAX / 2);
     STAILQ_INIT(&v->steps);
     begin(v);
 }

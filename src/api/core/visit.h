@@ -11,6 +11,10 @@
 struct wf_visit;
 STAILQ_HEAD(wf_visit_queue, wf_visit);
 
+// Runs on the pool. May use the visit's plain fields, but of the request only its body and route.
+typedef int wf_visit_work(struct wf_visit *v, struct wf_state_reader *reader,
+                          struct wf_arena *arena, struct wf_err *err);
+
 struct wf_visit_kind {
     // Checks the request by the local state, sets sender, and adds commands. After NOT_FOUND or
     // UNAUTHENTICATED it is called once more, when the node has caught up. The client is still
@@ -42,6 +46,7 @@ struct wf_visit {
     struct wf_visit_head head; // a copy, which stays valid after the client has left
     struct wf_arena *arena;    // does not fail; emptied after begin() and end()
     uint64_t sender;           // tells senders apart; 0: a stranger
+    uint64_t address;          // tells the clients' addresses apart
     const Wf__Caller *caller;  // during begin(): in whose name commands are; NULL: the node's
     const char *note;          // from begin() for end(), in memory of http
     void *kept;                // likewise, and for the next begin()
@@ -51,6 +56,11 @@ struct wf_visit {
     bool spooled, unsynced;    // a command is only in the spool; and not on its disk
     // Set by a begin() that fails for now: the visit waits there for wf_visits_wake().
     struct wf_visit_queue *waits;
+    // See wf_visit_offload().
+    struct wf_pool_job job;
+    void *work_state; // for the work, in memory of http
+    bool worked;
+    struct wf_buf output;
 
     // For visit.c only.
     const struct wf_visit_kind *kind;
@@ -59,7 +69,10 @@ struct wf_visit {
     STAILQ_HEAD(, wf_visit_step) steps;
     struct wf_date date;
     unsigned under_way;
-    Wf__Signer *signer; // during begin()
+    Wf__Signer *signer;   // during begin()
+    struct wf_pool *pool; // during begin(): where work is to run
+    uint64_t caller_id;   // who is charged for it
+    wf_visit_work *work;
     bool begun;
     bool in_order; // a command must not pass the spool by
     struct wf_err err;
@@ -90,10 +103,20 @@ void wf_visit_signed(struct wf_visit *v, const char *provider, struct wf_bytes s
 int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsigned changes,
                  struct wf_err *err);
 
+// For begin(), which must return the result: runs work on the pool, and charges the caller for it.
+// begin() is then called again with v->worked set, and the outcome in v->job.rc and v->job.err. Until
+// that call returns, the arena of the work is valid as api/core/pool.h describes.
+int wf_visit_offload(struct wf_visit *v, enum wf_pool_kind kind, uint64_t caller,
+                     wf_visit_work *work, struct wf_err *err);
+// For that call: returns the outcome.
+int wf_visit_outcome(const struct wf_visit *v, struct wf_err *err);
+
 // Begins the visits of a queue again, in their order.
 void wf_visits_wake(struct wf_visit_queue *queue);
 
 // Answers with the api's scratch buffer.
 void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type);
+// Answers 200 with v->output.
+void wf_visit_reply_output(struct wf_visit *v, const char *type);
 
 #endif

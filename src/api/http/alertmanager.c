@@ -7,7 +7,6 @@
 #include "api/core/authorize.h"
 #include "api/core/turns.h"
 #include "api/core/write.h"
-#include "api/http/listing.h"
 #include "base/text/name.h"
 #include "intake/alertmanager.h"
 #include "proto/arena.h"
@@ -41,7 +40,10 @@ static int identify(struct wf_visit *v, const struct wf_principal **who, struct 
 // --- reading ---
 
 struct list {
-    struct wf_visit *visit;
+    struct wf_state_reader *reader;
+    struct wf_arena *arena;
+    struct wf_buf *out;
+    wf_unix_ms now;
     const struct wf_visit_kind *kind;
     struct wf_am_filter filter;
     const Wf__Alert **grouped; // these are written after the last page
@@ -51,13 +53,12 @@ struct list {
 // This and put_silences() append a page's matches, each with a comma, and advance *token.
 static int put_alerts(struct list *l, const char **token, struct wf_err *err)
 {
-    struct wf_api *api = l->visit->api;
     Wf__ListAlertsRequest q = WF__LIST_ALERTS_REQUEST__INIT;
     ProtobufCMessage *found;
     q.open = true;
     q.page_size = WF_PAGE_SIZE_MAX;
     q.page_token = *token;
-    int rc = wf_state_query(api->reader, &q.base, &found, err);
+    int rc = wf_state_query(l->reader, &q.base, &found, err);
     if (rc != WF_OK)
         return rc;
     const Wf__ListAlertsResponse *list = (void *)found;
@@ -66,56 +67,60 @@ static int put_alerts(struct list *l, const char **token, struct wf_err *err)
         if (!wf_am_wants_alert(&l->filter, alert))
             continue;
         if (l->grouped) {
-            l->grouped[l->n_grouped++] = wf_arena_clone(l->visit->arena, &alert->base);
+            l->grouped[l->n_grouped++] = wf_arena_clone(l->arena, &alert->base);
             continue;
         }
-        (l->kind == &wf_am_alerts_v1 ? wf_am_put_alert_v1 : wf_am_put_alert)(&api->scratch, alert);
-        wf_buf_putc(&api->scratch, ',');
+        (l->kind == &wf_am_alerts_v1 ? wf_am_put_alert_v1 : wf_am_put_alert)(l->out, alert);
+        wf_buf_putc(l->out, ',');
     }
     *token = list->next_page_token;
     return WF_OK;
 }
 
-static void put_silence(struct wf_api *api, const Wf__Silence *s)
+static void put_silence(const struct list *l, const Wf__Silence *s)
 {
-    wf_unix_ms now = wf_api_time(api);
-    wf_am_put_silence(&api->scratch, s, wf_state_silence_counts(api->reader, s, now), now);
+    wf_am_put_silence(l->out, s, wf_state_silence_counts(l->reader, s, l->now), l->now);
 }
 
 static int put_silences(struct list *l, const char **token, struct wf_err *err)
 {
-    struct wf_api *api = l->visit->api;
     Wf__ListSilencesRequest q = WF__LIST_SILENCES_REQUEST__INIT;
     ProtobufCMessage *found;
     q.page_size = WF_PAGE_SIZE_MAX;
     q.page_token = *token;
-    int rc = wf_state_query(api->reader, &q.base, &found, err);
+    int rc = wf_state_query(l->reader, &q.base, &found, err);
     if (rc != WF_OK)
         return rc;
     const Wf__ListSilencesResponse *list = (void *)found;
     for (size_t i = 0; i < list->n_silences; i++)
         if (wf_am_wants_silence(&l->filter, list->silences[i])) {
-            put_silence(api, list->silences[i]);
-            wf_buf_putc(&api->scratch, ',');
+            put_silence(l, list->silences[i]);
+            wf_buf_putc(l->out, ',');
         }
     *token = list->next_page_token;
     return WF_OK;
 }
 
-static int put_list(void *visit, struct wf_err *err)
+static int put_list(struct wf_visit *v, struct wf_state_reader *reader, struct wf_arena *arena,
+                    struct wf_err *err)
 {
-    struct wf_visit *v = visit;
-    struct wf_buf *out = &v->api->scratch;
-    struct list l = {.visit = v, .kind = wf_request_route(v->http)->with};
+    struct wf_buf *out = &v->output;
+    struct list l = {.reader = reader,
+                     .arena = arena,
+                     .out = out,
+                     .now = wf_api_time(v->api),
+                     .kind = wf_request_route(v->http)->with};
     const char *token = "";
-    int rc = wf_am_read_filter(v->arena, wf_exchange_query(v->http->ex), &l.filter, err);
+    if (l.kind != &wf_am_silences)
+        (void)wf_state_give_way(reader, err); // if others hold the WAL, they give way next
+    int rc = wf_am_read_filter(arena, v->head.query, &l.filter, err);
     if (l.kind == &wf_am_groups)
-        l.grouped = wf_arena_calloc(v->arena, (size_t)WF_WHOLE_LIST_PAGES * WF_PAGE_SIZE_MAX,
-                                    sizeof(void *));
+        l.grouped =
+            wf_arena_calloc(arena, (size_t)WF_WHOLE_LIST_PAGES * WF_PAGE_SIZE_MAX, sizeof(void *));
     wf_buf_puts(out, l.kind == &wf_am_alerts_v1 ? "{\"status\":\"success\",\"data\":[" : "[");
     size_t start = out->len;
     for (int i = 0; rc == WF_OK && (i == 0 || *token) && i < WF_WHOLE_LIST_PAGES; i++) {
-        token = wf_arena_text(v->arena, token);
+        token = wf_arena_text(arena, token);
         rc = (l.kind == &wf_am_silences ? put_silences : put_alerts)(&l, &token, err);
     }
     out->len -= out->len > start; // the last comma
@@ -135,7 +140,10 @@ static int put_one(struct wf_visit *v, struct wf_err *err)
     q.name = v->parts[0];
     int rc = wf_state_query(v->api->reader, &q.base, &found, err);
     if (rc == WF_OK)
-        put_silence(v->api, ((Wf__GetSilenceResponse *)found)->silence);
+        put_silence(&(struct list){.reader = v->api->reader,
+                                   .out = &v->api->scratch,
+                                   .now = wf_api_time(v->api)},
+                    ((Wf__GetSilenceResponse *)found)->silence);
     return rc;
 }
 
@@ -146,10 +154,21 @@ static int begin_reading(struct wf_visit *v, struct wf_err *err)
     return rc == WF_OK && !v->current ? wf_fail(err, WF_NOT_FOUND, "the node must catch up") : rc;
 }
 
+static int begin_list(struct wf_visit *v, struct wf_err *err)
+{
+    bool silences = wf_request_route(v->http)->with == &wf_am_silences;
+    int rc = begin_reading(v, err);
+    if (rc != WF_OK || v->worked)
+        return rc == WF_OK ? wf_visit_outcome(v, err) : rc;
+    return wf_visit_offload(v, silences ? WF_POOL_LISTS : WF_POOL_SCANS, v->sender, put_list, err);
+}
+
 static void end_list(struct wf_visit *v, const struct wf_err *err)
 {
-    struct wf_err why;
-    reply(v, err || wf_listing_run(v, put_list, v, &why) == WF_OK ? err : &why);
+    if (err)
+        reply(v, err);
+    else
+        wf_visit_reply_output(v, "application/json");
 }
 
 static void end_silence(struct wf_visit *v, const struct wf_err *err)
@@ -224,10 +243,10 @@ static int begin_expire(struct wf_visit *v, struct wf_err *err)
 
 // --- the routes ---
 
-const struct wf_visit_kind wf_am_alerts = {.begin = begin_reading, .end = end_list};
-const struct wf_visit_kind wf_am_alerts_v1 = {.begin = begin_reading, .end = end_list};
-const struct wf_visit_kind wf_am_groups = {.begin = begin_reading, .end = end_list};
-const struct wf_visit_kind wf_am_silences = {.begin = begin_reading, .end = end_list};
+const struct wf_visit_kind wf_am_alerts = {.begin = begin_list, .end = end_list};
+const struct wf_visit_kind wf_am_alerts_v1 = {.begin = begin_list, .end = end_list};
+const struct wf_visit_kind wf_am_groups = {.begin = begin_list, .end = end_list};
+const struct wf_visit_kind wf_am_silences = {.begin = begin_list, .end = end_list};
 const struct wf_visit_kind wf_am_silence = {.begin = begin_reading, .end = end_silence};
 const struct wf_visit_kind wf_am_post = {.begin = begin_post, .end = end_post};
 const struct wf_visit_kind wf_am_expire = {.begin = begin_expire, .end = reply};

@@ -11,7 +11,7 @@
 #include "api/http/rejections.h"
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"
-#include "intake/intake.h"
+#include "intake/body.h"
 #include "state/paging.h"
 
 enum { KEYS = 1024, FRESH_BYTES = 16 };
@@ -29,6 +29,7 @@ struct wf_intakes {
     uint8_t random[64 * FRESH_BYTES];
     size_t random_left;
     struct wf_past_ends past_ends;
+    struct wf_past_ends pool_past_ends; // belongs to WF_POOL_BODIES
     struct wf_seldom skewed;
     struct wf_rejections rejections;
 };
@@ -103,11 +104,12 @@ static int admit(void *ctx, const char *routing_key, struct wf_err *err)
 }
 
 // Leaves out what the cluster knows already. Only a node that has caught up can tell.
-static int keep_news(struct admission *a, struct wf_intake *in, struct wf_err *err)
+static int keep_news(const struct admission *a, struct wf_state_reader *reader,
+                     struct wf_intake *in, struct wf_err *err)
 {
-    struct wf_api *api = a->visit->api;
     size_t all = in->n_items;
-    int rc = wf_state_news(api->reader, a->hash, wf_api_time(api), in->items, &in->n_items, err);
+    int rc =
+        wf_state_news(reader, a->hash, wf_api_time(a->visit->api), in->items, &in->n_items, err);
     bool left_out = in->n_items < all;
     for (size_t i = 0; i < in->n_items; i++)
         left_out = left_out || in->items[i]->action == WF__INTAKE_ACTION__RENEW;
@@ -119,6 +121,152 @@ static int keep_news(struct admission *a, struct wf_intake *in, struct wf_err *e
 static int fetch(void *ctx, const char *url, struct wf_bytes *body)
 {
     return wf_fetch(((struct admission *)ctx)->visit, url, body);
+}
+
+// --- costly bodies, which are read on the pool ---
+
+struct fetched {
+    const char *url;
+    int status; // WF_FETCH_LATER: the loop has yet to fetch it
+    struct wf_bytes body;
+    struct fetched *next;
+};
+
+// In the request's arena. The pool cannot wait for a fetch or for the node to catch up, so it reads the
+// body again after these.
+struct costly_body {
+    struct wf_intake in; // the pool's result is in its arena
+    struct admission admission;
+    const char *admitted; // the key that the loop has accepted, or NULL
+    struct wf_state_reader *reader;
+    bool refused;       // the pool has not accepted in.routing_key
+    const char *wanted; // a URL that is not in fetched, or NULL
+    struct fetched *fetched;
+    char fresh[2 * FRESH_BYTES + 1];
+};
+
+static int admit_on_pool(void *ctx, const char *routing_key, struct wf_err *err)
+{
+    struct costly_body *b = ctx;
+    struct admission *a = &b->admission;
+    wf_hash_pair(routing_key, strlen(routing_key), "", 0, a->hash);
+    int rc = b->admitted && strcmp(routing_key, b->admitted) == 0
+                 ? WF_OK
+                 : wf_state_routing_key(b->reader, a->hash, b->in.now, &a->spent, err);
+    b->refused = rc != WF_OK;
+    return rc;
+}
+
+static int fetch_on_pool(void *ctx, const char *url, struct wf_bytes *body)
+{
+    struct costly_body *b = ctx;
+    for (const struct fetched *f = b->fetched; f; f = f->next)
+        if (strcmp(f->url, url) == 0) {
+            *body = f->body;
+            return f->status;
+        }
+    b->wanted = wf_arena_text(b->in.arena, url);
+    return WF_FETCH_LATER;
+}
+
+static int read_on_pool(struct wf_visit *v, struct wf_state_reader *reader, struct wf_arena *arena,
+                        struct wf_err *err)
+{
+    const struct wf_protocol *protocol = wf_request_route(v->http)->with;
+    struct costly_body *b = v->work_state;
+    b->reader = reader;
+    b->in.arena = arena;
+    int rc = protocol->read(&b->in, err);
+    if (rc == WF_OK && b->in.repeats && !v->alone)
+        rc = keep_news(&b->admission, reader, &b->in, err);
+    b->in.repeats = false; // the loop need not look again
+    return rc;
+}
+
+// Fetches the URL that the pool has asked for. The visit may have to wait for that.
+static int fetch_for_pool(struct wf_visit *v, struct costly_body *b, struct wf_err *err)
+{
+    struct wf_arena *arena = &v->http->arena;
+    struct fetched *f = b->fetched;
+    if (b->wanted) {
+        if (!(f = wf_arena_alloc(arena, sizeof *f)))
+            return wf_fail(err, WF_INTERNAL, "out of memory");
+        *f = (struct fetched){wf_arena_text(arena, b->wanted), WF_FETCH_LATER, .next = b->fetched};
+        b->fetched = f;
+        b->wanted = NULL;
+    }
+    if (!f || f->status != WF_FETCH_LATER)
+        return WF_OK;
+    if (f->url && (f->status = wf_fetch(v, f->url, &f->body)) == WF_FETCH_LATER)
+        return wf_fail(err, WF_UNAVAILABLE, "the request waits for a fetch");
+    if (!f->url ||
+        (f->body.len > 0 && !(f->body.data = wf_arena_copy(arena, f->body.data, f->body.len))))
+        return wf_fail(err, WF_INTERNAL, "out of memory");
+    return WF_OK;
+}
+
+// key is that of the request, if it is known already.
+static int offload(struct admission *a, const struct wf_intake *in, const char *key,
+                   struct wf_err *err)
+{
+    struct wf_visit *v = a->visit;
+    struct costly_body *b = v->work_state;
+    int rc = key ? admit(a, key, err) : WF_OK;
+    if (rc != WF_OK || (rc = fetch_for_pool(v, b, err)) != WF_OK)
+        return rc;
+    if (key && !(b->admitted = wf_arena_text(&v->http->arena, key)))
+        return wf_fail(err, WF_INTERNAL, "out of memory");
+    b->admission.visit = v;
+    b->refused = false;
+    b->in = *in;
+    b->in.fresh = memcpy(b->fresh, in->fresh, sizeof b->fresh);
+    b->in.past_ends = &v->api->intakes->pool_past_ends;
+    b->in.admit = admit_on_pool;
+    b->in.fetch = fetch_on_pool;
+    b->in.ctx = b;
+    return wf_visit_offload(v, WF_POOL_BODIES, key ? v->sender : v->address, read_on_pool, err);
+}
+
+// Like protocol->read(). Fails for now if the visit must go to the pool first.
+static int read_costly(struct admission *a, struct wf_intake *in, struct wf_err *err)
+{
+    struct wf_visit *v = a->visit;
+    struct costly_body *b = v->work_state;
+    if (!b && !(b = v->work_state = wf_arena_calloc(&v->http->arena, 1, sizeof *b)))
+        return wf_fail(err, WF_INTERNAL, "out of memory");
+    if (!v->worked) {
+        // Most protocols have the key in the URL or a header, where it is found without the body.
+        const struct wf_protocol *protocol = wf_request_route(v->http)->with;
+        struct wf_intake head = *in;
+        head.body = (struct wf_bytes){(const uint8_t *)"", 0};
+        (void)protocol->read(&head, err);
+        b->wanted = NULL;
+        return offload(a, in, head.routing_key, err);
+    }
+    const char *key = b->in.routing_key;
+    int rc = key ? admit(a, key, err) : WF_OK; // it may have been created or deleted meanwhile
+    if (rc != WF_OK && !b->refused)
+        return rc;
+    if (b->wanted || (rc == WF_OK && b->refused && !b->admitted))
+        return offload(a, in, key, err);
+    *in = b->in;
+    return wf_visit_outcome(v, err);
+}
+
+// --- requests ---
+
+struct wf_intake wf_intake_of(const struct wf_request *r, const char *const *parts,
+                              struct wf_visit_head head, struct wf_arena *arena)
+{
+    return (struct wf_intake){.arena = arena,
+                              .parts = parts,
+                              .query = head.query,
+                              .authorization = head.authorization,
+                              .body = {r->body.data, r->body.len},
+                              .content_type = head.content_type,
+                              .content_encoding = head.content_encoding,
+                              .body_max = wf_request_route(r)->body_max,
+                              .body_skipped = wf_request_body_skipped(r)};
 }
 
 static int begin(struct wf_visit *v, struct wf_err *err)
@@ -133,24 +281,17 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     if (!fresh_key(v->api->intakes, fresh))
         return wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
     wf_unix_ms now = wf_api_time(v->api), other = wf_api_other_time(v->api);
-    struct wf_intake in = {.arena = v->arena,
-                           .parts = v->parts,
-                           .query = v->head.query,
-                           .authorization = v->head.authorization,
-                           .body = {v->http->body.data, v->http->body.len},
-                           .content_type = v->head.content_type,
-                           .content_encoding = v->head.content_encoding,
-                           .body_max = wf_request_route(v->http)->body_max,
-                           .body_skipped = wf_request_body_skipped(v->http),
-                           .schema_2 = v->api->o.port->board->schema < WF_SCHEMA_3,
-                           .fresh = fresh,
-                           .now = MIN(now, other),
-                           .doubt_ms = MAX(now, other) - MIN(now, other),
-                           .past_ends = &v->api->intakes->past_ends,
-                           .admit = admit,
-                           .fetch = fetch,
-                           .ctx = &a};
-    int rc = protocol->read(&in, err);
+    struct wf_intake in = wf_intake_of(v->http, v->parts, v->head, v->arena);
+    in.schema_2 = v->api->o.port->board->schema < WF_SCHEMA_3;
+    in.fresh = fresh;
+    in.now = MIN(now, other);
+    in.doubt_ms = MAX(now, other) - MIN(now, other);
+    in.past_ends = &v->api->intakes->past_ends;
+    in.admit = admit;
+    in.fetch = fetch;
+    in.ctx = &a;
+    int rc = v->work_state || wf_body_is_costly(&in) ? read_costly(&a, &in, err)
+                                                     : protocol->read(&in, err);
     if (rc != WF_OK && wf_intake_report_refusal(&in, err) &&
         (v->kept = wf_arena_alloc(&v->http->arena, sizeof *err))) {
         *(struct wf_err *)v->kept = *err; // the sender gets it once that alert is stored
@@ -164,7 +305,7 @@ static int begin(struct wf_visit *v, struct wf_err *err)
             "clock is behind, or the cluster's time is ahead",
             "times_not_logged", wf_log_u(before), NULL);
     if (rc == WF_OK && in.repeats && !v->alone)
-        rc = keep_news(&a, &in, err);
+        rc = keep_news(&a, v->api->reader, &in, err);
     if (rc == WF_OK && a.spent)
         rc = wf_spent_key_takes(in.items, in.n_items, err);
     if (rc == WF_OK && !(v->note = wf_arena_text(&v->http->arena, in.key ? in.key : "")))

@@ -3,7 +3,8 @@
 #ifndef WF_API_INTAKE_H
 #define WF_API_INTAKE_H
 
-#include "api/core/context.h"
+#include "api/core/visit.h"
+#include "intake/intake.h"
 
 // What a front keeps for these routes; free() it. NULL: out of memory.
 struct wf_intakes *wf_intakes_new(void);
@@ -14,5 +15,9 @@ void wf_intakes_tick(struct wf_api *api);
 void wf_take_in(void *api, struct wf_request *r, const char *const *parts);
 // Answers a request for such a row with an error, as its protocol has it.
 void wf_intake_refuse(struct wf_api *api, struct wf_request *r, const struct wf_err *err);
+
+// Returns the request as the protocols read it. The caller adds the time and the callbacks.
+struct wf_intake wf_intake_of(const struct wf_request *r, const char *const *parts,
+                              struct wf_visit_head head, struct wf_arena *arena);
 
 #endif

@@ -7,8 +7,9 @@
 #include "api/core/authorize.h"
 #include "api/core/turns.h"
 #include "api/http/intake.h"
-#include "api/http/listing.h"
 #include "api/http/opsgenie_reads.h"
+#include "http/browser.h"
+#include "intake/body.h"
 #include "intake/opsgenie/output.h"
 #include "intake/opsgenie/request.h"
 #include "state/core/methods.h"
@@ -69,55 +70,89 @@ static int admit_key(void *ctx, const char *secret, struct wf_err *err)
 {
     struct wf_og_call *c = ctx;
     wf_token_hash(secret, c->hash);
-    return wf_lookup_key(c->api->reader, c->in.arena, c->hash, &c->key, err);
+    return wf_lookup_key(c->reader, c->in.arena, c->hash, &c->key, err);
 }
 
-static void call_init(struct wf_og_call *c, struct wf_api *api, struct wf_request *r,
-                      const char *const *parts, struct wf_arena *arena)
+static void call_init(struct wf_og_call *c, struct wf_api *api, struct wf_intake in)
 {
-    *c = (struct wf_og_call){.api = api,
-                             .http = r,
-                             .sees_addresses = true,
-                             .in = {.arena = arena,
-                                    .parts = parts,
-                                    .query = wf_exchange_query(r->ex),
-                                    .authorization = wf_request_header(r, "authorization"),
-                                    .body = {r->body.data, r->body.len},
-                                    .body_max = wf_request_route(r)->body_max,
-                                    .body_skipped = wf_request_body_skipped(r),
-                                    .content_type = wf_request_header(r, "content-type"),
-                                    .content_encoding = wf_request_header(r, "content-encoding"),
-                                    .admit = admit_key,
-                                    .ctx = c}};
+    *c = (struct wf_og_call){.reader = api->reader, .sees_addresses = true, .in = in};
+    c->in.admit = admit_key;
+    c->in.ctx = c;
 }
 
 // A user's token may read, but only on the listeners that serve the API. Keeps err if it is unknown.
-static int admit_token(struct wf_og_call *c, bool writes, struct wf_err *err)
+static int admit_token(struct wf_og_call *c, struct wf_visit *v, bool writes, struct wf_err *err)
 {
     struct wf_credential shown = {.kind = 't'};
     const struct wf_principal *who;
     struct wf_err unknown;
     memcpy(shown.token, c->hash, sizeof shown.token);
-    if (wf_request_routes(c->http) != &c->api->pages ||
-        wf_identify(c->api, &shown, &who, &unknown) != WF_OK)
+    if (wf_request_routes(v->http) != &v->api->pages ||
+        wf_identify(v->api, &shown, &who, &unknown) != WF_OK)
         return (int)err->code;
     if (writes || who->n_scopes > 0)
         return wf_fail(
             err, WF_PERMISSION_DENIED,
             "a token can only read here, and must have no scopes: use an integration key");
+    v->sender = g_str_hash(who->share);
     c->sees_addresses = wf_role_suffices(who->role, WF__ROLE__RESPONDER);
     return wf_check_role(who->name, who->role, WF__ROLE__VIEWER, err);
 }
 
 static int authenticate(struct wf_og_call *c, struct wf_visit *v, bool writes, struct wf_err *err)
 {
-    call_init(c, v->api, v->http, v->parts, v->arena);
+    call_init(c, v->api, wf_intake_of(v->http, v->parts, v->head, v->arena));
     int rc = wf_og_admit(&c->in, err);
-    if (rc == WF_NOT_FOUND)
-        rc = admit_token(c, writes, err);
     if (rc == WF_OK)
         memcpy(&v->sender, c->hash, sizeof v->sender);
-    return rc;
+    return rc == WF_NOT_FOUND ? admit_token(c, v, writes, err) : rc;
+}
+
+// --- on the pool --------------------------------------------------------------------------------
+
+// An authenticated request, in memory that outlasts its connection.
+struct pooled {
+    const struct operation *op;
+    struct wf_og_call call;
+    Wf__AlertEditCommand command; // result of an edit
+};
+
+static int run_pooled(struct wf_visit *v, struct wf_state_reader *reader, struct wf_arena *arena,
+                      struct wf_err *err)
+{
+    struct pooled *p = v->work_state;
+    struct wf_og_call *c = &p->call;
+    c->reader = reader;
+    c->in.arena = arena;
+    if (!p->op->read)
+        return wf_og_read_edit(&c->in, p->op->edit, &p->command, err);
+    int rc = c->key ? wf_lookup_key(reader, arena, c->hash, &c->key, err) : WF_OK;
+    wf_buf_reset(c->out);
+    wf_buf_puts(c->out, "{\"data\":");
+    return rc == WF_OK ? p->op->read(c, err) : rc;
+}
+
+static int offload(struct wf_visit *v, const struct wf_og_call *c, struct wf_err *err)
+{
+    struct wf_request *r = v->http;
+    struct pooled *p = v->work_state = wf_arena_alloc(&r->arena, sizeof *p);
+    const char *key = wf_arena_text(&r->arena, c->in.routing_key);
+    const char *url = wf_arena_printf(&r->arena, "%s%s%s", wf_browser_scheme(r->ex),
+                                      wf_exchange_authority(r->ex), wf_exchange_path(r->ex));
+    if (!p || !key || !url)
+        return wf_fail(err, WF_INTERNAL, "out of memory");
+    *p = (struct pooled){.op = find_operation(r, v->parts), .call = *c};
+    p->call.in.routing_key = key;
+    p->call.url = url;
+    p->call.now = wf_api_time(v->api);
+    p->call.stop = &v->job.stop;
+    p->call.out = &v->output;
+    bool scans = p->op->read == wf_og_list_alerts || p->op->read == wf_og_count_alerts;
+    return wf_visit_offload(v,
+                            scans         ? WF_POOL_SCANS
+                            : p->op->read ? WF_POOL_LISTS
+                                          : WF_POOL_BODIES,
+                            v->sender, run_pooled, err);
 }
 
 // --- requests -----------------------------------------------------------------------------------
@@ -136,16 +171,30 @@ static void reply(struct wf_visit *v, const struct wf_err *err)
     wf_visit_reply(v->api, v->http, status, wf_opsgenie_create.type);
 }
 
+static int read_edit(struct wf_visit *v, struct wf_og_call *c, Wf__AlertEditCommand *command,
+                     struct wf_err *err)
+{
+    if (v->worked) {
+        const struct pooled *p = v->work_state;
+        *command = p->command;
+        c->in.key = p->call.in.key;
+        return wf_visit_outcome(v, err);
+    }
+    return wf_body_is_costly(&c->in)
+               ? offload(v, c, err)
+               : wf_og_read_edit(&c->in, find_operation(v->http, v->parts)->edit, command, err);
+}
+
 static int begin_edit(struct wf_visit *v, struct wf_err *err)
 {
-    Wf__AlertEditCommand command;
+    Wf__AlertEditCommand command = WF__ALERT_EDIT_COMMAND__INIT;
     struct wf_og_call c;
     bool spent = false;
     int rc = authenticate(&c, v, true, err);
     if (rc == WF_OK)
         rc = wf_state_routing_key(v->api->reader, c.hash, wf_api_time(v->api), &spent, err);
     if (rc == WF_OK)
-        rc = wf_og_read_edit(&c.in, find_operation(v->http, v->parts)->edit, &command, err);
+        rc = read_edit(v, &c, &command, err);
     if (rc != WF_OK)
         return rc;
     if (spent && command.edit != WF__ALERT_EDIT__RESOLVE)
@@ -167,24 +216,22 @@ static int begin_read(struct wf_visit *v, struct wf_err *err)
 {
     struct wf_og_call c;
     int rc = authenticate(&c, v, false, err);
-    return rc == WF_OK && !v->current ? wf_fail(err, WF_NOT_FOUND, "the node must catch up") : rc;
+    if (rc != WF_OK)
+        return rc;
+    if (!v->current)
+        return wf_fail(err, WF_NOT_FOUND, "the node must catch up");
+    return v->worked ? wf_visit_outcome(v, err) : offload(v, &c, err);
 }
 
 static void end_read(struct wf_visit *v, const struct wf_err *err)
 {
-    struct wf_og_call c;
-    struct wf_err why;
-    wf_buf_puts(&v->api->scratch, "{\"data\":");
-    if (err || authenticate(&c, v, false, &why) != WF_OK ||
-        wf_listing_run(v, find_operation(v->http, v->parts)->read, &c, &why) != WF_OK) {
-        if (!err && (why.code == WF_INTERNAL || why.code == WF_DATA_LOSS)) // these name files
-            wf_fail(&why, WF_UNAVAILABLE, "this node cannot read its state: try another node");
-        reply(v, err ? err : &why);
+    if (err) {
+        reply(v, err);
         return;
     }
     g_autofree char *id = g_uuid_string_random();
-    wf_buf_printf(&v->api->scratch, ",\"took\":0.0,\"requestId\":\"%s\"}\n", id);
-    wf_visit_reply(v->api, v->http, 200, wf_opsgenie_create.type);
+    wf_buf_printf(&v->output, ",\"took\":0.0,\"requestId\":\"%s\"}\n", id);
+    wf_visit_reply_output(v, wf_opsgenie_create.type);
 }
 
 void wf_on_opsgenie(void *api, struct wf_request *r, const char *const *parts)
@@ -202,15 +249,15 @@ void wf_on_opsgenie(void *api, struct wf_request *r, const char *const *parts)
 
 // Returns the parts with the heartbeat's name in place of its display name. wf_take_in() reports
 // errors, and the state machine checks the key's access.
-static const char *const *resolve_heartbeat(struct wf_og_call *c)
+static const char *const *resolve_heartbeat(struct wf_og_call *c, struct wf_request *r)
 {
     const char *name = c->in.parts[0];
-    const char **parts = wf_arena_calloc(&c->http->arena, WF_ROUTE_PARTS_MAX, sizeof *parts);
+    const char **parts = wf_arena_calloc(&r->arena, WF_ROUTE_PARTS_MAX, sizeof *parts);
     struct wf_err ignored;
     (void)wf_og_admit(&c->in, &ignored); // a suspended key still pings
     if (parts && c->key &&
-        wf_lookup_heartbeat(c->api->reader, c->in.arena, c->key, &name, &ignored) == WF_OK)
-        parts[0] = wf_arena_text(&c->http->arena, name);
+        wf_lookup_heartbeat(c->reader, c->in.arena, c->key, &name, &ignored) == WF_OK)
+        parts[0] = wf_arena_text(&r->arena, name);
     return parts && parts[0] ? parts : c->in.parts;
 }
 
@@ -222,11 +269,11 @@ void wf_on_opsgenie_intake(void *api, struct wf_request *r, const char *const *p
     int64_t number = 0;
     bool edits = false;
     wf_arena_init_sure(&arena);
-    call_init(&c, api, r, parts, &arena);
+    call_init(&c, api, wf_intake_of(r, parts, wf_visit_head_of(r), &arena));
     if (wf_request_route(r)->with != &wf_opsgenie_ping)
         edits = wf_og_read_identifier(&c.in, &number, &ignored) != WF_OK || number != 0;
     else if (!wf_api_fenced(api, NULL))
-        parts = resolve_heartbeat(&c);
+        parts = resolve_heartbeat(&c, r);
     wf_arena_free(&arena);
     (edits ? wf_on_opsgenie : wf_take_in)(api, r, parts);
 }

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/text/words.h"
-#include "http/browser.h"
 #include "intake/opsgenie/output.h"
 #include "intake/opsgenie/query.h"
 #include "intake/opsgenie/request.h"
@@ -46,22 +45,21 @@ static void put_link(struct wf_og_call *c, const char *name, int64_t offset)
 {
     struct wf_arena *a = c->in.arena;
     WF_SCOPED_BUF(url, WF_COMMAND_MAX);
-    wf_buf_printf(&url, "%s%s%s?offset=%" PRId64, wf_browser_scheme(c->http->ex),
-                  wf_exchange_authority(c->http->ex), wf_exchange_path(c->http->ex), offset);
+    wf_buf_printf(&url, "%s?offset=%" PRId64, c->url, offset);
     for (char *rest = wf_arena_text(a, c->in.query), *part; (part = strsep(&rest, "&"));)
         if (*part && !g_str_has_prefix(part, "offset="))
             wf_buf_printf(&url, "&%s", part);
-    wf_og_put_text(&c->api->scratch, name, wf_text_of_bytes(a, url.data, url.len));
+    wf_og_put_text(c->out, name, wf_text_of_bytes(a, url.data, url.len));
 }
 
 // next is 0 on the last page.
 static void end_page(struct wf_og_call *c, int64_t next)
 {
-    wf_buf_puts(&c->api->scratch, "],\"paging\":{");
+    wf_buf_puts(c->out, "],\"paging\":{");
     put_link(c, "first", 0);
     if (next != 0)
         put_link(c, "next", next);
-    wf_buf_putc(&c->api->scratch, '}');
+    wf_buf_putc(c->out, '}');
 }
 
 // --- alerts -------------------------------------------------------------------------------------
@@ -71,6 +69,7 @@ enum { BY_TINY_ID = 2 };
 
 struct hits {
     const struct wf_og_query *query;
+    const atomic_bool *stop;
     int sort;       // place in SORTS
     int64_t enough; // the search ends with this many
     struct hit {
@@ -82,6 +81,8 @@ struct hits {
 static bool collect(void *ctx, const Wf__Alert *m)
 {
     struct hits *h = ctx;
+    if (atomic_load(h->stop))
+        return false;
     if (!wf_og_query_matches(h->query, m))
         return true;
     const int64_t keys[] = {[BY_TINY_ID + 1] = wf_og_updated_at(m),
@@ -104,12 +105,14 @@ static int compare_hits(const void *a, const void *b)
 static int search(struct wf_og_call *c, struct hits *h, struct wf_err *err)
 {
     h->all = wf_arena_alloc(c->in.arena, WF_ALERT_SCAN_MAX * sizeof *h->all);
+    h->stop = c->stop;
+    (void)wf_state_give_way(c->reader, err); // if others hold the WAL, they give way next
     if (*wf_og_param(&c->in, "searchIdentifier"))
         return wf_fail(err, WF_INVALID_ARGUMENT, "saved searches are not supported: use 'query'");
     int rc = wf_og_query_parse(c->in.arena, wf_og_param(&c->in, "query"), &h->query, err);
-    return rc == WF_OK ? wf_lookup_alerts(c->api->reader, c->key, wf_og_query_is_open(h->query),
-                                          collect, h, err)
-                       : rc;
+    return rc == WF_OK
+               ? wf_lookup_alerts(c->reader, c->key, wf_og_query_is_open(h->query), collect, h, err)
+               : rc;
 }
 
 int wf_og_count_alerts(void *call, struct wf_err *err)
@@ -117,7 +120,7 @@ int wf_og_count_alerts(void *call, struct wf_err *err)
     struct wf_og_call *c = call;
     struct hits h = {0};
     int rc = search(c, &h, err);
-    wf_buf_printf(&c->api->scratch, "{\"count\":%" PRId64 "}", h.n);
+    wf_buf_printf(c->out, "{\"count\":%" PRId64 "}", h.n);
     return rc;
 }
 
@@ -137,12 +140,12 @@ int wf_og_list_alerts(void *call, struct wf_err *err)
     h.enough = h.sort <= BY_TINY_ID && !w.ascending ? end + 1 : 0;
     rc = search(c, &h, err);
     qsort(h.all, (size_t)h.n, sizeof *h.all, compare_hits);
-    wf_buf_putc(&c->api->scratch, '[');
+    wf_buf_putc(c->out, '[');
     for (int64_t i = w.offset; rc == WF_OK && i < MIN(end, h.n); i++) {
-        rc = wf_lookup_alert(c->api->reader, c->in.arena, c->key,
+        rc = wf_lookup_alert(c->reader, c->in.arena, c->key,
                              h.all[w.ascending ? i : h.n - 1 - i].number, "", &m, err);
         if (rc == WF_OK)
-            wf_og_put_alert(&c->api->scratch, m, false);
+            wf_og_put_alert(c->out, m, false);
     }
     end_page(c, end < h.n ? end : 0);
     return rc;
@@ -152,9 +155,8 @@ static int find_alert(struct wf_og_call *c, const Wf__Alert **m, struct wf_err *
 {
     int64_t number;
     int rc = wf_og_read_identifier(&c->in, &number, err);
-    return rc == WF_OK
-               ? wf_lookup_alert(c->api->reader, c->in.arena, c->key, number, c->in.key, m, err)
-               : rc;
+    return rc == WF_OK ? wf_lookup_alert(c->reader, c->in.arena, c->key, number, c->in.key, m, err)
+                       : rc;
 }
 
 int wf_og_get_alert(void *call, struct wf_err *err)
@@ -163,7 +165,7 @@ int wf_og_get_alert(void *call, struct wf_err *err)
     const Wf__Alert *m;
     int rc = find_alert(c, &m, err);
     if (rc == WF_OK)
-        wf_og_put_alert(&c->api->scratch, m, true);
+        wf_og_put_alert(c->out, m, true);
     return rc;
 }
 
@@ -175,7 +177,7 @@ static int read_notes(struct wf_og_call *c, const char *id, const struct window 
     ProtobufCMessage *found;
     q.alert_id = id;
     do {
-        int rc = wf_state_query(c->api->reader, &q.base, &found, err);
+        int rc = wf_state_query(c->reader, &q.base, &found, err);
         if (rc != WF_OK)
             return rc;
         const Wf__ListAlertNotesResponse *page = wf_arena_clone(c->in.arena, found);
@@ -206,10 +208,10 @@ int wf_og_list_notes(void *call, struct wf_err *err)
     if (wf_word_among(wf_og_param(&c->in, "direction"), "prev"))
         return wf_fail(err, WF_INVALID_ARGUMENT, "direction=prev is not supported: change 'order'");
     rc = read_notes(c, m->id, &w, notes, &n, err);
-    wf_buf_putc(&c->api->scratch, '[');
+    wf_buf_putc(c->out, '[');
     for (int64_t i = 0; i < MIN(n, w.limit); i++) {
         const Wf__AlertNote *note = notes[w.ascending ? n - 1 - i : i];
-        wf_og_put_note(&c->api->scratch, note);
+        wf_og_put_note(c->out, note);
         last = (int64_t)note->seq;
     }
     end_page(c, n > w.limit ? last : 0);
@@ -224,11 +226,11 @@ int wf_og_get_heartbeat(void *call, struct wf_err *err)
     Wf__GetHeartbeatRequest q = WF__GET_HEARTBEAT_REQUEST__INIT;
     ProtobufCMessage *found;
     q.name = c->in.parts[0];
-    int rc = wf_lookup_heartbeat(c->api->reader, c->in.arena, c->key, &q.name, err);
+    int rc = wf_lookup_heartbeat(c->reader, c->in.arena, c->key, &q.name, err);
     if (rc == WF_OK)
-        rc = wf_state_query(c->api->reader, &q.base, &found, err);
+        rc = wf_state_query(c->reader, &q.base, &found, err);
     if (rc == WF_OK)
-        wf_og_put_heartbeat(&c->api->scratch, ((Wf__GetHeartbeatResponse *)found)->heartbeat);
+        wf_og_put_heartbeat(c->out, ((Wf__GetHeartbeatResponse *)found)->heartbeat);
     return rc;
 }
 
@@ -237,18 +239,18 @@ int wf_og_list_heartbeats(void *call, struct wf_err *err)
     struct wf_og_call *c = call;
     Wf__ListHeartbeatsRequest q = WF__LIST_HEARTBEATS_REQUEST__INIT;
     ProtobufCMessage *found;
-    wf_buf_puts(&c->api->scratch, "{\"heartbeats\":[");
+    wf_buf_puts(c->out, "{\"heartbeats\":[");
     do {
-        int rc = wf_state_query(c->api->reader, &q.base, &found, err);
+        int rc = wf_state_query(c->reader, &q.base, &found, err);
         if (rc != WF_OK)
             return rc;
         const Wf__ListHeartbeatsResponse *page = (void *)found;
         for (size_t i = 0; i < page->n_heartbeats; i++)
             if (wf_key_covers(c->key, WF_SCOPE_HEARTBEATS, page->heartbeats[i]->service))
-                wf_og_put_heartbeat(&c->api->scratch, page->heartbeats[i]);
+                wf_og_put_heartbeat(c->out, page->heartbeats[i]);
         q.page_token = wf_arena_text(c->in.arena, page->next_page_token);
     } while (*q.page_token);
-    wf_buf_puts(&c->api->scratch, "]}");
+    wf_buf_puts(c->out, "]}");
     return WF_OK;
 }
 
@@ -257,11 +259,11 @@ int wf_og_list_heartbeats(void *call, struct wf_err *err)
 static void put_users(struct wf_og_call *c, const char *field, const char **users, size_t n,
                       bool flat)
 {
-    struct wf_buf *out = &c->api->scratch;
+    struct wf_buf *out = c->out;
     wf_buf_printf(out, ",\"%s\":[", field);
     for (size_t i = 0; i < n; i++) {
         const char *name =
-            c->sees_addresses ? wf_lookup_email(c->api->reader, c->in.arena, users[i]) : users[i];
+            c->sees_addresses ? wf_lookup_email(c->reader, c->in.arena, users[i]) : users[i];
         if (flat) {
             wf_og_put_text(out, NULL, name);
             continue;
@@ -278,12 +280,12 @@ static void put_users(struct wf_og_call *c, const char *field, const char **user
 // Opsgenie swaps the meaning of "participants" and "recipients" between the two requests.
 static void put_on_call(struct wf_og_call *c, const Wf__OnCall *o, bool next, bool flat)
 {
-    struct wf_buf *out = &c->api->scratch;
+    struct wf_buf *out = c->out;
     struct wf_arena_mark mark = wf_arena_here(c->in.arena);
     wf_og_put_comma(out);
     wf_buf_puts(out, "{\"_parent\":{\"enabled\":true");
     wf_og_put_text(out, "id", o->schedule);
-    wf_og_put_text(out, "name", wf_lookup_schedule_title(c->api->reader, c->in.arena, o->schedule));
+    wf_og_put_text(out, "name", wf_lookup_schedule_title(c->reader, c->in.arena, o->schedule));
     wf_buf_putc(out, '}');
     if (next) {
         put_users(c, flat ? "nextOnCallParticipants" : "nextOnCallRecipients", o->next, o->n_next,
@@ -305,19 +307,19 @@ static int put_on_calls(struct wf_og_call *c, const char *schedule, bool next, s
     const char *date =
         g_strdelimit(wf_arena_text(c->in.arena, wf_og_param(&c->in, "date")), " ", '+');
     bool flat = wf_word_among(wf_og_param(&c->in, "flat"), "true") != 0;
-    wf_unix_ms at = wf_api_time(c->api);
+    wf_unix_ms at = c->now;
     ProtobufCMessage *found;
     if (!wf_key_has_scope(c->key, WF_SCOPE_ON_CALL))
         return refuse_scope(WF_SCOPE_ON_CALL, err);
     if (*date && wf_rfc3339_parse(date, &at) != WF_OK)
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "'date' must be a time such as 2027-04-05T18:00:00Z");
-    if (*schedule && wf_lookup_schedule(c->api->reader, c->in.arena, &schedule, err) != WF_OK)
+    if (*schedule && wf_lookup_schedule(c->reader, c->in.arena, &schedule, err) != WF_OK)
         return (int)err->code;
     q.schedule = schedule;
     q.at = wf_arena_time(c->in.arena, at);
     do {
-        int rc = wf_state_query(c->api->reader, &q.base, &found, err);
+        int rc = wf_state_query(c->reader, &q.base, &found, err);
         if (rc != WF_OK)
             return rc;
         const Wf__GetOnCallResponse *page = (void *)found;
@@ -337,8 +339,8 @@ int wf_og_get_on_call(void *call, struct wf_err *err)
 int wf_og_list_on_calls(void *call, struct wf_err *err)
 {
     struct wf_og_call *c = call;
-    wf_buf_putc(&c->api->scratch, '[');
+    wf_buf_putc(c->out, '[');
     int rc = put_on_calls(c, "", false, err);
-    wf_buf_putc(&c->api->scratch, ']');
+    wf_buf_putc(c->out, ']');
     return rc;
 }

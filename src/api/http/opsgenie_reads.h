@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The GET requests of Opsgenie's API. API worker thread.
+// The GET requests of Opsgenie's API. They run on the pool.
 #ifndef WF_API_OPSGENIE_READS_H
 #define WF_API_OPSGENIE_READS_H
 
@@ -8,15 +8,19 @@
 
 // An authenticated request.
 struct wf_og_call {
-    struct wf_api *api;
-    struct wf_request *http;
+    struct wf_state_reader *reader;
     struct wf_intake in;
     uint8_t hash[WF_HASH_SIZE];
     const Wf__RoutingKey *key; // NULL for a user's token
     bool sees_addresses;       // of users; viewers do not
+    // For reads.
+    const char *url; // of the request, without its query
+    wf_unix_ms now;
+    const atomic_bool *stop; // the client has left
+    struct wf_buf *out;
 };
 
-// Each takes a struct wf_og_call, and appends the value of "data" to api->scratch.
+// Each takes a struct wf_og_call, and appends the value of "data" to its out.
 int wf_og_get_alert(void *call, struct wf_err *err);
 int wf_og_list_alerts(void *call, struct wf_err *err);
 int wf_og_count_alerts(void *call, struct wf_err *err);

@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// LogService.Search on the thread pool. Each front runs one search at a time, with its own reader.
-// The first search of every caller runs before the second of any caller. The search index is filled
-// when no search waits. Reports have a second queue of this kind. Front thread.
+// Searches of the event log, reports and plans, which run on the pool (api/core/pool.h). The indexer
+// fills the search index while no search waits. Front thread.
 #ifndef WF_API_SEARCH_H
 #define WF_API_SEARCH_H
 
 #include "api/core/api.h"
 
-struct wf_searches;
+struct wf_indexer;
 
-struct wf_searches *wf_searches_new(struct wf_api *api); // NULL: out of memory
-void wf_searches_free(struct wf_searches *s);
+struct wf_indexer *wf_indexer_new(struct wf_api *api); // NULL: out of memory; free with free()
 
-// The node stops. Waiting searches are still answered; filling the index is interrupted.
-void wf_searches_interrupt_index(struct wf_searches *s);
+// Makes the indexer give up the pool, for a search or because the node stops.
+void wf_indexer_interrupt(struct wf_indexer *x);
 
 #endif

@@ -114,7 +114,7 @@ static void one_read_waits_for_few_long_lists(void **state)
     one = ask(w, ana, "IncidentService/GetIncident", "{\"incidentId\":\"INC-1\"}");
     wait_for_one(w);
     // The round under way, and the next, which is answered together.
-    assert_in_range(before_one, 1, 2 * (WF_CALLS_AT_WORK / (WF_PAGE_SIZE_MAX / 16) + 1));
+    assert_in_range(before_one, 0, 2 * (WF_CALLS_AT_WORK / (WF_PAGE_SIZE_MAX / 16) + 1));
     end_all(w);
 }
 
@@ -229,7 +229,7 @@ static void ana_overtakes(struct world *w, const char *method, const char *body,
     for (int i = 0; i < CROWD; i++)
         fake_close(crowd[i], WF_CANCELLED);
     world_turn(w);
-    assert_in_range(before, 1, WF_CALLS_AT_WORK - 1);
+    assert_in_range(before, 0, WF_CALLS_AT_WORK - 1);
 }
 
 static void stale_reads_take_turns(void **state)

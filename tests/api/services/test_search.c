@@ -152,7 +152,7 @@ static void nobody_waits_for_all_of_somebody_elses_searches(void **state)
     sqlite3_close(db);
     while (!hers->finished)
         world_step(w);
-    assert_true(his[1]->finished);
+    assert_true(his[0]->finished); // and he is charged for it
     assert_false(his[2]->finished);
     finish(hers, w, 200, "«mail»");
     for (int i = 0; i < 4; i++)

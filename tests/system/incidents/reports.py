@@ -117,13 +117,15 @@ with Reported() as c:
 
     step("a subscription is confirmed, and signed alarms open and resolve")
     hello = signed(Type="SubscriptionConfirmation", Token="23ab", SubscribeURL=AMAZON + confirm)
+    large = dict(Padding="x" * 200000)  # such a message is read on the node's thread pool
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        list(pool.map(sns, [200] * 3, [hello] * 3))
+        list(pool.map(sns, [200] * 3, [dict(hello, **large), hello, hello]))
     sns(400, signed(Type="SubscriptionConfirmation", Token="1", SubscribeURL="https://localhost" + confirm))
     sns(403, cpu, Subject="forged")
     sns(200, cpu)
     check(c.world.sns_asked == [CERTIFICATE, confirm], "Amazon was asked for %s" % c.world.sns_asked)
     sns(403, cpu, SigningCertURL=AMAZON + "/SimpleNotificationService-ff.pem")
+    sns(403, cpu, SigningCertURL=AMAZON + "/SimpleNotificationService-fe.pem", **large)
     wf("alert show 1", r"aws \(SHADOW\), critical: cpu.*InstanceId.*97 > 90.*would be paged")
     sns(200, alarm("cpu", "OK", version="1"), Subject=None)
     wf("alert show 1", "Resolved")

@@ -17,7 +17,7 @@
 #include "state/paging/rules/matches.h"
 #include "state/paging/triage/alert_scan.h"
 
-enum { WORDS_MAX = 16, TEAM_CACHE = 1024 };
+enum { WORDS_MAX = 16, TEAM_CACHE = 1024, UNLIMITED_BYTES = 128 * 1024 };
 // A sort key is the alert's number, with its rank above these bits. It fits a page token.
 enum { NUMBER_BITS = 55 };
 
@@ -44,6 +44,14 @@ struct search {
 bool wf_lists_open_alerts(const Wf__ListAlertsRequest *q)
 {
     return q->open || (q->state && q->state != WF__ALERT_STATE__RESOLVED);
+}
+
+bool wf_searches_alerts(const ProtobufCMessage *request)
+{
+    const Wf__ListAlertsRequest *q = (const void *)request;
+
+    return request->descriptor == &wf__list_alerts_request__descriptor &&
+           (*q->query || q->n_matchers > 0);
 }
 
 static bool needs_all_matches(const Wf__ListAlertsRequest *q)
@@ -260,8 +268,10 @@ static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResp
     }
 }
 
-int wf_query_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q,
-                    ProtobufCMessage **out, struct wf_err *err)
+// limit may be NULL.
+static int list_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q,
+                       const struct wf_state_limit *limit, ProtobufCMessage **out,
+                       struct wf_err *err)
 {
     Wf__ListAlertsResponse *answer =
         WF_NEW(&r->arena, Wf__ListAlertsResponse, wf__list_alerts_response__init);
@@ -279,9 +289,14 @@ int wf_query_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q,
     s.counts = WF_NEW(&r->arena, Wf__AlertCounts, wf__alert_counts__init);
     struct wf_alert_scan scan = wf_alert_scan_begin(r->db, q->service, wf_lists_open_alerts(q),
                                                     all ? INT64_MAX : page.below);
-    while ((all || s.n_keys <= page.size) && wf_alert_scan_next(r->db, &scan))
+    while (rc == WF_OK && (all || s.n_keys <= page.size) && wf_alert_scan_next(r->db, &scan)) {
         consider(&s, &scan);
+        if (limit && scan.bytes > UNLIMITED_BYTES && limit->over(limit->ctx))
+            rc = wf_fail(err, WF_DEADLINE_EXCEEDED, "the search was interrupted");
+    }
     wf_db_done(scan.rows);
+    if (rc != WF_OK)
+        return rc;
     fill_page(&s, &page, answer);
     answer->incomplete = scan.incomplete;
     if (scan.incomplete && !all && !page.more) {
@@ -296,4 +311,19 @@ int wf_query_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q,
     }
     *out = &answer->base;
     return page.n > 0 ? WF_OK : check_names(r, q, err);
+}
+
+int wf_query_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q,
+                    ProtobufCMessage **out, struct wf_err *err)
+{
+    return list_alerts(r, q, NULL, out, err);
+}
+
+int wf_state_search_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q,
+                           const struct wf_state_limit *limit, ProtobufCMessage **out,
+                           struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+
+    return wf_reader_end(r, begun, list_alerts(r, q, limit, out, err), err);
 }
