@@ -20,6 +20,7 @@ struct wf_diff {
     unsigned spared;              // what pruning would delete
     unsigned shadowed;            // services that page now, and will not
     bool oversized;               // more than a cluster held at schema 2: apply uses batches
+    bool slow;                    // as one change it would delay pages: apply prefers batches
     bool site_deleted;            // its subscribers go with it
     unsigned credentials_deleted; // probes that stay, and lose their credentials
 };

@@ -46,10 +46,11 @@ with Cluster() as c:
     check(count("svc") == N, "services are missing")
     check("Nothing to change" in cli.ok("apply", "-y", str(file)), "the cluster differs from the file")
 
-    step("1,000 changes are atomic, and --atomic makes more so")
-    for n, flags in (1000, []), (1001, ["--atomic"]):
+    step("250 changes are atomic, more go in batches, and --atomic or a request id makes them atomic")
+    for n, flags, batches in ((250, [], False), (251, [], True), (1000, ["--request-id", "r1"], False),
+                              (1001, ["--atomic"], False)):
         code, _, err = cli("apply", "-y", *flags, write(services=[dict(s, display_name=str(n)) for s in services[:n]]))
-        check(code == 0 and "Pages may be delayed" in err and "in batches" not in err, err)
+        check(code == 0 and ("Pages may be delayed" in err) == bool(flags) and ("in batches" in err) == batches, err)
 
     step("a team is deleted after its services have moved or gone")
     code, _, err = cli(
