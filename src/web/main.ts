@@ -4,6 +4,6 @@ import { watch } from './api/live';
 import './api/outbox';
 import Shell from './shell/Shell.svelte';
 
-void watch();
+watch();
 mount(Shell, { target: document.body });
 if (matchMedia('(display-mode: standalone)').matches) import('./api/worker').then(({ startWorker }) => startWorker()).catch(() => undefined);

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The tab's one stream of events, and reads that follow it.
+// The stream of events, which all tabs share, and reads that follow it.
 import { ClusterService, type GetClusterStatusResponse } from '$proto/cluster_pb';
 import { MemberHealth } from '$proto/common_pb';
 import { LogService, type Event } from '$proto/log_pb';
 import { client, defuse, editedSince, explain, logInIfNeeded, passing, reasonOf } from './client';
-import { backOff, link, pause, report } from './link';
+import { backOff, link, pause, report, type Link } from './link';
 import { Store } from './store';
+import { SharedTask } from './tabs';
 import { clock, zone } from './time';
 
 const SILENCE_MS = 12_000; // a node gives a sign of life every 5 s
@@ -38,25 +39,41 @@ async function countRegions() {
   if (status) report(regionsOf(status));
 }
 
-let place: { afterSeq: bigint; afterHash: Uint8Array } | undefined;
+type Place = { afterSeq: bigint; afterHash: Uint8Array };
+let place: Place | undefined;
 
-async function stream() {
+// What the tab with the stream tells all tabs: an event or a sign of life after that place, or why there is no stream.
+type News = { after: Place; event?: Event } | { link: Partial<Link> } | { restored: true };
+
+// Returns false for news from a stream that is behind this tab.
+function receive(news: News) {
+  if ('restored' in news) location.reload(); // the cluster was restored from a backup
+  else if ('link' in news) report(news.link);
+  else {
+    const { after, event } = news;
+    if (place && after.afterSeq < place.afterSeq) return false;
+    const anew = link.value.state !== 'live' || after.afterSeq !== place?.afterSeq;
+    place = event ? { afterSeq: event.seq, afterHash: event.hash } : after;
+    report({ state: 'live', asOf: clock() });
+    if (anew || event?.what.case === 'cluster') void countRegions();
+    if (anew) for (const listener of [...listeners]) listener();
+    if (event) for (const listener of [...listeners]) listener(event);
+  }
+  return true;
+}
+
+async function stream(tell: (news: News) => void, stop: AbortSignal) {
   const silence = new AbortController();
   const end = () => silence.abort();
+  const signal = AbortSignal.any([silence.signal, stop]);
   let timer = setTimeout(end, SILENCE_MS);
-  let first = true;
   addEventListener('offline', end);
   try {
-    for await (const { event, lastSeq, lastHash } of log.watchEvents({ ...(place ?? { fromNow: true }), timeZone: zone.value }, { signal: silence.signal })) {
+    for await (const { event, lastSeq, lastHash } of log.watchEvents({ ...(place ?? { fromNow: true }), timeZone: zone.value }, { signal })) {
+      if (stop.aborted) return;
       clearTimeout(timer);
       timer = setTimeout(end, SILENCE_MS);
-      if (event) place = { afterSeq: event.seq, afterHash: event.hash };
-      else place ??= { afterSeq: lastSeq, afterHash: lastHash };
-      report({ state: 'live', asOf: clock() });
-      if (first || event?.what.case === 'cluster') void countRegions();
-      if (first) for (const listener of [...listeners]) listener();
-      if (event) for (const listener of [...listeners]) listener(defuse(event));
-      first = false;
+      tell({ after: place ?? { afterSeq: lastSeq, afterHash: lastHash }, event: event && defuse(event) });
     }
   } finally {
     clearTimeout(timer);
@@ -64,24 +81,30 @@ async function stream() {
   }
 }
 
-// Keeps the stream going for as long as the tab lives.
-export async function watch() {
+// Keeps the stream going until another tab takes it over.
+async function keepStreaming(tell: (news: News) => void, stop: AbortSignal) {
+  for (let tries = 0; !stop.aborted; tries++) {
+    const before = link.value.asOf;
+    await stream(tell, stop).catch((error) => {
+      logInIfNeeded(error);
+      if (reasonOf(error) === 'OTHER_RECORD') tell({ restored: true });
+    });
+    if (stop.aborted) return;
+    if (link.value.state === 'live' && link.value.asOf !== before) tries = 0;
+    const status = await askNode();
+    tell({ link: status ? { ...regionsOf(status), state: status.quorum ? 'connecting' : 'no quorum' } : { state: 'offline' } });
+    await backOff(tries);
+  }
+}
+
+// Over HTTP/1.1 a browser opens six connections to a host. With a stream for each tab, no call would get through.
+export function watch() {
   void askNode().then((status) => {
     if (status && !status.quorum && link.value.state === 'connecting') report({ ...regionsOf(status), state: 'no quorum' });
   });
   setInterval(() => document.hidden || countRegions(), REGIONS_MS);
-  for (let tries = 0; ; tries++) {
-    const before = link.value.asOf;
-    await stream().catch((error) => {
-      logInIfNeeded(error);
-      if (reasonOf(error) === 'OTHER_RECORD') location.reload(); // the cluster was restored from a backup
-    });
-    if (link.value.state === 'live' && link.value.asOf !== before) tries = 0;
-    const status = await askNode();
-    if (status) report({ ...regionsOf(status), state: status.quorum ? 'connecting' : 'no quorum' });
-    else report({ state: 'offline' });
-    await backOff(tries);
-  }
+  // Tabs share only with the same build of the console, whose URL has a hash.
+  new SharedTask<News>(`events ${import.meta.url}`, SILENCE_MS, keepStreaming, receive).start();
 }
 
 export interface Answer<T> {
