@@ -136,6 +136,11 @@ static bool may_spool(const struct wf_visit *v)
     return v->api->o.spool && (v->kind->person || v->kind->alerts);
 }
 
+static bool is_abandoned(const struct wf_visit *v)
+{
+    return v->http->over && !v->kind->outlives_sender;
+}
+
 // An alert that no disk has is paged, but its source should try another node, too.
 static void end(struct wf_visit *v)
 {
@@ -160,9 +165,10 @@ static void finish(struct wf_visit *v)
         (v->err.code == WF_UNAVAILABLE && !wf_reason_is(v->err.reason, WF_WHY_TOO_LATE)))
         unavailable(&v->err);
     wf_buf_reset(&v->api->scratch);
-    if (!v->http->over)
+    if (!is_abandoned(v))
         end(v);
     wf_arena_reset(v->arena);
+    wf_buf_free(&v->output);
     wf_request_unref(v->http);
     free(v);
 }
@@ -180,15 +186,24 @@ static void finish_if_done(struct wf_visit *v)
         finish(v);
 }
 
-void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type)
+static void reply(struct wf_request *r, int status, const char *type, const struct wf_buf *b)
 {
-    const struct wf_buf *b = &api->scratch;
     wf_request_set_header(r, "cache-control", "no-store");
     wf_request_set_header(r, "x-content-type-options", "nosniff");
     if (b->failed || (r->ex && b->len > WF_RESPONSE_SMALL && !wf_exchange_room(r->ex, b->len)))
         wf_request_reply_error(r, 503, "the node has no room for the answer: try again");
     else
         wf_request_reply(r, status, type, b->data, b->len);
+}
+
+void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type)
+{
+    reply(r, status, type, &api->scratch);
+}
+
+void wf_visit_reply_output(struct wf_visit *v, const char *type)
+{
+    reply(v->http, 200, type, &v->output);
 }
 
 // --- commands ---
@@ -224,7 +239,7 @@ static void on_result(struct wf_ask *ask)
     v->unsynced |= ask->unsynced;
     if (ask->port == v->api->o.spool) {
         v->spooled = true;
-    } else if (ask->err && may_spool(v) && !v->http->over && wf_spools_after(v->api, ask->err)) {
+    } else if (ask->err && may_spool(v) && !is_abandoned(v) && wf_spools_after(v->api, ask->err)) {
         wf_ask_clear(ask);
         if (wf_port_ask(v->api->o.spool, ask) == WF_OK)
             return;
@@ -306,12 +321,71 @@ static void take_turns(struct wf_visits *all)
 {
     while (all->at_work < WF_VISITS_AT_WORK && all->line.n > 0) {
         struct wf_visit *v = (struct wf_visit *)wf_line_next(&all->line);
-        if (v->http->over) // its sender has given up, and may have said something newer since
+        if (is_abandoned(v))
             drop_steps(v);
         else
             send_step(v);
         finish_if_done(v);
     }
+}
+
+// --- work on the pool ---
+
+static void begin(struct wf_visit *v);
+
+static struct wf_visit *visit_of(struct wf_pool_job *job)
+{
+    return (struct wf_visit *)(void *)((char *)job - offsetof(struct wf_visit, job));
+}
+
+static int run_work(struct wf_pool_job *job, struct wf_state_reader *reader, struct wf_arena *arena)
+{
+    struct wf_visit *v = visit_of(job);
+    return v->work(v, reader, arena, &job->err);
+}
+
+static void stop_work(void *visit)
+{
+    struct wf_visit *v = visit;
+    if (is_abandoned(v))
+        atomic_store(&v->job.stop, true);
+}
+
+static void on_worked(struct wf_pool_job *job)
+{
+    struct wf_visit *v = visit_of(job);
+    wf_request_on_over(v->http, NULL, NULL);
+    v->worked = true;
+    if (is_abandoned(v))
+        finish(v);
+    else
+        begin(v);
+}
+
+int wf_visit_offload(struct wf_visit *v, enum wf_pool_kind kind, uint64_t caller,
+                     wf_visit_work *work, struct wf_err *err)
+{
+    v->pool = v->api->pools[kind];
+    v->caller_id = caller;
+    v->work = work;
+    return wf_fail(err, WF_UNAVAILABLE, "the request waits for the pool");
+}
+
+int wf_visit_outcome(const struct wf_visit *v, struct wf_err *err)
+{
+    if (v->job.rc != WF_OK)
+        *err = v->job.err;
+    return v->job.rc;
+}
+
+static bool submit_work(struct wf_visit *v)
+{
+    v->job.run = run_work;
+    v->job.done = on_worked;
+    if (!wf_pool_submit(v->pool, &v->job, v->caller_id, 1))
+        return false;
+    wf_request_on_over(v->http, stop_work, v);
+    return true;
 }
 
 // --- the beginning ---
@@ -344,7 +418,9 @@ static void begin(struct wf_visit *v)
 {
     struct wf_visits *all = v->api->visits;
     release(v);
+    v->pool = NULL;
     int rc = choose_and_check(v);
+    v->worked = false;
     bool unsure = (rc == WF_NOT_FOUND || rc == WF_UNAUTHENTICATED) && !v->current;
     if (unsure && v->alone) {
         rc = unavailable(&v->err);
@@ -353,13 +429,15 @@ static void begin(struct wf_visit *v)
     wf_arena_reset(v->arena);
     v->err.code = (enum wf_code)rc;
     v->begun = rc == WF_OK;
-    if (!v->begun && !unsure && !v->waits) {
+    if (!v->begun && !unsure && !v->waits && !v->pool) {
         finish(v);
-    } else if (!hold(v)) {
+    } else if (!hold(v) || (v->pool && !submit_work(v))) {
         wf_metric_add(v->api->m.queue_full, 1);
         wf_fail_reason(&v->err, unsure ? WF_UNAVAILABLE : WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
                        "too many of your requests wait at this node: try again later");
         finish(v);
+    } else if (v->pool) {
+        return;
     } else if (v->waits) {
         STAILQ_INSERT_TAIL(v->waits, v, others);
     } else if (unsure) {
@@ -379,27 +457,49 @@ void wf_visits_wake(struct wf_visit_queue *queue)
     for (struct wf_visit *v; (v = STAILQ_FIRST(queue));) {
         STAILQ_REMOVE_HEAD(queue, others);
         v->waits = NULL;
-        if (v->http->over)
+        if (is_abandoned(v))
             finish(v);
         else
             begin(v);
     }
 }
 
+struct wf_visit_head wf_visit_head_of(const struct wf_request *r)
+{
+    return (struct wf_visit_head){wf_exchange_query(r->ex), wf_request_header(r, "authorization"),
+                                  wf_request_header(r, "content-type"),
+                                  wf_request_header(r, "content-encoding")};
+}
+
+// False if memory runs out.
+static bool copy_head(struct wf_request *r, struct wf_visit_head *head)
+{
+    const char **texts[] = {&head->query, &head->authorization, &head->content_type,
+                            &head->content_encoding};
+    *head = wf_visit_head_of(r);
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+        if (*texts[i] && !(*texts[i] = wf_arena_text(&r->arena, *texts[i])))
+            return false;
+    return true;
+}
+
 void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *parts,
                   const struct wf_visit_kind *kind)
 {
     struct wf_visit *v = calloc(1, sizeof *v);
-    if (!v) {
+    if (!v || !copy_head(r, &v->head)) {
+        free(v);
         wf_request_reply_error(r, 503, "the node is out of memory: try again");
         return;
     }
     v->api = api;
     v->http = wf_request_ref(r);
     v->parts = parts;
+    v->address = r->holdings->address;
     v->arena = &api->visits->arena;
     v->kind = kind;
     v->date = wf_api_date(api, r);
+    wf_buf_init(&v->output, WF_RESPONSE_BYTES_MAX / 2);
     STAILQ_INIT(&v->steps);
     begin(v);
 }
@@ -414,7 +514,7 @@ static void pass_fence(struct wf_visits *all, bool current)
         if (!v->begun && !current)
             unavailable(&v->err);
         v->alone = !current && may_spool(v);
-        if (v->begun || (!current && !v->alone) || v->http->over)
+        if (v->begun || (!current && !v->alone) || is_abandoned(v))
             finish(v);
         else
             begin(v);

@@ -11,9 +11,14 @@
 struct wf_visit;
 STAILQ_HEAD(wf_visit_queue, wf_visit);
 
+// Runs on the pool. May use the visit's plain fields, but of the request only its body and route.
+typedef int wf_visit_work(struct wf_visit *v, struct wf_state_reader *reader,
+                          struct wf_arena *arena, struct wf_err *err);
+
 struct wf_visit_kind {
     // Checks the request by the local state, sets sender, and adds commands. After NOT_FOUND or
-    // UNAUTHENTICATED it is called once more, when the node has caught up. The client is there.
+    // UNAUTHENTICATED it is called once more, when the node has caught up. The client is still
+    // connected, unless the kind has outlives_sender.
     int (*begin)(struct wf_visit *v, struct wf_err *err);
     // Answers. err is NULL if all commands were carried out, else the first error. It is UNAVAILABLE
     // for whatever is the cluster's fault.
@@ -21,24 +26,41 @@ struct wf_visit_kind {
     bool person; // somebody waits for it, so it has every other turn
     bool alerts; // it brings alerts. These and a person's go to the spool if the cluster fails
     bool shows;  // end() reads the state, so the node catches up before if it can
+    // The request is carried out even if its sender hangs up or its deadline passes. The state machine
+    // skips what the sender has superseded since (state/paging/ingest/late.h).
+    bool outlives_sender;
 };
+
+// The parts of a request's head that are needed to read its body. Missing headers are NULL.
+struct wf_visit_head {
+    const char *query, *authorization, *content_type, *content_encoding;
+};
+// Requires a connected client. The strings belong to its exchange.
+struct wf_visit_head wf_visit_head_of(const struct wf_request *r);
 
 struct wf_visit {
     struct wf_line_place place; // must be first
     struct wf_api *api;
     struct wf_request *http;
     const char *const *parts;
-    struct wf_arena *arena;   // does not fail; emptied after begin() and end()
-    uint64_t sender;          // tells senders apart; 0: a stranger
-    const Wf__Caller *caller; // during begin(): in whose name commands are; NULL: the node's
-    const char *note;         // from begin() for end(), in memory of http
-    void *kept;               // likewise, and for the next begin()
-    struct wf_bytes response; // of the last command
-    bool current;             // the node has caught up since the request came and was carried out
-    bool alone;               // the cluster is not asked
-    bool spooled, unsynced;   // a command is only in the spool; and not on its disk
+    struct wf_visit_head head; // a copy, which stays valid after the client has left
+    struct wf_arena *arena;    // does not fail; emptied after begin() and end()
+    uint64_t sender;           // tells senders apart; 0: a stranger
+    uint64_t address;          // tells the clients' addresses apart
+    const Wf__Caller *caller;  // during begin(): in whose name commands are; NULL: the node's
+    const char *note;          // from begin() for end(), in memory of http
+    void *kept;                // likewise, and for the next begin()
+    struct wf_bytes response;  // of the last command
+    bool current;              // the node has caught up since the request came and was carried out
+    bool alone;                // the cluster is not asked
+    bool spooled, unsynced;    // a command is only in the spool; and not on its disk
     // Set by a begin() that fails for now: the visit waits there for wf_visits_wake().
     struct wf_visit_queue *waits;
+    // See wf_visit_offload().
+    struct wf_pool_job job;
+    void *work_state; // for the work, in memory of http
+    bool worked;
+    struct wf_buf output;
 
     // For visit.c only.
     const struct wf_visit_kind *kind;
@@ -47,7 +69,10 @@ struct wf_visit {
     STAILQ_HEAD(, wf_visit_step) steps;
     struct wf_date date;
     unsigned under_way;
-    Wf__Signer *signer; // during begin()
+    Wf__Signer *signer;   // during begin()
+    struct wf_pool *pool; // during begin(): where work is to run
+    uint64_t caller_id;   // who is charged for it
+    wf_visit_work *work;
     bool begun;
     bool in_order; // a command must not pass the spool by
     struct wf_err err;
@@ -78,10 +103,20 @@ void wf_visit_signed(struct wf_visit *v, const char *provider, struct wf_bytes s
 int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsigned changes,
                  struct wf_err *err);
 
+// For begin(), which must return the result: runs work on the pool, and charges the caller for it.
+// begin() is then called again with v->worked set, and the outcome in v->job.rc and v->job.err. Until
+// that call returns, the arena of the work is valid as api/core/pool.h describes.
+int wf_visit_offload(struct wf_visit *v, enum wf_pool_kind kind, uint64_t caller,
+                     wf_visit_work *work, struct wf_err *err);
+// For that call: returns the outcome.
+int wf_visit_outcome(const struct wf_visit *v, struct wf_err *err);
+
 // Begins the visits of a queue again, in their order.
 void wf_visits_wake(struct wf_visit_queue *queue);
 
 // Answers with the api's scratch buffer.
 void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type);
+// Answers 200 with v->output.
+void wf_visit_reply_output(struct wf_visit *v, const char *type);
 
 #endif

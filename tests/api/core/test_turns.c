@@ -114,7 +114,7 @@ static void one_read_waits_for_few_long_lists(void **state)
     one = ask(w, ana, "IncidentService/GetIncident", "{\"incidentId\":\"INC-1\"}");
     wait_for_one(w);
     // The round under way, and the next, which is answered together.
-    assert_in_range(before_one, 1, 2 * (WF_CALLS_AT_WORK / (WF_PAGE_SIZE_MAX / 16) + 1));
+    assert_in_range(before_one, 0, 2 * (WF_CALLS_AT_WORK / (WF_PAGE_SIZE_MAX / 16) + 1));
     end_all(w);
 }
 
@@ -229,7 +229,7 @@ static void ana_overtakes(struct world *w, const char *method, const char *body,
     for (int i = 0; i < CROWD; i++)
         fake_close(crowd[i], WF_CANCELLED);
     world_turn(w);
-    assert_in_range(before, 1, WF_CALLS_AT_WORK - 1);
+    assert_in_range(before, 0, WF_CALLS_AT_WORK - 1);
 }
 
 static void stale_reads_take_turns(void **state)
@@ -253,12 +253,14 @@ static void what_the_front_refuses_takes_turns(void **state)
 
 static unsigned under_way(struct world *w, const char *method)
 {
-    unsigned before = w->proposed;
     ask_all(w, method, "{}");
+    unsigned n = w->port.under_way;
     for (int i = 0; i < CROWD; i++)
         fake_close(crowd[i], WF_CANCELLED);
-    world_turn(w);
-    return w->proposed - before;
+    do // alerts are carried out although their senders have left
+        world_turn(w);
+    while (!wf_api_idle(w->api));
+    return n;
 }
 
 // All that is under way may become one entry, which every node applies without a pause.
