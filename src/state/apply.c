@@ -78,6 +78,7 @@
 #include "state/practice/postmortem.h"
 #include "state/practice/rotation.h"
 #include "state/probes/probe.h"
+#include "state/probes/silenced.h"
 #include "state/probes/vital.h"
 #include "state/redaction/redaction.h"
 #include "state/reports/report_mail.h"
@@ -166,8 +167,10 @@ static void run(struct wf_op *op, const struct rule *rule)
         rule->run(op);
         wf_shift_report_finish(op);
     }
-    if (op->response && wf_fits(op))
+    if (op->response && wf_fits(op)) {
         wf_risks_answer(op);
+        wf_silenced_answer(op);
+    }
     wf_near_tell(op);
     if (op->pages && !op->spooled)
         wf_due_settle_pages(op);

@@ -14,6 +14,7 @@
 #include "state/core/things.h"
 #include "state/core/update.h"
 #include "state/oncall/shifts.h"
+#include "state/probes/silenced.h"
 
 enum { ROW_BYTES = 128, ROW_SHIFTS = 16, ROW_COMPARED = 2 }; // take about as long as a changed row
 
@@ -291,6 +292,7 @@ struct set {
     uint8_t *fates; // of each change
     uint32_t n, left;
     int64_t work, most;
+    bool monitors; // a silence or a monitor was changed
 };
 
 static bool spend(struct set *s, int64_t work)
@@ -348,6 +350,7 @@ static void try_one(struct set *s, const Wf__StagedChange *c, uint32_t place,
                    wf_reason_is(p.op.detail.reason, WF_WHY_STILL_USED);
     s->fates[place] = fits && (step == change || only_compared) ? DONE : follows ? FOLLOWS : OPEN;
     s->left -= s->fates[place] == DONE;
+    s->monitors |= fits && step == change && p.kind && wf_silenced_concerns(p.kind->type);
     if (fits && op->s->planning)
         add_to_plan(s, &p, place, step == change);
     op->pages = p.op.pages;
@@ -515,6 +518,7 @@ void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r)
     struct set s = {
         .op = op, .name = stored(op, r->name), .n = r->staged, .left = r->staged, .most = most};
     struct wf_bulk bulk = {0};
+    uint64_t seq = op->s->meta.last_seq;
     uint32_t applied = 0;
 
     if (!need_staged(op, r->name, r->staged) || !need_share(op) ||
@@ -539,4 +543,6 @@ void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r)
         WF_ANSWER(op, Wf__ApplyChangesResponse, wf__apply_changes_response__init);
     response->size_percent = (uint32_t)(100 * s.work / most);
     response->applied = applied;
+    if (s.monitors && r->n_batch == 0)
+        response->silenced = wf_silenced_since(op, seq);
 }

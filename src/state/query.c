@@ -35,7 +35,6 @@
 #include "state/paging/ingest/key_settings.h"
 #include "state/paging/ingest/routing_keys.h"
 #include "state/paging/rules/lifecycle.h"
-#include "state/paging/rules/matches.h"
 #include "state/paging/rules/policy.h"
 #include "state/paging/rules/risks.h"
 #include "state/paging/triage/alert_notes.h"
@@ -45,6 +44,7 @@
 #include "state/practice/loop.h"
 #include "state/practice/postmortem.h"
 #include "state/probes/probe.h"
+#include "state/probes/silenced.h"
 #include "state/redaction/redaction.h"
 #include "state/reports/brief.h"
 #include "state/reports/overview.h"
@@ -455,7 +455,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(prove_alert_request, wf_query_proof, Wf__ProveAlertRequest)                                  \
     X(get_autopilot_request, wf_query_autopilot, Wf__GetAutopilotRequest)                          \
     X(get_retention_request, wf_query_retention, Wf__GetRetentionRequest)                          \
-    X(match_alerts_request, wf_query_matches, Wf__MatchAlertsRequest)                              \
+    X(match_alerts_request, wf_query_match_preview, Wf__MatchAlertsRequest)                        \
     X(get_redactable_text_request, wf_query_redactable_text, Wf__GetRedactableTextRequest)         \
     X(list_redactions_request, wf_query_redactions, Wf__ListRedactionsRequest)                     \
     X(simulate_alert_request, wf_query_simulation, Wf__SimulateAlertRequest)                       \

@@ -3,8 +3,10 @@
 #include <string.h>
 
 #include "api/doctor/diagnosis.h"
+#include "pager/silenced_text.h"
 #include "proto/time.h"
 #include "state/descriptions.h"
+#include "state/probes/silenced.h"
 #include "watchfire/v1/provider.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/service.pb-c.h"
@@ -144,6 +146,33 @@ int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct 
     return WF_OK;
 }
 
+static int check_silenced_monitors(struct wf_diagnosis *d, const Wf__Silence *s, int64_t *work,
+                                   struct wf_err *err)
+{
+    Wf__SilencedMonitors *found;
+    int rc = wf_state_silenced(d->api->reader, s, &found, work, err);
+    if (rc != WF_OK || !found)
+        return rc;
+    const char *problem = found->total == 0
+                              ? "it may suppress heartbeats or probes: there are too many to check"
+                              : WF_DOCTOR_TEXT(d, "it would suppress the alerts of %s%s",
+                                               wf_silenced_list(&d->arena, found->monitors,
+                                                                found->n_monitors, found->total),
+                                               found->incomplete ? ", and possibly of others" : "");
+    Wf__DoctorFinding *f = wf_doctor_add(
+        d, WF__DOCTOR_CHECK__SERVICES, "MONITORS_SILENCED", false,
+        WF_DOCTOR_TEXT(d, "silence %s", s->name), problem,
+        WF_DOCTOR_TEXT(
+            d,
+            "if that is not intended, label them, as in `watchfire heartbeat update NAME "
+            "--label env=prod`, or narrow the silence with `watchfire silence update %s "
+            "--match MATCHER`",
+            s->name));
+    if (wf_timestamp_ms(s->starts_at) > d->now)
+        f->starts_at = wf_arena_time(&d->arena, wf_timestamp_ms(s->starts_at));
+    return WF_OK;
+}
+
 int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListSilencesRequest request = WF__LIST_SILENCES_REQUEST__INIT;
@@ -152,8 +181,16 @@ int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct 
     const Wf__ListSilencesResponse *r = query(d, &request.base, err);
     if (!r)
         return (int)err->code;
+    int64_t work = 0;
     for (size_t i = 0; i < r->n_silences; i++) {
         const Wf__Silence *s = r->silences[i];
+        if (work >= WF_SILENCED_READ_WORK) {
+            *token = r->silences[i - 1]->name;
+            return WF_OK;
+        }
+        int rc = check_silenced_monitors(d, s, &work, err);
+        if (rc != WF_OK)
+            return rc;
         if (s->n_matchers == 0)
             check_suppression(
                 d, s->starts_at, s->ends_at, "SERVICE_SILENCED",

@@ -198,6 +198,7 @@ static int carry_out(struct wf_cli *cli, const struct wf_diff *d)
         put_diff(cli, d, human ? cli->out : cli->err);
     if (asks && (code = wf_cli_send_changes(cli, d, true, &checked)) == WF_CLI_EXIT_OK) {
         wf_cli_print_shift_report(cli, checked);
+        wf_cli_warn_of_silenced(cli, checked);
         code = wf_cli_confirm(cli);
     }
     // It is staged again after the question: a hand-over may have passed meanwhile.
@@ -205,6 +206,8 @@ static int carry_out(struct wf_cli *cli, const struct wf_diff *d)
         code = wf_cli_send_changes(cli, d, dry_run, &response);
     if (response)
         wf_cli_print_shift_report(cli, response);
+    if (response && !checked)
+        wf_cli_warn_of_silenced(cli, response);
     if (code == WF_CLI_EXIT_OK && !human)
         code = wf_cli_show(cli, response ? response : &nothing.base);
     else if (response && !cli->quiet)

@@ -428,6 +428,7 @@ int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_sho
     code = show(cli, response);
     wf_cli_tell_of_orphans(cli, response);
     wf_cli_warn_of_risks(cli, response);
+    wf_cli_warn_of_silenced(cli, response);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }

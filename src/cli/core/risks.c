@@ -7,6 +7,9 @@
 #include "base/text/words.h"
 #include "cli/core/runs.h"
 #include "cli/core/text.h"
+#include "cli/core/wrap.h"
+#include "pager/silenced_text.h"
+#include "proto/fields.h"
 #include "watchfire/v1/schedule.pb-c.h"
 
 enum { SHOWN = 10 };
@@ -37,6 +40,37 @@ void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response)
     }
     if (n > SHOWN)
         fprintf(cli->err, "and %zu more: watchfire oncall check\n", n - SHOWN);
+}
+
+void wf_cli_warn_of_silenced(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "silenced");
+    if (!f || f->descriptor != &wf__silenced_monitors__descriptor ||
+        cli->printer.format != WF_PRINT_HUMAN)
+        return;
+    const Wf__SilencedMonitors *found = (const void *)wf_field_message(response, f->name);
+    struct wf_arena a;
+    if (!found)
+        return;
+    wf_arena_init_sure(&a);
+    fflush(cli->out);
+    for (size_t first = 0, end = 0; first < found->n_monitors; first = end) {
+        const char *silence = found->monitors[first]->silence;
+        while (end < found->n_monitors && strcmp(found->monitors[end]->silence, silence) == 0)
+            end++;
+        wf_cli_put_clean(cli->err, "Warning: ",
+                         wf_arena_printf(&a, "the silence %s would suppress the alerts of %s",
+                                         silence,
+                                         wf_silenced_list(&a, found->monitors + first, end - first,
+                                                          end - first)),
+                         cli->width_err);
+    }
+    if (found->incomplete || found->total > found->n_monitors)
+        wf_cli_say(cli, "Warning: ",
+                   "silences may suppress heartbeats or probes that are not listed here: run "
+                   "watchfire doctor");
+    wf_arena_free(&a);
 }
 
 void wf_cli_warn_of_gaps(struct wf_cli *cli)

@@ -24,6 +24,7 @@
         CLEARABLE_FLAG("pusher", "vital.pushers", LIST, "none",                                    \
                        "who may push values, besides the manager"),                                \
         FLAG("manager", 'm', "vital.manager", STRING, "the manager (the creator)"),                \
+        CLEARABLE_FLAG("label", "vital.labels", LIST, "none", "labels of its alert: env=prod"),    \
         FLAG("display", 'd', "vital.display_name", STRING, "display name")
 
 static const struct wf_cli_command commands[] = {

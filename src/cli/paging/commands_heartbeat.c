@@ -22,6 +22,8 @@ static int create(struct wf_cli *cli)
         FLAG("zone", 'z', "heartbeat.time_zone", STRING, "the time zone of --cron (UTC)"),         \
         FLAG("grace", 0, "heartbeat.grace", MINUTES, "grace period for a late ping (1m)"),         \
         FLAG("manager", 'm', "heartbeat.manager", STRING, "the manager (the creator)"),            \
+        CLEARABLE_FLAG("label", "heartbeat.labels", LIST, "none",                                  \
+                       "labels of its alert: env=prod"),                                           \
         FLAG("display", 'd', "heartbeat.display_name", STRING, "display name")
 
 static const struct wf_cli_command commands[] = {

@@ -274,6 +274,7 @@ static int show(struct wf_cli *cli)
         FLAG("canary", 0, "probe.canary", BOOL,                                                    \
              "use as a canary: a region that fails all canaries does not vote"),                   \
         FLAG("manager", 'm', "probe.manager", STRING, "the manager (the creator)"),                \
+        CLEARABLE_FLAG("label", "probe.labels", LIST, "none", "labels of its alert: env=prod"),    \
         FLAG("display", 'd', "probe.display_name", STRING, "display name")
 
 static const struct wf_cli_command commands[] = {

@@ -19,6 +19,7 @@
              "time zone of the hours: \"Europe/Prague\""),                                         \
         FLAG("comment", 0, "silence.comment", STRING, "why"),                                      \
         FLAG("manager", 'm', "silence.manager", STRING, "the manager (the creator)"),              \
+        FLAG("dry-run", 0, "dry_run", BOOL, "only show what it would suppress"),                   \
         FLAG("display", 'd', "silence.display_name", STRING, "display name")
 
 static const struct wf_cli_command commands[] = {

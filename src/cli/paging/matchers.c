@@ -2,6 +2,7 @@
 #include "cli/paging/matchers.h"
 
 #include "cli/core/cli.h"
+#include "cli/core/shift_report.h"
 #include "pager/match/matcher_syntax.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
@@ -53,8 +54,12 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     Wf__MatchAlertsRequest q = WF__MATCH_ALERTS_REQUEST__INIT;
     struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *found = NULL;
-    int code = wf_cli_show(cli, response);
+    int code = WF_CLI_EXIT_OK;
 
+    if (!wf_cli_is_dry_run(cli) || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        code = wf_cli_show(cli, response);
+    else
+        fputs("The silence is valid. Nothing was changed.\n", cli->out);
     if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || (!route && !silence))
         return code;
     q.route = route != NULL;

@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "cli/core/request.h"
+#include "cli/core/risks.h"
 #include "cli/paging/triage.h"
 #include "pager/match/matcher.h"
 #include "proto/arena.h"
@@ -50,6 +51,7 @@ static int create(struct wf_cli *cli, struct wf_arena *a, const Wf__Alert *alert
     } else if (wf_print(&cli->printer, response, NULL, &err) != WF_OK) {
         code = wf_cli_report_local(cli, &err);
     }
+    wf_cli_warn_of_silenced(cli, response);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }

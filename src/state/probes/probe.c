@@ -11,6 +11,7 @@
 #include "proto/time.h"
 #include "state/core/refuse.h"
 #include "state/core/things.h"
+#include "state/paging/rules/monitor_labels.h"
 
 enum { EVERY_S = 10, TIMEOUT_S = 5, STATUSES_MAX = 16, REDIRECTS_MAX = 10, DAYS_MAX = 366 };
 
@@ -185,6 +186,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     check_http(op, p);
     check_conditions(op, p);
     check_regions(op, p);
+    wf_need_monitor_labels(op, "probe", p->labels, p->n_labels);
     if (p->authenticated && !wf_has_schema(op, WF_SCHEMA_3))
         wf_refuse_field(op, WF_WHY_UPGRADE_PENDING, "authenticated", 0, "finish the upgrade first");
     if (wf_need_text(op, "ca", p->ca, 0, WF_BODY_MAX) && p->ca[0] != '\0' &&

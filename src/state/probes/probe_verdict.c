@@ -13,6 +13,7 @@
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/owners.h"
+#include "state/paging/rules/monitor_labels.h"
 #include "state/paging/rules/route.h"
 #include "state/probes/monitor_alert.h"
 #include "state/probes/probe.h"
@@ -112,10 +113,7 @@ static const char *key_of(struct wf_arena *a, const Wf__Probe *p)
 Wf__Signal *wf_probe_signal(struct wf_arena *a, const Wf__Probe *p, const Wf__ProbeCondition *c)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
-    Wf__Label label = WF__LABEL__INIT, *labels[] = {&label};
 
-    label.name = "probe";
-    label.value = p->name;
     s.key = key_of(a, p);
     s.summary = wf_arena_printf(a, "%s is %s", *p->display_name ? p->display_name : p->name,
                                 summary_of(a, c));
@@ -124,8 +122,7 @@ Wf__Signal *wf_probe_signal(struct wf_arena *a, const Wf__Probe *p, const Wf__Pr
     s.source = wf_probe_url(a, p->url).host;
     s.details = wf_arena_printf(a, "The votes now: watchfire probe show %s", p->name);
     s.url = p->url;
-    s.labels = labels;
-    s.n_labels = 1;
+    wf_monitor_labels_set(a, &s, "probe", p->name, p->labels, p->n_labels);
     return wf_signal_fit_v2(a, &s);
 }
 

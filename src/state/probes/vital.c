@@ -9,6 +9,7 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/paging/rules/monitor_labels.h"
 
 enum { NUMBER_MAX = 40, LONGEST_S = 7 * 86400, ALERT_AFTER_S = 30 };
 
@@ -110,6 +111,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_duration(op, "fresh_for", v->fresh_for, WF_GAUGE_FRESH_S, 1, LONGEST_S, &ms);
     check_pushers(op, v);
     check_alerting(op, v);
+    wf_need_monitor_labels(op, "vital", v->labels, v->n_labels);
     if (wf_db_int(&op->s->db, 0,
                   "SELECT count(*) FROM marks WHERE kind = ? AND part = 'is' AND name <> ?", "is",
                   (int64_t)WF_MARK_VITAL, v->name) >= WF_VITALS_MAX)

@@ -7,6 +7,7 @@
 #include "state/core/reader.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/decoys.h"
+#include "state/paging/rules/monitor_labels.h"
 #include "state/paging/rules/route.h"
 #include "state/probes/monitor_alert.h"
 #include "state/probes/vital.h"
@@ -36,18 +37,14 @@ Wf__ProbeAction wf_vital_action(const Wf__Vital *v, Wf__VitalLevel level)
 Wf__Signal *wf_vital_signal(struct wf_arena *a, const Wf__Vital *v, const Wf__VitalReading *r)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
-    Wf__Label label = WF__LABEL__INIT, *labels[] = {&label};
 
-    label.name = "vital";
-    label.value = v->name;
     s.key = key_of(a, v);
     s.summary =
         wf_arena_printf(a, "%s is %s%s%s, %s", r->display_name, r->value, *r->unit ? " " : "",
                         r->unit, *r->why ? r->why : "within its thresholds");
     s.ticket = wf_vital_action(v, r->level) != WF__PROBE_ACTION__PAGE;
     s.severity = s.ticket ? WF__ALERT_SEVERITY__WARNING : WF__ALERT_SEVERITY__CRITICAL;
-    s.labels = labels;
-    s.n_labels = 1;
+    wf_monitor_labels_set(a, &s, "vital", v->name, v->labels, v->n_labels);
     return wf_signal_fit_v2(a, &s);
 }
 

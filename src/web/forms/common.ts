@@ -42,6 +42,14 @@ export const ownerField = {
   hint: 'The owner and admins can make changes. Defaults to the creator.',
 } as const;
 
+export const labelsField = {
+  kind: 'list',
+  key: 'labels',
+  label: 'Labels',
+  placeholder: 'env=prod',
+  hint: 'Added to its alert, so that silences can tell it from others.',
+} as const;
+
 export const timeZoneField = {
   kind: 'text',
   key: 'timeZone',

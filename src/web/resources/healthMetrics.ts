@@ -2,7 +2,7 @@
 import { ProbeAction, ProbeService } from '$proto/probe_pb';
 import { VitalLevel, VitalSchema, VitalService, VitalSource, type Vital, type VitalReading } from '$proto/vital_pb';
 import { client } from '../api/client';
-import { nameFields, ownerField } from '../forms/common';
+import { labelsField, nameFields, ownerField } from '../forms/common';
 import type { Field } from '../forms/fields';
 import { crud, linkTo, type Api, type Cell } from '../forms/resource';
 import { screen } from '../forms/screen';
@@ -140,6 +140,7 @@ export default screen<Vital>({
           when: (vital) => alerts(vital) && !isPushed(vital),
           hint: 'How long the value must stay across a threshold.',
         },
+        { ...labelsField, when: alerts },
         ownerField,
       ],
     },

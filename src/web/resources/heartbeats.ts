@@ -2,7 +2,7 @@
 import { durationFromMs } from '@bufbuild/protobuf/wkt';
 import { HeartbeatSchema, HeartbeatService, type Heartbeat } from '$proto/heartbeat_pb';
 import { DAY, HOUR } from '../api/time';
-import { nameFields, ownerField, timeZoneField } from '../forms/common';
+import { labelsField, nameFields, ownerField, timeZoneField } from '../forms/common';
 import { crud, linkTo } from '../forms/resource';
 import { screen } from '../forms/screen';
 import { services } from '../forms/sources';
@@ -63,6 +63,7 @@ export default screen<Heartbeat>({
       placeholder: '1 minute',
       hint: "How late a ping may be. Allow for the job's longest run.",
     },
+    labelsField,
     ownerField,
   ],
   order: problemsFirst(heartbeatStatus),

@@ -35,20 +35,27 @@ static bool is_tested(const Wf__Provider *p)
     return p && !p->disabled && p->test_schedule[0] != '\0';
 }
 
+Wf__Signal wf_synthetic_signal(struct wf_arena *a, const Wf__Provider *p, const char *failure)
+{
+    Wf__Signal s = WF__SIGNAL__INIT;
+
+    s.key = wf_arena_printf(a, "provider/%s", p->name);
+    s.severity = WF__ALERT_SEVERITY__ERROR;
+    s.summary = wf_arena_printf(a, "The test of provider %s: %s", p->name, failure);
+    return s;
+}
+
 static void judge(struct wf_op *op, const Wf__Provider *p, const char *failure)
 {
     struct wf_db *db = &op->s->db;
     const void *service = wf_thing_find(db, op->arena, &wf_kind_service, p->test_service);
     Wf__Actor source = wf_the_pager;
-    Wf__Signal s = WF__SIGNAL__INIT;
+    Wf__Signal s = wf_synthetic_signal(op->arena, p, failure ? failure : "");
     struct wf_alert a;
 
     source.role = WF__ROLE__INGEST;
-    s.key = wf_arena_printf(op->arena, "provider/%s", p->name);
     if (failure && service) {
-        s.severity = WF__ALERT_SEVERITY__ERROR;
         s.runbook_text = wf_has_schema(op, WF_SCHEMA_3) ? wf_self_alert_runbook(s.key) : "";
-        s.summary = wf_arena_printf(op->arena, "The test of provider %s: %s", p->name, failure);
         wf_alert_signal(op, &source, service, &s);
     } else if (wf_alert_load(op, wf_alert_open(db, p->test_service, s.key), &a)) {
         wf_alert_answer(op, &a, &source, WF__ANSWER__RESOLVE, 0);

@@ -23,4 +23,7 @@ int wf_query_provider(struct wf_state_reader *r, const Wf__GetProviderRequest *q
 int wf_query_providers(struct wf_state_reader *r, const Wf__ListProvidersRequest *q,
                        ProtobufCMessage **out, struct wf_err *err);
 
+// Returns the alert of a provider whose test has failed.
+Wf__Signal wf_synthetic_signal(struct wf_arena *a, const Wf__Provider *p, const char *failure);
+
 #endif

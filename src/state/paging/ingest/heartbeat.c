@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/match/labels.h"
 #include "proto/time.h"
 #include "pager/time/cron.h"
 #include "state/paging/rules/clocks.h"
@@ -17,6 +18,7 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/late.h"
+#include "state/paging/rules/monitor_labels.h"
 #include "state/paging/spool/spooled.h"
 
 enum { GRACE_S = 60, LONGEST_S = 366 * 86400, AGAIN_MS = 60000 };
@@ -66,16 +68,26 @@ static void resolve(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *
         wf_alert_answer(op, &a, by, WF__ANSWER__RESOLVE, 0);
 }
 
+Wf__Signal wf_heartbeat_signal(struct wf_arena *a, const Wf__Heartbeat *h, const char *what)
+{
+    Wf__Signal s = WF__SIGNAL__INIT;
+
+    s.summary = wf_arena_printf(a, "Heartbeat %s %s",
+                                h->display_name[0] != '\0' ? h->display_name : h->name, what);
+    s.severity = WF__ALERT_SEVERITY__CRITICAL;
+    wf_monitor_labels_set(a, &s, "heartbeat", h->name, h->labels, h->n_labels);
+    return s;
+}
+
 static void trigger(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h, const char *what,
                     const char *details)
 {
     const void *service = wf_thing_find(&op->s->db, op->arena, &wf_kind_service, h->service);
-    Wf__Signal s = WF__SIGNAL__INIT;
+    Wf__Signal s = wf_heartbeat_signal(op->arena, h, what);
 
     s.key = key_of(op, h);
-    s.summary = wf_arena_printf(op->arena, "Heartbeat %s %s",
-                                h->display_name[0] != '\0' ? h->display_name : h->name, what);
-    s.severity = WF__ALERT_SEVERITY__CRITICAL;
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        s.n_labels = 0;
     s.details = details;
     if (service)
         wf_alert_signal(op, by, service, &s);
@@ -213,12 +225,28 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     int64_t ms;
 
     wf_need_line(op, "service", h->service, 1, WF_USER_NAME_MAX);
+    wf_need_monitor_labels(op, "heartbeat", h->labels, h->n_labels);
     wf_need_hours(op, "cron", NULL, 0, h->time_zone);
     if (*h->cron)
         check_cron(op, h);
     else if (wf_need_message(op, "every", h->every))
         wf_need_duration(op, "every", h->every, 0, 1, LONGEST_S, &ms);
     wf_need_duration(op, "grace", h->grace, GRACE_S, *h->cron ? 1 : 0, LONGEST_S, &ms);
+}
+
+// The job's next run may be a day away, so a silenced alert gets the new labels now.
+static void relabel_alert(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    struct wf_alert a;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4) ||
+        !wf_alert_load(op, wf_heartbeat_alert(op, h->name), &a) || !a.m->hold ||
+        a.m->hold->kind != WF__HOLD_KIND__SILENCE)
+        return;
+    Wf__Signal s = *a.m->signal;
+    wf_monitor_labels_set(op->arena, &s, "heartbeat", h->name, h->labels, h->n_labels);
+    if (!wf_labels_equal(&s, a.m->signal))
+        wf_alert_signal(op, &wf_the_pager, a.service, &s);
 }
 
 static void changed(struct wf_op *op, const void *before, const void *after)
@@ -238,6 +266,8 @@ static void changed(struct wf_op *op, const void *before, const void *after)
                                      op->display));
     if (old)
         wf_decoy_source_changed(op, wf_alert_open(&op->s->db, old->service, key_of(op, old)));
+    if (old && runs)
+        relabel_alert(op, h);
     if (!runs) {
         wf_due_set(op, WF_DUE_PING, (h ? h : old)->name, 0);
         wf_due_set(op, WF_DUE_HEARTBEAT, (h ? h : old)->name, 0);

@@ -20,6 +20,8 @@ void wf_heartbeat_start(struct wf_op *op, const Wf__Heartbeat *h);
 // hear the job, which gets more time (decision 0064).
 void wf_heartbeat_expect(struct wf_op *op, const char *name);
 void wf_heartbeat_fall_due(struct wf_op *op, const char *name);
+// Returns the summary, severity and labels of its alert. what ends the summary: "is missing".
+Wf__Signal wf_heartbeat_signal(struct wf_arena *a, const Wf__Heartbeat *h, const char *what);
 // Returns the number of its open alert, or 0.
 int64_t wf_heartbeat_alert(struct wf_op *op, const char *name);
 

@@ -8,6 +8,7 @@
   import { count } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import SilencedMonitors from '../services/SilencedMonitors.svelte';
   import { alerts, DURATIONS, summaryOf } from './alerts';
 
   const { alert, onclose }: { alert: Alert; onclose: () => void } = $props();
@@ -57,11 +58,12 @@
       <p>With nothing ticked, every alert of {service} is silenced.</p>
     </div>{/if}
   <div aria-live="polite">
-    {#await alerts.matchAlerts({ service, matchers }) then { matched, incomplete, alerts: found }}
+    {#await alerts.matchAlerts({ service, matchers }) then { matched, incomplete, alerts: found, silenced }}
       <b>Matches {incomplete ? 'at least ' : ''}{count(matched, 'open alert')}</b>
       {#each found.slice(0, 3) as match (match.id)}<small class="two">
           {match.id} <bdi>{summaryOf(match)}</bdi>
         </small>{/each}
+      <SilencedMonitors {silenced} />
     {:catch error}
       <Problem text={explain(error)} />
     {/await}

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The probe form. Each field appears only for the types of target that use it.
 import { ProbeAction, ProbeFamily, ProbeQuorum, type Probe } from '$proto/probe_pb';
-import { nameFields, ownerField } from '../../forms/common';
+import { labelsField, nameFields, ownerField } from '../../forms/common';
 import type { Field } from '../../forms/fields';
 import { services } from '../../forms/sources';
 import { me } from '../../shell/who.svelte';
@@ -287,6 +287,7 @@ export const probeFields = (regions: string[], saved?: Probe): Field<Probe>[] =>
     to: services,
     hint: 'Receives the alerts. Without a service, nobody is paged.',
   },
+  labelsField,
   { kind: 'duration', key: 'every', label: 'Interval', placeholder: '10 seconds', half: true },
   { kind: 'duration', key: 'timeout', label: 'Timeout', placeholder: '5 seconds', half: true },
   {

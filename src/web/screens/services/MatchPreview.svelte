@@ -7,6 +7,7 @@
   import { query } from '../../api/live';
   import { count } from '../../api/words';
   import type { Form } from '../../forms/form.svelte';
+  import SilencedMonitors from './SilencedMonitors.svelte';
 
   const { form }: { form: Form<Silence | Route> } = $props();
   const route = $derived(form.base.$typeName === 'watchfire.v1.Route');
@@ -49,6 +50,7 @@
       </li>
     {/each}
   </ul>
+  {#if $preview.data?.silenced}<div class="body"><SilencedMonitors silenced={$preview.data.silenced} /></div>{/if}
   <p class="body">
     <small>
       {route
