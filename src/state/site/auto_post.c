@@ -17,6 +17,7 @@ static const char detected[] = WF_STORY_DETECTED;
 static const char gone[] = "Our automated systems no longer detect errors.";
 
 // An alert that counts has a mark, and a second one, "new", until the site has told of it.
+// That one is called "held" while maintenance keeps a component out of the post.
 static bool any_is_new(struct wf_db *db)
 {
     return wf_db_int(db, 0, "SELECT 1 FROM marks WHERE kind = ? AND name = 'new'", "i",
@@ -64,6 +65,7 @@ void wf_auto_post_follow(struct wf_op *op, const struct wf_alert *a)
     bool awaited = any_is_new(db);
     wf_mark_set(db, WF_MARK_AUTO_POST, "", a->m->id, now);
     wf_mark_set(db, WF_MARK_AUTO_POST, "new", a->m->id, now);
+    wf_mark_set(db, WF_MARK_AUTO_POST, "held", a->m->id, 0);
     if (now ? !awaited : !any_counts(db))
         wait_anew(op, s);
 }
@@ -80,13 +82,77 @@ void wf_auto_post_changed(struct wf_op *op, const Wf__Site *before, const Wf__Si
         return;
     wf_marks_drop(&op->s->db, WF_MARK_AUTO_POST, "");
     wf_marks_drop(&op->s->db, WF_MARK_AUTO_POST, "new");
+    wf_marks_drop(&op->s->db, WF_MARK_AUTO_POST, "held");
     wait_anew(op, after);
     if (n > 0)
         wf_alerts_look(op, "*");
 }
 
+// False if no mark has the old name.
+static bool rename_marks(struct wf_db *db, const char *from, const char *to)
+{
+    wf_db_run(db, "UPDATE OR REPLACE marks SET name = ? WHERE kind = ? AND name = ?", "sis", to,
+              (int64_t)WF_MARK_AUTO_POST, from);
+    return sqlite3_changes(db->conn) > 0;
+}
+
+void wf_auto_post_maintenance_changed(struct wf_op *op)
+{
+    bool awaited = any_is_new(&op->s->db);
+
+    if (rename_marks(&op->s->db, "held", "new") && !awaited)
+        wait_anew(op, wf_site_read(&op->s->db, op->arena));
+}
+
+// The components that the post would name.
+struct scope {
+    const char **groups;
+    size_t n;
+    bool narrowed; // maintenance has removed some
+    bool empty;    // maintenance has left nothing to post
+};
+
+// Maintenance without components, or a post without components, concerns the whole page.
+static void exclude(struct scope *scope, const Wf__Bulletin *maintenance)
+{
+    size_t kept = 0;
+
+    if (!wf_bulletin_meets(maintenance, scope->groups, scope->n))
+        return;
+    for (size_t i = 0; i < scope->n; i++)
+        if (!wf_bulletin_meets(maintenance, &scope->groups[i], 1))
+            scope->groups[kept++] = scope->groups[i];
+    scope->n = kept;
+    scope->narrowed = true;
+    scope->empty = kept == 0;
+}
+
+static struct scope scope_of(struct wf_op *op, const Wf__Site *s)
+{
+    struct wf_db *db = &op->s->db;
+    struct scope scope = {.n = s->n_auto_groups};
+
+    scope.groups = wf_arena_calloc(op->arena, scope.n + 1, sizeof *scope.groups);
+    for (size_t i = 0; i < scope.n; i++)
+        scope.groups[i] = s->auto_groups[i];
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return scope;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    // Planned maintenance may begin in this same tick.
+    sqlite3_stmt *q = wf_db_query(
+        db,
+        "SELECT doc FROM stories s CROSS JOIN bulletins b ON b.id = newest WHERE level IN (?, ?)",
+        "ii", (int64_t)WF__STORY_LEVEL__PLANNED, (int64_t)WF__STORY_LEVEL__MAINTENANCE);
+    for (; wf_db_next(db, q); wf_arena_back(op->arena, mark)) {
+        Wf__Bulletin *b = wf_row_doc(db, op->arena, &wf__bulletin__descriptor, q);
+        if (b && b->starts_ms <= op->time)
+            exclude(&scope, b);
+    }
+    return scope;
+}
+
 // True if people tell customers of these groups already.
-static bool is_told(struct wf_op *op, const Wf__Site *s)
+static bool is_told(struct wf_op *op, const struct scope *scope)
 {
     struct wf_db *db = &op->s->db;
     int64_t open[WF_LIST_MAX];
@@ -98,7 +164,7 @@ static bool is_told(struct wf_op *op, const Wf__Site *s)
 
     for (size_t i = 0; i < n; i++) {
         const Wf__Bulletin *b = wf_bulletin_read(db, op->arena, open[i]);
-        if (b && wf_bulletin_meets(b, s->auto_groups, s->n_auto_groups))
+        if (b && wf_bulletin_meets(b, scope->groups, scope->n))
             return true;
     }
     return false;
@@ -125,25 +191,57 @@ static void post(struct wf_op *op, Wf__Bulletin *b)
     op->actor = caller;
 }
 
+static void open_post(struct wf_op *op, const struct scope *scope)
+{
+    Wf__Bulletin *b = wf_bulletin_after(op->arena, NULL);
+
+    b->kind = WF__BULLETIN_KIND__INVESTIGATING;
+    b->level = WF__STORY_LEVEL__INVESTIGATING;
+    b->title = "Potential platform errors";
+    b->body = detected;
+    b->groups = scope->groups;
+    b->n_groups = scope->n;
+    post(op, b);
+}
+
+// Adds the components whose maintenance has ended to the open post.
+static void widen_post(struct wf_op *op, const Wf__Bulletin *last, const struct scope *scope)
+{
+    Wf__Bulletin *b = wf_bulletin_after(op->arena, last);
+
+    for (size_t i = 0; i < scope->n && b->n_groups < WF_LIST_MAX; i++)
+        if (!wf_bulletin_meets(b, &scope->groups[i], 1))
+            b->groups = wf_arena_grow(op->arena, b->groups, b->n_groups++, scope->groups[i]);
+    if (b->n_groups > last->n_groups)
+        post(op, b);
+}
+
+static void resolve_post(struct wf_op *op, const Wf__Bulletin *last)
+{
+    Wf__Bulletin *b = wf_bulletin_after(op->arena, last);
+
+    b->kind = WF__BULLETIN_KIND__RESOLVED;
+    b->level = WF__STORY_LEVEL__UNSPECIFIED;
+    b->body = gone;
+    post(op, b);
+}
+
 void wf_auto_post_fall_due(struct wf_op *op, const char *id)
 {
     struct wf_db *db = &op->s->db;
     const Wf__Site *s = wf_site_read(db, op->arena);
-    const Wf__Bulletin *last = wf_story_newest(db, op->arena, WF_STORY_AUTOMATIC);
-    bool open = last && last->level != 0, news = any_is_new(db);
+    Wf__Bulletin *last = wf_story_newest(db, op->arena, WF_STORY_AUTOMATIC);
+    bool open = last && last->level != 0, news = s && any_is_new(db);
+    struct scope scope = news ? scope_of(op, s) : (struct scope){.empty = true};
 
     (void)id;
+    if (scope.narrowed)
+        rename_marks(db, "new", "held");
     wf_marks_drop(db, WF_MARK_AUTO_POST, "new");
-    if (open ? any_counts(db) : !news || !s || is_told(op, s))
-        return;
-    Wf__Bulletin *b = wf_bulletin_after(op->arena, open ? last : NULL);
-    b->kind = open ? WF__BULLETIN_KIND__RESOLVED : WF__BULLETIN_KIND__INVESTIGATING;
-    b->level = open ? WF__STORY_LEVEL__UNSPECIFIED : WF__STORY_LEVEL__INVESTIGATING;
-    b->body = open ? gone : detected;
-    if (!open) {
-        b->title = "Potential platform errors";
-        b->groups = s->auto_groups;
-        b->n_groups = s->n_auto_groups;
-    }
-    post(op, b);
+    if (open && !any_counts(db))
+        resolve_post(op, last);
+    else if (!open && !scope.empty && !is_told(op, &scope))
+        open_post(op, &scope);
+    else if (open && !scope.empty && wf_has_schema(op, WF_SCHEMA_4))
+        widen_post(op, last, &scope);
 }

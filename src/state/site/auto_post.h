@@ -5,6 +5,8 @@
 //   matchers. Nothing of the alert is shown.
 // - The post is made when some alert has counted for auto_after, unless an open incident on the site
 //   has one of its groups. It is resolved when none has counted for as long.
+// - A new post leaves out components under announced maintenance. Those are posted if the alert still
+//   counts auto_after later than the maintenance's end. A post that is already open stays.
 // - An alert makes no second post, and keeps no other alert from making one.
 // - From an incident's first post on, the story is people's (state/site/stories.h).
 #ifndef WF_STATE_AUTO_POST_H
@@ -16,6 +18,8 @@
 void wf_auto_post_follow(struct wf_op *op, const struct wf_alert *a);
 // The site has changed. Either may be NULL.
 void wf_auto_post_changed(struct wf_op *op, const Wf__Site *before, const Wf__Site *after);
+// Maintenance has ended, or has other times or components.
+void wf_auto_post_maintenance_changed(struct wf_op *op);
 void wf_auto_post_fall_due(struct wf_op *op, const char *id);
 
 #endif

@@ -8,6 +8,7 @@
 #include "state/core/refuse.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/site/auto_post.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 
@@ -71,6 +72,7 @@ static void end(struct wf_op *op, const Wf__Maintenance *m, bool cancelled)
     b->level = WF__STORY_LEVEL__UNSPECIFIED;
     b->body = cancelled ? "This maintenance will not take place." : "The maintenance is over.";
     wf_story_add(op, owner_of(op, m), b);
+    wf_auto_post_maintenance_changed(op);
 }
 
 // Tells customers how it stands now, and sets when that changes.
@@ -96,6 +98,7 @@ static void announce(struct wf_op *op, const Wf__Maintenance *m)
     b->groups = m->groups;
     b->n_groups = m->n_groups;
     wf_story_add(op, owner_of(op, m), b);
+    wf_auto_post_maintenance_changed(op);
     wf_due_set(op, WF_DUE_WORKS, m->name, begun ? b->ends_ms : b->starts_ms);
 }
 

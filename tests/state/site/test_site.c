@@ -119,6 +119,87 @@ static void an_alert_that_lasts_is_posted_and_resolved(void **state)
     recorded("nobody");
 }
 
+static void announce_maintenance(const char *groups, int from_s, int until_s)
+{
+    char from[WF_RFC3339_SIZE], end[WF_RFC3339_SIZE];
+
+    ok("ada", "create_maintenance",
+       "'maintenance':{'name':'m','display_name':'M','body':'Off.','groups':[%s],"
+       "'starts_at':'%s','ends_at':'%s'}",
+       groups, wf_rfc3339(rig.began + from_s * 1000, from),
+       wf_rfc3339(rig.began + until_s * 1000, end));
+}
+
+// Asserts the components of the open automatic post, separated by spaces. NULL: there is no such post.
+static void posted_automatically(const char *wanted)
+{
+    WF_SCOPED_BUF(groups, 4096);
+    bool found = false;
+
+    assert_int_equal(wf_state_site(rig.w.r, &facts, NULL), WF_OK);
+    for (size_t k = 0; k < facts.n_stories; k++) {
+        const Wf__Bulletin *b = facts.stories[k].posts[0];
+        found |= b->level == WF__STORY_LEVEL__INVESTIGATING;
+        for (size_t i = 0; b->level == WF__STORY_LEVEL__INVESTIGATING && i < b->n_groups; i++)
+            wf_buf_printf(&groups, "%s%s", i > 0 ? " " : "", b->groups[i]);
+    }
+    assert_int_equal(found, wanted != NULL);
+    assert_string_equal(wf_buf_text(&groups), wanted ? wanted : "");
+    recorded("nobody");
+}
+
+static void only_an_alert_that_outlasts_maintenance_is_posted(void **state)
+{
+    (void)state;
+    SITE(AUTO);
+    announce_maintenance("'prod'", 60, 600);
+    fire("a");
+    until(659);
+    posted_automatically(NULL);
+    until(660);
+    posted_automatically("Prod");
+}
+
+static void an_alert_that_ends_with_the_maintenance_is_never_posted(void **state)
+{
+    (void)state;
+    SITE(AUTO);
+    announce_maintenance("", 0, 600);
+    fire("a");
+    until(300);
+    ok("ada", "delete_maintenance", "'name':'m'");
+    until(330);
+    intake("RESOLVE", "a");
+    until(1000);
+    posted_automatically(NULL);
+    assert_int_equal(recorded("posted by itself"), 0);
+}
+
+static void components_without_maintenance_are_posted(void **state)
+{
+    (void)state;
+    SITE(",'auto_post':['service=web'],'auto_groups':['Prod','Dev']");
+    announce_maintenance("'Dev'", 0, 600);
+    fire("a");
+    until(60);
+    posted_automatically("Prod");
+    until(660);
+    posted_automatically("Prod Dev");
+    intake("RESOLVE", "a");
+    until(720);
+    posted_automatically(NULL);
+}
+
+static void future_maintenance_holds_no_post(void **state)
+{
+    (void)state;
+    SITE(AUTO);
+    announce_maintenance("'Prod'", 100, 600);
+    fire("a");
+    until(60);
+    posted_automatically("Prod");
+}
+
 static void people_take_the_automatic_post_over(void **state)
 {
     (void)state;
@@ -641,6 +722,10 @@ int main(void)
         PAGING_TEST(a_duplicate_takes_no_post),
         PAGING_TEST(a_post_names_only_groups_of_the_site),
         PAGING_TEST(an_alert_that_lasts_is_posted_and_resolved),
+        PAGING_TEST(only_an_alert_that_outlasts_maintenance_is_posted),
+        PAGING_TEST(an_alert_that_ends_with_the_maintenance_is_never_posted),
+        PAGING_TEST(components_without_maintenance_are_posted),
+        PAGING_TEST(future_maintenance_holds_no_post),
         PAGING_TEST(people_take_the_automatic_post_over),
         PAGING_TEST(an_old_alert_does_not_hide_a_new_one),
         PAGING_TEST(other_alerts_and_silenced_ones_are_not_posted),
