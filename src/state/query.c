@@ -468,7 +468,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_providers_request, wf_query_providers, Wf__ListProvidersRequest)                        \
     X(list_routing_keys_request, wf_query_routing_keys, Wf__ListRoutingKeysRequest)                \
     X(get_routing_key_request, wf_query_routing_key, Wf__GetRoutingKeyRequest)                     \
-    X(list_dependents_request, wf_query_dependents, Wf__ListDependentsRequest)                     \
+    X(list_dependents_request, wf_query_dependents_and_keys, Wf__ListDependentsRequest)            \
     X(get_readiness_request, wf_query_readiness, Wf__GetReadinessRequest)                          \
     X(get_board_request, wf_query_board, Wf__GetBoardRequest)                                      \
     X(list_risks_request, wf_query_risks, Wf__ListRisksRequest)                                    \

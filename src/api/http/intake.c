@@ -13,6 +13,7 @@
 #include "base/telemetry/log_limit.h"
 #include "intake/intake.h"
 #include "state/paging.h"
+#include "state/paging/ingest/deleted_keys.h"
 
 enum { KEYS = 1024, FRESH_BYTES = 16 };
 static const wf_mono_ns KEY_NS = 1000000000;
@@ -83,6 +84,17 @@ static const char *fresh_key(struct wf_intakes *all, char out[2 * FRESH_BYTES + 
     return wf_hex(all->random + all->random_left, FRESH_BYTES, out);
 }
 
+void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r,
+                                const uint8_t hash[WF_HASH_SIZE], const struct wf_err *err)
+{
+    uint64_t sender;
+    if (!wf_reason_is(err->reason, WF_WHY_UNKNOWN_KEY) ||
+        api->o.port->board->schema < WF_SCHEMA_4 || !wf_state_key_was_deleted(api->reader, hash))
+        return;
+    memcpy(&sender, hash, sizeof sender);
+    wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, 0, err);
+}
+
 struct admission {
     struct wf_visit *visit;
     uint8_t hash[WF_HASH_SIZE];
@@ -95,6 +107,8 @@ static int admit(void *ctx, const char *routing_key, struct wf_err *err)
     struct wf_visit *v = a->visit;
     wf_hash_pair(routing_key, strlen(routing_key), "", 0, a->hash);
     int rc = check_key(v->api, a->hash, &a->spent, err);
+    if (rc != WF_OK)
+        wf_intake_note_refused_key(v->api, v->http, a->hash, err);
     if (rc == WF_OK)
         memcpy(&v->sender, a->hash, sizeof v->sender);
     else if (!v->note)

@@ -10,6 +10,10 @@ struct wf_intakes *wf_intakes_new(void);
 // Records the rejected requests. Call it once a second.
 void wf_intakes_tick(struct wf_api *api);
 
+// Call it when the lookup of a key has failed with err. Reports the request if the key is a deleted service's.
+void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r,
+                                const uint8_t hash[WF_HASH_SIZE], const struct wf_err *err);
+
 // The function of such a row.
 void wf_take_in(void *api, struct wf_request *r, const char *const *parts);
 // Answers a request for such a row with an error, as its protocol has it.

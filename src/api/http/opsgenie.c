@@ -69,7 +69,10 @@ static int admit_key(void *ctx, const char *secret, struct wf_err *err)
 {
     struct wf_og_call *c = ctx;
     wf_token_hash(secret, c->hash);
-    return wf_lookup_key(c->api->reader, c->in.arena, c->hash, &c->key, err);
+    int rc = wf_lookup_key(c->api->reader, c->in.arena, c->hash, &c->key, err);
+    if (rc != WF_OK)
+        wf_intake_note_refused_key(c->api, c->http, c->hash, err);
+    return rc;
 }
 
 static void call_init(struct wf_og_call *c, struct wf_api *api, struct wf_request *r,

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "cli/admin/code_send.h"
 #include "base/file_write.h"
+#include "cli/core/lost_keys.h"
 #include "cli/core/risks.h"
 #include "cli/core/shift_report.h"
 #include "cli/core/text.h"
@@ -176,6 +177,19 @@ static void put_diff(struct wf_cli *cli, const struct wf_diff *d, FILE *out)
     fflush(out);
 }
 
+static void warn_of_lost_keys(struct wf_cli *cli, const struct wf_diff *d, FILE *out)
+{
+    g_autoptr(GPtrArray) services = g_ptr_array_new();
+    for (unsigned i = 0; i < d->changes->len; i++) {
+        const Wf__ConfigChanged *c = ((Wf__Change *)d->changes->pdata[i])->config;
+        if (c && c->action == WF__CONFIG_ACTION__DELETED &&
+            c->thing_case == WF__CONFIG_CHANGED__THING_SERVICE)
+            g_ptr_array_add(services, (void *)c->service->name);
+    }
+    wf_cli_warn_of_lost_keys(cli, out, (const char *const *)services->pdata, services->len,
+                             "Their senders' alerts will be rejected.");
+}
+
 // The change is made, so a failure here is only reported.
 static void warn_of_risks(struct wf_cli *cli)
 {
@@ -196,6 +210,7 @@ static int carry_out(struct wf_cli *cli, const struct wf_diff *d)
     int code = WF_CLI_EXIT_OK;
     if (!cli->quiet || asks)
         put_diff(cli, d, human ? cli->out : cli->err);
+    warn_of_lost_keys(cli, d, human && !cli->quiet ? cli->out : cli->err);
     if (asks && (code = wf_cli_send_changes(cli, d, true, &checked)) == WF_CLI_EXIT_OK) {
         wf_cli_print_shift_report(cli, checked);
         wf_cli_warn_of_silenced(cli, checked);

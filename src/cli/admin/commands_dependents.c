@@ -1,7 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // `watchfire dependents`: the resources that refer to a resource.
 #include "cli/core/command_params.h"
+#include "cli/core/lost_keys.h"
 #include "watchfire/v1/config.pb-c.h"
+
+static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__ListDependentsResponse *r = (const void *)response;
+    if (r->n_keys == 0 || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return wf_cli_show(cli, response);
+    fputs("Integration keys, which stop working if the service is deleted:\n", cli->out);
+    for (size_t i = 0; i < r->n_keys; i++)
+        wf_cli_put_key_use(cli, cli->out, r->keys[i]);
+    if (r->n_dependents == 0)
+        return WF_CLI_EXIT_OK;
+    fputc('\n', cli->out);
+    return wf_cli_show(cli, response);
+}
+
+static int run(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show);
+}
 
 static const struct wf_cli_command commands[] = {
     {.noun = "dependents",
@@ -11,12 +31,13 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("KIND", "kind", STRING, "user, team, schedule, policy or service"),
                       ARG("NAME", "name", STRING, "its name"), PAGE_FLAGS),
      .view = "dependents",
-     .id = "dependents.name"},
+     .id = "dependents.name",
+     .run = run},
     {0},
 };
 
 const struct wf_cli_part wf_cli_dependents = {
-    .nouns = NOUNS({"dependents", NULL, "What refers to a resource and prevents its deletion"}),
+    .nouns = NOUNS({"dependents", NULL, "What refers to a resource or stops working without it"}),
     .commands = commands,
     .tables =
         TABLES({&wf__dependent__descriptor, COLUMNS(TEXT("KIND", "kind"), TEXT("NAME", "name"))})};

@@ -1,8 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: services.
 #include "cli/core/command_params.h"
+#include "cli/core/lost_keys.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/service.pb-c.h"
+
+static int delete_service(struct wf_cli *cli)
+{
+    const char *name = wf_cli_args_get(&cli->args, "SERVICE");
+    int code = WF_CLI_EXIT_OK;
+    if (!wf_cli_client(cli, &code))
+        return code;
+    wf_cli_warn_of_lost_keys(cli, cli->err, &name, 1, "Their senders' alerts will be rejected.");
+    return wf_cli_default_run(cli);
+}
 
 #define SERVICE_CALL(m) .service = &wf__service_service__descriptor, .method = m
 #define SERVICE_FLAGS                                                                              \
@@ -170,7 +181,8 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("SERVICE", "name", STRING, "its name")),
      .traits = WF_CLI_CONFIRM,
      .warning = "{SERVICE} will be deleted, and its integration keys stop working",
-     .done = "{SERVICE} is deleted"},
+     .done = "{SERVICE} is deleted",
+     .run = delete_service},
     {0},
 };
 

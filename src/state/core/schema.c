@@ -357,9 +357,12 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE webhook_secrets(webhook TEXT NOT NULL, slot TEXT NOT NULL COLLATE NOCASE,"
         " sealed BLOB NOT NULL, PRIMARY KEY(webhook, slot)) STRICT, WITHOUT ROWID",
     },
-    // Schema 4, not released yet. The first statement replaces the NULL.
+    // Schema 4, not released yet.
     {
-        NULL,
+        // state/paging/ingest/deleted_keys.h. id: the order of deletion. number: the key's.
+        "CREATE TABLE deleted_keys(id INTEGER PRIMARY KEY, number INTEGER NOT NULL UNIQUE,"
+        " secret_hash BLOB NOT NULL UNIQUE, urgent INTEGER NOT NULL, alerted_at INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
     },
 };
 

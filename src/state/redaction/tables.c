@@ -96,6 +96,8 @@ static const struct column columns[] = {
     // The output of the program that failed to publish the status page.
     {BY3("marks", "part", "kind, name, part", "-1, 0, " ONLY_IF("kind = 76 AND name = 'failure'") ", ''", "''"),
      .since = WF_SCHEMA_4},
+    {BY1("deleted_keys", "doc", "id", OF_NOTHING, "'key-' || number"), &wf__routing_key__descriptor,
+     .since = WF_SCHEMA_4},
     {BY1("oidc", "doc", "id", OF_NOTHING, "'single sign-on'"), .treatment = REPORT, .since = WF_SCHEMA_4},
 };
 _Static_assert(WF_MARK_PUBLISHED == 76, "the statement above has this number");
@@ -137,6 +139,7 @@ static const struct wf_text_columns other_columns[] = {
     {"clocks", .columns = "name version"},
     {"conditions", .columns = "provider"},
     {"contacts", .columns = "user"},
+    {"deleted_keys", .columns = "secret_hash"},
     {"drills", .columns = "director"},
     {"due", .columns = "id"},
     {"early_answers", .columns = "subject source"},

@@ -5,6 +5,7 @@ import { ConfigService, type Dependent } from '$proto/config_pb';
 import { ConfigChangedSchema } from '$proto/log_pb';
 import { ServiceService } from '$proto/service_pb';
 import { client } from '../api/client';
+import { age, clock, moment } from '../api/time';
 import { count, word } from '../api/words';
 import { PAGE_SIZE } from './pages';
 import { itemPath, type Cell } from './resource';
@@ -52,6 +53,10 @@ export async function dependentsOf(kind: string, name: string): Promise<Dependen
   if (open.alerts.length) blocking.unshift({ text, note: 'Resolve first', href: `/alerts?service=${name}` });
   return {
     blocking,
-    deleted: keys.map((key) => ({ text: key.name || key.id, note: 'Integration', href: `/integrations/${key.id}` })),
+    deleted: keys.map(({ id, name, lastUsedAt }) => ({
+      text: name || id,
+      note: `Integration, ${lastUsedAt ? `last used ${age(clock() - moment(lastUsedAt))}` : 'never used'}`,
+      href: `/integrations/${id}`,
+    })),
   };
 }

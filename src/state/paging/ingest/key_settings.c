@@ -12,6 +12,7 @@
 #include "state/core/rows.h"
 #include "state/core/things.h"
 #include "state/core/update.h"
+#include "state/paging/ingest/deleted_keys.h"
 
 // The id is not quoted: it may be the secret, given by mistake.
 #define NO_SUCH_KEY "there is no integration key with that id"
@@ -143,6 +144,9 @@ static void note_rejection(struct wf_op *op, const Wf__KeyRejection *r)
         wf_db_int(db, 0, "SELECT id FROM routing_keys WHERE secret_hash BETWEEN ? AND ?", "bb",
                   r->hash_prefix.data, r->hash_prefix.len, last, sizeof last);
     Wf__RoutingKey *key = load(db, op->arena, number);
+    if (!key)
+        wf_deleted_key_used(op, (struct wf_bytes){r->hash_prefix.data, r->hash_prefix.len},
+                            (struct wf_bytes){last, sizeof last});
     if (!key || (key->last_rejection &&
                  wf_timestamp_ms(key->last_rejection->at) > wf_timestamp_ms(r->request->at)))
         return;

@@ -14,6 +14,7 @@ void wf_routing_key_grant(struct wf_op *op, const Wf__RoutingKey *key);
 
 void wf_routing_key_update(struct wf_op *op, const Wf__UpdateRoutingKeyRequest *r);
 // Keeps the newest rejection of each key. It writes no event and leaves the revision alone.
+// A deleted service's key raises an alert (state/paging/ingest/deleted_keys.h).
 void wf_routing_key_rejections(struct wf_op *op, const Wf__RejectionsCommand *c);
 
 int wf_query_routing_key(struct wf_state_reader *r, const Wf__GetRoutingKeyRequest *req,

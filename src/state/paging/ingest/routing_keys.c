@@ -22,6 +22,7 @@
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/quiet.h"
+#include "state/paging/ingest/deleted_keys.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/heartbeat.h"
 #include "state/paging/ingest/key_settings.h"
@@ -93,7 +94,16 @@ void wf_routing_key_create(struct wf_op *op, const Wf__CreateRoutingKeyCommand *
                     wf_arena_printf(op->arena, "%s made the routing key %s for %s", op->display,
                                     k->id, k->service));
     wf_routing_key_grant(op, k);
+    wf_deleted_key_revived(op, (struct wf_bytes){c->secret_hash.data, c->secret_hash.len});
     WF_ANSWER(op, Wf__CreateRoutingKeyResponse, wf__create_routing_key_response__init)->key = k;
+}
+
+static void record_deletion(struct wf_op *op, const char *id, const char *service)
+{
+    wf_access_event(op, WF__ACCESS_OBJECT__ROUTING_KEY, id, WF__ACCESS_ACTION__REVOKED,
+                    WF__ROLE__UNSPECIFIED,
+                    wf_arena_printf(op->arena, "%s deleted the routing key %s of %s", op->display,
+                                    id, service));
 }
 
 void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *r)
@@ -103,7 +113,15 @@ void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *
     const char *service =
         wf_rows_text(db, op->arena,
                      wf_db_query(db, "SELECT service FROM routing_keys WHERE id = ?", "i", number));
+    const char *former = service ? NULL : wf_deleted_key_service(op, number);
 
+    if (former) {
+        if (!wf_need_role(op, WF__ROLE__ADMIN))
+            return;
+        record_deletion(op, r->id, former);
+        wf_deleted_key_forget(op, number, "an admin has deleted the key");
+        return;
+    }
     if (!service) { // r->id is not repeated: it may be the secret, given by mistake
         wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_KEY, "id", 0,
                      "there is no integration key with that id: see watchfire key list");
@@ -114,10 +132,7 @@ void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *
     wf_db_run(db, "DELETE FROM routing_keys WHERE id = ?", "i", number);
     op->s->access++; // fronts remember good keys
     wf_grant_forget(op, WF_GRANT_KEY, id_of(op->arena, number));
-    wf_access_event(op, WF__ACCESS_OBJECT__ROUTING_KEY, r->id, WF__ACCESS_ACTION__REVOKED,
-                    WF__ROLE__UNSPECIFIED,
-                    wf_arena_printf(op->arena, "%s deleted the routing key %s of %s", op->display,
-                                    r->id, service));
+    record_deletion(op, r->id, service);
 }
 
 bool wf_routing_key_exists(struct wf_db *db, const char *id)
@@ -199,6 +214,25 @@ int wf_query_routing_keys(struct wf_state_reader *r, const Wf__ListRoutingKeysRe
     wf_db_done(q);
     answer->next_page_token = wf_page_next(&page, &r->arena);
     *out = &answer->base;
+    return WF_OK;
+}
+
+int wf_query_dependents_and_keys(struct wf_state_reader *r, const Wf__ListDependentsRequest *req,
+                                 ProtobufCMessage **out, struct wf_err *err)
+{
+    Wf__ListRoutingKeysRequest list = WF__LIST_ROUTING_KEYS_REQUEST__INIT;
+    ProtobufCMessage *keys;
+    int rc = wf_query_dependents(r, req, out, err);
+
+    if (rc != WF_OK || strcmp(req->kind, "service") != 0 || !*req->name || *req->page_token)
+        return rc;
+    list.service = req->name;
+    list.page_size = WF_KEYS_MAX;
+    if ((rc = wf_query_routing_keys(r, &list, &keys, err)) != WF_OK)
+        return rc;
+    Wf__ListDependentsResponse *answer = (Wf__ListDependentsResponse *)*out;
+    answer->keys = ((Wf__ListRoutingKeysResponse *)keys)->keys;
+    answer->n_keys = ((Wf__ListRoutingKeysResponse *)keys)->n_keys;
     return WF_OK;
 }
 

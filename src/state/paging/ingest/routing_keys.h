@@ -33,6 +33,10 @@ void wf_routing_key_charge(struct wf_op *op, struct wf_routing_key *key, int64_t
 int wf_query_routing_keys(struct wf_state_reader *r, const Wf__ListRoutingKeysRequest *q,
                           ProtobufCMessage **out, struct wf_err *err);
 
+// Answers ListDependents: wf_query_dependents(), and a service's keys.
+int wf_query_dependents_and_keys(struct wf_state_reader *r, const Wf__ListDependentsRequest *req,
+                                 ProtobufCMessage **out, struct wf_err *err);
+
 // id: "key-17".
 bool wf_routing_key_exists(struct wf_db *db, const char *id);
 

@@ -12,6 +12,7 @@
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/owners.h"
+#include "state/paging/ingest/deleted_keys.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/lifecycle.h"
@@ -76,6 +77,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     change_rules(op, old, after);
     wf_lifecycle_changed(op, old, after);
     if (!after) {
+        wf_deleted_keys_keep(op, old);
         sqlite3_stmt *q = wf_db_query(
             &op->s->db, "SELECT 'key-' || id FROM routing_keys WHERE service = ?", "s", old->name);
         while (wf_db_next(&op->s->db, q))

@@ -156,6 +156,7 @@ static const struct {
     {"conditions", "1"},
     {"contacts", "1"},
     {"covers", "1"},
+    {"deleted_keys", "1"},
     {"devices", "1"},
     {"event_archive_totals", "1"},
     {"grants", "1"},
