@@ -39,6 +39,28 @@ static void put_lines(GString *out, const char *before, const char *after)
     }
 }
 
+static void add_former_name(struct wf_arena *a, Wf__Service *s, const char *name)
+{
+    for (size_t i = 0; i < s->n_former_names; i++)
+        if (strcmp(s->former_names[i], name) == 0)
+            return;
+    s->former_names = wf_arena_grow(a, s->former_names, s->n_former_names++, (void *)name);
+}
+
+// Puts the cluster's former names first, in the order in which a rename leaves them.
+static void keep_former_names(struct wf_arena *a, Wf__Service *wanted, const Wf__Service *now)
+{
+    const Wf__Service given = *wanted;
+    wanted->n_former_names = 0;
+    for (size_t i = 0; i <= now->n_former_names; i++) {
+        const char *name = i < now->n_former_names ? now->former_names[i] : now->name;
+        if (strcmp(name, wanted->name) != 0)
+            add_former_name(a, wanted, name);
+    }
+    for (size_t i = 0; i < given.n_former_names; i++)
+        add_former_name(a, wanted, given.former_names[i]);
+}
+
 static void complete(ProtobufCMessage *m, const ProtobufCMessage *now)
 {
     const ProtobufCMessageDescriptor *d = m->descriptor;
@@ -107,6 +129,8 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
         normalize_matchers(&s->arena, wanted->m, now ? now->m : NULL);
         complete(wanted->m, now ? now->m : NULL);
     }
+    if (now && wanted && item->section->type == &wf__service__descriptor)
+        keep_former_names(&s->arena, (Wf__Service *)wanted->m, (Wf__Service *)now->m);
     g_autofree char *before = wf_setup_text(s, now ? now->m : NULL);
     g_autofree char *after = wf_setup_text(s, wanted ? wanted->m : NULL);
     if (strcmp(before, after) == 0) {
@@ -118,6 +142,9 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
         !now     ? WF__CONFIG_ACTION__CREATED
         : wanted ? WF__CONFIG_ACTION__UPDATED
                  : WF__CONFIG_ACTION__DELETED);
+    bool renamed = now && wanted && strcmp(now->name, wanted->name) != 0;
+    if (renamed)
+        ((Wf__Change *)d->changes->pdata[d->changes->len - 1])->config->renamed_from = now->name;
     d->made += !now;
     d->changed += now && wanted;
     d->deleted += !wanted;
@@ -126,11 +153,12 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
     d->site_deleted |= !wanted && item->section->type == &wf__site__descriptor;
     d->shadowed +=
         now && wanted && wf_field_flag(wanted->m, "shadow") && !wf_field_flag(now->m, "shadow");
-    g_string_append_printf(d->text, "%c %s %s\n",
+    g_string_append_printf(d->text, "%c %s %s%s%s\n",
                            !now     ? '+'
                            : wanted ? '~'
                                     : '-',
-                           item->section->word, item->name);
+                           item->section->word, item->name, renamed ? ", renamed from " : "",
+                           renamed ? now->name : "");
     put_lines(d->text, before, after);
     g_string_append_c(d->text, '\n');
 }
@@ -196,18 +224,70 @@ static bool is_oversized(const struct wf_diff *d, const struct wf_section *secti
            layers > ATOMIC_LAYERS;
 }
 
+// The services that the files rename.
+struct renames {
+    GHashTable *by_new_name; // the cluster's struct wf_item
+    GHashTable *old_names;
+};
+
+static void add_rename(struct renames *r, const struct wf_section *files,
+                       const struct wf_section *cluster, const char *from, const char *to)
+{
+    struct wf_item *is = g_hash_table_lookup(cluster->named, from);
+    if (is && !g_hash_table_contains(files->named, from) &&
+        g_hash_table_contains(files->named, to) && !g_hash_table_contains(cluster->named, to) &&
+        !g_hash_table_contains(r->by_new_name, to) && g_hash_table_add(r->old_names, (void *)from))
+        g_hash_table_insert(r->by_new_name, (void *)to, is);
+}
+
+static void find_renames(struct renames *r, const struct wf_section *files,
+                         const struct wf_section *cluster, bool prune)
+{
+    for (unsigned i = 0; i < files->items->len; i++) {
+        const Wf__Service *s = (void *)((struct wf_item *)files->items->pdata[i])->m;
+        for (size_t k = s->n_former_names; k-- > 0;)
+            add_rename(r, files, cluster, s->former_names[k], s->name);
+    }
+    // Files from before a rename would otherwise delete the service with its keys.
+    for (unsigned i = 0; prune && i < cluster->items->len; i++) {
+        const Wf__Service *s = (void *)((struct wf_item *)cluster->items->pdata[i])->m;
+        for (size_t k = s->n_former_names; k-- > 0;)
+            add_rename(r, files, cluster, s->name, s->former_names[k]);
+    }
+}
+
+// Returns the cluster's item for one of the files, or NULL.
+static struct wf_item *counterpart(const struct renames *r, const struct wf_section *cluster,
+                                   const struct wf_item *wanted)
+{
+    struct wf_item *is = g_hash_table_lookup(cluster->named, wanted->name);
+    if (!is && cluster->type == &wf__service__descriptor)
+        return g_hash_table_lookup(r->by_new_name, wanted->name);
+    if (is || cluster->type != &wf__hashed_key__descriptor)
+        return is;
+    const Wf__HashedKey *key = (void *)wanted->m;
+    const struct wf_item *service = g_hash_table_lookup(r->by_new_name, key->service);
+    g_autofree char *name = service ? g_strdup_printf("%s of %s", key->name, service->name) : NULL;
+    return name ? g_hash_table_lookup(cluster->named, name) : NULL;
+}
+
 void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_setup *cluster,
                   bool prune, wf_unix_ms now)
 {
     *d = (struct wf_diff){
         .changes = g_ptr_array_new(), .items = g_ptr_array_new(), .text = g_string_new("")};
+    g_autoptr(GHashTable) by_new_name = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) old_names = g_hash_table_new(g_str_hash, g_str_equal);
+    struct renames renames = {by_new_name, old_names};
+    find_renames(&renames, wf_setup_section(files, &wf__service__descriptor),
+                 wf_setup_section(cluster, &wf__service__descriptor), prune);
     for (size_t i = 0; i < files->n; i++) {
         if (files->sections[i].type == &wf__user_contacts__descriptor)
             continue; // proposed after the change set
         g_autoptr(GPtrArray) items = in_order(&files->sections[i]);
         for (unsigned k = 0; k < items->len; k++) {
             struct wf_item *wanted = items->pdata[k];
-            struct wf_item *is = g_hash_table_lookup(cluster->sections[i].named, wanted->name);
+            struct wf_item *is = counterpart(&renames, &cluster->sections[i], wanted);
             if (is ? wanted->section->list_method != NULL : !has_ended(wanted->m, now))
                 compare(d, files, is, wanted);
         }
@@ -218,7 +298,9 @@ void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_set
             continue;
         for (unsigned k = 0; k < cluster->sections[i].items->len; k++) {
             struct wf_item *is = cluster->sections[i].items->pdata[k];
-            bool extra = !g_hash_table_contains(section->named, is->name);
+            bool extra = !g_hash_table_contains(section->named, is->name) &&
+                         !(section->type == &wf__service__descriptor &&
+                           g_hash_table_contains(old_names, is->name));
             d->spared += extra && !prune;
             if (extra && prune)
                 compare(d, files, is, NULL);

@@ -5,6 +5,8 @@
 // - A field that a file leaves out is cleared. Only a manager, and a user's role and kind, stay. A
 //   new user without a role is a responder.
 // - Pruning deletes only in sections that the files have, and never users, overrides or keys.
+// - A service is renamed if the files give its current name as a former name of a new service. With
+//   pruning, the reverse renames it back. Former names stay when the files omit them.
 // - Overrides and keys are added if they are missing. What has an ends_at in the past is not made.
 // - Unchanged resources are sent for their revisions only in sections of up to WF_THINGS_MAX.
 #ifndef WF_CODE_DIFF_H

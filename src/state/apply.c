@@ -68,6 +68,7 @@
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/merging.h"
 #include "state/paging/rules/risks.h"
+#include "state/paging/rules/service_names.h"
 #include "state/paging/spool/spooled.h"
 #include "state/paging/triage/alert_edit.h"
 #include "state/paging/triage/alert_notes.h"

@@ -137,6 +137,7 @@ struct part {
     const Wf__HashedKey *key;
     Wf__ConfigAction action;
     ProtobufCMessage *thing;    // may be NULL
+    const char *renamed_from;   // "": the name stays
     const char *word;           // "team"
     const struct wf_kind *kind; // NULL for users and overrides
 };
@@ -151,6 +152,7 @@ static void begin(struct part *p, const struct wf_op *op, const Wf__StagedChange
     p->cmd.clock = s->clock;
     wf__result__init(&p->op.result);
     wf__error_detail__init(&p->op.detail);
+    p->renamed_from = c ? c->renamed_from : "";
     if (!c || !c->thing_case)
         return;
     p->action = c->action;
@@ -197,6 +199,12 @@ static void compare(struct part *p)
     bool created = p->action == WF__CONFIG_ACTION__CREATED;
     bool user = is_a(p, &wf__user__descriptor) && p->action != WF__CONFIG_ACTION__DELETED;
 
+    if (*p->renamed_from &&
+        (p->action != WF__CONFIG_ACTION__UPDATED || !is_a(p, &wf__service__descriptor))) {
+        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOT_CHANGEABLE,
+                  "renamed_from is only for the update of a service: remove it");
+        return;
+    }
     if (p->key ? !p->thing : created && is_a(p, &wf__override__descriptor))
         return;
     if (p->key || !(p->kind || user)) {
@@ -204,7 +212,7 @@ static void compare(struct part *p)
                   "a change set cannot make this change: see Change in config.proto");
         return;
     }
-    const char *name = wf_field_text(p->thing, "name");
+    const char *name = *p->renamed_from ? p->renamed_from : wf_field_text(p->thing, "name");
     uint64_t now =
         p->kind ? wf_thing_revision(&op->s->db, p->kind, name)
                 : (uint64_t)wf_db_int(&op->s->db, 0, "SELECT revision FROM users WHERE name = ?",
@@ -235,6 +243,19 @@ static void update(struct part *p)
     *(void **)wf_field_at(r, p->word) = p->thing;
     *(void **)wf_field_at(r, "update_mask") = &mask;
     wf_apply_part(&p->op);
+}
+
+// An earlier try may have renamed the service, and then failed to update it.
+static void rename_and_update(struct part *p)
+{
+    if (wf_thing_revision(&p->op.s->db, p->kind, p->renamed_from) != 0) {
+        Wf__RenameServiceRequest *r = request(p, "rename", p->word);
+        r->name = p->renamed_from;
+        r->new_name = wf_field_text(p->thing, "name");
+        wf_apply_part(&p->op);
+    }
+    if (wf_fits(&p->op))
+        update(p);
 }
 
 static void change_user(struct part *p)
@@ -268,6 +289,8 @@ static void change(struct part *p)
         wf_apply_part(&p->op);
     } else if (is_a(p, &wf__user__descriptor)) {
         change_user(p);
+    } else if (*p->renamed_from) {
+        rename_and_update(p);
     } else if (p->action == WF__CONFIG_ACTION__UPDATED) {
         update(p);
     } else if (p->action == WF__CONFIG_ACTION__CREATED) {

@@ -49,6 +49,7 @@ static const struct wf_phrase config[] = {
     {"@ changed the profile of $", "{actor} updated the profile of {name:user}"},
     {"@ changed the $ $", "{actor} updated the {1:noun} {name}"},
     {"@ deleted the $ $", "{actor} deleted the {1:noun} {name}"},
+    {"@ renamed the *", "{actor} renamed the {1}"},
     {"@ replaced $ in the $ $", "{actor} replaced {1:user} in the {2:noun} {name}"},
     {"The $ $ has ended, and is deleted", "The {1:noun} {name} has expired and was deleted"},
     {"The $ $ is over, and is deleted", "The {1:noun} {name} has ended and was deleted"},

@@ -186,8 +186,9 @@ static void warn_of_lost_keys(struct wf_cli *cli, const struct wf_diff *d, FILE 
             c->thing_case == WF__CONFIG_CHANGED__THING_SERVICE)
             g_ptr_array_add(services, (void *)c->service->name);
     }
-    wf_cli_warn_of_lost_keys(cli, out, (const char *const *)services->pdata, services->len,
-                             "Their senders' alerts will be rejected.");
+    wf_cli_warn_of_lost_keys(
+        cli, out, (const char *const *)services->pdata, services->len,
+        "To rename a service and keep its keys, add former_names: [OLD_NAME] to it.");
 }
 
 // The change is made, so a failure here is only reported.

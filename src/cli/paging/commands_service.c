@@ -11,7 +11,9 @@ static int delete_service(struct wf_cli *cli)
     int code = WF_CLI_EXIT_OK;
     if (!wf_cli_client(cli, &code))
         return code;
-    wf_cli_warn_of_lost_keys(cli, cli->err, &name, 1, "Their senders' alerts will be rejected.");
+    wf_cli_warn_of_lost_keys(
+        cli, cli->err, &name, 1,
+        "To keep them under a new name, use watchfire service rename instead.");
     return wf_cli_default_run(cli);
 }
 
@@ -72,8 +74,8 @@ static const struct wf_cli_command commands[] = {
      .alias = "new add",
      .summary = "Create a service",
      SERVICE_CALL("CreateService"),
-     .params = PARAMS(ARG("SERVICE", "service.name", STRING, "permanent name: \"router\""),
-                      SERVICE_FLAGS, FLAG("stage", 0, "service.stage", ENUM, "lifecycle stage"),
+     .params = PARAMS(ARG("SERVICE", "service.name", STRING, "its name: \"router\""), SERVICE_FLAGS,
+                      FLAG("stage", 0, "service.stage", ENUM, "lifecycle stage"),
                       FLAG("shadow", 0, "service.shadow", BOOL, "page nobody until it goes live")),
      .view = "service",
      .id = "service.name",
@@ -85,9 +87,20 @@ static const struct wf_cli_command commands[] = {
      .alias = "set edit",
      .summary = "Change a service",
      SERVICE_CALL("UpdateService"),
-     .params = PARAMS(KEY_ARG("SERVICE", "service.name", STRING, "its name"), SERVICE_FLAGS),
+     .params = PARAMS(KEY_ARG("SERVICE", "service.name", STRING, "its name"), SERVICE_FLAGS,
+                      CLEARABLE_FLAG("former-name", "service.former_names", LIST, "none",
+                                     "the earlier names that still refer to it")),
      .view = "service",
      .id = "service.name"},
+    {.noun = "service",
+     .verb = "rename",
+     .summary = "Rename a service; it keeps its keys, alerts and history",
+     SERVICE_CALL("RenameService"),
+     .params = PARAMS(ARG("SERVICE", "name", STRING, "its current name"),
+                      ARG("NAME", "new_name", STRING, "its new name")),
+     .view = "service",
+     .id = "service.name",
+     .done = "{SERVICE} is now {service.name}, and its integration keys keep working"},
     {.noun = "service",
      .verb = "maintenance",
      .alias = "silence",

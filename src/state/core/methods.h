@@ -203,6 +203,7 @@
     NODE(PROBE_VERDICT, probe_verdict, wf_probe_verdict) \
     MAKE(Probe, SetProbeCredentials, RESPONDER, SET_PROBE_CREDENTIALS, set_probe_credentials, wf_probe_credentials_set, wf_set_probe_credentials) \
     NODE(VITAL_MEASURED, vital_measured, wf_vital_measured) \
+    WRITE(Service, RenameService, RESPONDER, RENAME_SERVICE, rename_service, wf_service_rename) \
     WRITE(Service, AdvanceService, RESPONDER, ADVANCE_SERVICE, advance_service, wf_lifecycle_advance) \
     WRITE(Service, SetCheck, RESPONDER, SET_CHECK, set_check, wf_lifecycle_set_check) \
     READ(Service, GetReadiness, VIEWER, NULL) \

@@ -186,7 +186,8 @@ static void store(struct wf_op *op, const struct wf_kind *k, const ProtobufCMess
         k->changed(op, old, thing);
 }
 
-void wf_thing_event(struct wf_op *op, int action, ProtobufCMessage *thing, const char *sentence)
+static void append_event(struct wf_op *op, int action, ProtobufCMessage *thing,
+                         const char *renamed_from, const char *sentence)
 {
     Wf__ConfigChanged *c = WF_NEW(op->arena, Wf__ConfigChanged, wf__config_changed__init);
     Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_CONFIG, "%s", sentence);
@@ -197,10 +198,16 @@ void wf_thing_event(struct wf_op *op, int action, ProtobufCMessage *thing, const
             wf_arena_time(op->arena, op->time);
     }
     c->action = (Wf__ConfigAction)action;
+    c->renamed_from = renamed_from;
     c->thing_case = (Wf__ConfigChanged__ThingCase)kind_field(thing->descriptor)->id;
     *(ProtobufCMessage **)wf_field_at(&c->base, kind_field(thing->descriptor)->name) = thing;
     e->config = c;
     wf_audit_change(op, wf_target_of(thing), sentence, wf_event_append(op, 0, e));
+}
+
+void wf_thing_event(struct wf_op *op, int action, ProtobufCMessage *thing, const char *sentence)
+{
+    append_event(op, action, thing, "", sentence);
 }
 
 const char *wf_things_naming(struct wf_op *op, const char *user)
@@ -294,14 +301,26 @@ static void check(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *t
         check_names(op, k, thing, fields, changed);
 }
 
+static const char *no_such_thing(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
+                                 const char *name)
+{
+    const char *text = wf_arena_printf(a, "there is no %s \"%s\"", word_of(k),
+                                       wf_arena_cut(a, name, WF_USER_NAME_MAX));
+    const char *current = k->current_name ? k->current_name(db, a, name) : name;
+
+    return strcmp(current, name) == 0
+               ? text
+               : wf_arena_printf(a, "%s: it was renamed to %s", text, current);
+}
+
 ProtobufCMessage *wf_need_thing(struct wf_op *op, const struct wf_kind *k, const char *field,
                                 const char *name)
 {
     ProtobufCMessage *thing = wf_thing_find(&op->s->db, op->arena, k, name);
 
     if (!thing)
-        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, field, 0, "there is no %s \"%s\"",
-                     word_of(k), wf_arena_cut(op->arena, name, WF_USER_NAME_MAX));
+        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, field, 0, "%s",
+                     no_such_thing(&op->s->db, op->arena, k, name));
     return thing;
 }
 
@@ -421,6 +440,56 @@ void wf_thing_amend(struct wf_op *op, const struct wf_kind *k, const ProtobufCMe
               doc.len, number_of(k), wf_field_text(thing, "name"));
 }
 
+// Replaces the name in one thing of the kind by.
+static void rename_in(struct wf_op *op, const struct wf_kind *by, const char *referrer,
+                      const struct wf_kind *k, const char *old_name, const char *name)
+{
+    ProtobufCMessage *thing = wf_thing_find(&op->s->db, op->arena, by, referrer);
+
+    if (!thing)
+        return;
+    forget_names(op, by, thing);
+    for (const struct wf_naming *in = by->names; in->field; in++) {
+        if (in->kind != k)
+            continue;
+        const ProtobufCFieldDescriptor *f =
+            protobuf_c_message_descriptor_get_field_by_name(by->type, in->field);
+        WF_ASSERT(f); // not a path
+        for (struct wf_field_iter it = wf_field_values(f, thing); wf_field_next(&it);)
+            if (strcmp(*it.text, old_name) == 0)
+                *it.text = name;
+    }
+    wf_thing_amend(op, by, thing);
+    note_names(op, by, thing, "INSERT OR IGNORE INTO named VALUES(?, ?, ?)");
+}
+
+void wf_thing_rename(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
+                     const char *old_name)
+{
+    const char *name = wf_field_text(thing, "name");
+
+    forget_names(op, k, wf_thing_find(&op->s->db, op->arena, k, old_name));
+    append_event(op, WF__CONFIG_ACTION__UPDATED, thing, old_name,
+                 wf_arena_printf(op->arena, "%s to %s", say(op, k, "renamed", old_name), name));
+    wf_db_run(
+        &op->s->db,
+        "UPDATE things SET name = ?, revision = ?, updated_at = ? WHERE kind = ? AND name = ?",
+        "siiis", name, (int64_t) * (uint64_t *)wf_field_at(thing, "revision"), op->time,
+        number_of(k), old_name);
+    wf_thing_amend(op, k, thing);
+    note_names(op, k, thing, "INSERT OR IGNORE INTO named VALUES(?, ?, ?)");
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    for (int i = 0; i < op->s->hooks->n_kinds; i++) {
+        const struct wf_kind *by = op->s->hooks->kinds[i];
+        char after[WF_USER_NAME_MAX + 1] = "";
+        for (const char *next; (next = wf_thing_named_by(op, k, old_name, by, after));) {
+            snprintf(after, sizeof after, "%s", next);
+            rename_in(op, by, after, k, old_name, name);
+            wf_arena_back(op->arena, mark);
+        }
+    }
+}
+
 void wf_things_each(struct wf_op *op, const struct wf_kind *k,
                     void (*each)(struct wf_op *op, ProtobufCMessage *thing, int64_t n), int64_t n)
 {
@@ -516,8 +585,8 @@ int wf_thing_get(struct wf_state_reader *r, const struct wf_kind *k, const char 
         k->complete(r, *out);
     if (*out)
         return WF_OK;
-    return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "there is no %s \"%s\"",
-                          word_of(k), wf_arena_cut(&r->arena, name, WF_USER_NAME_MAX));
+    return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "%s",
+                          no_such_thing(r->db, &r->arena, k, name));
 }
 
 // By name, which is the token, too: the last one of the page before.

@@ -4,8 +4,8 @@
 // state/core/methods.h, its .proto file by the pattern of team.proto, and a struct wf_kind.
 //
 // Decided here:
-// - A kind's message has name, display_name, revision and updated_at. The name never changes; the
-//   others but the last two do by a request.
+// - A kind's message has name, display_name, revision and updated_at. An update changes all fields
+//   but the name and the last two.
 // - Everybody reads, responders create. Whom the field manager names changes and deletes, and so
 //   does an admin, which the record then says. Whoever makes a thing is its manager, unless another
 //   one is named.
@@ -40,6 +40,8 @@ struct wf_kind {
     void (*changed)(struct wf_op *op, const void *before, const void *after);
     // Fills in the field "condition" for Get and List. It is never stored. May be NULL.
     void (*complete)(struct wf_state_reader *r, ProtobufCMessage *thing);
+    // Returns the current name of a thing that may have been renamed, for errors. May be NULL.
+    const char *(*current_name)(struct wf_db *db, struct wf_arena *a, const char *name);
 };
 
 // wf_kind_team and so on, each in a file of its own.
@@ -81,6 +83,11 @@ void wf_thing_delete(struct wf_op *op, const void *request);
 // Stores a thing that another rule has changed and checked, and puts that on the record.
 void wf_thing_replace(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
                       const char *sentence);
+
+// Stores a checked thing under its new name, with an event. The things that name it get the new name and keep their
+// revisions. No kind's changed() is called.
+void wf_thing_rename(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
+                     const char *old_name);
 
 // Stores a thing under its old revision, without an event. Nothing follows from the change.
 void wf_thing_amend(struct wf_op *op, const struct wf_kind *k, const ProtobufCMessage *thing);

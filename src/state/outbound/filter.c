@@ -23,6 +23,18 @@ static int64_t known_severity(struct wf_db *db, struct wf_subscription s, const 
                      (int64_t)wf_incident_number(inc->id));
 }
 
+// An incident keeps the name that a service had when it was added.
+static bool includes(struct wf_db *db, const struct wf_incident_filter *f, const char *service)
+{
+    sqlite3_stmt *q = wf_db_query(db, "SELECT part FROM marks WHERE kind = ? AND name = ?", "is",
+                                  (int64_t)WF_MARK_FORMER, service);
+    bool found = wf_list_contains(f->services, f->n_services,
+                                  wf_db_next(db, q) ? wf_db_text(q, 0) : service);
+
+    wf_db_done(q);
+    return found;
+}
+
 bool wf_filter_matches(struct wf_db *db, const struct wf_incident_filter *f,
                        const Wf__Incident *inc)
 {
@@ -30,7 +42,7 @@ bool wf_filter_matches(struct wf_db *db, const struct wf_incident_filter *f,
     bool affected = f->n_services == 0;
 
     for (size_t i = 0; !affected && i < inc->n_services; i++)
-        affected = wf_list_contains(f->services, f->n_services, inc->services[i]);
+        affected = includes(db, f, inc->services[i]);
     return !inc->drill && ((severe && affected) || known_severity(db, f->of, inc) >= 0);
 }
 

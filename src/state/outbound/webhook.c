@@ -14,6 +14,8 @@
 #include "state/core/things.h"
 #include "state/outbound/filter.h"
 #include "state/paging/alerts/owners.h"
+#include "state/paging/rules/memo.h"
+#include "state/paging/rules/service_names.h"
 #include "state/paging/rules/silence.h"
 
 enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
@@ -242,7 +244,11 @@ static bool wants_alert(struct wf_op *op, const Wf__Webhook *w, const Wf__Event 
     if (!*m->service || loops || ignored ||
         (w->n_services > 0 && !wf_list_contains(w->services, w->n_services, m->service)))
         return false;
-    bool matches = wf_matchers_match(w->matchers, w->n_matchers, m->service, m->signal, &steps);
+    const Wf__Service *service = wf_memo_service(op, m->service); // NULL: deleted
+    bool matches =
+        service ? wf_service_matchers_test(op->arena, w->matchers, w->n_matchers, service,
+                                           m->signal, WF_ANY_RECIPIENT, &steps) == WF_MATCH_YES
+                : wf_matchers_match(w->matchers, w->n_matchers, m->service, m->signal, &steps);
     op->work += steps < WF_ROUTE_STEPS / 2;
     return matches;
 }

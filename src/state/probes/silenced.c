@@ -14,6 +14,7 @@
 #include "state/paging/ingest/heartbeat.h"
 #include "state/paging/rules/matches.h"
 #include "state/paging/rules/route.h"
+#include "state/paging/rules/service_names.h"
 #include "state/probes/probe.h"
 #include "state/probes/vital.h"
 
@@ -154,8 +155,9 @@ static void compare(struct survey *s, const Wf__Silence *silence, const struct m
     if (*silence->service && strcmp(silence->service, m->service->name) != 0)
         return;
     for (size_t i = 0; i < m->n_signals && !matches; i++)
-        matches = wf_matchers_test(silence->matchers, silence->n_matchers, m->service->name,
-                                   &m->signals[i], WF_EVERY_RECIPIENT, &steps) == WF_MATCH_YES;
+        matches =
+            wf_service_matchers_test(s->arena, silence->matchers, silence->n_matchers, m->service,
+                                     &m->signals[i], WF_EVERY_RECIPIENT, &steps) == WF_MATCH_YES;
     s->work += (WF_SILENCE_STEPS - steps) / STEPS_PER_WORK;
     if (!matches || s->found->total++ >= SHOWN_MAX)
         return;

@@ -27,6 +27,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"ChecklistPoint", .prose = "text", .names = "name"},
     {"ClusterChanged", .names = "node detail"},
     {"CommandRotation", .names = "users next asked"},
+    {"ConfigChanged", .names = "renamed_from"},
     // Events omit the address, and tables.c reports it while it is in use.
     {"Contact", .names = "id user address", .unstored = "last_result last_result_description"},
     {"Correction", .prose = "text"},
@@ -99,7 +100,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"Service",
      .prose = "display_name runbook_url",
      .settings = "group_by board_group",
-     .names = "name manager team policy time_zone holidays depends_on"},
+     .names = "name manager team policy time_zone holidays depends_on former_names"},
     {"SetProbeCredentialsCommand", .names = "name parts description"},
     {"Shift", .names = "users"},
     {"ShiftRow", .names = "names"},

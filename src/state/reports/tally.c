@@ -78,6 +78,9 @@ static void read_things(struct wf_tally *t, struct wf_tally_rows *rows, int64_t 
         row->manager = wf_arena_text(&t->r->arena, wf_field_text(thing, "manager"));
         row->team = row_of(t, &t->teams, wf_field_text(thing, "team"));
         row->m.shadow = wf_field_flag(thing, "shadow");
+        const Wf__Service *s = type == &wf__service__descriptor ? (const void *)thing : NULL;
+        for (size_t i = 0; s && i < s->n_former_names; i++)
+            row_of(t, &t->former_names, s->former_names[i])->renamed = row;
     }
     wf_arena_free(&one);
 }
@@ -220,9 +223,20 @@ static void add(struct wf_tally_row *row, const Wf__Event *e, unsigned week,
     }
 }
 
+static const char *current_name(const struct wf_tally *t, const char *service)
+{
+    const struct wf_tally_rows *former = &t->former_names;
+    struct wf_tally_row *const *row =
+        former->n > 0 ? bsearch(service, former->by_name, former->n, sizeof(void *), compare_name)
+                      : NULL;
+
+    return row ? (*row)->renamed->m.name : service;
+}
+
 static void count(struct wf_tally *t, const Wf__Event *e)
 {
-    const Wf__PagerRecord *r = e->pager;
+    Wf__PagerRecord *r = e->pager;
+    r->service = current_name(t, r->service);
     struct wf_tally_row *service = row_of(t, &t->services, r->service);
     const char *by =
         r->took && e->actor && e->actor->kind == WF__ACTOR_KIND__USER ? e->actor->name : "";

@@ -14,6 +14,7 @@ struct wf_tally_row {
     int64_t acknowledge_s, resolve_s; // sums
     const char *manager;              // of a team or service; NULL: it is deleted
     struct wf_tally_row *team;        // of a service, or NULL
+    struct wf_tally_row *renamed;     // of a former name: its service
     struct wf_zone *zone;             // of a person, once it is needed
     bool chosen;                      // it is listed, and a service's events count
 };
@@ -27,8 +28,9 @@ struct wf_tally {
     struct wf_state_reader *r;
     const struct wf_report_ask *ask;
     struct wf_tally_rows teams, services, people;
-    struct wf_tally_rows zones;       // each time zone is read once
-    struct wf_tally_rows managers[2]; // of live services and of those in shadow mode
+    struct wf_tally_rows former_names; // of services
+    struct wf_tally_rows zones;        // each time zone is read once
+    struct wf_tally_rows managers[2];  // of live services and of those in shadow mode
     struct wf_tally_row total, weeks[WF_REPORT_WEEKS_MAX];
     // The caller sets the rest, and chooses rows.
     wf_unix_ms from, until;

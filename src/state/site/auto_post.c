@@ -10,6 +10,7 @@
 #include "state/core/rows.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/rules/holds.h"
+#include "state/paging/rules/service_names.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 
@@ -39,14 +40,16 @@ static void wait_anew(struct wf_op *op, const Wf__Site *s)
                                            : AFTER_MS));
 }
 
-static bool counts(struct wf_op *op, const Wf__Site *s, const Wf__Alert *m)
+static bool counts(struct wf_op *op, const Wf__Site *s, const struct wf_alert *a)
 {
+    const Wf__Alert *m = a->m;
     int64_t steps = WF_SILENCE_STEPS;
 
     if (m->state == WF__ALERT_STATE__RESOLVED || m->state == WF__ALERT_STATE__SILENCED ||
-        m->shadow || m->drill || m->urgency != WF__URGENCY__HIGH)
+        m->shadow || m->drill || m->urgency != WF__URGENCY__HIGH || !a->service)
         return false;
-    bool fits = wf_matchers_match(s->auto_post, s->n_auto_post, m->service, m->signal, &steps);
+    bool fits = wf_service_matchers_test(op->arena, s->auto_post, s->n_auto_post, a->service,
+                                         m->signal, WF_ANY_RECIPIENT, &steps) == WF_MATCH_YES;
     wf_holds_count(op, WF_SILENCE_STEPS - steps);
     return fits;
 }
@@ -59,7 +62,7 @@ void wf_auto_post_follow(struct wf_op *op, const struct wf_alert *a)
 
     if (!s || s->n_auto_post == 0)
         return;
-    bool now = counts(op, s, a->m);
+    bool now = counts(op, s, a);
     if (now == (wf_mark(db, WF_MARK_AUTO_POST, "", a->m->id) != 0))
         return;
     bool awaited = any_is_new(db);

@@ -14,6 +14,7 @@ const fromSeverity = (none: string) => [
   { value: 0, label: none },
   ...severities.map(({ value, label }, i) => ({ value, label: i ? `${label} and above` : label })),
 ];
+const [nameField, idField] = nameFields('Checkout');
 const hasHours = (service: Service) => service.supportHours.length > 0;
 
 export default screen<Service>({
@@ -33,7 +34,8 @@ export default screen<Service>({
     { label: 'Stage', wide: true, cell: ({ stage }) => (stage ? stageName(stage) : '') },
   ],
   fields: [
-    ...nameFields('Checkout'),
+    nameField,
+    { ...idField, hint: "Used in URLs and the API. To change it later, choose Rename on the service's page." },
     {
       kind: 'reference',
       key: 'policy',
@@ -149,6 +151,12 @@ export default screen<Service>({
           choices: [Stage.UNSPECIFIED, ...stages].map((value) => ({ value, label: stageName(value) })),
         },
         { kind: 'text', key: 'boardGroup', label: 'Board group', half: true },
+        {
+          kind: 'list',
+          key: 'formerNames',
+          label: 'Former IDs',
+          hint: 'Their history and matchers belong to this service, and no other service can take them.',
+        },
         {
           kind: 'toggle',
           key: 'shadow',

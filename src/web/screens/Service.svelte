@@ -20,6 +20,7 @@
   import Escalation from './services/Escalation.svelte';
   import Maintenance, { setMaintenance } from './services/Maintenance.svelte';
   import Probes from './services/Probes.svelte';
+  import Rename from './services/Rename.svelte';
   import Simulation from './services/Simulation.svelte';
   import { services, stageName } from './services/stages';
   import TestAlert from './services/TestAlert.svelte';
@@ -41,13 +42,15 @@
     { label: 'Status', cell: ({ state }) => ({ text: word(AlertState[state]), tone: state === AlertState.TRIGGERED ? 'fire' : 'dim' }) },
     { label: 'Source', cell: ({ signal }) => signal?.source ?? '' },
   ];
-  let planning = $state(false);
+  let planning = $state(false), renaming = $state(false);
 
-  offer(() => [manages && { label: 'Start maintenance', cli: `service maintenance ${name} --until 1h`, run: () => (planning = true) }]);
+  offer(() => [manages && { label: 'Start maintenance', cli: `service maintenance ${name} --until 1h`, run: () => (planning = true) },
+    manages && { label: 'Rename service', cli: `service rename ${name} NAME`, run: () => (renaming = true) }]);
 </script>
 
 <main class="page">
   <PageHead title={service?.displayName || name} text={facts?.filter(Boolean).join(' · ')} parent={['Services', '/services']}>
+    {#if service && manages}<button onclick={() => (renaming = true)}>Rename</button>{/if}
     {#if service && manages}<button onclick={() => (planning = true)}><Icon name="mute" />Start maintenance</button>{/if}
     {#if service}<TestAlert service={name} />{/if}
   </PageHead>
@@ -98,6 +101,7 @@
 </main>
 
 {#if planning}<Maintenance {name} onclose={() => (planning = false)} />{/if}
+{#if renaming}<Rename {name} onclose={() => (renaming = false)} />{/if}
 
 <style>
   .tabs { flex-wrap: wrap; row-gap: 0; }

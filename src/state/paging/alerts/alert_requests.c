@@ -17,6 +17,7 @@
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/rules/service.h"
+#include "state/paging/rules/service_names.h"
 
 // A private copy may lack the incident (state/paging/spool/cargo.h). It pages without it then.
 static bool names_incident(struct wf_op *op, const char *id)
@@ -33,11 +34,12 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
     Wf__Signal given = r->signal ? *r->signal : nothing, *s = &given;
     const Wf__Incident *inc = NULL;
     struct wf_alert a;
-    const void *service = wf_need_thing(op, &wf_kind_service, "service", r->service);
+    const char *name = wf_service_current_name(&op->s->db, op->arena, r->service);
+    const void *service = wf_need_thing(op, &wf_kind_service, "service", name);
 
     wf_need_text(op, "signal.key", s->key, 0, WF_ALERT_KEY_MAX);
-    if (!wf_fits(op) || !wf_need_alert_room(op, r->service,
-                                            wf_alert_open(&op->s->db, r->service, s->key) == 0 &&
+    if (!wf_fits(op) || !wf_need_alert_room(op, name,
+                                            wf_alert_open(&op->s->db, name, s->key) == 0 &&
                                                 !wf_route_spares(op, service, s, false, 0)))
         return;
     if (names_incident(op, r->incident_id) && !(inc = wf_need_open_incident(op, r->incident_id)))

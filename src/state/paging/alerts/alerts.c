@@ -25,6 +25,7 @@
 #include "state/paging/rules/holds.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/service.h"
+#include "state/paging/rules/service_names.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/spooled.h"
 
@@ -315,7 +316,11 @@ Wf__Alert *wf_alert_read(struct wf_db *db, struct wf_arena *a, int64_t number)
 {
     struct wf_alert found;
 
-    return read_row(db, a, number, &found) ? found.m : NULL;
+    if (!read_row(db, a, number, &found))
+        return NULL;
+    if (found.m->state == WF__ALERT_STATE__RESOLVED) // a rename rewrites only open alerts
+        found.m->service = wf_service_current_name(db, a, found.m->service);
+    return found.m;
 }
 
 int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, struct wf_err *err)

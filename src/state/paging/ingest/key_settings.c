@@ -78,6 +78,24 @@ static void store(struct wf_op *op, const Wf__RoutingKey *key)
               number_of(key->id));
 }
 
+void wf_routing_keys_move(struct wf_op *op, const char *from, const char *to)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t numbers[WF_KEYS_MAX];
+    size_t n = wf_rows_numbers(
+        db, wf_db_query(db, "SELECT id FROM routing_keys WHERE service = ?", "s", from), numbers,
+        WF_KEYS_MAX);
+
+    wf_db_run(db, "UPDATE routing_keys SET service = ? WHERE service = ?", "ss", to, from);
+    for (size_t i = 0; i < n; i++) {
+        Wf__RoutingKey *key = load(db, op->arena, numbers[i]);
+        if (!key)
+            return;
+        key->service = to;
+        store(op, key);
+    }
+}
+
 static Wf__RoutingKey *with_last_use(struct wf_db *db, struct wf_arena *a, Wf__RoutingKey *key)
 {
     wf_unix_ms used =

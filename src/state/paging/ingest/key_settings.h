@@ -12,6 +12,9 @@ bool wf_need_key_scopes(struct wf_op *op, const char **scopes, size_t n);
 // Makes the key depend on the caller's credential. Call it after the event.
 void wf_routing_key_grant(struct wf_op *op, const Wf__RoutingKey *key);
 
+// The keys' service has been renamed.
+void wf_routing_keys_move(struct wf_op *op, const char *from, const char *to);
+
 void wf_routing_key_update(struct wf_op *op, const Wf__UpdateRoutingKeyRequest *r);
 // Keeps the newest rejection of each key. It writes no event and leaves the revision alone.
 // A deleted service's key raises an alert (state/paging/ingest/deleted_keys.h).

@@ -6,6 +6,7 @@
 #include "state/core/reader.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/rules/service_names.h"
 
 int wf_read_matchers(struct wf_arena *a, const char ***matchers, size_t *n, struct wf_err *err)
 {
@@ -45,7 +46,7 @@ int wf_query_matches(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
     Wf__MatchAlertsResponse *answer =
         WF_NEW(a, Wf__MatchAlertsResponse, wf__match_alerts_response__init);
     int64_t steps = INT64_C(4) * WF_SILENCE_STEPS;
-    ProtobufCMessage *service;
+    ProtobufCMessage *service = NULL;
 
     answer->matchers = q->matchers;
     answer->n_matchers = q->n_matchers;
@@ -62,9 +63,13 @@ int wf_query_matches(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
         if (!m)
             break;
         steps -= (int64_t)wf__alert__get_packed_size(m) / 4;
-        enum wf_match match = wf_matchers_test(
-            answer->matchers, answer->n_matchers, q->route ? q->service : m->service, m->signal,
-            q->route ? WF_ANY_RECIPIENT : WF_EVERY_RECIPIENT, &steps);
+        const void *of =
+            *q->service ? service : wf_thing_find(r->db, a, &wf_kind_service, m->service);
+        if (!of)
+            continue;
+        enum wf_match match =
+            wf_service_matchers_test(a, answer->matchers, answer->n_matchers, of, m->signal,
+                                     q->route ? WF_ANY_RECIPIENT : WF_EVERY_RECIPIENT, &steps);
         answer->incomplete = steps < 0 || answer->checked == WF_MATCH_CHECKED_MAX;
         if (answer->incomplete)
             break;

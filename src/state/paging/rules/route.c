@@ -15,6 +15,7 @@
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/fan_out.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/rules/service_names.h"
 #include "state/paging/rules/silence.h"
 #include "pager/time/hours.h"
 #include "state/paging/ingest/late.h"
@@ -173,8 +174,8 @@ static enum wf_match test_detail(struct wf_case *c, const char *matcher)
 // Tests the route's matchers and hours.
 static enum wf_match test_route(struct wf_case *c, const Wf__Route *r)
 {
-    enum wf_match match = wf_matchers_test(r->matchers, r->n_matchers, c->service->name, c->signal,
-                                           WF_ANY_RECIPIENT, &c->steps);
+    enum wf_match match = wf_service_matchers_test(c->arena, r->matchers, r->n_matchers, c->service,
+                                                   c->signal, WF_ANY_RECIPIENT, &c->steps);
     struct wf_zone zone;
     wf_unix_ms until;
 
@@ -192,16 +193,24 @@ static enum wf_match test_route(struct wf_case *c, const Wf__Route *r)
     return within == !r->outside_hours ? match : WF_MATCH_NO;
 }
 
+// A sender's labels do not change when a service is renamed.
+static const void *service_named(struct wf_case *c, const char *name)
+{
+    const void *found = wf_thing_find(c->db, c->arena, &wf_kind_service, name);
+    const char *current = found ? name : wf_service_current_name(c->db, c->arena, name);
+
+    return current == name ? found : wf_thing_find(c->db, c->arena, &wf_kind_service, current);
+}
+
 // Returns the route's service, or NULL. Of a label's values, the first that names a service counts.
 static const Wf__Service *target_of(struct wf_case *c, const Wf__Route *r)
 {
     const Wf__Label *l = *r->to_label ? wf_label_find(c->signal, r->to_label) : NULL;
     const char *name = *r->to_label ? wf_label_of("", c->signal, r->to_label) : r->to_service;
-    const void *to = *r->policy && !*name ? (const void *)c->service
-                                          : wf_thing_find(c->db, c->arena, &wf_kind_service, name);
+    const void *to = *r->policy && !*name ? (const void *)c->service : service_named(c, name);
 
     for (size_t i = 0; !to && l && i < l->n_more_values && (c->steps -= WF_ROW_STEPS) >= 0; i++)
-        to = wf_thing_find(c->db, c->arena, &wf_kind_service, l->more_values[i]);
+        to = service_named(c, l->more_values[i]);
     return wf_service_with_policy(c->db, c->arena, to, r->policy);
 }
 

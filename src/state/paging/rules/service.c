@@ -17,6 +17,7 @@
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/lifecycle.h"
 #include "state/paging/rules/memo.h"
+#include "state/paging/rules/service_names.h"
 
 enum { ACK_S = 1800, WAIT_MAX_S = 86400, IDLE_MIN_S = 60, IDLE_MAX_S = 365 * 86400 };
 
@@ -41,6 +42,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "maintenance_ends_at", 0,
                         "maintenance must end after it starts");
     wf_lifecycle_check(op, s);
+    wf_service_names_check(op, s);
 }
 
 static bool may_go(struct wf_op *op, const char *name)
@@ -76,6 +78,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_due_set(op, WF_DUE_RESUME, (s ? s : old)->name, resumes > op->time ? resumes : 0);
     change_rules(op, old, after);
     wf_lifecycle_changed(op, old, after);
+    wf_service_names_changed(op, old, after);
     if (!after) {
         wf_deleted_keys_keep(op, old);
         sqlite3_stmt *q = wf_db_query(
@@ -100,6 +103,7 @@ const struct wf_kind wf_kind_service = {
     .check = check,
     .may_go = may_go,
     .changed = changed,
+    .current_name = wf_service_current_name,
 };
 
 const Wf__Service *wf_service_with_policy(struct wf_db *db, struct wf_arena *a,

@@ -17,6 +17,7 @@
 #include "state/paging.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/rules/clocks.h"
+#include "state/paging/rules/service_names.h"
 
 static const int64_t DAY = 24 * 3600000;
 
@@ -193,8 +194,8 @@ Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq)
 
     for (; (s = wf_case_next(c, &wf__silence__descriptor, q)); wf_arena_back(c->arena, mark)) {
         if (s->revision <= after_seq ||
-            wf_matchers_test(s->matchers, s->n_matchers, c->service->name, c->signal,
-                             WF_EVERY_RECIPIENT, &c->steps) != WF_MATCH_YES)
+            wf_service_matchers_test(c->arena, s->matchers, s->n_matchers, c->service, c->signal,
+                                     WF_EVERY_RECIPIENT, &c->steps) != WF_MATCH_YES)
             continue;
         c->steps -= (int64_t)s->n_hours * 4 * WF_ROW_STEPS;
         if (counts(c->db, c->arena, s, c->at, &until)) {

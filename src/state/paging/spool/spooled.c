@@ -24,6 +24,7 @@
 #include "state/paging/ingest/late.h"
 #include "state/paging/ingest/routing_keys.h"
 #include "state/paging/rules/route.h"
+#include "state/paging/rules/service_names.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/covers.h"
 #include "state/paging/spool/early_answers.h"
@@ -123,7 +124,8 @@ const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *se
 
 void wf_spooled_signal(struct wf_op *op, const Wf__SignalCommand *c)
 {
-    const void *service = wf_need_thing(op, &wf_kind_service, "service", c->service);
+    const char *name = wf_service_current_name(&op->s->db, op->arena, c->service);
+    const void *service = wf_need_thing(op, &wf_kind_service, "service", name);
     Wf__Actor source = wf_the_pager;
     struct wf_alert a;
 
@@ -131,12 +133,12 @@ void wf_spooled_signal(struct wf_op *op, const Wf__SignalCommand *c)
         !wf_need_text(op, "key", c->signal->key, 1, WF_ALERT_KEY_MAX))
         return;
     source.role = WF__ROLE__INGEST;
-    bool open = wf_alert_load(op, wf_route_alert(op, c->service, c->signal->key), &a);
+    bool open = wf_alert_load(op, wf_route_alert(op, name, c->signal->key), &a);
     if (c->resolve && open)
         wf_alert_answer(op, &a, &source, WF__ANSWER__RESOLVE, 0);
     else if (c->resolve)
         wf_episode_resolved(op, c->signal->key);
-    else if (wf_need_alert_room(op, c->service, !open))
+    else if (wf_need_alert_room(op, name, !open))
         wf_route_signal(op, &source, service, c->signal);
 }
 

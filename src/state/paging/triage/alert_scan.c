@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/triage/alert_scan.h"
 
+#include "state/core/rows.h"
 #include "state/paging/alerts/alerts.h"
 
 static sqlite3_stmt *select_alerts(struct wf_db *db, const char *service, bool open, int64_t below)
@@ -11,6 +12,15 @@ static sqlite3_stmt *select_alerts(struct wf_db *db, const char *service, bool o
                                   " WHERE id < ? ORDER BY id DESC"
                                 : "SELECT doc, id FROM alerts WHERE id < ? ORDER BY id DESC",
                            "i", below);
+    if (!open && wf_db_int(db, 0, "SELECT 1 FROM marks WHERE kind = ? AND part = ?", "is",
+                           (int64_t)WF_MARK_FORMER, service))
+        return wf_db_query(
+            db,
+            "SELECT (SELECT doc FROM alerts WHERE id = n), n FROM (SELECT id AS n FROM " WF_IN_ERAS(
+                "alerts", "id") " AND owner IN (SELECT ?1 UNION ALL"
+                                " SELECT name FROM marks WHERE kind = ?2 AND part = ?1) AND id < "
+                                "?3" WF_NEWEST_FIRST " LIMIT ?4)",
+            "siii", service, (int64_t)WF_MARK_FORMER, below, (int64_t)WF_ALERT_SCAN_MAX + 1);
     return wf_db_query(db,
                        open ? "SELECT doc, id FROM alerts WHERE id IN (SELECT id FROM open_alerts"
                               " WHERE owner = ? AND id < ?) ORDER BY id DESC"

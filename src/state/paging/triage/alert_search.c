@@ -15,6 +15,7 @@
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/rules/matches.h"
+#include "state/paging/rules/service_names.h"
 #include "state/paging/triage/alert_scan.h"
 
 enum { WORDS_MAX = 16, TEAM_CACHE = 1024 };
@@ -114,8 +115,9 @@ static bool is_in_team(struct search *s, const char *name)
     struct team_entry *cached = &s->teams[g_str_hash(name) % TEAM_CACHE];
 
     if (strcmp(cached->service, name) != 0) {
-        const Wf__Service *service =
-            (void *)wf_thing_find(s->reader->db, &s->reader->arena, &wf_kind_service, name);
+        struct wf_state_reader *r = s->reader;
+        const Wf__Service *service = (void *)wf_thing_find(
+            r->db, &r->arena, &wf_kind_service, wf_service_current_name(r->db, &r->arena, name));
         cached->in_team = service && strcmp(service->team, s->q->team) == 0;
         g_strlcpy(cached->service, name, sizeof cached->service);
     }

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/rules/service_names.h"
+
+#include <string.h>
+
+#include "pager/match/labels.h"
+#include "state/core/actors.h"
+#include "state/core/due.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/core/update.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/paging/alerts/owners.h"
+#include "state/paging/ingest/key_settings.h"
+#include "state/paging/rules/service.h"
+
+// Open alerts, and referring resources, that a rename rewrites on the consensus thread.
+enum { REWRITTEN_MAX = 1000 };
+
+// --- former names -------------------------------------------------------------------------------
+
+const char *wf_service_current_name(struct wf_db *db, struct wf_arena *a, const char *name)
+{
+    const char *current =
+        wf_rows_text(db, a,
+                     wf_db_query(db, "SELECT part FROM marks WHERE kind = ? AND name = ?", "is",
+                                 (int64_t)WF_MARK_FORMER, name));
+
+    return current ? current : name;
+}
+
+// Checks that no service but owner has it as a former name.
+static bool need_unreserved(struct wf_op *op, const char *field, const char *name,
+                            const char *owner)
+{
+    const char *holder = wf_service_current_name(&op->s->db, op->arena, name);
+
+    return holder == name || strcmp(holder, owner) == 0 ||
+           wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_NAME_EXISTS, field, 0,
+                        "%s is a former name of the service %s: choose another name, or release it "
+                        "with watchfire service update %s --former-name",
+                        name, holder, holder);
+}
+
+static bool need_free(struct wf_op *op, const char *field, const char *name, const char *owner)
+{
+    if (!wf_need_user_name(op, field, name))
+        return false;
+    if (strcmp(name, WF_OWNERS_SERVICE) == 0)
+        return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, field, 0,
+                               "%s is reserved for the service that gets Watchfire's own alerts: "
+                               "choose another name",
+                               name);
+    if (strcmp(name, owner) == 0 || wf_thing_revision(&op->s->db, &wf_kind_service, name) != 0)
+        return wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_NAME_EXISTS, field, 0,
+                            "%s: %s is the current name of a service, so choose another name",
+                            field, name);
+    return need_unreserved(op, field, name, owner);
+}
+
+void wf_service_names_check(struct wf_op *op, const Wf__Service *s)
+{
+    if (s->revision == 0)
+        need_unreserved(op, "name", s->name, "");
+    if (wf_need_names(op, "former_names", s->former_names, s->n_former_names))
+        for (size_t i = 0; i < s->n_former_names; i++)
+            need_free(op, "former_names", s->former_names[i], s->name);
+}
+
+void wf_service_names_changed(struct wf_op *op, const Wf__Service *before, const Wf__Service *after)
+{
+    for (size_t i = 0; before && i < before->n_former_names; i++)
+        wf_marks_drop(&op->s->db, WF_MARK_FORMER, before->former_names[i]);
+    for (size_t i = 0; after && i < after->n_former_names; i++)
+        wf_mark_set(&op->s->db, WF_MARK_FORMER, after->former_names[i], after->name, 1);
+}
+
+enum wf_match wf_service_matchers_test(struct wf_arena *a, const char *const *matchers, size_t n,
+                                       const Wf__Service *service, const Wf__Signal *s,
+                                       enum wf_match_mode mode, int64_t *steps)
+{
+    if (service->n_former_names == 0 || wf_label_find(s, "service"))
+        return wf_matchers_test(matchers, n, service->name, s, mode, steps);
+    struct wf_arena_mark mark = wf_arena_here(a);
+    Wf__Label names = WF__LABEL__INIT;
+    Wf__Signal labelled = *s;
+
+    names.name = "service";
+    names.value = service->name;
+    names.more_values = service->former_names;
+    names.n_more_values = service->n_former_names;
+    labelled.labels =
+        (Wf__Label **)wf_arena_grow(a, (void *)s->labels, labelled.n_labels++, &names);
+    enum wf_match match = wf_matchers_test(matchers, n, service->name, &labelled, mode, steps);
+    wf_arena_back(a, mark);
+    return match;
+}
+
+// --- renaming -----------------------------------------------------------------------------------
+
+static bool need_renamable(struct wf_op *op, const Wf__Service *s)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (strcmp(s->name, WF_OWNERS_SERVICE) == 0)
+        return wf_refuse_field(op, WF_WHY_NOT_CHANGEABLE, "name", 0,
+                               "%s gets Watchfire's own alerts by its name: change its display "
+                               "name instead",
+                               s->name);
+    if (wf_mark(db, WF_MARK_OPEN, s->name, "") > REWRITTEN_MAX)
+        return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_STILL_USED, "name", REWRITTEN_MAX,
+                            "%s has more than %d open alerts, so renaming it would delay pages: "
+                            "resolve some first",
+                            s->name, REWRITTEN_MAX);
+    return op->actor->role == WF__ROLE__ADMIN ||
+           wf_db_int(db, 0, "SELECT count(*) FROM named WHERE user = 'service/' || ?", "s",
+                     s->name) <= REWRITTEN_MAX ||
+           wf_refuse_at(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW, "name", REWRITTEN_MAX,
+                        "more than %d resources refer to %s: ask an admin to rename it",
+                        REWRITTEN_MAX, s->name);
+}
+
+static Wf__Service *renamed(struct wf_arena *a, const Wf__Service *old, const char *name)
+{
+    Wf__Service *s = wf_arena_clone(a, &old->base);
+
+    s->name = name;
+    s->former_names = (const char **)wf_arena_calloc(a, old->n_former_names + 1, sizeof(char *));
+    s->n_former_names = 0;
+    for (size_t i = 0; i < old->n_former_names; i++)
+        if (strcmp(old->former_names[i], name) != 0)
+            s->former_names[s->n_former_names++] = old->former_names[i];
+    s->former_names[s->n_former_names++] = old->name;
+    return s;
+}
+
+// The timers for a full service and for undeliverable alerts stay, and resolve the alerts about the old name.
+static void move_rows(struct wf_op *op, const char *from, const char *to)
+{
+    static const char *const statements[] = {
+        "UPDATE silences SET service = ?2 WHERE service = ?1",
+        "UPDATE routes SET service = ?2 WHERE service = ?1",
+        "UPDATE OR REPLACE routed SET service = ?2 WHERE service = ?1",
+        ("UPDATE OR REPLACE routed SET service = ?2 || substr(service, length(?1) + 1)"
+         " WHERE service > ?1 || '/' AND service < ?1 || '0'"),
+        ("UPDATE grants SET what = substr(what, 1, length(what) - length(?1)) || ?2"
+         " WHERE what IN ('routing key of ' || ?1, 'pages ' || ?1, 'silence of ' || ?1)")};
+    struct wf_db *db = &op->s->db;
+
+    for (size_t i = 0; i < sizeof statements / sizeof *statements; i++)
+        wf_db_run(db, statements[i], "ss", from, to);
+    wf_db_run(db, "UPDATE OR REPLACE marks SET name = ? WHERE kind IN (?, ?, ?) AND name = ?",
+              "siiis", to, (int64_t)WF_MARK_OPEN, (int64_t)WF_MARK_DESERTED, (int64_t)WF_MARK_STAGE,
+              from);
+    wf_due_set(op, WF_DUE_RESUME, to, wf_due_at(db, WF_DUE_RESUME, from));
+    wf_due_set(op, WF_DUE_RESUME, from, 0);
+    if (wf_due_at(db, WF_DUE_DESERTED, from) != 0)
+        wf_due_by(op, WF_DUE_DESERTED, to, wf_due_at(db, WF_DUE_DESERTED, from));
+}
+
+static void move_alert(struct wf_op *op, int64_t number, const char *from, const Wf__Service *to)
+{
+    static const char *const statements[] = {
+        "UPDATE open_alerts SET owner = ?3 WHERE id = ?1 AND owner = ?2",
+        "UPDATE alerts SET owner = ?3 WHERE id = ?1 AND owner = ?2",
+        "UPDATE waiting SET owner = ?3 WHERE alert = ?1 AND owner = ?2",
+        "UPDATE told INDEXED BY told_alive SET owner = ?3 WHERE alert = ?1 AND owner = ?2 AND "
+        "live"};
+    struct wf_alert a;
+
+    for (size_t i = 0; i < sizeof statements / sizeof *statements; i++)
+        wf_db_run(&op->s->db, statements[i], "iss", number, from, to->name);
+    if (!wf_alert_load(op, number, &a))
+        return;
+    a.m->service = to->name;
+    a.service = wf_service_with_policy(&op->s->db, op->arena, to, a.m->policy);
+    wf_alert_store(op, &a, op->time);
+}
+
+static void move_alerts(struct wf_op *op, const char *from, const Wf__Service *to)
+{
+    int64_t numbers[REWRITTEN_MAX];
+    size_t n = wf_rows_numbers(&op->s->db,
+                               wf_db_query(&op->s->db,
+                                           "SELECT id FROM open_alerts WHERE owner = ? ORDER BY id",
+                                           "s", from),
+                               numbers, REWRITTEN_MAX);
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+
+    for (size_t i = 0; i < n; i++) {
+        move_alert(op, numbers[i], from, to);
+        wf_arena_back(op->arena, mark);
+    }
+}
+
+void wf_service_rename(struct wf_op *op, const Wf__RenameServiceRequest *r)
+{
+    const Wf__Service *old = (void *)wf_need_own_thing(op, &wf_kind_service, "name", r->name);
+
+    if (!old || !wf_need_revision(op, r->revision, old->revision) ||
+        !wf_need_change(op, strcmp(r->new_name, old->name) != 0, old->name) ||
+        !need_free(op, "new_name", r->new_name, old->name) || !need_renamable(op, old))
+        return;
+    Wf__Service *s = renamed(op->arena, old, r->new_name);
+    if (!wf_need_names(op, "former_names", s->former_names, s->n_former_names))
+        return;
+    wf_thing_rename(op, &wf_kind_service, &s->base, old->name);
+    wf_service_names_changed(op, old, s);
+    move_rows(op, old->name, s->name);
+    wf_routing_keys_move(op, old->name, s->name);
+    move_alerts(op, old->name, s);
+    WF_ANSWER(op, Wf__RenameServiceResponse, wf__rename_service_response__init)->service = s;
+}
