@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "pager/bulletin.h"
 #include "pager/match/matcher_syntax.h"
 #include "pager/normalize.h"
 #include "pager/probe_request.h"
@@ -59,6 +60,36 @@ static void keep_former_names(struct wf_arena *a, Wf__Service *wanted, const Wf_
     }
     for (size_t i = 0; i < given.n_former_names; i++)
         add_former_name(a, wanted, given.former_names[i]);
+}
+
+static bool has_rename(const Wf__Site *s, const char *from)
+{
+    for (size_t i = 0; i < s->n_renamed_groups; i++)
+        if (g_ascii_strcasecmp(s->renamed_groups[i]->from, from) == 0)
+            return true;
+    return false;
+}
+
+// Puts the cluster's renames first. Returns the components that the files remove, or NULL.
+static const char *keep_renames(struct wf_arena *a, Wf__Site *wanted, const Wf__Site *now)
+{
+    const Wf__Site given = *wanted;
+    const char **lost = wf_arena_calloc(a, now->n_groups + 1, sizeof *lost);
+    size_t n_lost = 0;
+    wanted->n_renamed_groups = 0;
+    for (size_t i = 0; i < now->n_renamed_groups + given.n_renamed_groups; i++) {
+        bool stored = i < now->n_renamed_groups;
+        Wf__ComponentRename *r =
+            stored ? now->renamed_groups[i] : given.renamed_groups[i - now->n_renamed_groups];
+        if (!stored || (!has_rename(&given, r->from) &&
+                        wf_group_place(given.groups, given.n_groups, r->from) == given.n_groups))
+            wanted->renamed_groups =
+                wf_arena_grow(a, wanted->renamed_groups, wanted->n_renamed_groups++, r);
+    }
+    for (size_t i = 0; i < now->n_groups; i++)
+        if (!wf_site_component(wanted, now->groups[i]))
+            lost[n_lost++] = now->groups[i];
+    return n_lost > 0 ? wf_bulletin_list(a, lost, n_lost) : NULL;
 }
 
 static void complete(ProtobufCMessage *m, const ProtobufCMessage *now)
@@ -131,6 +162,8 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
     }
     if (now && wanted && item->section->type == &wf__service__descriptor)
         keep_former_names(&s->arena, (Wf__Service *)wanted->m, (Wf__Service *)now->m);
+    if (now && wanted && item->section->type == &wf__site__descriptor)
+        d->lost_components = keep_renames(&s->arena, (Wf__Site *)wanted->m, (Wf__Site *)now->m);
     g_autofree char *before = wf_setup_text(s, now ? now->m : NULL);
     g_autofree char *after = wf_setup_text(s, wanted ? wanted->m : NULL);
     if (strcmp(before, after) == 0) {

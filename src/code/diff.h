@@ -6,7 +6,8 @@
 //   new user without a role is a responder.
 // - Pruning deletes only in sections that the files have, and never users, overrides or keys.
 // - A service is renamed if the files give its current name as a former name of a new service. With
-//   pruning, the reverse renames it back. Former names stay when the files omit them.
+//   pruning, the reverse renames it back. Former names, also of components, stay when the files
+//   omit them.
 // - Overrides and keys are added if they are missing. What has an ends_at in the past is not made.
 // - Unchanged resources are sent for their revisions only in sections of up to WF_THINGS_MAX.
 #ifndef WF_CODE_DIFF_H
@@ -19,10 +20,12 @@ struct wf_diff {
     GPtrArray *items;   // the struct wf_item of each
     GString *text;      // each line begins with "+", "-", "~" or a blank, or is empty
     unsigned made, changed, deleted;
-    unsigned spared;              // what pruning would delete
-    unsigned shadowed;            // services that page now, and will not
-    bool oversized;               // more than a cluster held at schema 2: apply uses batches
-    bool site_deleted;            // its subscribers go with it
+    unsigned spared;   // what pruning would delete
+    unsigned shadowed; // services that page now, and will not
+    bool oversized;    // more than a cluster held at schema 2: apply uses batches
+    bool site_deleted; // its subscribers go with it
+    const char
+        *lost_components; // removed from the status page without a rename: "a and b", or NULL
     unsigned credentials_deleted; // probes that stay, and lose their credentials
 };
 

@@ -21,6 +21,32 @@ size_t wf_group_place(const char *const *groups, size_t n, const char *group)
     return i;
 }
 
+static const char *next_name(const Wf__Site *site, const char *name)
+{
+    for (size_t i = 0; i < site->n_renamed_groups; i++)
+        if (strcasecmp(site->renamed_groups[i]->from, name) == 0)
+            return site->renamed_groups[i]->to;
+    return NULL;
+}
+
+const char *wf_site_component(const Wf__Site *site, const char *name)
+{
+    for (size_t hops = 0; site && name && hops <= site->n_renamed_groups; hops++) {
+        size_t place = wf_group_place(site->groups, site->n_groups, name);
+        if (place < site->n_groups)
+            return site->groups[place];
+        name = next_name(site, name);
+    }
+    return NULL;
+}
+
+const char *wf_site_current_name(const Wf__Site *site, const char *name)
+{
+    const char *current = wf_site_component(site, name);
+
+    return current ? current : name;
+}
+
 const char *wf_bulletin_word(Wf__BulletinKind kind)
 {
     static const char *const words[] = {"Update",    "Investigating", "Issue",       "Update",

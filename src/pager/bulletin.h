@@ -50,6 +50,10 @@ static inline wf_unix_ms wf_bulletin_updated(const Wf__Bulletin *b)
 const char *wf_site_title(const Wf__Site *site);
 // Returns the place of a group in a list, whatever its case; n: it is not there.
 size_t wf_group_place(const char *const *groups, size_t n, const char *group);
+// Returns a component's current name as the site spells it, following renames; NULL: the site does not have it.
+const char *wf_site_component(const Wf__Site *site, const char *name);
+// Likewise, but returns name itself in place of NULL. site may be NULL in both.
+const char *wf_site_current_name(const Wf__Site *site, const char *name);
 
 const char *wf_bulletin_word(Wf__BulletinKind kind); // "Investigating"
 // Returns a copy of s with spaces in place of all controls but the line feed.

@@ -38,6 +38,16 @@ static const char *id_of(const struct wf_pen *p, const char *name)
     return wf_hex(hash, ID_BYTES, wf_arena_alloc(p->arena, 2 * ID_BYTES + 1));
 }
 
+// A renamed component keeps the ID of its first name.
+static const char *component_id(const struct wf_pen *p, const char *name)
+{
+    const Wf__Site *site = p->facts->site;
+    for (size_t i = 0; i < site->n_renamed_groups; i++)
+        if (strcmp(wf_site_current_name(site, site->renamed_groups[i]->from), name) == 0)
+            return id_of(p, site->renamed_groups[i]->from);
+    return id_of(p, name);
+}
+
 static const char *number(const struct wf_pen *p, uint64_t n)
 {
     return wf_arena_printf(p->arena, "%llu", (unsigned long long)n);
@@ -58,14 +68,14 @@ static json_t *components(const struct wf_pen *p)
         struct wf_affected of;
         wf_affected_of(p->facts, site->groups[i], p->arena, &of);
         json_array_append_new(
-            all,
-            json_pack("{ss ss ss ss ss si sn sb sn sn ss sb sb}", "id", id_of(p, site->groups[i]),
-                      "name", wf_bulletin_plain(p->arena, site->groups[i]), "status",
-                      levels[known(of.level)].component, "created_at", wf_pen_stamp(p, made),
-                      "updated_at", wf_pen_stamp(p, of.changed > made ? of.changed : made),
-                      "position", (int)i + 1, "description", "showcase", true, "start_date",
-                      "group_id", "page_id", id_of(p, site->url), "group", false,
-                      "only_show_if_degraded", false));
+            all, json_pack("{ss ss ss ss ss si sn sb sn sn ss sb sb}", "id",
+                           component_id(p, site->groups[i]), "name",
+                           wf_bulletin_plain(p->arena, site->groups[i]), "status",
+                           levels[known(of.level)].component, "created_at", wf_pen_stamp(p, made),
+                           "updated_at", wf_pen_stamp(p, of.changed > made ? of.changed : made),
+                           "position", (int)i + 1, "description", "showcase", true, "start_date",
+                           "group_id", "page_id", id_of(p, site->url), "group", false,
+                           "only_show_if_degraded", false));
     }
     return all;
 }
@@ -91,10 +101,11 @@ static json_t *update_of(const struct wf_pen *p, const Wf__Bulletin *b, const Wf
     const char *at = wf_pen_stamp(p, b->at_ms);
     json_t *affected = json_array();
     for (size_t i = 0; i < b->n_groups; i++)
-        json_array_append_new(affected, json_pack("{ss ss ss ss}", "code", id_of(p, b->groups[i]),
-                                                  "name", wf_bulletin_plain(p->arena, b->groups[i]),
-                                                  "old_status", component_by(before, b->groups[i]),
-                                                  "new_status", component_by(b, b->groups[i])));
+        json_array_append_new(affected,
+                              json_pack("{ss ss ss ss}", "code", component_id(p, b->groups[i]),
+                                        "name", wf_bulletin_plain(p->arena, b->groups[i]),
+                                        "old_status", component_by(before, b->groups[i]),
+                                        "new_status", component_by(b, b->groups[i])));
     return json_pack("{ss ss ss ss ss ss ss so}", "id", number(p, b->number), "status",
                      status_of(b), "body", wf_bulletin_plain(p->arena, b->body), "incident_id",
                      number(p, b->story), "created_at", at, "updated_at",

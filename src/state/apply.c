@@ -86,6 +86,7 @@
 #include "state/reports/archiving.h"
 #include "state/reports/retention.h"
 #include "state/requests.h"
+#include "state/site/components.h"
 #include "state/site/site.h"
 #include "state/site/status.h"
 #include "state/site/subscribers.h"

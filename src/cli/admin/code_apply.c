@@ -171,6 +171,13 @@ static void put_diff(struct wf_cli *cli, const struct wf_diff *d, FILE *out)
                 "Warning: this deletes the credentials of %u of the probes. An authenticated\n"
                 "probe runs no checks until you set them again: watchfire probe credentials\n",
                 d->credentials_deleted);
+    if (d->lost_components) {
+        wf_cli_put_clean(out, "Warning: this removes from the status page: ", d->lost_components,
+                         0);
+        fputs("A removed component's subscribers get no more updates, and its history is hidden.\n"
+              "To rename a component, add renamed_groups: [{from: OLD_NAME, to: NEW_NAME}].\n",
+              out);
+    }
     if (d->site_deleted)
         fputs("Warning: this deletes the status page's subscribers, even if it is only renamed.\n",
               out);

@@ -9,6 +9,8 @@
 #include "base/text/base64.h"
 #include "cli/core/cli.h"
 #include "cli/core/request.h"
+#include "cli/core/text.h"
+#include "cli/core/wrap.h"
 #include "pager/logo.h"
 #include "proto/fields.h"
 #include "watchfire/v1/site.pb-c.h"
@@ -85,9 +87,43 @@ static int show_site(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
+static void warn_of_missing_components(struct wf_cli *cli)
+{
+    Wf__GetSiteRequest r = WF__GET_SITE_REQUEST__INIT;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    ProtobufCMessage *response = NULL;
+
+    r.name = wf_cli_args_get(&cli->args, "SITE");
+    if (wf_cli_look(cli, "/watchfire.v1.SiteService/GetSite", &r.base, &response, &err) !=
+        WF_CLIENT_OK)
+        wf_cli_aside(cli, "the subscribers could not be checked: %s", err.message);
+    const Wf__Site *site = response ? ((Wf__GetSiteResponse *)response)->site : NULL;
+    const Wf__SiteCondition *c = site ? site->condition : NULL;
+    fflush(cli->out);
+    for (size_t i = 0; c && i < c->n_missing_components; i++) {
+        const Wf__MissingComponent *m = c->missing_components[i];
+        WF_SCOPED_BUF(line, WF_COMMAND_MAX);
+        wf_buf_printf(&line,
+                      "%s is no longer a component, but has %u subscriber%s and %u open post%s. To "
+                      "move them, run: watchfire site rename-component ",
+                      m->name, m->subscribers, m->subscribers == 1 ? "" : "s", m->open_posts,
+                      m->open_posts == 1 ? "" : "s");
+        wf_text_quote(&line, m->name);
+        wf_buf_puts(&line, " NEW_NAME");
+        wf_cli_put_clean(cli->err, "Warning: ", wf_buf_text(&line), cli->width_err);
+    }
+    protobuf_c_message_free_unpacked(response, NULL);
+    wf_client_error_clear(&err);
+}
+
 int wf_cli_run_site(struct wf_cli *cli)
 {
-    return run_with_file(cli, "logo", "site.logo", load_logo, show_site);
+    int code = run_with_file(cli, "logo", "site.logo", load_logo, show_site);
+
+    if (code == WF_CLI_EXIT_OK && strcmp(cli->args.command->method, "UpdateSite") == 0 &&
+        wf_cli_args_get(&cli->args, "group"))
+        warn_of_missing_components(cli);
+    return code;
 }
 
 static int show_test_result(struct wf_cli *cli, const Wf__OutboundResult *r)

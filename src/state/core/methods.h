@@ -101,6 +101,7 @@
     HANDLE(Status, CheckStatusDraft, VIEWER, wf_check_draft) \
     READ(Status, ListStatusPosts, VIEWER, NULL) \
     LOOK(Status, PreviewStatusPost, VIEWER, wf_preview_status) \
+    WRITE(Site, RenameComponent, ADMIN, RENAME_COMPONENT, rename_component, wf_component_rename) \
     WRITE(Site, CreateSubscriber, ADMIN, CREATE_SUBSCRIBER, create_subscriber, wf_subscriber_create) \
     WRITE(Site, DeleteSubscriber, ADMIN, DELETE_SUBSCRIBER, delete_subscriber, wf_subscriber_delete) \
     READ(Site, ListSubscribers, ADMIN, NULL) \

@@ -27,6 +27,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"ChecklistPoint", .prose = "text", .names = "name"},
     {"ClusterChanged", .names = "node detail"},
     {"CommandRotation", .names = "users next asked"},
+    {"ComponentRename", .names = "from to"},
     {"ConfigChanged", .names = "renamed_from"},
     // Events omit the address, and tables.c reports it while it is in use.
     {"Contact", .names = "id user address", .unstored = "last_result last_result_description"},

@@ -109,6 +109,7 @@ void wf_auto_post_maintenance_changed(struct wf_op *op)
 
 // The components that the post would name.
 struct scope {
+    const Wf__Site *site;
     const char **groups;
     size_t n;
     bool narrowed; // maintenance has removed some
@@ -120,10 +121,10 @@ static void exclude(struct scope *scope, const Wf__Bulletin *maintenance)
 {
     size_t kept = 0;
 
-    if (!wf_bulletin_meets(maintenance, scope->groups, scope->n))
+    if (!wf_bulletin_meets(scope->site, maintenance, scope->groups, scope->n))
         return;
     for (size_t i = 0; i < scope->n; i++)
-        if (!wf_bulletin_meets(maintenance, &scope->groups[i], 1))
+        if (!wf_bulletin_meets(scope->site, maintenance, &scope->groups[i], 1))
             scope->groups[kept++] = scope->groups[i];
     scope->n = kept;
     scope->narrowed = true;
@@ -133,7 +134,7 @@ static void exclude(struct scope *scope, const Wf__Bulletin *maintenance)
 static struct scope scope_of(struct wf_op *op, const Wf__Site *s)
 {
     struct wf_db *db = &op->s->db;
-    struct scope scope = {.n = s->n_auto_groups};
+    struct scope scope = {.site = s, .n = s->n_auto_groups};
 
     scope.groups = wf_arena_calloc(op->arena, scope.n + 1, sizeof *scope.groups);
     for (size_t i = 0; i < scope.n; i++)
@@ -167,7 +168,7 @@ static bool is_told(struct wf_op *op, const struct scope *scope)
 
     for (size_t i = 0; i < n; i++) {
         const Wf__Bulletin *b = wf_bulletin_read(db, op->arena, open[i]);
-        if (b && wf_bulletin_meets(b, scope->groups, scope->n))
+        if (b && wf_bulletin_meets(scope->site, b, scope->groups, scope->n))
             return true;
     }
     return false;
@@ -213,8 +214,9 @@ static void widen_post(struct wf_op *op, const Wf__Bulletin *last, const struct 
     Wf__Bulletin *b = wf_bulletin_after(op->arena, last);
 
     for (size_t i = 0; i < scope->n && b->n_groups < WF_LIST_MAX; i++)
-        if (!wf_bulletin_meets(b, &scope->groups[i], 1))
-            b->groups = wf_arena_grow(op->arena, b->groups, b->n_groups++, scope->groups[i]);
+        if (!wf_bulletin_meets(scope->site, b, &scope->groups[i], 1))
+            b->groups =
+                wf_arena_grow(op->arena, b->groups, b->n_groups++, (void *)scope->groups[i]);
     if (b->n_groups > last->n_groups)
         post(op, b);
 }

@@ -34,20 +34,38 @@ void wf_news_look(struct wf_op *op)
         wf_due_by(op, WF_DUE_NEWS, "", op->time + PAUSE_MS);
 }
 
+static bool has_named(struct wf_db *db, const Wf__Bulletin *b, const char *name)
+{
+    return wf_db_int(
+        db, 0, "SELECT 1 FROM story_groups WHERE story = ? AND name IN (?, '') AND since <= ?",
+        "isi", (int64_t)b->story, name, (int64_t)b->number);
+}
+
+// True if the story has named the component by this bulletin, under any of its names.
+static bool has_named_component(struct wf_db *db, const Wf__Site *site, const Wf__Bulletin *b,
+                                const char *name)
+{
+    const char *current = wf_site_current_name(site, name);
+
+    for (size_t i = 0; i < site->n_renamed_groups; i++) {
+        const char *former = site->renamed_groups[i]->from;
+        if (wf_site_component(site, former) == current && has_named(db, b, former))
+            return true;
+    }
+    return has_named(db, b, current);
+}
+
 // True if the story has named one of the subscriber's groups by this bulletin, or none of the site's.
 static bool concerns(struct wf_op *op, const Wf__Site *site, const Wf__Bulletin *b,
                      const Wf__Subscriber *s)
 {
-    static const char named[] =
-        "SELECT 1 FROM story_groups WHERE story = ? AND name IN (?, '') AND since <= ?";
     Wf__Bulletin shown = *b;
 
     wf_site_own_groups(site, op->arena, &shown);
-    if (wf_bulletin_meets(&shown, s->groups, s->n_groups))
+    if (wf_bulletin_meets(site, &shown, s->groups, s->n_groups))
         return true;
     for (size_t i = 0; i < s->n_groups; i++)
-        if (wf_db_int(&op->s->db, 0, named, "isi", (int64_t)b->story, s->groups[i],
-                      (int64_t)b->number))
+        if (has_named_component(&op->s->db, site, b, s->groups[i]))
             return true;
     return false;
 }

@@ -15,6 +15,7 @@
 #include "state/paging/alerts/owners.h"
 #include "state/paging/rules/silence.h"
 #include "state/site/auto_post.h"
+#include "state/site/components.h"
 #include "state/site/news.h"
 #include "state/site/site_reading.h"
 
@@ -39,7 +40,7 @@ void wf_need_groups(struct wf_op *op, const Wf__Site *site, const char *field, c
     if (!wf_need_names(op, field, groups, n))
         return;
     for (size_t i = 0; i < n; i++)
-        if (!site || wf_group_place(site->groups, site->n_groups, groups[i]) == site->n_groups) {
+        if (!wf_site_component(site, groups[i])) {
             wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, field, 0,
                          "the status page has no component \"%s\": it has %s", groups[i],
                          site && site->n_groups > 0
@@ -52,10 +53,11 @@ void wf_need_groups(struct wf_op *op, const Wf__Site *site, const char *field, c
 void wf_site_own_groups(const Wf__Site *site, struct wf_arena *a, Wf__Bulletin *b)
 {
     const char **own = wf_arena_calloc(a, b->n_groups + 1, sizeof *own);
+    const char **named = wf_components_current(site, a, b->groups, b->n_groups);
     size_t n = 0;
 
     for (size_t i = 0; site && i < site->n_groups && n < b->n_groups; i++)
-        if (wf_group_place(b->groups, b->n_groups, site->groups[i]) < b->n_groups)
+        if (wf_group_place(named, b->n_groups, site->groups[i]) < b->n_groups)
             own[n++] = site->groups[i];
     b->groups = own;
     b->n_groups = n;
@@ -95,7 +97,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "logo", WF_LOGO_MAX,
                         "logo must be the data URL of a PNG, JPEG or WebP image of at most %d KiB",
                         WF_LOGO_MAX / 1024);
-    wf_need_names(op, "groups", s->groups, s->n_groups);
+    wf_components_check(op, s, there);
     wf_need_groups(op, s, "auto_groups", s->auto_groups, s->n_auto_groups);
     wf_take_matchers(op, &s->auto_post, &s->n_auto_post, there ? there->auto_post : NULL,
                      there ? there->n_auto_post : 0);
@@ -158,6 +160,7 @@ static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
                                     "SELECT count(*) FROM subscribers WHERE confirmed = 1"
                                     " AND (page <> 0 OR sent < (SELECT max(id) FROM bulletins))",
                                     "");
+    wf_components_find_missing(r, (Wf__Site *)thing, c);
     ((Wf__Site *)thing)->condition = c;
 }
 

@@ -134,8 +134,7 @@ static void answer(struct wf_op *op, Wf__StatusPost *post)
     r->post = post;
     r->left_out = wf_arena_calloc(op->arena, post->n_component_groups + 1, sizeof *r->left_out);
     for (size_t i = 0; site && i < post->n_component_groups; i++)
-        if (wf_group_place(site->groups, site->n_groups, post->component_groups[i]) ==
-            site->n_groups)
+        if (!wf_site_component(site, post->component_groups[i]))
             r->left_out[r->n_left_out++] = post->component_groups[i];
 }
 

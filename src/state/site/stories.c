@@ -89,10 +89,16 @@ const char *wf_story_title(struct wf_db *db, struct wf_arena *a, const Wf__Bulle
                            wf_bulletin_list(a, shown.groups, shown.n_groups));
 }
 
-bool wf_bulletin_meets(const Wf__Bulletin *b, const char *const *groups, size_t n)
+bool wf_bulletin_meets(const Wf__Site *site, const Wf__Bulletin *b, const char *const *groups,
+                       size_t n)
 {
+    const char *named[WF_LIST_MAX];
+    size_t n_named = b->n_groups < WF_LIST_MAX ? b->n_groups : WF_LIST_MAX;
+
+    for (size_t i = 0; i < n_named; i++)
+        named[i] = wf_site_current_name(site, b->groups[i]);
     for (size_t i = 0; i < n; i++)
-        if (wf_group_place(b->groups, b->n_groups, groups[i]) < b->n_groups)
+        if (wf_group_place(named, n_named, wf_site_current_name(site, groups[i])) < n_named)
             return true;
     return n == 0 || b->n_groups == 0;
 }
@@ -121,7 +127,8 @@ Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Inc
 
     if (!own && before &&
         (before->level == 0 || inc->state == WF__INCIDENT_STATE__RESOLVED ||
-         !wf_bulletin_meets(before, post->component_groups, post->n_component_groups)))
+         !wf_bulletin_meets(wf_site_read(db, a), before, post->component_groups,
+                            post->n_component_groups)))
         before = NULL;
     Wf__Bulletin *b = wf_bulletin_after(a, before);
     b->kind = (Wf__BulletinKind)post->kind;

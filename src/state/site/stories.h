@@ -33,8 +33,9 @@ const char *wf_story_url(struct wf_op *op, const Wf__Bulletin *b);
 
 // Returns the heading of a story that was given none.
 const char *wf_story_title(struct wf_db *db, struct wf_arena *a, const Wf__Bulletin *b);
-// True if the bulletin names one of these groups, or either has none.
-bool wf_bulletin_meets(const Wf__Bulletin *b, const char *const *groups, size_t n);
+// True if the bulletin names one of these groups, or either has none. Renames are followed if there is a site.
+bool wf_bulletin_meets(const Wf__Site *site, const Wf__Bulletin *b, const char *const *groups,
+                       size_t n);
 
 // Returns the bulletin that a post of the incident would become.
 Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,

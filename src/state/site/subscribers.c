@@ -14,6 +14,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/site/components.h"
 #include "state/site/news.h"
 #include "state/site/site.h"
 
@@ -281,6 +282,7 @@ int wf_query_subscribers(struct wf_state_reader *r, const Wf__ListSubscribersReq
 
     if (rc != WF_OK)
         return rc;
+    const Wf__Site *site = wf_site_read(r->db, &r->arena);
     answer->subscribers = wf_reader_rows(r, page.size);
     sqlite3_stmt *q =
         wf_db_query(r->db,
@@ -292,6 +294,7 @@ int wf_query_subscribers(struct wf_state_reader *r, const Wf__ListSubscribersReq
         Wf__Subscriber *s = wf_row_doc(r->db, &r->arena, &wf__subscriber__descriptor, q);
         if (!s || !wf_page_take(&page, &s->base, sqlite3_column_int64(q, 1)))
             break;
+        s->groups = wf_components_current(site, &r->arena, s->groups, s->n_groups);
         answer->subscribers[answer->n_subscribers++] = s;
     }
     wf_db_done(q);

@@ -3,12 +3,13 @@
   import { SiteService } from '$proto/site_pb';
   import { client } from '../api/client';
   import { query } from '../api/live';
-  import { changes } from '../api/words';
+  import { changes, count } from '../api/words';
   import DeleteButton from '../forms/DeleteButton.svelte';
   import Empty from '../parts/Empty.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
   import { me } from '../shell/who.svelte';
+  import RenameComponent from './status/RenameComponent.svelte';
   import Settings from './status/Settings.svelte';
   import Subscribers from './status/Subscribers.svelte';
 
@@ -23,6 +24,9 @@
   // The plain HTTP port serves the page under this name, before DNS and a certificate exist.
   const preview = location.protocol === 'http:' ? `http://status.localhost:${location.port || 80}` : '';
   let creating = $state(new URLSearchParams(location.search).has('next'));
+  let renaming = $state(false);
+  // The settings form reads the page once, so a rename replaces the form.
+  const components = $derived(site?.renamedGroups.map(({ to }) => to).join('\n'));
 
   async function remove() {
     await api.deleteSite({ name: site!.name, revision: site!.revision });
@@ -36,6 +40,7 @@
       {#if preview}<a class="button" href={preview} target="_blank" rel="noreferrer">Local preview</a>{/if}
       <a class="button" href={site.url} target="_blank" rel="noreferrer">Open status page</a>
       {#if me.admin}
+        {#if site.groups.length}<button onclick={() => (renaming = true)}>Rename component</button>{/if}
         <DeleteButton
           kind="site"
           name={site.name}
@@ -51,8 +56,18 @@
   {#if site?.condition?.publishFailure}<div class="notice warn">
       <p><b>The mirror could not be updated:</b> {site.condition.publishFailure}</p>
     </div>{/if}
+  {#each site?.condition?.missingComponents ?? [] as { name, subscribers, openPosts } (name)}
+    <div class="notice warn">
+      <p>
+        <b><bdi>{name}</bdi> is no longer a component</b>, but has {count(subscribers, 'subscriber')} and
+        {count(openPosts, 'open post')}. To move them to another component, an admin chooses Rename component.
+      </p>
+    </div>
+  {/each}
   {#if site}
-    <div class="columns"><Settings saved={site} /><Subscribers total={site.condition?.subscribers ?? 0} /></div>
+    <div class="columns">
+      {#key components}<Settings saved={site} /><Subscribers total={site.condition?.subscribers ?? 0} />{/key}
+    </div>
   {:else if $sites.data && creating && me.admin}
     <div class="columns">
       <Settings />
@@ -69,3 +84,5 @@
     </div>
   {/if}
 </main>
+
+{#if site && renaming}<RenameComponent {site} onclose={() => (renaming = false)} />{/if}

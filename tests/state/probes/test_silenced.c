@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/version.h"
 #include "proto/fields.h"
 
 #define NOT_PROD "'service':'web','matchers':['env!=prod']"

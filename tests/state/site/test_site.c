@@ -200,6 +200,19 @@ static void future_maintenance_holds_no_post(void **state)
     posted_automatically("Prod");
 }
 
+static void maintenance_and_the_automatic_post_follow_a_rename(void **state)
+{
+    (void)state;
+    SITE(AUTO);
+    announce_maintenance("'Prod'", 0, 600);
+    ok("ada", "rename_component", "'name':'Prod','new_name':'Live'");
+    fire("a");
+    until(600);
+    posted_automatically(NULL);
+    until(660);
+    posted_automatically("Live");
+}
+
 static void people_take_the_automatic_post_over(void **state)
 {
     (void)state;
@@ -726,6 +739,7 @@ int main(void)
         PAGING_TEST(an_alert_that_ends_with_the_maintenance_is_never_posted),
         PAGING_TEST(components_without_maintenance_are_posted),
         PAGING_TEST(future_maintenance_holds_no_post),
+        PAGING_TEST(maintenance_and_the_automatic_post_follow_a_rename),
         PAGING_TEST(people_take_the_automatic_post_over),
         PAGING_TEST(an_old_alert_does_not_hide_a_new_one),
         PAGING_TEST(other_alerts_and_silenced_ones_are_not_posted),

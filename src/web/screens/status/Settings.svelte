@@ -40,7 +40,7 @@
       key: 'groups',
       label: 'Components',
       placeholder: 'Add a component',
-      hint: 'The parts of your product, in display order.',
+      hint: 'The parts of your product, in display order. To change a name, choose Rename component.',
     },
     { kind: 'toggle', key: 'hideUptime', inverted: true, label: 'Show uptime percentages for the last 90 days' },
     {

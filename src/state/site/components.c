@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/site/components.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "pager/bulletin.h"
+#include "state/core/reader.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/core/update.h"
+#include "state/site/site.h"
+
+static bool has_component(const Wf__Site *s, const char *name)
+{
+    return wf_group_place(s->groups, s->n_groups, name) < s->n_groups;
+}
+
+const char **wf_components_current(const Wf__Site *site, struct wf_arena *a, const char **names,
+                                   size_t n)
+{
+    if (!site || site->n_renamed_groups == 0)
+        return names;
+    const char **current = (const char **)wf_arena_calloc(a, n + 1, sizeof(char *));
+    for (size_t i = 0; i < n; i++)
+        current[i] = wf_site_current_name(site, names[i]);
+    return current;
+}
+
+// --- changes ------------------------------------------------------------------------------------
+
+static bool is_stored(const Wf__Site *stored, const Wf__ComponentRename *rename)
+{
+    for (size_t i = 0; stored && i < stored->n_renamed_groups; i++)
+        if (strcmp(stored->renamed_groups[i]->from, rename->from) == 0 &&
+            strcmp(stored->renamed_groups[i]->to, rename->to) == 0)
+            return true;
+    return false;
+}
+
+static void check_rename(struct wf_op *op, const Wf__Site *s, const Wf__Site *stored, size_t i)
+{
+    const Wf__ComponentRename *rename = s->renamed_groups[i];
+
+    if (!wf_need_line(op, "renamed_groups.from", rename->from, 1, WF_NAME_MAX) ||
+        !wf_need_line(op, "renamed_groups.to", rename->to, 1, WF_NAME_MAX))
+        return;
+    for (size_t k = 0; k < i; k++)
+        if (strcasecmp(s->renamed_groups[k]->from, rename->from) == 0)
+            wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "renamed_groups.from", 0,
+                            "renamed_groups has \"%s\" twice: remove one entry", rename->from);
+    if (is_stored(stored, rename))
+        return;
+    if (has_component(s, rename->from))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "renamed_groups.from", 0,
+                        "\"%s\" is still a component: replace it with \"%s\" in groups",
+                        rename->from, rename->to);
+    else if (stored) // an export may have the renames of components that were removed since
+        wf_need_groups(op, s, "renamed_groups.to", (const char *[]){rename->to}, 1);
+}
+
+void wf_components_check(struct wf_op *op, Wf__Site *s, const Wf__Site *stored)
+{
+    size_t kept = 0;
+
+    if (!wf_need_names(op, "groups", s->groups, s->n_groups) ||
+        !wf_need_range(op, "renamed_groups", s->n_renamed_groups, 0, WF_LIST_MAX))
+        return;
+    for (size_t i = 0; i < s->n_renamed_groups; i++)
+        check_rename(op, s, stored, i);
+    Wf__ComponentRename **renames =
+        (Wf__ComponentRename **)wf_arena_calloc(op->arena, s->n_renamed_groups + 1, sizeof(void *));
+    for (size_t i = 0; i < s->n_renamed_groups; i++)
+        if (!has_component(s, s->renamed_groups[i]->from))
+            renames[kept++] = s->renamed_groups[i];
+    s->renamed_groups = renames;
+    s->n_renamed_groups = kept;
+}
+
+static void replace(const char **names, size_t n, const char *from, const char *to)
+{
+    size_t place = wf_group_place(names, n, from);
+
+    if (place < n)
+        names[place] = to;
+}
+
+static bool need_renamable(struct wf_op *op, const Wf__Site *s, const Wf__RenameComponentRequest *r)
+{
+    const char *current = wf_site_component(s, r->name);
+
+    if (!s || (!current && !has_component(s, r->new_name))) {
+        wf_need_groups(op, s, "name", (const char *[]){r->name}, 1);
+        return false;
+    }
+    if (current && !has_component(s, r->name))
+        return wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "name", 0,
+                            "the component \"%s\" was renamed to \"%s\": use that name", r->name,
+                            current);
+    if (current && strcasecmp(current, r->new_name) != 0 && has_component(s, r->new_name))
+        return wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_NAME_EXISTS, "new_name", 0,
+                            "the status page already has a component \"%s\": choose another name",
+                            r->new_name);
+    return !current || wf_need_change(op, strcmp(current, r->new_name) != 0, current);
+}
+
+void wf_component_rename(struct wf_op *op, const Wf__RenameComponentRequest *r)
+{
+    const Wf__Site *stored = wf_site_read(&op->s->db, op->arena);
+
+    if (!wf_need_line(op, "name", r->name, 1, WF_NAME_MAX) ||
+        !wf_need_line(op, "new_name", r->new_name, 1, WF_NAME_MAX) ||
+        !need_renamable(op, stored, r))
+        return;
+    Wf__Site *s = wf_arena_clone(op->arena, &stored->base);
+    Wf__ComponentRename *rename =
+        WF_NEW(op->arena, Wf__ComponentRename, wf__component_rename__init);
+    rename->from = wf_site_current_name(stored, r->name);
+    rename->to = r->new_name;
+    replace(s->groups, s->n_groups, rename->from, rename->to);
+    replace(s->auto_groups, s->n_auto_groups, rename->from, rename->to);
+    if (strcasecmp(rename->from, rename->to) != 0)
+        s->renamed_groups = (Wf__ComponentRename **)wf_arena_grow(
+            op->arena, (void *)s->renamed_groups, s->n_renamed_groups++, rename);
+    wf_components_check(op, s, stored);
+    if (!wf_fits(op))
+        return;
+    wf_thing_replace(op, &wf_kind_site, &s->base,
+                     wf_arena_printf(op->arena, "%s renamed the component \"%s\" to \"%s\"",
+                                     op->display, rename->from, rename->to));
+    WF_ANSWER(op, Wf__RenameComponentResponse, wf__rename_component_response__init)->site = s;
+}
+
+// --- missing components -------------------------------------------------------------------------
+
+// Returns the name's entry, which it adds if necessary. NULL: the component exists, or the list is full.
+static Wf__MissingComponent *missing(struct wf_arena *a, const Wf__Site *site, Wf__SiteCondition *c,
+                                     const char *name)
+{
+    if (wf_site_component(site, name))
+        return NULL;
+    for (size_t i = 0; i < c->n_missing_components; i++)
+        if (strcasecmp(c->missing_components[i]->name, name) == 0)
+            return c->missing_components[i];
+    if (c->n_missing_components == WF_LIST_MAX)
+        return NULL;
+    Wf__MissingComponent *m = WF_NEW(a, Wf__MissingComponent, wf__missing_component__init);
+    m->name = wf_arena_text(a, name);
+    return c->missing_components[c->n_missing_components++] = m;
+}
+
+void wf_components_find_missing(struct wf_state_reader *r, const Wf__Site *site,
+                                Wf__SiteCondition *c)
+{
+    struct wf_arena row;
+    Wf__MissingComponent *m;
+
+    c->missing_components = (Wf__MissingComponent **)wf_reader_rows(r, WF_LIST_MAX);
+    wf_arena_init_sure(&row);
+    sqlite3_stmt *q = wf_db_query(r->db, "SELECT doc FROM subscribers WHERE confirmed = 1", "");
+    for (; wf_db_next(r->db, q); wf_arena_reset(&row)) {
+        const Wf__Subscriber *s = wf_row_doc(r->db, &row, &wf__subscriber__descriptor, q);
+        for (size_t i = 0; s && i < s->n_groups; i++)
+            if ((m = missing(&r->arena, site, c, s->groups[i])))
+                m->subscribers++;
+    }
+    q = wf_db_query(
+        r->db, "SELECT doc FROM stories s CROSS JOIN bulletins b ON b.id = newest WHERE level > 0",
+        "");
+    for (; wf_db_next(r->db, q); wf_arena_reset(&row)) {
+        const Wf__Bulletin *b = wf_row_doc(r->db, &row, &wf__bulletin__descriptor, q);
+        for (size_t i = 0; b && i < b->n_groups; i++)
+            if ((m = missing(&r->arena, site, c, b->groups[i])))
+                m->open_posts++;
+    }
+    wf_arena_free(&row);
+}

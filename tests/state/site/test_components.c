@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "site_rig.h"
+
+static void rename_component(const char *from, const char *to)
+{
+    ok("ada", "rename_component", "'name':'%s','new_name':'%s'", from, to);
+}
+
+static const Wf__Site *get_site(void)
+{
+    Wf__GetSiteRequest q = WF__GET_SITE_REQUEST__INIT;
+
+    q.name = "s";
+    return ((const Wf__GetSiteResponse *)query(&rig.w, &q.base))->site;
+}
+
+static unsigned updates_until(int64_t s)
+{
+    unsigned n = 0;
+
+    until(s);
+    while (next_message())
+        n++;
+    return n;
+}
+
+static void a_renamed_component_keeps_subscribers_and_posts(void **state)
+{
+    (void)state;
+    open_to_subscribers();
+    ADD("prod@x.example", "'Prod'");
+    ADD("dev@x.example", "'Dev'");
+    POST(1, "ISSUE", "It is down.", ",'title':'A'");
+    assert_int_equal(updates_until(10), 1);
+    rename_component("prod", "Live");
+    rename_component("Live", "Public API");
+    shown("1 level 4 'A' Public API: Issue");
+    POST(1, "UPDATE", "The incident has the first name.", "");
+    shown("1 level 4 'A' Public API: Update Issue");
+    assert_int_equal(updates_until(20), 1);
+    ADD("new@x.example", "'Public API'");
+    POST(1, "UPDATE", "Only Dev is left.", ",'component_groups':['Dev']");
+    assert_int_equal(updates_until(30), 3);
+    rename_component("Public API", "Prod");
+    POST(1, "UPDATE", "It is back.", ",'component_groups':['Public API']");
+    shown("1 level 4 'A' Prod: Update Update Update Issue");
+}
+
+static void a_removed_component_is_reported_and_can_be_moved(void **state)
+{
+    (void)state;
+    open_to_subscribers();
+    ADD("prod@x.example", "'Prod'");
+    ok("ada", "update_site", "'site':{'name':'s','groups':['Live','Dev']}");
+    const Wf__SiteCondition *c = get_site()->condition;
+    assert_int_equal(c->n_missing_components, 1);
+    assert_string_equal(c->missing_components[0]->name, "Prod");
+    assert_int_equal(c->missing_components[0]->subscribers, 1);
+    rename_component("Prod", "Live");
+    assert_int_equal(get_site()->condition->n_missing_components, 0);
+    POST(1, "ISSUE", "It is down.", ",'component_groups':['Live']");
+    assert_int_equal(updates_until(10), 1);
+}
+
+static void bad_renames_are_refused(void **state)
+{
+    static const char *const pairs[][2] = {
+        {"Prod", "dev"}, {"Prod", "Prod"}, {"Prod", ""}, {"Nothing", "New"}};
+    static const char *const entries[] = {"{'from':'Prod','to':'Dev'}",
+                                          "{'from':'Old','to':'Typo'}", "{'from':'','to':'Dev'}",
+                                          "{'from':'a','to':'Dev'},{'from':'A','to':'Prod'}"};
+
+    (void)state;
+    assert_int_equal(ask("ada", "rename_component", "'name':'a','new_name':'b'"), WF_NOT_FOUND);
+    SITE("");
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++)
+        assert_int_not_equal(
+            ask("ada", "rename_component", "'name':'%s','new_name':'%s'", pairs[i][0], pairs[i][1]),
+            WF_OK);
+    for (size_t i = 0; i < sizeof entries / sizeof *entries; i++)
+        assert_int_not_equal(
+            ask("ada", "update_site", "'site':{'name':'s','renamed_groups':[%s]}", entries[i]),
+            WF_OK);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_renamed_component_keeps_subscribers_and_posts),
+        PAGING_TEST(a_removed_component_is_reported_and_can_be_moved),
+        PAGING_TEST(bad_renames_are_refused),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
