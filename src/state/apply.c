@@ -68,6 +68,7 @@
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/merging.h"
 #include "state/paging/rules/risks.h"
+#include "state/paging/rules/service_names.h"
 #include "state/paging/spool/spooled.h"
 #include "state/paging/triage/alert_edit.h"
 #include "state/paging/triage/alert_notes.h"
@@ -78,12 +79,14 @@
 #include "state/practice/postmortem.h"
 #include "state/practice/rotation.h"
 #include "state/probes/probe.h"
+#include "state/probes/silenced.h"
 #include "state/probes/vital.h"
 #include "state/redaction/redaction.h"
 #include "state/reports/report_mail.h"
 #include "state/reports/archiving.h"
 #include "state/reports/retention.h"
 #include "state/requests.h"
+#include "state/site/components.h"
 #include "state/site/site.h"
 #include "state/site/status.h"
 #include "state/site/subscribers.h"
@@ -166,8 +169,10 @@ static void run(struct wf_op *op, const struct rule *rule)
         rule->run(op);
         wf_shift_report_finish(op);
     }
-    if (op->response && wf_fits(op))
+    if (op->response && wf_fits(op)) {
         wf_risks_answer(op);
+        wf_silenced_answer(op);
+    }
     wf_near_tell(op);
     if (op->pages && !op->spooled)
         wf_due_settle_pages(op);

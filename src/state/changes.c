@@ -14,6 +14,7 @@
 #include "state/core/things.h"
 #include "state/core/update.h"
 #include "state/oncall/shifts.h"
+#include "state/probes/silenced.h"
 
 enum { ROW_BYTES = 128, ROW_SHIFTS = 16, ROW_COMPARED = 2 }; // take about as long as a changed row
 
@@ -136,6 +137,7 @@ struct part {
     const Wf__HashedKey *key;
     Wf__ConfigAction action;
     ProtobufCMessage *thing;    // may be NULL
+    const char *renamed_from;   // "": the name stays
     const char *word;           // "team"
     const struct wf_kind *kind; // NULL for users and overrides
 };
@@ -150,6 +152,7 @@ static void begin(struct part *p, const struct wf_op *op, const Wf__StagedChange
     p->cmd.clock = s->clock;
     wf__result__init(&p->op.result);
     wf__error_detail__init(&p->op.detail);
+    p->renamed_from = c ? c->renamed_from : "";
     if (!c || !c->thing_case)
         return;
     p->action = c->action;
@@ -196,6 +199,12 @@ static void compare(struct part *p)
     bool created = p->action == WF__CONFIG_ACTION__CREATED;
     bool user = is_a(p, &wf__user__descriptor) && p->action != WF__CONFIG_ACTION__DELETED;
 
+    if (*p->renamed_from &&
+        (p->action != WF__CONFIG_ACTION__UPDATED || !is_a(p, &wf__service__descriptor))) {
+        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOT_CHANGEABLE,
+                  "renamed_from is only for the update of a service: remove it");
+        return;
+    }
     if (p->key ? !p->thing : created && is_a(p, &wf__override__descriptor))
         return;
     if (p->key || !(p->kind || user)) {
@@ -203,7 +212,7 @@ static void compare(struct part *p)
                   "a change set cannot make this change: see Change in config.proto");
         return;
     }
-    const char *name = wf_field_text(p->thing, "name");
+    const char *name = *p->renamed_from ? p->renamed_from : wf_field_text(p->thing, "name");
     uint64_t now =
         p->kind ? wf_thing_revision(&op->s->db, p->kind, name)
                 : (uint64_t)wf_db_int(&op->s->db, 0, "SELECT revision FROM users WHERE name = ?",
@@ -234,6 +243,19 @@ static void update(struct part *p)
     *(void **)wf_field_at(r, p->word) = p->thing;
     *(void **)wf_field_at(r, "update_mask") = &mask;
     wf_apply_part(&p->op);
+}
+
+// An earlier try may have renamed the service, and then failed to update it.
+static void rename_and_update(struct part *p)
+{
+    if (wf_thing_revision(&p->op.s->db, p->kind, p->renamed_from) != 0) {
+        Wf__RenameServiceRequest *r = request(p, "rename", p->word);
+        r->name = p->renamed_from;
+        r->new_name = wf_field_text(p->thing, "name");
+        wf_apply_part(&p->op);
+    }
+    if (wf_fits(&p->op))
+        update(p);
 }
 
 static void change_user(struct part *p)
@@ -267,6 +289,8 @@ static void change(struct part *p)
         wf_apply_part(&p->op);
     } else if (is_a(p, &wf__user__descriptor)) {
         change_user(p);
+    } else if (*p->renamed_from) {
+        rename_and_update(p);
     } else if (p->action == WF__CONFIG_ACTION__UPDATED) {
         update(p);
     } else if (p->action == WF__CONFIG_ACTION__CREATED) {
@@ -291,6 +315,7 @@ struct set {
     uint8_t *fates; // of each change
     uint32_t n, left;
     int64_t work, most;
+    bool monitors; // a silence or a monitor was changed
 };
 
 static bool spend(struct set *s, int64_t work)
@@ -348,6 +373,7 @@ static void try_one(struct set *s, const Wf__StagedChange *c, uint32_t place,
                    wf_reason_is(p.op.detail.reason, WF_WHY_STILL_USED);
     s->fates[place] = fits && (step == change || only_compared) ? DONE : follows ? FOLLOWS : OPEN;
     s->left -= s->fates[place] == DONE;
+    s->monitors |= fits && step == change && p.kind && wf_silenced_concerns(p.kind->type);
     if (fits && op->s->planning)
         add_to_plan(s, &p, place, step == change);
     op->pages = p.op.pages;
@@ -515,6 +541,7 @@ void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r)
     struct set s = {
         .op = op, .name = stored(op, r->name), .n = r->staged, .left = r->staged, .most = most};
     struct wf_bulk bulk = {0};
+    uint64_t seq = op->s->meta.last_seq;
     uint32_t applied = 0;
 
     if (!need_staged(op, r->name, r->staged) || !need_share(op) ||
@@ -539,4 +566,6 @@ void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r)
         WF_ANSWER(op, Wf__ApplyChangesResponse, wf__apply_changes_response__init);
     response->size_percent = (uint32_t)(100 * s.work / most);
     response->applied = applied;
+    if (s.monitors && r->n_batch == 0)
+        response->silenced = wf_silenced_since(op, seq);
 }

@@ -105,6 +105,8 @@ static int authenticate(struct wf_og_call *c, struct wf_visit *v, bool writes, s
     int rc = wf_og_admit(&c->in, err);
     if (rc == WF_OK)
         memcpy(&v->sender, c->hash, sizeof v->sender);
+    else
+        wf_intake_note_refused_key(v->api, v->http, c->hash, err);
     return rc == WF_NOT_FOUND ? admit_token(c, v, writes, err) : rc;
 }
 

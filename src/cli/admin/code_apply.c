@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "cli/admin/code_send.h"
 #include "base/file_write.h"
+#include "cli/core/lost_keys.h"
 #include "cli/core/risks.h"
 #include "cli/core/shift_report.h"
 #include "cli/core/text.h"
@@ -170,10 +171,31 @@ static void put_diff(struct wf_cli *cli, const struct wf_diff *d, FILE *out)
                 "Warning: this deletes the credentials of %u of the probes. An authenticated\n"
                 "probe runs no checks until you set them again: watchfire probe credentials\n",
                 d->credentials_deleted);
+    if (d->lost_components) {
+        wf_cli_put_clean(out, "Warning: this removes from the status page: ", d->lost_components,
+                         0);
+        fputs("A removed component's subscribers get no more updates, and its history is hidden.\n"
+              "To rename a component, add renamed_groups: [{from: OLD_NAME, to: NEW_NAME}].\n",
+              out);
+    }
     if (d->site_deleted)
         fputs("Warning: this deletes the status page's subscribers, even if it is only renamed.\n",
               out);
     fflush(out);
+}
+
+static void warn_of_lost_keys(struct wf_cli *cli, const struct wf_diff *d, FILE *out)
+{
+    g_autoptr(GPtrArray) services = g_ptr_array_new();
+    for (unsigned i = 0; i < d->changes->len; i++) {
+        const Wf__ConfigChanged *c = ((Wf__Change *)d->changes->pdata[i])->config;
+        if (c && c->action == WF__CONFIG_ACTION__DELETED &&
+            c->thing_case == WF__CONFIG_CHANGED__THING_SERVICE)
+            g_ptr_array_add(services, (void *)c->service->name);
+    }
+    wf_cli_warn_of_lost_keys(
+        cli, out, (const char *const *)services->pdata, services->len,
+        "To rename a service and keep its keys, add former_names: [OLD_NAME] to it.");
 }
 
 // The change is made, so a failure here is only reported.
@@ -196,8 +218,10 @@ static int carry_out(struct wf_cli *cli, const struct wf_diff *d)
     int code = WF_CLI_EXIT_OK;
     if (!cli->quiet || asks)
         put_diff(cli, d, human ? cli->out : cli->err);
+    warn_of_lost_keys(cli, d, human && !cli->quiet ? cli->out : cli->err);
     if (asks && (code = wf_cli_send_changes(cli, d, true, &checked)) == WF_CLI_EXIT_OK) {
         wf_cli_print_shift_report(cli, checked);
+        wf_cli_warn_of_silenced(cli, checked);
         code = wf_cli_confirm(cli);
     }
     // It is staged again after the question: a hand-over may have passed meanwhile.
@@ -205,6 +229,8 @@ static int carry_out(struct wf_cli *cli, const struct wf_diff *d)
         code = wf_cli_send_changes(cli, d, dry_run, &response);
     if (response)
         wf_cli_print_shift_report(cli, response);
+    if (response && !checked)
+        wf_cli_warn_of_silenced(cli, response);
     if (code == WF_CLI_EXIT_OK && !human)
         code = wf_cli_show(cli, response ? response : &nothing.base);
     else if (response && !cli->quiet)

@@ -1,8 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: services.
 #include "cli/core/command_params.h"
+#include "cli/core/lost_keys.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/service.pb-c.h"
+
+static int delete_service(struct wf_cli *cli)
+{
+    const char *name = wf_cli_args_get(&cli->args, "SERVICE");
+    int code = WF_CLI_EXIT_OK;
+    if (!wf_cli_client(cli, &code))
+        return code;
+    wf_cli_warn_of_lost_keys(
+        cli, cli->err, &name, 1,
+        "To keep them under a new name, use watchfire service rename instead.");
+    return wf_cli_default_run(cli);
+}
 
 #define SERVICE_CALL(m) .service = &wf__service_service__descriptor, .method = m
 #define SERVICE_FLAGS                                                                              \
@@ -61,8 +74,8 @@ static const struct wf_cli_command commands[] = {
      .alias = "new add",
      .summary = "Create a service",
      SERVICE_CALL("CreateService"),
-     .params = PARAMS(ARG("SERVICE", "service.name", STRING, "permanent name: \"router\""),
-                      SERVICE_FLAGS, FLAG("stage", 0, "service.stage", ENUM, "lifecycle stage"),
+     .params = PARAMS(ARG("SERVICE", "service.name", STRING, "its name: \"router\""), SERVICE_FLAGS,
+                      FLAG("stage", 0, "service.stage", ENUM, "lifecycle stage"),
                       FLAG("shadow", 0, "service.shadow", BOOL, "page nobody until it goes live")),
      .view = "service",
      .id = "service.name",
@@ -74,9 +87,20 @@ static const struct wf_cli_command commands[] = {
      .alias = "set edit",
      .summary = "Change a service",
      SERVICE_CALL("UpdateService"),
-     .params = PARAMS(KEY_ARG("SERVICE", "service.name", STRING, "its name"), SERVICE_FLAGS),
+     .params = PARAMS(KEY_ARG("SERVICE", "service.name", STRING, "its name"), SERVICE_FLAGS,
+                      CLEARABLE_FLAG("former-name", "service.former_names", LIST, "none",
+                                     "the earlier names that still refer to it")),
      .view = "service",
      .id = "service.name"},
+    {.noun = "service",
+     .verb = "rename",
+     .summary = "Rename a service; it keeps its keys, alerts and history",
+     SERVICE_CALL("RenameService"),
+     .params = PARAMS(ARG("SERVICE", "name", STRING, "its current name"),
+                      ARG("NAME", "new_name", STRING, "its new name")),
+     .view = "service",
+     .id = "service.name",
+     .done = "{SERVICE} is now {service.name}, and its integration keys keep working"},
     {.noun = "service",
      .verb = "maintenance",
      .alias = "silence",
@@ -170,7 +194,8 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("SERVICE", "name", STRING, "its name")),
      .traits = WF_CLI_CONFIRM,
      .warning = "{SERVICE} will be deleted, and its integration keys stop working",
-     .done = "{SERVICE} is deleted"},
+     .done = "{SERVICE} is deleted",
+     .run = delete_service},
     {0},
 };
 

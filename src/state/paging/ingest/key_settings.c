@@ -12,6 +12,7 @@
 #include "state/core/rows.h"
 #include "state/core/things.h"
 #include "state/core/update.h"
+#include "state/paging/ingest/deleted_keys.h"
 
 // The id is not quoted: it may be the secret, given by mistake.
 #define NO_SUCH_KEY "there is no integration key with that id"
@@ -75,6 +76,24 @@ static void store(struct wf_op *op, const Wf__RoutingKey *key)
 
     wf_db_run(&op->s->db, "UPDATE routing_keys SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
               number_of(key->id));
+}
+
+void wf_routing_keys_move(struct wf_op *op, const char *from, const char *to)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t numbers[WF_KEYS_MAX];
+    size_t n = wf_rows_numbers(
+        db, wf_db_query(db, "SELECT id FROM routing_keys WHERE service = ?", "s", from), numbers,
+        WF_KEYS_MAX);
+
+    wf_db_run(db, "UPDATE routing_keys SET service = ? WHERE service = ?", "ss", to, from);
+    for (size_t i = 0; i < n; i++) {
+        Wf__RoutingKey *key = load(db, op->arena, numbers[i]);
+        if (!key)
+            return;
+        key->service = to;
+        store(op, key);
+    }
 }
 
 static Wf__RoutingKey *with_last_use(struct wf_db *db, struct wf_arena *a, Wf__RoutingKey *key)
@@ -143,6 +162,9 @@ static void note_rejection(struct wf_op *op, const Wf__KeyRejection *r)
         wf_db_int(db, 0, "SELECT id FROM routing_keys WHERE secret_hash BETWEEN ? AND ?", "bb",
                   r->hash_prefix.data, r->hash_prefix.len, last, sizeof last);
     Wf__RoutingKey *key = load(db, op->arena, number);
+    if (!key)
+        wf_deleted_key_used(op, (struct wf_bytes){r->hash_prefix.data, r->hash_prefix.len},
+                            (struct wf_bytes){last, sizeof last});
     if (!key || (key->last_rejection &&
                  wf_timestamp_ms(key->last_rejection->at) > wf_timestamp_ms(r->request->at)))
         return;
