@@ -83,7 +83,7 @@ keys: [{name: imported, service: api, sha256: %s}]
     step("a sender with a deleted service's key raises an alert")
     apply("services: []\nheartbeats: []\n", "--prune", "-y", shows="prom of shop, last used")
     check(send("lost", "trigger") == 400, "the key still works")
-    wait_for("the alert", lambda: "(prom) of the deleted service shop" in cli.ok("alert", "list", "--open", "--json"), 60)
+    wait_for("the alert", lambda: "(prom) of the deleted service shop" in str(ask("alert", "list", "--open")), 60)
 
     step("components")
     site = "sites: [{name: status, url: 'https://status.example.test', webhooks: true, groups: [%s, Web]%s}]"

@@ -289,8 +289,9 @@ static int list_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q
         return rc;
     s.keys = wf_arena_alloc(&r->arena, (all ? WF_ALERT_SCAN_MAX : page.size + 1) * sizeof *s.keys);
     s.counts = WF_NEW(&r->arena, Wf__AlertCounts, wf__alert_counts__init);
-    struct wf_alert_scan scan = wf_alert_scan_begin(r->db, q->service, wf_lists_open_alerts(q),
-                                                    all ? INT64_MAX : page.below);
+    struct wf_alert_scan scan =
+        wf_alert_scan_begin(r->db, wf_service_current_name(r->db, &r->arena, q->service),
+                            wf_lists_open_alerts(q), all ? INT64_MAX : page.below);
     while (rc == WF_OK && (all || s.n_keys <= page.size) && wf_alert_scan_next(r->db, &scan)) {
         consider(&s, &scan);
         if (limit && scan.bytes > UNLIMITED_BYTES && limit->over(limit->ctx))

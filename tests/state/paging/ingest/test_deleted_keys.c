@@ -63,7 +63,6 @@ static void its_use_pages_the_owners_once_a_day(void **state)
     ok("ada", "create_routing_key", "'service':'db','secret_hash':" KEY);
     assert_int_equal(alert(2)->state, WF__ALERT_STATE__RESOLVED);
     assert_false(wf_state_key_was_deleted(rig.w.r, hash));
-    recorded("cannot be paged");
 }
 
 static void a_key_that_a_person_deletes_raises_nothing(void **state)
@@ -87,8 +86,7 @@ static void a_shadow_service_wakes_nobody(void **state)
     delete_web();
     rejected();
     assert_int_equal(alert(1)->urgency, WF__URGENCY__LOW);
-    recorded("cannot be paged");
-    recorded("nobody");
+    assert_int_equal(recorded("cannot reach ada"), 1); // she has no contact method
 }
 
 int main(void)

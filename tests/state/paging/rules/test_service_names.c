@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "paging_rig.h"
 
-#include <string.h>
-
 #define is(n, s) assert_int_equal(alert(n)->state, WF__ALERT_STATE__##s)
 
 static void rename_service(const char *from, const char *to)
@@ -52,8 +50,9 @@ static void keys_alerts_and_history_follow(void **state)
     assert_string_equal(all->alerts[0]->id, "ALT-2");
     assert_string_equal(all->alerts[0]->service, "store");
     assert_string_equal(all->alerts[1]->service, "store");
-    assert_null(alerts_of("web"));
-    assert_non_null(strstr(rig.w.err.msg, "renamed to store"));
+    assert_int_equal(alerts_of("web")->n_alerts, 2);
+    assert_int_equal(ask("ada", "delete_service", "'name':'web'"), WF_NOT_FOUND);
+    refused(&rig.w, "UNKNOWN_NAME", "renamed to store");
     assert_int_equal(ask("ada", "delete_service", "'name':'store'"), WF_FAILED_PRECONDITION);
     intake("RESOLVE", "open");
     is(2, RESOLVED);
