@@ -304,6 +304,8 @@ static const char *answer_of(const Wf__Alert *a, const Wf__PagedPerson *p)
         {"paged, no response", "coming", "closed the request", "declined", "later"}};
     if (p->unreachable && !p->answer)
         return "cannot be reached";
+    if (p->not_notified && !p->not_notified->notified_before)
+        return p->rules_done_at ? "not notified yet" : "not notified";
     return words[is_call(a)][(unsigned)p->answer < 5 ? p->answer : 0];
 }
 

@@ -34,13 +34,19 @@ static void describe_hit(struct walk *w, Wf__SearchHit *hit)
     hit->description = *hit->event->incident_id ? hit->snippet : hit->event->description;
 }
 
+static void describe_person(struct walk *w, Wf__PagedPerson *person)
+{
+    person->why_description = wf_describe_reason(w->to, person->why);
+    if (person->not_notified)
+        person->not_notified->description = wf_describe_not_notified(w->to, person->not_notified);
+}
+
 // False for a type without text of its own.
 static bool describe_own(struct walk *w, ProtobufCMessage *m)
 {
     const ProtobufCMessageDescriptor *type = m->descriptor;
     Wf__AuditEntry *entry = (void *)m;
     Wf__TimelineLine *line = (void *)m;
-    Wf__PagedPerson *person = (void *)m;
     Wf__Contact *contact = (void *)m;
 
     if (type == &wf__event__descriptor)
@@ -54,7 +60,7 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
     else if (type == &wf__timeline_line__descriptor)
         wf_describe_timeline_line(w->to, line, described_event(w, line->seq));
     else if (type == &wf__paged_person__descriptor)
-        person->why_description = wf_describe_reason(w->to, person->why);
+        describe_person(w, (Wf__PagedPerson *)m);
     else if (type == &wf__contact__descriptor)
         contact->last_result_description = wf_describe_delivery(w->to, contact->last_result);
     else if (type == &wf__risk__descriptor)

@@ -19,6 +19,7 @@
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/devices.h"
+#include "state/paging/delivery/not_notified.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/ingest/routing_keys.h"
@@ -188,6 +189,7 @@ int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms
     }
     if (d->page->kind == WF__PAGE_KIND__ALERT)
         find_uncovered(r, d->page, out);
+    wf_not_notified_fill(r->db, &r->arena, d->alert, &(int){WF_NOT_NOTIFIED_ROWS});
     return wf_reader_finish(r, WF_OK, err);
 }
 

@@ -21,7 +21,8 @@ int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *
 int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delivery **out,
                       struct wf_err *err);
 
-// Reads what a link shows beside a delivery, which must have an alert. The reader's messages stay.
+// Reads what a link shows beside a delivery, which must have an alert, and marks the alert's people who
+// are not notified. The reader's messages stay.
 int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms now,
                     struct wf_beside *out, struct wf_err *err);
 

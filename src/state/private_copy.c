@@ -4,6 +4,7 @@
 #include "state/core/due.h"
 #include "state/core/reader.h"
 #include "state/core/schema.h"
+#include "state/paging/delivery/waiting.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/cargo.h"
 
@@ -11,7 +12,8 @@
 static void take_over(struct wf_db *db)
 {
     wf_db_run(db,
-              "INSERT OR IGNORE INTO waiting SELECT t.contact, 1, 0, owner, alert, rank, since,"
+              "INSERT OR IGNORE INTO " WF_WAITING_ROW
+              " SELECT t.contact, 1, 0, owner, alert, rank, since,"
               " since, 'its page was under way' FROM outbox CROSS JOIN told t USING(page)"
               " WHERE live AND NOT EXISTS(SELECT 1 FROM covers c WHERE c.alert = t.alert"
               " AND c.contact = t.contact AND c.at >= since)",

@@ -30,6 +30,7 @@
 #include "state/paging/delivery/shift_notices.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/overrun.h"
 #include "state/paging/delivery/soundings.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/heartbeat.h"
@@ -80,6 +81,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_REDACTION] = wf_redaction_fall_due,
     [WF_DUE_MERGED] = wf_merging_fall_due,
     [WF_DUE_UNREACHED] = wf_deserted_unreached,
+    [WF_DUE_OVERRUN] = wf_overrun_fall_due,
     [WF_DUE_DESERTED] = wf_deserted_fall_due,
     [WF_DUE_PING] = wf_heartbeat_expect,
     [WF_DUE_LEASE] = wf_lease_fall_due,

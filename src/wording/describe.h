@@ -44,6 +44,8 @@ void wf_describe_timeline_line(struct wf_audience *to, Wf__TimelineLine *line, c
 
 // Words PagedPerson.why.
 const char *wf_describe_reason(struct wf_audience *to, const char *why);
+// Words PagedPerson.not_notified.
+const char *wf_describe_not_notified(struct wf_audience *to, const Wf__NotNotified *n);
 // Words Page.text: the reason in an alert's page, and the whole message in any other page.
 const char *wf_describe_page(struct wf_audience *to, const Wf__Page *page);
 // Words AnswerResult.text, the reply to an acknowledgement by link, button or key.

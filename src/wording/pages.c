@@ -61,6 +61,22 @@ const char *wf_describe_reason(struct wf_audience *to, const char *why)
     return wf_phrases_reword(to, reason, why);
 }
 
+const char *wf_describe_not_notified(struct wf_audience *to, const Wf__NotNotified *n)
+{
+    static const struct wf_phrase reasons[] = {
+        {NULL, "{?reason=SENDING}sending by {channel:channel}"},
+        {NULL, "{?reason=RATE_LIMIT}{channel:channel} rate limit< until {until:time}>"},
+        {NULL, "{?reason=PROVIDER_FAILING}the {channel:channel} provider is failing, retrying"},
+        {NULL, "{?reason=RULE_DELAY}their notification rules wait until {until:time}"},
+        {NULL, "{?reason=NO_CONTACT_METHOD}no contact method"},
+        {NULL, "{?reason=UNDELIVERABLE}no <{channel:channel} >provider could deliver the message"},
+        {NULL, "{?reason=STOPPED}the alert stopped paging first"},
+        {0}};
+    const char *text = wf_phrases_apply(
+        to, reasons, &(struct wf_wording_input){.stored = "", .subject = &n->base});
+    return text ? text : "";
+}
+
 const char *wf_describe_reply(struct wf_audience *to, const char *text)
 {
     return wf_phrases_reword(to, replies, text);

@@ -173,7 +173,7 @@ static void an_alerts_long_life_makes_no_answer_or_proof_slow(void **state)
     q.page_size = 1;
     assert_in_range(cost_of_read(&q.base), 1, 4000);
     wf_db_exec(&rig.w.s->db, ROWS(5000) "INSERT INTO told SELECT 1, 1000 + i, contact, at, 0, "
-                                        "owner, rank, since FROM n, told");
+                                        "owner, rank, since, step, due_at FROM n, told");
     assert_in_range(cost_of("acknowledge_alert", "'alert_id':'ALT-1'"), 1, 4000);
     assert_int_equal(rig.w.result->code, WF_OK);
 }

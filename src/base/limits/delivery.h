@@ -21,6 +21,18 @@
 // An attempt without an outcome is followed by another one after this time. Providers answer within
 // a second or two.
 #define WF_ATTEMPT_MS 10000
+// An alert's page goes to the next provider as well after this time without an outcome. Most answers
+// arrive within it, and the page still leaves within four seconds.
+#define WF_NEXT_PROVIDER_MS 3000
+// A critical alert may exceed a person's rate limits once in this time.
+#define WF_EXCEED_MS (5 * 60 * 1000)
+// Failed pages use up no rate limit. But a contact gets only so many in a minute, so that a storm does
+// not become one request for each alert. Pages that are still retried may all arrive at once, so only
+// a few of them are exempt.
+#define WF_FAILED_PAGES_MINUTE  10
+#define WF_RETRIED_PAGES_EXEMPT 2
+// People and pages that one response examines to say who has not been notified: some 20 ms.
+#define WF_NOT_NOTIFIED_ROWS 4000
 // A page's second or later attempt is still sent so long after its end. If commits take longer, the entries in flight
 // fill up, the leader stalls, and last gasp pages.
 #define WF_LATE_ATTEMPT_MS (WF_ENTRIES_IN_FLIGHT * WF_COMMIT_STALL_MS)

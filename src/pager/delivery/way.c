@@ -135,6 +135,19 @@ bool wf_way_arrived(const Wf__Page *page)
     return false;
 }
 
+bool wf_way_left(const Wf__Page *page)
+{
+    bool rings = wf_channel_of(page->channel)->receipt != WF_RECEIPT_DELIVERY;
+
+    for (size_t i = 0; i < page->n_attempts; i++) {
+        const Wf__Attempt *a = page->attempts[i];
+        if (a->outcome == WF__OUTCOME__SENT || a->outcome == WF__OUTCOME__DELIVERED || a->rang ||
+            (rings && a->receipt[0] != '\0'))
+            return true;
+    }
+    return false;
+}
+
 bool wf_way_lost(const Wf__Page *page)
 {
     for (size_t i = 0; i < page->n_attempts; i++) {

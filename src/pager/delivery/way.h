@@ -47,6 +47,9 @@ bool wf_way_may_repeat(const Wf__Page *page);
 // True if the page is known to be on the person's phone. Where a receipt is awaited, only that tells.
 bool wf_way_arrived(const Wf__Page *page);
 
+// True if a provider has accepted the page, and has not reported since that it could not deliver it.
+bool wf_way_left(const Wf__Page *page);
+
 // True if the person cannot have the page: it has no attempt, or each is known to have failed.
 bool wf_way_lost(const Wf__Page *page);
 

@@ -49,6 +49,8 @@ enum wf_pager_mark {
     WF_MARK_RESTS = 36,      // until when a contact waits only for the minute after its last page
     WF_MARK_ERA = 37,        // from which era on a user's alerts are still to be looked at
     WF_MARK_DESERTED = 38,   // a service's alert that reaches nobody; of: its number
+    WF_MARK_LIMITED = 61,    // until when a rate limit holds a contact's pages
+    WF_MARK_EXCEEDED = 62,   // the last page to a user that exceeded a rate limit
     WF_MARK_POSTING = 40,    // the page that is on its way to a chat channel
     WF_MARK_INCIDENT = 41,   // the incident that has a chat channel, or had it last
     WF_MARK_SHIFTS = 42,     // how often a schedule's shifts were worked out

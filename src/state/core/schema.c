@@ -357,9 +357,17 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE webhook_secrets(webhook TEXT NOT NULL, slot TEXT NOT NULL COLLATE NOCASE,"
         " sealed BLOB NOT NULL, PRIMARY KEY(webhook, slot)) STRICT, WITHOUT ROWID",
     },
-    // Schema 4, not released yet. The first statement replaces the NULL.
+    // Schema 4, not released yet.
     {
-        NULL,
+        // state/paging/delivery/overrun.h
+        "ALTER TABLE waiting ADD ends_at INTEGER NOT NULL DEFAULT 1",
+        "CREATE INDEX waiting_ends ON waiting(contact, ends_at) WHERE kind = 1 AND ends_at <> 0",
+        // state/paging/delivery/notified.h
+        "ALTER TABLE paged ADD step INTEGER",
+        "ALTER TABLE paged ADD due_at INTEGER",
+        "ALTER TABLE paged ADD notified_at INTEGER",
+        "ALTER TABLE told ADD step INTEGER",
+        "ALTER TABLE told ADD due_at INTEGER",
     },
 };
 

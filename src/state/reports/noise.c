@@ -7,6 +7,7 @@
 
 #include "base/hash.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/delivery/waiting.h"
 
 enum { BUCKETS = 1 << 14, SUMMARY_BYTES = 200 };
 
@@ -61,25 +62,47 @@ static struct noise_group *group_of(struct noise_table *table, const Wf__Alert *
     return group;
 }
 
-static void count_event(struct wf_tally *t, const Wf__Event *e)
+// Returns the group of an alert of a chosen service, or NULL.
+static struct noise_group *group_by_number(struct wf_tally *t, int64_t number)
 {
     struct noise_table *table = t->ctx;
+    wf_arena_reset(&table->scratch);
+    const Wf__Alert *alert = wf_alert_read(t->r->db, &table->scratch, number);
+    bool counts = alert && *alert->service && wf_tally_includes(t, alert->service);
+    struct noise_group *group = counts ? group_of(table, alert) : NULL;
+    if (group && number > group->latest)
+        group->latest = number;
+    return group;
+}
+
+// Counts the urgent alerts for which the page was the first message.
+static void count_page(struct wf_tally *t, int64_t page)
+{
+    sqlite3_stmt *q =
+        wf_db_query(t->r->db, "SELECT alert FROM told WHERE page = ? AND due_at > 0 AND rank < ?",
+                    "ii", page, (int64_t)WF_RANK_LOW);
+    while (wf_db_next(t->r->db, q)) {
+        struct noise_group *group = group_by_number(t, sqlite3_column_int64(q, 0));
+        if (group)
+            group->pages++;
+    }
+}
+
+static void count_event(struct wf_tally *t, const Wf__Event *e)
+{
     const Wf__PagerRecord *r = e->pager;
     bool opened = r->action == WF__PAGER_ACTION__TRIGGERED;
     bool paged = r->action == WF__PAGER_ACTION__ESCALATED && !r->low_urgency;
+    if (r->page != 0)
+        count_page(t, (int64_t)r->page);
     if (!r->counted || !*r->service || !(opened || paged || r->no_action))
         return;
-    int64_t number = wf_alert_number(r->alert_id);
-    wf_arena_reset(&table->scratch);
-    const Wf__Alert *alert = wf_alert_read(t->r->db, &table->scratch, number);
-    struct noise_group *group = alert ? group_of(table, alert) : NULL;
+    struct noise_group *group = group_by_number(t, wf_alert_number(r->alert_id));
     if (!group)
         return;
     group->alerts += opened;
     group->pages += paged ? (uint32_t)r->n_users : 0;
     group->no_action += r->no_action != 0;
-    if (number > group->latest)
-        group->latest = number;
 }
 
 static int noisiest_first(const void *a, const void *b)

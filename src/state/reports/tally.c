@@ -11,6 +11,7 @@
 #include "state/auth/users.h"
 #include "state/core/event_store.h"
 #include "state/core/rows.h"
+#include "state/core/schema.h"
 #include "state/paging/alerts/ledger.h"
 
 enum { WORK_DAYS = 5, WORK_FROM = 9, WORK_UNTIL = 18, SLEEP_FROM = 22, SLEEP_UNTIL = 7 };
@@ -181,36 +182,41 @@ const char *wf_tally_date(struct wf_tally *t, wf_local_ms at, size_t len)
 
 // --- counting -----------------------------------------------------------------------------------
 
-static void add_page(Wf__PagerFigures *m, const Wf__PagerRecord *r, unsigned week,
-                     wf_local_ms local)
+static void add_pages(Wf__PagerFigures *m, const Wf__NotificationCount *c, unsigned week,
+                      wf_local_ms local)
 {
     int64_t hours = (local - wf_tally_monday(local)) / 3600000, hour = hours % 24;
 
-    m->pages++;
+    m->late += c->late;
+    if (c->low_urgency) {
+        m->low_urgency += c->alerts;
+        return;
+    }
+    m->pages += c->alerts;
     if (m->weekly_pages)
-        m->weekly_pages[week]++;
-    m->after_hours += hours / 24 >= WORK_DAYS || hour < WORK_FROM || hour >= WORK_UNTIL;
-    m->sleeping_hours += hour >= SLEEP_FROM || hour < SLEEP_UNTIL;
-    m->escalated += r->step > 1;
+        m->weekly_pages[week] += c->alerts;
+    if (hours / 24 >= WORK_DAYS || hour < WORK_FROM || hour >= WORK_UNTIL)
+        m->after_hours += c->alerts;
+    if (hour >= SLEEP_FROM || hour < SLEEP_UNTIL)
+        m->sleeping_hours += c->alerts;
+    m->escalated += c->escalated;
 }
 
-static void add(struct wf_tally_row *row, const Wf__Event *e, unsigned week,
-                const struct wf_tally_row *person)
+static void add(struct wf_tally_row *row, const Wf__Event *e, const struct wf_tally_row *person)
 {
     const Wf__PagerRecord *r = e->pager;
-    wf_unix_ms at = wf_timestamp_ms(e->at);
-    int64_t took = (wf_duration_ms(r->took) + 500) / 1000;
+    bool own = row == person && (r->took_since_notified || r->unprompted);
+    int64_t took = (wf_duration_ms(own ? r->took_since_notified : r->took) + 500) / 1000;
     Wf__PagerFigures *m = &row->m;
 
-    m->late += wf_figures_late(r, at);
+    m->late += wf_figures_late(r, wf_timestamp_ms(e->at));
     m->repeats += r->repeat != 0;
     m->alerts += r->action == WF__PAGER_ACTION__TRIGGERED;
-    if (r->low_urgency) {
-        m->low_urgency += r->action == WF__PAGER_ACTION__ESCALATED;
-    } else if (r->action == WF__PAGER_ACTION__ESCALATED) {
-        add_page(m, r, week, person ? wf_zone_shows(person->zone, at) : at);
-    } else if (r->action == WF__PAGER_ACTION__ACKNOWLEDGED) {
+    if (r->low_urgency)
+        return;
+    if (r->action == WF__PAGER_ACTION__ACKNOWLEDGED) {
         m->acknowledged++;
+        row->unprompted += own && r->unprompted;
         row->acknowledge_s += took;
     } else if (r->action == WF__PAGER_ACTION__RESOLVED) {
         m->resolved++;
@@ -220,30 +226,89 @@ static void add(struct wf_tally_row *row, const Wf__Event *e, unsigned week,
     }
 }
 
+bool wf_tally_includes(struct wf_tally *t, const char *service)
+{
+    struct wf_tally_row *row = row_of(t, &t->services, service);
+
+    if (row && t->all)
+        row->chosen = true;
+    return t->all || (row && row->chosen);
+}
+
+// Finds the rows in which something counts, and returns its week.
+static unsigned find_rows(struct wf_tally *t, const char *name, const char *user, wf_unix_ms at,
+                          struct wf_tally_row *rows[PLACES])
+{
+    struct wf_tally_row *service = row_of(t, &t->services, name);
+    unsigned week = 0;
+
+    while (week + 1 < t->n_weeks && at >= t->mondays[week + 1])
+        week++;
+    rows[TOTAL] = &t->total;
+    rows[WEEK] = &t->weeks[week];
+    rows[TEAM] = service ? service->team : NULL;
+    rows[SERVICE] = service;
+    rows[PERSON] = wf_tally_person(t, user);
+    return week;
+}
+
+static void count_pages(struct wf_tally *t, const Wf__NotificationCount *c, const char *user,
+                        wf_unix_ms at)
+{
+    struct wf_tally_row *rows[PLACES];
+
+    if (!wf_tally_includes(t, c->service))
+        return;
+    unsigned week = find_rows(t, c->service, user, at, rows);
+    for (int k = 0; k < PLACES; k++)
+        if (rows[k])
+            add_pages(&rows[k]->m, c, week,
+                      rows[PERSON] ? wf_zone_shows(rows[PERSON]->zone, at) : at);
+}
+
 static void count(struct wf_tally *t, const Wf__Event *e)
 {
     const Wf__PagerRecord *r = e->pager;
-    struct wf_tally_row *service = row_of(t, &t->services, r->service);
     const char *by =
         r->took && e->actor && e->actor->kind == WF__ACTOR_KIND__USER ? e->actor->name : "";
-    unsigned week = 0;
+    wf_unix_ms at = wf_timestamp_ms(e->at);
+    // In shadow mode and before schema 4, a step stands for the pages of its people.
+    const Wf__NotificationCount step = {.service = r->service,
+                                        .low_urgency = r->low_urgency,
+                                        .alerts = 1,
+                                        .escalated = r->step > 1};
+    struct wf_tally_row *rows[PLACES];
 
-    if (service && t->all)
-        service->chosen = true;
-    if (!t->all && !(service && service->chosen))
+    for (size_t i = 0; r->n_users > 0 && i < r->n_notifications; i++)
+        count_pages(t, r->notifications[i], r->users[0], at);
+    if (r->n_notifications == 0 && !wf_tally_includes(t, r->service))
         return;
     if (t->each)
         t->each(t, e);
-    while (week + 1 < t->n_weeks && wf_timestamp_ms(e->at) >= t->mondays[week + 1])
-        week++;
-    struct wf_tally_row *rows[PLACES] = {&t->total, &t->weeks[week], service ? service->team : NULL,
-                                         service};
     for (size_t i = 0; r->counted && (i == 0 || i < r->n_users); i++) {
-        rows[PERSON] = wf_tally_person(t, r->n_users > 0 ? r->users[i] : by);
+        const char *user = r->n_users > 0 ? r->users[i] : by;
+        find_rows(t, r->service, user, at, rows);
         for (int k = 0; k < PLACES; k++)
             if (rows[k])
-                add(rows[k], e, week, rows[PERSON]);
+                add(rows[k], e, rows[PERSON]);
+        if (r->action == WF__PAGER_ACTION__ESCALATED)
+            count_pages(t, &step, user, at);
     }
+}
+
+// Counts the first messages that are overdue now. They have no event until they leave or are dropped.
+static void count_overdue(struct wf_tally *t)
+{
+    struct wf_db *db = t->r->db;
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT iif(owner GLOB '@*', '', owner), user, due_at"
+                                  " FROM open_alerts CROSS JOIN paged ON alert = id"
+                                  " WHERE due_at >= max(?, 1) AND due_at < ?",
+                                  "ii", t->from, t->until - 1 - WF_LATE_MS);
+
+    while (wf_db_next(db, q))
+        count_pages(t, &(Wf__NotificationCount){.service = wf_db_text(q, 0), .late = 1},
+                    wf_db_text(q, 1), sqlite3_column_int64(q, 2));
 }
 
 static wf_unix_ms time_of(struct wf_db *db, int64_t seq)
@@ -292,6 +357,8 @@ int wf_tally_count(struct wf_tally *t, struct wf_err *err)
             seq = first_event(db, t->from, last);
     struct wf_arena one;
 
+    if (!t->shadow && wf_schema_version(db) >= WF_SCHEMA_4)
+        count_overdue(t);
     wf_arena_init_sure(&one);
     for (; seq <= last && !t->ask->limit.over(t->ask->limit.ctx); seq += WF_REPORT_STEP)
         wf_events_scan(db, (uint64_t)seq - 1, WF_REPORT_STEP, count_stored,
@@ -319,7 +386,7 @@ Wf__PagerFigures *wf_tally_figures(struct wf_tally *t, struct wf_tally_row *row)
     wf_unix_ms founded = time_of(t->r->db, 1);
     Wf__PagerFigures *m = &row->m;
 
-    m->time_to_acknowledge = mean(t, row->acknowledge_s, m->acknowledged);
+    m->time_to_acknowledge = mean(t, row->acknowledge_s, m->acknowledged - row->unprompted);
     m->time_to_resolve = mean(t, row->resolve_s, m->resolved);
     m->n_weekly_pages = m->weekly_pages ? t->n_weeks : 0;
     for (size_t i = 0; i < m->n_weekly_pages && !m->shadow; i++)

@@ -12,6 +12,7 @@
 struct wf_tally_row {
     Wf__PagerFigures m;
     int64_t acknowledge_s, resolve_s; // sums
+    uint32_t unprompted;              // of a person: acknowledgements that have no time
     const char *manager;              // of a team or service; NULL: it is deleted
     struct wf_tally_row *team;        // of a service, or NULL
     struct wf_zone *zone;             // of a person, once it is needed
@@ -36,7 +37,7 @@ struct wf_tally {
     unsigned n_weeks;
     bool shadow; // count what would have happened, instead of what has
     bool all;    // count calls and deleted services, too
-    // Sees each event of a chosen service. The event is gone afterwards. May be NULL.
+    // Sees each event of a chosen service, and each event with notifications. The event is gone afterwards. May be NULL.
     void (*each)(struct wf_tally *t, const Wf__Event *e);
     void *ctx;
 };
@@ -45,6 +46,8 @@ struct wf_tally {
 struct wf_tally *wf_tally_new(struct wf_state_reader *r, const struct wf_report_ask *ask);
 // Lists a person, also if they are not paged. Returns NULL for "".
 struct wf_tally_row *wf_tally_person(struct wf_tally *t, const char *user);
+// True if the events of the service count. "" stands for responder requests.
+bool wf_tally_includes(struct wf_tally *t, const char *service);
 // True if the user manages the service or its team.
 bool wf_tally_manages(const struct wf_tally_row *service, const char *user);
 // True if that holds for any service that is in shadow mode, or for any that is not.

@@ -499,7 +499,7 @@ static void b36_b41_a_late_step_shows_and_makes_no_other_late(void **state)
     assert_string_equal(p->lines[4]->text, "ALT-1 comes to tia (step 2, by name)");
     assert_string_equal(p->lines[5]->text, "ALT-1 to tia by SMS: fra sends through sms");
     for (size_t i = 0; i < p->n_lines; i++)
-        assert_int_equal(p->lines[i]->fault, i == 4);
+        assert_int_equal(p->lines[i]->fault, i == 4 || i == 6); // the step and its message
 }
 
 static void b37_idle_alerts_end_by_a_setting(void **state)

@@ -187,8 +187,8 @@ static void every_figure_is_counted(void **state)
         "week,2012-07-09,2,1,1,0,0,1,1,320,1,320,0,0,1,0,1,,0,,,,\n"
         "team,ops,3,2,2,1,0,2,2,190,2,210,1,1,1,1,1,,0,0,1,0,2\n"
         "service,web,3,2,2,1,0,2,2,190,2,210,1,1,1,1,1,,0,0,1,0,2\n"
-        "person,sam,2,2,2,1,0,0,1,60,1,100,1,1,0,1,0,UTC,0,0,1,0,1\n"
-        "person,tia,1,0,0,2,0,0,1,320,0,,0,0,1,0,1,Asia/Tokyo,0,0,0,0,1\n"
+        "person,sam,2,2,2,1,0,0,1,50,1,100,1,1,0,1,0,UTC,0,0,1,0,1\n"
+        "person,tia,1,0,0,2,0,0,1,0,0,,0,0,1,0,1,Asia/Tokyo,0,0,0,0,1\n"
         "total,all,3,2,2,1,0,2,2,190,2,210,1,1,1,1,1,,0,0,1,0,2\n");
     q.manager = "sam";
     assert_has(report(&q.base), "total,all,0,");
@@ -276,7 +276,7 @@ static void b37_old_alerts_and_pages_go_by_a_setting(void **state)
     until(43 * DAY);
     assert_true(ROWS("alerts") == 1 && ROWS("pages") == 1 && ROWS("told") == 1);
     assert_int_equal(ROWS("(SELECT DISTINCT subject FROM ledger)"), 2);
-    assert_has(report(&q.base), "total,all,122,");
+    assert_has(report(&q.base), "total,all,3,3,3,4,0,122,"); // 3 pages, 122 alerts
     ok("ada", "set_retention", "'days':0");
     fire("last");
     got("3715200 sam SMS ALT-123");

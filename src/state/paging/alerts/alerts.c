@@ -19,7 +19,10 @@
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/not_notified.h"
+#include "state/paging/delivery/notified.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/overrun.h"
 #include "state/paging/ingest/late.h"
 #include "state/paging/ingest/routing_keys.h"
 #include "state/paging/rules/holds.h"
@@ -207,7 +210,10 @@ bool wf_person_reached(const Wf__PagedPerson *p)
 
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user)
 {
-    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO paged VALUES(?, ?)", "is", a->number, user);
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_notified_assign(op, a, wf_alert_person(a->m, user));
+    else
+        wf_db_run(&op->s->db, "INSERT OR IGNORE INTO paged VALUES(?, ?)", "is", a->number, user);
 }
 
 // --- looking again ------------------------------------------------------------------------------
@@ -303,6 +309,8 @@ void wf_alerts_set_back(struct wf_op *op, int64_t by)
     wf_db_run(db, "UPDATE told SET since = since - ?1, at = at - ?1 WHERE live", "i", by);
     wf_db_run(db, "UPDATE pages SET made_at = made_at - ? WHERE made_at > ?", "ii", by, op->time);
     wf_db_run(db, "DELETE FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_RESTS);
+    wf_notified_set_back(op, by);
+    wf_overrun_set_back(op, by);
     // Hours, and silences that are to come, go by the calendar.
     wf_db_run(db, "UPDATE due SET at = ? WHERE kind = ?", "ii", op->time, (int64_t)WF_DUE_SILENCE);
     if (wf_db_int(db, 0, "SELECT 1 FROM open_alerts", ""))
@@ -365,6 +373,7 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
 
     if (s && a->signal && !*a->signal->runbook_url && !*a->signal->runbook_text)
         a->signal->runbook_url = s->runbook_url;
+    wf_not_notified_fill(r->db, &r->arena, a, &(int){WF_NOT_NOTIFIED_ROWS});
     for (size_t i = 0; i < a->n_people; i++)
         if (wf_alert_fate(r->db, &r->arena, wf_alert_number(a->id), a->people[i], 0) ==
             WF_FATE_FAILED)

@@ -11,6 +11,7 @@
 #include "state/core/rows.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/overrun.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/spool/alone.h"
 
@@ -260,22 +261,54 @@ void wf_deserted_forget(struct wf_op *op, const struct wf_alert *a)
 
 // --- a step that fails --------------------------------------------------------------------------
 
-// True if no page arrives for those to whom the alert came last.
-static bool step_failed(struct wf_op *op, const struct wf_alert *a)
+// True if no page arrives in time for those to whom the alert came last. Lists those whom a rate limit holds.
+static bool step_failed(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson **held,
+                        size_t *n_held)
 {
     const Wf__Alert *m = a->m;
     wf_unix_ms last = 0;
 
     for (size_t i = m->n_people; i-- > 0;) {
         const Wf__PagedPerson *p = m->people[i];
-        if (!p->rules_done_at || wf_timestamp_ms(p->paged_at) < last)
+        if (!p->rules_done_at || p->rate_limited || wf_timestamp_ms(p->paged_at) < last)
             continue;
         last = wf_timestamp_ms(p->paged_at);
-        if (!p->unreachable && !(p->failing && wf_alert_fate(&op->s->db, op->arena, a->number, p,
-                                                             op->time) == WF_FATE_FAILING))
+        if (wf_overrun_holds(op, a, p))
+            held[(*n_held)++] = m->people[i];
+        else if (!p->unreachable && !(p->failing && wf_alert_fate(&op->s->db, op->arena, a->number,
+                                                                  p, op->time) == WF_FATE_FAILING))
             return false;
     }
     return last != 0;
+}
+
+// True if ending the step early pages somebody, and uses up no repeat.
+static bool has_next_step(struct wf_op *op, const struct wf_alert *a, bool limited)
+{
+    const Wf__Policy *policy = a->service ? wf_memo_policy(op, a->service)->m : NULL;
+
+    return !policy || a->m->step < policy->n_steps ||
+           (limited && a->m->round >= policy->repeats && a->service->manager[0] != '\0');
+}
+
+// Makes the next step due if this one notifies nobody. True if it did.
+static bool end_failed_step(struct wf_op *op, struct wf_alert *a, bool providers_failed)
+{
+    Wf__PagedPerson **held = wf_arena_calloc(op->arena, a->m->n_people + 1, sizeof(void *));
+    size_t n_held = 0;
+
+    if (wf_timestamp_ms(a->m->escalates_at) <= op->time || !step_failed(op, a, held, &n_held) ||
+        !has_next_step(op, a, n_held > 0))
+        return false;
+    for (size_t i = 0; i < n_held; i++)
+        held[i]->rate_limited = true;
+    wf_alert_note(
+        op, a, WF__PAGER_ACTION__NOBODY,
+        n_held > 0 ? "does not wait: a rate limit would hold its page past the end of the step"
+        : providers_failed ? "does not wait: no provider is left for the people of its step"
+                           : "does not wait: the people of its step cannot be paged any more");
+    a->m->escalates_at = wf_arena_time(op->arena, op->time);
+    return true;
 }
 
 void wf_deserted_unreached(struct wf_op *op, const char *number)
@@ -297,15 +330,7 @@ void wf_deserted_unreached(struct wf_op *op, const char *number)
             changed = true;
         }
     }
-    if (wf_timestamp_ms(a.m->escalates_at) > op->time && step_failed(op, &a) &&
-        (!a.service || a.m->step < wf_memo_policy(op, a.service)->m->n_steps)) {
-        wf_alert_note(op, &a, WF__PAGER_ACTION__NOBODY,
-                      changed ? "does not wait: no provider is left for the people of its step"
-                              : "does not wait: the people of its step cannot be paged any more");
-        a.m->escalates_at = wf_arena_time(op->arena, op->time);
-        changed = true;
-    }
-    if (changed)
+    if (end_failed_step(op, &a, changed) || changed)
         wf_alert_go_on(op, &a);
 }
 

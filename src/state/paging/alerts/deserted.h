@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Urgent alerts that reach nobody (decision 0152). The rules:
 //
-// - A step does not wait once none of its people can be reached, unless it is the last.
+// - A step does not wait once none of its people can be reached, unless it is the last. The same holds
+//   for people whom a rate limit holds past its end (state/paging/delivery/overrun.h).
 // - An alert is deserted if its last step is taken, and nobody is being paged for it. So is an urgent
 //   call to the owners, whose one step has the admins.
 // - People do not count from two minutes after every provider has failed on their pages, until one arrives.

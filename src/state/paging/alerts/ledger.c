@@ -8,6 +8,8 @@
 #include "state/core/page.h"
 #include "state/core/reader.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/delivery/not_notified.h"
+#include "state/paging/delivery/notified.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/late.h"
 #include "state/paging/spool/spooled.h"
@@ -24,6 +26,8 @@ Wf__PagerRecord *wf_ledger_record(struct wf_op *op, int action, wf_unix_ms meant
 void wf_ledger_put(struct wf_op *op, const Wf__Actor *by, int64_t subject, Wf__PagerRecord *r,
                    const char *sentence)
 {
+    if (r->action == WF__PAGER_ACTION__ACKNOWLEDGED && r->took && by->kind == WF__ACTOR_KIND__USER)
+        wf_notified_acknowledged(op, subject, by->name, r);
     if (op->spooled)
         sentence = wf_spooled_mark(op, r, sentence);
     Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_PAGER, "%s", sentence);
@@ -37,13 +41,18 @@ void wf_ledger_put(struct wf_op *op, const Wf__Actor *by, int64_t subject, Wf__P
         wf_db_run(&op->s->db, "INSERT INTO ledger VALUES(?, ?)", "ii", subject, (int64_t)seq);
 }
 
-static Wf__ProofLine *line_of(struct wf_arena *a, const Wf__Event *e)
+static Wf__ProofLine *line_of(struct wf_db *db, struct wf_arena *a, int64_t alert,
+                              const Wf__Event *e)
 {
     Wf__ProofLine *l = WF_NEW(a, Wf__ProofLine, wf__proof_line__init);
-    const Wf__PagerRecord *r = l->record = e->pager;
+    Wf__PagerRecord *r = l->record = e->pager;
+    wf_unix_ms due = wf_notified_due(db, alert, r);
 
     l->seq = e->seq;
     l->at = r->spooled_at ? r->spooled_at : e->at;
+    if (due != 0 &&
+        wf_timestamp_ms(l->at) - due > WF_LATE_MS) // each alert of a page has its own time
+        r->meant_at = wf_arena_time(a, due);
     l->text = e->text;
     l->fault = r->action == WF__PAGER_ACTION__NOBODY || r->action == WF__PAGER_ACTION__GIVEN_UP ||
                wf_figures_late(r, wf_timestamp_ms(e->at));
@@ -92,10 +101,16 @@ int wf_query_proof(struct wf_state_reader *r, const Wf__ProveAlertRequest *req,
         const Wf__Event *e = wf_event_read(r->db, &r->arena, (uint64_t)seq);
         if (!e || e->what_case != WF__EVENT__WHAT_PAGER || !wf_page_take(&page, &e->base, seq))
             break;
-        answer->lines[answer->n_lines++] = line_of(&r->arena, e);
+        answer->lines[answer->n_lines++] = line_of(r->db, &r->arena, number, e);
     }
     wf_db_done(q);
+    wf_not_notified_fill(r->db, &r->arena, answer->alert, &(int){WF_NOT_NOTIFIED_ROWS});
     wf_unix_ms due = next_due(r->db, number);
+    for (size_t i = 0; i < answer->alert->n_people; i++) {
+        const Wf__NotNotified *n = answer->alert->people[i]->not_notified;
+        if (n && n->due_at && wf_timestamp_ms(n->due_at) < due)
+            due = wf_timestamp_ms(n->due_at);
+    }
     if (due < wf_timestamp_ms(req->at) - WF_LATE_MS)
         answer->overdue_at = wf_arena_time(&r->arena, due);
     answer->next_page_token = wf_page_next(&page, &r->arena);
@@ -115,8 +130,10 @@ void wf_figures_of_alert(struct wf_op *op, const Wf__Alert *m, Wf__PagerRecord *
 
     r->shadow = m->shadow;
     r->low_urgency = m->urgency == WF__URGENCY__LOW;
-    r->counted = (r->action == WF__PAGER_ACTION__ESCALATED && !m->drill) ||
-                 (m->service[0] != '\0' && (opening || answer));
+    // Since schema 4 a page counts when its message leaves (state/paging/delivery/notified.h).
+    bool step =
+        r->action == WF__PAGER_ACTION__ESCALATED && (m->shadow || !wf_has_schema(op, WF_SCHEMA_4));
+    r->counted = (step && !m->drill) || (m->service[0] != '\0' && (opening || answer));
     if (!r->counted || !answer)
         return;
     r->no_action = m->no_action;
@@ -134,6 +151,8 @@ void wf_figures_of_page(struct wf_op *op, const Wf__Page *p, Wf__PagerRecord *r)
 {
     const Wf__Alert *m;
 
+    if (r->action == WF__PAGER_ACTION__SENT || r->action == WF__PAGER_ACTION__DELIVERED)
+        wf_notified_sent(op, p, r);
     r->counted = r->action == WF__PAGER_ACTION__ATTEMPT && p->kind == WF__PAGE_KIND__ALERT &&
                  (r->repeat || wf_figures_late(r, op->time));
     if (r->counted && (m = wf_alert_read(&op->s->db, op->arena, (int64_t)p->alert)))

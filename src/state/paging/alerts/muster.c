@@ -15,6 +15,7 @@
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/quiet.h"
+#include "state/paging/delivery/not_notified.h"
 
 enum { SUMMARY_SHOWN = 120 };
 
@@ -175,12 +176,13 @@ void wf_muster_declared(struct wf_op *op, const Wf__Incident *inc, struct wf_ale
 
 // --- the brief ----------------------------------------------------------------------------------
 
-static void add_called(struct wf_db *db, struct wf_arena *a, const Wf__Alert *call,
-                       Wf__GetBriefResponse *b)
+static void add_called(struct wf_db *db, struct wf_arena *a, Wf__Alert *call,
+                       Wf__GetBriefResponse *b, int *budget)
 {
     const char *why = wf_arena_printf(a, "%s: %s", call->id,
                                       wf_arena_cut(a, call->signal->summary, SUMMARY_SHOWN));
 
+    wf_not_notified_fill(db, a, call, budget);
     for (size_t i = 0; i < call->n_people && b->n_called < WF_PAGED_MAX; i++) {
         Wf__PagedPerson *p = call->people[i];
         size_t k = 0;
@@ -203,12 +205,13 @@ void wf_muster_brief(struct wf_db *db, struct wf_arena *a, uint64_t incident,
     const char *id = wf_arena_printf(a, "INC-%llu", (unsigned long long)incident);
     int64_t all[WF_LINKED_MAX];
     size_t n = listed(db, WF_MARK_CALLS, id, all);
+    int budget = WF_NOT_NOTIFIED_ROWS;
     Wf__Alert *m;
 
     b->called = wf_arena_alloc(a, WF_PAGED_MAX * sizeof *b->called);
     for (size_t i = 0; i < n && b->n_called < WF_PAGED_MAX; i++)
         if ((m = wf_alert_read(db, a, all[i])))
-            add_called(db, a, m, b);
+            add_called(db, a, m, b, &budget);
     n = listed(db, WF_MARK_ALERTS, id, all);
     b->alerts = wf_arena_alloc(a, WF_LINKED_MAX * sizeof *b->alerts);
     for (size_t i = 0; i < n; i++) {

@@ -48,6 +48,8 @@ void wf_outbox_store(struct wf_op *op, const Wf__Page *p)
 
     wf_db_run(&op->s->db, "UPDATE pages SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
               (int64_t)p->number);
+    if (p->kind == WF__PAGE_KIND__ALERT && wf_has_schema(op, WF_SCHEMA_4) && wf_way_lost(p))
+        wf_waiting_page_failed(op, p);
 }
 
 wf_unix_ms wf_outbox_answerable(struct wf_db *db, const Wf__Page *p)

@@ -12,7 +12,9 @@
 #include "state/core/rows.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/notified.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/overrun.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/covers.h"
@@ -23,7 +25,7 @@
 // All drills wait as one service, which goes last. So they make no storm. No service is called so.
 #define DRILLS "the drills"
 
-enum { LOW = 10, SUMMARY_SHOWN = 80, TOLD_MAX = WF_ALERT_PEOPLE_MAX * WF_CONTACTS_MAX };
+enum { LOW = WF_RANK_LOW, SUMMARY_SHOWN = 80, TOLD_MAX = WF_ALERT_PEOPLE_MAX * WF_CONTACTS_MAX };
 _Static_assert(WF__PAGE_KIND__ALERT == 1 && WF__PAGE_KIND__UPDATE == 2, "the statements say so");
 
 int64_t wf_waiting_rank(const Wf__Alert *m)
@@ -38,30 +40,41 @@ static void look(struct wf_op *op, int64_t contact)
 }
 
 // True if one more alert of that owner changes nothing for the contact: it is looked at when the
-// minute after its last page is over, and others of the owner wait for that already.
-static bool joins_others(struct wf_op *op, int64_t contact, const char *owner, bool may_pass)
+// minute after its last page is over, and others of the owner wait for that already. That must be no
+// later than the deadline, unless it is 0.
+static bool joins_others(struct wf_op *op, int64_t contact, const char *owner, bool may_pass,
+                         wf_unix_ms deadline)
 {
     return !op->s->alone &&
            wf_db_int(&op->s->db, 0,
                      "SELECT 1 FROM marks m CROSS JOIN waiting w WHERE m.kind = ? AND name = ?"
                      " AND part = '' AND n > ? AND contact = ? AND w.kind = 1 AND may_pass = ?"
-                     " AND owner = ?",
-                     "isiiis", (int64_t)WF_MARK_RESTS, wf_due_id(op, contact), op->time, contact,
-                     (int64_t)may_pass, owner);
+                     " AND owner = ? AND n <= ?",
+                     "isiiisi", (int64_t)WF_MARK_RESTS, wf_due_id(op, contact), op->time, contact,
+                     (int64_t)may_pass, owner, deadline != 0 ? deadline : INT64_MAX);
 }
 
 static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const struct wf_alert *a,
-                const char *text, wf_unix_ms meant)
+                const char *text, wf_unix_ms meant, wf_unix_ms deadline)
 {
     bool may_pass = kind == WF__PAGE_KIND__ALERT && a->m->urgency != WF__URGENCY__LOW;
     const char *owner = a->m->drill ? DRILLS : a->owner;
-    bool joins = kind == WF__PAGE_KIND__ALERT && joins_others(op, contact, owner, may_pass);
+    bool joins =
+        kind == WF__PAGE_KIND__ALERT && joins_others(op, contact, owner, may_pass, deadline);
 
-    wf_db_run(&op->s->db,
-              "INSERT INTO waiting VALUES(?1, ?2, ?8, ?3, ?4, ?5, ?6, ?6, ?7)"
-              " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8",
-              "iisiiisi", contact, (int64_t)kind, owner, a->number, wf_waiting_rank(a->m), meant,
-              text, (int64_t)may_pass);
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(&op->s->db,
+                  "INSERT INTO waiting VALUES(?1, ?2, ?8, ?3, ?4, ?5, ?6, ?6, ?7, ?9)"
+                  " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8, "
+                  "ends_at = ?9",
+                  "iisiiisii", contact, (int64_t)kind, owner, a->number, wf_waiting_rank(a->m),
+                  meant, text, (int64_t)may_pass, deadline);
+    else
+        wf_db_run(&op->s->db,
+                  "INSERT INTO waiting VALUES(?1, ?2, ?8, ?3, ?4, ?5, ?6, ?6, ?7)"
+                  " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8",
+                  "iisiiisi", contact, (int64_t)kind, owner, a->number, wf_waiting_rank(a->m),
+                  meant, text, (int64_t)may_pass);
     if (!joins)
         look(op, contact);
 }
@@ -70,8 +83,11 @@ void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_aler
                     const char *why, wf_unix_ms meant)
 {
     wf_covers_check_delay(op);
-    if (!wf_covered(op, a->number, wf_contact_number(c->id), meant))
-        add(op, wf_contact_number(c->id), WF__PAGE_KIND__ALERT, a, why, meant);
+    if (wf_covered(op, a->number, wf_contact_number(c->id), meant))
+        wf_notified_covered(op, a->number, c->user);
+    else
+        add(op, wf_contact_number(c->id), WF__PAGE_KIND__ALERT, a, why, meant,
+            wf_has_schema(op, WF_SCHEMA_4) ? wf_overrun_deadline(a, c->user) : 0);
 }
 
 void wf_waiting_again(struct wf_op *op, const Wf__Provider *p)
@@ -79,13 +95,13 @@ void wf_waiting_again(struct wf_op *op, const Wf__Provider *p)
     struct wf_db *db = &op->s->db;
 
     // A page that only has the name among its words is one too many.
-    wf_db_run(
-        db,
-        "INSERT OR IGNORE INTO waiting SELECT t.contact, 1, rank < ?1, owner, alert, rank, ?2, ?2,"
-        " 'its provider has changed' FROM told t INDEXED BY told_live"
-        " CROSS JOIN contacts c ON c.id = t.contact CROSS JOIN pages p ON p.id = page"
-        " WHERE live AND channel = ?3 AND instr(p.doc, ?4) ORDER BY page DESC",
-        "iiib", (int64_t)LOW, op->time, (int64_t)p->channel, p->name, strlen(p->name));
+    wf_db_run(db,
+              "INSERT OR IGNORE INTO " WF_WAITING_ROW
+              " SELECT t.contact, 1, rank < ?1, owner, alert, rank, ?2, ?2,"
+              " 'its provider has changed' FROM told t INDEXED BY told_live"
+              " CROSS JOIN contacts c ON c.id = t.contact CROSS JOIN pages p ON p.id = page"
+              " WHERE live AND channel = ?3 AND instr(p.doc, ?4) ORDER BY page DESC",
+              "iiib", (int64_t)LOW, op->time, (int64_t)p->channel, p->name, strlen(p->name));
     if (wf_due_count_rows(op) > 0)
         wf_db_run(db,
                   WF_DUE_INSERT
@@ -132,7 +148,7 @@ static size_t update(struct wf_op *op, const struct wf_alert *a, const char *but
 
     wf_waiting_drop_updates(op, a);
     for (size_t i = 0; i < n; i++)
-        add(op, told[i], WF__PAGE_KIND__UPDATE, a, text, op->time);
+        add(op, told[i], WF__PAGE_KIND__UPDATE, a, text, op->time, 0);
     return n;
 }
 
@@ -147,6 +163,7 @@ static bool put_off(struct wf_op *op, const struct wf_alert *a)
 
 void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *user)
 {
+    wf_notified_stop(op, a, user);
     if (!put_off(op, a))
         drop(op, a, user);
 }
@@ -162,8 +179,8 @@ void wf_waiting_update(struct wf_op *op, const struct wf_alert *a, const Wf__Act
                         wf_arena_cut(op->arena, a->m->signal->summary, SUMMARY_SHOWN),
                         strlen(a->m->signal->summary) > SUMMARY_SHOWN ? "..." : "");
     if (put_off(op, a)) // one row for contact 0 stands for all; its owner is who need not hear
-        wf_db_run(&op->s->db, "REPLACE INTO waiting VALUES(0, 2, 0, ?, ?, 0, 0, 0, ?)", "sis", but,
-                  a->number, text);
+        wf_db_run(&op->s->db, "REPLACE INTO " WF_WAITING_ROW " VALUES(0, 2, 0, ?, ?, 0, 0, 0, ?)",
+                  "sis", but, a->number, text);
     else
         update(op, a, but, text);
 }
@@ -234,9 +251,20 @@ void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
 
     for (size_t i = 0; i < n; i++) {
         wf_db_run(&op->s->db,
-                  "INSERT OR IGNORE INTO waiting SELECT ?1, 1, 1, owner, alert, rank, since, ?2, ?3"
+                  "INSERT OR IGNORE INTO " WF_WAITING_ROW
+                  " SELECT ?1, 1, 1, owner, alert, rank, since, ?2, ?3"
                   " FROM told x WHERE page = ?4 AND live AND rank < ?5" NEWS,
                   "iisii", next[i], op->time, page->text, (int64_t)page->number, (int64_t)LOW);
+        if (wf_due_count_rows(op) > 0)
+            look(op, next[i]);
+        if (!wf_has_schema(op, WF_SCHEMA_4))
+            continue;
+        // The person now depends on what waited there already.
+        wf_db_run(
+            &op->s->db,
+            "UPDATE waiting INDEXED BY waiting_alert SET ends_at = 1 WHERE contact = ? AND kind = 1"
+            " AND ends_at = 0 AND alert IN (SELECT alert FROM told WHERE page = ? AND live)",
+            "ii", next[i], (int64_t)page->number);
         if (wf_due_count_rows(op) > 0)
             look(op, next[i]);
     }
@@ -251,11 +279,11 @@ void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c)
     if (n == 0 || op->dry) // a dry run could repeat this work without end
         return;
     for (size_t i = 0; i < n; i++) {
-        wf_db_run(
-            db,
-            "INSERT OR IGNORE INTO waiting SELECT ?1, 1, 1, owner, alert, rank, since, ?2, text"
-            " FROM waiting x WHERE contact = ?3 AND kind = 1 AND may_pass = 1" NEWS,
-            "iii", next[i], op->time, contact);
+        wf_db_run(db,
+                  "INSERT OR IGNORE INTO " WF_WAITING_ROW
+                  " SELECT ?1, 1, 1, owner, alert, rank, since, ?2, text"
+                  " FROM waiting x WHERE contact = ?3 AND kind = 1 AND may_pass = 1" NEWS,
+                  "iii", next[i], op->time, contact);
         if (wf_due_count_rows(op) > 0)
             look(op, next[i]);
     }
@@ -265,10 +293,10 @@ void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c)
 
 // --- pages --------------------------------------------------------------------------------------
 
-// Lists the contact's last pages of that kind. A page that is over and was lost counts only if it is
-// the last one, which keeps pages a minute apart.
-static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
-                              const char *about[WF_THROTTLE_KEPT])
+// Lists the contact's last updates, or its last pages for alerts before schema 4. A page that is over and
+// was lost counts only if it is the last one, which keeps pages a minute apart.
+static struct wf_sent sent_or_last(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
+                                   const char *about[WF_THROTTLE_KEPT])
 {
     struct wf_db *db = &op->s->db;
     wf_unix_ms *at = wf_arena_alloc(op->arena, WF_THROTTLE_KEPT * sizeof *at);
@@ -288,6 +316,47 @@ static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c, Wf__PageKi
     }
     wf_db_done(q);
     return (struct wf_sent){at, n};
+}
+
+// Lists the contact's last pages for alerts that may have arrived. *backoff is when its failed pages
+// allow the next one.
+static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c,
+                              const char *about[WF_THROTTLE_KEPT], wf_unix_ms *backoff)
+{
+    const Wf__PageKind kind = WF__PAGE_KIND__ALERT;
+    enum { FAILED_READ = 200 };
+    struct wf_db *db = &op->s->db;
+    size_t n = 0, failed = 0, retried = 0;
+
+    *backoff = 0;
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return sent_or_last(op, c, kind, about);
+    wf_unix_ms *at = wf_arena_alloc(op->arena, WF_THROTTLE_KEPT * sizeof *at);
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT doc, made_at, id IN (SELECT page FROM outbox), subject"
+                                  " FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC",
+                                  "ii", wf_contact_number(c->id), (int64_t)kind);
+    while (n < WF_THROTTLE_KEPT && failed < FAILED_READ && wf_db_next(db, q) &&
+           (at[n] = sqlite3_column_int64(q, 1)) >= op->time - WF_THROTTLE_LONGEST_MS) {
+        struct wf_arena_mark mark = wf_arena_here(op->arena);
+        const Wf__Page *p = wf_row_doc(db, op->arena, &wf__page__descriptor, q);
+        bool lost = p && wf_way_lost(p);
+        wf_arena_back(op->arena, mark);
+        if (!lost || (sqlite3_column_int(q, 2) && ++retried > WF_RETRIED_PAGES_EXEMPT))
+            about[n++] = wf_arena_text(op->arena, wf_db_text(q, 3));
+        else if (++failed == WF_FAILED_PAGES_MINUTE)
+            *backoff = at[n] + WF_THROTTLE_MS;
+    }
+    wf_db_done(q);
+    return (struct wf_sent){at, n};
+}
+
+void wf_waiting_page_failed(struct wf_op *op, const Wf__Page *page)
+{
+    const char *contact = wf_due_id(op, (int64_t)page->contact);
+
+    if (wf_mark(&op->s->db, WF_MARK_LIMITED, contact, "") != 0)
+        look(op, (int64_t)page->contact);
 }
 
 // Begins a query for the first owner behind ?2 of whom an alert waits for the contact ?1.
@@ -397,14 +466,15 @@ static Wf__Page *page_of(struct wf_op *op, const Wf__Contact *c, Wf__PageKind ki
 }
 
 static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *service,
-                        wf_unix_ms meant)
+                        wf_unix_ms meant, bool exceeds)
 {
     struct wf_db *db = &op->s->db;
     Wf__Page *p = page_of(op, c, WF__PAGE_KIND__ALERT, service, &meant);
     int64_t contact = (int64_t)p->contact, page = (int64_t)p->number;
 
     wf_db_run(db,
-              "INSERT INTO told SELECT alert, ?4, ?1, ?5, 1, owner, rank, since" BUNDLE " LIMIT ?6",
+              "INSERT INTO " WF_TOLD_ROW " SELECT alert, ?4, ?1, ?5, 1, owner, rank, since" BUNDLE
+              " LIMIT ?6",
               "iisiii", contact, (int64_t)p->kind, service, page, op->time, (int64_t)WF_BUNDLE_MAX);
     p->alerts = (uint32_t)wf_due_count_rows(op);
     p->services = (uint32_t)wf_db_int(
@@ -417,6 +487,9 @@ static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *serv
         !op->s->alone) // other nodes would give the same codes
         p->reply_code = reply_code(op, p);
     wf_held_end(op, contact, page);
+    wf_notified_expect(op, p);
+    if (exceeds)
+        wf_overrun_exceed(op, p);
     wf_outbox_send(op, p, service, meant);
 }
 
@@ -445,7 +518,8 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
         wf_held_end(op, contact, 0);
         return INT64_MAX;
     }
-    struct wf_sent sent = sent_to(op, c, WF__PAGE_KIND__ALERT, about);
+    wf_unix_ms backoff;
+    struct wf_sent sent = sent_to(op, c, about, &backoff);
     wf_unix_ms at = wf_throttle(WF__PAGE_KIND__ALERT, c->channel, storm, sent);
     for (int i = 0; i < services && at > op->time; i++) {
         wf_unix_ms own = wf_throttle_quiet(c->channel, storm, sent, about, names[i]);
@@ -454,11 +528,15 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
             quiet = names[i];
         }
     }
-    // Whichever alerts leave, and whichever pages are lost, this time stays: see joins_others().
-    bool rests = at > op->time && !quiet && at == sent.at[0] + WF_THROTTLE_MS;
+    at = backoff > at ? backoff : at;
+    // Whichever alerts leave, this time stays until a page fails: see joins_others().
+    bool rests = at > op->time && (at == backoff || (!quiet && at == sent.at[0] + WF_THROTTLE_MS));
     wf_mark_set(&op->s->db, WF_MARK_RESTS, wf_due_id(op, contact), "", rests ? at : 0);
     if (at > op->time)
         wf_held_until(op, c, at);
+    bool exceeds = at > op->time && wf_overrun_limited(op, c, at);
+    if (exceeds)
+        at = op->s->alone ? 0 : op->time;
     if (at > op->time + WF_THROTTLE_MS)
         wf_waiting_pass_on_held(op, c);
     if (at > op->time) // a storm may be over before its limit is
@@ -470,10 +548,10 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
                           : quiet         ? quiet
                           : services == 1 ? names[0]
                                           : first_service(op, contact);
-    if (services > 1 && !quiet && shares_a_storm(op, contact, sent, service))
+    if (services > 1 && (exceeds || (!quiet && shares_a_storm(op, contact, sent, service))))
         service = "";
     if (service)
-        send_alerts(op, c, service, at > op->due_at ? at : op->due_at);
+        send_alerts(op, c, service, at > op->due_at ? at : op->due_at, exceeds);
     return op->time;
 }
 
@@ -484,7 +562,7 @@ static wf_unix_ms look_at_updates(struct wf_op *op, const Wf__Contact *c, int64_
     if (!wf_db_int(db, 0, "SELECT 1 FROM waiting WHERE contact = ? AND kind = 2", "i", contact))
         return INT64_MAX;
     wf_unix_ms at = wf_throttle(WF__PAGE_KIND__UPDATE, c->channel, false,
-                                sent_to(op, c, WF__PAGE_KIND__UPDATE, NULL));
+                                sent_or_last(op, c, WF__PAGE_KIND__UPDATE, NULL));
     if (at > op->time)
         return at;
     Wf__Page *p = page_of(op, c, WF__PAGE_KIND__UPDATE, "", &at);
@@ -553,6 +631,8 @@ void wf_held_end(struct wf_op *op, int64_t contact, int64_t page)
         wf_db_run(db, "INSERT INTO ledger VALUES(?, ?)", "ii", -page, seq);
     wf_mark_set(db, WF_MARK_HELD, wf_due_id(op, contact), "", 0);
     wf_mark_set(db, WF_MARK_RESTS, wf_due_id(op, contact), "", 0);
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_mark_set(db, WF_MARK_LIMITED, wf_due_id(op, contact), "", 0);
 }
 
 void wf_held_keep(struct wf_op *op, int64_t alert)

@@ -8,6 +8,7 @@
 //   then the one that this contact has heard of least lately. In a storm one page has all.
 // - An urgent alert that is held back for more than a minute, or whose page has failed, goes to the
 //   person's next contact, too, unless that has had it since.
+// - A limit does not hold a person's first page past the end of their step (state/paging/delivery/overrun.h).
 // - Who was paged hears who acknowledged and who resolved, but not by a phone call.
 // - An entry that has had its share of people leaves the contacts of a wide alert to the ticks. Until then a
 //   page may still leave for it.
@@ -15,6 +16,12 @@
 #define WF_STATE_WAITING_H
 
 #include "state/paging/alerts/alerts.h"
+
+// For INSERT: the tables with the columns that every schema version has.
+#define WF_WAITING_ROW "waiting(contact, kind, may_pass, owner, alert, rank, since, meant_at, text)"
+#define WF_TOLD_ROW    "told(alert, page, contact, at, live, owner, rank, since)"
+
+enum { WF_RANK_LOW = 10 }; // added to the rank of an alert with low urgency
 
 // The contact is to be paged for the alert, which was meant for that time.
 void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_alert *a,
@@ -36,6 +43,9 @@ void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a);
 void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page);
 // The same for those that wait for a contact, which is held back, disabled or deleted.
 void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c);
+
+// The page cannot have arrived so far. What waits behind it may leave.
+void wf_waiting_page_failed(struct wf_op *op, const Wf__Page *page);
 
 // Returns an alert's place among those of a page: the least is the worst.
 int64_t wf_waiting_rank(const Wf__Alert *m);

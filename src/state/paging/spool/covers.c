@@ -10,6 +10,7 @@
 #include "state/core/rows.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/notified.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/spool/spooled.h"
@@ -217,7 +218,8 @@ static void add_alert(struct wf_op *op, const Wf__Page *p, int64_t alert, wf_uni
          i++)
         wf_alert_go_on(op, &a);
     const Wf__PagedPerson *person = wf_alert_person(a.m, p->user);
-    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO told VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?4)",
+    wf_db_run(&op->s->db,
+              "INSERT OR IGNORE INTO " WF_TOLD_ROW " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?4)",
               "iiiiisi", a.number, (int64_t)p->number, (int64_t)p->contact, made,
               (int64_t)(person && person->rules_done_at), a.owner, wf_waiting_rank(a.m));
     wf_arena_back(op->arena, here);
@@ -268,10 +270,13 @@ void wf_covers_merge(struct wf_op *op, const Wf__SpooledPage *s)
 
     if (!c || (p && p->contact != s->page->contact))
         return;
-    if (!p)
+    bool known = p != NULL;
+    if (!known)
         p = add_page(op, s, c, made);
     for (size_t i = 0; i < s->n_alerts; i++)
         add_alert(op, p, (int64_t)s->alerts[i], made);
+    if (!known)
+        wf_notified_expect(op, p);
     wf_outbox_learn(op, p, s->page, is_repeat(op, p, s->since_ms, made));
     bool arrived = has_arrived(op, p);
     if (arrived) {

@@ -14,6 +14,7 @@
 #include "state/core/rows.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/delivery/not_notified.h"
 #include "state/paging/rules/matches.h"
 #include "state/paging/triage/alert_scan.h"
 
@@ -241,6 +242,7 @@ static int descending(const void *a, const void *b)
 static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResponse *answer)
 {
     struct wf_state_reader *r = s->reader;
+    int budget = WF_NOT_NOTIFIED_ROWS;
 
     answer->alerts = wf_reader_rows(r, page->size);
     if (s->q->all_ids)
@@ -255,6 +257,8 @@ static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResp
         if (key >= page->below || page->more)
             continue;
         Wf__Alert *m = wf_alert_read(r->db, &r->arena, number);
+        if (m)
+            wf_not_notified_fill(r->db, &r->arena, m, &budget);
         if (m && wf_page_take(page, &m->base, key))
             answer->alerts[answer->n_alerts++] = m;
     }

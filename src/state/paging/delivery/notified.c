@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/delivery/notified.h"
+
+#include <sys/param.h>
+
+#include "pager/delivery/contact.h"
+#include "proto/time.h"
+#include "state/core/due.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/delivery/waiting.h"
+#include "state/paging/rules/memo.h"
+#include "state/paging/spool/spooled.h"
+
+enum {
+    COUNTS_PER_EVENT = 500,
+    RETRIED_MS = 3 * 3600 * 1000, // no page is retried for longer
+};
+
+void wf_notified_assign(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p)
+{
+    const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
+    wf_unix_ms assigned = wf_timestamp_ms(p->paged_at), due = INT64_MAX;
+    bool counts = !a->m->shadow && !a->m->drill;
+
+    for (size_t i = 0; counts && i < own->n; i++) {
+        wf_unix_ms rule = wf_contact_next(own->all[i], a->m->urgency, assigned, assigned - 1, 0);
+        due = MIN(due, rule);
+    }
+    // A message that is still owed keeps its time. One from before the alert was suppressed is forgotten.
+    wf_db_run(&op->s->db,
+              "INSERT INTO paged VALUES(?1, ?2, ?3, ?4, 0) ON CONFLICT DO UPDATE SET step = ?3,"
+              " due_at = iif(due_at > 0, due_at, ?4),"
+              " notified_at = iif(notified_at >= ?5, notified_at, 0)",
+              "isnii", a->number, p->user, counts ? (int64_t)a->m->step : (int64_t)-1,
+              due == INT64_MAX ? 0 : due, wf_timestamp_ms(a->m->held_at));
+}
+
+void wf_notified_expect(struct wf_op *op, const Wf__Page *p)
+{
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(&op->s->db,
+                  "UPDATE told SET step = (SELECT step FROM paged WHERE alert = told.alert"
+                  " AND user = ?) WHERE page = ?",
+                  "si", p->user, (int64_t)p->number);
+}
+
+// Counts the page's first messages by service and urgency.
+static size_t count_notifications(struct wf_op *op, int64_t page, size_t most,
+                                  Wf__NotificationCount **out)
+{
+    struct wf_db *db = &op->s->db;
+    size_t n = 0;
+    sqlite3_stmt *q =
+        wf_db_query(db,
+                    "SELECT iif(owner GLOB '@*', '', owner), rank > ?2, count(*), sum(step > 1), "
+                    "sum(due_at < ?3)"
+                    " FROM told WHERE page = ?1 AND step NOT NULL GROUP BY 1, 2 ORDER BY 1, 2",
+                    "iii", page, (int64_t)WF_RANK_LOW, wf_when(op) - WF_LATE_MS);
+
+    while (n < most && wf_db_next(db, q)) {
+        Wf__NotificationCount *c =
+            WF_NEW(op->arena, Wf__NotificationCount, wf__notification_count__init);
+        c->service = wf_arena_text(op->arena, wf_db_text(q, 0));
+        c->low_urgency = sqlite3_column_int(q, 1);
+        c->alerts = (uint32_t)sqlite3_column_int(q, 2);
+        c->escalated = (uint32_t)sqlite3_column_int(q, 3);
+        c->late = (uint32_t)sqlite3_column_int(q, 4);
+        out[n++] = c;
+    }
+    wf_db_done(q);
+    return n;
+}
+
+// Moves counts into further events until the record is small.
+static void split_record(struct wf_op *op, Wf__PagerRecord *r)
+{
+    while (r->n_notifications > COUNTS_PER_EVENT) {
+        Wf__PagerRecord *more = wf_ledger_record(op, r->action, 0);
+        r->n_notifications -= COUNTS_PER_EVENT;
+        more->notifications = r->notifications + r->n_notifications;
+        more->n_notifications = COUNTS_PER_EVENT;
+        more->alert_id = r->alert_id;
+        more->page_key = r->page_key;
+        more->users = r->users;
+        more->n_users = r->n_users;
+        wf_ledger_put(
+            op, &wf_the_pager, 0, more,
+            wf_arena_printf(op->arena, "The page for %s also lists further services", r->alert_id));
+    }
+}
+
+void wf_notified_sent(struct wf_op *op, const Wf__Page *p, Wf__PagerRecord *r)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t page = (int64_t)p->number;
+
+    if (p->kind != WF__PAGE_KIND__ALERT || !wf_has_schema(op, WF_SCHEMA_4))
+        return;
+    wf_db_run(db,
+              "UPDATE told SET due_at = coalesce((SELECT due_at FROM paged WHERE alert = told.alert"
+              " AND user = ? AND due_at > 0), ?) WHERE page = ? AND step NOT NULL",
+              "sii", p->user, wf_when(op), page);
+    size_t alerts = (size_t)sqlite3_changes(db->conn);
+    if (alerts == 0)
+        return;
+    r->page = p->number;
+    r->notifications = wf_arena_calloc(op->arena, alerts, sizeof(void *));
+    r->n_notifications = count_notifications(op, page, alerts, r->notifications);
+    wf_db_run(db,
+              "UPDATE paged SET step = NULL, due_at = 0,"
+              " notified_at = iif(notified_at > 0, notified_at, ?) WHERE user = ?"
+              " AND alert IN (SELECT alert FROM told WHERE page = ? AND step NOT NULL)",
+              "isi", wf_when(op), p->user, page);
+    // Neither a further attempt nor a page to another contact method counts again.
+    wf_db_run(db,
+              "UPDATE told INDEXED BY told_to SET step = NULL"
+              " WHERE alert IN (SELECT alert FROM told WHERE page = ?1 AND step NOT NULL)"
+              " AND contact IN (SELECT id FROM contacts WHERE user = ?2) AND at > ?3"
+              " AND step NOT NULL AND page <> ?1",
+              "isi", page, p->user, op->time - RETRIED_MS);
+    wf_db_run(db, "UPDATE told SET step = NULL WHERE page = ? AND step NOT NULL", "i", page);
+    split_record(op, r);
+}
+
+void wf_notified_covered(struct wf_op *op, int64_t alert, const char *user)
+{
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(&op->s->db, "UPDATE paged SET due_at = 0 WHERE alert = ? AND user = ?", "is",
+                  alert, user);
+}
+
+#define OWED " WHERE alert = ?1 AND due_at > 0 AND (?2 IS NULL OR user = ?2)"
+
+void wf_notified_stop(struct wf_op *op, const struct wf_alert *a, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__PagerRecord *r = NULL;
+    wf_unix_ms first = INT64_MAX;
+    bool owed = false;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return;
+    sqlite3_stmt *q = wf_db_query(db, "SELECT user, due_at FROM paged" OWED " ORDER BY user", "is",
+                                  a->number, user);
+    for (; wf_db_next(db, q); owed = true) {
+        wf_unix_ms due = sqlite3_column_int64(q, 1);
+        if (wf_when(op) - due <= WF_LATE_MS)
+            continue;
+        r = r ? r : wf_ledger_record(op, WF__PAGER_ACTION__NOT_NOTIFIED, 0);
+        r->users = wf_arena_grow(op->arena, r->users, r->n_users++,
+                                 wf_arena_text(op->arena, wf_db_text(q, 0)));
+        first = MIN(first, due);
+    }
+    if (owed)
+        wf_db_run(db, "UPDATE paged SET due_at = 0" OWED, "is", a->number, user);
+    if (!r)
+        return;
+    r->meant_at = wf_arena_time(op->arena, first);
+    r->alert_id = a->m->id;
+    r->service = a->m->service;
+    r->low_urgency = a->m->urgency == WF__URGENCY__LOW;
+    r->counted = true;
+    const char *more =
+        r->n_users > 1 ? wf_arena_printf(op->arena, " and %zu more", r->n_users - 1) : "";
+    wf_ledger_put(op, &wf_the_pager, a->number, r,
+                  wf_arena_printf(op->arena, "%s stopped paging before %s%s could be notified",
+                                  a->m->id, r->users[0], more));
+}
+
+void wf_notified_acknowledged(struct wf_op *op, int64_t alert, const char *user, Wf__PagerRecord *r)
+{
+    if (r->shadow || !wf_has_schema(op, WF_SCHEMA_4))
+        return;
+    // NULL: the alert was assigned before schema 4.
+    wf_unix_ms at = wf_db_int(
+        &op->s->db, 0, "SELECT coalesce(notified_at, -1) FROM paged WHERE alert = ? AND user = ?",
+        "is", alert, user);
+    r->unprompted = at == 0;
+    if (at <= 0)
+        return;
+    r->took_since_notified = wf_arena_alloc(op->arena, sizeof *r->took_since_notified);
+    wf_duration_init(r->took_since_notified, MAX(wf_when(op) - at, 0));
+}
+
+void wf_notified_set_back(struct wf_op *op, int64_t by)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return;
+    wf_db_run(&op->s->db,
+              "UPDATE paged SET due_at = iif(due_at > 0, due_at - ?1, 0),"
+              " notified_at = iif(notified_at > 0, notified_at - ?1, notified_at)"
+              " WHERE alert IN (SELECT id FROM open_alerts)",
+              "i", by);
+}
+
+wf_unix_ms wf_notified_due(struct wf_db *db, int64_t alert, const Wf__PagerRecord *r)
+{
+    if (r->page == 0)
+        return 0;
+    return wf_db_int(db, 0, "SELECT due_at FROM told WHERE alert = ? AND page = ?", "ii", alert,
+                     (int64_t)r->page);
+}

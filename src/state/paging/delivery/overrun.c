@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/delivery/overrun.h"
+
+#include "pager/delivery/channel.h"
+#include "pager/delivery/way.h"
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/core/due.h"
+#include "state/core/rows.h"
+#include "state/paging/alerts/deserted.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/waiting.h"
+#include "state/paging/rules/memo.h"
+
+enum { EXCEED = -1, NO_STEP_MS = 5 * 60 * 1000 };
+
+// The rows of the contact ?1 that are in the index.
+#define ASKING " WHERE contact = ?1 AND kind = 1 AND ends_at <> 0"
+
+// One contact method for which the alert waits.
+struct wait {
+    int64_t contact;
+    wf_unix_ms until, ends_at;
+    bool quiet, may_pass;
+};
+
+struct waits {
+    struct wait all[WF_CONTACTS_MAX];
+    size_t n;
+    bool wakes; // one of them is not quiet
+};
+
+wf_unix_ms wf_overrun_deadline(const struct wf_alert *a, const char *user)
+{
+    if (a->m->urgency == WF__URGENCY__LOW || a->m->drill)
+        return 0;
+    if (a->m->escalates_at)
+        return wf_timestamp_ms(a->m->escalates_at);
+    const Wf__PagedPerson *p = wf_alert_person(a->m, user);
+    return p ? wf_timestamp_ms(p->paged_at) + NO_STEP_MS : 0;
+}
+
+// Returns from when a page to the user may exceed a limit.
+static wf_unix_ms may_exceed_at(struct wf_op *op, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t last = wf_mark(db, WF_MARK_EXCEEDED, user, "");
+    wf_unix_ms at =
+        wf_db_int(db, 0, "SELECT made_at FROM pages WHERE id = ?", "i", last) + WF_EXCEED_MS;
+
+    if (at <= op->time)
+        return 0;
+    const Wf__Page *p = wf_outbox_read(db, op->arena, last);
+    bool retried = wf_db_int(db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", last);
+    return p && !retried && wf_way_lost(p) ? 0 : at;
+}
+
+// --- the contact method -------------------------------------------------------------------------
+
+bool wf_overrun_limited(struct wf_op *op, const Wf__Contact *c, wf_unix_ms until)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t contact = wf_contact_number(c->id);
+
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return false;
+    wf_mark_set(db, WF_MARK_LIMITED, wf_due_id(op, contact), "", until);
+    wf_unix_ms first =
+        wf_db_int(db, INT64_MAX,
+                  "SELECT ends_at FROM waiting INDEXED BY waiting_ends" ASKING " ORDER BY ends_at",
+                  "i", contact);
+    if (first >= until)
+        return false;
+    if (first == EXCEED && may_exceed_at(op, c->user) <= op->time)
+        return true;
+    wf_db_run(db,
+              WF_DUE_INSERT "SELECT ?3, alert, ?4 FROM waiting INDEXED BY waiting_ends" ASKING
+                            " AND ends_at < ?2" WF_DUE_SOONER,
+              "iiii", contact, until, (int64_t)WF_DUE_OVERRUN, op->time);
+    wf_due_count_rows(op);
+    wf_db_run(db,
+              "UPDATE waiting INDEXED BY waiting_ends SET ends_at = 0" ASKING " AND ends_at < ?2",
+              "ii", contact, until);
+    return false;
+}
+
+void wf_overrun_exceed(struct wf_op *op, const Wf__Page *p)
+{
+    Wf__PagerRecord *r = wf_ledger_record(op, WF__PAGER_ACTION__LIMIT_EXCEEDED, 0);
+    const char *user = p->user;
+
+    wf_mark_set(&op->s->db, WF_MARK_EXCEEDED, user, "", (int64_t)p->number);
+    r->alert_id = wf_alert_id(op->arena, (int64_t)p->alert);
+    r->users = &user;
+    r->n_users = 1;
+    r->contact_id = wf_contact_id(op->arena, (int64_t)p->contact);
+    wf_ledger_put(
+        op, &wf_the_pager, -(int64_t)p->number, r,
+        wf_arena_printf(op->arena, "%s is critical, so the page to %s by %s exceeds the rate limit",
+                        r->alert_id, user, wf_enum_name(&wf__channel__descriptor, p->channel)));
+}
+
+// --- the alert ----------------------------------------------------------------------------------
+
+static void read_waits(struct wf_op *op, int64_t alert, const char *user, struct waits *out)
+{
+    struct wf_db *db = &op->s->db;
+    sqlite3_stmt *q = wf_db_query(
+        db,
+        "SELECT c.id, channel, ends_at, may_pass,"
+        " (SELECT n FROM marks WHERE kind = ?3 AND name = printf('%d', c.id))"
+        " FROM contacts c CROSS JOIN waiting w INDEXED BY waiting_alert"
+        " WHERE user = ?2 AND alert = ?1 AND contact = c.id AND w.kind = 1 ORDER BY c.id",
+        "isi", alert, user, (int64_t)WF_MARK_LIMITED);
+
+    *out = (struct waits){0};
+    while (out->n < WF_CONTACTS_MAX && wf_db_next(db, q)) {
+        struct wait *w = &out->all[out->n++];
+        w->contact = sqlite3_column_int64(q, 0);
+        w->quiet = wf_channel_of((Wf__Channel)sqlite3_column_int(q, 1))->quiet;
+        w->ends_at = sqlite3_column_int64(q, 2);
+        w->may_pass = sqlite3_column_int(q, 3);
+        w->until = sqlite3_column_int64(q, 4);
+        out->wakes |= !w->quiet;
+    }
+    wf_db_done(q);
+}
+
+// True if a page to the person has left since the alert was assigned, or is under way.
+static bool has_message(struct wf_op *op, int64_t alert, const Wf__PagedPerson *who, bool must_wake)
+{
+    struct wf_db *db = &op->s->db;
+    bool found = false;
+    sqlite3_stmt *q =
+        wf_db_query(db,
+                    "SELECT p.doc, page IN (SELECT page FROM outbox) FROM contacts c"
+                    " CROSS JOIN told t INDEXED BY told_to CROSS JOIN pages p ON p.id = page"
+                    " WHERE user = ? AND alert = ? AND t.contact = c.id AND at >= ? AND live",
+                    "sii", who->user, alert, wf_timestamp_ms(who->paged_at));
+
+    while (!found && wf_db_next(db, q)) {
+        const Wf__Page *p = wf_row_doc(db, op->arena, &wf__page__descriptor, q);
+        found = p && !(must_wake && wf_channel_of(p->channel)->quiet) &&
+                (wf_way_left(p) || (sqlite3_column_int(q, 1) && !p->passed_on));
+    }
+    wf_db_done(q);
+    return found;
+}
+
+// Reads what waits for the person. True if they depend on it for their first message.
+static bool needs_message(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p,
+                          struct waits *out)
+{
+    if (!p->rules_done_at || !wf_has_schema(op, WF_SCHEMA_4) ||
+        wf_overrun_deadline(a, p->user) == 0)
+        return false;
+    read_waits(op, a->number, p->user, out);
+    return out->n > 0 && !has_message(op, a->number, p, out->wakes);
+}
+
+static bool is_overrun(const struct wait *w, wf_unix_ms deadline)
+{
+    return w->ends_at == 0 && w->until > deadline;
+}
+
+// Returns the contact method that the limit would release first, if it holds all beyond the deadline.
+static const struct wait *all_overrun(const struct waits *waits, wf_unix_ms deadline)
+{
+    const struct wait *first = NULL;
+
+    for (const struct wait *w = waits->all; w < waits->all + waits->n; w++) {
+        if (w->quiet && waits->wakes)
+            continue;
+        if (!is_overrun(w, deadline))
+            return NULL;
+        first = first && first->until <= w->until ? first : w;
+    }
+    return first;
+}
+
+static bool is_critical(const struct wf_alert *a)
+{
+    return a->m->signal->severity == WF__ALERT_SEVERITY__CRITICAL;
+}
+
+bool wf_overrun_holds(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p)
+{
+    struct waits waits;
+
+    return needs_message(op, a, p, &waits) &&
+           all_overrun(&waits, wf_overrun_deadline(a, p->user)) &&
+           !(is_critical(a) && may_exceed_at(op, p->user) <= op->time);
+}
+
+static void set_ends(struct wf_op *op, int64_t alert, int64_t contact, wf_unix_ms ends_at)
+{
+    wf_db_run(&op->s->db,
+              "UPDATE waiting INDEXED BY waiting_alert SET ends_at = ?"
+              " WHERE alert = ? AND contact = ? AND kind = 1",
+              "iii", ends_at, alert, contact);
+}
+
+static void decide(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p)
+{
+    wf_unix_ms deadline = wf_overrun_deadline(a, p->user);
+    struct waits waits;
+
+    if (!needs_message(op, a, p, &waits))
+        return;
+    for (const struct wait *w = waits.all; w < waits.all + waits.n; w++) {
+        const Wf__Contact *c = wf_memo_contact(op, wf_due_id(op, w->contact));
+        if (c && w->may_pass && is_overrun(w, deadline))
+            wf_waiting_pass_on_held(op, c);
+        else if (w->ends_at == 0 && w->until <= deadline)
+            set_ends(op, a->number, w->contact, deadline);
+    }
+    read_waits(op, a->number, p->user, &waits);
+    const struct wait *held = all_overrun(&waits, deadline);
+    if (!held || !is_critical(a))
+        return;
+    wf_unix_ms allowed = may_exceed_at(op, p->user);
+    if (allowed > op->time) {
+        wf_due_by(op, WF_DUE_OVERRUN, wf_due_id(op, a->number), allowed);
+        return;
+    }
+    set_ends(op, a->number, held->contact, EXCEED);
+    wf_due_by(op, WF_DUE_CONTACT, wf_due_id(op, held->contact), op->time);
+}
+
+void wf_overrun_fall_due(struct wf_op *op, const char *number)
+{
+    struct wf_alert a;
+
+    if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
+        return;
+    for (size_t i = 0; i < a.m->n_people; i++, op->work++)
+        decide(op, &a, a.m->people[i]);
+    wf_deserted_unreached(op, number);
+}
+
+void wf_overrun_set_back(struct wf_op *op, int64_t by)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return;
+    wf_db_run(&op->s->db, "UPDATE waiting SET ends_at = ends_at - ? WHERE ends_at > 1", "i", by);
+    wf_db_run(&op->s->db, "UPDATE marks SET n = n - ? WHERE kind = ?", "ii", by,
+              (int64_t)WF_MARK_LIMITED);
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// What happens when a rate limit would hold a person's first message past the end of their step, since
+// schema 4. The rules are in docs/reference/delivery.md, "When a limit outlasts a step".
+//
+// A contact method knows how long it is held, and an alert knows when its step ends. `waiting.ends_at`
+// connects them, so that a storm is not reread for each new alert:
+//
+//     a time      the contact method asks the alert once it is held beyond that time
+//     0           it has asked, or need not ask
+//     -1          the alert's answer: exceed the limit
+#ifndef WF_STATE_OVERRUN_H
+#define WF_STATE_OVERRUN_H
+
+#include "state/paging/alerts/alerts.h"
+
+// Returns the first value of `ends_at` for a page to that user.
+wf_unix_ms wf_overrun_deadline(const struct wf_alert *a, const char *user);
+
+// A rate limit holds the contact method until then. Returns true if its next page exceeds the limit.
+bool wf_overrun_limited(struct wf_op *op, const Wf__Contact *c, wf_unix_ms until);
+// Records that the page exceeds a limit.
+void wf_overrun_exceed(struct wf_op *op, const Wf__Page *p);
+
+// True if a rate limit keeps the person from being notified before the alert escalates, and the alert
+// may not exceed it.
+bool wf_overrun_holds(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p);
+
+// The timer WF_DUE_OVERRUN: decides for each person of the alert.
+void wf_overrun_fall_due(struct wf_op *op, const char *number);
+void wf_overrun_set_back(struct wf_op *op, int64_t by);
+
+#endif
