@@ -21,6 +21,35 @@ static void the_first_member_pages_for_all_and_the_merge_pages_nobody(void **sta
     assert_int_equal(nodes[FRA].records + nodes[IAD].records + nodes[SYD].records, 0);
 }
 
+static void a_rate_limit_lets_no_step_pass_and_merged_pages_count(void **state)
+{
+    struct wf_db *db = &rig.w.s->db;
+
+    (void)state;
+    steps(STEP("sam", 50) "," STEP("tia", 9000));
+    fire("earlier");
+    got("0 sam NTFY ALT-1");
+    act("sam", "resolve", 1);
+    AT(FRA);
+    ask("ada", "trigger_alert",
+        "'service':'web','signal':{'key':'a','summary':'down','severity':1}");
+    run(38);
+    gasped(33, FRA, "sam");
+    AT(FRA);
+    ask("ada", "trigger_alert",
+        "'service':'web','signal':{'key':'b','summary':'down','severity':1}");
+    run(45);
+    gasped(43, FRA, "tia");
+    heal();
+    run(48);
+    while (next_message()) // the cluster now pages for the second alert, which sam has not had
+        continue;
+    recorded("a rate limit would hold");
+    assert_int_equal(
+        wf_db_int(db, 0, "SELECT count(*) FROM told WHERE alert = 2 AND due_at > 0", ""), 1);
+    assert_int_equal(wf_db_int(db, -1, "SELECT due_at FROM paged WHERE alert = 2", ""), 0);
+}
+
 static void nodes_that_cannot_talk_all_page_and_the_repeat_is_counted(void **state)
 {
     (void)state;
@@ -659,6 +688,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         CASE(the_first_member_pages_for_all_and_the_merge_pages_nobody),
+        CASE(a_rate_limit_lets_no_step_pass_and_merged_pages_count),
         CASE(nodes_that_cannot_talk_all_page_and_the_repeat_is_counted),
         CASE(the_next_member_pages_if_the_first_reaches_no_provider),
         CASE(an_old_alert_of_a_node_that_is_back_is_paged_once),

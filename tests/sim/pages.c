@@ -38,6 +38,13 @@ static void alert_event(struct sim *s, const Wf__Event *e)
         NEED(wf_timestamp_ms(r->meant_at) == a->due && at >= a->due, "a step has lost its time");
         pages[a->step++].due = at;
         a->due = a->step < STEPS ? a->due + a->wait_s * 1000 : 0;
+    } else if (r->action == WF__PAGER_ACTION__NOT_NOTIFIED) {
+        NEED(a->acknowledged, "an alert stops paging by itself");
+        for (size_t u = 0; u < r->n_users; u++) {
+            const struct sim_page *p = &s->pager->pages[atoi(r->users[u] + 1)];
+            for (unsigned k = 0; k < p->n; k++)
+                NEED(!p->attempts[k].sent, "a person whose page was sent is called not notified");
+        }
     } else {
         NEED(r->action == WF__PAGER_ACTION__ACKNOWLEDGED, "nothing has asked for this");
         a->acknowledged = true;
