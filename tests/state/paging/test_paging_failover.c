@@ -141,6 +141,77 @@ static void a_pushover_page_that_rang_out_has_arrived(void **state)
     assert_true(wf_way_arrived(d->page));
 }
 
+#define SECOND_SMS                                                                                 \
+    "'provider':{'name':'two','channel':'CHANNEL_SMS','account':'a','sender':'s','rank':1}"
+
+static void a_hanging_provider_is_joined_by_the_next_after_three_seconds(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider", SECOND_SMS);
+    page_by("SMS");
+    assert_string_equal(got("0 sam SMS ALT-1")->way, "fra sms");
+    until(3);
+    attempt("3 sam SMS ALT-1", "iad two repeat", "SENT", FINE);
+    until(60);
+    fire("b");
+    attempt("60 sam SMS ALT-2", "fra two", "SENT", FINE);
+    until(600);
+    assert_int_equal(recorded("slow to respond"), 1);
+}
+
+static void a_slow_provider_that_succeeds_ends_the_page(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider", SECOND_SMS);
+    page_by("SMS");
+    const struct message *first = got("0 sam SMS ALT-1");
+    until(4);
+    got("3 sam SMS ALT-1");
+    report(first, "SENT", FINE);
+    until(600);
+    assert_true(recorded("slow to respond") == 1 && failing_providers() == 0);
+}
+
+static void the_only_provider_keeps_its_time(void **state)
+{
+    (void)state;
+    page_by("SMS");
+    const struct message *first = got("0 sam SMS ALT-1");
+    until(9);
+    report(first, "SENT", FINE);
+    until(600);
+}
+
+static void after_a_stall_the_outcome_may_still_come(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider", SECOND_SMS);
+    page_by("SMS");
+    const struct message *first = got("0 sam SMS ALT-1");
+    stall_until(6);
+    report(first, "SENT", FINE);
+    until(60);
+    fire("b");
+    got("60 sam SMS ALT-2");
+    stall_until(66);
+    until(67);
+    attempt("67 sam SMS ALT-2", "iad two repeat", "SENT", FINE);
+    assert_int_equal(recorded("slow to respond"), 1);
+}
+
+static void a_slow_mail_server_is_not_joined(void **state)
+{
+    (void)state;
+    for (int i = 0; i < 2; i++)
+        ok("ada", "create_provider",
+           "'provider':{'name':'mail%d','channel':'CHANNEL_EMAIL','url':'smtp://m','sender':'a@b'}",
+           i);
+    page_by("EMAIL");
+    const struct message *first = got("0 sam EMAIL ALT-1");
+    until(9);
+    report(first, "SENT", FINE);
+}
+
 #define EMAIL "'channel':'CHANNEL_EMAIL','url':'smtp://m','sender':'Pager <a@b>'"
 #define VOICE "'channel':'CHANNEL_VOICE',"
 
@@ -201,6 +272,11 @@ int main(void)
         PAGING_TEST(retry_after_delays_only_its_provider),
         PAGING_TEST(a_page_waits_a_minute_at_most_for_retry_after),
         PAGING_TEST(a_lone_node_changes_provider_after_one_timeout),
+        PAGING_TEST(a_hanging_provider_is_joined_by_the_next_after_three_seconds),
+        PAGING_TEST(a_slow_provider_that_succeeds_ends_the_page),
+        PAGING_TEST(the_only_provider_keeps_its_time),
+        PAGING_TEST(after_a_stall_the_outcome_may_still_come),
+        PAGING_TEST(a_slow_mail_server_is_not_joined),
         PAGING_TEST(an_unanswered_call_does_not_blame_the_provider),
         PAGING_TEST(a_call_without_a_key_goes_to_the_next_contact_method),
         PAGING_TEST(a_pushover_page_that_rang_out_has_arrived),

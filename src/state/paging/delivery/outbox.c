@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "pager/delivery/channel.h"
 #include "pager/match/signal.h"
@@ -229,25 +230,6 @@ static const char *choose_node(struct wf_op *op, const Wf__Page *p, const Wf__Pr
                        wf_signal_line(op->arena, op->cmd->sender, WF_NODE_NAME_MAX));
 }
 
-static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider, wf_unix_ms meant)
-{
-    Wf__Attempt *t = WF_NEW(op->arena, Wf__Attempt, wf__attempt__init);
-
-    t->provider = provider->name;
-    t->node = op->s->alone ? op->s->alone->node : choose_node(op, p, provider);
-    t->no_quorum = op->s->alone ? op->s->alone->region : "";
-    t->index = op->s->meta.applied;
-    t->ends_ms = op->time + WF_ATTEMPT_MS;
-    t->renewable = wf_channel_of(p->channel)->slow && wf_has_schema(op, WF_SCHEMA_3);
-    t->repeat = wf_way_may_repeat(p) || wf_lost_time_had(op, p, meant) || wf_covers_doubt(op, p);
-    p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
-    note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
-         wf_arena_printf(op->arena, "%s sends through %s%s", t->node, t->provider,
-                         t->repeat ? ", may be a repeat" : ""));
-    bool hedged = op->s->alone && p->kind == WF__PAGE_KIND__ALERT;
-    wait_for(op, p, WF_AWAITS_OUTCOME, hedged ? op->time + WF_HEDGE_MS : t->ends_ms);
-}
-
 // Narrows the n providers of a per_webhook channel to the one that the page or its address names. A
 // contact method that only has somebody to mention may use them all.
 static size_t select_webhook(struct wf_op *op, const Wf__Page *p, struct wf_way_provider *out,
@@ -290,6 +272,48 @@ static size_t providers_for(struct wf_op *op, const Wf__Page *p,
                          : p->channel == WF__CHANNEL__MATTERMOST && !p->post == !*out[i].m->url)
             out[n++] = out[i];
     return n > 0 || *p->provider ? n : all;
+}
+
+static bool has_untried_provider(struct wf_op *op, const Wf__Page *p)
+{
+    struct wf_way_provider all[WF_PROVIDERS_MAX];
+
+    for (size_t i = 0, n = providers_for(op, p, all); i < n; i++)
+        if (strcmp(all[i].m->name, last_attempt(p)->provider) != 0 &&
+            !wf_way_spent(p, all[i].m->name))
+            return true;
+    return false;
+}
+
+// Returns how long the page's newest attempt runs before something else is tried as well. Mail servers
+// are often slow on purpose, so the cluster waits for them.
+static int64_t patience(struct wf_op *op, const Wf__Page *p)
+{
+    if (p->kind != WF__PAGE_KIND__ALERT)
+        return WF_ATTEMPT_MS;
+    if (op->s->alone)
+        return WF_HEDGE_MS;
+    bool hedged = wf_has_schema(op, WF_SCHEMA_4) && !wf_channel_of(p->channel)->slow &&
+                  has_untried_provider(op, p);
+    return hedged ? WF_NEXT_PROVIDER_MS : WF_ATTEMPT_MS;
+}
+
+static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider, wf_unix_ms meant)
+{
+    Wf__Attempt *t = WF_NEW(op->arena, Wf__Attempt, wf__attempt__init);
+
+    t->provider = provider->name;
+    t->node = op->s->alone ? op->s->alone->node : choose_node(op, p, provider);
+    t->no_quorum = op->s->alone ? op->s->alone->region : "";
+    t->index = op->s->meta.applied;
+    t->ends_ms = op->time + WF_ATTEMPT_MS;
+    t->renewable = wf_channel_of(p->channel)->slow && wf_has_schema(op, WF_SCHEMA_3);
+    t->repeat = wf_way_may_repeat(p) || wf_lost_time_had(op, p, meant) || wf_covers_doubt(op, p);
+    p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
+    note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
+         wf_arena_printf(op->arena, "%s sends through %s%s", t->node, t->provider,
+                         t->repeat ? ", may be a repeat" : ""));
+    wait_for(op, p, WF_AWAITS_OUTCOME, op->time + patience(op, p));
 }
 
 // The page has arrived by that attempt; NULL: it is given up. message is its id in a chat.
@@ -390,23 +414,20 @@ static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
     go_on(op, p, meant, false);
 }
 
-static bool has_untried_provider(struct wf_op *op, const Wf__Page *p)
-{
-    struct wf_way_provider all[WF_PROVIDERS_MAX];
-
-    for (size_t i = 0, n = providers_for(op, p, all); i < n; i++)
-        if (strcmp(all[i].m->name, last_attempt(p)->provider) != 0 &&
-            !wf_way_spent(p, all[i].m->name))
-            return true;
-    return false;
-}
-
-// In degraded mode, tries the next provider or else the next contact method while a slow request goes
-// on. If that request succeeds after all, its outcome still counts.
+// Tries the next provider while a slow request goes on; in degraded mode, or else the next contact
+// method. If that request succeeds after all, its outcome still counts.
 static void hedge(struct wf_op *op, Wf__Page *p, Wf__Attempt *t)
 {
+    enum { STALL_MS = 1000 };
+
+    // After a stall of the cluster, the outcome may be just behind this tick.
+    if (!op->s->alone && op->time - op->due_at > STALL_MS) {
+        wait_for(op, p, WF_AWAITS_OUTCOME, MIN(op->time + STALL_MS, t->ends_ms));
+        return;
+    }
     if (!has_untried_provider(op, p)) {
-        pass_on(op, p);
+        if (op->s->alone)
+            pass_on(op, p);
         wait_for(op, p, WF_AWAITS_OUTCOME, t->ends_ms);
         return;
     }
@@ -430,7 +451,11 @@ void wf_outbox_fall_due(struct wf_op *op, const char *page)
         return;
     }
     Wf__Attempt *t = last_attempt(p);
-    if (op->s->alone && what == WF_AWAITS_OUTCOME && op->time < t->ends_ms) {
+    // Setting the cluster's time back moves the timer, but not ends_ms. That attempt is over.
+    bool early =
+        op->s->alone || (t->ends_ms - op->due_at < WF_ATTEMPT_MS &&
+                         wf_has_schema(op, WF_SCHEMA_4) && p->kind == WF__PAGE_KIND__ALERT);
+    if (early && what == WF_AWAITS_OUTCOME && op->time < t->ends_ms) {
         hedge(op, p, t);
         return;
     }
