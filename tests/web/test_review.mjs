@@ -30,14 +30,16 @@ await withServer(async (server) => {
   await sees(region('On call now'), 'Chris Okafor No contact method');
   await region('Paging readiness').getByRole('link', { name: 'Create override' }).first().waitFor();
   await sees(page, 'Pages cannot reach you');
+  const contacts = {};
   for (const user of ['blake', 'keiko']) {
-    const contact = await cli('contact', 'add', 'webhook', user, '--user', user, '-q');
+    const contact = (contacts[user] = await cli('contact', 'add', 'webhook', user, '--user', user, '-q'));
     await cli('contact', 'verify', contact, (await phone.take('code')).text.match(/\d{6}/)[0]);
   }
   await page.getByText('Pages cannot reach you').waitFor({ state: 'detached' });
 
   step('the dashboard leads with all triggered alerts and their latest summary');
   await sees(page, 'No triggered alerts');
+  await cli('contact', 'update', contacts.blake, '--rule', 'high 1h'); // so that one message has all four alerts
   await trigger('router', 'Checkout is *failing*', 'checkout');
   for (const [used, host] of [
     [91, 4],
@@ -52,7 +54,10 @@ await withServer(async (server) => {
   await sees(page.locator('main section').first(), '5 triggered alerts');
   await page.getByRole('link', { name: 'Alerts 5 triggered' }).waitFor();
   await sees(page, 'Card payments fail');
+  await sees(region('Triggered alerts'), /Not notified yet: notification rules wait/);
   await look(page, 'dashboard');
+  await cli('contact', 'update', contacts.blake, '--rule', 'high');
+  await until('five pages', async () => (await call('ReportService/GetPagerReport', {})).total.pages === 5);
   await click('Acknowledge my 4 alerts');
   await sees(page, 'Acknowledged by you');
   await sees(page, '1 triggered alert');

@@ -106,7 +106,7 @@ await withServer(async (server) => {
   };
   const first = await trigger('checkout', 'Checkout "5xx" rate above 30%', signal);
   await goTo(page, `/alerts/${first.slice(4)}`);
-  await sees(page, /Assigned to you. Escalates in \d:\d\d/);
+  await sees(page, /Assigned to you. (Not notified yet: .*)?Escalates in \d:\d\d/);
   await page.keyboard.press('a');
   await sees(page, 'Acknowledged by you');
   await page.getByRole('textbox', { name: 'Note' }).fill('Restart the <b>gateway</b>');

@@ -78,6 +78,20 @@ static const char *answer_of(const Wf__PagedPerson *p, bool call)
     }
 }
 
+// Returns "not notified yet: SMS rate limit until ...", or NULL.
+static const char *why_not_notified(const Wf__PagedPerson *p, char *text, size_t size)
+{
+    const Wf__NotNotified *n = p->not_notified;
+    if (!n)
+        return NULL;
+    snprintf(text, size, "not notified%s: %s",
+             n->notified_before                    ? " again yet"
+             : p->rules_done_at && !p->unreachable ? " yet"
+                                                   : "",
+             n->description);
+    return text;
+}
+
 static void put_people(struct wf_cli *cli, const Wf__Alert *a, unsigned indent)
 {
     static const char *const headers[] = {"WHO", "RESPONSE", "PAGED", "REASON"};
@@ -87,12 +101,15 @@ static void put_people(struct wf_cli *cli, const Wf__Alert *a, unsigned indent)
         wf_table_column(&t, headers[i], false);
     for (size_t i = 0; i < a->n_people; i++) {
         const Wf__PagedPerson *p = a->people[i];
+        char text[200];
+        const char *unsent = p->unreachable ? NULL : why_not_notified(p, text, sizeof text);
         put_cell(&t, p->user, NULL, 0);
         put_cell(&t,
-                 a->shadow && !p->answer && !p->unreachable ? "would be paged"
-                                                            : answer_of(p, !*a->service),
+                 unsent                                       ? unsent
+                 : a->shadow && !p->answer && !p->unreachable ? "would be paged"
+                                                              : answer_of(p, !*a->service),
                  p->answer ? p->answered_at : NULL, cli->printer.now);
-        put_cell(&t, "", p->unreachable ? NULL : p->paged_at, cli->printer.now);
+        put_cell(&t, "", p->unreachable || unsent ? NULL : p->paged_at, cli->printer.now);
         put_cell(&t, wf_text_or(p->why_description, p->why), NULL, 0);
     }
     put_table(cli, &t, indent);
@@ -276,18 +293,6 @@ static void put_clock(struct wf_table *t, const Google__Protobuf__Timestamp *at)
     wf_table_cell(t, at ? cell : "");
 }
 
-// True if the person is being paged, and the ledger has no page for them since then.
-static bool waits(const Wf__ProveAlertResponse *r, const Wf__PagedPerson *p)
-{
-    for (size_t i = 0; i < r->n_lines; i++) {
-        const Wf__PagerRecord *did = r->lines[i]->record;
-        if (did && *did->page_key && did->n_users > 0 && strcmp(did->users[0], p->user) == 0 &&
-            wf_timestamp_ms(r->lines[i]->at) >= wf_timestamp_ms(p->paged_at))
-            return false;
-    }
-    return p->rules_done_at && !p->unreachable && r->alert->state != WF__ALERT_STATE__RESOLVED;
-}
-
 // A line has a day only if that is not the day of the line before.
 static void put_ledger(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
 {
@@ -312,13 +317,27 @@ static void put_ledger(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
         put_cell(&t, wf_text_or(line->description, line->text), NULL, 0);
     }
     put_table(cli, &t, 0);
-    for (size_t i = 0; i < r->alert->n_people; i++)
-        if (waits(r, r->alert->people[i]))
-            wf_cli_line(cli,
-                        "{user} has not been paged yet: a notification rule or the rate limit "
-                        "delays the page.",
-                        &r->alert->people[i]->base);
+    for (size_t i = 0; i < r->alert->n_people; i++) {
+        const Wf__PagedPerson *p = r->alert->people[i];
+        char why[200], line[400];
+        if (!why_not_notified(p, why, sizeof why))
+            continue;
+        snprintf(line, sizeof line, "%s is %s", p->user, why);
+        wf_print_section(&cli->printer, NULL, line);
+    }
     wf_print_staleness(&cli->printer, &r->base);
+}
+
+// Returns the person whose message is the overdue item, or NULL.
+static const Wf__PagedPerson *overdue_person(const Wf__ProveAlertResponse *r)
+{
+    for (size_t i = 0; r->alert && i < r->alert->n_people; i++) {
+        const Wf__NotNotified *n = r->alert->people[i]->not_notified;
+        if (n && n->reason != WF__NOT_NOTIFIED_REASON__SENDING &&
+            wf_timestamp_ms(n->due_at) == wf_timestamp_ms(r->overdue_at))
+            return r->alert->people[i];
+    }
+    return NULL;
 }
 
 static int judge(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
@@ -336,8 +355,14 @@ static int judge(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
     }
     if (r->overdue_at) {
         wf_rfc3339(wf_timestamp_ms(r->overdue_at), utc);
-        snprintf(text, sizeof text,
-                 "something was due at %s and has not happened: see watchfire cluster status", utc);
+        const Wf__PagedPerson *p = overdue_person(r);
+        if (p)
+            snprintf(text, sizeof text, "the page to %s was due at %s and has not left", p->user,
+                     utc);
+        else
+            snprintf(text, sizeof text,
+                     "something was due at %s and has not happened: see watchfire cluster status",
+                     utc);
         wf_cli_say(cli, "watchfire: ", text);
     }
     if (faults > 0 || r->overdue_at)

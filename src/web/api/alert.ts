@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What all screens say alike about an alert.
-import { AlertState, Answer, type Alert } from '$proto/alert_pb';
+import { AlertState, Answer, NotNotifiedReason, type Alert, type NotNotified, type PagedPerson } from '$proto/alert_pb';
+import { Channel } from '$proto/contact_pb';
+import { moment, wallClock } from './time';
 
 // Without a quorum alerts come and go without an event.
 export const ALONE_MS = 10_000;
@@ -12,6 +14,28 @@ export const awaited = ({ state, shadow, mergedInto, people }: Alert) =>
     !relieved && (needed ? !answer : state === AlertState.TRIGGERED && answer !== Answer.ESCALATE));
 
 export const waitsFor = (alert: Alert, user: string) => awaited(alert).some((person) => person.user === user);
+
+// True once a message about the alert has left for the person.
+export const isNotified = ({ notNotified }: PagedPerson) => !notNotified || notNotified.notifiedBefore;
+
+// The person who is still to get a message, while none of the awaited people has had one. `user` comes first.
+export function firstUnnotified(alert: Alert, user: string) {
+  const people = awaited(alert).filter(({ unreachable }) => !unreachable);
+  return people.some(isNotified) ? undefined : people.find((person) => person.user === user) ?? people.at(-1);
+}
+
+// "SMS rate limit until 08:57"
+export function whyNotNotified({ reason, channel, until, description }: NotNotified) {
+  if (!until) return description;
+  const limit = channel === Channel.SMS ? 'SMS rate limit' : 'rate limit';
+  return `${reason === NotNotifiedReason.RULE_DELAY ? 'notification rules wait' : limit} until ${wallClock(moment(until))}`;
+}
+
+// "Not notified yet: SMS rate limit until 08:57", or empty.
+export const notNotifiedText = (person?: PagedPerson) =>
+  person?.notNotified
+    ? `Not notified${person.notNotified.notifiedBefore ? ' again' : ''}${person.rulesDoneAt && !person.unreachable ? ' yet' : ''}: ${whyNotNotified(person.notNotified)}`
+    : '';
 
 // The worst first, then the oldest. Drills come last.
 export const waitingFor = (alerts: Alert[] = [], user: string) =>

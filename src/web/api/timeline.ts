@@ -10,7 +10,7 @@ import { Store } from './store';
 const PAGE = 200; // decoding and drawing one page takes a few frames at most
 
 // Each step of a page is on the ledger of its alert.
-const routine = [PagerAction.ATTEMPT, PagerAction.SENT, PagerAction.DELIVERED, PagerAction.CANCELLED, PagerAction.HELD];
+const routine = [PagerAction.ATTEMPT, PagerAction.SENT, PagerAction.DELIVERED, PagerAction.CANCELLED, PagerAction.HELD, PagerAction.LIMIT_EXCEEDED];
 const worthALine = ({ what }: Event) => what.case !== 'pager' || !routine.includes(what.value.action);
 
 // The numbers of events that are corrected. It is the same set until they change, so no line is drawn again.

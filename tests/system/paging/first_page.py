@@ -78,7 +78,7 @@ with InitCluster() as c:
     sh("watchfire contact list ada", shows="high, high 90m")
     sh("watchfire page ada the primary is gone --incident " + c.incident, shows="ada +no response")
     message("adas-topic.*the primary is gone")
-    sh("watchfire alert show 2", shows="ada +no response")
+    wait_for("the outcome", lambda: re.search("ada +no response", sh("watchfire alert show 2")), 60)
     check("resolve" not in sh(ada + "ack 2", shows="You are coming"), "who comes is told to end the call for all")
     sh("watchfire alert show 2", shows="ada +coming")
 
@@ -129,9 +129,9 @@ with InitCluster() as c:
     sh("watchfire alert show $alert", shows="bob +CANNOT BE PAGED")
 
     step("the proof says whose page has not left yet")
-    check("No page" not in sh("watchfire page prove $alert", INVALID), "a page that has left is said to wait")
+    check("not notified yet" not in sh("watchfire page prove $alert", INVALID), "a page that is over is said to wait")
     sh("watchfire contact update $contact --rule 'high 1h'")
-    sh("watchfire page prove $(watchfire alert trigger db Later -q)", 0, INVALID, shows="bob has not been paged yet")
+    sh("watchfire page prove $(watchfire alert trigger db Later -q)", 0, INVALID, shows="bob is not notified yet: their notification rules wait")
 
     step("an update shows where its summary is cut")
     sh("watchfire ack $alert")
@@ -167,6 +167,6 @@ with InitCluster() as c:
     sh("watchfire page oncall:ic come --incident $inc", shows="https://meet/1")
     sh("watchfire ic rotate $inc", shows="root, dan\ndan is asked")
     sh("watchfire role offer $inc ops/db ada")
-    wait_for("the call", lambda: "offers you" in sh("watchfire brief $inc", shows="dan +no response"), 60)
+    wait_for("the call", lambda: "offers you" in sh("watchfire brief $inc", shows="dan +(no response|not notified)"), 60)
     sh(ada + re.search("To take it: watchfire (.*)", sh("watchfire alert list"))[1], shows="Ops|ops")
     sh("watchfire ic unrotate $inc", shows="root stays")

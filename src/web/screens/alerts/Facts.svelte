@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Alert, Answer, Label, PagedPerson } from '$proto/alert_pb';
   import { Urgency } from '$proto/contact_pb';
+  import { notNotifiedText } from '../../api/alert';
   import { numberOf } from '../../api/incident';
   import Person from '../../parts/Person.svelte';
   import When from '../../parts/When.svelte';
@@ -33,9 +34,10 @@
     return isCopy ? moreValues : [value, ...moreValues];
   }
 
-  function responseOf({ answer, unreachable, relieved }: PagedPerson) {
-    if (!answer && unreachable) return 'Cannot be paged';
-    return !answer && relieved ? 'Reassigned' : responses[answer];
+  function responseOf(person: PagedPerson) {
+    const { answer, unreachable, relieved, notNotified } = person;
+    if (!answer && unreachable) return notNotified ? `Cannot be paged: ${notNotified.description}` : 'Cannot be paged';
+    return !answer && relieved ? 'Reassigned' : notNotifiedText(person) || responses[answer];
   }
 </script>
 
@@ -52,7 +54,11 @@
       {#each alert.people as person (person.user)}
         <div>
           <Person user={person.user} /> ·
-          <span class={{ fire: person.unreachable && !person.answer }}>{responseOf(person)}</span>
+          <span
+            class={person.unreachable && !person.answer ? 'fire' : { warn: person.notNotified && person.rulesDoneAt }}
+          >
+            {responseOf(person)}
+          </span>
           <When at={person.answeredAt} />
           <small>{person.whyDescription}</small>
         </div>

@@ -29,6 +29,8 @@
     [PagerAction.CANCELLED]: ['Cancelled', 'dim'],
     [PagerAction.SUPPRESSED]: ['Suppressed', 'dim'],
     [PagerAction.HELD]: ['Rate limited', 'warn'],
+    [PagerAction.LIMIT_EXCEEDED]: ['Limit exceeded', 'warn'],
+    [PagerAction.NOT_NOTIFIED]: ['Not notified', 'fire'],
   };
   const delayOf = ({ at, record }: ProofLine) => (record?.meantAt ? moment(at) - moment(record.meantAt) : 0);
 

@@ -1,8 +1,10 @@
 <!-- Alerts as a table, optionally with checkboxes. -->
 <script lang="ts">
   import { AlertState, type Alert } from '$proto/alert_pb';
+  import { firstUnnotified, notNotifiedText } from '../../api/alert';
   import { numberOf } from '../../api/incident';
   import { duration, moment, now } from '../../api/time';
+  import { me } from '../../shell/who.svelte';
   import { assigneeOf, burns, nextEvent, summaryOf } from './alerts';
   import Severity from './Severity.svelte';
   import Status from './Status.svelte';
@@ -51,6 +53,7 @@
     {#each list as alert, i (alert.id)}
       {const number = $derived(`${numberOf(alert.id)}`)}
       {const assignee = $derived(assigneeOf(alert))}
+      {const unsent = $derived(notNotifiedText(firstUnnotified(alert, me.name)))}
       <tr class={{ triggered: alert.state === AlertState.TRIGGERED }} aria-current={number === current || undefined}>
         {#if selection}
           <td class="pick">
@@ -72,6 +75,7 @@
               .filter(Boolean)
               .join(' · ')}
           </small>
+          {#if unsent}<small class="warn unsent">{unsent}</small>{/if}
         </td>
         <td><Severity {alert} /></td>
         <td class="who wide">
@@ -91,6 +95,10 @@
 <style>
   .status-column {
     width: 8rem;
+  }
+  .unsent {
+    display: block;
+    white-space: normal;
   }
   .clip {
     display: inline-block;

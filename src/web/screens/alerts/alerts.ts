@@ -3,7 +3,7 @@
 import { AlertService, AlertState, type Alert } from '$proto/alert_pb';
 import { Urgency } from '$proto/contact_pb';
 import type { Event } from '$proto/log_pb';
-import { awaited, waitsFor } from '../../api/alert';
+import { awaited, firstUnnotified, notNotifiedText, waitsFor } from '../../api/alert';
 import { client } from '../../api/client';
 import { countdown, DAY, HOUR, MINUTE, moment, stamp, wallClock } from '../../api/time';
 import { isolate } from '../../api/words';
@@ -58,5 +58,6 @@ export function standing(alert: Alert, now: number) {
   if (state === AlertState.SILENCED) return `Suppressed by ${hold?.cause}${hold?.endsAt ? ` until ${stamp(moment(hold.endsAt))}` : ''}`;
   if (alert.shadow) return 'Shadow mode: nobody is paged';
   const assigned = assignee ? `Assigned to ${assignee}` : 'Nobody could be paged';
-  return [state === AlertState.ACKNOWLEDGED ? `Acknowledged by ${who(alert.acknowledgedBy)}` : assigned, next].filter(Boolean).join('. ');
+  const parts = state === AlertState.ACKNOWLEDGED ? [`Acknowledged by ${who(alert.acknowledgedBy)}`] : [assigned, notNotifiedText(firstUnnotified(alert, me.name))];
+  return [...parts, next].filter(Boolean).join('. ');
 }

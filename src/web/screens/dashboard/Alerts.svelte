@@ -2,7 +2,7 @@
 <script lang="ts">
   import { AlertSeverity, AlertState, BulkAction, type Alert } from '$proto/alert_pb';
   import { ServiceService } from '$proto/service_pb';
-  import { awaited, waitingFor, waitsFor } from '../../api/alert';
+  import { awaited, firstUnnotified, isNotified, notNotifiedText, waitingFor, waitsFor } from '../../api/alert';
   import { client } from '../../api/client';
   import { numberOf } from '../../api/incident';
   import { query } from '../../api/live';
@@ -54,8 +54,11 @@
   function recipients(alert: Alert) {
     if (alert.shadow) return 'Shadow mode';
     if (alert.mergedInto) return `Merged into ${alert.mergedInto}`;
-    if (waitsFor(alert, me.name)) return 'Paging you';
-    const reached = awaited(alert).filter(({ unreachable, failing }) => !unreachable && !failing);
+    const reached = awaited(alert).filter((person) => !person.unreachable && !person.failing && isNotified(person));
+    if (waitsFor(alert, me.name))
+      return reached.some(({ user }) => user === me.name) ? 'Paging you' : 'Assigned to you';
+    const waiting = firstUnnotified(alert, me.name);
+    if (waiting) return isolate(nameOf(waiting.user));
     return reached.length
       ? `Paging ${isolate(nameOf(reached.at(-1)!.user))}${reached.length > 1 ? ` +${reached.length - 1}` : ''}`
       : 'Nobody reached';
@@ -75,20 +78,19 @@
     });
 
   offer(() =>
-    mine
-      .slice(0, 1)
-      .map((alert) => ({
-        label: `Acknowledge ${alert.id}`,
-        key: 'a',
-        cli: `ack ${numberOf(alert.id)}`,
-        run: () => acknowledge([alert]),
-      })),
+    mine.slice(0, 1).map((alert) => ({
+      label: `Acknowledge ${alert.id}`,
+      key: 'a',
+      cli: `ack ${numberOf(alert.id)}`,
+      run: () => acknowledge([alert]),
+    })),
   );
 </script>
 
 {#snippet describe(alert: Alert)}
   {const severity = $derived(alert.signal!.severity)}
   {const runbook = $derived(runbookOf(alert))}
+  {const unsent = $derived(notNotifiedText(firstUnnotified(alert, me.name)))}
   <td class="severity">
     <span
       class={[
@@ -111,6 +113,7 @@
       {[alert.id, alert.service, duration($now - moment(alert.triggeredAt))].filter(Boolean).join(' · ')}
       {#if runbook}· <a href={runbook} target="_blank" rel="noreferrer">Runbook</a>{/if}
     </small>
+    {#if unsent}<small class="warn unsent">{unsent}</small>{/if}
   </td>
 {/snippet}
 
@@ -184,6 +187,10 @@
     max-width: 100%;
     overflow: hidden;
     text-overflow: ellipsis;
+  }
+  .unsent {
+    display: block;
+    white-space: normal;
   }
   footer {
     position: sticky;

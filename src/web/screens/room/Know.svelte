@@ -1,6 +1,7 @@
 <!-- The room's left side: the last sitrep, roles, tasks, tickets, and the incident's facts. -->
 <script lang="ts">
   import { IncidentRole, type GetBriefResponse, type Incident, type RoleAssignment } from '$proto/incident_pb';
+  import { whyNotNotified } from '../../api/alert';
   import { incidents } from '../../api/cluster';
   import { isOpen, numberOf, roleName, roomOf } from '../../api/incident';
   import { countdown, duration, moment, now, timeOfDay } from '../../api/time';
@@ -98,8 +99,8 @@
           {/if}
         </li>
       {/each}
-      {#each brief.called.filter(({ user }) => works && !incident.roles.some(({ holder, offer }) => holder === user || offer?.to === user)) as { user, answer, unreachable } (user)}
-        <li><span class="dim">Paged</span><span><Person {user} /></span><small>{answer ? answers[answer] : unreachable ? 'unreachable' : 'no response yet'}</small></li>
+      {#each brief.called.filter(({ user }) => works && !incident.roles.some(({ holder, offer }) => holder === user || offer?.to === user)) as { user, answer, unreachable, notNotified } (user)}
+        <li><span class="dim">{notNotified ? 'Asked' : 'Paged'}</span><span><Person {user} /></span><small>{answer ? answers[answer] : unreachable ? 'unreachable' : notNotified ? `not notified yet: ${whyNotNotified(notNotified)}` : 'no response yet'}</small></li>
       {/each}
     </ul>
     <Problem text={onRoles.error} />
