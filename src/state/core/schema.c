@@ -363,6 +363,15 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE deleted_keys(id INTEGER PRIMARY KEY, number INTEGER NOT NULL UNIQUE,"
         " secret_hash BLOB NOT NULL UNIQUE, urgent INTEGER NOT NULL, alerted_at INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
+        // state/paging/delivery/overrun.h
+        "ALTER TABLE waiting ADD ends_at INTEGER NOT NULL DEFAULT 1",
+        "CREATE INDEX waiting_ends ON waiting(contact, ends_at) WHERE kind = 1 AND ends_at <> 0",
+        // state/paging/delivery/notified.h
+        "ALTER TABLE paged ADD step INTEGER",
+        "ALTER TABLE paged ADD due_at INTEGER",
+        "ALTER TABLE paged ADD notified_at INTEGER",
+        "ALTER TABLE told ADD step INTEGER",
+        "ALTER TABLE told ADD due_at INTEGER",
     },
 };
 
