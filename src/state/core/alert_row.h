@@ -14,6 +14,7 @@ struct wf_alert {
     int64_t print;              // of the steps that it follows: wf_policy_print()
     const Wf__Service *service; // NULL for a call
     bool moved;                 // its times differ from the stored ones, since time was set back
+    const char *escalated_by;   // the user who is escalating it in this command, or NULL
 };
 
 #endif

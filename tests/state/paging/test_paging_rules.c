@@ -340,7 +340,8 @@ static void an_alert_that_was_escalated_becomes_urgent_with_the_hours(void **sta
     (void)state;
     two_services();
     contact("sam", "SMS", "{'urgency':'URGENCY_LOW'}");
-    steps(STEP("sam", 86400) "," STEP("sam", 86400));
+    contact("tia", "SMS", "{'urgency':'URGENCY_LOW'}");
+    steps(STEP("sam", 86400) "," STEP("tia", 86400));
     ok("ada", "update_service",
        "'service':{'name':'web','support_hours':[{'starts':'09:00','ends':'17:00'}]," IN_PRAGUE);
     fire("a");

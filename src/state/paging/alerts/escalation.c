@@ -15,6 +15,7 @@
 #include "state/paging/alerts/deserted.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
+#include "state/paging/alerts/steps.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/waiting.h"
@@ -126,9 +127,8 @@ static size_t note_people(struct wf_op *op, const struct wf_alert *a, size_t n, 
     return r->n_users;
 }
 
-// The alert comes to these people. Returns how many of them can be paged.
-static size_t come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c, bool needed,
-                      wf_unix_ms meant)
+size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c,
+                        bool needed, wf_unix_ms meant)
 {
     for (size_t i = 0; i < c->n; i++) {
         const struct wf_memo_contacts *own = wf_memo_contacts(op, c->user[i]);
@@ -227,23 +227,11 @@ static void need_nobody(Wf__Alert *m)
 
 // --- steps --------------------------------------------------------------------------------------
 
-static void tell_manager(struct wf_op *op, struct wf_alert *a, wf_unix_ms meant)
-{
-    const char *why = wf_arena_printf(op->arena, "nobody came, manager of %s", a->service->name);
-    struct wf_chosen c = WF_ONE_CHOSEN(a->service->manager, why);
-
-    c.n = a->service->manager[0] != '\0';
-    if (c.n == 0)
-        c.lacks = "nobody came, and the service has no manager";
-    come_to(op, a, &c, false, meant);
-}
-
 // Takes the step that is due, and those behind it until one reaches somebody.
 static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy)
 {
     Wf__Alert *m = a->m;
     wf_unix_ms meant = wf_timestamp_ms(m->escalates_at);
-    size_t reached = 0;
 
     if (m->acknowledged_by[0] != '\0')
         wf_waiting_drop_updates(op, a);
@@ -253,7 +241,7 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
     need_nobody(m);
     struct wf_chosen admins = {0};
     if (policy->n_steps == 0 && wf_deserted_unroutable(op, a, &admins)) {
-        come_to(op, a, &admins, false, meant);
+        wf_alert_come_to(op, a, &admins, false, meant);
         return;
     }
     if (policy->n_steps == 0) {
@@ -262,27 +250,7 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
                                      : "pages nobody: its service has no policy");
         return;
     }
-    if (m->step >= policy->n_steps && m->round >= policy->repeats) {
-        tell_manager(op, a, meant);
-        return;
-    }
-    if (m->step >= policy->n_steps) {
-        m->step = 0;
-        m->round++;
-    }
-    while (reached == 0 && m->step < policy->n_steps) {
-        struct wf_chosen c = {0};
-        size_t i = m->step++;
-        wf_policy_turned(
-            op, policy, i,
-            wf_policy_people(&op->s->db, op->arena, policy, i, op->time, m->urgency, &c));
-        reached = come_to(op, a, &c, policy->steps[i]->everybody, meant);
-        if (reached == 0)
-            wf_step_count(op, policy->steps[i], 0);
-    }
-    if (m->urgency == WF__URGENCY__HIGH)
-        m->escalates_at =
-            wf_arena_time(op->arena, meant + wf_step_wait_ms(policy->steps[m->step - 1]));
+    wf_steps_advance(op, a, policy, meant);
 }
 
 // Makes the first step due at that time.
@@ -419,7 +387,7 @@ static void follow_commanders(struct wf_op *op, struct wf_alert *a)
         return;
     struct wf_chosen c = {0};
     if (wf_commander_next(op, a, &c))
-        come_to(op, a, &c, false, meant);
+        wf_alert_come_to(op, a, &c, false, meant);
 }
 
 // Pages those whom a deserted alert can reach by now. Returns when to look again.
@@ -430,9 +398,10 @@ static wf_unix_ms follow_deserted(struct wf_op *op, struct wf_alert *a)
 
     if (c.n == 0)
         return again;
-    come_to(op, a, &c,
-            !a->service || wf_memo_policy(op, a->service)->m->steps[a->m->step - 1]->everybody,
-            op->time);
+    wf_alert_come_to(op, a, &c,
+                     !a->service ||
+                         wf_memo_policy(op, a->service)->m->steps[a->m->step - 1]->everybody,
+                     op->time);
     return sooner(again, follow_people(op, a));
 }
 
@@ -550,7 +519,7 @@ void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
 {
     note_trigger(op, a, by);
     wf_spooled_names(op, a->number);
-    come_to(op, a, c, !a->m->escalates_at, wf_when(op));
+    wf_alert_come_to(op, a, c, !a->m->escalates_at, wf_when(op));
     go_on(op, a);
 }
 
@@ -632,6 +601,10 @@ static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, W
     note_by(op, a, by, WF__PAGER_ACTION__DECLINED, a->service ? "escalated" : "cannot come for");
     overrule_holds(op, a->m);
     let_go(op, a, p);
+    if (p && a->service && wf_has_schema(op, WF_SCHEMA_4)) {
+        a->escalated_by = p->user;
+        p->earlier = false; // otherwise an undeliverable alert would return to them at once
+    }
     if (a->service || a->m->escalates_at)
         a->m->escalates_at = wf_arena_time(op->arena, wf_when(op));
 }
@@ -752,7 +725,7 @@ void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen 
     if (a->print != print) // the policy has changed meanwhile: its first step is the next
         m->step = m->round = 0;
     a->print = print;
-    come_to(op, a, c, false, op->time);
+    wf_alert_come_to(op, a, c, false, op->time);
     go_on(op, a);
 }
 

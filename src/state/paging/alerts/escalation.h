@@ -29,6 +29,11 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
 // The alert's firing at that time was no repeat. It pages, unless somebody has heard of the alert since or will.
 void wf_alert_fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at);
 
+// Assigns the alert to these people at the time meant, and returns how many of them can be paged.
+// needed: it waits for each of them to acknowledge.
+size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c,
+                        bool needed, wf_unix_ms meant);
+
 // Pages these people for a new call, and stores it.
 void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
                    const struct wf_chosen *c);

@@ -224,7 +224,8 @@ static void nor_undoes_an_escalation(void **state)
 static void also_if_the_next_step_has_her_again(void **state)
 {
     (void)state;
-    steps(STEP("sam", 86400) "," STEP("sam", 86400));
+    contact("tia", "NTFY", AFTER(3000));
+    steps(STEP("sam", 86400) "," STEP("tia", 1) "," STEP("sam", 86400));
     fire("a");
     until(5);
     act("sam", "escalate", 1);

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// Chooses whom an alert pages next: a step of its policy, a repeat, or the service's manager.
+#ifndef WF_STATE_STEPS_H
+#define WF_STATE_STEPS_H
+
+#include "state/paging/alerts/alerts.h"
+
+// Takes the step that was due at the time meant, and the following steps until one reaches somebody. Sets
+// escalates_at, unless escalation has ended or the urgency is low. a->escalated_by is skipped everywhere.
+// Requires a policy with steps.
+void wf_steps_advance(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy,
+                      wf_unix_ms meant);
+
+#endif

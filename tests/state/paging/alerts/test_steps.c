@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// Escalating pages somebody other than the person who escalates.
+#include "paging_rig.h"
+
+static void policy(const char *json, int repeats)
+{
+    contact("sam", "NTFY", "");
+    contact("tia", "NTFY", "");
+    contact("ada", "NTFY", "");
+    ok("ada", "update_policy", "'policy':{'name':'p','steps':[%s],'repeats':%d}", json, repeats);
+    fire("a");
+    until(100);
+}
+
+static void a_step_with_nobody_else_is_skipped(void **state)
+{
+    (void)state;
+    policy(STEP("sam", 300) "," STEP("sam", 300) "," STEP("tia", 600), 0);
+    act("sam", "acknowledge", 1);
+    act("sam", "escalate", 1);
+    until(1000);
+    got("0 sam NTFY ALT-1");
+    got("100 tia NTFY ALT-1");
+    got("700 ada NTFY ALT-1");
+}
+
+static void the_others_of_a_step_are_paged(void **state)
+{
+    (void)state;
+    policy(STEP("sam", 300) ",{'users':['sam','tia'],'everybody':true}", 0);
+    act("sam", "escalate", 1);
+    act("tia", "acknowledge", 1);
+    until(1000);
+    got("0 sam NTFY ALT-1");
+    got("100 tia NTFY ALT-1");
+}
+
+static void a_round_robin_step_takes_the_next_person(void **state)
+{
+    (void)state;
+    policy(STEP("sam", 300) ",{'users':['sam','tia'],'round_robin':true}", 0);
+    act("sam", "escalate", 1);
+    got("0 sam NTFY ALT-1");
+    got("100 tia NTFY ALT-1");
+}
+
+static void a_skipped_last_step_goes_on_with_the_repeat(void **state)
+{
+    (void)state;
+    policy(STEP("tia", 60) "," STEP("sam", 300) "," STEP("sam", 300), 1);
+    act("sam", "escalate", 1);
+    until(200);
+    got("0 tia NTFY ALT-1");
+    got("60 sam NTFY ALT-1");
+    got("100 tia NTFY ALT-1");
+    got("160 sam NTFY ALT-1");
+}
+
+static void a_policy_with_nobody_else_pages_the_owner(void **state)
+{
+    (void)state;
+    policy(STEP("sam", 300), 5);
+    act("sam", "escalate", 1);
+    until(1000);
+    got("0 sam NTFY ALT-1");
+    got("100 ada NTFY ALT-1");
+}
+
+static void an_owner_who_escalates_returns_it_to_the_policy(void **state)
+{
+    (void)state;
+    policy(STEP("sam", 300), 0);
+    act("ada", "acknowledge", 1);
+    act("ada", "escalate", 1);
+    got("0 sam NTFY ALT-1");
+    got("100 sam NTFY ALT-1");
+    assert_int_equal(recorded("owner escalated it, and no step is left"), 1);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_step_with_nobody_else_is_skipped),
+        PAGING_TEST(the_others_of_a_step_are_paged),
+        PAGING_TEST(a_round_robin_step_takes_the_next_person),
+        PAGING_TEST(a_skipped_last_step_goes_on_with_the_repeat),
+        PAGING_TEST(a_policy_with_nobody_else_pages_the_owner),
+        PAGING_TEST(an_owner_who_escalates_returns_it_to_the_policy),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
