@@ -357,6 +357,10 @@ static void put_commander(struct wf_buf *out, const Wf__Delivery *d)
 static void put_next(struct wf_buf *out, const Wf__Alert *a, const Wf__PagedPerson *you,
                      const struct wf_beside *b, wf_unix_ms now)
 {
+    if (a->ack_hold && !a->escalates_at) {
+        put(out, "<p class=\"dim\">Pages again after ", a->ack_hold->cause, NAME, ".</p>\n");
+        return;
+    }
     if (!a->escalates_at && !a->ack_ends_at)
         return;
     wf_buf_puts(out, "<p class=\"dim\">");

@@ -63,6 +63,7 @@ static const struct wf_phrase *const by_action[] = {
         "{actor} acknowledged an earlier firing of {alert_id}"},
        {"@ came too late to acknowledge ALT-$",
         "{actor} acknowledged {alert_id} too late: the alert had changed"}),
+    ON(EXTENDED, {"$ stays acknowledged during *", "{alert_id} stays acknowledged during {2}"}),
     ON(DECLINED, {"@ escalated ALT-$", "{actor} escalated {alert_id}"},
        {"@ cannot come for ALT-$", "{actor} declined {alert_id}"}),
     ON(REASSIGNED, {"@ reassigned ALT-$", "{actor} reassigned {alert_id}"}),

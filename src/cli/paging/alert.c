@@ -127,7 +127,7 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
         {a->urgency == WF__URGENCY__LOW, "Urgency", "low: it does not escalate"},
         {a->count > 1, "Sent", "{count} times, last {repeated_at}"},
         {!over, "Escalates", "{escalates_at}"},
-        {!over, "Pages again", "{ack_ends_at}"},
+        {!over, "Pages again", a->ack_hold ? "after {ack_hold.cause}" : "{ack_ends_at}"},
         {true, "Incident", "{incident_id}"},
         {true, "Merged into", "{merged_into}"},
         {true, "Merged", "{merged}"},
@@ -211,7 +211,9 @@ static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
                 : *a->acknowledged_by ? "{acknowledged_by} acknowledged {id}: {signal.summary}"
                                       : "Acknowledged {id}: {signal.summary}",
                 &a->base);
-    if (a->ack_ends_at)
+    if (a->ack_hold)
+        wf_cli_line(cli, "The acknowledgement holds during {ack_hold.cause}", &a->base);
+    else if (a->ack_ends_at)
         wf_cli_line(cli, "The acknowledgement expires {ack_ends_at}", &a->base);
     wf_cli_tell_no_quorum(cli, response);
     wf_cli_hint(cli,

@@ -37,7 +37,7 @@ struct wf_hooks {
     void (*risks_alarm)(struct wf_op *op, const char *schedule, const char *sentence);
     size_t (*risks_of_override)(struct wf_op *op, const Wf__Override *o, Wf__Risk ***out);
 
-    // state/paging/alerts/alerts.h, for access, grants
+    // state/paging/alerts/alerts.h, for access, grants, incident
     void (*alerts_look)(struct wf_op *op, const char *service);
     void (*alerts_look_for)(struct wf_op *op, const char *user);
 

@@ -79,9 +79,10 @@ enum wf_pager_mark {
     WF_MARK_SPARED = 152,  // no request id expires until then
     WF_MARK_ACME = 170,    // when an ACME record was written; of: the record, in hexadecimal
     WF_MARK_OLD = 60,      // how long alerts are kept, and how far the sweep is
-    WF_MARK_LATEST = 71,   // the latest time from which the cluster's time was set back
-    WF_MARK_CUT = 72,      // how much earlier a token ends since time was set back
-    WF_MARK_LOST = 70,     // see state/paging/spool/lost_time.c
+    WF_MARK_COMMANDED = 64, // an alert that depends on who commands an incident; of: its id
+    WF_MARK_LATEST = 71,    // the latest time from which the cluster's time was set back
+    WF_MARK_CUT = 72,       // how much earlier a token ends since time was set back
+    WF_MARK_LOST = 70,      // see state/paging/spool/lost_time.c
 
     WF_MARK_COMPACTION = 810, // see state/core/compaction_marks.h
     WF_MARK_REVISED = 811,    // when a story with an edited or withdrawn post began; of: that time

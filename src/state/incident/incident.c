@@ -121,6 +121,18 @@ void wf_incident_store(struct wf_op *op, const Wf__Incident *inc)
     op->s->hooks->loop_look(op, inc);
 }
 
+bool wf_incident_is_commanded(struct wf_op *op, const Wf__Incident *inc)
+{
+    return !inc->roles[0]->awaited && wf_may_hold(op, inc->commander, WF__INCIDENT_ROLE__COMMANDER);
+}
+
+void wf_incident_command_changed(struct wf_op *op, const char *id)
+{
+    if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM marks WHERE kind = ? AND name BETWEEN ? AND ?",
+                  "iss", (int64_t)WF_MARK_COMMANDED, id, *id ? id : "~"))
+        op->s->hooks->alerts_look(op, wf_arena_printf(op->arena, "#%s", id));
+}
+
 bool wf_need_open(struct wf_op *op, const Wf__Incident *inc, const char *doing)
 {
     if (inc->state != WF__INCIDENT_STATE__RESOLVED)
@@ -298,6 +310,9 @@ static void enter(struct wf_op *op, Wf__Incident *inc, int to)
 {
     bool was_over = inc->state == WF__INCIDENT_STATE__RESOLVED;
 
+    // The alerts of a reopened duplicate have followed another incident until now.
+    if (was_over || to == WF__INCIDENT_STATE__RESOLVED)
+        wf_incident_command_changed(op, was_over ? "" : inc->id);
     inc->state = (Wf__IncidentState)to;
     if (to == WF__INCIDENT_STATE__RESOLVED) {
         inc->resolved_at = wf_arena_time(op->arena, op->time);

@@ -42,6 +42,11 @@ Wf__Incident *wf_incident_read(struct wf_db *db, struct wf_arena *a, uint64_t nu
 // Writes the incident to the database.
 void wf_incident_store(struct wf_op *op, const Wf__Incident *inc);
 
+// True if the commander may still command, and has declared, accepted or acted in the incident.
+bool wf_incident_is_commanded(struct wf_op *op, const Wf__Incident *inc);
+// Has the next ticks look at the alerts that depend on the command of that incident; "": of any incident.
+void wf_incident_command_changed(struct wf_op *op, const char *id);
+
 // Sets the derived fields, including the effects of this command.
 void wf_incident_derive(struct wf_db *db, struct wf_arena *a, Wf__Incident *inc);
 

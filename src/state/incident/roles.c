@@ -76,6 +76,7 @@ void wf_role_give(struct wf_op *op, Wf__Incident *inc, Wf__RoleAssignment *role,
     if (role->role == WF__INCIDENT_ROLE__COMMANDER) {
         inc->commander = role->holder;
         inc->command_epoch = role->epoch;
+        wf_incident_command_changed(op, inc->id);
         if (inc->rotation)
             op->s->hooks->rotation_turned(op, inc);
     }
@@ -200,6 +201,7 @@ void wf_roles_heard(struct wf_op *op, uint64_t incident)
     }
     if (!any)
         return;
+    wf_incident_command_changed(op, inc->id);
     wf_incident_store(op, inc);
     wf_incident_derive(db, op->arena, inc); // the answer may show the incident
 }
@@ -263,6 +265,7 @@ static void look_after(struct wf_op *op, uint64_t number)
 void wf_roles_access_changed(struct wf_op *op)
 {
     look_after(op, 0);
+    wf_incident_command_changed(op, "");
 }
 
 void wf_roles_without_access(struct wf_op *op, const char *id)

@@ -250,10 +250,28 @@ static bool look_for(struct wf_op *op, const char *user)
     return era < 0;
 }
 
+// Each alert that still depends on an incident marks itself again.
+static void look_in_incident(struct wf_op *op, const char *id)
+{
+    const char *last = *id ? id : "~";
+
+    wf_db_run(&op->s->db,
+              WF_DUE_INSERT
+              "SELECT ?, n, ? FROM marks WHERE kind = ? AND name BETWEEN ? AND ?" WF_DUE_SOONER,
+              "iiiss", (int64_t)WF_DUE_ALERT, op->time, (int64_t)WF_MARK_COMMANDED, id, last);
+    wf_db_run(&op->s->db, "DELETE FROM marks WHERE kind = ? AND name BETWEEN ? AND ?", "iss",
+              (int64_t)WF_MARK_COMMANDED, id, last);
+    wf_due_count_rows(op);
+}
+
 void wf_alerts_fall_due(struct wf_op *op, const char *whose)
 {
     struct wf_db *db = &op->s->db;
 
+    if (whose[0] == '#') {
+        look_in_incident(op, whose + 1);
+        return;
+    }
     if (whose[0] == '@') {
         if (!look_for(op, whose + 1))
             wf_due_by(op, WF_DUE_ALERTS, whose, op->time);

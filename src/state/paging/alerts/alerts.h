@@ -52,7 +52,7 @@ bool wf_person_reached(const Wf__PagedPerson *p);
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user);
 
 // Have the next ticks look at the open alerts of a service ("*": of all), or at those that have
-// come to a user.
+// come to a user. "#INC-4" as the service means those of wf_muster_incident(), and "#" those of all incidents.
 void wf_alerts_look(struct wf_op *op, const char *service);
 void wf_alerts_look_for(struct wf_op *op, const char *user);
 void wf_alerts_fall_due(struct wf_op *op, const char *whose);

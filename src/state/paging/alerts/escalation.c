@@ -9,6 +9,7 @@
 #include "state/auth/access.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
+#include "state/paging/alerts/ack_hold.h"
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/decoys.h"
@@ -275,6 +276,29 @@ static void begin_again(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, con
          wf_arena_printf(op->arena, "is at its first step: %s", why));
 }
 
+// The alert has a hold. was: the hold that it had before, or NULL.
+static void suppress(struct wf_op *op, struct wf_alert *a, const Wf__Hold *was)
+{
+    Wf__Alert *m = a->m;
+
+    m->state = WF__ALERT_STATE__SILENCED;
+    m->acknowledged_by = "";
+    m->escalates_at = m->ack_ends_at = NULL;
+    m->step = m->round = 0;
+    need_nobody(m);
+    if (!was && m->n_people > 0)
+        quieten(op, a);
+    if (!was)
+        wf_merging_end(op, m);
+}
+
+void wf_alert_restart(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, const char *why)
+{
+    begin_again(op, a, at, why);
+    if (!a->m->hold && (a->m->hold = wf_holds_restart(op, a)))
+        suppress(op, a, NULL);
+}
+
 // Nobody has heard of the alert yet, unless they have acknowledged it.
 static void leave_shadow(struct wf_op *op, struct wf_alert *a)
 {
@@ -302,9 +326,9 @@ static wf_unix_ms follow_hours(struct wf_op *op, struct wf_alert *a)
     if (m->urgency > was)
         note(op, a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
     else if (m->urgency < was && !m->hold)
-        begin_again(op, a, op->time,
-                    a->service->n_support_hours > 0 ? "it is urgent in the support hours"
-                                                    : "it is urgent now");
+        wf_alert_restart(op, a, op->time,
+                         a->service->n_support_hours > 0 ? "it is urgent in the support hours"
+                                                         : "it is urgent now");
     return rises;
 }
 
@@ -332,15 +356,7 @@ static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
         }
         return INT64_MAX;
     }
-    m->state = WF__ALERT_STATE__SILENCED;
-    m->acknowledged_by = "";
-    m->escalates_at = m->ack_ends_at = NULL;
-    m->step = m->round = 0;
-    need_nobody(m);
-    if (!was && m->n_people > 0)
-        quieten(op, a);
-    if (!was)
-        wf_merging_end(op, m);
+    suppress(op, a, was);
     return time_or_never(m->hold->ends_at);
 }
 
@@ -364,6 +380,7 @@ static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
 
     if (m->shadow && !a->service->shadow)
         leave_shadow(op, a);
+    wf_unix_ms extended = wf_ack_hold_follow(op, a);
     if (time_or_never(m->ack_ends_at) <= op->time)
         begin_again(op, a, wf_timestamp_ms(m->ack_ends_at), "its acknowledgement has ended");
     else if (a->print != 0 && a->print != print &&
@@ -375,7 +392,7 @@ static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
         a->print = print;
         take_step(op, a, m->shadow ? wf_policy_in_shadow(op->arena, policy) : policy);
     }
-    return sooner(rises, held);
+    return sooner(extended, sooner(rises, held));
 }
 
 // Gives a call of the commander to the next one, if it is time.
@@ -448,7 +465,7 @@ static bool fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
     m->no_action = false;
     m->held_at = wf_arena_time(op->arena, op->time);
     wf_unix_ms last = wf_timestamp_ms(m->repeated_at);
-    begin_again(op, a, at > last ? at : last, "it was over, and has fired anew");
+    wf_alert_restart(op, a, at > last ? at : last, "it was over, and has fired anew");
     return true;
 }
 
@@ -685,9 +702,12 @@ void wf_alert_rewind(struct wf_op *op, struct wf_alert *a, const char *why)
     begin_again(op, a, op->time, why);
 }
 
-void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why)
+void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why, bool at_once)
 {
-    wf_alert_rewind(op, a, why);
+    if (at_once)
+        wf_alert_rewind(op, a, why);
+    else
+        wf_alert_restart(op, a, op->time, why);
     go_on(op, a);
 }
 

@@ -8,6 +8,7 @@
 // - From then on each person's own rules say which contact is paged when (state/paging/delivery/waiting.h).
 // - An acknowledgement stops the steps and everybody's rules. On a step that wants everybody it stops
 //   only the rules of who gave it, until all have answered. When it ends, the steps begin again.
+//   An incident or maintenance postpones that (state/paging/alerts/ack_hold.h).
 // - An alert of low urgency stops at the first step that reaches somebody. It begins again, as an
 //   urgent one, when its source repeats it with a severity that is urgent.
 // - An alert that is held back (state/paging/rules/holds.h) pages nobody, and begins again afterwards.
@@ -51,14 +52,16 @@ void wf_alert_say(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *b
                   const char *sentence);
 // Makes the first step due now. why is for the record.
 void wf_alert_rewind(struct wf_op *op, struct wf_alert *a, const char *why);
+// Makes the first step of a service's alert due at that time. During maintenance, the alert is suppressed instead.
+void wf_alert_restart(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, const char *why);
 // Stops the steps and everybody's pages.
 void wf_alert_hush(struct wf_op *op, struct wf_alert *a);
 
 // Each of these stores an alert that was open: after doing what is due; at its first step; resolved; or
 // given to these people by the caller. why is for the record. In an entry that has done its
-// share of work, the first one leaves what is due to the next tick.
+// share of work, the first one leaves what is due to the next tick. at_once: also during maintenance.
 void wf_alert_go_on(struct wf_op *op, struct wf_alert *a);
-void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why);
+void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why, bool at_once);
 void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *why);
 void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c);
 // Lets the alert page for its incident whatever holds it back, and stores it.

@@ -126,6 +126,23 @@ void wf_muster_tie(struct wf_op *op, struct wf_alert *a, const Wf__Incident *inc
     wf_alert_go_on(op, a);
 }
 
+const Wf__Incident *wf_muster_incident(struct wf_op *op, const struct wf_alert *a)
+{
+    enum { MERGES_FOLLOWED = 8 };
+    const char *id = a->m->incident_id;
+
+    for (int i = 0; *id && i <= MERGES_FOLLOWED; i++) {
+        const Wf__Incident *inc =
+            wf_incident_read(&op->s->db, op->arena, wf_incident_number(id), false);
+        if (inc && !inc->resolved_at) {
+            wf_mark_set(&op->s->db, WF_MARK_COMMANDED, id, a->m->id, a->number);
+            return inc;
+        }
+        id = inc ? inc->duplicate_of : "";
+    }
+    return NULL;
+}
+
 void wf_muster_attach(struct wf_op *op, const Wf__AttachAlertRequest *r)
 {
     const Wf__Incident *inc = wf_need_open_incident(op, r->incident_id);

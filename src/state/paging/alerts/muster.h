@@ -34,6 +34,10 @@ const Wf__Incident *wf_need_open_incident(struct wf_op *op, const char *id);
 void wf_muster_tie(struct wf_op *op, struct wf_alert *a, const Wf__Incident *inc);
 void wf_muster_attach(struct wf_op *op, const Wf__AttachAlertRequest *r);
 
+// Returns the alert's open incident, or the open incident into which that was merged; or NULL. The alert is
+// looked at again when that incident is resolved or its command changes. Requires schema 4.
+const Wf__Incident *wf_muster_incident(struct wf_op *op, const struct wf_alert *a);
+
 // For declaring an incident from an alert. The first loads the alert and gives the incident the facts
 // that it lacks; false after refusing. The second follows when the incident is there.
 bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc,

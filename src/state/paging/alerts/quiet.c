@@ -123,7 +123,10 @@ static void end_for_service(struct wf_op *op, struct wf_alert *a, int64_t grant,
     if (m->state == WF__ALERT_STATE__ACKNOWLEDGED && strcmp(m->acknowledged_by, by) == 0 &&
         grant_of(op, a, ACKNOWLEDGED) == grant) {
         say_why(op, a, by, "acknowledged");
-        m->ack_ends_at = wf_arena_time(op->arena, op->time);
+        if (wf_has_schema(op, WF_SCHEMA_4)) // no incident or maintenance may extend it
+            wf_alert_rewind(op, a, "its acknowledgement has ended");
+        else
+            m->ack_ends_at = wf_arena_time(op->arena, op->time);
     } else if (m->state == WF__ALERT_STATE__TRIGGERED && grant_of(op, a, STEERED) == grant) {
         wf_alert_rewind(
             op, a,

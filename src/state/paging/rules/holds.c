@@ -44,9 +44,11 @@ Wf__Hold *wf_hold_new(struct wf_case *c, Wf__HoldKind kind, const char *name, in
     h->name = name;
     h->alert_id = leader != 0 ? wf_alert_id(c->arena, leader) : "";
     h->ends_at = ends != 0 ? wf_arena_time(c->arena, ends) : NULL;
-    h->cause = wf_arena_printf(
-        c->arena, "%s%s %s", h->alert_id,
-        kind == WF__HOLD_KIND__WAIT ? "the wait before paging of" : words[kind], name);
+    h->cause = wf_arena_printf(c->arena, "%s%s %s", h->alert_id,
+                               kind == WF__HOLD_KIND__WAIT       ? "the wait before paging of"
+                               : kind == WF__HOLD_KIND__INCIDENT ? "the incident"
+                                                                 : words[kind],
+                               name);
     return h;
 }
 
@@ -106,6 +108,25 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     return h;
 }
 
+Wf__Hold *wf_holds_maintenance(struct wf_op *op, const struct wf_alert *a, wf_unix_ms at)
+{
+    wf_unix_ms ends = wf_service_pages_from(a->service, at);
+    struct wf_case c = {.arena = op->arena};
+
+    if (ends <= at || wf_alone_doubts_time(op) || !wf_has_schema(op, WF_SCHEMA_4))
+        return NULL;
+    return wf_hold_new(&c, WF__HOLD_KIND__MAINTENANCE, a->service->name, 0, ends);
+}
+
+Wf__Hold *wf_holds_restart(struct wf_op *op, const struct wf_alert *a)
+{
+    Wf__Hold *h = wf_holds_maintenance(op, a, op->time);
+
+    if (h)
+        wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, words_of(op->arena, h));
+    return h;
+}
+
 Wf__Urgency wf_holds_urgency(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s,
                              wf_unix_ms at, wf_unix_ms *rises)
 {
@@ -133,6 +154,8 @@ void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
 {
     if (a->m->state != WF__ALERT_STATE__SILENCED)
         a->m->hold = NULL;
+    if (a->m->state != WF__ALERT_STATE__ACKNOWLEDGED)
+        a->m->ack_hold = NULL;
     wf_leaders_store(op, a);
     if (a->m->state != WF__ALERT_STATE__RESOLVED)
         return;

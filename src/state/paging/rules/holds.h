@@ -3,6 +3,7 @@
 // at. The rules:
 //
 // - A silence holds any alert. Maintenance, a group and a dependency stop none that is paging.
+// - Since schema 4, maintenance also holds an alert that was quiet and would page again.
 // - Escalating or reassigning overrules all of them, except a silence that is made or changed later.
 // - Matching has a number of steps. When they are used up, the alert pages.
 #ifndef WF_STATE_HOLDS_H
@@ -32,6 +33,10 @@ Wf__Hold *wf_hold_new(struct wf_case *c, Wf__HoldKind kind, const char *name, in
 
 // Returns what holds a service's alert back now, or NULL. A new cause goes on the record.
 Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a);
+// Returns the maintenance of the alert's service at that time, or NULL. Always NULL before schema 4.
+Wf__Hold *wf_holds_maintenance(struct wf_op *op, const struct wf_alert *a, wf_unix_ms at);
+// Returns the maintenance that an alert must wait for before it pages again, and records it; or NULL.
+Wf__Hold *wf_holds_restart(struct wf_op *op, const struct wf_alert *a);
 // As wf_service_urgency(), but no support hours count if the time is in doubt.
 Wf__Urgency wf_holds_urgency(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s,
                              wf_unix_ms at, wf_unix_ms *rises);

@@ -63,8 +63,8 @@ void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r)
     a.m->merged_into = into.m->id;
     a.m->state = WF__ALERT_STATE__ACKNOWLEDGED;
     a.m->acknowledged_by = op->actor->name;
-    bool spent =
-        into.m->urgency == WF__URGENCY__HIGH && !into.m->escalates_at && !into.m->ack_ends_at;
+    bool spent = into.m->urgency == WF__URGENCY__HIGH && !into.m->escalates_at &&
+                 !into.m->ack_ends_at && !into.m->ack_hold;
     a.m->ack_ends_at =
         wf_arena_time(op->arena, op->time + (spent ? wf_service_ack_ms(a.service) : QUIET_MS));
     if (!a.m->acknowledged_at)
@@ -98,13 +98,14 @@ void wf_merging_fall_due(struct wf_op *op, const char *alert)
     const char *why = wf_arena_printf(op->arena, "%s is resolved", a.m->merged_into);
     if (other && !other->resolved_at) {
         if ((why = muted(op, a.m, other)))
-            wf_alert_begin_again(op, &a, wf_arena_printf(op->arena, "%s %s", other->id, why));
+            wf_alert_begin_again(op, &a, wf_arena_printf(op->arena, "%s %s", other->id, why),
+                                 wf_may_be_decoy(op, other));
         return;
     }
     if (!other || wf_may_be_decoy(op, other) || wf_may_be_decoy(op, a.m) ||
         wf_quiet_is_ending(op, &a) || !wf_user_find(&op->s->db, other->resolved_by, &u) ||
         u.kind != WF__ACTOR_KIND__USER) {
-        wf_alert_begin_again(op, &a, why);
+        wf_alert_begin_again(op, &a, why, wf_quiet_is_ending(op, &a));
         return;
     }
     by.name = other->resolved_by;

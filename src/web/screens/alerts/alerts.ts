@@ -44,6 +44,8 @@ export function nextEvent(alert: Alert, now: number) {
   if (alert.mergedInto) return `Merged into ${alert.mergedInto}`;
   if (alert.shadow) return 'Shadow mode';
   if (alert.escalatesAt) return `Escalates in ${countdown(moment(alert.escalatesAt) - now)}`;
+  if (alert.ackHold?.endsAt) return `Pages again ${wallClock(moment(alert.ackHold.endsAt))}`;
+  if (alert.ackHold) return `Pages again after ${alert.ackHold.name}`;
   if (alert.ackEndsAt) return `Pages again ${wallClock(moment(alert.ackEndsAt))}`;
   if (alert.hold?.endsAt) return `Until ${wallClock(moment(alert.hold.endsAt))}`;
   return alert.urgency === Urgency.LOW ? 'Low urgency' : '';

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/alerts/ack_hold.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "proto/time.h"
+#include "state/incident/incident.h"
+#include "state/paging/alerts/muster.h"
+#include "state/paging/rules/holds.h"
+#include "state/paging/rules/service.h"
+
+// The console and the CLI resolve an incident first, and then its alerts.
+enum { AFTER_INCIDENT_MS = 60000 };
+
+static Wf__Hold *incident_hold(struct wf_op *op, const struct wf_alert *a)
+{
+    const Wf__Incident *inc = wf_muster_incident(op, a);
+    struct wf_case c = {.arena = op->arena};
+
+    return inc && wf_incident_is_commanded(op, inc)
+               ? wf_hold_new(&c, WF__HOLD_KIND__INCIDENT, inc->id, 0, 0)
+               : NULL;
+}
+
+wf_unix_ms wf_ack_hold_follow(struct wf_op *op, struct wf_alert *a)
+{
+    Wf__Alert *m = a->m;
+    const Wf__Hold *was = m->ack_hold;
+
+    if (m->state != WF__ALERT_STATE__ACKNOWLEDGED || (!m->ack_ends_at && !was) ||
+        !wf_has_schema(op, WF_SCHEMA_4))
+        return INT64_MAX;
+    wf_unix_ms ends = m->ack_ends_at ? wf_timestamp_ms(m->ack_ends_at) : op->time;
+    Wf__Hold *h = incident_hold(op, a);
+    if (!h && was && was->kind == WF__HOLD_KIND__INCIDENT)
+        ends = MAX(ends, op->time + MIN(AFTER_INCIDENT_MS, wf_service_ack_ms(a->service)));
+    m->ack_hold = h = h ? h : wf_holds_maintenance(op, a, MAX(ends, op->time));
+    if (!h || ends > op->time) {
+        m->ack_ends_at = wf_arena_time(op->arena, ends);
+        return INT64_MAX;
+    }
+    if (m->ack_ends_at || strcmp(was->cause, h->cause) != 0)
+        wf_alert_note(op, a, WF__PAGER_ACTION__EXTENDED,
+                      wf_arena_printf(op->arena, "stays acknowledged during %s", h->cause));
+    m->ack_ends_at = NULL;
+    return h->ends_at ? wf_timestamp_ms(h->ends_at) : INT64_MAX;
+}

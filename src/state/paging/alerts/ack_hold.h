@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// Keeps an acknowledgement, snooze or merge from expiring, since schema 4:
+//
+// - while the alert belongs to an open incident with a commander, and for a minute afterwards;
+// - during the maintenance of its service.
+//
+// Alert.ack_hold names the cause in advance. When ack_ends_at passes, only ack_hold remains.
+#ifndef WF_STATE_ACK_HOLD_H
+#define WF_STATE_ACK_HOLD_H
+
+#include "state/paging/alerts/alerts.h"
+
+// Updates ack_hold and ack_ends_at of a service's alert. Returns when to look again, apart from ack_ends_at.
+wf_unix_ms wf_ack_hold_follow(struct wf_op *op, struct wf_alert *a);
+
+#endif
