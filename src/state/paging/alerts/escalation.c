@@ -17,6 +17,7 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/steps.h"
+#include "state/paging/alerts/worsening.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/waiting.h"
@@ -498,6 +499,7 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     bool worse =
         s->ticket == a.m->signal->ticket ? s->severity < a.m->signal->severity : !s->ticket;
     bool begins = !known || a.m->doubted || (urgency < a.m->urgency && worse);
+    bool worsens = worse && !a.m->doubted; // a doubted alert begins anew in any case
     bool replaces = begins || worse || wf_silence_misses(op, &a, s);
     wf_alert_keep_redacted(a.m, s, replaces && !worse);
     wf_decoy_fired(op, &a, by, s, replaces);
@@ -515,6 +517,8 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     } else {
         wf_alert_text_update(op, &a, by, given);
     }
+    if (worsens)
+        wf_alert_worsened(op, &a, begins);
     if (!known && rises != INT64_MAX)
         note(op, &a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
     if (!known && op->spooled)

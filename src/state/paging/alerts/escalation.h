@@ -11,6 +11,7 @@
 //   An incident or maintenance postpones that (state/paging/alerts/ack_hold.h).
 // - An alert of low urgency stops at the first step that reaches somebody. It begins again, as an
 //   urgent one, when its source repeats it with a severity that is urgent.
+// - An alert that gets worse pages again (state/paging/alerts/worsening.h).
 // - An alert that is held back (state/paging/rules/holds.h) pages nobody, and begins again afterwards.
 // - A call by hand is an alert without service and steps, which wants everybody. A call with
 //   escalates_at wants one commander (state/paging/alerts/commanders.h).

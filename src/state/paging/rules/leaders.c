@@ -242,8 +242,13 @@ void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
         return;
     }
     wf_db_run(db, "DELETE FROM leaders WHERE alert = ?", "i", a->number);
-    if (wf_db_int(db, 0, "SELECT 1 FROM followers WHERE leader = ?", "i", a->number))
-        wf_due_by(op, WF_DUE_FOLLOWERS, wf_due_id(op, a->number), op->time);
+    wf_leaders_release(op, a->number);
+}
+
+void wf_leaders_release(struct wf_op *op, int64_t leader)
+{
+    if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM followers WHERE leader = ?", "i", leader))
+        wf_due_by(op, WF_DUE_FOLLOWERS, wf_due_id(op, leader), op->time);
 }
 
 void wf_leaders_fall_due(struct wf_op *op, const char *number)

@@ -348,7 +348,10 @@ static void a_doubt_from_a_change_does_not_stand_for_a_revocation(void **state)
     (void)state;
     steal();
     heartbeat("create_heartbeat", 9000);
-    fire("heartbeat/x");
+    ok(NULL,
+       "intake", // critical like the heartbeat's own alert, which would otherwise end the snooze
+       "'key_hash':" KEY ",'items':[{'action':'INTAKE_ACTION_TRIGGER','signal':{"
+       "'key':'heartbeat/x','summary':'down','severity':'ALERT_SEVERITY_CRITICAL'}}]");
     sam_snoozes();
     assert_int_equal(intake("PING_FAILED", "x"), WF_OK);
     heartbeat("update_heartbeat", 8000);

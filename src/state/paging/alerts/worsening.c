@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/alerts/worsening.h"
+
+#include "pager/delivery/contact.h"
+#include "proto/time.h"
+#include "state/paging/alerts/escalation.h"
+#include "state/paging/delivery/waiting.h"
+#include "state/paging/ingest/episodes.h"
+#include "state/paging/ingest/late.h"
+#include "state/paging/rules/leaders.h"
+#include "state/paging/rules/memo.h"
+
+// Uses the contact methods whose rules have already fired. The later rules keep their times.
+static void notify_again(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
+    wf_unix_ms paged = wf_timestamp_ms(p->paged_at);
+
+    for (size_t i = 0; i < own->n; i++)
+        if (wf_contact_next(own->all[i], a->m->urgency, paged, paged - 1, 0) <=
+            wf_timestamp_ms(p->rules_done_at))
+            wf_waiting_add(op, own->all[i], a, p->why, wf_when(op));
+    wf_arena_back(op->arena, mark);
+}
+
+void wf_alert_worsened(struct wf_op *op, struct wf_alert *a, bool became_urgent)
+{
+    Wf__Alert *m = a->m;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return;
+    wf_episode_wants(op, m,
+                     wf_taken(op));    // a delayed acknowledgement was meant for the milder alert
+    wf_leaders_release(op, a->number); // a group has one severity
+    if (m->hold)
+        return;
+    if (became_urgent || m->state != WF__ALERT_STATE__TRIGGERED || !m->escalates_at) {
+        wf_alert_restart(op, a, wf_when(op), "its severity has increased");
+        return;
+    }
+    for (size_t i = 0; i < m->n_people; i++)
+        if (m->people[i]->rules_done_at && !m->people[i]->earlier)
+            notify_again(op, a, m->people[i]);
+}
