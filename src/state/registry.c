@@ -35,6 +35,7 @@
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/heartbeat.h"
 #include "state/paging/ingest/lease.h"
+#include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/merging.h"
@@ -87,6 +88,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_LEASE] = wf_lease_fall_due,
     [WF_DUE_SILENCE] = wf_silence_fall_due,
     [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
+    [WF_DUE_FLAPPING] = wf_flapping_fall_due,
     [WF_DUE_OLD] = wf_retention_fall_due,
     [WF_DUE_ARCHIVE] = wf_archiving_sweep,
     [WF_DUE_STAGED] = wf_changes_fall_due,

@@ -34,6 +34,9 @@ static const struct wf_phrase *const by_action[] = {
        {"A spooled alert pages nobody: $ was resolved after it. It said: *",
         "An alert that was accepted without a quorum pages nobody, because {1} was resolved later: "
         "{2}"}),
+    ON(FLAPPING,
+       {"$ waits $ s less before paging, because its key was firing shortly before",
+        "{alert_id} waits {2} s less before paging, because its key was firing shortly before"}),
     ON(ROUTED, {"$ came from $ by the route $", "{alert_id} was routed from {2} by the route {3}"}),
     ON(UPDATED, {"$ has new text (update $): *", "{alert_id} was updated (update {2}): {3}"}),
     ON(TRUNCATED, {"$ was cut to fit: *", "{alert_id} was truncated: {2}"}),

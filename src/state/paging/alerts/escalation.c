@@ -23,6 +23,7 @@
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/late.h"
+#include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/merging.h"
@@ -521,6 +522,8 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
         wf_alert_worsened(op, &a, begins);
     if (!known && rises != INT64_MAX)
         note(op, &a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
+    if (!known)
+        wf_flapping_opened(op, &a);
     if (!known && op->spooled)
         wf_episode_opened(op, a.m);
     else if (known && (anew = wf_episode_take(op, a.m)))

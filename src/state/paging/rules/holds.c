@@ -13,6 +13,7 @@
 #include "state/paging/alerts/fan_out.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/ingest/lease.h"
+#include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/rules/service.h"
@@ -70,9 +71,10 @@ static Wf__Hold *early_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, 
     wf_unix_ms ends = wf_service_pages_from(c->service, c->at);
 
     // An alert from the future pages: the cluster's time was set back.
-    if (wait && ends <= c->at && since <= c->at && c->at < since + wf_duration_ms(wait))
+    if (wait && ends <= c->at && since <= c->at &&
+        c->at < since + wf_duration_ms(wait) - c->waited_ms)
         return wf_hold_new(c, WF__HOLD_KIND__WAIT, c->service->name, 0,
-                           since + wf_duration_ms(wait));
+                           since + wf_duration_ms(wait) - c->waited_ms);
     return ends > c->at ? wf_hold_new(c, WF__HOLD_KIND__MAINTENANCE, c->service->name, 0, ends)
                         : wf_leaders_hold(c, alert, since, urgency);
 }
@@ -92,6 +94,7 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     service.shadow = m->shadow; // an alert that came before the shadow mode still pages
     struct wf_case c = {&op->s->db, op->arena,        &service,           m->signal,
                         op->time,   WF_SILENCE_STEPS, .policy = m->policy};
+    c.waited_ms = m->waited_before ? wf_duration_ms(m->waited_before) : 0;
     bool timed = !wf_alone_doubts_time(op);
     Wf__Hold *h = timed && op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;
 
@@ -162,6 +165,7 @@ void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
     if (op->s->may_have.routes)
         wf_db_run(&op->s->db, "DELETE FROM routed WHERE alert = ?", "i", a->number);
     wf_quiet_forget(op, a);
+    wf_flapping_resolved(op, a);
     if (a->m->leased)
         wf_lease_drop(op, a->number);
 }

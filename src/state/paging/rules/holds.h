@@ -21,6 +21,7 @@ struct wf_case {
     int64_t steps;      // that are left
     const char *policy; // that a route chose; NULL or "": none
     bool time_in_doubt; // in degraded mode: at may be far off
+    int64_t waited_ms;  // Alert.waited_before
 };
 enum { WF_ROW_STEPS = 128 }; // what reading a row counts as
 

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/rules/flapping.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "proto/time.h"
+#include "state/core/due.h"
+#include "state/paging/alerts/escalation.h"
+
+// Returns the wait of an alert that has a balance; otherwise 0.
+static int64_t wait_ms(const struct wf_op *op, const struct wf_alert *a)
+{
+    if (!a->service || !a->service->wait_before_paging || !*a->m->signal->key ||
+        !wf_has_schema(op, WF_SCHEMA_4))
+        return 0;
+    return wf_duration_ms(a->service->wait_before_paging);
+}
+
+// A hash, because a key can be long, and can be redacted.
+static const char *timer_of(struct wf_op *op, const Wf__Alert *m)
+{
+    enum { BYTES = 12 };
+    uint8_t hash[WF_HASH_SIZE];
+
+    wf_hash_pair(m->service, strlen(m->service) + 1, m->signal->key, strlen(m->signal->key), hash);
+    return wf_hex(hash, BYTES, wf_arena_alloc(op->arena, 2 * BYTES + 1));
+}
+
+void wf_flapping_opened(struct wf_op *op, struct wf_alert *a)
+{
+    int64_t wait = wait_ms(op, a);
+    Wf__Alert *m = a->m;
+
+    if (wait == 0)
+        return;
+    int64_t left =
+        wf_due_at(&op->s->db, WF_DUE_FLAPPING, timer_of(op, m)) - wf_timestamp_ms(m->triggered_at);
+    int64_t balance = MIN(left, wait);
+    if (balance <= 0)
+        return;
+    m->waited_before = wf_arena_alloc(op->arena, sizeof *m->waited_before);
+    wf_duration_init(m->waited_before, balance);
+    wf_alert_note(op, a, WF__PAGER_ACTION__FLAPPING,
+                  wf_arena_printf(op->arena,
+                                  "waits %lld s less before paging, because its key was firing "
+                                  "shortly before",
+                                  (long long)(balance + 999) / 1000));
+}
+
+void wf_flapping_resolved(struct wf_op *op, const struct wf_alert *a)
+{
+    int64_t wait = wait_ms(op, a);
+    const Wf__Alert *m = a->m;
+
+    if (wait == 0)
+        return;
+    wf_unix_ms resolved = wf_timestamp_ms(m->resolved_at);
+    int64_t fired = MAX(0, resolved - wf_timestamp_ms(m->triggered_at));
+    int64_t balance = MIN(wait, fired + (m->waited_before ? wf_duration_ms(m->waited_before) : 0));
+    // The timer may be in the past: the next item of a spool can still use it.
+    wf_due_set(op, WF_DUE_FLAPPING, timer_of(op, m), resolved + balance);
+}
+
+void wf_flapping_fall_due(struct wf_op *op, const char *id)
+{
+    (void)op, (void)id; // the timer was all that was stored
+}
