@@ -63,6 +63,7 @@ static const struct wf_phrase causes[] = {
     {"an incident needs its people", "an incident needs its responders"},
     {"it has fired anew, and goes to $", "it has fired again, and is routed to {1}"},
     {"it is worse now, and goes to $", "its severity has increased, and it is routed to {1}"},
+    {"$ has taken command of $", "{1:user} has taken command of {2}"},
     {"a new call follows", "a new request replaces it"},
     {"a newer one takes its place", "a newer alert replaces it"},
     {"the node goes on, or is down", "the node is no longer stalled, or is down"},

@@ -171,6 +171,36 @@ void wf_commanders_call(struct wf_op *op, const Wf__CallCommanderRequest *r)
         WF_ANSWER(op, Wf__CallCommanderResponse, wf__call_commander_response__init)->alert = m;
 }
 
+// True if the commander has taken over since the call was made. Whoever declares an incident becomes its first
+// commander, trained or not, so that counts only for somebody whom the call has paged.
+static bool answers_call(struct wf_op *op, const Wf__Incident *inc, const Wf__Alert *call)
+{
+    return wf_timestamp_ms(inc->roles[0]->taken_at) > wf_timestamp_ms(call->triggered_at) &&
+           (inc->command_epoch > 1 || wf_alert_person(call, inc->commander)) &&
+           wf_incident_is_commanded(op, inc);
+}
+
+void wf_commander_call_follow(struct wf_op *op, const struct wf_alert *a)
+{
+    Wf__Actor by = WF__ACTOR__INIT;
+    const Wf__Incident *inc;
+    struct wf_alert call;
+
+    if (!*a->m->incident_id || !wf_has_schema(op, WF_SCHEMA_4) ||
+        !wf_alert_load(op, wf_alert_number(a->m->commander_call_id), &call) ||
+        call.m->resolved_at || !(inc = wf_muster_incident(op, a)) || !answers_call(op, inc, call.m))
+        return;
+    Wf__PagedPerson *p = wf_alert_person(call.m, inc->commander);
+    if (p && p->answer != WF__ANSWER__ACKNOWLEDGE) {
+        p->answer = WF__ANSWER__ACKNOWLEDGE;
+        p->answered_at = inc->roles[0]->taken_at;
+    }
+    by.name = inc->commander;
+    by.kind = WF__ACTOR_KIND__USER;
+    wf_alert_end(op, &call, &by,
+                 wf_arena_printf(op->arena, "%s has taken command of %s", inc->commander, inc->id));
+}
+
 void wf_commander_call_resume(struct wf_op *op, Wf__Alert *call)
 {
     if (!call->escalates_at && !*call->commander_call_id)

@@ -5,6 +5,7 @@
 // - An alert's commander is that of its open incident, or else who is on call in the rotation; also
 //   if it is that commander who calls.
 // - There is one call for an alert while somebody may still come, and it ends with the alert.
+//   Since schema 4, it also ends when somebody takes command of the alert's incident.
 // - That call goes to one more of the rotation every five minutes until one is coming. If none is
 //   left, the caller is called.
 // - Who has acknowledged an urgent alert that has no incident is offered that call after five minutes:
@@ -30,6 +31,8 @@ bool wf_commander_callable(struct wf_db *db, struct wf_arena *a, const Wf__Alert
 // Returns the call of the alert's commander, or NULL after refusing.
 Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Actor *by);
 void wf_commanders_call(struct wf_op *op, const Wf__CallCommanderRequest *r);
+// Ends the call for a service's alert if somebody has taken command of the alert's incident since.
+void wf_commander_call_follow(struct wf_op *op, const struct wf_alert *a);
 // Nobody comes for such a call after all. It goes on, unless it has been round.
 void wf_commander_call_resume(struct wf_op *op, Wf__Alert *call);
 // Chooses whom such a call goes to next, and sets its escalates_at. False: nobody is left.

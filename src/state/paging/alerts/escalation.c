@@ -444,6 +444,8 @@ static void go_on(struct wf_op *op, struct wf_alert *a)
     wf_unix_ms due = a->service ? follow_policy(op, a) : INT64_MAX;
     if (!a->service)
         follow_commanders(op, a);
+    else
+        wf_commander_call_follow(op, a);
     due = sooner(due, follow_people(op, a));
     if (wf_deserted(op, a))
         due = sooner(due, follow_deserted(op, a));
