@@ -571,6 +571,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         rc = wf_schema_new(&source, &r->schema, err);
     if (rc != WF_OK)
         return rc;
+    wf_state_set_started(r->state, wf_clock_unix_ms());
     r->joining = r->config->join && wf_state_applied(r->state) == 0;
     note_ends(r, r->tls);
     load_pager_key(r);

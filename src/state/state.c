@@ -43,9 +43,12 @@ static size_t pack_own(int request_case, const void *request, const char *sender
 
 void wf_state_set_node(struct wf_state *s, const char *name)
 {
-    Wf__TickCommand t = WF__TICK_COMMAND__INIT;
+    snprintf(s->node, sizeof s->node, "%s", name);
+}
 
-    s->tick_len = pack_own(WF__COMMAND__REQUEST_TICK, &t, name, s->tick);
+void wf_state_set_started(struct wf_state *s, wf_unix_ms at)
+{
+    s->started = at;
 }
 
 // Configures the connection. WAL with NORMAL never leaves a half-written file, and the raft log has
@@ -127,7 +130,6 @@ int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)
     s->gasp_ms = WF_GASP_MS;
     s->dedup =
         (struct wf_dedup){WF_DEDUP_DAY_BYTES, WF_DEDUP_BYTES, WF_DEDUP_KEPT_MS, WF_DEDUP_KEPT};
-    wf_state_set_node(s, "");
     // Allocate now, so that an empty result has an address, too.
     bool room = wf_buf_reserve(&s->results, WF_ENTRY_MAX) != NULL;
     int rc = !room || (dir && (!s->dir || strlen(dir) > sizeof path - 16))
@@ -422,10 +424,13 @@ wf_unix_ms wf_state_next_due(const struct wf_state *s)
 struct wf_bytes wf_state_tick(struct wf_state *s)
 {
     Wf__MigrateCommand m = WF__MIGRATE_COMMAND__INIT;
+    Wf__TickCommand t = WF__TICK_COMMAND__INIT;
 
     m.schema = (uint32_t)may_have(s);
+    t.started_ms = s->schema >= WF_SCHEMA_4 ? s->started : 0;
     if (may_have(s) <= s->schema || !s->meta.genesis)
-        return (struct wf_bytes){s->tick, s->tick_len};
+        return (struct wf_bytes){s->tick,
+                                 pack_own(WF__COMMAND__REQUEST_TICK, &t, s->node, s->tick)};
     return (struct wf_bytes){s->raise, pack_own(WF__COMMAND__REQUEST_MIGRATE, &m, "", s->raise)};
 }
 

@@ -169,6 +169,8 @@ wf_unix_ms wf_state_next_due(const struct wf_state *s);
 struct wf_bytes wf_state_tick(struct wf_state *s);
 // Names this node in its ticks, so that it is the first to send the pages that they make.
 void wf_state_set_node(struct wf_state *s, const char *name);
+// Puts the node's start into its ticks, so that heartbeats allow for pings that the restart has lost.
+void wf_state_set_started(struct wf_state *s, wf_unix_ms at);
 
 // Returns the schema version of the state.
 int wf_state_schema(const struct wf_state *s);

@@ -106,8 +106,9 @@ struct wf_state {
     uint64_t moves;            // see wf_state_moves()
     uint64_t life, life_of;    // see wf_state_life(); life_of: its incarnation, 0: look it up
     uint8_t tick[WF_OWN_COMMAND_MAX];
-    size_t tick_len;
-    int schema;        // of the file
+    char node[WF_NODE_NAME_MAX + 1]; // see wf_state_set_node()
+    wf_unix_ms started;              // see wf_state_set_started()
+    int schema;                      // of the file
     int knows;         // newest schema of this program: WF_SCHEMA_VERSION, or less in a test
     uint32_t all_know; // newest schema known to all members, while this node leads; 0: unknown
     uint8_t raise[WF_OWN_COMMAND_MAX]; // the command that raises the schema, made when needed

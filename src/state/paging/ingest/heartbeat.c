@@ -2,6 +2,7 @@
 #include "state/paging/ingest/heartbeat.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "proto/time.h"
 #include "pager/time/cron.h"
@@ -29,8 +30,8 @@ static int64_t grace_ms(const Wf__Heartbeat *h)
     return h->grace ? wf_duration_ms(h->grace) : GRACE_S * 1000;
 }
 
-// The time from now to the job's next run.
-static int64_t interval_ms(struct wf_op *op, const Wf__Heartbeat *h)
+// The time from a moment to the job's next run.
+static int64_t interval_from(struct wf_op *op, const Wf__Heartbeat *h, wf_unix_ms at)
 {
     struct wf_cron cron;
     struct wf_zone zone;
@@ -39,7 +40,12 @@ static int64_t interval_ms(struct wf_op *op, const Wf__Heartbeat *h)
         return wf_duration_ms(h->every);
     if (!wf_clock_find(&op->s->db, op->arena, h->time_zone, &zone))
         zone = (struct wf_zone){.n = 1}; // UTC
-    return wf_cron_next(&cron, &zone, op->time + EARLY_MS) - op->time;
+    return wf_cron_next(&cron, &zone, at + EARLY_MS) - at;
+}
+
+static int64_t interval_ms(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    return interval_from(op, h, op->time);
 }
 
 static int64_t patience_ms(struct wf_op *op, const Wf__Heartbeat *h)
@@ -126,6 +132,39 @@ static bool spare(struct wf_op *op, const Wf__Heartbeat *h)
     return true;
 }
 
+// Returns from when on the ping with the present deadline may have been sent. A run that took its whole grace
+// time makes the next ping of an interval job look early by as much.
+static wf_unix_ms ping_window_start(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t early =
+        *h->cron ? EARLY_MS : MIN(wf_duration_ms(h->every) / 2, MAX(grace_ms(h), EARLY_MS));
+
+    if (mark(db, h, "started"))
+        return mark(db, h, "started");
+    return MAX(mark(db, h, "pinged"), mark(db, h, "spared") ? 0 : op->due_at - grace_ms(h) - early);
+}
+
+// At the deadline, gives the job its interval and grace again if the leader restarted while the ping was expected.
+// A short outage makes no timer late, so spare() does not notice it. Ticks have started_ms since schema 4.
+static bool spare_after_restart(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    wf_unix_ms restart =
+        op->cmd->request_case == WF__COMMAND__REQUEST_TICK ? op->cmd->tick->started_ms : 0;
+    int64_t spared = mark(&op->s->db, h, "spared");
+
+    if (restart <= 0 || restart > op->time || restart <= ping_window_start(op, h) ||
+        spared >= WF_SPARED_MAX || mark(&op->s->db, h, "state") == WF__HEARTBEAT_STATE__MISSING)
+        return false;
+    int64_t patience = interval_from(op, h, restart) + grace_ms(h);
+    wf_unix_ms until = restart + MIN(patience, WF_SPARED_MS);
+    if (until <= op->time)
+        return false;
+    set_mark(op, h, "spared", spared + 1);
+    wf_due_set(op, WF_DUE_HEARTBEAT, h->name, until);
+    return true;
+}
+
 void wf_heartbeat_expect(struct wf_op *op, const char *name)
 {
     const void *h = wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
@@ -180,7 +219,7 @@ void wf_heartbeat_fall_due(struct wf_op *op, const char *name)
     const Wf__Heartbeat *h =
         (Wf__Heartbeat *)wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
 
-    if (!h || spare(op, h))
+    if (!h || spare(op, h) || spare_after_restart(op, h))
         return;
     set_mark(op, h, "state", WF__HEARTBEAT_STATE__MISSING);
     trigger(op, &wf_the_pager, h,
