@@ -82,6 +82,12 @@ target_link_libraries(test_proto_pack PRIVATE wf_test_service) # has fields of e
 target_link_libraries(test_state_paging_faults PRIVATE wf_notify)
 set_property(TARGET test_state_paging_front PROPERTY LINK_LIBRARIES wf_tests_api)
 
+# state.model runs a few sequences against the reference model of paging.
+foreach(seed 1001 6001) # 10,000 more, in halves that can run side by side
+  add_test(NAME state.model_from_${seed} COMMAND test_state_model --seed ${seed} --count 5000)
+  set_tests_properties(state.model_from_${seed} PROPERTIES LABELS full TIMEOUT 1800)
+endforeach()
+
 # All of the front on real HTTP sessions, with random clients.
 add_executable(front_storm front/storm.c api/world.c rpc/generate.c)
 target_include_directories(front_storm PRIVATE api rpc)

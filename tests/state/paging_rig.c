@@ -312,15 +312,14 @@ static bool judge(void *intents, uint64_t seq, const uint8_t *event, size_t len,
     return true;
 }
 
-int rig_open(void **state)
+static void open_with(void (*open_world)(struct world *w))
 {
     struct wf_schema_source source = wf_schema_embedded();
 
-    (void)state;
     rig = (struct rig){.leader = "fra"};
     sent = taken = n_named = n_news = 0;
     assert_int_equal(wf_schema_new(&source, &schema, NULL), WF_OK);
-    world_open_dir(&rig.w);
+    open_world(&rig.w);
     rig.w.s->gasp_ms = INT64_MAX; // no node of the rig pages by itself
     rig.began = rig.w.now;
 #define MEMBER(name) "{'name':'" name "','region':'" name "','address':'" name ":1','role':3}"
@@ -333,7 +332,24 @@ int rig_open(void **state)
     ok("ada", "create_policy", "'policy':{'name':'p'}");
     ok("ada", "create_service", "'service':{'name':'web','policy':'p'}");
     ok("ada", "create_routing_key", "'service':'web','secret_hash':" KEY);
+}
+
+int rig_open(void **state)
+{
+    (void)state;
+    open_with(world_open_dir);
     return 0;
+}
+
+void rig_open_in_memory(void)
+{
+    open_with(world_open);
+}
+
+void rig_discard(void)
+{
+    world_close(&rig.w);
+    wf_schema_free(schema);
 }
 
 int rig_close(void **state)
@@ -342,8 +358,7 @@ int rig_close(void **state)
 
     (void)state;
     assert_int_equal(wf_state_events(rig.w.r, "", 0, INT32_MAX, judge, &intents, NULL), WF_OK);
-    world_close(&rig.w);
-    wf_schema_free(schema);
+    rig_discard();
     got("nothing");
     assert_int_equal(intents, sent - n_news);
     return 0;

@@ -36,6 +36,9 @@ extern struct rig rig;
 int rig_open(void **state);
 int rig_close(void **state);
 #define PAGING_TEST(name) cmocka_unit_test_setup_teardown(name, rig_open, rig_close)
+// For many short runs: a state in memory, and an end without assertions.
+void rig_open_in_memory(void);
+void rig_discard(void);
 
 // Applies a command, named as in command.proto, and returns its code. who NULL: a node.
 int ask(const char *who, const char *command, const char *json, ...)

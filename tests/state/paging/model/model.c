@@ -1,0 +1,481 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "model.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+
+enum { LATE = 10 * SECOND, PROVIDER_PATIENCE = 2 * MINUTE, SMS_BURST = 5, RETRIES_EXEMPT = 2 };
+
+#define EACH_ALERT(a) for (struct model_alert * (a) = m->alert; (a) < m->alert + m->n_alerts; (a)++)
+
+const char *const model_people[PEOPLE] = {"sam", "tia", "chris", "ada", "ricardo", "blake"};
+
+void model_violate(struct model *m, const char *format, ...)
+{
+    va_list ap;
+
+    va_start(ap, format);
+    if (!*m->violation)
+        vsnprintf(m->violation, sizeof m->violation, format, ap);
+    va_end(ap);
+}
+
+static struct model_alert *numbered(struct model *m, int number)
+{
+    EACH_ALERT (a)
+        if (a->number == number)
+            return a;
+    return NULL;
+}
+
+struct model_alert *model_open(struct model *m, int key)
+{
+    EACH_ALERT (a)
+        if (a->key == key && a->mode != RESOLVED)
+            return a;
+    return NULL;
+}
+
+// --- escalation ---------------------------------------------------------------------------------
+
+static enum person person_of(const struct model *m, const struct model_alert *a, int step)
+{
+    if (a->key < 0)
+        return step == 1 ? RICARDO : BLAKE;
+    return step == 1 ? (m->now / SHIFT % 2 ? TIA : SAM) : step == 2 ? SAM : step == 3 ? CHRIS : ADA;
+}
+
+static void require(struct model *m, struct duty *d, const char *why)
+{
+    d->allowed++;
+    d->paging = true;
+    if (!d->why)
+        *d = (struct duty){d->allowed, true, why, .since = m->now};
+}
+
+static void page_step(struct model *m, struct model_alert *a, int step, const char *why)
+{
+    bool last = step == (a->key < 0 ? 2 : OWNER_STEP);
+
+    a->mode = PAGING;
+    a->has_paged = true;
+    a->merged_into = a->leader = NULL;
+    a->step = step;
+    a->step_at = m->now;
+    a->next_step_at = last ? NEVER : m->now + (step == 3 ? 10 : 5) * MINUTE;
+    a->assignee = person_of(m, a, step);
+    a->quiet = "it was not their turn";
+    require(m, &a->duty[a->assignee], why);
+}
+
+static void stop(struct model_alert *a, enum mode mode, const char *quiet)
+{
+    a->mode = mode;
+    a->quiet = quiet;
+    a->leader = NULL;
+    a->next_step_at = NEVER;
+    memset(a->duty, 0, sizeof a->duty);
+}
+
+static bool in_maintenance(const struct model *m, const struct model_alert *a)
+{
+    return m->now < m->service[a->service].maintenance_until;
+}
+
+static void restart(struct model *m, struct model_alert *a, const char *why, bool at_once)
+{
+    a->mode = STARTING;
+    a->why = why;
+    a->step = 0;
+    a->merged_into = NULL;
+    for (int p = 0; p < PEOPLE; p++)
+        a->duty[p].paging = false;
+    if (!at_once && in_maintenance(m, a))
+        stop(a, SUPPRESSED, "it waits for the maintenance");
+}
+
+// --- rate limits and providers ------------------------------------------------------------------
+
+// Only the newest failed messages are exempt from the limits.
+static bool failures_may_count(const struct model *m, enum person p)
+{
+    return m->phone[p].failed_messages > RETRIES_EXEMPT;
+}
+
+// True if a limit other than the one per minute may hold the person's messages.
+static bool may_be_limited(const struct model *m, enum person p)
+{
+    int failed = failures_may_count(m, p) ? m->phone[p].failed_messages : 0;
+
+    return (p == SAM || p == TIA) && m->phone[p].messages + failed >= SMS_BURST;
+}
+
+static bool step_may_end_early(const struct model *m, const struct model_alert *a)
+{
+    return a->mode == PAGING && a->duty[a->assignee].allowed > 0 &&
+           (may_be_limited(m, a->assignee) || m->phone[a->assignee].failed_at >= a->step_at);
+}
+
+static void follow_early_steps(struct model *m)
+{
+    EACH_ALERT (a)
+        while (step_may_end_early(m, a) && m->observe(a->number).step > a->step)
+            page_step(m, a, a->step + 1, "the step before could not notify anybody");
+}
+
+static void check_duty(struct model *m, const struct model_alert *a, enum person p)
+{
+    const struct duty *d = &a->duty[p];
+    int64_t rang =
+        MAX(m->phone[p].arrived_at, failures_may_count(m, p) ? m->phone[p].failed_at : 0);
+    const char *name = model_people[p];
+
+    if (d->tried_at) {
+        if (a->assignee == p && d->allowed == 1 && d->since == a->step_at &&
+            m->now > d->tried_at + PROVIDER_PATIENCE + LATE)
+            model_violate(m, "ALT-%d still waits for %s, whose provider fails", a->number, name);
+    } else if (d->step_over && m->now > d->step_over + LATE) {
+        model_violate(m, "ALT-%d: the step of %s passed in silence", a->number, name);
+    } else if (!may_be_limited(m, p) && m->now > MAX(d->since, rang + MINUTE) + LATE) {
+        model_violate(m, "ALT-%d did not notify %s, although %s", a->number, name,
+                      m->phone[p].failed_at > d->since - MINUTE ? "the last message never arrived"
+                                                                : d->why);
+    }
+}
+
+void model_advance(struct model *m, int64_t to)
+{
+    m->now = to;
+    EACH_ALERT (a)
+        for (int p = 0; p < PEOPLE; p++)
+            if (a->duty[p].why)
+                check_duty(m, a, (enum person)p);
+}
+
+static void check_rate(struct model *m, enum person p, bool critical)
+{
+    if (m->now >= m->phone[p].sent_at + MINUTE)
+        return;
+    if (!critical || m->now < m->phone[p].exceeded_at + 5 * MINUTE)
+        model_violate(m, "%s got two messages in a minute", model_people[p]);
+    m->phone[p].exceeded_at = m->now;
+}
+
+void model_message(struct model *m, const struct model_message *message)
+{
+    enum person p = message->to;
+    bool critical = false;
+
+    for (int i = 0; i < message->n_alerts; i++) {
+        struct model_alert *a = numbered(m, message->alerts[i]);
+        critical |= !a || a->severity == CRITICAL;
+        if (!a)
+            continue;
+        struct duty *d = &a->duty[p];
+        if (d->allowed == 0)
+            model_violate(m, "ALT-%d notified %s, although %s", a->number, model_people[p],
+                          a->quiet);
+        if (message->arrived)
+            *d = (struct duty){.allowed = d->allowed - 1, .paging = d->paging};
+        else if (!d->tried_at)
+            d->tried_at = m->now;
+    }
+    if (!message->arrived) {
+        m->phone[p].failed_at = m->now;
+        m->phone[p].failed_messages += message->first_attempt;
+    } else {
+        if (message->first_attempt) {
+            check_rate(m, p, critical);
+            m->phone[p].sent_at = m->now;
+        }
+        m->phone[p].arrived_at = m->now;
+        m->phone[p].messages++;
+    }
+    model_settle(m);
+}
+
+// --- suppression --------------------------------------------------------------------------------
+
+static bool is_silenced(const struct model *m, const struct model_alert *a)
+{
+    return a->key >= 0 && m->now < m->silence.until && m->silence.service == a->service &&
+           a->overruled_at < m->silence.from &&
+           (m->silence.severity == ANY_SEVERITY || m->silence.severity == a->severity);
+}
+
+static bool can_lead(const struct model_alert *first, const struct model_alert *a)
+{
+    return first != a && first->key >= 0 && first->service == a->service &&
+           first->severity == a->severity &&
+           (first->mode == ACKNOWLEDGED ? !first->merged_into
+                                        : first->mode == PAGING && first->next_step_at != NEVER);
+}
+
+// An alert that may have reached nobody need not suppress its group.
+static struct model_alert *leader_of(struct model *m, const struct model_alert *a)
+{
+    if (!m->service[a->service].groups)
+        return NULL;
+    struct model_alert *chosen = numbered(m, m->observe(a->number).leader);
+    if (chosen && can_lead(chosen, a))
+        return chosen;
+    EACH_ALERT (first)
+        if (can_lead(first, a) &&
+            (first->mode == ACKNOWLEDGED ||
+             !(m->phone[first->assignee].failed_messages || may_be_limited(m, first->assignee))))
+            return first;
+    return NULL;
+}
+
+// Only a silence suppresses an alert that has paged and is not suppressed already.
+static bool counts_as_new(const struct model_alert *a)
+{
+    return a->mode == SUPPRESSED || !a->has_paged;
+}
+
+static void start_or_suppress(struct model *m, struct model_alert *a)
+{
+    struct model_alert *leader = NULL;
+    const char *cause = is_silenced(m, a)            ? "it is silenced"
+                        : !counts_as_new(a)          ? NULL
+                        : in_maintenance(m, a)       ? "it waits for the maintenance"
+                        : m->now < a->wait_until     ? "its wait before paging is not over"
+                        : (leader = leader_of(m, a)) ? "another alert of its group pages"
+                                                     : NULL;
+
+    if (!cause) {
+        page_step(m, a, 1,
+                  a->flapping && m->now == a->wait_until ? "its key fails most of the time"
+                                                         : a->why);
+        return;
+    }
+    stop(a, SUPPRESSED, cause);
+    a->leader = leader;
+}
+
+// --- time ---------------------------------------------------------------------------------------
+
+static void follow_acknowledgement(struct model *m, struct model_alert *a)
+{
+    if (a->merged_into && a->merged_into->mode == SUPPRESSED)
+        restart(m, a, "its merge has ended", false);
+    else if (m->now < a->ack_until)
+        return;
+    else if (a->in_incident)
+        a->quiet = "its incident has a commander";
+    else if (in_maintenance(m, a))
+        a->quiet = "it is acknowledged during maintenance";
+    else
+        restart(m, a, "its acknowledgement has expired", false);
+}
+
+static void follow_steps(struct model *m, struct model_alert *a)
+{
+    struct duty *d = &a->duty[a->assignee];
+
+    if (is_silenced(m, a)) {
+        stop(a, SUPPRESSED, "it is silenced");
+        a->step = 0;
+    } else if (a->next_step_at <= m->now) {
+        if (d->why && d->since <= a->step_at && !d->step_over)
+            d->step_over = m->now;
+        page_step(m, a, a->step + 1, "it was their turn");
+    }
+}
+
+// Of the alerts that can start at the same moment, any may be the first of its group.
+static int turn_of(const struct model *m, const struct model_alert *a)
+{
+    if (!m->service[a->service].groups)
+        return 0;
+    return m->observe(a->number).suppressed ? 2 : counts_as_new(a) ? 0 : 1;
+}
+
+static void settle_once(struct model *m)
+{
+    int turn[MODEL_ALERTS];
+
+    EACH_ALERT (a)
+        if (a->mode == PAGING)
+            follow_steps(m, a);
+    EACH_ALERT (a)
+        if (a->mode == ACKNOWLEDGED)
+            follow_acknowledgement(m, a);
+    EACH_ALERT (a)
+        turn[a - m->alert] = a->mode == STARTING || a->mode == SUPPRESSED ? turn_of(m, a) : -1;
+    for (int i = 0; i <= 2; i++)
+        EACH_ALERT (a)
+            if (turn[a - m->alert] == i)
+                start_or_suppress(m, a);
+    follow_early_steps(m);
+}
+
+static uint64_t modes(struct model *m)
+{
+    uint64_t all = 0;
+
+    EACH_ALERT (a)
+        all = all * 31 + a->mode * 5 + (unsigned)a->step;
+    return all;
+}
+
+void model_settle(struct model *m)
+{
+    uint64_t before;
+
+    do {
+        before = modes(m);
+        settle_once(m);
+    } while (modes(m) != before);
+}
+
+static void consider(const struct model *m, int64_t *next, int64_t at)
+{
+    if (at > m->now && at < *next)
+        *next = at;
+}
+
+int64_t model_next(const struct model *m)
+{
+    int64_t next = NEVER;
+
+    consider(m, &next, m->silence.until);
+    for (int s = 0; s < SERVICES; s++)
+        consider(m, &next, m->service[s].maintenance_until);
+    for (const struct model_alert *a = m->alert; a < m->alert + m->n_alerts; a++)
+        consider(m, &next,
+                 a->mode == ACKNOWLEDGED ? a->ack_until
+                 : a->mode == SUPPRESSED ? a->wait_until
+                                         : a->next_step_at);
+    return next;
+}
+
+// --- what sources and people do -----------------------------------------------------------------
+
+static void worsen(struct model *m, struct model_alert *a, enum severity severity)
+{
+    static const char why[] = "it got worse";
+
+    a->severity = severity;
+    if (a->mode == PAGING && a->next_step_at != NEVER) {
+        for (int p = 0; p < PEOPLE; p++)
+            if (a->duty[p].paging)
+                require(m, &a->duty[p], why);
+    } else if (a->mode != SUPPRESSED) {
+        restart(m, a, why, false);
+    }
+}
+
+void model_fire(struct model *m, int service, int key, enum severity severity, int number)
+{
+    struct model_alert *a = model_open(m, key);
+
+    if (a) {
+        if (severity > a->severity)
+            worsen(m, a, severity);
+        return;
+    }
+    int64_t balance = MAX(0, m->key[key].balance - (m->now - m->key[key].at));
+    m->key[key].balance = balance;
+    m->key[key].at = m->now;
+    m->alert[m->n_alerts++] =
+        (struct model_alert){number,
+                             service,
+                             key,
+                             severity,
+                             STARTING,
+                             .opened = m->now,
+                             .wait_until = m->now + m->service[service].wait - balance,
+                             .flapping = balance > 0,
+                             .why = "it was their turn"};
+}
+
+void model_resolve(struct model *m, struct model_alert *a, bool by_person)
+{
+    m->key[a->key].balance =
+        MIN(m->service[a->service].wait, m->key[a->key].balance + m->now - a->opened);
+    m->key[a->key].at = m->now;
+    stop(a, RESOLVED, "it is resolved");
+    if (a->call)
+        stop(a->call, RESOLVED, "its alert is resolved");
+    EACH_ALERT (other) {
+        if (other->mode == RESOLVED || (other->merged_into != a && other->leader != a))
+            continue;
+        if (by_person)
+            model_resolve(m, other, true);
+        else if (other->merged_into)
+            restart(m, other, "its merge has ended", false);
+    }
+}
+
+void model_acknowledge(struct model *m, struct model_alert *a, int64_t duration)
+{
+    stop(a, ACKNOWLEDGED, "it is acknowledged");
+    a->ack_until = m->now + duration;
+}
+
+void model_unacknowledge(struct model *m, struct model_alert *a)
+{
+    restart(m, a, "it was unacknowledged", true);
+}
+
+int model_escalation(const struct model *m, const struct model_alert *a, enum person by)
+{
+    for (int step = a->step + 1; step <= OWNER_STEP; step++)
+        if (person_of(m, a, step) != by)
+            return step;
+    return 0;
+}
+
+void model_escalate(struct model *m, struct model_alert *a, enum person by)
+{
+    a->overruled_at = m->now;
+    a->duty[by] = (struct duty){0};
+    page_step(m, a, model_escalation(m, a, by), "somebody escalated it");
+    a->quiet = "the person who escalates is skipped";
+}
+
+void model_merge(struct model *m, struct model_alert *a, struct model_alert *into)
+{
+    bool out_of_steps = into->mode == PAGING && into->next_step_at == NEVER;
+
+    model_acknowledge(m, a, out_of_steps ? m->service[a->service].ack_timeout : 24 * HOUR);
+    a->merged_into = into;
+}
+
+void model_attach(struct model *m, struct model_alert *a)
+{
+    a->in_incident = true;
+    if (a->call && a->call->opened < m->command_taken_at)
+        stop(a->call, RESOLVED, "a commander has taken over");
+}
+
+void model_call_commander(struct model *m, struct model_alert *a, int number)
+{
+    a->call = &m->alert[m->n_alerts++];
+    *a->call = (struct model_alert){
+        number, 0, -1, CRITICAL, .opened = m->now, .in_incident = a->in_incident};
+    page_step(m, a->call, 1, "a commander is needed");
+}
+
+void model_accept_command(struct model *m)
+{
+    m->command_taken_at = m->now;
+    EACH_ALERT (a)
+        if (a->in_incident)
+            model_attach(m, a);
+}
+
+void model_resolve_incident(struct model *m)
+{
+    m->command_taken_at = 0;
+    EACH_ALERT (a) {
+        if (a->in_incident && a->key < 0)
+            stop(a, RESOLVED, "its incident is resolved");
+        if (a->in_incident)
+            a->ack_until = MAX(a->ack_until, m->now + MINUTE);
+        a->in_incident = false;
+    }
+}
