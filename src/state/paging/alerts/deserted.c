@@ -311,6 +311,19 @@ static bool end_failed_step(struct wf_op *op, struct wf_alert *a, bool providers
     return true;
 }
 
+// An alert has one timer for all of its failing pages, and an older page may have set it.
+static void await_newer_pages(struct wf_op *op, int64_t alert)
+{
+    wf_unix_ms made =
+        wf_db_int(&op->s->db, 0,
+                  "SELECT min(at) FROM told INDEXED BY told_alive CROSS JOIN outbox USING(page)"
+                  " WHERE alert = ? AND live AND at > ?",
+                  "ii", alert, op->time - WF_FAILING_MS);
+
+    if (made != 0 && wf_has_schema(op, WF_SCHEMA_4))
+        wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, alert), made + WF_FAILING_MS);
+}
+
 void wf_deserted_unreached(struct wf_op *op, const char *number)
 {
     struct wf_alert a;
@@ -330,6 +343,7 @@ void wf_deserted_unreached(struct wf_op *op, const char *number)
             changed = true;
         }
     }
+    await_newer_pages(op, a.number);
     if (end_failed_step(op, &a, changed) || changed)
         wf_alert_go_on(op, &a);
 }

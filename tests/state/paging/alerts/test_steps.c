@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Escalating pages somebody other than the person who escalates.
+// Whom the next step pages, and when.
 #include "paging_rig.h"
+
+#include <string.h>
 
 static void policy(const char *json, int repeats)
 {
@@ -77,6 +79,35 @@ static void an_owner_who_escalates_returns_it_to_the_policy(void **state)
     assert_int_equal(recorded("owner escalated it, and no step is left"), 1);
 }
 
+static const char *sms_is_busy(const char *node, const char *provider)
+{
+    (void)node;
+    return strcmp(provider, "sms") == 0 ? "BUSY" : "SENT";
+}
+
+// sam's page is still being retried when tia's begins to fail.
+static void an_older_failing_page_does_not_prolong_a_step(void **state)
+{
+    const struct message *m;
+
+    (void)state;
+    contact("sam", "SMS", "");
+    contact("tia", "SMS", "");
+    contact("ada", "NTFY", "");
+    steps(STEP("sam", 100) "," STEP("tia", 600) "," STEP("ada", 600));
+    rig.outcome = sms_is_busy;
+    fire("a");
+    until(400);
+    while ((m = next_message()) && strstr(m->line, "SMS"))
+        continue;
+    assert_non_null(m);
+    assert_string_equal(m->line, "220 ada NTFY ALT-1");
+    while (next_message())
+        continue;
+    assert_true(recorded("cannot take it now") > 0);
+    assert_int_equal(recorded("does not wait"), 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -86,6 +117,7 @@ int main(void)
         PAGING_TEST(a_skipped_last_step_goes_on_with_the_repeat),
         PAGING_TEST(a_policy_with_nobody_else_pages_the_owner),
         PAGING_TEST(an_owner_who_escalates_returns_it_to_the_policy),
+        PAGING_TEST(an_older_failing_page_does_not_prolong_a_step),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
