@@ -9,17 +9,21 @@
 #include "state/auth/access.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
+#include "state/paging/alerts/ack_hold.h"
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/deserted.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
+#include "state/paging/alerts/steps.h"
+#include "state/paging/alerts/worsening.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/late.h"
+#include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/merging.h"
@@ -126,9 +130,8 @@ static size_t note_people(struct wf_op *op, const struct wf_alert *a, size_t n, 
     return r->n_users;
 }
 
-// The alert comes to these people. Returns how many of them can be paged.
-static size_t come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c, bool needed,
-                      wf_unix_ms meant)
+size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c,
+                        bool needed, wf_unix_ms meant)
 {
     for (size_t i = 0; i < c->n; i++) {
         const struct wf_memo_contacts *own = wf_memo_contacts(op, c->user[i]);
@@ -227,23 +230,11 @@ static void need_nobody(Wf__Alert *m)
 
 // --- steps --------------------------------------------------------------------------------------
 
-static void tell_manager(struct wf_op *op, struct wf_alert *a, wf_unix_ms meant)
-{
-    const char *why = wf_arena_printf(op->arena, "nobody came, manager of %s", a->service->name);
-    struct wf_chosen c = WF_ONE_CHOSEN(a->service->manager, why);
-
-    c.n = a->service->manager[0] != '\0';
-    if (c.n == 0)
-        c.lacks = "nobody came, and the service has no manager";
-    come_to(op, a, &c, false, meant);
-}
-
 // Takes the step that is due, and those behind it until one reaches somebody.
 static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy)
 {
     Wf__Alert *m = a->m;
     wf_unix_ms meant = wf_timestamp_ms(m->escalates_at);
-    size_t reached = 0;
 
     if (m->acknowledged_by[0] != '\0')
         wf_waiting_drop_updates(op, a);
@@ -253,7 +244,7 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
     need_nobody(m);
     struct wf_chosen admins = {0};
     if (policy->n_steps == 0 && wf_deserted_unroutable(op, a, &admins)) {
-        come_to(op, a, &admins, false, meant);
+        wf_alert_come_to(op, a, &admins, false, meant);
         return;
     }
     if (policy->n_steps == 0) {
@@ -262,27 +253,7 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
                                      : "pages nobody: its service has no policy");
         return;
     }
-    if (m->step >= policy->n_steps && m->round >= policy->repeats) {
-        tell_manager(op, a, meant);
-        return;
-    }
-    if (m->step >= policy->n_steps) {
-        m->step = 0;
-        m->round++;
-    }
-    while (reached == 0 && m->step < policy->n_steps) {
-        struct wf_chosen c = {0};
-        size_t i = m->step++;
-        wf_policy_turned(
-            op, policy, i,
-            wf_policy_people(&op->s->db, op->arena, policy, i, op->time, m->urgency, &c));
-        reached = come_to(op, a, &c, policy->steps[i]->everybody, meant);
-        if (reached == 0)
-            wf_step_count(op, policy->steps[i], 0);
-    }
-    if (m->urgency == WF__URGENCY__HIGH)
-        m->escalates_at =
-            wf_arena_time(op->arena, meant + wf_step_wait_ms(policy->steps[m->step - 1]));
+    wf_steps_advance(op, a, policy, meant);
 }
 
 // Makes the first step due at that time.
@@ -305,6 +276,29 @@ static void begin_again(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, con
     wf_deserted_forget(op, a);
     note(op, a, WF__PAGER_ACTION__REOPENED, at,
          wf_arena_printf(op->arena, "is at its first step: %s", why));
+}
+
+// The alert has a hold. was: the hold that it had before, or NULL.
+static void suppress(struct wf_op *op, struct wf_alert *a, const Wf__Hold *was)
+{
+    Wf__Alert *m = a->m;
+
+    m->state = WF__ALERT_STATE__SILENCED;
+    m->acknowledged_by = "";
+    m->escalates_at = m->ack_ends_at = NULL;
+    m->step = m->round = 0;
+    need_nobody(m);
+    if (!was && m->n_people > 0)
+        quieten(op, a);
+    if (!was)
+        wf_merging_end(op, m);
+}
+
+void wf_alert_restart(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, const char *why)
+{
+    begin_again(op, a, at, why);
+    if (!a->m->hold && (a->m->hold = wf_holds_restart(op, a)))
+        suppress(op, a, NULL);
 }
 
 // Nobody has heard of the alert yet, unless they have acknowledged it.
@@ -334,9 +328,9 @@ static wf_unix_ms follow_hours(struct wf_op *op, struct wf_alert *a)
     if (m->urgency > was)
         note(op, a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
     else if (m->urgency < was && !m->hold)
-        begin_again(op, a, op->time,
-                    a->service->n_support_hours > 0 ? "it is urgent in the support hours"
-                                                    : "it is urgent now");
+        wf_alert_restart(op, a, op->time,
+                         a->service->n_support_hours > 0 ? "it is urgent in the support hours"
+                                                         : "it is urgent now");
     return rises;
 }
 
@@ -364,15 +358,7 @@ static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
         }
         return INT64_MAX;
     }
-    m->state = WF__ALERT_STATE__SILENCED;
-    m->acknowledged_by = "";
-    m->escalates_at = m->ack_ends_at = NULL;
-    m->step = m->round = 0;
-    need_nobody(m);
-    if (!was && m->n_people > 0)
-        quieten(op, a);
-    if (!was)
-        wf_merging_end(op, m);
+    suppress(op, a, was);
     return time_or_never(m->hold->ends_at);
 }
 
@@ -396,6 +382,7 @@ static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
 
     if (m->shadow && !a->service->shadow)
         leave_shadow(op, a);
+    wf_unix_ms extended = wf_ack_hold_follow(op, a);
     if (time_or_never(m->ack_ends_at) <= op->time)
         begin_again(op, a, wf_timestamp_ms(m->ack_ends_at), "its acknowledgement has ended");
     else if (a->print != 0 && a->print != print &&
@@ -407,7 +394,7 @@ static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
         a->print = print;
         take_step(op, a, m->shadow ? wf_policy_in_shadow(op->arena, policy) : policy);
     }
-    return sooner(rises, held);
+    return sooner(extended, sooner(rises, held));
 }
 
 // Gives a call of the commander to the next one, if it is time.
@@ -419,7 +406,7 @@ static void follow_commanders(struct wf_op *op, struct wf_alert *a)
         return;
     struct wf_chosen c = {0};
     if (wf_commander_next(op, a, &c))
-        come_to(op, a, &c, false, meant);
+        wf_alert_come_to(op, a, &c, false, meant);
 }
 
 // Pages those whom a deserted alert can reach by now. Returns when to look again.
@@ -430,9 +417,10 @@ static wf_unix_ms follow_deserted(struct wf_op *op, struct wf_alert *a)
 
     if (c.n == 0)
         return again;
-    come_to(op, a, &c,
-            !a->service || wf_memo_policy(op, a->service)->m->steps[a->m->step - 1]->everybody,
-            op->time);
+    wf_alert_come_to(op, a, &c,
+                     !a->service ||
+                         wf_memo_policy(op, a->service)->m->steps[a->m->step - 1]->everybody,
+                     op->time);
     return sooner(again, follow_people(op, a));
 }
 
@@ -456,6 +444,8 @@ static void go_on(struct wf_op *op, struct wf_alert *a)
     wf_unix_ms due = a->service ? follow_policy(op, a) : INT64_MAX;
     if (!a->service)
         follow_commanders(op, a);
+    else
+        wf_commander_call_follow(op, a);
     due = sooner(due, follow_people(op, a));
     if (wf_deserted(op, a))
         due = sooner(due, follow_deserted(op, a));
@@ -479,7 +469,7 @@ static bool fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
     m->no_action = false;
     m->held_at = wf_arena_time(op->arena, op->time);
     wf_unix_ms last = wf_timestamp_ms(m->repeated_at);
-    begin_again(op, a, at > last ? at : last, "it was over, and has fired anew");
+    wf_alert_restart(op, a, at > last ? at : last, "it was over, and has fired anew");
     return true;
 }
 
@@ -512,6 +502,7 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     bool worse =
         s->ticket == a.m->signal->ticket ? s->severity < a.m->signal->severity : !s->ticket;
     bool begins = !known || a.m->doubted || (urgency < a.m->urgency && worse);
+    bool worsens = worse && !a.m->doubted; // a doubted alert begins anew in any case
     bool replaces = begins || worse || wf_silence_misses(op, &a, s);
     wf_alert_keep_redacted(a.m, s, replaces && !worse);
     wf_decoy_fired(op, &a, by, s, replaces);
@@ -529,8 +520,12 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     } else {
         wf_alert_text_update(op, &a, by, given);
     }
+    if (worsens)
+        wf_alert_worsened(op, &a, begins);
     if (!known && rises != INT64_MAX)
         note(op, &a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
+    if (!known)
+        wf_flapping_opened(op, &a);
     if (!known && op->spooled)
         wf_episode_opened(op, a.m);
     else if (known && (anew = wf_episode_take(op, a.m)))
@@ -550,7 +545,7 @@ void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
 {
     note_trigger(op, a, by);
     wf_spooled_names(op, a->number);
-    come_to(op, a, c, !a->m->escalates_at, wf_when(op));
+    wf_alert_come_to(op, a, c, !a->m->escalates_at, wf_when(op));
     go_on(op, a);
 }
 
@@ -632,6 +627,10 @@ static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, W
     note_by(op, a, by, WF__PAGER_ACTION__DECLINED, a->service ? "escalated" : "cannot come for");
     overrule_holds(op, a->m);
     let_go(op, a, p);
+    if (p && a->service && wf_has_schema(op, WF_SCHEMA_4)) {
+        a->escalated_by = p->user;
+        p->earlier = false; // otherwise an undeliverable alert would return to them at once
+    }
     if (a->service || a->m->escalates_at)
         a->m->escalates_at = wf_arena_time(op->arena, wf_when(op));
 }
@@ -712,9 +711,12 @@ void wf_alert_rewind(struct wf_op *op, struct wf_alert *a, const char *why)
     begin_again(op, a, op->time, why);
 }
 
-void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why)
+void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why, bool at_once)
 {
-    wf_alert_rewind(op, a, why);
+    if (at_once)
+        wf_alert_rewind(op, a, why);
+    else
+        wf_alert_restart(op, a, op->time, why);
     go_on(op, a);
 }
 
@@ -752,7 +754,7 @@ void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen 
     if (a->print != print) // the policy has changed meanwhile: its first step is the next
         m->step = m->round = 0;
     a->print = print;
-    come_to(op, a, c, false, op->time);
+    wf_alert_come_to(op, a, c, false, op->time);
     go_on(op, a);
 }
 

@@ -8,8 +8,10 @@
 // - From then on each person's own rules say which contact is paged when (state/paging/delivery/waiting.h).
 // - An acknowledgement stops the steps and everybody's rules. On a step that wants everybody it stops
 //   only the rules of who gave it, until all have answered. When it ends, the steps begin again.
+//   An incident or maintenance postpones that (state/paging/alerts/ack_hold.h).
 // - An alert of low urgency stops at the first step that reaches somebody. It begins again, as an
 //   urgent one, when its source repeats it with a severity that is urgent.
+// - An alert that gets worse pages again (state/paging/alerts/worsening.h).
 // - An alert that is held back (state/paging/rules/holds.h) pages nobody, and begins again afterwards.
 // - A call by hand is an alert without service and steps, which wants everybody. A call with
 //   escalates_at wants one commander (state/paging/alerts/commanders.h).
@@ -29,6 +31,11 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
 // The alert's firing at that time was no repeat. It pages, unless somebody has heard of the alert since or will.
 void wf_alert_fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at);
 
+// Assigns the alert to these people at the time meant, and returns how many of them can be paged.
+// needed: it waits for each of them to acknowledge.
+size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c,
+                        bool needed, wf_unix_ms meant);
+
 // Pages these people for a new call, and stores it.
 void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
                    const struct wf_chosen *c);
@@ -46,14 +53,16 @@ void wf_alert_say(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *b
                   const char *sentence);
 // Makes the first step due now. why is for the record.
 void wf_alert_rewind(struct wf_op *op, struct wf_alert *a, const char *why);
+// Makes the first step of a service's alert due at that time. During maintenance, the alert is suppressed instead.
+void wf_alert_restart(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, const char *why);
 // Stops the steps and everybody's pages.
 void wf_alert_hush(struct wf_op *op, struct wf_alert *a);
 
 // Each of these stores an alert that was open: after doing what is due; at its first step; resolved; or
 // given to these people by the caller. why is for the record. In an entry that has done its
-// share of work, the first one leaves what is due to the next tick.
+// share of work, the first one leaves what is due to the next tick. at_once: also during maintenance.
 void wf_alert_go_on(struct wf_op *op, struct wf_alert *a);
-void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why);
+void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why, bool at_once);
 void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *why);
 void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c);
 // Lets the alert page for its incident whatever holds it back, and stores it.

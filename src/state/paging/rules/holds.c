@@ -13,6 +13,7 @@
 #include "state/paging/alerts/fan_out.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/ingest/lease.h"
+#include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/rules/service.h"
@@ -44,9 +45,11 @@ Wf__Hold *wf_hold_new(struct wf_case *c, Wf__HoldKind kind, const char *name, in
     h->name = name;
     h->alert_id = leader != 0 ? wf_alert_id(c->arena, leader) : "";
     h->ends_at = ends != 0 ? wf_arena_time(c->arena, ends) : NULL;
-    h->cause = wf_arena_printf(
-        c->arena, "%s%s %s", h->alert_id,
-        kind == WF__HOLD_KIND__WAIT ? "the wait before paging of" : words[kind], name);
+    h->cause = wf_arena_printf(c->arena, "%s%s %s", h->alert_id,
+                               kind == WF__HOLD_KIND__WAIT       ? "the wait before paging of"
+                               : kind == WF__HOLD_KIND__INCIDENT ? "the incident"
+                                                                 : words[kind],
+                               name);
     return h;
 }
 
@@ -68,9 +71,10 @@ static Wf__Hold *early_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, 
     wf_unix_ms ends = wf_service_pages_from(c->service, c->at);
 
     // An alert from the future pages: the cluster's time was set back.
-    if (wait && ends <= c->at && since <= c->at && c->at < since + wf_duration_ms(wait))
+    if (wait && ends <= c->at && since <= c->at &&
+        c->at < since + wf_duration_ms(wait) - c->waited_ms)
         return wf_hold_new(c, WF__HOLD_KIND__WAIT, c->service->name, 0,
-                           since + wf_duration_ms(wait));
+                           since + wf_duration_ms(wait) - c->waited_ms);
     return ends > c->at ? wf_hold_new(c, WF__HOLD_KIND__MAINTENANCE, c->service->name, 0, ends)
                         : wf_leaders_hold(c, alert, since, urgency);
 }
@@ -90,6 +94,7 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     service.shadow = m->shadow; // an alert that came before the shadow mode still pages
     struct wf_case c = {&op->s->db, op->arena,        &service,           m->signal,
                         op->time,   WF_SILENCE_STEPS, .policy = m->policy};
+    c.waited_ms = m->waited_before ? wf_duration_ms(m->waited_before) : 0;
     bool timed = !wf_alone_doubts_time(op);
     Wf__Hold *h = timed && op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;
 
@@ -102,6 +107,25 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
     // Another leader is no new cause: thousands may follow one after the other.
     if (h && (!m->hold || m->hold->kind != h->kind || strcmp(m->hold->name, h->name) != 0))
+        wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, words_of(op->arena, h));
+    return h;
+}
+
+Wf__Hold *wf_holds_maintenance(struct wf_op *op, const struct wf_alert *a, wf_unix_ms at)
+{
+    wf_unix_ms ends = wf_service_pages_from(a->service, at);
+    struct wf_case c = {.arena = op->arena};
+
+    if (ends <= at || wf_alone_doubts_time(op) || !wf_has_schema(op, WF_SCHEMA_4))
+        return NULL;
+    return wf_hold_new(&c, WF__HOLD_KIND__MAINTENANCE, a->service->name, 0, ends);
+}
+
+Wf__Hold *wf_holds_restart(struct wf_op *op, const struct wf_alert *a)
+{
+    Wf__Hold *h = wf_holds_maintenance(op, a, op->time);
+
+    if (h)
         wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, words_of(op->arena, h));
     return h;
 }
@@ -133,12 +157,15 @@ void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
 {
     if (a->m->state != WF__ALERT_STATE__SILENCED)
         a->m->hold = NULL;
+    if (a->m->state != WF__ALERT_STATE__ACKNOWLEDGED)
+        a->m->ack_hold = NULL;
     wf_leaders_store(op, a);
     if (a->m->state != WF__ALERT_STATE__RESOLVED)
         return;
     if (op->s->may_have.routes)
         wf_db_run(&op->s->db, "DELETE FROM routed WHERE alert = ?", "i", a->number);
     wf_quiet_forget(op, a);
+    wf_flapping_resolved(op, a);
     if (a->m->leased)
         wf_lease_drop(op, a->number);
 }
