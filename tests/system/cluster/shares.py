@@ -26,20 +26,22 @@ def ask(connection, path, body=None, **headers):
     return answer.status
 
 
-def others_are_served(path, body=None):
-    refused, done = threading.Event(), threading.Event()
+def others_are_served(path, body=None, her_status=429):
+    """The others ask once the flood has had that answer 30 times."""
+    flooding, done, answers = threading.Event(), threading.Event(), []
 
     def flood():
         connection = connect("mallory")
         while not done.is_set():
-            if ask(connection, path, body) == 429:
-                refused.set()
+            answers.append(ask(connection, path, body))
+            if answers.count(her_status) >= 30:
+                flooding.set()
 
     with ThreadPoolExecutor(3) as pool:
         try:
             for _ in range(3):
                 pool.submit(flood)
-            check(refused.wait(120), "she is never refused")
+            check(flooding.wait(120), "she got %s" % set(answers))
             codes = [ask(connect(user), path, body) for user in OTHERS]
         finally:
             done.set()
@@ -58,7 +60,7 @@ with Cluster(1) as c:
         alerts = json.dumps([{"labels": {"alertname": str(i + k)}} for k in range(100)])
         check(ask(connect("u0"), "/api/v2/alerts", alerts, Authorization="Bearer %032d" % 1) == 200, "no alerts")
     step("lists")
-    others_are_served("/api/v2/alerts?filter=a%3Db")
+    others_are_served("/api/v2/alerts?filter=a%3Db", her_status=200)  # lists wait for their turn
     step("checks of the chain")
     others_are_served("/watchfire.v1.LogService/VerifyLog", "{}")
 print("ok")
