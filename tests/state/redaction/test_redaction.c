@@ -218,6 +218,7 @@ static void an_open_alert_pages_deduplicates_and_resolves(void **state)
     assert_int_equal(alert(1)->count, 3);
     assert_int_equal(alert(1)->signal->severity, WF__ALERT_SEVERITY__CRITICAL);
     until(300);
+    got("60 sam SMS ALT-1"); // its severity has risen
     got("300 tia SMS ALT-1");
     assert_int_equal(intake("RESOLVE", "k-" SECRET), WF_OK);
     until(400);
