@@ -22,6 +22,10 @@ for (const [, file] of files.log.matchAll(IMPORT))
 const named = new Set(readdirSync(sources, { recursive: true }).filter((path) => /\.(ts|svelte)$/.test(path))
   .flatMap((path) => read(sources, path).match(/[A-Za-z]+/g) ?? []).map((word) => word.replace(/Schema$/, '')));
 rewrite(/^ {2}rpc (\w)(\w+)\([^;{]*(;|\{[^}]*\})\n/gm, (_, rpc, first, rest) => (named.has(first.toLowerCase() + rest) ? rpc : ''));
+// The console only reads these messages, and every first load has them. Fields that no source names go, too.
+const isNamed = (field) => named.has(field.replace(/_(\w)/g, (_, letter) => letter.toUpperCase()));
+rewrite(/^message (?:Event|PagerRecord|Alert|PagedPerson) \{[^]*?^\}\n/gm, (_, type) =>
+  type.replace(/^ {2}\w[\w. ]* (\w+) = \d+;\n/gm, (line, field) => (isNamed(field) ? line : '')));
 for (let before, now; (now = Object.values(files).join('')) !== before; before = now) {
   const count = {};
   for (const word of now.match(/\w+/g)) count[word] = (count[word] ?? 0) + 1;

@@ -18,7 +18,6 @@
   import { offer, type Action } from '../../shell/actions.svelte';
   import { me } from '../../shell/who.svelte';
   import { declaration } from '../room/declare';
-  import ActionDialog from './ActionDialog.svelte';
   import { alerts, burns, concernsAlerts, standing, summaryOf, waitsForMe } from './alerts';
   import { updateAlerts } from './bulk';
   import Facts from './Facts.svelte';
@@ -184,12 +183,16 @@
 {/if}
 
 {#if ask}<Questions {ask} onclose={() => (ask = undefined)} />{/if}
-{#if asking}<ActionDialog
-    action={asking}
-    ids={[alertId]}
-    apply={(change) => updateAlerts([alertId], change).then(answer.reload)}
-    onclose={() => (asking = undefined)}
-  />{/if}
+{#if asking}
+  {#await import('./ActionDialog.svelte') then { default: ActionDialog }}
+    <ActionDialog
+      action={asking}
+      ids={[alertId]}
+      apply={(change) => updateAlerts([alertId], change).then(answer.reload)}
+      onclose={() => (asking = undefined)}
+    />
+  {/await}
+{/if}
 
 <style>
   :global(.panel > dialog) {
