@@ -205,6 +205,18 @@ static Wf__Page *add_page(struct wf_op *op, const Wf__SpooledPage *s, const Wf__
     return p;
 }
 
+// True if the node had got the alert a little earlier than the cluster, and has already paged the next
+// step. The cluster then follows the node's timing, so that the page counts for that step.
+static bool is_step_ahead(const struct wf_op *op, const Wf__Page *p, const Wf__Alert *m,
+                          wf_unix_ms made)
+{
+    int64_t ahead = m->escalates_at ? wf_timestamp_ms(m->escalates_at) - made : 0;
+
+    return wf_has_schema(op, WF_SCHEMA_4) && p->kind == WF__PAGE_KIND__ALERT && *m->service &&
+           m->state == WF__ALERT_STATE__TRIGGERED && m->step > 0 && ahead > 0 &&
+           ahead <= WF_LATE_MS && !wf_alert_person((Wf__Alert *)m, p->user);
+}
+
 // Takes the steps that the alert had taken there, so that answers find it as they did.
 static void add_alert(struct wf_op *op, const Wf__Page *p, int64_t alert, wf_unix_ms made)
 {
@@ -217,6 +229,10 @@ static void add_alert(struct wf_op *op, const Wf__Page *p, int64_t alert, wf_uni
                     wf_timestamp_ms(a.m->escalates_at) <= made;
          i++)
         wf_alert_go_on(op, &a);
+    if (is_step_ahead(op, p, a.m, made)) {
+        a.m->escalates_at = wf_arena_time(op->arena, made);
+        wf_alert_go_on(op, &a);
+    }
     const Wf__PagedPerson *person = wf_alert_person(a.m, p->user);
     wf_db_run(&op->s->db,
               "INSERT OR IGNORE INTO " WF_TOLD_ROW " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?4)",
