@@ -69,7 +69,8 @@ def ledger(events):
 
 
 def open_pages(lines):
-    return ({r["pageKey"] for r in lines if r["action"] == "ATTEMPT"} -
+    """The cluster retries only its own pages. One that failed without a quorum is over when it is merged."""
+    return ({r["pageKey"] for r in lines if r["action"] == "ATTEMPT" and "noQuorum" not in r} -
             {r["pageKey"] for r in lines if r["action"] in ("SENT", "CANCELLED")})
 
 
