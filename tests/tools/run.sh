@@ -19,4 +19,6 @@ mkdir -p "$tools"
     cmp -s "$here/$config" "$config" || cp "$here/$config" .
   done
 ) 9>"$tools/lock"
+# With CI=true, the tools would color their output even in a pipe.
+[ -t 1 ] || export NO_COLOR=1
 exec "$tools/node_modules/.bin/$1" "${@:2}"
