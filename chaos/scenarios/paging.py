@@ -69,8 +69,7 @@ def ledger(events):
 
 
 def open_pages(lines):
-    """The cluster retries only its own pages. One that failed without a quorum is over when it is merged."""
-    return ({r["pageKey"] for r in lines if r["action"] == "ATTEMPT" and "noQuorum" not in r} -
+    return ({r["pageKey"] for r in lines if r["action"] == "ATTEMPT"} -
             {r["pageKey"] for r in lines if r["action"] in ("SENT", "CANCELLED")})
 
 
@@ -107,7 +106,16 @@ def check_messages(w, lines, arrived):
     w.figure("%d attempts, %d messages, %d of them repeats" % (len(intents), len(arrived), len(arrived) - len(before)))
 
 
-@scenario("paging", rows=[46], nodes=3, topology="flat:20:3", seconds=len(FAULTS) * ROUND_S)
+def no_early_degraded_mode(w):
+    """The dark region returns after about 4 s, which is also when its node would begin to repeat the cluster's pages.
+    That belongs to the scenario no-quorum. Any value of this setting turns the early start off."""
+    for node in w.nodes:
+        with open(node.config, "a") as config:
+            config.write("pager: {last_gasp_seconds: 30}\n")
+
+
+@scenario("paging", rows=[46], nodes=3, topology="flat:20:3", seconds=len(FAULTS) * ROUND_S,
+          prepare=no_early_degraded_mode)
 def paging(w):
     """Alerts go through their steps while the leader loses the internet, is killed between "sent" and "recorded",
     its region goes dark, and the provider fails and lies."""
