@@ -133,6 +133,15 @@ int wf_body_decode(struct wf_intake *in, struct wf_err *err)
     return WF_OK;
 }
 
+static size_t count_bytes(struct wf_bytes body, int byte)
+{
+    const uint8_t *end = body.data + body.len;
+    size_t n = 0;
+    for (const uint8_t *p = body.data; (p = memchr(p, byte, (size_t)(end - p))); p++)
+        n++;
+    return n;
+}
+
 bool wf_body_is_costly(const struct wf_intake *in)
 {
     // A comma or brace may begin an alert, for which the query is read again.
@@ -145,8 +154,8 @@ bool wf_body_is_costly(const struct wf_intake *in)
         body = plain.len > 0 ? plain : body;
     }
     size_t work = body.len;
-    for (size_t i = 0; i < body.len && work <= most; i++)
-        work += body.data[i] == ',' || body.data[i] == '{' ? per_alert : 0;
+    if (work > 0 && work <= most)
+        work += (count_bytes(body, ',') + count_bytes(body, '{')) * per_alert;
     // A character set can turn one byte into twelve, or hide the commas.
     if (work <= most && charset_of(in, body))
         work = body.len * per_alert;

@@ -96,7 +96,7 @@ def start_alertmanager(folder, receiver):
     config = os.path.join(folder, "alertmanager.yml")
     with open(config, "w") as out:
         json.dump({"route": {"receiver": "hook", "group_by": ["service"], "group_wait": "0s"},
-                   "receivers": [{"name": "hook", "webhook_configs": [{"url": receiver}]}]}, out)
+                   "receivers": [{"name": "hook", "webhook_configs": [{"url": receiver}] if receiver else []}]}, out)
     return address, peers.start(
         folder, "prometheus-alertmanager", "--config.file", config, "--web.listen-address", address,
         "--cluster.listen-address=", "--storage.path", os.path.join(folder, "manager"))

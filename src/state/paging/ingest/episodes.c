@@ -180,9 +180,19 @@ bool wf_episode_begins(struct wf_op *op, int64_t alert, const Wf__IntakeItem *it
 enum wf_episode_news wf_episode_news(struct wf_state_reader *r, int64_t alert,
                                      const Wf__IntakeItem *item, wf_unix_ms now)
 {
-    const char *id = wf_alert_id(&r->arena, alert);
-    wf_unix_ms end = wf_mark(r->db, WF_MARK_UNENDED, id, "");
-    bool moved = wf_episode_start(item, now) > wf_mark(r->db, WF_MARK_UNENDED, id, START);
+    sqlite3_stmt *q =
+        wf_db_query(r->db, "SELECT part, n FROM marks WHERE kind = ? AND name = 'ALT-' || ?", "ii",
+                    (int64_t)WF_MARK_UNENDED, alert);
+    wf_unix_ms end = 0, start = 0;
+
+    while (wf_db_next(r->db, q)) {
+        const char *part = wf_db_text(q, 0);
+        if (*part == '\0')
+            end = sqlite3_column_int64(q, 1);
+        else if (strcmp(part, START) == 0)
+            start = sqlite3_column_int64(q, 1);
+    }
+    bool moved = wf_episode_start(item, now) > start;
 
     return end > NO_END || (end == NO_END && moved) ? WF_FIRES_ANEW
            : moved                                  ? WF_START_MOVED

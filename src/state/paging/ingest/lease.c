@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/ingest/lease.h"
 
+#include <string.h>
+
+#include "proto/wire.h"
 #include "state/core/due.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
@@ -85,6 +88,48 @@ void wf_lease_fall_due(struct wf_op *op, const char *number)
     }
 }
 
+// Returns a field of a packed message. Its data is NULL if it is absent.
+static struct wf_bytes field_of(struct wf_bytes message, unsigned number)
+{
+    struct wf_wire w = wf_wire_of(message.data, message.len);
+    struct wf_wire_field f;
+
+    while (wf_wire_next(&w, &f))
+        if (f.number == number)
+            return (struct wf_bytes){f.data, f.len};
+    return (struct wf_bytes){0};
+}
+
+static bool is_empty_or(const char *text, struct wf_bytes stored)
+{
+    return !*text || (strlen(text) == stored.len && memcmp(text, stored.data, stored.len) == 0);
+}
+
+// Returns when the alert's lease is due, or 0. *same is true if the alert shows the signal's text already.
+// That holds for nearly every repeat, so the stored alert is not unpacked for it.
+static wf_unix_ms read_lease(struct wf_db *db, int64_t alert, const Wf__Signal *s, bool *same)
+{
+    enum { SIGNAL = 3, SUMMARY = 2, DETAILS = 5 };            // of Alert and Signal
+    enum { LATEST = 23, LATEST_SUMMARY = 1, LATEST_DETAILS }; // of Alert and AlertText
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT at, doc FROM due d LEFT JOIN alerts a ON a.id = ?1"
+                                  " WHERE d.kind = ?2 AND d.id = CAST(?1 AS TEXT)",
+                                  "ii", alert, (int64_t)WF_DUE_LEASE);
+
+    *same = false;
+    if (!wf_db_next(db, q))
+        return 0;
+    wf_unix_ms due = sqlite3_column_int64(q, 0);
+    struct wf_bytes doc = {sqlite3_column_blob(q, 1), 0};
+    doc.len = (size_t)sqlite3_column_bytes(q, 1);
+    struct wf_bytes latest = field_of(doc, LATEST);
+    struct wf_bytes shown = latest.data ? latest : field_of(doc, SIGNAL);
+    *same = is_empty_or(s->summary, field_of(shown, latest.data ? LATEST_SUMMARY : SUMMARY)) &&
+            is_empty_or(s->details, field_of(shown, latest.data ? LATEST_DETAILS : DETAILS));
+    wf_db_done(q);
+    return due;
+}
+
 // True if the item must go into the log. A repeat becomes a renewal, which has only the key
 // and changed text. Text that changes often waits for a renewal that is due anyway.
 static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms now, bool takes_text,
@@ -97,14 +142,14 @@ static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms n
     if (alert == 0 || !fires)
         return fires || alert != 0 || wf_early_resolve_is_news(r->db, service, key, now);
     enum wf_episode_news news = wf_episode_news(r, alert, item, now);
-    wf_unix_ms due =
-        wf_due_at(r->db, WF_DUE_LEASE, wf_arena_printf(&r->arena, "%lld", (long long)alert));
+    bool same;
+    wf_unix_ms due = read_lease(r->db, alert, item->signal, &same);
     // An alert without a lease is doubted, or another source has opened it.
     if (due == 0 || news == WF_FIRES_ANEW || item->may_be_over)
         return true;
     struct wf_arena_mark mark = wf_arena_here(&r->arena);
     const Wf__Signal sent = *item->signal;
-    const Wf__Alert *m = takes_text ? wf_alert_read(r->db, &r->arena, alert) : NULL;
+    const Wf__Alert *m = takes_text && !same ? wf_alert_read(r->db, &r->arena, alert) : NULL;
     bool changed = m && wf_alert_text_differs(m, &sent);
     bool at_once = changed && m->text_updates < WF_TEXT_UPDATES_LOGGED;
     wf_arena_back(&r->arena, mark);
