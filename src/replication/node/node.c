@@ -43,7 +43,7 @@ struct whole_node {
 
     struct wf_node_events events;
     struct wf_peer_net_events net_events;
-    struct wf_timer soon, tick, hasten;
+    struct wf_timer soon, tick, hasten, stand_again;
     uint64_t suspected; // the term whose leader was believed down when the timer hasten was started
     struct wf_err start_err;         // why the node does not start
     STAILQ_HEAD(, answer) answers;   // to be delivered at the end of the turn
@@ -111,6 +111,7 @@ void node_fatal(struct wf_node *n, const struct wf_err *why)
     n->dead = true;
     n->env->timer_stop(n->env->ctx, &whole(n)->tick);
     n->env->timer_stop(n->env->ctx, &whole(n)->hasten);
+    n->env->timer_stop(n->env->ctx, &whole(n)->stand_again);
     if (n->guard)
         wf_guard_fatal(n->guard, why);
     if (n->started)
@@ -293,15 +294,25 @@ static void on_hasten(void *arg)
         wf_guard_hasten(n->guard);
 }
 
-// Returns how many voters stand for election before this node when that leader is gone.
-static unsigned turn_without(const struct wf_node *n, uint64_t leader)
+// Every voter's turn can fail: the first may ask before the others have noticed the leader's death, and
+// the next may have a shorter log. Or their votes are split. So each candidate gets a second turn.
+static void on_stand_again(void *arg)
+{
+    struct wf_node *n = arg;
+
+    if (!n->dead && !n->stopping && wf_raft_term(node_raft(n)) <= whole(n)->suspected + 1)
+        wf_guard_stand_again(n->guard);
+}
+
+// Returns how many voters stand for election before that node when the leader is gone.
+static unsigned turn_without(const struct wf_node *n, uint64_t leader, uint64_t node)
 {
     const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
     unsigned before = 0;
 
     for (unsigned i = 0; i < c->n; i++)
         if (c->servers[i].role == RAFT_VOTER && c->servers[i].id != leader &&
-            c->servers[i].id < n->opts.id)
+            c->servers[i].id < node)
             before++;
     return before;
 }
@@ -316,8 +327,10 @@ void wf_node_suspect(struct wf_node *n, uint64_t id)
     // a half round trips, and an election timeout is ten.
     whole(n)->suspected = wf_raft_term(node_raft(n));
     wf_raft_forget_leader(node_raft(n));
-    n->env->timer_start(n->env->ctx, &whole(n)->hasten,
-                        (uint64_t)turn_without(n, id) * n->opts.election_timeout_ms / 4, 0);
+    uint64_t turn = turn_without(n, id, n->opts.id), turns = turn_without(n, id, UINT64_MAX);
+    n->env->timer_start(n->env->ctx, &whole(n)->hasten, turn * n->opts.election_timeout_ms / 4, 0);
+    n->env->timer_start(n->env->ctx, &whole(n)->stand_again,
+                        (turns + turn) * n->opts.election_timeout_ms / 4, 0);
     node_wake(n);
 }
 
@@ -559,6 +572,7 @@ static struct wf_node *make_node(const struct wf_node_options *opts, struct wf_e
     whole(n)->soon = (struct wf_timer){.fire = on_soon, .arg = n};
     whole(n)->tick = (struct wf_timer){.fire = on_tick, .arg = n};
     whole(n)->hasten = (struct wf_timer){.fire = on_hasten, .arg = n};
+    whole(n)->stand_again = (struct wf_timer){.fire = on_stand_again, .arg = n};
     STAILQ_INIT(&whole(n)->answers);
     n->backup_age_s = WF_NO_BACKUP;
     peers_begin(n);
@@ -678,6 +692,7 @@ void wf_node_stop(struct wf_node *n, void (*done)(void *ctx), void *ctx)
     whole(n)->stop_ctx = ctx;
     n->env->timer_stop(n->env->ctx, &whole(n)->tick);
     n->env->timer_stop(n->env->ctx, &whole(n)->hasten);
+    n->env->timer_stop(n->env->ctx, &whole(n)->stand_again);
     membership_abort(n);
     transfer_abort(n);
     image_make_abort(n);

@@ -540,3 +540,11 @@ void wf_guard_hasten(struct wf_guard *g)
     wf_raft_forget_leader(&g->raft);
     wf_raft_expire_timer(&g->raft);
 }
+
+void wf_guard_stand_again(struct wf_guard *g)
+{
+    if (g->dead || g->stopping || wf_raft_state(&g->raft) != RAFT_CANDIDATE)
+        return;
+    wf_raft_expire_timer(&g->raft);
+    on_tick(g);
+}

@@ -165,6 +165,8 @@ void wf_guard_set_trailing(struct wf_guard *g, uint64_t entries);
 // Makes this follower's election timer fire at its next tick, because the leader is believed dead.
 // This cannot make the cluster unsafe: the others still decide how they vote.
 void wf_guard_hasten(struct wf_guard *g);
+// Makes a candidate begin its next pre-vote now, instead of after an election timeout.
+void wf_guard_stand_again(struct wf_guard *g);
 
 // Stops at once with this error, as after a failed write.
 void wf_guard_fatal(struct wf_guard *g, const struct wf_err *why);

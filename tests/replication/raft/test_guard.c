@@ -613,6 +613,27 @@ static void a_refusal_goes_back_to_what_was_applied_before_the_start(void **stat
     rig_stop(&r);
 }
 
+static void a_candidate_stands_again_without_an_election_timeout(void **state)
+{
+    struct rig r;
+
+    (void)state;
+    rig_init(&r, 1, 3);
+    rig_start(&r, WF_GUARD_ALL);
+    rig_pass(&r, 2 * RIG_ELECTION_MS);
+    rig_append(&r, 3, 1, 1, 1, 1, 0, NULL);
+    wf_guard_stand_again(r.guard); // a follower does nothing
+    assert_int_equal(rig_count(&r, WF_MSG_VOTE), 0);
+    wf_guard_hasten(r.guard);
+    rig_tick(&r);
+    assert_int_equal(rig_count(&r, WF_MSG_VOTE), 2);
+    wf_guard_stand_again(r.guard);
+    assert_int_equal(rig_count(&r, WF_MSG_VOTE), 4);
+    assert_true(rig_last(&r, WF_MSG_VOTE)->vote.pre_vote);
+    assert_int_equal(wf_raft_term(raft_of(&r)), 1);
+    rig_stop(&r);
+}
+
 // The target of a transfer asks for votes in a new term: its old leader does not lead that one.
 static void a_new_term_has_no_leader_yet(void **state)
 {
@@ -751,6 +772,7 @@ int main(void)
         cmocka_unit_test(M8),
         cmocka_unit_test(M13),
         cmocka_unit_test(a_refusal_goes_back_to_what_was_applied_before_the_start),
+        cmocka_unit_test(a_candidate_stands_again_without_an_election_timeout),
         cmocka_unit_test(a_new_term_has_no_leader_yet),
         cmocka_unit_test(what_was_not_taken_is_not_acknowledged),
         cmocka_unit_test(a_snapshot_that_was_not_taken_changes_nothing),
