@@ -60,6 +60,19 @@ static void check_rename(struct wf_op *op, const Wf__Site *s, const Wf__Site *st
         wf_need_groups(op, s, "renamed_groups.to", (const char *[]){rename->to}, 1);
 }
 
+// Subscribers and posts still have the former name, so a new component with it would take them over.
+static void check_reuse(struct wf_op *op, const Wf__Site *s, const Wf__ComponentRename *rename)
+{
+    const char *holder = wf_site_component(s, rename->to);
+
+    if (holder && strcasecmp(holder, rename->from) != 0)
+        wf_refuse_at(
+            op, WF_ALREADY_EXISTS, WF_WHY_NAME_EXISTS, "groups", 0,
+            "\"%s\" is a former name of the component \"%s\", and its subscribers and posts "
+            "still use it: choose another name",
+            rename->from, holder);
+}
+
 void wf_components_check(struct wf_op *op, Wf__Site *s, const Wf__Site *stored)
 {
     size_t kept = 0;
@@ -74,6 +87,8 @@ void wf_components_check(struct wf_op *op, Wf__Site *s, const Wf__Site *stored)
     for (size_t i = 0; i < s->n_renamed_groups; i++)
         if (!has_component(s, s->renamed_groups[i]->from))
             renames[kept++] = s->renamed_groups[i];
+        else if (wf_fits(op))
+            check_reuse(op, s, s->renamed_groups[i]);
     s->renamed_groups = renames;
     s->n_renamed_groups = kept;
 }

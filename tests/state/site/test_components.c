@@ -46,6 +46,20 @@ static void a_renamed_component_keeps_subscribers_and_posts(void **state)
     shown("1 level 4 'A' Prod: Update Update Update Issue");
 }
 
+static void a_former_name_stays_with_its_component(void **state)
+{
+    (void)state;
+    SITE("");
+    rename_component("Prod", "Legacy");
+    assert_int_equal(
+        ask("ada", "update_site", "'site':{'name':'s','groups':['Legacy','Dev','prod']}"),
+        WF_ALREADY_EXISTS);
+    assert_int_equal(ask("ada", "rename_component", "'name':'Dev','new_name':'Prod'"),
+                     WF_ALREADY_EXISTS);
+    ok("ada", "update_site", "'site':{'name':'s','groups':['Prod','Dev']}"); // as before the rename
+    assert_int_equal(get_site()->n_renamed_groups, 0);
+}
+
 static void a_removed_component_is_reported_and_can_be_moved(void **state)
 {
     (void)state;
@@ -87,6 +101,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_renamed_component_keeps_subscribers_and_posts),
+        PAGING_TEST(a_former_name_stays_with_its_component),
         PAGING_TEST(a_removed_component_is_reported_and_can_be_moved),
         PAGING_TEST(bad_renames_are_refused),
     };
