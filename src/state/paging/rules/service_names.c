@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "pager/match/labels.h"
+#include "pager/match/pattern.h"
 #include "state/core/actors.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
@@ -39,7 +40,7 @@ static bool need_unreserved(struct wf_op *op, const char *field, const char *nam
     return holder == name || strcmp(holder, owner) == 0 ||
            wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_NAME_EXISTS, field, 0,
                         "%s is a former name of the service %s: choose another name, or release it "
-                        "with watchfire service update %s --former-name",
+                        "with watchfire service update %s --former-name none",
                         name, holder, holder);
 }
 
@@ -76,12 +77,28 @@ void wf_service_names_changed(struct wf_op *op, const Wf__Service *before, const
         wf_mark_set(&op->s->db, WF_MARK_FORMER, after->former_names[i], after->name, 1);
 }
 
+// True if a pattern on "service" does not match the current name.
+static bool left_pattern(const char *const *matchers, size_t n, const Wf__Service *service,
+                         int64_t *steps)
+{
+    struct wf_matcher m;
+
+    for (size_t i = 0; i < n; i++)
+        if (!wf_matcher_read(matchers[i], &m) && m.pattern && !m.negated &&
+            strcmp(m.name, "service") == 0 && !wf_pattern_matches(m.value, service->name, steps))
+            return true;
+    return false;
+}
+
 enum wf_match wf_service_matchers_test(struct wf_arena *a, const char *const *matchers, size_t n,
                                        const Wf__Service *service, const Wf__Signal *s,
                                        enum wf_match_mode mode, int64_t *steps)
 {
     if (service->n_former_names == 0 || wf_label_find(s, "service"))
         return wf_matchers_test(matchers, n, service->name, s, mode, steps);
+    // A silence of "staging-.*" must not follow a service that was renamed for production.
+    if (mode == WF_EVERY_RECIPIENT && left_pattern(matchers, n, service, steps))
+        return WF_MATCH_NO;
     struct wf_arena_mark mark = wf_arena_here(a);
     Wf__Label names = WF__LABEL__INIT;
     Wf__Signal labelled = *s;

@@ -21,6 +21,7 @@ void wf_service_names_changed(struct wf_op *op, const Wf__Service *before,
 const char *wf_service_current_name(struct wf_db *db, struct wf_arena *a, const char *name);
 
 // Like wf_matchers_test(). A matcher on "service" sees the former names as further values, so a rename changes no match.
+// The exception is a silence's pattern (=~), which must match the current name.
 enum wf_match wf_service_matchers_test(struct wf_arena *a, const char *const *matchers, size_t n,
                                        const Wf__Service *service, const Wf__Signal *s,
                                        enum wf_match_mode mode, int64_t *steps);

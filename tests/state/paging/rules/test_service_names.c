@@ -113,6 +113,18 @@ static void a_negative_matcher_does_not_begin_to_match(void **state)
     got("0 sam SMS ALT-1");
 }
 
+static void a_silence_by_pattern_does_not_follow(void **state)
+{
+    (void)state;
+    sam_is_on_call();
+    silence("'matchers':['service=~w.*']");
+    fire("a");
+    is(1, SILENCED);
+    rename_service("web", "shop");
+    until(10);
+    got("0 sam SMS ALT-1");
+}
+
 static void a_label_with_the_old_name_still_routes(void **state)
 {
     (void)state;
@@ -168,6 +180,7 @@ int main(void)
         PAGING_TEST(referring_resources_follow),
         PAGING_TEST(a_silence_and_maintenance_still_hold),
         PAGING_TEST(a_negative_matcher_does_not_begin_to_match),
+        PAGING_TEST(a_silence_by_pattern_does_not_follow),
         PAGING_TEST(a_label_with_the_old_name_still_routes),
         PAGING_TEST(a_group_pages_no_second_time),
         PAGING_TEST(names_stay_unique),
