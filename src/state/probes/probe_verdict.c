@@ -162,6 +162,9 @@ void wf_probe_changed(struct wf_op *op, const void *before, const void *after)
             wf_arena_printf(op->arena, "%s has paused, moved or deleted its probe", op->display));
     else if (old)
         wf_decoy_source_changed(op, alert_of(&op->s->db, op->arena, old));
+    if (old && !ends)
+        wf_monitor_relabel(op, alert_of(&op->s->db, op->arena, p), "probe", p->name, p->labels,
+                           p->n_labels);
     if (!p) {
         wf_db_run(&op->s->db, "DELETE FROM probes WHERE name = ?", "s", old->name);
     } else if (!old || ends || old->paused || strcmp(old->url, p->url) != 0) {

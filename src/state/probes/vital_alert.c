@@ -72,12 +72,15 @@ void wf_vital_alert_changed(struct wf_op *op, const Wf__Vital *before, const Wf_
     if (!after || !*after->service)
         wf_grant_forget(op, WF_GRANT_VITAL, before->name);
     const char *key = key_of(op->arena, before);
-    if (after && strcmp(before->service, after->service) == 0)
-        wf_decoy_source_changed(op, wf_route_open(&op->s->db, before->service, key));
-    else
+    if (after && strcmp(before->service, after->service) == 0) {
+        int64_t alert = wf_route_open(&op->s->db, before->service, key);
+        wf_decoy_source_changed(op, alert);
+        wf_monitor_relabel(op, alert, "vital", after->name, after->labels, after->n_labels);
+    } else {
         wf_monitor_alert_end(
             op, before->service, key,
             wf_arena_printf(op->arena, "%s moved or deleted its health metric", op->display));
+    }
 }
 
 void wf_vital_measured(struct wf_op *op, const Wf__VitalMeasuredCommand *c)

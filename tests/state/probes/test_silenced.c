@@ -125,11 +125,42 @@ static void a_labelled_heartbeat_pages_through_a_negative_silence(void **state)
     assert_non_null(next_message());
 }
 
+static void a_relabelled_probe_leaves_its_silence_at_once(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", AFTER(0));
+    steps(STEP("sam", 86400));
+    probe("shop", "");
+    silence(NOT_PROD);
+    ok(NULL, "probe_verdict",
+       "'revision':%d,'changed':{'probe':'shop','condition':{'verdict':'PROBE_VERDICT_DOWN'}}",
+       (int)wf_db_int(&rig.w.s->db, 0, "SELECT made FROM probes", ""));
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__SILENCED);
+    ok("ada", "update_probe", "'probe':{'name':'shop','labels':['env=prod']}");
+    until(1);
+    got("0 sam SMS ALT-1");
+}
+
+static void labels_do_not_group_heartbeats(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", AFTER(0));
+    steps(STEP("sam", 86400));
+    ok("ada", "update_service", "'service':{'name':'web','group_by':['env']}");
+    heartbeat("a", ",'labels':['env=prod']");
+    heartbeat("b", ",'labels':['env=prod']");
+    until(800);
+    act("sam", "resolve", 1);
+    until(900);
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
+}
+
 static void bad_labels_are_refused(void **state)
 {
-    static const char *const bad[] = {"'env'",       "'=prod'",       "'env='",
-                                      "'env!=prod'", "'env=~prod'",   "'a b=c'",
-                                      "'env= prod'", "'heartbeat=x'", "'env=a','env=b'"};
+    static const char *const bad[] = {"'env'",           "'=prod'",       "'env='",
+                                      "'env!=prod'",     "'env=~prod'",   "'a b=c'",
+                                      "'env= prod'",     "'heartbeat=x'", "'env=a','env=b'",
+                                      "'severity=info'", "'summary=x'"};
 
     (void)state;
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
@@ -162,6 +193,8 @@ int main(void)
         PAGING_TEST(a_new_monitor_is_told_of_its_silence),
         PAGING_TEST(a_routed_probe_counts_for_the_service_that_gets_it),
         PAGING_TEST(a_labelled_heartbeat_pages_through_a_negative_silence),
+        PAGING_TEST(a_relabelled_probe_leaves_its_silence_at_once),
+        PAGING_TEST(labels_do_not_group_heartbeats),
         PAGING_TEST(bad_labels_are_refused),
         PAGING_TEST(nothing_changes_before_the_migration),
     };

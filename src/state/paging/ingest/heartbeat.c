@@ -273,21 +273,6 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_duration(op, "grace", h->grace, GRACE_S, *h->cron ? 1 : 0, LONGEST_S, &ms);
 }
 
-// The job's next run may be a day away, so a silenced alert gets the new labels now.
-static void relabel_alert(struct wf_op *op, const Wf__Heartbeat *h)
-{
-    struct wf_alert a;
-
-    if (!wf_has_schema(op, WF_SCHEMA_4) ||
-        !wf_alert_load(op, wf_heartbeat_alert(op, h->name), &a) || !a.m->hold ||
-        a.m->hold->kind != WF__HOLD_KIND__SILENCE)
-        return;
-    Wf__Signal s = *a.m->signal;
-    wf_monitor_labels_set(op->arena, &s, "heartbeat", h->name, h->labels, h->n_labels);
-    if (!wf_labels_equal(&s, a.m->signal))
-        wf_alert_signal(op, &wf_the_pager, a.service, &s);
-}
-
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Heartbeat *old = before, *h = after;
@@ -306,7 +291,8 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     if (old)
         wf_decoy_source_changed(op, wf_alert_open(&op->s->db, old->service, key_of(op, old)));
     if (old && runs)
-        relabel_alert(op, h);
+        wf_monitor_relabel(op, wf_heartbeat_alert(op, h->name), "heartbeat", h->name, h->labels,
+                           h->n_labels);
     if (!runs) {
         wf_due_set(op, WF_DUE_PING, (h ? h : old)->name, 0);
         wf_due_set(op, WF_DUE_HEARTBEAT, (h ? h : old)->name, 0);

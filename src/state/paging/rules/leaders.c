@@ -8,6 +8,7 @@
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
+#include "state/core/schema.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
@@ -130,9 +131,17 @@ static Wf__Hold *inhibition(struct wf_case *c, wf_unix_ms since)
 
 // --- groups -------------------------------------------------------------------------------------
 
+// A job fails once and may run again in a day, so its alert must not end with another job's.
+static bool is_labelled_heartbeat(struct wf_db *db, const Wf__Signal *s)
+{
+    return s->n_labels > 1 && strcmp(s->labels[0]->name, "heartbeat") == 0 &&
+           strncmp(s->key, "heartbeat/", strlen("heartbeat/")) == 0 &&
+           wf_schema_version(db) >= WF_SCHEMA_4;
+}
+
 // Writes what is the same for the alerts of a group.
-static void likeness(const Wf__Service *s, const Wf__Signal *signal, const char *policy,
-                     uint8_t out[WF_HASH_SIZE])
+static void likeness(struct wf_db *db, const Wf__Service *s, const Wf__Signal *signal,
+                     const char *policy, uint8_t out[WF_HASH_SIZE])
 {
     struct wf_hash h;
 
@@ -140,6 +149,8 @@ static void likeness(const Wf__Service *s, const Wf__Signal *signal, const char 
     if (policy && *policy) // other people are paged
         wf_hash_update(&h, policy, strlen(policy) + 1);
     wf_hash_u64(&h, (uint64_t)signal->severity);
+    if (is_labelled_heartbeat(db, signal))
+        wf_hash_update(&h, signal->key, strlen(signal->key) + 1);
     for (size_t i = 0; i < s->n_group_by; i++) {
         const char *value = wf_label_of(s->name, signal, s->group_by[i]);
         wf_hash_update(&h, s->group_by[i], strlen(s->group_by[i]) + 1);
@@ -171,7 +182,7 @@ Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf
     int64_t leader = 0;
 
     if (has_group(s, c->signal)) {
-        likeness(s, c->signal, c->policy, like);
+        likeness(c->db, s, c->signal, c->policy, like);
         leader =
             wf_db_int(c->db, 0,
                       "SELECT alert FROM leaders WHERE service = ? AND urgency = ? AND likeness = ?"
@@ -231,7 +242,7 @@ void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
     else
         wf_db_run(db, "DELETE FROM followers WHERE alert = ?", "i", a->number);
     if (leads(op, a)) {
-        likeness(a->service, m->signal, m->policy, like);
+        likeness(db, a->service, m->signal, m->policy, like);
         // Its time moves when the cluster's is set back, and triggered_at does not.
         wf_db_run(db,
                   "INSERT INTO leaders VALUES(?, ?, ?, ?, min(?, ?)) ON CONFLICT DO UPDATE SET"

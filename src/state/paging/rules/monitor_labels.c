@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "pager/match/labels.h"
 #include "state/core/refuse.h"
+#include "state/paging/alerts/escalation.h"
 
 enum { LABELS_MAX = 16 };
 
@@ -17,7 +19,8 @@ static const char *fault_of(const char *kind, const char *const *labels, size_t 
         return "write it like env=prod, with letters, digits and _-./ in the name";
     if (strchr("\"'=~ ", text[n + 1]) || text[strlen(text) - 1] == ' ')
         return "write the value without quotes, operators or surrounding spaces, like env=prod";
-    if (n == strlen(kind) && strncmp(text, kind, n) == 0)
+    if ((n == strlen(kind) && strncmp(text, kind, n) == 0) ||
+        strncmp(text, "severity=", n + 1) == 0 || strncmp(text, "summary=", n + 1) == 0)
         return "Watchfire sets this label itself, so remove it";
     for (size_t k = 0; k < i; k++)
         if (strncmp(labels[k], text, n + 1) == 0)
@@ -51,4 +54,18 @@ void wf_monitor_labels_set(struct wf_arena *a, Wf__Signal *s, const char *kind, 
         s->labels[i + 1]->name = wf_arena_copy(a, labels[i], length);
         s->labels[i + 1]->value = labels[i] + length + (labels[i][length] == '=');
     }
+}
+
+void wf_monitor_relabel(struct wf_op *op, int64_t alert, const char *kind, const char *name,
+                        const char *const *labels, size_t n)
+{
+    struct wf_alert a;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4) || !wf_alert_load(op, alert, &a) || !a.m->hold ||
+        a.m->hold->kind != WF__HOLD_KIND__SILENCE)
+        return;
+    Wf__Signal s = *a.m->signal;
+    wf_monitor_labels_set(op->arena, &s, kind, name, labels, n);
+    if (!wf_labels_equal(&s, a.m->signal))
+        wf_alert_signal_to(op, &wf_the_pager, a.service, &s, a.number);
 }

@@ -12,4 +12,8 @@ void wf_need_monitor_labels(struct wf_op *op, const char *kind, const char **lab
 void wf_monitor_labels_set(struct wf_arena *a, Wf__Signal *s, const char *kind, const char *name,
                            const char *const *labels, size_t n);
 
+// Gives the monitor's alert these labels if it is silenced. The monitor's next result may be a day away.
+void wf_monitor_relabel(struct wf_op *op, int64_t alert, const char *kind, const char *name,
+                        const char *const *labels, size_t n);
+
 #endif
