@@ -5,6 +5,7 @@
 #include "state/core/audience.h"
 #include "state/core/events.h"
 #include "state/core/reader.h"
+#include "state/paging/delivery/not_notified.h"
 
 struct walk {
     struct wf_audience *to;
@@ -93,4 +94,13 @@ bool wf_state_describe(struct wf_state_reader *r, struct wf_arena *arena, Protob
     describe(&w, m);
     wf_archive_close(&w.archive);
     return w.to->has_time;
+}
+
+void wf_state_explain_waits(struct wf_state_reader *r, struct wf_arena *arena, Wf__Alert *alert)
+{
+    wf_not_notified_fill(r->db, arena, alert, &(int){WF_NOT_NOTIFIED_ROWS});
+    // This node may not have applied the latest pages, so it cannot say that somebody never got one.
+    for (size_t i = 0; i < alert->n_people; i++)
+        if (!alert->people[i]->rules_done_at)
+            alert->people[i]->not_notified = NULL;
 }

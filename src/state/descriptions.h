@@ -13,4 +13,7 @@
 bool wf_state_describe(struct wf_state_reader *r, struct wf_arena *arena, ProtobufCMessage *m,
                        struct wf_time_zone zone);
 
+// For the alert in the response to a write: says why its people are not notified yet.
+void wf_state_explain_waits(struct wf_state_reader *r, struct wf_arena *arena, Wf__Alert *alert);
+
 #endif

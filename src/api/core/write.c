@@ -115,6 +115,9 @@ static bool reply_described(struct wf_api *api, struct wf_call *call, struct wf_
         return false;
     ProtobufCMessage *m = wf_arena_unpack(&arena, type, response.len, response.data);
     if (m) {
+        for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);)
+            if (it.nested && it.nested->descriptor == &wf__alert__descriptor)
+                wf_state_explain_waits(api->reader, &arena, (Wf__Alert *)it.nested);
         wf_state_describe(api->reader, &arena, m, (struct wf_time_zone){0});
         wf_call_reply(call, m);
     }

@@ -94,7 +94,7 @@ static const char *why_not_notified(const Wf__PagedPerson *p, char *text, size_t
 
 static void put_people(struct wf_cli *cli, const Wf__Alert *a, unsigned indent)
 {
-    static const char *const headers[] = {"WHO", "RESPONSE", "PAGED", "REASON"};
+    static const char *const headers[] = {"WHO", "RESPONSE", "ASSIGNED", "REASON"};
     struct wf_table t;
     wf_table_init(&t);
     for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++)
@@ -109,7 +109,7 @@ static void put_people(struct wf_cli *cli, const Wf__Alert *a, unsigned indent)
                  : a->shadow && !p->answer && !p->unreachable ? "would be paged"
                                                               : answer_of(p, !*a->service),
                  p->answer ? p->answered_at : NULL, cli->printer.now);
-        put_cell(&t, "", p->unreachable || unsent ? NULL : p->paged_at, cli->printer.now);
+        put_cell(&t, "", p->paged_at, cli->printer.now);
         put_cell(&t, wf_text_or(p->why_description, p->why), NULL, 0);
     }
     put_table(cli, &t, indent);

@@ -99,6 +99,10 @@ static bool read_pages(struct wf_db *db, struct wf_arena *arena, const Wf__Alert
 
 static void read_waiting(struct wf_db *db, const Wf__Alert *m, struct progress *all)
 {
+    // When a critical alert may exceed the limit.
+    wf_unix_ms exceeds =
+        wf_db_int(db, INT64_MAX, "SELECT at FROM due WHERE kind = ? AND id = CAST(? AS TEXT)", "ii",
+                  (int64_t)WF_DUE_OVERRUN, wf_alert_number(m->id));
     sqlite3_stmt *q = wf_db_query(
         db,
         "SELECT user, channel, since,"
@@ -113,7 +117,7 @@ static void read_waiting(struct wf_db *db, const Wf__Alert *m, struct progress *
         if (p)
             offer(p, sqlite3_column_int(q, 3) ? REASON(RATE_LIMIT) : REASON(SENDING),
                   (Wf__Channel)sqlite3_column_int(q, 1), sqlite3_column_int64(q, 2),
-                  sqlite3_column_int64(q, 4));
+                  MIN(sqlite3_column_int64(q, 4), exceeds));
     }
 }
 

@@ -288,6 +288,7 @@ static void a_critical_alert_leaves_when_the_five_minutes_are_over(void **state)
     until(310);
     trigger("web", "CRITICAL");
     assert_int_equal(alert(7)->round, 0);
+    assert_int_equal(seconds_of(unsent(7, 0)->until), 600);
     until(600);
     got("600 sam SMS ALT-7");
 }
