@@ -6,6 +6,7 @@
 
 #include "base/version.h"
 #include "proto/fields.h"
+#include "state/core/machine.h"
 
 #define NOT_PROD "'service':'web','matchers':['env!=prod']"
 
@@ -150,8 +151,8 @@ static void labels_do_not_group_heartbeats(void **state)
     heartbeat("a", ",'labels':['env=prod']");
     heartbeat("b", ",'labels':['env=prod']");
     until(800);
+    got("660 sam SMS ALT-1+1");
     act("sam", "resolve", 1);
-    until(900);
     assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
 }
 
