@@ -14,7 +14,9 @@ enum {
     // The node at the address refuses us, or is a different node. That changes only when a person
     // acts.
     REFUSED_MAX_MS = 15000,
-    HELD_MS = 10000,  // a link that breaks sooner does not reset the delay between dials
+    HELD_MS = 10000, // a link that breaks sooner does not reset the delay between dials
+    REDIAL_MS =
+        1000, // after such a link came up, a peer that restarts is not dialled early for this long
     STALL_MS = 15000, // a link that takes no bytes for this long is closed
     MUTE_MS = 10000,  // a node that was away has been told by then who has joined
 };
@@ -375,11 +377,11 @@ void net_out_hurry(struct net_peer *p)
 {
     unsigned kept = p->backoff_ms;
     // Without this check two nodes that refuse each other would dial without pause.
-    bool worthless = p->brief && !has_held(p);
+    bool worthless = p->brief && net_now(p->net) - p->up_at < REDIAL_MS * 1000000ull;
     if (p->state != OUT_IDLE || kept <= BACKOFF_FIRST_MS || worthless)
         return;
     p->backoff_ms = BACKOFF_FIRST_MS;
     retry_later(p);
-    if (p->refused) // keep the long delay if the peer refuses again
+    if (p->refused || (p->brief && !has_held(p))) // keep the long delay if the peer refuses again
         p->backoff_ms = kept;
 }

@@ -271,6 +271,22 @@ static void a_peer_that_comes_back_is_dialled_at_once(void **state)
     assert_true(w->nodes[0].up[2]);
 }
 
+// Otherwise the two cannot elect a leader for up to two seconds.
+static void a_peer_that_restarts_often_is_dialled_at_once(void **state)
+{
+    struct world *w = *state;
+    nets_start_all(w);
+    for (int i = 0; i < 10; i++) {
+        board_turn(w->board, 3000);
+        nets_stop(w, 1);
+        board_turn(w->board, 300);
+        nets_start(w, 1);
+        nets_meet(w, 1);
+        board_turn(w->board, 60);
+        assert_true(w->nodes[0].up[2]);
+    }
+}
+
 static unsigned dials_to_iad(const struct world *w)
 {
     return (unsigned)wf_metric_count(
@@ -579,6 +595,7 @@ int main(void)
         TEST(a_link_that_takes_little_is_kept),
         TEST(a_lost_link_is_made_again_with_backoff),
         TEST(a_peer_that_comes_back_is_dialled_at_once),
+        TEST(a_peer_that_restarts_often_is_dialled_at_once),
         TEST(where_another_node_is_a_peer_is_looked_for_rarely),
         TEST(links_that_never_hold_are_made_with_backoff),
         TEST(who_is_no_longer_wanted_is_let_go_and_can_be_told),
