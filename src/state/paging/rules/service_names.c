@@ -182,8 +182,8 @@ static void move_alert(struct wf_op *op, int64_t number, const char *from, const
         "UPDATE open_alerts SET owner = ?3 WHERE id = ?1 AND owner = ?2",
         "UPDATE alerts SET owner = ?3 WHERE id = ?1 AND owner = ?2",
         "UPDATE waiting SET owner = ?3 WHERE alert = ?1 AND owner = ?2",
-        "UPDATE told INDEXED BY told_alive SET owner = ?3 WHERE alert = ?1 AND owner = ?2 AND "
-        "live"};
+        ("UPDATE told INDEXED BY told_alive SET owner = ?3"
+         " WHERE alert = ?1 AND owner = ?2 AND live")};
     struct wf_alert a;
 
     for (size_t i = 0; i < sizeof statements / sizeof *statements; i++)
