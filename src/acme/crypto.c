@@ -104,9 +104,11 @@ char *wf_acme_key_authorization(const EVP_PKEY *key, const char *token)
     return g_strconcat(token, ".", thumbprint, NULL);
 }
 
+// The order has the name in lower case, and Let's Encrypt compares the bytes.
 static X509_EXTENSION *alternative_name(const char *hostname)
 {
-    g_autofree char *value = g_strconcat("DNS:", hostname, NULL);
+    g_autofree char *lower = g_ascii_strdown(hostname, -1);
+    g_autofree char *value = g_strconcat("DNS:", lower, NULL);
     return X509V3_EXT_nconf(NULL, NULL, "subjectAltName", value);
 }
 

@@ -2,6 +2,9 @@
 // Responses that pebble does not give. tests/system/setup/acme.py has the successful orders.
 #include "check.h"
 
+#include <openssl/x509v3.h>
+
+#include "acme/crypto.h"
 #include "script.h"
 
 #define DIRECTORY  "200 {'newNonce':'n','newAccount':'a','newOrder':'o'}\n"
@@ -37,9 +40,23 @@ static void a_download_is_retried_and_checked(void **state)
                "the certificate is not a PEM chain");
 }
 
+static void the_challenge_has_the_name_as_it_was_ordered(void **state)
+{
+    (void)state;
+    struct wf_keypair pair = wf_acme_challenge_certificate("Page.Example.test", "token.thumbprint");
+    GENERAL_NAMES *names = X509_get_ext_d2i(pair.leaf, NID_subject_alt_name, NULL, NULL);
+
+    assert_int_equal(sk_GENERAL_NAME_num(names), 1);
+    assert_string_equal(ASN1_STRING_get0_data(sk_GENERAL_NAME_value(names, 0)->d.dNSName),
+                        "page.example.test");
+    GENERAL_NAMES_free(names);
+    wf_keypair_clear(&pair);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_challenge_has_the_name_as_it_was_ordered),
         cmocka_unit_test(errors_name_their_cause),
         cmocka_unit_test(a_download_is_retried_and_checked),
     };

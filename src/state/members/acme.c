@@ -12,7 +12,8 @@
 #define EXPIRING_KEY "acme/expiring"
 
 enum {
-    FAILURE_MAX = 400,
+    FAILURE_IN_ALERT = 400,
+    FAILURE_IN_STATUS = 1024,      // the link that resumes a paused account is long
     ABANDONED_MS = 10 * 60 * 1000, // a retry this overdue means that ACME was switched off
 };
 
@@ -38,7 +39,7 @@ static Wf__AcmeRecord *load(struct wf_db *db, struct wf_arena *a, const char *fr
     return record ? record : wf_arena_message(a, &wf__acme_record__descriptor);
 }
 
-static const char *describe_failure(struct wf_arena *a, const Wf__AcmeRecord *record)
+static const char *describe_failure(struct wf_arena *a, const Wf__AcmeRecord *record, size_t max)
 {
     char when[WF_RFC3339_SIZE];
     const char *what = *record->chain
@@ -48,7 +49,7 @@ static const char *describe_failure(struct wf_arena *a, const Wf__AcmeRecord *re
     return wf_arena_printf(a,
                            "certificate for %s %s (%s): check that the nodes can reach the CA, and "
                            "that port 443 of each address of the hostname reaches a running node",
-                           record->hostname, what, wf_signal_line(a, record->failure, FAILURE_MAX));
+                           record->hostname, what, wf_signal_line(a, record->failure, max));
 }
 
 static void update_alerts(struct wf_op *op, const Wf__AcmeRecord *record)
@@ -62,7 +63,8 @@ static void update_alerts(struct wf_op *op, const Wf__AcmeRecord *record)
     wf_unix_ms urgent_from = record->not_after_ms / 12 * 11 + record->not_before_ms / 12;
     bool urgent = *record->chain && op->time >= urgent_from;
     wf_owners_alert(op, urgent ? EXPIRING_KEY : FAILING_KEY, urgent,
-                    wf_arena_printf(op->arena, "The %s", describe_failure(op->arena, record)));
+                    wf_arena_printf(op->arena, "The %s",
+                                    describe_failure(op->arena, record, FAILURE_IN_ALERT)));
 }
 
 void wf_acme_store(struct wf_op *op, const Wf__AcmeRecord *record)
@@ -100,5 +102,5 @@ const char *wf_state_acme_problem(struct wf_state_reader *r, const char *hostnam
     if (wf_reader_finish(r, WF_OK, &err) != WF_OK || !*record->failure ||
         record->next_attempt_ms < now - ABANDONED_MS)
         return NULL;
-    return wf_arena_printf(a, "the %s", describe_failure(a, record));
+    return wf_arena_printf(a, "the %s", describe_failure(a, record, FAILURE_IN_STATUS));
 }

@@ -47,6 +47,16 @@ static void the_warning_lasts_while_orders_are_retried(void **state)
     assert_null(wf_state_acme_problem(rig.w.r, HOST, rig.w.now));
 }
 
+static void the_warning_has_the_whole_link_of_a_long_error(void **state)
+{
+    (void)state;
+    ok(NULL, "acme",
+       "'hostname':'" HOST "','revision':1,'attempts':1,'nextAttemptMs':%lld,"
+       "'failure':'paused: https://ca.example/unpause?jwt=%0600dZ'",
+       (long long)rig.w.now, 0);
+    assert_non_null(strstr(wf_state_acme_problem(rig.w.r, HOST, rig.w.now), "00Z)"));
+}
+
 static void failures_alert_the_owners_and_page_them_near_expiry(void **state)
 {
     (void)state;
@@ -73,6 +83,7 @@ int main(void)
         PAGING_TEST(the_first_writer_of_a_revision_wins),
         PAGING_TEST(users_cannot_write_the_record),
         PAGING_TEST(the_warning_lasts_while_orders_are_retried),
+        PAGING_TEST(the_warning_has_the_whole_link_of_a_long_error),
         PAGING_TEST(failures_alert_the_owners_and_page_them_near_expiry),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
