@@ -120,7 +120,7 @@ make_rootfs() { # TREE ROOTFS
 }
 
 make_image() { # TREE
-  local fs=$1.rootfs layout=$1.oci image=$1.oci:watchfire:$version created manifest
+  local fs=$1.rootfs layout=$1.oci image=$1.oci:watchfire:$version created manifest index
   created=$(date -u -d "@$SOURCE_DATE_EPOCH" +%FT%TZ)
   make_rootfs "$1" "$fs"
   pack -C "$fs" -cf "$fs.tar" .
@@ -135,7 +135,11 @@ make_image() { # TREE
     --config.{volume,workingdir}=/var/lib/watchfire \
     --config.label=org.opencontainers.image.{title=Watchfire,"version=$version"}
   umoci gc --layout "$layout"
-  # `docker load` reads manifest.json instead of the OCI index.
+  # With containerd's image store, `docker load` takes the name from this annotation, and needs it in full.
+  index=$(jq -c --arg name "docker.io/library/watchfire:$version" \
+    '.manifests[0].annotations["io.containerd.image.name"] = $name' "$layout/index.json")
+  echo "$index" >"$layout/index.json"
+  # With Docker's older store, it reads manifest.json instead of the OCI index.
   manifest=$(jq -r '.manifests[0].digest | sub(":"; "/")' "$layout/index.json")
   jq --arg tag "watchfire:$version" 'def blob: "blobs/" + (.digest | sub(":"; "/"));
     [{Config: (.config | blob), RepoTags: [$tag], Layers: (.layers | map(blob))}]' \

@@ -56,6 +56,9 @@ def unpack_image(archive):
     layout = folder / archive.stem
     layout.mkdir()
     run("tar", "-C", layout, "-xf", archive)
+    names = json.loads((layout / "index.json").read_text())["manifests"][0]["annotations"]
+    tag, = json.loads((layout / "manifest.json").read_text())[0]["RepoTags"]
+    check(names.get("io.containerd.image.name") == "docker.io/library/" + tag, f"containerd would not find {tag}")
     run("umoci", "unpack", "--image", f"{layout}:{run('umoci', 'ls', '--layout', layout).strip()}", layout / "bundle")
     root = layout / "bundle/rootfs"
     run("cp", "-a", "/dev/null", "/dev/urandom", root / "dev")
