@@ -30,6 +30,10 @@ config: {}
 
 service:
   type: ClusterIP
+  loadBalancerClass: ""
+  # With one replica, the Service also has a UDP port for gossip. Set false if the load balancer cannot mix TCP and UDP:
+  # gossip then uses the TLS port.
+  udp: true
   annotations: {}
 ingress:
   enabled: false

@@ -108,6 +108,11 @@ install("fra", replicas=1, service={"type": "LoadBalancer"}, firstNode={
 for release in "iad", "syd":
     install(release, replicas=1, createCluster=False)
 install("acme", domain="page.test", nodeSelector={"pool": "ops"}, podAnnotations={"a": "b"})  # never started
+install("tcp", replicas=1, service={"type": "LoadBalancer", "udp": False, "loadBalancerClass": "example.test/nlb"})
+for release, protocols in ("fra", ["TCP", "UDP"]), ("tcp", ["TCP"]):
+    balancer = get("services/" + release)["spec"]
+    check([port["protocol"] for port in balancer["ports"]] == protocols, str(balancer))
+check(balancer["loadBalancerClass"] == "example.test/nlb", str(balancer))
 for pod in zones + regions:
     schedule(pod)
 for pod in zones:

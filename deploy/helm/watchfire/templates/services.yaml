@@ -20,11 +20,15 @@ metadata:
   annotations: {{- toYaml .Values.service.annotations | nindent 4 }}
 spec:
   type: {{ .Values.service.type }}
+  {{- with .Values.service.loadBalancerClass }}
+  loadBalancerClass: {{ quote . }}
+  {{- end }}
   publishNotReadyAddresses: true
   selector: {{- include "watchfire.selector" . | nindent 4 }}
   ports:
     - {name: tls, port: {{ .Values.ports.tls }}, targetPort: tls, protocol: TCP}
-    {{- if eq (int .Values.replicas) 1 }}
+    {{- /* An upgrade with --reuse-values has no service.udp. */}}
+    {{- if and (eq (int .Values.replicas) 1) (dig "udp" true .Values.service) }}
     - {name: gossip, port: {{ .Values.ports.tls }}, targetPort: gossip, protocol: UDP}
     {{- end }}
     {{- if .Values.domain }}
