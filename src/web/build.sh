@@ -56,7 +56,7 @@ bundle() {
 
 once packages install "$here"/package{,-lock}.json
 once messages generate "$root/proto/watchfire/v1" "$here" packages.done
-once bundle bundle "$here" "$root"/docs/{runbooks,operate,guides} messages.done
+once bundle bundle "$here" "$root"/docs/{runbooks,operate,guides,reference} messages.done
 if [ "$1" = --run ]; then
   shift
   exec "$@" 9>&-

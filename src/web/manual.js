@@ -3,7 +3,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { Marked } from 'marked';
 
-const FOLDERS = ['runbooks', 'operate', 'guides'];
+const FOLDERS = ['runbooks', 'operate', 'guides', 'reference'];
 const STYLE = 'docs/runbooks/manual.css';
 
 function render(path, markdown) {
