@@ -52,11 +52,11 @@ function receive(news: News) {
   else {
     const { after, event } = news;
     if (place && after.afterSeq < place.afterSeq) return false;
-    const anew = link.value.state !== 'live' || after.afterSeq !== place?.afterSeq;
+    const restarted = link.value.state !== 'live' || after.afterSeq !== place?.afterSeq;
     place = event ? { afterSeq: event.seq, afterHash: event.hash } : after;
     report({ state: 'live', asOf: clock() });
-    if (anew || event?.what.case === 'cluster') void countRegions();
-    if (anew) for (const listener of [...listeners]) listener();
+    if (restarted || event?.what.case === 'cluster') void countRegions();
+    if (restarted) for (const listener of [...listeners]) listener();
     if (event) for (const listener of [...listeners]) listener(event);
   }
   return true;
