@@ -209,6 +209,12 @@ static void prepare_process(void)
     mallopt(M_TRIM_THRESHOLD, 4 * 1024 * 1024);
 }
 
+static int load_serve_config(void *ctx, struct wf_config **config, struct wf_err *err)
+{
+    const struct wf_welcome *welcome = ctx;
+    return wf_serve_config_load(welcome->options, config, err);
+}
+
 static int serve(char **argv)
 {
     struct wf_serve_options o;
@@ -224,12 +230,14 @@ static int serve(char **argv)
     if (wf_serve_setup(&o, &config, &first, &err) != WF_OK)
         fail(&err, false);
     g_autofree char *path = g_build_filename(o.dir, WF_SERVE_CONFIG, NULL);
-    struct wf_welcome welcome = {.dir = o.dir, .config = config, .first_start = first};
+    struct wf_welcome welcome = {
+        .dir = o.dir, .options = &o, .config = config, .first_start = first};
     const struct wf_run_options run = {.path = path,
                                        .overrides = (const char *const *)o.overrides,
                                        .argv = argv,
                                        .ready = wf_welcome_start,
                                        .stop = wf_welcome_stop,
+                                       .load = load_serve_config,
                                        .ctx = &welcome};
     if (wf_run(config, &run, &err) != WF_OK)
         fail(&err, true);

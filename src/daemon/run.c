@@ -28,6 +28,7 @@
 #include "daemon/runtime/disk_space.h"
 #include "daemon/runtime/node_dir.h"
 #include "daemon/runtime/privileges.h"
+#include "daemon/runtime/settings.h"
 #include "daemon/threads/acme_manager.h"
 #include "daemon/threads/front.h"
 #include "daemon/threads/gossiper.h"
@@ -119,17 +120,22 @@ static void refuse_nodes(struct run *r, const struct wf_config *config)
     wf_revoked_refuse_nodes(r->revoked, config->refuse_nodes, config->refuse_nodes_count);
 }
 
-// Reads refuse_nodes from the configuration again. All other keys stay as they were at the start.
+// Reads refuse_nodes and the keys in port/settings.h again. Other keys stay as they were at the start.
 static void reread_config(struct run *r)
 {
     struct wf_config *now = NULL;
     struct wf_err err;
-    if (wf_config_load_with(&now, r->options.path, r->options.overrides, &err) != WF_OK) {
+    int rc = r->options.load
+                 ? r->options.load(r->options.ctx, &now, &err)
+                 : wf_config_load_with(&now, r->options.path, r->options.overrides, &err);
+    if (rc != WF_OK) {
         wf_log(WF_LOG_ERROR, "cannot reload refuse_nodes; keeping the previous list", "why",
                err.msg, NULL);
+        wf_config_free(now);
         return;
     }
     refuse_nodes(r, now);
+    wf_settings_from_config(now);
     wf_config_free(now);
 }
 
@@ -645,6 +651,7 @@ int wf_run(const struct wf_config *config, const struct wf_run_options *options,
     allow_more_files();
     wf_dns_fail_over_quickly();
     refuse_nodes(r, config);
+    wf_settings_from_config(config);
     r->dir.dir.lock = r->udp = -1;
     wf_certificate_metrics_init(&r->metric, r->metrics, NULL);
     wf_metric_ask(r->metric.expires_in, expires_in_s, NULL);

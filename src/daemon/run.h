@@ -17,6 +17,8 @@ struct wf_run_options {
     // Optional. ready is called once, when the node first serves. stop closes what ready opened.
     void (*ready)(void *ctx, uv_loop_t *loop);
     void (*stop)(void *ctx);
+    // Optional. Loads the configuration again, in place of path and overrides.
+    int (*load)(void *ctx, struct wf_config **config, struct wf_err *err);
     void *ctx;
 };
 

@@ -6,9 +6,11 @@
 #include <uv.h>
 
 #include "daemon/runtime/config.h"
+#include "daemon/serve/options.h"
 
 struct wf_welcome {
     const char *dir;
+    const struct wf_serve_options *options;
     const struct wf_config *config;
     bool first_start;
     struct wf_client *client; // while the link is being created

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "port/settings.h"
+
+#include <glib.h>
+#include <stdatomic.h>
+
+// Settings change rarely, and only at an operator's request, so earlier snapshots are never freed.
+struct snapshot {
+    struct wf_settings settings;
+    const struct snapshot *earlier;
+};
+
+static const struct snapshot empty;
+static _Atomic(const struct snapshot *) current = &empty;
+
+const struct wf_settings *wf_settings_now(void)
+{
+    return &atomic_load(&current)->settings;
+}
+
+bool wf_settings_publish(const struct wf_settings *settings)
+{
+    const struct snapshot *now = atomic_load(&current);
+    bool differs = false;
+#define COMPARE(member, key) differs |= g_strcmp0(settings->member, now->settings.member) != 0;
+    WF_SETTINGS_TEXTS(COMPARE)
+    if (!differs)
+        return false;
+    struct snapshot *next = g_new0(struct snapshot, 1);
+#define COPY(member, key) next->settings.member = g_strdup(settings->member);
+    WF_SETTINGS_TEXTS(COPY)
+    next->earlier = now;
+    atomic_store(&current, next);
+    return true;
+}
