@@ -9,7 +9,7 @@
     X(record) X(autopilot) X(doctor) X(team) X(schedule) \
     X(alert) X(contact) X(me) X(service) X(key) X(checklist) X(policy) X(silence) X(route) \
     X(probe) X(heartbeat) X(provider) X(report) X(code) X(dependents) X(session) X(admin) \
-    X(redaction)
+    X(redaction) X(settings)
 // clang-format on
 #define WF_CLI_PART_(name) extern const struct wf_cli_part wf_cli_##name;
 WF_CLI_PARTS(WF_CLI_PART_)

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "code/diff_settings.h"
 #include "pager/bulletin.h"
+#include "pager/cluster_settings.h"
 #include "pager/match/matcher_syntax.h"
 #include "pager/normalize.h"
 #include "pager/probe_request.h"
@@ -150,6 +152,12 @@ static bool deletes_credentials(const Wf__Probe *now, const Wf__Probe *wanted)
     return now->authenticated && (!wanted->authenticated || !wf_probe_same_request(now, wanted));
 }
 
+static char *text_of(const struct wf_setup *s, const struct wf_item *item)
+{
+    return item && item->section->single ? wf_diff_settings_text(s, (void *)item->m)
+                                         : wf_setup_text(s, item ? item->m : NULL);
+}
+
 // One of the two may be NULL.
 static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
                     struct wf_item *wanted)
@@ -164,8 +172,8 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
         keep_former_names(&s->arena, (Wf__Service *)wanted->m, (Wf__Service *)now->m);
     if (now && wanted && item->section->type == &wf__site__descriptor)
         d->lost_components = keep_renames(&s->arena, (Wf__Site *)wanted->m, (Wf__Site *)now->m);
-    g_autofree char *before = wf_setup_text(s, now ? now->m : NULL);
-    g_autofree char *after = wf_setup_text(s, wanted ? wanted->m : NULL);
+    g_autofree char *before = text_of(s, now);
+    g_autofree char *after = text_of(s, wanted);
     if (strcmp(before, after) == 0) {
         if (item->section->items->len <= WF_THINGS_MAX)
             add(d, &s->arena, item, WF__CONFIG_ACTION__UNSPECIFIED);
@@ -335,6 +343,7 @@ void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_set
     g_autoptr(GHashTable) by_new_name = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) old_names = g_hash_table_new(g_str_hash, g_str_equal);
     struct renames renames = {by_new_name, old_names};
+    bool keeps_owners = wf_diff_settings_prepare(files, cluster);
     find_renames(&renames, wf_setup_section(files, &wf__service__descriptor),
                  wf_setup_section(cluster, &wf__service__descriptor), prune);
     for (size_t i = 0; i < files->n; i++) {
@@ -356,7 +365,8 @@ void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_set
             struct wf_item *is = cluster->sections[i].items->pdata[k];
             bool extra = !g_hash_table_contains(section->named, is->name) &&
                          !(section->type == &wf__service__descriptor &&
-                           g_hash_table_contains(old_names, is->name));
+                           (g_hash_table_contains(old_names, is->name) ||
+                            (keeps_owners && strcmp(is->name, WF_OWNERS_SERVICE) == 0)));
             d->spared += extra && !prune;
             if (extra && prune)
                 compare(d, files, is, NULL);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "pager/cluster_settings.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 
@@ -71,6 +72,13 @@ struct wf_setup *wf_setup_new(const struct wf_schema *schema)
     for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++)
         if (f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF && f->descriptor != &wf__user__descriptor)
             add_kind(s, schema, f);
+    add_section(s, (struct wf_section){.name = "settings",
+                                       .word = "settings",
+                                       .type = &wf__cluster_settings__descriptor,
+                                       .number = WF__CONFIG_CHANGED__THING_SETTINGS,
+                                       .list_method = "/watchfire.v1.SettingsService/GetSettings",
+                                       .list_request = &wf__get_settings_request__descriptor,
+                                       .single = true});
     add_section(s, (struct wf_section){.name = "overrides",
                                        .word = "override",
                                        .type = &wf__override__descriptor,
@@ -121,6 +129,8 @@ static const char *name_of(struct wf_arena *a, const ProtobufCMessage *m)
     if (m->descriptor == &wf__hashed_key__descriptor)
         return wf_arena_printf(a, "%s of %s", wf_field_text(m, "name"),
                                wf_field_text(m, "service"));
+    if (m->descriptor == &wf__cluster_settings__descriptor)
+        return WF_SETTINGS_NAME;
     if (m->descriptor != &wf__override__descriptor)
         return wf_field_text(m, "name");
     // Without its beginning, which the cluster moves up to the time when it is made.

@@ -18,6 +18,7 @@ struct wf_section {
     unsigned number;         // of its field in ConfigChanged; 0 for keys and contacts
     const char *list_method; // NULL for overrides, keys and contacts, which are only added
     const ProtobufCMessageDescriptor *list_request;
+    bool single;       // one mapping instead of a list; list_method returns that one message
     bool given;        // a file has the section, if only an empty one
     GPtrArray *items;  // struct wf_item
     GHashTable *named; // the same by wf_item.name

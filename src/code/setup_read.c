@@ -330,7 +330,7 @@ static void read_item(struct reading *r, const struct wf_section *section, yaml_
     }
 }
 
-static void read_section(struct reading *r, const yaml_node_t *key, const yaml_node_t *list)
+static void read_section(struct reading *r, const yaml_node_t *key, yaml_node_t *list)
 {
     struct wf_section *section = r->s->sections, *end = section + r->s->n;
     g_autoptr(GString) all = g_string_new("");
@@ -339,6 +339,9 @@ static void read_section(struct reading *r, const yaml_node_t *key, const yaml_n
         g_string_append_printf(all, "%s%s", all->len ? ", " : "", section->name);
     if (section == end) {
         fault(r, line_of(key), "there is no section \"%.60s\", only %s", text_of(key), all->str);
+    } else if (section->single) {
+        section->given = true;
+        read_item(r, section, list);
     } else if (list->type != YAML_SEQUENCE_NODE) {
         fault(r, line_of(key), "%s takes a list: \"- name: ...\", or []", section->name);
     } else {

@@ -162,6 +162,14 @@ static int by_name(const void *a, const void *b)
 
 void wf_setup_write(const struct wf_setup *s, const struct wf_section *section, GString *out)
 {
+    if (section->single) {
+        if (section->items->len > 0) {
+            g_string_append_printf(out, "%s:\n", section->name);
+            put_message(&(struct writing){s, out, true},
+                        ((struct wf_item *)section->items->pdata[0])->m, 2);
+        }
+        return;
+    }
     if (section->list_method) // overrides count in their order
         g_ptr_array_sort(section->items, by_name);
     g_string_append_printf(out, "%s:%s", section->name, section->items->len ? "" : " []\n");

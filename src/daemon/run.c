@@ -55,6 +55,7 @@ struct run {
     struct wf_pager_key loaded_key;
     const struct wf_pager_key *pager_key; // NULL: the node has none
     struct wf_state *state;
+    struct wf_settings_keeper settings;
     struct wf_schema *schema;
     struct wf_method_table *methods;
     struct wf_backup *backup; // NULL: the node makes no backups
@@ -129,14 +130,13 @@ static void reread_config(struct run *r)
                  ? r->options.load(r->options.ctx, &now, &err)
                  : wf_config_load_with(&now, r->options.path, r->options.overrides, &err);
     if (rc != WF_OK) {
-        wf_log(WF_LOG_ERROR, "cannot reload refuse_nodes; keeping the previous list", "why",
-               err.msg, NULL);
+        wf_log(WF_LOG_ERROR, "cannot reload the configuration; nothing changes", "why", err.msg,
+               NULL);
         wf_config_free(now);
         return;
     }
     refuse_nodes(r, now);
-    wf_settings_from_config(now);
-    wf_config_free(now);
+    wf_settings_keeper_reload(&r->settings, now);
 }
 
 static void note_ends(struct run *r, const struct wf_tls *t)
@@ -288,6 +288,7 @@ static void on_status(uv_timer_t *t)
     wf_board_view(&wf_consensus_hub(r->consensus)->board, &v);
     if (r->ending)
         return;
+    wf_settings_keeper_look(&r->settings, wf_consensus_hub(r->consensus)->board.applied);
     look_for_state(r, &v);
     show_catch_up(r, &v);
     if (v.ready && !r->was_ready && r->options.ready)
@@ -373,6 +374,7 @@ static int open_consensus(struct run *r, struct wf_err *err)
                                      .metrics = r->metrics,
                                      .backups = r->backup ? wf_backup_feed_of(r->backup) : NULL,
                                      .pager_key = wf_pager_key_number(r->pager_key),
+                                     .seed = {r->settings.seed.data, r->settings.seed.len},
                                      .log_dir = r->dir.path,
                                      .image_dir = r->dir.images,
                                      .state_dir = r->dir.state,
@@ -586,7 +588,8 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     r->methods = wf_method_table_new(r->schema);
     if (!r->methods)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    if (r->config->backup)
+    rc = wf_settings_keeper_open(&r->settings, r->state, r->pager_key, err);
+    if (rc == WF_OK && r->config->backup)
         rc = wf_backup_new(&r->backup, r->config, r->dir.images, r->tls, r->metrics, err);
     if (rc == WF_OK)
         rc = open_consensus(r, err);
@@ -621,6 +624,7 @@ static void discard(struct run *r)
     wf_lifeboat_close(&r->lifeboat);
     wf_consensus_free(r->consensus);
     wf_backup_free(r->backup);
+    wf_settings_keeper_close(&r->settings);
     wf_state_close(r->state);
     wf_method_table_free(r->methods);
     wf_schema_free(r->schema);
@@ -651,7 +655,7 @@ int wf_run(const struct wf_config *config, const struct wf_run_options *options,
     allow_more_files();
     wf_dns_fail_over_quickly();
     refuse_nodes(r, config);
-    wf_settings_from_config(config);
+    wf_settings_keeper_init(&r->settings, config);
     r->dir.dir.lock = r->udp = -1;
     wf_certificate_metrics_init(&r->metric, r->metrics, NULL);
     wf_metric_ask(r->metric.expires_in, expires_in_s, NULL);

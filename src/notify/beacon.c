@@ -6,6 +6,7 @@
 
 #include "base/telemetry/log.h"
 #include "notify/courier.h"
+#include "port/settings.h"
 #include "state/paging.h"
 
 enum { TRIES = 4 }; // in the time of one heartbeat, while they fail
@@ -13,7 +14,9 @@ enum { TRIES = 4 }; // in the time of one heartbeat, while they fail
 struct wf_beacon {
     struct wf_sender_options o;
     struct wf_courier *courier;
-    char *url; // a secret: it is in no log
+    const char *region;
+    const char *pattern; // of a settings snapshot; NULL: there is no heartbeat
+    char *url;           // a secret: it is in no log
     uint64_t every_ms, next;
     bool flying, failing;
     struct wf_pulse_metrics metric;
@@ -48,17 +51,41 @@ static bool is_well(const struct wf_beacon *p)
            wf_state_settled(p->o.reader, wf_board_time(board) - WF_PULSE_LATE_MS);
 }
 
+// A new URL gets its first heartbeat at once.
+static void follow_settings(struct wf_beacon *p)
+{
+    const char *pattern = wf_settings_now()->heartbeat_url;
+    if (g_strcmp0(pattern, p->pattern) == 0)
+        return;
+    p->pattern = pattern;
+    p->next = 0;
+    p->failing = false;
+    g_clear_pointer(&p->url, g_free);
+    if (!pattern) {
+        wf_metric_hide(p->metric.failing);
+        return;
+    }
+    GString *own = g_string_new(pattern);
+    g_string_replace(own, "{region}", p->region, 0);
+    g_string_replace(own, "{node}", p->o.node, 0);
+    p->url = g_string_free(own, false);
+    wf_metric_set(p->metric.failing, 0);
+}
+
 void wf_beacon_beat(struct wf_beacon *p)
 {
-    if (!p || p->flying || uv_now(p->o.loop) < p->next || !is_well(p))
+    if (!p || p->flying)
+        return;
+    follow_settings(p);
+    if (!p->url || uv_now(p->o.loop) < p->next || !is_well(p))
         return;
     p->next = uv_now(p->o.loop) + p->every_ms;
     p->flying = wf_courier_send(p->courier, &(struct wf_dispatch){.url = p->url},
                                 WF_SOUNDING_WAIT_MS, on_back, p) != NULL;
 }
 
-struct wf_beacon *wf_beacon_new(const struct wf_sender_options *o, const char *url,
-                                const char *region, unsigned seconds)
+struct wf_beacon *wf_beacon_new(const struct wf_sender_options *o, const char *region,
+                                unsigned seconds)
 {
     struct wf_beacon *p = calloc(1, sizeof *p);
     if (!p || !(p->courier = wf_courier_new(o->loop, o->ca))) {
@@ -67,11 +94,10 @@ struct wf_beacon *wf_beacon_new(const struct wf_sender_options *o, const char *u
     }
     p->o = *o;
     p->every_ms = seconds * 1000;
-    GString *own = g_string_new(url);
-    g_string_replace(own, "{region}", region, 0);
-    g_string_replace(own, "{node}", o->node, 0);
-    p->url = g_string_free(own, false);
+    p->region = region;
     wf_pulse_metrics_init(&p->metric, o->metrics, NULL);
+    wf_metric_hide(p->metric.failing);
+    follow_settings(p);
     return p;
 }
 

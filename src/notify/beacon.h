@@ -8,9 +8,10 @@
 
 struct wf_beacon;
 
-// "{region}" and "{node}" in url are replaced. Returns NULL if out of memory.
-struct wf_beacon *wf_beacon_new(const struct wf_sender_options *o, const char *url,
-                                const char *region, unsigned seconds);
+// Follows the URL in port/settings.h, with "{region}" and "{node}" replaced. region must outlive the
+// beacon. Returns NULL if out of memory.
+struct wf_beacon *wf_beacon_new(const struct wf_sender_options *o, const char *region,
+                                unsigned seconds);
 // Both do nothing for NULL. Call the second some times a second.
 void wf_beacon_close(struct wf_beacon *p);
 void wf_beacon_beat(struct wf_beacon *p);

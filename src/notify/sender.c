@@ -12,6 +12,7 @@
 #include "notify/twilio.h"
 #include "pager/delivery/channel.h"
 #include "pager/delivery/way.h"
+#include "port/settings.h"
 #include "state/paging.h"
 
 enum {
@@ -218,12 +219,13 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
     char token[WF_PAGE_TOKEN_SIZE];
     struct wf_dispatch e = {0};
     struct wf_fate f = {0};
+    const struct wf_settings *settings = wf_settings_now();
     struct wf_letter l = {.arena = &o->arena,
                           .provider = d->provider,
                           .secret = secret,
                           .receipt = "",
                           .delivery = d,
-                          .public_url = o->o.public_url,
+                          .public_url = settings->public_url,
                           .programs = o->o.programs,
                           .key = o->o.key,
                           .push_tokens = &o->push_tokens,
@@ -236,8 +238,8 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
             l.token = wf_page_token(o->o.key, d->page->number, d->page->key, token);
         l.words = wf_message_words(
             l.arena, d, l.token ? wf_arena_printf(l.arena, "%s/a/%s", l.public_url, l.token) : "");
-        if (d->page->kind == WF__PAGE_KIND__ON_CALL && o->o.console_url)
-            l.words.text = wf_arena_printf(l.arena, "Schedules: %s/oncall", o->o.console_url);
+        if (d->page->kind == WF__PAGE_KIND__ON_CALL && settings->console_url)
+            l.words.text = wf_arena_printf(l.arena, "Schedules: %s/oncall", settings->console_url);
     }
     j->carrier = wf_carrier_for(d->provider); // its vendor may have changed while the page waited
     if (d->page->kind != WF__PAGE_KIND__LOGIN || wf_login_email_compose(&l, &f))
@@ -338,7 +340,7 @@ static void follow_up(struct job *j)
         return;
     j->no_receipts = l.provider->no_receipts;
     j->takes_keys = wf_channel_of(l.provider->channel)->receipt == WF_RECEIPT_PICKUP &&
-                    !l.provider->one_way && o->o.public_url &&
+                    !l.provider->one_way && wf_settings_now()->public_url &&
                     *wf_twilio_auth_token(l.provider, secret);
     (j->phase == STOPPING ? j->carrier->stop : j->carrier->poll)(&l, &e);
     fly(j, &e, WF_RECEIPT_POLL_MS);

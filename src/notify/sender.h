@@ -23,7 +23,7 @@ struct wf_sender_options {
     const char *node;
     // As configured. Each may be NULL.
     const struct wf_pager_key *key;
-    const char *public_url, *console_url, *programs, *ca;
+    const char *programs, *ca;
 };
 
 // Returns NULL if out of memory.

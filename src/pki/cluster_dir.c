@@ -293,7 +293,7 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
                       "# With public_url, pages have links; see docs/guides/providers.md.\n"
                       "pager:\n"
                       "  key_file: pager.key\n"
-                      "log: {level: info, format: logfmt}\n",
+                      "log: {format: logfmt}\n",
                       d->cluster.backup_key);
     rc = put_file(d, sub, "watchfired.yaml", &b, 0644);
     return rc;

@@ -21,14 +21,18 @@ const struct wf_settings *wf_settings_now(void)
 bool wf_settings_publish(const struct wf_settings *settings)
 {
     const struct snapshot *now = atomic_load(&current);
-    bool differs = false;
-#define COMPARE(member, key) differs |= g_strcmp0(settings->member, now->settings.member) != 0;
+    bool differs = g_strcmp0(settings->console_url, now->settings.console_url) != 0;
+#define COMPARE(member, key)                                                                       \
+    differs |= g_strcmp0(settings->member, now->settings.member) != 0 ||                           \
+               settings->source.member != now->settings.source.member;
     WF_SETTINGS_TEXTS(COMPARE)
     if (!differs)
         return false;
     struct snapshot *next = g_new0(struct snapshot, 1);
 #define COPY(member, key) next->settings.member = g_strdup(settings->member);
     WF_SETTINGS_TEXTS(COPY)
+    next->settings.console_url = g_strdup(settings->console_url);
+    next->settings.source = settings->source;
     next->earlier = now;
     atomic_store(&current, next);
     return true;

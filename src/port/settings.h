@@ -26,10 +26,25 @@
     X(s3_access_key_id, "backup.s3_access_key_id")                                                 \
     X(s3_secret_access_key, "backup.s3_secret_access_key")
 
+// The values of SettingSource in settings.proto.
+enum wf_setting_source {
+    WF_SETTING_UNSET,
+    WF_SETTING_LOCAL,
+    WF_SETTING_CLUSTER,
+    WF_SETTING_DEFAULT
+};
+
 struct wf_settings {
 #define WF_SETTINGS_MEMBER_(member, key) const char *member;
     WF_SETTINGS_TEXTS(WF_SETTINGS_MEMBER_)
 #undef WF_SETTINGS_MEMBER_
+    const char *console_url; // base of links to the console in notifications
+    // Where each text comes from. A listener that a flag switches off is NULL and WF_SETTING_LOCAL.
+    struct {
+#define WF_SETTINGS_SOURCE_(member, key) enum wf_setting_source member;
+        WF_SETTINGS_TEXTS(WF_SETTINGS_SOURCE_)
+#undef WF_SETTINGS_SOURCE_
+    } source;
 };
 
 // Returns the current snapshot, which is empty before the first wf_settings_publish().

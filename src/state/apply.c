@@ -41,6 +41,7 @@
 #include "state/members/invitations.h"
 #include "state/members/liveness.h"
 #include "state/members/members.h"
+#include "state/members/settings.h"
 #include "state/members/stand_ins.h"
 #include "state/offboarding.h"
 #include "state/oncall/calendars.h"
@@ -339,6 +340,7 @@ bool wf_state_takes(struct wf_state *s, struct wf_bytes command)
         return false;
     switch (op.cmd->request_case) {
     case WF__COMMAND__REQUEST_GENESIS:
+    case WF__COMMAND__REQUEST_SEED_SETTINGS:
     case WF__COMMAND__REQUEST_MEMBERS:
     case WF__COMMAND__REQUEST_LIVENESS:
     case WF__COMMAND__REQUEST_AUTOPILOT:

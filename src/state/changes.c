@@ -13,6 +13,7 @@
 #include "state/core/rows.h"
 #include "state/core/things.h"
 #include "state/core/update.h"
+#include "state/members/settings.h"
 #include "state/oncall/shifts.h"
 #include "state/probes/silenced.h"
 
@@ -207,6 +208,12 @@ static void compare(struct part *p)
     }
     if (p->key ? !p->thing : created && is_a(p, &wf__override__descriptor))
         return;
+    if (!p->key && is_a(p, &wf__cluster_settings__descriptor) &&
+        (!p->action || p->action == WF__CONFIG_ACTION__UPDATED)) {
+        wf_need_revision(op, *revision_of(p->thing),
+                         wf_settings_read(&op->s->db, op->arena, NULL)->revision);
+        return;
+    }
     if (p->key || !(p->kind || user)) {
         wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOT_CHANGEABLE,
                   "a change set cannot make this change: see Change in config.proto");
@@ -276,6 +283,17 @@ static void change_user(struct part *p)
         update(p);
 }
 
+// The update is tried even if nothing differs, so that only an admin learns the heartbeat URL from it.
+static void change_settings(struct part *p)
+{
+    Wf__UpdateSettingsRequest *r = request(p, "update", p->word);
+
+    r->settings = (Wf__ClusterSettings *)p->thing;
+    r->update_mask = wf_settings_differences(&p->op, r->settings);
+    if (r->update_mask->n_paths > 0 || !is_admin(&p->op) || p->op.who->n_scopes > 0)
+        wf_apply_part(&p->op);
+}
+
 static void change(struct part *p)
 {
     if (p->key) {
@@ -289,6 +307,8 @@ static void change(struct part *p)
         wf_apply_part(&p->op);
     } else if (is_a(p, &wf__user__descriptor)) {
         change_user(p);
+    } else if (is_a(p, &wf__cluster_settings__descriptor)) {
+        change_settings(p);
     } else if (*p->renamed_from) {
         rename_and_update(p);
     } else if (p->action == WF__CONFIG_ACTION__UPDATED) {

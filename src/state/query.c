@@ -23,6 +23,7 @@
 #include "state/core/things.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
+#include "state/members/settings.h"
 #include "state/members/stand_ins.h"
 #include "state/oncall/calendars.h"
 #include "state/oncall/shifts.h"
@@ -444,6 +445,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_grants_request, wf_query_grants, Wf__ListGrantsRequest)                                 \
     X(list_sessions_request, wf_query_sessions, Wf__ListSessionsRequest)                           \
     X(list_accounts_request, wf_query_accounts, Wf__ListAccountsRequest)                           \
+    X(get_settings_request, wf_query_settings, Wf__GetSettingsRequest)                             \
     X(get_oidc_request, wf_query_oidc, Wf__GetOidcRequest)                                         \
     X(list_users_request, query_users, Wf__ListUsersRequest)                                       \
     X(list_revoked_certificates_request, query_revoked, Wf__ListRevokedCertificatesRequest)        \

@@ -60,6 +60,7 @@ static const struct wf_phrase access[] = {
 static const struct wf_phrase config[] = {
     {"@ made the $ $", "{?/config.action=CREATED}{actor} created the {1:noun} {name}"},
     {"@ changed the profile of $", "{actor} updated the profile of {name:user}"},
+    {"@ changed the cluster settings: *", "{actor} changed the cluster settings: {1}"},
     {"@ changed the $ $", "{?/config.action=UPDATED}{actor} updated the {1:noun} {name}"},
     {"@ deleted the $ $", "{?/config.action=DELETED}{actor} deleted the {1:noun} {name}"},
     {"@ renamed the *", "{?/config.action=UPDATED}{actor} renamed the {1}"},

@@ -7,6 +7,7 @@
 
 #include "api/core/context.h"
 #include "check.h"
+#include "port/settings.h"
 #include "state/paging.h"
 
 const char *outside_call(struct world *w, const char *method, const char *body, ...)
@@ -31,7 +32,7 @@ int outside_make(void **state)
     struct world *w = *state = world_new();
     wf_pager_key_init(&key, (const uint8_t *)OUTSIDE_KEY);
     w->api->o.pager_key = &key;
-    w->api->o.public_url = OUTSIDE_URL;
+    wf_settings_publish(&(struct wf_settings){.public_url = OUTSIDE_URL});
     outside_call(w, "PolicyService/CreatePolicy",
                  "{'policy':{'name':'p','steps':[{'users':['ricardo'],'wait':'600s'}]}}");
     outside_call(w, "ServiceService/CreateService", "{'service':{'name':'runtime','policy':'p'}}");

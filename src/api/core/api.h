@@ -47,7 +47,6 @@ struct wf_api_options {
     struct wf_revoked *revoked;              // whom the node refuses; may be NULL
     const struct wf_backup_ages *backups;    // NULL: the node makes no backups
     const struct wf_pager_key *pager_key;    // NULL: the node has none
-    const char *public_url;                  // without a slash at its end; NULL: none
     const char *public_name; // by which browsers get a certificate they believe, or NULL
     const char *http_listen, *proxy_url; // of the plain HTTP listener; may be NULL
     const char *provider_ca;             // a file of more CAs for fetches, or NULL

@@ -6,6 +6,7 @@
 #include "api/doctor/diagnosis.h"
 #include "api/services/cluster_warnings.h"
 #include "api/services/public_url.h"
+#include "port/settings.h"
 
 enum { EXPIRY_WARNING_MS = 14 * 24 * 3600 * 1000 };
 
@@ -88,7 +89,8 @@ static void check_certificates(struct wf_diagnosis *d, const char *node)
 
 static void check_public_url(struct wf_diagnosis *d, const char *node)
 {
-    const char *text = wf_public_url_problem(d->api->o.public_url, d->api->o.pager_key != NULL);
+    const char *text =
+        wf_public_url_problem(wf_settings_now()->public_url, d->api->o.pager_key != NULL);
     if (!text)
         return;
     size_t n = strcspn(text, ":"); // "problem: fix"
@@ -103,7 +105,7 @@ static void check_heartbeat(struct wf_diagnosis *d, const char *node)
         wf_doctor_add(
             d, WF__DOCTOR_CHECK__HEARTBEAT, "NO_OUTSIDE_HEARTBEAT", false, node,
             "it sends no outside heartbeat, so nobody is told if all of Watchfire is down",
-            "set pager.heartbeat_url to the ping URL of an outside monitor");
+            "run `watchfire settings set --heartbeat-url URL` with an outside monitor's ping URL");
     else if (failing > 0)
         wf_doctor_add(d, WF__DOCTOR_CHECK__HEARTBEAT, "OUTSIDE_HEARTBEAT_FAILING", false, node,
                       "its last outside heartbeat failed",

@@ -8,6 +8,7 @@
 
 #include "api/core/authorize.h"
 #include "api/core/write.h"
+#include "port/settings.h"
 #include "proto/wire.h"
 #include "state/paging.h"
 
@@ -40,12 +41,14 @@ void wf_create_calendar(struct wf_api *api, struct wf_call *call, const struct w
     uint8_t random[SECRET_BYTES], hash[WF_HASH_SIZE];
     char hex[2 * SECRET_BYTES + 1], *url;
     struct wf_err err;
-    if (!api->o.public_url) {
+    const char *public_url = wf_settings_now()->public_url;
+    if (!public_url) {
         wf_fail(&err, WF_FAILED_PRECONDITION,
-                "%s has no address for calendars: set pager.public_url in its configuration",
+                "%s has no address for calendars: set pager.public_url, or run `watchfire settings "
+                "set --public-url URL`",
                 api->o.node);
     } else if (RAND_bytes(random, sizeof random) != 1 ||
-               asprintf(&url, "%s/calendar/%s.ics", api->o.public_url,
+               asprintf(&url, "%s/calendar/%s.ics", public_url,
                         wf_hex(random, sizeof random, hex)) < 0) {
         wf_fail(&err, WF_INTERNAL, "cannot generate a secret");
     } else {

@@ -9,6 +9,7 @@
 #include "base/text/markup.h"
 #include "notify/telnyx.h"
 #include "notify/twilio.h"
+#include "port/settings.h"
 #include "replies/callback.h"
 #include "state/paging.h"
 
@@ -34,7 +35,7 @@ static bool is_json(const struct wf_visit *v)
 
 static int read_form(struct wf_visit *v, struct wf_callback *c, struct wf_err *err)
 {
-    if (!v->api->o.public_url || !v->api->o.pager_key)
+    if (!wf_settings_now()->public_url || !v->api->o.pager_key)
         return wf_fail(err, WF_UNAVAILABLE,
                        "this node lacks pager.public_url or the encryption key");
     c->arena = v->arena;
@@ -45,7 +46,8 @@ static int read_form(struct wf_visit *v, struct wf_callback *c, struct wf_err *e
 // Returns the address as Twilio has it, whatever a proxy has made of the host.
 static const char *address(struct wf_visit *v, const char *query)
 {
-    return wf_arena_printf(v->arena, "%s%s%s%s", v->api->o.public_url,
+    const char *public_url = wf_settings_now()->public_url; // may have been unset meanwhile
+    return wf_arena_printf(v->arena, "%s%s%s%s", public_url ? public_url : "",
                            wf_exchange_path(v->http->ex), *query ? "?" : "", query);
 }
 

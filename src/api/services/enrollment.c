@@ -8,6 +8,7 @@
 #include "api/core/authorize.h"
 #include "api/core/visit.h"
 #include "api/core/write.h"
+#include "api/services/settings.h"
 #include "base/file.h"
 #include "base/telemetry/log.h"
 #include "pki/cluster_file.h"
@@ -181,8 +182,8 @@ static int prepare_answer(struct wf_visit *v, const Wf__JoinToken *t, const char
     r.ca = wf_buf_text(&ca);
     r.pager_key = wf_buf_text(&pager_key);
     r.backup_key = e->backup_key;
-    r.settings = e->settings;
     r.n_settings = e->n_settings;
+    r.settings = wf_settings_to_inherit(v->api->reader, v->arena, e->settings, &r.n_settings);
     struct wf_bytes *answer =
         wf_arena_alloc(&v->http->arena, sizeof *answer + wf__join_response__get_packed_size(&r));
     if (!answer)

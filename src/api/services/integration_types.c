@@ -7,6 +7,7 @@
 #include "api/services/rules.h"
 #include "intake/catalog.h"
 #include "pager/match/signal.h"
+#include "port/settings.h"
 #include "proto/arena.h"
 #include "state/core/page.h"
 
@@ -22,10 +23,11 @@ static const char *fill(struct wf_arena *a, const char *text, const char *base, 
     return wf_arena_text(a, out->str);
 }
 
-static const char *base_url(const struct wf_api *api, const char *callers)
+static const char *base_url(const char *callers)
 {
-    if (api->o.public_url)
-        return api->o.public_url;
+    const char *public_url = wf_settings_now()->public_url;
+    if (public_url)
+        return public_url;
     return wf_is_web_url(callers) && !strchr(callers, '@') ? callers : "https://page.example.org";
 }
 
@@ -34,7 +36,8 @@ void wf_list_integration_types(struct wf_api *api, struct wf_call *call,
 {
     const Wf__ListIntegrationTypesRequest *r = (const void *)wf_call_request(call);
     Wf__ListIntegrationTypesResponse response = WF__LIST_INTEGRATION_TYPES_RESPONSE__INIT;
-    const char *base = base_url(api, r->base_url);
+    const char *base = base_url(r->base_url);
+    (void)api;
     struct wf_arena a;
     struct wf_page page;
     struct wf_err err;

@@ -10,6 +10,7 @@
 #include "notify/courier.h"
 #include "notify/error_text.h"
 #include "notify/provider.h"
+#include "port/settings.h"
 #include "state/paging/delivery/provider_reads.h"
 
 struct test {
@@ -73,7 +74,7 @@ static void send_test(struct test *t, Wf__Delivery *d)
                                 .receipt = "",
                                 .delivery = d,
                                 .words = wf_message_words(&t->arena, d, ""),
-                                .public_url = api->o.public_url,
+                                .public_url = wf_settings_now()->public_url,
                                 .programs = api->o.programs,
                                 .key = api->o.pager_key,
                                 .now = wf_api_time(api)};

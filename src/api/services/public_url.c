@@ -5,7 +5,7 @@
 #include <glib.h>
 #include <string.h>
 
-#define FIX "start the server with --domain or --public-url, or set public_url in its configuration"
+#define FIX "run `watchfire settings set` with --domain or --public-url"
 
 // Private networks do not count as local: a phone can reach them through a VPN.
 static bool is_local(const char *host)

@@ -133,6 +133,12 @@ void wf_list_sessions(struct wf_api *api, struct wf_call *call, const struct wf_
 void wf_log_out(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // provider.c
 void wf_set_oidc(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// settings.c
+void wf_get_settings(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                     const Wf__ReadInfo *info);
+void wf_update_settings(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_set_s3_secret(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_import_settings(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // provider_kinds.c
 void wf_list_provider_kinds(struct wf_api *api, struct wf_call *call,
                             const struct wf_principal *who);

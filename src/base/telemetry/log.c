@@ -12,7 +12,7 @@
 #include "base/text/utf8.h"
 
 static struct {
-    enum wf_log_level least;
+    _Atomic enum wf_log_level least;
     enum wf_log_format format;
     char node[WF_NODE_NAME_MAX + 1];
 } setup = {.least = WF_LOG_INFO};
@@ -24,6 +24,16 @@ void wf_log_setup(enum wf_log_level least, enum wf_log_format format, const char
     setup.least = least;
     setup.format = format;
     snprintf(setup.node, sizeof setup.node, "%s", node);
+}
+
+void wf_log_set_level(enum wf_log_level least)
+{
+    setup.least = least;
+}
+
+const char *wf_log_level_name(enum wf_log_level level)
+{
+    return level_names[level - WF_LOG_DEBUG];
 }
 
 bool wf_log_enabled(enum wf_log_level level)

@@ -17,6 +17,11 @@ enum wf_log_format { WF_LOG_LOGFMT, WF_LOG_JSON };
 // unless node is empty.
 void wf_log_setup(enum wf_log_level least, enum wf_log_format format, const char *node);
 
+// Changes the lowest level while other threads log.
+void wf_log_set_level(enum wf_log_level least);
+// Returns "debug", "info", "warn" or "error". Requires one of these levels.
+const char *wf_log_level_name(enum wf_log_level level);
+
 bool wf_log_enabled(enum wf_log_level level);
 
 // Writes a line: msg, then pairs of field name and value, all const char *, then NULL.

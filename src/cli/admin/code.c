@@ -9,6 +9,7 @@
 #include "base/file_write.h"
 #include "cli/core/text.h"
 #include "cli/core/wrap.h"
+#include "code/diff_settings.h"
 #include "code/import.h"
 #include "proto/fields.h"
 
@@ -22,7 +23,8 @@ bool wf_cli_is_supported(struct wf_cli *cli, struct wf_setup *s, const struct wf
                          wf_arena_message(&s->arena, section->list_request), &response, &err);
     protobuf_c_message_free_unpacked(response, NULL);
     wf_client_error_clear(&err);
-    return rc != WF_CLIENT_UNIMPLEMENTED;
+    // Tokens from before the settings existed lack their scope.
+    return rc != WF_CLIENT_UNIMPLEMENTED && !(section->single && rc == WF_CLIENT_PERMISSION_DENIED);
 }
 
 void wf_cli_progress(struct wf_cli *cli, struct wf_progress *bar, const char *what)
@@ -36,9 +38,17 @@ int wf_cli_fetch(struct wf_cli *cli, struct wf_setup *s, const struct wf_section
     ProtobufCMessage *request = wf_arena_message(&s->arena, section->list_request), *all = NULL;
     ProtobufCMessage *const *things = NULL;
     struct wf_err err;
-    *(uint32_t *)wf_field_at(request, "page_size") = WF_PAGE_SIZE_MAX;
-    int code = wf_cli_call_pages(cli, section->list_method, request, section->name, &all);
-    size_t n = all ? wf_text_list(all, all->descriptor->fields, &things) : 0;
+    int code;
+    size_t n;
+    if (section->single) {
+        code = wf_cli_call_unless(cli, section->list_method, request, &all, WF_WHY_NONE);
+        things = all ? wf_field_at(all, section->name) : NULL;
+        n = things && *things;
+    } else {
+        *(uint32_t *)wf_field_at(request, "page_size") = WF_PAGE_SIZE_MAX;
+        code = wf_cli_call_pages(cli, section->list_method, request, section->name, &all);
+        n = all ? wf_text_list(all, all->descriptor->fields, &things) : 0;
+    }
     for (size_t i = 0; i < n && code == WF_CLI_EXIT_OK; i++) {
         const struct wf_item *item = wf_setup_add(s, wf_arena_clone(&s->arena, things[i]));
         if (item->m->n_unknown_fields == 0)
@@ -90,6 +100,8 @@ int wf_cli_run_export_setup(struct wf_cli *cli)
         c->given = c->list_method && wf_cli_is_supported(cli, s, c);
         if (c->given)
             code = wf_cli_fetch(cli, s, c);
+        if (c->given && c->single)
+            c->given = wf_settings_for_export(c);
         if (c->given && !dir)
             wf_setup_write(s, c, g_string_append(text, c > s->sections ? "\n" : ""));
     }

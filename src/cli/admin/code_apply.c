@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "cli/admin/code_send.h"
 #include "base/file_write.h"
+#include "cli/cluster/overrides.h"
 #include "cli/core/lost_keys.h"
 #include "cli/core/risks.h"
 #include "cli/core/shift_report.h"
@@ -272,6 +273,9 @@ int wf_cli_run_apply(struct wf_cli *cli)
         wf_diff_make(&d, files, cluster, wf_cli_args_get(&cli->args, "prune"), cli->printer.now);
         announce_contacts(cli, files);
         code = carry_out(cli, &d);
+        if (code == WF_CLI_EXIT_OK && !wf_cli_is_dry_run(cli) &&
+            wf_setup_section(files, &wf__cluster_settings__descriptor)->given)
+            wf_cli_check_overrides(cli);
         if (code == WF_CLI_EXIT_OK && !wf_cli_is_dry_run(cli))
             code = wf_cli_propose_contacts(cli, files, cli->yes || d.text->len > 0);
         wf_diff_free(&d);

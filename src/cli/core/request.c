@@ -462,7 +462,7 @@ static int set_from_file(ProtobufCMessage *msg, const struct wf_cli_args *args, 
 static int check_change(const ProtobufCMessage *msg, const struct wf_cli_args *args,
                         struct wf_err *err)
 {
-    char flags[200] = "";
+    char flags[400] = "";
     if (!protobuf_c_message_descriptor_get_field_by_name(msg->descriptor, "update_mask") ||
         wf_field_message(msg, "update_mask"))
         return WF_OK;

@@ -143,6 +143,11 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"doctor", "", NULL},
         {"cluster", "status\n"
                     "backup watchfire.db", NULL},
+        {"settings", "show\n"
+                     "set --public-url https://page.example.org --log-level debug\n"
+                     "set --log-level none\n"
+                     "s3-secret\n"
+                     "import", NULL},
         {"autopilot", "show", NULL},
         {"retention", "set 365\narchive 90", NULL},
         {"init", "--ca acme --add-user ada", NULL},

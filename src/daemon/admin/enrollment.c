@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "api/services/settings.h"
 #include "pki/renewal.h"
 
 static void reload(void)
@@ -24,14 +25,6 @@ static void share_number(GPtrArray *settings, const char *key, unsigned value)
     g_ptr_array_add(settings, g_strdup_printf("%s=%u", key, value));
 }
 
-// Links to one node's own listener would fail with that node.
-static bool is_own_url(const struct wf_config *c, const char *url)
-{
-    const char *host = url ? strstr(url, "://") : NULL;
-    return host &&
-           (g_strcmp0(host + 3, c->http.listen) == 0 || strcmp(host + 3, c->advertise) == 0);
-}
-
 void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
                         struct wf_revoked *revoked)
 {
@@ -42,9 +35,12 @@ void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
         share_number(settings, "pager.last_gasp_seconds", c->pager.last_gasp_seconds);
     share_number(settings, "pager.heartbeat_seconds", c->pager.heartbeat_seconds);
     share_text(settings, "pager.heartbeat_url", c->pager.heartbeat_url);
-    if (!is_own_url(c, c->pager.public_url))
-        share_text(settings, "pager.public_url", c->pager.public_url);
-    if (c->public && c->public->acme_directory) {
+    // A node that inherits the ACME keys derives the same default.
+    bool acme = c->public && c->public->name && c->public->acme_directory;
+    const char *url = acme ? c->pager.public_url : wf_settings_now()->public_url;
+    if (!wf_is_own_url(url, c->http.listen, c->advertise))
+        share_text(settings, "pager.public_url", url);
+    if (acme) {
         share_text(settings, "public.name", c->public->name);
         share_text(settings, "public.acme_directory", c->public->acme_directory);
         share_text(settings, "public.acme_email", c->public->acme_email);

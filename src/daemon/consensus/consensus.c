@@ -462,6 +462,7 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     c->standing.election_timeout_ms = opts->config->raft.election_timeout_ms;
     c->reporter = (struct wf_reporter){
         .config = opts->config, .state = opts->state, .store = c->store, .dialer = &c->dialer};
+    c->reporter.seed = opts->seed;
     atomic_store(&c->hub.board.applied, wf_state_applied(opts->state));
     c->hub.board.schema = wf_state_schema(opts->state);
     *out = c;

@@ -25,6 +25,7 @@ struct wf_consensus_options {
     struct wf_metrics *metrics;
     struct wf_backup_feed *backups; // NULL: the node makes no backups
     uint32_t pager_key;             // its fingerprint; 0: the node has none
+    struct wf_bytes seed;           // a command that follows genesis; may be empty
     const char *log_dir;            // directory of the log store
     const char *image_dir;          // state images
     const char *state_dir;

@@ -30,6 +30,14 @@ static void on_begun(void *ctx, const struct wf_err *err, uint64_t index, struct
     complain(r, "the cluster's beginning", err);
 }
 
+static void on_seeded(void *ctx, const struct wf_err *err, uint64_t index, struct wf_bytes result)
+{
+    (void)index;
+    (void)result;
+    if (err)
+        complain(ctx, "the first settings; run `watchfire settings import`", err);
+}
+
 // The first leader proposes the beginning of the cluster. If that leader fails before the command
 // is committed, the next leader proposes it. The state machine refuses a second one.
 static void begin(struct wf_reporter *r, struct wf_node *node, const struct wf_node_status *s)
@@ -50,6 +58,9 @@ static void begin(struct wf_reporter *r, struct wf_node *node, const struct wf_n
         wf_log(WF_LOG_INFO, "bootstrapping the cluster", "cluster", r->config->cluster.name, NULL);
         r->begun =
             wf_node_propose_own(node, (struct wf_bytes){b.data, b.len}, on_begun, r) == WF_OK;
+        if (r->begun && r->seed.len > 0 &&
+            wf_node_propose_own(node, r->seed, on_seeded, r) != WF_OK)
+            on_seeded(r, &(struct wf_err){.msg = "the proposal was refused"}, 0, r->seed);
     }
 }
 

@@ -35,11 +35,13 @@ static const cyaml_schema_field_t member_fields[] = {MEMBER_TEXT(name), MEMBER_T
 static const cyaml_schema_value_t member_value = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct wf_config_member, member_fields)};
 
-static const cyaml_strval_t levels[] = {{"debug", WF_LOG_DEBUG},
-                                        {"info", WF_LOG_INFO},
-                                        {"warn", WF_LOG_WARN},
-                                        {"warning", WF_LOG_WARN},
-                                        {"error", WF_LOG_ERROR}};
+// Until fill_in(), a level that is given has this offset, and 0 means that none is.
+enum { LEVEL_GIVEN = 8 };
+static const cyaml_strval_t levels[] = {{"debug", LEVEL_GIVEN + WF_LOG_DEBUG},
+                                        {"info", LEVEL_GIVEN + WF_LOG_INFO},
+                                        {"warn", LEVEL_GIVEN + WF_LOG_WARN},
+                                        {"warning", LEVEL_GIVEN + WF_LOG_WARN},
+                                        {"error", LEVEL_GIVEN + WF_LOG_ERROR}};
 static const cyaml_strval_t formats[] = {{"logfmt", WF_LOG_LOGFMT}, {"json", WF_LOG_JSON}};
 
 enum { NEEDED = CYAML_FLAG_DEFAULT, OPTIONAL = CYAML_FLAG_OPTIONAL };
@@ -355,16 +357,18 @@ static int check_all(const struct check *k)
         return complain(k, "raft", "heartbeat_ms", 0, value,
                         "is too long: at most half of election_timeout_ms");
     const char *own = c->advertise ? c->advertise : c->listen;
-    size_t n = c->public ? strlen(c->public->name) : 0;
+    size_t n = c->public && c->public->name ? strlen(c->public->name) : 0;
+    if (n == 0 && c->public && (c->public->cert || c->public->key))
+        return complain(k, "public", "name", 0, "", "is required");
     if (n > 0 && strncasecmp(own, c->public->name, n) == 0 && own[n] == ':')
         return complain(k, "public", "name", 0, c->public->name,
                         "is this node's own name, at which clients expect the cluster's "
                         "certificate: take a second name");
-    if (c->public &&
+    if (n > 0 &&
         (!c->public->cert != !c->public->key || (!c->public->cert && !c->public->acme_directory)))
         return complain(k, "public", "name", 0, c->public->name,
                         "needs both cert and key, or acme_directory");
-    if (c->public && !c->public->cert && !is_dns_name(c->public->name))
+    if (n > 0 && !c->public->cert && !is_dns_name(c->public->name))
         return complain(k, "public", "name", 0, c->public->name,
                         "must be one DNS name for ACME, such as page.example.org");
     if (c->http.listen && !c->http.proxy_url && !wf_is_loopback(c->http.listen))
@@ -409,6 +413,9 @@ static int fill_in(struct wf_config *c, const char *path)
         if (value && key->path && *(char **)value && resolve(value, path) != WF_OK)
             return WF_RESOURCE_EXHAUSTED;
     }
+    c->origins.log_level = c->log.level != 0;
+    if (c->origins.log_level)
+        c->log.level = (enum wf_log_level)(c->log.level - LEVEL_GIVEN);
     if (!c->advertise && !(c->advertise = strdup(c->listen)))
         return WF_RESOURCE_EXHAUSTED;
     struct wf_config_backup *b = c->backup;
@@ -453,6 +460,22 @@ static const struct wf_config_key *find_key(const char *override)
             return key;
     }
     return NULL;
+}
+
+const struct wf_config_key *wf_config_key_named(const char *name)
+{
+    size_t n = strcspn(name, ".");
+    for (const struct wf_config_key *key = wf_config_keys; name[n] && key->key; key++)
+        if (strncmp(key->section, name, n) == 0 && !key->section[n] &&
+            strcmp(key->key, name + n + 1) == 0)
+            return key;
+    return NULL;
+}
+
+const char *wf_config_text(const struct wf_config *c, const struct wf_config_key *key)
+{
+    char **value = value_of((struct wf_config *)c, key);
+    return value ? *value : NULL;
 }
 
 static void set_list(struct wf_config_join *list, const char *text)
@@ -500,7 +523,10 @@ static bool set_value(struct wf_config *c, const struct wf_config_key *key, cons
     case WF_CONFIG_NUMBER:
         return g_strlcpy((char *)value + sizeof(unsigned), text, number_size) < number_size;
     case WF_CONFIG_CHOICE:
-        text = *text ? text : key->value;
+        if (!*text) {
+            *(int *)value = 0; // the default of both choices
+            return true;
+        }
         return value == &c->log.level ? set_choice(value, levels, CYAML_ARRAY_LEN(levels), text)
                                       : set_choice(value, formats, CYAML_ARRAY_LEN(formats), text);
     default:
@@ -514,6 +540,7 @@ static int apply_override(struct wf_config *c, const char *override, struct wf_e
     char **text = key && key->type == WF_CONFIG_TEXT ? value_of(c, key) : NULL;
     if (*override == '?' && text && *text)
         return WF_OK;
+    c->origins.default_acme_directory |= g_str_has_prefix(override, "?public.acme_directory=");
     if (key && set_value(c, key, strchr(override, '=') + 1))
         return WF_OK;
     return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The configuration of one node: a YAML file, whose keys are the rows of daemon/runtime/config_table.h. The
-// main thread reads it at the start. On SIGHUP it reads the file again, and takes only refuse_nodes
-// from it.
+// main thread reads it at the start. On SIGHUP it reads the file again, and takes refuse_nodes and
+// the keys of port/settings.h from it.
 #ifndef WF_DAEMON_CONFIG_H
 #define WF_DAEMON_CONFIG_H
 
@@ -54,6 +54,14 @@ struct wf_config {
     };
     WF_CONFIG_SECTIONS(WF_CONFIG_ALWAYS_, WF_CONFIG_APART_)
     uint8_t cluster_id[16]; // from cluster.id; zero if that is missing
+    // What the values alone do not tell about the keys in port/settings.h.
+    struct wf_config_origins {
+        bool serve;                  // `watchfired serve` has loaded it
+        bool log_level;              // the file or an override sets log.level
+        bool default_acme_directory; // these three hold a default of `serve`
+        bool default_public_listen, default_http_listen;
+        bool no_public_listen, no_http_listen; // an override switches that listener off
+    } origins;
 };
 
 // What is known of a key: its row.
@@ -90,6 +98,11 @@ int wf_config_load(struct wf_config **out, const char *path, struct wf_err *err)
 int wf_config_load_with(struct wf_config **out, const char *path, const char *const *overrides,
                         struct wf_err *err);
 void wf_config_free(struct wf_config *c);
+
+// Returns the row of a key such as "pager.public_url", or NULL.
+const struct wf_config_key *wf_config_key_named(const char *name);
+// Returns the value of a text key, or NULL.
+const char *wf_config_text(const struct wf_config *c, const struct wf_config_key *key);
 
 // True if the operator has set pager.last_gasp_seconds. As with every number, 0 means the default.
 static inline bool wf_config_sets_last_gasp(const struct wf_config *c)

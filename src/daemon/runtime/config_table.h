@@ -163,9 +163,9 @@
       .path = true, .value = "company-ca.pem")
 
 #define WF_CONFIG_PUBLIC(X) \
-    X(public, text, name, NEEDED, \
+    X(public, text, name, OPTIONAL, \
       "The host name that [phones and monitoring systems use](operate/public-hostname.md). Who asks for it at " \
-      "`listen` gets the public certificate, so it must be no name by which the command line or nodes come.", \
+      "`listen` gets the public certificate, so it must be no name by which the command line or nodes come. Default: the cluster's domain.", \
       .value = "page.example.org") \
     X(public, text, cert, OPTIONAL, \
       "PEM. A public CA's certificate for that name, leaf first. Read again on SIGHUP.", \

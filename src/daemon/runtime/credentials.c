@@ -50,7 +50,7 @@ int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *r
 {
     const struct wf_config_public *p = config->public;
     int rc = wf_credentials_load(config, revoked, out, err);
-    if (rc != WF_OK || !p)
+    if (rc != WF_OK || !p || !p->name)
         return rc;
     rc = p->cert ? wf_tls_add_public(*out, p->name, p->cert, p->key, err)
                  : wf_tls_add_managed(*out, p->name, err);

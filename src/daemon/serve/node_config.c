@@ -9,9 +9,8 @@
 
 #include "base/file_write.h"
 #include "base/loopback.h"
+#include "daemon/runtime/overlay.h"
 #include "tls/listener.h"
-
-enum { HTTP_PORT_OFFSET = 1000 };
 
 char *wf_serve_local_address(const char *listen)
 {
@@ -72,7 +71,7 @@ static void put_listeners(GString *out, const struct wf_serve_options *o,
         g_string_append_printf(out, "http:\n  listen: \"%s\"\n", o->http_listen);
     } else if (!o->http_listen) {
         unsigned port =
-            try_port((unsigned)strtoul(strrchr(listen, ':') + 1, NULL, 10) + HTTP_PORT_OFFSET);
+            try_port((unsigned)strtoul(strrchr(listen, ':') + 1, NULL, 10) + WF_HTTP_PORT_OFFSET);
         g_string_append_printf(out, "http:\n  listen: \"127.0.0.1:%u\"\n",
                                port ? port : try_port(0));
     }
@@ -127,7 +126,7 @@ int wf_serve_config_write(const struct wf_serve_options *o, const struct wf_serv
     g_autofree char *path = g_build_filename(o->dir, WF_SERVE_CONFIG, NULL);
     g_autoptr(GString) out = g_string_new(
         "# Written once by `watchfired serve`. You can edit it; flags take precedence.\n"
-        "# `watchfired --sample-config` lists all keys.\n");
+        "# `watchfired --sample-config` lists all keys. They override `watchfire settings`.\n");
     g_string_append_printf(out,
                            "cluster: {name: \"%s\", id: \"%s\"}\n"
                            "node: {name: \"%s\", region: \"%s\"}\n"
@@ -141,17 +140,23 @@ int wf_serve_config_write(const struct wf_serve_options *o, const struct wf_serv
     return wf_file_write(path, out->str, out->len, 0644, false, err);
 }
 
-static char *default_public_url(const struct wf_config *c)
+static bool is_overridden(const struct wf_serve_options *o, const char *prefix)
 {
-    if (c->http.proxy_url)
-        return g_strdup(c->http.proxy_url);
-    if (c->public && !c->public->cert) // ACME validates on port 443, whatever forwards it
-        return g_strconcat("https://", c->public->name, NULL);
-    if (c->public)
-        return g_strconcat("https://", c->public->name,
-                           strrchr(c->public->listen ? c->public->listen : c->listen, ':'), NULL);
-    return c->http.listen ? g_strconcat("http://", c->http.listen, NULL)
-                          : g_strconcat("https://", c->advertise, NULL);
+    for (char **setting = o->overrides; *setting; setting++)
+        if (g_str_has_prefix(*setting, prefix))
+            return true;
+    return false;
+}
+
+// The loopback listener in the file only reserves a port: see put_listeners().
+static void note_origins(const struct wf_serve_options *o, struct wf_config *c)
+{
+    bool http_flag = is_overridden(o, "http.listen=");
+    c->origins.serve = true;
+    c->origins.no_public_listen = g_strcmp0(o->public_listen, "off") == 0;
+    c->origins.no_http_listen = http_flag && !c->http.listen;
+    c->origins.default_http_listen =
+        !http_flag && c->http.listen && g_str_has_prefix(c->http.listen, "127.0.0.1:");
 }
 
 static void warn_if_moved(const struct wf_serve_options *o, const char *path)
@@ -180,11 +185,12 @@ int wf_serve_config_load(const struct wf_serve_options *o, struct wf_config **ou
             err, WF_FAILED_PRECONDITION, WF_WHY_WRONG_IDENTITY,
             "%s belongs to node %s in region %s: correct --name and --region, or use another --dir",
             o->dir, c->node.name, c->node.region);
-    if (c->public && !c->public->cert && !c->public->listen && !o->public_listen &&
-        !g_str_has_suffix(c->listen, ":443"))
+    note_origins(o, c);
+    c->origins.default_public_listen = c->public && c->public->name && !c->public->cert &&
+                                       !c->public->listen && !o->public_listen &&
+                                       !g_str_has_suffix(c->listen, ":443");
+    if (c->origins.default_public_listen)
         c->public->listen = g_strdup("[::]:443");
     warn_if_moved(o, path);
-    if (!c->pager.public_url)
-        c->pager.public_url = default_public_url(c);
     return WF_OK;
 }

@@ -20,7 +20,7 @@ struct wf_serve_node {
 
 int wf_serve_config_write(const struct wf_serve_options *o, const struct wf_serve_node *node,
                           struct wf_err *err);
-// Loads the file, applies the flags, and gives pager.public_url its default.
+// Loads the file and applies the flags.
 int wf_serve_config_load(const struct wf_serve_options *o, struct wf_config **out,
                          struct wf_err *err);
 

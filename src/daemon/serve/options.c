@@ -7,9 +7,8 @@
 #include <string.h>
 
 #include "client/config.h"
+#include "daemon/runtime/overlay.h"
 #include "pki/cluster_file.h"
-
-static const char LETS_ENCRYPT[] = "https://acme-v02.api.letsencrypt.org/directory";
 
 static int read_variable(const GOptionEntry *flag, struct wf_err *err)
 {
@@ -167,7 +166,7 @@ static char **list_overrides(const struct wf_serve_options *o)
     g_autofree char *acme_ca = o->acme_ca ? g_canonicalize_filename(o->acme_ca, NULL) : NULL;
     add_override(list, "public.name", o->domain);
     add_override(list, "public.acme_directory", o->acme_directory);
-    add_override(list, "?public.acme_directory", o->domain ? LETS_ENCRYPT : NULL);
+    add_override(list, "?public.acme_directory", o->domain ? WF_LETS_ENCRYPT : NULL);
     add_override(list, "public.acme_email", o->acme_email);
     add_override(list, "public.acme_ca", acme_ca);
     add_override(list, "public.listen",

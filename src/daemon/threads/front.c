@@ -403,7 +403,6 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .cas = f->o.cas,
                                .revoked = f->o.revoked,
                                .pager_key = f->o.pager_key,
-                               .public_url = f->o.config->pager.public_url,
                                .public_name =
                                    f->o.config->public ? f->o.config->public->name : NULL,
                                .http_listen = f->o.config->http.listen,

@@ -278,7 +278,6 @@ struct wf_gasp_options wf_lifeboat_gasp_options(const struct wf_lifeboat_options
                                            .metrics = with->metrics,
                                            .node = config->node.name,
                                            .key = with->key,
-                                           .public_url = config->pager.public_url,
                                            .programs = config->pager.programs,
                                            .ca = ca && access(ca, R_OK) == 0 ? ca : NULL},
                                 .region = config->node.region,

@@ -3,10 +3,7 @@
 
 #include <errno.h>
 #include <string.h>
-#include <glib.h>
 #include <unistd.h>
-
-#include "daemon/runtime/console_url.h"
 
 static void woken(void *ctx)
 {
@@ -92,25 +89,18 @@ int wf_notifier_open(struct wf_notifier *n, const struct wf_config *config, stru
         rc = wf_state_reader_open(&n->reader, state, err);
     if (rc != WF_OK)
         return rc;
-    n->console_url = config->pager.public_url && !config->public
-                         ? g_strdup(config->pager.public_url)
-                         : wf_console_url(config);
     struct wf_sender_options o = {.loop = &n->thread.loop,
                                   .port = &n->port,
                                   .reader = n->reader,
                                   .metrics = metrics,
                                   .node = config->node.name,
                                   .key = key,
-                                  .public_url = config->pager.public_url,
-                                  .console_url = n->console_url,
                                   .programs = config->pager.programs,
                                   .ca = readable_ca(config->pager.provider_ca)};
-    const char *url = config->pager.heartbeat_url;
     if (wf_port_open(&n->port, hub, wf_thread_wake, &n->thread) != WF_OK ||
         !(n->sender = wf_sender_new(&o)) || !(n->outbound = wf_outbound_sender_new(&o)) ||
         !(n->sounder = wf_sounder_new(&o, config->pager.provider_probe_seconds)) ||
-        (url && !(n->beacon = wf_beacon_new(&o, url, config->node.region,
-                                            config->pager.heartbeat_seconds))))
+        !(n->beacon = wf_beacon_new(&o, config->node.region, config->pager.heartbeat_seconds)))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     n->port.sends_pages = true;
     return WF_OK;
@@ -121,5 +111,4 @@ void wf_notifier_close(struct wf_notifier *n)
     wf_state_reader_close(n->reader);
     wf_thread_close(&n->thread);
     wf_port_close(&n->port);
-    g_free(n->console_url);
 }

@@ -18,10 +18,9 @@ struct wf_notifier {
     struct wf_state_reader *reader;
     struct wf_sender *sender;   // NULL: closed
     struct wf_sounder *sounder; // NULL once the node stops
-    struct wf_beacon *beacon;   // likewise, and if none is configured
+    struct wf_beacon *beacon;   // likewise
     uint64_t drain_until;       // the loop's time; 0: it does not drain
     bool drained;
-    char *console_url;
     struct wf_outbound_sender *outbound; // to webhooks and stakeholders; closed with the sender
 };
 

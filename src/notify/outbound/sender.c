@@ -8,6 +8,7 @@
 #include "notify/courier.h"
 #include "notify/outbound/request.h"
 #include "pager/delivery/channel.h"
+#include "port/settings.h"
 
 enum { LANES_PER_BEAT = 32 };
 
@@ -80,14 +81,14 @@ static void on_response(void *ctx, const struct wf_dispatch_end *end)
 
 static const char *console_link(struct wf_outbound_sender *s, const struct wf_outbound_job *job)
 {
-    if (!s->o.console_url)
+    const char *console_url = wf_settings_now()->console_url;
+    if (!console_url)
         return "";
     if (job->row.seq != 0 && job->about.incident)
-        return wf_arena_printf(&s->arena, "%s/i/%s/brief", s->o.console_url,
-                               job->about.incident->id);
+        return wf_arena_printf(&s->arena, "%s/i/%s/brief", console_url, job->about.incident->id);
     if (job->row.seq != 0 && job->about.alert)
-        return wf_arena_printf(&s->arena, "%s/alerts/%s", s->o.console_url, job->about.alert->id);
-    return s->o.console_url;
+        return wf_arena_printf(&s->arena, "%s/alerts/%s", console_url, job->about.alert->id);
+    return console_url;
 }
 
 static void send_job(struct slot *slot, struct wf_outbound_job *job)

@@ -112,6 +112,11 @@
     READ(Stakeholder, GetRecipients, VIEWER, NULL) \
     WRITE(Webhook, TestWebhook, ADMIN, TEST_WEBHOOK, test_webhook, wf_webhook_test) \
     MAKE(Webhook, SetWebhookSecret, ADMIN, SET_WEBHOOK_SECRET, set_webhook_secret, wf_webhook_secret_set, wf_set_webhook_secret) \
+    LOOK(Settings, GetSettings, VIEWER, wf_get_settings) \
+    MAKE(Settings, UpdateSettings, ADMIN, UPDATE_SETTINGS, update_settings, wf_settings_update, wf_update_settings) \
+    MAKE(Settings, SetS3Secret, ADMIN, SET_S3_SECRET, set_s3_secret, wf_settings_set_s3_secret, wf_set_s3_secret) \
+    MAKE(Settings, ImportSettings, ADMIN, IMPORT_SETTINGS, import_settings, wf_settings_import, wf_import_settings) \
+    NODE(SEED_SETTINGS, seed_settings, wf_settings_seed) \
     NODE(OUTBOUND_RESULT, outbound_result, wf_outbound_result) \
     READ(Redaction, GetRedactableText, ADMIN, NULL) \
     WRITE(Redaction, RedactText, ADMIN, REDACT_TEXT, redact_text, wf_redact_text) \

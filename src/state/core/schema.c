@@ -363,6 +363,9 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE deleted_keys(id INTEGER PRIMARY KEY, number INTEGER NOT NULL UNIQUE,"
         " secret_hash BLOB NOT NULL UNIQUE, urgent INTEGER NOT NULL, alerted_at INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
+        // state/members/settings.h. One row. sealed: the S3 secret.
+        "CREATE TABLE settings_secrets(id INTEGER PRIMARY KEY, heartbeat_url TEXT NOT NULL,"
+        " sealed BLOB NOT NULL) STRICT",
         // state/paging/delivery/overrun.h
         "ALTER TABLE waiting ADD ends_at INTEGER NOT NULL DEFAULT 1",
         "CREATE INDEX waiting_ends ON waiting(contact, ends_at) WHERE kind = 1 AND ends_at <> 0",

@@ -183,6 +183,7 @@ static const struct wf_text_columns other_columns[] = {
     {"revoked", .columns = "serial name revoked_by"},
     {"routes", .columns = "service name"},
     {"routing_keys", .columns = "secret_hash service"},
+    {"settings_secrets", .columns = "heartbeat_url sealed"},
     {"shifts", .columns = "schedule"},
     {"silences", .columns = "service name"},
     {"soundings", .columns = "provider node"},

@@ -5,6 +5,7 @@
 #include "api/core/context.h"
 #include "check.h"
 #include "outside.h"
+#include "port/settings.h"
 
 #define DIAGNOSE "DoctorService/Diagnose"
 #define FINDING(check, severity)                                                                   \
@@ -97,7 +98,7 @@ static void a_loopback_url_is_a_warning(void **state)
 {
     struct world *w = *state;
     assert_null(strstr(diagnose(w), "PUBLIC_URL"));
-    w->api->o.public_url = "http://localhost:8411";
+    wf_settings_publish(&(struct wf_settings){.public_url = "http://localhost:8411"});
     assert_has(diagnose(w), FINDING("PUBLIC_URL", "WARNING"));
     assert_has(outside_call(w, "ClusterService/GetClusterStatus", "{}"), "a phone cannot open");
 }

@@ -73,7 +73,7 @@ for n in itertools.count(1):
         Server().refuses(67, "already used", "--join", token)
 check(killed_after_use > 0, "no kill came between the use of the token and the configuration")
 check(roles(first) == {"fra-1": "VOTER", "iad-1": "STANDBY"}, str(roles(first)))
-check("https://page.example" in (new.dir / "watchfired.yaml").read_text(), "the public URL was not inherited")
+check("page.example" not in (new.dir / "watchfired.yaml").read_text(), "the cluster's public URL became a local value")
 check("last_gasp" not in (new.dir / "watchfired.yaml").read_text(), "a default delay became explicit")
 new.process.kill()
 

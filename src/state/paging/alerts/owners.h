@@ -8,9 +8,9 @@
 #ifndef WF_STATE_OWNERS_H
 #define WF_STATE_OWNERS_H
 
+#include "pager/cluster_settings.h"
 #include "state/paging/alerts/escalation.h"
 
-#define WF_OWNERS_SERVICE "watchfire"
 // Begins the key of the alert that says that a service reaches nobody (state/paging/alerts/deserted.h).
 #define WF_OWNERS_DESERTED "deserted/"
 

@@ -142,6 +142,7 @@ static const struct {
     {"postmortems", "0"},
     {"redaction_jobs", "0"},
     {"identifiers", "0"},
+    {"settings_secrets", "0"},
     {"sitreps", "0"},
     {"staged", "0"},
     {"status_posts", "0"},

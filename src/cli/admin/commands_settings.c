@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: the cluster's settings.
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/cluster/overrides.h"
+#include "cli/core/command_params.h"
+#include "cli/paging/runs.h"
+#include "watchfire/v1/settings.pb-c.h"
+
+#define SETTINGS_CALL(m)                                                                           \
+    .noun = "settings", .service = &wf__settings_service__descriptor, .method = m
+#define SETTING(name, field, help) CLEARABLE_FLAG(name, "settings." field, STRING, "none", help)
+
+static int show_change(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    int code = wf_cli_show(cli, response);
+    if (response->descriptor == &wf__update_settings_response__descriptor &&
+        ((const Wf__UpdateSettingsResponse *)response)->s3_secret_removed)
+        wf_cli_say(cli, "warning: ",
+                   "the S3 secret belonged to the previous target, and was removed. Set it with "
+                   "`watchfire settings s3-secret`.");
+    wf_cli_warn_of_overrides(cli, response);
+    return code;
+}
+
+static void trim_slash(const char *url)
+{
+    size_t n = strlen(url);
+    if (n > 0 && url[n - 1] == '/')
+        ((char *)url)[n - 1] = '\0'; // the request owns it
+}
+
+static int run_set(struct wf_cli *cli)
+{
+    ProtobufCMessage *request;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    Wf__UpdateSettingsRequest *r = (void *)request;
+    if (!r->settings && (r->settings = malloc(sizeof *r->settings))) // every flag was "none"
+        wf__cluster_settings__init(r->settings);
+    if (r->settings)
+        trim_slash(r->settings->public_url);
+    return wf_cli_run_request(cli, request, show_change);
+}
+
+static int run_secret(struct wf_cli *cli)
+{
+    ProtobufCMessage *request;
+    struct wf_err err;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    if (wf_cli_args_get(&cli->args, "clear") ||
+        wf_cli_read_secret(cli, request, "secret", &err) == WF_OK)
+        return wf_cli_run_request(cli, request, show_change);
+    protobuf_c_message_free_unpacked(request, NULL);
+    return wf_cli_report_local(cli, &err);
+}
+
+static int show_import(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    int code = wf_cli_show(cli, response);
+    if (cli->printer.format == WF_PRINT_HUMAN && !wf_cli_args_get(&cli->args, "dry-run"))
+        wf_cli_hint(cli,
+                    "remove these keys from every node's watchfired.yaml and flags, or they "
+                    "override later changes",
+                    response);
+    return code;
+}
+
+static int run_import(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_import);
+}
+
+static const struct wf_cli_command commands[] = {
+    {SETTINGS_CALL("GetSettings"), .verb = "show", .alias = "get",
+     .summary = "Show the settings, and what is in effect on one node",
+     .params = PARAMS(FLAG("node", 0, NULL, STRING, "ask the node at HOST:PORT"), STALE_FLAG),
+     .traits = WF_CLI_ALONE | WF_CLI_AT_NODE},
+    {SETTINGS_CALL("UpdateSettings"), .verb = "set", .alias = "update edit",
+     .summary = "Change settings on all nodes; the value none unsets",
+     .params = PARAMS(
+         SETTING("public-url", "public_url", "base of the links in pages (the domain)"),
+         SETTING("domain", "domain", "obtain a certificate for it; accepts the ACME CA's terms"),
+         SETTING("acme-directory", "acme_directory", "the ACME server (Let's Encrypt)"),
+         SETTING("acme-email", "acme_email", "contact address of the ACME account"),
+         FLAG("public-console", 0, "settings.public_console", BOOL,
+              "serve the console on the public port"),
+         OFF_FLAG("no-public-console", "settings.public_console", "do not serve it there"),
+         FLAG("behind-proxy", 0, "settings.behind_proxy", BOOL,
+              "a proxy at the public URL terminates TLS"),
+         OFF_FLAG("no-proxy", "settings.behind_proxy", "there is no such proxy"),
+         SETTING("proxy-listen", "proxy_listen",
+                 "where nodes listen for it: all, advertised or loopback (all)"),
+         SETTING("s3-url", "s3_url", "where backups go: s3://BUCKET/PREFIX"),
+         SETTING("s3-endpoint", "s3_endpoint", "the S3 server's URL (AWS)"),
+         SETTING("s3-region", "s3_region", "the bucket's region"),
+         SETTING("s3-access-key-id", "s3_access_key_id", "the access key's ID"),
+         SETTING("heartbeat-url", "heartbeat_url", "the external heartbeat; may contain {region}"),
+         SETTING("log-level", "log_level", "debug, info, warn or error (info)"),
+         SETTING("self-monitoring-policy", "self_monitoring_policy",
+                 "the policy that is paged about Watchfire itself (the admins)")),
+     .view = "settings", .run = run_set},
+    {SETTINGS_CALL("SetS3Secret"), .verb = "s3-secret",
+     .summary = "Set the S3 secret access key, from standard input",
+     .params = PARAMS(FLAG("clear", 0, NULL, BOOL, "remove it")), .view = "settings",
+     .run = run_secret},
+    {SETTINGS_CALL("ImportSettings"), .verb = "import",
+     .summary = "Copy a node's own values into the cluster's settings",
+     .params = PARAMS(FLAG("node", 0, NULL, STRING, "the node's HOST:PORT (any node)")),
+     .traits = WF_CLI_AT_NODE, .run = run_import},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_settings = {
+    .nouns = NOUNS({"settings", NULL, "Public URL, backup target and other settings of all nodes"}),
+    .commands = commands,
+    .tables =
+        TABLES({&wf__node_setting__descriptor,
+                COLUMNS(TEXT("KEY", "key"), TEXT("SOURCE", "source"), TEXT("VALUE", "value"))})};

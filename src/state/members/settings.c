@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/members/settings.h"
+
+#include <string.h>
+
+#include "pager/cluster_settings.h"
+#include "proto/fields.h"
+#include "state/auth/grants.h"
+#include "state/core/reader.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/core/update.h"
+
+enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
+
+static const struct wf_kind kind = {.type = &wf__cluster_settings__descriptor};
+
+// clang-format off
+static const char *const fields[] = {
+    "public_url", "domain", "acme_directory", "acme_email", "public_console", "behind_proxy",
+    "proxy_listen", "s3_url", "s3_endpoint", "s3_region", "s3_access_key_id", "heartbeat_url",
+    "log_level", "self_monitoring_policy", NULL};
+// clang-format on
+
+static const Wf__Service *owners_service(struct wf_db *db, struct wf_arena *a)
+{
+    return (void *)wf_thing_find(db, a, &wf_kind_service, WF_OWNERS_SERVICE);
+}
+
+Wf__ClusterSettings *wf_settings_read(struct wf_db *db, struct wf_arena *a, struct wf_bytes *sealed)
+{
+    Wf__ClusterSettings *s = (void *)wf_thing_find(db, a, &kind, WF_SETTINGS_NAME);
+    const Wf__Service *service = owners_service(db, a);
+    struct wf_bytes secret = {NULL, 0};
+
+    if (s) { // so the state has schema 4
+        sqlite3_stmt *q =
+            wf_db_query(db, "SELECT heartbeat_url, sealed FROM settings_secrets WHERE id = 1", "");
+        if (wf_db_next(db, q)) {
+            s->heartbeat_url = wf_arena_text(a, wf_db_text(q, 0));
+            secret.len = (size_t)sqlite3_column_bytes(q, 1);
+        }
+        if (secret.len > 0)
+            secret.data = wf_arena_copy(a, sqlite3_column_blob(q, 1), secret.len);
+        wf_db_done(q);
+    } else {
+        s = wf_arena_message(a, kind.type);
+        s->name = WF_SETTINGS_NAME;
+    }
+    s->self_monitoring_policy = service && !service->shadow ? service->policy : "";
+    if (sealed)
+        *sealed = secret;
+    return s;
+}
+
+// A change while it is checked.
+struct edit {
+    Wf__ClusterSettings before, *after;
+    struct wf_bytes sealed;
+    uint32_t changed; // bits of fields
+    bool new_secret;
+};
+
+static void begin(struct wf_op *op, struct edit *e)
+{
+    *e = (struct edit){0};
+    e->after = wf_settings_read(&op->s->db, op->arena, &e->sealed);
+    e->before = *e->after;
+}
+
+static void check_domain(struct wf_op *op, const char *domain)
+{
+    struct wf_db *db = &op->s->db;
+    sqlite3_stmt *q = wf_db_query(db, "SELECT name, address FROM members ORDER BY name", "");
+
+    while (wf_db_next(db, q))
+        if (wf_address_has_host(wf_db_text(q, 1), domain))
+            wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "domain", 0,
+                            "%s is the address of node %s, where clients expect the cluster's own "
+                            "certificate: choose another hostname",
+                            domain, wf_db_text(q, 0));
+}
+
+static bool check(struct wf_op *op, const struct edit *e)
+{
+    const Wf__ClusterSettings *s = e->after;
+
+    op->within = "settings.";
+    for (struct wf_field_iter it = wf_fields_of(&s->base); wf_field_next(&it);) {
+        const char *expected = it.text ? wf_setting_problem(it.field->name, *it.text) : NULL;
+        if (expected)
+            wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, it.field->name, 0, "%s must be %s",
+                            it.field->name, expected);
+    }
+    if (wf_fits(op) && s->behind_proxy && !wf_is_https_origin(s->public_url))
+        wf_refuse_field(op, WF_WHY_BAD_URL, "public_url", 0,
+                        "behind a proxy, public_url must be the proxy's HTTPS URL without a path, "
+                        "such as https://page.example.org");
+    if (wf_fits(op) && *s->domain && strcmp(s->domain, e->before.domain) != 0)
+        check_domain(op, s->domain);
+    return wf_fits(op);
+}
+
+// Gives the owners' service that policy. This is the last step that can refuse.
+static bool set_owners(struct wf_op *op, const char *name)
+{
+    const char *paths[] = {"policy", "shadow"};
+    Google__Protobuf__FieldMask mask = GOOGLE__PROTOBUF__FIELD_MASK__INIT;
+    Wf__CreateServiceRequest create = WF__CREATE_SERVICE_REQUEST__INIT;
+    Wf__UpdateServiceRequest update = WF__UPDATE_SERVICE_REQUEST__INIT;
+    Wf__Service service = WF__SERVICE__INIT;
+    const Wf__Policy *policy =
+        *name ? (void *)wf_need_thing(op, &wf_kind_policy, "self_monitoring_policy", name) : NULL;
+
+    if (policy && policy->n_steps == 0)
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "self_monitoring_policy", 0,
+                        "policy %s has no steps, and would page nobody: add a step first", name);
+    if (!wf_fits(op))
+        return false;
+    service.name = WF_OWNERS_SERVICE;
+    service.policy = name;
+    mask.paths = paths;
+    mask.n_paths = sizeof paths / sizeof *paths;
+    create.service = update.service = &service;
+    update.update_mask = &mask;
+    if (owners_service(&op->s->db, op->arena))
+        wf_thing_update(op, &update);
+    else
+        wf_thing_create(op, &create);
+    return wf_fits(op);
+}
+
+static const char *list_changes(struct wf_op *op, const struct edit *e)
+{
+    const char *list = e->new_secret ? "S3 secret" : "";
+
+    for (unsigned i = 0; fields[i]; i++)
+        if (e->changed >> i & 1)
+            list = wf_arena_printf(op->arena, "%s%s%s", list, *list ? ", " : "", fields[i]);
+    return list;
+}
+
+// Checks and stores the change. Returns the settings for the response, or NULL after a refusal.
+static Wf__ClusterSettings *commit(struct wf_op *op, struct edit *e)
+{
+    Wf__ClusterSettings *s = e->after;
+    const char *policy = s->self_monitoring_policy;
+
+    if (!check(op, e) || !wf_need_change(op, e->changed != 0 || e->new_secret, "the cluster") ||
+        (strcmp(policy, e->before.self_monitoring_policy) != 0 && !set_owners(op, policy)))
+        return NULL;
+    if (!e->new_secret &&
+        (strcmp(s->s3_endpoint, e->before.s3_endpoint) != 0 || (*e->before.s3_url && !*s->s3_url)))
+        e->sealed.len = 0;
+    wf_db_run(&op->s->db, "REPLACE INTO settings_secrets VALUES(1, ?, ?)", "sb", s->heartbeat_url,
+              e->sealed.len > 0 ? e->sealed.data : (const uint8_t *)"", e->sealed.len);
+    s->has_heartbeat_url = *s->heartbeat_url != '\0';
+    s->has_s3_secret = e->sealed.len > 0;
+    s->heartbeat_url = s->self_monitoring_policy = "";
+    wf_thing_replace(op, &kind, &s->base,
+                     wf_arena_printf(op->arena, "%s changed the cluster settings: %s", op->display,
+                                     list_changes(op, e)));
+    Wf__ClusterSettings *shown = wf_arena_copy(op->arena, s, sizeof *s);
+    shown->self_monitoring_policy = policy;
+    return shown;
+}
+
+static bool need_rights(struct wf_op *op)
+{
+    return wf_need_all_scopes(op, "the cluster's settings");
+}
+
+void wf_settings_update(struct wf_op *op, const Wf__UpdateSettingsRequest *r)
+{
+    struct edit e;
+
+    if (!need_rights(op) || !wf_need_message(op, "settings", r->settings))
+        return;
+    begin(op, &e);
+    e.changed = wf_update(op, &e.after->base, &r->settings->base, r->update_mask, fields);
+    if (!wf_fits(op) || !wf_need_revision(op, r->settings->revision, e.before.revision))
+        return;
+    Wf__ClusterSettings *s = commit(op, &e);
+    if (!s)
+        return;
+    Wf__UpdateSettingsResponse *answer =
+        WF_ANSWER(op, Wf__UpdateSettingsResponse, wf__update_settings_response__init);
+    answer->settings = s;
+    answer->s3_secret_removed = e.before.has_s3_secret && !s->has_s3_secret;
+}
+
+static bool take_secret(struct wf_op *op, struct edit *e, ProtobufCBinaryData sealed)
+{
+    e->sealed = (struct wf_bytes){sealed.data, sealed.len};
+    e->new_secret = true;
+    return wf_need_range(op, "sealed", sealed.len, 0, WF_SECRET_MAX + SEAL_BYTES);
+}
+
+void wf_settings_set_s3_secret(struct wf_op *op, const Wf__SetS3SecretCommand *c)
+{
+    struct edit e;
+
+    begin(op, &e);
+    Wf__ClusterSettings *s =
+        need_rights(op) && take_secret(op, &e, c->sealed) ? commit(op, &e) : NULL;
+    if (s)
+        WF_ANSWER(op, Wf__SetS3SecretResponse, wf__set_s3_secret_response__init)->settings = s;
+}
+
+static Wf__ClusterSettings *import(struct wf_op *op, const Wf__ImportSettingsCommand *c)
+{
+    struct edit e;
+
+    begin(op, &e);
+    if (!wf_need_message(op, "settings", c->settings) ||
+        (c->sealed.len > 0 && !take_secret(op, &e, c->sealed)))
+        return NULL;
+    Wf__ClusterSettings wanted = *e.after;
+    wf_update(op, &wanted.base, &c->settings->base, NULL, fields);
+    if (c->sets_console)
+        wanted.public_console = c->settings->public_console;
+    if (*c->settings->s3_url) // the node's bucket may be at AWS
+        wanted.s3_endpoint = c->settings->s3_endpoint;
+    wanted.self_monitoring_policy = e.before.self_monitoring_policy;
+    e.changed =
+        wf_update(op, &e.after->base, &wanted.base, wf_settings_differences(op, &wanted), fields);
+    return commit(op, &e);
+}
+
+void wf_settings_import(struct wf_op *op, const Wf__ImportSettingsCommand *c)
+{
+    Wf__ClusterSettings *s = need_rights(op) ? import(op, c) : NULL;
+
+    if (s)
+        WF_ANSWER(op, Wf__ImportSettingsResponse, wf__import_settings_response__init)->settings = s;
+}
+
+void wf_settings_seed(struct wf_op *op, const Wf__ImportSettingsCommand *c)
+{
+    if (op->s->meta.configuration != 0 ||
+        wf_thing_revision(&op->s->db, &kind, WF_SETTINGS_NAME) != 0)
+        wf_refuse(op, WF_ALREADY_EXISTS, WF_WHY_CLUSTER_EXISTS,
+                  "the cluster is not new: only an admin can change its settings");
+    else
+        import(op, c);
+}
+
+Google__Protobuf__FieldMask *wf_settings_differences(struct wf_op *op,
+                                                     const Wf__ClusterSettings *wanted)
+{
+    const Wf__ClusterSettings *now = wf_settings_read(&op->s->db, op->arena, NULL);
+    Google__Protobuf__FieldMask *mask =
+        wf_arena_message(op->arena, &google__protobuf__field_mask__descriptor);
+    Wf__ClusterSettings s = *wanted;
+
+    if (!*s.heartbeat_url)
+        s.heartbeat_url = now->heartbeat_url;
+    if (!*s.self_monitoring_policy)
+        s.self_monitoring_policy = now->self_monitoring_policy;
+    mask->paths = wf_arena_calloc(op->arena, sizeof fields / sizeof *fields, sizeof *mask->paths);
+    for (const char *const *name = fields; *name; name++)
+        if (!wf_field_equal(protobuf_c_message_descriptor_get_field_by_name(kind.type, *name),
+                            &now->base, &s.base))
+            mask->paths[mask->n_paths++] = *name;
+    return mask;
+}
+
+int wf_query_settings(struct wf_state_reader *r, const Wf__GetSettingsRequest *q,
+                      ProtobufCMessage **out, struct wf_err *err)
+{
+    Wf__GetSettingsResponse *answer =
+        WF_NEW(&r->arena, Wf__GetSettingsResponse, wf__get_settings_response__init);
+
+    (void)q;
+    (void)err;
+    answer->settings = wf_settings_read(r->db, &r->arena, NULL);
+    *out = &answer->base;
+    return WF_OK;
+}
+
+const Wf__ClusterSettings *wf_state_settings(struct wf_state_reader *r, struct wf_bytes *sealed,
+                                             struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+    const Wf__ClusterSettings *s = wf_settings_read(r->db, &r->arena, sealed);
+
+    return wf_reader_end(r, begun, WF_OK, err) == WF_OK ? s : NULL;
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// The cluster's settings: one resource, which exists from its first change on. The rules:
+//
+// - Only an admin without scopes changes them: whoever sets the public URL receives acknowledge links.
+// - The heartbeat URL and the S3 secret have a table of their own, and are in no event.
+// - The S3 secret is removed when the endpoint changes, or when the bucket is unset.
+// - self_monitoring_policy is not stored. It is the policy of the owners' service.
+// - A node may seed the settings only before the cluster has recorded its first members.
+#ifndef WF_STATE_MEMBERS_SETTINGS_H
+#define WF_STATE_MEMBERS_SETTINGS_H
+
+#include "state/core/machine.h"
+
+// Returns the settings, heartbeat URL included, in the arena. sealed gets the S3 secret, and may be NULL.
+Wf__ClusterSettings *wf_settings_read(struct wf_db *db, struct wf_arena *a,
+                                      struct wf_bytes *sealed);
+
+void wf_settings_update(struct wf_op *op, const Wf__UpdateSettingsRequest *r);
+void wf_settings_set_s3_secret(struct wf_op *op, const Wf__SetS3SecretCommand *c);
+void wf_settings_import(struct wf_op *op, const Wf__ImportSettingsCommand *c);
+void wf_settings_seed(struct wf_op *op, const Wf__ImportSettingsCommand *c);
+
+// Returns the fields that a change set with these settings changes. It has no paths if none differs.
+Google__Protobuf__FieldMask *wf_settings_differences(struct wf_op *op,
+                                                     const Wf__ClusterSettings *wanted);
+
+// Answers GetSettings. The caller removes the heartbeat URL for those who may not read it.
+int wf_query_settings(struct wf_state_reader *r, const Wf__GetSettingsRequest *q,
+                      ProtobufCMessage **out, struct wf_err *err);
+
+// Like wf_settings_read(), for a reader's thread. Valid until the reader's next call. NULL: see err.
+const Wf__ClusterSettings *wf_state_settings(struct wf_state_reader *r, struct wf_bytes *sealed,
+                                             struct wf_err *err);
+
+#endif
