@@ -18,8 +18,9 @@ struct wf_budget {
 // The parts of a front's budgets that one address holds.
 struct wf_holdings {
     size_t request_bytes, response_bytes, health_watches;
-    size_t response_counted; // see wf_budget_count()
-    uint64_t address;        // the same whenever that address comes back
+    size_t secondary_bytes, secondary_connections; // console traffic at the public listener
+    size_t response_counted;                       // see wf_budget_count()
+    uint64_t address;                              // the same whenever that address comes back
 };
 
 // True if a holder that has held may take more on top.

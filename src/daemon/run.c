@@ -37,6 +37,7 @@
 #include "daemon/threads/press.h"
 #include "daemon/threads/prober.h"
 #include "notify/resolver_cache.h"
+#include "port/settings.h"
 #include "rpc/schema.h"
 #include "tls/listener.h"
 #include "tls/revoked.h"
@@ -72,8 +73,8 @@ struct run {
     struct wf_prober prober;
     struct wf_press press;
     struct wf_enrollment enrollment;
-    struct wf_renewer *renewer;   // NULL: the node does not hold the CA
-    struct wf_acme_manager *acme; // NULL: ACME is off
+    struct wf_renewer *renewer;                     // NULL: the node does not hold the CA
+    struct wf_acme_manager *acme[WF_MANAGED_HOSTS]; // NULL: the node cannot use ACME
 
     uv_loop_t loop;
     uv_async_t word;
@@ -440,15 +441,17 @@ static int open_acme(struct run *r, struct wf_err *err)
                                         .hub = wf_consensus_hub(r->consensus),
                                         .state = r->state,
                                         .key = r->pager_key,
-                                        .certificate = wf_tls_managed(r->tls),
-                                        .expires_at = r->metric.public_expires_at};
-    if (o.certificate && !o.key)
+                                        .certificate = wf_tls_managed(r->tls)};
+    if (o.certificate)
+        wf_metric_hide(r->metric.public_expires_at);
+    if (o.certificate && !o.key && wf_settings_now()->public_name)
         wf_log(WF_LOG_ERROR, "no public certificate: ACME needs pager.key_file", NULL);
-    if (!o.certificate || !o.key)
-        return WF_OK;
-    int rc = wf_acme_manager_open(&r->acme, &o, err);
-    if (rc == WF_OK)
-        r->crew.threads[r->crew.n++] = wf_acme_manager_thread(r->acme);
+    int rc = WF_OK;
+    for (; o.certificate && o.key && rc == WF_OK && o.host < WF_MANAGED_HOSTS; o.host++) {
+        o.expires_at = o.host == WF_MANAGED_MAIN ? r->metric.public_expires_at : NULL;
+        rc = wf_acme_manager_open(&r->acme[o.host], &o, err);
+        r->crew.threads[r->crew.n++] = wf_acme_manager_thread(r->acme[o.host]);
+    }
     return rc;
 }
 
@@ -613,7 +616,8 @@ static void discard(struct run *r)
 {
     wf_prober_close(&r->prober);
     wf_press_close(&r->press);
-    wf_acme_manager_free(r->acme);
+    for (int i = 0; i < WF_MANAGED_HOSTS; i++)
+        wf_acme_manager_free(r->acme[i]);
     wf_gossiper_free(r->gossiper);
     for (unsigned i = 0; i < r->n_fronts; i++)
         wf_front_free(r->fronts[i]);

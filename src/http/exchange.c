@@ -160,6 +160,23 @@ struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex)
     return ex->session->transport.holdings;
 }
 
+bool wf_exchange_admit_secondary(struct wf_exchange *ex, struct wf_budget *connections,
+                                 size_t per_address)
+{
+    struct wf_http_session *s = ex->session;
+    size_t *held = &s->transport.holdings->secondary_connections;
+    if (s->secondary)
+        return true;
+    if (*held >= per_address || !wf_budget_room_for_address(connections, *held, 1)) {
+        wf_exchange_ignore(ex);
+        s->ops->drain(s);
+        return false;
+    }
+    wf_budget_move(connections, held, 0, 1);
+    s->secondary = connections;
+    return true;
+}
+
 uv_loop_t *wf_exchange_loop(const struct wf_exchange *ex)
 {
     return ex->session->transport.loop;

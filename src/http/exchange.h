@@ -74,6 +74,10 @@ struct wf_exchange_age {
 struct wf_exchange_age wf_exchange_age(const struct wf_exchange *ex);
 // Returns what the client's address holds of the shared budgets. Valid until closed.
 struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex);
+// Counts the connection in a budget of connections until it closes. If the budget has no room, or
+// the address has per_address connections in it, drains the connection and returns false.
+bool wf_exchange_admit_secondary(struct wf_exchange *ex, struct wf_budget *connections,
+                                 size_t per_address);
 uv_loop_t *wf_exchange_loop(const struct wf_exchange *ex);
 // True if the connection is being drained. A long-lived stream should then end soon.
 bool wf_exchange_draining(const struct wf_exchange *ex);

@@ -15,6 +15,7 @@ struct wf_requests {
     uv_timer_t timer;    // for the earliest deadline
     wf_mono_ns timer_at; // UINT64_MAX: not running
     struct wf_budget bytes;
+    bool secondary;
     size_t open; // requests that are not over
     struct wf_request_metrics metric;
 };
@@ -116,9 +117,14 @@ void wf_request_unref(struct wf_request *r)
     free(r);
 }
 
+static size_t *held_by_address(const struct wf_request *r)
+{
+    return r->all->secondary ? &r->holdings->secondary_bytes : &r->holdings->request_bytes;
+}
+
 void wf_request_hold(struct wf_request *r, size_t n)
 {
-    wf_budget_move(&r->all->bytes, &r->holdings->request_bytes, r->held, n);
+    wf_budget_move(&r->all->bytes, held_by_address(r), r->held, n);
     r->held = n;
 }
 
@@ -138,7 +144,7 @@ void wf_request_settle(struct wf_request *r, int code)
 // Checks that incomplete requests have room, in total and for this address.
 static int check_room(struct wf_request *r, struct wf_err *err)
 {
-    if (r->over || wf_budget_room_for_address(&r->all->bytes, r->holdings->request_bytes, 0))
+    if (r->over || wf_budget_room_for_address(&r->all->bytes, *held_by_address(r), 0))
         return WF_OK;
     wf_metric_add(r->all->metric.limit_hit, 1);
     return wf_fail_reason(
@@ -401,6 +407,11 @@ void wf_requests_free(struct wf_requests *all)
     WF_ASSERT(all->open == 0 && all->bytes.used == 0);
     wf_deadlines_free(&all->deadlines);
     uv_close((uv_handle_t *)&all->timer, on_timer_closed);
+}
+
+void wf_requests_set_secondary(struct wf_requests *all)
+{
+    all->secondary = true;
 }
 
 struct wf_budget *wf_requests_bytes(struct wf_requests *all)

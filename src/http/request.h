@@ -69,6 +69,8 @@ struct wf_request {
 struct wf_requests *wf_requests_new(uv_loop_t *loop, struct wf_metrics *metrics);
 // Requires that all requests are over. The loop must run once more to close the timer.
 void wf_requests_free(struct wf_requests *all);
+// Counts these requests separately from an address's other requests at the same listener.
+void wf_requests_set_secondary(struct wf_requests *all);
 // Returns the budget of bytes in incomplete requests.
 struct wf_budget *wf_requests_bytes(struct wf_requests *all);
 

@@ -41,6 +41,8 @@ static size_t match(char pattern, const char *path, bool lenient)
 
 static bool fits(const struct wf_routes *t, const struct wf_http_route *row, const char *path)
 {
+    if (!wf_routes_serve(t, row))
+        return false;
     // The first letter rules out most rows cheaply.
     if (path[0] == '/' && path[1] != '/' && row->path[1] != '*' && row->path[1] != path[1])
         return false;
@@ -223,15 +225,20 @@ static int begin(struct visit *v, struct wf_exchange *ex, struct wf_err *err)
                : rc;
 }
 
+const struct wf_http_route *wf_routes_find(const struct wf_routes *t, const struct wf_exchange *ex)
+{
+    const char *path = wf_exchange_path(ex);
+    for (size_t i = 0; i < t->n; i++)
+        if (fits(t, &t->rows[i], path) && takes(&t->rows[i], wf_exchange_method(ex)))
+            return &t->rows[i];
+    return NULL;
+}
+
 void wf_routes_begin(void *routes, struct wf_exchange *ex)
 {
     const struct wf_routes *t = routes;
-    const struct wf_http_route *row = NULL;
+    const struct wf_http_route *row = wf_routes_find(t, ex);
     struct wf_err err;
-    const char *path = wf_exchange_path(ex);
-    for (size_t i = 0; i < t->n && !row; i++)
-        if (fits(t, &t->rows[i], path) && takes(&t->rows[i], wf_exchange_method(ex)))
-            row = &t->rows[i];
     if (!row) {
         refuse(t, ex);
         return;

@@ -21,11 +21,13 @@ struct wf_http_route {
     // later: then keep a reference. parts are what the stars stand for, decoded.
     void (*fn)(void *ctx, struct wf_request *r, const char *const *parts);
     const void *with; // for a function that serves several rows
+    unsigned on;      // flags for the tables that serve the row; see wf_routes.on
 };
 
 struct wf_routes {
     const struct wf_http_route *rows; // the first one that fits counts
     size_t n;
+    unsigned on; // serves only the rows that have one of these flags; 0: all rows
     struct wf_requests *requests;
     // Checks that the caller may. An error is the answer. NULL if no row has a role.
     int (*permit)(void *ctx, const struct wf_request *r, const struct wf_http_route *row,
@@ -40,6 +42,13 @@ struct wf_routes {
 };
 
 void wf_routes_begin(void *routes, struct wf_exchange *ex);
+// Returns the row that wf_routes_begin() would choose, or NULL.
+const struct wf_http_route *wf_routes_find(const struct wf_routes *t, const struct wf_exchange *ex);
+
+static inline bool wf_routes_serve(const struct wf_routes *t, const struct wf_http_route *row)
+{
+    return t->on == 0 || (t->on & row->on) != 0;
+}
 
 // Returns the row of a request that a table has made.
 const struct wf_http_route *wf_request_route(const struct wf_request *r);

@@ -105,6 +105,9 @@ bool wf_http_may_ask(struct wf_http_session *s)
 void wf_http_forget_unread(struct wf_http_session *s)
 {
     set_unread(s, 0);
+    if (s->secondary)
+        wf_budget_move(s->secondary, &s->transport.holdings->secondary_connections, 1, 0);
+    s->secondary = NULL;
 }
 
 bool wf_http_is_stuck(struct wf_http_session *s, uint64_t now)

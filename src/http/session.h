@@ -54,10 +54,11 @@ struct wf_http_session {
     struct wf_http_shared *shared;
     struct wf_transport transport;
     bool draining;
-    bool closing;             // the transport was told to close
-    uint64_t born, last_read; // now_ms
-    size_t unread;            // response bytes, as counted in the budget
-    size_t stuck_queue;       // bytes queued in the transport at the last change, and its time
+    struct wf_budget *secondary; // counts this connection (wf_exchange_admit_secondary), or NULL
+    bool closing;                // the transport was told to close
+    uint64_t born, last_read;    // now_ms
+    size_t unread;               // response bytes, as counted in the budget
+    size_t stuck_queue;          // bytes queued in the transport at the last change, and its time
     uint64_t stuck_at;
     struct wf_holdings own;
     uint64_t max_age;                   // of this connection; 0: no limit
@@ -99,7 +100,7 @@ bool wf_http_has_room(const struct wf_http_session *s);
 // Call when a client has sent something or leaves answers waiting. Closes the connection and
 // returns false if there is no room: who asks without reading only adds to the unread bytes.
 bool wf_http_may_ask(struct wf_http_session *s);
-// The session ends. Removes its unread bytes from the budget.
+// The session ends. Removes the connection and its unread bytes from the budgets.
 void wf_http_forget_unread(struct wf_http_session *s);
 // True if the client has read nothing for as long as it may leave a ping unanswered.
 bool wf_http_is_stuck(struct wf_http_session *s, uint64_t now);

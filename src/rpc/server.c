@@ -302,6 +302,12 @@ static void start_call(struct wf_call *call)
 
 bool wf_rpc_server_begin(struct wf_rpc_server *s, struct wf_exchange *ex)
 {
+    return wf_rpc_server_begin_in(s, s->requests, ex);
+}
+
+bool wf_rpc_server_begin_in(struct wf_rpc_server *s, struct wf_requests *requests,
+                            struct wf_exchange *ex)
+{
     const char *path = wf_exchange_path(ex);
     const struct wf_method *m = wf_method_find(s->methods, path);
     const struct wf_route *route = m ? s->route_of[m - wf_method_at(s->methods, 0)] : NULL;
@@ -315,7 +321,7 @@ bool wf_rpc_server_begin(struct wf_rpc_server *s, struct wf_exchange *ex)
     if (!codec)
         return true;
     struct wf_call *call =
-        wf_request_new(s->requests, ex, codec->framed ? &framed : &bare, sizeof *call);
+        wf_request_new(requests, ex, codec->framed ? &framed : &bare, sizeof *call);
     if (!call) {
         wf_fail(&err, WF_RESOURCE_EXHAUSTED, "the node is out of memory");
         wf_route_refuse(ex, wf_http_status(err.code), &err);

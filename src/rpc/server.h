@@ -29,6 +29,9 @@ void wf_rpc_server_handle(struct wf_rpc_server *s, const char *service, wf_rpc_h
 // a served service, or if its content type is gRPC's. Otherwise returns false, and the caller must
 // answer it (pages, metrics, 404).
 bool wf_rpc_server_begin(struct wf_rpc_server *s, struct wf_exchange *ex);
+// The same, but the call counts in another budget of requests.
+bool wf_rpc_server_begin_in(struct wf_rpc_server *s, struct wf_requests *requests,
+                            struct wf_exchange *ex);
 
 // Returns what the server's requests share, for others on the same loop (http/routes.h).
 struct wf_requests *wf_rpc_server_requests(struct wf_rpc_server *s);

@@ -89,3 +89,11 @@ struct wf_edition *wf_stand_take(struct wf_stand *s)
     pthread_mutex_unlock(&s->lock);
     return e;
 }
+
+bool wf_stand_serves(struct wf_stand *s, const char *authority)
+{
+    struct wf_edition *edition = s ? wf_stand_take(s) : NULL;
+    bool matches = edition && wf_edition_is_for(edition, authority);
+    wf_edition_unref(edition);
+    return matches;
+}

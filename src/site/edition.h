@@ -52,5 +52,7 @@ struct wf_stand {
 void wf_stand_put(struct wf_stand *s, struct wf_edition *e);
 // Returns a new reference, or NULL.
 struct wf_edition *wf_stand_take(struct wf_stand *s);
+// True if the site is on, and authority is its hostname. s may be NULL.
+bool wf_stand_serves(struct wf_stand *s, const char *authority);
 
 #endif

@@ -534,6 +534,13 @@ unsigned wf_listener_connections(const struct wf_listener *l)
     return l->n_conns;
 }
 
+unsigned wf_listener_set_siblings(struct wf_listener *l, unsigned siblings)
+{
+    l->conns_max = connections_max(1 + siblings);
+    wf_per_address_set_all(l->guests, l->conns_max);
+    return l->conns_max;
+}
+
 unsigned wf_listener_crowd(const struct wf_listener *l)
 {
     unsigned most = 0;

@@ -58,6 +58,9 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
 unsigned wf_listener_port(const struct wf_listener *l);
 unsigned wf_listener_connections(const struct wf_listener *l); // number of open connections
 
+// Changes the option siblings. Returns how many connections the listener may have from now on.
+unsigned wf_listener_set_siblings(struct wf_listener *l, unsigned siblings);
+
 // Returns how many connections the address with most of them has.
 unsigned wf_listener_crowd(const struct wf_listener *l);
 // Leaves each address its oldest max connections, and admits no more. UINT_MAX ends that.

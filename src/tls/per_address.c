@@ -38,6 +38,11 @@ void wf_per_address_set_max(struct wf_per_address *p, unsigned max)
     p->max = max;
 }
 
+void wf_per_address_set_all(struct wf_per_address *p, unsigned all)
+{
+    p->all = all;
+}
+
 void wf_per_address_free(struct wf_per_address *p)
 {
     for (unsigned i = 0; p && i < BUCKETS; i++)

@@ -32,6 +32,7 @@ struct wf_guest {
 // all 0: only max counts. Returns NULL if memory runs out.
 struct wf_per_address *wf_per_address_new(unsigned max, unsigned all);
 void wf_per_address_set_max(struct wf_per_address *p, unsigned max);
+void wf_per_address_set_all(struct wf_per_address *p, unsigned all);
 // All connections must have left. Does nothing for NULL.
 void wf_per_address_free(struct wf_per_address *p);
 

@@ -329,17 +329,17 @@ int wf_tls_add_public(struct wf_tls *t, const char *name, const char *cert_file,
     return WF_OK;
 }
 
-int wf_tls_add_managed(struct wf_tls *t, const char *name, struct wf_err *err)
+int wf_tls_add_managed(struct wf_tls *t, const char *own_address, struct wf_err *err)
 {
     struct wf_tls *p = new_tls();
     WF_ASSERT(!t->public);
     if (!p || !(p->side[1] = new_context(TLS_server_method())) ||
-        set_up_server(p, NULL, err) != WF_OK || !(p->managed = wf_managed_new(p->side[1]))) {
+        set_up_server(p, NULL, err) != WF_OK ||
+        !(p->managed = wf_managed_new(p->side[1], own_address))) {
         wf_tls_unref(p);
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for TLS");
     }
     t->public = p;
-    snprintf(t->public_name, sizeof t->public_name, "%s", name);
     return WF_OK;
 }
 
@@ -366,15 +366,20 @@ void wf_tls_choose(const struct wf_tls *t, SSL *ssl)
 {
     enum { HEAD = 5 }; // two lengths and a type before the one name (RFC 6066, 3)
     const unsigned char *in;
-    size_t len, n = strlen(t->public_name);
-    if (t->public && SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_server_name, &in, &len) == 1 &&
-        len == HEAD + n && strncasecmp((const char *)in + HEAD, t->public_name, n) == 0 &&
+    size_t len;
+    char sni[WF_ADDRESS_MAX + 1] = "";
+    if (SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_server_name, &in, &len) == 1 && len > HEAD &&
+        len - HEAD < sizeof sni)
+        memcpy(sni, in + HEAD, len - HEAD);
+    if (t->public && *sni &&
+        (t->public->managed ? wf_managed_claims(t->public->managed, sni)
+                            : strcasecmp(sni, t->public_name) == 0) &&
         SSL_set_SSL_CTX(ssl, t->public->side[1])) {
         SSL_set_verify(ssl, SSL_VERIFY_NONE, NULL);
         t = t->public;
     }
     if (t->managed)
-        wf_managed_present(t->managed, ssl);
+        wf_managed_present(t->managed, ssl, sni);
 }
 
 struct wf_tls *wf_tls_ref(struct wf_tls *t)

@@ -109,6 +109,8 @@ static void print_routes(const char *listener, struct wf_routes table)
 {
     for (const struct wf_http_route *r = table.rows; r < table.rows + table.n; r++) {
         char methods[64];
+        if (!wf_routes_serve(&table, r))
+            continue;
         snprintf(methods, sizeof methods, "%s", r->method);
         for (char *rest, *m = strtok_r(methods, ", ", &rest); m; m = strtok_r(NULL, ", ", &rest))
             printf("route %s %s %s\trole=%d\tmax=%u\n", listener, m, r->path, r->role, r->body_max);

@@ -35,8 +35,8 @@ static void form(void *ctx, struct wf_request *r, const char *const *parts)
 }
 
 static const struct wf_http_route rows[] = {
-    {"GET", "/a/*", 0, 0, form, NULL},
-    {"POST", "/*/b", 0, 100, form, NULL},
+    {"GET", "/a/*", 0, 0, form, NULL, 0},
+    {"POST", "/*/b", 0, 100, form, NULL, 0},
 };
 
 static bool lenient(const struct wf_http_route *row)

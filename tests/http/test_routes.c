@@ -65,11 +65,11 @@ static int permit(void *ctx, const struct wf_request *r, const struct wf_http_ro
 }
 
 static const struct wf_http_route rows[] = {
-    {"GET", "/", 0, 0, home, NULL},
-    {"POST", "/hooks/*/*/close", 0, 100, hook, NULL},
-    {"GET", "/admin", VIEWER, 0, admin, NULL},
-    {"POST", "/admin", ADMIN, 10, admin, NULL},
-    {"POST", "/later", 0, 1000, later, NULL},
+    {"GET", "/", 0, 0, home, NULL, 0},
+    {"POST", "/hooks/*/*/close", 0, 100, hook, NULL, 0},
+    {"GET", "/admin", VIEWER, 0, admin, NULL, 0},
+    {"POST", "/admin", ADMIN, 10, admin, NULL, 0},
+    {"POST", "/later", 0, 1000, later, NULL, 0},
 };
 
 static int set_up(void **state)

@@ -48,11 +48,9 @@ struct wf_api_options {
     const struct wf_backup_ages *backups;    // NULL: the node makes no backups
     const struct wf_pager_key *pager_key;    // NULL: the node has none
     const char *public_url;                  // without a slash at its end; NULL: none
-    const char *public_name; // by which browsers get a certificate they believe, or NULL
-    const char *http_listen, *proxy_url; // of the plain HTTP listener; may be NULL
-    const char *provider_ca;             // a file of more CAs for fetches, or NULL
-    const char *programs;                // the directory of exec providers, or NULL
-    bool polls;                          // fetches Telegram updates; one API worker of a node does
+    const char *provider_ca;                 // a file of more CAs for fetches, or NULL
+    const char *programs;                    // the directory of exec providers, or NULL
+    bool polls; // fetches Telegram updates; one API worker of a node does
     const struct wf_enrollment *enrollment; // for joins and renewals; may be NULL
     const struct wf_api_job *jobs;          // ends with a job whose tick is NULL
 };
@@ -64,6 +62,15 @@ void wf_api_serve(struct wf_api *api, struct wf_rpc_server *rpc);
 
 // Answers requests that are no calls: the rows of api/http/pages.c, and errors for the rest.
 void wf_api_page(struct wf_api *api, struct wf_exchange *ex);
+
+// Flags of those rows: where each is served.
+enum {
+    WF_ON_API = 1 << 0,        // the API port, and the plain HTTP port
+    WF_ON_PUBLIC = 1 << 1,     // the public listener
+    WF_ON_CONSOLE = 1 << 2,    // the public listener, with public.console
+    WF_ON_NO_CONSOLE = 1 << 3, // the public listener, without public.console
+    WF_ON_SITE = 1 << 4,       // the public listener and the plain HTTP port, for the status page
+};
 
 // Returns the part of these that outsiders may use, for a listener of its own.
 struct wf_routes wf_api_public(struct wf_api *api, struct wf_requests *requests);

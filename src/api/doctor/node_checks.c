@@ -35,7 +35,7 @@ static const struct {
     ADVICE(BACKUPS, BACKUPS, false,
            "point backup.folder or backup.program at working storage on another machine; see "
            "docs/operate/backups.md"),
-    ADVICE(ACME, CERTIFICATES, false, "see docs/start/public-hostname.md"),
+    ADVICE(ACME, CERTIFICATES, false, "see docs/operate/public-hostname.md"),
     ADVICE(COMPACTION, QUORUM, false,
            "start the node if it is down; otherwise wait, or check its log"),
     ADVICE(MEMBERSHIP_CHANGE, QUORUM, false, "wait, and follow it with `watchfire cluster status`"),
@@ -124,5 +124,6 @@ void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answ
     }
     check_certificates(d, node);
     check_public_url(d, node);
+    wf_doctor_check_addresses(d);
     check_heartbeat(d, node);
 }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/http/link.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "api/core/zones.h"
 #include "api/services/vitals.h"
 #include "http/url.h"
+#include "port/address.h"
 #include "proto/arena.h"
 #include "replies/link_page.h"
 #include "state/core/methods.h"
@@ -150,16 +152,17 @@ static int read_beside(struct wf_api *api, const Wf__Delivery *d, struct wf_besi
     return rc;
 }
 
-// The status page's listener also serves links, but not the console.
+// The public listener serves links even if it does not serve the console.
 static const char *console_url(struct wf_visit *v)
 {
-    const struct wf_api *api = v->api;
-    if (wf_request_routes(v->http) == &api->pages || api->o.proxy_url || !api->o.advertise)
-        return api->o.proxy_url;
-    const char *port = strrchr(api->o.advertise, ':');
-    return api->o.public_name && port
-               ? wf_arena_printf(v->arena, "https://%s%s", api->o.public_name, port)
-               : wf_arena_printf(v->arena, "https://%s", api->o.advertise);
+    const struct wf_settings *s = wf_settings_now();
+    const char *advertise = v->api->o.advertise;
+    if ((wf_request_routes(v->http)->on & (WF_ON_API | WF_ON_CONSOLE)) || s->proxy_url ||
+        !advertise)
+        return s->proxy_url;
+    g_autofree char *origin = s->public_name ? wf_public_console_origin(s, advertise)
+                                             : g_strconcat("https://", advertise, NULL);
+    return wf_arena_printf(v->arena, "%s", origin);
 }
 
 static int put_page(struct wf_visit *v, const struct wf_err *err, struct wf_buf *out)

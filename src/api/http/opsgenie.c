@@ -87,7 +87,7 @@ static int admit_token(struct wf_og_call *c, struct wf_visit *v, bool writes, st
     const struct wf_principal *who;
     struct wf_err unknown;
     memcpy(shown.token, c->hash, sizeof shown.token);
-    if (wf_request_routes(v->http) != &v->api->pages ||
+    if (!(wf_request_routes(v->http)->on & (WF_ON_API | WF_ON_CONSOLE)) ||
         wf_identify(v->api, &shown, &who, &unknown) != WF_OK)
         return (int)err->code;
     if (writes || who->n_scopes > 0)

@@ -17,6 +17,7 @@
 #include "api/http/oidc.h"
 #include "api/http/openapi.h"
 #include "api/http/opsgenie.h"
+#include "api/http/public_home.h"
 #include "api/http/site.h"
 #include "api/services/enrollment.h"
 #include "intake/intake.h"
@@ -77,6 +78,14 @@ static void metrics(void *ctx, struct wf_request *r, const char *const *parts)
                          api->scratch.data, api->scratch.len);
 }
 
+// The listeners that serve a row.
+enum {
+    NODES = WF_ON_API,
+    PEOPLE = WF_ON_API | WF_ON_CONSOLE,
+    EVERYWHERE = WF_ON_API | WF_ON_PUBLIC,
+    SITE = WF_ON_SITE,
+};
+
 #define WRITE "POST, PUT, PATCH"
 #define ANY   "GET, HEAD, " WRITE
 #define ALL   ANY ", DELETE"
@@ -84,41 +93,41 @@ static void metrics(void *ctx, struct wf_request *r, const char *const *parts)
 // clang-format off
 // A section of the console and the screens below it (src/web/routes).
 #define CONSOLE(at) \
-    {"GET", at, 0, 0, wf_console_page, NULL}, \
-    {"GET", at "/*", 0, 0, wf_console_page, NULL}, \
-    {"GET", at "/*/*", 0, 0, wf_console_page, NULL}
+    {"GET", at, 0, 0, wf_console_page, NULL, PEOPLE}, \
+    {"GET", at "/*", 0, 0, wf_console_page, NULL, PEOPLE}, \
+    {"GET", at "/*/*", 0, 0, wf_console_page, NULL, PEOPLE}
 
 #define OPSGENIE(at) \
-    {"POST", at "/v2/alerts", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_create}, \
-    {"POST", at "/v2/alerts/*/close", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie_intake, &wf_opsgenie_close}, \
+    {"POST", at "/v2/alerts", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_create, EVERYWHERE}, \
+    {"POST", at "/v2/alerts/*/close", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie_intake, &wf_opsgenie_close, EVERYWHERE}, \
     {"POST", at "/v2/alerts/*/acknowledge", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie_intake, \
-     &wf_opsgenie_acknowledge}, \
-    {WRITE, at "/v2/alerts/*/message", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie_intake, &wf_opsgenie_update}, \
-    {WRITE, at "/v2/alerts/*/description", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie_intake, &wf_opsgenie_update}, \
-    {"GET", at "/v2/alerts/requests/*", 0, 0, wf_take_in, &wf_opsgenie_request}, \
-    {ANY, at "/v2/heartbeats/*/ping", 0, WF_HOOK_BYTES_MAX, wf_on_opsgenie_intake, &wf_opsgenie_ping}
+     &wf_opsgenie_acknowledge, EVERYWHERE}, \
+    {WRITE, at "/v2/alerts/*/message", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie_intake, &wf_opsgenie_update, EVERYWHERE}, \
+    {WRITE, at "/v2/alerts/*/description", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie_intake, &wf_opsgenie_update, EVERYWHERE}, \
+    {"GET", at "/v2/alerts/requests/*", 0, 0, wf_take_in, &wf_opsgenie_request, EVERYWHERE}, \
+    {ANY, at "/v2/heartbeats/*/ping", 0, WF_HOOK_BYTES_MAX, wf_on_opsgenie_intake, &wf_opsgenie_ping, EVERYWHERE}
 // Rows are tried in order, so these come after the busy ones. api/http/opsgenie.c lists the operations.
 #define OPSGENIE_REST(at) \
-    {"GET", at "/v2/alerts", 0, 0, wf_on_opsgenie, NULL}, \
-    {ALL, at "/v2/alerts/*", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie, NULL}, \
-    {ALL, at "/v2/alerts/*/*", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie, NULL}, \
-    {ALL, at "/v2/heartbeats", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie, NULL}, \
-    {ALL, at "/v2/heartbeats/*", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie, NULL}, \
-    {ALL, at "/v2/heartbeats/*/*", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie, NULL}, \
-    {"GET", at "/v2/schedules/*", 0, 0, wf_on_opsgenie, NULL}, \
-    {"GET", at "/v2/schedules/*/*", 0, 0, wf_on_opsgenie, NULL}, \
-    {"POST", at "/v1/json/integrations/webhooks/netdata", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_netdata}, \
-    {"POST", at "/v1/json/icinga", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_icinga}, \
-    {"POST", at "/v1/json/icinga2", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_icinga}, \
-    {"POST", at "/v1/json/nagios", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_icinga}, \
-    {"POST", at "/v1/json/nagiosxi", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_icinga}
+    {"GET", at "/v2/alerts", 0, 0, wf_on_opsgenie, NULL, EVERYWHERE}, \
+    {ALL, at "/v2/alerts/*", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie, NULL, EVERYWHERE}, \
+    {ALL, at "/v2/alerts/*/*", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie, NULL, EVERYWHERE}, \
+    {ALL, at "/v2/heartbeats", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie, NULL, EVERYWHERE}, \
+    {ALL, at "/v2/heartbeats/*", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie, NULL, EVERYWHERE}, \
+    {ALL, at "/v2/heartbeats/*/*", 0, WF_EVENT_BYTES_MAX, wf_on_opsgenie, NULL, EVERYWHERE}, \
+    {"GET", at "/v2/schedules/*", 0, 0, wf_on_opsgenie, NULL, EVERYWHERE}, \
+    {"GET", at "/v2/schedules/*/*", 0, 0, wf_on_opsgenie, NULL, EVERYWHERE}, \
+    {"POST", at "/v1/json/integrations/webhooks/netdata", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_netdata, EVERYWHERE}, \
+    {"POST", at "/v1/json/icinga", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_icinga, EVERYWHERE}, \
+    {"POST", at "/v1/json/icinga2", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_icinga, EVERYWHERE}, \
+    {"POST", at "/v1/json/nagios", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_icinga, EVERYWHERE}, \
+    {"POST", at "/v1/json/nagiosxi", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_icinga, EVERYWHERE}
 // clang-format on
 
 static const struct wf_http_route rows[] = {
-    {"GET", "/", 0, 0, home, NULL},
-    {"GET", "/i/*", 0, 0, wf_console_page, NULL},
-    {"GET", "/i/*/brief", 0, 0, wf_console_page, NULL},
-    {"GET", "/i/*/review", 0, 0, wf_console_page, NULL},
+    {"GET", "/", 0, 0, home, NULL, PEOPLE},
+    {"GET", "/i/*", 0, 0, wf_console_page, NULL, PEOPLE},
+    {"GET", "/i/*/brief", 0, 0, wf_console_page, NULL, PEOPLE},
+    {"GET", "/i/*/review", 0, 0, wf_console_page, NULL, PEOPLE},
     CONSOLE("/alerts"),
     CONSOLE("/oncall"),
     CONSOLE("/services"),
@@ -145,94 +154,99 @@ static const struct wf_http_route rows[] = {
     CONSOLE("/webhooks"),
     CONSOLE("/status-page"),
     CONSOLE("/settings"),
-    {"GET", "/worker.js", 0, 0, wf_console_worker, NULL},
+    {"GET", "/worker.js", 0, 0, wf_console_worker, NULL, PEOPLE},
     CONSOLE("/stakeholders"),
-    {"GET", "/assets/*", 0, 0, wf_console_asset, NULL},
-    {"GET", "/openapi.json", 0, 0, wf_on_openapi, NULL},
-    {"GET", "/healthz", 0, 0, healthz, NULL},
-    {"GET", "/login", 0, 0, wf_on_login_page, NULL},
-    {"POST", "/login", 0, WF_LOGIN_FORM_MAX, wf_on_login, NULL},
-    {"POST", "/login/email", 0, WF_LOGIN_FORM_MAX, wf_on_login_email, NULL},
-    {"GET", "/login/cli", 0, 0, wf_console_page, NULL},
-    {"GET", "/welcome", 0, 0, wf_console_page, NULL},
-    {"GET", "/login/link/*", 0, 0, wf_on_login_link, NULL},
-    {"POST", "/login/link/*", 0, WF_LOGIN_FORM_MAX, wf_on_login_link, NULL},
-    {"GET", "/login/oidc", 0, 0, wf_on_oidc, NULL},
-    {"GET", WF_OIDC_CALLBACK, 0, 0, wf_on_oidc_callback, NULL},
-    {"GET", "/metrics", WF__ROLE__VIEWER, 0, metrics, NULL},
-    {"GET", "/api/v2/status", WF__ROLE__VIEWER, 0, wf_am_status, NULL},
-    {"GET", "/api/v2/alerts", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_alerts},
-    {"GET", "/api/v2/alerts/groups", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_groups},
-    {"GET", "/api/v1/alerts", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_alerts_v1},
-    {"GET", "/api/v2/silences", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_silences},
-    {"GET", "/api/v2/silence/*", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_silence},
-    {"POST", "/api/v2/silences", WF__ROLE__RESPONDER, WF_BODY_MAX, wf_am_visit, &wf_am_post},
-    {"DELETE", "/api/v2/silence/*", WF__ROLE__RESPONDER, 0, wf_am_visit, &wf_am_expire},
-    {"POST", WF_JOIN_PATH, 0, WF_JOIN_REQUEST_MAX, wf_on_join, NULL},
-    {"POST", WF_RENEWAL_PREPARE_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL},
-    {"POST", WF_RENEWAL_INSTALL_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL},
-    {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL},
-    // The public listener serves the rows from here on.
-    {"GET", "/readyz", 0, 0, readyz, NULL},
-    {"GET", "/docs/*/*", 0, 0, wf_console_manual, NULL},
-    {"POST", "/v2/enqueue", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_events_alert},
-    {"POST", "/v2/change/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_change},
+    {"GET", "/assets/*", 0, 0, wf_console_asset, NULL, PEOPLE},
+    {"GET", "/openapi.json", 0, 0, wf_on_openapi, NULL, PEOPLE},
+    {"GET", "/healthz", 0, 0, healthz, NULL, EVERYWHERE},
+    {"GET", "/login", 0, 0, wf_on_login_page, NULL, PEOPLE},
+    {"POST", "/login", 0, WF_LOGIN_FORM_MAX, wf_on_login, NULL, PEOPLE},
+    {"POST", "/login/email", 0, WF_LOGIN_FORM_MAX, wf_on_login_email, NULL, PEOPLE},
+    {"GET", "/login/cli", 0, 0, wf_console_page, NULL, PEOPLE},
+    {"GET", "/welcome", 0, 0, wf_console_page, NULL, PEOPLE},
+    {"GET", "/login/link/*", 0, 0, wf_on_login_link, NULL, PEOPLE},
+    {"POST", "/login/link/*", 0, WF_LOGIN_FORM_MAX, wf_on_login_link, NULL, PEOPLE},
+    {"GET", "/login/oidc", 0, 0, wf_on_oidc, NULL, PEOPLE},
+    {"GET", WF_OIDC_CALLBACK, 0, 0, wf_on_oidc_callback, NULL, PEOPLE},
+    {"GET", "/metrics", WF__ROLE__VIEWER, 0, metrics, NULL, PEOPLE},
+    {"GET", "/api/v2/status", WF__ROLE__VIEWER, 0, wf_am_status, NULL, PEOPLE},
+    {"GET", "/api/v2/alerts", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_alerts, PEOPLE},
+    {"GET", "/api/v2/alerts/groups", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_groups, PEOPLE},
+    {"GET", "/api/v1/alerts", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_alerts_v1, PEOPLE},
+    {"GET", "/api/v2/silences", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_silences, PEOPLE},
+    {"GET", "/api/v2/silence/*", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_silence, PEOPLE},
+    {"POST", "/api/v2/silences", WF__ROLE__RESPONDER, WF_BODY_MAX, wf_am_visit, &wf_am_post,
+     PEOPLE},
+    {"DELETE", "/api/v2/silence/*", WF__ROLE__RESPONDER, 0, wf_am_visit, &wf_am_expire, PEOPLE},
+    {"POST", WF_JOIN_PATH, 0, WF_JOIN_REQUEST_MAX, wf_on_join, NULL, NODES},
+    {"POST", WF_RENEWAL_PREPARE_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL, NODES},
+    {"POST", WF_RENEWAL_INSTALL_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL, NODES},
+    {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL, NODES},
+    {"GET", "/readyz", 0, 0, readyz, NULL, EVERYWHERE},
+    {"GET", "/docs/*/*", 0, 0, wf_console_manual, NULL, EVERYWHERE},
+    {"POST", "/v2/enqueue", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_events_alert, EVERYWHERE},
+    {"POST", "/v2/change/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_change,
+     EVERYWHERE},
     OPSGENIE(""),
     OPSGENIE("/opsgenie"),
-    {"POST", "/api/v2/alerts", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_prometheus_alerts},
-    {WRITE, "/hooks/alertmanager", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
-    {WRITE, "/hooks/alertmanager/*", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
-    {WRITE, "/hooks/grafana", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
-    {WRITE, "/hooks/grafana/*", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
-    {WRITE, "/hooks/json", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
-    {WRITE, "/hooks/json/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
-    {"POST", "/hooks/sns/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_sns},
-    {"POST", "/hooks/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_named},
-    {"POST", "/hooks/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_named},
-    {ANY, "/ping/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
-    {ANY, "/ping/*/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
+    {"POST", "/api/v2/alerts", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_prometheus_alerts,
+     EVERYWHERE},
+    {WRITE, "/hooks/alertmanager", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager,
+     EVERYWHERE},
+    {WRITE, "/hooks/alertmanager/*", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager,
+     EVERYWHERE},
+    {WRITE, "/hooks/grafana", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana, EVERYWHERE},
+    {WRITE, "/hooks/grafana/*", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana, EVERYWHERE},
+    {WRITE, "/hooks/json", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json, EVERYWHERE},
+    {WRITE, "/hooks/json/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json, EVERYWHERE},
+    {"POST", "/hooks/sns/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_sns, EVERYWHERE},
+    {"POST", "/hooks/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_named, EVERYWHERE},
+    {"POST", "/hooks/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_named, EVERYWHERE},
+    {ANY, "/ping/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping, EVERYWHERE},
+    {ANY, "/ping/*/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping, EVERYWHERE},
     {"POST", "/generic/2010-04-15/create_event.json", 0, WF_EVENT_BYTES_MAX, wf_take_in,
-     &wf_events_v1},
-    {"POST", "/api/v1/alerts", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_prometheus_v1},
+     &wf_events_v1, EVERYWHERE},
+    {"POST", "/api/v1/alerts", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_prometheus_v1, EVERYWHERE},
     OPSGENIE_REST(""),
     OPSGENIE_REST("/opsgenie"),
-    {"GET", "/a/*", 0, 0, wf_link_visit, NULL},
-    {"POST", "/a/*", 0, WF_FORM_BYTES_MAX, wf_link_visit, NULL},
-    {"POST", "/a/*/ack", 0, WF_FORM_BYTES_MAX, wf_link_visit, "ack"},
-    {"POST", "/chat/button", 0, WF_BUTTON_BYTES_MAX, wf_on_chat_button, NULL},
-    {"POST", "/chat/command/*", 0, WF_BUTTON_BYTES_MAX / 2, wf_on_chat_command, NULL},
-    {"GET", "/calendar/*", 0, 0, wf_on_calendar, NULL},
-    {"POST", "/twilio/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, NULL},
-    {"POST", "/twilio/key/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_key, NULL},
-    {"POST", "/twilio/sms/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_sms, NULL},
-    {"POST", "/telnyx/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, "telnyx"},
-    {"POST", "/telnyx/key/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_key, "telnyx"},
-    {"POST", "/telnyx/sms/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_sms, "telnyx"},
-    // Only the public listener serves the rows from here on: the status site.
-    {"GET", "/", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/incidents/*", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/history", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/history/*", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/feed.atom", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/feed.rss", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/badge.svg", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/logo.png", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/logo.jpg", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/logo.webp", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/api/v2/summary.json", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/api/v2/status.json", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/api/v2/components.json", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/api/v2/incidents.json", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/api/v2/incidents/unresolved.json", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/api/v2/scheduled-maintenances.json", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/api/v2/scheduled-maintenances/upcoming.json", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/api/v2/scheduled-maintenances/active.json", 0, 0, wf_on_site_file, NULL},
-    {"GET", "/subscribe", 0, 0, wf_on_site_file, NULL},
-    {"POST", "/subscribe", 0, WF_FORM_BYTES_MAX, wf_on_subscribe, NULL},
-    {"GET", "/confirm/*", 0, 0, wf_on_subscription, "confirm"},
-    {"POST", "/confirm/*", 0, WF_FORM_BYTES_MAX, wf_on_subscription, "confirm"},
-    {"GET", "/unsubscribe/*", 0, 0, wf_on_subscription, NULL},
-    {"POST", "/unsubscribe/*", 0, WF_FORM_BYTES_MAX, wf_on_subscription, NULL},
+    {"GET", "/a/*", 0, 0, wf_link_visit, NULL, EVERYWHERE},
+    {"POST", "/a/*", 0, WF_FORM_BYTES_MAX, wf_link_visit, NULL, EVERYWHERE},
+    {"POST", "/a/*/ack", 0, WF_FORM_BYTES_MAX, wf_link_visit, "ack", EVERYWHERE},
+    {"POST", "/chat/button", 0, WF_BUTTON_BYTES_MAX, wf_on_chat_button, NULL, EVERYWHERE},
+    {"POST", "/chat/command/*", 0, WF_BUTTON_BYTES_MAX / 2, wf_on_chat_command, NULL, EVERYWHERE},
+    {"GET", "/calendar/*", 0, 0, wf_on_calendar, NULL, EVERYWHERE},
+    {"POST", "/twilio/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, NULL, EVERYWHERE},
+    {"POST", "/twilio/key/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_key, NULL, EVERYWHERE},
+    {"POST", "/twilio/sms/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_sms, NULL, EVERYWHERE},
+    {"POST", "/telnyx/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, "telnyx", EVERYWHERE},
+    {"POST", "/telnyx/key/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_key, "telnyx", EVERYWHERE},
+    {"POST", "/telnyx/sms/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_sms, "telnyx", EVERYWHERE},
+    {"GET", "/login", 0, 0, wf_on_console_elsewhere, NULL, WF_ON_NO_CONSOLE},
+    {"GET", "/login/cli", 0, 0, wf_on_console_elsewhere, NULL, WF_ON_NO_CONSOLE},
+    {"GET", "/", 0, 0, wf_on_public_home, NULL, SITE},
+    {"GET", "/incidents/*", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/history", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/history/*", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/feed.atom", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/feed.rss", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/badge.svg", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/logo.png", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/logo.jpg", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/logo.webp", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/api/v2/summary.json", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/api/v2/status.json", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/api/v2/components.json", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/api/v2/incidents.json", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/api/v2/incidents/unresolved.json", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/api/v2/scheduled-maintenances.json", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/api/v2/scheduled-maintenances/upcoming.json", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/api/v2/scheduled-maintenances/active.json", 0, 0, wf_on_site_file, NULL, SITE},
+    {"GET", "/subscribe", 0, 0, wf_on_site_file, NULL, SITE},
+    {"POST", "/subscribe", 0, WF_FORM_BYTES_MAX, wf_on_subscribe, NULL, SITE},
+    {"GET", "/confirm/*", 0, 0, wf_on_subscription, "confirm", SITE},
+    {"POST", "/confirm/*", 0, WF_FORM_BYTES_MAX, wf_on_subscription, "confirm", SITE},
+    {"GET", "/unsubscribe/*", 0, 0, wf_on_subscription, NULL, SITE},
+    {"POST", "/unsubscribe/*", 0, WF_FORM_BYTES_MAX, wf_on_subscription, NULL, SITE},
 };
 
 // Checks the caller of a page by the same rules as that of a call, and records a refusal.
@@ -278,11 +292,9 @@ void wf_api_page(struct wf_api *api, struct wf_exchange *ex)
 
 struct wf_routes wf_api_pages(struct wf_api *api)
 {
-    size_t n = 0;
-    while (rows[n].fn != wf_on_site_file)
-        n++;
     return (struct wf_routes){.rows = rows,
-                              .n = n,
+                              .n = sizeof rows / sizeof rows[0],
+                              .on = WF_ON_API,
                               .requests = wf_rpc_server_requests(api->rpc),
                               .permit = permit,
                               .refuse = refuse,
@@ -295,8 +307,6 @@ struct wf_routes wf_api_public(struct wf_api *api, struct wf_requests *requests)
 {
     struct wf_routes t = wf_api_pages(api);
     t.requests = requests;
-    t.n = sizeof rows / sizeof rows[0];
-    for (; t.rows->fn != readyz; t.n--)
-        t.rows++;
+    t.on = WF_ON_PUBLIC | WF_ON_SITE | WF_ON_NO_CONSOLE;
     return t;
 }

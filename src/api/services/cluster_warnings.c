@@ -9,6 +9,7 @@
 #include "api/services/public_url.h"
 #include "base/assert.h"
 #include "base/text/name.h"
+#include "port/settings.h"
 #include "state/compaction.h"
 #include "state/members/acme.h"
 #include "state/paging.h"
@@ -303,7 +304,8 @@ static void warn_of_voters(const struct wf_node_status *s, struct wf_cluster_war
 static void warn_of_links(const struct wf_api *api, struct wf_cluster_warnings *w)
 {
     const char *url = wf_public_url_problem(api->o.public_url, api->o.pager_key != NULL);
-    const char *acme = wf_state_acme_problem(api->reader, api->o.public_name, wf_api_time(api));
+    const char *acme =
+        wf_state_acme_problem(api->reader, wf_settings_now()->public_name, wf_api_time(api));
     if (url)
         add(w, WF_WARNING_PUBLIC_URL, url);
     if (acme)

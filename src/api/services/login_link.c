@@ -10,22 +10,22 @@
 #include "api/http/login.h"
 #include "base/loopback.h"
 #include "notify/login_email.h"
+#include "port/address.h"
 #include "proto/wire.h"
 
 // Prefers an origin that another device opens without a certificate warning.
 static char *origin_at(const struct wf_api *api, const char *host, bool cleartext)
 {
-    const char *port = strrchr(cleartext ? api->o.advertise : host, ':');
+    const struct wf_settings *s = wf_settings_now();
 
-    if (api->o.proxy_url)
-        return g_strdup(api->o.proxy_url);
-    if (api->o.public_name)
-        return g_strconcat("https://", api->o.public_name, port && !strchr(port, ']') ? port : "",
-                           NULL);
+    if (s->proxy_url)
+        return g_strdup(s->proxy_url);
+    if (s->public_name)
+        return wf_public_console_origin(s, cleartext ? api->o.advertise : host);
     if (cleartext)
         return g_strconcat("http://", host, NULL);
-    if (api->o.http_listen && wf_is_loopback(host))
-        return g_strconcat("http://", api->o.http_listen, NULL);
+    if (s->http_listen && wf_is_loopback(host))
+        return g_strconcat("http://", s->http_listen, NULL);
     return g_strconcat("https://", host, NULL);
 }
 
@@ -39,9 +39,10 @@ char *wf_console_origin(const struct wf_api *api, const struct wf_request *r)
 
 char *wf_console_origin_trusted(const struct wf_api *api, const struct wf_request *r)
 {
-    bool cleartext = api->o.http_listen && r->ex && wf_exchange_is_cleartext(r->ex);
+    const char *http_listen = wf_settings_now()->http_listen;
+    bool cleartext = http_listen && r->ex && wf_exchange_is_cleartext(r->ex);
 
-    return origin_at(api, cleartext ? api->o.http_listen : api->o.advertise, cleartext);
+    return origin_at(api, cleartext ? http_listen : api->o.advertise, cleartext);
 }
 
 int wf_login_link_generate(struct wf_login_link *out, const char *origin, const char *next,

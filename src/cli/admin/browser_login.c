@@ -17,11 +17,20 @@
 #include "base/hash.h"
 #include "base/loopback.h"
 #include "base/text/base64.h"
+#include "cli/admin/public_root.h"
 #include "cli/admin/runs.h"
 #include "cli/core/cli.h"
 #include "watchfire/v1/access.pb-c.h"
 
-enum { SECRET_SIZE = 44, LINE_BYTES = 32768, WAIT_MINUTES = 15, CONNECTION_MS = 2000 };
+#define WHO_AM_I "/watchfire.v1.AccessService/WhoAmI"
+
+enum {
+    SECRET_SIZE = 44,
+    LINE_BYTES = 32768,
+    WAIT_MINUTES = 15,
+    CONNECTION_MS = 2000,
+    TRIAL_MS = 5000
+};
 
 struct login {
     char verifier[SECRET_SIZE], challenge[SECRET_SIZE];
@@ -170,27 +179,64 @@ static int write_config(const char *path, const struct wf_client_config *c, stru
     return wf_file_write(path, yaml->str, yaml->len, 0600, true, err);
 }
 
-// Saves the configuration, and makes it that of this run.
-static int save(struct wf_cli *cli, const char *path, const struct login *l, GHashTable *params,
-                struct wf_err *err)
+// Saves the CAs, and makes the configuration that of this run.
+static int configure(struct wf_cli *cli, const char *path, const char *token, const char *endpoints,
+                     const char *pem, struct wf_err *err)
 {
-    const char *pem = g_hash_table_lookup(params, "ca");
     g_autofree char *dir = g_path_get_dirname(path);
     g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, pem, -1);
     g_autofree char *ca = g_strdup_printf("%s/ca-%.8s.pem", dir, digest);
-    g_autofree char *token = g_strconcat(g_hash_table_lookup(params, "code"), l->verifier, NULL);
     struct wf_client_config *c = &cli->config;
     unsigned timeout_ms = c->timeout_ms;
 
     wf_client_config_free(c);
     c->timeout_ms = timeout_ms;
-    if (!wf_client_config_endpoints(c, g_hash_table_lookup(params, "endpoints")) ||
+    if (!wf_client_config_endpoints(c, endpoints) ||
         !wf_client_config_fill(c, &(struct wf_client_source){.ca = ca, .token = token}))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     int rc = wf_file_mkdirs(dir, 0700, err);
-    if (rc == WF_OK)
-        rc = wf_file_write(ca, pem, strlen(pem), 0644, true, err);
-    return rc == WF_OK ? write_config(path, c, err) : rc;
+    return rc == WF_OK ? wf_file_write(ca, pem, strlen(pem), 0644, true, err) : rc;
+}
+
+// A proxy in front of the console may not pass the CLI's calls.
+static bool first_endpoint_answers(const struct wf_client_config *c)
+{
+    const struct wf_client_options options = {.size = sizeof options,
+                                              .endpoints = (const char *const *)c->endpoints,
+                                              .n_endpoints = 1,
+                                              .ca_file = c->ca,
+                                              .token = c->token,
+                                              .timeout_ms = TRIAL_MS,
+                                              .no_leader_hints = true};
+    Wf__WhoAmIRequest request = WF__WHO_AM_IREQUEST__INIT;
+    ProtobufCMessage *response = NULL;
+    struct wf_client *client = NULL;
+    bool answers =
+        wf_client_new(&client, NULL, &options, NULL) == WF_CLIENT_OK &&
+        wf_client_call(client, WHO_AM_I, &request.base, &response, NULL, NULL) == WF_CLIENT_OK;
+    protobuf_c_message_free_unpacked(response, NULL);
+    wf_client_free(client);
+    return answers;
+}
+
+// Puts the console's address before the nodes' own if it serves the API with a public certificate,
+// because a firewall may hide the nodes' port.
+static int save(struct wf_cli *cli, const char *path, const char *origin, const struct login *l,
+                GHashTable *params, struct wf_err *err)
+{
+    const char *pem = g_hash_table_lookup(params, "ca");
+    const char *nodes = g_hash_table_lookup(params, "endpoints"), *host = strstr(origin, "://") + 3;
+    g_autofree char *token = g_strconcat(g_hash_table_lookup(params, "code"), l->verifier, NULL);
+    g_autofree char *console = g_strconcat(host, strchr(host, ':') ? "" : ":443", NULL);
+    g_autofree char *root =
+        g_str_has_prefix(origin, "https://") ? wf_cli_public_root(console) : NULL;
+    g_autofree char *endpoints = g_strconcat(console, ",", nodes, NULL);
+    g_autofree char *both = g_strconcat(pem, "\n", root, NULL);
+
+    int rc = root ? configure(cli, path, token, endpoints, both, err) : WF_OK;
+    if (rc == WF_OK && !(root && first_endpoint_answers(&cli->config)))
+        rc = configure(cli, path, token, nodes, pem, err);
+    return rc == WF_OK ? write_config(path, &cli->config, err) : rc;
 }
 
 static char *config_path(const struct wf_cli *cli)
@@ -227,7 +273,7 @@ static int log_in(struct wf_cli *cli, struct login *l, const char *url, struct w
     if (!params)
         return wf_fail(err, WF_DEADLINE_EXCEEDED, "the login was not approved within %d minutes",
                        WAIT_MINUTES);
-    if ((rc = save(cli, path, l, params, err)) == WF_OK)
+    if ((rc = save(cli, path, origin, l, params, err)) == WF_OK)
         wf_cli_aside(cli, "saved %s", path);
     return rc;
 }
@@ -247,8 +293,7 @@ int wf_cli_run_login(struct wf_cli *cli)
         close(l.listener);
     if (rc != WF_OK)
         return wf_cli_report_local(cli, &err);
-    int code = wf_cli_call_unless(cli, "/watchfire.v1.AccessService/WhoAmI", &request.base,
-                                  &response, WF_WHY_NONE);
+    int code = wf_cli_call_unless(cli, WHO_AM_I, &request.base, &response, WF_WHY_NONE);
     if (code == WF_CLI_EXIT_OK && cli->printer.format != WF_PRINT_HUMAN)
         code = wf_cli_show(cli, response);
     else if (code == WF_CLI_EXIT_OK)

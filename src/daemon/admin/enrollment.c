@@ -46,6 +46,7 @@ void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
         share_text(settings, "pager.public_url", c->pager.public_url);
     if (c->public && c->public->acme_directory) {
         share_text(settings, "public.name", c->public->name);
+        share_text(settings, "public.console", c->public->console);
         share_text(settings, "public.acme_directory", c->public->acme_directory);
         share_text(settings, "public.acme_email", c->public->acme_email);
     }

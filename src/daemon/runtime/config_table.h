@@ -106,7 +106,7 @@
       "Connections that one address (IPv6: one /48) may have at each API worker. The default is a quarter of all, and there are never more than are left for other addresses.", \
       .low = 1, .high = 1000000, .standard = WF_CONNECTIONS_PER_ADDRESS) \
     X(front, text, proxies, OPTIONAL, \
-      "Networks of [load balancers](operate/public-hostname.md) that name their clients by the PROXY protocol, with " \
+      "Networks of [load balancers](reference/public-hostname.md#load-balancer) that name their clients by the PROXY protocol, with " \
       "commas. Without that all clients of a balancer share the limits of one address.", \
       .rule = bad_networks, .value = "\"10.0.1.5, 10.0.2.0/28\"")
 
@@ -174,7 +174,7 @@
       "PEM. The key of that certificate.", \
       .path = true, .value = "public-key.pem") \
     X(public, text, acme_directory, OPTIONAL, \
-      "Instead of `cert` and `key`: the ACME directory from which the cluster [obtains the certificate](start/public-hostname.md). " \
+      "Instead of `cert` and `key`: the ACME directory from which the cluster [obtains the certificate](operate/public-hostname.md). " \
       "Setting it accepts the CA's terms of service.", \
       .rule = bad_web_url, .value = "\"https://acme.example.org/directory\"") \
     X(public, text, acme_email, OPTIONAL, "The contact address of the ACME account.", .value = "ops@example.org") \
@@ -183,8 +183,11 @@
       "The wait after a failed order. It doubles up to five times. The default fits the rate limits of Let's Encrypt.", \
       .low = 1, .high = 3600, .standard = 120) \
     X(public, text, listen, OPTIONAL, \
-      "A second port, which serves only [what outsiders use](guides/integrations.md), `/readyz` and [the status page](guides/status-page.md).", \
-      .rule = bad_address, .value = "\"[::]:8443\"")
+      "A second port, which serves [integrations and links](guides/integrations.md), `/healthz`, `/readyz` and [the status page](guides/status-page.md).", \
+      .rule = bad_address, .value = "\"[::]:8443\"") \
+    X(public, text, console, OPTIONAL, \
+      "`on`: `public.listen` also serves [the console, login and the API](reference/public-hostname.md#routes). `off`: it does not.", \
+      .rule = bad_switch, .value = "\"on\"")
 
 #define WF_CONFIG_HTTP(X) \
     X(http, text, listen, OPTIONAL, \

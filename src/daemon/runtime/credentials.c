@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "port/settings.h"
 #include "tls/managed.h"
 #include "tls/revoked.h"
 
@@ -50,10 +51,12 @@ int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *r
 {
     const struct wf_config_public *p = config->public;
     int rc = wf_credentials_load(config, revoked, out, err);
-    if (rc != WF_OK || !p)
+    const char *name = wf_settings_now()->public_name;
+    bool files = p && p->cert;
+    if (rc != WF_OK || (files && !name))
         return rc;
-    rc = p->cert ? wf_tls_add_public(*out, p->name, p->cert, p->key, err)
-                 : wf_tls_add_managed(*out, p->name, err);
+    rc = files ? wf_tls_add_public(*out, name, p->cert, p->key, err)
+               : wf_tls_add_managed(*out, config->advertise, err);
     if (rc != WF_OK) {
         snprintf(err->reason, sizeof err->reason, "%s", wf_reason_name(WF_WHY_TLS));
         wf_tls_unref(*out);

@@ -14,7 +14,8 @@ int wf_credentials_load(const struct wf_config *config, struct wf_revoked *revok
 // *revoked after *out, also after a failure.
 int wf_credentials_load_offline(const struct wf_config *config, struct wf_revoked **revoked,
                                 struct wf_tls **out, struct wf_err *err);
-// The same as the first, with the public certificate, if the configuration has one.
+// The same as the first, with the public certificate's files if the configuration names them, and
+// otherwise with room for certificates from ACME.
 int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *revoked,
                             struct wf_tls **out, struct wf_err *err);
 

@@ -14,6 +14,7 @@ void wf_settings_from_config(const struct wf_config *config)
     if (config->public) {
         s.public_name = config->public->name;
         s.public_listen = config->public->listen;
+        s.public_console = config->public->console;
         s.acme_directory = config->public->acme_directory;
         s.acme_email = config->public->acme_email;
     }

@@ -9,8 +9,10 @@
 #include "base/memory.h"
 #include "base/telemetry/log.h"
 #include "pager/match/signal.h"
+#include "port/address.h"
 #include "proto/arena.h"
 #include "state/members/acme.h"
+#include "state/site/site_reading.h"
 
 // Authenticated with the encrypted keys. No provider can have this name.
 #define KEY_LABEL "ACME key"
@@ -23,6 +25,10 @@ enum {
     RESEND_MS = 1000,
     JITTER_MS = 1000, // so that a node that cannot reach the CA does not win every lease
     DOUBLINGS_MAX = 5,
+    RETRY_SECONDS = 120, // the default of public.acme_retry_seconds
+    // Let's Encrypt allows a hostname five failed validations, and then one every 12 minutes.
+    FAILURE_BURST = 5,
+    FAILURE_INTERVAL_MS = 12 * 60 * 1000,
 };
 
 enum phase {
@@ -36,8 +42,12 @@ enum phase {
 
 struct wf_acme_manager {
     struct wf_acme_manager_options o;
-    const struct wf_config_public *config;
+    const struct wf_settings *settings; // the snapshot that hostname and issuer are from
+    char *hostname, *former_hostname;   // NULL: none
     char *issuer;
+    unsigned retry_seconds;
+    bool hurry;              // something has changed that may let a failed order succeed
+    uint32_t hurry_attempts; // the retry after that many attempts skips the backoff
     struct wf_thread thread;
     struct wf_port port;
     struct wf_state_reader *reader;
@@ -47,7 +57,7 @@ struct wf_acme_manager {
     struct wf_arena stored_arena, draft_arena;
     Wf__AcmeRecord *stored; // as of the index `applied`
     Wf__AcmeRecord *draft;  // what this node commits, or has committed last
-    uint64_t applied, resend_at;
+    uint64_t applied, site_version, resend_at;
     int jitter_ms;
 
     // The worker owns the members below while `working` is set.
@@ -82,6 +92,11 @@ static int decrypt_key(const struct wf_acme_manager *m, ProtobufCBinaryData key,
 
 // --- following the record ------------------------------------------------------------------------
 
+static void clear_slot(struct wf_acme_manager *m, enum wf_managed_slot slot, const char *name)
+{
+    wf_managed_set(m->o.certificate, m->o.host, slot, name, (struct wf_keypair){0});
+}
+
 static void install_certificate(struct wf_acme_manager *m, const Wf__AcmeRecord *record)
 {
     char key[WF_SECRET_MAX + 1], when[WF_RFC3339_SIZE];
@@ -89,7 +104,8 @@ static void install_certificate(struct wf_acme_manager *m, const Wf__AcmeRecord 
     struct wf_err err;
     if (decrypt_key(m, record->key, key, &err) == WF_OK &&
         wf_keypair_parse(&pair, record->chain, key, record->hostname, &err) == WF_OK) {
-        wf_managed_set(m->o.certificate, WF_MANAGED_ISSUED, pair);
+        wf_managed_set(m->o.certificate, m->o.host, WF_MANAGED_ISSUED, record->hostname, pair);
+        clear_slot(m, WF_MANAGED_FORMER, NULL);
         wf_metric_set(m->o.expires_at, (double)record->not_after_ms / 1000);
         wf_log(WF_LOG_INFO, "public certificate installed", "hostname", record->hostname, "expires",
                wf_rfc3339(record->not_after_ms, when), NULL);
@@ -99,23 +115,46 @@ static void install_certificate(struct wf_acme_manager *m, const Wf__AcmeRecord 
     OPENSSL_cleanse(key, sizeof key);
 }
 
+// Until the hostname has its certificate, serves the one that a change of hostname or CA replaces.
+static void install_former(struct wf_acme_manager *m)
+{
+    char key[WF_SECRET_MAX + 1];
+    struct wf_keypair pair = {0};
+    struct wf_err err;
+    const Wf__AcmeRecord *record = wf_state_acme_valid(m->reader, m->hostname, now(m));
+    bool same_name = record != NULL;
+    if (!record && m->o.host == WF_MANAGED_MAIN)
+        record = wf_state_acme_valid(m->reader, m->former_hostname, now(m));
+    if (!record && m->o.host == WF_MANAGED_MAIN && m->former_hostname)
+        record = wf_state_acme_valid(m->reader, NULL, now(m));
+    if (record && decrypt_key(m, record->key, key, &err) == WF_OK)
+        (void)wf_keypair_parse(&pair, record->chain, key, record->hostname, &err);
+    OPENSSL_cleanse(key, sizeof key);
+    wf_metric_set(m->o.expires_at,
+                  pair.leaf && same_name ? (double)record->not_after_ms / 1000 : 0);
+    wf_managed_set(m->o.certificate, m->o.host, WF_MANAGED_FORMER,
+                   pair.leaf ? record->hostname : NULL, pair);
+}
+
 static void refresh(struct wf_acme_manager *m)
 {
     uint64_t applied = m->port.board->applied;
-    const Wf__AcmeRecord *record = wf_state_acme(m->reader, m->config->name, m->issuer);
+    const Wf__AcmeRecord *record = wf_state_acme(m->reader, m->hostname, m->issuer);
     if (record)
         m->applied = applied;
     if (!record || record->revision == m->stored->revision)
         return;
     if (*record->chain && strcmp(record->chain, m->stored->chain) != 0)
         install_certificate(m, record);
-    wf_managed_set(m->o.certificate, WF_MANAGED_CHALLENGE,
+    wf_managed_set(m->o.certificate, m->o.host, WF_MANAGED_CHALLENGE, record->hostname,
                    *record->challenge
                        ? wf_acme_challenge_certificate(record->hostname, record->challenge)
                        : (struct wf_keypair){0});
     wf_arena_reset(&m->stored_arena);
     m->stored = wf_arena_clone(&m->stored_arena, &record->base);
     m->jitter_ms = g_random_int_range(0, JITTER_MS);
+    if (!*m->stored->chain)
+        install_former(m);
 }
 
 // --- the worker ----------------------------------------------------------------------------------
@@ -161,17 +200,19 @@ static bool is_own(const struct wf_acme_manager *m)
     return strcmp(m->stored->node, m->o.config->node.name) == 0;
 }
 
-// After a restart a node ignores its own lease, but not the backoff.
+// After a restart a node ignores its own lease, but not the CA's rate limits.
 static bool is_due(const struct wf_acme_manager *m)
 {
-    return now(m) - m->jitter_ms >=
-           MAX(m->stored->next_attempt_ms, is_own(m) ? 0 : m->stored->lease_until_ms);
+    wf_unix_ms at = m->stored->next_attempt_ms;
+    if (m->stored->attempts > 0 && m->stored->attempts == m->hurry_attempts &&
+        m->stored->early_retry_ms != 0)
+        at = MIN(at, m->stored->early_retry_ms);
+    return now(m) - m->jitter_ms >= MAX(at, is_own(m) ? 0 : m->stored->lease_until_ms);
 }
 
 static int64_t backoff_ms(const struct wf_acme_manager *m)
 {
-    return ((int64_t)m->config->acme_retry_seconds * 1000)
-           << MIN(m->draft->attempts - 1, DOUBLINGS_MAX);
+    return ((int64_t)m->retry_seconds * 1000) << MIN(m->draft->attempts - 1, DOUBLINGS_MAX);
 }
 
 static void commit(struct wf_acme_manager *m, enum phase phase)
@@ -187,12 +228,16 @@ static void claim(struct wf_acme_manager *m)
     char key[WF_ACME_KEY_SIZE];
     wf_arena_reset(&m->draft_arena);
     Wf__AcmeRecord *draft = m->draft = wf_arena_clone(&m->draft_arena, &m->stored->base);
-    draft->hostname = m->config->name;
+    draft->hostname = m->hostname;
+    draft->status_page = m->o.host == WF_MANAGED_STATUS_PAGE;
     draft->issuer = m->issuer;
     draft->node = m->o.config->node.name;
     draft->attempts++;
     draft->next_attempt_ms = now(m) + backoff_ms(m);
     draft->lease_until_ms = now(m) + LEASE_MS;
+    draft->early_retry_ms =
+        MAX(draft->early_retry_ms, now(m) - (int64_t)(FAILURE_BURST - 1) * FAILURE_INTERVAL_MS) +
+        FAILURE_INTERVAL_MS;
     if (draft->account_key.len > 0 ||
         (wf_acme_generate_key(key) && encrypt_key(m, key, &draft->account_key)))
         commit(m, CLAIMING);
@@ -202,14 +247,14 @@ static void claim(struct wf_acme_manager *m)
 static void begin_order(struct wf_acme_manager *m)
 {
     char key[WF_SECRET_MAX + 1];
-    wf_log(WF_LOG_INFO, "ordering the public certificate", "hostname", m->config->name, "directory",
-           m->config->acme_directory, NULL);
+    wf_log(WF_LOG_INFO, "ordering the public certificate", "hostname", m->hostname, "directory",
+           m->settings->acme_directory, NULL);
     m->result = decrypt_key(m, m->draft->account_key, key, &m->err);
     m->https.deadline = wf_clock_mono_ns() + (wf_mono_ns)ORDER_MS * 1000000;
     m->order = (struct wf_acme_order){.transport = wf_acme_https_transport(&m->https),
-                                      .directory = m->config->acme_directory,
-                                      .hostname = m->config->name,
-                                      .email = m->config->acme_email,
+                                      .directory = m->settings->acme_directory,
+                                      .hostname = m->hostname,
+                                      .email = m->settings->acme_email,
                                       .account_key = wf_keypair_parse_key(key)};
     OPENSSL_cleanse(key, sizeof key);
     m->phase = BEGINNING;
@@ -244,7 +289,10 @@ static void record_failure(struct wf_acme_manager *m)
     g_autofree char *why = g_utf8_make_valid(m->err.msg, -1);
     m->draft->failure = wf_signal_line(&m->draft_arena, why, sizeof m->err.msg);
     m->draft->next_attempt_ms = now(m) + MAX(backoff_ms(m), m->order.response.retry_after_ms);
-    wf_log(WF_LOG_WARN, "the certificate order failed", "hostname", m->config->name, "why",
+    if (m->order.response.status >= 400 && m->order.response.retry_after_ms > 0)
+        m->draft->early_retry_ms =
+            MAX(m->draft->early_retry_ms, now(m) + m->order.response.retry_after_ms);
+    wf_log(WF_LOG_WARN, "the certificate order failed", "hostname", m->hostname, "why",
            m->draft->failure, "retry_at", wf_rfc3339(m->draft->next_attempt_ms, when), NULL);
 }
 
@@ -291,6 +339,9 @@ static void propose(struct wf_acme_manager *m)
 
 static void advance(struct wf_acme_manager *m)
 {
+    if (m->hurry || m->stored->attempts == 0)
+        m->hurry_attempts = m->stored->attempts;
+    m->hurry = false;
     if (m->phase == IDLE) {
         if (is_due(m))
             claim(m);
@@ -304,6 +355,69 @@ static void advance(struct wf_acme_manager *m)
     }
 }
 
+// --- following the settings ----------------------------------------------------------------------
+
+// Returns the hostname that needs a certificate, or NULL. Free it with g_free().
+static char *wanted_hostname(struct wf_acme_manager *m, const struct wf_settings *s)
+{
+    if (m->o.host == WF_MANAGED_MAIN)
+        return s->acme_directory ? g_strdup(s->public_name) : NULL;
+    const Wf__Site *site = s->acme_directory ? wf_state_site_settings(m->reader) : NULL;
+    g_autofree char *host = site ? wf_status_page_host(site->url) : NULL;
+    return host && wf_status_page_needs_acme(s, host) ? g_steal_pointer(&host) : NULL;
+}
+
+// Abandons the order, and takes ownership of hostname. Requires that no worker runs.
+static void switch_to(struct wf_acme_manager *m, char *hostname)
+{
+    wf_acme_order_clear(&m->order);
+    m->phase = IDLE;
+    m->hurry = true;
+    g_free(m->former_hostname);
+    m->former_hostname = m->hostname;
+    m->hostname = hostname;
+    g_free(m->issuer);
+    m->issuer = hostname
+                    ? g_strconcat(m->settings->acme_directory, " ", m->o.key->fingerprint, NULL)
+                    : NULL;
+    wf_arena_reset(&m->stored_arena);
+    m->stored = wf_arena_message(&m->stored_arena, &wf__acme_record__descriptor);
+    m->applied = UINT64_MAX;
+    if (hostname) {
+        install_former(m);
+    } else {
+        clear_slot(m, WF_MANAGED_FORMER, NULL);
+        wf_metric_hide(m->o.expires_at);
+    }
+    clear_slot(m, WF_MANAGED_ISSUED, hostname);
+    clear_slot(m, WF_MANAGED_CHALLENGE, NULL);
+}
+
+// Returns false while the worker of an outdated order is being cancelled.
+static bool follow_settings(struct wf_acme_manager *m)
+{
+    const struct wf_settings *s = wf_settings_now(), *old = m->settings;
+    uint64_t site_version = m->o.host == WF_MANAGED_STATUS_PAGE && s->acme_directory
+                                ? wf_state_site_version(m->reader)
+                                : 0;
+    if (s == old && site_version == m->site_version && !m->https.cancelled)
+        return true;
+    g_autofree char *hostname = wanted_hostname(m, s);
+    bool changed = !old || m->https.cancelled || g_strcmp0(hostname, m->hostname) != 0 ||
+                   g_strcmp0(s->acme_directory, old->acme_directory) != 0;
+    m->https.cancelled = changed;
+    if (changed && !join_worker(m))
+        return false;
+    m->https.cancelled = false;
+    m->settings = s;
+    m->site_version = site_version;
+    if (changed)
+        switch_to(m, g_steal_pointer(&hostname));
+    else if (g_strcmp0(s->public_listen, old->public_listen) != 0)
+        m->hurry = true;
+    return true;
+}
+
 // --- the thread ----------------------------------------------------------------------------------
 
 static void beat(void *ctx, uint64_t count)
@@ -313,9 +427,12 @@ static void beat(void *ctx, uint64_t count)
     if (m->thread.begun >= WF_STEP_DRAIN || (m->phase == IDLE && count % POLL_BEATS != 0))
         return;
     wf_board_view(m->port.board, &view);
-    if (!view.fenced && m->port.board->applied != m->applied)
+    if (view.fenced || !follow_settings(m) || !m->hostname)
+        return;
+    if (m->port.board->applied != m->applied)
         refresh(m);
-    if (view.ready && m->port.board->schema >= WF_SCHEMA_3)
+    if (view.ready &&
+        m->port.board->schema >= (m->o.host == WF_MANAGED_MAIN ? WF_SCHEMA_3 : WF_SCHEMA_4))
         advance(m);
 }
 
@@ -343,20 +460,31 @@ static void step(void *ctx, enum wf_ending ending)
         wf_thread_done(&m->thread);
 }
 
-static const struct wf_thread_work work = {
-    .name = "acme", .dispensable = true, .woken = woken, .turn = turn, .beat = beat, .step = step};
+// A reload (SIGHUP) is the operator's way to retry a failed order now.
+static void on_reload(void *ctx, struct wf_tls *tls)
+{
+    (void)tls;
+    ((struct wf_acme_manager *)ctx)->hurry = true;
+}
+
+static const struct wf_thread_work work = {.name = "acme",
+                                           .dispensable = true,
+                                           .woken = woken,
+                                           .turn = turn,
+                                           .beat = beat,
+                                           .set_tls = on_reload,
+                                           .step = step};
 
 int wf_acme_manager_open(struct wf_acme_manager **out,
                          const struct wf_acme_manager_options *options, struct wf_err *err)
 {
     struct wf_acme_manager *m = *out = wf_need(calloc(1, sizeof *m), "the ACME manager");
     m->o = *options;
-    m->config = options->config->public;
-    m->https.ca = m->config->acme_ca;
-    m->issuer = g_strconcat(m->config->acme_directory, " ", options->key->fingerprint, NULL);
+    const struct wf_config_public *config = options->config->public;
+    m->https.ca = config ? config->acme_ca : NULL;
+    m->retry_seconds = config ? config->acme_retry_seconds : RETRY_SECONDS;
     wf_arena_init_sure(&m->stored_arena);
     wf_arena_init_sure(&m->draft_arena);
-    m->stored = wf_arena_message(&m->stored_arena, &wf__acme_record__descriptor);
     int rc = wf_thread_open(&m->thread, &work, m, err);
     if (rc == WF_OK)
         rc = wf_state_reader_open(&m->reader, options->state, err);
@@ -365,8 +493,8 @@ int wf_acme_manager_open(struct wf_acme_manager **out,
     if (curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK ||
         wf_port_open(&m->port, options->hub, wf_thread_wake, &m->thread) != WF_OK)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    wf_metric_set(m->o.expires_at, 0);
-    refresh(m);
+    if (follow_settings(m) && m->hostname)
+        refresh(m);
     return WF_OK;
 }
 
@@ -387,5 +515,7 @@ void wf_acme_manager_free(struct wf_acme_manager *m)
     wf_arena_free(&m->stored_arena);
     wf_arena_free(&m->draft_arena);
     g_free(m->issuer);
+    g_free(m->hostname);
+    g_free(m->former_hostname);
     free(m);
 }

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The thread that obtains and renews the public certificate (docs/start/public-hostname.md).
+// A thread that obtains and renews one public certificate (docs/reference/public-hostname.md). A node
+// has one for the public hostname and one for the status page, so that neither can delay the other.
+// Each follows port/settings.h, and is idle while it has no hostname.
 //
 // Every node installs the certificate and the pending challenge from the replicated record
 // (state/members/acme.h). When an order is due, the first node to take the record's lease runs it,
@@ -24,7 +26,8 @@ struct wf_acme_manager_options {
     const struct wf_state *state;
     const struct wf_pager_key *key;
     struct wf_managed *certificate;
-    struct wf_metric *expires_at;
+    enum wf_managed_host host;
+    struct wf_metric *expires_at; // may be NULL
 };
 
 // Installs the stored certificate before it returns. After a failure the process has to exit.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "daemon/threads/front.h"
 
+#include <glib.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,12 +10,16 @@
 #include "api/core/api.h"
 #include "api/jobs/table.h"
 #include "base/assert.h"
+#include "base/loopback.h"
 #include "base/telemetry/log.h"
 #include "daemon/consensus/raft_link.h"
 #include "daemon/runtime/heap_trim.h"
 #include "daemon/threads/lifeboat.h"
+#include "daemon/threads/optional_listener.h"
 #include "daemon/threads/plain_http.h"
+#include "daemon/threads/public_http.h"
 #include "http/server.h"
+#include "port/settings.h"
 #include "tls/listener.h"
 #include "tls/revoked.h"
 
@@ -37,15 +42,18 @@ struct wf_front {
     struct wf_listener *listener;
     // For outsiders, with limits of its own: they take no connections and no memory from the API.
     struct {
-        struct wf_routes routes;
+        struct wf_public_http routes;
         struct wf_http_server *http;
-        struct wf_listener *listener; // NULL: there is none
+        struct wf_optional_listener port;
     } public;
     struct {
         struct wf_routes status_page;
         struct wf_http_server *http;
-        struct wf_listener *listener; // NULL: http.listen is not set
+        struct wf_optional_listener port;
     } plain;
+    struct wf_tls *tls;                 // the newest certificates
+    const struct wf_settings *settings; // what the listeners follow
+    bool retries;                       // a listener could not be opened
     struct wf_heap_trim trim;
     uint64_t memory_max;  // resident bytes
     uint64_t sheds_until; // the loop's time; 0: memory is not short
@@ -76,10 +84,17 @@ static void begin(void *ctx, struct wf_exchange *ex)
         wf_api_page(f->api, ex);
 }
 
+static void begin_public(void *ctx, struct wf_exchange *ex)
+{
+    struct wf_front *f = ctx;
+    check_certificates(f);
+    wf_public_http_begin(&f->public.routes, ex);
+}
+
 static void begin_plain(void *ctx, struct wf_exchange *ex)
 {
     struct wf_front *f = ctx;
-    enum wf_plain_target target = wf_plain_http_admit(ex, f->o.config->http.proxy_url, f->o.stand);
+    enum wf_plain_target target = wf_plain_http_admit(ex, wf_settings_now()->proxy_url, f->o.stand);
     if (target == WF_PLAIN_CONSOLE)
         begin(f, ex);
     else if (target == WF_PLAIN_STATUS_PAGE)
@@ -160,9 +175,11 @@ static void check_serving(struct wf_front *f)
     set_serving(f, view.ready);
 }
 
-static void check_drained(struct wf_front *f)
+static void check_drained(void *ctx)
 {
-    f->drained = !f->listener && !f->public.listener && !f->plain.listener;
+    struct wf_front *f = ctx;
+    f->drained = !f->listener && wf_optional_listener_is_closed(&f->public.port) &&
+                 wf_optional_listener_is_closed(&f->plain.port);
     if (f->drained && f->draining)
         wf_thread_done(&f->thread);
 }
@@ -172,32 +189,6 @@ static void on_drained(void *ctx)
     struct wf_front *f = ctx;
     f->listener = NULL;
     check_drained(f);
-}
-
-static void on_public_closed(void *ctx)
-{
-    struct wf_front *f = ctx;
-    f->public.listener = NULL;
-    check_drained(f);
-}
-
-static void on_public_drained(void *ctx)
-{
-    struct wf_front *f = ctx;
-    wf_listener_close(f->public.listener, on_public_closed, f);
-}
-
-static void on_plain_closed(void *ctx)
-{
-    struct wf_front *f = ctx;
-    f->plain.listener = NULL;
-    check_drained(f);
-}
-
-static void on_plain_drained(void *ctx)
-{
-    struct wf_front *f = ctx;
-    wf_listener_close(f->plain.listener, on_plain_closed, f);
 }
 
 // The last connection has ended. Close the listener itself.
@@ -213,10 +204,8 @@ static void drain(struct wf_front *f)
     wf_rpc_server_drain(f->rpc);
     wf_api_drain(f->api);
     wf_listener_drain(f->listener, WF_DRAIN_MS, on_listener_drained, f);
-    if (f->public.listener)
-        wf_listener_drain(f->public.listener, WF_DRAIN_MS, on_public_drained, f);
-    if (f->plain.listener)
-        wf_listener_drain(f->plain.listener, WF_DRAIN_MS, on_plain_drained, f);
+    wf_optional_listener_stop(&f->public.port);
+    wf_optional_listener_stop(&f->plain.port);
 }
 
 static void on_api_closed(void *ctx)
@@ -232,7 +221,7 @@ static void close_all(struct wf_front *f)
     wf_thread_end(&f->thread);
     wf_rpc_server_free(f->rpc);
     wf_http_server_free(f->http);
-    wf_requests_free(f->public.routes.requests);
+    wf_public_http_free(&f->public.routes);
     wf_http_server_free(f->public.http);
     wf_http_server_free(f->plain.http);
     wf_api_close(f->api, on_api_closed, f);
@@ -268,8 +257,12 @@ static void set_tls(void *ctx, struct wf_tls *tls)
     struct wf_front *f = ctx;
     if (!f->draining)
         wf_listener_set_tls(f->listener, tls);
-    if (!f->draining && f->public.listener)
-        wf_listener_set_tls(f->public.listener, wf_tls_public(tls));
+    wf_tls_ref(tls);
+    wf_tls_unref(f->tls);
+    f->tls = tls;
+    f->retries = true; // the public certificate may have come or gone
+    if (f->public.port.listener && wf_tls_public(tls))
+        wf_listener_set_tls(f->public.port.listener, wf_tls_public(tls));
 }
 
 static void woken(void *ctx)
@@ -293,20 +286,19 @@ static void turn(void *ctx)
 static void look_at_memory(struct wf_front *f)
 {
     enum { CONNECTION = 15 * 1024 }; // an idle connection
-    struct wf_budget *all[5] = {wf_http_server_responses(f->http),
-                                wf_requests_bytes(wf_rpc_server_requests(f->rpc))};
+    struct wf_budget *all[] = {wf_http_server_responses(f->http),
+                               wf_requests_bytes(wf_rpc_server_requests(f->rpc)),
+                               wf_http_server_responses(f->public.http),
+                               wf_requests_bytes(f->public.routes.alerts.requests),
+                               wf_requests_bytes(f->public.routes.console.requests),
+                               wf_http_server_responses(f->plain.http)};
     size_t connections = wf_listener_connections(f->listener);
-    if (f->public.listener) {
-        all[2] = wf_http_server_responses(f->public.http);
-        all[3] = wf_requests_bytes(f->public.routes.requests);
-        connections += wf_listener_connections(f->public.listener);
-    }
-    if (f->plain.listener) {
-        all[all[2] ? 4 : 2] = wf_http_server_responses(f->plain.http);
-        connections += wf_listener_connections(f->plain.listener);
-    }
+    if (f->public.port.listener)
+        connections += wf_listener_connections(f->public.port.listener);
+    if (f->plain.port.listener)
+        connections += wf_listener_connections(f->plain.port.listener);
     size_t held = connections * CONNECTION, peak = held;
-    for (int i = 0; i < 5 && all[i]; i++) {
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         held += all[i]->used;
         peak += all[i]->peak;
         all[i]->peak = all[i]->used;
@@ -327,10 +319,10 @@ static uint64_t memory_max(const struct wf_config *config)
 static void shed(struct wf_front *f, unsigned per_address)
 {
     wf_listener_shed(f->listener, per_address);
-    if (f->public.listener)
-        wf_listener_shed(f->public.listener, per_address);
-    if (f->plain.listener)
-        wf_listener_shed(f->plain.listener, per_address);
+    if (f->public.port.listener)
+        wf_listener_shed(f->public.port.listener, per_address);
+    if (f->plain.port.listener)
+        wf_listener_shed(f->plain.port.listener, per_address);
 }
 
 // Budgets count what we know a client can hold. This measures the rest (decision 0081).
@@ -341,8 +333,8 @@ static void guard_memory(struct wf_front *f)
     (void)uv_resident_set_memory(&resident);
     if (resident > f->memory_max) {
         unsigned crowd = wf_listener_crowd(f->listener);
-        unsigned outside = f->public.listener ? wf_listener_crowd(f->public.listener) : 0;
-        unsigned plain = f->plain.listener ? wf_listener_crowd(f->plain.listener) : 0;
+        unsigned outside = f->public.port.listener ? wf_listener_crowd(f->public.port.listener) : 0;
+        unsigned plain = f->plain.port.listener ? wf_listener_crowd(f->plain.port.listener) : 0;
         unsigned half = MAX(MAX(crowd, outside), plain) / 2;
         if (f->sheds_until == 0)
             wf_log(WF_LOG_WARN, "memory is low: closing connections of the busiest addresses",
@@ -357,6 +349,8 @@ static void guard_memory(struct wf_front *f)
     }
 }
 
+static int follow_settings(struct wf_front *f, struct wf_err *err);
+
 static void beat(void *ctx, uint64_t n)
 {
     struct wf_front *f = ctx;
@@ -366,6 +360,8 @@ static void beat(void *ctx, uint64_t n)
         wf_api_review(f->api, false);
     if (f->draining || !f->listener)
         return;
+    if (f->settings != wf_settings_now() || (f->retries && n % (1000 / WF_BEAT_MS) == 0))
+        (void)follow_settings(f, &(struct wf_err){0});
     guard_memory(f);
     if (n % (1000 / WF_BEAT_MS) == 0)
         look_at_memory(f);
@@ -404,10 +400,6 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .revoked = f->o.revoked,
                                .pager_key = f->o.pager_key,
                                .public_url = f->o.config->pager.public_url,
-                               .public_name =
-                                   f->o.config->public ? f->o.config->public->name : NULL,
-                               .http_listen = f->o.config->http.listen,
-                               .proxy_url = f->o.config->http.proxy_url,
                                .provider_ca = f->o.config->pager.provider_ca,
                                .programs = f->o.config->pager.programs,
                                .polls = f->o.first,
@@ -417,10 +409,10 @@ static int open_api(struct wf_front *f, struct wf_err *err)
     return wf_api_open(&f->api, &o, err);
 }
 
-static unsigned listeners(const struct wf_config *config)
+static unsigned listeners(const struct wf_front *f)
 {
-    return config->front.threads *
-           (1 + (config->public && config->public->listen) + (config->http.listen != NULL));
+    return f->o.config->front.threads *
+           (1 + (f->public.port.address != NULL) + (f->plain.port.address != NULL));
 }
 
 // Cuts a listener's budgets to its part of the memory limit. Else strangers could make memory short
@@ -428,18 +420,15 @@ static unsigned listeners(const struct wf_config *config)
 static void fit_budgets(const struct wf_front *f, struct wf_http_server *http,
                         struct wf_requests *requests)
 {
-    uint64_t part = f->memory_max / listeners(f->o.config) / 4;
+    uint64_t part = f->memory_max / listeners(f) / 4;
     if (part < 4 * WF_RESPONSE_MAX) // the largest answers and requests still fit
         part = 4 * WF_RESPONSE_MAX;
-    if (part < WF_RESPONSE_BYTES_MAX)
-        wf_http_server_responses(http)->max = part;
-    if (part / 2 < WF_REQUEST_BYTES_MAX)
-        wf_requests_bytes(requests)->max = part / 2;
+    wf_http_server_responses(http)->max = MIN(part, WF_RESPONSE_BYTES_MAX);
+    wf_requests_bytes(requests)->max = MIN(part / 2, WF_REQUEST_BYTES_MAX);
 }
 
 static int open_listener(struct wf_front *f, struct wf_err *err)
 {
-    fit_budgets(f, f->http, wf_rpc_server_requests(f->rpc));
     f->protos[0] = (struct wf_conn_proto){.alpn = WF_RAFT_ALPN,
                                           .needs_node = true,
                                           .no_tickets = true,
@@ -455,7 +444,6 @@ static int open_listener(struct wf_front *f, struct wf_err *err)
                                     .protos = f->protos + (f->o.parked ? 1 : 0),
                                     .n_protos = f->o.parked ? 2 : 3,
                                     .metrics = f->o.metrics,
-                                    .siblings = listeners(f->o.config) - 1,
                                     .reuse_port = f->o.share_port,
                                     .bound = f->o.bound,
                                     .proxies = f->o.config->front.proxies,
@@ -465,49 +453,105 @@ static int open_listener(struct wf_front *f, struct wf_err *err)
     return wf_listener_open(&f->listener, &f->thread.loop, f->o.tls, &o, err);
 }
 
-static int open_public(struct wf_front *f, struct wf_err *err)
+// --- the listeners that follow the settings -------------------------------------------------------
+
+// Divides descriptors and memory among the listeners that there are now.
+static void divide_limits(struct wf_front *f)
 {
-    const struct wf_http_handler handler = {.ctx = &f->public.routes, .begin = wf_routes_begin};
-    uv_loop_t *loop = &f->thread.loop;
-    f->public.routes = wf_api_public(f->api, wf_requests_new(loop, f->o.metrics));
-    f->public.http = wf_http_server_new(loop, &handler, f->o.metrics);
-    if (!f->public.routes.requests || !f->public.http)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    fit_budgets(f, f->public.http, f->public.routes.requests);
+    unsigned siblings = listeners(f) - 1;
+    unsigned connections = wf_listener_set_siblings(f->listener, siblings);
+    if (f->public.port.listener)
+        (void)wf_listener_set_siblings(f->public.port.listener, siblings);
+    if (f->plain.port.listener)
+        (void)wf_listener_set_siblings(f->plain.port.listener, siblings);
+    wf_public_http_set_limits(&f->public.routes, connections,
+                              f->o.config->front.connections_per_address);
+    fit_budgets(f, f->http, wf_rpc_server_requests(f->rpc));
+    fit_budgets(f, f->plain.http, wf_rpc_server_requests(f->rpc));
+    fit_budgets(f, f->public.http, f->public.routes.alerts.requests);
+    fit_budgets(f, f->public.http, f->public.routes.console.requests);
+}
+
+static int follow_public(struct wf_front *f, struct wf_err *err)
+{
+    const struct wf_settings *s = f->settings;
+    const struct wf_config_public *own = f->o.config->public;
+    if (!s->public_name || !s->public_listen || !wf_tls_public(f->tls)) {
+        wf_optional_listener_stop(&f->public.port);
+        return WF_OK;
+    }
     const struct wf_conn_proto protos[] = {wf_http_server_h2(f->public.http),
                                            wf_http_server_h1(f->public.http)};
-    struct wf_listener_options o = {.address = f->o.config->public->listen,
+    struct wf_listener_options o = {.address = s->public_listen,
                                     .protos = protos,
                                     .n_protos = 2,
                                     .metrics = f->o.metrics,
                                     .public = true,
-                                    .siblings = listeners(f->o.config) - 1,
                                     .reuse_port = f->o.share_port,
-                                    .bound = f->o.bound_public,
                                     .proxies = f->o.config->front.proxies,
                                     .per_address_max = f->o.config->front.connections_per_address};
-    return wf_listener_open(&f->public.listener, loop, wf_tls_public(f->o.tls), &o, err);
+    if (own && g_strcmp0(own->listen, o.address) == 0) {
+        o.bound = f->o.bound_public;
+        f->o.bound_public = 0;
+    }
+    return wf_optional_listener_open(&f->public.port, &f->thread.loop, wf_tls_public(f->tls), &o,
+                                     err);
 }
 
-static int open_plain(struct wf_front *f, struct wf_err *err)
+// Plain HTTP leaves the machine only towards a proxy.
+static int follow_plain(struct wf_front *f, struct wf_err *err)
 {
-    const struct wf_http_handler handler = {.ctx = f, .begin = begin_plain};
-    struct wf_requests *requests = wf_rpc_server_requests(f->rpc);
-    f->plain.status_page = wf_api_public(f->api, requests);
-    f->plain.http = wf_http_server_new(&f->thread.loop, &handler, f->o.metrics);
-    if (!f->plain.http)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    fit_budgets(f, f->plain.http, requests);
+    const struct wf_settings *s = f->settings;
+    if (!s->http_listen || (!s->proxy_url && !wf_is_loopback(s->http_listen))) {
+        wf_optional_listener_stop(&f->plain.port);
+        return WF_OK;
+    }
     const struct wf_conn_proto proto = wf_http_server_h1(f->plain.http);
-    struct wf_listener_options o = {.address = f->o.config->http.listen,
+    struct wf_listener_options o = {.address = s->http_listen,
                                     .protos = &proto,
                                     .n_protos = 1,
                                     .plain = true,
-                                    .siblings = listeners(f->o.config) - 1,
                                     .reuse_port = f->o.share_port,
                                     .proxies = f->o.config->front.proxies,
                                     .per_address_max = f->o.config->front.connections_per_address};
-    return wf_listener_open(&f->plain.listener, &f->thread.loop, f->o.tls, &o, err);
+    return wf_optional_listener_open(&f->plain.port, &f->thread.loop, f->tls, &o, err);
+}
+
+// Fails only for an address in the node's own configuration, which prevents a start. A setting of
+// the cluster must not do that.
+static int follow_settings(struct wf_front *f, struct wf_err *err)
+{
+    const struct wf_config *c = f->o.config;
+    struct wf_err plain_err = {0};
+    f->settings = wf_settings_now();
+    int public = follow_public(f, err), plain = follow_plain(f, &plain_err);
+    f->retries = public != WF_OK || plain != WF_OK;
+    divide_limits(f);
+    if (public != WF_OK && c->public && g_strcmp0(c->public->listen, f->public.port.address) == 0)
+        return public;
+    if (plain == WF_OK || g_strcmp0(c->http.listen, f->plain.port.address) != 0)
+        return WF_OK;
+    *err = plain_err;
+    return plain;
+}
+
+static int open_optional_listeners(struct wf_front *f, struct wf_err *err)
+{
+    const struct wf_http_handler public = {.ctx = f, .begin = begin_public};
+    const struct wf_http_handler plain = {.ctx = f, .begin = begin_plain};
+    uv_loop_t *loop = &f->thread.loop;
+    f->public.port = f->plain.port =
+        (struct wf_optional_listener){.logs = f->o.first, .closed = check_drained, .ctx = f};
+    f->public.port.setting = "public.listen";
+    f->plain.port.setting = "http.listen";
+    f->public.routes = (struct wf_public_http){.rpc = f->rpc, .stand = f->o.stand};
+    f->public.http = wf_http_server_new(loop, &public, f->o.metrics);
+    f->plain.http = wf_http_server_new(loop, &plain, f->o.metrics);
+    f->plain.status_page = wf_api_public(f->api, wf_rpc_server_requests(f->rpc));
+    if (!f->public.http || !f->plain.http ||
+        !wf_public_http_init(&f->public.routes, f->api, loop, f->o.metrics))
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    return follow_settings(f, err);
 }
 
 int wf_front_open(struct wf_front **out, const struct wf_front_options *opts, struct wf_err *err)
@@ -528,6 +572,7 @@ int wf_front_open(struct wf_front **out, const struct wf_front_options *opts, st
         free(f);
         return rc;
     }
+    f->tls = wf_tls_ref(opts->tls);
     wf_heap_trim_init(&f->trim, &f->thread.loop);
     f->handler = (struct wf_http_handler){.ctx = f, .begin = begin};
     f->http = wf_http_server_new(&f->thread.loop, &f->handler, opts->metrics);
@@ -540,17 +585,15 @@ int wf_front_open(struct wf_front **out, const struct wf_front_options *opts, st
         set_serving(f, false);
         rc = open_listener(f, err);
     }
-    if (rc == WF_OK && opts->config->public && opts->config->public->listen)
-        rc = open_public(f, err);
-    if (rc == WF_OK && opts->config->http.listen)
-        rc = open_plain(f, err);
+    if (rc == WF_OK)
+        rc = open_optional_listeners(f, err);
     if (rc != WF_OK) {
         if (!f->api)
             return rc; // out of memory: the process ends, and the kernel closes everything
         if (f->listener)
             wf_listener_close(f->listener, on_drained, f);
-        if (f->public.listener)
-            on_public_drained(f);
+        wf_optional_listener_stop(&f->public.port);
+        wf_optional_listener_stop(&f->plain.port);
         f->drained = true;
         close_all(f);
         uv_run(&f->thread.loop, UV_RUN_DEFAULT);
@@ -576,6 +619,7 @@ void wf_front_free(struct wf_front *f)
     if (!f)
         return;
     wf_thread_close(&f->thread);
+    wf_tls_unref(f->tls);
     wf_port_close(&f->port);
     wf_port_close(&f->spool);
     free(f);

@@ -20,14 +20,6 @@ static bool same_host(const char *a, const char *b)
     return n <= strlen(a) && strncasecmp(a, b, n) == 0 && (b[n] == '\0' || b[n] == ':');
 }
 
-static bool is_status_page(struct wf_stand *site, const char *host)
-{
-    struct wf_edition *edition = site ? wf_stand_take(site) : NULL;
-    bool matches = edition && wf_edition_is_for(edition, host);
-    wf_edition_unref(edition);
-    return matches;
-}
-
 static enum wf_plain_target admit_proxied(struct wf_exchange *ex, const char *proxy,
                                           struct wf_stand *site)
 {
@@ -37,7 +29,7 @@ static enum wf_plain_target admit_proxied(struct wf_exchange *ex, const char *pr
     // Health checks address the node by its IP.
     if (console || strcmp(path, "/healthz") == 0 || strcmp(path, "/readyz") == 0)
         return WF_PLAIN_CONSOLE;
-    if (is_status_page(site, host))
+    if (wf_stand_serves(site, host))
         return WF_PLAIN_STATUS_PAGE;
     return refuse(ex, 421,
                   "The Host header does not match --public-url (http.proxy_url). Configure the "

@@ -8,8 +8,10 @@
 #include "state/core/rows.h"
 #include "state/paging/alerts/owners.h"
 
-#define FAILING_KEY  "acme/failing"
-#define EXPIRING_KEY "acme/expiring"
+#define FAILING_KEY              "acme/failing"
+#define EXPIRING_KEY             "acme/expiring"
+#define STATUS_PAGE_FAILING_KEY  "acme/status-page-failing"
+#define STATUS_PAGE_EXPIRING_KEY "acme/status-page-expiring"
 
 enum {
     FAILURE_IN_ALERT = 400,
@@ -22,6 +24,17 @@ static const char *key_of(struct wf_arena *a, const char *hostname, const char *
     return wf_arena_printf(a, "%s %s", hostname, issuer);
 }
 
+// Returns an empty record if hex is NULL or invalid.
+static Wf__AcmeRecord *decode(struct wf_arena *a, const char *hex)
+{
+    size_t len = hex ? strlen(hex) / 2 : 0;
+    uint8_t *packed = wf_arena_alloc(a, len + 1);
+    Wf__AcmeRecord *record = NULL;
+    if (hex && wf_unhex(hex, packed, len) == WF_OK)
+        record = wf_arena_unpack(a, &wf__acme_record__descriptor, len, packed);
+    return record ? record : wf_arena_message(a, &wf__acme_record__descriptor);
+}
+
 // Returns the newest record in a range of keys, or an empty record.
 static Wf__AcmeRecord *load(struct wf_db *db, struct wf_arena *a, const char *from, const char *to)
 {
@@ -31,12 +44,7 @@ static Wf__AcmeRecord *load(struct wf_db *db, struct wf_arena *a, const char *fr
                                  "SELECT part FROM marks WHERE kind = ? AND name BETWEEN ? AND ?"
                                  " ORDER BY n DESC LIMIT 1",
                                  "iss", (int64_t)WF_MARK_ACME, from, to));
-    size_t len = hex ? strlen(hex) / 2 : 0;
-    uint8_t *packed = wf_arena_alloc(a, len + 1);
-    Wf__AcmeRecord *record = NULL;
-    if (hex && wf_unhex(hex, packed, len) == WF_OK)
-        record = wf_arena_unpack(a, &wf__acme_record__descriptor, len, packed);
-    return record ? record : wf_arena_message(a, &wf__acme_record__descriptor);
+    return decode(a, hex);
 }
 
 static const char *describe_failure(struct wf_arena *a, const Wf__AcmeRecord *record, size_t max)
@@ -54,15 +62,19 @@ static const char *describe_failure(struct wf_arena *a, const Wf__AcmeRecord *re
 
 static void update_alerts(struct wf_op *op, const Wf__AcmeRecord *record)
 {
+    const char *failing = record->status_page ? STATUS_PAGE_FAILING_KEY : FAILING_KEY;
+    const char *expiring = record->status_page ? STATUS_PAGE_EXPIRING_KEY : EXPIRING_KEY;
+    if (record->status_page && !*record->chain)
+        return;
     if (record->attempts == 0) {
-        wf_owners_resolve(op, FAILING_KEY, "a new public certificate was issued");
-        wf_owners_resolve(op, EXPIRING_KEY, "a new public certificate was issued");
+        wf_owners_resolve(op, failing, "a new public certificate was issued");
+        wf_owners_resolve(op, expiring, "a new public certificate was issued");
     }
     if (record->attempts < WF_ACME_ALERT_ATTEMPTS || record->lease_until_ms != 0)
         return;
     wf_unix_ms urgent_from = record->not_after_ms / 12 * 11 + record->not_before_ms / 12;
     bool urgent = *record->chain && op->time >= urgent_from;
-    wf_owners_alert(op, urgent ? EXPIRING_KEY : FAILING_KEY, urgent,
+    wf_owners_alert(op, urgent ? expiring : failing, urgent,
                     wf_arena_printf(op->arena, "The %s",
                                     describe_failure(op->arena, record, FAILURE_IN_ALERT)));
 }
@@ -88,6 +100,23 @@ const Wf__AcmeRecord *wf_state_acme(struct wf_state_reader *r, const char *hostn
     const char *key = key_of(&r->arena, hostname, issuer);
     const Wf__AcmeRecord *record = load(r->db, &r->arena, key, key);
     return wf_reader_finish(r, WF_OK, &err) == WF_OK ? record : NULL;
+}
+
+const Wf__AcmeRecord *wf_state_acme_valid(struct wf_state_reader *r, const char *hostname,
+                                          wf_unix_ms now)
+{
+    const Wf__AcmeRecord *best = NULL;
+    struct wf_err err;
+    wf_arena_reset(&r->arena);
+    sqlite3_stmt *q =
+        wf_db_query(r->db, "SELECT part FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_ACME);
+    while (wf_db_next(r->db, q)) {
+        const Wf__AcmeRecord *record = decode(&r->arena, wf_db_text(q, 0));
+        if ((hostname ? strcasecmp(record->hostname, hostname) == 0 : !record->status_page) &&
+            record->not_after_ms > now && (!best || record->not_before_ms > best->not_before_ms))
+            best = record;
+    }
+    return wf_reader_finish(r, WF_OK, &err) == WF_OK ? best : NULL;
 }
 
 const char *wf_state_acme_problem(struct wf_state_reader *r, const char *hostname, wf_unix_ms now)

@@ -4,6 +4,8 @@
 // - A record is replaced by compare-and-swap on its revision, so one node orders at a time.
 // - The owners get an alert after WF_ACME_ALERT_ATTEMPTS failed orders in a row, and an urgent alert
 //   when orders fail in the last twelfth of the certificate's lifetime. A success resolves both.
+// - The status page's certificate has alerts of its own, and only once it has been issued: its
+//   hostname may lead elsewhere on purpose.
 #ifndef WF_STATE_ACME_H
 #define WF_STATE_ACME_H
 
@@ -22,6 +24,10 @@ void wf_acme_store(struct wf_op *op, const Wf__AcmeRecord *record);
 // Returns the record, with revision 0 if none is stored. NULL: the state cannot be read.
 const Wf__AcmeRecord *wf_state_acme(struct wf_state_reader *r, const char *hostname,
                                     const char *issuer);
+// Returns the record with the newest unexpired certificate for hostname, from any CA, or NULL.
+// A hostname of NULL stands for every public hostname that the cluster has had.
+const Wf__AcmeRecord *wf_state_acme_valid(struct wf_state_reader *r, const char *hostname,
+                                          wf_unix_ms now);
 // Returns a warning if the last order for hostname failed, or else NULL. hostname may be NULL.
 const char *wf_state_acme_problem(struct wf_state_reader *r, const char *hostname, wf_unix_ms now);
 

@@ -138,6 +138,25 @@ static void a_hundred_addresses_keep_no_alert_out(void **state)
     outside_expect(w, alert, 200, "success");
 }
 
+static void an_alert_does_not_wait_behind_console_calls(void **state)
+{
+    enum { CALLS = 4 * WF_CALLS_AT_WORK };
+    static struct wf_exchange *calls[CALLS];
+    struct world *w = *state;
+    for (int i = 0; i < CALLS; i++) {
+        calls[i] = fake_new("POST", "/watchfire.v1.AlertService/ListAlerts", 20);
+        fake_header(calls[i], "content-type", "application/json");
+        assert_true(fake_run(w->rpc, calls[i], "{}", 2));
+    }
+    struct wf_exchange *alert = event(w, OUTSIDE_KEY, "trigger");
+    while (alert->status == 0)
+        world_step(w);
+    assert_int_equal(calls[CALLS / 2]->status, 0);
+    for (int i = 0; i < CALLS; i++)
+        fake_close(calls[i], WF_CANCELLED);
+    outside_expect(w, alert, 202, "success");
+}
+
 static void a_node_that_is_behind_catches_up_before_it_refuses(void **state)
 {
     static const char body[] = "{\"service\":\"runtime\",\"secret\":\"new" OUTSIDE_KEY "\"}";
@@ -245,6 +264,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(the_body_of_a_wrong_key_is_parsed_once, outside_make,
                                         outside_end),
         cmocka_unit_test_setup_teardown(a_hundred_addresses_keep_no_alert_out, outside_make,
+                                        outside_end),
+        cmocka_unit_test_setup_teardown(an_alert_does_not_wait_behind_console_calls, outside_make,
                                         outside_end),
         cmocka_unit_test_setup_teardown(a_node_that_is_behind_catches_up_before_it_refuses,
                                         outside_make, outside_end),

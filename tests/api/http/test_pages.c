@@ -113,6 +113,7 @@ static void files_are_compressed_for_who_accepts_it(void **state)
 }
 
 static const char *const wanted[] = {
+    "GET /healthz",
     "GET /readyz",
     "GET /docs/*/*",
     "POST /v2/enqueue",
@@ -183,6 +184,8 @@ static const char *const wanted[] = {
     "POST /telnyx/status/*/*",
     "POST /telnyx/key/*",
     "POST /telnyx/sms/*",
+    "GET /login",
+    "GET /login/cli",
     "GET /",
     "GET /incidents/*",
     "GET /history",
@@ -213,11 +216,15 @@ static void outsiders_get_these_routes_and_no_others(void **state)
 {
     struct wf_routes t = wf_api_public(((struct world *)*state)->api, NULL);
     char row[100];
-    assert_int_equal(t.n, sizeof wanted / sizeof *wanted);
+    size_t n = 0;
     for (size_t i = 0; i < t.n; i++) {
+        if (!wf_routes_serve(&t, &t.rows[i]))
+            continue;
+        assert_true(n < sizeof wanted / sizeof *wanted);
         snprintf(row, sizeof row, "%s %s", t.rows[i].method, t.rows[i].path);
-        assert_string_equal(row, wanted[i]);
+        assert_string_equal(row, wanted[n++]);
     }
+    assert_int_equal(n, sizeof wanted / sizeof *wanted);
 }
 
 static int make(void **state)

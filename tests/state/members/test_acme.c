@@ -77,6 +77,33 @@ static void failures_alert_the_owners_and_page_them_near_expiry(void **state)
         continue;
 }
 
+static void store_status_page(int revision, int attempts, const char *chain)
+{
+    ok(NULL, "acme",
+       "'hostname':'status.example.net','statusPage':true,'revision':%d,'attempts':%d,'chain':'%s',"
+       "'notBeforeMs':%lld,'notAfterMs':%lld",
+       revision, attempts, chain, (long long)rig.began + 1, (long long)rig.began + 1200000);
+}
+
+static void the_status_page_has_its_own_alerts_once_it_has_a_certificate(void **state)
+{
+    (void)state;
+    store_status_page(1, 3, "");
+    assert_int_equal(recorded("ALT-1"), 0);
+    store(1, 3, "fra");
+    store_status_page(2, 0, "PEM");
+    assert_int_not_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    store_status_page(3, 3, "PEM");
+    assert_non_null(strstr(alert(2)->signal->summary, "status.example.net"));
+    assert_string_equal(wf_state_acme_valid(rig.w.r, NULL, rig.w.now)->hostname, HOST);
+    assert_null(wf_state_acme_valid(rig.w.r, HOST, rig.began + 1200000));
+    assert_true(recorded("no contact for low urgency") > 0);
+    store_status_page(4, 0, "PEM");
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__RESOLVED);
+    while (next_message())
+        continue;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -84,6 +111,7 @@ int main(void)
         PAGING_TEST(users_cannot_write_the_record),
         PAGING_TEST(the_warning_lasts_while_orders_are_retried),
         PAGING_TEST(the_warning_has_the_whole_link_of_a_long_error),
+        PAGING_TEST(the_status_page_has_its_own_alerts_once_it_has_a_certificate),
         PAGING_TEST(failures_alert_the_owners_and_page_them_near_expiry),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -112,7 +112,7 @@ with Cluster() as c:
     home = [shows(node, "/", "All systems operational") for node in c.nodes][0]
     check(home.headers["Cache-Control"] == "max-age=15, stale-while-revalidate=60, stale-if-error=86400", home.headers)
     check("script-src 'sha256-" in home.headers["Content-Security-Policy"], home.headers)
-    check(public.ask(first, "/", host="localhost").status == 404, "it answers under another name")
+    check(public.ask(first, "/history", host="localhost").status == 404, "it answers under another name")
     check(public.ask(first, "/incidents/1").status == 404, "there is an incident")
     status = public.ask(first, "/api/v2/status.json")
     check(status.headers["Access-Control-Allow-Origin"] == "*", status.headers)

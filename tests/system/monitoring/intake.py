@@ -134,7 +134,7 @@ with Cluster() as c:
     check(patiently(first.public, phone, "/readyz")[0] == 200, "readiness")
     login = Cli(c).ok("login", "-q").strip().split("/", 3)
     check(login[2] in [node.by_name for node in c.nodes], "a login link has not the public name")
-    for path, body in ("/", None), ("/metrics", None), ("/login", None), ("/" + login[3], "next=/"), (watchfire.CLUSTER + "GetClusterStatus", "{}"):
+    for path, body in ("/alerts", None), ("/metrics", None), ("/worker.js", None), ("/" + login[3], "next=/"), (watchfire.CLUSTER + "GetClusterStatus", "{}"):
         check(ask(first.public, phone, path, body)[0] == 404, path + " is public")
 
     step("SIGHUP takes a new public certificate, and keeps the old one in place of a broken one")

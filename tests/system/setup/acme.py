@@ -1,71 +1,18 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Three regions share one certificate from pebble, through a dead region and failed renewals."""
-import contextlib
-import http.client
 import http.server
 import json
 import os
 import pathlib
 import signal
-import socket
 import ssl
 import subprocess
 import threading
 import time
 
-from lib import Cli, Cluster, certs, check, procs, step, wait_for, watchfire
-
-NAME = "page.watchfire.test"
-NO_CHECK_TIME = 0x200000  # OpenSSL's flag: these certificates last only seconds
-
-
-class Pebble:
-    """An ACME server that rejects some nonces and validates at .port, and its name server."""
-
-    def __init__(self, folder):
-        api, self.admin, dns, self.dns_admin, self.port = procs.free_ports(5)
-        authority = certs.Authority(os.path.join(folder, "pebble"))
-        cert, key = self.pair = authority.issue("pebble")
-        self.ca, self.directory = authority.ca, "https://127.0.0.1:%d/dir" % api
-        self.log, config = pathlib.Path(folder, "pebble.log"), pathlib.Path(folder, "pebble.json")
-        config.write_text(json.dumps({"pebble": {
-            "listenAddress": "127.0.0.1:%d" % api, "managementListenAddress": "127.0.0.1:%d" % self.admin,
-            "certificate": cert, "privateKey": key, "httpPort": self.port, "tlsPort": self.port,
-            "certificateValidityPeriod": 30}}))
-        procs.Process(["pebble-challtestsrv", "-dns01", "127.0.0.1:%d" % dns, "-http01", "", "-https01", "",
-                       "-management", "127.0.0.1:%d" % self.dns_admin, "-tlsalpn01", "", "-defaultIPv6", ""], self.log)
-        self.process = procs.Process(
-            ["pebble", "-strict", "-config", config, "-dnsserver", "127.0.0.1:%d" % dns], self.log,
-            dict(os.environ, PEBBLE_VA_NOSLEEP="1", PEBBLE_WFE_NONCEREJECT="25", PEBBLE_AUTHZREUSE="0"))
-        self.trust = ssl.create_default_context(cadata=wait_for("pebble", self.root, 60))
-        self.trust.verify_flags = NO_CHECK_TIME
-
-    def root(self):
-        tls = ssl.create_default_context(cafile=self.ca)
-        with contextlib.suppress(OSError):
-            socket.create_connection(("127.0.0.1", self.dns_admin)).close()
-            connection = http.client.HTTPSConnection("127.0.0.1", self.admin, context=tls)
-            connection.request("GET", "/roots/0")
-            return connection.getresponse().read().decode()
-
-    def resolve_to(self, nodes):
-        """Pebble tries only the first address."""
-        for path in "/clear-a", "/add-a":
-            connection = http.client.HTTPConnection("127.0.0.1", self.dns_admin)
-            connection.request("POST", path, json.dumps({"host": NAME, "addresses": [n.public[0] for n in nodes]}))
-            check(connection.getresponse().status == 200, path)
-
-    def serial_at(self, address):
-        """The serial of the certificate with which HTTPS works there, or None."""
-        with contextlib.suppress(OSError), socket.create_connection(address, 20) as raw:
-            with self.trust.wrap_socket(raw, server_hostname=NAME) as tls:
-                tls.sendall(b"GET /readyz HTTP/1.1\r\nHost: %s\r\n\r\n" % NAME.encode())
-                return tls.getpeercert()["serialNumber"] if tls.recv(9) == b"HTTP/1.1 " else None
-
-    def shared_serial(self, nodes):
-        serials = {self.serial_at(address) for n in nodes for address in (n.public, tuple(n.address.split(":")))}
-        return serials.pop() if len(serials) == 1 else None
+from lib import Cli, Cluster, check, procs, step, wait_for, watchfire
+from pebble import NAME, Pebble
 
 
 class RateLimitedCa(http.server.HTTPServer):

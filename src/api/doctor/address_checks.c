@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// The doctor's checks of the public hostname and the status page's hostname.
+#include <glib.h>
+
+#include "api/doctor/diagnosis.h"
+#include "port/address.h"
+#include "state/members/acme.h"
+#include "state/site/site_reading.h"
+
+#define GUIDE "see docs/operate/public-hostname.md"
+
+// The gauge is for a node whose own certificate files take precedence over ACME.
+static bool lacks_certificate(struct wf_diagnosis *d, const struct wf_settings *s)
+{
+    double expires =
+        wf_gauge_value(d->api->o.metrics, "watchfire_public_certificate_expires_at_seconds");
+    return s->public_name && s->acme_directory && !(expires * 1000 > (double)d->now) &&
+           !wf_state_acme_valid(d->api->reader, s->public_name, d->now);
+}
+
+// Returns why no node serves the status page at host, or NULL.
+static const char *why_not_served(struct wf_diagnosis *d, const struct wf_settings *s,
+                                  const char *host)
+{
+    bool proxied = s->http_listen && s->proxy_url;
+    g_autofree char *proxy = proxied ? wf_status_page_host(s->proxy_url) : NULL;
+    if (proxied && !wf_authority_is(host, proxy))
+        return NULL;
+    if (!s->public_name || !s->public_listen)
+        return proxied ? "behind a proxy, it needs a hostname other than the console's"
+                       : "there is no public listener and no proxy";
+    if (!wf_status_page_needs_acme(s, host) || wf_state_acme_valid(d->api->reader, host, d->now))
+        return NULL;
+    const char *failure = wf_state_acme_problem(d->api->reader, host, d->now);
+    return failure ? failure : "its hostname has no certificate yet";
+}
+
+static void check_status_page(struct wf_diagnosis *d, const struct wf_settings *s)
+{
+    const Wf__Site *site = wf_state_site_settings(d->api->reader);
+    if (!site)
+        return;
+    const char *subject = WF_DOCTOR_TEXT(d, "status page %s", site->name);
+    g_autofree char *host = wf_status_page_host(site->url);
+    const char *why = why_not_served(d, s, host);
+    if (why)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__PUBLIC_URL, "STATUS_PAGE_NOT_SERVED", false, subject,
+                      WF_DOCTOR_TEXT(d, "no node serves the status page at %s: %s", host, why),
+                      "give the cluster a public hostname, and point the status page's hostname "
+                      "at the nodes; " GUIDE);
+}
+
+void wf_doctor_check_addresses(struct wf_diagnosis *d)
+{
+    const struct wf_settings *s = wf_settings_now();
+    if (lacks_certificate(d, s))
+        wf_doctor_add(d, WF__DOCTOR_CHECK__CERTIFICATES, "NO_PUBLIC_CERTIFICATE", true, "",
+                      WF_DOCTOR_TEXT(
+                          d,
+                          "%s has no valid certificate, so senders and phones cannot connect to it",
+                          s->public_name),
+                      "make port 443 of each address of the hostname reach a running node, and "
+                      "reload one node to order again; " GUIDE);
+    check_status_page(d, s);
+}

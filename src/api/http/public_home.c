@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/http/public_home.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "api/core/context.h"
+#include "api/http/site.h"
+#include "port/address.h"
+#include "site/edition.h"
+
+static bool has_public_name(const struct wf_settings *s, const struct wf_request *r)
+{
+    return r->ex && wf_authority_is(wf_exchange_authority(r->ex), s->public_name);
+}
+
+// This is no redirect, because a firewall may hide the console's port and the browser would hang.
+void wf_on_console_elsewhere(void *api, struct wf_request *r, const char *const *parts)
+{
+    const struct wf_settings *s = wf_settings_now();
+    (void)parts;
+    if (!has_public_name(s, r)) {
+        wf_request_reply_text(r, 404, "no such page\n");
+        return;
+    }
+    const char *query = wf_exchange_query(r->ex);
+    g_autofree char *origin =
+        s->proxy_url ? g_strdup(s->proxy_url)
+                     : wf_public_console_origin(s, ((struct wf_api *)api)->o.advertise);
+    g_autofree char *escaped = g_uri_escape_string(query, "&=%", false);
+    g_autofree char *html = g_markup_printf_escaped(
+        "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\">"
+        "<meta name=\"viewport\" content=\"width=device-width\"><title>Watchfire</title>\n"
+        "<p>The Watchfire console is at <a href=\"%s%s%s%s\">%s</a>.\n"
+        "<p>To serve it at this address too, an admin sets <code>public.console</code> to "
+        "<code>on</code>.\n",
+        origin, wf_request_route(r)->path, *query ? "?" : "", escaped, origin);
+    wf_request_set_header(r, "cache-control", "no-store");
+    wf_request_set_header(r, "content-security-policy", "default-src 'none'");
+    wf_request_reply(r, 200, "text/html; charset=utf-8", html, strlen(html));
+}
+
+void wf_on_public_home(void *api, struct wf_request *r, const char *const *parts)
+{
+    const struct wf_settings *s = wf_settings_now();
+    if (!has_public_name(s, r)) {
+        wf_on_site_file(api, r, parts);
+    } else if (wf_stand_serves(((struct wf_api *)api)->o.stand, s->public_name)) {
+        if (wf_public_has_console(s)) // a browser with a session gets the console at this path
+            wf_request_set_header(r, "vary", "cookie");
+        wf_on_site_file(api, r, parts);
+    } else {
+        wf_on_console_elsewhere(api, r, parts);
+    }
+}
