@@ -9,6 +9,7 @@ import subprocess
 import sys
 
 from lib import check, procs, wait_for, watchfire
+from pebble import Pebble
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / "deploy"
@@ -109,6 +110,20 @@ def check_restarts(nodes):
         node.start()
         node.wait_ready()
     check(wait_for_three_voters(nodes[0].cli)["clusterId"] == cluster, "a restart created another cluster")
+
+
+def check_port_443(node, target):
+    """Starts a node that has a domain. target is the container's port to which 443 is mapped."""
+    pebble = Pebble(str(node.root), lifetime=86400)
+    node.replacements["[::]:%d" % target] = "127.0.0.1:%d" % pebble.port
+    node.replacements[pebble.ca] = pebble.ca  # not in a volume
+    node.argv += pebble.flags()
+    node.start()
+    node.wait_ready()
+    node.cli("site", "create", "status", "https://status.test", "--group", "API")
+    for name, path in ("page.test", "/alerts"), ("status.test", "/api/v2/summary.json"):
+        wait_for(name + path, lambda: pebble.ask(path, name=name).status == 200, 90, 0.3)
+    check(node.process.stop(30) == 0, node.process.tail())
 
 
 def check_wiped_volumes(nodes):

@@ -43,6 +43,7 @@ ingress:
 ports:
   tls: 7411
   http: 8411
+  public: 8443 # with domain, the Service maps 443 to it
 clusterDomain: cluster.local
 
 persistence:

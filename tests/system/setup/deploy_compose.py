@@ -5,7 +5,7 @@ import json
 import pathlib
 
 from lib import check, procs, step
-from deployment import DEPLOY, Container, check_restarts, check_wiped_volumes, conda_tool, run
+from deployment import DEPLOY, Container, check_port_443, check_restarts, check_wiped_volumes, conda_tool, run
 
 compose = conda_tool("docker-compose", "docker-compose=5.5")
 home = procs.directory("wf-compose-")
@@ -17,18 +17,27 @@ def render(files=("compose.yaml",), env_file="env.example", **variables):
                           "--format=json", cwd=DEPLOY / "compose", env=env))["services"]["watchfire"]
 
 
-def up(node, **variables):
+def create(node, **variables):
     service = render(**variables)
     node.argv = ["watchfired", *service["command"]]
     node.env = {name: value for name, value in service["environment"].items() if value is not None}
     node.mount(service["volumes"][0]["target"])
+
+
+def up(node, **variables):
+    create(node, **variables)
     node.start()
     node.wait_ready()
 
 
 step("the ACME overlay adds port 443, and does not publish plain HTTP")
 ports = {port["published"]: port for port in render(("compose.yaml", "compose.acme.yaml"), DOMAIN="page.test")["ports"]}
-check(ports["443"]["target"] == 7411 and "8411" not in ports, str(ports))
+check("8411" not in ports, str(ports))
+
+step("port 443 serves the console and the status page")
+public = Container(home, "public")
+create(public, files=("compose.yaml", "compose.acme.yaml"), DOMAIN="page.test")
+check_port_443(public, ports["443"]["target"])
 
 step("the token in .env reaches the node, even if it is empty")
 dotenv = pathlib.Path(home, ".env")

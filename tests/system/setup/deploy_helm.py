@@ -8,8 +8,8 @@ import re
 import secrets
 
 from lib import check, procs, step, wait_for
-from deployment import (DEPLOY, Container, attempt, check_restarts, check_wiped_volumes, conda_tool, run,
-                        wait_for_three_voters)
+from deployment import (DEPLOY, Container, attempt, check_port_443, check_restarts, check_wiped_volumes, conda_tool,
+                        run, wait_for_three_voters)
 
 HELM = conda_tool("helm", "kubernetes-helm=4.2")
 APISERVER = conda_tool("kube-apiserver", "kubernetes-server=1.34")
@@ -107,7 +107,11 @@ install("fra", replicas=1, service={"type": "LoadBalancer"}, firstNode={
     "name": "fra-1", "region": "fra", "advertise": regions[0].address, "peers": [pod.address for pod in regions[1:]]})
 for release in "iad", "syd":
     install(release, replicas=1, createCluster=False)
-install("acme", domain="page.test", nodeSelector={"pool": "ops"}, podAnnotations={"a": "b"})  # never started
+install("acme", replicas=1, domain="page.test", nodeSelector={"pool": "ops"}, podAnnotations={"a": "b"})
+public = Container(home, "acme-0")
+schedule(public)
+public.replacements[public.dns] = public.address
+https, = [port["targetPort"] for port in get("services/acme")["spec"]["ports"] if port["port"] == 443]
 install("tcp", replicas=1, service={"type": "LoadBalancer", "udp": False, "loadBalancerClass": "example.test/nlb"})
 for release, protocols in ("fra", ["TCP", "UDP"]), ("tcp", ["TCP"]):
     balancer = get("services/" + release)["spec"]
@@ -127,6 +131,9 @@ for values, words in (({"replicas": 1, "firstNode": {"advertise": "fra.test:7411
     check(done.returncode != 0 and words in done.stderr, done.stderr)
 for process in kubernetes:
     process.kill()
+
+step("with a domain, port 443 serves the console and the status page")
+check_port_443(public, next(port["containerPort"] for port in public.spec["ports"] if port["name"] == https))
 
 step("one release per region")
 form_cluster(regions, {pod.name: "%s@%s=%s" % (pod.name, pod.name[:3], pod.address) for pod in regions})

@@ -13,6 +13,11 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{ .Values.joinSecret | default (printf "%s-join" .Release.Name) }}
 {{- end }}
 
+{{/* An upgrade with --reuse-values has no ports.public. */}}
+{{- define "watchfire.publicPort" -}}
+{{ dig "public" 8443 .Values.ports }}
+{{- end }}
+
 {{/* The HOST:PORT of a pod. Takes (list $ ORDINAL). */}}
 {{- define "watchfire.address" -}}
 {{- $ := first . -}}

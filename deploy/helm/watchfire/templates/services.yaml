@@ -32,7 +32,7 @@ spec:
     - {name: gossip, port: {{ .Values.ports.tls }}, targetPort: gossip, protocol: UDP}
     {{- end }}
     {{- if .Values.domain }}
-    - {name: https, port: 443, targetPort: tls, protocol: TCP}
+    - {name: https, port: 443, targetPort: public, protocol: TCP}
     {{- end }}
 {{- if .Values.publicUrl }}
 ---

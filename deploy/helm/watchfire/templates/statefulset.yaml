@@ -75,7 +75,10 @@ spec:
             {{- end }}
             {{- with .Values.domain }}
             - "--domain={{ . }}"
-            - --public-listen=off # the Service maps 443 to the TLS port
+            - "--public-listen=[::]:{{ include "watchfire.publicPort" $ }}"
+            {{- if not (dig "public" "console" "" $.Values.config) }}
+            - --set=public.console=on # clusters that an earlier chart created have no such setting
+            {{- end }}
             {{- end }}
           env:
             - name: POD_NAME
@@ -91,6 +94,9 @@ spec:
             - {name: tls, containerPort: {{ .Values.ports.tls }}, protocol: TCP}
             - {name: gossip, containerPort: {{ .Values.ports.tls }}, protocol: UDP}
             - {name: http, containerPort: {{ .Values.ports.http }}, protocol: TCP}
+            {{- if .Values.domain }}
+            - {name: public, containerPort: {{ include "watchfire.publicPort" . }}, protocol: TCP}
+            {{- end }}
           # Rebuilding a large state can take 30 minutes.
           startupProbe:
             httpGet: {path: /healthz, port: tls, scheme: HTTPS}
