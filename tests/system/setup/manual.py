@@ -21,7 +21,6 @@ NOT_RUN = [
     ("deploying", "cd deploy/compose$|docker compose ", 4, "needs a container engine; see deploy_compose.py"),
     ("deploying", r"helm install |(TOKEN=\$\()?kubectl ", 5, "needs Kubernetes; see deploy_helm.py"),
     ("deploying", "cd deploy/ansible$|cp inventory|ansible-playbook ", 3, "needs SSH hosts; see deploy_ansible.py"),
-    ("public-hostname", "watchfired serve --domain ", 1, "needs a public DNS name; see acme.py"),
 ]
 PAGES = [ROOT / "README.md", *sorted((ROOT / "docs/start").rglob("*.md"))]
 unused = [(page.stem, *block) for page in PAGES for block in blocks(page)]
@@ -133,7 +132,7 @@ def getting_started(machine):
 
 
 def public_hostname(machine):
-    [keys] = take("public-hostname", language="yaml")
+    [keys] = [block[2] for block in blocks(ROOT / "docs/operate/public-hostname.md") if block[1] == "yaml"]
     others = re.sub(r"^pager:.*\n( .*\n)*", "", (machine.dir / "watchfired.yaml").read_text(), flags=re.M)
     (machine.dir / "public.yaml").write_text(others + keys)
     machine.type("watchfired --check-config DIR/public.yaml")
