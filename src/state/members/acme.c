@@ -62,19 +62,22 @@ static const char *describe_failure(struct wf_arena *a, const Wf__AcmeRecord *re
 
 static void update_alerts(struct wf_op *op, const Wf__AcmeRecord *record)
 {
-    const char *failing = record->status_page ? STATUS_PAGE_FAILING_KEY : FAILING_KEY;
-    const char *expiring = record->status_page ? STATUS_PAGE_EXPIRING_KEY : EXPIRING_KEY;
-    if (record->status_page && !*record->chain)
+    bool site = record->status_page;
+    if (site && !*record->chain)
         return;
     if (record->attempts == 0) {
-        wf_owners_resolve(op, failing, "a new public certificate was issued");
-        wf_owners_resolve(op, expiring, "a new public certificate was issued");
+        wf_owners_resolve(op, site ? STATUS_PAGE_FAILING_KEY : FAILING_KEY,
+                          "a new public certificate was issued");
+        wf_owners_resolve(op, site ? STATUS_PAGE_EXPIRING_KEY : EXPIRING_KEY,
+                          "a new public certificate was issued");
     }
     if (record->attempts < WF_ACME_ALERT_ATTEMPTS || record->lease_until_ms != 0)
         return;
     wf_unix_ms urgent_from = record->not_after_ms / 12 * 11 + record->not_before_ms / 12;
     bool urgent = *record->chain && op->time >= urgent_from;
-    wf_owners_alert(op, urgent ? expiring : failing, urgent,
+    const char *key = urgent ? (site ? STATUS_PAGE_EXPIRING_KEY : EXPIRING_KEY)
+                             : (site ? STATUS_PAGE_FAILING_KEY : FAILING_KEY);
+    wf_owners_alert(op, key, urgent,
                     wf_arena_printf(op->arena, "The %s",
                                     describe_failure(op->arena, record, FAILURE_IN_ALERT)));
 }
