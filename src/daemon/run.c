@@ -18,6 +18,7 @@
 #include "base/telemetry/stderr.h"
 #include "daemon/admin/begin.h"
 #include "daemon/admin/enrollment.h"
+#include "daemon/admin/key_rotator.h"
 #include "daemon/admin/renewer.h"
 #include "daemon/backup/backup.h"
 #include "daemon/consensus/consensus.h"
@@ -52,7 +53,7 @@ struct run {
     struct wf_metrics *metrics;
     struct wf_tls *tls;
     struct wf_revoked *revoked;
-    struct wf_pager_key loaded_key;
+    struct wf_key_rotator *rotator;       // owns pager_key
     const struct wf_pager_key *pager_key; // NULL: the node has none
     struct wf_state *state;
     struct wf_schema *schema;
@@ -348,22 +349,6 @@ static int open_state(struct run *r, struct wf_err *err)
     return rc == WF_OK ? wf_node_dir_open_state(&r->dir, &r->state, err) : rc;
 }
 
-// A node without the key runs: its vote counts, and other nodes send what it cannot.
-static void load_pager_key(struct run *r)
-{
-    struct wf_err err = {.msg = "pager.key_file is not set"};
-    const char *path = r->config->pager.key_file;
-    if (path && wf_pager_key_load(&r->loaded_key, path, &err) == WF_OK) {
-        r->pager_key = &r->loaded_key;
-        wf_log(WF_LOG_INFO, "encryption key loaded", "fingerprint", r->pager_key->fingerprint,
-               NULL);
-        return;
-    }
-    wf_log(path ? WF_LOG_ERROR : WF_LOG_INFO,
-           "no encryption key: the node cannot create links, or use providers that have a secret",
-           "why", err.msg, NULL);
-}
-
 static int open_consensus(struct run *r, struct wf_err *err)
 {
     struct wf_consensus_options o = {.config = r->config,
@@ -372,7 +357,7 @@ static int open_consensus(struct run *r, struct wf_err *err)
                                      .revoked = r->revoked,
                                      .metrics = r->metrics,
                                      .backups = r->backup ? wf_backup_feed_of(r->backup) : NULL,
-                                     .pager_key = wf_pager_key_number(r->pager_key),
+                                     .key = r->pager_key,
                                      .log_dir = r->dir.path,
                                      .image_dir = r->dir.images,
                                      .state_dir = r->dir.state,
@@ -432,6 +417,12 @@ static int open_press(struct run *r, struct wf_err *err)
 {
     r->crew.threads[r->crew.n++] = &r->press.thread;
     return wf_press_open(&r->press, r->config, wf_consensus_hub(r->consensus), r->state, err);
+}
+
+static int open_rotator(struct run *r, struct wf_err *err)
+{
+    r->crew.threads[r->crew.n++] = wf_key_rotator_thread(r->rotator);
+    return wf_key_rotator_open(r->rotator, wf_consensus_hub(r->consensus), r->tls, err);
 }
 
 static int open_acme(struct run *r, struct wf_err *err)
@@ -580,7 +571,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     wf_state_set_started(r->state, wf_clock_unix_ms());
     r->joining = r->config->join && wf_state_applied(r->state) == 0;
     note_ends(r, r->tls);
-    load_pager_key(r);
+    r->pager_key = wf_key_rotator_new(&r->rotator, r->config, r->state);
     wf_resolver_cache_load(r->dir.path);
     wf_parking_open(&r->parking, r->dir.path, wf_state_applied(r->state));
     r->methods = wf_method_table_new(r->schema);
@@ -598,6 +589,8 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         rc = open_prober(r, err);
     if (rc == WF_OK)
         rc = open_press(r, err);
+    if (rc == WF_OK && r->rotator)
+        rc = open_rotator(r, err);
     if (rc == WF_OK)
         rc = open_acme(r, err);
     if (rc == WF_OK)
@@ -619,6 +612,7 @@ static void discard(struct run *r)
         wf_front_free(r->fronts[i]);
     wf_notifier_close(&r->notifier);
     wf_lifeboat_close(&r->lifeboat);
+    wf_key_rotator_free(r->rotator);
     wf_consensus_free(r->consensus);
     wf_backup_free(r->backup);
     wf_state_close(r->state);

@@ -521,6 +521,11 @@ bool wf_sender_idle(const struct wf_sender *o)
     return TAILQ_EMPTY(&o->reports.open);
 }
 
+static double key_number(void *key)
+{
+    return wf_pager_key_number(key);
+}
+
 struct wf_sender *wf_sender_new(const struct wf_sender_options *opts)
 {
     struct wf_sender *o = calloc(1, sizeof *o);
@@ -534,7 +539,7 @@ struct wf_sender *wf_sender_new(const struct wf_sender_options *opts)
     wf_arena_init_sure(&o->arena);
     wf_reports_init(&o->reports, opts->port, opts->node, opts->metrics);
     wf_outbox_metrics_init(&o->metric, opts->metrics, NULL);
-    wf_metric_set(o->metric.key, wf_pager_key_number(opts->key));
+    wf_metric_ask(o->metric.key, key_number, (void *)(uintptr_t)opts->key);
     return o;
 }
 

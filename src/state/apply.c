@@ -39,6 +39,7 @@
 #include "state/incident/tasks.h"
 #include "state/members/acme.h"
 #include "state/members/invitations.h"
+#include "state/members/key_rotation.h"
 #include "state/members/liveness.h"
 #include "state/members/members.h"
 #include "state/members/stand_ins.h"

@@ -23,6 +23,7 @@
 #include "state/core/things.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
+#include "state/members/key_rotation.h"
 #include "state/members/stand_ins.h"
 #include "state/oncall/calendars.h"
 #include "state/oncall/shifts.h"
@@ -454,6 +455,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_alert_occurrences_request, wf_query_occurrences, Wf__ListAlertOccurrencesRequest)       \
     X(prove_alert_request, wf_query_proof, Wf__ProveAlertRequest)                                  \
     X(get_autopilot_request, wf_query_autopilot, Wf__GetAutopilotRequest)                          \
+    X(get_key_rotation_request, wf_query_key_rotation, Wf__GetKeyRotationRequest)                  \
     X(get_retention_request, wf_query_retention, Wf__GetRetentionRequest)                          \
     X(match_alerts_request, wf_query_match_preview, Wf__MatchAlertsRequest)                        \
     X(get_redactable_text_request, wf_query_redactable_text, Wf__GetRedactableTextRequest)         \

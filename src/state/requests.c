@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "state/auth/access.h"
 #include "state/core/allowance.h"
+#include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/incident/incident.h"
@@ -276,6 +277,21 @@ bool wf_requests_recall(struct wf_op *op, struct wf_bytes *known)
         wf_db_done(q);
     }
     return found || !need_room(op, bytes);
+}
+
+bool wf_state_request_fingerprint(struct wf_state_reader *r, const char *caller, const char *id,
+                                  uint8_t out[WF_HASH_SIZE])
+{
+    sqlite3_stmt *q = wf_db_query(r->db,
+                                  "SELECT r.fingerprint FROM request_callers c JOIN requests r"
+                                  " ON r.caller = c.id AND r.request_id = ? WHERE c.name = ?",
+                                  "bs", id, strlen(id), caller);
+    bool found = wf_db_next(r->db, q) && sqlite3_column_bytes(q, 0) == WF_HASH_SIZE;
+
+    if (found)
+        wf_db_blob(q, 0, out, WF_HASH_SIZE);
+    wf_db_done(q);
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK && found;
 }
 
 static void add_caller(struct wf_op *op)

@@ -25,6 +25,10 @@ bool wf_requests_recall(struct wf_op *op, struct wf_bytes *known);
 // Stores the packed result of the current command, if it must be remembered. Returns the bytes that this takes.
 size_t wf_requests_remember(struct wf_op *op, const uint8_t *result, size_t len);
 
+// Copies the fingerprint of a remembered request. False if there is none. The reader's thread.
+bool wf_state_request_fingerprint(struct wf_state_reader *r, const char *caller, const char *id,
+                                  uint8_t out[WF_HASH_SIZE]);
+
 // The state's time has moved by so much. If it went back, or two hours ahead, no id expires for ten minutes:
 // the clocks may be wrong.
 void wf_requests_after_step(struct wf_state *s, int64_t step);

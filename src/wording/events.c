@@ -99,6 +99,8 @@ static const struct wf_phrase cluster[] = {
     {NULL, "{?action=MIGRATED}The data was migrated to schema version {detail}"},
     {"@ took a backup of everything from node $",
      "{actor} downloaded a full backup from node {node}"},
+    {NULL, "{?action=KEY_ROTATION_STARTED}{actor} started a rotation of the encryption key"},
+    {NULL, "{?action=KEY_ROTATED}The encryption key was rotated; its fingerprint is {detail}"},
     {"@ switched the autopilot $", "{actor} turned the autopilot {detail}"},
     {"Time zones of $ moved hand-overs of $, the first one on $",
      "The time zone database {1} moved handoffs of {detail}, the first one on {3:time}"},

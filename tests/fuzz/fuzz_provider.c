@@ -70,7 +70,8 @@ static void judge(const struct wf_carrier *c, const struct wf_dispatch_end *end)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct wf_dispatch_end end = {true, NULL, 200, .body = {data, size}};
-    const struct wf_pager_key key = {.fingerprint = "17-01234"};
+    static const struct wf_pager_key key = {.keys = {{.id = "17-01234", .verifies_pages = true}},
+                                            .n = 1};
     char secret[WF_SECRET_MAX + 1];
     struct wf_arena a;
     wf_arena_init_sure(&a);

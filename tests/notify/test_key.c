@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "check.h"
+#include "notify/key_files.h"
 
 static struct wf_pager_key key_of(uint8_t first)
 {
@@ -74,7 +75,7 @@ static void the_file_is_whole_and_private(void **state)
     assert_int_equal(wf_pager_key_load(&k, path, &err), WF_INVALID_ARGUMENT);
     assert_int_equal(dprintf(fd, "01%062d\n", 0), 65);
     assert_int_equal(wf_pager_key_load(&k, path, &err), WF_OK);
-    assert_string_equal(k.fingerprint, same.fingerprint);
+    assert_string_equal(k.keys[0].id, same.keys[0].id);
     assert_int_equal(fchmod(fd, 0644), 0);
     assert_int_equal(wf_pager_key_load(&k, path, &err), WF_FAILED_PRECONDITION);
     close(fd);
@@ -107,11 +108,71 @@ static void a_mounted_secret_may_be_world_readable(void **state)
     assert_int_equal(rmdir(dir), 0);
 }
 
+static void a_new_key_takes_over_and_the_old_key_still_opens(void **state)
+{
+    (void)state;
+    struct wf_pager_key k = key_of(1), removed = key_of(1);
+    uint8_t old[WF_SEALED_SECRET_MAX], fresh[WF_SEALED_SECRET_MAX], hash[WF_HASH_SIZE] = {9};
+    uint8_t push[2][WF_HASH_SIZE], signature[WF_HASH_SIZE];
+    char out[WF_SECRET_MAX + 1], token[WF_PAGE_TOKEN_SIZE];
+    struct wf_bytes before = {old, wf_pager_key_seal(&k, "sms", "hunter2", old)};
+    wf_page_token(&k, 17, "key", token);
+    wf_request_signature(&k, hash, signature);
+    k.current =
+        (unsigned)wf_pager_key_find(&k, wf_pager_key_add(&k, (uint8_t[WF_HASH_SIZE]){2})->id);
+    struct wf_bytes after = {fresh, wf_pager_key_seal(&k, "sms", "hunter2", fresh)};
+    assert_int_equal(wf_pager_key_unseal(&k, "sms", before, out, NULL), WF_OK);
+    assert_int_equal(wf_pager_key_unseal(&k, "sms", after, out, NULL), WF_OK);
+    assert_int_equal(wf_pager_key_unseal(&removed, "sms", after, out, NULL),
+                     WF_FAILED_PRECONDITION);
+    assert_true(wf_request_signature_ok(&k, hash, signature));
+    wf_request_signature(&k, hash, signature);
+    assert_false(wf_request_signature_ok(&removed, hash, signature));
+    wf_pager_key_push(&k, push[0]);
+    wf_pager_key_push(&removed, push[1]);
+    assert_memory_equal(push[0], push[1], WF_HASH_SIZE);
+    assert_true(wf_page_token_ok(&k, token, "key"));
+    k.keys[0].verifies_pages = false;
+    assert_false(wf_page_token_ok(&k, token, "key"));
+    assert_true(wf_lasting_token_ok(&k, token, "key"));
+}
+
+static void an_export_gives_another_node_all_keys(void **state)
+{
+    (void)state;
+    struct wf_pager_key k = key_of(1), loaded;
+    char dir[] = "/tmp/wf-keyring-XXXXXX", key_file[64], keyring[64];
+    WF_SCOPED_BUF(text, WF_KEYRING_TEXT_MAX);
+    assert_non_null(mkdtemp(dir));
+    snprintf(key_file, sizeof key_file, "%s/pager.key", dir);
+    snprintf(keyring, sizeof keyring, "%s/keyring", dir);
+    wf_pager_key_add(&k, (uint8_t[WF_HASH_SIZE]){2});
+    k.first = 1;
+    assert_int_equal(wf_pager_key_export(&k, &text, NULL), WF_OK);
+    struct wf_err err;
+    assert_int_equal(wf_pager_key_import((struct wf_bytes){text.data, 70}, key_file, dir, &err),
+                     WF_INVALID_ARGUMENT);
+    assert_int_equal(
+        wf_pager_key_import((struct wf_bytes){text.data, text.len}, key_file, dir, &err), WF_OK);
+    assert_int_equal(wf_pager_key_load(&loaded, key_file, &err), WF_OK);
+    assert_int_equal(loaded.n, 2);
+    assert_string_equal(loaded.keys[0].id, k.keys[1].id);
+    // An older export takes no key away.
+    assert_int_equal(wf_pager_key_import((struct wf_bytes){text.data, 65}, key_file, dir, &err),
+                     WF_OK);
+    loaded = key_of(3);
+    assert_int_equal(wf_pager_key_load_stored(&loaded, key_file, dir, &err), WF_OK);
+    assert_int_equal(loaded.n, 3);
+    assert_int_equal(unlink(key_file) | unlink(keyring) | rmdir(dir), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_secret_opens_only_with_its_key_and_name),
         cmocka_unit_test(a_token_is_good_for_one_page),
+        cmocka_unit_test(a_new_key_takes_over_and_the_old_key_still_opens),
+        cmocka_unit_test(an_export_gives_another_node_all_keys),
         cmocka_unit_test(the_file_is_whole_and_private),
         cmocka_unit_test(a_mounted_secret_may_be_world_readable),
     };

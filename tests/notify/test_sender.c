@@ -386,7 +386,9 @@ static void a_push_service_that_hangs_delays_no_other(void **state)
     Wf__PushSubscription slow = WF__PUSH_SUBSCRIPTION__INIT;
     uint8_t point[WF_PUSH_KEY_SIZE];
     (void)state;
-    assert_true(wf_push_public_key(w.key.push, point));
+    uint8_t private_key[WF_HASH_SIZE];
+    wf_pager_key_push(&w.key, private_key);
+    assert_true(wf_push_public_key(private_key, point));
     slow.p256dh = (ProtobufCBinaryData){sizeof point, point};
     slow.auth = (ProtobufCBinaryData){WF_PUSH_AUTH_SIZE, point};
     Wf__PushSubscription fast = slow;

@@ -12,6 +12,7 @@ static struct wf_arena a;
 static struct sample s;
 static struct wf_dispatch e;
 static struct wf_pager_key key;
+static uint8_t push_key[WF_HASH_SIZE];
 static Wf__PushSubscription to;
 
 static ProtobufCBinaryData bytes(const char *base64url)
@@ -28,6 +29,7 @@ static int begin(void **state)
     (void)state;
     wf_arena_init_sure(&a);
     wf_pager_key_init(&key, (const uint8_t[WF_HASH_SIZE]){1});
+    wf_pager_key_push(&key, push_key);
     wf__push_subscription__init(&to);
     to.endpoint = "https://push.example.net/push/JzLQ3raZJfFBR0aqvOMsLrt54w4rJUsV";
     to.p256dh = bytes(
@@ -136,7 +138,7 @@ static void a_token_is_reused_for_hours(void **state)
     static struct wf_push_tokens cache;
     (void)state;
 #define TOKEN(origin, hour)                                                                        \
-    wf_push_cached_authorization(&cache, &a, key.push, origin, "a@b", (hour)*3600000)
+    wf_push_cached_authorization(&cache, &a, push_key, origin, "a@b", (hour)*3600000)
     const char *first = TOKEN("https://a.test", 1);
     assert_string_not_equal(TOKEN("https://b.test", 1), first);
     assert_string_equal(TOKEN("https://a.test", 3), first);

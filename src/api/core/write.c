@@ -2,6 +2,7 @@
 #include "api/core/write.h"
 
 #include <glib.h>
+#include <openssl/crypto.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,6 +23,7 @@
 #include "proto/wire.h"
 #include "state/core/allowance.h"
 #include "state/descriptions.h"
+#include "state/requests.h"
 
 typedef Wf__Result result;
 
@@ -56,6 +58,30 @@ static int fingerprint(struct wf_api *api, const char *path, const ProtobufCMess
     int rc = wf_wire_pack(&api->scratch, request);
     if (rc == WF_OK)
         wf_hash_pair(path, strlen(path), api->scratch.data, api->scratch.len, out);
+    return rc;
+}
+
+// The fingerprint of a request with a secret depends on the encryption key. A retry therefore takes the
+// fingerprint of its first attempt, which may precede a key rotation or the schema migration.
+static int secret_fingerprint(struct wf_api *api, struct wf_call *call, const char *caller,
+                              const char *id, const ProtobufCMessage *body,
+                              uint8_t out[WF_HASH_SIZE])
+{
+    const struct wf_pager_key *key = api->o.pager_key;
+    const char *path = wf_call_method(call)->path;
+    uint8_t plain[WF_HASH_SIZE], stored[WF_HASH_SIZE];
+    int rc = fingerprint(api, path, body, out);
+    if (rc != WF_OK || !key || api->o.port->board->schema < WF_SCHEMA_4)
+        return rc;
+    bool known = wf_state_request_fingerprint(api->reader, caller, id, stored);
+    if (known && memcmp(stored, out, sizeof stored) == 0)
+        return WF_OK;
+    rc = fingerprint(api, path, wf_call_request(call), plain);
+    OPENSSL_cleanse(api->scratch.data, api->scratch.len);
+    if (rc == WF_OK && known && wf_request_signature_ok(key, plain, stored))
+        memcpy(out, stored, sizeof stored);
+    else if (rc == WF_OK)
+        wf_request_signature(key, plain, out);
     return rc;
 }
 
@@ -316,8 +342,8 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
         c.m.request_id = wf_assign_id(api, id);
         c.m.request_id_assigned = true;
     } else {
-        if (fingerprint(api, rule->path, x->secret ? x->body : wf_call_request(call), hash) !=
-            WF_OK)
+        if ((x->secret ? secret_fingerprint(api, call, who->name, c.m.request_id, x->body, hash)
+                       : fingerprint(api, rule->path, wf_call_request(call), hash)) != WF_OK)
             return NULL;
         c.m.fingerprint = (ProtobufCBinaryData){sizeof hash, hash};
     }
@@ -356,6 +382,17 @@ static int check_schema(struct wf_api *api, const struct wf_rule *rule,
                           d.newer, d.needs, schema);
 }
 
+// A removed server could decrypt what this node would encrypt with its outdated key.
+static int check_key(const struct wf_api *api, const struct wf_write_extra *x, struct wf_err *err)
+{
+    if (!x->secret || !api->o.pager_key || !api->o.pager_key->behind)
+        return WF_OK;
+    return wf_fail(err, WF_UNAVAILABLE,
+                   "node %s lacks the current encryption key: use another node. If all nodes have "
+                   "lost the key, run `watchfire cluster rotate-key`",
+                   api->o.node);
+}
+
 void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                    const struct wf_principal *who, const struct wf_write_extra *x)
 {
@@ -365,6 +402,7 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
     if ((!*who->token_id && wf_call_peer(call)->kind == WF_ID_REVOKED &&
          wf_credential_of_peer(&(struct wf_credential){0}, wf_call_peer(call), &held) != WF_OK) ||
         check_schema(api, rule, wf_call_request(call), &held) != WF_OK ||
+        check_key(api, x, &held) != WF_OK ||
         wf_check_allowance(who, rule->command_case, wf_api_time(api), &held) != WF_OK) {
         wf_api_fail(api, call, &held);
         free(x->extra);

@@ -18,8 +18,8 @@ struct wf_write_extra {
     const ProtobufCMessage *body;
     const Wf__SchedulePlan *plan; // see Command.plan; NULL: none
     const char *request_id;       // for a command that the front may repeat; NULL: the request's
-    // The request has a secret that its hash would let others guess. The fingerprint is that of
-    // body, which must be the same on a retry.
+    // The request has a secret that its hash would let others guess, so its fingerprint depends on
+    // the encryption key. body has the secret encrypted, and must be the same on a retry.
     bool secret;
     // repeated is true if the response is that of an earlier request with the same id.
     void (*finish)(struct wf_api *api, struct wf_call *call, struct wf_bytes response,

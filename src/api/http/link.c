@@ -24,8 +24,10 @@ int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err
     // signature cannot be checked without the page.
     if (rc == WF_NOT_FOUND && v->current && page >= WF_PROVISIONAL && page < 10 * WF_PROVISIONAL)
         return wf_fail(err, WF_UNAVAILABLE, "this page has not reached the cluster yet");
-    if (rc == WF_NOT_FOUND ||
-        (rc == WF_OK && !wf_page_token_ok(key, v->parts[0], (*out)->page->key)))
+    bool unsigned_link = rc == WF_OK && !wf_page_token_ok(key, v->parts[0], (*out)->page->key);
+    if (unsigned_link && key->behind)
+        return wf_fail(err, WF_UNAVAILABLE, "this node has not fetched the new encryption key yet");
+    if (rc == WF_NOT_FOUND || unsigned_link)
         return wf_fail(err, WF_NOT_FOUND, "no page has this link");
     if (rc == WF_OK)
         v->sender = (*out)->page->contact;

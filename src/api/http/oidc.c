@@ -131,7 +131,7 @@ static uint64_t known_user(struct wf_visit *v)
 {
     struct wf_bytes cookie = wf_browser_cookie(v->http->ex, KNOWN);
     const char *token = cookie.len ? wf_arena_copy(v->arena, cookie.data, cookie.len) : "";
-    return wf_page_token_ok(v->api->o.pager_key, token, KNOWN) ? wf_page_token_number(token) : 0;
+    return wf_lasting_token_ok(v->api->o.pager_key, token, KNOWN) ? wf_page_token_number(token) : 0;
 }
 
 static void make_known(struct wf_visit *v, const char *user)

@@ -176,7 +176,7 @@ static int begin_link(struct wf_visit *v, struct wf_err *err)
     c.subscriber = wf_page_token_number(v->parts[0]);
     c.confirm = wf_request_route(v->http)->with != NULL;
     int rc = wf_state_subscriber(v->api->reader, c.subscriber, &s, &c.key, err);
-    if (rc == WF_OK && !wf_page_token_ok(v->api->o.pager_key, v->parts[0], c.key))
+    if (rc == WF_OK && !wf_lasting_token_ok(v->api->o.pager_key, v->parts[0], c.key))
         rc = wf_fail(err, WF_NOT_FOUND, "there is no such subscriber");
     if (rc != WF_OK || !acts(v) || (c.confirm && s->confirmed))
         return rc;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "api/core/context.h"
+#include "api/services/keyring.h"
 #include "api/services/public_url.h"
 #include "base/assert.h"
 #include "base/text/name.h"
@@ -123,32 +124,6 @@ static void warn_of_backups(const struct wf_node_status *s, const struct wf_back
             "folder or a program in the \"backup\" section of its configuration");
 }
 
-// Names the member whose pager's key the fewest others have. False if all have the same.
-static bool warn_of_key(const struct wf_node_status *s, char text[WF_WARNING_SIZE])
-{
-    const struct wf_member_status *told[WF_MEMBERS_MAX], *odd = NULL;
-    unsigned n = 0;
-    for (unsigned i = 0; i < s->n; i++)
-        if (*s->members[i].version)
-            told[n++] = &s->members[i];
-    for (unsigned i = 0, fewest = n; i < n; i++) {
-        unsigned same = 0;
-        for (unsigned j = 0; j < n; j++)
-            same += told[j]->pager_key == told[i]->pager_key;
-        same = same < n && !told[i]->pager_key ? 0 : same;
-        if (same < fewest) {
-            fewest = same;
-            odd = told[i];
-        }
-    }
-    if (odd)
-        snprintf(text, WF_WARNING_SIZE,
-                 "%s has %s encryption key, and may be unable to page: unless the key is being "
-                 "changed, give it the others' pager.key, and restart it",
-                 odd->member.name, odd->pager_key ? "another" : "no");
-    return odd != NULL;
-}
-
 // Names an enabled provider whose secret this node cannot open. All nodes may have the same wrong key.
 static bool warn_of_secret(const struct wf_api *api, const char *node, char text[WF_WARNING_SIZE])
 {
@@ -167,7 +142,7 @@ static bool warn_of_secret(const struct wf_api *api, const char *node, char text
     if (rc != WF_OK)
         snprintf(text, WF_WARNING_SIZE,
                  "%s cannot decrypt the secret of %s, and cannot page through it: restart it with "
-                 "the right pager.key, or set the secret again",
+                 "the right pager.key and keyring, or set the secret again",
                  node, name);
     return rc != WF_OK;
 }
@@ -366,7 +341,8 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
             "a member is low on disk space: free up space before the disk is full");
     if (clock_off)
         add(w, WF_WARNING_CLOCK, "a member's clock is wrong: check NTP on its machine");
-    if (warn_of_key(s, text[0]) || warn_of_secret(api, s->self.name, text[0]))
+    if (wf_warn_of_key(api, s, text[0], sizeof text[0]) ||
+        warn_of_secret(api, s->self.name, text[0]))
         add(w, WF_WARNING_ENCRYPTION_KEY, text[0]);
     warn_of_voters(s, w);
     if (days < 14)

@@ -10,6 +10,7 @@
 #include "api/core/write.h"
 #include "base/file.h"
 #include "base/telemetry/log.h"
+#include "notify/key_files.h"
 #include "pki/cluster_file.h"
 #include "pki/join_token.h"
 #include "pki/pem.h"
@@ -173,8 +174,8 @@ static int prepare_answer(struct wf_visit *v, const Wf__JoinToken *t, const char
     int rc = certify(v->api, t, public_key, &certificate, err);
     if (rc == WF_OK)
         rc = wf_file_load(e->files.ca_file, &ca, err);
-    if (rc == WF_OK && e->pager_key_file)
-        rc = wf_file_load(e->pager_key_file, &pager_key, err);
+    if (rc == WF_OK && v->api->o.pager_key)
+        rc = wf_pager_key_export(v->api->o.pager_key, &pager_key, err);
     if (rc != WF_OK)
         return rc;
     r.certificate = wf_buf_text(&certificate);

@@ -11,10 +11,9 @@ struct wf_request;
 // The parts of the node's configuration that this needs. It does not change while the node runs.
 struct wf_enrollment {
     struct wf_tls_options files;
-    const char *ca_dir;         // NULL: the node does not hold the CA key
-    const char *pager_key_file; // may be NULL
-    const char *backup_key;     // "": none
-    const char **settings;      // see JoinResponse
+    const char *ca_dir;     // NULL: the node does not hold the CA key
+    const char *backup_key; // "": none
+    const char **settings;  // see JoinResponse
     size_t n_settings;
     void (*reload)(void); // makes the node load its certificate again
 };

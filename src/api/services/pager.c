@@ -150,14 +150,17 @@ void wf_get_contact_card(struct wf_api *api, struct wf_call *call, const struct 
 {
     enum { KEY_FIELD = 4 };
     Wf__ReadInfo now = *info;
-    uint8_t key[WF_PUSH_KEY_SIZE];
+    uint8_t key[WF_PUSH_KEY_SIZE], private_key[WF_PUSH_PRIVATE_SIZE];
     struct wf_err err;
     int rc = wf_read_query(api, wf_call_request(call), &now, &err);
     (void)who;
+    if (api->o.pager_key)
+        wf_pager_key_push(api->o.pager_key, private_key);
     if (rc == WF_OK && api->o.pager_key &&
-        (!wf_push_public_key(api->o.pager_key->push, key) ||
+        (!wf_push_public_key(private_key, key) ||
          wf_wire_put_bytes(&api->scratch, KEY_FIELD, key, sizeof key) != WF_OK))
         rc = wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
                             "the node is out of memory: try again");
+    OPENSSL_cleanse(private_key, sizeof private_key);
     wf_read_reply(api, call, rc, &now, &err);
 }

@@ -133,6 +133,8 @@ void wf_list_sessions(struct wf_api *api, struct wf_call *call, const struct wf_
 void wf_log_out(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // provider.c
 void wf_set_oidc(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// keyring.c
+void wf_rotate_key(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // provider_kinds.c
 void wf_list_provider_kinds(struct wf_api *api, struct wf_call *call,
                             const struct wf_principal *who);

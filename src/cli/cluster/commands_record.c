@@ -5,9 +5,10 @@
 #include "cli/core/runs.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
+#include "watchfire/v1/encryption.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
 
-#define KNEW_SECRETS "watchfire provider list   # then change their secrets, and pager.key"
+#define KNEW_SECRETS "watchfire cluster rotate-key   # its files still decrypt your secrets"
 #define MEMBER_ARG   ARG("NAME", "name", STRING, "the member")
 #define MEMBER_IS    "{member.name} ({member.region}) is now a {member.role}"
 
@@ -192,6 +193,24 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(PAGE_FLAGS),
      .view = "certificates",
      .id = "certificates.serial"},
+    {.noun = "cluster",
+     .verb = "rotate-key",
+     .summary = "Rotate the encryption key, and re-encrypt all stored secrets",
+     .service = &wf__encryption_service__descriptor,
+     .method = "RotateKey",
+     .params = PARAMS(FLAG("no-wait", 0, NULL, BOOL, "start the rotation, and return at once")),
+     .id = "rotation",
+     .done = "Started rotation {rotation} of the encryption key",
+     .next = "watchfire cluster key-status",
+     .run = wf_cli_run_rotate_key},
+    {.noun = "cluster",
+     .verb = "key-status",
+     .summary = "Show the latest key rotation, and the secrets to change at vendors",
+     .service = &wf__encryption_service__descriptor,
+     .method = "GetKeyRotation",
+     .params = PARAMS(STALE_FLAG),
+     .id = "fingerprint",
+     .run = wf_cli_run_key_status},
     {.noun = "cluster",
      .verb = "transfer",
      .summary = "Transfer leadership to another voter",

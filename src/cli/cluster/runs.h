@@ -16,6 +16,8 @@ int wf_cli_run_invite(struct wf_cli *cli);
 int wf_cli_run_renew(struct wf_cli *cli);
 int wf_cli_run_backup(struct wf_cli *cli);
 int wf_cli_run_revoke(struct wf_cli *cli);
+int wf_cli_run_rotate_key(struct wf_cli *cli);
+int wf_cli_run_key_status(struct wf_cli *cli);
 int wf_cli_run_restore(struct wf_cli *cli);
 int wf_cli_run_init(struct wf_cli *cli);
 

@@ -52,7 +52,6 @@ void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
     *e = (struct wf_enrollment){
         .files = {c->tls.ca, c->tls.cert, c->tls.key, c->cluster.name, revoked},
         .ca_dir = c->tls.ca_dir,
-        .pager_key_file = c->pager.key_file,
         .backup_key = c->backup ? c->backup->key : "",
         .n_settings = settings->len,
         .reload = reload};

@@ -183,7 +183,7 @@ static void look_at_backups(struct wf_consensus *c)
     if (c->o.backups && wf_backup_feed_is_slow(c->o.backups, wf_clock_mono_ns()))
         wf_log(WF_LOG_WARN, "a backup has been running for a minute: check its folder or program",
                NULL);
-    wf_node_set_pager_key(c->standing.node, c->o.pager_key);
+    wf_node_set_pager_key(c->standing.node, wf_pager_key_number(c->o.key));
     wf_node_set_certificate_end(c->standing.node,
                                 wf_tls_end(c->dialer.tls, wf_node_time(c->standing.node)));
     wf_node_set_backup_age(c->standing.node,
@@ -428,7 +428,8 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     if (!c)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     c->o = *opts;
-    unsigned ports = opts->config->front.threads + 5; // notifier, prober, press, lifeboat, ACME
+    // The notifier, prober, press, lifeboat, ACME manager and key rotator have one each.
+    unsigned ports = opts->config->front.threads + 6;
     int rc = wf_hub_init(&c->hub, ports, wf_thread_wake, &c->thread) == WF_OK
                  ? wf_thread_open(&c->thread, &work, c, err)
                  : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");

@@ -10,6 +10,7 @@
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/liaison.h"
 #include "daemon/runtime/thread.h"
+#include "notify/key.h"
 #include "port/hub.h"
 #include "replication/log/log_store.h"
 #include "state/state.h"
@@ -24,7 +25,7 @@ struct wf_consensus_options {
     struct wf_revoked *revoked; // filled from the state
     struct wf_metrics *metrics;
     struct wf_backup_feed *backups; // NULL: the node makes no backups
-    uint32_t pager_key;             // its fingerprint; 0: the node has none
+    const struct wf_pager_key *key; // NULL: the node has none
     const char *log_dir;            // directory of the log store
     const char *image_dir;          // state images
     const char *state_dir;

@@ -8,6 +8,7 @@
 #include "acme/https.h"
 #include "base/memory.h"
 #include "base/telemetry/log.h"
+#include "daemon/threads/acme_issuer.h"
 #include "pager/match/signal.h"
 #include "proto/arena.h"
 #include "state/members/acme.h"
@@ -103,6 +104,9 @@ static void refresh(struct wf_acme_manager *m)
 {
     uint64_t applied = m->port.board->applied;
     const Wf__AcmeRecord *record = wf_state_acme(m->reader, m->config->name, m->issuer);
+    if (record &&
+        !wf_pager_key_opens(m->o.key, (struct wf_bytes){record->key.data, record->key.len}))
+        return; // read it again when the node has fetched the new encryption key
     if (record)
         m->applied = applied;
     if (!record || record->revision == m->stored->revision)
@@ -353,7 +357,6 @@ int wf_acme_manager_open(struct wf_acme_manager **out,
     m->o = *options;
     m->config = options->config->public;
     m->https.ca = m->config->acme_ca;
-    m->issuer = g_strconcat(m->config->acme_directory, " ", options->key->fingerprint, NULL);
     wf_arena_init_sure(&m->stored_arena);
     wf_arena_init_sure(&m->draft_arena);
     m->stored = wf_arena_message(&m->stored_arena, &wf__acme_record__descriptor);
@@ -365,6 +368,7 @@ int wf_acme_manager_open(struct wf_acme_manager **out,
     if (curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK ||
         wf_port_open(&m->port, options->hub, wf_thread_wake, &m->thread) != WF_OK)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    m->issuer = wf_acme_issuer(m->reader, m->config->acme_directory, options->key);
     wf_metric_set(m->o.expires_at, 0);
     refresh(m);
     return WF_OK;

@@ -88,8 +88,11 @@ static void web_push_send(const struct wf_letter *l, struct wf_dispatch *e, stru
         return;
     }
     const char *origin = wf_arena_copy(l->arena, to->endpoint, n);
-    const char *signature = wf_push_cached_authorization(l->push_tokens, l->arena, l->key->push,
+    uint8_t private_key[WF_PUSH_PRIVATE_SIZE];
+    wf_pager_key_push(l->key, private_key);
+    const char *signature = wf_push_cached_authorization(l->push_tokens, l->arena, private_key,
                                                          origin, l->provider->sender, l->now);
+    OPENSSL_cleanse(private_key, sizeof private_key);
     if (!signature) {
         wf_fate_set(f, WF__OUTCOME__UNREACHABLE, "the node is out of memory");
         return;

@@ -158,6 +158,9 @@
     NODE(OPEN_SESSION, open_session, wf_login_open) \
     NODE(OIDC_SESSION, oidc_session, wf_login_by_oidc) \
     NODE(EMAIL_LOGIN, email_login, wf_login_by_email) \
+    MAKE(Encryption, RotateKey, ADMIN, ROTATE_KEY, rotate_key, wf_key_rotation_start, wf_rotate_key) \
+    READ(Encryption, GetKeyRotation, ADMIN, NULL) \
+    NODE(KEY_ROTATION, key_rotation, wf_key_rotation_step) \
     MAKE(Account, InviteUser, ADMIN, INVITE_USER, invite_user, wf_user_invite, wf_invite_user) \
     WRITE(Account, SetLoginEmail, VIEWER, SET_LOGIN_EMAIL, set_login_email, wf_login_email_set) \
     WRITE(Account, ProposeContacts, ADMIN, PROPOSE_CONTACTS, propose_contacts, wf_contacts_propose) \

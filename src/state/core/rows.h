@@ -79,6 +79,8 @@ enum wf_pager_mark {
     WF_MARK_CHANGES = 151, // until when a user's change sets have used their share; "": everybody's
     WF_MARK_SPARED = 152,  // no request id expires until then
     WF_MARK_ACME = 170,    // when an ACME record was written; of: the record, in hexadecimal
+    WF_MARK_KEY = 84,      // see state/core/key_marks.h
+    WF_MARK_KEY_HELD = 85, // 1 if a node has stored an encryption key; of: the key's ID
     WF_MARK_OLD = 60,      // how long alerts are kept, and how far the sweep is
     WF_MARK_COMMANDED = 64, // an alert that depends on who commands an incident; of: its id
     WF_MARK_LATEST = 71,    // the latest time from which the cluster's time was set back

@@ -90,6 +90,17 @@ const Wf__AcmeRecord *wf_state_acme(struct wf_state_reader *r, const char *hostn
     return wf_reader_finish(r, WF_OK, &err) == WF_OK ? record : NULL;
 }
 
+bool wf_state_acme_has_certificate(struct wf_state_reader *r, const char *issuer)
+{
+    bool found = false;
+    wf_arena_reset(&r->arena);
+    sqlite3_stmt *q = wf_db_query(r->db, "SELECT name FROM marks WHERE kind = ? AND instr(name, ?)",
+                                  "is", (int64_t)WF_MARK_ACME, issuer);
+    while (wf_db_next(r->db, q))
+        found |= *load(r->db, &r->arena, wf_db_text(q, 0), wf_db_text(q, 0))->chain != '\0';
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK && found;
+}
+
 const char *wf_state_acme_problem(struct wf_state_reader *r, const char *hostname, wf_unix_ms now)
 {
     struct wf_arena *a = &r->arena;

@@ -7,6 +7,8 @@
 #ifndef WF_STATE_ACME_H
 #define WF_STATE_ACME_H
 
+#include <stdbool.h>
+
 #include "base/clock.h"
 #include "watchfire/internal/v1/acme.pb-c.h"
 
@@ -22,6 +24,8 @@ void wf_acme_store(struct wf_op *op, const Wf__AcmeRecord *record);
 // Returns the record, with revision 0 if none is stored. NULL: the state cannot be read.
 const Wf__AcmeRecord *wf_state_acme(struct wf_state_reader *r, const char *hostname,
                                     const char *issuer);
+// True if a certificate from that issuer is stored, for any hostname. "" matches every issuer.
+bool wf_state_acme_has_certificate(struct wf_state_reader *r, const char *issuer);
 // Returns a warning if the last order for hostname failed, or else NULL. hostname may be NULL.
 const char *wf_state_acme_problem(struct wf_state_reader *r, const char *hostname, wf_unix_ms now);
 

@@ -15,6 +15,7 @@ import threading
 import time
 
 from lib import Cli, Cluster, certs, check, procs, step, wait_for, watchfire
+from sealed_values import tables_with
 
 NAME = "page.watchfire.test"
 NO_CHECK_TIME = 0x200000  # OpenSSL's flag: these certificates last only seconds
@@ -142,6 +143,13 @@ def three_regions(cluster, pebble):
     step("the dead region returns, and needs no CA")
     cluster.start_node(dead)
     renewed = wait_for("all regions to agree", lambda: pebble.shared_serial(cluster.nodes), 60, 0.3)
+
+    step("a rotation of the encryption key re-encrypts the certificate's key, which the restart below needs")
+    original = pathlib.Path(cluster.home, "pager.key").read_text()
+    check(tables_with(dead.data, original) == {"marks"}, "the search does not find the certificate's key")
+    cli.ok("cluster", "rotate-key")
+    check(pebble.shared_serial(cluster.nodes) == renewed, "the rotation changed the certificate")
+    wait_for("the re-encryption", lambda: not tables_with(dead.data, original), 60, 0.3)
 
     step("no private key is stored in the clear")
     check(all(node.process.stop(60) == 0 for node in cluster.nodes), "a node did not stop cleanly")

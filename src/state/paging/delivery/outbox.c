@@ -11,6 +11,7 @@
 #include "proto/names.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
+#include "state/core/key_marks.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
@@ -220,7 +221,7 @@ static const char *choose_node(struct wf_op *op, const Wf__Page *p, const Wf__Pr
         const char *name = nodes[n].name = wf_arena_text(op->arena, wf_db_text(q, 0));
         nodes[n].region = wf_arena_text(op->arena, wf_db_text(q, 1));
         nodes[n].silent = wf_failed_lately(op, wf_mark(db, WF_MARK_SILENT, name, ""));
-        nodes[n].down = wf_liveness_is_down(db, name);
+        nodes[n].down = wf_liveness_is_down(db, name) || wf_key_is_missing_on(db, name);
         nodes[n].failed = wf_failed_lately(op, wf_mark(db, WF_MARK_FAILED, provider->name, name));
     }
     wf_db_done(q);

@@ -10,6 +10,7 @@
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/core/near.h"
+#include "state/core/key_marks.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
@@ -316,7 +317,7 @@ bool wf_need_signature(struct wf_op *op)
     size_t len = by->secret_hash.len;
 
     wf_hash_pair(sealed.data, sealed.len, "", 0, hash);
-    bool same = len == 0 || (len == sizeof hash && memcmp(by->secret_hash.data, hash, len) == 0);
+    bool same = len == 0 || (len == sizeof hash && wf_same_secret(op, by->secret_hash.data, hash));
     return (p && !p->disabled && same) ||
            wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PROVIDER_CHANGED, "the provider %s %s",
                      wf_arena_cut(op->arena, by->provider, WF_NAME_MAX),

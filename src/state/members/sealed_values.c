@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/members/sealed_values.h"
+
+#include <string.h>
+
+#include "base/limits/keys.h"
+#include "proto/wire.h"
+#include "state/core/rows.h"
+
+enum { VALUES_MAX = WF_PROBE_CREDENTIALS_MAX / WF_SECRET_MAX }; // in one row
+
+struct place {
+    const char *name;
+    // Lists the rows from the key ?1 on, in the order of their keys. Its columns are enum column.
+    const char *list;
+    const char *update; // sets the column to ?1 in the row with the key ?2
+    const char *drop;   // deletes the row with the key ?1; NULL: the values are not disposable
+    // The column holds this message, and all of its top-level bytes fields are encrypted values.
+    // NULL: the column is the value.
+    const ProtobufCMessageDescriptor *message;
+    bool hex; // the column is hexadecimal text
+    // Computes the label of value i of n from the column LABEL. NULL: that column is the label.
+    const char *(*label)(struct wf_arena *a, struct wf_bytes column, size_t i, size_t n);
+};
+
+enum column { KEY, VALUE, LABEL, NAME, COMMAND }; // the last two: see struct wf_sealed_value
+
+static const char *oidc_label(struct wf_arena *a, struct wf_bytes doc, size_t i, size_t n)
+{
+    const Wf__Oidc *oidc = wf_arena_unpack(a, &wf__oidc__descriptor, doc.len, doc.data);
+
+    (void)i, (void)n;
+    return oidc ? oidc->issuer : "";
+}
+
+static const char *probe_label(struct wf_arena *a, struct wf_bytes name, size_t i, size_t n)
+{
+    return wf_arena_printf(a, "probe/%s/%zu/%zu", (const char *)name.data, i, n);
+}
+
+_Static_assert(WF_MARK_ACME == 170 && WF__PAGE_KIND__LOGIN == 540, "the statements have these");
+
+// Every place that stores a result of wf_pager_key_seal(). The test system.key_rotation searches all
+// tables for values that a rotation has missed.
+static const struct place places[] = {
+    {.name = "provider",
+     .list = "SELECT name, sealed, name, name, 'watchfire provider secret ' || name"
+             " FROM providers WHERE name >= ?1 ORDER BY name",
+     .update = "UPDATE providers SET sealed = ?1 WHERE name = ?2"},
+    {.name = "oidc",
+     .list = "SELECT '', sealed, doc, 'single sign-on', 'watchfire oidc set ISSUER --client ID'"
+             " FROM oidc WHERE ?1 = ''",
+     .update = "UPDATE oidc SET sealed = ?1 WHERE ?2 = ''",
+     .label = oidc_label},
+    {.name = "probe",
+     .list = "SELECT name, doc, name, name, 'watchfire probe credentials ' || name"
+             " FROM probe_credentials WHERE name >= ?1 ORDER BY name",
+     .update = "UPDATE probe_credentials SET doc = ?1 WHERE name = ?2",
+     .message = &wf__set_probe_credentials_command__descriptor,
+     .label = probe_label},
+    {.name = "webhook",
+     .list = "SELECT webhook || ' ' || slot AS k, sealed, 'webhook/' || webhook, webhook,"
+             " 'watchfire webhook secret ' || webhook || CASE slot WHEN '' THEN ''"
+             " WHEN '/' THEN ' --url-suffix' ELSE ' --header ' || quote(slot) END"
+             " FROM webhook_secrets WHERE k >= ?1 ORDER BY k",
+     .update = "UPDATE webhook_secrets SET sealed = ?1 WHERE webhook || ' ' || slot = ?2"},
+    {.name = "acme",
+     .list = "SELECT name, part, 'ACME key', '', '' FROM marks WHERE kind = 170 AND name >= ?1"
+             " ORDER BY name",
+     .update = "UPDATE marks SET part = CAST(?1 AS TEXT) WHERE kind = 170 AND name = ?2",
+     .drop = "DELETE FROM marks WHERE kind = 170 AND name = ?1",
+     .message = &wf__acme_record__descriptor,
+     .hex = true},
+    {.name = "login link",
+     .list = "SELECT id, doc, 'login link', '', '' FROM pages WHERE contact = 0 AND kind = 540"
+             " AND id >= CAST(?1 AS INTEGER) ORDER BY id",
+     .update = "UPDATE pages SET doc = ?1 WHERE id = CAST(?2 AS INTEGER)",
+     .message = &wf__page__descriptor},
+};
+enum { PLACES = sizeof places / sizeof *places };
+
+// Returns a copy of the column that ends with a NUL.
+static struct wf_bytes copy_column(struct wf_arena *a, sqlite3_stmt *q, enum column column)
+{
+    const void *data = sqlite3_column_blob(q, (int)column);
+    size_t len = (size_t)sqlite3_column_bytes(q, (int)column);
+
+    return (struct wf_bytes){wf_arena_copy(a, data ? data : "", len), len};
+}
+
+static struct wf_bytes read_value(const struct place *p, struct wf_arena *a, sqlite3_stmt *q)
+{
+    struct wf_bytes column = copy_column(a, q, VALUE);
+    if (!p->hex)
+        return column;
+    uint8_t *data = wf_arena_alloc(a, column.len / 2 + 1);
+    bool ok = wf_unhex((const char *)column.data, data, column.len / 2) == WF_OK;
+    return (struct wf_bytes){data, ok ? column.len / 2 : 0};
+}
+
+// Finds the values in a column, and returns their number.
+static size_t split(const struct place *p, struct wf_bytes column, struct wf_bytes *out, size_t max)
+{
+    struct wf_wire wire = wf_wire_of(column.data, column.len);
+    struct wf_wire_field f;
+    size_t n = 0;
+
+    if (!p->message) {
+        *out = column;
+        return column.len > 0;
+    }
+    while (n < max && wf_wire_next(&wire, &f)) {
+        const ProtobufCFieldDescriptor *d =
+            protobuf_c_message_descriptor_get_field(p->message, (unsigned)f.number);
+        if (d && d->type == PROTOBUF_C_TYPE_BYTES && f.len > 0)
+            out[n++] = (struct wf_bytes){f.data, f.len};
+    }
+    return n;
+}
+
+static bool visit_row(const struct place *p, struct wf_arena *a, sqlite3_stmt *q,
+                      wf_sealed_value_fn *each, void *ctx)
+{
+    struct wf_bytes values[VALUES_MAX], label = copy_column(a, q, LABEL);
+    size_t n = split(p, read_value(p, a, q), values, VALUES_MAX);
+    struct wf_sealed_value v = {.place = p->name,
+                                .row = wf_db_text(q, KEY),
+                                .disposable = p->drop != NULL,
+                                .name = wf_db_text(q, NAME),
+                                .command = wf_db_text(q, COMMAND)};
+
+    for (size_t i = 0; i < n; i++) {
+        v.sealed = values[i];
+        v.label = p->label ? p->label(a, label, i, n) : (const char *)label.data;
+        if (!each(ctx, &v))
+            return false;
+    }
+    return true;
+}
+
+void wf_sealed_values_each(struct wf_db *db, struct wf_arena *scratch, wf_sealed_value_fn *each,
+                           void *ctx)
+{
+    struct wf_arena_mark start = wf_arena_here(scratch);
+    bool more = true;
+
+    for (const struct place *p = places; more && p < places + PLACES; p++) {
+        sqlite3_stmt *q = wf_db_query(db, p->list, "s", "");
+        while (more && wf_db_next(db, q)) {
+            more = visit_row(p, scratch, q, each, ctx);
+            wf_arena_back(scratch, start);
+        }
+        wf_db_done(q);
+    }
+}
+
+bool wf_sealed_with(struct wf_bytes sealed, const char *id)
+{
+    return sealed.len > WF_KEY_FINGERPRINT && strlen(id) >= WF_KEY_FINGERPRINT &&
+           memcmp(sealed.data, id, WF_KEY_FINGERPRINT) == 0;
+}
+
+// Returns the row's column, or no bytes.
+static struct wf_bytes read_row(struct wf_op *op, const struct place *p, const char *row)
+{
+    struct wf_bytes column = {NULL, 0};
+    sqlite3_stmt *q = wf_db_query(&op->s->db, p->list, "s", row);
+
+    if (wf_db_next(&op->s->db, q) && strcmp(wf_db_text(q, KEY), row) == 0)
+        column = read_value(p, op->arena, q);
+    wf_db_done(q);
+    return column;
+}
+
+// The new value has the old length, so the rest of a packed message stays as it is.
+static void overwrite(struct wf_op *op, const struct place *p, const Wf__ReencryptedValue *v,
+                      struct wf_bytes column, size_t offset)
+{
+    uint8_t *changed = wf_arena_copy(op->arena, column.data, column.len);
+    const void *stored = changed;
+
+    memcpy(changed + offset, v->after.data, v->after.len);
+    if (p->hex)
+        stored = wf_hex(changed, column.len, wf_arena_alloc(op->arena, 2 * column.len + 1));
+    wf_db_run(&op->s->db, p->update, "bs", stored, p->hex ? 2 * column.len : column.len, v->row);
+}
+
+bool wf_sealed_value_replace(struct wf_op *op, const Wf__ReencryptedValue *v)
+{
+    const struct place *p = places;
+    struct wf_bytes values[VALUES_MAX];
+
+    while (p < places + PLACES && strcmp(p->name, v->place) != 0)
+        p++;
+    if (p == places + PLACES || (v->after.len > 0 ? v->after.len != v->before.len : !p->drop))
+        return false;
+    struct wf_bytes column = read_row(op, p, v->row);
+    size_t n = column.len > 0 ? split(p, column, values, VALUES_MAX) : 0;
+    for (size_t i = 0; i < n; i++) {
+        if (values[i].len != v->before.len ||
+            memcmp(values[i].data, v->before.data, v->before.len) != 0)
+            continue;
+        if (v->after.len > 0)
+            overwrite(op, p, v, column, (size_t)(values[i].data - column.data));
+        else
+            wf_db_run(&op->s->db, p->drop, "s", v->row);
+        return true;
+    }
+    return false;
+}

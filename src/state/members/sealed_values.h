@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds and replaces the encrypted values in the state. sealed_values.c lists every place that has them.
+#ifndef WF_STATE_SEALED_VALUES_H
+#define WF_STATE_SEALED_VALUES_H
+
+#include "base/buf.h"
+#include "watchfire/internal/v1/keyring.pb-c.h"
+
+struct wf_arena;
+struct wf_db;
+struct wf_op;
+
+struct wf_sealed_value {
+    const char *place, *row;
+    const char *label; // the name under which it is encrypted
+    struct wf_bytes sealed;
+    bool disposable; // it can be deleted if nobody has its key
+    // For a secret that a vendor also knows: the resource, and the command that sets it. Otherwise "".
+    const char *name, *command;
+};
+
+// The value is valid during the call. Returns false to end the walk.
+typedef bool wf_sealed_value_fn(void *ctx, const struct wf_sealed_value *v);
+
+// The walk uses scratch, and frees what it has allocated there.
+void wf_sealed_values_each(struct wf_db *db, struct wf_arena *scratch, wf_sealed_value_fn *each,
+                           void *ctx);
+
+// True if the value is encrypted with the key of that ID.
+bool wf_sealed_with(struct wf_bytes sealed, const char *id);
+
+// Replaces a value, or deletes a disposable value if v->after is empty. False if the value is not stored.
+bool wf_sealed_value_replace(struct wf_op *op, const Wf__ReencryptedValue *v);
+
+#endif
