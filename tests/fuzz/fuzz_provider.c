@@ -45,7 +45,7 @@ static void compose(struct wf_arena *a, const struct wf_carrier *c, Wf__Channel 
     to.auth = (ProtobufCBinaryData){sizeof auth, auth};
     s.d.subscription = &to;
     static struct wf_pager_key key;
-    if (!*key.fingerprint)
+    if (key.n == 0)
         wf_pager_key_init(&key, (const uint8_t[WF_HASH_SIZE]){1});
     struct wf_letter l = sample_letter(&s, a);
     l.key = &key;
