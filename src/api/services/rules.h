@@ -139,6 +139,8 @@ void wf_get_settings(struct wf_api *api, struct wf_call *call, const struct wf_p
 void wf_update_settings(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_set_s3_secret(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_import_settings(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// keyring.c
+void wf_rotate_key(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // provider_kinds.c
 void wf_list_provider_kinds(struct wf_api *api, struct wf_call *call,
                             const struct wf_principal *who);

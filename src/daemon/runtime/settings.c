@@ -53,7 +53,7 @@ static void refresh(struct wf_settings_keeper *k)
     struct wf_bytes sealed;
     struct wf_err err; // a damaged state stops the node elsewhere
     const Wf__ClusterSettings *cluster = wf_state_settings(k->reader, &sealed, &err);
-    k->stale = !cluster;
+    k->stale = !cluster || (k->key && !wf_pager_key_opens(k->key, sealed));
     if (cluster)
         publish(k, cluster, sealed);
 }

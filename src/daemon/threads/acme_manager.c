@@ -8,6 +8,7 @@
 #include "acme/https.h"
 #include "base/memory.h"
 #include "base/telemetry/log.h"
+#include "daemon/threads/acme_issuer.h"
 #include "pager/match/signal.h"
 #include "port/address.h"
 #include "proto/arena.h"
@@ -140,6 +141,9 @@ static void refresh(struct wf_acme_manager *m)
 {
     uint64_t applied = m->port.board->applied;
     const Wf__AcmeRecord *record = wf_state_acme(m->reader, m->hostname, m->issuer);
+    if (record &&
+        !wf_pager_key_opens(m->o.key, (struct wf_bytes){record->key.data, record->key.len}))
+        return; // read it again when the node has fetched the new encryption key
     if (record)
         m->applied = applied;
     if (!record || record->revision == m->stored->revision)
@@ -377,9 +381,7 @@ static void switch_to(struct wf_acme_manager *m, char *hostname)
     m->former_hostname = m->hostname;
     m->hostname = hostname;
     g_free(m->issuer);
-    m->issuer = hostname
-                    ? g_strconcat(m->settings->acme_directory, " ", m->o.key->fingerprint, NULL)
-                    : NULL;
+    m->issuer = hostname ? wf_acme_issuer(m->reader, m->settings->acme_directory, m->o.key) : NULL;
     wf_arena_reset(&m->stored_arena);
     m->stored = wf_arena_message(&m->stored_arena, &wf__acme_record__descriptor);
     m->applied = UINT64_MAX;

@@ -9,6 +9,8 @@
 #ifndef WF_STATE_ACME_H
 #define WF_STATE_ACME_H
 
+#include <stdbool.h>
+
 #include "base/clock.h"
 #include "watchfire/internal/v1/acme.pb-c.h"
 
@@ -28,6 +30,8 @@ const Wf__AcmeRecord *wf_state_acme(struct wf_state_reader *r, const char *hostn
 // A hostname of NULL stands for every public hostname that the cluster has had.
 const Wf__AcmeRecord *wf_state_acme_valid(struct wf_state_reader *r, const char *hostname,
                                           wf_unix_ms now);
+// True if a certificate from that issuer is stored, for any hostname. "" matches every issuer.
+bool wf_state_acme_has_certificate(struct wf_state_reader *r, const char *issuer);
 // Returns a warning if the last order for hostname failed, or else NULL. hostname may be NULL.
 const char *wf_state_acme_problem(struct wf_state_reader *r, const char *hostname, wf_unix_ms now);
 
