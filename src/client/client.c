@@ -143,7 +143,12 @@ static int load(struct wf_client *c, const struct wf_client_options *o, struct w
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     struct wf_tls_options t = {
         .ca_file = o->ca_file, .cert_file = o->cert_file, .key_file = o->key_file};
+    struct wf_identity server = {0};
+    if (o->server_identity && wf_identity_parse(o->server_identity, &server, err) != WF_OK)
+        return wf_wrap(err, WF_INVALID_ARGUMENT, "server_identity");
     rc = wf_tls_load(&c->tls, &t, err);
+    if (rc == WF_OK)
+        wf_tls_expect(c->tls, &server);
     if (rc == WF_OK)
         rc = load_schema(c, err);
     return rc == WF_OK ? add_endpoints(c, o, err) : rc;

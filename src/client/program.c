@@ -11,7 +11,7 @@
 #define ENDS_WITH(type, member)                                                                    \
     _Static_assert(offsetof(type, member) + sizeof((type *)0)->member == sizeof(type), #type)
 ENDS_WITH(struct wf_client_error, detail);
-ENDS_WITH(struct wf_client_options, on_retry_ctx);
+ENDS_WITH(struct wf_client_options, server_identity);
 ENDS_WITH(struct wf_client_call_options, endpoint);
 ENDS_WITH(struct wf_client_stream_events, closed);
 ENDS_WITH(struct wf_client_watch_options, after_hash);

@@ -113,6 +113,9 @@ struct wf_client_options {
     // NULL. Must not call the library.
     void (*on_retry)(void *ctx, const struct wf_client_error *err);
     void *on_retry_ctx;
+    // Accept only a server whose certificate has this URI, "spiffe://CLUSTER/node/NAME", instead of
+    // checking the endpoint's hostname. NULL: check the hostname.
+    const char *server_identity;
 };
 
 // The function behind wf_client_new(), for programs that cannot use an inline function. messages

@@ -235,6 +235,7 @@ static int serve(char **argv)
     const struct wf_run_options run = {.path = path,
                                        .overrides = (const char *const *)o.overrides,
                                        .argv = argv,
+                                       .serve_dir = o.dir,
                                        .ready = wf_welcome_start,
                                        .stop = wf_welcome_stop,
                                        .load = load_serve_config,

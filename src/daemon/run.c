@@ -18,6 +18,7 @@
 #include "base/telemetry/stderr.h"
 #include "daemon/admin/begin.h"
 #include "daemon/admin/enrollment.h"
+#include "daemon/admin/interim.h"
 #include "daemon/admin/renewer.h"
 #include "daemon/backup/backup.h"
 #include "daemon/consensus/consensus.h"
@@ -72,7 +73,7 @@ struct run {
     struct wf_prober prober;
     struct wf_press press;
     struct wf_enrollment enrollment;
-    struct wf_renewer *renewer;   // NULL: the node does not hold the CA
+    struct wf_renewer *renewer;
     struct wf_acme_manager *acme; // NULL: ACME is off
 
     uv_loop_t loop;
@@ -172,6 +173,7 @@ static void reload(struct run *r)
     wf_tls_keep_managed(t, r->tls);
     note_ends(r, t);
     wf_crew_set_tls(&r->crew, t);
+    wf_renewer_set_tls(r->renewer, t);
     if (r->backup)
         wf_backup_set_tls(r->backup, t);
     wf_tls_unref(r->tls);
@@ -565,8 +567,9 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
 {
     struct wf_schema_source source = wf_schema_embedded();
     wf_enrollment_open(&r->enrollment, r->config, r->revoked);
-    wf_renew_if_expired(r->config, &r->enrollment);
-    int rc = wf_credentials_load_all(r->config, r->revoked, &r->tls, err);
+    int rc = wf_interim_prepare(r->config, err);
+    if (rc == WF_OK)
+        rc = wf_credentials_load_all(r->config, r->revoked, &r->tls, err);
     if (rc == WF_OK)
         rc = wf_node_dir_open(&r->dir, r->config->data_dir, err);
     if (rc == WF_OK)
@@ -606,6 +609,12 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         rc = open_gossiper(r, err);
     if (rc == WF_OK)
         rc = open_notifier(r, err);
+    if (rc == WF_OK)
+        rc = wf_renewer_open(&r->renewer,
+                             &(struct wf_renewer_options){r->config, r->options.serve_dir,
+                                                          &r->enrollment, r->state, r->pager_key,
+                                                          wf_consensus_hub(r->consensus)},
+                             err);
     return rc == WF_OK ? wf_consensus_start(r->consensus, err) : rc;
 }
 
@@ -614,6 +623,7 @@ static void discard(struct run *r)
     wf_prober_close(&r->prober);
     wf_press_close(&r->press);
     wf_acme_manager_free(r->acme);
+    wf_renewer_free(r->renewer);
     wf_gossiper_free(r->gossiper);
     for (unsigned i = 0; i < r->n_fronts; i++)
         wf_front_free(r->fronts[i]);
@@ -676,7 +686,7 @@ int wf_run(const struct wf_config *config, const struct wf_run_options *options,
         return rc;
     start_loop(r);
     if (wf_crew_start(&r->crew, &r->word, r->metrics, err) != WF_OK ||
-        wf_renewer_start(&r->renewer, config, &r->enrollment, r->state, err) != WF_OK)
+        wf_renewer_start(r->renewer, r->tls, err) != WF_OK)
         on_fatal(r, err); // some threads may run, so an orderly end is not possible
     sd_notify(0, "READY=1");
     uv_run(&r->loop, UV_RUN_DEFAULT);

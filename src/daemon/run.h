@@ -13,6 +13,7 @@ struct wf_run_options {
     const char *path;             // of the configuration
     const char *const *overrides; // that it was loaded with, or NULL
     char *const *argv;            // restarts the node; NULL: --config path
+    const char *serve_dir;        // the directory of `serve`, or NULL
     bool bootstrap;
     // Optional. ready is called once, when the node first serves. stop closes what ready opened.
     void (*ready)(void *ctx, uv_loop_t *loop);

@@ -17,7 +17,7 @@
 #include "code/yaml_limits.h"
 #include "tls/session.h"
 
-enum { CA_DAYS = 3650, PATH_SIZE = 4096, FILE_MAX = 256 * 1024 };
+enum { PATH_SIZE = 4096, FILE_MAX = 256 * 1024 };
 
 void wf_cluster_dir_init(struct wf_cluster_dir *d, const char *path, int days, struct wf_err *err)
 {
@@ -420,7 +420,7 @@ int wf_cluster_dir_caller(struct wf_cluster_dir *d, enum wf_identity_kind kind, 
 
 static int make_ca(struct wf_cluster_dir *d, const char *sub)
 {
-    int rc = wf_pki_make_ca(d->cluster.name, CA_DAYS, &d->ca, d->err);
+    int rc = wf_pki_make_ca(d->cluster.name, WF_PKI_CA_DAYS, &d->ca, d->err);
     if (rc == WF_OK)
         rc = wf_pki_cert_pem(d->ca.cert, &d->believed, d->err);
     return rc == WF_OK ? put_key(d, sub, "ca.key", d->ca.key) : rc;

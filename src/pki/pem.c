@@ -34,6 +34,31 @@ X509 *wf_pem_load_cert(const char *path)
     return read_cert(BIO_new_file(path, "re"));
 }
 
+STACK_OF(X509) *wf_pem_load_certs(const char *path)
+{
+    char no_password[] = "";
+    STACK_OF(X509) *all = sk_X509_new_null();
+    BIO *bio = BIO_new_file(path, "re");
+    for (X509 *cert; all && bio && (cert = PEM_read_bio_X509_AUX(bio, NULL, NULL, no_password));)
+        if (sk_X509_push(all, cert) <= 0)
+            X509_free(cert);
+    BIO_free(bio);
+    ERR_clear_error();
+    return all;
+}
+
+X509 *wf_pem_load_issuer(const char *ca_file, const char *cert_file)
+{
+    STACK_OF(X509) *all = wf_pem_load_certs(ca_file);
+    X509 *cert = wf_pem_load_cert(cert_file), *issuer = NULL;
+    for (int i = 0; !issuer && i < sk_X509_num(all); i++)
+        if (wf_pki_has_issued(sk_X509_value(all, i), cert))
+            issuer = sk_X509_delete(all, i);
+    sk_X509_pop_free(all, X509_free);
+    X509_free(cert);
+    return issuer;
+}
+
 EVP_PKEY *wf_pem_public_key(const char *text)
 {
     // Every P-256 key starts like this. Other keys are not decoded, which can be slow (tls/chain.h).
@@ -104,18 +129,27 @@ int wf_pem_store_cert(const char *path, const X509 *cert, struct wf_err *err)
     return rc == WF_OK ? wf_file_write(path, pem.data, pem.len, 0644, true, err) : rc;
 }
 
-static int create_key(const char *path, EVP_PKEY **key, struct wf_err *err)
+static int write_key(const char *path, EVP_PKEY *key, bool replace, struct wf_err *err)
 {
     WF_SCOPED_BUF(pem, WF_PEM_MAX);
-    *key = EVP_EC_gen("P-256");
-    if (!*key)
-        return wf_fail(err, WF_INTERNAL, "cannot create a key for %s", path);
-    int rc = wf_pki_key_pem(*key, &pem, err);
+    int rc = wf_pki_key_pem(key, &pem, err);
     if (rc != WF_OK)
         return rc;
-    rc = wf_file_write(path, pem.data, pem.len, 0600, false, err);
+    rc = wf_file_write(path, pem.data, pem.len, 0600, replace, err);
     OPENSSL_cleanse(pem.data, pem.len);
     return rc;
+}
+
+int wf_pem_store_key(const char *path, EVP_PKEY *key, struct wf_err *err)
+{
+    return write_key(path, key, true, err);
+}
+
+static int create_key(const char *path, EVP_PKEY **key, struct wf_err *err)
+{
+    *key = EVP_EC_gen("P-256");
+    return *key ? write_key(path, *key, false, err)
+                : wf_fail(err, WF_INTERNAL, "cannot create a key for %s", path);
 }
 
 int wf_pem_ensure_key(const char *path, struct wf_buf *out, struct wf_err *err)

@@ -8,9 +8,11 @@
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "tls/session.h"
 
 enum { SERIAL_BITS = 127 };
 
@@ -94,10 +96,10 @@ static bool set_subject(X509 *cert, const char *org, const char *common_name)
 
 // Set the validity, but not beyond the end of the CA. A leaf that outlives its CA fails
 // unexpectedly.
-static bool set_validity(X509 *cert, const X509 *ca, int days, bool initial)
+static bool set_validity(X509 *cert, const X509 *ca, wf_unix_ms start, wf_unix_ms end)
 {
-    if (!X509_gmtime_adj(X509_getm_notBefore(cert), initial ? 0 : WF_CERTIFICATE_AHEAD_S) ||
-        !X509_time_adj_ex(X509_getm_notAfter(cert), days, 0, NULL))
+    if (!ASN1_TIME_set(X509_getm_notBefore(cert), (time_t)(start / 1000)) ||
+        !ASN1_TIME_set(X509_getm_notAfter(cert), (time_t)(end / 1000)))
         return false;
     if (ca && ASN1_TIME_compare(X509_get0_notAfter(cert), X509_get0_notAfter(ca)) > 0)
         return X509_set1_notAfter(cert, X509_get0_notAfter(ca));
@@ -108,7 +110,8 @@ struct profile {
     const char *basic, *usage, *extended;
 };
 
-static const struct profile CA_PROFILE = {"critical,CA:TRUE,pathlen:0",
+// The one intermediate is the cross certificate of the next CA.
+static const struct profile CA_PROFILE = {"critical,CA:TRUE,pathlen:1",
                                           "critical,keyCertSign,cRLSign", NULL};
 static const struct profile LEAF_PROFILE = {"critical,CA:FALSE", "critical,digitalSignature",
                                             "serverAuth,clientAuth"};
@@ -126,7 +129,7 @@ static bool add_profile(X509 *cert, X509 *issuer, const struct profile *p)
 
 // Makes a key and its certificate, which ca signs. Without ca, the pair is a CA and signs itself.
 static int make_pair(const struct wf_pki_pair *ca, const char *cluster, const char *name,
-                     const char *uri, const char *host, int days, bool initial,
+                     const char *uri, const struct wf_pki_terms *t, bool initial,
                      struct wf_pki_pair *out, struct wf_err *err)
 {
     struct wf_pki_pair p = {.key = EVP_EC_gen("P-256"), .cert = X509_new()};
@@ -134,9 +137,9 @@ static int make_pair(const struct wf_pki_pair *ca, const char *cluster, const ch
     bool ok = p.key && p.cert && X509_set_version(p.cert, X509_VERSION_3) && set_serial(p.cert) &&
               X509_set_pubkey(p.cert, p.key) && set_subject(p.cert, cluster, name) &&
               X509_set_issuer_name(p.cert, X509_get_subject_name(issuer->cert)) &&
-              set_validity(p.cert, ca ? ca->cert : NULL, days, initial) &&
+              set_validity(p.cert, ca ? ca->cert : NULL, t->start, t->end) &&
               add_profile(p.cert, issuer->cert, ca ? &LEAF_PROFILE : &CA_PROFILE) &&
-              add_names(p.cert, uri, host, initial) &&
+              add_names(p.cert, uri, t->host, initial) &&
               X509_sign(p.cert, issuer->key, EVP_sha256()) > 0;
     if (!ok) {
         wf_pki_pair_free(&p);
@@ -147,30 +150,68 @@ static int make_pair(const struct wf_pki_pair *ca, const char *cluster, const ch
     return WF_OK;
 }
 
-int wf_pki_make_ca(const char *cluster, int days, struct wf_pki_pair *out, struct wf_err *err)
+static int make_ca(const char *cluster, const char *common_name, wf_unix_ms now, int days,
+                   struct wf_pki_pair *out, struct wf_err *err)
 {
     WF_ASSERT(days > 0);
-    char uri[200], common_name[WF_NODE_NAME_MAX + 32];
+    const struct wf_pki_terms t = {.start = now - WF_PKI_DAYS(365), .end = now + WF_PKI_DAYS(days)};
+    char uri[200];
     snprintf(uri, sizeof uri, "%s%s", URI_SCHEME, cluster);
+    return make_pair(NULL, cluster, common_name, uri, &t, true, out, err);
+}
+
+int wf_pki_make_ca(const char *cluster, int days, struct wf_pki_pair *out, struct wf_err *err)
+{
+    char common_name[WF_NODE_NAME_MAX + 32];
     snprintf(common_name, sizeof common_name, "%s cluster CA", cluster);
-    return make_pair(NULL, cluster, common_name, uri, NULL, days, true, out, err);
+    return make_ca(cluster, common_name, wf_clock_unix_ms(), days, out, err);
+}
+
+int wf_pki_make_next_ca(const char *cluster, unsigned number, wf_unix_ms now,
+                        struct wf_pki_pair *out, struct wf_err *err)
+{
+    char common_name[WF_NODE_NAME_MAX + 32];
+    snprintf(common_name, sizeof common_name, "%.40s cluster CA %u", cluster, number);
+    return make_ca(cluster, common_name, now, WF_PKI_CA_DAYS, out, err);
+}
+
+static int issue(const struct wf_pki_pair *ca, const struct wf_identity *id,
+                 const struct wf_pki_terms *t, bool initial, struct wf_pki_pair *out,
+                 struct wf_err *err)
+{
+    WF_ASSERT(ca->key && ca->cert);
+    char uri[200];
+    wf_identity_format(id, uri);
+    return make_pair(ca, id->cluster, id->name, uri, t, initial, out, err);
 }
 
 int wf_pki_issue(const struct wf_pki_pair *ca, const struct wf_identity *id, const char *host,
                  int days, struct wf_pki_pair *out, struct wf_err *err)
 {
-    WF_ASSERT(ca->key && ca->cert && days > 0);
-    char uri[200];
-    wf_identity_format(id, uri);
-    return make_pair(ca, id->cluster, id->name, uri, host, days, false, out, err);
+    WF_ASSERT(days > 0);
+    wf_unix_ms now = wf_clock_unix_ms();
+    const struct wf_pki_terms t = {.start = now + (int64_t)WF_CERTIFICATE_AHEAD_S * 1000,
+                                   .end = now + WF_PKI_DAYS(days),
+                                   .host = host};
+    return issue(ca, id, &t, false, out, err);
 }
 
 int wf_pki_issue_initial(const struct wf_pki_pair *ca, const struct wf_identity *id,
                          const char *host, int days, struct wf_pki_pair *out, struct wf_err *err)
 {
-    char uri[200];
-    wf_identity_format(id, uri);
-    return make_pair(ca, id->cluster, id->name, uri, host, days, true, out, err);
+    wf_unix_ms now = wf_clock_unix_ms();
+    const struct wf_pki_terms t = {
+        .start = now - WF_PKI_BACKDATE_MS, .end = now + WF_PKI_DAYS(days), .host = host};
+    return issue(ca, id, &t, true, out, err);
+}
+
+int wf_pki_issue_with(const struct wf_pki_pair *ca, const struct wf_identity *id,
+                      const struct wf_pki_terms *terms, struct wf_pki_pair *out, struct wf_err *err)
+{
+    int rc = issue(ca, id, terms, false, out, err);
+    if (rc == WF_OK && terms->key && (rc = wf_pki_resign(ca, out->cert, terms, err)) != WF_OK)
+        wf_pki_pair_free(out);
+    return rc;
 }
 
 static bool replace_key(X509 *cert, X509 *issuer, EVP_PKEY *key)
@@ -183,20 +224,21 @@ static bool replace_key(X509 *cert, X509 *issuer, EVP_PKEY *key)
            add_extension(cert, &ctx, NID_subject_key_identifier, "hash");
 }
 
-// The start is backdated for clocks that are behind, but not before `earliest` (may be NULL).
-static int sign_again(const struct wf_pki_pair *ca, X509 *cert, EVP_PKEY *key,
-                      const ASN1_TIME *earliest, int days, struct wf_err *err)
+static bool replace_issuer(X509 *cert, X509 *issuer)
 {
-    enum { BACKDATE_S = 60 };
-    ASN1_TIME *start = X509_gmtime_adj(NULL, -BACKDATE_S);
-    bool ok = start &&
-              (!earliest || ASN1_TIME_compare(earliest, start) < 0 ||
-               ASN1_STRING_copy(start, earliest)) &&
-              set_serial(cert) && set_validity(cert, ca->cert, days, false) &&
-              X509_set1_notBefore(cert, start) && (!key || replace_key(cert, ca->cert, key)) &&
-              X509_sign(cert, ca->key, EVP_sha256()) > 0;
-    ASN1_TIME_free(start);
-    return ok ? WF_OK : crypto_fail(err, "cannot sign a certificate");
+    X509V3_CTX ctx;
+    X509V3_set_ctx(&ctx, issuer, cert, NULL, NULL, 0);
+    X509_EXTENSION_free(
+        X509_delete_ext(cert, X509_get_ext_by_NID(cert, NID_authority_key_identifier, -1)));
+    return X509_set_issuer_name(cert, X509_get_subject_name(issuer)) &&
+           add_extension(cert, &ctx, NID_authority_key_identifier, "keyid:always");
+}
+
+bool wf_pki_has_issued(const X509 *ca, X509 *cert)
+{
+    bool issued = ca && cert && X509_verify(cert, X509_get0_pubkey(ca)) == 1;
+    ERR_clear_error();
+    return issued;
 }
 
 bool wf_pki_covers(X509 *cert, const char *host)
@@ -214,30 +256,68 @@ static bool add_host(X509 *cert, const char *host)
     return ok;
 }
 
-int wf_pki_reissue(const struct wf_pki_pair *ca, X509 *cert, EVP_PKEY *key, const char *host,
-                   int days, struct wf_err *err)
+int wf_pki_resign(const struct wf_pki_pair *ca, X509 *cert, const struct wf_pki_terms *t,
+                  struct wf_err *err)
 {
-    if (X509_verify(cert, ca->key) != 1) {
-        ERR_clear_error();
-        return wf_fail(err, WF_FAILED_PRECONDITION, "its certificate was issued by another CA");
-    }
-    if (host && !wf_pki_covers(cert, host) && !add_host(cert, host))
-        return crypto_fail(err, "cannot add the node's address to its certificate");
-    // A start before the old one could fall under an earlier revocation by name.
-    return sign_again(ca, cert, key, X509_get0_notBefore(cert), days, err);
+    bool ok = (!t->host || wf_pki_covers(cert, t->host) || add_host(cert, t->host)) &&
+              (t->same_serial || set_serial(cert)) &&
+              set_validity(cert, ca->cert, t->start, t->end) &&
+              (!t->key || replace_key(cert, ca->cert, t->key)) && replace_issuer(cert, ca->cert) &&
+              X509_sign(cert, ca->key, EVP_sha256()) > 0;
+    return ok ? WF_OK : crypto_fail(err, "cannot sign a certificate");
 }
 
-int wf_pki_certify(const struct wf_pki_pair *ca, const struct wf_identity *id, const char *host,
-                   EVP_PKEY *key, int days, struct wf_buf *out, struct wf_err *err)
+static struct wf_pki_terms dates_of(const X509 *cert)
 {
-    struct wf_pki_pair draft = {0};
-    int rc = wf_pki_issue(ca, id, host, days, &draft, err);
+    return (struct wf_pki_terms){.start = wf_certificate_time(X509_get0_notBefore(cert)),
+                                 .end = wf_certificate_time(X509_get0_notAfter(cert))};
+}
+
+int wf_pki_cross_sign(const struct wf_pki_pair *ca, const X509 *next, struct wf_buf *out,
+                      struct wf_err *err)
+{
+    const struct wf_pki_terms t = dates_of(next);
+    X509 *copy = X509_dup(next);
+    int rc = copy ? wf_pki_resign(ca, copy, &t, err) : crypto_fail(err, "cannot copy the new CA");
     if (rc == WF_OK)
-        rc = sign_again(ca, draft.cert, key, NULL, days, err);
-    if (rc == WF_OK)
-        rc = wf_pki_cert_pem(draft.cert, out, err);
-    wf_pki_pair_free(&draft);
+        rc = wf_pki_cert_pem(copy, out, err);
+    X509_free(copy);
     return rc;
+}
+
+bool wf_pki_is_early(const X509 *cert, wf_unix_ms now)
+{
+    return dates_of(cert).start > now + WF_CLOCK_SKEW_MS;
+}
+
+bool wf_pki_has_expired(const X509 *cert, wf_unix_ms now)
+{
+    return dates_of(cert).end <= now;
+}
+
+struct wf_pki_terms wf_pki_renewal_terms(const X509 *cert, wf_unix_ms now, int days)
+{
+    enum {
+        LIFETIME_DAYS = 824
+    }; // Apple's clients reject server certificates of more than 825 days
+    const struct wf_pki_terms old = dates_of(cert);
+    wf_unix_ms end = now + WF_PKI_DAYS(days), backdated = now - WF_PKI_BACKDATE_MS;
+    if (wf_pki_is_early(cert, now)) // now may be the time that is wrong, so the end stays
+        return (struct wf_pki_terms){.start = backdated, .end = MAX(end, old.end)};
+    wf_unix_ms start = MIN(backdated, end - WF_PKI_DAYS(LIFETIME_DAYS));
+    return (struct wf_pki_terms){.start = MAX(old.start, start), .end = end};
+}
+
+struct wf_pki_terms wf_pki_interim_terms(const X509 *cert, wf_unix_ms now)
+{
+    enum { INTERIM_DAYS = 30 };
+    const wf_unix_ms before_any_revocation = 946684800000; // 2000-01-01
+    struct wf_pki_terms t = dates_of(cert);
+    t.same_serial = true;
+    t.end = MAX(t.end, now + WF_PKI_DAYS(INTERIM_DAYS));
+    if (wf_pki_is_early(cert, now))
+        t.start = before_any_revocation;
+    return t;
 }
 
 int wf_pki_cluster(const X509 *ca, char out[WF_NODE_NAME_MAX + 1], struct wf_err *err)

@@ -13,6 +13,7 @@
 #include "pki/cluster_file.h"
 #include "pki/pem.h"
 #include "tls/chain.h"
+#include "tls/revoked.h"
 #include "tls/session.h"
 
 static pthread_mutex_t files_lock = PTHREAD_MUTEX_INITIALIZER;
@@ -53,26 +54,39 @@ int wf_renewal_prepare(const struct wf_tls_options *files, struct wf_buf *certif
     return rc;
 }
 
-int wf_renewal_sign(const struct wf_pki_pair *ca, const char *node, const char *address,
-                    const char *certificate, const char *public_key, int days, struct wf_buf *out,
-                    struct wf_err *err)
+static int sign(const struct wf_pki_pair *ca, X509 *cert, const char *node, const char *address,
+                const char *public_key, wf_unix_ms now, int days, struct wf_buf *out,
+                struct wf_err *err)
 {
     char host[WF_ADDRESS_MAX + 1];
     if (wf_cluster_host(address, host, err) != WF_OK)
         return WF_INVALID_ARGUMENT;
-    X509 *cert = wf_chain_pem_is_usual(certificate) ? wf_pem_cert(certificate) : NULL;
     EVP_PKEY *key = wf_pem_public_key(public_key);
     struct wf_identity id;
-    int rc =
-        cert && key && wf_certificate_identity(cert, &id, NULL) == WF_OK && is_node(&id, node)
-            ? wf_pki_reissue(ca, cert, key, host, days, err)
-            : wf_fail(err, WF_FAILED_PRECONDITION,
-                      "the answer has no certificate and key of %s: check the member's address",
-                      node);
-    if (rc == WF_OK)
-        rc = wf_pki_cert_pem(cert, out, err);
-    X509_free(cert);
+    int rc;
+    if (cert && key && wf_certificate_identity(cert, &id, NULL) == WF_OK && is_node(&id, node)) {
+        struct wf_pki_terms terms = wf_pki_renewal_terms(cert, now, days);
+        terms.key = key;
+        terms.host = host;
+        rc = wf_pki_resign(ca, cert, &terms, err);
+    } else {
+        rc = wf_fail(err, WF_FAILED_PRECONDITION,
+                     "the answer has no certificate and key of %s: check the member's address",
+                     node);
+    }
     EVP_PKEY_free(key);
+    return rc == WF_OK ? wf_pki_cert_pem(cert, out, err) : rc;
+}
+
+int wf_renewal_sign(const struct wf_pki_pair *ca, const char *node, const char *address,
+                    const char *certificate, const char *public_key, wf_unix_ms now, int days,
+                    struct wf_buf *out, struct wf_err *err)
+{
+    X509 *cert = wf_chain_pem_is_usual(certificate) ? wf_pem_cert(certificate) : NULL;
+    int rc = cert && !wf_pki_has_issued(ca->cert, cert)
+                 ? wf_fail(err, WF_FAILED_PRECONDITION, "its certificate was issued by another CA")
+                 : sign(ca, cert, node, address, public_key, now, days, out, err);
+    X509_free(cert);
     return rc;
 }
 
@@ -84,7 +98,12 @@ static int validate(const struct wf_tls_options *files, const char *node, wf_uni
         return wf_wrap(err, WF_INVALID_ARGUMENT, "the node keeps its old certificate");
     bool usable = is_node(wf_tls_identity(tls), node) && !wf_tls_is_revoked(tls);
     *expires = wf_tls_expires(tls);
+    bool early = wf_pki_is_early(wf_tls_certificate(tls), wf_revoked_time(files->revoked, false));
     wf_tls_unref(tls);
+    if (early)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "the new certificate is not valid yet: correct the clock of the machine "
+                       "that issued it");
     return usable ? WF_OK
                   : wf_fail(err, WF_INVALID_ARGUMENT,
                             "the new certificate is revoked, or is not for node %s", node);
@@ -115,6 +134,32 @@ int wf_renewal_install(const struct wf_tls_options *files, const char *node,
         rc = put_in_place(files->cert_file, err);
     pthread_mutex_unlock(&files_lock);
     return rc;
+}
+
+int wf_renewal_renew(const struct wf_tls_options *files, const struct wf_pki_pair *ca,
+                     const char *chain, const char *node, const char *address, wf_unix_ms now,
+                     int days, struct wf_err *err)
+{
+    char next[PATH_MAX];
+    WF_SCOPED_BUF(old, WF_PEM_MAX);
+    WF_SCOPED_BUF(key, WF_PEM_MAX);
+    WF_SCOPED_BUF(renewed, WF_PEM_MAX);
+    wf_unix_ms expires;
+    // A key that an earlier attempt has left may be on a stolen copy of the disk.
+    pthread_mutex_lock(&files_lock);
+    if (access(next_of(files->key_file, next), F_OK) == 0) {
+        (void)unlink(next_of(files->cert_file, next));
+        (void)unlink(next_of(files->key_file, next));
+    }
+    pthread_mutex_unlock(&files_lock);
+    int rc = wf_renewal_prepare(files, &old, &key, err);
+    if (rc != WF_OK)
+        return rc;
+    X509 *cert = wf_pem_cert(wf_buf_text(&old));
+    rc = sign(ca, cert, node, address, wf_buf_text(&key), now, days, &renewed, err);
+    X509_free(cert);
+    wf_buf_puts(&renewed, chain);
+    return rc == WF_OK ? wf_renewal_install(files, node, wf_buf_text(&renewed), &expires, err) : rc;
 }
 
 void wf_renewal_recover(const struct wf_tls_options *files)

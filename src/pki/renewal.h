@@ -14,14 +14,21 @@ int wf_renewal_prepare(const struct wf_tls_options *files, struct wf_buf *certif
                        struct wf_buf *public_key, struct wf_err *err);
 
 // Where the CA is. Appends the successor of certificate, which the CA must have issued for that node.
-// The successor also covers address, the node's current HOST:PORT.
+// The successor also covers address, the node's current HOST:PORT. now is the cluster's time.
 int wf_renewal_sign(const struct wf_pki_pair *ca, const char *node, const char *address,
-                    const char *certificate, const char *public_key, int days, struct wf_buf *out,
-                    struct wf_err *err);
+                    const char *certificate, const char *public_key, wf_unix_ms now, int days,
+                    struct wf_buf *out, struct wf_err *err);
 
-// On the node. Replaces both files if the node could start with the certificate and the prepared key.
+// On the node. Replaces both files if the node could start with the certificate and the prepared key,
+// and if the certificate is valid already.
 int wf_renewal_install(const struct wf_tls_options *files, const char *node,
                        const char *certificate, wf_unix_ms *expires, struct wf_err *err);
+
+// All three steps, on a node that has the CA key. Another CA may have issued the current certificate.
+// chain is the PEM that follows the new certificate in its file.
+int wf_renewal_renew(const struct wf_tls_options *files, const struct wf_pki_pair *ca,
+                     const char *chain, const char *node, const char *address, wf_unix_ms now,
+                     int days, struct wf_err *err);
 
 // Completes an installation that was interrupted between the two files. Call before loading them.
 void wf_renewal_recover(const struct wf_tls_options *files);

@@ -38,6 +38,7 @@
 #include "state/incident/sitrep.h"
 #include "state/incident/tasks.h"
 #include "state/members/acme.h"
+#include "state/members/ca.h"
 #include "state/members/invitations.h"
 #include "state/members/liveness.h"
 #include "state/members/members.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tls/revoked.h"
 
+#include <openssl/x509v3.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -19,6 +20,7 @@ struct wf_revoked {
     size_t n;
     char refused[WF_LIST_MAX][WF_NODE_NAME_MAX + 1]; // by the configuration; also under the lock
     unsigned n_refused;
+    ASN1_OCTET_STRING *dropped_ca; // its key ID, or NULL; also under the lock
     _Atomic uint64_t version;
     _Atomic wf_unix_ms time;
     _Atomic int64_t doubt_ms;
@@ -39,6 +41,7 @@ void wf_revoked_free(struct wf_revoked *r)
     if (!r)
         return;
     pthread_rwlock_destroy(&r->lock);
+    ASN1_OCTET_STRING_free(r->dropped_ca);
     free(r->entries);
     free(r);
 }
@@ -157,6 +160,27 @@ void wf_revoked_refuse_nodes(struct wf_revoked *r, char *const *nodes, unsigned 
     atomic_fetch_add(&r->version, 1);
 }
 
+void wf_revoked_drop_ca(struct wf_revoked *r, X509 *ca)
+{
+    const ASN1_OCTET_STRING *id = X509_get0_subject_key_id(ca);
+    pthread_rwlock_wrlock(&r->lock);
+    if (id && (!r->dropped_ca || ASN1_OCTET_STRING_cmp(id, r->dropped_ca) != 0)) {
+        ASN1_OCTET_STRING_free(r->dropped_ca);
+        r->dropped_ca = ASN1_OCTET_STRING_dup(id);
+        atomic_fetch_add(&r->version, 1);
+    }
+    pthread_rwlock_unlock(&r->lock);
+}
+
+static bool is_of_dropped_ca(const struct wf_revoked *r, const X509 *cert)
+{
+    AUTHORITY_KEYID *issuer =
+        r->dropped_ca ? X509_get_ext_d2i(cert, NID_authority_key_identifier, NULL, NULL) : NULL;
+    bool is = issuer && issuer->keyid && ASN1_OCTET_STRING_cmp(issuer->keyid, r->dropped_ca) == 0;
+    AUTHORITY_KEYID_free(issuer);
+    return is;
+}
+
 static bool is_refused(const struct wf_revoked *r, const char *serial, const struct wf_identity *id)
 {
     bool is = false;
@@ -196,7 +220,8 @@ bool wf_revoked_has(struct wf_revoked *r, const X509 *cert, const struct wf_iden
     wf_unix_ms begins = wf_certificate_time(X509_get0_notBefore(cert));
     (void)wf_certificate_serial(cert, serial);
     pthread_rwlock_rdlock(&r->lock);
-    bool has = names(r, id, serial, begins, false) || names(r, id, serial, begins, true);
+    bool has = names(r, id, serial, begins, false) || names(r, id, serial, begins, true) ||
+               is_of_dropped_ca(r, cert);
     pthread_rwlock_unlock(&r->lock);
     return has;
 }

@@ -55,6 +55,10 @@ enum wf_revoked_by wf_revoked_by(struct wf_revoked *r, const struct wf_identity 
 // who has a member's key can keep it without one.
 void wf_revoked_refuse_nodes(struct wf_revoked *r, char *const *nodes, unsigned n);
 
+// Makes wf_revoked_has() true for all certificates of a CA that a rotation has dropped, so that open
+// connections end. This replaces the previous CA: new handshakes go by the CA file.
+void wf_revoked_drop_ca(struct wf_revoked *r, X509 *ca);
+
 // True if a node of that name is refused, or was revoked by its name. *until is then the latest
 // "not before" that is refused; INT64_MAX: any.
 bool wf_revoked_has_node(struct wf_revoked *r, const char *name, wf_unix_ms *until);

@@ -238,6 +238,8 @@ static struct wf_session *as_client(struct wf_session *s, const char *alpn, cons
 {
     if (!s)
         return NULL;
+    if (!expect)
+        expect = wf_tls_expected(s->tls);
     if (expect)
         s->expect = *expect;
     s->expect_node = !expect && *wf_tls_cluster(s->tls);

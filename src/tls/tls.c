@@ -28,6 +28,7 @@ struct wf_tls {
     SSL_CTX *datagrams; // both sides; only a node has it
     struct wf_ticket_keys *tickets;
     struct wf_identity identity;
+    struct wf_identity expected; // of every server; kind WF_ID_NONE: none
     char cluster[WF_NODE_NAME_MAX + 1];
     wf_unix_ms begins, expires;
     bool ca_ends_first; // so those are its dates
@@ -164,6 +165,13 @@ static void note_end(struct wf_tls *t, STACK_OF(X509) *chain)
     }
 }
 
+// A running node goes by the cluster's time, so that a wrong clock cannot block a renewal.
+static bool verifies_now(X509_STORE_CTX *x, const struct wf_revoked *revoked)
+{
+    X509_STORE_CTX_set_time(x, 0, (time_t)(wf_revoked_time(revoked, false) / 1000));
+    return X509_verify_cert(x) == 1;
+}
+
 static int check_chain(struct wf_tls *t, X509 *leaf, const struct wf_tls_options *o,
                        struct wf_err *err)
 {
@@ -174,7 +182,7 @@ static int check_chain(struct wf_tls *t, X509 *leaf, const struct wf_tls_options
     int rc = WF_OK;
     if (!x || X509_STORE_CTX_init(x, SSL_CTX_get_cert_store(ctx), leaf, chain) != 1)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory checking %s", o->cert_file);
-    else if (X509_verify_cert(x) != 1) {
+    else if (!verifies_now(x, o->revoked)) {
         int e = X509_STORE_CTX_get_error(x);
         rc = wf_fail_reason(err, WF_FAILED_PRECONDITION,
                             e == X509_V_ERR_CERT_HAS_EXPIRED ? WF_WHY_CERTIFICATE_EXPIRED
@@ -423,6 +431,31 @@ enum wf_leniency wf_tls_leniency(const struct wf_tls *t)
 const struct wf_identity *wf_tls_identity(const struct wf_tls *t)
 {
     return &t->identity;
+}
+
+X509 *wf_tls_certificate(const struct wf_tls *t)
+{
+    return SSL_CTX_get0_certificate(t->side[0]);
+}
+
+bool wf_tls_trusts(const struct wf_tls *t, const X509 *ca)
+{
+    STACK_OF(X509) *all = X509_STORE_get1_all_certs(SSL_CTX_get_cert_store(t->side[0]));
+    bool found = false;
+    for (int i = 0; i < sk_X509_num(all); i++)
+        found |= X509_cmp(sk_X509_value(all, i), ca) == 0;
+    sk_X509_pop_free(all, X509_free);
+    return found;
+}
+
+void wf_tls_expect(struct wf_tls *t, const struct wf_identity *server)
+{
+    t->expected = *server;
+}
+
+const struct wf_identity *wf_tls_expected(const struct wf_tls *t)
+{
+    return t->expected.kind != WF_ID_NONE ? &t->expected : NULL;
 }
 
 const char *wf_tls_cluster(const struct wf_tls *t)

@@ -25,8 +25,9 @@ struct wf_tls_options {
     struct wf_revoked *revoked;
 };
 
-// Loads and checks the files: the key matches, the certificate has not expired, the key is as
-// strong as P-256 or stronger, and the chain verifies against the CA. Then builds both sides: TLS
+// Loads and checks the files: the key matches, the certificate has not expired by
+// wf_revoked_time(), the key is as strong as P-256 or stronger, and the chain verifies against the CA.
+// Then builds both sides: TLS
 // 1.2 with AEAD and ECDHE, or 1.3; no renegotiation, no 0-RTT; a session id context. The server
 // asks for a client certificate and verifies it if there is one. An error message names the file.
 int wf_tls_load(struct wf_tls **out, const struct wf_tls_options *opts, struct wf_err *err);
@@ -51,6 +52,14 @@ enum wf_leniency wf_tls_leniency(const struct wf_tls *t);
 
 // Returns the identity in the leaf certificate; kind WF_ID_NONE if there is none.
 const struct wf_identity *wf_tls_identity(const struct wf_tls *t);
+// Returns the leaf certificate, which t owns, or NULL.
+X509 *wf_tls_certificate(const struct wf_tls *t);
+// True if that CA was in the CA file.
+bool wf_tls_trusts(const struct wf_tls *t, const X509 *ca);
+// Makes a client accept only a server with this identity, whatever host it dials. Requires that t is
+// not shared. wf_tls_expected() returns the identity, or NULL.
+void wf_tls_expect(struct wf_tls *t, const struct wf_identity *server);
+const struct wf_identity *wf_tls_expected(const struct wf_tls *t);
 // Returns the cluster given at load, or "".
 const char *wf_tls_cluster(const struct wf_tls *t);
 

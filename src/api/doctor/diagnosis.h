@@ -26,6 +26,8 @@ Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, 
 
 // Checks the cluster and this node's configuration, given the answer to a WF_ASK_STATUS.
 void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answer);
+// Checks who holds the CA key, the rotation, and the members' renewals.
+void wf_doctor_check_ca(struct wf_diagnosis *d);
 
 // Each checks one page of a list. *token is the page's token, and is replaced by the next page's,
 // or by "". The new token is valid until the reader's next query.

@@ -78,9 +78,8 @@ static void check_certificates(struct wf_diagnosis *d, const char *node)
 {
     const struct wf_api_options *o = &d->api->o;
     double public = wf_gauge_value(o->metrics, "watchfire_public_certificate_expires_at_seconds");
-    check_expiry(
-        d, node, "CERTIFICATE_EXPIRING", "certificate or CA", o->expires(),
-        "run `watchfire cluster renew` where the CA is kept; " RUNBOOK("certificate-expiry"));
+    check_expiry(d, node, "CERTIFICATE_EXPIRING", "certificate or CA", o->expires(),
+                 "run `watchfire cluster renew`; " RUNBOOK("certificate-expiry"));
     if (public > 0)
         check_expiry(d, node, "PUBLIC_CERTIFICATE_EXPIRING", "public certificate",
                      (wf_unix_ms)(public * 1000), "renew it; " RUNBOOK("certificate-expiry"));
@@ -123,6 +122,7 @@ void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answ
                           advice[kind].fix);
     }
     check_certificates(d, node);
+    wf_doctor_check_ca(d);
     check_public_url(d, node);
     check_heartbeat(d, node);
 }

@@ -171,6 +171,7 @@ static const struct wf_http_route rows[] = {
     {"POST", WF_JOIN_PATH, 0, WF_JOIN_REQUEST_MAX, wf_on_join, NULL},
     {"POST", WF_RENEWAL_PREPARE_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL},
     {"POST", WF_RENEWAL_INSTALL_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL},
+    {"POST", WF_RENEWAL_INTERIM_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_interim, NULL},
     {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL},
     // The public listener serves the rows from here on.
     {"GET", "/readyz", 0, 0, readyz, NULL},

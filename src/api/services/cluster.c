@@ -17,6 +17,7 @@
 #include "proto/arena.h"
 #include "proto/time.h"
 #include "state/compaction.h"
+#include "state/members/ca.h"
 #include "state/paging.h"
 #include "tls/revoked.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -212,6 +213,18 @@ static void reply_with_warnings(struct wf_call *call, Wf__GetClusterStatusRespon
     wf_arena_free(&arena);
 }
 
+// The names are in the arena.
+static void fill_ca(const struct wf_api *api, struct wf_arena *arena,
+                    Wf__GetClusterStatusResponse *out)
+{
+    struct wf_ca_state s;
+    struct wf_err ignored; // the status is also for nodes whose state is damaged
+    (void)wf_state_ca(api->reader, arena, &s, &ignored);
+    out->ca_shared = s.shown.shared;
+    out->ca_holders = s.shown.holders;
+    out->n_ca_holders = s.shown.n_holders;
+}
+
 static void on_status(struct wf_ask *ask)
 {
     struct question *q = ask->user;
@@ -237,8 +250,13 @@ static void on_status(struct wf_ask *ask)
         r.members = pointers;
         fill_status(q->api, answer, &r, id, origin, digest);
         fill_parts(q->api, s, &r, &parts);
-        wf_cluster_warnings(q->api, answer, &warnings);
-        reply_with_warnings(q->call, &r, &warnings);
+        struct wf_arena arena;
+        if (wf_api_arena(q->call, &arena)) {
+            fill_ca(q->api, &arena, &r);
+            wf_cluster_warnings(q->api, answer, &warnings);
+            reply_with_warnings(q->call, &r, &warnings);
+            wf_arena_free(&arena);
+        }
     }
     question_end(q, ask);
 }

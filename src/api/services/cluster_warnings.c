@@ -11,6 +11,7 @@
 #include "base/text/name.h"
 #include "state/compaction.h"
 #include "state/members/acme.h"
+#include "state/members/ca.h"
 #include "state/paging.h"
 #include "tls/revoked.h"
 
@@ -29,6 +30,8 @@ static void add(struct wf_cluster_warnings *w, enum wf_warning_kind kind, const 
         [WF_WARNING_STALLED] = "STALLED",
         [WF_WARNING_SPLIT_BRAIN] = "SPLIT_BRAIN",
         [WF_WARNING_OLD_CA] = "OLD_CA",
+        [WF_WARNING_NO_CA_HOLDER] = "NO_CA_HOLDER",
+        [WF_WARNING_CA_ROTATION] = "CA_ROTATION_UNFINISHED",
         [WF_WARNING_DISKS_FULL] = "DISKS_FULL",
         [WF_WARNING_DISK_LOW] = "DISK_LOW",
         [WF_WARNING_CLOCK] = "CLOCK_SKEW",
@@ -328,6 +331,27 @@ static void warn_of_compaction(const struct wf_api *api, const struct wf_node_st
     add(w, WF_WARNING_COMPACTION, w->compaction);
 }
 
+static void warn_of_ca(const struct wf_api *api, struct wf_cluster_warnings *w)
+{
+    struct wf_ca_state s;
+    struct wf_arena arena;
+    struct wf_err ignored;
+    if (!wf_arena_try_sure(&arena))
+        return;
+    (void)wf_state_ca(api->reader, &arena, &s, &ignored);
+    if (wf_ca_has_no_holder(&s))
+        add(w, WF_WARNING_NO_CA_HOLDER,
+            "no member holds the CA key, so no server can be invited and no certificate renewed "
+            "(docs/operate/offline-ca.md)");
+    if (s.shown.rotation != WF__CA_ROTATION__UNSPECIFIED)
+        add(w, WF_WARNING_CA_ROTATION, "a CA rotation is in progress: see `watchfire ca show`");
+    else if (api->o.cas && api->o.cas() > 1)
+        add(w, WF_WARNING_OLD_CA,
+            "this node trusts more than one CA, and each can create admins: remove the old CA "
+            "(docs/operate/certificates.md)");
+    wf_arena_free(&arena);
+}
+
 void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *answer,
                          struct wf_cluster_warnings *w)
 {
@@ -353,10 +377,7 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
     if (warn_of_foreign(s, text[2]))
         add(w, WF_WARNING_SPLIT_BRAIN, text[2]);
     warn_of_members(api, answer, text + 3, w);
-    if (api->o.cas && api->o.cas() > 1)
-        add(w, WF_WARNING_OLD_CA,
-            "this node trusts more than one CA, and each can create admins: remove the old CA "
-            "(docs/operate/certificates.md)");
+    warn_of_ca(api, w);
     if (s->disk_low)
         add(w, WF_WARNING_DISKS_FULL,
             "writes are refused: too few voters have free disk space; free up space on those that "

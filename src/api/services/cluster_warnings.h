@@ -5,7 +5,7 @@
 
 #include "api/core/api.h"
 
-enum { WF_WARNINGS_MAX = 21 + WF_MEMBERS_MAX, WF_WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
+enum { WF_WARNINGS_MAX = 22 + WF_MEMBERS_MAX, WF_WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
 
 // api/doctor/node_checks.c has a severity and a fix for each kind.
 enum wf_warning_kind {
@@ -14,6 +14,8 @@ enum wf_warning_kind {
     WF_WARNING_SPLIT_BRAIN,
     WF_WARNING_MEMBER,
     WF_WARNING_OLD_CA,
+    WF_WARNING_NO_CA_HOLDER,
+    WF_WARNING_CA_ROTATION,
     WF_WARNING_DISKS_FULL,
     WF_WARNING_DISK_LOW,
     WF_WARNING_CLOCK,

@@ -8,6 +8,7 @@
 #include "api/core/authorize.h"
 #include "api/core/visit.h"
 #include "api/core/write.h"
+#include "api/services/authority.h"
 #include "base/file.h"
 #include "base/telemetry/log.h"
 #include "pki/cluster_file.h"
@@ -18,16 +19,24 @@
 #include "proto/validate.h"
 #include "proto/wire.h"
 #include "state/members/invitations.h"
+#include "tls/chain.h"
+#include "tls/revoked.h"
+#include "tls/session.h"
 
-// The key is read for each use, so it can be taken offline and put back without a restart.
-static int load_ca(const struct wf_api *api, struct wf_pki_pair *ca, struct wf_err *err)
+// Loads the CA that issues node certificates.
+static int load_ca(const struct wf_api *api, struct wf_arena *arena, struct wf_ca_state *s,
+                   struct wf_pki_pair *ca, struct wf_err *err)
 {
     const struct wf_enrollment *e = api->o.enrollment;
-    struct wf_err why = {.msg = "tls.ca_dir is not set"};
-    int rc = e && e->ca_dir ? wf_pem_load_private_ca(e->ca_dir, ca, &why) : WF_NOT_FOUND;
+    struct wf_err why = {.msg = "it has no certificate files"};
+    int rc = wf_state_ca(api->reader, arena, s, err);
+    if (rc != WF_OK)
+        return rc;
+    rc = e ? wf_authority_load(s->for_nodes, api->o.pager_key, e->ca_dir, ca, &why) : WF_NOT_FOUND;
     if (rc == WF_OK)
         return WF_OK;
-    if (rc == WF_PERMISSION_DENIED) // with the reason CONFIG, the CLI would look for another node
+    // With the reason CONFIG, the CLI would look for another node.
+    if (rc == WF_PERMISSION_DENIED || (rc == WF_NOT_FOUND && s->newest))
         return wf_fail(err, WF_FAILED_PRECONDITION, "node %s cannot use the CA key: %s",
                        api->o.node, why.msg);
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CONFIG,
@@ -93,6 +102,25 @@ static int make_token(const struct wf_api *api, const Wf__InviteMemberRequest *r
                                  "name, region or address is too long");
 }
 
+// The token names the CA of this node's certificate. During a rotation, another CA may be issuing.
+static int load_pinned_ca(const struct wf_api *api, X509 **out, struct wf_err *err)
+{
+    const struct wf_enrollment *e = api->o.enrollment;
+    struct wf_ca_state s;
+    struct wf_arena arena;
+    WF_SCOPED_PAIR(ca);
+    if (!wf_arena_try_sure(&arena))
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    int rc = load_ca(api, &arena, &s, &ca, err);
+    wf_arena_free(&arena);
+    if (rc != WF_OK)
+        return rc;
+    *out = wf_pem_load_issuer(e->files.ca_file, e->files.cert_file);
+    if (!*out)
+        *out = g_steal_pointer(&ca.cert);
+    return WF_OK;
+}
+
 static void finish_invite(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
                           bool repeated, void *token)
 {
@@ -115,16 +143,15 @@ void wf_invite_member(struct wf_api *api, struct wf_call *call, const struct wf_
     Wf__InviteMemberRequest request = *(const Wf__InviteMemberRequest *)wf_call_request(call);
     Wf__InviteMemberCommand c = WF__INVITE_MEMBER_COMMAND__INIT;
     uint8_t hash[WF_HASH_SIZE];
-    struct wf_pki_pair ca = {0};
+    g_autoptr(X509) ca = NULL;
     struct wf_err err;
     char *token = malloc(WF_JOIN_TOKEN_MAX);
-    int rc =
-        token ? load_ca(api, &ca, &err) : wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    int rc = token ? load_pinned_ca(api, &ca, &err)
+                   : wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK)
         rc = check_host(request.address, &err);
     if (rc == WF_OK)
-        rc = make_token(api, &request, ca.cert, token, &err);
-    wf_pki_pair_free(&ca);
+        rc = make_token(api, &request, ca, token, &err);
     if (rc != WF_OK) {
         wf_api_fail(api, call, &err);
         free(token);
@@ -140,24 +167,35 @@ void wf_invite_member(struct wf_api *api, struct wf_call *call, const struct wf_
 
 // --- joining ---
 
-static int certify(const struct wf_api *api, const Wf__JoinToken *t, const char *public_key,
+static int certify(const struct wf_visit *v, const Wf__JoinToken *t, const char *public_key,
                    struct wf_buf *out, struct wf_err *err)
 {
     struct wf_identity id = {.kind = WF_ID_NODE};
-    struct wf_pki_pair ca = {0};
+    struct wf_ca_state s;
     char host[WF_ADDRESS_MAX + 1];
-    EVP_PKEY *key = wf_pem_public_key(public_key);
+    WF_SCOPED_PAIR(ca);
+    WF_SCOPED_PAIR(leaf);
+    g_autoptr(EVP_PKEY) key = wf_pem_public_key(public_key);
+    wf_unix_ms now = wf_api_time(v->api);
+    const struct wf_pki_terms terms = {.start = now - WF_PKI_BACKDATE_MS,
+                                       .end = now + WF_PKI_DAYS(WF_RENEWAL_DAYS),
+                                       .key = key,
+                                       .host = host};
     if (!key)
         return wf_fail(err, WF_INVALID_ARGUMENT, "public_key must be a P-256 key in PEM format");
-    snprintf(id.cluster, sizeof id.cluster, "%s", api->o.cluster_name);
+    if (v->api->o.port->board->time_unknown)
+        return wf_fail(err, WF_UNAVAILABLE, WF_TIME_UNKNOWN);
+    snprintf(id.cluster, sizeof id.cluster, "%s", v->api->o.cluster_name);
     snprintf(id.name, sizeof id.name, "%s", t->name);
     int rc = wf_cluster_host(t->address, host, err);
     if (rc == WF_OK)
-        rc = load_ca(api, &ca, err);
+        rc = load_ca(v->api, v->arena, &s, &ca, err);
     if (rc == WF_OK)
-        rc = wf_pki_certify(&ca, &id, host, key, WF_RENEWAL_DAYS, out, err);
-    wf_pki_pair_free(&ca);
-    EVP_PKEY_free(key);
+        rc = wf_pki_issue_with(&ca, &id, &terms, &leaf, err);
+    if (rc == WF_OK)
+        rc = wf_pki_cert_pem(leaf.cert, out, err);
+    if (rc == WF_OK)
+        wf_buf_puts(out, s.chain);
     return rc;
 }
 
@@ -170,7 +208,7 @@ static int prepare_answer(struct wf_visit *v, const Wf__JoinToken *t, const char
     WF_SCOPED_BUF(certificate, WF_PEM_MAX);
     WF_SCOPED_BUF(ca, WF_PEM_MAX);
     WF_SCOPED_BUF(pager_key, WF_PEM_MAX);
-    int rc = certify(v->api, t, public_key, &certificate, err);
+    int rc = certify(v, t, public_key, &certificate, err);
     if (rc == WF_OK)
         rc = wf_file_load(e->files.ca_file, &ca, err);
     if (rc == WF_OK && e->pager_key_file)
@@ -338,6 +376,56 @@ void wf_on_renewal(void *api, struct wf_request *r, const char *const *parts)
     else
         rc = install(api, unpack_body(r, &wf__install_certificate_request__descriptor), peer->name,
                      &err);
+    if (rc == WF_OK)
+        wf_visit_reply(api, r, 200, "application/proto");
+    else
+        wf_request_reply_text(r, wf_http_status(rc), err.msg);
+}
+
+// Only the certificate that a member has reported last is extended, so an earlier key stays useless.
+// The holder may have no quorum and miss a revocation, which then also covers the result.
+static int extend(struct wf_api *api, struct wf_arena *arena, const char *pem, struct wf_err *err)
+{
+    Wf__PrepareRenewalResponse r = WF__PREPARE_RENEWAL_RESPONSE__INIT;
+    g_autoptr(X509) cert = wf_chain_pem_is_usual(pem) ? wf_pem_cert(pem) : NULL;
+    wf_unix_ms now = api->o.port->board->time_unknown ? wf_clock_unix_ms() : wf_api_time(api);
+    struct wf_identity id;
+    struct wf_ca_state s;
+    WF_SCOPED_PAIR(ca);
+    WF_SCOPED_BUF(interim, WF_PEM_MAX);
+    if (!cert || wf_certificate_identity(cert, &id, NULL) != WF_OK)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the body has no certificate of a node");
+    if (!wf_pki_has_expired(cert, now) && !wf_pki_is_early(cert, now))
+        return wf_fail(err, WF_FAILED_PRECONDITION,
+                       "the certificate is valid by this node's clock");
+    int rc = load_ca(api, arena, &s, &ca, err);
+    if (rc != WF_OK)
+        return rc;
+    const Wf__MemberCertificate *m = wf_ca_member(&s, id.name);
+    if (!m || (api->o.revoked && wf_revoked_has(api->o.revoked, cert, &id)))
+        return wf_fail(err, WF_PERMISSION_DENIED, "node %s was revoked or removed", id.name);
+    if (strcmp(m->serial, id.serial) != 0)
+        return wf_fail(err, WF_FAILED_PRECONDITION, "this is not the latest certificate of %s",
+                       id.name);
+    rc = wf_authority_interim(api->reader, &s, &ca, cert, now, &interim, err);
+    r.certificate = wf_buf_text(&interim);
+    return rc == WF_OK ? pack(&r.base, &api->scratch, err) : rc;
+}
+
+void wf_on_interim(void *api, struct wf_request *r, const char *const *parts)
+{
+    const Wf__InstallCertificateRequest *request =
+        unpack_body(r, &wf__install_certificate_request__descriptor);
+    struct wf_arena arena;
+    struct wf_err err;
+    int rc;
+    (void)parts;
+    if (wf_arena_try_sure(&arena)) {
+        rc = extend(api, &arena, request ? request->certificate : "", &err);
+        wf_arena_free(&arena);
+    } else {
+        rc = wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    }
     if (rc == WF_OK)
         wf_visit_reply(api, r, 200, "application/proto");
     else

@@ -11,7 +11,7 @@ struct wf_request;
 // The parts of the node's configuration that this needs. It does not change while the node runs.
 struct wf_enrollment {
     struct wf_tls_options files;
-    const char *ca_dir;         // NULL: the node does not hold the CA key
+    const char *ca_dir;         // NULL: the node has no CA key in a file
     const char *pager_key_file; // may be NULL
     const char *backup_key;     // "": none
     const char **settings;      // see JoinResponse
@@ -28,5 +28,12 @@ void wf_on_join(void *api, struct wf_request *r, const char *const *parts);
 #define WF_RENEWAL_INSTALL_PATH "/cluster/renewal/install"
 enum { WF_RENEWAL_REQUEST_MAX = 8192 };
 void wf_on_renewal(void *api, struct wf_request *r, const char *const *parts);
+
+// A member whose certificate has expired cannot authenticate. It sends that certificate here in an
+// InstallCertificateRequest, and gets an interim certificate (pki/pki.h) in a PrepareRenewalResponse.
+#define WF_RENEWAL_INTERIM_PATH "/cluster/renewal/interim"
+void wf_on_interim(void *api, struct wf_request *r, const char *const *parts);
+
+#define WF_TIME_UNKNOWN "no certificate is issued until a majority of the voters agrees on the time"
 
 #endif

@@ -92,6 +92,10 @@ void wf_invite_member(struct wf_api *api, struct wf_call *call, const struct wf_
 void wf_prepare_renewal(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_install_certificate(struct wf_api *api, struct wf_call *call,
                             const struct wf_principal *who);
+// ca.c
+void wf_get_ca(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+               const Wf__ReadInfo *info);
+void wf_add_ca(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // changes.c
 void wf_plan_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                      const Wf__ReadInfo *info);

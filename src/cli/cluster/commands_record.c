@@ -91,10 +91,9 @@ static const struct wf_cli_command commands[] = {
      .verb = "renew",
      .summary = "Renew all node certificates, without a restart",
      CLUSTER_CALL("InstallCertificate"),
-     .params =
-         PARAMS(FLAG("dir", 0, NULL, STRING,
-                     "the directory that contains ca/ca.key (the one above your config.yaml)"),
-                FLAG("days", 0, NULL, NUMBER, "how long the certificates are valid (365)")),
+     .params = PARAMS(FLAG("dir", 0, NULL, STRING,
+                           "the directory that contains ca/ca.key, unless the key is replicated"),
+                      FLAG("days", 0, NULL, NUMBER, "how long the certificates are valid (365)")),
      .id = "node",
      .done = "Renewed the certificate of {node}; it expires {expires_at}",
      .run = wf_cli_run_renew},
@@ -118,6 +117,7 @@ static const struct wf_cli_command commands[] = {
      .traits = WF_CLI_CONFIRM,
      .warning = "{NAME} will leave the cluster and its node will stop",
      .done = "{NAME} is no longer a member",
+     .run = wf_cli_run_remove,
      .next =
          "watchfire cluster status\n"
          "watchfire init --ca DIR --remove-node {NAME}   # on the CA's machine\n"

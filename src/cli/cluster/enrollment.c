@@ -5,6 +5,7 @@
 
 #include "base/loopback.h"
 #include "base/text/value.h"
+#include "cli/cluster/commands_ca.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/cli.h"
 #include "pki/cluster_file.h"
@@ -45,14 +46,17 @@ static int look(struct wf_cli *cli, struct cluster_view *view)
     return code;
 }
 
-static bool call_member(struct wf_cli *cli, const struct cluster_view *view, const Wf__Member *m,
-                        const char *method, const ProtobufCMessage *request,
-                        ProtobufCMessage **response, struct wf_client_error *err)
+static const char *endpoint_of(const struct cluster_view *view, const Wf__Member *m)
 {
-    bool local = view->endpoint && strcmp(m->name, view->status->node) == 0;
-    const struct wf_client_call_options o = {.size = sizeof o,
-                                             .endpoint = local ? view->endpoint : m->address};
-    return wf_client_call(cli->client, method, request, response, &o, err) == WF_CLIENT_OK;
+    return view->endpoint && strcmp(m->name, view->status->node) == 0 ? view->endpoint : m->address;
+}
+
+static bool call_at(struct wf_client *client, const char *endpoint, const char *method,
+                    const ProtobufCMessage *request, ProtobufCMessage **response,
+                    struct wf_client_error *err)
+{
+    const struct wf_client_call_options o = {.size = sizeof o, .endpoint = endpoint};
+    return wf_client_call(client, method, request, response, &o, err) == WF_CLIENT_OK;
 }
 
 // --- invite ---
@@ -67,7 +71,8 @@ static int invite_at_ca_holder(struct wf_cli *cli, const ProtobufCMessage *reque
         const Wf__Member *m = view.status->members[i];
         struct wf_client_error err = WF_CLIENT_ERROR_INIT;
         if (m->connected &&
-            !call_member(cli, &view, m, CLUSTER "InviteMember", request, response, &err) &&
+            !call_at(cli->client, endpoint_of(&view, m), CLUSTER "InviteMember", request, response,
+                     &err) &&
             !wf_reason_is(err.reason, WF_WHY_CONFIG) &&
             !wf_reason_is(err.reason, WF_WHY_CONNECT_FAILED))
             code = wf_cli_report_call(cli, &err, NULL);
@@ -78,8 +83,8 @@ static int invite_at_ca_holder(struct wf_cli *cli, const ProtobufCMessage *reque
         return code;
     wf_cli_say(
         cli, "watchfire: ",
-        "no reachable node holds the CA key. Start the first server, or restore ca/ and "
-        "cluster.yaml on another server and set tls.ca_dir there (docs/start/adding-regions.md)");
+        "no reachable node holds the CA key. Start the server that `watchfire ca show` names. If "
+        "the key is offline or lost, see docs/operate/offline-ca.md");
     return WF_CLI_EXIT_REFUSED;
 }
 
@@ -91,7 +96,7 @@ static void warn_of_loopback(struct wf_cli *cli, const char *token)
     const Wf__JoinToken *t = wf_join_token_parse(&arena, token, &ignored);
     if (t && wf_is_loopback(t->issuer) && !wf_is_loopback(t->address))
         wf_cli_say(cli, "watchfire: ",
-                   "warning: the first server advertises a loopback address, so other machines "
+                   "warning: the inviting server advertises a loopback address, so other machines "
                    "cannot use this token (docs/start/adding-regions.md)");
     wf_arena_free(&arena);
 }
@@ -153,8 +158,61 @@ static int find_ca(const struct wf_cli *cli, struct wf_pki_pair *ca, struct wf_e
             return rc;
     }
     return wf_fail(err, WF_INVALID_ARGUMENT,
-                   "cannot find the CA key: run this on the first server, or give --dir DIR, the "
-                   "directory that contains ca/ca.key");
+                   "cannot find the CA key: run this on the server that holds it, or give --dir "
+                   "DIR, the directory that contains ca/ca.key");
+}
+
+// The outcome of a renewal: the members that have a new certificate, and the exit code.
+struct renewed {
+    Wf__InstallCertificateResponse *list[WF_MEMBERS_MAX];
+    size_t n;
+    int code;
+};
+
+static void note_failure(struct wf_cli *cli, struct renewed *all, const char *node,
+                         struct wf_err *err)
+{
+    wf_wrap(err, (int)err->code, "%s was not renewed", node);
+    wf_cli_say(cli, "watchfire: ", err->msg);
+    all->code = (int)wf_cli_exit_of_call((int)err->code, "");
+}
+
+static void show_renewed(struct wf_cli *cli, const struct renewed *all)
+{
+    bool structured = !cli->quiet && cli->printer.format != WF_PRINT_HUMAN; // JSON is also YAML
+    char when[WF_RFC3339_SIZE];
+    if (structured)
+        fputs("{\"renewed\": [", cli->out);
+    for (size_t i = 0; i < all->n; i++) {
+        const Wf__InstallCertificateResponse *r = all->list[i];
+        if (structured)
+            fprintf(cli->out, "%s{\"node\": \"%s\", \"expiresAt\": \"%s\"}", i ? ", " : "", r->node,
+                    wf_rfc3339(r->expires_at ? wf_timestamp_ms(r->expires_at) : 0, when));
+        else
+            wf_cli_show(cli, &r->base);
+    }
+    if (structured)
+        fputs("]}\n", cli->out);
+}
+
+// A member that has moved has no certificate for its address, so this client checks the member's name.
+static struct wf_client *connect_to(const struct wf_cli *cli, const struct cluster_view *view,
+                                    const Wf__Member *m, struct wf_client_error *err)
+{
+    const char *endpoint = endpoint_of(view, m);
+    struct wf_client *client = NULL;
+    char identity[200];
+    snprintf(identity, sizeof identity, "spiffe://%s/node/%s", view->status->cluster_name, m->name);
+    const struct wf_client_options o = {.size = sizeof o,
+                                        .endpoints = &endpoint,
+                                        .n_endpoints = 1,
+                                        .ca_file = cli->config.ca,
+                                        .cert_file = cli->config.cert,
+                                        .key_file = cli->config.key,
+                                        .token = cli->config.token,
+                                        .timeout_ms = cli->config.timeout_ms,
+                                        .server_identity = identity};
+    return wf_client_new(&client, NULL, &o, err) == WF_CLIENT_OK ? client : NULL;
 }
 
 // A member without a link may be one whose certificate was revoked.
@@ -165,62 +223,107 @@ static int renew_member(struct wf_cli *cli, const struct cluster_view *view, con
     Wf__PrepareRenewalRequest prepare = WF__PREPARE_RENEWAL_REQUEST__INIT;
     Wf__InstallCertificateRequest install = WF__INSTALL_CERTIFICATE_REQUEST__INIT;
     struct wf_client_error why = WF_CLIENT_ERROR_INIT;
+    const char *endpoint = endpoint_of(view, m);
     ProtobufCMessage *prepared = NULL;
     WF_SCOPED_BUF(renewed, WF_PEM_MAX);
     int rc = WF_OK;
     if (!m->connected)
         return wf_fail(err, WF_UNAVAILABLE,
                        "it is not connected to the cluster. Run this again when it is back");
-    if (call_member(cli, view, m, CLUSTER "PrepareRenewal", &prepare.base, &prepared, &why)) {
+    if (!view->status->time)
+        return wf_fail(err, WF_UNAVAILABLE,
+                       "the cluster's time is not known: start a majority of the voters");
+    struct wf_client *client = connect_to(cli, view, m, &why);
+    if (client &&
+        call_at(client, endpoint, CLUSTER "PrepareRenewal", &prepare.base, &prepared, &why)) {
         const Wf__PrepareRenewalResponse *p = (const void *)prepared;
-        rc = wf_renewal_sign(ca, m->name, m->address, p->certificate, p->public_key, days, &renewed,
-                             err);
+        rc = wf_renewal_sign(ca, m->name, m->address, p->certificate, p->public_key,
+                             wf_timestamp_ms(view->status->time), days, &renewed, err);
         install.certificate = wf_buf_text(&renewed);
         if (rc == WF_OK)
-            call_member(cli, view, m, CLUSTER "InstallCertificate", &install.base, installed, &why);
+            call_at(client, endpoint, CLUSTER "InstallCertificate", &install.base, installed, &why);
     }
     if (why.code != WF_CLIENT_OK)
         rc = wf_fail(err, (enum wf_code)why.code, "%s", why.message);
     wf_client_error_clear(&why);
     protobuf_c_message_free_unpacked(prepared, NULL);
+    if (client)
+        wf_client_free(client);
     return rc;
 }
 
-static int renew_all(struct wf_cli *cli, const struct cluster_view *view,
-                     const struct wf_pki_pair *ca, int days)
+static int renew_with_local_key(struct wf_cli *cli, const struct cluster_view *view, int days)
 {
-    Wf__InstallCertificateResponse *installed[WF_MEMBERS_MAX] = {0};
-    char when[WF_RFC3339_SIZE];
-    int code = WF_CLI_EXIT_OK;
-    size_t n = 0;
+    struct wf_pki_pair ca = {0};
+    struct renewed all = {0};
+    struct wf_err err;
+    if (find_ca(cli, &ca, &err) != WF_OK)
+        return wf_cli_report_local(cli, &err);
     for (size_t i = 0; i < view->status->n_members && i < WF_MEMBERS_MAX; i++) {
         const Wf__Member *m = view->status->members[i];
-        struct wf_err err;
-        int rc = renew_member(cli, view, m, ca, days, (ProtobufCMessage **)&installed[n], &err);
-        if (rc != WF_OK) {
-            wf_wrap(&err, rc, "%s was not renewed", m->name);
-            wf_cli_say(cli, "watchfire: ", err.msg);
-            code = (int)wf_cli_exit_of_call(rc, "");
+        if (renew_member(cli, view, m, &ca, days, (ProtobufCMessage **)&all.list[all.n], &err) !=
+            WF_OK)
+            note_failure(cli, &all, m->name, &err);
+        all.n += all.list[all.n] != NULL;
+    }
+    show_renewed(cli, &all);
+    for (size_t i = 0; i < all.n; i++)
+        wf__install_certificate_response__free_unpacked(all.list[i], NULL);
+    wf_pki_pair_free(&ca);
+    return all.code;
+}
+
+static bool is_connected(const Wf__GetClusterStatusResponse *s, const char *node)
+{
+    for (size_t i = 0; i < s->n_members; i++)
+        if (strcmp(s->members[i]->name, node) == 0)
+            return s->members[i]->connected;
+    return false;
+}
+
+static bool have_renewed(const Wf__GetCaResponse *r, const void *status)
+{
+    for (size_t i = 0; i < r->n_members; i++)
+        if (r->members[i]->pending_days > 0 && is_connected(status, r->members[i]->node))
+            return false;
+    return true;
+}
+
+// Each member signs its own certificate with the replicated key.
+static int renew_in_cluster(struct wf_cli *cli, const struct cluster_view *view, int days)
+{
+    Wf__RenewCertificatesRequest request = WF__RENEW_CERTIFICATES_REQUEST__INIT;
+    Wf__InstallCertificateResponse done[WF_MEMBERS_MAX];
+    ProtobufCMessage *response = NULL;
+    Wf__GetCaResponse *r = NULL;
+    struct renewed all = {0};
+    struct wf_err err;
+    request.days = (uint32_t)days;
+    all.code =
+        wf_cli_call_unless(cli, CLUSTER "RenewCertificates", &request.base, &response, WF_WHY_NONE);
+    protobuf_c_message_free_unpacked(response, NULL);
+    if (all.code == WF_CLI_EXIT_OK)
+        all.code = wf_cli_await_ca(cli, have_renewed, view->status, &r);
+    if (!r)
+        return all.code;
+    for (size_t i = 0; i < r->n_members && i < WF_MEMBERS_MAX; i++) {
+        const Wf__MemberCertificate *m = r->members[i];
+        if (m->pending_days > 0) {
+            wf_fail(&err, WF_UNAVAILABLE, "%s",
+                    *m->problem
+                        ? m->problem
+                        : "it renews its certificate when it is back, unless it is revoked");
+            note_failure(cli, &all, m->node, &err);
+            continue;
         }
-        n += installed[n] != NULL;
+        wf__install_certificate_response__init(&done[i]);
+        done[i].node = m->node;
+        done[i].expires_at = m->expires_at;
+        all.list[all.n++] = &done[i];
     }
-    bool structured = !cli->quiet && cli->printer.format != WF_PRINT_HUMAN; // JSON is also YAML
-    if (structured)
-        fputs("{\"renewed\": [", cli->out);
-    for (size_t i = 0; i < n; i++) {
-        if (structured)
-            fprintf(
-                cli->out, "%s{\"node\": \"%s\", \"expiresAt\": \"%s\"}", i ? ", " : "",
-                installed[i]->node,
-                wf_rfc3339(installed[i]->expires_at ? wf_timestamp_ms(installed[i]->expires_at) : 0,
-                           when));
-        else
-            wf_cli_show(cli, &installed[i]->base);
-        wf__install_certificate_response__free_unpacked(installed[i], NULL);
-    }
-    if (structured)
-        fputs("]}\n", cli->out);
-    return code;
+    show_renewed(cli, &all);
+    wf__get_ca_response__free_unpacked(r, NULL);
+    return all.code;
 }
 
 int wf_cli_run_renew(struct wf_cli *cli)
@@ -228,15 +331,16 @@ int wf_cli_run_renew(struct wf_cli *cli)
     const char *given = wf_cli_args_get(&cli->args, "days");
     uint64_t days = WF_RENEWAL_DAYS;
     struct cluster_view view = {0};
-    struct wf_pki_pair ca = {0};
     struct wf_err err;
-    int rc = !given || (wf_parse_uint(given, DAYS_MAX, &days) && days > 0)
-                 ? find_ca(cli, &ca, &err)
-                 : wf_fail(&err, WF_INVALID_ARGUMENT, "--days must be 1 to %d", DAYS_MAX);
-    int code = rc == WF_OK ? look(cli, &view) : wf_cli_report_local(cli, &err);
-    if (view.status)
-        code = renew_all(cli, &view, &ca, (int)days);
+    if (given && (!wf_parse_uint(given, DAYS_MAX, &days) || days == 0)) {
+        wf_fail(&err, WF_INVALID_ARGUMENT, "--days must be 1 to %d", DAYS_MAX);
+        return wf_cli_report_local(cli, &err);
+    }
+    int code = look(cli, &view);
+    if (view.status && view.status->ca_shared && !wf_cli_args_get(&cli->args, "dir"))
+        code = renew_in_cluster(cli, &view, (int)days);
+    else if (view.status)
+        code = renew_with_local_key(cli, &view, (int)days);
     wf__get_cluster_status_response__free_unpacked(view.status, NULL);
-    wf_pki_pair_free(&ca);
     return code;
 }

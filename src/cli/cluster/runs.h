@@ -14,6 +14,7 @@ int wf_cli_run_promote(struct wf_cli *cli);
 int wf_cli_run_replace(struct wf_cli *cli);
 int wf_cli_run_invite(struct wf_cli *cli);
 int wf_cli_run_renew(struct wf_cli *cli);
+int wf_cli_run_remove(struct wf_cli *cli);
 int wf_cli_run_backup(struct wf_cli *cli);
 int wf_cli_run_revoke(struct wf_cli *cli);
 int wf_cli_run_restore(struct wf_cli *cli);

@@ -112,6 +112,8 @@ static void put_status(struct wf_cli *cli, const status *s)
         wf_cli_line(
             cli, "Backed up by {node}: the state {state_backed_up_at}, the log {log_backed_up_at}",
             &s->base);
+    if (!s->ca_shared && s->n_ca_holders > 0)
+        wf_cli_line(cli, "The CA key is on {ca_holders}", &s->base);
     if (s->catch_up)
         wf_cli_line(cli, "Catching up: {catch_up.percent} %", &s->base);
     const ProtobufCFieldDescriptor *members =

@@ -428,7 +428,8 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     if (!c)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     c->o = *opts;
-    unsigned ports = opts->config->front.threads + 5; // notifier, prober, press, lifeboat, ACME
+    unsigned ports =
+        opts->config->front.threads + 6; // notifier, prober, press, lifeboat, ACME, renewer
     int rc = wf_hub_init(&c->hub, ports, wf_thread_wake, &c->thread) == WF_OK
                  ? wf_thread_open(&c->thread, &work, c, err)
                  : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");

@@ -83,6 +83,12 @@ static const char *bad_name(const char *value)
     return wf_name_ok(value) ? NULL : "is not a valid name: " WF_NAME_RULE;
 }
 
+static const char *bad_ca_storage(const char *value)
+{
+    bool known = strcmp(value, "cluster") == 0 || strcmp(value, "server") == 0;
+    return known ? NULL : "must be cluster or server";
+}
+
 // A node's name, or the serial number of a certificate.
 static const char *bad_node(const char *value)
 {

@@ -71,8 +71,11 @@
       "PEM. The key of that certificate.", \
       .path = true, .value = "fra-1-key.pem") \
     X(tls, text, ca_dir, OPTIONAL, \
-      "The directory with `cluster.yaml` and `ca/ca.key`, on the server that holds the CA. `watchfired serve` sets it.", \
-      .path = true, .value = ".")
+      "The directory with `cluster.yaml` and `ca/ca.key`, on a server that has the CA key as a file. `watchfired serve` sets it on the first server. If the key is replicated, the server writes both files.", \
+      .path = true, .value = ".") \
+    X(tls, text, ca_storage, OPTIONAL, \
+      "`cluster` replicates the key in `tls.ca_dir`, and `server` keeps it there. It counts only until the cluster has stored a choice; then use `watchfire ca`. `watchfired serve` sets it on the first server.", \
+      .rule = bad_ca_storage, .value = "cluster")
 
 #define WF_CONFIG_BOOTSTRAP(X) \
     X(bootstrap, members, members, NEEDED, \

@@ -7,14 +7,34 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "pki/pem.h"
 #include "tls/managed.h"
 #include "tls/revoked.h"
+
+const char *wf_credentials_interim_path(const struct wf_config *config, char out[PATH_MAX])
+{
+    snprintf(out, PATH_MAX, "%s/interim.pem", config->data_dir);
+    return out;
+}
+
+const char *wf_credentials_interim(const struct wf_config *config, char out[PATH_MAX])
+{
+    X509 *interim = wf_pem_load_cert(wf_credentials_interim_path(config, out));
+    X509 *own = interim ? wf_pem_load_cert(config->tls.cert) : NULL;
+    bool in_use =
+        own && ASN1_INTEGER_cmp(X509_get0_serialNumber(own), X509_get0_serialNumber(interim)) == 0;
+    X509_free(interim);
+    X509_free(own);
+    return in_use ? out : NULL;
+}
 
 int wf_credentials_load(const struct wf_config *config, struct wf_revoked *revoked,
                         struct wf_tls **out, struct wf_err *err)
 {
-    struct wf_tls_options o = {config->tls.ca, config->tls.cert, config->tls.key,
-                               config->cluster.name, revoked};
+    char interim[PATH_MAX];
+    const char *cert = wf_credentials_interim(config, interim) ? interim : config->tls.cert;
+    struct wf_tls_options o = {config->tls.ca, cert, config->tls.key, config->cluster.name,
+                               revoked};
     struct wf_tls *t = NULL;
     int rc = wf_tls_load(&t, &o, err);
     if (rc != WF_OK) {

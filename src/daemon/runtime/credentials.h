@@ -3,6 +3,8 @@
 #ifndef WF_DAEMON_CREDENTIALS_H
 #define WF_DAEMON_CREDENTIALS_H
 
+#include <limits.h>
+
 #include "daemon/runtime/config.h"
 #include "tls/tls.h"
 
@@ -17,6 +19,11 @@ int wf_credentials_load_offline(const struct wf_config *config, struct wf_revoke
 // The same as the first, with the public certificate, if the configuration has one.
 int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *revoked,
                             struct wf_tls **out, struct wf_err *err);
+
+// The file of the interim certificate (daemon/admin/interim.h). The functions above load it instead of
+// tls.cert until that certificate is replaced. wf_credentials_interim() returns NULL if it is not in use.
+const char *wf_credentials_interim_path(const struct wf_config *config, char out[PATH_MAX]);
+const char *wf_credentials_interim(const struct wf_config *config, char out[PATH_MAX]);
 
 // Returns the number of CAs in tls.ca. Intermediate ones do not count.
 unsigned wf_credentials_count_cas(const struct wf_config *config);

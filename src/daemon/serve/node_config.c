@@ -125,6 +125,8 @@ int wf_serve_config_write(const struct wf_serve_options *o, const struct wf_serv
                           struct wf_err *err)
 {
     g_autofree char *path = g_build_filename(o->dir, WF_SERVE_CONFIG, NULL);
+    g_autofree char *ca =
+        g_strconcat(", ca_dir: ., ca_storage: ", o->ca_storage ? o->ca_storage : "cluster", NULL);
     g_autoptr(GString) out = g_string_new(
         "# Written once by `watchfired serve`. You can edit it; flags take precedence.\n"
         "# `watchfired --sample-config` lists all keys.\n");
@@ -134,7 +136,7 @@ int wf_serve_config_write(const struct wf_serve_options *o, const struct wf_serv
                            "data_dir: data\n"
                            "tls: {ca: ca.pem, cert: node.pem, key: node.key%s}\n",
                            node->cluster.name, node->cluster.id, node->self.name, node->self.region,
-                           node->admin ? ", ca_dir: ." : "");
+                           node->admin ? ca : "");
     put_listeners(out, o, node);
     put_membership(out, node);
     put_settings(out, node);

@@ -52,6 +52,7 @@ static int read_flags(struct wf_serve_options *o, char **argv, struct wf_err *er
         {"region", 0, 0, text, &o->region, "Region of this node (local)", "NAME"},
         {"cluster", 0, 0, text, &o->cluster, "Name of a new cluster (watchfire)", "NAME"},
         {"admin", 0, 0, text, &o->admin, "First admin of a new cluster (admin)", "NAME"},
+        {"ca-storage", 0, 0, text, &o->ca_storage, "Replicate a new cluster's CA key, or not (cluster)", "cluster|server"},
         {"join", 0, 0, text, &o->join, "Token from `watchfire cluster invite`", "TOKEN|@FILE"},
         {"peers", 0, 0, text, &o->peers, "Create no cluster if one of these is running", "HOST:PORT,..."},
         {"existing", 0, 0, G_OPTION_ARG_NONE, &o->existing, "Never create a cluster", NULL},
@@ -131,6 +132,10 @@ static int check(struct wf_serve_options *o, struct wf_err *err)
     for (size_t i = 0; rc == WF_OK && i < G_N_ELEMENTS(names); i++)
         if (names[i][1])
             rc = wf_cluster_check_name(names[i][0], names[i][1], err);
+    if (rc == WF_OK && o->ca_storage && strcmp(o->ca_storage, "cluster") != 0 &&
+        strcmp(o->ca_storage, "server") != 0)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "--ca-storage must be cluster or server, not \"%.40s\"", o->ca_storage);
     if (rc == WF_OK && o->advertise && is_wildcard(o->advertise))
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "other nodes cannot connect to --advertise %s: give this machine's hostname "
@@ -206,6 +211,7 @@ void wf_serve_options_free(struct wf_serve_options *o)
                      o->public_listen, o->acme_directory, o->acme_email, o->acme_ca};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++)
         g_free(texts[i]);
+    g_free(o->ca_storage);
     g_strfreev(o->set);
     g_strfreev(o->overrides);
 }

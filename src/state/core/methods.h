@@ -130,6 +130,12 @@
     MAKE(Cluster, InviteMember, ADMIN, INVITE_MEMBER, invite_member, wf_invitation_create, wf_invite_member) \
     HANDLE(Cluster, PrepareRenewal, ADMIN, wf_prepare_renewal) \
     HANDLE(Cluster, InstallCertificate, ADMIN, wf_install_certificate) \
+    LOOK(Cluster, GetCa, VIEWER, wf_get_ca) \
+    WRITE(Cluster, SetCaStorage, ADMIN, SET_CA_STORAGE, set_ca_storage, wf_ca_set_storage) \
+    MAKE(Cluster, AddCa, ADMIN, ADD_CA, add_ca, wf_ca_add, wf_add_ca) \
+    WRITE(Cluster, DropCa, ADMIN, DROP_CA, drop_ca, wf_ca_drop) \
+    WRITE(Cluster, RenewCertificates, ADMIN, RENEW_CERTIFICATES, renew_certificates, wf_ca_renew) \
+    NODE(CA_REPORT, ca_report, wf_ca_report) \
     READ(Cluster, GetAutopilot, VIEWER, NULL) \
     WRITE(Cluster, SetAutopilot, ADMIN, SET_AUTOPILOT, set_autopilot, wf_stand_ins_switch) \
     HANDLE(Cluster, TransferLeadership, ADMIN, wf_transfer) \

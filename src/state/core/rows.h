@@ -36,6 +36,7 @@ enum wf_pager_mark {
     WF_MARK_INVITED = 13,    // when a node's join token expires; of: the token's hash
     WF_MARK_REDEEMED = 14,   // 1 if that token was used; of: the hash of the request
     WF_MARK_JOINED = 15,     // 1 while the autopilot manages its role; of: "REGION ADDRESS"
+    WF_MARK_CA = 86,         // by name: "storage", "rotation", or "admin" with the user as its part
     WF_MARK_BEAT = 20,       // a heartbeat's condition; of: "state", "pinged" or "spared"
     WF_MARK_LEASE = 21,      // the milliseconds of an alert's lease; negative in its last part
     WF_MARK_IMPAIRED = 22,   // 1 for a region that abstains from the votes on probes

@@ -363,6 +363,12 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE deleted_keys(id INTEGER PRIMARY KEY, number INTEGER NOT NULL UNIQUE,"
         " secret_hash BLOB NOT NULL UNIQUE, urgent INTEGER NOT NULL, alerted_at INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
+        // state/members/ca.h
+        "CREATE TABLE cluster_cas(id INTEGER PRIMARY KEY, retired INTEGER NOT NULL,"
+        " certificate TEXT NOT NULL, fingerprint TEXT NOT NULL, expires_at INTEGER NOT NULL,"
+        " sealed_key BLOB, cross_certificate TEXT NOT NULL, chains INTEGER NOT NULL) STRICT",
+        "CREATE TABLE member_certificates(node TEXT NOT NULL PRIMARY KEY, serial TEXT NOT NULL,"
+        " pending_days INTEGER NOT NULL, doc BLOB) STRICT, WITHOUT ROWID",
         // state/paging/delivery/overrun.h
         "ALTER TABLE waiting ADD ends_at INTEGER NOT NULL DEFAULT 1",
         "CREATE INDEX waiting_ends ON waiting(contact, ends_at) WHERE kind = 1 AND ends_at <> 0",

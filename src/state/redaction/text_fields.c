@@ -53,6 +53,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"Layer", .settings = "name", .names = "users first_handover"},
     {"Link", .prose = "url title", .names = "added_by"},
     {"Maintenance", .prose = "display_name body", .names = "name manager groups"},
+    {"MemberCertificate", .names = "node serial problem"},
     {"NotNotified", .unstored = "description"},
     {"NoteAdded", .prose = "text"},
     {"NotificationCount", .names = "service"},

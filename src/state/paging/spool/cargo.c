@@ -129,6 +129,8 @@ static const struct {
     {"audit", "0"},
     {"bulletins", "0"},
     {"chat_queue", "0"},
+    {"cluster_cas", "0"},
+    {"member_certificates", "0"},
     {"corrections", "0"},
     {"cues", "0"},
     {"event_archive", "0"},
