@@ -34,7 +34,7 @@ first, new = Server().start(), Server()
 foreign = invite(first, "iad-1", new)
 first.stop()
 shutil.rmtree(first.dir)
-first.start("--name", "fra-1", "--public-url", "https://page.example")
+first.start("--name", "fra-1", "--ca-storage", "server", "--public-url", "https://page.example")
 refused(new, 67, "another cluster", foreign)
 
 step("expired, replaced and damaged tokens")

@@ -28,7 +28,7 @@ def wait_for_links(n):
     wait_for("%d links" % n, lambda: sum(m.get("connected", 0) for m in status(fra)["members"]) == n, 60, 0.3)
 
 
-fra = Server().start("--name", "fra-1", "--region", "fra")
+fra = Server().start("--name", "fra-1", "--region", "fra", "--ca-storage", "server")
 iad, syd = join(fra, "iad-1"), join(fra, "syd-1")
 wait_for_voters(fra, "fra-1", "iad-1", "syd-1")
 

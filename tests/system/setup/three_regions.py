@@ -11,7 +11,7 @@ import urllib.request
 
 from lib import check, step, wait_for
 from local_server import BUILD, Server
-from regions import cli_fails, join, roles, status, wait_for_voters
+from regions import join, roles, status, wait_for_voters
 
 pages = []
 
@@ -52,7 +52,7 @@ wait_for_voters(fra, "fra-1", "iad-1", "syd-1")
 laptop.cli("alert", "list")
 ca_key = (fra.dir / "ca/ca.key").read_bytes().splitlines()[2]
 
-step("the same command line restarts a node, which never received the CA key")
+step("the same command line restarts a node, which has the CA key only encrypted")
 iad.stop()
 check(not any(ca_key in f.read_bytes() for f in iad.dir.rglob("*") if f.is_file()), "the CA key was copied")
 iad.start("--join", iad.token)
@@ -69,14 +69,9 @@ check("Checkout is down" in browser.open(page["link"], timeout=30).read().decode
 browser.open(page["link"] + "/ack", b"", timeout=30).read()
 check("ALERT_STATE_ACKNOWLEDGED" in laptop.cli("alert", "show", alert, "--json"), "the alert is not acknowledged")
 
-step("with the backup of the CA, another server invites a replacement at the same address")
-cli_fails(laptop, "no reachable node holds the CA key", "cluster", "invite", "fra-2@fra=" + fra.address)
-shutil.copytree(fra.dir / "ca", syd.dir / "ca")
-shutil.copy(fra.dir / "cluster.yaml", syd.dir)
+step("another server invites a replacement at the same address")
 shutil.rmtree(fra.dir)
 wait_for("the verdict", lambda: "fra is lost" in laptop.cli("log", "show"), 60, 0.3)
-syd.stop()
-syd.start("--set", "tls.ca_dir=.")
 join(laptop, "fra-2", fra)
 wait_for_voters(laptop, "fra-2", "iad-1", "syd-1")
 laptop.cli("cluster", "remove", "fra-1", "-y")
