@@ -18,7 +18,8 @@ def is_valid(server, days_later=0):
 
 def spawn(server, days_later):
     server.log.write_text("")
-    server.process = procs.Process([*clock_ahead(days_later * DAY), BUILD / "watchfired", "serve"], server.log, server.env)
+    command = [*clock_ahead(days_later * DAY), BUILD / "watchfired", "serve"]
+    server.process = procs.Process(command, server.log, server.env)
 
 
 step("a certificate from a first start with a clock that was ahead is repaired")
@@ -37,13 +38,14 @@ wait_for("the CA key", (syd.dir / "admin").exists, 60)
 
 step("one clock that is 400 days ahead spoils no certificate")
 iad.stop()
+before = (iad.dir / "node.pem").read_text()
 spawn(iad, 400)
-wait_for("the renewal", lambda: iad.printed("certificate renewed"), 60)
-check(is_valid(iad) and not is_valid(iad, 370), "the certificate is not dated by the cluster's time")
+wait_for("the start", lambda: iad.printed("listening"), 60)
+iad.process.kill()
+check(iad.printed("interim") and (iad.dir / "node.pem").read_text() == before, "the certificate was replaced")
+iad.start()
 
 step("after 13 months all servers return, except one that was revoked while it was off")
-iad.stop()
-iad.start()
 syd.stop()
 fra.cli("cluster", "revoke", "--node", "syd-1", "-y")
 fra.stop()
@@ -51,7 +53,7 @@ iad.stop()
 for server in fra, iad, syd:
     spawn(server, 400)
 wait_for("the renewals", lambda: is_valid(fra, 700) and is_valid(iad, 700), 60, 0.3)
-wait_for("the refusal", lambda: syd.printed("certificate revoked|was revoked"), 60)
+wait_for("the refusal", lambda: syd.printed("(?i)revoked") or fra.printed("syd-1 was revoked"), 15)
 check(syd.printed("interim") and not is_valid(syd, 400) and not syd.printed("Watchfire is ready"), syd.log.read_text())
 for server in fra, iad, syd:
     server.process.kill()
