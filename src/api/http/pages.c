@@ -182,6 +182,7 @@ static const struct wf_http_route rows[] = {
     {"POST", WF_JOIN_PATH, 0, WF_JOIN_REQUEST_MAX, wf_on_join, NULL, NODES},
     {"POST", WF_RENEWAL_PREPARE_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL, NODES},
     {"POST", WF_RENEWAL_INSTALL_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL, NODES},
+    {"POST", WF_RENEWAL_INTERIM_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_interim, NULL, NODES},
     {"POST", WF_KEYRING_PATH, 0, 0, wf_on_keyring, NULL, NODES},
     {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL, NODES},
     {"GET", "/readyz", 0, 0, readyz, NULL, EVERYWHERE},

@@ -149,6 +149,7 @@ const struct wf_cli_group wf_cli_groups[] = {
                      "s3-secret\n"
                      "import", NULL},
         {"autopilot", "show", NULL},
+        {"ca", "show\nshare\nadd\ndrop", NULL},
         {"retention", "set 365\narchive 90", NULL},
         {"init", "--ca acme --add-user ada", NULL},
     ),

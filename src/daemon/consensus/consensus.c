@@ -428,8 +428,8 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     if (!c)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     c->o = *opts;
-    // The notifier, prober, press, lifeboat, two ACME managers and key rotator have one each.
-    unsigned ports = opts->config->front.threads + 7;
+    // One each for the notifier, prober, press, lifeboat, two ACME managers, key rotator and renewer.
+    unsigned ports = opts->config->front.threads + 8;
     int rc = wf_hub_init(&c->hub, ports, wf_thread_wake, &c->thread) == WF_OK
                  ? wf_thread_open(&c->thread, &work, c, err)
                  : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");

@@ -3,6 +3,8 @@
 #ifndef WF_DAEMON_CREDENTIALS_H
 #define WF_DAEMON_CREDENTIALS_H
 
+#include <limits.h>
+
 #include "daemon/runtime/config.h"
 #include "tls/tls.h"
 
@@ -18,6 +20,11 @@ int wf_credentials_load_offline(const struct wf_config *config, struct wf_revoke
 // otherwise with room for certificates from ACME.
 int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *revoked,
                             struct wf_tls **out, struct wf_err *err);
+
+// The file of the interim certificate (daemon/admin/interim.h). The functions above load it instead of
+// tls.cert until that certificate is replaced. wf_credentials_interim() returns NULL if it is not in use.
+const char *wf_credentials_interim_path(const struct wf_config *config, char out[PATH_MAX]);
+const char *wf_credentials_interim(const struct wf_config *config, char out[PATH_MAX]);
 
 // Returns the number of CAs in tls.ca. Intermediate ones do not count.
 unsigned wf_credentials_count_cas(const struct wf_config *config);
