@@ -30,6 +30,7 @@
 #include "daemon/runtime/privileges.h"
 #include "daemon/runtime/settings.h"
 #include "daemon/threads/acme_manager.h"
+#include "daemon/threads/checks.h"
 #include "daemon/threads/front.h"
 #include "daemon/threads/gossiper.h"
 #include "daemon/threads/lifeboat.h"
@@ -71,6 +72,7 @@ struct run {
     struct wf_crew crew;
     struct wf_prober prober;
     struct wf_press press;
+    struct wf_peer_reports *reports;
     struct wf_enrollment enrollment;
     struct wf_renewer *renewer;   // NULL: the node does not hold the CA
     struct wf_acme_manager *acme; // NULL: ACME is off
@@ -172,6 +174,7 @@ static void reload(struct run *r)
     wf_tls_keep_managed(t, r->tls);
     note_ends(r, t);
     wf_crew_set_tls(&r->crew, t);
+    wf_peer_reports_set_tls(r->reports, t);
     if (r->backup)
         wf_backup_set_tls(r->backup, t);
     wf_tls_unref(r->tls);
@@ -457,6 +460,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
     unsigned n = r->config->front.threads;
     char listen[WF_ADDRESS_MAX + 8];
     snprintf(listen, sizeof listen, "%s", r->config->listen);
+    r->reports = wf_checks_open(r->config, r->tls, r->options.load != NULL);
     struct wf_front_options o = {.config = r->config,
                                  .listen = listen,
                                  .share_port = n > 1,
@@ -475,6 +479,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
                                  .cas = cas,
                                  .enrollment = &r->enrollment,
                                  .glance = &r->prober.glance,
+                                 .reports = r->reports,
                                  .stand = &r->press.stand,
                                  .pager_key = r->pager_key,
                                  .backups = r->backup ? wf_backup_ages_of(r->backup) : NULL};
@@ -617,6 +622,7 @@ static void discard(struct run *r)
     wf_gossiper_free(r->gossiper);
     for (unsigned i = 0; i < r->n_fronts; i++)
         wf_front_free(r->fronts[i]);
+    wf_peer_reports_free(r->reports);
     wf_notifier_close(&r->notifier);
     wf_lifeboat_close(&r->lifeboat);
     wf_consensus_free(r->consensus);

@@ -34,6 +34,7 @@ static const struct self_alert {
     {"network/", RUNBOOK("network"), NULL},
     {"node/", RUNBOOK("node-down"), NULL},
     {"outbound/", RUNBOOK("failed-updates"), NULL},
+    {"path/", RUNBOOK("broken-path"), NULL},
     {"provider/", RUNBOOK("undeliverable"), NULL},
     {"region/", RUNBOOK("node-down"), NULL},
     {"site/", RUNBOOK("status-page"), NULL},

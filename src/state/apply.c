@@ -41,6 +41,7 @@
 #include "state/members/invitations.h"
 #include "state/members/liveness.h"
 #include "state/members/members.h"
+#include "state/members/paths.h"
 #include "state/members/stand_ins.h"
 #include "state/offboarding.h"
 #include "state/oncall/calendars.h"

@@ -18,6 +18,7 @@
 
 struct wf_api;
 struct wf_enrollment;
+struct wf_peer_reports;
 struct wf_revoked;
 
 // Background work on the worker's loop.
@@ -39,6 +40,7 @@ struct wf_api_options {
     const char *cluster_name;                // as in certificates
     const struct wf_node_identity *identity; // the cluster to which the node belongs
     struct wf_glance *glance;                // the votes on probes; may be NULL
+    struct wf_peer_reports *reports;         // of all members, for the doctor; may be NULL
     struct wf_stand *stand;                  // has the status site; may be NULL
     const char *data_dir;                    // has probes.db; may be NULL
     const char *scratch_dir;                 // for files of running backups

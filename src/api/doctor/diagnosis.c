@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// DoctorService.Diagnose. The first page checks the node. Every page then checks at most one page
+// DoctorService.Diagnose. The first page checks the members. Every page then checks at most one page
 // of each remaining list, so that a large configuration does not block the thread.
 #include "api/doctor/diagnosis.h"
 
@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "api/core/read.h"
+#include "pager/finding_groups.h"
 #include "wording/describe.h"
 
 // A page token is the prefix of a list, followed by that list's own token.
@@ -14,6 +15,7 @@ static const struct {
     const char *prefix;
     int (*check)(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 } lists[] = {{"providers:", wf_doctor_check_providers},
+             {"owners:", wf_doctor_check_owners},
              {"services:", wf_doctor_check_services},
              {"silences:", wf_doctor_check_silences},
              {"risks:", wf_doctor_check_risks}};
@@ -24,6 +26,7 @@ struct pending_call {
     struct wf_api *api;
     struct wf_call *call;
     struct wf_read_info info;
+    wf_doctor_reply *reply;
 };
 
 Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *code,
@@ -41,6 +44,22 @@ Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, 
     wf_describe_finding(&(struct wf_audience){.arena = &d->arena}, f);
     r->findings = wf_arena_grow(&d->arena, r->findings, r->n_findings++, f);
     return f;
+}
+
+void wf_doctor_skip(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *subject,
+                    const char *reason)
+{
+    Wf__DiagnoseResponse *r = &d->response;
+    Wf__DoctorSkipped *s = wf_arena_message(&d->arena, &wf__doctor_skipped__descriptor);
+    s->check = check;
+    s->subject = subject;
+    s->reason = reason;
+    r->not_checked = wf_arena_grow(&d->arena, r->not_checked, r->n_not_checked++, s);
+}
+
+bool wf_doctor_is_serve(const struct wf_diagnosis *d)
+{
+    return d->api->o.reports && wf_peer_reports_options(d->api->o.reports)->serve;
 }
 
 static int check_lists(struct wf_diagnosis *d, const char *token, struct wf_err *err)
@@ -67,8 +86,8 @@ static int check_lists(struct wf_diagnosis *d, const char *token, struct wf_err 
 }
 
 // status is NULL after the first page.
-static void reply(struct wf_api *api, struct wf_call *call, const struct wf_node_ask *status,
-                  Wf__ReadInfo info)
+static void diagnose(struct wf_api *api, struct wf_call *call, const struct wf_node_ask *status,
+                     Wf__ReadInfo info)
 {
     const Wf__DiagnoseRequest *request = (const void *)wf_call_request(call);
     struct wf_diagnosis d = {
@@ -79,10 +98,14 @@ static void reply(struct wf_api *api, struct wf_call *call, const struct wf_node
     d.response.read = &info;
     if (status)
         wf_doctor_check_node(&d, status);
-    if (check_lists(&d, request->page_token, &err) == WF_OK)
+    if (check_lists(&d, request->page_token, &err) == WF_OK) {
+        for (size_t i = 0; i < d.response.n_findings; i++)
+            d.response.findings[i]->cause = wf_finding_cause(&d.arena, d.response.findings[i]);
+        wf_group_findings(&d.arena, &d.response);
         wf_call_reply(call, &d.response.base);
-    else
+    } else {
         wf_api_fail(api, call, &err);
+    }
     wf_arena_free(&d.arena);
 }
 
@@ -92,10 +115,27 @@ static void on_status(struct wf_ask *ask)
     if (ask->err)
         wf_api_fail(p->api, p->call, ask->err);
     else if (!wf_call_over(p->call))
-        reply(p->api, p->call, wf_node_ask_of(ask), p->info.m);
+        p->reply(p->api, p->call, wf_node_ask_of(ask), p->info.m);
     wf_call_unref(p->call);
     free(p);
     wf_ask_free(ask);
+}
+
+void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo *info,
+                           wf_doctor_reply *reply)
+{
+    struct pending_call *p = malloc(sizeof *p);
+    if (!p) {
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
+                       "the node is out of memory: try again");
+        return;
+    }
+    *p = (struct pending_call){.api = api, .call = wf_call_ref(call), .reply = reply};
+    wf_read_info_keep(&p->info, info);
+    if (wf_api_ask(api, call, wf_node_ask_new(WF_ASK_STATUS, NULL, on_status, p)) != WF_OK) {
+        wf_call_unref(call);
+        free(p);
+    }
 }
 
 void wf_diagnose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
@@ -103,20 +143,8 @@ void wf_diagnose(struct wf_api *api, struct wf_call *call, const struct wf_princ
 {
     const Wf__DiagnoseRequest *request = (const void *)wf_call_request(call);
     (void)who;
-    if (*request->page_token) {
-        reply(api, call, NULL, *info);
-        return;
-    }
-    struct pending_call *p = malloc(sizeof *p);
-    if (!p) {
-        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                       "the node is out of memory: try again");
-        return;
-    }
-    *p = (struct pending_call){.api = api, .call = wf_call_ref(call)};
-    wf_read_info_keep(&p->info, info);
-    if (wf_api_ask(api, call, wf_node_ask_new(WF_ASK_STATUS, NULL, on_status, p)) != WF_OK) {
-        wf_call_unref(call);
-        free(p);
-    }
+    if (*request->page_token)
+        diagnose(api, call, NULL, *info);
+    else
+        wf_doctor_with_status(api, call, info, diagnose);
 }

@@ -4,6 +4,7 @@
 #define WF_API_DIAGNOSIS_H
 
 #include "api/core/context.h"
+#include "api/doctor/reports.h"
 #include "proto/arena.h"
 #include "watchfire/v1/doctor.pb-c.h"
 
@@ -15,21 +16,50 @@ struct wf_diagnosis {
     struct wf_arena arena; // holds the findings and their texts; allocations cannot fail
     wf_unix_ms now;
     Wf__DiagnoseResponse response;
+    Wf__MemberReport *reports[WF_MEMBERS_MAX]; // in the order of the status; NULL: none is recent
+    bool no_provider;                          // found on this page
 };
 
 #define WF_DOCTOR_TEXT(d, ...) wf_arena_printf(&(d)->arena, __VA_ARGS__)
 
 // Adds a finding and returns it. The texts are copied. docs/reference/findings.md lists the codes.
+// Findings with the same code and fix form a group, unless the caller sets their cause.
 Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *code,
                                  bool critical, const char *subject, const char *problem,
                                  const char *fix);
 
-// Checks the cluster and this node's configuration, given the answer to a WF_ASK_STATUS.
+// Records that a check could not test the subject. The texts must outlive the response.
+void wf_doctor_skip(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *subject,
+                    const char *reason);
+
+// Asks for the node's status, and then calls reply unless the call is over.
+typedef void wf_doctor_reply(struct wf_api *api, struct wf_call *call,
+                             const struct wf_node_ask *status, Wf__ReadInfo info);
+void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo *info,
+                           wf_doctor_reply *reply);
+
+// Checks the cluster and all its members, given the answer to a WF_ASK_STATUS.
 void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answer);
+// Checks what only this node knows. These findings reach the other members in its report.
+void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answer);
+
+// Fills d->reports, which the next two need.
+void wf_doctor_load_reports(struct wf_diagnosis *d, const struct wf_node_ask *answer);
+void wf_doctor_check_members(struct wf_diagnosis *d, const struct wf_node_ask *answer);
+void wf_doctor_check_paths(struct wf_diagnosis *d, const struct wf_node_status *s);
+
+// Returns why there are no results from a member, or about it.
+const char *wf_doctor_why_silent(const struct wf_diagnosis *d, const struct wf_member_status *m);
+// Returns the cause of the findings that follow from an unreachable member.
+const char *wf_doctor_down_cause(struct wf_diagnosis *d, const struct wf_node_status *s,
+                                 const char *member);
+// True if advice should be for `watchfired serve`, and not for `watchfire init`.
+bool wf_doctor_is_serve(const struct wf_diagnosis *d);
 
 // Each checks one page of a list. *token is the page's token, and is replaced by the next page's,
 // or by "". The new token is valid until the reader's next query.
 int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct wf_err *err);
+int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_err *err);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The doctor's checks of the cluster and of the answering node.
+// The doctor's checks of the cluster, and those that each node makes of itself.
+#include <glib.h>
 #include <math.h>
 #include <string.h>
 
@@ -13,7 +14,7 @@ enum { EXPIRY_WARNING_MS = 14 * 24 * 3600 * 1000 };
 #define ADVICE(kind, check, critical, fix)                                                         \
     [WF_WARNING_##kind] = {WF__DOCTOR_CHECK__##check, critical, fix}
 
-// Kinds without a row have a more detailed check below.
+// Kinds without a row have a more detailed check, below or in member_checks.c.
 static const struct {
     Wf__DoctorCheck check;
     bool critical;
@@ -24,42 +25,141 @@ static const struct {
     ADVICE(MEMBER, QUORUM, true, "run `watchfire cluster status`, and " RUNBOOK("README")),
     ADVICE(OLD_CA, CERTIFICATES, false, "finish the CA change; see docs/operate/certificates.md"),
     ADVICE(DISKS_FULL, QUORUM, true, RUNBOOK("disk-full")),
-    ADVICE(DISK_LOW, QUORUM, false, "`watchfire cluster status` names it; " RUNBOOK("disk-full")),
-    ADVICE(CLOCK, QUORUM, false, "`watchfire cluster status` names it; " RUNBOOK("clock-skew")),
     ADVICE(ENCRYPTION_KEY, PROVIDERS, true,
            "give all nodes the same pager.key, or run `watchfire provider secret NAME`"),
     ADVICE(LAST_VOTER, QUORUM, false, "bring the missing voters back before you restart any node"),
     ADVICE(REGIONS, REGIONS, false,
            "add a node with `watchfire cluster invite NAME@REGION=HOST:PORT`"),
     ADVICE(ADDRESS, QUORUM, false, "run `watchfire cluster set-address NAME HOST:PORT`"),
-    ADVICE(BACKUPS, BACKUPS, false,
-           "point backup.folder or backup.program at working storage on another machine; see "
-           "docs/operate/backups.md"),
     ADVICE(ACME, CERTIFICATES, false, "see docs/start/public-hostname.md"),
     ADVICE(COMPACTION, QUORUM, false,
            "start the node if it is down; otherwise wait, or check its log"),
     ADVICE(MEMBERSHIP_CHANGE, QUORUM, false, "wait, and follow it with `watchfire cluster status`"),
 };
 
+const char *wf_doctor_down_cause(struct wf_diagnosis *d, const struct wf_node_status *s,
+                                 const char *member)
+{
+    unsigned in_touch, voters = wf_count_voters(s, &in_touch);
+    return in_touch > voters / 2 ? WF_DOCTOR_TEXT(d, "down/%s", member) : "no-quorum";
+}
+
+static bool is_unreachable(const struct wf_node_status *s, const struct wf_member_status *m)
+{
+    return !m->connected && m->member.id != s->self.id && m->member.role != WF_SPARE;
+}
+
+static const char *replacement_fix(struct wf_diagnosis *d, const struct wf_member *m)
+{
+    const char *replace =
+        wf_doctor_is_serve(d)
+            ? WF_DOCTOR_TEXT(d,
+                             "`watchfire cluster invite NAME@%s=HOST:PORT`, start the new server "
+                             "with `watchfired serve --join TOKEN`, and run `watchfire cluster "
+                             "remove %s`",
+                             m->region, m->name)
+            : WF_DOCTOR_TEXT(d, "`watchfire cluster replace %s NEW --dir DIR`", m->name);
+    return WF_DOCTOR_TEXT(
+        d, "start the node or repair the network; if it is lost, run %s; " RUNBOOK("node-down"),
+        replace);
+}
+
 static void check_quorum(struct wf_diagnosis *d, const struct wf_node_status *s)
 {
     unsigned in_touch, voters = wf_count_voters(s, &in_touch);
     bool quorum = in_touch > voters / 2;
-    if (!quorum || s->leader_id == 0)
-        wf_doctor_add(
+    if (!quorum || s->leader_id == 0) {
+        Wf__DoctorFinding *f = wf_doctor_add(
             d, WF__DOCTOR_CHECK__QUORUM, quorum ? "NO_LEADER" : "NO_QUORUM", true, "",
             WF_DOCTOR_TEXT(
                 d, "there is no %s (%u of %u voters reachable), so pages are sent in degraded mode",
                 quorum ? "leader" : "quorum", in_touch, voters),
             "keep the remaining nodes running, and start or reconnect the others; " RUNBOOK(
                 "lost-quorum"));
+        f->cause = "no-quorum";
+    }
+    for (const struct wf_member_status *m = s->members; m < s->members + s->n; m++) {
+        if (!is_unreachable(s, m))
+            continue;
+        Wf__DoctorFinding *f = wf_doctor_add(
+            d, WF__DOCTOR_CHECK__QUORUM, "NODE_UNREACHABLE", false,
+            WF_DOCTOR_TEXT(d, "node %s", m->member.name),
+            WF_DOCTOR_TEXT(d, "%s cannot reach it at %s", d->api->o.node, m->member.address),
+            replacement_fix(d, &m->member));
+        f->cause = wf_doctor_down_cause(d, s, m->member.name);
+    }
+}
+
+// Returns the member with whose name a warning begins, or NULL.
+static const char *member_named(const struct wf_node_status *s, const char *text)
+{
     for (const struct wf_member_status *m = s->members; m < s->members + s->n; m++)
-        if (!m->connected && m->member.id != s->self.id && m->member.role != WF_SPARE)
-            wf_doctor_add(
-                d, WF__DOCTOR_CHECK__QUORUM, "NODE_UNREACHABLE", false,
-                WF_DOCTOR_TEXT(d, "node %s", m->member.name),
-                WF_DOCTOR_TEXT(d, "%s cannot reach it at %s", d->api->o.node, m->member.address),
-                "start the node or repair the network; " RUNBOOK("node-down"));
+        if (g_str_has_prefix(text, m->member.name) && text[strlen(m->member.name)] == ' ')
+            return m->member.name;
+    return NULL;
+}
+
+// Adds the warnings that are about this node (own), or the others.
+static void add_warnings(struct wf_diagnosis *d, const struct wf_node_ask *answer, bool own)
+{
+    const struct wf_node_status *s = &answer->status;
+    struct wf_cluster_warnings w;
+    wf_cluster_warnings(d->api, answer, &w);
+    for (unsigned i = 0; i < w.n; i++) {
+        enum wf_warning_kind kind = w.kind[i];
+        const char *text = w.text[i], *node = NULL;
+        if (kind == WF_WARNING_MEMBER || kind == WF_WARNING_ENCRYPTION_KEY)
+            node = member_named(s, text);
+        if (g_str_has_prefix(text, "this node")) {
+            const char *rest = text + strlen("this node");
+            text = WF_DOCTOR_TEXT(d, "it%s", rest + (*rest == '\''));
+            node = d->api->o.node;
+        }
+        if (!advice[kind].fix || (g_strcmp0(node, d->api->o.node) == 0) != own)
+            continue;
+        Wf__DoctorFinding *f =
+            wf_doctor_add(d, advice[kind].check, w.code[i], advice[kind].critical,
+                          node ? WF_DOCTOR_TEXT(d, "node %s", node) : "", text, advice[kind].fix);
+        for (unsigned k = 0; kind == WF_WARNING_LAST_VOTER && k < s->n; k++)
+            if (is_unreachable(s, &s->members[k]) && s->members[k].member.role == WF_VOTER)
+                f->cause = wf_doctor_down_cause(d, s, s->members[k].member.name);
+    }
+}
+
+static void check_backups(struct wf_diagnosis *d, const char *node)
+{
+    const struct wf_backup_ages *b = d->api->o.backups;
+    if (!b) {
+        wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,
+                      "it makes no backups",
+                      "add a \"backup\" section to its configuration; see docs/operate/backups.md");
+        return;
+    }
+    wf_unix_ms log = b->log;
+    if (b->state_fails || b->log_fails ||
+        wf_clock_unix_ms() - (log ? log : b->since) > WF_BACKUP_LATE_MS)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,
+                      "its backups are failing",
+                      "the node's log has the error; " RUNBOOK("backup-failure"));
+    else if (!log && !b->state)
+        wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node, "it has written no backup yet");
+    if (b->own_disk)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,
+                      "its backups are on its own disk, and would be lost with it",
+                      "store backups on another machine; see docs/operate/backups.md");
+}
+
+// Only the leader notices a rollback.
+static void check_rollbacks(struct wf_diagnosis *d, const struct wf_node_status *s)
+{
+    for (const struct wf_member_status *m = s->members; m < s->members + s->n; m++)
+        if (m->rolled_back)
+            wf_doctor_add(d, WF__DOCTOR_CHECK__QUORUM, "DISK_ROLLED_BACK", false,
+                          WF_DOCTOR_TEXT(d, "node %s", m->member.name),
+                          "its disk was rolled back in the last 24 hours, and lost acknowledged "
+                          "entries, which the leader sends again",
+                          "find out why, and do not restore servers from disk snapshots; " RUNBOOK(
+                              "damaged-disk"));
 }
 
 static void check_expiry(struct wf_diagnosis *d, const char *node, const char *code,
@@ -80,7 +180,9 @@ static void check_certificates(struct wf_diagnosis *d, const char *node)
     double public = wf_gauge_value(o->metrics, "watchfire_public_certificate_expires_at_seconds");
     check_expiry(
         d, node, "CERTIFICATE_EXPIRING", "certificate or CA", o->expires(),
-        "run `watchfire cluster renew` where the CA is kept; " RUNBOOK("certificate-expiry"));
+        wf_doctor_is_serve(d)
+            ? "run `watchfire cluster renew`; " RUNBOOK("certificate-expiry")
+            : "run `watchfire cluster renew` where the CA is kept; " RUNBOOK("certificate-expiry"));
     if (public > 0)
         check_expiry(d, node, "PUBLIC_CERTIFICATE_EXPIRING", "public certificate",
                      (wf_unix_ms)(public * 1000), "renew it; " RUNBOOK("certificate-expiry"));
@@ -110,19 +212,23 @@ static void check_heartbeat(struct wf_diagnosis *d, const char *node)
                       "check pager.heartbeat_url; the node's log has the error");
 }
 
-void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answer)
+void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answer)
 {
     const char *node = WF_DOCTOR_TEXT(d, "node %s", d->api->o.node);
-    struct wf_cluster_warnings w;
-    check_quorum(d, &answer->status);
-    wf_cluster_warnings(d->api, answer, &w);
-    for (unsigned i = 0; i < w.n; i++) {
-        enum wf_warning_kind kind = w.kind[i];
-        if (advice[kind].fix)
-            wf_doctor_add(d, advice[kind].check, w.code[i], advice[kind].critical, "", w.text[i],
-                          advice[kind].fix);
-    }
+    add_warnings(d, answer, true);
+    check_rollbacks(d, &answer->status);
+    check_backups(d, node);
     check_certificates(d, node);
     check_public_url(d, node);
     check_heartbeat(d, node);
+}
+
+void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answer)
+{
+    wf_doctor_load_reports(d, answer);
+    check_quorum(d, &answer->status);
+    add_warnings(d, answer, false);
+    wf_doctor_check_self(d, answer);
+    wf_doctor_check_members(d, answer);
+    wf_doctor_check_paths(d, &answer->status);
 }

@@ -3,14 +3,18 @@
 #include <string.h>
 
 #include "api/doctor/diagnosis.h"
+#include "pager/finding_groups.h"
 #include "pager/silenced_text.h"
 #include "proto/time.h"
 #include "state/descriptions.h"
+#include "state/members/paths.h"
 #include "state/probes/silenced.h"
 #include "watchfire/v1/provider.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/service.pb-c.h"
 #include "watchfire/v1/silence.pb-c.h"
+
+#define NO_PROVIDER_CAUSE "no-provider"
 
 // Returns the response, which is valid until the next query, or NULL with *err filled.
 static const void *query(struct wf_diagnosis *d, const ProtobufCMessage *request,
@@ -26,6 +30,7 @@ static const void *query(struct wf_diagnosis *d, const ProtobufCMessage *request
 struct provider_health {
     const char *problem; // NULL: none
     bool down;           // not only from some regions
+    bool untested;
 };
 
 static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
@@ -45,12 +50,12 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
         if (r->conditions[i]->failing && strcmp(r->conditions[i]->provider, name) == 0)
             return (struct provider_health){
                 WF_DOCTOR_TEXT(d, "its last notification failed: %s", r->conditions[i]->failure),
-                true};
+                .down = true};
     if (!failed)
-        return (struct provider_health){0};
+        return (struct provider_health){.untested = !passed};
     return (struct provider_health){
         WF_DOCTOR_TEXT(d, "its health check fails from %s: %s", failed->region, failed->failure),
-        !passed};
+        .down = !passed};
 }
 
 static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r)
@@ -87,6 +92,11 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
     }
     for (size_t i = 0; i < r->n_providers; i++) {
         const Wf__Provider *p = r->providers[i];
+        if (health[i].untested)
+            wf_doctor_skip(d, WF__DOCTOR_CHECK__PROVIDERS,
+                           WF_DOCTOR_TEXT(d, "provider %s", p->name),
+                           "no health check has a result; send a test with `watchfire contact "
+                           "test CONTACT`");
         if (health[i].problem)
             wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "PROVIDER_FAILING",
                           !(working >> p->channel & 1), WF_DOCTOR_TEXT(d, "provider %s", p->name),
@@ -97,12 +107,37 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
                                          p->name));
     }
     check_buttons(d, r);
-    if (!any)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "NO_PROVIDER", true, "",
-                      "no provider is enabled, so no page can be sent",
-                      r->n_providers ? "run `watchfire provider enable NAME`"
-                                     : "run `watchfire provider create NAME CHANNEL`");
+    d->no_provider = !any;
+    if (!any) {
+        Wf__DoctorFinding *f =
+            wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "NO_PROVIDER", true, "",
+                          "no provider is enabled, so no page can be sent",
+                          r->n_providers ? "run `watchfire provider enable NAME`"
+                                         : "run `watchfire provider create NAME CHANNEL`");
+        f->cause = NO_PROVIDER_CAUSE;
+    }
     *token = r->next_page_token;
+    return WF_OK;
+}
+
+int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf_err *err)
+{
+    struct wf_owner_reach owners;
+    *token = "";
+    int rc = wf_state_owner_reach(d->api->reader, d->now, &owners, err);
+    if (rc != WF_OK || owners.reachable)
+        return rc;
+    Wf__DoctorFinding *f = wf_doctor_add(
+        d, WF__DOCTOR_CHECK__OWNERS, "OWNERS_UNREACHABLE", true, "",
+        WF_DOCTOR_TEXT(d, "no %s can be paged, so a lost server or region would page nobody",
+                       owners.by_policy ? "person in the self-monitoring policy" : "admin"),
+        owners.by_policy
+            ? "enable a provider for their contact methods, or add a person who can be paged to "
+              "the policy; see docs/operate/monitoring.md"
+            : "as an admin, run `watchfire contact add CHANNEL ADDRESS` for a channel that has a "
+              "provider, and verify it; see docs/operate/monitoring.md");
+    if (d->no_provider)
+        f->cause = NO_PROVIDER_CAUSE;
     return WF_OK;
 }
 
@@ -252,6 +287,17 @@ static const char *fix_for(struct wf_diagnosis *d, const Wf__Risk *r)
     }
 }
 
+// Returns "" if the fix tells the cause.
+static const char *cause_for(struct wf_diagnosis *d, const Wf__Risk *r)
+{
+    const char *provider = strrchr(r->text, ' '); // "ada depends on one provider, twilio"
+    if (r->kind == WF__RISK_KIND__ONE_PROVIDER && provider)
+        return WF_DOCTOR_TEXT(d, WF_CAUSE_ONE_PROVIDER "%s", provider + 1);
+    if (r->kind == WF__RISK_KIND__MATCHER)
+        return WF_DOCTOR_TEXT(d, "matcher/%s", r->where);
+    return d->no_provider && strcmp(r->code, "NO_PROVIDER_FOR_USER") == 0 ? NO_PROVIDER_CAUSE : "";
+}
+
 int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListRisksRequest request = WF__LIST_RISKS_REQUEST__INIT;
@@ -274,6 +320,7 @@ int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_
                           risk->where, risk->text, fix_for(d, risk));
         f->description = wf_arena_text(&d->arena, risk->description);
         f->user = wf_arena_text(&d->arena, risk->user);
+        f->cause = cause_for(d, risk);
         if (from > d->now)
             f->starts_at = wf_arena_time(&d->arena, from);
     }

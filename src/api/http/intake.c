@@ -8,6 +8,7 @@
 
 #include "api/core/fetches.h"
 #include "api/core/visit.h"
+#include "api/doctor/test_alert.h"
 #include "api/http/rejections.h"
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"
@@ -106,6 +107,10 @@ static int admit(void *ctx, const char *routing_key, struct wf_err *err)
 {
     struct admission *a = ctx;
     struct wf_visit *v = a->visit;
+    if (wf_is_test_alert(v, routing_key)) {
+        v->sender = WF_TEST_ALERT_SENDER;
+        return WF_OK;
+    }
     wf_hash_pair(routing_key, strlen(routing_key), "", 0, a->hash);
     int rc = check_key(v->api, a->hash, &a->spent, err);
     if (rc != WF_OK)
@@ -306,6 +311,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     in.ctx = &a;
     int rc = v->work_state || wf_body_is_costly(&in) ? read_costly(&a, &in, err)
                                                      : protocol->read(&in, err);
+    if (v->sender == WF_TEST_ALERT_SENDER)
+        return rc == WF_OK ? wf_test_alert_accept(v, in.key, err) : rc;
     if (rc != WF_OK && wf_intake_report_refusal(&in, err) &&
         (v->kept = wf_arena_alloc(&v->http->arena, sizeof *err))) {
         *(struct wf_err *)v->kept = *err; // the sender gets it once that alert is stored
@@ -342,6 +349,10 @@ static void answer(struct wf_api *api, struct wf_request *r, uint64_t sender, co
     const struct wf_protocol *protocol = wf_request_route(r)->with;
     wf_buf_reset(&api->scratch);
     int status = protocol->answer(key, err, &api->scratch);
+    if (sender == WF_TEST_ALERT_SENDER) { // counts for nothing
+        wf_visit_reply(api, r, status, protocol->type);
+        return;
+    }
     if (err && sender && err->code != WF_UNAVAILABLE)
         wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path,
                            status, err);

@@ -6,6 +6,7 @@
 #include "api/core/context.h"
 #include "api/core/refusals.h"
 #include "api/core/spooling.h"
+#include "api/doctor/reports.h"
 #include "api/http/alertmanager.h"
 #include "api/http/calendar.h"
 #include "api/http/callbacks.h"
@@ -172,6 +173,7 @@ static const struct wf_http_route rows[] = {
     {"POST", WF_RENEWAL_PREPARE_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL},
     {"POST", WF_RENEWAL_INSTALL_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL},
     {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL},
+    {"POST", WF_REPORT_PATH, 0, WF_REPORT_MAX, wf_on_report, NULL},
     // The public listener serves the rows from here on.
     {"GET", "/readyz", 0, 0, readyz, NULL},
     {"GET", "/docs/*/*", 0, 0, wf_console_manual, NULL},

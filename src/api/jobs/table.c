@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/jobs/table.h"
 
+#include "api/doctor/rounds.h"
 #include "api/jobs/mailing.h"
 #include "api/jobs/renewals.h"
 #include "api/jobs/telegram_poller.h"
@@ -8,6 +9,7 @@
 const struct wf_api_job wf_api_jobs[] = {
     {.tick = wf_mailing_tick, .stop = wf_mailing_end},
     {.tick = wf_telegram_poller_tick},
+    {.tick = wf_rounds_tick, .stop = wf_rounds_stop},
     {.tick = wf_plans_extend},
     {.tick = wf_clocks_renew},
     {0},

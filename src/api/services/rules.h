@@ -87,6 +87,10 @@ void wf_take_snapshot(struct wf_api *api, struct wf_call *call, const struct wf_
 // doctor/diagnosis.c
 void wf_diagnose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                  const Wf__ReadInfo *info);
+// doctor/server_checks.c
+void wf_get_server_checks(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                          const Wf__ReadInfo *info);
+void wf_run_checks(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // enrollment.c
 void wf_invite_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_prepare_renewal(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);

@@ -1,104 +1,175 @@
 // SPDX-License-Identifier: Apache-2.0
-// watchfire doctor: every check with its findings, and a verdict.
+// watchfire doctor: the findings by cause, what was not checked, what passed, and a verdict.
 #include <glib.h>
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/text/words.h"
 #include "cli/core/cli.h"
 #include "cli/core/command_params.h"
 #include "cli/core/wrap.h"
-#include "watchfire/v1/doctor.pb-c.h"
+#include "pager/finding_groups.h"
 
-#define DIAGNOSE "/watchfire.v1.DoctorService/Diagnose"
+#define SERVICE  "/watchfire.v1.DoctorService/"
+#define DIAGNOSE SERVICE "Diagnose"
+#define INDENT   "             "
 
-static const char *const titles[] = {
-    [WF__DOCTOR_CHECK__UNSPECIFIED] = "Other", // the checks of a newer server
-    [WF__DOCTOR_CHECK__QUORUM] = "Quorum",
-    [WF__DOCTOR_CHECK__REGIONS] = "Regions",
-    [WF__DOCTOR_CHECK__CERTIFICATES] = "Certificates",
-    [WF__DOCTOR_CHECK__PUBLIC_URL] = "Public URL",
-    [WF__DOCTOR_CHECK__PROVIDERS] = "Providers",
-    [WF__DOCTOR_CHECK__PEOPLE] = "People",
-    [WF__DOCTOR_CHECK__SCHEDULES] = "Schedules",
-    [WF__DOCTOR_CHECK__SERVICES] = "Services",
-    [WF__DOCTOR_CHECK__BACKUPS] = "Backups",
-    [WF__DOCTOR_CHECK__HEARTBEAT] = "Outside heartbeat",
+enum { EFFECTS_SHOWN = 5, POLL_MS = 250, POLLS_MAX = 90000 / POLL_MS };
+
+static const struct {
+    Wf__DoctorCheck check;
+    const char *title;
+} checks[] = {
+    {WF__DOCTOR_CHECK__QUORUM, "Quorum"},
+    {WF__DOCTOR_CHECK__REGIONS, "Regions"},
+    {WF__DOCTOR_CHECK__CERTIFICATES, "Certificates"},
+    {WF__DOCTOR_CHECK__INTAKE, "Test alerts"},
+    {WF__DOCTOR_CHECK__PUBLIC_URL, "Public URL"},
+    {WF__DOCTOR_CHECK__SETTINGS, "Settings"},
+    {WF__DOCTOR_CHECK__PROVIDERS, "Providers"},
+    {WF__DOCTOR_CHECK__OWNERS, "Owners"},
+    {WF__DOCTOR_CHECK__PEOPLE, "People"},
+    {WF__DOCTOR_CHECK__SCHEDULES, "Schedules"},
+    {WF__DOCTOR_CHECK__SERVICES, "Services"},
+    {WF__DOCTOR_CHECK__BACKUPS, "Backups"},
+    {WF__DOCTOR_CHECK__HEARTBEAT, "Outside heartbeat"},
 };
-enum { CHECKS = sizeof titles / sizeof *titles };
 
-static size_t check_of(const Wf__DoctorFinding *f)
+static const char *title_of(Wf__DoctorCheck check)
 {
-    return (size_t)f->check < CHECKS ? (size_t)f->check : 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(checks); i++)
+        if (checks[i].check == check)
+            return checks[i].title;
+    return "Other"; // a check of a newer server
 }
 
-static bool is_critical(const Wf__DoctorFinding *f)
+static void print_line(struct wf_cli *cli, const char *begin, const char *text)
 {
-    return f->severity == WF__DOCTOR_SEVERITY__CRITICAL;
+    wf_cli_put_clean(cli->out, begin, text, cli->terminal_out ? cli->width_err : 0);
 }
 
-// A problem with several subjects, such as one person in many policies, is printed once. Returns
-// for each finding how many findings it represents; 0 for a repeat. Free it with g_free().
-static size_t *count_repeats(const Wf__DiagnoseResponse *r)
+static void print_group(struct wf_cli *cli, const Wf__DoctorGroup *g)
 {
-    g_autoptr(GHashTable) firsts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    size_t *counts = g_new0(size_t, r->n_findings);
-    for (size_t i = 0; i < r->n_findings; i++) {
-        const Wf__DoctorFinding *f = r->findings[i];
-        size_t *count = &counts[i];
-        if (!f->starts_at) {
-            char *key = g_strdup_printf("%d %d %s\n%s", (int)f->check, (int)f->severity, f->problem,
-                                        f->fix);
-            size_t *first = g_hash_table_lookup(firsts, key);
-            count = first ? first : count;
-            g_hash_table_insert(firsts, key, count);
-        }
-        ++*count;
-    }
-    return counts;
-}
-
-static void print_finding(struct wf_cli *cli, const Wf__DoctorFinding *f, size_t more)
-{
-    unsigned width = cli->terminal_out ? cli->width_err : 0;
     WF_SCOPED_BUF(line, WF_COMMAND_MAX);
-    wf_buf_printf(&line, "%s: %s", titles[check_of(f)], f->subject);
-    if (more > 0)
-        wf_buf_printf(&line, " and %zu more", more);
-    wf_buf_printf(&line, "%s%s", *f->subject ? ": " : "",
-                  *f->user || !*f->subject ? wf_text_or(f->description, f->problem) : f->problem);
-    if (f->starts_at)
-        wf_text_fill(&line, ", from {starts_at}", &f->base, &cli->args, cli->printer.now);
-    wf_cli_put_clean(cli->out, is_critical(f) ? "CRITICAL  " : "warning   ", wf_buf_text(&line),
-                     width);
-    wf_cli_put_clean(cli->out, "          Fix: ", f->fix, width);
+    wf_buf_printf(&line, "%s: %s", title_of(g->finding->check), g->summary);
+    if (g->starts_at)
+        wf_text_fill(&line, ", from {starts_at}", &g->base, &cli->args, cli->printer.now);
+    print_line(cli,
+               g->severity == WF__DOCTOR_SEVERITY__CRITICAL ? "CRITICAL     " : "warning      ",
+               wf_buf_text(&line));
+    for (size_t i = 0; i < MIN(g->n_effects, EFFECTS_SHOWN); i++)
+        print_line(cli, INDENT "- ", g->effects[i]);
+    if (g->n_effects > EFFECTS_SHOWN)
+        fprintf(cli->out, INDENT "- and %zu more\n", g->n_effects - EFFECTS_SHOWN);
+    print_line(cli, INDENT "Fix: ", g->fix);
 }
 
-// Critical findings come last, where they stay on the screen.
-static void print_report(struct wf_cli *cli, const Wf__DiagnoseResponse *r, size_t critical)
+// Prints one line for each subject and reason. Returns their number.
+static size_t print_skipped(struct wf_cli *cli, const Wf__DiagnoseResponse *r)
 {
-    bool failed[CHECKS] = {false};
-    g_autofree size_t *counts = count_repeats(r);
-    size_t warnings = r->n_findings - critical;
+    g_autofree bool *printed = g_new0(bool, r->n_not_checked);
+    size_t lines = 0;
+    for (size_t i = 0; i < r->n_not_checked; i++) {
+        const Wf__DoctorSkipped *s = r->not_checked[i];
+        if (printed[i])
+            continue;
+        g_autoptr(GString) line = g_string_new("");
+        for (size_t k = i; k < r->n_not_checked; k++) {
+            const Wf__DoctorSkipped *other = r->not_checked[k];
+            if (strcmp(other->subject, s->subject) != 0 || strcmp(other->reason, s->reason) != 0)
+                continue;
+            printed[k] = true;
+            if (!strstr(line->str, title_of(other->check)))
+                g_string_append_printf(line, "%s%s", k > i ? ", " : "", title_of(other->check));
+        }
+        g_string_append_printf(line, ": %s%s%s", s->subject, *s->subject ? ": " : "", s->reason);
+        print_line(cli, "not checked  ", line->str);
+        lines++;
+    }
+    return lines;
+}
+
+static bool has_passed(const Wf__DiagnoseResponse *r, Wf__DoctorCheck check)
+{
     for (size_t i = 0; i < r->n_findings; i++)
-        failed[check_of(r->findings[i])] = true;
-    for (size_t check = 1; check < CHECKS; check++)
-        if (!failed[check])
-            fprintf(cli->out, "ok        %s\n", titles[check]);
-    for (int pass = 0; pass < 2; pass++)
-        for (size_t check = 0; check < CHECKS; check++)
-            for (size_t i = 0; i < r->n_findings; i++)
-                if (counts[i] > 0 && check_of(r->findings[i]) == check &&
-                    is_critical(r->findings[i]) == (pass == 1))
-                    print_finding(cli, r->findings[i], counts[i] - 1);
-    fprintf(cli->out, "\n%s: %zu critical, %zu warning%s.\n",
+        if (r->findings[i]->check == check ||
+            (check == WF__DOCTOR_CHECK__SETTINGS &&
+             strcmp(r->findings[i]->code, "SETTINGS_DIFFER") == 0))
+            return false;
+    for (size_t i = 0; i < r->n_not_checked; i++)
+        if (r->not_checked[i]->check == check)
+            return false;
+    return true;
+}
+
+// old: the server's release lacks the newer checks.
+static void print_report(struct wf_cli *cli, const Wf__DiagnoseResponse *r, size_t critical,
+                         bool old)
+{
+    size_t warnings = r->n_groups - critical;
+    for (size_t i = 0; i < r->n_groups; i++)
+        print_group(cli, r->groups[i]);
+    size_t skipped = print_skipped(cli, r) + old;
+    if (old)
+        print_line(cli, "not checked  ", "Test alerts, Settings, Owners: the server is too old");
+    for (size_t i = 0; i < G_N_ELEMENTS(checks); i++)
+        if (has_passed(r, checks[i].check) && !(old && checks[i].check >= WF__DOCTOR_CHECK__INTAKE))
+            print_line(cli, "ok           ", checks[i].title);
+    fprintf(cli->out, "\n%s: %zu critical, %zu warning%s",
             critical ? "A page may not reach anyone tonight" : "A page would reach someone tonight",
             critical, warnings, warnings == 1 ? "" : "s");
+    if (skipped > 0)
+        fprintf(cli->out, ", %zu not checked", skipped);
+    fputs(".\n", cli->out);
     wf_cli_line(cli,
                 r->read && r->read->stale
                     ? "Checked by {read.node}, from local data that may be out of date."
                     : "Checked by {read.node}.",
                 &r->base);
+}
+
+// Reads stale data, which needs no quorum.
+static int ask_if_running(struct wf_cli *cli, bool *running)
+{
+    Wf__GetServerChecksRequest request = WF__GET_SERVER_CHECKS_REQUEST__INIT;
+    Wf__ReadOptions read = WF__READ_OPTIONS__INIT;
+    ProtobufCMessage *response = NULL;
+    read.stale = true;
+    request.read = &read;
+    int code =
+        wf_cli_call_unless(cli, SERVICE "GetServerChecks", &request.base, &response, WF_WHY_NONE);
+    *running = response && ((const Wf__GetServerChecksResponse *)response)->running;
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
+static int run_checks(struct wf_cli *cli)
+{
+    const Wf__RunChecksRequest request = WF__RUN_CHECKS_REQUEST__INIT;
+    ProtobufCMessage *response = NULL;
+    int code = wf_cli_call_unless(cli, SERVICE "RunChecks", &request.base, &response, WF_WHY_NONE);
+    bool running = code == WF_CLI_EXIT_OK;
+    protobuf_c_message_free_unpacked(response, NULL);
+    for (int i = 0; running && i < POLLS_MAX; i++) {
+        g_usleep(POLL_MS * 1000UL);
+        code = ask_if_running(cli, &running);
+    }
+    if (running)
+        wf_cli_aside(cli, "some servers have not finished; their previous results are shown");
+    return code;
+}
+
+static bool is_old_server(struct wf_cli *cli)
+{
+    Wf__GetServerChecksRequest request = WF__GET_SERVER_CHECKS_REQUEST__INIT;
+    Wf__ReadOptions read = WF__READ_OPTIONS__INIT;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    ProtobufCMessage *response = NULL;
+    read.stale = true;
+    request.read = &read;
+    int rc = wf_cli_look(cli, SERVICE "GetServerChecks", &request.base, &response, &err);
+    wf_client_error_clear(&err);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return rc == WF_CLIENT_UNIMPLEMENTED;
 }
 
 // Reads all pages. Falls back to a node's local data if the cluster has no quorum.
@@ -126,24 +197,34 @@ static int fetch(struct wf_cli *cli, ProtobufCMessage **response)
     return wf_cli_call_pages(cli, DIAGNOSE, &request.base, "findings", response);
 }
 
+static int report(struct wf_cli *cli, Wf__DiagnoseResponse all)
+{
+    struct wf_arena arena;
+    size_t critical = 0;
+    int code = WF_CLI_EXIT_OK;
+    bool maybe_old = all.n_groups + all.n_not_checked == 0;
+    wf_arena_init_sure(&arena);
+    all.next_page_token = "";
+    wf_group_findings(&arena, &all);
+    for (size_t i = 0; i < all.n_groups; i++)
+        critical += all.groups[i]->severity == WF__DOCTOR_SEVERITY__CRITICAL;
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        code = wf_cli_show(cli, &all.base);
+    else
+        print_report(cli, &all, critical, maybe_old && is_old_server(cli));
+    wf_arena_free(&arena);
+    bool fails = (wf_cli_args_get(&cli->args, "strict") ? all.n_findings : critical) > 0;
+    return code == WF_CLI_EXIT_OK && fails ? WF_CLI_EXIT_INVALID : code;
+}
+
 static int run(struct wf_cli *cli)
 {
     ProtobufCMessage *response = NULL;
-    int code = fetch(cli, &response);
-    if (code == WF_CLI_EXIT_OK && response) {
-        Wf__DiagnoseResponse all = *(Wf__DiagnoseResponse *)response;
-        size_t critical = 0;
-        all.next_page_token = "";
-        for (size_t i = 0; i < all.n_findings; i++)
-            critical += is_critical(all.findings[i]);
-        if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
-            code = wf_cli_show(cli, &all.base);
-        else
-            print_report(cli, &all, critical);
-        if (code == WF_CLI_EXIT_OK &&
-            (wf_cli_args_get(&cli->args, "strict") ? all.n_findings : critical) > 0)
-            code = WF_CLI_EXIT_INVALID;
-    }
+    int code = wf_cli_args_get(&cli->args, "now") ? run_checks(cli) : WF_CLI_EXIT_OK;
+    if (code == WF_CLI_EXIT_OK)
+        code = fetch(cli, &response);
+    if (code == WF_CLI_EXIT_OK && response)
+        code = report(cli, *(Wf__DiagnoseResponse *)response);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }
@@ -153,8 +234,9 @@ static const struct wf_cli_command commands[] = {
      .summary = "Check whether a page would reach someone tonight",
      .service = &wf__doctor_service__descriptor,
      .method = "Diagnose",
-     .params =
-         PARAMS(FLAG("strict", 0, NULL, BOOL, "exit with code 8 for warnings, too"), STALE_FLAG),
+     .params = PARAMS(FLAG("strict", 0, NULL, BOOL, "exit with code 8 for warnings, too"),
+                      FLAG("now", 0, NULL, BOOL, "make all servers repeat their tests first"),
+                      STALE_FLAG),
      .run = run},
     {0},
 };

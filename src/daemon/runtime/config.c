@@ -122,6 +122,13 @@ static const char *bad_compression(const char *value)
     return strcmp(value, "zstd") == 0 || strcmp(value, "none") == 0 ? NULL : "must be zstd or none";
 }
 
+static const char *bad_switch(const char *value)
+{
+    return g_strv_contains((const char *[]){"auto", "on", "off", NULL}, value)
+               ? NULL
+               : "must be auto, on or off";
+}
+
 static const char *bad_networks(const char *value)
 {
     return wf_networks_ok(value) ? NULL : "is not a list of networks like \"10.0.0.0/8, ::1\"";

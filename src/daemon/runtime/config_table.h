@@ -24,6 +24,7 @@
     APART(public, WF_CONFIG_PUBLIC, OPTIONAL) \
     ALWAYS(http, WF_CONFIG_HTTP, OPTIONAL) \
     ALWAYS(probes, WF_CONFIG_PROBES, OPTIONAL) \
+    ALWAYS(checks, WF_CONFIG_CHECKS, OPTIONAL) \
     ALWAYS(log, WF_CONFIG_LOG, OPTIONAL)
 
 #define WF_CONFIG_TOP(X) \
@@ -206,6 +207,17 @@
     X(probes, text, deny, OPTIONAL, \
       "Networks that probes may not reach. Every responder can create probes.", \
       .rule = bad_networks, .value = "\"10.9.0.0/16\"")
+
+#define WF_CONFIG_CHECKS(X) \
+    X(checks, number, interval_seconds, OPTIONAL, \
+      "Interval between the [test alerts](reference/path-tests.md) that this node sends to the other nodes. A path must fail for this long before it pages.", \
+      .low = 1, .high = 3600, .standard = 60) \
+    X(checks, text, public, OPTIONAL, \
+      "Whether this node tests the public hostname and URL: `on`, `off`, or `auto`, which skips loopback and reserved names such as `example.org` and `.test`.", \
+      .rule = bad_switch, .value = "auto") \
+    X(checks, text, ca, OPTIONAL, \
+      "PEM. CAs to trust for the public hostname, in addition to those of the system, `pager.provider_ca`, `probes.ca` and `public.acme_ca`.", \
+      .path = true, .value = "company-ca.pem")
 
 #define WF_CONFIG_LOG(X) \
     X(log, level, level, OPTIONAL, \

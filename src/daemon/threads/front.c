@@ -397,6 +397,7 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .identity = f->o.identity,
                                .data_dir = f->o.config->data_dir,
                                .glance = f->o.glance,
+                               .reports = f->o.reports,
                                .stand = f->o.stand,
                                .scratch_dir = f->o.scratch_dir,
                                .expires = f->o.expires,

@@ -38,6 +38,7 @@ struct wf_front_options {
     const struct wf_backup_ages *backups; // NULL: the node makes none
     const struct wf_pager_key *pager_key; // NULL: the node has none
     struct wf_glance *glance;             // the votes on probes
+    struct wf_peer_reports *reports;      // of all members, for the doctor
     struct wf_stand *stand;               // has the status site
 };
 

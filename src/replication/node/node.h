@@ -49,6 +49,7 @@ struct wf_member_status {
     bool proven;            // it has not merely believed a key that this node does not know
     bool spurns;            // it runs, and takes this node for no member (decision 0153)
     bool accuses;           // the member has found this node misled
+    bool rolled_back;       // this node, as leader, saw its disk rolled back in the last day
     bool clock_known;
     bool clock_off; // the clock is so wrong that it is not used
 };

@@ -308,8 +308,10 @@ static bool denies(const struct wf_node *n, const struct peer *p,
 
 static void say_set_back(struct wf_node *n, struct peer *p, const struct wf_msg_append_result *m)
 {
+    enum { SHOWN_MS = 24 * 3600 * 1000 };
     uint64_t before;
 
+    p->rolled_back_until = node_now_ms(n) + SHOWN_MS;
     if (wf_seldom(&p->set_back, node_now_ms(n), &before))
         wf_log(WF_LOG_ERROR,
                "a member's disk was rolled back, and it has lost entries that it had acknowledged. "

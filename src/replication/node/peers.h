@@ -77,6 +77,7 @@ struct peer {
     // Since when each of its answers denies entries that it has acknowledged; 0: they do not.
     uint64_t denies_ms;
     struct wf_seldom set_back;
+    uint64_t rolled_back_until; // the status shows the last rollback of its disk until then
     struct peer_calls calls;
     bool has_status;
     struct wf_msg_status status;

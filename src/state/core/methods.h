@@ -136,6 +136,8 @@
     HANDLE(Cluster, TakeSnapshot, ADMIN, wf_take_snapshot) \
     MAKE(Cluster, TakeBackup, ADMIN, TAKE_BACKUP, take_backup, wf_cluster_backup, wf_backup) \
     LOOK(Doctor, Diagnose, VIEWER, wf_diagnose) \
+    LOOK(Doctor, GetServerChecks, VIEWER, wf_get_server_checks) \
+    HANDLE(Doctor, RunChecks, RESPONDER, wf_run_checks) \
     HANDLE(Access, WhoAmI, UNSPECIFIED, wf_who_am_i) \
     MAKE(Access, CreateToken, VIEWER, CREATE_TOKEN, create_token, wf_token_create, wf_create_token) \
     READ(Access, ListTokens, VIEWER, wf_allow_list_tokens) \
@@ -268,6 +270,7 @@
     NODE(TOKEN_USE, token_use, wf_token_used) \
     NODE(MEMBERS, members, wf_members_note) \
     NODE(LIVENESS, liveness, wf_liveness_note) \
+    NODE(PATHS, paths, wf_paths_note) \
     NODE(COMPACTED, compacted, wf_compaction_report) \
     NODE(AUTOPILOT, autopilot, wf_stand_in_plan) \
     NODE(RENEW_CLOCK, renew_clock, wf_clock_renew) \

@@ -14,6 +14,7 @@
 #include "state/core/rows.h"
 #include "state/members/invitations.h"
 #include "state/members/liveness.h"
+#include "state/members/paths.h"
 #include "state/members/stand_ins.h"
 #include "state/paging/spool/lost_time.h"
 
@@ -393,6 +394,7 @@ static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool ane
         wf_db_run(&op->s->db, "DELETE FROM member_plans WHERE node = ?", "s", gone[i]);
         wf_stand_ins_forget(op, gone[i]);
         wf_liveness_forget(op, gone[i]);
+        wf_paths_forget(op, gone[i]);
     }
 }
 

@@ -5,6 +5,7 @@
 #include "api/core/context.h"
 #include "check.h"
 #include "outside.h"
+#include "pager/finding_groups.h"
 
 #define DIAGNOSE "DoctorService/Diagnose"
 #define FINDING(check, severity)                                                                   \
@@ -46,6 +47,17 @@ static const char *diagnose(struct world *w)
     return outside_call(w, DIAGNOSE, "{}");
 }
 
+// Returns the response without the list of what was not checked.
+static const char *findings(struct world *w)
+{
+    static char text[16384];
+    snprintf(text, sizeof text, "%s", diagnose(w));
+    char *rest = strstr(text, "\"notChecked\"");
+    assert_non_null(rest);
+    *rest = '\0';
+    return text;
+}
+
 static void a_provider_and_a_contact_clear_the_critical_findings(void **state)
 {
     const char *text = diagnose(*state);
@@ -84,7 +96,7 @@ static void a_certificate_is_critical_on_its_last_day(void **state)
     struct world *w = *state;
     struct wf_certificate_metrics metrics;
     wf_certificate_metrics_init(&metrics, w->metrics, NULL);
-    assert_null(strstr(diagnose(w), "CERTIFICATES"));
+    assert_null(strstr(findings(w), "CERTIFICATES"));
     certificate_end = wf_clock_unix_ms() + 5LL * DAY_MS;
     assert_has(diagnose(w), FINDING("CERTIFICATES", "WARNING"));
     certificate_end = wf_clock_unix_ms() + DAY_MS / 2;
@@ -96,7 +108,7 @@ static void a_certificate_is_critical_on_its_last_day(void **state)
 static void a_loopback_url_is_a_warning(void **state)
 {
     struct world *w = *state;
-    assert_null(strstr(diagnose(w), "PUBLIC_URL"));
+    assert_null(strstr(findings(w), "PUBLIC_URL"));
     w->api->o.public_url = "http://localhost:8411";
     assert_has(diagnose(w), FINDING("PUBLIC_URL", "WARNING"));
     assert_has(outside_call(w, "ClusterService/GetClusterStatus", "{}"), "a phone cannot open");
@@ -108,7 +120,7 @@ static void the_heartbeat_must_exist_and_succeed(void **state)
     struct wf_pulse_metrics metrics;
     assert_has(diagnose(w), "no outside heartbeat");
     wf_pulse_metrics_init(&metrics, w->metrics, NULL);
-    assert_null(strstr(diagnose(w), "HEARTBEAT"));
+    assert_null(strstr(findings(w), "HEARTBEAT"));
     wf_metric_set(metrics.failing, 1);
     assert_has(diagnose(w), "heartbeat failed");
 }
@@ -147,6 +159,60 @@ static void a_long_list_continues_on_the_next_page(void **state)
     assert_int_equal(code, 400);
 }
 
+static void an_unreachable_server_is_one_group_and_is_not_checked(void **state)
+{
+    outside_page(*state, "CHANNEL_SMS");
+    status.members[1].connected = false;
+    const char *text = diagnose(*state);
+    assert_has(text, "\"effects\":[\"losing one more voter would lose the quorum\"]");
+    assert_has(text, "`watchfire cluster replace iad-1 NEW --dir DIR`");
+    assert_has(text, "\"subject\":\"node iad-1\",\"reason\":\"it is unreachable\"");
+}
+
+static void owners_who_cannot_be_paged_are_critical(void **state)
+{
+    assert_has(diagnose(*state), FINDING("OWNERS", "CRITICAL"));
+    outside_page(*state, "CHANNEL_SMS");
+    assert_null(strstr(diagnose(*state), "OWNERS"));
+}
+
+static void rollbacks_and_versions_name_their_member(void **state)
+{
+    status.members[2].rolled_back = true;
+    for (unsigned i = 0; i < 3; i++)
+        snprintf(status.members[i].version, sizeof status.members[i].version, "0.%d.0",
+                 3 - (i == 1));
+    const char *text = diagnose(*state);
+    assert_has(text, "node syd-1’s disk was rolled back");
+    assert_has(text, FINDING("SETTINGS", "WARNING") ABOUT("node iad-1"));
+    assert_has(text, "0.3.0 on fra-1, syd-1; 0.2.0 on iad-1");
+}
+
+static void people_who_depend_on_one_provider_are_one_group(void **state)
+{
+    static const char *const users[] = {"ada", "bob", "ada", "eve"};
+    Wf__DoctorFinding all[4], *list[4];
+    Wf__DiagnoseResponse r = WF__DIAGNOSE_RESPONSE__INIT;
+    struct wf_arena a;
+    (void)state;
+    for (; r.n_findings < 4; r.n_findings++) {
+        Wf__DoctorFinding *f = list[r.n_findings] = &all[r.n_findings];
+        wf__doctor_finding__init(f);
+        f->user = f->problem = users[r.n_findings];
+        f->severity = WF__DOCTOR_SEVERITY__WARNING;
+        f->cause = WF_CAUSE_ONE_PROVIDER "twilio";
+    }
+    all[3].cause = "";
+    all[3].severity = WF__DOCTOR_SEVERITY__CRITICAL;
+    r.findings = list;
+    wf_arena_init_sure(&a);
+    wf_group_findings(&a, &r);
+    assert_int_equal(r.n_groups, 2);
+    assert_string_equal(r.groups[0]->summary, "eve");
+    assert_string_equal(r.groups[1]->summary, "2 people depend on one provider, twilio");
+    wf_arena_free(&a);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, outside_end)
 
 int main(void)
@@ -154,6 +220,10 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_provider_and_a_contact_clear_the_critical_findings),
         TEST(a_stale_read_works_without_a_quorum),
+        TEST(an_unreachable_server_is_one_group_and_is_not_checked),
+        TEST(owners_who_cannot_be_paged_are_critical),
+        TEST(rollbacks_and_versions_name_their_member),
+        TEST(people_who_depend_on_one_provider_are_one_group),
         TEST(two_regions_are_a_warning),
         TEST(a_certificate_is_critical_on_its_last_day),
         TEST(a_loopback_url_is_a_warning),

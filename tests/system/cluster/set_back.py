@@ -5,7 +5,7 @@ a copy of a disk does not disturb the first. The logs say what is wrong: once, a
 import shutil
 import time
 
-from lib import Cluster, check, procs, step, wait_for, watchfire
+from lib import Cluster, answer_to, check, procs, step, wait_for, watchfire
 
 
 def said(node, since=0):
@@ -45,6 +45,8 @@ with Cluster() as c:
     c.settle(20)
     check(c.leader() is leader, "another one leads: nothing is shown")
     check(said(leader).count("was rolled back") == 1, "the leader does not say it once")
+    wait_for("the finding at another node", lambda: "DISK_ROLLED_BACK" in answer_to(
+        c, other, c.admin, "DoctorService/Diagnose"), 90, 0.3)
 
     step("a copy of the disk runs on another machine")
     marks = {node: len(said(node)) for node in c.nodes}

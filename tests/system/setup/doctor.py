@@ -37,7 +37,7 @@ with InitCluster() as cluster:
     code, out, _ = cli("doctor")
     print(out)
     check(code == 8 and "Fix: run `watchfire provider create" in out, "exit code %d" % code)
-    expect_critical(("PROVIDERS", ""), ("SERVICES", ""))
+    expect_critical(("PROVIDERS", ""), ("SERVICES", ""), ("OWNERS", ""))
     wait_for("a failed heartbeat", lambda: "heartbeat failed" in cli("doctor")[1], 60, 0.3)
 
     step("each fix removes its finding")
@@ -47,7 +47,8 @@ with InitCluster() as cluster:
     setup = messages.with_name("policies.yaml")
     setup.write_text(json.dumps({"policies": [{"name": name, "steps": [{"users": ["root"]}]} for name in policies]}))
     cli.ok("apply", "-y", str(setup))
-    expect_critical(("SERVICES", "service web"), *[("PEOPLE", "policy " + name) for name in policies])
+    expect_critical(("SERVICES", "service web"), ("OWNERS", ""), *[("PEOPLE", "policy " + name) for name in policies])
+    check("- and 205 more" in cli("doctor")[1], "the policies of all pages are not one group")
     cli.ok("service", "update", "web", "--policy", "p0")
     contact = cli.ok("contact", "add", "exec", "root", "-q").strip()
     cli.ok("contact", "verify", contact,
@@ -74,4 +75,4 @@ with InitCluster() as cluster:
     wait_for("the lost quorum", lambda: ("QUORUM", "") in findings("CRITICAL"), 60, 0.3)
     code, out, _ = cli("doctor")
     print(out)
-    check(code == 8 and "may be out of date" in out and "and 210 more" in out, "exit code %d" % code)
+    check(code == 8 and "may be out of date" in out and out.count("depends on one provider") == 1, "exit code %d" % code)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """`watchfired serve`: first start, restart, refusals, and the plain HTTP listener."""
 import json
+import re
 import shutil
 import urllib.parse
 
@@ -118,6 +119,10 @@ step("capitals and the default port are not part of the origin")
 (server.dir / "pager.key").chmod(0o644)
 server.start("--behind-proxy", "--public-url", "https://Page.Example:443")
 log_in(server.cli("login", "-q"), "https://page.example")
+
+step("a single server tests itself, and leaves a reserved hostname alone")
+report = cli_fails(server, "", "doctor", "--now", "--config", server.dir / "admin/config.yaml")
+check(re.search(r"^ok +Test alerts", report, re.M) and "is a reserved name" in report, report)
 
 step("doctor, at a named endpoint, reports an encryption key that was refused for its mode")
 report = cli_fails(server, "", "doctor", "--config", server.dir / "admin/config.yaml", "--endpoint", server.address)

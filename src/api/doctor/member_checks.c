@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+// The doctor's checks of all members, from their reports and from the node's status.
+#include <glib.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/doctor/diagnosis.h"
+
+void wf_doctor_load_reports(struct wf_diagnosis *d, const struct wf_node_ask *answer)
+{
+    const struct wf_node_status *s = &answer->status;
+    for (unsigned i = 0; i < s->n && d->api->o.reports; i++) {
+        const struct wf_member_status *m = &s->members[i];
+        const struct wf_gossip_seen *seen = wf_gossip_find(&answer->gossip, m->member.id);
+        // A member that this node cannot dial may still deliver its reports.
+        bool heard = seen && seen->health != WF_HEALTH_DOWN && seen->health != WF_HEALTH_SUSPECT &&
+                     seen->health != WF_HEALTH_UNKNOWN;
+        if (m->member.id == s->self.id)
+            d->reports[i] = wf_report_own(d->api, &d->arena);
+        else if (m->member.role != WF_SPARE && (m->connected || heard))
+            d->reports[i] = wf_peer_reports_get(d->api->o.reports, &d->arena, m->member.name, true);
+    }
+}
+
+const char *wf_doctor_why_silent(const struct wf_diagnosis *d, const struct wf_member_status *m)
+{
+    if (m->member.role == WF_SPARE)
+        return "spares are not checked";
+    if (!m->connected)
+        return "it is unreachable";
+    return d->api->o.port->board->schema < WF_SCHEMA_4 ? "the upgrade is not finished"
+                                                       : "no recent results have arrived";
+}
+
+static const char *subject_of(struct wf_diagnosis *d, const struct wf_member_status *m)
+{
+    return WF_DOCTOR_TEXT(d, "node %s", m->member.name);
+}
+
+static bool is_listed(const Wf__DiagnoseResponse *r, const Wf__DoctorFinding *f)
+{
+    for (size_t i = 0; i < r->n_findings; i++)
+        if (strcmp(r->findings[i]->code, f->code) == 0 &&
+            strcmp(r->findings[i]->subject, f->subject) == 0 &&
+            strcmp(r->findings[i]->problem, f->problem) == 0)
+            return true;
+    return false;
+}
+
+static void add_reported(struct wf_diagnosis *d, const struct wf_member_status *m,
+                         const Wf__MemberReport *report)
+{
+    static const Wf__DoctorCheck reported[] = {
+        WF__DOCTOR_CHECK__CERTIFICATES, WF__DOCTOR_CHECK__BACKUPS, WF__DOCTOR_CHECK__HEARTBEAT,
+        WF__DOCTOR_CHECK__SETTINGS};
+    Wf__DiagnoseResponse *r = &d->response;
+    if (!report || !report->diagnosed) {
+        for (size_t i = 0; i < G_N_ELEMENTS(reported); i++)
+            wf_doctor_skip(d, reported[i], subject_of(d, m), wf_doctor_why_silent(d, m));
+        return;
+    }
+    for (size_t i = 0; i < report->n_findings; i++)
+        if (!is_listed(r, report->findings[i]))
+            r->findings =
+                wf_arena_grow(&d->arena, r->findings, r->n_findings++, report->findings[i]);
+    for (size_t i = 0; i < report->n_skipped; i++)
+        wf_doctor_skip(d, report->skipped[i]->check, report->skipped[i]->subject,
+                       report->skipped[i]->reason);
+}
+
+static void check_machine(struct wf_diagnosis *d, const struct wf_member_status *m,
+                          const struct wf_gossip_seen *seen)
+{
+    const char *node = subject_of(d, m);
+    if (m->clock_off)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__QUORUM, "CLOCK_SKEW", false, node,
+                      WF_DOCTOR_TEXT(d, "its clock is %" PRId64 " s %s",
+                                     imaxabs(m->clock_ahead_ms) / 1000,
+                                     m->clock_ahead_ms < 0 ? "behind" : "ahead"),
+                      "check NTP on that machine; see docs/runbooks/clock-skew.md");
+    if (m->disk_low)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__QUORUM, "DISK_LOW", false, node,
+                      "it is low on disk space",
+                      "free space in its data directory; see docs/runbooks/disk-full.md");
+    if (seen && seen->health == WF_HEALTH_UDP_IMPAIRED)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__QUORUM, "UDP_BLOCKED", false, node,
+                      "it is reachable by TCP but not by UDP, so failures are detected later",
+                      "open its port for UDP in both directions; see docs/runbooks/network.md");
+    if (seen && seen->health == WF_HEALTH_ASYMMETRIC && m->connected)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__QUORUM, "NETWORK_ASYMMETRIC", false, node,
+                      "it is cut off from some nodes, or in one direction",
+                      "`watchfire cluster status` shows the regions; see docs/runbooks/network.md");
+}
+
+// --- differences ---
+
+struct difference {
+    const char *subject; // the member whose value the fewest others have; NULL: all agree
+    const char *text;    // "debug on fra-1; info on iad-1, syd-1"
+};
+
+// values has one entry for each member, which is NULL if the value is not known.
+static struct difference compare(struct wf_diagnosis *d, const struct wf_node_status *s,
+                                 const char *const *values)
+{
+    struct difference found = {NULL, ""};
+    bool listed[WF_MEMBERS_MAX] = {false};
+    unsigned fewest = WF_MEMBERS_MAX + 1, kinds = 0;
+    for (unsigned i = 0; i < s->n; i++) {
+        unsigned same = 0;
+        if (!values[i] || listed[i])
+            continue;
+        found.text = WF_DOCTOR_TEXT(d, "%s%s%s on", found.text, kinds++ > 0 ? "; " : "",
+                                    *values[i] ? values[i] : "not set");
+        for (unsigned k = i; k < s->n; k++)
+            if (g_strcmp0(values[k], values[i]) == 0) {
+                listed[k] = true;
+                found.text = WF_DOCTOR_TEXT(d, "%s%s %s", found.text, same++ > 0 ? "," : "",
+                                            s->members[k].member.name);
+            }
+        if (same < fewest)
+            found.subject = subject_of(d, &s->members[i]);
+        fewest = MIN(fewest, same);
+    }
+    return kinds > 1 ? found : (struct difference){NULL, ""};
+}
+
+static void check_versions(struct wf_diagnosis *d, const struct wf_node_status *s)
+{
+    const char *versions[WF_MEMBERS_MAX];
+    for (unsigned i = 0; i < s->n; i++)
+        versions[i] =
+            s->members[i].connected && *s->members[i].version ? s->members[i].version : NULL;
+    struct difference found = compare(d, s, versions);
+    if (found.subject)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SETTINGS, "VERSIONS_DIFFER", false, found.subject,
+                      WF_DOCTOR_TEXT(d, "the servers run different versions: %s", found.text),
+                      "upgrade the older servers, one at a time");
+}
+
+static const char *value_of(const Wf__MemberReport *report, const char *key)
+{
+    for (size_t i = 0; report && i < report->n_settings; i++)
+        if (strcmp(report->settings[i]->key, key) == 0)
+            return report->settings[i]->value;
+    return NULL;
+}
+
+static Wf__DoctorCheck check_of_setting(const char *key)
+{
+    if (g_str_has_prefix(key, "backup."))
+        return WF__DOCTOR_CHECK__BACKUPS;
+    if (strstr(key, "heartbeat"))
+        return WF__DOCTOR_CHECK__HEARTBEAT;
+    return strstr(key, "public") || strstr(key, "proxy") ? WF__DOCTOR_CHECK__PUBLIC_URL
+                                                         : WF__DOCTOR_CHECK__SETTINGS;
+}
+
+static void check_setting(struct wf_diagnosis *d, const struct wf_node_status *s, const char *key)
+{
+    const char *values[WF_MEMBERS_MAX];
+    for (unsigned i = 0; i < s->n; i++)
+        values[i] = value_of(d->reports[i], key);
+    struct difference found = compare(d, s, values);
+    if (found.subject)
+        wf_doctor_add(d, check_of_setting(key), "SETTINGS_DIFFER", false, found.subject,
+                      WF_DOCTOR_TEXT(d, "%s differs between servers: %s", key, found.text),
+                      WF_DOCTOR_TEXT(d, "give %s the same value on all servers: look at %s", key,
+                                     wf_doctor_is_serve(d)
+                                         ? "the flags and variables of `watchfired serve`, and at "
+                                           "watchfired.yaml in its directory"
+                                         : "each server's watchfired.yaml"));
+}
+
+void wf_doctor_check_members(struct wf_diagnosis *d, const struct wf_node_ask *answer)
+{
+    const struct wf_node_status *s = &answer->status;
+    const Wf__MemberReport *own = NULL;
+    for (unsigned i = 0; i < s->n; i++) {
+        const struct wf_member_status *m = &s->members[i];
+        check_machine(d, m, wf_gossip_find(&answer->gossip, m->member.id));
+        if (m->member.id == s->self.id)
+            own = d->reports[i];
+        else
+            add_reported(d, m, d->reports[i]);
+    }
+    check_versions(d, s);
+    for (size_t i = 0; own && i < own->n_settings; i++)
+        check_setting(d, s, own->settings[i]->key);
+}
