@@ -6,6 +6,7 @@
 #include "api/core/context.h"
 #include "api/core/refusals.h"
 #include "api/core/spooling.h"
+#include "api/doctor/reports.h"
 #include "api/http/alertmanager.h"
 #include "api/http/calendar.h"
 #include "api/http/callbacks.h"
@@ -183,6 +184,7 @@ static const struct wf_http_route rows[] = {
     {"POST", WF_RENEWAL_PREPARE_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL, NODES},
     {"POST", WF_RENEWAL_INSTALL_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL, NODES},
     {"POST", WF_RENEWAL_INTERIM_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_interim, NULL, NODES},
+    {"POST", WF_REPORT_PATH, 0, WF_REPORT_MAX, wf_on_report, NULL, NODES},
     {"POST", WF_KEYRING_PATH, 0, 0, wf_on_keyring, NULL, NODES},
     {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL, NODES},
     {"GET", "/readyz", 0, 0, readyz, NULL, EVERYWHERE},
