@@ -91,8 +91,8 @@ void wf_file_abort(struct wf_file_draft *d)
 
 static int link_as(const struct wf_file_draft *d, const char *name)
 {
-    char self[32];
-    snprintf(self, sizeof self, "/proc/self/fd/%d", fileno(d->f));
+    char self[48]; // not /proc/self: a thread may have its own table of descriptors
+    snprintf(self, sizeof self, "/proc/thread-self/fd/%d", fileno(d->f));
     return linkat(AT_FDCWD, d->named ? d->temp : self, AT_FDCWD, name, AT_SYMLINK_FOLLOW);
 }
 
