@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/backup/s3_reply.h"
+
+#include <string.h>
+
+enum { ERROR_TEXT_MAX = 200 };
+
+struct parser {
+    struct wf_s3_reply *reply;
+    GString *text; // since the last tag
+};
+
+static void on_start(GMarkupParseContext *context, const char *name, const char **attributes,
+                     const char **values, void *ctx, GError **error)
+{
+    (void)context, (void)attributes, (void)values, (void)error;
+    struct parser *p = ctx;
+    if (!p->reply->root)
+        p->reply->root = g_strdup(name);
+    g_string_truncate(p->text, 0);
+}
+
+static void on_text(GMarkupParseContext *context, const char *text, gsize len, void *ctx,
+                    GError **error)
+{
+    (void)context, (void)error;
+    g_string_append_len(((struct parser *)ctx)->text, text, (gssize)len);
+}
+
+// The text goes to logs and terminals.
+static char *printable(const char *text)
+{
+    char *copy = g_strndup(text, ERROR_TEXT_MAX);
+    for (char *c = copy; *c; c++)
+        if (!g_ascii_isprint(*c))
+            *c = ' ';
+    return copy;
+}
+
+static void on_end(GMarkupParseContext *context, const char *name, void *ctx, GError **error)
+{
+    (void)error;
+    const struct parser *p = ctx;
+    struct wf_s3_reply *r = p->reply;
+    const GSList *parent = g_markup_parse_context_get_element_stack(context)->next;
+    const char *text = p->text->str;
+    if (parent && strcmp(parent->data, "Contents") == 0 && strcmp(name, "Key") == 0)
+        g_ptr_array_add(r->keys, g_strdup(text));
+    if (!parent || parent->next)
+        return;
+    if (strcmp(name, "IsTruncated") == 0)
+        r->truncated = strcmp(text, "true") == 0;
+    else if (strcmp(name, "UploadId") == 0 && !r->upload_id)
+        r->upload_id = g_strdup(text);
+    else if (strcmp(name, "Code") == 0 && !r->code)
+        r->code = printable(text);
+    else if (strcmp(name, "Message") == 0 && !r->message)
+        r->message = printable(text);
+}
+
+bool wf_s3_reply_parse(struct wf_bytes xml, struct wf_s3_reply *out)
+{
+    static const GMarkupParser callbacks = {
+        .start_element = on_start, .end_element = on_end, .text = on_text};
+    *out = (struct wf_s3_reply){.keys = g_ptr_array_new_with_free_func(g_free)};
+    g_autoptr(GString) text = g_string_new(NULL);
+    struct parser p = {out, text};
+    g_autoptr(GMarkupParseContext) context =
+        g_markup_parse_context_new(&callbacks, G_MARKUP_TREAT_CDATA_AS_TEXT, &p, NULL);
+    // GLib assumes that names and error positions are valid UTF-8.
+    return xml.len > 0 && g_utf8_validate_len((const char *)xml.data, xml.len, NULL) &&
+           g_markup_parse_context_parse(context, (const char *)xml.data, (gssize)xml.len, NULL) &&
+           g_markup_parse_context_end_parse(context, NULL) && out->root;
+}
+
+void wf_s3_reply_free(struct wf_s3_reply *reply)
+{
+    g_free(reply->root);
+    g_free(reply->code);
+    g_free(reply->message);
+    g_free(reply->upload_id);
+    if (reply->keys)
+        g_ptr_array_unref(reply->keys);
+    *reply = (struct wf_s3_reply){0};
+}
