@@ -108,6 +108,29 @@ int wf_seal_check_key(const char *public_key)
     return wf_bech32_read(public_prefix, public_key, point);
 }
 
+static int read_secret(const char *secret_key, uint8_t secret[KEY], struct wf_err *err)
+{
+    if (wf_bech32_read(secret_prefix, secret_key, secret) == WF_OK)
+        return WF_OK;
+    return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_WRONG_KEY,
+                          "this is not a valid backup key: a key begins with AGE-SECRET-KEY-1 "
+                          "and has 74 characters; check for typos");
+}
+
+int wf_seal_derive(const char *secret_key, const char *purpose, char public_key[WF_BECH32_MAX],
+                   uint8_t out[KEY], struct wf_err *err)
+{
+    uint8_t secret[KEY], point[KEY];
+    int rc = read_secret(secret_key, secret, err);
+    if (rc != WF_OK)
+        return rc;
+    bool ok = multiply(secret, NULL, point) && derive(secret, KEY, NULL, 0, purpose, out);
+    if (ok)
+        wf_bech32_write(public_prefix, point, public_key);
+    OPENSSL_cleanse(secret, sizeof secret);
+    return ok ? WF_OK : no_crypto(err);
+}
+
 // Derives the key that encrypts the file's key. Writer and reader compute the same one.
 static bool wrapping_key(const uint8_t secret[KEY], const uint8_t peer[KEY],
                          const uint8_t share[KEY], const uint8_t owner[KEY], uint8_t out[KEY])
@@ -241,11 +264,9 @@ int wf_seal_open(struct wf_seal *s, const char *secret_key, const uint8_t head[W
 {
     uint8_t secret[KEY];
     *s = (struct wf_seal){.chunk = 0};
-    if (wf_bech32_read(secret_prefix, secret_key, secret) != WF_OK)
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_WRONG_KEY,
-                              "this is not a valid backup key: a key begins with AGE-SECRET-KEY-1 "
-                              "and has 74 characters; check for typos");
-    int rc = read_head(s, secret, head, err);
+    int rc = read_secret(secret_key, secret, err);
+    if (rc == WF_OK)
+        rc = read_head(s, secret, head, err);
     OPENSSL_cleanse(secret, sizeof secret);
     return rc;
 }

@@ -24,6 +24,11 @@ int wf_seal_new_keys(char public_key[WF_BECH32_MAX], char secret_key[WF_BECH32_M
 // Returns INVALID_ARGUMENT if the text is no public key.
 int wf_seal_check_key(const char *public_key);
 
+// Computes the public key of a secret key, and another secret for that purpose, which does not reveal the
+// secret key. INVALID_ARGUMENT with reason WRONG_KEY: the text is no secret key.
+int wf_seal_derive(const char *secret_key, const char *purpose, char public_key[WF_BECH32_MAX],
+                   uint8_t out[32], struct wf_err *err);
+
 // The state of one file while it is written or read. wf_seal_end() erases the key.
 struct wf_seal {
     uint8_t key[32];

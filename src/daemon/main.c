@@ -14,6 +14,7 @@
 #include <uv.h>
 
 #include "base/memory.h"
+#include "base/s3_url.h"
 #include "base/streams.h"
 #include "base/telemetry/log.h"
 #include "base/text/utf8.h"
@@ -24,7 +25,9 @@
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/exit.h"
 #include "daemon/runtime/privileges.h"
+#include "daemon/runtime/settings.h"
 #include "daemon/serve/node_config.h"
+#include "daemon/serve/restore.h"
 #include "daemon/serve/setup.h"
 #include "daemon/serve/welcome.h"
 #include "vfs/vfs.h"
@@ -34,6 +37,11 @@ static const char usage[] =
     "  watchfired serve [--dir DIR] [--join TOKEN]\n"
     "      run a server; in an empty directory, first create or join a cluster.\n"
     "      `watchfired serve --help` lists all flags\n"
+    "  watchfired restore --from s3://BUCKET/PREFIX|FOLDER [--dir DIR | --check]\n"
+    "      restore a cluster on a new machine from its backups and the backup key,\n"
+    "      or only test that. `watchfired restore --help` lists all flags\n"
+    "  watchfired recovery-key\n"
+    "      print the setting that an older cluster needs for such a restore\n"
     "  watchfired --config FILE\n"
     "      run the node\n"
     "  watchfired --config FILE --bootstrap\n"
@@ -49,7 +57,7 @@ static const char usage[] =
     "      Refused while other nodes run, unless --leave-behind skips that check\n"
     "  watchfired restore --config FILE [--from BACKUP]\n"
     "      restore a backup into an empty data directory; run it on each voter.\n"
-    "      BACKUP is a file or a folder (default: the configured backup folder)\n"
+    "      BACKUP is a file, folder or s3:// URL (default: the backup folder)\n"
     "      --without NAME,NAME   leave out these lost voters\n"
     "      --bootstrap           restore onto the members in the configuration\n"
     "      --inspect             only show how recent the backups are\n"
@@ -172,6 +180,23 @@ static bool fits(const struct args *a)
     return is(a, "verify") && !a->from && !a->inspect && !a->force;
 }
 
+static int restore_node(const struct args *a, const struct wf_config *c, struct wf_err *err)
+{
+    struct wf_backup_source bucket = {0};
+    const struct wf_restore_options o = {.from = a->from,
+                                         .source = &bucket,
+                                         .without = a->without,
+                                         .configured = a->bootstrap,
+                                         .expired = a->expired};
+    wf_settings_from_config(c);
+    int rc = wf_s3_is_url(a->from) ? wf_backup_source_open(&bucket, a->from, wf_settings_now(), err)
+                                   : WF_OK;
+    if (rc == WF_OK)
+        rc = a->inspect ? wf_restore_inspect(c, &o, err) : wf_restore(c, &o, err);
+    wf_backup_source_close(&bucket);
+    return rc;
+}
+
 static int dispatch(const struct args *a, const struct wf_config *c, struct wf_err *err)
 {
     if (a->check)
@@ -183,8 +208,7 @@ static int dispatch(const struct args *a, const struct wf_config *c, struct wf_e
                                                     : WF_ALONE,
                                   err);
     if (is(a, "restore"))
-        return a->inspect ? wf_restore_inspect(c, a->from, err)
-                          : wf_restore(c, a->from, a->without, a->bootstrap, a->expired, err);
+        return restore_node(a, c, err);
     if (is(a, "verify"))
         return wf_offline_verify(c, err);
     return wf_run(c, &(struct wf_run_options){.path = a->config, .bootstrap = a->bootstrap}, err);
@@ -246,6 +270,39 @@ static int serve(char **argv)
     return WF_EXIT_OK;
 }
 
+// True for `restore` without --config, which getopt_long() lets people shorten.
+static bool restores_server(char **argv)
+{
+    for (char **arg = argv; *arg; arg++)
+        if (g_str_has_prefix(*arg, "--co"))
+            return false;
+    return g_strcmp0(argv[1], "restore") == 0;
+}
+
+static int restore_server(char **argv)
+{
+    struct wf_serve_restore_options o;
+    struct wf_err err;
+    if (wf_serve_restore_parse(&o, argv + 1, &err) != WF_OK) {
+        fprintf(stderr, "watchfired: %s\nSee `watchfired restore --help`.\n", err.msg);
+        wf_serve_restore_options_free(&o);
+        return WF_EXIT_USAGE;
+    }
+    prepare_process();
+    if (wf_serve_restore(&o, &err) != WF_OK)
+        fail(&err, false);
+    wf_serve_restore_options_free(&o);
+    return WF_EXIT_OK;
+}
+
+static int print_recovery_key(void)
+{
+    struct wf_err err;
+    if (wf_serve_print_recovery_key(&err) != WF_OK)
+        fail(&err, false);
+    return WF_EXIT_OK;
+}
+
 int main(int argc, char **argv)
 {
     struct args a;
@@ -258,6 +315,10 @@ int main(int argc, char **argv)
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (argc > 1 && strcmp(argv[1], "serve") == 0)
         return serve(argv);
+    if (argc > 1 && restores_server(argv))
+        return restore_server(argv);
+    if (argc == 2 && strcmp(argv[1], "recovery-key") == 0)
+        return print_recovery_key();
     if (parse(argc, argv, &a) != WF_EXIT_OK || !fits(&a)) {
         fputs("watchfired: call it in one of these ways; --help says more:\n"
               "  watchfired serve [--dir DIR] [--join TOKEN]\n"

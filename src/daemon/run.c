@@ -588,6 +588,8 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (r->config->backup)
         rc = wf_backup_new(&r->backup, r->config, r->dir.images, r->tls, r->metrics, err);
+    if (r->backup)
+        wf_backup_set_settings(r->backup, r->enrollment.settings);
     if (rc == WF_OK)
         rc = open_consensus(r, err);
     if (rc == WF_OK)

@@ -4,6 +4,8 @@
 #ifndef WF_API_NODE_ASK_H
 #define WF_API_NODE_ASK_H
 
+#include <pthread.h>
+
 #include "gossip/view.h"
 #include "port/port.h"
 #include "replication/node/node.h"
@@ -47,12 +49,18 @@ Wf__MemberRole wf_member_role(enum wf_role role);
 
 // The ages of the backups that a node makes. The backup threads write them; any thread may read.
 struct wf_backup_ages {
-    wf_unix_ms since;               // start of the backups
-    _Atomic wf_unix_ms state;       // time of the newest good backup of the state; 0: none
-    _Atomic wf_unix_ms log;         // everything applied by then is in good files
-    _Atomic wf_unix_ms state_fails; // since then each state has failed; 0: the last one is good
-    _Atomic bool log_fails;         // the last try
-    _Atomic bool own_disk;          // the backups are on the disk that they should protect
+    wf_unix_ms since;                // start of the backups
+    _Atomic wf_unix_ms state;        // time of the newest good backup of the state; 0: none
+    _Atomic wf_unix_ms log;          // everything applied by then is in good files
+    _Atomic wf_unix_ms state_fails;  // since then each state has failed; 0: the last one is good
+    _Atomic bool log_fails;          // the last try
+    _Atomic bool own_disk;           // the backups are on the disk that they should protect
+    _Atomic bool bucket;             // the node is set to upload them to S3
+    _Atomic wf_unix_ms bucket_fails; // since then each upload has failed; 0: the last one is good
+    _Atomic bool bundle_fails; // backup.recovery_key is set, but the last bundle was not stored
+    bool bundles;              // backup.recovery_key is set
+    pthread_mutex_t lock;      // guards bucket_error
+    char bucket_error[400];    // "" unless uploads fail
 };
 
 #endif

@@ -33,7 +33,7 @@ static const struct {
            "add a node with `watchfire cluster invite NAME@REGION=HOST:PORT`"),
     ADVICE(ADDRESS, QUORUM, false, "run `watchfire cluster set-address NAME HOST:PORT`"),
     ADVICE(BACKUPS, BACKUPS, false,
-           "point backup.folder or backup.program at working storage on another machine; see "
+           "point backup.s3_url or backup.folder at working storage on another machine; see "
            "docs/operate/backups.md"),
     ADVICE(ACME, CERTIFICATES, false, "see docs/start/public-hostname.md"),
     ADVICE(COMPACTION, QUORUM, false,

@@ -91,6 +91,20 @@ static unsigned largest_region(const struct wf_node_status *s, unsigned *regions
     return most;
 }
 
+// Adds a warning with the server's error if this node cannot upload its backups.
+static bool warn_of_bucket(const char *node, const struct wf_backup_ages *b,
+                           struct wf_cluster_warnings *w)
+{
+    pthread_mutex_t *lock = (pthread_mutex_t *)&b->lock;
+    pthread_mutex_lock(lock);
+    bool fails = *b->bucket_error != '\0';
+    snprintf(w->bucket, sizeof w->bucket, "backups are failing on %s: %s", node, b->bucket_error);
+    pthread_mutex_unlock(lock);
+    if (fails)
+        add(w, WF_WARNING_BACKUPS, w->bucket);
+    return fails;
+}
+
 // Adds at most two warnings about backups. This node knows the details of its own backups, and only
 // the ages of those of other nodes. A warning that names a member is written to text.
 static void warn_of_backups(const struct wf_node_status *s, const struct wf_backup_ages *b,
@@ -109,7 +123,7 @@ static void warn_of_backups(const struct wf_node_status *s, const struct wf_back
         else if (m->backup_age_s > WF_BACKUP_LATE_MS / 1000)
             fails = m->member.name;
     }
-    if (fails || none) {
+    if (!(b && warn_of_bucket(s->self.name, b, w)) && (fails || none)) {
         snprintf(text, WF_WARNING_SIZE,
                  fails ? "backups are failing on %s: check its log"
                        : "%s has no backups: unless it has just started, add a \"backup\" section "
@@ -117,10 +131,18 @@ static void warn_of_backups(const struct wf_node_status *s, const struct wf_back
                  fails ? fails : none);
         add(w, WF_WARNING_BACKUPS, text);
     }
-    if (b && b->own_disk)
+    if (b && b->own_disk && !b->bucket)
         add(w, WF_WARNING_BACKUPS,
-            "this node's backups are on its own disk, and would be lost with it: set another "
-            "folder or a program in the \"backup\" section of its configuration");
+            "this node's backups are on its own disk, and would be lost with it: set "
+            "backup.s3_url, or a backup.folder on another disk");
+    else if (b && b->bundle_fails)
+        add(w, WF_WARNING_BACKUPS,
+            "this node cannot store its recovery bundle, which a restore on a new machine needs: "
+            "check its log");
+    else if (b && b->bucket && !b->bundles)
+        add(w, WF_WARNING_BACKUPS,
+            "the bucket lacks the encryption key and the CA certificate, which a restore needs: "
+            "run `watchfired recovery-key`, and set backup.recovery_key");
 }
 
 // Names the member whose pager's key the fewest others have. False if all have the same.

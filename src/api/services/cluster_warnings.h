@@ -4,6 +4,7 @@
 #define WF_API_CLUSTER_WARNINGS_H
 
 #include "api/core/api.h"
+#include "api/core/node_ask.h"
 
 enum { WF_WARNINGS_MAX = 21 + WF_MEMBERS_MAX, WF_WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
 
@@ -38,6 +39,7 @@ struct wf_cluster_warnings {
     const char *code[WF_WARNINGS_MAX]; // see docs/reference/findings.md
     const char *node[WF_WARNINGS_MAX]; // for WF_WARNING_MEMBER; otherwise ""
     char storage[3 + WF_MEMBERS_MAX][WF_WARNING_SIZE];
+    char bucket[WF_WARNING_SIZE + sizeof((struct wf_backup_ages *)0)->bucket_error];
     char compaction[WF_WARNING_SIZE + WF_MEMBERS_MAX * (WF_NODE_NAME_MAX + 2)];
 };
 

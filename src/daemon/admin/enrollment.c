@@ -32,6 +32,16 @@ static bool is_own_url(const struct wf_config *c, const char *url)
            (g_strcmp0(host + 3, c->http.listen) == 0 || strcmp(host + 3, c->advertise) == 0);
 }
 
+static void share_backups(GPtrArray *settings, const struct wf_config_backup *b)
+{
+    share_text(settings, "backup.recovery_key", b->recovery_key);
+    share_text(settings, "backup.s3_url", b->s3_url);
+    share_text(settings, "backup.s3_endpoint", b->s3_endpoint);
+    share_text(settings, "backup.s3_region", b->s3_region);
+    share_text(settings, "backup.s3_access_key_id", b->s3_access_key_id);
+    share_text(settings, "backup.s3_secret_access_key", b->s3_secret_access_key);
+}
+
 void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
                         struct wf_revoked *revoked)
 {
@@ -49,6 +59,8 @@ void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
         share_text(settings, "public.acme_directory", c->public->acme_directory);
         share_text(settings, "public.acme_email", c->public->acme_email);
     }
+    if (c->backup)
+        share_backups(settings, c->backup);
     *e = (struct wf_enrollment){
         .files = {c->tls.ca, c->tls.cert, c->tls.key, c->cluster.name, revoked},
         .ca_dir = c->tls.ca_dir,

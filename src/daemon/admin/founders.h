@@ -7,6 +7,8 @@
 #include "daemon/runtime/config.h"
 #include "replication/node/node.h"
 #include "state/state.h"
+#include "tls/revoked.h"
+#include "tls/tls.h"
 
 // Do not move the struct after wf_founders_find(): the configuration points into it.
 struct wf_founders {
@@ -29,5 +31,17 @@ void wf_founders_text(const struct wf_config_bootstrap *b, char out[WF_FOUNDERS_
 
 // Prints the backup's members that are no founders, and what to do about them.
 void wf_founders_tell_of_rest(const struct wf_config_bootstrap *b, struct wf_state *backup);
+
+// Asks the backup's members that are not founders: one of them may be healthy and lead the old cluster.
+// Returns CLUSTER_RUNNING then. If tls has no certificate, no member tells its leader, so each one that answers counts.
+int wf_founders_check_others(const struct wf_config *config, struct wf_tls *tls,
+                             struct wf_state *backup, struct wf_err *err);
+
+// The founders elect before any entry can say that they are members again. Each would take the others for
+// misled by one that was removed (decision 0130).
+void wf_founders_revive(const struct wf_config_bootstrap *b, struct wf_state *backup);
+
+// The cluster begins only when all founders have met.
+void wf_founders_warn_of_revoked(const struct wf_config_bootstrap *b, struct wf_revoked *revoked);
 
 #endif

@@ -13,6 +13,7 @@
 
 #include "base/file.h"
 #include "base/progress.h"
+#include "base/s3_url.h"
 #include "daemon/admin/begin.h"
 #include "daemon/admin/founders.h"
 #include "daemon/backup/backup_file.h"
@@ -30,6 +31,8 @@ enum { PATH_SIZE = 4096 + WF_BACKUP_NAME_MAX };
 
 struct restore {
     const struct wf_config *config;
+    const struct wf_restore_options *o;
+    bool has_gap;
     struct wf_founders founders;
     const char *folder; // of the node's own backups
     char around[PATH_SIZE];
@@ -135,7 +138,11 @@ static int open_named(struct restore *r, const struct wf_backup_name *file,
     char name[WF_BACKUP_NAME_MAX], real[WF_BACKUP_NAME_MAX], path[PATH_SIZE];
     wf_backup_name_write(file, name);
     snprintf(path, sizeof path, "%s/%s", r->folder, name);
-    int rc = wf_backup_file_open(out, path, r->key, r->tls, err);
+    int rc = wf_s3_is_url(r->folder)
+                 ? wf_backup_source_fetch(r->o->source, name, r->dir.images, path, sizeof path, err)
+                 : WF_OK;
+    if (rc == WF_OK)
+        rc = wf_backup_file_open(out, path, r->key, r->tls, err);
     if (rc != WF_OK)
         return note_unread(r, rc, err);
     wf_backup_label_name(wf_backup_file_label(*out), wf_backup_file_by(*out), real);
@@ -346,7 +353,8 @@ static int follow_log(struct restore *r, struct wf_err *err)
         wf_progress_step(&bar, wf_state_applied(r->state) - first, end - first, wf_clock_mono_ns());
     }
     wf_progress_end(&bar);
-    if (rc == WF_OK && wf_state_applied(r->state) < end)
+    r->has_gap = wf_state_applied(r->state) < end;
+    if (rc == WF_OK && r->has_gap)
         printf("The log in %s continues after a missing or damaged part.\n"
                "Copy that folder now: the restored node will remove its old logs.\n",
                r->folder);
@@ -506,8 +514,8 @@ static int check_own_stories(struct restore *r, struct wf_err *err)
 // --- what there is -------------------------------------------------------------------------------
 
 // Find the folder, read its list of backups, and print how new they are.
-static int look(struct wf_backup_shelf *shelf, const struct wf_config *config, const char **folder,
-                struct wf_err *err)
+static int look(struct wf_backup_shelf *shelf, const struct wf_config *config,
+                const struct wf_backup_source *bucket, const char **folder, struct wf_err *err)
 {
     if (!*folder)
         *folder = config->backup ? config->backup->folder : NULL;
@@ -515,19 +523,27 @@ static int look(struct wf_backup_shelf *shelf, const struct wf_config *config, c
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
                               "the configuration names no backup folder: add --from FOLDER, or "
                               "--from FILE for a file from watchfire cluster backup");
-    return wf_backup_shelf_tell(shelf, *folder, err);
+    int rc = wf_s3_is_url(*folder) ? wf_backup_shelf_of_names(shelf, bucket->names, err)
+                                   : wf_backup_shelf_read(shelf, *folder, err);
+    return rc == WF_OK ? wf_backup_shelf_tell(shelf, *folder, err) : rc;
 }
 
-int wf_restore_inspect(const struct wf_config *config, const char *folder, struct wf_err *err)
+int wf_restore_inspect(const struct wf_config *config, const struct wf_restore_options *o,
+                       struct wf_err *err)
 {
+    const char *folder = o->from;
     struct wf_backup_shelf shelf = {.n = 0};
-    int rc = look(&shelf, config, &folder, err);
+    int rc = look(&shelf, config, o->source, &folder, err);
     wf_backup_shelf_free(&shelf);
     return rc;
 }
 
 static int ask_key(struct restore *r, struct wf_err *err)
 {
+    if (r->o->key) {
+        snprintf(r->key, sizeof r->key, "%s", r->o->key);
+        return WF_OK;
+    }
     return wf_secret_ask("To restore it here, paste the backup key, which begins with\n"
                          "AGE-SECRET-KEY-1 (Ctrl-C cancels): ",
                          r->key, sizeof r->key, err);
@@ -553,7 +569,7 @@ static int find_source(const char *from, enum source *out, struct wf_err *err)
     char head[sizeof sealed - 1] = "";
     struct stat st;
     *out = FOLDER;
-    if (!from)
+    if (!from || wf_s3_is_url(from))
         return WF_OK;
     int fd = open(from, O_RDONLY | O_CLOEXEC);
     if (fd < 0 || fstat(fd, &st) != 0)
@@ -577,24 +593,39 @@ static int look_around(struct restore *r, const char *file, struct wf_err *err)
     return wf_backup_shelf_read(&r->shelf, r->folder, err);
 }
 
+// The same for one state in a bucket, which this downloads to path.
+static int download_state(struct restore *r, char path[PATH_SIZE], struct wf_err *err)
+{
+    struct wf_backup_source *bucket = r->o->source;
+    r->folder = bucket->location;
+    int rc = wf_backup_source_fetch(bucket, bucket->state, r->dir.images, path, PATH_SIZE, err);
+    return rc == WF_OK ? wf_backup_shelf_of_names(&r->shelf, bucket->names, err) : rc;
+}
+
 static int take(struct restore *r, const char *from, struct wf_err *err)
 {
+    char download[PATH_SIZE];
     enum source source;
     int rc = find_source(from, &source, err);
     if (rc != WF_OK || source == PLAIN)
         return rc == WF_OK ? install(r, from, err) : rc;
     r->folder = from;
-    if (source == FOLDER)
-        rc = look(&r->shelf, r->config, &r->folder, err);
-    else
+    if (wf_s3_is_url(from) && r->o->source->state) {
+        rc = download_state(r, download, err);
+        source = SEALED;
+        from = download;
+    } else if (source == FOLDER) {
+        rc = look(&r->shelf, r->config, r->o->source, &r->folder, err);
+    } else {
         rc = look_around(r, from, err);
+    }
     bool again = true;
     while (rc == WF_OK && again) {
         rc = ask_key(r, err);
         if (rc != WF_OK)
             return rc;
         rc = source == SEALED ? open_state(r, from, err) : open_newest_state(r, err);
-        again = rc != WF_OK && may_ask_again(err);
+        again = rc != WF_OK && !r->o->key && may_ask_again(err);
         rc = again ? WF_OK : rc;
     }
     if (rc == WF_OK && source == FOLDER)
@@ -643,59 +674,6 @@ static uint64_t last_incarnation(struct restore *r)
     return last;
 }
 
-struct others {
-    const struct wf_config_bootstrap *asked; // these were asked already
-    unsigned n;
-    char at[WF_MEMBERS_MAX][WF_ADDRESS_MAX + 1];
-};
-
-static void add_other(void *ctx, const Wf__Member *m)
-{
-    struct others *o = ctx;
-    bool asked = o->n == WF_MEMBERS_MAX;
-    for (unsigned i = 0; i < o->asked->members_count; i++)
-        asked |= strcmp(o->asked->members[i].address, m->address) == 0;
-    if (!asked)
-        snprintf(o->at[o->n++], sizeof o->at[0], "%s", m->address);
-}
-
-// Ask the members that are not founders. One of them may be healthy and lead the old cluster.
-static int ask_others(struct restore *r, struct wf_err *err)
-{
-    struct others o = {.asked = r->config->bootstrap};
-    int rc = wf_state_each_member(r->state, add_other, &o, err);
-    for (unsigned i = 0; rc == WF_OK && i < o.n; i++)
-        rc = wf_begin_check_gone(r->config, r->tls, o.at[i], err);
-    return rc;
-}
-
-// The founders elect before any entry can say that they are members again. Each would take the others for
-// misled by one that was removed (decision 0130).
-static void revive_founders(struct restore *r)
-{
-    const struct wf_config_bootstrap *b = r->config->bootstrap;
-    for (unsigned i = 0; i < b->members_count; i++)
-        if (wf_state_revive(r->state, b->members[i].name))
-            printf("%s was removed before the backup, and is a member again. So is whoever\n"
-                   "has an old certificate of it, unless that was revoked.\n",
-                   b->members[i].name);
-}
-
-// The cluster begins only when all founders have met.
-static void warn_of_revoked(struct restore *r)
-{
-    const struct wf_config_bootstrap *b = r->config->bootstrap;
-    wf_unix_ms until;
-    for (unsigned i = 0; i < b->members_count; i++)
-        if (wf_revoked_has_node(r->revoked, b->members[i].name, &until))
-            printf("Certificates of %s were revoked. %s the others\n"
-                   "wait for it forever: then restore again with --without %s.\n",
-                   b->members[i].name,
-                   until > wf_clock_unix_ms() ? "A new one does not help, so"
-                                              : "Unless it has a newer one,",
-                   b->members[i].name);
-}
-
 // Create the new cluster with a new incarnation. The incarnation separates its nodes from those of
 // the old cluster, and the record shows that the cluster was restored. All founders have the same
 // files, so they find the same incarnation. The log is created last and in one step. Until then the
@@ -714,10 +692,10 @@ static int found(struct restore *r, const char *without, bool configured, struct
         rc = check_all_read(r, err);
     if (rc == WF_OK)
         rc = wf_begin_check_founders(r->config, r->tls, info.digest, r->begins, err);
+    if (rc == WF_OK && !r->o->trial)
+        rc = wf_founders_check_others(r->config, r->tls, r->state, err);
     if (rc == WF_OK)
-        rc = ask_others(r, err);
-    if (rc == WF_OK)
-        revive_founders(r);
+        wf_founders_revive(r->config->bootstrap, r->state);
     if (rc == WF_OK)
         rc = wf_state_lose_time(r->state, r->begins, err);
     if (rc == WF_OK)
@@ -763,28 +741,32 @@ static int prepare(struct restore *r, bool configured, struct wf_err *err)
             err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
             "restoring needs cluster.id in the configuration, the same on all nodes");
     if (rc == WF_OK)
-        rc = wf_credentials_load_offline(r->config, &r->revoked, &r->tls, err);
+        rc = r->o->replayed ? wf_credentials_load_anonymous(r->config, &r->revoked, &r->tls, err)
+                            : wf_credentials_load_offline(r->config, &r->revoked, &r->tls, err);
     snprintf(r->scratch, sizeof r->scratch, "%s/restore.new", r->dir.images);
     return rc;
 }
 
-int wf_restore(const struct wf_config *config, const char *from, const char *without,
-               bool configured, bool expired, struct wf_err *err)
+int wf_restore(const struct wf_config *config, const struct wf_restore_options *o,
+               struct wf_err *err)
 {
     struct restore *r = calloc(1, sizeof *r);
     if (!r)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     r->config = config;
-    int rc = prepare(r, configured, err);
+    r->o = o;
+    int rc = prepare(r, o->configured, err);
     if (rc == WF_OK)
-        wf_tls_take_expired_signers(r->tls, expired);
+        wf_tls_take_expired_signers(r->tls, o->expired);
     if (rc == WF_OK)
-        rc = take(r, from, err);
+        rc = take(r, o->from, err);
+    if (rc == WF_OK && o->replayed)
+        rc = o->replayed(o->ctx, &(struct wf_restored){r->state, r->until, r->has_gap}, err);
     if (rc == WF_OK)
-        rc = found(r, without, configured, err);
-    if (rc == WF_OK) {
+        rc = found(r, o->without, o->configured, err);
+    if (rc == WF_OK && !o->replayed) {
         say(r);
-        warn_of_revoked(r);
+        wf_founders_warn_of_revoked(r->config->bootstrap, r->revoked);
         wf_founders_tell_of_rest(r->config->bootstrap, r->state);
     }
     if (r->state)

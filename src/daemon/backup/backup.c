@@ -11,11 +11,15 @@
 
 #include "base/assert.h"
 #include "base/disk.h"
+#include "base/file_write.h"
 #include "base/telemetry/log.h"
 #include "base/version.h"
 #include "daemon/backup/backup_file.h"
+#include "daemon/backup/backup_io.h"
 #include "daemon/backup/backup_program.h"
 #include "daemon/backup/backup_shelf.h"
+#include "daemon/backup/backup_upload.h"
+#include "daemon/backup/recovery_bundle.h"
 #include "replication/io/env.h"
 
 enum { PATH_SIZE = 4096 + WF_BACKUP_NAME_MAX };
@@ -41,17 +45,13 @@ struct wf_backup {
         wf_mono_ns at;
     } last;
     struct wf_backup_metrics metric;
+    struct wf_backup_upload *upload;
+    const char *const *settings;     // for the recovery bundle
+    pthread_mutex_t bundle_lock;     // held while a bundle is stored
+    char bundle[WF_BACKUP_NAME_MAX]; // the last one stored
 };
 
 // --- files of their own --------------------------------------------------------------------------
-
-// Give this thread its own table of descriptors, with stdin, stdout and stderr only. A thread that
-// waits for a dead disk survives SIGKILL and keeps its files open. These are then only its files in
-// the folder, and not the port and the data directory, which the node needs to start again.
-static void own_files(void)
-{
-    (void)close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_UNSHARE);
-}
 
 // One step of storing a state that uses the folder.
 struct step {
@@ -67,7 +67,7 @@ struct step {
 static void *run_step(void *arg)
 {
     struct step *s = arg;
-    own_files();
+    wf_backup_own_files();
     s->rc = s->run(s->b, s->label, s->body, s->err);
     return NULL;
 }
@@ -216,7 +216,10 @@ static int publish(const struct wf_backup *b, const char *draft, const char *nam
         return wf_backup_program_run(c->program, draft, name,
                                      WF_BACKUP_PROGRAM_MS + (int64_t)(size / 1024), err);
     snprintf(path, sizeof path, "%s/%s", c->folder, name);
-    return wf_files_posix.publish(wf_files_posix.ctx, draft, path, err);
+    int rc = wf_files_posix.publish(wf_files_posix.ctx, draft, path, err);
+    if (rc == WF_OK)
+        wf_backup_upload_add(b->upload, name);
+    return rc;
 }
 
 // Encrypt a backup, read it back and hand it over.
@@ -246,6 +249,43 @@ static int store(struct wf_backup *b, const struct wf_backup_label *label,
     }
     wf_tls_unref(tls);
     return rc;
+}
+
+// --- the recovery bundle -------------------------------------------------------------------------
+
+static int write_bundle(struct wf_backup *b, bool always, struct wf_err *err)
+{
+    const struct wf_config_backup *c = b->config->backup;
+    char name[WF_BACKUP_NAME_MAX], draft[PATH_SIZE];
+    WF_SCOPED_BUF(file, WF_RECOVERY_BUNDLE_MAX);
+    int rc = wf_recovery_bundle_make(b->config, b->settings, name, &file, err);
+    if (rc != WF_OK || (!always && strcmp(name, b->bundle) == 0))
+        return rc;
+    snprintf(draft, sizeof draft, "%s/backup-%s.recovery.new",
+             c->program ? b->scratch_dir : c->folder, b->config->node.name);
+    rc = open_folder(b, err);
+    if (rc == WF_OK)
+        rc = wf_file_write(draft, file.data, file.len, 0644, true, err);
+    if (rc == WF_OK)
+        rc = publish(b, draft, name, file.len, err);
+    unlink(draft);
+    snprintf(b->bundle, sizeof b->bundle, "%s", rc == WF_OK ? name : "");
+    return rc;
+}
+
+// Stores the bundle if it has changed. Each state also stores it, because storage may expire old files.
+// Backups continue without a bundle.
+static void store_bundle(struct wf_backup *b, bool always)
+{
+    struct wf_err err;
+    if (!b->config->backup->recovery_key)
+        return;
+    pthread_mutex_lock(&b->bundle_lock);
+    bool fails = write_bundle(b, always, &err) != WF_OK;
+    if (fails && !b->feed.ages.bundle_fails)
+        wf_log(WF_LOG_WARN, "cannot store the recovery bundle", "why", err.msg, NULL);
+    b->feed.ages.bundle_fails = fails;
+    pthread_mutex_unlock(&b->bundle_lock);
 }
 
 // --- the state -----------------------------------------------------------------------------------
@@ -335,15 +375,10 @@ static int note_own(struct wf_backup *b, const struct wf_backup_name *stored, st
     return rc == WF_OK ? rc : wf_fail(err, rc, "out of memory for the list of backups");
 }
 
-// Save the list of stored states. The oldest names are dropped in time, because others may have
-// removed their files.
 static int save_own(struct wf_backup *b, struct wf_err *err)
 {
     pthread_mutex_lock(&b->lock);
-    while (b->own.n > 2 * ((size_t)b->policy.count + b->policy.days) + 2) {
-        const struct wf_backup_name oldest = b->own.files[0];
-        wf_backup_shelf_remove(&b->own, &oldest);
-    }
+    wf_backup_shelf_limit(&b->own, &b->policy);
     int rc = wf_backup_shelf_save(&b->own, b->list, err);
     pthread_mutex_unlock(&b->lock);
     return rc;
@@ -383,6 +418,7 @@ static int look_first(struct wf_backup *b, const struct wf_backup_label *label,
 static int store_image(struct wf_backup *b, const struct wf_backup_label *label,
                        const struct wf_backup_body *body, struct wf_err *err)
 {
+    store_bundle(b, true);
     int rc = store(b, label, body, err);
     if (rc == WF_OK && !b->config->backup->program) // the program manages its own files
         rc = tidy(b, label, body->size, err);
@@ -523,7 +559,7 @@ static void *make_logs(void *arg)
     wf_unix_ms taken = 0;
     bool on = true;
     pthread_setname_np(pthread_self(), "wf-backup-log");
-    own_files();
+    wf_backup_own_files();
     while (on) {
         on = wf_backup_feed_wait(&b->feed, WF_BACKUP_LOG_MS,
                                  run.records.len > 0 ? SIZE_MAX : WF_BACKUP_LOG_BYTES, false);
@@ -534,6 +570,7 @@ static void *make_logs(void *arg)
         }
         b->feed.log_since = wf_clock_mono_ns();
         look_for_holes(b);
+        store_bundle(b, false);
         int rc = run.records.len == 0 ? WF_OK : store_log(b, &run, &err);
         b->feed.log_since = 0;
         if (rc != WF_OK && !b->feed.ages.log_fails)
@@ -569,7 +606,10 @@ int wf_backup_new(struct wf_backup **out, const struct wf_config *config, const 
     b->scratch_dir = scratch_dir;
     b->tls = wf_tls_ref(tls);
     pthread_mutex_init(&b->lock, NULL);
+    pthread_mutex_init(&b->bundle_lock, NULL);
     wf_backup_feed_init(&b->feed);
+    b->feed.ages.bundles = config->backup->recovery_key != NULL;
+    b->upload = wf_backup_upload_new(config, &b->feed.ages, &b->metric);
     b->feed.ages.since = wf_clock_unix_ms();
     wf_backup_metrics_init(&b->metric, metrics, NULL);
     wf_metric_ask(b->metric.state_age, age_s, (void *)&b->feed.ages.state);
@@ -603,13 +643,19 @@ void wf_backup_set_tls(struct wf_backup *b, struct wf_tls *tls)
     wf_tls_unref(old);
 }
 
+void wf_backup_set_settings(struct wf_backup *b, const char *const *settings)
+{
+    b->settings = settings;
+}
+
 int wf_backup_start(struct wf_backup *b, struct wf_err *err)
 {
     int rc = pthread_create(&b->state_thread, NULL, make_states, b);
     if (rc == 0)
         rc = pthread_create(&b->log_thread, NULL, make_logs, b);
     b->started = rc == 0;
-    return rc == 0 ? WF_OK : wf_fail_errno(err, rc, "cannot start a thread for backups");
+    return rc == 0 ? wf_backup_upload_start(b->upload, err)
+                   : wf_fail_errno(err, rc, "cannot start a thread for backups");
 }
 
 bool wf_backup_stop(struct wf_backup *b)
@@ -620,14 +666,17 @@ bool wf_backup_stop(struct wf_backup *b)
     WF_ASSERT(b->started);
     wf_backup_feed_stop(&b->feed);
     return pthread_timedjoin_np(b->log_thread, NULL, &end) == 0 &&
-           pthread_timedjoin_np(b->state_thread, NULL, &end) == 0;
+           pthread_timedjoin_np(b->state_thread, NULL, &end) == 0 &&
+           wf_backup_upload_stop(b->upload);
 }
 
 void wf_backup_free(struct wf_backup *b)
 {
     if (!b)
         return;
+    wf_backup_upload_free(b->upload);
     wf_backup_feed_destroy(&b->feed);
+    pthread_mutex_destroy(&b->bundle_lock);
     pthread_mutex_destroy(&b->lock);
     wf_tls_unref(b->tls);
     wf_backup_shelf_free(&b->own);

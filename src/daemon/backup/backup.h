@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A node's own backups (decision 0033). One thread stores the state from time to time. Another
-// thread stores the new log entries every few seconds. A folder or program that hangs blocks only
-// these threads.
+// thread stores the new log entries every few seconds. A third uploads both to S3. A folder,
+// program or bucket that hangs blocks only these threads.
 #ifndef WF_DAEMON_BACKUP_H
 #define WF_DAEMON_BACKUP_H
 
@@ -23,6 +23,9 @@ const struct wf_backup_ages *wf_backup_ages_of(const struct wf_backup *b);
 
 // Main thread, here and below. Sets the certificate that signs new backups.
 void wf_backup_set_tls(struct wf_backup *b, struct wf_tls *tls);
+// Call before the start. Sets what the recovery bundle passes on to a restored server: "section.key=value", ending
+// with NULL. The list must outlive the backup's threads.
+void wf_backup_set_settings(struct wf_backup *b, const char *const *settings);
 int wf_backup_start(struct wf_backup *b, struct wf_err *err);
 // Call after the consensus thread has ended. Stores the rest of the log. Returns false if this
 // takes longer than WF_BACKUP_STOP_MS. The threads then continue, and nothing that they use may be

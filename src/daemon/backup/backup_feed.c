@@ -15,6 +15,7 @@ void wf_backup_feed_init(struct wf_backup_feed *f)
     *f = (struct wf_backup_feed){.gap = false};
     wf_buf_init(&f->run.records, WF_BACKUP_LOG_MAX);
     pthread_mutex_init(&f->lock, NULL);
+    pthread_mutex_init(&f->ages.lock, NULL);
     pthread_condattr_init(&attr);
     pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
     pthread_cond_init(&f->change, &attr);
@@ -28,6 +29,7 @@ void wf_backup_feed_destroy(struct wf_backup_feed *f)
     wf_buf_free(&f->run.records);
     pthread_cond_destroy(&f->change);
     pthread_mutex_destroy(&f->lock);
+    pthread_mutex_destroy(&f->ages.lock);
 }
 
 // --- consensus thread ----------------------------------------------------------------------------
@@ -113,6 +115,8 @@ uint32_t wf_backup_feed_age(const struct wf_backup_feed *f)
 {
     wf_unix_ms state = f->ages.state, log = f->ages.log;
     wf_unix_ms fails = f->ages.state_fails, whole = state == 0 ? f->ages.since : MAX(log, state);
+    wf_unix_ms uploads_fail = f->ages.bucket_fails;
+    whole = uploads_fail != 0 ? MIN(uploads_fail, whole) : whole;
     wf_unix_ms age = wf_clock_unix_ms() - (fails != 0 ? MIN(fails, whole) : whole);
     if (state == 0 && age <= WF_BACKUP_LATE_MS)
         return WF_NO_BACKUP;

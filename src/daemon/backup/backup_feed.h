@@ -66,7 +66,7 @@ bool wf_backup_feed_is_slow(struct wf_backup_feed *f, wf_mono_ns now);
 
 // Returns the age of the backups in seconds: everything that was applied before then is in a
 // backup. Returns WF_NO_BACKUP if there is none yet. Once that is late it counts from the start.
-// While states fail it counts from the first of them.
+// While states or uploads fail it counts from the first of them.
 uint32_t wf_backup_feed_age(const struct wf_backup_feed *f);
 
 // --- backup threads ------------------------------------------------------------------------------

@@ -26,3 +26,8 @@ int wf_paced_write(struct wf_paced_file *f, const uint8_t *data, size_t n, struc
     f->written = 0;
     return lost == 0 ? WF_OK : wf_fail_errno(err, lost, "cannot write");
 }
+
+void wf_backup_own_files(void)
+{
+    (void)close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_UNSHARE);
+}

@@ -19,4 +19,9 @@ struct wf_paced_file {
 // Writes all n bytes. After each MiB it flushes the file, and pauses for as long as that MiB took.
 int wf_paced_write(struct wf_paced_file *f, const uint8_t *data, size_t n, struct wf_err *err);
 
+// Give this thread its own table of descriptors, with stdin, stdout and stderr only. A thread that
+// waits for a dead disk survives SIGKILL and keeps its files open. These are then only its files in
+// the folder, and not the port and the data directory, which the node needs to start again.
+void wf_backup_own_files(void);
+
 #endif

@@ -70,12 +70,10 @@ int wf_backup_shelf_read(struct wf_backup_shelf *s, const char *folder, struct w
     return rc;
 }
 
-int wf_backup_shelf_tell(struct wf_backup_shelf *shelf, const char *folder, struct wf_err *err)
+int wf_backup_shelf_tell(const struct wf_backup_shelf *shelf, const char *folder,
+                         struct wf_err *err)
 {
     char state[WF_RFC3339_SIZE], log[WF_RFC3339_SIZE];
-    int rc = wf_backup_shelf_read(shelf, folder, err);
-    if (rc != WF_OK)
-        return rc;
     const struct wf_backup_name *s = wf_backup_shelf_newest(shelf, WF_BACKUP_STATE, NULL, NULL);
     const struct wf_backup_name *l = wf_backup_shelf_reach(shelf, s);
     if (!s)
@@ -227,6 +225,14 @@ int wf_backup_shelf_save(const struct wf_backup_shelf *s, const char *path, stru
     if (fclose(f) != 0 || !good)
         return wf_fail_errno(err, errno, "cannot write %s", draft);
     return wf_files_posix.publish(wf_files_posix.ctx, draft, path, err);
+}
+
+void wf_backup_shelf_limit(struct wf_backup_shelf *s, const struct wf_backup_policy *policy)
+{
+    while (s->n > 2 * ((size_t)policy->count + policy->days) + 2) {
+        const struct wf_backup_name oldest = s->files[0];
+        wf_backup_shelf_remove(s, &oldest);
+    }
 }
 
 // --- what can go ---------------------------------------------------------------------------------

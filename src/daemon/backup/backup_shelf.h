@@ -20,8 +20,8 @@ void wf_backup_shelf_free(struct wf_backup_shelf *s);
 // frees it, also after a failure.
 int wf_backup_shelf_read(struct wf_backup_shelf *s, const char *folder, struct wf_err *err);
 
-// The same, and print on stdout how far a restore from it would reach. NO_BACKUP if it has no state.
-int wf_backup_shelf_tell(struct wf_backup_shelf *s, const char *folder, struct wf_err *err);
+// Print on stdout how far a restore from the folder's shelf would reach. NO_BACKUP if it has no state.
+int wf_backup_shelf_tell(const struct wf_backup_shelf *s, const char *folder, struct wf_err *err);
 
 // Read a folder that a command can do without. It may be on a machine that is lost, so a child
 // process tries it first. If that hangs, this says so on stdout. The shelf stays empty after any failure.
@@ -60,6 +60,8 @@ void wf_backup_shelf_remove(struct wf_backup_shelf *s, const struct wf_backup_na
 // an empty list.
 int wf_backup_shelf_load(struct wf_backup_shelf *s, const char *path, struct wf_err *err);
 int wf_backup_shelf_save(const struct wf_backup_shelf *s, const char *path, struct wf_err *err);
+// Drop the oldest names of a long list, because others may have removed their files.
+void wf_backup_shelf_limit(struct wf_backup_shelf *s, const struct wf_backup_policy *policy);
 
 // Call drop for each file that the node no longer needs after it has stored a state: the states that
 // the policy does not keep, and the logs before the second newest state. Only states that are both

@@ -15,6 +15,7 @@
 #include "base/hash.h"
 #include "base/loopback.h"
 #include "base/networks.h"
+#include "base/s3_url.h"
 #include "base/seal.h"
 #include "base/text/name.h"
 #include "base/text/value.h"
@@ -115,6 +116,13 @@ static const char *bad_public_key(const char *value)
     return wf_seal_check_key(value) == WF_OK
                ? NULL
                : "is not a public key: it begins with age1, and has 62 letters and digits";
+}
+
+static const char *bad_recovery_key(const char *value)
+{
+    return g_regex_match_simple("^[0-9a-f]{8}-[0-9a-f]{64}\\z", value, G_REGEX_RAW, 0)
+               ? NULL
+               : "is not a recovery key: `watchfired recovery-key` prints it";
 }
 
 static const char *bad_compression(const char *value)

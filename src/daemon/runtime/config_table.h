@@ -120,6 +120,22 @@
     X(backup, text, program, OPTIONAL, \
       "Instead of a folder: a shell command that receives each file on standard input.", \
       .value = "\"rclone rcat store:watchfire/$WATCHFIRE_BACKUP\"") \
+    X(backup, text, recovery_key, OPTIONAL, \
+      "Makes the node store a [recovery bundle](reference/backups.md#recovery-bundle), so that the backup key alone restores the cluster. Secret. `watchfired serve` sets it for a new cluster, and `watchfired recovery-key` prints it.", \
+      .rule = bad_recovery_key, .value = "5d41c0a7-9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08") \
+    X(backup, text, s3_url, OPTIONAL, \
+      "Also uploads the folder's backups to this [S3 bucket](operate/backups.md) and prefix. A node with `program` ignores it. The `s3_` keys are read again on SIGHUP.", \
+      .rule = wf_s3_url_problem, .value = "\"s3://acme-backups/watchfire\"") \
+    X(backup, text, s3_endpoint, OPTIONAL, \
+      "The URL of an S3-compatible server. Default: `AWS_ENDPOINT_URL`, or else AWS.", \
+      .rule = wf_s3_endpoint_problem, .value = "\"https://s3.example.org\"") \
+    X(backup, text, s3_region, OPTIONAL, \
+      "The bucket's region. Default: `AWS_REGION`, or else `us-east-1`.", \
+      .rule = wf_s3_region_problem, .value = "eu-central-1") \
+    X(backup, text, s3_access_key_id, OPTIONAL, \
+      "The access key for the bucket. Default: `AWS_ACCESS_KEY_ID`.", .value = "ACCESS_KEY_ID") \
+    X(backup, text, s3_secret_access_key, OPTIONAL, \
+      "The secret of that access key. Default: `AWS_SECRET_ACCESS_KEY`.", .value = "SECRET_ACCESS_KEY") \
     X(backup, number, every_minutes, OPTIONAL, \
       "Interval between full backups; the log is backed up every ten seconds.", \
       .low = 1, .high = WF_BACKUP_MINUTES_MAX, .standard = 60) \

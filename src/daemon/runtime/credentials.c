@@ -35,14 +35,29 @@ int wf_credentials_load(const struct wf_config *config, struct wf_revoked *revok
     return WF_OK;
 }
 
-int wf_credentials_load_offline(const struct wf_config *config, struct wf_revoked **revoked,
-                                struct wf_tls **out, struct wf_err *err)
+static int new_list(const struct wf_config *config, struct wf_revoked **revoked, struct wf_err *err)
 {
     *revoked = wf_revoked_new();
     if (!*revoked)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     wf_revoked_refuse_nodes(*revoked, config->refuse_nodes, config->refuse_nodes_count);
-    return wf_credentials_load(config, *revoked, out, err);
+    return WF_OK;
+}
+
+int wf_credentials_load_offline(const struct wf_config *config, struct wf_revoked **revoked,
+                                struct wf_tls **out, struct wf_err *err)
+{
+    int rc = new_list(config, revoked, err);
+    return rc == WF_OK ? wf_credentials_load(config, *revoked, out, err) : rc;
+}
+
+int wf_credentials_load_anonymous(const struct wf_config *config, struct wf_revoked **revoked,
+                                  struct wf_tls **out, struct wf_err *err)
+{
+    int rc = new_list(config, revoked, err);
+    const struct wf_tls_options o = {
+        .ca_file = config->tls.ca, .cluster = config->cluster.name, .revoked = *revoked};
+    return rc == WF_OK ? wf_tls_load(out, &o, err) : rc;
 }
 
 int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *revoked,

@@ -14,6 +14,9 @@ int wf_credentials_load(const struct wf_config *config, struct wf_revoked *revok
 // *revoked after *out, also after a failure.
 int wf_credentials_load_offline(const struct wf_config *config, struct wf_revoked **revoked,
                                 struct wf_tls **out, struct wf_err *err);
+// The same without the node's certificate, for a node that has only tls.ca.
+int wf_credentials_load_anonymous(const struct wf_config *config, struct wf_revoked **revoked,
+                                  struct wf_tls **out, struct wf_err *err);
 // The same as the first, with the public certificate, if the configuration has one.
 int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *revoked,
                             struct wf_tls **out, struct wf_err *err);

@@ -17,5 +17,12 @@ void wf_settings_from_config(const struct wf_config *config)
         s.acme_directory = config->public->acme_directory;
         s.acme_email = config->public->acme_email;
     }
+    if (config->backup) {
+        s.s3_url = config->backup->s3_url;
+        s.s3_endpoint = config->backup->s3_endpoint;
+        s.s3_region = config->backup->s3_region;
+        s.s3_access_key_id = config->backup->s3_access_key_id;
+        s.s3_secret_access_key = config->backup->s3_secret_access_key;
+    }
     wf_settings_publish(&s);
 }

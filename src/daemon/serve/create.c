@@ -10,6 +10,7 @@
 #include "base/telemetry/log.h"
 #include "base/text/name.h"
 #include "daemon/admin/ask_peer.h"
+#include "daemon/backup/recovery_bundle.h"
 #include "daemon/serve/node_config.h"
 #include "pki/cluster_dir.h"
 
@@ -35,7 +36,7 @@ static char *default_advertise(const char *listen)
                     : g_strdup(local);
 }
 
-static void describe_self(const struct wf_serve_options *o, struct wf_cluster_member *self)
+void wf_serve_describe_self(const struct wf_serve_options *o, struct wf_cluster_member *self)
 {
     g_autofree char *hostname =
         g_ascii_strdown(g_get_host_name(), (gssize)strcspn(g_get_host_name(), "."));
@@ -65,13 +66,24 @@ static int write_admin_config(const struct wf_serve_options *o, const char *addr
     return wf_file_write(path, out->str, out->len, 0644, false, err);
 }
 
+static int add_recovery_key(struct wf_serve_node *node, const char *backup_secret,
+                            struct wf_err *err)
+{
+    char public_key[WF_BECH32_MAX], key[WF_RECOVERY_KEY_SIZE];
+    int rc = wf_recovery_key_derive(backup_secret, public_key, key, err);
+    if (rc == WF_OK)
+        snprintf(node->settings[node->n_settings++], sizeof *node->settings,
+                 "backup.recovery_key=%s", key);
+    return rc;
+}
+
 int wf_serve_create(const struct wf_serve_options *o, char backup_secret[WF_BECH32_MAX],
                     struct wf_err *err)
 {
     struct wf_serve_node node = {.admin = o->admin ? o->admin : "admin"};
     struct wf_cluster_dir d;
     char host[WF_ADDRESS_MAX + 1];
-    describe_self(o, &node.self);
+    wf_serve_describe_self(o, &node.self);
     wf_cluster_dir_init(&d, o->dir, CERTIFICATE_DAYS, err);
     d.first_server = true;
     g_strlcpy(d.cluster.name, o->cluster ? o->cluster : "watchfire", sizeof d.cluster.name);
@@ -81,6 +93,8 @@ int wf_serve_create(const struct wf_serve_options *o, char backup_secret[WF_BECH
         rc = wf_cluster_dir_begin(&d, NULL);
     if (rc == WF_OK)
         rc = wf_seal_new_keys(d.cluster.backup_key, backup_secret, err);
+    if (rc == WF_OK)
+        rc = add_recovery_key(&node, backup_secret, err);
     if (rc == WF_OK)
         rc = wf_cluster_dir_identity(&d, "", WF_ID_NODE, node.self.name, host);
     if (rc == WF_OK)
@@ -92,6 +106,29 @@ int wf_serve_create(const struct wf_serve_options *o, char backup_secret[WF_BECH
     node.cluster = d.cluster;
     wf_cluster_dir_free(&d);
     return rc == WF_OK ? wf_serve_config_write(o, &node, err) : rc;
+}
+
+int wf_serve_recreate(const struct wf_serve_options *o, const struct wf_serve_node *node,
+                      const char *admin, struct wf_err *err)
+{
+    struct wf_cluster_dir d;
+    char host[WF_ADDRESS_MAX + 1];
+    wf_cluster_dir_init(&d, o->dir, CERTIFICATE_DAYS, err);
+    d.first_server = d.force = true;
+    d.cluster = node->cluster;
+    int rc = wf_cluster_host(node->self.address, host, err);
+    if (rc == WF_OK)
+        rc = wf_cluster_dir_begin(&d, o->dir);
+    if (rc == WF_OK)
+        rc = wf_cluster_dir_identity(&d, "", WF_ID_NODE, node->self.name, host);
+    if (rc == WF_OK)
+        rc = wf_cluster_dir_identity(&d, "admin", WF_ID_USER, admin, NULL);
+    if (rc == WF_OK)
+        rc = write_admin_config(o, node->self.address, err);
+    if (rc == WF_OK)
+        rc = wf_cluster_dir_save(&d, false);
+    wf_cluster_dir_free(&d);
+    return rc;
 }
 
 // A running peer has another CA, so the handshake fails. A peer that accepts the connection and hangs

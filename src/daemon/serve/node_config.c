@@ -138,7 +138,7 @@ int wf_serve_config_write(const struct wf_serve_options *o, const struct wf_serv
     put_listeners(out, o, node);
     put_membership(out, node);
     put_settings(out, node);
-    return wf_file_write(path, out->str, out->len, 0644, false, err);
+    return wf_file_write(path, out->str, out->len, 0600, false, err); // it has secrets
 }
 
 static char *default_public_url(const struct wf_config *c)

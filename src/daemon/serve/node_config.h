@@ -13,7 +13,7 @@
 struct wf_serve_node {
     struct wf_cluster_file cluster; // a joining node asks its members
     struct wf_cluster_member self;
-    char settings[16][600]; // inherited from the cluster: "section.key=value"
+    char settings[24][600]; // inherited from the cluster: "section.key=value"
     unsigned n_settings;
     const char *admin; // set if this node creates the cluster
 };

@@ -34,8 +34,7 @@ static int read_variable(const GOptionEntry *flag, struct wf_err *err)
     return WF_OK;
 }
 
-// In the C locale, GLib would print the ellipsis in its usage line as "?".
-static void print_utf8(const char *text)
+void wf_serve_print_utf8(const char *text)
 {
     (void)fputs(text, stdout);
 }
@@ -69,7 +68,7 @@ static int read_flags(struct wf_serve_options *o, char **argv, struct wf_err *er
     g_autoptr(GOptionContext) parser = g_option_context_new(NULL);
     g_autoptr(GError) error = NULL;
     g_auto(GStrv) args = g_strdupv(argv);
-    g_set_print_handler(print_utf8);
+    g_set_print_handler(wf_serve_print_utf8);
     g_set_prgname("watchfired serve");
     g_option_context_set_summary(
         parser, "Runs a server. In an empty directory, first creates or joins a cluster.");

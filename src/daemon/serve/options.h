@@ -21,4 +21,7 @@ struct wf_serve_options {
 int wf_serve_options_parse(struct wf_serve_options *o, char **argv, struct wf_err *err);
 void wf_serve_options_free(struct wf_serve_options *o);
 
+// A print handler for GLib, which in the C locale would print the ellipsis in its usage line as "?".
+void wf_serve_print_utf8(const char *text);
+
 #endif

@@ -73,6 +73,12 @@ static int check_empty(const struct setup *s, struct wf_err *err)
     return WF_OK;
 }
 
+bool wf_serve_is_empty(const char *dir)
+{
+    struct wf_serve_options o = {.dir = (char *)dir};
+    return check_empty(&(struct setup){.o = &o}, NULL) == WF_OK;
+}
+
 static void unmark_if_empty(const struct setup *s, const char *marker)
 {
     struct wf_err ignored;
@@ -111,11 +117,17 @@ static int print_backup_key(const struct setup *s)
 {
     printf("Creating cluster %s in %s\n\n"
            "Backup key (shown only once; nothing else decrypts your backups):\n\n  %s\n\n"
-           "To restore after a disk loss, keep these away from this machine:\n"
-           "  - the backup key\n"
-           "  - a copy of the whole directory except data/\n"
-           "  - the backups, which stay in data/ until you --set backup.folder=PATH\n\n",
+           "Keep it away from this machine, and secret: it also opens the provider secrets.\n"
+           "A restore needs only this key and access to the backups.\n",
            s->config->cluster.name, s->o->dir, s->backup_secret);
+    const char *bucket = s->config->backup->s3_url;
+    if (bucket)
+        printf("Keep credentials for %s with it.\nTo test both: watchfired restore --check --from "
+               "%s\n\n",
+               bucket, bucket);
+    else
+        printf("By default they stay in data/ and are lost with this disk: set backup.s3_url\n"
+               "or backup.folder (docs/operate/backups.md).\n\n");
     return fflush(stdout) == 0 && !ferror(stdout)
                ? WF_OK
                : wf_fail(s->err, WF_INTERNAL, "cannot print the backup key: check standard output");

@@ -15,4 +15,7 @@
 int wf_serve_setup(struct wf_serve_options *o, struct wf_config **config, bool *first,
                    struct wf_err *err);
 
+// True if the directory has nothing but what file systems put into a new volume, and markers.
+bool wf_serve_is_empty(const char *dir);
+
 #endif

@@ -103,6 +103,8 @@ static void logs_count_behind_a_state(void **state)
     assert_in_range(wf_backup_feed_age(&f), 7200, 86400);
     f.ages.log = now + 3600 * 1000; // the clock was set back
     assert_int_equal(wf_backup_feed_age(&f), 0);
+    f.ages.bucket_fails = now - 400 * 1000;
+    assert_in_range(wf_backup_feed_age(&f), 400, 3599);
     f.ages.state_fails = now - 600 * 1000;
     assert_in_range(wf_backup_feed_age(&f), 600, 3599);
     wf_backup_feed_destroy(&f);

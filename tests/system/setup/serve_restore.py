@@ -35,7 +35,7 @@ def lose_disks_and_restore(servers):
 step("one server")
 first = Server().start("--name", "fra-1")
 key, = first.printed(r"AGE-SECRET-KEY-\w+")
-check(first.printed("whole directory except data/"), first.log.read_text())
+check(first.printed("A restore needs only this key"), first.log.read_text())
 first.cli("service", "create", "shop")
 lose_disks_and_restore([first])
 

@@ -1,0 +1,399 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/backup/backup_upload.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <pthread.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "daemon/backup/backup_io.h"
+#include "daemon/backup/backup_source.h"
+
+enum {
+    POLL_MS = 1000, // for changed settings
+    RETRY_MIN_MS = 1000,
+    RETRY_MAX_MS = 30000,
+    LAST_UPLOADS_MS = 2000,
+    DENIED_PAUSE_MS = 24 * 3600 * 1000, // listing a bucket that only grows is not free
+};
+
+// What the node has stored in this run, or what the bucket has of that.
+struct progress {
+    struct wf_backup_name state; // the newest; its node is "" if there is none
+    char bundle[WF_BACKUP_NAME_MAX];
+    unsigned bundles; // how often a bundle was stored
+};
+
+struct wf_backup_upload {
+    const struct wf_config *config;
+    struct wf_backup_ages *ages;
+    const struct wf_backup_metrics *metrics;
+    pthread_t thread;
+    _Atomic int64_t stop_at; // 0: not stopping
+
+    pthread_mutex_t lock; // guards this group
+    pthread_cond_t wake;
+    bool woken;
+    struct progress stored;
+    struct wf_backup_shelf logs; // since the second newest state
+
+    // The thread's own.
+    const struct wf_settings *settings;
+    struct wf_s3 *s3;
+    char *address; // of the target that sent and reach describe
+    struct progress sent;
+    uint64_t reach; // the index that a restore from this run's uploads reaches
+    int64_t retry_at, retry_ms, trim_at;
+};
+
+static int64_t now_ms(void)
+{
+    return (int64_t)(wf_clock_mono_ns() / 1000000);
+}
+
+// --- uploading ---
+
+static int put(struct wf_backup_upload *u, const char *name, bool *missing, struct wf_err *err)
+{
+    g_autofree char *path = g_build_filename(u->config->backup->folder, name, NULL);
+    int fd = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC); // others may write there
+    *missing = fd < 0 && errno == ENOENT;
+    if (fd < 0)
+        return wf_fail_errno(err, errno, "cannot read %s", path);
+    int rc = wf_s3_put(u->s3, name, fd, err);
+    close(fd);
+    return rc;
+}
+
+static struct progress stored(struct wf_backup_upload *u)
+{
+    pthread_mutex_lock(&u->lock);
+    struct progress copy = u->stored;
+    pthread_mutex_unlock(&u->lock);
+    return copy;
+}
+
+static int send_bundle(struct wf_backup_upload *u, struct wf_err *err)
+{
+    const struct progress now = stored(u);
+    bool missing;
+    if (now.bundles == u->sent.bundles)
+        return WF_OK;
+    int rc = put(u, now.bundle, &missing, err);
+    if (rc != WF_OK && !missing) // an emptied folder gets a new state, and with it a new bundle
+        return rc;
+    u->sent.bundles = now.bundles;
+    return WF_OK;
+}
+
+static bool next_log(struct wf_backup_upload *u, struct wf_backup_name *out)
+{
+    bool found = false;
+    pthread_mutex_lock(&u->lock);
+    for (size_t i = u->logs.n; !found && i-- > 0;) {
+        *out = u->logs.files[i];
+        found = out->from <= u->reach && u->reach < out->to;
+    }
+    pthread_mutex_unlock(&u->lock);
+    return found;
+}
+
+// Sends the logs that continue what the bucket has. After a gap, the next state takes over.
+static int send_logs(struct wf_backup_upload *u, struct wf_err *err)
+{
+    struct wf_backup_name log;
+    char name[WF_BACKUP_NAME_MAX];
+    bool missing;
+    int rc = send_bundle(u, err); // it has the key for the secrets in these logs
+    while (rc == WF_OK && *u->sent.state.node && next_log(u, &log)) {
+        wf_backup_name_write(&log, name);
+        rc = put(u, name, &missing, err);
+        if (missing)
+            return WF_OK;
+        if (rc == WF_OK)
+            u->reach = log.to;
+    }
+    return rc;
+}
+
+// Keeps the log current during slow work. A failure is repeated, and reported, after that work.
+static void send_logs_meanwhile(void *ctx)
+{
+    struct wf_err ignored;
+    (void)send_logs(ctx, &ignored);
+}
+
+// --- retention ---
+
+struct trimming {
+    struct wf_backup_upload *u;
+    struct wf_backup_shelf own; // the states that this node has uploaded, from bucket.list
+    GPtrArray *expired;
+};
+
+static void note_expired(void *ctx, const struct wf_backup_name *file)
+{
+    char name[WF_BACKUP_NAME_MAX];
+    wf_backup_name_write(file, name);
+    g_ptr_array_add(((struct trimming *)ctx)->expired, g_strdup(name));
+}
+
+static int delete_expired(struct trimming *t, const struct wf_backup_policy *policy,
+                          struct wf_err *err)
+{
+    struct wf_backup_upload *u = t->u;
+    struct wf_backup_shelf shelf = {.n = 0};
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    int rc = wf_s3_list(u->s3, names, err);
+    if (rc == WF_OK)
+        rc = wf_backup_shelf_of_names(&shelf, names, err);
+    if (rc == WF_OK &&
+        wf_backup_shelf_trim(&shelf, &t->own, &u->sent.state, policy, note_expired, t) != WF_OK)
+        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
+    wf_backup_shelf_free(&shelf);
+    for (unsigned i = 0; rc == WF_OK && i < t->expired->len; i++) {
+        struct wf_backup_name file;
+        rc = wf_s3_delete(u->s3, t->expired->pdata[i], err);
+        if (rc == WF_OK && wf_backup_name_read(t->expired->pdata[i], &file) == WF_OK)
+            wf_backup_shelf_remove(&t->own, &file);
+        send_logs_meanwhile(u);
+    }
+    return rc;
+}
+
+// Applies the folder's retention. As there, only states on the node's own list count, because others
+// may write to the bucket.
+static int trim(struct wf_backup_upload *u, struct wf_err *err)
+{
+    const struct wf_backup_policy policy = wf_backup_policy_of(u->config->backup);
+    g_autofree char *list = g_build_filename(u->config->data_dir, "bucket.list", NULL);
+    g_autoptr(GPtrArray) expired = g_ptr_array_new_with_free_func(g_free);
+    struct trimming t = {.u = u, .expired = expired};
+    int rc = wf_backup_shelf_load(&t.own, list, err);
+    wf_backup_shelf_remove(&t.own, &u->sent.state);
+    if (rc == WF_OK && wf_backup_shelf_add(&t.own, &u->sent.state) != WF_OK)
+        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
+    if (rc == WF_OK) // before slow work, which a restart may interrupt
+        rc = wf_backup_shelf_save(&t.own, list, err);
+    if (rc == WF_OK) {
+        wf_backup_shelf_sort(&t.own);
+        int deleted = now_ms() >= u->trim_at ? delete_expired(&t, &policy, err) : WF_OK;
+        wf_backup_shelf_limit(&t.own, &policy);
+        rc = wf_backup_shelf_save(&t.own, list, err);
+        rc = rc == WF_OK ? deleted : rc;
+    }
+    wf_backup_shelf_free(&t.own);
+    return rc;
+}
+
+static void apply_retention(struct wf_backup_upload *u)
+{
+    struct wf_err err;
+    int rc = trim(u, &err);
+    if (rc == WF_PERMISSION_DENIED) {
+        u->trim_at = now_ms() + DENIED_PAUSE_MS;
+        wf_log(WF_LOG_INFO, "old backups stay in the bucket: let a lifecycle rule expire them",
+               "why", err.msg, NULL);
+    } else if (rc != WF_OK && rc != WF_CANCELLED) {
+        wf_log(WF_LOG_WARN, "old backups are not removed from the bucket", "why", err.msg, NULL);
+    }
+}
+
+// --- the thread ---
+
+static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
+{
+    char name[WF_BACKUP_NAME_MAX];
+    bool missing;
+    int rc = send_logs(u, err);
+    const struct wf_backup_name state = stored(u).state;
+    if (rc != WF_OK || !*state.node ||
+        (*u->sent.state.node && state.time == u->sent.state.time && state.to == u->sent.state.to))
+        return rc;
+    wf_backup_name_write(&state, name);
+    rc = put(u, name, &missing, err);
+    if (rc != WF_OK)
+        return rc;
+    u->sent.state = state;
+    u->reach = MAX(u->reach, state.to);
+    wf_log(WF_LOG_INFO, "the state is uploaded", "bucket", u->settings->s3_url, NULL);
+    rc = send_logs(u, err);
+    apply_retention(u);
+    return rc;
+}
+
+// err is NULL after a success.
+static void report(struct wf_backup_upload *u, const struct wf_err *err)
+{
+    struct wf_backup_ages *ages = u->ages;
+    pthread_mutex_lock(&ages->lock);
+    g_strlcpy(ages->bucket_error, err ? err->msg : "", sizeof ages->bucket_error);
+    pthread_mutex_unlock(&ages->lock);
+    if (!err) {
+        if (ages->bucket_fails && u->s3)
+            wf_log(WF_LOG_INFO, "backups reach the bucket again", NULL);
+        ages->bucket_fails = 0;
+        u->retry_ms = 0;
+        return;
+    }
+    if (u->retry_ms == 0)
+        wf_log(WF_LOG_WARN, "a backup failed", "of", "the bucket", "why", err->msg, NULL);
+    if (!ages->bucket_fails)
+        ages->bucket_fails = wf_clock_unix_ms();
+    wf_metric_add(u->metrics->failures, 1);
+    u->retry_ms = CLAMP(2 * u->retry_ms, RETRY_MIN_MS, RETRY_MAX_MS);
+    u->retry_at = now_ms() + u->retry_ms;
+}
+
+static bool same_bucket(const struct wf_settings *a, const struct wf_settings *b)
+{
+    return a && g_strcmp0(a->s3_url, b->s3_url) == 0 &&
+           g_strcmp0(a->s3_endpoint, b->s3_endpoint) == 0 &&
+           g_strcmp0(a->s3_region, b->s3_region) == 0 &&
+           g_strcmp0(a->s3_access_key_id, b->s3_access_key_id) == 0 &&
+           g_strcmp0(a->s3_secret_access_key, b->s3_secret_access_key) == 0;
+}
+
+static bool is_cancelled(void *ctx)
+{
+    const struct wf_backup_upload *u = ctx;
+    return (u->stop_at && now_ms() > u->stop_at) || !same_bucket(u->settings, wf_settings_now());
+}
+
+static void follow_settings(struct wf_backup_upload *u)
+{
+    const struct wf_settings *now = wf_settings_now();
+    const struct wf_s3_hooks hooks = {is_cancelled, send_logs_meanwhile, u};
+    struct wf_err err;
+    if (same_bucket(u->settings, now))
+        return;
+    u->settings = now;
+    u->retry_at = u->retry_ms = u->trim_at = 0;
+    u->sent.bundles = 0; // uploading it again tests the new settings at once
+    g_clear_pointer(&u->s3, wf_s3_close);
+    u->ages->bucket = now->s3_url && !u->config->backup->program;
+    if (now->s3_url && !u->ages->bucket)
+        wf_log(WF_LOG_WARN, "this node ignores backup.s3_url, because it has backup.program", NULL);
+    if (!u->ages->bucket) {
+        report(u, NULL);
+    } else if (wf_s3_open(&u->s3, now, &hooks, &err) != WF_OK) {
+        report(u, &err);
+    } else if (g_strcmp0(u->address, wf_s3_address(u->s3)) != 0) {
+        g_free(u->address);
+        u->address = g_strdup(wf_s3_address(u->s3));
+        u->sent = (struct progress){.bundles = 0};
+        u->reach = 0;
+    }
+}
+
+static void await_work(struct wf_backup_upload *u)
+{
+    struct timespec until;
+    clock_gettime(CLOCK_MONOTONIC, &until);
+    until.tv_sec += POLL_MS / 1000;
+    pthread_mutex_lock(&u->lock);
+    while (!u->woken && pthread_cond_timedwait(&u->wake, &u->lock, &until) == 0)
+        ;
+    u->woken = false;
+    pthread_mutex_unlock(&u->lock);
+}
+
+static void *run(void *arg)
+{
+    struct wf_backup_upload *u = arg;
+    struct wf_err err;
+    pthread_setname_np(pthread_self(), "wf-backup-s3");
+    wf_backup_own_files();
+    for (bool last = false; !last;) {
+        await_work(u);
+        last = u->stop_at != 0;
+        follow_settings(u);
+        if (!u->s3 || now_ms() < u->retry_at)
+            continue;
+        int rc = catch_up(u, &err);
+        if (rc != WF_CANCELLED)
+            report(u, rc == WF_OK ? NULL : &err);
+    }
+    g_clear_pointer(&u->s3, wf_s3_close); // its sockets are in this thread's table
+    return NULL;
+}
+
+// --- other threads ---
+
+static void unlock_and_wake(struct wf_backup_upload *u)
+{
+    u->woken = true;
+    pthread_cond_signal(&u->wake);
+    pthread_mutex_unlock(&u->lock);
+}
+
+static void forget_logs_until(struct wf_backup_shelf *logs, uint64_t index)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < logs->n; i++)
+        if (logs->files[i].to > index)
+            logs->files[n++] = logs->files[i];
+    logs->n = n;
+}
+
+void wf_backup_upload_add(struct wf_backup_upload *u, const char *name)
+{
+    struct wf_backup_name file;
+    pthread_mutex_lock(&u->lock);
+    if (wf_backup_name_read(name, &file) != WF_OK) {
+        g_strlcpy(u->stored.bundle, name, sizeof u->stored.bundle);
+        u->stored.bundles++;
+    } else if (file.kind == WF_BACKUP_STATE) {
+        forget_logs_until(&u->logs, u->stored.state.to);
+        u->stored.state = file;
+    } else {
+        (void)wf_backup_shelf_add(&u->logs, &file); // out of memory: a gap until the next state
+    }
+    unlock_and_wake(u);
+}
+
+struct wf_backup_upload *wf_backup_upload_new(const struct wf_config *config,
+                                              struct wf_backup_ages *ages,
+                                              const struct wf_backup_metrics *metrics)
+{
+    pthread_condattr_t attr;
+    struct wf_backup_upload *u = g_new0(struct wf_backup_upload, 1);
+    u->config = config;
+    u->ages = ages;
+    u->metrics = metrics;
+    pthread_mutex_init(&u->lock, NULL);
+    pthread_condattr_init(&attr);
+    pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
+    pthread_cond_init(&u->wake, &attr);
+    pthread_condattr_destroy(&attr);
+    return u;
+}
+
+int wf_backup_upload_start(struct wf_backup_upload *u, struct wf_err *err)
+{
+    int failure = pthread_create(&u->thread, NULL, run, u);
+    return failure ? wf_fail_errno(err, failure, "cannot start a thread for backups") : WF_OK;
+}
+
+bool wf_backup_upload_stop(struct wf_backup_upload *u)
+{
+    struct timespec end;
+    clock_gettime(CLOCK_REALTIME, &end);
+    end.tv_sec += WF_BACKUP_STOP_MS / 1000;
+    pthread_mutex_lock(&u->lock);
+    u->stop_at = now_ms() + LAST_UPLOADS_MS;
+    unlock_and_wake(u);
+    return pthread_timedjoin_np(u->thread, NULL, &end) == 0;
+}
+
+void wf_backup_upload_free(struct wf_backup_upload *u)
+{
+    if (!u)
+        return;
+    wf_backup_shelf_free(&u->logs);
+    pthread_cond_destroy(&u->wake);
+    pthread_mutex_destroy(&u->lock);
+    g_free(u->address);
+    g_free(u);
+}

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+// The plaintext is one line with the HMAC-SHA-256 of the rest, in hexadecimal, and then a GKeyFile.
+#include "daemon/backup/recovery_bundle.h"
+
+#include <inttypes.h>
+#include <openssl/crypto.h>
+#include <openssl/hmac.h>
+#include <string.h>
+
+#include "base/assert.h"
+#include "base/file.h"
+
+#define GROUP       "recovery"
+#define NAME_PREFIX "recovery."
+#define NAME_SUFFIX ".age"
+
+enum { FINGERPRINT_DIGITS = 8, MAC_LINE = WF_HASH_HEX_SIZE, NAME_DIGITS = 16 };
+
+// --- the recovery key ---
+
+static void fingerprint(const char *public_key, char out[WF_HASH_HEX_SIZE])
+{
+    uint8_t hash[WF_HASH_SIZE];
+    g_autofree char *lower = g_ascii_strdown(public_key, -1);
+    wf_hash_pair(lower, strlen(lower), "", 0, hash);
+    wf_hex(hash, FINGERPRINT_DIGITS / 2, out);
+}
+
+int wf_recovery_key_derive(const char *secret_key, char public_key[WF_BECH32_MAX],
+                           char recovery_key[WF_RECOVERY_KEY_SIZE], struct wf_err *err)
+{
+    uint8_t key[WF_HASH_SIZE];
+    int rc = wf_seal_derive(secret_key, "watchfire recovery key 1", public_key, key, err);
+    if (rc != WF_OK)
+        return rc;
+    fingerprint(public_key, recovery_key);
+    recovery_key[FINGERPRINT_DIGITS] = '-';
+    wf_hex(key, sizeof key, recovery_key + FINGERPRINT_DIGITS + 1);
+    OPENSSL_cleanse(key, sizeof key);
+    return WF_OK;
+}
+
+static void authenticate(const char *recovery_key, const char *text, size_t len,
+                         char out[WF_HASH_HEX_SIZE])
+{
+    uint8_t mac[WF_HASH_SIZE];
+    bool done = HMAC(EVP_sha256(), recovery_key, (int)strlen(recovery_key), (const uint8_t *)text,
+                     len, mac, NULL) != NULL;
+    WF_ASSERT(done); // as with every hash (base/hash.h)
+    wf_hex(mac, sizeof mac, out);
+}
+
+// --- writing ---
+
+static int put_file(GKeyFile *file, const char *key, const char *path, struct wf_err *err)
+{
+    WF_SCOPED_BUF(content, WF_SEAL_CHUNK);
+    int rc = wf_file_load(path, &content, err);
+    if (rc != WF_OK)
+        return rc;
+    g_autofree char *text = g_base64_encode(content.data, content.len);
+    g_key_file_set_string(file, GROUP, key, text);
+    OPENSSL_cleanse(content.data, content.len);
+    return WF_OK;
+}
+
+// import_encryption_key() in daemon/serve/restore.c is the counterpart.
+static int export_encryption_key(GKeyFile *file, const struct wf_config *config, struct wf_err *err)
+{
+    if (!config->pager.key_file)
+        return wf_fail(err, WF_FAILED_PRECONDITION, "pager.key_file is not set");
+    return put_file(file, "encryption_key", config->pager.key_file, err);
+}
+
+static int describe(GKeyFile *file, const struct wf_config *config, const char *const *settings,
+                    struct wf_err *err)
+{
+    char expected[WF_HASH_HEX_SIZE];
+    fingerprint(config->backup->key, expected);
+    if (!g_str_has_prefix(config->backup->recovery_key, expected))
+        return wf_fail(err, WF_FAILED_PRECONDITION,
+                       "backup.recovery_key belongs to another backup.key: run `watchfired "
+                       "recovery-key` with the current backup key");
+    if (!config->cluster.id)
+        return wf_fail(err, WF_FAILED_PRECONDITION, "cluster.id is not set");
+    g_key_file_set_string(file, GROUP, "cluster_name", config->cluster.name);
+    g_key_file_set_string(file, GROUP, "cluster_id", config->cluster.id);
+    if (settings)
+        g_key_file_set_string_list(file, GROUP, "settings", settings,
+                                   g_strv_length((char **)settings));
+    int rc = put_file(file, "ca", config->tls.ca, err);
+    return rc == WF_OK ? export_encryption_key(file, config, err) : rc;
+}
+
+static int encrypt(const char *public_key, const char *text, struct wf_buf *out, struct wf_err *err)
+{
+    struct wf_seal seal;
+    size_t len = strlen(text), size = WF_SEAL_HEAD + len + WF_SEAL_TAG;
+    uint8_t *room = len <= WF_SEAL_CHUNK ? wf_buf_reserve(out, size) : NULL;
+    if (!room)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "it would exceed 64 KiB: check tls.ca");
+    int rc = wf_seal_begin(&seal, public_key, room, err);
+    if (rc == WF_OK)
+        rc = wf_seal_put(&seal, (const uint8_t *)text, len, true, room + WF_SEAL_HEAD, err);
+    if (rc == WF_OK)
+        wf_buf_commit(out, size);
+    wf_seal_end(&seal);
+    return rc;
+}
+
+int wf_recovery_bundle_make(const struct wf_config *config, const char *const *settings,
+                            char name[WF_BACKUP_NAME_MAX], struct wf_buf *out, struct wf_err *err)
+{
+    char mac[WF_HASH_HEX_SIZE];
+    g_autoptr(GKeyFile) file = g_key_file_new();
+    int rc = describe(file, config, settings, err);
+    if (rc != WF_OK)
+        return rc;
+    g_autofree char *content = g_key_file_to_data(file, NULL, NULL);
+    authenticate(config->backup->recovery_key, content, strlen(content), mac);
+    snprintf(name, WF_BACKUP_NAME_MAX, NAME_PREFIX "%s.%.*s" NAME_SUFFIX, config->node.name,
+             NAME_DIGITS, mac);
+    g_autofree char *dated = g_strdup_printf("%stime=%" PRId64 "\n", content, wf_clock_unix_ms());
+    authenticate(config->backup->recovery_key, dated, strlen(dated), mac);
+    g_autofree char *text = g_strconcat(mac, "\n", dated, NULL);
+    return encrypt(config->backup->key, text, out, err);
+}
+
+// --- reading ---
+
+bool wf_recovery_bundle_is_name(const char *name)
+{
+    return g_str_has_prefix(name, NAME_PREFIX) && g_str_has_suffix(name, NAME_SUFFIX) &&
+           strlen(name) < WF_BACKUP_NAME_MAX &&
+           !name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-_.")];
+}
+
+static GBytes *get_file(GKeyFile *file, const char *key)
+{
+    gsize len = 0;
+    g_autofree char *text = g_key_file_get_string(file, GROUP, key, NULL);
+    guchar *data = text ? g_base64_decode(text, &len) : NULL;
+    return data ? g_bytes_new_take(data, len) : NULL;
+}
+
+static int parse(const char *text, size_t len, struct wf_recovery_bundle *out, struct wf_err *err)
+{
+    g_autoptr(GKeyFile) file = g_key_file_new();
+    *out = (struct wf_recovery_bundle){0};
+    if (g_key_file_load_from_data(file, text, len, G_KEY_FILE_NONE, NULL)) {
+        out->cluster_name = g_key_file_get_string(file, GROUP, "cluster_name", NULL);
+        out->cluster_id = g_key_file_get_string(file, GROUP, "cluster_id", NULL);
+        out->settings = g_key_file_get_string_list(file, GROUP, "settings", NULL, NULL);
+        out->time = g_key_file_get_int64(file, GROUP, "time", NULL);
+        out->ca = get_file(file, "ca");
+        out->encryption_key = get_file(file, "encryption_key");
+    }
+    if (out->cluster_name && out->cluster_id && out->ca && out->encryption_key)
+        return WF_OK;
+    wf_recovery_bundle_free(out);
+    return wf_fail(err, WF_DATA_LOSS, "this version cannot read it");
+}
+
+// Only authentic bytes reach the parser.
+static int check_and_parse(const char *text, size_t len, const char *secret_key,
+                           struct wf_recovery_bundle *out, struct wf_err *err)
+{
+    char public_key[WF_BECH32_MAX], recovery_key[WF_RECOVERY_KEY_SIZE], mac[WF_HASH_HEX_SIZE];
+    int rc = wf_recovery_key_derive(secret_key, public_key, recovery_key, err);
+    if (rc != WF_OK)
+        return rc;
+    authenticate(recovery_key, text + MAC_LINE, len - MAC_LINE, mac);
+    OPENSSL_cleanse(recovery_key, sizeof recovery_key);
+    if (CRYPTO_memcmp(mac, text, MAC_LINE - 1) != 0)
+        return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_BACKUP_UNSIGNED,
+                              "its writer did not have this cluster's backup.recovery_key");
+    return parse(text + MAC_LINE, len - MAC_LINE, out, err);
+}
+
+int wf_recovery_bundle_open(struct wf_bytes file, const char *secret_key,
+                            struct wf_recovery_bundle *out, struct wf_err *err)
+{
+    struct wf_seal seal;
+    if (file.len <= WF_SEAL_HEAD + MAC_LINE + WF_SEAL_TAG || file.len > WF_RECOVERY_BUNDLE_MAX)
+        return wf_fail(err, WF_DATA_LOSS, "it is not a recovery bundle");
+    size_t len = file.len - WF_SEAL_HEAD - WF_SEAL_TAG;
+    g_autofree uint8_t *text = g_malloc(len);
+    int rc = wf_seal_open(&seal, secret_key, file.data, err);
+    if (rc == WF_OK)
+        rc = wf_seal_get(&seal, file.data + WF_SEAL_HEAD, len + WF_SEAL_TAG, true, text, err);
+    if (rc == WF_OK)
+        rc = check_and_parse((const char *)text, len, secret_key, out, err);
+    wf_seal_end(&seal);
+    OPENSSL_cleanse(text, len);
+    return rc;
+}
+
+void wf_recovery_bundle_free(struct wf_recovery_bundle *b)
+{
+    g_free(b->cluster_name);
+    g_free(b->cluster_id);
+    g_bytes_unref(b->ca);
+    g_bytes_unref(b->encryption_key);
+    g_strfreev(b->settings);
+    *b = (struct wf_recovery_bundle){0};
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// The recovery bundle: everything besides the backups that a restore needs on an empty machine
+// (docs/reference/backups.md). Any thread.
+//
+// A bundle is encrypted to the public backup key, which anybody may know. It names the CAs that vouch for the
+// backups, so it is authenticated with the recovery key: nodes store that key, and a restore derives it from the
+// secret backup key.
+#ifndef WF_DAEMON_RECOVERY_BUNDLE_H
+#define WF_DAEMON_RECOVERY_BUNDLE_H
+
+#include <glib.h>
+
+#include "base/seal.h"
+#include "daemon/backup/backup_format.h"
+#include "daemon/runtime/config.h"
+
+enum {
+    WF_RECOVERY_KEY_SIZE = 8 + 1 + 64 + 1, // the public key's fingerprint, "-", the key, NUL
+    WF_RECOVERY_BUNDLE_MAX = WF_SEAL_HEAD + WF_SEAL_CHUNK + WF_SEAL_TAG,
+};
+
+struct wf_recovery_bundle {
+    char *cluster_name, *cluster_id;
+    GBytes *ca;             // PEM: the CAs that the node trusted
+    GBytes *encryption_key; // the content of pager.key
+    char **settings;        // "section.key=value", as a joining node receives them
+    wf_unix_ms time;        // by the node's clock
+};
+
+void wf_recovery_bundle_free(struct wf_recovery_bundle *b);
+
+// Derives the values of backup.key and backup.recovery_key. Reason: WRONG_KEY.
+int wf_recovery_key_derive(const char *secret_key, char public_key[WF_BECH32_MAX],
+                           char recovery_key[WF_RECOVERY_KEY_SIZE], struct wf_err *err);
+
+// Reads the node's files, and appends the encrypted bundle to out. Requires backup.recovery_key. settings ends
+// with NULL, or is NULL. The file's name changes with its content, but not with its time.
+int wf_recovery_bundle_make(const struct wf_config *config, const char *const *settings,
+                            char name[WF_BACKUP_NAME_MAX], struct wf_buf *out, struct wf_err *err);
+
+bool wf_recovery_bundle_is_name(const char *name);
+
+// Decrypts and authenticates a file's content. Reasons: WRONG_KEY, BACKUP_UNSIGNED. The caller frees the bundle
+// after WF_OK.
+int wf_recovery_bundle_open(struct wf_bytes file, const char *secret_key,
+                            struct wf_recovery_bundle *out, struct wf_err *err);
+
+#endif
