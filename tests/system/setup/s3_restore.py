@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import threading
 
-from lib import check, step, wait_for
+from lib import check, covered, step, wait_for
 from local_server import BUILD, Server
 from regions import join, roles, status
 from s3_server import S3, SECRET
@@ -78,6 +78,13 @@ restore(new, 0, "Check passed", "--check", source=first.dir / "data/backups")
 printed = subprocess.run([BUILD / "watchfired", "recovery-key"], input=key, text=True, capture_output=True,
                          check=True).stdout
 check(re.search(r"recovery_key: \S+", printed)[0] in (second.dir / "watchfired.yaml").read_text(), printed)
+
+step("--check fails if a log is damaged")
+wait_for("the local log", lambda: covered(first.dir / "data/backups")[0] >= index, 60)
+damaged = shutil.copytree(first.dir / "data/backups", new.home / "damaged", ignore=shutil.ignore_patterns("backup-*"))
+for log in damaged.glob("*.log.age"):
+    log.write_bytes(log.read_bytes()[:-1])
+restore(new, 67, "check failed: a log file is missing or damaged", "--check", source=damaged)
 
 step("all servers are destroyed, and one command restores the cluster at a new address")
 for server in first, second:
