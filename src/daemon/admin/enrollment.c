@@ -46,6 +46,8 @@ void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
         share_text(settings, "public.acme_directory", c->public->acme_directory);
         share_text(settings, "public.acme_email", c->public->acme_email);
     }
+    if (c->backup)
+        share_backups(settings, c->backup);
     *e = (struct wf_enrollment){
         .files = {c->tls.ca, c->tls.cert, c->tls.key, c->cluster.name, revoked},
         .ca_dir = c->tls.ca_dir,
