@@ -135,7 +135,7 @@ wf_module(code wf_rpc wf_pager PkgConfig::YAML PkgConfig::GLIB)
 wf_module(pki wf_tls wf_code PkgConfig::CYAML PkgConfig::YAML)
 wf_module(cli wf_version wf_pki wf_client wf_code PkgConfig::CYAML PkgConfig::YAML PkgConfig::EDIT PkgConfig::JANSSON)
 # gumbo is static because its soname differs between Debian 12 and 13, and one package serves both.
-target_link_libraries(wf_cli PRIVATE PkgConfig::GMIME -l:libgumbo.a)
+target_link_libraries(wf_cli PRIVATE PkgConfig::GMIME PkgConfig::ZLIB -l:libgumbo.a)
 wf_module(convert wf_state wf_replication PkgConfig::JANSSON)
 wf_module(daemon wf_api wf_acme wf_pki wf_client wf_convert PkgConfig::CYAML PkgConfig::YAML PkgConfig::SYSTEMD PkgConfig::ZSTD)
 

@@ -478,7 +478,7 @@
       "ask another") \
     X(TOO_FEW_VOTERS, "FAILED_PRECONDITION", \
       "the remaining voters could not tolerate a failure", \
-      "add and promote another first; `watchfire cluster replace` does it all") \
+      "[add another voter](operate/membership.md#add-a-node) first, or keep one server with `watchfire cluster shrink`") \
     X(TRANSFER_FAILED, "UNAVAILABLE", \
       "the leadership transfer failed", \
       "try again") \
@@ -575,7 +575,7 @@
       "correct it") \
     X(DISK_CHANGED, "FAILED_PRECONDITION", \
       "a member returned with a different disk, so its Raft votes are lost", \
-      "replace it: `watchfire cluster replace`") \
+      "[replace it](operate/membership.md#replace-a-node)") \
     X(DISK_FAILED, "DATA_LOSS", \
       "a write or sync failed", \
       "check the disk") \
@@ -590,7 +590,7 @@
       "install the newer `watchfired`") \
     X(NOT_A_MEMBER, "FAILED_PRECONDITION", \
       "the cluster to join does not know this node", \
-      "`watchfire cluster add` it") \
+      "[invite or add it](operate/membership.md#add-a-node)") \
     X(NOT_EMPTY, "FAILED_PRECONDITION", \
       "the data directory holds a node already", \
       "start without `--bootstrap`, restore into an empty one") \
@@ -637,10 +637,10 @@
 #define WF_REASONS_BETWEEN_NODES(X) \
     X(LEFT_BEHIND, "PERMISSION_DENIED", \
       "a node proved that it recovered quorum without this node, which exits if that node is a member", \
-      "wipe its data directory, then `watchfire cluster replace`; or see [Lost quorum](runbooks/lost-quorum.md)") \
+      "wipe its data directory, then [replace it](operate/membership.md#replace-a-node); or see [Lost quorum](runbooks/lost-quorum.md)") \
     X(MISLED, "FAILED_PRECONDITION", \
       "this node is quarantined: two members report that it accepted data from a removed or revoked peer", \
-      "keep its disk and run `watchfire cluster replace`: see [the runbook](runbooks/quarantined-node.md)") \
+      "keep its disk and replace it: see [the runbook](runbooks/quarantined-node.md)") \
     X(NEWER_INCARNATION, "PERMISSION_DENIED", \
       "a node says, without proof, that quorum was recovered without this one", \
       "if that is true, this node exits once it receives the proof. Otherwise wipe the other node, and join it through a member's address") \
@@ -649,7 +649,7 @@
       "correct the address of the member it looks for") \
     X(OLD_INCARNATION, "PERMISSION_DENIED", \
       "quorum was recovered without that node", \
-      "wipe its data directory, then `watchfire cluster replace`") \
+      "wipe its data directory, then [replace it](operate/membership.md#replace-a-node)") \
     X(OTHER_CLUSTER, "PERMISSION_DENIED", \
       "the node has another `cluster.id`", \
       "look at its configuration and data directory") \

@@ -130,7 +130,7 @@ char *wf_client_server_dir(char *(*getenv_fn)(const char *))
     int n = dir && *dir     ? asprintf(&path, "%s", dir)
             : xdg && *xdg   ? asprintf(&path, "%s/watchfire", xdg)
             : home && *home ? asprintf(&path, "%s/.local/share/watchfire", home)
-                            : asprintf(&path, "/var/lib/watchfire");
+                            : asprintf(&path, WF_SYSTEM_SERVER_DIR);
     return n < 0 ? NULL : path;
 }
 
@@ -145,6 +145,9 @@ static int load_local_admin(struct wf_client_config *c, char *(*getenv_fn)(const
         return WF_OK;
     snprintf(path, sizeof path, "%s/admin/config.yaml", dir);
     free(dir);
+    const char *chosen = getenv_fn("WATCHFIRED_DIR");
+    if (!(chosen && *chosen) && access(path, F_OK) != 0)
+        snprintf(path, sizeof path, WF_SYSTEM_SERVER_DIR "/admin/config.yaml");
     bool token_only = c->token && !c->cert && !c->key;
     int rc = access(path, R_OK) == 0 ? read_file(c, path, err) : WF_OK;
     if (token_only) {

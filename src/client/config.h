@@ -35,6 +35,9 @@ int wf_client_config_find(struct wf_client_config *c, const char *file,
                           char *(*getenv_fn)(const char *), struct wf_err *err);
 void wf_client_config_free(struct wf_client_config *c);
 
+// The directory of the packaged systemd unit. Without WATCHFIRED_DIR, its admin is the last resort.
+#define WF_SYSTEM_SERVER_DIR "/var/lib/watchfire"
+
 // Returns the directory that `watchfired serve` uses without --dir, or NULL if out of memory. Its
 // admin/config.yaml applies when the user has no configuration. The caller frees the result.
 char *wf_client_server_dir(char *(*getenv_fn)(const char *));

@@ -25,6 +25,7 @@
 #include "daemon/runtime/exit.h"
 #include "daemon/runtime/privileges.h"
 #include "daemon/serve/node_config.h"
+#include "daemon/serve/service.h"
 #include "daemon/serve/setup.h"
 #include "daemon/serve/welcome.h"
 #include "vfs/vfs.h"
@@ -215,6 +216,45 @@ static int load_serve_config(void *ctx, struct wf_config **config, struct wf_err
     return wf_serve_config_load(welcome->options, config, err);
 }
 
+// Loads a->config or a->check, and runs the command. Exits after a failure.
+static void run_configured(const struct args *a)
+{
+    const char *path = a->check ? a->check : a->config;
+    struct wf_config *c = NULL;
+    struct wf_err err;
+    int rc = wf_config_load(&c, path, &err);
+    if (rc == WF_OK) {
+        wf_log_setup(c->log.level, c->log.format, c->node.name);
+        if (!a->check && !is(a, "run")) // a node binds its port first
+            rc = wf_privileges_drop(c->user, &err);
+    } else if (!*err.reason) {
+        snprintf(err.reason, sizeof err.reason, "%s",
+                 wf_reason_name(WF_WHY_CONFIG)); // the file could not be read
+    }
+    if (rc == WF_OK)
+        rc = dispatch(a, c, &err);
+    if (rc == WF_OK && a->check)
+        printf("%s is valid: node %s of cluster %s\n", a->check, c->node.name, c->cluster.name);
+    if (rc != WF_OK) {
+        say_whose_files(path, &err);
+        fail(&err, is(a, "run") && !a->check);
+    }
+    wf_config_free(c);
+}
+
+static void check_served(const struct wf_serve_options *o)
+{
+    struct wf_config *c = NULL;
+    struct wf_err err;
+    if (wf_serve_config_load(o, &c, &err) != WF_OK) {
+        if (!*err.reason) // the file could not be read
+            snprintf(err.reason, sizeof err.reason, "%s", wf_reason_name(WF_WHY_CONFIG));
+        fail(&err, false);
+    }
+    printf("%s is valid: node %s of cluster %s\n", o->dir, c->node.name, c->cluster.name);
+    wf_config_free(c);
+}
+
 static int serve(char **argv)
 {
     struct wf_serve_options o;
@@ -227,8 +267,20 @@ static int serve(char **argv)
         return WF_EXIT_USAGE;
     }
     prepare_process();
+    bool preferred = wf_serve_prefers_config(&o);
+    if (preferred)
+        run_configured(&(struct args){.command = "run",
+                                      .config = o.prefer_config,
+                                      .check = o.check ? o.prefer_config : NULL});
+    else if (o.check)
+        check_served(&o);
+    if (preferred || o.check) {
+        wf_serve_options_free(&o);
+        return WF_EXIT_OK;
+    }
     if (wf_serve_setup(&o, &config, &first, &err) != WF_OK)
         fail(&err, false);
+    config->new_revision = wf_serve_is_new_revision(&o);
     g_autofree char *path = g_build_filename(o.dir, WF_SERVE_CONFIG, NULL);
     struct wf_welcome welcome = {
         .dir = o.dir, .options = &o, .config = config, .first_start = first};
@@ -250,7 +302,6 @@ int main(int argc, char **argv)
 {
     struct args a;
     struct wf_err err;
-    struct wf_config *c = NULL;
     wf_streams_open();
     // libuv has four threads. An API worker's queues take five more, so that no image waits for them.
     setenv("UV_THREADPOOL_SIZE", "9", 0);
@@ -286,23 +337,6 @@ int main(int argc, char **argv)
             fail(&err, false);
         return WF_EXIT_OK;
     }
-    int rc = wf_config_load(&c, a.check ? a.check : a.config, &err);
-    if (rc == WF_OK) {
-        wf_log_setup(c->log.level, c->log.format, c->node.name);
-        if (!a.check && !is(&a, "run")) // a node binds its port first
-            rc = wf_privileges_drop(c->user, &err);
-    } else if (!*err.reason) {
-        snprintf(err.reason, sizeof err.reason, "%s",
-                 wf_reason_name(WF_WHY_CONFIG)); // the file could not be read
-    }
-    if (rc == WF_OK)
-        rc = dispatch(&a, c, &err);
-    if (rc == WF_OK && a.check)
-        printf("%s is valid: node %s of cluster %s\n", a.check, c->node.name, c->cluster.name);
-    if (rc != WF_OK) {
-        say_whose_files(a.check ? a.check : a.config, &err);
-        fail(&err, is(&a, "run") && !a.check);
-    }
-    wf_config_free(c);
+    run_configured(&a);
     return WF_EXIT_OK;
 }

@@ -250,15 +250,18 @@ static void on_end_signal(uv_signal_t *s, int number)
 }
 
 // A node applies its log only as far as it knows that as committed, and only from a sound image. So last-gasp
-// paging may have nothing to go by. Says so after two seconds, and then each minute.
+// paging may have nothing to go by. Says so after two seconds, and then each minute. A joining
+// node has no state either, and gets half a minute to hear from the leader.
 static void look_for_state(struct run *r, const struct wf_view *v)
 {
     if (r->had_log && !r->parking.parked && !v->begun && !v->leader[0] &&
-        r->looks_without_state++ % 120 == 3)
+        r->looks_without_state++ % 120 == (r->joining ? 60 : 3))
         wf_log(WF_LOG_ERROR, "this node has no state: it cannot accept alerts or send pages", "why",
                "it needs a leader, for a snapshot or to learn what is committed", "to_do",
-               "unless it is a spare: bring a majority of the voters back, or see "
-               "docs/runbooks/lost-quorum.md",
+               r->joining ? "the leader must reach this node's advertised address: run `watchfire "
+                            "cluster status`, and see docs/runbooks/network.md"
+                          : "unless it is a spare: bring a majority of the voters back, or see "
+                            "docs/runbooks/lost-quorum.md",
                NULL);
 }
 

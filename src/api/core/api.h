@@ -17,6 +17,7 @@
 #include "state/state.h"
 
 struct wf_api;
+struct wf_config;
 struct wf_enrollment;
 struct wf_revoked;
 
@@ -34,9 +35,13 @@ struct wf_api_options {
     struct wf_gasp *gasp;         // behind that port
     const struct wf_state *state; // the api opens its readers on it
     struct wf_metrics *metrics;
-    const char *node;                        // name
-    const char *advertise;                   // the node's address, as configured
-    const char *cluster_name;                // as in certificates
+    const char *node;               // name
+    const char *advertise;          // the node's address, as configured
+    const char *cluster_name;       // as in certificates
+    bool started_by_serve;          // see struct wf_config
+    bool new_revision;              // likewise
+    const struct wf_config *config; // only for describe_config, which may be NULL
+    void (*describe_config)(const struct wf_config *config, struct wf_buf *out);
     const struct wf_node_identity *identity; // the cluster to which the node belongs
     struct wf_glance *glance;                // the votes on probes; may be NULL
     struct wf_stand *stand;                  // has the status site; may be NULL

@@ -26,6 +26,7 @@ struct wf_node_ask {
     enum wf_node_ask_kind kind;
     struct wf_member member;
     const char *by; // who requests the change of members; the caller's string, valid until done
+    bool allow_fewer_voters; // for WF_ASK_REMOVE: fewer than three may remain
     struct wf_state_image *pin;
     struct wf_node_status status;
     struct wf_gossip_view gossip;

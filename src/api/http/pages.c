@@ -17,6 +17,7 @@
 #include "api/http/oidc.h"
 #include "api/http/openapi.h"
 #include "api/http/opsgenie.h"
+#include "api/http/readiness.h"
 #include "api/http/site.h"
 #include "api/services/enrollment.h"
 #include "intake/intake.h"
@@ -29,6 +30,7 @@ static const char welcome[] =
     "  /          the console, in a browser\n"
     "  /healthz   liveness\n"
     "  /readyz    readiness, with the reason if not ready\n"
+    "             with ?for=alerts: whether it accepts alerts, also without a quorum\n"
     "  /metrics   OpenMetrics; needs a client certificate or bearer token with the role viewer\n\n"
     "The API is gRPC, Connect and JSON on this port: POST "
     "/watchfire.v1.IncidentService/GetIncident\n"
@@ -57,7 +59,7 @@ static void readyz(void *ctx, struct wf_request *r, const char *const *parts)
     wf_board_view(api->o.port->board, &view);
     if (api->draining)
         wf_request_reply_text(r, 503, "not ready: the node is stopping\n");
-    else if (view.ready)
+    else if (view.ready || (wf_asks_about_alerts(r) && wf_accepts_alerts(api, &view)))
         wf_request_reply_text(r, 200, "ready\n");
     else {
         snprintf(body, sizeof body, "not ready: %s\n", view.reason);

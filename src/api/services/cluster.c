@@ -162,6 +162,7 @@ static void fill_status(const struct wf_api *api, const struct wf_node_ask *answ
     out->digest = wf_hex(s->digest, sizeof s->digest, digest);
     out->last_seq = answer->last_seq;
     out->fence_reason = s->fence_reason;
+    out->started_by_serve = api->o.started_by_serve;
     out->version = WF_VERSION;
     out->image_index = s->image_index;
     out->first_index = s->first_index;
@@ -229,6 +230,8 @@ static void on_status(struct wf_ask *ask)
         for (unsigned i = 0; i < s->n; i++) {
             fill_member(s, &s->members[i], &members[i]);
             wf_member_health_fill(&members[i].m, &answer->gossip, &members[i].sights);
+            if (s->members[i].one_way && members[i].m.health == WF__MEMBER_HEALTH__UP)
+                members[i].m.health = WF__MEMBER_HEALTH__ASYMMETRIC;
             members[i].m.compaction_pending =
                 wf_state_compaction_pending(q->api->reader, members[i].m.name);
             pointers[i] = &members[i].m;
@@ -407,6 +410,9 @@ static void on_written_down(struct wf_api *api, struct wf_call *call, struct wf_
         strcpy(q->by, c->by);
         q->repeated = repeated;
         wf_node_ask_of(ask)->by = q->by;
+        wf_node_ask_of(ask)->allow_fewer_voters =
+            c->kind == WF_ASK_REMOVE &&
+            ((const Wf__RemoveMemberRequest *)wf_call_request(call))->allow_fewer_voters;
     }
     submit(api, call, q, ask);
 }

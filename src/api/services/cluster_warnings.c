@@ -11,6 +11,7 @@
 #include "base/text/name.h"
 #include "state/compaction.h"
 #include "state/members/acme.h"
+#include "state/members/liveness.h"
 #include "state/paging.h"
 #include "tls/revoked.h"
 
@@ -28,6 +29,8 @@ static void add(struct wf_cluster_warnings *w, enum wf_warning_kind kind, const 
         [WF_WARNING_NO_LEADER] = "NO_LEADER",
         [WF_WARNING_STALLED] = "STALLED",
         [WF_WARNING_SPLIT_BRAIN] = "SPLIT_BRAIN",
+        [WF_WARNING_ONE_WAY] = "NODE_ONE_WAY",
+        [WF_WARNING_ROLLED_BACK] = "NODE_ROLLED_BACK",
         [WF_WARNING_OLD_CA] = "OLD_CA",
         [WF_WARNING_DISKS_FULL] = "DISKS_FULL",
         [WF_WARNING_DISK_LOW] = "DISK_LOW",
@@ -255,6 +258,30 @@ static const char *warn_of_other(const struct wf_api *api, const struct wf_node_
     return "NODE_STALLED";
 }
 
+// Warns of a member that is trusted, but whose network or disk needs an operator's attention.
+static void warn_of_machine(const struct wf_api *api, const struct wf_member_status *m, unsigned i,
+                            struct wf_cluster_warnings *w)
+{
+    enum { ROLLED_BACK_SHOWN_MS = 24 * 3600 * 1000 };
+    const char *name = m->member.name;
+    wf_unix_ms at = wf_state_rolled_back_at(api->reader, name);
+    char when[WF_RFC3339_SIZE];
+    if (m->one_way)
+        snprintf(w->repairs[i], sizeof w->repairs[i],
+                 "%s connects to %s, but cannot be reached at %s: open that TCP port in its "
+                 "firewall, or correct the address (docs/runbooks/network.md)",
+                 name, api->o.node, m->member.address);
+    else if (at != 0 && wf_api_time(api) - at < ROLLED_BACK_SHOWN_MS)
+        snprintf(w->repairs[i], sizeof w->repairs[i],
+                 "%s was found with a rolled-back disk at %s, and had lost acknowledged entries: "
+                 "the leader sent them again (docs/runbooks/damaged-disk.md)",
+                 name, wf_rfc3339(at, when));
+    else
+        return;
+    add(w, m->one_way ? WF_WARNING_ONE_WAY : WF_WARNING_ROLLED_BACK, w->repairs[i]);
+    w->node[w->n - 1] = name;
+}
+
 static void warn_of_members(const struct wf_api *api, const struct wf_node_ask *answer,
                             char (*text)[WF_WARNING_SIZE], struct wf_cluster_warnings *w)
 {
@@ -263,8 +290,10 @@ static void warn_of_members(const struct wf_api *api, const struct wf_node_ask *
         const struct wf_member_status *m = &s->members[i];
         const char *code = m->member.id == s->self.id ? warn_of_self(api, answer, text[i])
                                                       : warn_of_other(api, answer, m, text[i]);
-        if (!code)
+        if (!code) {
+            warn_of_machine(api, m, i, w);
             continue;
+        }
         add(w, WF_WARNING_MEMBER, text[i]);
         w->code[w->n - 1] = code;
         w->node[w->n - 1] = m->member.name;

@@ -13,6 +13,8 @@ enum wf_warning_kind {
     WF_WARNING_STALLED,
     WF_WARNING_SPLIT_BRAIN,
     WF_WARNING_MEMBER,
+    WF_WARNING_ONE_WAY,
+    WF_WARNING_ROLLED_BACK,
     WF_WARNING_OLD_CA,
     WF_WARNING_DISKS_FULL,
     WF_WARNING_DISK_LOW,
@@ -36,8 +38,9 @@ struct wf_cluster_warnings {
     const char *text[WF_WARNINGS_MAX]; // the most important first
     enum wf_warning_kind kind[WF_WARNINGS_MAX];
     const char *code[WF_WARNINGS_MAX]; // see docs/reference/findings.md
-    const char *node[WF_WARNINGS_MAX]; // for WF_WARNING_MEMBER; otherwise ""
+    const char *node[WF_WARNINGS_MAX]; // for the codes that begin with NODE_; otherwise ""
     char storage[3 + WF_MEMBERS_MAX][WF_WARNING_SIZE];
+    char repairs[WF_MEMBERS_MAX][WF_WARNING_SIZE + WF_ADDRESS_MAX + 100];
     char compaction[WF_WARNING_SIZE + WF_MEMBERS_MAX * (WF_NODE_NAME_MAX + 2)];
 };
 

@@ -92,6 +92,9 @@ void wf_invite_member(struct wf_api *api, struct wf_call *call, const struct wf_
 void wf_prepare_renewal(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_install_certificate(struct wf_api *api, struct wf_call *call,
                             const struct wf_principal *who);
+// debug.c
+void wf_get_debug_info(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info);
 // changes.c
 void wf_plan_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                      const Wf__ReadInfo *info);

@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/limits.h"
+#include "base/telemetry/recent_log.h"
 #include "base/telemetry/stderr.h"
 #include "base/text/utf8.h"
 
@@ -144,6 +145,7 @@ void wf_log(enum wf_log_level level, const char *msg, ...)
     int len = wf_log_line(line, sizeof line - 1, setup.format, level,
                           wf_rfc3339(wf_clock_unix_ms(), time), setup.node, msg, fields);
     line[len++] = '\n';
+    wf_recent_log_add(level, time, msg, fields);
     unsigned long dropped = wf_stderr_put(line, (size_t)len);
     if (dropped > 0)
         wf_log(WF_LOG_ERROR, "log lines were dropped because stderr was blocked", "lines",

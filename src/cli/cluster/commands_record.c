@@ -100,7 +100,7 @@ static const struct wf_cli_command commands[] = {
      .run = wf_cli_run_renew},
     {.noun = "cluster",
      .verb = "add",
-     .summary = "Add a member as a spare",
+     .summary = "Add a member whose certificate comes from an offline CA",
      CLUSTER_CALL("AddMember"),
      .params = PARAMS(ARG("NAME", "name", STRING, "as in its certificate"),
                       ARG("REGION", "region", STRING, "the node's region"),
@@ -120,8 +120,20 @@ static const struct wf_cli_command commands[] = {
      .done = "{NAME} is no longer a member",
      .next =
          "watchfire cluster status\n"
-         "watchfire init --ca DIR --remove-node {NAME}   # on the CA's machine\n"
+         "watchfire init --ca DIR --remove-node {NAME}   # only with an offline CA\n"
          "watchfire cluster revoke --node {NAME}   # if you no longer control it\n" KNEW_SECRETS},
+    {.noun = "cluster",
+     .verb = "shrink",
+     .summary = "Remove all members except one",
+     CLUSTER_CALL("RemoveMember"),
+     .params = PARAMS(ARG("NAME", NULL, STRING, "the voter that stays")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "only {NAME} will remain. If it fails, nobody is paged, and only a backup restores "
+                "the data. The other servers stop, and can return only under new names",
+     .done = "{NAME} is the only member",
+     .next = "remove the other servers from DNS, load balancers and your monitoring's URLs\n"
+             "watchfire doctor",
+     .run = wf_cli_run_shrink},
     {.noun = "cluster",
      .verb = "set-address",
      .summary = "Set the address of a member that has moved",
@@ -144,7 +156,7 @@ static const struct wf_cli_command commands[] = {
      .run = wf_cli_run_promote},
     {.noun = "cluster",
      .verb = "replace",
-     .summary = "Replace a member with a new node, at the same address or another",
+     .summary = "Replace a member with a node from an offline CA",
      CLUSTER_CALL("RemoveMember"),
      .params = PARAMS(
          ARG("OLD", NULL, STRING, "the member to remove; it may be down"),

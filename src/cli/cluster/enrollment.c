@@ -105,6 +105,9 @@ static int show_invitation(struct wf_cli *cli, const char *name, const Wf__Invit
         return wf_cli_show(cli, &r->base);
     else {
         fprintf(cli->out, "Run this on %s:\n\n  watchfired serve --join %s\n\n", name, r->token);
+        fputs("With the package, set WATCHFIRED_JOIN to the token in /etc/default/watchfired,\n"
+              "and run: systemctl enable --now watchfired\n\n",
+              cli->out);
         wf_cli_line(cli, "The token works once and expires {expires_at}", &r->base);
     }
     return WF_CLI_EXIT_OK;

@@ -7,6 +7,7 @@
 
 #include "base/address.h"
 #include "base/text/name.h"
+#include "cli/cluster/advice.h"
 #include "cli/cluster/init.h"
 #include "cli/cluster/promote.h"
 #include "cli/cluster/runs.h"
@@ -117,8 +118,10 @@ static int find_place(struct replacement *r, const status *s, struct wf_err *err
     if (rc == WF_OK && !r->is.address[0])
         return wf_fail(err, WF_NOT_FOUND, "no member is named %s%s", r->old,
                        r->dir ? ": watchfire cluster status shows them"
-                              : ". If quorum was recovered without it, add --dir DIR, the "
-                                "directory of watchfire init, which knows where it was");
+                       : s->started_by_serve
+                           ? ". Add a server with watchfire cluster invite"
+                           : ". If quorum was recovered without it, add --dir DIR, the "
+                             "directory of watchfire init, which knows where it was");
     if (rc == WF_OK && address && there && strcmp(address, r->is.address) != 0)
         return wf_fail(err, WF_FAILED_PRECONDITION,
                        "%s is a member at %s already. To use another address, remove it with "
@@ -198,6 +201,14 @@ static int look(struct replacement *r)
         code = wf_cli_report_local(r->cli, &err);
     r->no_vote = code == WF_CLI_EXIT_OK && has_enough_voters((const status *)response);
     r->done = code == WF_CLI_EXIT_OK && nothing_is_left(r, (const status *)response);
+    if (code == WF_CLI_EXIT_OK && !r->done && !r->dir &&
+        ((const status *)response)->started_by_serve) {
+        WF_SCOPED_BUF(text, PATH_SIZE);
+        wf_buf_puts(&text, "this command needs a certificate issued by hand. To let the new server "
+                           "join by itself, run these instead:\n");
+        wf_cli_put_replacement(&text, (const status *)response, r->old, false);
+        wf_cli_say(r->cli, "Note: ", wf_buf_text(&text));
+    }
     if (code == WF_CLI_EXIT_OK && !r->done && !((const status *)response)->quorum)
         wf_cli_say(r->cli, "Warning: ",
                    "the node that answered sees no quorum. Waiting, because a replacement needs a "

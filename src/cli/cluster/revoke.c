@@ -10,6 +10,7 @@
 
 #include "base/limits.h"
 #include "base/text/name.h"
+#include "cli/cluster/advice.h"
 #include "cli/cluster/runs.h"
 #include "cli/cluster/status.h"
 #include "cli/core/cli.h"
@@ -161,13 +162,14 @@ static bool warn_of_quorum(struct wf_cli *cli, const ProtobufCMessage *status, c
              "Writes and node replacements will fail.",
              r->serial[0] ? "if the node still uses it, " : "", r->name);
     wf_cli_say(cli, "Warning: ", text);
-    if (absent)
-        fprintf(cli->err,
-                "First start %s again, or replace it, on the CA's machine:\n"
-                "      watchfire cluster replace %s NEW --dir DIR\n",
-                absent, absent);
-    else
-        fputs("First add a voter: watchfire help cluster add\n", cli->err);
+    if (absent) {
+        WF_SCOPED_BUF(commands, 4096);
+        wf_cli_put_replacement(&commands, (const void *)status, absent, false);
+        fprintf(cli->err, "First start %s again, or replace it:\n", absent);
+        wf_cli_say(cli, "      ", wf_buf_text(&commands));
+    } else {
+        fputs("First add a voter: see docs/operate/membership.md\n", cli->err);
+    }
     fprintf(cli->err,
             "Or, if the machine is still yours, keep its node.pem, and give it a new one:\n"
             "      watchfire init --ca DIR --renew %s\n"
@@ -415,10 +417,11 @@ static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
         return code;
     bool all = !r->certificate->serial[0];
     bool node = r->certificate->kind == WF__ACTOR_KIND__NODE;
-    char of_node[600];
+    char of_node[800];
     snprintf(of_node, sizeof of_node,
              "take that node out of your load balancer, and stop it a minute later.\n"
-             "Replace it, on the CA's machine:\n"
+             "Replace it: watchfire cluster invite NEW@REGION=HOST:PORT, then\n"
+             "watchfire cluster remove {certificate.name}. With an offline CA:\n"
              "watchfire cluster replace {certificate.name} NEW --dir DIR --address HOST:PORT\n"
              "%sChanges made through it remain. An attacker can read the credentials\n"
              "that clients send there: see docs/runbooks/stolen-node-key.md",

@@ -12,6 +12,7 @@ int wf_cli_run_export(struct wf_cli *cli);
 int wf_cli_run_status(struct wf_cli *cli);
 int wf_cli_run_promote(struct wf_cli *cli);
 int wf_cli_run_replace(struct wf_cli *cli);
+int wf_cli_run_shrink(struct wf_cli *cli);
 int wf_cli_run_invite(struct wf_cli *cli);
 int wf_cli_run_renew(struct wf_cli *cli);
 int wf_cli_run_backup(struct wf_cli *cli);

@@ -8,6 +8,7 @@
 
 #include "base/limits.h"
 #include "base/text/name.h"
+#include "cli/cluster/advice.h"
 #include "cli/cluster/members_health.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/cli.h"
@@ -42,7 +43,8 @@ static bool is_silent(const Wf__Member *m)
 
 // A member that is NAME_REVOKED counts as REVOKED, too.
 static const char REVOKED[] = "NODE_REVOKED", NAME_REVOKED[] = "NODE_NAME_REVOKED",
-                  QUARANTINED[] = "NODE_QUARANTINED", SPLIT_OFF[] = "NODE_SPLIT_OFF";
+                  QUARANTINED[] = "NODE_QUARANTINED", SPLIT_OFF[] = "NODE_SPLIT_OFF",
+                  ONE_WAY[] = "NODE_ONE_WAY";
 
 static bool has_code(const Wf__ClusterWarning *w, const char *code)
 {
@@ -72,6 +74,7 @@ static void warn_of_silent(struct wf_cli *cli, const status *s)
     for (size_t i = 0; i < s->n_members; i++)
         if (is_silent(s->members[i]) && !warning_of(s, s->members[i]->name, REVOKED) &&
             !warning_of(s, s->members[i]->name, QUARANTINED) &&
+            !warning_of(s, s->members[i]->name, ONE_WAY) &&
             !warning_of(s, s->members[i]->name, SPLIT_OFF))
             wf_buf_printf(&text, "%s%s", text.len > 0 ? ", " : "no link to ", s->members[i]->name);
     wf_buf_printf(&text, " from %s%s", s->node,
@@ -221,15 +224,14 @@ static void put_warnings_of_others(const struct answers *a, const status *s)
         }
 }
 
-static void put_way_in(struct wf_cli *cli, const char *name, const Wf__ClusterWarning *warning)
+static void put_way_in(struct wf_cli *cli, const status *s, const char *name,
+                       const Wf__ClusterWarning *warning)
 {
     WF_SCOPED_BUF(hint, HINT_MAX);
-    if (has_code(warning, NAME_REVOKED))
-        wf_buf_printf(&hint,
-                      "a new certificate does not help %s; with a quorum:\n"
-                      "watchfire cluster replace %s NEW --dir DIR --address HOST:PORT",
-                      name, name);
-    else
+    if (has_code(warning, NAME_REVOKED)) {
+        wf_buf_printf(&hint, "a new certificate does not help %s; with a quorum:\n", name);
+        wf_cli_put_replacement(&hint, s, name, true);
+    } else
         wf_buf_printf(&hint,
                       "only if the machine of %s is still yours, start it; it needs\n"
                       "a later certificate, and no node's refuse_nodes may name it:\n"
@@ -238,14 +240,12 @@ static void put_way_in(struct wf_cli *cli, const char *name, const Wf__ClusterWa
     wf_cli_hint(cli, wf_buf_text(&hint), NULL);
 }
 
-static void put_way_out(struct wf_cli *cli, const char *name)
+static void put_way_out(struct wf_cli *cli, const status *s, const char *name)
 {
-    char hint[2 * WF_NODE_NAME_MAX + 256];
-    snprintf(hint, sizeof hint,
-             "stop %s, and do not recover or restore from it; with a quorum:\n"
-             "watchfire cluster replace %s NEW --dir DIR",
-             name, name);
-    wf_cli_hint(cli, hint, NULL);
+    WF_SCOPED_BUF(hint, HINT_MAX);
+    wf_buf_printf(&hint, "stop %s, and do not recover or restore from it; with a quorum:\n", name);
+    wf_cli_put_replacement(&hint, s, name, false);
+    wf_cli_hint(cli, wf_buf_text(&hint), NULL);
 }
 
 // Says what to do about each member that was misled or shut out. Returns true if there is one.
@@ -259,9 +259,9 @@ static bool put_left_out(const struct answers *a, const status *s)
         const Wf__ClusterWarning *misled = any_warning_of(a, m->name, QUARANTINED);
         const Wf__ClusterWarning *shut_out = any_warning_of(a, m->name, REVOKED);
         if (misled)
-            put_way_out(a->cli, m->name);
+            put_way_out(a->cli, s, m->name);
         else if (shut_out)
-            put_way_in(a->cli, m->name, shut_out);
+            put_way_in(a->cli, s, m->name, shut_out);
         any |= misled || shut_out;
     }
     return any;
@@ -297,17 +297,16 @@ static void put_replacement(struct wf_cli *cli, const status *s)
 {
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
-        char hint[2 * WF_NODE_NAME_MAX + 256];
         const Wf__ClusterWarning *shut_out = warning_of(s, m->name, REVOKED);
         // A standby, too: the autopilot makes one of a lost voter.
         if (!is_silent(m) || warning_of(s, m->name, QUARANTINED) ||
-            (shut_out && has_code(shut_out, NAME_REVOKED)))
+            warning_of(s, m->name, ONE_WAY) || (shut_out && has_code(shut_out, NAME_REVOKED)))
             continue;
-        snprintf(hint, sizeof hint,
-                 "if %s is gone for good, where the folder DIR of `watchfire init` is:\n"
-                 "watchfire cluster replace %s NEW --dir DIR%s",
-                 m->name, m->name, shut_out ? " --address HOST:PORT" : "");
-        wf_cli_hint(cli, hint, NULL);
+        WF_SCOPED_BUF(hint, HINT_MAX);
+        wf_buf_printf(&hint, "if %s is gone for good%s:\n", m->name,
+                      s->started_by_serve ? "" : ", where the folder DIR of `watchfire init` is");
+        wf_cli_put_replacement(&hint, s, m->name, shut_out != NULL);
+        wf_cli_hint(cli, wf_buf_text(&hint), NULL);
         return;
     }
 }

@@ -50,8 +50,9 @@ struct wf_client *wf_cli_client(struct wf_cli *cli, int *code)
     struct wf_err err;
     if (c->n_endpoints == 0 || !c->ca) {
         wf_fail(&err, WF_INVALID_ARGUMENT,
-                "%s: run `watchfire login URL` with the console's address, copy the folder that "
-                "`watchfire init` made for you to ~/.config/watchfire, or give %s",
+                "%s: run `watchfire login URL` with the console's address, use sudo on the server "
+                "that created the cluster, copy your certificate's directory to "
+                "~/.config/watchfire, or give %s",
                 c->n_endpoints == 0 ? "no server is configured" : "no CA certificate is configured",
                 c->n_endpoints == 0 ? "--endpoint HOST:PORT" : "--ca FILE");
         *code = wf_cli_report_local(cli, &err);

@@ -13,13 +13,27 @@
 
 enum { REFRESH_EVERY_S = 600, TIMEOUT_MS = 1000, FEW_ENDPOINTS = 3 };
 
-// Endpoints from a flag or the environment may belong to another cluster than the file.
+static bool overrides_endpoints(const struct wf_cli *cli)
+{
+    return wf_cli_args_get(&cli->args, "endpoint") || getenv("WATCHFIRE_ENDPOINTS");
+}
+
+bool wf_cli_uses_automatic_endpoints(const struct wf_cli *cli)
+{
+    return cli->config.path && cli->args.command && !overrides_endpoints(cli) &&
+           !wf_cli_args_get(&cli->args, "node") && wf_endpoints_are_automatic(cli->config.path);
+}
+
+// Endpoints from a flag or the environment may belong to another cluster than the file. `cluster
+// status` learns from them if the file's CA has verified the server.
 static bool is_due(const struct wf_cli *cli)
 {
     struct stat st;
-    if (!cli->client || !cli->config.path || wf_cli_args_get(&cli->args, "endpoint") ||
-        getenv("WATCHFIRE_ENDPOINTS") || stat(cli->config.path, &st) != 0)
+    if (!cli->client || !cli->config.path || stat(cli->config.path, &st) != 0)
         return false;
+    if (overrides_endpoints(cli))
+        return (cli->args.command->traits & WF_CLI_SHOWS_STATUS) &&
+               !wf_cli_args_get(&cli->args, "ca") && !getenv("WATCHFIRE_CA");
     return cli->config.n_endpoints < FEW_ENDPOINTS ||
            strcmp(cli->args.command->noun, "cluster") == 0 ||
            time(NULL) - st.st_mtime >= REFRESH_EVERY_S;

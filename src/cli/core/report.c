@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/core/cli.h"
+#include "cli/core/discovery.h"
 #include "cli/core/findings.h"
 #include "cli/core/text.h"
 #include "cli/core/wrap.h"
@@ -64,7 +65,9 @@ static const char *advice_for(const struct wf_client_error *err)
         {WF_WHY_CERTIFICATE_REVOKED, NEW_CERTIFICATE},
         {WF_WHY_CERTIFICATE_OTHER_NAME, NEW_NODE_CERTIFICATE},
         {WF_WHY_CERTIFICATE_UNKNOWN_CA, "is it the cluster's CA (--ca), and the right address?"},
-        {WF_WHY_TOO_FEW_VOTERS, "to replace a member: watchfire cluster replace OLD NEW"},
+        {WF_WHY_TOO_FEW_VOTERS,
+         "to replace a member, add its successor first: see docs/operate/membership.md\n"
+         "to keep only one server: watchfire cluster shrink NAME"},
     };
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
         if (wf_reason_is(err->reason, known[i].reason))
@@ -100,6 +103,22 @@ static void put_withdrawal(struct wf_cli *cli)
     fprintf(cli->err, "%s\n", wf_buf_text(&line));
 }
 
+// A copy of the admin's directory from the first start lists only the first server.
+static void put_endpoints(struct wf_cli *cli)
+{
+    const struct wf_client_config *c = &cli->config;
+    WF_SCOPED_BUF(text, LINE_MAX_BYTES);
+    wf_buf_puts(&text, "no server answered at");
+    for (unsigned i = 0; i < c->n_endpoints; i++)
+        wf_buf_printf(&text, "%s %s", i > 0 ? "," : "", c->endpoints[i]);
+    wf_buf_puts(&text, ". If the cluster has other servers, name one to update this list:");
+    wf_cli_say(cli, "", wf_buf_text(&text));
+    wf_buf_reset(&text);
+    wf_text_quote(&text, c->path);
+    fprintf(cli->err, "watchfire cluster status --config %s --endpoint HOST:PORT\n",
+            wf_buf_text(&text));
+}
+
 void wf_cli_advise(struct wf_cli *cli, const struct wf_client_error *err)
 {
     const char *advice = advice_for(err);
@@ -115,6 +134,9 @@ void wf_cli_advise(struct wf_cli *cli, const struct wf_client_error *err)
         advice = "a step names a schedule as schedule:NAME, and a team as team:NAME";
     if (advice && !cli->quiet)
         wf_cli_say(cli, "", advice);
+    if (wf_reason_is(err->reason, WF_WHY_CONNECT_FAILED) && !cli->quiet &&
+        wf_cli_uses_automatic_endpoints(cli))
+        put_endpoints(cli);
     if (wf_reason_is(err->reason, WF_WHY_OFFER_OPEN) && c && !cli->quiet)
         put_withdrawal(cli);
 }

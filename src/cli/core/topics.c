@@ -144,6 +144,7 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"cluster", "status\n"
                     "backup watchfire.db", NULL},
         {"autopilot", "show", NULL},
+        {"debug", "\nsupport.tar.gz", NULL},
         {"retention", "set 365\narchive 90", NULL},
         {"init", "--ca acme --add-user ada", NULL},
     ),

@@ -411,6 +411,11 @@ static int take_place(const struct wf_config *config, const struct wf_node_dir *
     for (size_t i = 0; i < s->n_members; i++)
         if (strcmp(s->members[i]->name, config->node.name) == 0)
             self = s->members[i];
+    if (!self && config->started_by_serve)
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NOT_A_MEMBER,
+                              "%s is not a member: empty its directory, and join with a token from "
+                              "`watchfire cluster invite NEW@%s=%s`",
+                              config->node.name, config->node.region, config->advertise);
     if (!self)
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NOT_A_MEMBER,
                               "%s is not a member yet: \"watchfire cluster add %s %s %s\" first",
@@ -422,8 +427,9 @@ static int take_place(const struct wf_config *config, const struct wf_node_dir *
         return wf_fail_reason(
             err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
             "a node %s with data is known to %s; this one has none and may not "
-            "take its place: \"watchfire cluster replace %s NEW\", with a new name",
-            config->node.name, address, config->node.name);
+            "take its place: replace it under a new name; `watchfire cluster status` prints the "
+            "commands",
+            config->node.name, address);
     if (s->membership_index == 0 || s->membership_index > s->commit_index)
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NOT_A_MEMBER,
                               "%s cannot confirm the membership: a change is in progress, or it "

@@ -389,8 +389,8 @@ static int recover(struct offline *o, const struct wf_recover_report *report, st
         rc = drop_fenced_state(o, err);
     if (rc == WF_OK)
         printf("%s is now the only voter. Start it; then replace each of the others:\n"
-               "  watchfire cluster replace OLD NEW --dir DIR   # where watchfire init made DIR\n"
-               "  watchfire cluster invite                      # with watchfired serve\n"
+               "  watchfire cluster invite NEW@REGION=HOST:PORT\n"
+               "  watchfire cluster replace OLD NEW --dir DIR   # instead, with an offline CA\n"
                "What was revoked or removed while this node was cut off is valid again.\n"
                "Check these lists, and revoke it again:\n"
                "  watchfire cluster revoked; watchfire token list; watchfire user list\n"

@@ -73,6 +73,7 @@ static int change_members(struct wf_clerk *c, struct wf_node_ask *n)
     bool busy = wf_node_changing(node);
     int rc = n->kind == WF_ASK_ADD      ? wf_node_add(node, m, on_changed, n)
              : n->kind == WF_ASK_ASSIGN ? wf_node_assign(node, m->name, m->role, on_changed, n)
+             : n->allow_fewer_voters    ? wf_node_shrink(node, m->name, on_changed, n)
                                         : wf_node_remove(node, m->name, on_changed, n);
     if (!busy && wf_node_changing(node))
         snprintf(c->reporter->asked_by, sizeof c->reporter->asked_by, "%s", n->by);

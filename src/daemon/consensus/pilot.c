@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/telemetry/log.h"
+#include "base/version.h"
 #include "proto/command.h"
 #include "state/members/invitations.h"
 #include "state/members/liveness.h"
@@ -123,6 +124,12 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
     }
     if (is_certain(g, was.health))
         v->health = (Wf__MemberHealth)g->health;
+    // UDP can pass a NAT that TCP cannot. A voter keeps its verdict, so that its stall pages urgently.
+    if (m->one_way && m->member.role != WF_VOTER &&
+        (v->health == WF__MEMBER_HEALTH__UP || v->health == WF__MEMBER_HEALTH__UDP_IMPAIRED))
+        v->health = WF__MEMBER_HEALTH__ASYMMETRIC;
+    if (m->rolled_back_at > was.rolled_back_ms && wf_state_schema(l->p->state) >= WF_SCHEMA_4)
+        v->rolled_back_ms = m->rolled_back_at;
     if (g->clock_known && l->p->now_ms - n->skewed_at >= STEADY_MS)
         v->skew_ms = n->skewed ? g->clock_ahead_ms : 0;
     if (n->differs || (g->digest == WF_AGREEMENT_SAME && l->p->now_ms - n->differs_at >= STEADY_MS))
@@ -142,7 +149,7 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
            v->digest_differs != was.digest_differs || v->disk_low != was.disk_low ||
            v->stands_still != was.stands_still || v->certificate_end != was.certificate_end ||
            v->certificate != was.certificate || v->backups_fail != was.backups_fail ||
-           v->apart != was.apart;
+           v->apart != was.apart || v->rolled_back_ms != was.rolled_back_ms;
 }
 
 // True if the record lacked something.

@@ -54,6 +54,8 @@ struct wf_config {
     };
     WF_CONFIG_SECTIONS(WF_CONFIG_ALWAYS_, WF_CONFIG_APART_)
     uint8_t cluster_id[16]; // from cluster.id; zero if that is missing
+    bool started_by_serve;
+    bool new_revision; // the node has never been ready with its `serve --revision`
 };
 
 // What is known of a key: its row.

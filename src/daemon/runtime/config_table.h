@@ -34,7 +34,7 @@
       "The address at which peers and clients reach this node. Default: `listen`. Change it when the node moves.", \
       .rule = bad_address, .value = "\"fra-1.example.org:7411\"") \
     X(top, text, data_dir, NEEDED, \
-      "Created at the first start with mode 0700; rejected if other users can read it. The systemd unit allows only `/var/lib/watchfire`.", \
+      "Created at the first start with mode 0700; rejected if other users can read it. The systemd unit can write only below `/var/lib/watchfire`.", \
       .path = true, .value = "/var/lib/watchfire") \
     X(top, text, user, OPTIONAL, \
       "The user to switch to when started as root, after binding the port. systemd does not need it; `watchfire init` sets `watchfire` so that a manual start creates files with the same owner.", \

@@ -7,8 +7,9 @@
 #include "daemon/serve/options.h"
 #include "pki/cluster_file.h"
 
-#define WF_SERVE_CONFIG "watchfired.yaml"
-#define WF_SERVE_LISTEN "[::]:7411"
+#define WF_SERVE_CONFIG     "watchfired.yaml"
+#define WF_SERVE_LISTEN     "[::]:7411"
+#define WF_SERVE_BACKUP_KEY "backup-key.txt" // with --hide-secrets, until the operator deletes it
 
 struct wf_serve_node {
     struct wf_cluster_file cluster; // a joining node asks its members

@@ -55,6 +55,10 @@ static int read_flags(struct wf_serve_options *o, char **argv, struct wf_err *er
         {"join", 0, 0, text, &o->join, "Token from `watchfire cluster invite`", "TOKEN|@FILE"},
         {"peers", 0, 0, text, &o->peers, "Create no cluster if one of these is running", "HOST:PORT,..."},
         {"existing", 0, 0, G_OPTION_ARG_NONE, &o->existing, "Never create a cluster", NULL},
+        {"prefer-config", 0, 0, text, &o->prefer_config, "If FILE exists, run as `watchfired --config FILE`", "FILE"},
+        {"hide-secrets", 0, 0, G_OPTION_ARG_NONE, &o->hide_secrets, "Save the backup key in DIR; print no login link", NULL},
+        {"revision", 0, 0, text, &o->revision, "Not ready for alerts until it has caught up as ID", "ID"},
+        {"check", 0, 0, G_OPTION_ARG_NONE, &o->check, "Only validate an existing server's configuration", NULL},
         {"domain", 0, 0, text, &o->domain, "Obtain a public certificate by ACME", "NAME"},
         {"acme-directory", 0, 0, text, &o->acme_directory, "ACME server (Let's Encrypt)", "URL"},
         {"acme-email", 0, 0, text, &o->acme_email, "Contact address of the ACME account", "ADDRESS"},
@@ -206,6 +210,8 @@ void wf_serve_options_free(struct wf_serve_options *o)
                      o->public_listen, o->acme_directory, o->acme_email, o->acme_ca};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++)
         g_free(texts[i]);
+    g_free(o->prefer_config);
+    g_free(o->revision);
     g_strfreev(o->set);
     g_strfreev(o->overrides);
 }

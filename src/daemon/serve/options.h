@@ -12,7 +12,8 @@ struct wf_serve_options {
     // NULL unless given. join is the token, or "@FILE" until the token is needed.
     char *listen, *advertise, *name, *region, *cluster, *admin, *join, *peers;
     char *domain, *public_url, *http_listen, *public_listen, *acme_directory, *acme_email, *acme_ca;
-    gboolean behind_proxy, existing;
+    char *prefer_config, *revision;
+    gboolean behind_proxy, existing, hide_secrets, check;
     char **set;
     char **overrides; // what the flags change in the configuration; see wf_config_load_with()
 };

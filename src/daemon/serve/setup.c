@@ -91,6 +91,7 @@ static void discard_unfinished(const struct setup *s)
         return;
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++)
         (void)unlinkat(s->dir, files[i], 0);
+    (void)unlinkat(s->dir, WF_SERVE_BACKUP_KEY, 0);
     (void)unlinkat(s->dir, "ca", AT_REMOVEDIR);
     (void)unlinkat(s->dir, "admin", AT_REMOVEDIR);
     unmark_if_empty(s, CREATING);
@@ -121,6 +122,17 @@ static int print_backup_key(const struct setup *s)
                : wf_fail(s->err, WF_INTERNAL, "cannot print the backup key: check standard output");
 }
 
+// A service's output goes to the journal, which more people read and log collectors copy.
+static int save_backup_key(const struct setup *s)
+{
+    g_autofree char *path = g_build_filename(s->o->dir, WF_SERVE_BACKUP_KEY, NULL);
+    char text[WF_BECH32_MAX + 1];
+    snprintf(text, sizeof text, "%s\n", s->backup_secret);
+    int rc = wf_file_write(path, text, strlen(text), 0600, true, s->err);
+    OPENSSL_cleanse(text, sizeof text);
+    return rc;
+}
+
 static int create_log(struct setup *s, bool new_cluster)
 {
     struct wf_node_dir data = {.dir = {.lock = -1}};
@@ -134,7 +146,7 @@ static int create_log(struct setup *s, bool new_cluster)
     if (rc == WF_OK && new_cluster)
         rc = wf_serve_check_peers(s->o, s->config->advertise, tls, s->err);
     if (rc == WF_OK && new_cluster)
-        rc = print_backup_key(s);
+        rc = s->o->hide_secrets ? save_backup_key(s) : print_backup_key(s);
     if (rc == WF_OK)
         rc = wf_node_dir_open(&data, s->config->data_dir, s->err);
     if (rc == WF_OK)
@@ -151,7 +163,8 @@ static int create_cluster(struct setup *s)
         return wf_fail_reason(
             s->err, WF_FAILED_PRECONDITION, WF_WHY_NO_DATA,
             "%s is empty, and %s. Mount this node's disk, or join with --join TOKEN", s->o->dir,
-            "--existing or an empty --join (WATCHFIRED_JOIN) rules out a new cluster");
+            "--existing (WATCHFIRED_EXISTING) or an empty --join (WATCHFIRED_JOIN) rules out a new "
+            "cluster");
     int rc = mark(s, CREATING);
     if (rc == WF_OK)
         rc = wf_serve_create(s->o, s->backup_secret, s->err);

@@ -9,6 +9,7 @@
 #include "client/config.h"
 #include "client/watchfire.h"
 #include "daemon/serve/node_config.h"
+#include "daemon/serve/service.h"
 #include "daemon/threads/plain_http.h"
 #include "state/core/methods.h"
 #include "watchfire/v1/session.pb-c.h"
@@ -28,6 +29,10 @@ static char *cli_command(const struct wf_welcome *w)
     struct wf_err ignored;
     if (access(path, R_OK) != 0)
         return NULL;
+    if (w->options->hide_secrets) // a service: the reader is another user
+        return strcmp(w->dir, WF_SYSTEM_SERVER_DIR) == 0
+                   ? g_strdup("sudo watchfire")
+                   : g_strconcat("sudo watchfire --config ", quoted, NULL);
     (void)wf_client_config_find(&found, NULL, getenv, &ignored);
     bool is_default = g_strcmp0(found.path, path) == 0;
     wf_client_config_free(&found);
@@ -55,6 +60,14 @@ static void print(const struct wf_welcome *w, const char *link)
     if (cli)
         g_string_append_printf(out, "  New link      %s login\n  Check setup   %s doctor\n", cli,
                                cli);
+    g_autofree char *key = g_build_filename(w->dir, WF_SERVE_BACKUP_KEY, NULL);
+    if (access(key, F_OK) == 0)
+        g_string_append_printf(
+            out,
+            "  Backup key    %s\n"
+            "                Nothing else decrypts your backups. Store it away from this machine,\n"
+            "                then delete the file. See docs/operate/backups.md\n",
+            key);
     puts(out->str);
     (void)fflush(stdout);
 }
@@ -98,7 +111,9 @@ static bool request_link(struct wf_welcome *w, uv_loop_t *loop)
 void wf_welcome_start(void *ctx, uv_loop_t *loop)
 {
     struct wf_welcome *w = ctx;
-    if (!(w->first_start || isatty(STDOUT_FILENO)) || !request_link(w, loop))
+    wf_serve_record_revision(w->options);
+    if (w->options->hide_secrets || !(w->first_start || isatty(STDOUT_FILENO)) ||
+        !request_link(w, loop))
         print(w, NULL);
 }
 

@@ -10,6 +10,7 @@
 #include "api/jobs/table.h"
 #include "base/assert.h"
 #include "base/telemetry/log.h"
+#include "daemon/runtime/config_report.h"
 #include "daemon/consensus/raft_link.h"
 #include "daemon/runtime/heap_trim.h"
 #include "daemon/threads/lifeboat.h"
@@ -394,6 +395,10 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .node = f->o.config->node.name,
                                .advertise = f->o.config->advertise,
                                .cluster_name = f->o.config->cluster.name,
+                               .started_by_serve = f->o.config->started_by_serve,
+                               .new_revision = f->o.config->new_revision,
+                               .config = f->o.config,
+                               .describe_config = wf_config_report,
                                .identity = f->o.identity,
                                .data_dir = f->o.config->data_dir,
                                .glance = f->o.glance,

@@ -50,7 +50,7 @@ int wf_met_check(const struct wf_met *m, const uint8_t disk_id[WF_UUID_SIZE], st
         return WF_OK;
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_DISK_CHANGED,
                           "node %" PRIu64 " came back with another disk and has forgotten its "
-                          "votes: replace it by one with a new name (watchfire cluster replace)",
+                          "votes: replace it under a new name (docs/operate/membership.md)",
                           m->id);
 }
 

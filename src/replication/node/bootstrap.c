@@ -36,8 +36,8 @@ int wf_check_not_ended(struct wf_log_store *store, struct wf_err *err)
         return WF_OK;
     if (wf_reason_is(fence.ended, WF_WHY_MISLED))
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_MISLED,
-                              "%s. Its data may be forged: keep its disk, and run \"watchfire "
-                              "cluster replace\" (docs/runbooks/quarantined-node.md)",
+                              "%s. Its data may be forged: keep its disk, and replace it under "
+                              "a new name (docs/runbooks/quarantined-node.md)",
                               fence.why);
     return wf_fail_reason(
         err, WF_FAILED_PRECONDITION, wf_reason_of(fence.ended),

@@ -54,18 +54,12 @@ static bool holds_barrier(const struct wf_node *n, uint64_t id)
 }
 
 // ahead: the member becomes a voter only after it has caught up, and is checked again then.
-static int check_voters(const struct wf_node *n, uint64_t id, int role, bool ahead,
-                        struct wf_err *err)
+static int check_majority(const struct wf_node *n, uint64_t id, int role, bool ahead,
+                          struct wf_err *err)
 {
-    const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
     uint64_t ids[WF_MEMBERS_MAX];
     unsigned after = voters_after(n, id, role, ids), live = 0;
 
-    if (NODE_ON(n, M10) && after < wf_configuration_voters(c) && after < 3)
-        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_TOO_FEW_VOTERS,
-                              "%u voters would be left, too few to tolerate a failure: add and "
-                              "promote another member first",
-                              after);
     for (unsigned i = 0; i < after; i++)
         live += (ahead && ids[i] == id) || (peer_answers(n, ids[i]) && holds_barrier(n, ids[i]));
     if (NODE_ON(n, M9) && live <= after / 2)
@@ -74,6 +68,21 @@ static int check_voters(const struct wf_node *n, uint64_t id, int role, bool ahe
                               "nodes back, or remove dead ones first",
                               live, after);
     return WF_OK;
+}
+
+static int check_voters(const struct wf_node *n, uint64_t id, int role, bool ahead,
+                        struct wf_err *err)
+{
+    const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
+    uint64_t ids[WF_MEMBERS_MAX];
+    unsigned after = voters_after(n, id, role, ids);
+
+    if (NODE_ON(n, M10) && after < wf_configuration_voters(c) && after < 3)
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_TOO_FEW_VOTERS,
+                              "%u voters would be left, too few to tolerate a failure: add and "
+                              "promote another member first",
+                              after);
+    return check_majority(n, id, role, ahead, err);
 }
 
 static const char fenced_text[] =
@@ -343,7 +352,8 @@ int wf_node_assign(struct wf_node *n, const char *name, enum wf_role role, wf_ch
     return WF_OK;
 }
 
-int wf_node_remove(struct wf_node *n, const char *name, wf_change_cb cb, void *ctx)
+static int remove_member(struct wf_node *n, const char *name, bool shrink, wf_change_cb cb,
+                         void *ctx)
 {
     struct answer *a = node_answer_new(cb, ctx);
     struct wf_member m;
@@ -357,7 +367,8 @@ int wf_node_remove(struct wf_node *n, const char *name, wf_change_cb cb, void *c
     if (rc == WF_OK)
         rc = check_not_self(n, &m, &err);
     if (rc == WF_OK)
-        rc = check_voters(n, m.id, -1, false, &err);
+        rc = shrink ? check_majority(n, m.id, -1, false, &err)
+                    : check_voters(n, m.id, -1, false, &err);
     if (rc != WF_OK) {
         node_answer(n, a, &err);
         return WF_OK;
@@ -365,6 +376,16 @@ int wf_node_remove(struct wf_node *n, const char *name, wf_change_cb cb, void *c
     begin(n, CHANGE_REMOVE, m.id, a);
     submitted(n, wf_guard_remove(n->guard, &n->membership->change.req, m.id, on_changed));
     return WF_OK;
+}
+
+int wf_node_remove(struct wf_node *n, const char *name, wf_change_cb cb, void *ctx)
+{
+    return remove_member(n, name, false, cb, ctx);
+}
+
+int wf_node_shrink(struct wf_node *n, const char *name, wf_change_cb cb, void *ctx)
+{
+    return remove_member(n, name, true, cb, ctx);
 }
 
 bool wf_node_changing(const struct wf_node *n)

@@ -49,6 +49,9 @@ struct wf_member_status {
     bool proven;            // it has not merely believed a key that this node does not know
     bool spurns;            // it runs, and takes this node for no member (decision 0153)
     bool accuses;           // the member has found this node misled
+    bool one_way;           // it has connected to this node for seconds, but cannot be dialled
+    // Leader only: when it was last found to have lost acknowledged entries; 0: never.
+    wf_unix_ms rolled_back_at;
     bool clock_known;
     bool clock_off; // the clock is so wrong that it is not used
 };
@@ -212,6 +215,8 @@ int wf_node_add(struct wf_node *node, const struct wf_member *member, wf_change_
 int wf_node_assign(struct wf_node *node, const char *name, enum wf_role role, wf_change_cb cb,
                    void *ctx);
 int wf_node_remove(struct wf_node *node, const char *name, wf_change_cb cb, void *ctx);
+// Like wf_node_remove(), but fewer than three voters may remain.
+int wf_node_shrink(struct wf_node *node, const char *name, wf_change_cb cb, void *ctx);
 // Returns true while an accepted membership change is in progress.
 bool wf_node_changing(const struct wf_node *node);
 // Transfers leadership to the named voter, or to the best one if name is "".

@@ -14,6 +14,7 @@
 enum { STATUS_EVERY_MS = 500 };
 // M7, M9: a member is answering if its last answer is younger than this or than three heartbeats.
 enum { RECENT_MS = 300 };
+enum { ONE_WAY_MS = 5000 }; // a peer that has restarted is dialled again within two seconds
 
 void peers_begin(struct wf_node *n)
 {
@@ -310,11 +311,14 @@ static void say_set_back(struct wf_node *n, struct peer *p, const struct wf_msg_
 {
     uint64_t before;
 
-    if (wf_seldom(&p->set_back, node_now_ms(n), &before))
-        wf_log(WF_LOG_ERROR,
-               "a member's disk was rolled back, and it has lost entries that it had acknowledged. "
-               "Sending them again; see docs/runbooks/damaged-disk.md",
-               "member", peer_name(n, p->id), "has", wf_log_u(m->last_index), NULL);
+    if (!wf_seldom(&p->set_back, node_now_ms(n), &before))
+        return;
+    wf_log(WF_LOG_ERROR,
+           "a member's disk was rolled back, and it has lost entries that it had acknowledged. "
+           "Sending them again; see docs/runbooks/damaged-disk.md",
+           "member", peer_name(n, p->id), "has", wf_log_u(m->last_index), NULL);
+    if (m->last_index != 0) // a member that installs a snapshot also says 0
+        p->set_back_at = wf_node_time(n);
 }
 
 // libraft takes such a denial for an old message, and would never send the follower what it lacks.
@@ -574,6 +578,19 @@ static void note_progress(struct wf_node *n, struct peer *p, uint64_t now)
     p->applied = p->status.applied;
 }
 
+static void note_direction(struct peer *p, uint64_t now)
+{
+    if (p->up || p->heard_ms == 0 || now - p->heard_ms > 4 * STATUS_EVERY_MS)
+        p->one_way_ms = 0;
+    else if (p->one_way_ms == 0)
+        p->one_way_ms = now;
+}
+
+bool peer_is_one_way(const struct wf_node *n, const struct peer *p)
+{
+    return !p->up && p->one_way_ms != 0 && n->peers->status_ms - p->one_way_ms >= ONE_WAY_MS;
+}
+
 void peers_tick(struct wf_node *n)
 {
     uint64_t now = node_now_ms(n);
@@ -582,8 +599,10 @@ void peers_tick(struct wf_node *n)
         return;
     n->peers->status_ms = now;
     peers_tell_status(n);
-    for (unsigned i = 0; i < n->peers->n; i++)
+    for (unsigned i = 0; i < n->peers->n; i++) {
         note_progress(n, &n->peers->all[i], now);
+        note_direction(&n->peers->all[i], now);
+    }
     // A fenced leader hands leadership over. The new leader then sends it a seed.
     if (n->fenced && node_leads(n))
         node_hand_over(n); // tried again at the next tick

@@ -77,6 +77,8 @@ struct peer {
     // Since when each of its answers denies entries that it has acknowledged; 0: they do not.
     uint64_t denies_ms;
     struct wf_seldom set_back;
+    wf_unix_ms set_back_at; // the cluster's time at which that was last logged; 0: never
+    uint64_t one_way_ms;    // since when it is heard while our link to it is down; 0: it is not
     struct peer_calls calls;
     bool has_status;
     struct wf_msg_status status;
@@ -174,6 +176,8 @@ void peers_follow_configuration(struct wf_node *n);
 // Returns the new address of a member that has moved, else NULL.
 const char *peers_place(const struct wf_node *n, const char *name);
 void peers_tick(struct wf_node *n);
+// True if the peer reaches this node, and has been unreachable for longer than a restart explains.
+bool peer_is_one_way(const struct wf_node *n, const struct peer *p);
 void peers_turn(struct wf_node *n);
 void peers_tell_status(struct wf_node *n); // to all members
 // Call this when our link to that node comes up or breaks. When it comes up, states and clocks are

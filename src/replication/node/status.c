@@ -69,6 +69,8 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
     }
     if (p) {
         out->connected = p->up;
+        out->one_way = peer_is_one_way(n, p);
+        out->rolled_back_at = p->set_back_at;
         out->stands_still = s->role != RAFT_SPARE && p->moved_ms != 0 &&
                             n->peers->status_ms - p->moved_ms >= WF_STANDS_STILL_MS;
         out->issued = sources_issued(n, out->member.name);

@@ -134,6 +134,7 @@
     WRITE(Cluster, SetAutopilot, ADMIN, SET_AUTOPILOT, set_autopilot, wf_stand_ins_switch) \
     HANDLE(Cluster, TransferLeadership, ADMIN, wf_transfer) \
     HANDLE(Cluster, TakeSnapshot, ADMIN, wf_take_snapshot) \
+    LOOK(Debug, GetDebugInfo, ADMIN, wf_get_debug_info) \
     MAKE(Cluster, TakeBackup, ADMIN, TAKE_BACKUP, take_backup, wf_cluster_backup, wf_backup) \
     LOOK(Doctor, Diagnose, VIEWER, wf_diagnose) \
     HANDLE(Access, WhoAmI, UNSPECIFIED, wf_who_am_i) \

@@ -7,6 +7,7 @@
 #include "base/certificate_end.h"
 #include "state/core/audit.h"
 #include "state/core/due.h"
+#include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/owners.h"
@@ -43,7 +44,17 @@ Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name)
     v.certificate_end = (uint32_t)wf_mark(&s->db, WF_MARK_MEMBER, name, "certificate");
     v.certificate = (uint32_t)wf_mark(&s->db, WF_MARK_MEMBER, name, "which");
     v.backups_fail = wf_mark(&s->db, WF_MARK_MEMBER, name, "backup") != 0;
+    v.rolled_back_ms = wf_mark(&s->db, WF_MARK_MEMBER, name, "rolled_back");
     return v;
+}
+
+wf_unix_ms wf_state_rolled_back_at(struct wf_state_reader *r, const char *name)
+{
+    struct wf_err ignored; // a damaged state is reported by the next query
+    wf_unix_ms at = wf_mark(r->db, WF_MARK_MEMBER, name, "rolled_back");
+
+    (void)wf_reader_finish(r, WF_OK, &ignored);
+    return at;
 }
 
 static int64_t role_of(struct wf_op *op, const char *name)
@@ -318,6 +329,8 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "certificate", v->certificate_end);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "which", v->certificate);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "backup", v->backups_fail);
+        if (v->rolled_back_ms > m->was.rolled_back_ms && wf_has_schema(op, WF_SCHEMA_4))
+            wf_mark_set(db, WF_MARK_MEMBER, v->name, "rolled_back", v->rolled_back_ms);
     }
     for (m = all; m < end; m++) {
         follow_region(op, m->region);

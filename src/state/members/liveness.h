@@ -21,6 +21,8 @@ void wf_liveness_forget(struct wf_op *op, const char *name);
 
 // Returns the verdict on record, which points to name. The writer's thread.
 Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name);
+// Returns when the member's disk was last found to be rolled back; 0: never.
+wf_unix_ms wf_state_rolled_back_at(struct wf_state_reader *r, const char *name);
 // Returns "region fra is lost", "node fra-1 is up", and so on.
 const char *wf_liveness_words(struct wf_op *op, const char *name);
 

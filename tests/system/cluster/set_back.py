@@ -5,7 +5,7 @@ a copy of a disk does not disturb the first. The logs say what is wrong: once, a
 import shutil
 import time
 
-from lib import Cluster, check, procs, step, wait_for, watchfire
+from lib import Cli, Cluster, check, procs, step, wait_for, watchfire
 
 
 def said(node, since=0):
@@ -45,6 +45,9 @@ with Cluster() as c:
     c.settle(20)
     check(c.leader() is leader, "another one leads: nothing is shown")
     check(said(leader).count("was rolled back") == 1, "the leader does not say it once")
+    cli = Cli(c)
+    wait_for("a follower's warning", lambda: "NODE_ROLLED_BACK" in cli.ok("cluster", "status", "--json", "--node", other.address))
+    check(away.name + " was found with a rolled-back disk" in cli("doctor")[1], "the doctor does not show it")
 
     step("a copy of the disk runs on another machine")
     marks = {node: len(said(node)) for node in c.nodes}

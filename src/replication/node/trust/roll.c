@@ -416,8 +416,12 @@ bool roll_listens(struct wf_node *n)
 static void warn_of_two(struct wf_node *n, uint64_t a, uint64_t b)
 {
     const struct wf_member *one = find(&n->peers->roll, a), *other = find(&n->peers->roll, b);
+    const struct wf_member *self = find(&n->peers->roll, n->opts.id);
 
     if (n->peers->warned || !one || !other)
+        return;
+    // A spare gets no log and never starts to listen, so each change looks like a contradiction.
+    if (a == b && self && self->role == WF_SPARE)
         return;
     n->peers->warned = true;
     wf_log(
