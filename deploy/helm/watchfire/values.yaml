@@ -8,6 +8,8 @@ imagePullSecrets: []
 replicas: 3
 # No two pods share a value of this node label. Empty: no constraint, for a trial.
 topologyKey: topology.kubernetes.io/zone
+# `helm upgrade` fails while some pods are ready and others are not. Set true for an upgrade that repairs them.
+upgradeWhileDegraded: false
 
 # Pod 0 creates the cluster if its volume is empty and no peer answers. Set false in every region but the first.
 createCluster: true

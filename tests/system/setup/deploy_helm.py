@@ -21,8 +21,8 @@ server = "https://127.0.0.1:%d" % port
 env = {"HOME": str(home), "PATH": "/usr/bin:/bin", "KUBECONFIG": str(home / "kubeconfig")}
 
 
-def api(path, body=None):
-    data = ["--json", json.dumps(body)] if body else []
+def api(path, body=None, method="POST"):
+    data = ["--json", json.dumps(body), "-X", method] if body else []
     return attempt("curl", "-s", "--cacert", cert, "--oauth2-bearer", token, *data, server + path, env=env).stdout
 
 
@@ -66,7 +66,8 @@ def schedule(pod):
     check(stateful_set["podManagementPolicy"] == "Parallel", "pods would wait for a quorum one by one")
     spec = stateful_set["template"]["spec"]
     spec["volumes"].append({"name": "data", "persistentVolumeClaim": {"claimName": "data-" + pod.name}})
-    admitted = json.loads(api("/api/v1/namespaces/pager/pods", {"metadata": {"name": pod.name}, "spec": spec}))
+    metadata = {"name": pod.name, "labels": {"controller-revision-hash": "first"}}
+    admitted = json.loads(api("/api/v1/namespaces/pager/pods", {"metadata": metadata, "spec": spec}))
     check(admitted["kind"] == "Pod", str(admitted))
     pod.spec, = admitted["spec"]["containers"]
     pod.dns = "%s.%s.pager.svc.cluster.local:7411" % (pod.name, stateful_set["serviceName"])
@@ -77,8 +78,17 @@ def schedule(pod):
         if secret := source.get("secretKeyRef"):
             value = base64.b64decode(get("secrets/" + secret["name"])["data"][secret["key"]]).decode()
         elif source:
-            value = admitted["metadata"][source["fieldRef"]["fieldPath"].removeprefix("metadata.")]
+            value = admitted
+            for part in re.findall(r"[\w-]+", source["fieldRef"]["fieldPath"]):
+                value = value[part]
         pod.env[variable["name"]] = value
+
+
+def report_ready(release, ready):
+    stateful_set = get("statefulsets/" + release, "apis/apps/v1")
+    stateful_set["status"] = {"replicas": 3, "readyReplicas": ready}
+    stored = api("/apis/apps/v1/namespaces/pager/statefulsets/%s/status" % release, stateful_set, "PUT")
+    check(json.loads(stored)["kind"] == "StatefulSet", stored)
 
 
 def form_cluster(pods, members):
@@ -117,8 +127,20 @@ for pod in zones + regions:
     schedule(pod)
 for pod in zones:
     pod.replacements.update({peer.dns: peer.address for peer in zones})
-services = get("services")["items"]
-check(services and all(service["spec"].get("publishNotReadyAddresses") for service in services), str(services))
+
+step("only the Services that carry peers' traffic publish unready pods")
+publishes = {service["metadata"]["name"]: service["spec"].get("publishNotReadyAddresses", False)
+             for service in get("services")["items"]}
+check([publishes[name] for name in ("zones", "zones-http", "zones-peers", "fra")] == [False, False, True, True],
+      str(publishes))
+
+step("an upgrade is refused while a pod is down")
+report_ready("acme", 2)
+done = install("acme", attempt, domain="page.test")
+check(done.returncode != 0 and "only 2 of 3 pods are ready" in done.stderr, done.stderr)
+install("acme", domain="page.test", upgradeWhileDegraded=True)
+report_ready("acme", 3)
+install("acme", domain="page.test")
 
 step("wrong values are refused")
 for values, words in (({"replicas": 1, "firstNode": {"advertise": "fra.test:7411"}}, "firstNode.peers"),
@@ -139,15 +161,26 @@ check('\n{"' in zones[1].process.tail(), "config.log.format was ignored")
 zones[0].cli("policy", "create", "ops", "--step", "admin")
 zones[0].cli("service", "create", "web", "--policy", "ops")
 integration_key = json.loads(zones[0].cli("key", "create", "web", "test", "--json"))["secret"]
+wait_for("the recorded revision", (zones[2].volumes["data"] / "revision").exists)
 check_restarts(zones)
 check_wiped_volumes(zones)
 
-step("without a quorum the last pod is unready, stays alive, and accepts an alert from the ingress")
+step("without a quorum the last pod stays ready and alive, and accepts an alert from the ingress")
 last = zones[2]
-wait_for("an unready pod", lambda: last.probe(last.spec["readinessProbe"]["httpGet"]["path"]) == 503, 60, 0.3)
-for probe in "startupProbe", "livenessProbe":
+readiness = last.spec["readinessProbe"]["httpGet"]["path"]
+wait_for("the loss of the quorum", lambda: last.probe("/readyz") == 503, 60, 0.3)
+for probe in "startupProbe", "livenessProbe", "readinessProbe":
     check(last.probe(last.spec[probe]["httpGet"]["path"]) == 200, probe + " fails")
 alert = json.dumps({"routing_key": integration_key, "event_action": "trigger",
                     "payload": {"summary": "down", "source": "test", "severity": "critical"}})
 wait_for("an accepted alert", lambda: last.http_status(
     "http://%s/v2/enqueue" % last.http, "-H", "Host: page.test", "--json", alert) == 202, 60, 0.5)
+
+step("a new revision that finds no leader is not ready, which stops a rolling update; the old revision is")
+for revision, expected in ("second", 503), ("first", 200):
+    last.process.kill()
+    last.env["WATCHFIRED_REVISION"] = revision
+    (last.root / "log").write_text("")
+    last.start()
+    wait_for("degraded mode", lambda: "degraded mode: this node pages" in last.process.tail(1000), 90, 0.3)
+    check(last.probe(readiness) == expected, "revision %s: not %d" % (revision, expected))

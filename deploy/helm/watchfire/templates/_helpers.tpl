@@ -58,3 +58,13 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end -}}
 {{- end -}}
 {{- end }}
+
+{{/* Kubernetes restarts the last pod even while another pod is down, which would lose the quorum. */}}
+{{- define "watchfire.requireReadyPods" -}}
+{{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name -}}
+{{- $ready := int (dig "status" "readyReplicas" 0 $live) -}}
+{{- $wanted := int (dig "spec" "replicas" 0 $live) -}}
+{{- if and (gt $ready 0) (lt $ready $wanted) (not .Values.upgradeWhileDegraded) -}}
+{{ fail (printf "only %d of %d pods are ready, so restarting one could lose the quorum: repair the others first, or set upgradeWhileDegraded=true" $ready $wanted) }}
+{{- end -}}
+{{- end }}

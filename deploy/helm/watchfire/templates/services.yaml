@@ -1,4 +1,4 @@
-# Every Service publishes unready pods: without a quorum no node is ready, yet each accepts alerts and sends pages.
+# Peers must reach a pod before it is ready, because it catches up from them.
 apiVersion: v1
 kind: Service
 metadata:
@@ -23,7 +23,10 @@ spec:
   {{- with .Values.service.loadBalancerClass }}
   loadBalancerClass: {{ quote . }}
   {{- end }}
+  {{- if eq (int .Values.replicas) 1 }}
+  # The peers are in other regions, and come through this Service.
   publishNotReadyAddresses: true
+  {{- end }}
   selector: {{- include "watchfire.selector" . | nindent 4 }}
   ports:
     - {name: tls, port: {{ .Values.ports.tls }}, targetPort: tls, protocol: TCP}
@@ -43,7 +46,6 @@ metadata:
   name: {{ .Release.Name }}-http
   labels: {{- include "watchfire.labels" . | nindent 4 }}
 spec:
-  publishNotReadyAddresses: true
   selector: {{- include "watchfire.selector" . | nindent 4 }}
   ports:
     - {name: http, port: 80, targetPort: http, protocol: TCP}

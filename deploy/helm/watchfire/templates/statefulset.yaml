@@ -1,4 +1,5 @@
 {{- include "watchfire.validate" . -}}
+{{- include "watchfire.requireReadyPods" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -7,7 +8,7 @@ metadata:
 spec:
   serviceName: {{ .Release.Name }}-peers
   replicas: {{ .Values.replicas }}
-  # No pod is ready without a quorum, so pods must start together. Updates still go one pod at a time.
+  # A pod may need a quorum to become ready, so pods must start together. Updates still go one pod at a time.
   podManagementPolicy: Parallel
   minReadySeconds: 15
   selector:
@@ -81,6 +82,9 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            - name: WATCHFIRED_REVISION
+              valueFrom:
+                fieldRef: {fieldPath: "metadata.labels['controller-revision-hash']"}
             - name: WATCHFIRED_DIR
               value: /var/lib/watchfire
             - name: WATCHFIRED_SET
@@ -101,9 +105,10 @@ spec:
             httpGet: {path: /healthz, port: tls, scheme: HTTPS}
             timeoutSeconds: 5
             failureThreshold: 6
-          # Readiness paces updates and evictions. The Services ignore it.
+          # Ready means that the pod accepts alerts, with or without a quorum. With a new WATCHFIRED_REVISION it must
+          # first catch up with a leader, so a rolling update stops at a pod that cannot rejoin.
           readinessProbe:
-            httpGet: {path: /readyz, port: tls, scheme: HTTPS}
+            httpGet: {path: "/readyz?for=alerts", port: tls, scheme: HTTPS}
             periodSeconds: 5
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
