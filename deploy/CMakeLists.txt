@@ -3,6 +3,7 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME programs)
 install(TARGETS watchfired RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS watchfire RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 install(FILES systemd/watchfired.service DESTINATION lib/systemd/system)
+install(FILES systemd/watchfired.env DESTINATION ${CMAKE_INSTALL_DATADIR}/watchfire)
 install(FILES ${PROJECT_SOURCE_DIR}/docs/man/watchfire.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES ${PROJECT_SOURCE_DIR}/docs/man/watchfired.8 DESTINATION ${CMAKE_INSTALL_MANDIR}/man8)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR} PATTERN man EXCLUDE)
@@ -50,7 +51,7 @@ set(CPACK_DEBIAN_WATCHFIRE_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_WATCHFIRE_PACKAGE_DEPENDS "ca-certificates, passwd, tzdata")
 set(CPACK_DEBIAN_WATCHFIRE_PACKAGE_CONTROL_EXTRA
   ${CMAKE_CURRENT_SOURCE_DIR}/package/postinst ${CMAKE_CURRENT_SOURCE_DIR}/package/prerm
-  ${CMAKE_CURRENT_SOURCE_DIR}/package/conffiles)
+  ${CMAKE_CURRENT_SOURCE_DIR}/package/postrm ${CMAKE_CURRENT_SOURCE_DIR}/package/conffiles)
 set(CPACK_DEBIAN_WATCHFIRE_DESCRIPTION "incident log and pager that survives the loss of a region
 Holds a node (watchfired) and the command line (watchfire).")
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_NAME libwatchfire-dev)

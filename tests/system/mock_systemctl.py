@@ -36,9 +36,11 @@ class Systemd:
 
     def restart(self, name):
         self.stop(name)
-        unit = (self.folder / (name + ".service")).read_text().replace("\\\n", " ")
+        files = [self.folder / (name + ".service"), *sorted((self.folder / (name + ".service.d")).glob("*.conf"))]
+        unit = "\n".join(path.read_text() for path in files)
         keys = dict(re.findall(r"^(\w+)=(.*)", unit, re.M))
-        settings = shlex.split(pathlib.Path(keys["EnvironmentFile"]).read_text(), comments=True)
+        settings = shlex.split(keys["Environment"] + "\n" + pathlib.Path(keys["EnvironmentFile"]).read_text(),
+                               comments=True)
         env = {**os.environ, **dict(setting.split("=", 1) for setting in settings)}
         self.processes[name] = procs.Process(shlex.split(keys["ExecStart"]), str(self.folder / (name + ".log")), env)
         (self.folder / (name + ".active")).touch()

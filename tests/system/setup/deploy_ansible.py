@@ -61,6 +61,10 @@ release("watchfire-1")
 check(play() == NAMES, str(systemd.started))
 cluster = wait_for_three_voters(cli)["clusterId"]
 check('\n{"' in systemd.processes["syd-1"].tail(), "watchfire_config was ignored")
+check((systemd.folder / "fra-1.service").read_text() == (DEPLOY / "systemd/watchfired.service").read_text(),
+      "the unit is not the packaged unit")
+check((home / "fra-1/data/backup-key.txt").exists() and "AGE-SECRET" not in systemd.processes["fra-1"].tail(10000),
+      "the backup key is in the log, or not in its file")
 
 step("a second run restarts nothing")
 check(play("iad-1") == [], str(systemd.started))

@@ -53,9 +53,19 @@
       ansible.builtin.template: {src: environment.j2, dest: "{{ watchfire_install_dir }}/environment", mode: "0600"}
       diff: false
 
-    - name: Install the unit
+    - name: Create the directory for the unit's overrides
+      ansible.builtin.file: {path: "{{ watchfire_unit_dir }}/{{ watchfire_service }}.service.d", state: directory, mode: "0755"}
+
+    # Before the unit, which would create a cluster without it. "00" lets `systemctl edit` override it.
+    - name: Point the unit at this release
       ansible.builtin.template:
-        src: watchfired.service.j2
+        src: override.conf.j2
+        dest: "{{ watchfire_unit_dir }}/{{ watchfire_service }}.service.d/00-ansible.conf"
+        mode: "0644"
+
+    - name: Install the packaged unit
+      ansible.builtin.copy:
+        src: watchfired.service
         dest: "{{ watchfire_unit_dir }}/{{ watchfire_service }}.service"
         mode: "0644"
 
@@ -89,6 +99,7 @@
 - name: Say what to save
   ansible.builtin.debug:
     msg: >-
-      `journalctl -u {{ watchfire_service }}` on {{ inventory_hostname }} shows the login link and the backup key.
-      Store the key and a copy of the whole directory {{ watchfire_dir }} except data/ off this machine.
+      On {{ inventory_hostname }}, `sudo {{ watchfire_cli | join(' ') }} login` prints a login link.
+      Move the backup key, {{ watchfire_dir }}/backup-key.txt, off this machine.
+      docs/runbooks/restore.md lists what else a restore needs.
   when: inventory_hostname == watchfire_first and not watchfire_node.stat.exists

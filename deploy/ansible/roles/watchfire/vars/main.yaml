@@ -15,4 +15,5 @@ watchfire_cli:
   - "{{ hostvars[watchfire_first].watchfire_bin_dir | default('/usr/local/bin') }}/watchfire"
   - "--config={{ hostvars[watchfire_first].watchfire_dir | default('/var/lib/watchfire') }}/admin/config.yaml"
 # Changes whenever the node needs a restart.
-watchfire_revision: "{{ lookup('template', 'watchfired.service.j2', 'environment.j2') | hash('sha256') }}"
+watchfire_revision: >-
+  {{ (lookup('file', 'watchfired.service') ~ lookup('template', 'override.conf.j2', 'environment.j2')) | hash('sha256') }}
