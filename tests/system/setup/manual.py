@@ -18,6 +18,7 @@ from regions import roles, status, wait_for_voters
 # (page, pattern, number of commands that match, reason)
 NOT_RUN = [
     ("README", "tests/run.sh$", 1, "it runs this test"),
+    ("getting-started", "sudo ", 2, "needs the package; see packaged_unit.py"),
     ("deploying", "cd deploy/compose$|docker compose ", 4, "needs a container engine; see deploy_compose.py"),
     ("deploying", r"helm install |(TOKEN=\$\()?kubectl ", 5, "needs Kubernetes; see deploy_helm.py"),
     ("deploying", "cd deploy/ansible$|cp inventory|ansible-playbook ", 3, "needs SSH hosts; see deploy_ansible.py"),
@@ -65,7 +66,7 @@ class Machine(Server):
         self.env.update(PATH="%s:%s" % (BUILD, os.environ["PATH"]), WF_BUILD=str(BUILD))
         self.values = {"https://ntfy.sh": "http://127.0.0.1:%d" % self.phone.server_port, "YOUR_TOPIC": "my-topic",
                        "page.example.org": "page.localhost", "10.0.0.5:8411": "127.0.0.1:%d" % self.http_port,
-                       "/usr/local/bin": str(BUILD), "/home/ada": str(self.home), "DIR": str(self.dir)}
+                       "DIR": str(self.dir)}
 
     def fill_in(self, line):
         print("$ " + line, flush=True)
@@ -127,9 +128,8 @@ def getting_started(machine):
     check(machine.http("/login", Host="page.localhost").status == 200, "the proxy's hostname is not served")
     machine.stop()
 
-    [unit] = take("getting-started", language="ini")
-    machine.serve(re.search("^ExecStart=(.*)", unit, re.M)[1])
-    check("My first page" in machine.cli("alert", "list"), "the unit started another cluster")
+    machine.serve(start)
+    check("My first page" in machine.cli("alert", "list"), "the restart created another cluster")
 
 
 def public_hostname(machine):

@@ -67,6 +67,11 @@ def main():
                  for page, span in phrases if FORMATS.get(span, span) not in source
                  and (not span[0].islower() or command_problems("watchfire", span))]
 
+    limits, runbook = (ROOT / "src/base/limits.h").read_text(), (ROOT / "docs/runbooks/disk-full.md").read_text()
+    for limit in "WF_DISK_START_MIN", "WF_DISK_LOW", "WF_DISK_LOW_END", "WF_BACKUP_OWN_DISK_FREE":
+        if re.search(limit + r" +\((\d+) \* 1024 \* 1024\)", limits)[1] + " MiB" not in runbook:
+            problems.append("docs/runbooks/disk-full.md lacks the value of " + limit)
+
     step("%d commands and %d phrases checked" % (len(quoted), len(phrases)))
     check(quoted and phrases and not problems, "\n" + "\n".join(problems))
 
