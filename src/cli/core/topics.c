@@ -150,6 +150,7 @@ const struct wf_cli_group wf_cli_groups[] = {
                      "import", NULL},
         {"autopilot", "show", NULL},
         {"ca", "show\nshare\nadd\ndrop", NULL},
+        {"debug", "\nsupport.tar.gz", NULL},
         {"retention", "set 365\narchive 90", NULL},
         {"init", "--ca acme --add-user ada", NULL},
     ),

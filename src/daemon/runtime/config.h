@@ -62,6 +62,7 @@ struct wf_config {
         bool default_public_listen, default_http_listen;
         bool no_public_listen, no_http_listen; // an override switches that listener off
     } origins;
+    bool new_revision; // the node has never been ready with its `serve --revision`
 };
 
 // What is known of a key: its row.

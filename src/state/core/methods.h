@@ -145,6 +145,7 @@
     WRITE(Cluster, SetAutopilot, ADMIN, SET_AUTOPILOT, set_autopilot, wf_stand_ins_switch) \
     HANDLE(Cluster, TransferLeadership, ADMIN, wf_transfer) \
     HANDLE(Cluster, TakeSnapshot, ADMIN, wf_take_snapshot) \
+    LOOK(Debug, GetDebugInfo, ADMIN, wf_get_debug_info) \
     MAKE(Cluster, TakeBackup, ADMIN, TAKE_BACKUP, take_backup, wf_cluster_backup, wf_backup) \
     LOOK(Doctor, Diagnose, VIEWER, wf_diagnose) \
     LOOK(Doctor, GetServerChecks, VIEWER, wf_get_server_checks) \
