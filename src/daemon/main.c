@@ -189,12 +189,14 @@ static int restore_node(const struct args *a, const struct wf_config *c, struct 
                                          .without = a->without,
                                          .configured = a->bootstrap,
                                          .expired = a->expired};
-    wf_settings_from_config(c);
+    struct wf_settings_keeper settings = {0};
+    wf_settings_keeper_init(&settings, c);
     int rc = wf_s3_is_url(a->from) ? wf_backup_source_open(&bucket, a->from, wf_settings_now(), err)
                                    : WF_OK;
     if (rc == WF_OK)
         rc = a->inspect ? wf_restore_inspect(c, &o, err) : wf_restore(c, &o, err);
     wf_backup_source_close(&bucket);
+    wf_settings_keeper_close(&settings);
     return rc;
 }
 

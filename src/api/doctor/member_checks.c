@@ -164,13 +164,16 @@ static void check_setting(struct wf_diagnosis *d, const struct wf_node_status *s
         values[i] = value_of(d->reports[i], key);
     struct difference found = compare(d, s, values);
     if (found.subject)
-        wf_doctor_add(d, check_of_setting(key), "SETTINGS_DIFFER", false, found.subject,
-                      WF_DOCTOR_TEXT(d, "%s differs between servers: %s", key, found.text),
-                      WF_DOCTOR_TEXT(d, "give %s the same value on all servers: look at %s", key,
-                                     wf_doctor_is_serve(d)
-                                         ? "the flags and variables of `watchfired serve`, and at "
-                                           "watchfired.yaml in its directory"
-                                         : "each server's watchfired.yaml"));
+        wf_doctor_add(
+            d, check_of_setting(key), "SETTINGS_DIFFER", false, found.subject,
+            WF_DOCTOR_TEXT(d, "%s differs between servers: %s", key, found.text),
+            WF_DOCTOR_TEXT(d,
+                           "remove %s from %s, and set it once with `watchfire settings set`. "
+                           "`watchfire settings show --node HOST:PORT` shows a server's own values",
+                           key,
+                           wf_doctor_is_serve(d)
+                               ? "the servers' flags, variables and watchfired.yaml"
+                               : "each server's watchfired.yaml"));
 }
 
 void wf_doctor_check_members(struct wf_diagnosis *d, const struct wf_node_ask *answer)

@@ -140,30 +140,36 @@ static void check_backups(struct wf_diagnosis *d, const char *node)
         return;
     }
     wf_unix_ms log = b->log;
-    if (b->state_fails || b->log_fails ||
-        wf_clock_unix_ms() - (log ? log : b->since) > WF_BACKUP_LATE_MS)
+    pthread_mutex_t *lock = (pthread_mutex_t *)&b->lock;
+    pthread_mutex_lock(lock);
+    const char *bucket_error = wf_arena_text(&d->arena, b->bucket_error);
+    pthread_mutex_unlock(lock);
+    if (*bucket_error)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,
+                      WF_DOCTOR_TEXT(d, "its backups are failing: %s", bucket_error),
+                      "check the S3 server, and the values in `watchfire settings`; " RUNBOOK(
+                          "backup-failure"));
+    else if (b->state_fails || b->log_fails ||
+             wf_clock_unix_ms() - (log ? log : b->since) > WF_BACKUP_LATE_MS)
         wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,
                       "its backups are failing",
                       "the node's log has the error; " RUNBOOK("backup-failure"));
     else if (!log && !b->state)
         wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node, "it has written no backup yet");
-    if (b->own_disk)
+    if (b->own_disk && !b->bucket)
         wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,
                       "its backups are on its own disk, and would be lost with it",
-                      "store backups on another machine; see docs/operate/backups.md");
-}
-
-// Only the leader notices a rollback.
-static void check_rollbacks(struct wf_diagnosis *d, const struct wf_node_status *s)
-{
-    for (const struct wf_member_status *m = s->members; m < s->members + s->n; m++)
-        if (m->rolled_back)
-            wf_doctor_add(d, WF__DOCTOR_CHECK__QUORUM, "DISK_ROLLED_BACK", false,
-                          WF_DOCTOR_TEXT(d, "node %s", m->member.name),
-                          "its disk was rolled back in the last 24 hours, and lost acknowledged "
-                          "entries, which the leader sends again",
-                          "find out why, and do not restore servers from disk snapshots; " RUNBOOK(
-                              "damaged-disk"));
+                      "run `watchfire settings set --s3-url s3://BUCKET/PREFIX`; see "
+                      "docs/operate/backups.md");
+    else if (b->bundle_fails)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,
+                      "it cannot store the recovery bundle, which a restore on a new machine needs",
+                      "the node's log has the error; " RUNBOOK("backup-failure"));
+    else if (b->bucket && !b->bundles)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,
+                      "its bucket lacks the encryption key and the CA certificate, which a restore "
+                      "needs",
+                      "run `watchfired recovery-key`, and set backup.recovery_key");
 }
 
 static void check_expiry(struct wf_diagnosis *d, const char *node, const char *code,
@@ -218,7 +224,6 @@ void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answ
 {
     const char *node = WF_DOCTOR_TEXT(d, "node %s", d->api->o.node);
     add_warnings(d, answer, true);
-    check_rollbacks(d, &answer->status);
     check_backups(d, node);
     check_certificates(d, node);
     wf_doctor_check_ca(d);

@@ -180,8 +180,9 @@ static void skip_untested_url(const struct survey *v, const Wf__MemberReport *ow
     }
     if (!tested)
         wf_doctor_skip(v->d, WF__DOCTOR_CHECK__PUBLIC_URL, "",
-                       !url || wf_is_own_url(v->d->api, url) ? "there is no public hostname to test"
-                                                             : "the URL has not been tested yet");
+                       !url || wf_leads_to_this_node(v->d->api, url)
+                           ? "there is no public hostname to test"
+                           : "the URL has not been tested yet");
 }
 
 void wf_doctor_check_paths(struct wf_diagnosis *d, const struct wf_node_status *s)

@@ -165,7 +165,7 @@ Wf__MemberReport *wf_peer_reports_get(struct wf_peer_reports *all, struct wf_are
 
 // --- this node's report ---
 
-bool wf_is_own_url(const struct wf_api *api, const char *url)
+bool wf_leads_to_this_node(const struct wf_api *api, const char *url)
 {
     const char *host = strstr(url, "://");
     return wf_public_url_problem(url, true) ||
@@ -193,7 +193,7 @@ static void add_setting(const struct wf_api *api, struct wf_arena *a, Wf__Member
         return;
     Wf__ReportedSetting *s = wf_arena_message(a, &wf__reported_setting__descriptor);
     s->key = key;
-    if (value && !(strcmp(key, "pager.public_url") == 0 && wf_is_own_url(api, value)))
+    if (value && !(strcmp(key, "pager.public_url") == 0 && wf_leads_to_this_node(api, value)))
         s->value = is_secret(key, value) ? fingerprint(api, a, value) : value;
     r->settings = wf_arena_grow(a, r->settings, r->n_settings++, s);
 }

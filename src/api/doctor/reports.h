@@ -58,7 +58,7 @@ Wf__MemberReport *wf_report_own(struct wf_api *api, struct wf_arena *a);
 void wf_report_save(struct wf_api *api, struct wf_arena *a, const Wf__MemberReport *report);
 
 // Returns true if the URL leads to this node only: it is a loopback URL, or the advertised address.
-bool wf_is_own_url(const struct wf_api *api, const char *url);
+bool wf_leads_to_this_node(const struct wf_api *api, const char *url);
 
 // POST WF_REPORT_PATH: stores the calling member's report, and responds with this node's report.
 void wf_on_report(void *api, struct wf_request *r, const char *const *parts);

@@ -308,7 +308,7 @@ static const char *public_url(struct wf_rounds *r, const Wf__MemberReport *own)
     const struct wf_settings *s = r->settings;
     if (s->proxy_url)
         return s->proxy_url;
-    if (s->public_url && !wf_is_own_url(r->api, s->public_url))
+    if (s->public_url && !wf_leads_to_this_node(r->api, s->public_url))
         return s->public_url;
     const char *port = strrchr(own->public_address, ':');
     return s->public_name && port ? TEXT(r, "https://%s%s", s->public_name, port) : NULL;

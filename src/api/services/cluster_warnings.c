@@ -332,7 +332,8 @@ static void warn_of_voters(const struct wf_node_status *s, struct wf_cluster_war
 
 static void warn_of_links(const struct wf_api *api, struct wf_cluster_warnings *w)
 {
-    const char *url = wf_public_url_problem(wf_settings_now()->public_url, api->o.pager_key != NULL);
+    const char *url =
+        wf_public_url_problem(wf_settings_now()->public_url, api->o.pager_key != NULL);
     const char *acme =
         wf_state_acme_problem(api->reader, wf_settings_now()->public_name, wf_api_time(api));
     if (url)

@@ -104,6 +104,7 @@ const char **wf_settings_to_inherit(struct wf_state_reader *r, struct wf_arena *
     for (size_t i = 0; i < given; i++)
         if (!(*c->domain && g_str_has_prefix(all[i], "public.")) &&
             !(*c->public_url && g_str_has_prefix(all[i], "pager.public_url=")) &&
+            !(*c->s3_url && g_str_has_prefix(all[i], "backup.s3_")) &&
             !(*c->heartbeat_url && g_str_has_prefix(all[i], "pager.heartbeat_url=")))
             kept[(*n)++] = all[i];
     return kept;

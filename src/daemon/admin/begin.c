@@ -411,7 +411,7 @@ static int take_place(const struct wf_config *config, const struct wf_node_dir *
     for (size_t i = 0; i < s->n_members; i++)
         if (strcmp(s->members[i]->name, config->node.name) == 0)
             self = s->members[i];
-    if (!self && config->started_by_serve)
+    if (!self && config->origins.serve)
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NOT_A_MEMBER,
                               "%s is not a member: empty its directory, and join with a token from "
                               "`watchfire cluster invite NEW@%s=%s`",

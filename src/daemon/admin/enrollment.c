@@ -25,6 +25,16 @@ static void share_number(GPtrArray *settings, const char *key, unsigned value)
     g_ptr_array_add(settings, g_strdup_printf("%s=%u", key, value));
 }
 
+static void share_backups(GPtrArray *settings, const struct wf_config_backup *b)
+{
+    share_text(settings, "backup.recovery_key", b->recovery_key);
+    share_text(settings, "backup.s3_url", b->s3_url);
+    share_text(settings, "backup.s3_endpoint", b->s3_endpoint);
+    share_text(settings, "backup.s3_region", b->s3_region);
+    share_text(settings, "backup.s3_access_key_id", b->s3_access_key_id);
+    share_text(settings, "backup.s3_secret_access_key", b->s3_secret_access_key);
+}
+
 void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
                         struct wf_revoked *revoked)
 {

@@ -11,6 +11,7 @@
 #include "daemon/admin/ask_peer.h"
 #include "daemon/runtime/credentials.h"
 #include "daemon/runtime/node_dir.h"
+#include "notify/key_files.h"
 #include "pki/endpoints.h"
 #include "pki/pem.h"
 #include "state/members/members.h"
@@ -36,6 +37,8 @@ static int sign_here(struct attempt *a)
     struct wf_pager_key key;
     WF_SCOPED_PAIR(ca);
     bool has_key = key_file && wf_pager_key_load(&key, key_file, &a->why) == WF_OK;
+    if (has_key) // a missing key shows as the next error
+        (void)wf_pager_key_load_stored(&key, key_file, a->config->data_dir, &a->why);
     int rc = wf_authority_load(a->ca.for_nodes, has_key ? &key : NULL, a->config->tls.ca_dir, &ca,
                                &a->why);
     OPENSSL_cleanse(&key, sizeof key);

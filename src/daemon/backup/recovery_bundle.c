@@ -9,6 +9,7 @@
 
 #include "base/assert.h"
 #include "base/file.h"
+#include "notify/key_files.h"
 
 #define GROUP       "recovery"
 #define NAME_PREFIX "recovery."
@@ -52,24 +53,39 @@ static void authenticate(const char *recovery_key, const char *text, size_t len,
 
 // --- writing ---
 
+// Erases content.
+static void put_content(GKeyFile *file, const char *key, struct wf_buf *content)
+{
+    g_autofree char *text = g_base64_encode(content->data, content->len);
+    g_key_file_set_string(file, GROUP, key, text);
+    OPENSSL_cleanse(content->data, content->len);
+}
+
 static int put_file(GKeyFile *file, const char *key, const char *path, struct wf_err *err)
 {
     WF_SCOPED_BUF(content, WF_SEAL_CHUNK);
     int rc = wf_file_load(path, &content, err);
-    if (rc != WF_OK)
-        return rc;
-    g_autofree char *text = g_base64_encode(content.data, content.len);
-    g_key_file_set_string(file, GROUP, key, text);
-    OPENSSL_cleanse(content.data, content.len);
-    return WF_OK;
+    if (rc == WF_OK)
+        put_content(file, key, &content);
+    return rc;
 }
 
-// import_encryption_key() in daemon/serve/restore.c is the counterpart.
+// import_encryption_keys() in daemon/serve/restore.c is the counterpart.
 static int export_encryption_key(GKeyFile *file, const struct wf_config *config, struct wf_err *err)
 {
     if (!config->pager.key_file)
         return wf_fail(err, WF_FAILED_PRECONDITION, "pager.key_file is not set");
-    return put_file(file, "encryption_key", config->pager.key_file, err);
+    WF_SCOPED_BUF(keys, WF_KEYRING_TEXT_MAX);
+    g_autofree struct wf_pager_key *keyring = g_new0(struct wf_pager_key, 1);
+    int rc = wf_pager_key_load(keyring, config->pager.key_file, err);
+    if (rc == WF_OK)
+        rc = wf_pager_key_load_stored(keyring, config->pager.key_file, config->data_dir, err);
+    if (rc == WF_OK)
+        rc = wf_pager_key_export(keyring, &keys, err);
+    if (rc == WF_OK)
+        put_content(file, "encryption_key", &keys);
+    OPENSSL_cleanse(keyring, sizeof *keyring);
+    return rc;
 }
 
 static int describe(GKeyFile *file, const struct wf_config *config, const char *const *settings,

@@ -22,7 +22,7 @@ enum {
 struct wf_recovery_bundle {
     char *cluster_name, *cluster_id;
     GBytes *ca;             // PEM: the CAs that the node trusted
-    GBytes *encryption_key; // the content of pager.key
+    GBytes *encryption_key; // from wf_pager_key_export()
     char **settings;        // "section.key=value", as a joining node receives them
     wf_unix_ms time;        // by the node's clock
 };

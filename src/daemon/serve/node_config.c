@@ -181,7 +181,6 @@ int wf_serve_config_load(const struct wf_serve_options *o, struct wf_config **ou
     if (rc != WF_OK)
         return rc;
     struct wf_config *c = *out;
-    c->started_by_serve = true;
     if ((o->name && strcmp(o->name, c->node.name) != 0) ||
         (o->region && strcmp(o->region, c->node.region) != 0))
         return wf_fail_reason(

@@ -12,8 +12,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "api/services/settings.h"
 #include "base/file.h"
 #include "base/file_write.h"
+#include "daemon/admin/ca_files.h"
 #include "daemon/admin/restore.h"
 #include "daemon/backup/recovery_bundle.h"
 #include "daemon/runtime/privileges.h"
@@ -21,6 +23,7 @@
 #include "daemon/serve/create.h"
 #include "daemon/serve/inventory.h"
 #include "daemon/serve/setup.h"
+#include "notify/key_files.h"
 
 #define KEY_PREFIX "AGE-SECRET-KEY-1"
 // Proves that the directory's files are ours, so that an interrupted restore can be repeated.
@@ -231,68 +234,77 @@ static int write_old_cas(const struct restore *r, struct wf_err *err)
     return write_file(r, "ca.pem", all->str, all->len, 0644, err);
 }
 
-static int write_config(struct restore *r, struct wf_err *err)
+static int write_config(struct restore *r, const char *const *settings, size_t n,
+                        struct wf_err *err)
 {
     const struct wf_recovery_bundle *newest = bundle_at(r, 0);
     struct wf_serve_node *node = &r->node;
     g_strlcpy(node->cluster.name, newest->cluster_name, sizeof node->cluster.name);
     g_strlcpy(node->cluster.id, newest->cluster_id, sizeof node->cluster.id);
     wf_serve_describe_self(&r->o->serve, &node->self);
-    node->cluster.members[node->cluster.n_members++] = node->self;
+    node->cluster.members[0] = node->self;
+    node->cluster.n_members = 1;
     node->admin = "admin"; // only a new cluster reads bootstrap.admins
-    for (char **s = newest->settings; s && *s && node->n_settings < G_N_ELEMENTS(node->settings);
-         s++)
-        g_strlcpy(node->settings[node->n_settings++], *s, sizeof *node->settings);
-    int rc = wf_serve_config_write(&r->o->serve, node, err);
-    return rc == WF_OK ? wf_serve_config_load(&r->o->serve, &r->config, err) : rc;
+    node->n_settings = (unsigned)MIN(n, G_N_ELEMENTS(node->settings));
+    for (unsigned i = 0; i < node->n_settings; i++)
+        g_strlcpy(node->settings[i], settings[i], sizeof *node->settings);
+    return wf_serve_config_write(&r->o->serve, node, err);
 }
 
-// Writes pager.key and loads it. export_encryption_key() in daemon/backup/recovery_bundle.c is the counterpart.
-static int import_encryption_key(const struct restore *r, GBytes *exported,
-                                 struct wf_pager_key *key, struct wf_err *err)
+// Writes the file again with those of the lost server's own settings for which the cluster has no
+// value. The others would override the cluster's settings.
+static int inherit_settings(struct restore *r, struct wf_state_reader *reader, struct wf_err *err)
 {
-    g_autofree char *path = g_build_filename(r->dir, "pager.key", NULL);
-    int rc = wf_file_write(path, g_bytes_get_data(exported, NULL), g_bytes_get_size(exported), 0600,
-                           true, err);
-    return rc == WF_OK ? wf_pager_key_load(key, path, err) : rc;
-}
-
-static int try_bundle(struct restore *r, unsigned i, struct wf_state_reader *reader,
-                      unsigned *secrets, struct wf_err *err)
-{
-    struct wf_pager_key key;
-    g_ptr_array_set_size(r->lost_secrets, 0);
-    int rc = import_encryption_key(r, bundle_at(r, i)->encryption_key, &key, err);
-    if (rc == WF_OK)
-        rc = wf_inventory_try_key(reader, &key, secrets, r->lost_secrets, err);
-    OPENSSL_cleanse(&key, sizeof key);
+    g_autofree char *path = g_build_filename(r->dir, WF_SERVE_CONFIG, NULL);
+    char **all = bundle_at(r, 0)->settings;
+    size_t n = all ? g_strv_length(all) : 0;
+    struct wf_arena arena;
+    wf_arena_init_sure(&arena);
+    const char **kept = wf_settings_to_inherit(reader, &arena, (const char **)all, &n);
+    (void)unlink(path);
+    int rc = write_config(r, kept, n, err);
+    wf_arena_free(&arena);
     return rc;
 }
 
-// Installs the newest key among those that decrypt the most secrets. The state may be older than a key
-// rotation, and a node that missed one may have written last.
-static int choose_encryption_key(struct restore *r, struct wf_state_reader *reader,
-                                 struct wf_err *err)
+// Installs the keys of all bundles, and loads them. The state may be older than a key rotation, and a
+// node that missed one may have written last.
+static int import_encryption_keys(struct restore *r, struct wf_state_reader *reader,
+                                  struct wf_pager_key *keyring, struct wf_err *err)
 {
-    unsigned best = 0, fewest = UINT_MAX, secrets = 0;
-    for (unsigned i = 0; i < r->bundles->len && fewest > 0; i++) {
-        if (try_bundle(r, i, reader, &secrets, err) == WF_OK && r->lost_secrets->len < fewest) {
-            fewest = r->lost_secrets->len;
-            best = i;
-        }
+    g_autofree char *path = g_build_filename(r->dir, "pager.key", NULL);
+    unsigned secrets = 0;
+    int rc = WF_OK;
+    for (unsigned i = 0; rc == WF_OK && i < r->bundles->len; i++) {
+        gsize len;
+        const uint8_t *text = g_bytes_get_data(bundle_at(r, i)->encryption_key, &len);
+        rc = wf_pager_key_import((struct wf_bytes){text, len}, path, r->config->data_dir, err);
     }
-    int rc = try_bundle(r, best, reader, &secrets, err);
+    if (rc == WF_OK)
+        rc = wf_pager_key_load(keyring, path, err);
+    if (rc == WF_OK)
+        rc = wf_pager_key_load_stored(keyring, path, r->config->data_dir, err);
+    if (rc == WF_OK)
+        rc = wf_inventory_try_key(reader, keyring, &secrets, r->lost_secrets, err);
     g_string_append_printf(r->summary, "  %-13s %u of %u decrypted\n", "Secrets",
                            secrets - r->lost_secrets->len, secrets);
     return rc;
 }
 
-// Replaces ca.pem, and writes the node's and the admin's certificates. The backups lack the CA's key, so this
-// creates a new CA, as `watchfire init --like` does. pager.key is in place.
-static int issue_certificates(struct restore *r, struct wf_err *err)
+// Replaces ca.pem, and writes the node's and the admin's certificates. If the cluster did not
+// replicate the CA's key, this creates a new CA, as `watchfire init --like` does.
+static int issue_certificates(struct restore *r, struct wf_state_reader *reader,
+                              const struct wf_pager_key *keyring, struct wf_err *err)
 {
-    g_string_append_printf(r->summary, "  %-13s new; earlier certificates are not valid\n", "CA");
-    return wf_serve_recreate(&r->o->serve, &r->node, r->admin, err);
+    g_autofree char *old_cas = g_build_filename(r->dir, "ca.pem", NULL);
+    const struct wf_ca_server server = {r->dir, r->node.cluster.name, r->node.self.address, reader,
+                                        wf_clock_unix_ms()};
+    (void)unlink(old_cas);
+    int rc = wf_ca_files_restore(&server, keyring, r->node.self.name, r->admin, err);
+    g_string_append_printf(r->summary, "  %-13s %s\n", "CA",
+                           rc == WF_NOT_FOUND ? "new; earlier certificates are not valid"
+                                              : "restored");
+    return rc == WF_NOT_FOUND ? wf_serve_recreate(&r->o->serve, &r->node, r->admin, err) : rc;
 }
 
 static void note_old_member(void *ctx, const Wf__Member *m)
@@ -317,12 +329,16 @@ static int on_replayed(void *ctx, const struct wf_restored *restored, struct wf_
     rc = wf_inventory_describe(reader, r->summary, err);
     if (rc == WF_OK)
         rc = wf_inventory_admin(reader, r->o->serve.admin, r->admin, err);
+    g_autofree struct wf_pager_key *keyring = g_new0(struct wf_pager_key, 1);
     if (rc == WF_OK)
-        rc = choose_encryption_key(r, reader, err);
+        rc = import_encryption_keys(r, reader, keyring, err);
+    if (rc == WF_OK)
+        rc = issue_certificates(r, reader, keyring, err);
+    if (rc == WF_OK)
+        rc = inherit_settings(r, reader, err);
+    OPENSSL_cleanse(keyring, sizeof *keyring);
     wf_state_reader_close(reader);
-    if (rc == WF_OK)
-        rc = wf_state_each_member(restored->state, note_old_member, r, err);
-    return rc == WF_OK ? issue_certificates(r, err) : rc;
+    return rc == WF_OK ? wf_state_each_member(restored->state, note_old_member, r, err) : rc;
 }
 
 static int fill_directory(struct restore *r, struct wf_err *err)
@@ -339,7 +355,9 @@ static int fill_directory(struct restore *r, struct wf_err *err)
     if (rc == WF_OK)
         rc = read_bundles(r, err);
     if (rc == WF_OK)
-        rc = write_config(r, err);
+        rc = write_config(r, NULL, 0, err);
+    if (rc == WF_OK)
+        rc = wf_serve_config_load(&r->o->serve, &r->config, err);
     if (rc == WF_OK && !r->o->check) // the address becomes part of the cluster
         rc = wf_serve_check_ports(r->config->listen, NULL, NULL, err);
     if (rc == WF_OK)
@@ -362,9 +380,9 @@ static void remove_tree(const char *path)
 
 static void discard_unfinished(const char *dir)
 {
-    static const char *const names[] = {"data",          "ca",     "admin",    "cluster.yaml",
-                                        "pager.key",     "ca.pem", "node.pem", "node.key",
-                                        WF_SERVE_CONFIG, MARKER};
+    static const char *const names[] = {
+        "data",     "ca",       "admin",   "cluster.yaml",  "pager.key", "ca.pem",
+        "node.pem", "node.key", "keyring", WF_SERVE_CONFIG, MARKER};
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
         g_autofree char *path = g_build_filename(dir, names[i], NULL);
         remove_tree(path);

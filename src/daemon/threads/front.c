@@ -391,7 +391,7 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .node = f->o.config->node.name,
                                .advertise = f->o.config->advertise,
                                .cluster_name = f->o.config->cluster.name,
-                               .started_by_serve = f->o.config->started_by_serve,
+                               .started_by_serve = f->o.config->origins.serve,
                                .new_revision = f->o.config->new_revision,
                                .config = f->o.config,
                                .describe_config = wf_config_report,

@@ -309,7 +309,6 @@ static bool denies(const struct wf_node *n, const struct peer *p,
 
 static void say_set_back(struct wf_node *n, struct peer *p, const struct wf_msg_append_result *m)
 {
-    enum { SHOWN_MS = 24 * 3600 * 1000 };
     uint64_t before;
 
     if (!wf_seldom(&p->set_back, node_now_ms(n), &before))

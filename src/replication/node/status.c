@@ -77,7 +77,6 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
         out->misled = p->sources.misled;
         out->spurns = n->net->spurns && n->net->spurns(n->net->ctx, s->id);
         out->proven = p->sources.proven;
-        out->rolled_back = n->peers->status_ms < p->rolled_back_until;
         if (p->has_status) {
             out->accuses = p->status.sources.misled;
             out->applied = p->status.applied;

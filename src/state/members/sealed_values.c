@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "base/limits/keys.h"
+#include "pager/cluster_settings.h"
 #include "proto/wire.h"
 #include "state/core/rows.h"
+#include "state/members/ca.h"
 
 enum { VALUES_MAX = WF_PROBE_CREDENTIALS_MAX / WF_SECRET_MAX }; // in one row
 
@@ -64,6 +66,14 @@ static const struct place places[] = {
              " WHEN '/' THEN ' --url-suffix' ELSE ' --header ' || quote(slot) END"
              " FROM webhook_secrets WHERE k >= ?1 ORDER BY k",
      .update = "UPDATE webhook_secrets SET sealed = ?1 WHERE webhook || ' ' || slot = ?2"},
+    {.name = "s3",
+     .list = "SELECT '', sealed, '" WF_S3_SECRET_SEAL "', 'backup bucket',"
+             " 'watchfire settings s3-secret' FROM settings_secrets WHERE ?1 = ''",
+     .update = "UPDATE settings_secrets SET sealed = ?1 WHERE ?2 = ''"},
+    {.name = "ca",
+     .list = "SELECT id, sealed_key, '" WF_CA_KEY_LABEL "', '', '' FROM cluster_cas"
+             " WHERE id >= CAST(?1 AS INTEGER) ORDER BY id",
+     .update = "UPDATE cluster_cas SET sealed_key = ?1 WHERE id = CAST(?2 AS INTEGER)"},
     {.name = "acme",
      .list = "SELECT name, part, 'ACME key', '', '' FROM marks WHERE kind = 170 AND name >= ?1"
              " ORDER BY name",

@@ -177,14 +177,12 @@ static void owners_who_cannot_be_paged_are_critical(void **state)
     assert_null(strstr(diagnose(*state), "OWNERS"));
 }
 
-static void rollbacks_and_versions_name_their_member(void **state)
+static void different_versions_name_their_member(void **state)
 {
-    status.members[2].rolled_back = true;
     for (unsigned i = 0; i < 3; i++)
         snprintf(status.members[i].version, sizeof status.members[i].version, "0.%d.0",
                  3 - (i == 1));
     const char *text = diagnose(*state);
-    assert_has(text, "node syd-1’s disk was rolled back");
     assert_has(text, FINDING("SETTINGS", "WARNING") ABOUT("node iad-1"));
     assert_has(text, "0.3.0 on fra-1, syd-1; 0.2.0 on iad-1");
 }
@@ -223,7 +221,7 @@ int main(void)
         TEST(a_stale_read_works_without_a_quorum),
         TEST(an_unreachable_server_is_one_group_and_is_not_checked),
         TEST(owners_who_cannot_be_paged_are_critical),
-        TEST(rollbacks_and_versions_name_their_member),
+        TEST(different_versions_name_their_member),
         TEST(people_who_depend_on_one_provider_are_one_group),
         TEST(two_regions_are_a_warning),
         TEST(a_certificate_is_critical_on_its_last_day),
