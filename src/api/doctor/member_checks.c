@@ -128,7 +128,7 @@ static struct difference compare(struct wf_diagnosis *d, const struct wf_node_st
 
 static void check_versions(struct wf_diagnosis *d, const struct wf_node_status *s)
 {
-    const char *versions[WF_MEMBERS_MAX];
+    const char *versions[WF_MEMBERS_MAX] = {0};
     for (unsigned i = 0; i < s->n; i++)
         versions[i] =
             s->members[i].connected && *s->members[i].version ? s->members[i].version : NULL;
@@ -159,7 +159,7 @@ static Wf__DoctorCheck check_of_setting(const char *key)
 
 static void check_setting(struct wf_diagnosis *d, const struct wf_node_status *s, const char *key)
 {
-    const char *values[WF_MEMBERS_MAX];
+    const char *values[WF_MEMBERS_MAX] = {0};
     for (unsigned i = 0; i < s->n; i++)
         values[i] = value_of(d->reports[i], key);
     struct difference found = compare(d, s, values);
