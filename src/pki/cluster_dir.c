@@ -71,7 +71,7 @@ static int need_ca(struct wf_cluster_dir *d)
 {
     if (X509_cmp_current_time(X509_get0_notAfter(d->ca.cert)) < 0)
         return wf_fail(d->err, WF_FAILED_PRECONDITION,
-                       "the CA has expired. Create a new CA (docs/operate/certificates.md): "
+                       "the CA has expired. Create a new CA (docs/operate/offline-ca.md): "
                        "watchfire init --ca %s --new-ca",
                        d->path);
     return WF_OK;
@@ -574,7 +574,7 @@ int wf_cluster_dir_change_ca(struct wf_cluster_dir *d)
     if (access(old, F_OK) == 0)
         return wf_fail(d->err, WF_ALREADY_EXISTS,
                        "%s is there: the CA was changed before. Finish that change first, as "
-                       "docs/operate/certificates.md says",
+                       "docs/operate/offline-ca.md says",
                        old);
     wf_pki_pair_free(&d->ca);
     wf_buf_init(&d->believed, FILE_MAX);

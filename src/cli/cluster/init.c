@@ -289,7 +289,7 @@ static int change_ca(struct init *in)
                 "      and every user, before you create certificates: it has both CAs.\n"
                 "      Then, on each node:\n"
                 "      systemctl reload watchfired\n"
-                "      The next steps are in docs/operate/certificates.md.\n",
+                "      The next steps are in docs/operate/offline-ca.md.\n",
                 in->d.path);
     return rc;
 }
@@ -536,7 +536,7 @@ static void finish(struct init *in)
     if (in->d.cut_at)
         fprintf(in->cli->err,
                 "Warning: the CA expires on %.10s, and the new certificates with it.\n"
-                "      See docs/operate/certificates.md.\n",
+                "      See docs/operate/offline-ca.md.\n",
                 wf_rfc3339(in->d.cut_at, when));
     wf_cluster_dir_free(&in->d);
     if (in->d.issued)

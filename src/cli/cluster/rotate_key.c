@@ -56,8 +56,8 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
             response);
     if (r->phase == WF__KEY_ROTATION_PHASE__FINISHED)
         wf_cli_line(cli,
-                    "Keep a copy of the file keyring from a server's data directory: a restore of "
-                    "later backups needs the new key.",
+                    "Backups with a recovery bundle include the new key. Otherwise, keep a copy of "
+                    "the file keyring from a server's data directory (docs/operate/backups.md).",
                     response);
     show_secrets(cli, r, true, "No node can decrypt these secrets. Set them again:");
     show_secrets(cli, r, false,

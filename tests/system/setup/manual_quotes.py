@@ -27,7 +27,7 @@ def command_problems(program, arguments):
     words = re.match(r"([a-z][a-z-]*( |$)){0,2}", arguments.removeprefix("help "))[0].split()
     if program == "watchfired":
         words = words[:1]
-        text = help_of(program, *words) if " ".join([program, *words, ""]) in help_of(program) else ""
+        text = help_of(program, *words) if re.search(" ".join([program, *words]) + r"\s", help_of(program)) else ""
     else:
         # An argument can select a default verb, as in `watchfire page WHO`.
         if len(words) == 1 and help_of(program, *words, "X"):

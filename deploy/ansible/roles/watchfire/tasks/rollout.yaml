@@ -101,5 +101,5 @@
     msg: >-
       On {{ inventory_hostname }}, `sudo {{ watchfire_cli | join(' ') }} login` prints a login link.
       Move the backup key, {{ watchfire_dir }}/backup-key.txt, off this machine.
-      docs/runbooks/restore.md lists what else a restore needs.
+      A restore also needs backups off this machine: see docs/operate/backups.md.
   when: inventory_hostname == watchfire_first and not watchfire_node.stat.exists
