@@ -304,7 +304,10 @@ static int issue_certificates(struct restore *r, struct wf_state_reader *reader,
     g_string_append_printf(r->summary, "  %-13s %s\n", "CA",
                            rc == WF_NOT_FOUND ? "new; earlier certificates are not valid"
                                               : "restored");
-    return rc == WF_NOT_FOUND ? wf_serve_recreate(&r->o->serve, &r->node, r->admin, err) : rc;
+    if (rc != WF_NOT_FOUND)
+        return rc;
+    rc = write_old_cas(r, err); // they become ca/retired.pem
+    return rc == WF_OK ? wf_serve_recreate(&r->o->serve, &r->node, r->admin, err) : rc;
 }
 
 static void note_old_member(void *ctx, const Wf__Member *m)

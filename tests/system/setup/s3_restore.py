@@ -3,6 +3,7 @@
 """All servers are destroyed. The bucket and the backup key restore the cluster at a new address."""
 import concurrent.futures
 import http.server
+import json
 import re
 import shutil
 import subprocess
@@ -45,14 +46,19 @@ def restore(server, code, text, *flags, backup_key=None, source=URL, secret=SECR
     check(code == 0 or not list(server.dir.glob("*")), "the failed restore left files")
 
 
+def in_effect(server):
+    shown = json.loads(server.cli("settings", "show", "--node", server.address, "--json"))
+    return {row["key"]: (row.get("value"), row["source"].split("_")[-1]) for row in shown["inEffect"]}
+
+
 ntfy = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Ntfy)
 threading.Thread(target=ntfy.serve_forever, daemon=True).start()
 s3 = S3()
 
-step("a cluster with a provider secret backs up to the bucket, and a joined server inherits the target")
-target = {"url": URL, "endpoint": s3.endpoint, "access_key_id": "full", "secret_access_key": SECRET}
-first = Server().start("--name", "fra-1", "--admin", "ada",
-                       *("--set=backup.s3_%s=%s" % pair for pair in target.items()))
+step("a cluster with a provider secret backs up to the bucket, and a joined server follows the cluster's target")
+first = Server().start("--name", "fra-1", "--admin", "ada", "--public-url", "https://one.example")
+first.cli("settings", "set", "--s3-url", URL, "--s3-endpoint", s3.endpoint, "--s3-access-key-id", "full")
+subprocess.run([BUILD / "watchfire", "settings", "s3-secret"], input=SECRET.encode(), env=first.env, check=True)
 key, = first.printed(r"AGE-SECRET-KEY-\w+")
 second = join(first, "iad-1")
 first.cli("provider", "create", "push", "ntfy", "--url", "http://127.0.0.1:%d" % ntfy.server_port)
@@ -86,16 +92,37 @@ for log in damaged.glob("*.log.age"):
     log.write_bytes(log.read_bytes()[:-1])
 restore(new, 67, "check failed: a log file is missing or damaged", "--check", source=damaged)
 
+step("both keys are rotated, and the first backups after `ca drop` pass the check")
+first.cli("cluster", "rotate-key")
+first.cli("ca", "add")
+ca = first.cli("ca", "drop", "-y", "-q")
+first.cli("service", "create", "late", "--policy", "me")
+index = int(status(first)["commitIndex"])
+restore(new, 0, "Check passed", "--check")
+wait_for("the backups", lambda: s3.reaches("prod", index), 90, 0.3)
+restore(new, 0, r"Services +2\n.*CA +restored.*Check passed", "--check")
+laptop = Server()
+shutil.copytree(first.dir / "admin", laptop.home / ".config/watchfire")
+
 step("all servers are destroyed, and one command restores the cluster at a new address")
 for server in first, second:
     server.process.kill()
     shutil.rmtree(server.dir)
 restore(new, 78, "not an admin", "--admin", "nobody")
 (new.home / "key.txt").write_text("# the backup key\n%s\n" % key)
-restore(new, 0, "for user ada.*iad-1 at", "--name", "ams-1", "--region", "ams", "--key-file", new.home / "key.txt",
+restore(new, 0, r"Services +2\n.*CA +restored.*for user ada.*iad-1 at", "--name", "ams-1", "--region", "ams", "--key-file", new.home / "key.txt",
         backup_key="unused")
 restore(Server(), 67, "is not empty", "--dir", new.dir)
 new.start()
+
+step("it has the rotated CA, and follows the cluster's settings")
+check(new.cli("ca", "show", "-q") == ca == (new.dir / "ca.pem").read_text().strip(), "another CA")
+check("late" in laptop.cli("service", "list", "--endpoint", new.address), "the admin's earlier certificate is refused")
+config = (new.dir / "watchfired.yaml").read_text()
+check(not re.search("s3_|public_url", config), config)
+check(in_effect(new)["backup.s3_secret_access_key"] == ("(hidden)", "CLUSTER"), str(in_effect(new)))
+new.cli("settings", "set", "--public-url", "https://two.example")
+wait_for("the new URL", lambda: in_effect(new)["pager.public_url"] == ("https://two.example", "CLUSTER"), 60, 0.3)
 
 step("it pages through the provider, invites another server, and backs up again")
 new.cli("alert", "trigger", "shop", "After the disaster")
@@ -104,4 +131,17 @@ join(new, "sin-1")
 check(set(roles(new)) == {"ams-1", "sin-1"}, str(roles(new)))
 wait_for("the upload", lambda: new.printed("the state is uploaded"), 60)
 restore(Server(), 0, r"made by (ams|sin)-1.*Secrets +1 of 1 .*Check passed", "--check")
+
+step("the restored cluster can rotate both keys again")
+new.cli("cluster", "rotate-key")
+new.cli("ca", "add")
+check(new.cli("ca", "drop", "-y", "-q") != ca, "the CA is unchanged")
+
+step("a cluster that keeps its CA key on one server is restored with a new CA")
+holder, heir = Server().start("--ca-storage", "server"), Server()
+wait_for("a backup", lambda: holder.printed("the state is backed up"), 60)
+holder.stop()
+restore(heir, 0, "CA +new", source=holder.dir / "data/backups", backup_key=holder.printed(r"AGE-SECRET-KEY-\w+")[0])
+check((holder.dir / "ca.pem").read_text() in (heir.dir / "ca/retired.pem").read_text(), "the old CA is not kept")
+heir.start().cli("whoami")
 print("ok")
