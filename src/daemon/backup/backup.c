@@ -2,6 +2,7 @@
 #include "daemon/backup/backup.h"
 
 #include <errno.h>
+#include <openssl/x509v3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -634,12 +635,23 @@ const struct wf_backup_ages *wf_backup_ages_of(const struct wf_backup *b)
     return &b->feed.ages;
 }
 
+// The CAs of one cluster have the same name, so only the key identifier tells them apart.
+static bool has_another_ca(const struct wf_tls *old, const struct wf_tls *tls)
+{
+    const ASN1_OCTET_STRING *before = X509_get0_authority_key_id(wf_tls_certificate(old));
+    const ASN1_OCTET_STRING *after = X509_get0_authority_key_id(wf_tls_certificate(tls));
+    return before && after ? ASN1_OCTET_STRING_cmp(before, after) != 0 : before != after;
+}
+
 void wf_backup_set_tls(struct wf_backup *b, struct wf_tls *tls)
 {
     pthread_mutex_lock(&b->lock);
     struct wf_tls *old = b->tls;
     b->tls = wf_tls_ref(tls);
     pthread_mutex_unlock(&b->lock);
+    // Once the old CA is dropped, a restore with the node's files rejects the earlier backups.
+    if (has_another_ca(old, tls))
+        wf_backup_feed_want_state(&b->feed);
     wf_tls_unref(old);
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """The steps of docs/runbooks/restore.md for `watchfired serve`, after every disk is lost."""
+import json
 import shutil
 import subprocess
 
@@ -44,3 +45,18 @@ cluster = [first, join(first, "iad-1"), join(first, "syd-1")]
 wait_for_voters(first, "fra-1", "iad-1", "syd-1")
 lose_disks_and_restore(cluster)
 wait_for_voters(first, "fra-1", "iad-1", "syd-1")
+for server in cluster:
+    server.stop()
+
+step("the backups right after `ca drop` need only the new CA")
+alone = Server().start()
+key, = alone.printed(r"AGE-SECRET-KEY-\w+")
+wait_for("the replicated CA", lambda: json.loads(alone.cli("ca", "show", "--json")).get("shared"), 60, 0.3)
+alone.cli("ca", "add")
+alone.cli("ca", "drop", "-y")
+alone.cli("service", "create", "late")
+alone.stop()
+lost = (alone.dir / "data").rename(alone.home / "lost")
+subprocess.run([BUILD / "watchfired", "restore", "--config", alone.dir / "watchfired.yaml", "--from", lost / "backups"],
+               input=key + "\n", text=True, check=True, timeout=60)
+check("late" in alone.start().cli("service", "list"), "the service is gone")
