@@ -8,6 +8,7 @@
 #include "api/core/context.h"
 #include "api/core/write.h"
 #include "api/services/cluster_warnings.h"
+#include "api/services/forward.h"
 #include "api/services/member_health.h"
 #include "api/services/rules.h"
 #include "base/assert.h"
@@ -442,6 +443,8 @@ static void change(struct wf_api *api, struct wf_call *call, const struct wf_pri
 {
     struct wf_err err;
     struct wf_view view;
+    if (wf_forward_to_leader(api, call))
+        return;
     struct member_change *c = malloc(sizeof *c);
     wf_board_view(api->o.port->board, &view);
     if (!c || !view.leading) {
@@ -529,6 +532,8 @@ void wf_transfer(struct wf_api *api, struct wf_call *call, const struct wf_princ
         wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_BAD_NAME, "to: must have " WF_NAME_RULE);
         return;
     }
+    if (wf_forward_to_leader(api, call))
+        return;
     struct wf_member to = {.role = WF_VOTER};
     snprintf(to.name, sizeof to.name, "%s", r->to);
     struct question *q = question_new(api, call, "");
