@@ -12,7 +12,7 @@ from lib import Cli, check, procs, step, wait_for
 from providers import PUBLIC, Pager
 from sealed_values import fingerprint, tables_with
 
-PLACES = {"providers", "oidc", "probe_credentials", "webhook_secrets", "pages"}
+PLACES = {"providers", "oidc", "probe_credentials", "webhook_secrets", "pages", "settings_secrets"}
 WEBHOOK_SECRET = dict(name="hook", header="X-Token", secret="hunter2", requestId="the-same")
 
 
@@ -28,6 +28,7 @@ def store_secrets(c):
     c.call("ServiceService/CreateService", service=dict(name="shop"))
     c.call("ProbeService/CreateProbe", probe=dict(name="shop", service="shop", url=url, paused=True))
     c.call("ProbeService/SetProbeCredentials", name="shop", headers=["X-Long: " + "x" * 5000])
+    c.call("SettingsService/SetS3Secret", secret="hunter2")
     Cli(c).ok("user", "invite", "bob", "--email", "bob@example.org")
 
 
@@ -70,7 +71,7 @@ def rotate_under_load(c, cli, links):
     stop.set()
     sender.join()
     check(links.pop() is None, "a page was lost")
-    for command in ("provider secret push", "oidc set", "probe credentials shop",
+    for command in ("provider secret push", "oidc set", "probe credentials shop", "settings s3-secret",
                     "webhook secret hook --header 'X-Token'"):
         check(shown.count(command) == 1, "it does not list " + command)
     check(not rotation(c).get("valuesLeft"), str(rotation(c)))

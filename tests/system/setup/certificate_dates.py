@@ -45,12 +45,17 @@ iad.process.kill()
 check(iad.printed("interim") and (iad.dir / "node.pem").read_text() == before, "the certificate was replaced")
 iad.start()
 
-step("after 13 months all servers return, except one that was revoked while it was off")
+step("after a key rotation and 13 months all servers return, except one that was revoked while it was off")
+wait_for_voters(fra, "fra-1", "iad-1", "syd-1")
+fra.cli("cluster", "rotate-key")
+wait_for("the new key", lambda: all(s.printed("encryption key switched") for s in (fra, iad, syd)), 60)
 syd.stop()
 fra.cli("cluster", "revoke", "--node", "syd-1", "-y")
 fra.stop()
 iad.stop()
-for server in fra, iad, syd:
+spawn(iad, 400)  # alone, and without ca/: only its keyring opens the CA key
+wait_for("an interim certificate", lambda: iad.printed("using an interim"), 15)
+for server in fra, syd:
     spawn(server, 400)
 wait_for("the renewals", lambda: is_valid(fra, 700) and is_valid(iad, 700), 60, 0.3)
 wait_for("the refusal", lambda: syd.printed("(?i)revoked") or fra.printed("syd-1 was revoked"), 15)

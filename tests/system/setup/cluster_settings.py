@@ -63,11 +63,25 @@ step("the first server's flags seed the cluster, and joiners follow without loca
 first = Server().start("--name", "fra-1", "--behind-proxy", "--public-url", "https://one.example")
 seeded = shown(first)["settings"]
 check(seeded["behindProxy"] and seeded["publicConsole"] and seeded["publicUrl"] == "https://one.example", str(seeded))
-second, third = join(first, "iad-1"), join(first, "syd-1")
+third = Server()
+del third.env["WATCHFIRED_HTTP_LISTEN"]
+second, third = join(first, "iad-1"), join(first, "syd-1", third)
 servers = first, second, third
 wait_for_voters(first, "fra-1", "iad-1", "syd-1")
 follows(second, "http.proxy_url", "https://one.example", "CLUSTER")
 check("one.example" not in (second.dir / "watchfired.yaml").read_text(), "the joiner's file has the URL")
+
+step("a proxied request reaches a joiner that has no --http-listen")
+listen = next(row["value"] for row in shown(third)["inEffect"] if row["key"] == "http.listen")
+third.http_port = int(listen.rsplit(":", 1)[1])
+proxied = {"Host": "one.example", "X-Forwarded-Proto": "https", "X-Forwarded-For": "192.0.2.1"}
+link = first.cli("login", "-q").removeprefix("https://one.example")
+login = third.http(link, "next=/", Origin="https://one.example", **proxied)
+check("Secure" in login.headers.get("Set-Cookie", ""), "%d %s" % (login.status, login.text))
+who = third.http("/watchfire.v1.AccessService/WhoAmI", "{}", Cookie=login.headers["Set-Cookie"].split(";")[0],
+                 Origin="https://one.example", **proxied)
+check(who.status == 200 and "admin" in who.text, who.text)
+check(third.http("/login", Host="other.example").status == 421, "another hostname is served")
 
 step("one change reaches all servers, and the first server's flag wins")
 said = at(first, "settings", "set", "--public-url", "https://two.example/", "--heartbeat-url", base + "/key/{node}")

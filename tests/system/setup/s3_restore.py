@@ -110,8 +110,8 @@ for server in first, second:
     shutil.rmtree(server.dir)
 restore(new, 78, "not an admin", "--admin", "nobody")
 (new.home / "key.txt").write_text("# the backup key\n%s\n" % key)
-restore(new, 0, r"Services +2\n.*CA +restored.*for user ada.*iad-1 at", "--name", "ams-1", "--region", "ams", "--key-file", new.home / "key.txt",
-        backup_key="unused")
+restore(new, 0, r"Services +2\n.*CA +restored.*for user ada.*iad-1 at", "--name", "ams-1", "--region", "ams",
+        "--key-file", new.home / "key.txt", backup_key="unused")
 restore(Server(), 67, "is not empty", "--dir", new.dir)
 new.start()
 
