@@ -18,8 +18,9 @@ NO_CHECK_TIME = 0x200000  # OpenSSL's flag: these certificates last only seconds
 class Pebble:
     """An ACME server that rejects some nonces and validates at .port, and its name server."""
 
-    def __init__(self, folder, lifetime=30):
-        api, self.admin, dns, self.dns_admin, self.port = procs.free_ports(5)
+    def __init__(self, folder, lifetime=30, port=None):
+        api, self.admin, dns, self.dns_admin, spare = procs.free_ports(5)
+        self.port = port or spare
         authority = certs.Authority(os.path.join(folder, "pebble"))
         cert, key = self.pair = authority.issue("pebble")
         self.ca, self.directory = authority.ca, "https://127.0.0.1:%d/dir" % api
