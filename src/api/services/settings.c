@@ -170,16 +170,16 @@ static void list_in_effect(struct wf_arena *a, Wf__GetSettingsResponse *r)
 #define VALUE(member, key)  s->member,
 #define SOURCE(member, key) s->source.member,
     const char *const values[] = {WF_SETTINGS_TEXTS(VALUE)};
-    const enum wf_setting_source sources[] = {WF_SETTINGS_TEXTS(SOURCE)};
+    const enum wf_setting_source origin_of[] = {WF_SETTINGS_TEXTS(SOURCE)};
     for (unsigned i = 0; i < N_KEYS; i++) {
-        if (sources[i] == WF_SETTING_UNSET)
+        if (origin_of[i] == WF_SETTING_UNSET)
             continue;
         Wf__NodeSetting *row = wf_arena_message(a, &wf__node_setting__descriptor);
         row->key = keys[i];
         row->value = values[i] ? values[i] : "";
         if (i == AT_heartbeat_url || i == AT_s3_secret_access_key)
             row->value = "(hidden)";
-        row->source = (Wf__SettingSource)sources[i];
+        row->source = (Wf__SettingSource)origin_of[i];
         r->in_effect = wf_arena_grow(a, r->in_effect, r->n_in_effect++, row);
     }
 }

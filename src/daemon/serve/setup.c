@@ -127,8 +127,9 @@ static int print_backup_key(const struct setup *s)
                "%s\n\n",
                bucket, bucket);
     else
-        printf("By default they stay in data/ and are lost with this disk: run\n"
-               "`watchfire settings set --s3-url s3://BUCKET/PREFIX` (docs/operate/backups.md).\n\n");
+        printf(
+            "By default they stay in data/ and are lost with this disk: run\n"
+            "`watchfire settings set --s3-url s3://BUCKET/PREFIX` (docs/operate/backups.md).\n\n");
     return fflush(stdout) == 0 && !ferror(stdout)
                ? WF_OK
                : wf_fail(s->err, WF_INTERNAL, "cannot print the backup key: check standard output");

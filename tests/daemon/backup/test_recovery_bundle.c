@@ -15,6 +15,14 @@ struct world {
     struct wf_buf file;
 };
 
+#define FIRST_KEY  "1111111111111111111111111111111111111111111111111111111111111111"
+#define SECOND_KEY "2222222222222222222222222222222222222222222222222222222222222222"
+
+static void write_key(const char *path, const char *key)
+{
+    assert_true(g_file_set_contents_full(path, key, -1, G_FILE_SET_CONTENTS_NONE, 0600, NULL));
+}
+
 static int setup(void **state)
 {
     struct world *w = *state = g_new0(struct world, 1);
@@ -22,7 +30,7 @@ static int setup(void **state)
     testcert_ca(&w->dir, "ca");
     snprintf(w->ca, sizeof w->ca, "%s/ca.pem", w->dir.path);
     snprintf(w->key_file, sizeof w->key_file, "%s/pager.key", w->dir.path);
-    assert_true(g_file_set_contents(w->key_file, "first", -1, NULL));
+    write_key(w->key_file, FIRST_KEY "\n");
     assert_int_equal(wf_seal_new_keys(w->public_key, w->secret_key, NULL), WF_OK);
     assert_int_equal(wf_recovery_key_derive(w->secret_key, w->public_key, w->recovery_key, NULL),
                      WF_OK);
@@ -30,6 +38,7 @@ static int setup(void **state)
     w->config = (struct wf_config){.cluster = {(char *)"prod", (char *)"5b1f"},
                                    .node = {.name = (char *)"fra-1"},
                                    .tls = {.ca = w->ca},
+                                   .data_dir = w->dir.path,
                                    .pager = {.key_file = w->key_file},
                                    .backup = &w->section};
     wf_buf_init(&w->file, WF_RECOVERY_BUNDLE_MAX);
@@ -61,13 +70,16 @@ static void a_new_encryption_key_gives_a_new_bundle(void **state)
     assert_true(wf_recovery_bundle_is_name(first));
     assert_int_equal(make(w), WF_OK);
     assert_string_equal(w->name, first);
-    assert_true(g_file_set_contents(w->key_file, "second", -1, NULL));
+    g_autofree char *keyring = g_build_filename(w->dir.path, "keyring", NULL);
+    write_key(keyring, SECOND_KEY "\n");
     assert_int_equal(make(w), WF_OK);
     assert_string_not_equal(w->name, first);
     assert_int_equal(wf_recovery_bundle_open((struct wf_bytes){w->file.data, w->file.len},
                                              w->secret_key, &b, NULL),
                      WF_OK);
-    assert_memory_equal(g_bytes_get_data(b.encryption_key, NULL), "second", 6);
+    static const char both[] = FIRST_KEY "\n" SECOND_KEY "\n";
+    assert_int_equal(g_bytes_get_size(b.encryption_key), strlen(both));
+    assert_memory_equal(g_bytes_get_data(b.encryption_key, NULL), both, strlen(both));
     assert_string_equal(b.settings[0], "backup.s3_secret_access_key=a;b\\c");
     wf_recovery_bundle_free(&b);
 }
