@@ -103,7 +103,7 @@ with Cluster(1) as c:
     check(code == 0 and "--add-user quinn --force" in err, "%d %s" % (code, err))
     cli.ok("cluster", "revoke", "0A:FF", "-y")
     code, _, err = cli("cluster", "revoke", c.ca, "-y")
-    check(code != 0 and "docs/operate/offline-ca.md" in err, "%d %s" % (code, err))
+    check(code != 0 and "docs/operate/certificates.md" in err, "%d %s" % (code, err))
     shown = cli.ok("cluster", "revoke", "--node", "sold-1", "-y")
     check(shown.startswith("All certificates of node sold-1 issued until now are revoked"), shown)
     check("watchfire cluster replace sold-1 NEW --dir DIR --address" in cli("cluster", "revoke", "--node", "sold-1", "-y")[2],
