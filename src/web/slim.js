@@ -20,17 +20,25 @@ for (const [, file] of files.log.matchAll(IMPORT))
 
 // Methods that no source names go, then the types and the imports that nothing needs any more.
 const named = new Set(readdirSync(sources, { recursive: true }).filter((path) => /\.(ts|svelte)$/.test(path))
-  .flatMap((path) => read(sources, path).match(/[A-Za-z]+/g) ?? []).map((word) => word.replace(/Schema$/, '')));
+  .flatMap((path) => read(sources, path).match(/[A-Za-z][A-Za-z0-9]*/g) ?? []).map((word) => word.replace(/Schema$/, '')));
 rewrite(/^ {2}rpc (\w)(\w+)\([^;{]*(;|\{[^}]*\})\n/gm, (_, rpc, first, rest) => (named.has(first.toLowerCase() + rest) ? rpc : ''));
 // The console only reads these messages, and every first load has them. Fields that no source names go, too.
 const isNamed = (field) => named.has(field.replace(/_(\w)/g, (_, letter) => letter.toUpperCase()));
-rewrite(/^message (?:Event|PagerRecord|Alert|PagedPerson) \{[^]*?^\}\n/gm, (_, type) =>
+rewrite(/^message (?:Event|PagerRecord|Alert|PagedPerson|GetClusterStatusResponse|Member) \{[^]*?^\}\n/gm, (_, type) =>
   type.replace(/^ {2}\w[\w. ]* (\w+) = \d+;\n/gm, (line, field) => (isNamed(field) ? line : '')));
 for (let before, now; (now = Object.values(files).join('')) !== before; before = now) {
   const count = {};
   for (const word of now.match(/\w+/g)) count[word] = (count[word] ?? 0) + 1;
   rewrite(/^(?:message|enum) (\w+) \{(?:\}|[^]*?^\})\n/gm, (_, type, name) => (count[name] > 1 || named.has(name) ? type : ''));
 }
+// Every first load asks for the cluster's status. The other methods of that service move to ClusterAdminService in a
+// file of their own, and screens/cluster/admin.ts gives them their real service name back.
+let methods = '', messages = '';
+files.cluster = files.cluster
+  .replace(/^ {2}rpc (?!GetClusterStatus\()[^;{]*(;|\{[^}]*\})\n/gm, (rpc) => ((methods += rpc), ''))
+  .replace(/^message (?!GetClusterStatus)\w+(?:Request|Response) \{(?:\}|[^]*?^\})\n/gm, (type) => ((messages += type), ''));
+files.cluster_admin = `${files.cluster.split(/^service /m)[0]}import "watchfire/v1/cluster.proto";
+service ClusterAdminService {\n${methods}}\n${messages}`;
 rewrite(IMPORT, (file, line, other) => (typesOf(other).some(({ name }) => new RegExp(`\\b${name}\\b`).test(files[file])) ? line : ''));
 rewrite(/^import "google\/protobuf\/(\w+)\.proto";\n/gm, (file, line, other) =>
   (files[file].toLowerCase().includes(`google.protobuf.${other.replace('_', '')}`) ? line : ''));
