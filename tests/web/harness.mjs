@@ -227,6 +227,17 @@ class Server extends Cluster {
     this.url = node.url = new URL(this.loginLink).origin;
   }
 
+  // Starts another server with a join token. Browsers reach it at its `url`.
+  async join(name, port, token, ...flags) {
+    const http = `127.0.0.1:${await freePort()}`, node = { name, port, url: `http://${http}` };
+    const log = fs.openSync(`${this.dir}/${name}.log`, 'a');
+    node.process = spawn('setpriv', ['--pdeathsig', 'KILL', '--', `${build}/watchfired`, 'serve', '--dir', `${this.dir}/${name}`,
+      '--join', token, '--listen', `127.0.0.1:${port}`, '--http-listen', http, ...flags], { stdio: ['ignore', log, log] });
+    fs.closeSync(log);
+    this.nodes.push(node);
+    return node;
+  }
+
   configOf(user) {
     return user === 'ricardo' ? `${this.dir}/c/admin/config.yaml` : super.configOf(user);
   }

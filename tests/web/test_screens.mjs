@@ -37,6 +37,7 @@ await withServer(async (server) => {
 
   step('the cluster screen has the YAML of watchfire export, and the audit log has the changes');
   await visit('/cluster');
+  await page.getByText('Escalation policies and routes as YAML').click();
   await page.getByRole('button', { name: 'Copy as YAML' }).click();
   await sees(page, 'Copied');
   const exported = `${await server.cli('ricardo', 'export')}\n`, copied = await page.evaluate(() => navigator.clipboard.readText());

@@ -12,6 +12,18 @@ export default [
     key: 'c',
   },
   {
+    path: '/cluster/settings',
+    load: () => import('../screens/cluster/Settings.svelte'),
+    section: 'settings',
+    needs: 'admin',
+  },
+  {
+    path: '/cluster/keys',
+    load: () => import('../screens/cluster/Keys.svelte'),
+    section: 'settings',
+    needs: 'admin',
+  },
+  {
     path: '/settings/audit',
     load: () => import('../screens/Audit.svelte'),
     section: 'settings',

@@ -1,100 +1,154 @@
-<!-- The cluster as the answering node sees it, and what its pager is made of. -->
+<!-- The cluster as the answering node sees it: what endangers paging, the servers, and their checks. -->
 <script lang="ts">
-  import { ClusterService, DigestAgreement, Hearing, MemberRole, type Member } from '$proto/cluster_pb';
-  import { MemberHealth } from '$proto/common_pb';
-  import { PolicySchema, PolicyService } from '$proto/policy_pb';
-  import { RouteSchema, RouteService } from '$proto/route_pb';
+  import { DoctorCheck, DoctorService } from '$proto/doctor_pb';
   import { client } from '../api/client';
-  import { query } from '../api/live';
-  import { age, DAY, duration, moment, now, span } from '../api/time';
-  import { changes, count, word } from '../api/words';
-  import Copy from '../parts/Copy.svelte';
-  import Fault from '../parts/Fault.svelte';
+  import { recall } from '../api/store';
+  import { age, moment, now } from '../api/time';
+  import { capitalise, count, word } from '../api/words';
   import Icon from '../parts/Icon.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
+  import { Sending } from '../parts/sending.svelte';
   import { offer } from '../shell/actions.svelte';
+  import { me } from '../shell/who.svelte';
+  import Overview from './cluster/Overview.svelte';
   import Providers from './cluster/Providers.svelte';
-  import { section } from './cluster/yaml';
+  import { checks, isUp, PLAN_KEY, status, type Intent } from './cluster/servers';
+  import Servers from './cluster/Servers.svelte';
+  import Tabs from './cluster/Tabs.svelte';
+  import Tiles from './cluster/Tiles.svelte';
+  import { findings } from './dashboard/findings';
+  import Findings from './dashboard/Findings.svelte';
 
-  // What a node sees of the others is on no log, and matters most when the log stands still.
-  const status = query(() => client(ClusterService).getClusterStatus({}), ({ what }) => what.case === 'cluster', 3000);
-  const YAML_ROWS = 500;
-  const yaml = query(async () => {
-    const [policies, routes] = await Promise.all([
-      client(PolicyService).listPolicies({ pageSize: YAML_ROWS }), client(RouteService).listRoutes({ pageSize: YAML_ROWS })]);
-    if (policies.nextPageToken || routes.nextPageToken) return '';
-    return `${section('policies', PolicySchema, policies.policies)}\n${section('routes', RouteSchema, routes.routes)}`;
-  }, changes('policy', 'route'));
-
-  const members = $derived(($status.data?.members ?? []).toSorted((a, b) => a.region.localeCompare(b.region) || a.name.localeCompare(b.name)));
-  const regions = $derived([...new Set(members.map((m) => m.region))]);
-  const isUp = (m: Member) => m.connected && m.health !== MemberHealth.DOWN;
+  const members = $derived($status.data?.members ?? []);
+  const regions = $derived([...new Set(members.map((m) => m.region))].sort());
   const up = $derived(new Set(members.filter(isUp).map((m) => m.region)));
+  const servers = $derived($checks.data?.servers ?? []);
+  const checkedAt = $derived(Math.max(0, ...servers.map((server) => moment(server.checkedAt))));
+  const heading = $derived(
+    $status.data &&
+      `${up.size} of ${count(regions.length, 'region')} ${up.size === 1 ? 'is' : 'are'} up in ${$status.data.clusterName}, ` +
+        `as seen by ${$status.data.node}. ${checkedAt ? `Checked ${age($now - checkedAt)}.` : 'Not checked yet.'}`,
+  );
 
-  const troubles = (m: Member) => [
-    m.health === MemberHealth.DOWN ? 'Down' : !m.connected && m.role !== MemberRole.SPARE && 'Disconnected',
-    isUp(m) && ({ [MemberHealth.SUSPECT]: 'Suspect', [MemberHealth.UDP_IMPAIRED]: 'UDP packet loss', [MemberHealth.ASYMMETRIC]: 'Partly unreachable' } as Record<number, string>)[m.health],
-    m.diskLow && 'Low disk space', m.digest === DigestAgreement.DIFFERS && 'State differs',
-    Math.abs(span(m.clockAhead)) > 5000 && `Clock is ${duration(Math.abs(span(m.clockAhead)))} off`,
-  ].filter(Boolean).join(', ');
+  // These change the findings without an event, above all when there is no quorum.
+  const symptoms = $derived(
+    String([
+      $status.data?.warningDetails.map(({ code }) => code),
+      members.map(isUp),
+      servers.map((server) => [...server.tests, ...server.urlTests].map((test) => test.outcome)),
+      $checks.data?.running,
+    ]),
+  );
+  let diagnosed: string | undefined;
+  $effect(() => {
+    if (!$status.data || !$checks.data) return;
+    if (symptoms !== (diagnosed ?? symptoms)) findings.reload();
+    diagnosed = symptoms;
+  });
 
-  let copier = $state<Copy>();
-  offer(() => [copier && { label: 'Copy policies and routes as YAML', key: 'y', cli: 'export', run: () => copier?.copy() }]);
+  const sending = new Sending();
+  const running = $derived(sending.busy || !!$checks.data?.running);
+  async function runChecks() {
+    if (!(await sending.run(() => client(DoctorService).runChecks({})))) return;
+    checks.reload();
+    findings.reload();
+  }
+
+  // The code for membership changes and for the export is loaded when it is first needed.
+  let intent = $state.raw<Intent>(),
+    changing = $state(!!recall(PLAN_KEY, null)),
+    exporting = $state(false);
+  function ask(wanted: Intent) {
+    intent = wanted;
+    changing = true;
+  }
+
+  offer(() => [
+    me.responds && { label: 'Run checks', cli: 'doctor --now', run: runChecks },
+    me.admin && { label: 'Add a server', cli: 'cluster invite NAME@REGION=HOST:PORT', run: () => ask({ kind: 'add' }) },
+    { label: 'Show policies and routes as YAML', key: 'y', cli: 'export', run: () => (exporting = true) },
+  ]);
 </script>
 
+{#snippet notLoaded()}
+  <Problem text="This part could not be loaded. Check your connection and reload." />
+{/snippet}
+
 <main class="page">
-  <PageHead title="Cluster" text={$status.data && `${$status.data.clusterName}, as seen by ${$status.data.node}`} />
-  <Problem text={$status.error} />
+  <PageHead title="Cluster" text={heading}>
+    {#if me.responds}
+      <button onclick={runChecks}><Icon name="repeat" />{running ? 'Checking…' : 'Run checks'}</button>
+    {/if}
+    {#if me.admin}<button onclick={() => ask({ kind: 'add' })}><Icon name="plus" />Add a server</button>{/if}
+  </PageHead>
+  <Tabs />
+  <Problem text={$status.error || $checks.error || sending.error} />
   {#if $status.data}
     {const s = $derived($status.data)}
-    {#each [s.fenceReason, ...s.warningDetails.map(({ description }) => description)].filter(Boolean) as warning, i (i)}
-      <div class="notice warn"><Icon name="warning" /><p>{warning[0].toUpperCase() + warning.slice(1)}</p></div>
-    {/each}
+    {#if s.fenceReason}<div class="notice fire"><Icon name="warning" /><p>{capitalise(s.fenceReason)}</p></div>{/if}
+    <!-- The findings include these warnings, but a node that serves no reads has only its status. -->
+    {#if s.fenceReason || $findings.error}
+      {#each s.warningDetails as { description }, i (i)}
+        <div class="notice warn"><Icon name="warning" /><p>{capitalise(description)}</p></div>
+      {/each}
+    {/if}
+    <Tiles status={s} {servers} />
 
-    <section class={['card', { burning: !s.quorum }]}>
-      <header><h2>{#if !s.quorum}<Fault>No quorum:</Fault>{/if} {up.size} of {count(regions.length, 'region')} {up.size === 1 ? 'is' : 'are'} up</h2></header>
-      <table>
-        <thead><tr><th>Node</th><th>Status</th><th>Role</th>{#each regions as region (region)}<th>From {region}</th>{/each}<th>Version</th></tr></thead>
-        <tbody>
-          {#each members as m (m.name)}
-            <tr>
-              <th scope="row"><b>{m.name}</b> <small>{m.address}</small></th>
-              <td>{#if troubles(m)}<Fault>{troubles(m)}</Fault>{:else if m.connected}<span class="status ok"><Icon name="check" />Healthy</span>{:else}<span class="dim">Not started</span>{/if}</td>
-              <td>{m.leader && s.quorum ? 'Leader' : word(MemberRole[m.role])}</td>
-              {#each regions as region (region)}
-                {const sight = $derived(m.seenFrom.find((sight) => sight.region === region))}
-                <td data-label={region}>
-                  {#if sight?.hearing === Hearing.SILENT}<span class="fire">No response</span>
-                  {:else if sight?.roundTrip}{span(sight.roundTrip) || '<1'}&nbsp;ms{sight.lossPercent ? `, ${sight.lossPercent} % lost` : ''}
-                  {:else if sight?.hearing}{sight.hearing === Hearing.LINK ? 'TLS only' : 'Reachable'}{/if}
-                </td>
-              {/each}
-              <td class="dim wide">{m.version}</td>
-            </tr>
-          {/each}
-        </tbody>
-      </table>
-      <footer>
-        {s.node}: {s.logBackedUpAt ? `backed up ${age($now - moment(s.logBackedUpAt))}` : 'no backups'},
-        certificate expires in {count(Math.floor((moment(s.certificateExpiresAt) - $now) / DAY), 'day')}
-      </footer>
-    </section>
+    {#if me.admin && changing}
+      {#await import('./cluster/Changes.svelte') then { default: Changes }}
+        <Changes status={s} bind:intent />
+      {:catch}{@render notLoaded()}{/await}
+    {/if}
 
+    <Findings title="Findings" serversFirst>
+      {#snippet action({ finding })}
+        {const server = $derived(members.find(({ name }) => finding?.subject === `node ${name}`))}
+        {#if me.admin && s.quorum && server && /^NODE_(UNREACHABLE|QUARANTINED|ROLLED_BACK)$/.test(finding!.code)}
+          <button class="compact" onclick={() => ask({ kind: 'replace', server })}>Replace {server.name}</button>
+        {:else if me.admin && finding?.code === 'VOTER_PLACEMENT'}
+          <button class="compact" onclick={() => ask({ kind: 'add' })}>Add a server</button>
+        {/if}
+      {/snippet}
+      {#if $findings.data?.notChecked.length}
+        <details class="fold skipped">
+          <summary>
+            <span class="tile dim"><Icon name="circle" /></span>
+            <span class="grow">Not checked <span class="count">{$findings.data.notChecked.length}</span></span>
+            <Icon name="down" />
+          </summary>
+          <ul class="list">
+            {#each $findings.data.notChecked as { check, subject, reason }, i (i)}
+              <li>
+                <span>
+                  <b>{word(DoctorCheck[check]).replace('url', 'URL')}{subject && `: ${subject}`}</b>
+                  <small>{capitalise(reason).replaceAll('`', '')}</small>
+                </span>
+              </li>
+            {/each}
+          </ul>
+        </details>
+      {/if}
+    </Findings>
+
+    <Servers status={s} {servers} {regions} {ask} />
+    <Overview {servers} />
     <Providers {regions} {up} />
 
-    <section class="card">
-      <header><h2 class="grow">Escalation policies and routes</h2>{#if $yaml.data}<Copy text={$yaml.data} label="Copy as YAML" bind:this={copier} />{/if}</header>
-      {#if $yaml.data === ''}
-        <p class="body dim">There are too many to show here. <code>watchfire export</code> writes all of them as YAML.</p>
-      {:else}
-        <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-        <pre class="body" tabindex="0" role="group" aria-label="YAML"><code>{$yaml.data ?? $yaml.error}</code></pre>
+    <details class="fold card" bind:open={exporting}>
+      <summary><h2 class="grow">Escalation policies and routes as YAML</h2><Icon name="down" /></summary>
+      {#if exporting}
+        {#await import('./cluster/Export.svelte') then { default: Export }}<Export />{:catch}{@render notLoaded()}{/await}
       {/if}
-    </section>
+    </details>
   {/if}
 </main>
 
 <style>
-  pre { max-height: 20rem; overflow: auto; outline-offset: -2px; }
+  .skipped {
+    border-top: 1px solid var(--line);
+  }
+  .skipped li {
+    padding-left: calc(var(--pad) + 2.75rem);
+  }
 </style>

@@ -43,7 +43,7 @@
     <div class="stack">
       <Alerts />
       {#if $overview.data}<OpenIncidents overview={$overview.data} />{/if}
-      {#if me.admin && $findings.data?.some(needsSetup)}
+      {#if me.admin && $findings.data?.groups.some(needsSetup)}
         <section class="card">
           <Empty
             title="Watchfire cannot page anyone yet"

@@ -17,7 +17,7 @@
     sending = new Sending();
   const alert = $derived($testPage.data?.alert);
   const advice = $derived(
-    $findings.data?.some(({ check }) => check === DoctorCheck.PUBLIC_URL)
+    $findings.data?.groups.some(({ finding }) => finding?.check === DoctorCheck.PUBLIC_URL)
       ? 'A phone cannot open its link until the server has a public URL, so acknowledge here once it arrives.'
       : 'Open the link in the message and choose “I am coming”.',
   );
