@@ -66,7 +66,7 @@ static void print_group(struct wf_cli *cli, const Wf__DoctorGroup *g)
 // Prints one line for each subject and reason. Returns their number.
 static size_t print_skipped(struct wf_cli *cli, const Wf__DiagnoseResponse *r)
 {
-    g_autofree bool *printed = g_new0(bool, r->n_not_checked);
+    bool *printed = g_new0(bool, r->n_not_checked);
     size_t lines = 0;
     for (size_t i = 0; i < r->n_not_checked; i++) {
         const Wf__DoctorSkipped *s = r->not_checked[i];
@@ -85,6 +85,7 @@ static size_t print_skipped(struct wf_cli *cli, const Wf__DiagnoseResponse *r)
         print_line(cli, "not checked  ", line->str);
         lines++;
     }
+    g_free(printed);
     return lines;
 }
 

@@ -453,13 +453,14 @@ const struct wf_pager_key *wf_key_rotator_new(struct wf_key_rotator **out,
 {
     struct wf_err err = {.msg = "pager.key_file is not set"};
     const char *path = config->pager.key_file;
-    g_autofree struct wf_key_rotator *r = g_new0(struct wf_key_rotator, 1);
+    struct wf_key_rotator *r = g_new0(struct wf_key_rotator, 1);
     *out = NULL;
     if (!path || wf_pager_key_load(&r->keyring, path, &err) != WF_OK) {
         wf_log(
             path ? WF_LOG_ERROR : WF_LOG_INFO,
             "no encryption key: the node cannot create links, or use providers that have a secret",
             "why", err.msg, NULL);
+        g_free(r);
         return NULL;
     }
     if (wf_pager_key_load_stored(&r->keyring, path, config->data_dir, &err) != WF_OK)
@@ -467,8 +468,8 @@ const struct wf_pager_key *wf_key_rotator_new(struct wf_key_rotator **out,
                "why", err.msg, NULL);
     r->config = config;
     r->state = state;
-    *out = g_steal_pointer(&r);
-    return &(*out)->keyring;
+    *out = r;
+    return &r->keyring;
 }
 
 int wf_key_rotator_open(struct wf_key_rotator *r, struct wf_hub *hub, struct wf_tls *tls,

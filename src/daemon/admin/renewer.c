@@ -226,8 +226,7 @@ static int update_cluster_file(const struct wf_renewer *r, struct wf_err *err)
 {
     const struct wf_config *c = r->o.config;
     g_autofree char *path = g_build_filename(c->tls.ca_dir, "cluster.yaml", NULL);
-    g_autofree struct wf_cluster_file *old = g_new0(struct wf_cluster_file, 2);
-    struct wf_cluster_file *file = old + 1;
+    struct wf_cluster_file both[2] = {0}, *old = &both[0], *file = &both[1];
     WF_SCOPED_BUF(before, WF_PEM_MAX);
     WF_SCOPED_BUF(text, WF_PEM_MAX);
     if (access(path, F_OK) == 0) {
@@ -437,7 +436,7 @@ static void add_member(void *cluster, const Wf__Member *m)
 // Reads the state, and makes a pass due if the CAs, the reports or the members have changed.
 static bool read_state(struct wf_renewer *r)
 {
-    g_autofree struct wf_cluster_file *members = g_new0(struct wf_cluster_file, 1);
+    struct wf_cluster_file listed = {0}, *members = &listed;
     uint64_t applied = r->port.board->applied;
     struct wf_err ignored; // a damaged state stops the node elsewhere
     wf_arena_reset(&r->arena);
