@@ -93,6 +93,18 @@ class Protobuf(unittest.TestCase):
         self.assertTrue(table == baseline.released_numbers(), "released_numbers.inc was edited")
 
 
+def without_appended_members(released, current, struct):
+    """Cuts a struct to its released size. Its `size` member allows it to grow at its end, and nowhere else."""
+    declaration = rf"(<class-decl name='{struct}' size-in-bits=')(\d+)('.*?</class-decl>)"
+    size = int(re.search(declaration, released, re.S)[2])
+
+    def cut(found):
+        rest = re.sub(r"<data-member [^>]*layout-offset-in-bits='(\d+)'.*?</data-member>",
+                      lambda member: member[0] if int(member[1]) < size else "", found[3], flags=re.S)
+        return found[1] + str(min(size, int(found[2]))) + rest
+    return re.sub(declaration, cut, current, flags=re.S)
+
+
 class Abi(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -102,7 +114,7 @@ class Abi(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             old, new = Path(folder, "old"), Path(folder, "new")
             old.write_bytes(gzip.decompress((release / "libwatchfire.abi.gz").read_bytes()))
-            new.write_text(current)
+            new.write_text(without_appended_members(old.read_text(), current, "wf_client_options"))
             run = subprocess.run(["abidiff", "--no-added-syms", "--suppressions", HERE / "abi.suppressions", old, new],
                                  stdout=subprocess.PIPE, text=True)
         return f"exit {run.returncode}\n{run.stdout}" if run.returncode else ""
