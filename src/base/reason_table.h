@@ -129,7 +129,7 @@
       "only the role's holder (`holder`) may do this", \
       "ask them") \
     X(NOT_MANAGER, "PERMISSION_DENIED", \
-      "only the resource's manager (`holder`) may do this", \
+      "only the resource's owner (`holder`) may do this", \
       "ask them, or an admin") \
     X(NOT_ONE_LINE, "INVALID_ARGUMENT", \
       "a single-line field contains a control character", \
@@ -227,6 +227,9 @@
     X(TASK_CLOSED, "FAILED_PRECONDITION", \
       "a closed task stays closed", \
       "add a new one") \
+    X(TEAM_RESTRICTED, "PERMISSION_DENIED", \
+      "a team (`holder`) restricts who can resolve or silence its services' alerts", \
+      "ask a member of the team, or an admin") \
     X(TICKET_EXISTS, "ALREADY_EXISTS", \
       "the incident has that vendor's ticket already", \
       "update it") \

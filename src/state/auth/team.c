@@ -16,6 +16,6 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
 const struct wf_kind wf_kind_team = {
     .service = &wf__team_service__descriptor,
     .type = &wf__team__descriptor,
-    .names = {{.field = "manager"}, {.field = "members"}},
+    .names = {{.field = "manager"}, {.field = "members"}, {.field = "synced_members"}},
     .check = check,
 };

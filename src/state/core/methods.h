@@ -119,6 +119,7 @@
     NODE(SEED_SETTINGS, seed_settings, wf_settings_seed) \
     NODE(OUTBOUND_RESULT, outbound_result, wf_outbound_result) \
     READ(Redaction, GetRedactableText, ADMIN, NULL) \
+    READ(Redaction, PreviewRedaction, ADMIN, NULL) \
     WRITE(Redaction, RedactText, ADMIN, REDACT_TEXT, redact_text, wf_redact_text) \
     MAKE(Redaction, EraseUser, ADMIN, ERASE_USER, erase_user, wf_user_erase, wf_erase_user) \
     READ(Redaction, ListRedactions, ADMIN, NULL) \

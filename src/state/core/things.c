@@ -15,6 +15,7 @@
 #include "state/core/hooks.h"
 #include "state/core/list_search.h"
 #include "state/core/near.h"
+#include "state/core/ownership.h"
 #include "state/core/page.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
@@ -234,7 +235,8 @@ const char *wf_things_naming(struct wf_op *op, const char *user)
 bool wf_thing_field_changes(const char *name)
 {
     return strcmp(name, "name") != 0 && strcmp(name, "revision") != 0 &&
-           strcmp(name, "updated_at") != 0 && strcmp(name, "condition") != 0;
+           strcmp(name, "updated_at") != 0 && strcmp(name, "condition") != 0 &&
+           strcmp(name, "synced_members") != 0 && strcmp(name, "author") != 0;
 }
 
 // The fields that a request changes, with NULL behind the last.
@@ -332,7 +334,7 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
     if (!thing)
         return NULL;
     const char *manager = wf_field_text(thing, "manager");
-    if (wf_is(op, manager) || wf_as_admin(op))
+    if (wf_caller_owns(op, thing) || wf_as_admin(op))
         return thing;
     wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, manager, 0,
                      "%s manages %s %s: only they, or an admin, can change it",

@@ -30,7 +30,7 @@ struct wf_kind {
         const char *field;
         bool on_call;               // the users need a role with which they can act
         const struct wf_kind *kind; // of the things; NULL: users
-    } names[6];
+    } names[8];
     // Refuses what does not fit in the fields that only this kind has. A new thing has revision 0.
     void (*check)(struct wf_op *op, ProtobufCMessage *thing);
     // Refuses to delete a thing. May be NULL.

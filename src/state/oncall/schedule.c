@@ -193,6 +193,7 @@ const struct wf_kind wf_kind_schedule = {
     .service = &wf__schedule_service__descriptor,
     .type = &wf__schedule__descriptor,
     .names = {{.field = "manager"},
+              {.field = "owner_team", .kind = &wf_kind_team},
               {.field = "layers.users", .on_call = true},
               {.field = "temporary.layers.users", .on_call = true}},
     .check = check,

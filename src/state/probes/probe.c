@@ -219,7 +219,9 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
 const struct wf_kind wf_kind_probe = {
     .service = &wf__probe_service__descriptor,
     .type = &wf__probe__descriptor,
-    .names = {{.field = "manager"}, {.field = "service", .kind = &wf_kind_service}},
+    .names = {{.field = "manager"},
+              {.field = "owner_team", .kind = &wf_kind_team},
+              {.field = "service", .kind = &wf_kind_service}},
     .check = check,
     .changed = wf_probe_changed,
     .complete = wf_probe_complete,

@@ -329,7 +329,9 @@ static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
 const struct wf_kind wf_kind_heartbeat = {
     .service = &wf__heartbeat_service__descriptor,
     .type = &wf__heartbeat__descriptor,
-    .names = {{.field = "manager"}, {.field = "service", .kind = &wf_kind_service}},
+    .names = {{.field = "manager"},
+              {.field = "owner_team", .kind = &wf_kind_team},
+              {.field = "service", .kind = &wf_kind_service}},
     .check = check,
     .changed = changed,
     .complete = complete,

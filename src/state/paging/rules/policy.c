@@ -81,6 +81,7 @@ const struct wf_kind wf_kind_policy = {
     .service = &wf__policy_service__descriptor,
     .type = &wf__policy__descriptor,
     .names = {{.field = "manager"},
+              {.field = "owner_team", .kind = &wf_kind_team},
               {.field = "steps.users", .on_call = true},
               {.field = "steps.schedules", .kind = &wf_kind_schedule},
               {.field = "steps.teams", .kind = &wf_kind_team},

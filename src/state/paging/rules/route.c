@@ -92,6 +92,7 @@ const struct wf_kind wf_kind_route = {
     .service = &wf__route_service__descriptor,
     .type = &wf__route__descriptor,
     .names = {{.field = "manager"},
+              {.field = "owner_team", .kind = &wf_kind_team},
               {.field = "service", .kind = &wf_kind_service},
               {.field = "to_service", .kind = &wf_kind_service},
               {.field = "policy", .kind = &wf_kind_policy}},

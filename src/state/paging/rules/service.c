@@ -96,6 +96,7 @@ const struct wf_kind wf_kind_service = {
     .service = &wf__service_service__descriptor,
     .type = &wf__service__descriptor,
     .names = {{.field = "manager"},
+              {.field = "owner_team", .kind = &wf_kind_team},
               {.field = "checks.owner"},
               {.field = "depends_on", .kind = &wf_kind_service},
               {.field = "team", .kind = &wf_kind_team},
