@@ -15,7 +15,9 @@
 struct forward {
     struct wf_api *api;
     struct wf_call *call;
-    char *leader, *origin, *cookie;
+    char *leader, *origin;
+    const char *header; // "authorization" or "cookie"
+    char *credential;   // its value
     struct wf_tls *tls;
     struct wf_http_client *client; // NULL: closed
     struct wf_client_reply reply;
@@ -81,7 +83,7 @@ static void on_open(void *ctx)
     const struct wf_header headers[] = {{"content-type", "application/grpc"},
                                         {"te", "trailers"},
                                         {"origin", f->origin},
-                                        {"cookie", f->cookie}};
+                                        {f->header, f->credential}};
     WF_SCOPED_BUF(body, WF_MESSAGE_MAX + WF_FRAME_HEAD);
     if (peer->kind != WF_ID_NODE || strcmp(peer->name, f->leader) != 0)
         refuse_for_now(f->call, "another server answers at its address");
@@ -111,8 +113,8 @@ static void on_over(struct wf_call *call, void *user)
 static void release(void *user)
 {
     struct forward *f = user;
-    OPENSSL_cleanse(f->cookie, strlen(f->cookie));
-    g_free(f->cookie);
+    OPENSSL_cleanse(f->credential, strlen(f->credential));
+    g_free(f->credential);
     g_free(f->origin);
     g_free(f->leader);
     wf_tls_unref(f->tls);
@@ -122,7 +124,7 @@ static void release(void *user)
 }
 
 static void start(struct wf_api *api, struct wf_call *call, const struct wf_view *view,
-                  struct wf_bytes cookie)
+                  const char *bearer, struct wf_bytes cookie)
 {
     static const struct wf_http_client_events events = {on_open, on_closed};
     struct forward *f = g_new0(struct forward, 1);
@@ -130,8 +132,10 @@ static void start(struct wf_api *api, struct wf_call *call, const struct wf_view
     f->call = call;
     f->leader = g_strdup(view->leader);
     f->origin = g_strconcat("https://", view->leader_address, NULL);
-    f->cookie =
-        g_strdup_printf(WF_SESSION_COOKIE "=%.*s", (int)cookie.len, (const char *)cookie.data);
+    f->header = bearer ? "authorization" : "cookie";
+    f->credential = bearer ? g_strdup(bearer)
+                           : g_strdup_printf(WF_SESSION_COOKIE "=%.*s", (int)cookie.len,
+                                             (const char *)cookie.data);
     f->tls = wf_peer_reports_tls(api->o.reports);
     wf_client_reply_init(&f->reply, on_message, f);
     wf_buf_init(&f->response, WF_MESSAGE_MAX);
@@ -152,13 +156,14 @@ bool wf_forward_to_leader(struct wf_api *api, struct wf_call *call)
     wf_board_view(api->o.port->board, &view);
     // A call from a node has been forwarded once already.
     if (view.leading || !api->o.reports || !ex || wf_call_over(call) ||
-        wf_call_metadata(call, "authorization") || wf_call_peer(call)->kind == WF_ID_NODE)
+        wf_call_peer(call)->kind == WF_ID_NODE)
         return false;
     struct wf_bytes cookie = wf_browser_cookie(ex, WF_SESSION_COOKIE);
-    if (cookie.len == 0)
+    const char *bearer = wf_call_metadata(call, "authorization");
+    if (!bearer && cookie.len == 0)
         return false;
     if (*view.leader_address)
-        start(api, call, &view, cookie);
+        start(api, call, &view, bearer, cookie);
     else
         refuse_for_now(call, "no leader is known");
     return true;
