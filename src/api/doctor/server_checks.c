@@ -14,6 +14,7 @@ static void count(Wf__TestCount *c, bool passed)
 }
 
 // A test counts for each step that it has reached: connecting, verifying, and sending the alert.
+// An advertised address has no count for connecting, so its alert fails instead.
 static void count_test(Wf__ServerChecks *server, const Wf__PathTest *t)
 {
     bool connected = t->outcome != WF__PATH_OUTCOME__UNREACHABLE;
@@ -23,7 +24,7 @@ static void count_test(Wf__ServerChecks *server, const Wf__PathTest *t)
         count(server->public_hostname, connected);
     if (connected)
         count(server->certificate, !wf_path_certificate_failed(t));
-    if (connected && !wf_path_certificate_failed(t))
+    if (connected ? !wf_path_certificate_failed(t) : t->kind == WF__PATH_KIND__ADDRESS)
         count(server->test_alert, t->outcome == WF__PATH_OUTCOME__OK);
 }
 

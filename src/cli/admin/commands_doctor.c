@@ -26,7 +26,7 @@ static const struct {
     {WF__DOCTOR_CHECK__PUBLIC_URL, "Public URL"},
     {WF__DOCTOR_CHECK__SETTINGS, "Settings"},
     {WF__DOCTOR_CHECK__PROVIDERS, "Providers"},
-    {WF__DOCTOR_CHECK__OWNERS, "Owners"},
+    {WF__DOCTOR_CHECK__OWNERS, "Operators"},
     {WF__DOCTOR_CHECK__PEOPLE, "People"},
     {WF__DOCTOR_CHECK__SCHEDULES, "Schedules"},
     {WF__DOCTOR_CHECK__SERVICES, "Services"},
@@ -111,7 +111,7 @@ static void print_report(struct wf_cli *cli, const Wf__DiagnoseResponse *r, size
         print_group(cli, r->groups[i]);
     size_t skipped = print_skipped(cli, r) + old;
     if (old)
-        print_line(cli, "not checked  ", "Test alerts, Settings, Owners: the server is too old");
+        print_line(cli, "not checked  ", "Test alerts, Settings, Operators: the server is too old");
     for (size_t i = 0; i < G_N_ELEMENTS(checks); i++)
         if (has_passed(r, checks[i].check) && !(old && checks[i].check >= WF__DOCTOR_CHECK__INTAKE))
             print_line(cli, "ok           ", checks[i].title);

@@ -292,7 +292,8 @@ void wf_raft_dialer_review(struct wf_raft_dialer *d)
             continue;
         if (wf_conn_review(l->conn)) {
             wf_log(WF_LOG_WARN,
-                   "link closed: the peer's certificate was revoked, or refuse_nodes names it",
+                   "link closed: the peer's certificate was revoked, its CA was dropped, or "
+                   "refuse_nodes names it",
                    "address", wf_conn_address(l->conn), NULL);
             cut_off(l, false, "the peer's certificate was revoked");
         } else if (is_outdated(l)) {
