@@ -280,7 +280,8 @@ check(status()["leader"] == "iad-1", str(status()))
 refused = browse("/watchfire.v1.ClusterService/RemoveMember", '{"name": "iad-1"}', iad2, Cookie=cookie)
 check(refused.status == 400 and "IS_LEADER" in refused.text, "a follower does not relay the refusal: " + refused.text)
 token = call("AccessService/CreateToken", name="cli", expiresIn="3600s")["secret"]
-refused = browse("/watchfire.v1.ClusterService/RemoveMember", '{"name": "iad-1"}', iad2, Authorization="Bearer " + token)
+refused = browse("/watchfire.v1.ClusterService/RemoveMember", '{"name": "iad-1"}', iad2,
+                 Authorization="Bearer " + token)
 check("IS_LEADER" in refused.text, "a follower does not forward a token's call: " + refused.text)
 make_leader(iad2)
 retire(iad, syd)
