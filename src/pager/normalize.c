@@ -96,9 +96,9 @@ static void normalize_contact(Wf__Contact *c, struct wf_arena *arena)
 // True if fields of this name refer to a user or another resource.
 static bool is_reference(const char *field)
 {
-    static const char *const names[] = {"user",       "users",     "members", "manager",
-                                        "instead_of", "team",      "teams",   "managers_of",
-                                        "schedule",   "schedules", "policy",  "depends_on"};
+    static const char *const names[] = {
+        "user",        "users",    "members",   "manager", "instead_of", "team",       "teams",
+        "managers_of", "schedule", "schedules", "policy",  "depends_on", "owner_team", "member"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         if (*field == *names[i] && strcmp(field, names[i]) == 0)
             return true;

@@ -232,6 +232,13 @@ static void compare(struct part *p)
         wf_need_revision(op, *revision_of(p->thing), now);
 }
 
+// A client or a file that does not know owner_team must not take a resource from its team.
+static bool stays(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *given)
+{
+    return !wf_thing_field_changes(f->name) ||
+           (strcmp(f->name, "owner_team") == 0 && !wf_field_is_set(f, given));
+}
+
 // Changes the fields that differ.
 static void update(struct part *p)
 {
@@ -242,7 +249,7 @@ static void update(struct part *p)
     *revision_of(p->thing) = 0; // it was compared
     mask.paths = wf_arena_calloc(p->op.arena, d->n_fields, sizeof *mask.paths);
     for (const ProtobufCFieldDescriptor *f = d->fields; now && f < d->fields + d->n_fields; f++)
-        if (wf_thing_field_changes(f->name) && !wf_field_equal(f, now, p->thing))
+        if (!stays(f, p->thing) && !wf_field_equal(f, now, p->thing))
             mask.paths[mask.n_paths++] = f->name;
     if (now && mask.n_paths == 0)
         return;

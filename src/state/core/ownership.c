@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/core/ownership.h"
 
+#include <glib.h>
+
 #include "proto/fields.h"
 #include "state/core/actors.h"
+#include "state/core/refuse.h"
+#include "state/core/things.h"
 
 bool wf_team_has(struct wf_db *db, const char *team, const char *user)
 {
@@ -21,4 +25,47 @@ bool wf_caller_owns(struct wf_op *op, const ProtobufCMessage *resource)
 {
     return wf_is(op, wf_field_text(resource, "manager")) ||
            wf_caller_in_team(op, wf_field_text(resource, "owner_team"));
+}
+
+bool wf_refuse_outsider(struct wf_op *op, const ProtobufCMessage *resource, const char *kind,
+                        const char *action)
+{
+    const char *manager = wf_field_text(resource, "manager");
+
+    return wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER,
+                            wf_owner_person(&op->s->db, op->arena, resource), 0,
+                            "team %s owns %s %s: only its members%s%s or an admin can %s",
+                            wf_field_text(resource, "owner_team"), kind,
+                            wf_field_text(resource, "name"), *manager ? ", " : "",
+                            wf_display_name(op, manager), action);
+}
+
+const char *wf_owner_person(struct wf_db *db, struct wf_arena *a, const ProtobufCMessage *resource)
+{
+    const char *manager = wf_field_text(resource, "manager");
+    const char *name = wf_field_text(resource, "owner_team");
+
+    if (*manager || !*name)
+        return manager;
+    const Wf__Team *team = (void *)wf_thing_find(db, a, &wf_kind_team, name);
+    return team ? team->manager : "";
+}
+
+size_t wf_team_members(struct wf_arena *a, const Wf__Team *team, const char *const **out)
+{
+    size_t n = 0;
+
+    *out = team->members;
+    if (team->n_synced_members == 0)
+        return team->n_members;
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    const char **all = wf_arena_calloc(a, team->n_members + team->n_synced_members, sizeof *all);
+    for (size_t i = 0; i < team->n_members + team->n_synced_members; i++) {
+        const char *user =
+            i < team->n_members ? team->members[i] : team->synced_members[i - team->n_members];
+        if (g_hash_table_add(seen, (void *)user))
+            all[n++] = user;
+    }
+    *out = all;
+    return n;
 }

@@ -4,6 +4,7 @@
 #define WF_STATE_OWNERSHIP_H
 
 #include "state/core/machine.h"
+#include "watchfire/v1/team.pb-c.h"
 
 // True if the user is a member of the team, directly or by single sign-on, or owns the team. False for the team "".
 bool wf_team_has(struct wf_db *db, const char *team, const char *user);
@@ -13,5 +14,16 @@ bool wf_caller_in_team(struct wf_op *op, const char *team);
 
 // True if the caller owns the resource. The admin role does not count: see wf_as_admin().
 bool wf_caller_owns(struct wf_op *op, const ProtobufCMessage *resource);
+
+// Refuses with NOT_MANAGER. Requires an owner team. action is what the caller wanted: "change it".
+bool wf_refuse_outsider(struct wf_op *op, const ProtobufCMessage *resource, const char *kind,
+                        const char *action);
+
+// The person who is paged or notified as the resource's owner: its manager, or else its owner team's.
+// "" if there is none. In the arena.
+const char *wf_owner_person(struct wf_db *db, struct wf_arena *a, const ProtobufCMessage *resource);
+
+// Lists a team's members, then those from single sign-on, each once. In the arena.
+size_t wf_team_members(struct wf_arena *a, const Wf__Team *team, const char *const **out);
 
 #endif

@@ -20,6 +20,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/team_filter.h"
 #include "state/core/update.h"
 
 enum { CREATE, UPDATE, DELETE, GET, LIST, METHODS }; // in each service's order
@@ -295,7 +296,7 @@ static void check(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *t
         wf_need_user_name(op, "name", wf_field_text(thing, "name"));
     wf_need_line(op, "display_name", wf_field_text(thing, "display_name"), 0, WF_NAME_MAX);
     if (created && op->actor->kind == WF__ACTOR_KIND__USER &&
-        wf_field_text(thing, "manager")[0] == '\0' &&
+        wf_field_text(thing, "manager")[0] == '\0' && !*wf_field_text(thing, "owner_team") &&
         protobuf_c_message_descriptor_get_field_by_name(k->type, "manager"))
         *(const char **)wf_field_at(thing, "manager") = op->actor->name;
     k->check(op, thing);
@@ -336,6 +337,10 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
     const char *manager = wf_field_text(thing, "manager");
     if (wf_caller_owns(op, thing) || wf_as_admin(op))
         return thing;
+    if (*wf_field_text(thing, "owner_team")) {
+        wf_refuse_outsider(op, thing, word_of(k), "change it");
+        return NULL;
+    }
     wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, manager, 0,
                      "%s manages %s %s: only they, or an admin, can change it",
                      manager[0] != '\0' ? wf_display_name(op, manager) : "nobody", word_of(k),
@@ -600,18 +605,22 @@ static int list(struct wf_state_reader *r, const struct wf_kind *k, ProtobufCMes
     struct wf_page page;
     const char *last = "";
     struct wf_list_search search;
+    WF_SCOPED_TEAM_FILTER(teams);
     int rc = wf_page_begin(&page, *(uint32_t *)wf_field_at(request, "page_size"), "", err);
 
-    if (rc != WF_OK || (rc = wf_list_search_begin(&search, &r->arena, request, err)) != WF_OK)
+    if (rc != WF_OK || (rc = wf_list_search_begin(&search, &r->arena, request, err)) != WF_OK ||
+        (rc = wf_team_filter_begin(&teams, r, request, err)) != WF_OK)
         return rc;
     WF_ASSERT(f->descriptor == k->type && f->label == PROTOBUF_C_LABEL_REPEATED);
     ProtobufCMessage **things = wf_reader_rows(r, page.size);
     sqlite3_stmt *q = wf_db_query(
         r->db, "SELECT doc FROM things WHERE kind = ? AND name > ? ORDER BY name LIMIT ?", "isi",
         number_of(k), wf_field_text(request, "page_token"), (int64_t)WF_LIST_SEARCH_ROWS + 1);
-    while (wf_db_next(r->db, q) && !(page.more = wf_list_search_exhausted(&search))) {
+    while (wf_db_next(r->db, q) &&
+           !(page.more = wf_list_search_exhausted(&search) || wf_team_filter_exhausted(&teams))) {
         ProtobufCMessage *thing = wf_row_doc(r->db, &r->arena, k->type, q);
-        if (thing && !wf_list_search_matches(&search, thing)) {
+        if (thing &&
+            !(wf_list_search_matches(&search, thing) && wf_team_filter_passes(&teams, thing))) {
             last = wf_field_text(thing, "name");
             continue;
         }

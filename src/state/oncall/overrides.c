@@ -13,6 +13,7 @@
 #include "state/auth/access.h"
 #include "state/core/hooks.h"
 #include "state/core/near.h"
+#include "state/core/ownership.h"
 #include "state/core/refuse.h"
 #include "state/core/things.h"
 #include "state/oncall/shifts.h"
@@ -216,7 +217,7 @@ static bool need_own_room(struct wf_op *op, const char *schedule, size_t more)
     struct wf_db *db = &op->s->db;
     const Wf__Schedule *s =
         (Wf__Schedule *)wf_thing_find(db, op->arena, &wf_kind_schedule, schedule);
-    if ((s && wf_is(op, s->manager)) || op->by_admin)
+    if ((s && wf_caller_owns(op, &s->base)) || op->by_admin)
         return true;
     Wf__Override **list;
     size_t n = wf_overrides_between(db, op->arena, schedule, op->time, INT64_MAX, &list), own = 0;
@@ -255,8 +256,12 @@ static bool need_say(struct wf_op *op, const char *schedule, bool own)
 
     if (!s)
         return false;
-    return own || wf_is(op, manager) || wf_as_admin(op) ||
-           wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, manager, 0,
+    if (own || wf_caller_owns(op, s) || wf_as_admin(op))
+        return true;
+    if (*((Wf__Schedule *)s)->owner_team)
+        return wf_refuse_outsider(op, s, "schedule",
+                                  "put others on call; for your own shifts, request cover");
+    return wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, manager, 0,
                             "%s manages schedule %s: only they, or an admin, can put others on "
                             "call; for your own shifts, request cover",
                             manager[0] != '\0' ? wf_display_name(op, manager) : "nobody", schedule);

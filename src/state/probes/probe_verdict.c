@@ -310,6 +310,8 @@ int wf_query_probes(struct wf_state_reader *r, const Wf__ListProbesRequest *q,
     all.page_size = WF_PAGE_SIZE_MAX;
     all.page_token = q->page_token;
     all.search = q->search;
+    all.teams = q->teams;
+    all.n_teams = q->n_teams;
     int rc = wf_things_query(r, &all.base, &found, err);
     if (rc != WF_OK || (rc = wf_things_query(r, &q->base, out, err)) != WF_OK)
         return rc;

@@ -9,6 +9,7 @@
 #include "state/auth/access.h"
 #include "state/core/page.h"
 #include "state/core/reader.h"
+#include "state/core/team_filter.h"
 #include "state/core/things.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
@@ -109,26 +110,43 @@ static bool has_shift(struct wf_state_reader *r, const char *schedule, const cha
     return found;
 }
 
-// The first max schedules after the page token, by name.
+static bool belongs(struct wf_team_filter *teams, const char *schedule, const char **stopped_at)
+{
+    bool passes = wf_team_filter_passes_name(teams, &wf_kind_schedule, schedule);
+
+    if (wf_team_filter_exhausted(teams))
+        *stopped_at = schedule;
+    return passes;
+}
+
+// The first max schedules after the page token, by name. Sets *stopped_at if the filter ends the page early.
 static size_t select_schedules(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
-                               uint32_t max, const char ***out)
+                               struct wf_team_filter *teams, uint32_t max, const char ***out,
+                               const char **stopped_at)
 {
     size_t n = 0;
 
     if (*q->user) {
         wf_unix_ms at = wf_timestamp_ms(q->at);
         size_t related = wf_schedules_of_user(r->db, &r->arena, q->user, at, out);
-        for (size_t i = 0; i < related && n < max; i++)
-            if (strcmp((*out)[i], q->page_token) > 0 && has_shift(r, (*out)[i], q->user, at))
-                (*out)[n++] = (*out)[i];
+        for (size_t i = 0; i < related && n < max && !**stopped_at; i++) {
+            const char *name = (*out)[i];
+            if (strcmp(name, q->page_token) > 0 && belongs(teams, name, stopped_at) &&
+                has_shift(r, name, q->user, at))
+                (*out)[n++] = name;
+        }
         return n;
     }
     sqlite3_stmt *names = wf_db_query(
         r->db, "SELECT schedule FROM plans WHERE schedule > ? ORDER BY schedule LIMIT ?", "si",
-        q->page_token, (int64_t)max);
+        q->page_token, teams->n_teams > 0 ? INT64_MAX : (int64_t)max);
     *out = wf_reader_rows(r, max);
-    while (wf_db_next(r->db, names))
-        (*out)[n++] = wf_arena_text(&r->arena, wf_db_text(names, 0));
+    while (n < max && !**stopped_at && wf_db_next(r->db, names)) {
+        const char *name = wf_arena_text(&r->arena, wf_db_text(names, 0));
+        if (belongs(teams, name, stopped_at))
+            (*out)[n++] = name;
+    }
+    wf_db_done(names);
     return n;
 }
 
@@ -140,6 +158,7 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
     wf_unix_ms at = wf_timestamp_ms(q->at);
     const Wf__Schedule *s = NULL;
     struct wf_page page;
+    WF_SCOPED_TEAM_FILTER(teams);
     int rc = wf_page_begin(&page, q->page_size, "", err);
 
     if (rc == WF_OK && q->schedule[0] != '\0')
@@ -148,6 +167,8 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
         rc = need_user(r, q->ahead_for, err);
     if (rc == WF_OK)
         rc = need_user(r, q->user, err);
+    if (rc == WF_OK)
+        rc = wf_team_filter_begin(&teams, r, &q->base, err);
     if (rc != WF_OK)
         return rc;
     if (*q->ahead_for)
@@ -155,7 +176,8 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
     *out = &answer->base;
     answer->on_call = wf_reader_rows(r, page.size);
     const char **names = NULL;
-    size_t n = s ? 0 : select_schedules(r, q, page.size + 1, &names);
+    size_t n =
+        s ? 0 : select_schedules(r, q, &teams, page.size + 1, &names, &answer->next_page_token);
     for (size_t i = 0; i < n; i++) {
         Wf__OnCall *o = on_call(r, names[i], at);
         if (*q->ahead_for)
@@ -164,6 +186,8 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
             break;
         answer->on_call[answer->n_on_call++] = o;
     }
+    if (s && !wf_team_filter_passes(&teams, &s->base))
+        return WF_OK;
     if (s)
         answer->on_call[answer->n_on_call++] = on_call(r, s->name, at);
     if (s && *q->ahead_for)

@@ -8,7 +8,9 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/audience.h"
+#include "state/core/ownership.h"
 #include "state/core/page.h"
+#include "state/core/team_filter.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/reports/noise.h"
@@ -17,23 +19,29 @@
 enum { WEEKS = 8, SUMMARY_SHOWN = 120, DATE = 10, MINUTE = 16, PAGES = 1000 };
 
 // A misspelt name must not look like a quiet week.
-static int choose(struct wf_tally *t, const char *service, const char *team, const char *manager,
-                  struct wf_err *err)
+static int choose(struct wf_tally *t, const ProtobufCMessage *request, struct wf_err *err)
 {
+    const char *service = wf_field_text(request, "service"), *team = wf_field_text(request, "team");
+    const char *manager = wf_field_text(request, "manager");
     ProtobufCMessage *thing;
+    WF_SCOPED_TEAM_FILTER(teams);
+    int rc = wf_team_filter_begin(&teams, t->r, request, err);
 
+    if (rc != WF_OK)
+        return rc;
     if ((*service && wf_thing_get(t->r, &wf_kind_service, service, &thing, err) != WF_OK) ||
         (*team && wf_thing_get(t->r, &wf_kind_team, team, &thing, err) != WF_OK))
         return WF_NOT_FOUND;
     if (*manager && !wf_user_read(t->r->db, &t->r->arena, manager))
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER, "there is no user \"%s\"",
                               wf_arena_cut(&t->r->arena, manager, WF_USER_NAME_MAX));
-    t->all = !*service && !*team && !*manager;
+    t->all = !*service && !*team && !*manager && teams.n_teams == 0;
     for (size_t i = 0; i < t->services.n; i++) {
         struct wf_tally_row *s = t->services.by_name[i];
         s->chosen = (!*service || strcmp(s->m.name, service) == 0) &&
                     (!*team || (s->team && strcmp(s->team->m.name, team) == 0)) &&
-                    (!*manager || wf_tally_manages(s, manager));
+                    (!*manager || wf_tally_manages(s, manager)) &&
+                    wf_team_filter_passes_service(&teams, s->m.name);
         if (s->chosen && s->team)
             s->team->chosen = true;
     }
@@ -58,8 +66,10 @@ static void list_people(struct wf_tally *t)
         const Wf__Team *team =
             row->chosen ? (void *)wf_thing_find(db, &t->r->arena, &wf_kind_team, row->m.name)
                         : NULL;
-        for (size_t k = 0; team && k < team->n_members; k++)
-            wf_tally_person(t, team->members[k]);
+        const char *const *members = NULL;
+        size_t n = team ? wf_team_members(&t->r->arena, team, &members) : 0;
+        for (size_t k = 0; k < n; k++)
+            wf_tally_person(t, members[k]);
     }
     if (!t->all)
         return;
@@ -223,8 +233,7 @@ int wf_report_make(struct wf_tally *t, const char *user, const ProtobufCMessage 
 {
     const void *ends_at = wf_field_message(request, "ends_at"), *q = request;
     wf_unix_ms applied = wf_db_int(t->r->db, 0, "SELECT time FROM meta", "");
-    int rc = choose(t, wf_field_text(q, "service"), wf_field_text(q, "team"),
-                    wf_field_text(q, "manager"), err);
+    int rc = choose(t, request, err);
 
     if (rc != WF_OK)
         return rc;

@@ -77,6 +77,9 @@ static void read_things(struct wf_tally *t, struct wf_tally_rows *rows, int64_t 
         if (!row)
             continue;
         row->manager = wf_arena_text(&t->r->arena, wf_field_text(thing, "manager"));
+        const struct wf_tally_row *owner = row_of(t, &t->teams, wf_field_text(thing, "owner_team"));
+        if (!*row->manager && owner && owner->manager)
+            row->manager = owner->manager;
         row->team = row_of(t, &t->teams, wf_field_text(thing, "team"));
         row->m.shadow = wf_field_flag(thing, "shadow");
         const Wf__Service *s = type == &wf__service__descriptor ? (const void *)thing : NULL;

@@ -8,6 +8,7 @@
 
 #include "proto/time.h"
 #include "state/core/due.h"
+#include "state/core/ownership.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
@@ -116,8 +117,10 @@ static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_ch
     const Wf__Policy *policy = wf_memo_policy(op, s)->m;
 
     *c = (struct wf_chosen){0};
-    if (i == policy->n_steps)
-        wf_choose(op->arena, c, &s->manager, 1, "manager");
+    if (i == policy->n_steps) {
+        const char *owner = wf_owner_person(&op->s->db, op->arena, &s->base);
+        wf_choose(op->arena, c, &owner, 1, "manager");
+    }
     if (i < policy->n_steps) {
         wf_step_people(&op->s->db, op->arena, policy->steps[i], op->time, c);
         wf_step_count(op, policy->steps[i], c->n);
@@ -288,7 +291,8 @@ static bool has_next_step(struct wf_op *op, const struct wf_alert *a, bool limit
     const Wf__Policy *policy = a->service ? wf_memo_policy(op, a->service)->m : NULL;
 
     return !policy || a->m->step < policy->n_steps ||
-           (limited && a->m->round >= policy->repeats && a->service->manager[0] != '\0');
+           (limited && a->m->round >= policy->repeats &&
+            *wf_owner_person(&op->s->db, op->arena, &a->service->base));
 }
 
 // Makes the next step due if this one notifies nobody. True if it did.

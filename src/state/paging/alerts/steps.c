@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "state/core/ownership.h"
 #include "state/paging/alerts/escalation.h"
 
 // Removes the person who escalates. True if they were chosen.
@@ -23,9 +24,10 @@ static bool skip_escalating(const struct wf_alert *a, struct wf_chosen *c)
 static void tell_manager(struct wf_op *op, struct wf_alert *a, wf_unix_ms meant)
 {
     const char *why = wf_arena_printf(op->arena, "nobody came, manager of %s", a->service->name);
-    struct wf_chosen c = WF_ONE_CHOSEN(a->service->manager, why);
+    const char *owner = wf_owner_person(&op->s->db, op->arena, &a->service->base);
+    struct wf_chosen c = WF_ONE_CHOSEN(owner, why);
 
-    c.n = a->service->manager[0] != '\0';
+    c.n = owner[0] != '\0';
     if (c.n == 0)
         c.lacks = "nobody came, and the service has no manager";
     if (skip_escalating(a, &c))

@@ -5,6 +5,7 @@
 
 #include "proto/time.h"
 #include "state/auth/access.h"
+#include "state/core/ownership.h"
 #include "state/core/things.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
@@ -58,9 +59,10 @@ static void notify_everyone(const struct context *c, const char *text)
 {
     struct wf_op *op = c->op;
     struct wf_chosen people = {0};
+    const char *owner = wf_owner_person(&op->s->db, op->arena, &c->schedule->base);
     Wf__Layer **layers;
 
-    wf_choose(op->arena, &people, &c->schedule->manager, 1, "");
+    wf_choose(op->arena, &people, &owner, 1, "");
     for (size_t i = 0, n = wf_schedule_layers(op->arena, c->schedule, &layers); i < n; i++)
         wf_choose(op->arena, &people, layers[i]->users, layers[i]->n_users, "");
     for (size_t i = 0; i < people.n; i++)

@@ -5,6 +5,7 @@
 
 #include "proto/time.h"
 #include "state/core/near.h"
+#include "state/core/ownership.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
@@ -145,9 +146,11 @@ void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *
                           wf_arena_printf(a, "on call in %s", s->schedules[i]));
     }
     for (size_t i = 0; i < s->n_teams; i++)
-        if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->teams[i])))
-            wf_choose_targets(db, a, c, t->members, t->n_members,
-                              wf_arena_printf(a, "in team %s", t->name));
+        if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->teams[i]))) {
+            const char *const *members;
+            size_t n = wf_team_members(a, t, &members);
+            wf_choose_targets(db, a, c, members, n, wf_arena_printf(a, "in team %s", t->name));
+        }
     for (size_t i = 0; i < s->n_managers_of; i++)
         if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->managers_of[i])))
             wf_choose_targets(db, a, c, &t->manager, t->manager[0] != '\0',

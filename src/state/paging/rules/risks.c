@@ -9,9 +9,11 @@
 #include "pager/match/matcher_syntax.h"
 #include "proto/fields.h"
 #include "proto/time.h"
+#include "state/core/ownership.h"
 #include "state/core/page.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
+#include "state/core/team_filter.h"
 #include "state/core/things.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/ledger.h"
@@ -25,8 +27,9 @@ struct survey {
     struct wf_db *db;
     struct wf_arena *a;
     const char *where;
-    struct wf_chosen seen; // there
-    GHashTable *checked;   // the users on this page of ListRisks; NULL for other surveys
+    struct wf_chosen seen;        // there
+    GHashTable *checked;          // the users on this page of ListRisks; NULL for other surveys
+    struct wf_team_filter *teams; // of ListRisks
     Wf__Risk **risks;
     size_t n;
     size_t work; // people whose contacts were read, and what takes as long
@@ -256,9 +259,10 @@ void wf_risks_alarm(struct wf_op *op, const char *schedule, const char *sentence
 
     if (!s)
         return;
-    call.low = wf_contacts_reach(db, op->arena, s->manager, WF__URGENCY__LOW);
-    if (call.low || wf_contacts_reach(db, op->arena, s->manager, WF__URGENCY__HIGH))
-        wf_muster_call(op, &call, &WF_ONE_CHOSEN(s->manager, "manager of the schedule"));
+    const char *owner = wf_owner_person(db, op->arena, &s->base);
+    call.low = wf_contacts_reach(db, op->arena, owner, WF__URGENCY__LOW);
+    if (call.low || wf_contacts_reach(db, op->arena, owner, WF__URGENCY__HIGH))
+        wf_muster_call(op, &call, &WF_ONE_CHOSEN(owner, "manager of the schedule"));
 }
 
 // Returns the first name of that kind behind another one, or NULL.
@@ -310,6 +314,8 @@ static const char *of_rules(struct survey *s, const char *token, wf_unix_ms at)
         s->where = wf_arena_printf(s->a, "%s %s", kinds[k].word, after);
         if (!rule)
             k++;
+        else if (!wf_team_filter_passes(s->teams, rule))
+            continue;
         else if (kinds[k].type == &wf__route__descriptor)
             of_matchers(s, route->matchers, route->n_matchers);
         else if (kinds[k].type == &wf__site__descriptor)
@@ -347,7 +353,8 @@ static bool has_name(const char *const *names, size_t n, const char *name)
 // Finds a policy that pages the user through the team, or directly if team is NULL.
 static const char *policy_paging(struct survey *s, const char *user, const Wf__Team *team)
 {
-    bool member = team && has_name(team->members, team->n_members, user);
+    bool member = team && (has_name(team->members, team->n_members, user) ||
+                           has_name(team->synced_members, team->n_synced_members, user));
     bool manager = team && strcmp(team->manager, user) == 0;
     const char *found = NULL;
     sqlite3_stmt *q = wf_db_query(s->db,
@@ -394,7 +401,8 @@ static int of_named_users(struct survey *s, const Wf__ListRisksRequest *q, struc
                               WF_RISKS_PAGE_MAX);
     for (size_t i = 0; i < q->n_users; i++) {
         struct wf_arena_mark mark = wf_arena_here(s->a);
-        if (!wf_user_unreachable(s->db, s->a, q->users[i]))
+        if (!wf_team_filter_passes_user(s->teams, q->users[i]) ||
+            !wf_user_unreachable(s->db, s->a, q->users[i]))
             continue;
         g_autofree char *duty = g_strdup(duty_of(s, q->users[i], wf_timestamp_ms(q->at)));
         wf_arena_back(s->a, mark);
@@ -414,7 +422,8 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
     Wf__ListRisksResponse *answer =
         WF_NEW(&r->arena, Wf__ListRisksResponse, wf__list_risks_response__init);
     g_autoptr(GHashTable) checked = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    struct survey s = {.db = r->db, .a = &r->arena, .checked = checked};
+    WF_SCOPED_TEAM_FILTER(teams);
+    struct survey s = {.db = r->db, .a = &r->arena, .checked = checked, .teams = &teams};
     const char *slash = strchr(q->page_token, '/'), *name = slash ? slash + 1 : "";
     bool policy = q->page_token[0] == 'p', rules = q->page_token[0] == 'm';
     struct wf_page page;
@@ -422,10 +431,13 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
     size_t size = q->page_size ? MIN(q->page_size, WF_RISKS_PAGE_MAX) : WF_RISKS_STEP;
     size_t budget = PEOPLE_EACH * MAX(size, WF_RISKS_STEP);
 
+    if (rc == WF_OK)
+        rc = wf_team_filter_begin(&teams, r, &q->base, err);
     if (rc == WF_OK && q->n_users > 0)
         rc = of_named_users(&s, q, err);
     bool all = rc == WF_OK && q->n_users == 0;
-    for (size_t i = 0; all && !rules && i < size && s.work < budget; i++) {
+    for (size_t i = 0;
+         all && !rules && i < size && s.work < budget && !wf_team_filter_exhausted(&teams);) {
         if (!(name = next_thing(&s, policy, name)) && !policy) {
             policy = true;
             name = next_thing(&s, policy, "");
@@ -434,6 +446,9 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
         answer->next_page_token = name ? wf_arena_printf(s.a, "%s/%s", kind, name) : "";
         if (!name)
             break;
+        if (!wf_team_filter_passes_name(&teams, policy ? &wf_kind_policy : &wf_kind_schedule, name))
+            continue;
+        i++;
         s.where = wf_arena_printf(s.a, "%s %s", kind, name);
         s.seen.n = 0;
         if (policy)

@@ -21,11 +21,37 @@
 
 enum { ACK_S = 1800, WAIT_MAX_S = 86400, IDLE_MIN_S = 60, IDLE_MAX_S = 365 * 86400 };
 
+// True if the command says what `team` is to be. A change set gives the whole service.
+static bool states_team(const struct wf_op *op)
+{
+    if (op->bulk || op->cmd->request_case != WF__COMMAND__REQUEST_UPDATE_SERVICE)
+        return true;
+    const Wf__UpdateServiceRequest *r = op->cmd->update_service;
+    size_t n = r->update_mask ? r->update_mask->n_paths : 0;
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(r->update_mask->paths[i], "team") == 0)
+            return true;
+    return n == 0 && *r->service->team;
+}
+
+// `team` defaults to the owner team, and follows it unless the two were set apart.
+static void follow_owner_team(struct wf_op *op, Wf__Service *s)
+{
+    if (!*s->owner_team)
+        return;
+    const Wf__Service *old =
+        states_team(op) ? NULL
+                        : (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_service, s->name);
+    if (!*s->team || (old && (!*old->owner_team || strcmp(old->team, old->owner_team) == 0)))
+        s->team = s->owner_team;
+}
+
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
-    const Wf__Service *s = (Wf__Service *)thing;
+    Wf__Service *s = (Wf__Service *)thing;
     int64_t ms;
 
+    follow_owner_team(op, s);
     // It takes the cluster's own pages from the admins.
     if (s->revision == 0 && strcmp(s->name, WF_OWNERS_SERVICE) == 0 && wf_fits(op) &&
         !wf_need_role(op, WF__ROLE__ADMIN))

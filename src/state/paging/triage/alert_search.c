@@ -12,6 +12,7 @@
 #include "state/auth/access.h"
 #include "state/core/page.h"
 #include "state/core/rows.h"
+#include "state/core/team_filter.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/not_notified.h"
@@ -37,8 +38,9 @@ struct search {
     const char **matchers;
     size_t n_matchers;
     struct team_entry *teams; // a cache by the hash of the service's name
-    struct wf_buf *text;      // of the current alert
-    int64_t *keys;            // of the matches
+    struct wf_team_filter *filter;
+    struct wf_buf *text; // of the current alert
+    int64_t *keys;       // of the matches
     size_t n_keys;
     Wf__AlertCounts *counts;
 };
@@ -127,7 +129,8 @@ static bool is_in_team(struct search *s, const char *name)
         struct wf_state_reader *r = s->reader;
         const Wf__Service *service = (void *)wf_thing_find(
             r->db, &r->arena, &wf_kind_service, wf_service_current_name(r->db, &r->arena, name));
-        cached->in_team = service && strcmp(service->team, s->q->team) == 0;
+        cached->in_team = service && (!*s->q->team || strcmp(service->team, s->q->team) == 0) &&
+                          wf_team_filter_passes_service(s->filter, service->name);
         g_strlcpy(cached->service, name, sizeof cached->service);
     }
     return cached->in_team;
@@ -149,7 +152,7 @@ static bool content_matches(struct search *s, struct wf_alert_scan *scan)
     struct wf_arena *a = &s->reader->arena;
     int64_t steps = WF_SILENCE_STEPS;
 
-    if (s->n_words + s->n_matchers == 0 && !*q->team && !*q->assignee && !*q->incident_id)
+    if (s->n_words + s->n_matchers == 0 && !s->teams && !*q->assignee && !*q->incident_id)
         return true;
     struct wf_arena_mark mark = wf_arena_here(a);
     const Wf__Alert *m = may_have_words(s, scan->doc)
@@ -207,7 +210,10 @@ static int prepare(struct search *s, struct wf_err *err)
     if (strlen(s->q->query) > WF_SUMMARY_MAX)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "query: a search has at most %d bytes", WF_SUMMARY_MAX);
-    if (*s->q->team)
+    int rc = wf_team_filter_begin(s->filter, s->reader, &s->q->base, err);
+    if (rc != WF_OK)
+        return rc;
+    if (*s->q->team || s->q->n_teams > 0)
         s->teams = wf_arena_calloc(a, TEAM_CACHE, sizeof *s->teams);
     s->ascii = g_str_is_ascii(s->q->query);
     char *rest = fold_case(a, s->q->query);
@@ -282,7 +288,8 @@ static int list_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q
     Wf__ListAlertsResponse *answer =
         WF_NEW(&r->arena, Wf__ListAlertsResponse, wf__list_alerts_response__init);
     WF_SCOPED_BUF(text, 2 * (size_t)WF_SIGNAL_BYTES);
-    struct search s = {.reader = r, .q = q, .text = &text};
+    WF_SCOPED_TEAM_FILTER(filter);
+    struct search s = {.reader = r, .q = q, .filter = &filter, .text = &text};
     bool all = needs_all_matches(q);
     struct wf_page page;
     int rc = wf_page_begin(&page, q->page_size, q->page_token, err);
