@@ -98,14 +98,18 @@ static void complete(ProtobufCMessage *m, const ProtobufCMessage *now)
 {
     const ProtobufCMessageDescriptor *d = m->descriptor;
     bool user = d == &wf__user__descriptor, service = d == &wf__service__descriptor;
+    bool team_owns = *wf_field_text(m, "owner_team"); // then the file states the whole ownership
     for (const ProtobufCFieldDescriptor *f = d->fields; now && f < d->fields + d->n_fields; f++) {
         bool stays =
-            strcmp(f->name, "manager") == 0 || strcmp(f->name, "revision") == 0 ||
+            (!team_owns && strcmp(f->name, "manager") == 0) || strcmp(f->name, "owner_team") == 0 ||
+            strcmp(f->name, "revision") == 0 ||
             (service && (strcmp(f->name, "stage") == 0 || strcmp(f->name, "checks") == 0)) ||
             (user && (strcmp(f->name, "role") == 0 || strcmp(f->name, "kind") == 0));
         if (stays && !wf_field_is_set(f, m))
             wf_field_share(f, m, now);
     }
+    if (service && !*((Wf__Service *)m)->team)
+        ((Wf__Service *)m)->team = ((Wf__Service *)m)->owner_team;
     if (user && !((Wf__User *)m)->role)
         ((Wf__User *)m)->role = WF__ROLE__RESPONDER;
 }

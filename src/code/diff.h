@@ -2,8 +2,8 @@
 // What must change for a cluster to be as the files say. One thread.
 //
 // Decided here:
-// - A field that a file leaves out is cleared. Only a manager, and a user's role and kind, stay. A
-//   new user without a role is a responder.
+// - A field that a file leaves out is cleared. Only an owner, and a user's role and kind, stay. A
+//   new user without a role is a responder. A file with an owner_team and no manager clears the manager.
 // - Pruning deletes only in sections that the files have, and never users, overrides or keys.
 // - A service is renamed if the files give its current name as a former name of a new service. With
 //   pruning, the reverse renames it back. Former names, also of components, stay when the files

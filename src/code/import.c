@@ -211,8 +211,8 @@ int wf_import(struct wf_setup *s, const char *pager, struct wf_bytes dump, wf_un
         im.total = count_items(&im, kinds);
         im.about = "every service";
         wf_import_remark(&im,
-                         "its manager is paged when nobody has acknowledged after the last step. "
-                         "If services.yaml names no manager, that is the user who applies it");
+                         "its owner is paged when nobody has acknowledged after the last step: the "
+                         "owner of its team, or else the user who applies services.yaml");
         im.about = "everything";
         wf_import_remark(&im, "descriptions, tags, past alerts, and the filters and templates of "
                               "integrations are left out");
@@ -407,7 +407,7 @@ void wf_import_member(struct wf_importer *im, Wf__Team *team, const char *id, bo
     if (!wf_import_list(im, &team->members, &team->n_members, name) || !manages)
         return;
     if (*team->manager)
-        wf_import_remark(im, "%s is only a member: its one manager is %s", name, team->manager);
+        wf_import_remark(im, "%s is only a member: the team's owner is %s", name, team->manager);
     else
         team->manager = name;
 }

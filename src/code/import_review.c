@@ -37,7 +37,7 @@ static void review_policy(struct wf_importer *im, const Wf__Policy *p, bool empt
         wf_import_remark(im, "it has no steps");
     else if (empty == p->n_steps)
         wf_import_remark(im, "when no step has anybody on call, an urgent alert pages the "
-                             "service's manager, and the cluster's admins if that fails; before, "
+                             "service's owner, and the cluster's admins if that fails; before, "
                              "it paged nobody. Set the service's support_hours to prevent this");
 }
 

@@ -13,7 +13,7 @@ static Wf__Service *derived_service(struct wf_importer *im, const Wf__Service *f
     if (!s)
         s = wf_import_service(im, id, id);
     s->team = from->team;
-    s->manager = from->manager;
+    s->owner_team = from->owner_team;
     im->about = about;
     return s;
 }
@@ -141,7 +141,7 @@ void wf_rule_list_finish(struct wf_rule_list *l, struct wf_rule_action rest)
         draft->display_name = r->display_name;
         *r = *draft;
         r->service = s->name;
-        r->manager = s->manager;
+        r->owner_team = s->owner_team;
         r->position = POSITION_STEP * ((uint32_t)i + 1);
     }
     im->about = about;

@@ -28,7 +28,7 @@ void wf_import_opsgenie(struct wf_importer *im);
 void wf_import_grafana(struct wf_importer *im);
 void wf_import_pagerduty(struct wf_importer *im);
 // Reads a shift-based schedule of PagerDuty from the pages of its path.
-void wf_import_pagerduty_shifts(struct wf_importer *im, json_t *pages, const char *manager);
+void wf_import_pagerduty_shifts(struct wf_importer *im, json_t *pages, const char *team);
 
 // --- the dump --------------------------------------------------------------------------------------
 

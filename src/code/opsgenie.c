@@ -7,10 +7,10 @@
 
 enum { DAY_S = 86400 };
 
-static const char *manager_of(struct wf_importer *im, json_t *v)
+static const char *owner_team_of(struct wf_importer *im, json_t *v)
 {
     const Wf__Team *t = wf_import_find(im, &wf__team__descriptor, wf_dump_text(v, "ownerTeam.id"));
-    return t ? t->manager : "";
+    return t ? t->name : "";
 }
 
 static bool is_off(json_t *v)
@@ -158,7 +158,7 @@ static void read_schedule(struct wf_importer *im, json_t *v)
     const char *id = wf_dump_text(v, "id");
     struct wf_old_schedule s;
     wf_old_begin(im, &s, v, wf_dump_text(v, "timezone"));
-    s.m->manager = manager_of(im, v);
+    s.m->owner_team = owner_team_of(im, v);
     if (is_off(v))
         wf_import_remark(im, "it was disabled, and counts here: take it out of its policies");
     WF_DUMP_EACH (rotation, wf_dump_at(v, "rotations"))
@@ -227,8 +227,7 @@ static void read_target(struct wf_importer *im, Wf__PolicyStep *s, json_t *rule)
     } else if (strcmp(how, "admins") == 0) {
         const char *name = wf_import_name(im, &wf__team__descriptor, id);
         if (wf_import_list(im, &s->managers_of, &s->n_managers_of, name))
-            wf_import_remark(im, "a step pages the one manager of %s instead of the team's admins",
-                             name);
+            wf_import_remark(im, "a step pages the owner of %s instead of the team's admins", name);
     } else {
         const char *name = wf_import_name(im, &wf__team__descriptor, id);
         wf_import_list(im, &s->teams, &s->n_teams, name);
@@ -278,7 +277,7 @@ static void read_escalation(struct wf_importer *im, json_t *v)
     json_t *rules = wf_dump_at(v, "rules");
     int64_t delay = next_delay(rules, -1), again = 60 * wf_dump_number(v, "repeat.waitInterval");
     Wf__PolicyStep *step;
-    p->manager = manager_of(im, v);
+    p->owner_team = owner_team_of(im, v);
     if (again)
         p->repeats = (uint32_t)wf_import_within(im, "repeats", wf_dump_number(v, "repeat.count"), 0,
                                                 WF_REPEATS_MAX);
@@ -312,7 +311,7 @@ static void read_routing(struct wf_importer *im, json_t *team)
         return;
     Wf__Service *s = wf_import_service(im, id, wf_dump_text(team, "name"));
     s->team = t->name;
-    s->manager = t->manager;
+    s->owner_team = t->name;
     wf_opsgenie_routing(im, s, id);
     s->ack_timeout = g_hash_table_lookup(im->things, ack_timeout_key(im, s->policy));
     if (!s->ack_timeout)
@@ -340,7 +339,7 @@ static void read_service(struct wf_importer *im, json_t *v)
         return;
     Wf__Service *s = wf_import_service(im, "", wf_dump_text(v, "name"));
     s->team = owner->team;
-    s->manager = owner->manager;
+    s->owner_team = owner->owner_team;
     s->policy = owner->policy;
     s->ack_timeout = owner->ack_timeout;
 }
@@ -413,7 +412,7 @@ static void read_heartbeat(struct wf_importer *im, json_t *v)
         return;
     Wf__Heartbeat *h = wf_import_new(im, &wf__heartbeat__descriptor, "", wf_dump_text(v, "name"));
     h->service = owner->name;
-    h->manager = owner->manager;
+    h->owner_team = owner->owner_team;
     h->paused = is_off(v);
     h->every = wf_import_seconds(im, "every", wf_opsgenie_seconds(v, "interval", "intervalUnit"), 1,
                                  366 * DAY_S);

@@ -122,7 +122,7 @@ static const char *policy_of(struct wf_importer *im, const Wf__Service *s, json_
                             : wf_arena_printf(im->a, "%s: %s", s->name, wf_dump_text(rule, "name"));
     Wf__Policy *p = wf_import_new(im, &wf__policy__descriptor, "", title);
     Wf__PolicyStep *step = wf_import_step(im, p);
-    p->manager = s->manager;
+    p->owner_team = s->owner_team;
     wf_import_list(im, &step->schedules, &step->n_schedules,
                    wf_import_name(im, &wf__schedule__descriptor, id));
     im->about = about;

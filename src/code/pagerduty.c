@@ -119,7 +119,7 @@ static void read_schedule(struct wf_importer *im, json_t *listed)
     json_t *layers = wf_dump_at(json_array_get(pages, 0), "schedule_layers");
     struct wf_old_schedule s;
     wf_old_begin(im, &s, listed, wf_dump_text(listed, "time_zone"));
-    s.m->manager = team_of(im, listed)->manager;
+    s.m->owner_team = team_of(im, listed)->name;
     for (size_t i = json_array_size(layers); i-- > 0;) // the API has the highest first
         read_layer(im, &s, json_array_get(layers, i));
     read_shifts(im, wf_dump_all(im, "overrides", "/schedules/%s/overrides", id), s.overrides);
@@ -162,7 +162,7 @@ static void read_policy(struct wf_importer *im, json_t *v)
 {
     Wf__Policy *p =
         wf_import_new(im, &wf__policy__descriptor, wf_dump_text(v, "id"), wf_dump_text(v, "name"));
-    p->manager = team_of(im, v)->manager;
+    p->owner_team = team_of(im, v)->name;
     p->repeats = (uint32_t)wf_import_within(im, "repeats", wf_dump_number(v, "num_loops"), 0,
                                             WF_REPEATS_MAX);
     WF_DUMP_EACH (rule, wf_dump_at(v, "escalation_rules")) {
@@ -229,7 +229,7 @@ static void read_service(struct wf_importer *im, json_t *v)
     int64_t ack = wf_dump_number(v, "acknowledgement_timeout");
     int64_t idle = wf_dump_number(v, "auto_resolve_timeout");
     s->team = team_of(im, v)->name;
-    s->manager = team_of(im, v)->manager;
+    s->owner_team = s->team;
     s->policy =
         wf_import_name(im, &wf__policy__descriptor, wf_dump_text(v, "escalation_policy.id"));
     s->ack_timeout = wf_import_seconds(im, "ack_timeout", ack ? ack : 7 * DAY_S, 1, 7 * DAY_S);
@@ -269,7 +269,7 @@ void wf_import_pagerduty(struct wf_importer *im)
     WF_DUMP_EACH (v, wf_dump_all(im, "schedules", "/v3/schedules")) {
         json_t *pages = wf_dump_all(im, "schedule", "/v3/schedules/%s", wf_dump_text(v, "id"));
         if (json_array_size(pages) > 0)
-            wf_import_pagerduty_shifts(im, pages, team_of(im, json_array_get(pages, 0))->manager);
+            wf_import_pagerduty_shifts(im, pages, team_of(im, json_array_get(pages, 0))->name);
     }
     WF_DUMP_EACH (v, wf_dump_all(im, "escalation_policies", "/escalation_policies"))
         read_policy(im, v);

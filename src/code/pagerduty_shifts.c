@@ -149,12 +149,12 @@ static void read_event(struct wf_importer *im, struct wf_old_schedule *s, json_t
     }
 }
 
-void wf_import_pagerduty_shifts(struct wf_importer *im, json_t *pages, const char *manager)
+void wf_import_pagerduty_shifts(struct wf_importer *im, json_t *pages, const char *team)
 {
     json_t *first = json_array_get(pages, 0);
     struct wf_old_schedule s;
     wf_old_begin(im, &s, first, wf_dump_text(first, "time_zone"));
-    s.m->manager = manager;
+    s.m->owner_team = team;
     WF_DUMP_EACH (rotation, wf_dump_at(first, "rotations"))
         WF_DUMP_EACH (event, wf_dump_at(rotation, "events"))
             read_event(im, &s, event);

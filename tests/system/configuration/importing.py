@@ -24,9 +24,10 @@ SAID = {"pagerduty": ["ann: the role admin", "Pdeleted", 'orchestration "Global"
                      '"hidden": Opsgenie does not show', '"typo" is left out', 'forwarding of "bob',
                      'notification policy "Nights" of ops', 'actions "cron": the field ignore']}
 MADE = {"pagerduty": ["- schedules: [pd-europe, shifts] wait: 10m - users: [ann, bob] wait: 30m round_robin: true repeats: 2",
-                      "manager: bob team: shop-team policy: shop ack_timeout: 10m", "[monday, tuesday, sunday] time_zone: America/Lima"],
+                      "team: shop-team policy: shop ack_timeout: 10m", "owner_team: shop-team",
+                      "[monday, tuesday, sunday] time_zone: America/Lima"],
         "opsgenie": ["[og-europe] wait: 5m - users: [fay] schedules: [og-sydney-next] wait: 10m - teams: [ops] wait: 20m",
-                     "team: ops policy: ops_escalation", "service: ops every: 25h"]}
+                     "team: ops policy: ops_escalation", "service: ops every: 25h", "owner_team: ops"]}
 
 
 class Api(http.server.BaseHTTPRequestHandler):
