@@ -156,7 +156,7 @@ static const struct wf_cli_command commands[] = {
                         "default notification rules, such as \"sms high\" or \"voice high 5m\"; "
                         "replaces all rules; none clears them"),
          FLAG("no-reports", 0, "user.no_reports", BOOL, "do not email reports"),
-         OFF_FLAG("reports", "user.no_reports", "email reports on the services they manage")),
+         OFF_FLAG("reports", "user.no_reports", "email reports on the services they own")),
      .view = "user",
      .id = "user.name"},
     {.noun = "user",

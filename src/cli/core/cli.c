@@ -22,6 +22,7 @@
 #include "cli/core/orphans.h"
 #include "cli/core/request.h"
 #include "cli/core/risks.h"
+#include "cli/core/team_flags.h"
 #include "cli/core/text.h"
 #include "cli/core/wrap.h"
 #include "proto/fields.h"
@@ -108,10 +109,11 @@ int wf_cli_request(struct wf_cli *cli, ProtobufCMessage **request)
     int rc = wf_cli_request_build(&cli->args, cli->in, request, &err);
     if (rc != WF_OK)
         return wf_cli_report_local(cli, &err);
-    if (put_request_id(*request, &err) == WF_OK)
-        return WF_CLI_EXIT_OK;
-    protobuf_c_message_free_unpacked(*request, NULL);
-    return wf_cli_report_local(cli, &err);
+    int code = put_request_id(*request, &err) == WF_OK ? wf_cli_apply_team_flags(cli, *request)
+                                                       : wf_cli_report_local(cli, &err);
+    if (code != WF_CLI_EXIT_OK)
+        protobuf_c_message_free_unpacked(*request, NULL);
+    return code;
 }
 
 // Say how to repeat a change whose outcome is not known. This is safe only with the same request

@@ -28,11 +28,9 @@ enum { WEEK = 7 };
 
 static int read_target(Wf__PolicyStep *step, const char *word, struct wf_err *err)
 {
-    static const char *const kinds[][2] = {{"", "users"},
-                                           {"user:", "users"},
-                                           {"schedule:", "schedules"},
-                                           {"team:", "teams"},
-                                           {"manager:", "managers_of"}};
+    static const char *const kinds[][2] = {
+        {"", "users"},      {"user:", "users"},        {"schedule:", "schedules"},
+        {"team:", "teams"}, {"owner:", "managers_of"}, {"manager:", "managers_of"}};
     if (strcmp(word, "oncall:ic") == 0) {
         step->commanders = true;
         return WF_OK;
@@ -43,7 +41,7 @@ static int read_target(Wf__PolicyStep *step, const char *word, struct wf_err *er
             return wf_cli_request_set(&step->base, kinds[i][1], WF_PARAM_LIST, word + n, err);
     }
     return wf_fail(err, WF_INVALID_ARGUMENT,
-                   "\"%s\" is not one of: USER, schedule:NAME, team:NAME, manager:TEAM, oncall:ic",
+                   "\"%s\" is not one of: USER, schedule:NAME, team:NAME, owner:TEAM, oncall:ic",
                    word);
 }
 
@@ -224,7 +222,7 @@ static void put_step(struct wf_buf *out, const Wf__PolicyStep *s)
     size_t begin = out->len;
     put_targets(out, begin, "schedule:", s->schedules, s->n_schedules);
     put_targets(out, begin, "team:", s->teams, s->n_teams);
-    put_targets(out, begin, "manager:", s->managers_of, s->n_managers_of);
+    put_targets(out, begin, "owner:", s->managers_of, s->n_managers_of);
     put_targets(out, begin, "oncall:", (const char *[]){"ic"}, s->commanders != 0);
     put_targets(out, begin, "", s->users, s->n_users);
     put_wait(out, s->wait);

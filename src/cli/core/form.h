@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Short forms of small messages, which people can type. Pure functions; any thread.
 //
-//   PolicyStep   "schedule:ops,team:db,manager:db,ada 5m round-robin everybody"
+//   PolicyStep   "schedule:ops,team:db,owner:db,ada 5m round-robin everybody"
 //   ContactRule  "high 5m"
 //   DefaultRule  "sms high 5m"
 //   Label        "region=fra"

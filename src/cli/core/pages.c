@@ -93,7 +93,11 @@ int wf_cli_call_pages(struct wf_cli *cli, const char *method, ProtobufCMessage *
 bool wf_cli_spans_pages(ProtobufCMessage *request)
 {
     const uint32_t *size = page_size_of(request);
-    return size && (*size > WF_PAGE_SIZE_MAX || *wf_field_text(request, "search"));
+    const ProtobufCFieldDescriptor *teams =
+        protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "teams");
+    return size &&
+           (*size > WF_PAGE_SIZE_MAX || *wf_field_text(request, "search") ||
+            *wf_field_text(request, "member") || (teams && wf_field_is_set(teams, request)));
 }
 
 bool wf_cli_page_is_short(ProtobufCMessage *request, const ProtobufCMessage *response)

@@ -33,6 +33,18 @@ static bool is_everyday(const struct wf_column *col, const ProtobufCMessage *own
     return llabs(n) <= col->beyond;
 }
 
+// "team:db", or "team:db, ada".
+static void put_owners(struct wf_buf *out, const ProtobufCMessage *resource)
+{
+    const char *team = wf_field_text(resource, "owner_team");
+    const char *person = wf_field_text(resource, "manager");
+
+    wf_buf_puts(out, "team:");
+    wf_text_clean(out, team, strlen(team), true);
+    wf_buf_puts(out, *person ? ", " : "");
+    wf_text_clean(out, person, strlen(person), true);
+}
+
 static void put_cell(struct wf_table *t, const struct wf_column *col, const ProtobufCMessage *item,
                      wf_unix_ms now)
 {
@@ -41,6 +53,8 @@ static void put_cell(struct wf_table *t, const struct wf_column *col, const Prot
     const ProtobufCFieldDescriptor *f;
     const char *const paths[] = {col->path, col->otherwise[0], col->otherwise[1],
                                  col->otherwise[2]};
+    if (strcmp(col->path, "manager") == 0 && *wf_field_text(item, "owner_team"))
+        put_owners(&text, item);
     for (size_t i = 0; i < sizeof paths / sizeof *paths && paths[i] && text.len == 0; i++)
         if (wf_text_find(item, paths[i], 0, &owner, &f) && !wf_text_is_default(owner, f))
             wf_text_field(&text, owner, f, now, col->time);
@@ -83,7 +97,10 @@ void wf_print_list(const struct wf_printer *p, const ProtobufCMessage *msg,
 static unsigned put_label(const struct wf_printer *p, const char *name, unsigned indent)
 {
     char label[64];
-    snprintf(label, sizeof label, "%s:", strcmp(name, "id") == 0 ? "ID" : name);
+    snprintf(label, sizeof label, "%s:",
+             strcmp(name, "id") == 0        ? "ID"
+             : strcmp(name, "manager") == 0 ? "owner"
+                                            : name);
     for (char *c = label; *c; c++)
         *c = *c == '_' ? ' ' : *c;
     label[0] = (char)toupper((unsigned char)label[0]);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: the status site, its maintenance and its subscribers.
 #include "cli/core/command_params.h"
+#include "cli/core/team_flags.h"
 #include "cli/incident/outbound.h"
 #include "watchfire/v1/maintenance.pb-c.h"
 #include "watchfire/v1/site.pb-c.h"
@@ -28,7 +29,7 @@
         FLAG("webhooks", 0, "site.webhooks", BOOL, "anybody may subscribe a webhook")
 #define MAINTENANCE_FLAGS                                                                          \
     CLEARABLE_FLAG("group", "maintenance.groups", LIST, "none", "an affected component"),          \
-        FLAG("manager", 'm', "maintenance.manager", STRING, "the manager (the creator)")
+        PERSON_OWNER_FLAGS("maintenance")
 #define MAINTENANCE_FACTS(F)                                                                       \
     F("title", 't', "maintenance.display_name", STRING, "its heading for customers"),              \
         F("text", 0, "maintenance.body", STRING, "what customers read"),                           \

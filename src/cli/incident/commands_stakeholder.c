@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The commands of `watchfire stakeholder`.
 #include "cli/core/command_params.h"
+#include "cli/core/team_flags.h"
 #include "cli/incident/outbound.h"
 #include "watchfire/v1/stakeholder.pb-c.h"
 
@@ -14,8 +15,7 @@
                        "the provider that posts to chat"),                                         \
         CLEARABLE_FLAG("chat-channel", "stakeholder.chat_channel", STRING, "none",                 \
                        "the channel, room or chat ID"),                                            \
-        FLAG("manager", 'm', "stakeholder.manager", STRING,                                        \
-             "who may change it (default: its creator)"),                                          \
+        PERSON_OWNER_FLAGS("stakeholder"),                                                         \
         CLEARABLE_FLAG("service", "stakeholder.services", LIST, "all", "only these services"),     \
         CLEARABLE_FLAG("min-severity", "stakeholder.min_severity", ENUM, "all",                    \
                        "only incidents that are at least this severe")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: vitals.
 #include "cli/core/command_params.h"
+#include "cli/core/team_flags.h"
 #include "cli/incident/health.h"
 
 #define VITAL_CALL(m)                .service = &wf__vital_service__descriptor, .method = m
@@ -22,8 +23,8 @@
         FLAG("fresh-for", 0, "vital.fresh_for", MINUTES,                                           \
              "a pushed value is stale after this time (5m)"),                                      \
         CLEARABLE_FLAG("pusher", "vital.pushers", LIST, "none",                                    \
-                       "who may push values, besides the manager"),                                \
-        FLAG("manager", 'm', "vital.manager", STRING, "the manager (the creator)"),                \
+                       "who may push values, besides the owner"),                                  \
+        PERSON_OWNER_FLAGS("vital"),                                                               \
         CLEARABLE_FLAG("label", "vital.labels", LIST, "none", "labels of its alert: env=prod"),    \
         FLAG("display", 'd', "vital.display_name", STRING, "display name")
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: alerts, and pages by hand.
 #include "cli/core/command_params.h"
+#include "cli/core/team_flags.h"
 #include "cli/event/runs.h"
 #include "cli/paging/runs.h"
 #include "cli/paging/triage.h"
@@ -18,14 +19,15 @@
     F("search", "query", STRING, "only alerts that contain all of these words"), \
     F("state", "state", ENUM, "only alerts in this state"), \
     F("severity", "severity", ENUM, "only alerts with this severity"), \
-    F("team", "team", STRING, "only alerts of this team's services"), \
+    F("team", "team", LIST, "only alerts of this team's services"), \
     F("assignee", "assignee", STRING, "only alerts assigned to this user"), \
     F("incident", "incident_id", INCIDENT, "only alerts attached to this incident"), \
     F("match", "matchers", FORM, "only alerts with this label, as in env=prod; may be repeated")
 #define LIST_FILTER(n, f, k, h) FLAG(n, 0, f, k, h)
-// triage.c reads these itself. An enum parameter would need a field of the request.
+// triage.c reads these itself. An enum parameter would need a field of the request. --team takes one team.
 #define BULK_FILTER(n, f, k, h) \
-    {.name = (n), .kind = WF_PARAM_##k == WF_PARAM_ENUM ? WF_PARAM_STRING : WF_PARAM_##k, \
+    {.name = (n), .kind = WF_PARAM_##k == WF_PARAM_ENUM || WF_PARAM_##k == WF_PARAM_LIST \
+                              ? WF_PARAM_STRING : WF_PARAM_##k, \
      .help = (h), .flag = true, .filter = true}
 #define BULK_FLAGS FILTERS(BULK_FILTER), BULK_FILTER("all", NULL, BOOL, "all open alerts")
 // clang-format on
@@ -40,7 +42,7 @@ static const struct wf_cli_command commands[] = {
      .summary = "List or search alerts, newest first (also: watchfire alert)",
      ALERT_CALL("ListAlerts"),
      .params = PARAMS(FLAG("open", 'o', "open", BOOL, "only unresolved alerts"),
-                      FILTERS(LIST_FILTER), PAGE_FLAGS),
+                      FILTERS(LIST_FILTER), MY_TEAMS_FLAG, PAGE_FLAGS),
      .traits = WF_CLI_ALONE,
      .view = "alerts",
      .id = "alerts.id"},

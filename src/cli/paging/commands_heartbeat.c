@@ -2,6 +2,7 @@
 // The table: heartbeats.
 #include "cli/core/command_params.h"
 #include "cli/core/cli.h"
+#include "cli/core/team_flags.h"
 #include "watchfire/v1/heartbeat.pb-c.h"
 
 static int create(struct wf_cli *cli)
@@ -21,7 +22,7 @@ static int create(struct wf_cli *cli)
                        "a schedule instead of --every: '30 2 * * mon-fri'"),                       \
         FLAG("zone", 'z', "heartbeat.time_zone", STRING, "the time zone of --cron (UTC)"),         \
         FLAG("grace", 0, "heartbeat.grace", MINUTES, "grace period for a late ping (1m)"),         \
-        FLAG("manager", 'm', "heartbeat.manager", STRING, "the manager (the creator)"),            \
+        OWNER_FLAGS("heartbeat"),                                                                  \
         CLEARABLE_FLAG("label", "heartbeat.labels", LIST, "none",                                  \
                        "labels of its alert: env=prod"),                                           \
         FLAG("display", 'd', "heartbeat.display_name", STRING, "display name")
@@ -32,7 +33,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List heartbeats",
      HEARTBEAT_CALL("ListHeartbeats"),
-     .params = PARAMS(SEARCH_FLAGS),
+     .params = PARAMS(TEAM_FILTER_FLAGS, SEARCH_FLAGS),
      .view = "heartbeats",
      .id = "heartbeats.name"},
     {.noun = "heartbeat",
@@ -111,4 +112,4 @@ const struct wf_cli_part wf_cli_heartbeat = {
                   .path = "condition.pinged_at",
                   .time = WF_TIME_RELATIVE,
                   .empty = "never"},
-                 AGO("STARTED", "condition.started_at"), TEXT("MANAGER", "manager"))})};
+                 AGO("STARTED", "condition.started_at"), TEXT("OWNER", "manager"))})};

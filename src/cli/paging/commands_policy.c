@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: escalation policies.
 #include "cli/core/command_params.h"
+#include "cli/core/team_flags.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/policy.pb-c.h"
 
 #define POLICY_CALL(m) .service = &wf__policy_service__descriptor, .method = m
 #define STEP_HELP                                                                                  \
     "whom to page, and how long to wait (5m): \"schedule:ops,ada 5m\". Targets are USER, "         \
-    "schedule:NAME, team:NAME, manager:TEAM and oncall:ic; round-robin or everybody may follow. "  \
+    "schedule:NAME, team:NAME, owner:TEAM and oncall:ic; round-robin or everybody may follow. "    \
     "Give all steps, in order"
 #define POLICY_FLAGS                                                                               \
     FLAG("repeats", 'r', "policy.repeats", NUMBER,                                                 \
          "how many times to repeat the policy, 0 to 9 (0)"),                                       \
-        FLAG("manager", 'm', "policy.manager", STRING, "the manager (the creator)"),               \
-        FLAG("display", 'd', "policy.display_name", STRING, "display name")
+        OWNER_FLAGS("policy"), FLAG("display", 'd', "policy.display_name", STRING, "display name")
 
 static const struct wf_cli_command commands[] = {
     {.noun = "policy",
@@ -21,7 +21,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List policies",
      POLICY_CALL("ListPolicies"),
-     .params = PARAMS(SEARCH_FLAGS),
+     .params = PARAMS(TEAM_FILTER_FLAGS, SEARCH_FLAGS),
      .view = "policies",
      .id = "policies.name"},
     {.noun = "policy",
@@ -78,7 +78,7 @@ const struct wf_cli_part wf_cli_policy = {
     .nouns = NOUNS({"policy", NULL, "Escalation policies: who is paged, in which order"}),
     .commands = commands,
     .tables = TABLES(
-        {&wf__policy__descriptor, COLUMNS(TEXT("NAME", "name"), TEXT("MANAGER", "manager"),
+        {&wf__policy__descriptor, COLUMNS(TEXT("NAME", "name"), TEXT("OWNER", "manager"),
                                           NUMBER("REPEATS", "repeats"), TEXT("STEPS", "steps"))},
         {&wf__step_preview__descriptor,
          COLUMNS(NUMBER("STEP", "step"), TEXT("AFTER", "after"),
@@ -86,4 +86,4 @@ const struct wf_cli_part wf_cli_policy = {
                  TEXT("CANNOT BE PAGED", "unreachable"))},
         {&wf__policy_step__descriptor,
          COLUMNS(TEXT("USERS", "users"), TEXT("SCHEDULES", "schedules"), TEXT("TEAMS", "teams"),
-                 TEXT("MANAGERS OF", "managers_of"), TEXT("WAIT", "wait"))})};
+                 TEXT("OWNERS OF", "managers_of"), TEXT("WAIT", "wait"))})};

@@ -8,6 +8,7 @@
 #include "cli/core/command_params.h"
 #include "cli/core/request.h"
 #include "cli/core/table.h"
+#include "cli/core/team_flags.h"
 #include "cli/paging/runs.h"
 #include "proto/time.h"
 #include "watchfire/v1/probe.pb-c.h"
@@ -273,7 +274,7 @@ static int show(struct wf_cli *cli)
         FLAG("on-flapping", 0, "probe.on_flapping", ENUM, "the action to take (ticket)"),          \
         FLAG("canary", 0, "probe.canary", BOOL,                                                    \
              "use as a canary: a region that fails all canaries does not vote"),                   \
-        FLAG("manager", 'm', "probe.manager", STRING, "the manager (the creator)"),                \
+        OWNER_FLAGS("probe"),                                                                      \
         CLEARABLE_FLAG("label", "probe.labels", LIST, "none", "labels of its alert: env=prod"),    \
         FLAG("display", 'd', "probe.display_name", STRING, "display name")
 
@@ -283,7 +284,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List probes and heartbeats with their status",
      PROBE_CALL("ListProbes"),
-     .params = PARAMS(SEARCH_FLAGS),
+     .params = PARAMS(TEAM_FILTER_FLAGS, SEARCH_FLAGS),
      .view = "probes",
      .id = "probes.name",
      .run = list},
@@ -382,7 +383,7 @@ const struct wf_cli_part wf_cli_probe = {
         {&wf__probe__descriptor,
          COLUMNS(TEXT("NAME", "name"), {.header = "SERVICE", .path = "service", .empty = "none"},
                  TEXT("ALERT", "condition.alert_id"), AGO("SINCE", "condition.since"),
-                 TEXT("VERDICT", "condition.summary"))},
+                 TEXT("OWNER", "manager"), TEXT("VERDICT", "condition.summary"))},
         {&wf__probe_vote__descriptor, COLUMNS(TEXT("REGION", "region"), TEXT("NODE", "node"),
                                               TEXT("VOTE", "vote"), TEXT("WHY", "error"))},
         {&wf__probe_day__descriptor,

@@ -5,11 +5,14 @@
 #include "base/limits.h"
 #include "cli/core/cli.h"
 #include "cli/core/command_params.h"
+#include "cli/core/team_flags.h"
 #include "proto/report_text.h"
 
 #define REPORT_CALL(m) .service = &wf__report_service__descriptor, .method = m
 #define REPORT_FLAGS                                                                               \
-    FLAG("manager", 'm', "manager", STRING, "only the services that this user manages"),           \
+    FLAG("owner", 0, "manager", STRING,                                                            \
+         "only the services of this user, or of teams that they own"),                             \
+        FLAG("manager", 'm', "manager", STRING, "the same as --owner"),                            \
         FLAG("until", 0, "ends_at", WHEN, "end of the period: 2026-12-21T00:00 (now)")
 
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
@@ -113,7 +116,8 @@ static const struct wf_cli_command commands[] = {
      REPORT_CALL("GetPagerReport"),
      .params = PARAMS(
          FLAG("weeks", 'w', "weeks", NUMBER, "number of weeks, including this week: 1 to 53 (8)"),
-         FLAG("team", 't', "team", STRING, "only its services"), REPORT_FLAGS,
+         FLAG("team", 't', "team", LIST, "only its services; may be repeated"), MY_TEAMS_FLAG,
+         REPORT_FLAGS,
          FLAG("noisiest", 0, "noisiest", NUMBER, "also list this many noisiest alerts: 1 to 100"),
          FLAG("timezone", 0, "time_zone", STRING, "time zone in which weeks begin (your own)"),
          FLAG("csv", 0, NULL, BOOL, "print CSV; durations are in seconds"), STALE_FLAG),

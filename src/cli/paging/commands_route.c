@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: routes.
 #include "cli/core/command_params.h"
+#include "cli/core/team_flags.h"
 #include "cli/paging/matchers.h"
 #include "watchfire/v1/route.pb-c.h"
 
@@ -23,8 +24,7 @@
                        "dates without these hours: 2027-03-26, or 12-25 every year (none)"),       \
         FLAG("position", 0, "route.position", NUMBER,                                              \
              "routes with a lower number are tried first (0)"),                                    \
-        FLAG("manager", 'm', "route.manager", STRING, "the manager (the creator)"),                \
-        FLAG("display", 'd', "route.display_name", STRING, "display name")
+        OWNER_FLAGS("route"), FLAG("display", 'd', "route.display_name", STRING, "display name")
 
 static const struct wf_cli_command commands[] = {
     {.noun = "route",
@@ -32,7 +32,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List routes",
      ROUTE_CALL("ListRoutes"),
-     .params = PARAMS(SEARCH_FLAGS),
+     .params = PARAMS(TEAM_FILTER_FLAGS, SEARCH_FLAGS),
      .view = "routes",
      .id = "routes.name"},
     {.noun = "route",
@@ -89,4 +89,5 @@ const struct wf_cli_part wf_cli_route = {
          COLUMNS(TEXT("NAME", "name"), TEXT("SERVICE", "service"), NUMBER("POSITION", "position"),
                  TEXT("TO", "to_service"), TEXT("TO LABEL", "to_label"), TEXT("POLICY", "policy"),
                  TEXT("HOURS", "hours"), TEXT("OUTSIDE", "outside_hours"),
-                 TEXT("MATCHERS", "matchers"), TEXT("DETAILS", "detail_matchers"))})};
+                 TEXT("MATCHERS", "matchers"), TEXT("DETAILS", "detail_matchers"),
+                 TEXT("OWNER", "manager"))})};

@@ -2,6 +2,7 @@
 // The table: on-call schedules.
 #include "cli/core/command_params.h"
 #include "cli/core/runs.h"
+#include "cli/core/team_flags.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/schedule.pb-c.h"
 
@@ -42,7 +43,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List schedules",
      SCHEDULE_CALL("ListSchedules"),
-     .params = PARAMS(SEARCH_FLAGS),
+     .params = PARAMS(TEAM_FILTER_FLAGS, SEARCH_FLAGS),
      .view = "schedules",
      .id = "schedules.name"},
     {.noun = "schedule",
@@ -68,16 +69,15 @@ static const struct wf_cli_command commands[] = {
      .alias = "new",
      .summary = "Create a schedule with one rotation",
      SCHEDULE_CALL("CreateSchedule"),
-     .params = PARAMS(
-         ARG("SCHEDULE", "schedule.name", STRING, "permanent name: \"ops\""),
-         NEED_FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
-         NEED_FLAG("user", 'u', "schedule.layers.users", LIST, "users, in rotation order"),
-         FLAG("manager", 'm', "schedule.manager", STRING, "user who manages the schedule (you)"),
-         LAYER_FLAGS("schedule.layers", NEED_FLAG), COMMANDERS_FLAG, DISPLAY_FLAG, NOTICE_FLAGS,
-         NOTIFY_FLAG, DRY_RUN_FLAG),
+     .params =
+         PARAMS(ARG("SCHEDULE", "schedule.name", STRING, "permanent name: \"ops\""),
+                NEED_FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
+                NEED_FLAG("user", 'u', "schedule.layers.users", LIST, "users, in rotation order"),
+                OWNER_FLAGS("schedule"), LAYER_FLAGS("schedule.layers", NEED_FLAG), COMMANDERS_FLAG,
+                DISPLAY_FLAG, NOTICE_FLAGS, NOTIFY_FLAG, DRY_RUN_FLAG),
      .view = "schedule",
      .id = "schedule.name",
-     .done = "Created schedule {schedule.name}, managed by {schedule.manager}",
+     .done = "Created schedule {schedule.name}",
      .next = "watchfire schedule shifts {schedule.name}",
      .run = wf_cli_run_schedule},
     {.noun = "schedule",
@@ -89,7 +89,7 @@ static const struct wf_cli_command commands[] = {
          KEY_ARG("SCHEDULE", "schedule.name", STRING, "schedule name"),
          FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
          FLAG("user", 'u', "schedule.layers.users", LIST, "all users, in rotation order"),
-         FLAG("manager", 'm', "schedule.manager", STRING, "user who manages the schedule"),
+         OWNER_FLAGS("schedule"),
          FLAG("layer", 0, NULL, STRING, "which of several layers: name or number"),
          LAYER_FLAGS("schedule.layers", FLAG), STACK_FLAGS,
          OFF_FLAG("no-joins", "schedule.layers.joins", "replace the layers below"), COMMANDERS_FLAG,
@@ -176,7 +176,7 @@ static const struct wf_cli_command commands[] = {
          OPT_ARG("SCHEDULE", "schedule", STRING, "only this schedule"),
          FLAG("at", 0, "at", WHEN, "at this time (now)"),
          FLAG("for", 0, "ahead_for", STRING, "with this user's next shift, and the next gap"),
-         PAGE_FLAGS),
+         TEAM_FILTER_FLAGS, PAGE_FLAGS),
      .traits = WF_CLI_ALONE,
      .view = "on_call",
      .id = "on_call.users"},
@@ -184,7 +184,7 @@ static const struct wf_cli_command commands[] = {
      .verb = "check",
      .summary = "Check the next four weeks for gaps and unreachable people",
      SCHEDULE_CALL("ListRisks"),
-     .params = PARAMS(FLAG("from", 0, "at", WHEN, "start (now)"), STALE_FLAG),
+     .params = PARAMS(FLAG("from", 0, "at", WHEN, "start (now)"), TEAM_FILTER_FLAGS, STALE_FLAG),
      .view = "risks",
      .id = "risks.where",
      .run = wf_cli_run_risks},
@@ -314,7 +314,7 @@ const struct wf_cli_part wf_cli_schedule = {
     .commands = commands,
     .tables = TABLES(
         {&wf__schedule__descriptor,
-         COLUMNS(TEXT("NAME", "name"), TEXT("MANAGER", "manager"), TEXT("TIME ZONE", "time_zone"),
+         COLUMNS(TEXT("NAME", "name"), TEXT("OWNER", "manager"), TEXT("TIME ZONE", "time_zone"),
                  TEXT("FIRST LAYER", "layers.users"))},
         {&wf__layer__descriptor,
          COLUMNS(TEXT("NAME", "name"), TEXT("USERS", "users"), NUMBER("EVERY", "length"),

@@ -2,6 +2,7 @@
 // The table: services.
 #include "cli/core/command_params.h"
 #include "cli/core/lost_keys.h"
+#include "cli/core/team_flags.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/service.pb-c.h"
 
@@ -22,7 +23,8 @@ static int delete_service(struct wf_cli *cli)
     FLAG("policy", 'p', "service.policy", STRING,                                                  \
          "its escalation policy; without one nobody is paged"),                                    \
         FLAG("runbook", 'r', "service.runbook_url", STRING, "runbook URL"),                        \
-        FLAG("team", 't', "service.team", STRING, "the team that owns it"),                        \
+        FLAG("team", 't', "service.team", STRING,                                                  \
+             "its team in reports and filters (the team that owns it)"),                           \
         FLAG("urgent-from", 0, "service.urgent_from", ENUM,                                        \
              "less severe alerts have low urgency"),                                               \
         CLEARABLE_FLAG("support-hours", "service.support_hours", FORM, "always",                   \
@@ -49,7 +51,7 @@ static int delete_service(struct wf_cli *cli)
                        "resolve an alert that is not repeated for this long (never)"),             \
         FLAG("board-group", 0, "service.board_group", STRING,                                      \
              "its group on the board: \"kernel\""),                                                \
-        FLAG("manager", 'm', "service.manager", STRING, "the manager (the creator)"),              \
+        OWNER_FLAGS("service"),                                                                    \
         FLAG("display", 'd', "service.display_name", STRING, "display name")
 
 static const struct wf_cli_command commands[] = {
@@ -58,7 +60,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List services",
      SERVICE_CALL("ListServices"),
-     .params = PARAMS(SEARCH_FLAGS),
+     .params = PARAMS(TEAM_FILTER_FLAGS, SEARCH_FLAGS),
      .view = "services",
      .id = "services.name"},
     {.noun = "service",
@@ -79,7 +81,7 @@ static const struct wf_cli_command commands[] = {
                       FLAG("shadow", 0, "service.shadow", BOOL, "page nobody until it goes live")),
      .view = "service",
      .id = "service.name",
-     .done = "{service.name} is created; {service.manager} manages it",
+     .done = "{service.name} is created",
      .next = "watchfire key create {service.name}\nwatchfire simulate --service {service.name}",
      .run = wf_cli_run_service},
     {.noun = "service",
@@ -170,7 +172,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(
          ARG("SERVICE", "name", STRING, "its name"), ARG("POINT", "point", STRING, "\"tls\""),
          FLAG("evidence", 0, "evidence", STRING, "a link or sentence that shows the item is done"),
-         FLAG("owner", 0, "owner", STRING, "the manager (you)"),
+         FLAG("owner", 0, "owner", STRING, "the owner of the item (you)"),
          FLAG("reopen", 0, "reopen", BOOL, "remove the evidence")),
      .view = "check",
      .id = "check.point",
@@ -206,10 +208,10 @@ const struct wf_cli_part wf_cli_service = {
         {&wf__service__descriptor,
          COLUMNS(TEXT("NAME", "name"), TEXT("SHADOW", "shadow"),
                  {.header = "POLICY", .path = "policy", .empty = "(none)"}, TEXT("TEAM", "team"),
-                 TEXT("MANAGER", "manager"), AGO("MAINTENANCE ENDS", "maintenance_ends_at"))},
+                 TEXT("OWNER", "manager"), AGO("MAINTENANCE ENDS", "maintenance_ends_at"))},
         {&wf__check__descriptor,
          COLUMNS(TEXT("POINT", "point"), TEXT("OWNER", "owner"), TEXT("EVIDENCE", "evidence"))},
         {&wf__readiness_point__descriptor,
          COLUMNS(TEXT("POINT", "point"), TEXT("OWNER", "owner"), TEXT("EVIDENCE", "evidence"))},
         {&wf__board_entry__descriptor,
-         COLUMNS(TEXT("STAGE", "stage"), TEXT("SERVICE", "service"), TEXT("MANAGER", "manager"))})};
+         COLUMNS(TEXT("STAGE", "stage"), TEXT("SERVICE", "service"), TEXT("OWNER", "manager"))})};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: silences.
 #include "cli/core/command_params.h"
+#include "cli/core/team_flags.h"
 #include "cli/paging/matchers.h"
 #include "watchfire/v1/silence.pb-c.h"
 
@@ -17,8 +18,7 @@
                        "each week: \"sat,sun 02:00-04:00\"; may be repeated"),                     \
         FLAG("zone", 'z', "silence.time_zone", STRING,                                             \
              "time zone of the hours: \"Europe/Prague\""),                                         \
-        FLAG("comment", 0, "silence.comment", STRING, "why"),                                      \
-        FLAG("manager", 'm', "silence.manager", STRING, "the manager (the creator)"),              \
+        FLAG("comment", 0, "silence.comment", STRING, "why"), PERSON_OWNER_FLAGS("silence"),       \
         FLAG("dry-run", 0, "dry_run", BOOL, "only show what it would suppress"),                   \
         FLAG("display", 'd', "silence.display_name", STRING, "display name")
 

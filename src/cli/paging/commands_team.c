@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: teams.
 #include "cli/core/command_params.h"
+#include "cli/core/team_flags.h"
+#include "cli/paging/team_show.h"
 #include "watchfire/v1/team.pb-c.h"
 
 #define TEAM_CALL(m) .service = &wf__team_service__descriptor, .method = m
@@ -16,36 +18,37 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List teams",
      TEAM_CALL("ListTeams"),
-     .params = PARAMS(SEARCH_FLAGS),
+     .params = PARAMS(FLAG("member", 0, "member", STRING, "only the teams of this user"),
+                      FLAG("my-teams", 0, NULL, BOOL, "only your teams"), SEARCH_FLAGS),
      .view = "teams",
      .id = "teams.name"},
     {.noun = "team",
      .verb = "show",
      .alias = "get",
-     .summary = "Show a team",
+     .summary = "Show a team, who is on call for it, and its resources",
      TEAM_CALL("GetTeam"),
      .params = PARAMS(ARG("TEAM", "name", STRING, "its name"), STALE_FLAG),
      .view = "team",
-     .id = "team.name"},
+     .id = "team.name",
+     .run = wf_cli_run_team_show},
     {.noun = "team",
      .verb = "create",
      .alias = "new add",
      .summary = "Create a team",
      TEAM_CALL("CreateTeam"),
-     .params =
-         PARAMS(ARG("TEAM", "team.name", STRING, "permanent name: \"runtime\""),
-                FLAG("manager", 'm', "team.manager", STRING, "the manager (you)"), TEAM_FLAGS),
+     .params = PARAMS(ARG("TEAM", "team.name", STRING, "permanent name: \"runtime\""),
+                      PERSON_OWNER_FLAGS("team"), TEAM_FLAGS),
      .view = "team",
      .id = "team.name",
-     .done = "{team.name} is created; {team.manager} manages it",
+     .done = "{team.name} is created; {team.manager} owns it",
      .next = "watchfire team show {team.name}"},
     {.noun = "team",
      .verb = "update",
      .alias = "set edit",
      .summary = "Change a team",
      TEAM_CALL("UpdateTeam"),
-     .params = PARAMS(KEY_ARG("TEAM", "team.name", STRING, "its name"),
-                      FLAG("manager", 'm', "team.manager", STRING, "the manager"), TEAM_FLAGS),
+     .params = PARAMS(KEY_ARG("TEAM", "team.name", STRING, "its name"), PERSON_OWNER_FLAGS("team"),
+                      TEAM_FLAGS),
      .view = "team",
      .id = "team.name"},
     {.noun = "team",
@@ -65,5 +68,5 @@ const struct wf_cli_part wf_cli_team = {
     .commands = commands,
     .tables = TABLES(
         {&wf__team__descriptor,
-         COLUMNS(TEXT("NAME", "name"), TEXT("DISPLAY", "display_name"), TEXT("MANAGER", "manager"),
+         COLUMNS(TEXT("NAME", "name"), TEXT("DISPLAY", "display_name"), TEXT("OWNER", "manager"),
                  TEXT("MEMBERS", "members"), TEXT("CHANNEL", "chat_channel"))})};

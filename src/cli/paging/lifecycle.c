@@ -62,7 +62,7 @@ int wf_cli_run_checklist(struct wf_cli *cli)
 static int show_board(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     static const char *const headers[] = {"STAGE", "SERVICE", "GROUP",
-                                          "TEAM",  "MANAGER", "CHECKLIST"};
+                                          "TEAM",  "OWNER",   "CHECKLIST"};
     const Wf__GetBoardResponse *r = (const void *)response;
     struct wf_table t;
     if (!is_for_people(cli) || r->n_entries == 0)

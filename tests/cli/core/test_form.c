@@ -31,10 +31,11 @@ static const char *again(const ProtobufCMessageDescriptor *type, const char *tex
 static void what_is_shown_can_be_typed(void **state)
 {
     (void)state;
-    const char *all = "schedule:ops,team:db,manager:db,ada,bo 90s round-robin everybody";
+    const char *all = "schedule:ops,team:db,owner:db,ada,bo 90s round-robin everybody";
     assert_string_equal(again(STEP, all), all);
     assert_string_equal(again(STEP, " user:ada, schedule:ops  120 "), "schedule:ops,ada 2h");
     assert_string_equal(again(STEP, "ada"), "ada");
+    assert_string_equal(again(STEP, "manager:db"), "owner:db");
     assert_string_equal(again(RULE, "high 5"), "high 5m");
     assert_string_equal(again(STEP, "ada , bo 1 h 30 min everybody"), "ada,bo 90m everybody");
     assert_string_equal(again(RULE, "high 0 min"), "high");
