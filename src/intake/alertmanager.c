@@ -232,6 +232,16 @@ static void put_matcher(struct wf_buf *out, const char *name, const char *value,
                   negated ? "false" : "true");
 }
 
+void wf_am_put_skipped(struct wf_buf *out, const Wf__SkippedServices *skipped)
+{
+    if (!skipped)
+        return;
+    wf_buf_printf(out, ",\"skippedServicesTotal\":%u,\"skippedServices\":[", skipped->total);
+    for (size_t i = 0; i < skipped->n_services; i++)
+        wf_intake_quote(out, i > 0 ? "," : "", skipped->services[i], "");
+    wf_buf_putc(out, ']');
+}
+
 void wf_am_put_silence(struct wf_buf *out, const Wf__Silence *s, bool counts, wf_unix_ms now)
 {
     wf_unix_ms ends = s->ends_at ? wf_timestamp_ms(s->ends_at) : NEVER;
@@ -245,6 +255,7 @@ void wf_am_put_silence(struct wf_buf *out, const Wf__Silence *s, bool counts, wf
                                  : "expired",
                     "}");
     wf_intake_quote(out, ",\"createdBy\":", s->manager, "");
+    wf_am_put_skipped(out, s->condition ? s->condition->skipped : NULL);
     wf_intake_quote(out, ",\"comment\":", s->comment, ",\"matchers\":[");
     if (*s->service)
         put_matcher(out, SERVICE, s->service, false, false);

@@ -30,6 +30,8 @@ void wf_am_put_alert(struct wf_buf *out, const Wf__Alert *alert);
 void wf_am_put_alert_v1(struct wf_buf *out, const Wf__Alert *alert);
 // Sorts the alerts, and writes a group for each service and alertname, with commas between them.
 void wf_am_put_groups(struct wf_buf *out, const Wf__Alert **alerts, size_t n);
+// Appends the members "skippedServices" and "skippedServicesTotal" to an object, unless skipped is NULL.
+void wf_am_put_skipped(struct wf_buf *out, const Wf__SkippedServices *skipped);
 // counts: it holds alerts back now.
 void wf_am_put_silence(struct wf_buf *out, const Wf__Silence *s, bool counts, wf_unix_ms now);
 void wf_am_put_status(struct wf_buf *out, const char *node, bool ready, wf_unix_ms started);

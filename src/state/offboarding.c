@@ -15,6 +15,7 @@
 #include "state/oncall/overrides.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/delivery/notices.h"
+#include "state/paging/rules/restriction.h"
 #include "state/practice/actions.h"
 #include "state/practice/postmortem.h"
 
@@ -116,6 +117,7 @@ static void transfer_resources(struct handover *h)
             if (take(h, f->name, name, 1))
                 transfer_resource(h, k, f->name, name);
     }
+    wf_restrictions_look(op); // the leaver's silences lose the rights of an owner
 }
 
 // --- shifts -------------------------------------------------------------------------------------

@@ -15,6 +15,7 @@
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "proto/wire.h"
+#include "state/caller_reads.h"
 #include "state/descriptions.h"
 #include "state/paging/triage/alert_search.h"
 #include "watchfire/v1/log.pb-c.h"
@@ -45,6 +46,7 @@ struct source {
     struct wf_buf *out;                 // receives the packed answer, without ReadInfo
     struct answered *cache;             // ANSWERS of them, or NULL
     const struct wf_state_limit *limit; // for searches of alerts, or NULL
+    const struct wf_principal *who;     // if the answer depends on the caller; otherwise NULL
     struct wf_state_view view;          // to which the reader is pinned
     wf_mono_ns pinned_after;
     wf_mono_ns asked_at; // an answer from a state that was pinned later will do; 0: it will not
@@ -187,7 +189,8 @@ static int query(const struct source *s, const ProtobufCMessage *request, struct
     int rc =
         s->limit && wf_searches_alerts(request)
             ? wf_state_search_alerts(s->reader, (const void *)request, s->limit, &response, err)
-            : wf_state_query(s->reader, request, &response, err);
+        : s->who ? wf_state_query_for(s->reader, s->who, request, &response, err)
+                 : wf_state_query(s->reader, request, &response, err);
     if (rc != WF_OK)
         return rc;
     wf_state_describe(s->reader, NULL, response, wf_zone_named(options_of(request)->time_zone));
@@ -201,7 +204,7 @@ static int query_cached(struct source *s, const ProtobufCMessage *request, struc
 {
     uint8_t question[QUESTION_MAX];
     size_t len;
-    struct answered *a = slot_of(s->cache, request, question, &len);
+    struct answered *a = slot_of(s->who ? NULL : s->cache, request, question, &len);
     if (a && a->type == request->descriptor && a->len == len &&
         memcmp(a->question, question, len) == 0 &&
         (memcmp(a->view.digest, s->view.digest, WF_HASH_SIZE) == 0 ||
@@ -221,10 +224,14 @@ static int query_cached(struct source *s, const ProtobufCMessage *request, struc
 
 // Queries on the loop, into the scratch buffer. The reader is pinned to that view.
 static int query_at(struct wf_api *api, const ProtobufCMessage *request,
-                    const struct wf_state_view *view, struct wf_err *err)
+                    const struct wf_principal *who, const struct wf_state_view *view,
+                    struct wf_err *err)
 {
-    struct source s = {
-        .reader = api->reader, .out = &api->scratch, .cache = api->reads->answered, .view = *view};
+    struct source s = {.who = who,
+                       .reader = api->reader,
+                       .out = &api->scratch,
+                       .cache = api->reads->answered,
+                       .view = *view};
     return query_cached(&s, request, err);
 }
 
@@ -234,12 +241,14 @@ static bool has_passed(void *deadline)
 }
 
 // Like query_at(), with what the node has spooled. False if that gives no answer, or takes too long.
-static bool query_copy(struct wf_api *api, const ProtobufCMessage *request)
+static bool query_copy(struct wf_api *api, const ProtobufCMessage *request,
+                       const struct wf_principal *who)
 {
     struct wf_state_reader *real = wf_spool_view(api, wf_spool_answers(api, request));
     wf_mono_ns deadline = uv_hrtime() + COPY_SEARCH_MS * UINT64_C(1000000);
     const struct wf_state_limit limit = {has_passed, &deadline};
-    const struct source s = {.reader = api->reader, .out = &api->scratch, .limit = &limit};
+    const struct source s = {
+        .reader = api->reader, .out = &api->scratch, .limit = &limit, .who = who};
     struct wf_err err;
     bool found = api->reader != real && query(&s, request, &err) == WF_OK;
     wf_spool_unview(api, real);
@@ -258,6 +267,7 @@ struct pooled {
     const ProtobufCMessage *request;
     struct answered *cache;
     wf_mono_ns asked_at;
+    struct wf_principal who;
 };
 
 static bool is_stopped(void *job)
@@ -284,6 +294,7 @@ static int run_pooled(struct wf_pool_job *job, struct wf_state_reader *reader,
     int rc = wf_state_reader_pin(reader, &s.view, &job->err);
     if (rc != WF_OK)
         return rc;
+    s.who = wf_state_depends_on_caller(reader, p->request) ? &p->who : NULL;
     rc = s.view.index < info->applied_index ? state_is_replaced(&job->err)
                                             : query_cached(&s, p->request, &job->err);
     wf_state_reader_unpin(reader);
@@ -311,6 +322,7 @@ static void answer_on_pool(struct wf_api *api, struct wf_call *call,
         p->c.job.run = run_pooled;
         p->c.job.done = wf_pool_call_done;
         p->request = request;
+        p->who = *who;
         p->cache = scans ? NULL : api->reads->of_lists;
         p->asked_at = uv_hrtime();
     }
@@ -338,13 +350,16 @@ static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo 
         return;
     own.stale = options_of(request)->stale;
     int rc = wf_read_check(api, request, &err);
-    if (rc == WF_OK && !(own.stale && query_copy(api, request))) {
+    const struct wf_principal *who = NULL;
+    if (rc == WF_OK && wf_state_depends_on_caller(api->reader, request))
+        rc = wf_api_judge_again(api, call, &who, &err);
+    if (rc == WF_OK && !(own.stale && query_copy(api, request, who))) {
         own.lacks_spool = own.stale && wf_spool_adds_to(api, request);
         if (!stays_on_loop(request)) {
             answer_on_pool(api, call, request, &own);
             return;
         }
-        rc = query_at(api, request, view, &err);
+        rc = query_at(api, request, who, view, &err);
     }
     if (rc == WF_OK)
         rc = wf_vitals_append(api, request, &err);
@@ -386,7 +401,7 @@ int wf_read_query(struct wf_api *api, const ProtobufCMessage *request, Wf__ReadI
     int rc = pin(api, &seen, info, err);
     if (rc != WF_OK)
         return rc;
-    rc = query_at(api, request, &seen, err);
+    rc = query_at(api, request, NULL, &seen, err);
     if (rc == WF_OK)
         rc = wf_vitals_append(api, request, err);
     wf_state_reader_unpin(api->reader);

@@ -242,7 +242,7 @@ int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct 
         int rc = check_silenced_monitors(d, s, &work, err);
         if (rc != WF_OK)
             return rc;
-        if (s->n_matchers == 0)
+        if (s->n_matchers == 0 && !(s->condition && s->condition->skipped))
             check_suppression(
                 d, s->starts_at, s->ends_at, "SERVICE_SILENCED",
                 WF_DOCTOR_TEXT(d, "silence %s", s->name),

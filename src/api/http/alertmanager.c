@@ -224,12 +224,23 @@ static int begin_post(struct wf_visit *v, struct wf_err *err)
     return propose(v, WF__COMMAND__REQUEST_CREATE_SILENCE, &r, err);
 }
 
+// The responses of a creation and of an update have the same field numbers.
+static const Wf__SkippedServices *skipped_of(struct wf_visit *v)
+{
+    const Wf__CreateSilenceResponse *r = wf_arena_unpack(
+        v->arena, &wf__create_silence_response__descriptor, v->response.len, v->response.data);
+    return r ? r->skipped : NULL;
+}
+
 static void end_post(struct wf_visit *v, const struct wf_err *err)
 {
     if (err && wf_reason_is(err->reason, WF_WHY_NOTHING_TO_CHANGE))
         err = NULL;
-    if (!err) // the state has taken the name, so it needs no escapes
-        wf_buf_printf(&v->api->scratch, "{\"silenceID\":\"%s\"}", v->note);
+    if (!err) { // the state has taken the name, so it needs no escapes
+        wf_buf_printf(&v->api->scratch, "{\"silenceID\":\"%s\"", v->note);
+        wf_am_put_skipped(&v->api->scratch, v->response.len > 0 ? skipped_of(v) : NULL);
+        wf_buf_putc(&v->api->scratch, '}');
+    }
     reply(v, err);
 }
 

@@ -76,14 +76,16 @@ static int begin(struct wf_visit *v, struct wf_err *err)
 static void end(struct wf_visit *v, const struct wf_err *err)
 {
     bool forged = err && (err->code == WF_NOT_FOUND || err->code == WF_UNAUTHENTICATED);
+    // A chat shows the text of a response only if its status is 200.
+    bool restricted = err && wf_reason_is(err->reason, WF_WHY_TEAM_RESTRICTED);
     wf_button_answer(&v->api->scratch, forged    ? "the button is not known, or not signed"
                                        : err     ? err->msg
                                        : v->note ? v->note
                                                  : wf_link_said(v));
     wf_visit_reply(v->api, v->http,
-                   forged ? 403
-                   : err  ? wf_http_status((int)err->code)
-                          : 200,
+                   forged               ? 403
+                   : err && !restricted ? wf_http_status((int)err->code)
+                                        : 200,
                    "application/json");
 }
 

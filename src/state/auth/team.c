@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "base/limits.h"
+#include "state/core/due.h"
 #include "state/core/refuse.h"
+#include "state/core/rows.h"
 #include "state/core/things.h"
 #include "watchfire/v1/team.pb-c.h"
 
@@ -13,9 +15,33 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_line(op, "chat_channel", t->chat_channel, 0, WF_CHANNEL_MAX);
 }
 
+// A restriction, and who is a member, decide which silences apply to the team's services
+// (state/paging/rules/restriction.h). The team may also own a service that another team restricts.
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    const Wf__Team *old = before, *team = after;
+    struct wf_db *db = &op->s->db;
+    bool was = old && old->restricted, is = team && team->restricted;
+
+    if (was != is)
+        wf_mark_set(db, WF_MARK_RESTRICTED, (team ? team : old)->name, "", is);
+    if (!old || !team || !wf_has_schema(op, WF_SCHEMA_4) ||
+        !wf_db_int(db, 0, "SELECT 1 FROM silences", "") ||
+        !(was ||
+          wf_db_int(db, 0, "SELECT 1 FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_RESTRICTED)))
+        return;
+    wf_db_run(db,
+              WF_DUE_INSERT "SELECT ?, thing, ? FROM named WHERE user = 'team/' || ?"
+                            " AND kind = ?" WF_DUE_SOONER,
+              "iisi", (int64_t)WF_DUE_ALERTS, op->time, team->name,
+              (int64_t)WF__CONFIG_CHANGED__THING_SERVICE);
+    wf_due_count_rows(op);
+}
+
 const struct wf_kind wf_kind_team = {
     .service = &wf__team_service__descriptor,
     .type = &wf__team__descriptor,
     .names = {{.field = "manager"}, {.field = "members"}, {.field = "synced_members"}},
     .check = check,
+    .changed = changed,
 };

@@ -15,6 +15,7 @@
 #include "state/core/near.h"
 #include "state/core/refuse.h"
 #include "state/core/things.h"
+#include "state/oncall/restricted_shifts.h"
 #include "state/oncall/shifts.h"
 #include "state/oncall/user_shifts.h"
 
@@ -347,8 +348,8 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
     wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
     check_people(op, o);
     need_hours(op, o->schedule, &o->starts_at, o->ends_at);
-    if (!wf_fits(op) || !need_free_hours(op, o) || !need_override_room(op, o->schedule, 1) ||
-        !need_roster_room(op, o->schedule, o->user, ""))
+    if (!wf_fits(op) || !wf_need_open_schedule(op, o->schedule) || !need_free_hours(op, o) ||
+        !need_override_room(op, o->schedule, 1) || !need_roster_room(op, o->schedule, o->user, ""))
         return;
     put(op, o, say(op, o));
     wf_shifts_refresh(op, o->schedule);
@@ -739,7 +740,8 @@ void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r)
     Wf__Shift **list;
     bool gap = false;
 
-    if (!schedule || !wf_need_recipient(op, "", op->actor->name, WF__INCIDENT_ROLE__UNSPECIFIED))
+    if (!schedule || !wf_need_recipient(op, "", op->actor->name, WF__INCIDENT_ROLE__UNSPECIFIED) ||
+        !wf_need_open_schedule(op, schedule))
         return;
     if (!until && wf_shifts_find(db, op->arena, schedule, &q, &list) > 0)
         until = list[0]->ends_at;

@@ -13,6 +13,7 @@
 #include "state/paging/delivery/condition.h"
 #include "state/paging/ingest/heartbeat.h"
 #include "state/paging/rules/matches.h"
+#include "state/paging/rules/restriction.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/rules/service_names.h"
 #include "state/probes/probe.h"
@@ -159,7 +160,8 @@ static void compare(struct survey *s, const Wf__Silence *silence, const struct m
             wf_service_matchers_test(s->arena, silence->matchers, silence->n_matchers, m->service,
                                      &m->signals[i], WF_EVERY_RECIPIENT, &steps) == WF_MATCH_YES;
     s->work += (WF_SILENCE_STEPS - steps) / STEPS_PER_WORK;
-    if (!matches || s->found->total++ >= SHOWN_MAX)
+    if (!matches || wf_silence_skips(s->db, s->arena, silence, m->service) ||
+        s->found->total++ >= SHOWN_MAX)
         return;
     struct match *match = &s->matches[s->found->n_monitors];
     (void)snprintf(match->name, sizeof match->name, "%s", m->name);
@@ -274,6 +276,9 @@ void wf_silenced_answer(struct wf_op *op)
     else
         survey_silence(&s, thing);
     *(Wf__SilencedMonitors **)wf_field_at(answer, "silenced") = result_of(&s);
+    if (!kind)
+        *(Wf__SkippedServices **)wf_field_at(answer, "skipped") =
+            wf_silence_skipped(s.db, s.arena, thing);
 }
 
 static sqlite3_stmt *select_changed(struct survey *s, int64_t kind, uint64_t seq)
@@ -321,12 +326,14 @@ int wf_state_silenced(struct wf_state_reader *r, const Wf__Silence *silence,
     return wf_reader_finish(r, WF_OK, err);
 }
 
-int wf_query_match_preview(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
-                           ProtobufCMessage **out, struct wf_err *err)
+int wf_query_match_preview_by(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
+                              Wf__SilenceAuthor *author, ProtobufCMessage **out, struct wf_err *err)
 {
     Wf__Silence silence = WF__SILENCE__INIT;
     int64_t work = 0;
-    int rc = wf_query_matches(r, q, out, err);
+
+    silence.author = author;
+    int rc = wf_query_matches(r, q, &silence, out, err);
 
     if (rc != WF_OK || q->route)
         return rc;
@@ -335,5 +342,15 @@ int wf_query_match_preview(struct wf_state_reader *r, const Wf__MatchAlertsReque
     silence.matchers = answer->matchers;
     silence.n_matchers = answer->n_matchers;
     answer->silenced = read_silenced(r, &silence, &work);
+    answer->skipped = wf_silence_skipped(r->db, &r->arena, &silence);
     return WF_OK;
+}
+
+int wf_query_match_preview(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
+                           ProtobufCMessage **out, struct wf_err *err)
+{
+    Wf__SilenceAuthor admin = WF__SILENCE_AUTHOR__INIT;
+
+    admin.admin = true;
+    return wf_query_match_preview_by(r, q, &admin, out, err);
 }

@@ -13,7 +13,7 @@ enum { WF_SILENCED_READ_WORK = 2000 };
 // True for silences and monitors.
 bool wf_silenced_concerns(const ProtobufCMessageDescriptor *type);
 
-// Fills in the field "silenced" of the response to a write of one silence or monitor.
+// Fills in the fields "silenced" and "skipped" of the response to a write of one silence or monitor.
 void wf_silenced_answer(struct wf_op *op);
 
 // For a change set: finds the pairs of which the silence or the monitor was changed after that event.
@@ -23,7 +23,11 @@ Wf__SilencedMonitors *wf_silenced_since(struct wf_op *op, uint64_t seq);
 int wf_state_silenced(struct wf_state_reader *r, const Wf__Silence *silence,
                       Wf__SilencedMonitors **out, int64_t *work, struct wf_err *err);
 
-// Answers MatchAlerts: wf_query_matches(), and the monitors.
+// Answers MatchAlerts for a silence by that author: wf_query_matches(), the monitors and the skipped services.
+int wf_query_match_preview_by(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
+                              Wf__SilenceAuthor *author, ProtobufCMessage **out,
+                              struct wf_err *err);
+// The same for a silence that no restriction affects.
 int wf_query_match_preview(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
                            ProtobufCMessage **out, struct wf_err *err);
 

@@ -15,6 +15,7 @@
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/ingest/episodes.h"
+#include "state/paging/rules/restriction.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/rules/service.h"
 #include "state/paging/rules/service_names.h"
@@ -26,6 +27,21 @@ static bool names_incident(struct wf_op *op, const char *id)
 
     return id[0] != '\0' && (!op->s->alone || n == 0 || n > op->s->meta.incidents ||
                              wf_incident_read(&op->s->db, op->arena, n, false));
+}
+
+// Anybody can page a restricted service for an incident. But attaching its alert would give the incident's commander
+// the rights of the team.
+static void attach_if_allowed(struct wf_op *op, struct wf_alert *a, const Wf__Incident *inc)
+{
+    const char *team =
+        strcmp(a->m->incident_id, inc->id) != 0 ? wf_restricts(op, a, op->actor) : NULL;
+
+    if (team)
+        wf_alert_note(op, a, WF__PAGER_ACTION__UNMATCHED,
+                      wf_arena_printf(op->arena, "is not attached to %s: the team %s restricts it",
+                                      inc->id, team));
+    else
+        wf_muster_tie(op, a, inc);
 }
 
 void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
@@ -50,7 +66,7 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
         s->url = inc->call_url;
     Wf__Alert *m = wf_route_signal(op, op->actor, service, s);
     if (inc && wf_alert_load(op, wf_alert_number(m->id), &a)) {
-        wf_muster_tie(op, &a, inc);
+        attach_if_allowed(op, &a, inc);
         if (op->actor->kind == WF__ACTOR_KIND__USER &&
             wf_role_suffices(op->actor->role, WF__ROLE__RESPONDER))
             wf_alert_insist(op, &a);
@@ -189,6 +205,7 @@ void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r)
 
     choose_all(op, r->targets, r->n_targets, "reassigned it", &c);
     if (!wf_fits(op) || !wf_need_live_alert(op, r->alert_id, &a) ||
+        !wf_need_unrestricted(op, &a, op->actor, "reassign") ||
         !wf_need_somebody(op, &c, a.m->urgency))
         return;
     wf_alert_give(op, &a, &c);
@@ -218,7 +235,8 @@ static Wf__Alert *answer(struct wf_op *op, const char *id, Wf__Answer what, int6
 {
     struct wf_alert a;
 
-    if (!need_open(op, id, &a))
+    if (!need_open(op, id, &a) ||
+        (what == WF__ANSWER__SNOOZE && !wf_need_unrestricted(op, &a, op->actor, "snooze")))
         return NULL;
     if (!a.service && op->actor->kind != WF__ACTOR_KIND__USER) {
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_CALL,
@@ -280,7 +298,7 @@ void wf_alert_resolve(struct wf_op *op, const Wf__ResolveAlertRequest *r)
 {
     struct wf_alert a;
 
-    if (!wf_need_alert(op, r->alert_id, &a))
+    if (!wf_need_alert(op, r->alert_id, &a) || !wf_need_unrestricted(op, &a, op->actor, "resolve"))
         return;
     if (a.m->state != WF__ALERT_STATE__RESOLVED)
         a.m->no_action = r->no_action;

@@ -20,6 +20,7 @@
 #include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/ingest/late.h"
+#include "state/paging/rules/restriction.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/spooled.h"
 
@@ -292,6 +293,17 @@ bool wf_answer_came_before(struct wf_op *op, int64_t contact, const char *id)
     return before;
 }
 
+// Everybody in a channel can press its buttons. As for chat commands, the admin role does not count there.
+static bool may_press(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf__Answer answer)
+{
+    Wf__Actor member = *by;
+    struct wf_alert a;
+
+    member.role = WF__ROLE__RESPONDER;
+    return answer != WF__ANSWER__RESOLVE || !wf_alert_load(op, alert, &a) ||
+           wf_need_unrestricted(op, &a, &member, "resolve");
+}
+
 void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
 {
     const Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, (int64_t)c->page);
@@ -309,7 +321,8 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
     const Wf__Actor *by = contact && !contact->disabled ? actor_of(op, contact->user) : NULL;
     // Slack signs each press. Mattermost's proof is the token in the message.
     if (!need_no_leak(op, p, p->channel == WF__CHANNEL__SLACK ? op->time : made_at(op, p)) ||
-        (by && !wf_need_trusted_contact(op, contact)))
+        (by && (!wf_need_trusted_contact(op, contact) ||
+                !may_press(op, (int64_t)p->alert, by, c->answer))))
         return;
     if (by && wf_answer_came_before(op, wf_contact_number(contact->id), c->id)) {
         text = "Nothing was done: this press has had its answer";

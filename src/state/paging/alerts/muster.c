@@ -16,6 +16,7 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/delivery/not_notified.h"
+#include "state/paging/rules/restriction.h"
 
 enum { SUMMARY_SHOWN = 120 };
 
@@ -148,7 +149,8 @@ void wf_muster_attach(struct wf_op *op, const Wf__AttachAlertRequest *r)
     const Wf__Incident *inc = wf_need_open_incident(op, r->incident_id);
     struct wf_alert a;
 
-    if (!inc || !wf_need_live_alert(op, r->alert_id, &a))
+    if (!inc || !wf_need_live_alert(op, r->alert_id, &a) ||
+        !wf_need_unrestricted(op, &a, op->actor, "attach"))
         return;
     wf_muster_tie(op, &a, inc);
     WF_ANSWER(op, Wf__AttachAlertResponse, wf__attach_alert_response__init)->alert = a.m;
@@ -171,6 +173,8 @@ bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc,
                                 has->command_epoch,
                                 "%s belongs to %s already, which %s commands: watchfire brief %s",
                                 alert, has->id, wf_display_name(op, has->commander), has->id);
+    if (!wf_need_unrestricted(op, a, op->actor, "declare an incident from"))
+        return false;
     if (inc->title[0] == '\0')
         inc->title = wf_signal_line(op->arena, a->m->signal->summary, WF_TITLE_MAX);
     if (inc->severity == 0 && a->m->signal->severity == WF__ALERT_SEVERITY__CRITICAL)

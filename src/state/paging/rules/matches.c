@@ -6,6 +6,7 @@
 #include "state/core/reader.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service_names.h"
 
 int wf_read_matchers(struct wf_arena *a, const char ***matchers, size_t *n, struct wf_err *err)
@@ -40,7 +41,7 @@ static sqlite3_stmt *select_open(struct wf_db *db, const Wf__MatchAlertsRequest 
 }
 
 int wf_query_matches(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
-                     ProtobufCMessage **out, struct wf_err *err)
+                     const Wf__Silence *silence, ProtobufCMessage **out, struct wf_err *err)
 {
     struct wf_arena *a = &r->arena;
     Wf__MatchAlertsResponse *answer =
@@ -74,7 +75,8 @@ int wf_query_matches(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
         if (answer->incomplete)
             break;
         answer->checked++;
-        if (match == WF_MATCH_YES && answer->matched++ < WF_MATCH_SHOWN_MAX)
+        if (match == WF_MATCH_YES && (q->route || !wf_silence_skips(r->db, a, silence, of)) &&
+            answer->matched++ < WF_MATCH_SHOWN_MAX)
             answer->alerts[answer->n_alerts++] = m;
         else
             wf_arena_back(a, mark);

@@ -10,6 +10,7 @@
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/quiet.h"
+#include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service.h"
 
 enum { QUIET_MS = 24 * 3600 * 1000 }; // the other one may be forgotten
@@ -39,7 +40,8 @@ void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r)
     struct wf_alert a, into;
     size_t i = 0;
 
-    if (!wf_need_live_alert(op, r->alert_id, &a) || !wf_need_live_alert(op, r->into, &into))
+    if (!wf_need_live_alert(op, r->alert_id, &a) || !wf_need_live_alert(op, r->into, &into) ||
+        !wf_need_unrestricted(op, &a, op->actor, "merge"))
         return;
     const char *why = obstacle(op, a.m, into.m);
     while (i < into.m->n_merged && strcmp(into.m->merged[i], a.m->id) != 0)
@@ -111,6 +113,10 @@ void wf_merging_fall_due(struct wf_op *op, const char *alert)
     by.name = other->resolved_by;
     by.kind = WF__ACTOR_KIND__USER;
     by.role = (Wf__Role)u.role;
+    if (wf_restricts(op, &a, &by)) { // they could not have resolved this alert
+        wf_alert_begin_again(op, &a, why, false);
+        return;
+    }
     a.m->no_action = other->no_action;
     wf_alert_end(op, &a, &by, why);
 }

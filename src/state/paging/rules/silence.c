@@ -17,6 +17,7 @@
 #include "state/paging.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/rules/clocks.h"
+#include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service_names.h"
 
 static const int64_t DAY = 24 * 3600000;
@@ -70,6 +71,24 @@ static wf_unix_ms end_of(const Wf__Silence *s)
     return s->ends_at ? wf_timestamp_ms(s->ends_at) : INT64_MAX;
 }
 
+// Makes the caller the silence's author. Its owner can always end it sooner, whatever their rights are by now.
+static void take_author(struct wf_op *op, Wf__Silence *s, const Wf__Silence *old)
+{
+    struct wf_db *db = &op->s->db;
+
+    s->author = wf_silence_author(db, op->arena, op->actor->name,
+                                  op->actor->role == WF__ROLE__ADMIN, s->service);
+    if (old && s->revision != 0 && strcmp(old->service, s->service) == 0 && end_of(s) < end_of(old))
+        return;
+    const void *service = wf_thing_find(db, op->arena, &wf_kind_service, s->service);
+    const char *team = service ? wf_silence_skips(db, op->arena, s, service) : NULL;
+    if (team)
+        wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_TEAM_RESTRICTED, team, 0,
+                         "you cannot silence the service %s, because the team %s restricts it: ask "
+                         "a member of the team, somebody whom its alerts have paged, or an admin",
+                         s->service, team);
+}
+
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     static const Wf__Signal nothing = WF__SIGNAL__INIT;
@@ -95,6 +114,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         wf_refuse_field(
             op, WF_WHY_BAD_MATCHER, "matchers", 0,
             "this would silence nearly every alert: name a service, or a label that must be there");
+    if (wf_fits(op) && wf_has_schema(op, WF_SCHEMA_4))
+        take_author(op, s, old);
 }
 
 static void changed(struct wf_op *op, const void *before, const void *after)
@@ -125,12 +146,24 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     wf_due_set(op, WF_DUE_SILENCE, s->name, op->time);
 }
 
+static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
+{
+    Wf__Silence *s = (Wf__Silence *)thing;
+    Wf__SkippedServices *skipped = wf_silence_skipped(r->db, &r->arena, s);
+
+    if (!skipped)
+        return;
+    s->condition = WF_NEW(&r->arena, Wf__SilenceCondition, wf__silence_condition__init);
+    s->condition->skipped = skipped;
+}
+
 const struct wf_kind wf_kind_silence = {
     .service = &wf__silence_service__descriptor,
     .type = &wf__silence__descriptor,
     .names = {{.field = "manager"}, {.field = "service", .kind = &wf_kind_service}},
     .check = check,
     .changed = changed,
+    .complete = complete,
 };
 
 // --- when it counts -----------------------------------------------------------------------------
@@ -195,7 +228,8 @@ Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq)
     for (; (s = wf_case_next(c, &wf__silence__descriptor, q)); wf_arena_back(c->arena, mark)) {
         if (s->revision <= after_seq ||
             wf_service_matchers_test(c->arena, s->matchers, s->n_matchers, c->service, c->signal,
-                                     WF_EVERY_RECIPIENT, &c->steps) != WF_MATCH_YES)
+                                     WF_EVERY_RECIPIENT, &c->steps) != WF_MATCH_YES ||
+            wf_silence_skips(c->db, c->arena, s, c->service))
             continue;
         c->steps -= (int64_t)s->n_hours * 4 * WF_ROW_STEPS;
         if (counts(c->db, c->arena, s, c->at, &until)) {

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads whose answers depend on who asks, once a team is restricted: GetAlert and MatchAlerts.
+#ifndef WF_STATE_CALLER_READS_H
+#define WF_STATE_CALLER_READS_H
+
+#include "state/state.h"
+
+// True if callers may get different answers to the request, so that no cache may share them.
+bool wf_state_depends_on_caller(struct wf_state_reader *r, const ProtobufCMessage *request);
+
+// Like wf_state_query(), with what the restrictions mean for that caller.
+int wf_state_query_for(struct wf_state_reader *r, const struct wf_principal *who,
+                       const ProtobufCMessage *request, ProtobufCMessage **response,
+                       struct wf_err *err);
+
+#endif
