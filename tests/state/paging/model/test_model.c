@@ -44,6 +44,8 @@ static struct scene {
     int64_t began, started, next_ping;
     int incident, lost_pings;
     bool has_silence, loses_ping;
+    bool restricts;          // an outsider creates the silences, and a restriction ends them
+    bool restricted;         // the services are restricted now, and skip the outsider's silence
     const char *commander;   // NULL: no incident is open
     const char *sms_failure; // an outcome, or NULL
     struct model_message message[MESSAGES];
@@ -316,10 +318,39 @@ static bool merges(struct model_alert *a)
     return true;
 }
 
+static void set_restricted(bool restricted)
+{
+    if (restricted == scene.restricted)
+        return;
+    tell(restricted ? "ada restricts the services" : "ada deletes the silence and the restriction");
+    if (!restricted)
+        ok("ada", "delete_silence", "'name':'s'");
+    ok("ada", "update_team", "'team':{'name':'all','restricted':%s},'update_mask':'restricted'",
+       restricted ? "true" : "false");
+    scene.restricted = restricted;
+}
+
+// Gives the services a team of everybody but bot.
+static void create_team(void)
+{
+    ok("ada", "create_team",
+       "'team':{'name':'all','members':['sam','tia','chris','ricardo','blake']}");
+    for (int s = 0; s < SERVICES; s++)
+        ok("ada", "update_service", "'service':{'name':'%s','team':'all'}", services[s]);
+}
+
 static bool toggles_silence(struct model_alert *unused)
 {
+    const char *author = scene.restricts ? "bot" : "sam";
+
     (void)unused;
-    if (!(scene.has_silence = !scene.has_silence)) {
+    scene.has_silence = !scene.has_silence;
+    set_restricted(scene.restricts && !scene.has_silence);
+    if (scene.restricted) {
+        model.silence.until = 0;
+        return true;
+    }
+    if (!scene.has_silence) {
         tell("sam deletes the silence");
         ok("sam", "delete_silence", "'name':'s'");
         model.silence.until = 0;
@@ -330,9 +361,9 @@ static bool toggles_silence(struct model_alert *unused)
     model.silence.severity = all ? ANY_SEVERITY : ERROR;
     model.silence.from = model.now;
     model.silence.until = model.now + (60 + below(1800)) * SECOND;
-    tell("sam silences %s of %s for %d s", all ? "all alerts" : "errors",
+    tell("%s silences %s of %s for %d s", author, all ? "all alerts" : "errors",
          services[model.silence.service], (int)((model.silence.until - model.now) / SECOND));
-    ok("sam", "create_silence",
+    ok(author, "create_silence",
        "'silence':{'name':'s','service':'%s','matchers':[%s],'ends_at':'%s'}",
        services[model.silence.service], all ? "" : "'severity=error'",
        timestamp(model.silence.until));
@@ -508,6 +539,7 @@ static void clean_up(void)
     resolves_incident(NULL);
     if (scene.has_silence)
         toggles_silence(NULL);
+    set_restricted(false);
     if (scene.next_ping != NEVER)
         ok("ada", "delete_heartbeat", "'name':'job'");
     scene.next_ping = NEVER;
@@ -532,6 +564,7 @@ static bool run_sequence(uint32_t seed)
     tell("seed %u; %s hands off at %.3f", seed, model_people[model.now / SHIFT % 2],
          (double)(SHIFT - model.now % SHIFT) / SECOND);
     scene.theme = (enum theme)below(THEMES);
+    scene.restricts = world_schema >= WF_SCHEMA_4 && seed % 2 == 1;
     configure_services();
     run_until(model.now + SECOND);
     act_randomly(seed % LONG_EVERY == 0 ? LONG_ACTIONS : ACTIONS);
@@ -547,6 +580,8 @@ static uint32_t run_batch(uint32_t seed, uint32_t most)
     uint32_t n = 1;
 
     open_organisation();
+    if (world_schema >= WF_SCHEMA_4)
+        create_team();
     while (run_sequence(seed + n - 1) && n < MIN(most, BATCH))
         n++;
     rig_discard();
