@@ -157,6 +157,12 @@ static int take_value(struct parser *ps, const struct wf_cli_param *p, const cha
     if (ps->text_param && !ps->behind_text)
         ps->behind_text = ps->argv[ps->at];
     if (p->kind == WF_PARAM_BOOL) {
+        if (attached && p->none &&
+            (strcmp(attached, p->none) == 0 || strcmp(attached, "true") == 0))
+            return wf_cli_args_add(ps->out, p, attached, ps->err);
+        if (attached && p->none)
+            return wf_fail(ps->err, WF_INVALID_ARGUMENT, "write --%s or --%s=%s", p->name, p->name,
+                           p->none);
         if (attached)
             return wf_fail(ps->err, WF_INVALID_ARGUMENT, "--%s takes no value", p->name);
         return wf_cli_args_add(ps->out, p, "true", ps->err);

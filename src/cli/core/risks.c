@@ -42,8 +42,31 @@ void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response)
         fprintf(cli->err, "and %zu more: watchfire oncall check\n", n - SHOWN);
 }
 
+static void warn_of_skipped(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "skipped");
+    if (!f || f->descriptor != &wf__skipped_services__descriptor ||
+        cli->printer.format != WF_PRINT_HUMAN)
+        return;
+    const Wf__SkippedServices *skipped = (const void *)wf_field_message(response, f->name);
+    if (!skipped)
+        return;
+    WF_SCOPED_BUF(line, WF_COMMAND_MAX);
+    size_t shown = skipped->n_services < SHOWN ? skipped->n_services : SHOWN;
+    wf_buf_puts(&line, "the silence skips these services, because their teams restrict them: ");
+    for (size_t i = 0; i < shown; i++)
+        wf_buf_printf(&line, "%s%s", i > 0 ? ", " : "", skipped->services[i]);
+    if (skipped->total > shown)
+        wf_buf_printf(&line, " and %zu more", skipped->total - shown);
+    wf_buf_puts(&line, ". Their alerts still page");
+    fflush(cli->out);
+    wf_cli_put_clean(cli->err, "Warning: ", wf_buf_text(&line), cli->width_err);
+}
+
 void wf_cli_warn_of_silenced(struct wf_cli *cli, const ProtobufCMessage *response)
 {
+    warn_of_skipped(cli, response);
     const ProtobufCFieldDescriptor *f =
         protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "silenced");
     if (!f || f->descriptor != &wf__silenced_monitors__descriptor ||

@@ -82,4 +82,5 @@ const struct wf_cli_part wf_cli_silence = {
                   .path = "hours",
                   .otherwise = {"starts_at"},
                   .time = WF_TIME_RELATIVE},
-                 AGO("ENDS", "ends_at"), TEXT("MATCHERS", "matchers"))})};
+                 AGO("ENDS", "ends_at"), TEXT("SKIPS", "condition.skipped.services"),
+                 TEXT("MATCHERS", "matchers"))})};

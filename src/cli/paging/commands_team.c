@@ -6,6 +6,9 @@
 #define TEAM_CALL(m) .service = &wf__team_service__descriptor, .method = m
 #define TEAM_FLAGS                                                                                 \
     FLAG("display", 'd', "team.display_name", STRING, "display name"),                             \
+        CLEARABLE_FLAG("restricted", "team.restricted", BOOL, "false",                             \
+                       "only members, admins and those paged resolve or silence its alerts; "      \
+                       "--restricted=false undoes it"),                                            \
         FLAG("member", 0, "team.members", LIST,                                                    \
              "the members; replaces the list; may be repeated"),                                   \
         FLAG("channel", 'c', "team.chat_channel", STRING, "chat channel: \"#runtime\"")
@@ -63,7 +66,7 @@ static const struct wf_cli_command commands[] = {
 const struct wf_cli_part wf_cli_team = {
     .nouns = NOUNS({"team", NULL, "Teams, their members and chat channels"}),
     .commands = commands,
-    .tables = TABLES(
-        {&wf__team__descriptor,
-         COLUMNS(TEXT("NAME", "name"), TEXT("DISPLAY", "display_name"), TEXT("MANAGER", "manager"),
-                 TEXT("MEMBERS", "members"), TEXT("CHANNEL", "chat_channel"))})};
+    .tables = TABLES({&wf__team__descriptor,
+                      COLUMNS(TEXT("NAME", "name"), TEXT("DISPLAY", "display_name"),
+                              TEXT("MANAGER", "manager"), TEXT("MEMBERS", "members"),
+                              TEXT("CHANNEL", "chat_channel"), TEXT("RESTRICTED", "restricted"))})};
