@@ -9,6 +9,7 @@
 #include "api/core/fetches.h"
 #include "api/core/visit.h"
 #include "api/doctor/test_alert.h"
+#include "api/http/own_key.h"
 #include "api/http/rejections.h"
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"
@@ -196,6 +197,8 @@ static int read_on_pool(struct wf_visit *v, struct wf_state_reader *reader, stru
     b->reader = reader;
     b->in.arena = arena;
     int rc = protocol->read(&b->in, err);
+    if (rc == WF_OK)
+        wf_own_key_mask_items(&b->in, reader, v->api->o.port->board->schema);
     if (rc == WF_OK && b->in.repeats && !v->alone)
         rc = keep_news(&b->admission, reader, &b->in, err);
     b->in.repeats = false; // the loop need not look again
@@ -288,6 +291,18 @@ struct wf_intake wf_intake_of(const struct wf_request *r, const char *const *par
                               .body_skipped = wf_request_body_skipped(r)};
 }
 
+// Returns WF_OK if the items have been replaced by an alert about the refusal, or else rc.
+static int report_refusal(struct wf_visit *v, struct wf_intake *in, int rc, struct wf_err *err)
+{
+    wf_own_key_mask_error(in, err);
+    if (!wf_intake_report_refusal(in, err) ||
+        !(v->kept = wf_arena_alloc(&v->http->arena, sizeof *err)))
+        return rc;
+    *(struct wf_err *)v->kept = *err; // the sender gets it once that alert is stored
+    wf_own_key_mask_items(in, v->api->reader, v->api->o.port->board->schema);
+    return WF_OK;
+}
+
 static int begin(struct wf_visit *v, struct wf_err *err)
 {
     const struct wf_protocol *protocol = wf_request_route(v->http)->with;
@@ -313,11 +328,10 @@ static int begin(struct wf_visit *v, struct wf_err *err)
                                                      : protocol->read(&in, err);
     if (v->sender == WF_TEST_ALERT_SENDER)
         return rc == WF_OK ? wf_test_alert_accept(v, in.key, err) : rc;
-    if (rc != WF_OK && wf_intake_report_refusal(&in, err) &&
-        (v->kept = wf_arena_alloc(&v->http->arena, sizeof *err))) {
-        *(struct wf_err *)v->kept = *err; // the sender gets it once that alert is stored
-        rc = WF_OK;
-    }
+    if (rc != WF_OK)
+        rc = report_refusal(v, &in, rc, err);
+    else if (!v->work_state) // otherwise the pool has masked them
+        wf_own_key_mask_items(&in, v->api->reader, v->api->o.port->board->schema);
     uint64_t before;
     if (in.skewed && wf_seldom(&v->api->intakes->skewed, wf_api_now(v->api) / 1000000, &before))
         wf_log(

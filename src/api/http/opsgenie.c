@@ -8,6 +8,7 @@
 #include "api/core/turns.h"
 #include "api/http/intake.h"
 #include "api/http/opsgenie_reads.h"
+#include "api/http/own_key.h"
 #include "http/browser.h"
 #include "intake/body.h"
 #include "intake/opsgenie/output.h"
@@ -207,6 +208,7 @@ static int begin_edit(struct wf_visit *v, struct wf_err *err)
         return wf_fail_reason(
             err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
             "this request needs all nodes on the new version: finish the upgrade first");
+    wf_own_key_mask_edit(&c.in, v->api->reader, v->api->o.port->board->schema, &command);
     command.key_hash = (ProtobufCBinaryData){sizeof c.hash, c.hash};
     v->note = wf_arena_text(&v->http->arena, c.in.key);
     return v->note ? wf_visit_add(v, WF__COMMAND__REQUEST_ALERT_EDIT, &command,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/text/words.h"
+#include "intake/key_mask.h"
 #include "intake/opsgenie/output.h"
 #include "intake/opsgenie/query.h"
 #include "intake/opsgenie/request.h"
@@ -155,8 +156,15 @@ static int find_alert(struct wf_og_call *c, const Wf__Alert **m, struct wf_err *
 {
     int64_t number;
     int rc = wf_og_read_identifier(&c->in, &number, err);
-    return rc == WF_OK ? wf_lookup_alert(c->reader, c->in.arena, c->key, number, c->in.key, m, err)
-                       : rc;
+    if (rc != WF_OK)
+        return rc;
+    // An alias that contains the request's key is stored masked, unless an older version stored it.
+    const char *alias = wf_key_mask_text(c->in.arena, c->in.routing_key, c->in.key);
+    if (alias != c->in.key &&
+        !wf_lookup_has_open_alert(c->reader, c->in.arena, c->hash, c->in.key) &&
+        wf_lookup_alert(c->reader, c->in.arena, c->key, number, alias, m, err) == WF_OK)
+        return WF_OK;
+    return wf_lookup_alert(c->reader, c->in.arena, c->key, number, c->in.key, m, err);
 }
 
 int wf_og_get_alert(void *call, struct wf_err *err)

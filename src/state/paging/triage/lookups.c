@@ -37,6 +37,27 @@ int wf_lookup_alert(struct wf_state_reader *r, struct wf_arena *a, const Wf__Rou
     return wf_reader_finish(r, rc, err);
 }
 
+bool wf_lookup_has_open_alert(struct wf_state_reader *r, struct wf_arena *a,
+                              const uint8_t hash[WF_HASH_SIZE], const char *alias)
+{
+    struct wf_err ignored;
+    const char *service =
+        wf_rows_text(r->db, a,
+                     wf_db_query(r->db, "SELECT service FROM routing_keys WHERE secret_hash = ?",
+                                 "b", hash, (size_t)WF_HASH_SIZE));
+    bool open = service && wf_route_open(r->db, service, alias) != 0;
+
+    return wf_reader_finish(r, WF_OK, &ignored) == WF_OK && open;
+}
+
+bool wf_lookup_has_heartbeat(struct wf_state_reader *r, struct wf_arena *a, const char *name)
+{
+    struct wf_err ignored;
+    bool found = wf_thing_find(r->db, a, &wf_kind_heartbeat, name) != NULL;
+
+    return wf_reader_finish(r, WF_OK, &ignored) == WF_OK && found;
+}
+
 int wf_lookup_alerts(struct wf_state_reader *r, const Wf__RoutingKey *key, bool open,
                      bool (*visit)(void *ctx, const Wf__Alert *m), void *ctx, struct wf_err *err)
 {

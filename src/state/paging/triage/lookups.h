@@ -32,4 +32,9 @@ const char *wf_lookup_email(struct wf_state_reader *r, struct wf_arena *a, const
 const char *wf_lookup_schedule_title(struct wf_state_reader *r, struct wf_arena *a,
                                      const char *name);
 
+// True if the service of the integration key with that hash has an open alert with that alias.
+bool wf_lookup_has_open_alert(struct wf_state_reader *r, struct wf_arena *a,
+                              const uint8_t hash[WF_HASH_SIZE], const char *alias);
+bool wf_lookup_has_heartbeat(struct wf_state_reader *r, struct wf_arena *a, const char *name);
+
 #endif
