@@ -9,10 +9,12 @@
 #include "pager/cluster_settings.h"
 #include "pager/match/matcher_syntax.h"
 #include "pager/normalize.h"
+#include "pager/origin.h"
 #include "pager/probe_request.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/site.pb-c.h"
+#include "watchfire/v1/webhook.pb-c.h"
 
 enum { CELLS_MAX = 1 << 22 }; // longer texts are shown as replaced
 // Members of large teams, and layers of large schedules, that take a fraction of a second to apply.
@@ -152,6 +154,27 @@ static bool deletes_credentials(const Wf__Probe *now, const Wf__Probe *wanted)
     return now->authenticated && (!wanted->authenticated || !wf_probe_same_request(now, wanted));
 }
 
+static void note_lost_secret(struct wf_diff *d, struct wf_arena *a, const Wf__Webhook *w,
+                             const char *kind, const char *header)
+{
+    d->lost_secrets = wf_arena_printf(a, "%s%s%s: %s%s", d->lost_secrets ? d->lost_secrets : "",
+                                      d->lost_secrets ? "; " : "", w->name, kind, header);
+}
+
+static void note_lost_secrets(struct wf_diff *d, struct wf_arena *a, const Wf__Webhook *now,
+                              const Wf__Webhook *wanted)
+{
+    const Wf__OutboundStatus *s = now->condition;
+    if (!s || wf_same_origin(now->url, wanted->url))
+        return;
+    if (s->has_signing_key)
+        note_lost_secret(d, a, now, "signing key", "");
+    if (s->has_url_suffix)
+        note_lost_secret(d, a, now, "URL suffix", "");
+    for (size_t i = 0; i < s->n_secret_headers; i++)
+        note_lost_secret(d, a, now, "header ", s->secret_headers[i]);
+}
+
 static char *text_of(const struct wf_setup *s, const struct wf_item *item)
 {
     return item && item->section->single ? wf_diff_settings_text(s, (void *)item->m)
@@ -191,6 +214,8 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
     d->deleted += !wanted;
     if (now && wanted && item->section->type == &wf__probe__descriptor)
         d->credentials_deleted += deletes_credentials((void *)now->m, (void *)wanted->m);
+    if (now && wanted && item->section->type == &wf__webhook__descriptor)
+        note_lost_secrets(d, &s->arena, (void *)now->m, (void *)wanted->m);
     d->site_deleted |= !wanted && item->section->type == &wf__site__descriptor;
     d->shadowed +=
         now && wanted && wf_field_flag(wanted->m, "shadow") && !wf_field_flag(now->m, "shadow");

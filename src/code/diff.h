@@ -28,6 +28,8 @@ struct wf_diff {
     // Removed from the status page without a rename: "a and b", or NULL.
     const char *lost_components;
     unsigned credentials_deleted; // probes that stay, and lose their credentials
+    // The secrets that webhooks lose with their origin: "jira: URL suffix; ci: signing key", or NULL.
+    const char *lost_secrets;
 };
 
 // Completes the things in files from the cluster's. The diff points into both setups.

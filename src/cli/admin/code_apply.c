@@ -172,6 +172,11 @@ static void put_diff(struct wf_cli *cli, const struct wf_diff *d, FILE *out)
                 "Warning: this deletes the credentials of %u of the probes. An authenticated\n"
                 "probe runs no checks until you set them again: watchfire probe credentials\n",
                 d->credentials_deleted);
+    if (d->lost_secrets) {
+        wf_cli_put_clean(
+            out, "Warning: a new server deletes these webhook secrets: ", d->lost_secrets, 0);
+        fputs("Set them again afterwards: watchfire webhook secret\n", out);
+    }
     if (d->lost_components) {
         wf_cli_put_clean(out, "Warning: this removes from the status page: ", d->lost_components,
                          0);

@@ -49,9 +49,69 @@ static int load_template(const char *path, struct wf_buf *out, struct wf_err *er
     return rc;
 }
 
+// Returns the response, which the caller frees, or NULL if the webhook cannot be read.
+static Wf__GetWebhookResponse *read_webhook(struct wf_cli *cli, const char *name)
+{
+    Wf__GetWebhookRequest r = WF__GET_WEBHOOK_REQUEST__INIT;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    ProtobufCMessage *response = NULL;
+
+    r.name = name;
+    (void)wf_cli_look(cli, "/watchfire.v1.WebhookService/GetWebhook", &r.base, &response, &err);
+    wf_client_error_clear(&err);
+    return (Wf__GetWebhookResponse *)response;
+}
+
+static size_t count_secrets(const Wf__GetWebhookResponse *r)
+{
+    const Wf__OutboundStatus *s = r && r->webhook ? r->webhook->condition : NULL;
+
+    return s ? s->n_secret_headers + (s->has_signing_key != 0) + (s->has_url_suffix != 0) : 0;
+}
+
+static void suggest_secret(struct wf_cli *cli, const char *name, const char *flag,
+                           const char *header)
+{
+    WF_SCOPED_BUF(line, WF_COMMAND_MAX);
+
+    wf_buf_printf(&line, "watchfire webhook secret %s%s%s", name, flag, header);
+    wf_cli_put_clean(cli->err, "  ", wf_buf_text(&line), 0);
+}
+
+static void warn_of_deleted_secrets(struct wf_cli *cli, const Wf__Webhook *before)
+{
+    const Wf__OutboundStatus *s = before->condition;
+    Wf__GetWebhookResponse *after = read_webhook(cli, before->name);
+    bool deleted = after && count_secrets(after) == 0;
+
+    protobuf_c_message_free_unpacked((ProtobufCMessage *)after, NULL);
+    if (!deleted)
+        return;
+    fflush(cli->out);
+    wf_cli_say(cli, "Warning: ",
+               "the secrets were deleted, because the URL names another server. Set them again:");
+    if (s->has_signing_key)
+        suggest_secret(cli, before->name, "", "");
+    if (s->has_url_suffix)
+        suggest_secret(cli, before->name, " --url-suffix", "");
+    for (size_t i = 0; i < s->n_secret_headers; i++)
+        suggest_secret(cli, before->name, " --header ", s->secret_headers[i]);
+}
+
 int wf_cli_run_webhook(struct wf_cli *cli)
 {
-    return run_with_file(cli, "template", "webhook.body_template", load_template, wf_cli_show);
+    Wf__GetWebhookResponse *before = NULL;
+    int code = WF_CLI_EXIT_OK;
+
+    if (strcmp(cli->args.command->method, "UpdateWebhook") == 0 &&
+        wf_cli_args_get(&cli->args, "url") && wf_cli_client(cli, &code))
+        before = read_webhook(cli, wf_cli_args_get(&cli->args, "NAME"));
+    if (code == WF_CLI_EXIT_OK)
+        code = run_with_file(cli, "template", "webhook.body_template", load_template, wf_cli_show);
+    if (code == WF_CLI_EXIT_OK && before && count_secrets(before) > 0)
+        warn_of_deleted_secrets(cli, before->webhook);
+    protobuf_c_message_free_unpacked((ProtobufCMessage *)before, NULL);
+    return code;
 }
 
 static int load_logo(const char *path, struct wf_buf *out, struct wf_err *err)

@@ -7,6 +7,7 @@
 #include "base/limits/outbound.h"
 #include "pager/event_type.h"
 #include "pager/match/matcher.h"
+#include "pager/origin.h"
 #include "pager/webhook_body.h"
 #include "state/auth/grants.h"
 #include "state/core/reader.h"
@@ -122,6 +123,36 @@ static void take_ownership(struct wf_op *op, const char *name)
                                             .role = WF__ROLE__ADMIN});
 }
 
+static const char *slot_label(struct wf_arena *a, const char *slot)
+{
+    if (strcmp(slot, WF_SLOT_URL_SUFFIX) == 0)
+        return "URL suffix";
+    return *slot ? wf_arena_printf(a, "secret header %s", slot) : "signing key";
+}
+
+// Deletes the secrets, which were set for another server. False if there were none.
+static bool delete_secrets(struct wf_op *op, const Wf__Webhook *w)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Webhook copy = *w; // for the event, so that the revision stays
+    const char *list = "";
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT slot FROM webhook_secrets WHERE webhook = ? ORDER BY slot", "s", w->name);
+
+    while (wf_db_next(db, q))
+        list = wf_arena_printf(op->arena, "%s%s%s", list, *list ? ", " : "",
+                               slot_label(op->arena, wf_db_text(q, 0)));
+    if (!*list)
+        return false;
+    wf_db_run(db, "DELETE FROM webhook_secrets WHERE webhook = ?", "s", w->name);
+    wf_thing_event(op, WF__CONFIG_ACTION__UPDATED, &copy.base,
+                   wf_arena_printf(op->arena,
+                                   "%s moved webhook %s to another server, which deleted its "
+                                   "secrets. Set them again: %s",
+                                   op->display, w->name, list));
+    return true;
+}
+
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Webhook *old = before, *w = after;
@@ -135,6 +166,9 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         take_ownership(op, w->name);
     if (w->disabled)
         wf_outbound_discard(op, subscription(w->name), NULL);
+    if (old && wf_has_schema(op, WF_SCHEMA_4) && !wf_same_origin(old->url, w->url) &&
+        delete_secrets(op, w))
+        return; // setting a secret ends the pauses before retries
     wf_outbound_retry_now(op, subscription(w->name));
 }
 
@@ -203,12 +237,9 @@ void wf_webhook_secret_set(struct wf_op *op, const Wf__SetWebhookSecretCommand *
                   slot);
     // The event has a copy, so the revision stays and an open editor sees no conflict.
     wf_thing_event(op, WF__CONFIG_ACTION__UPDATED, w,
-                   wf_arena_printf(op->arena, "%s %s the %s%s of webhook %s", op->display,
+                   wf_arena_printf(op->arena, "%s %s the %s of webhook %s", op->display,
                                    c->sealed.len > 0 ? "set" : "removed",
-                                   c->url_suffix ? "URL suffix"
-                                   : *slot       ? "secret header "
-                                                 : "signing key",
-                                   c->header, c->name));
+                                   slot_label(op->arena, slot), c->name));
     wf_outbound_retry_now(op, subscription(c->name));
     // The secret selects the receiving account. A suspended webhook may have an attacker's URL.
     if (*slot && c->sealed.len > 0 &&

@@ -60,7 +60,9 @@ export default screen<Webhook>({
       key: 'url',
       label: 'URL',
       required: true,
-      hint: 'Every user can read it. If it ends in a token, enter that part as the secret URL suffix.',
+      hint:
+        'Every user can read it. If it ends in a token, enter that part as the secret URL suffix. ' +
+        'Changing the scheme, host or port deletes the saved secrets, so enter them again.',
     },
     {
       kind: 'reference',

@@ -92,6 +92,26 @@ static void invalid_webhooks_are_refused(void **state)
                      WF_INVALID_ARGUMENT);
 }
 
+static void secrets_do_not_follow_to_another_origin(void **state)
+{
+    static const char *const others[] = {"https://h.example.org", "https://h.example.org:8443",
+                                         "http://h.example.org:8443"};
+
+    (void)state;
+    assert_int_equal(WEBHOOK(""), WF_OK);
+    ok("ada", "set_webhook_secret", "'name':'h','sealed':'AQEB'");
+    ok("ada", "update_webhook", "'webhook':{'name':'h','url':'https://H.example:443/other?a'}");
+    assert_true(condition()->has_signing_key);
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+        ok("ada", "set_webhook_secret", "'name':'h','header':'Authorization','sealed':'AQEB'");
+        ok("ada", "set_webhook_secret", "'name':'h','url_suffix':true,'sealed':'AQEB'");
+        ok("ada", "update_webhook", "'webhook':{'name':'h','url':'%s'}", others[i]);
+        const Wf__OutboundStatus *s = condition();
+        assert_false(s->has_signing_key || s->has_url_suffix || s->n_secret_headers);
+    }
+    assert_int_equal(recorded("URL suffix, secret header Authorization"), 3);
+}
+
 static void filters_select_alerts_and_event_types(void **state)
 {
     (void)state;
@@ -192,6 +212,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(invalid_webhooks_are_refused),
+        TEST(secrets_do_not_follow_to_another_origin),
         TEST(filters_select_alerts_and_event_types),
         TEST(retries_keep_the_order_and_honour_retry_after),
         TEST(giving_up_raises_an_alert_with_a_runbook),

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// The origin of a URL: its scheme, host and port. Pure, any thread.
+#ifndef WF_PAGER_ORIGIN_H
+#define WF_PAGER_ORIGIN_H
+
+#include <stdbool.h>
+
+// Compares two HTTP URLs. Only letter case and a default port are normalised, so that any other
+// spelling of the same host counts as another origin.
+bool wf_same_origin(const char *a, const char *b);
+
+#endif
