@@ -12,13 +12,21 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/incident/incident.h"
+#include "state/incident/roles.h"
+#include "state/incident/succession.h"
+#include "state/incident/tasks.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/delivery/notices.h"
 #include "state/practice/actions.h"
 #include "state/practice/postmortem.h"
+#include "state/unsubscribing.h"
+
+#define REMOVED "removed " // begins the kinds in a report that go to no successor
 
 enum { SCHEDULE_COST = 20 };    // in resources: its shifts are computed again
+enum { INCIDENT_COST = 10 };    // several events and notices
 enum { BYTES_PER_COST = 256 };  // a large team costs more: each name is a row
 enum { REPORTED_AHEAD = 2000 }; // resources left to later commands; only a dry run counts them all
 
@@ -60,26 +68,82 @@ static bool replace_in_list(const struct handover *h, const char **names, size_t
     return found;
 }
 
-// Replaces the leaver in a field such as "steps.users". True if that changes who is paged.
+static bool remove_from_list(const char *user, const char **names, size_t *n)
+{
+    size_t kept = 0, before = *n;
+
+    for (size_t i = 0; i < before; i++)
+        if (strcmp(names[i], user) != 0)
+            names[kept++] = names[i];
+    *n = kept;
+    return kept < before;
+}
+
+// What replacing the leaver has done to a resource.
+struct effect {
+    bool paged;       // other people are paged
+    bool transferred; // a successor is named
+};
+
+// Replaces the leaver in a field such as "steps.users".
 // NOLINTNEXTLINE(misc-no-recursion): the paths are constants
-static bool replace_at(const struct handover *h, ProtobufCMessage *m, const char *path)
+static void replace_at(const struct handover *h, ProtobufCMessage *m, const char *path,
+                       struct effect *e)
 {
     size_t len = strcspn(path, ".");
     const ProtobufCFieldDescriptor *f = protobuf_c_message_descriptor_get_field_by_name(
         m->descriptor, wf_arena_copy(h->op->arena, path, len));
-    bool paged = false;
 
-    if (!path[len] && f->label == PROTOBUF_C_LABEL_REPEATED)
-        return replace_in_list(h, *(const char ***)((char *)m + f->offset),
-                               (size_t *)((char *)m + f->quantifier_offset),
-                               m->descriptor == &wf__layer__descriptor);
-    for (struct wf_field_iter it = wf_field_values(f, m); wf_field_next(&it);) {
-        if (it.nested)
-            paged |= replace_at(h, it.nested, path + len + 1);
-        else if (strcmp(*it.text, h->leaver) == 0)
-            *it.text = h->owner;
+    if (!path[len] && f->label == PROTOBUF_C_LABEL_REPEATED) {
+        const char **names = *(const char ***)((char *)m + f->offset);
+        size_t *n = (size_t *)((char *)m + f->quantifier_offset);
+        if (strcmp(f->name, "synced_members") == 0) // only the identity provider adds these
+            e->paged |= remove_from_list(h->leaver, names, n);
+        else if (replace_in_list(h, names, n, m->descriptor == &wf__layer__descriptor))
+            e->paged = e->transferred = true;
+        return;
     }
-    return paged;
+    bool team_keeps = strcmp(f->name, "manager") == 0 && *wf_field_text(m, "owner_team");
+    for (struct wf_field_iter it = wf_field_values(f, m); wf_field_next(&it);) {
+        if (it.nested) {
+            replace_at(h, it.nested, path + len + 1, e);
+        } else if (strcmp(*it.text, h->leaver) == 0) {
+            *it.text = team_keeps ? "" : h->owner;
+            e->transferred |= !team_keeps;
+        }
+    }
+}
+
+static struct effect replace_leaver(const struct handover *h, const struct wf_kind *k,
+                                    ProtobufCMessage *resource)
+{
+    struct effect e = {0};
+
+    for (int i = 0; k->names[i].field; i++)
+        if (!k->names[i].kind)
+            replace_at(h, resource, k->names[i].field, &e);
+    return e;
+}
+
+// Returns the kind under which a resource is reported: its noun, unless no successor gets it.
+static const char *reported_kind(const struct handover *h, const struct wf_kind *k,
+                                 const char *noun, const char *name)
+{
+    struct wf_op *op = h->op;
+    bool team = k == &wf_kind_team;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4) ||
+        !(team || protobuf_c_message_descriptor_get_field_by_name(k->type, "owner_team")))
+        return noun;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    ProtobufCMessage *resource = wf_thing_find(&op->s->db, op->arena, k, name);
+    bool removed = resource &&
+                   (team || strcmp(wf_field_text(resource, "manager"), h->leaver) == 0) &&
+                   !replace_leaver(h, k, resource).transferred;
+    wf_arena_back(op->arena, mark);
+    if (!removed)
+        return noun;
+    return team ? REMOVED "membership" : REMOVED "ownership";
 }
 
 static void transfer_resource(struct handover *h, const struct wf_kind *k, const char *noun,
@@ -88,18 +152,18 @@ static void transfer_resource(struct handover *h, const struct wf_kind *k, const
     struct wf_op *op = h->op;
     ProtobufCMessage *resource = wf_thing_find(&op->s->db, op->arena, k, name);
     struct wf_kind kind = *k;
-    bool paged = false;
 
     if (!resource)
         return;
     h->budget -= (int)(protobuf_c_message_get_packed_size(resource) / BYTES_PER_COST);
-    for (int i = 0; k->names[i].field; i++)
-        paged |= !k->names[i].kind && replace_at(h, resource, k->names[i].field);
-    if (!paged) // an ordinary edit would reactivate a suspended silence or probe
+    struct effect e = replace_leaver(h, k, resource);
+    bool removed = !e.transferred && wf_has_schema(op, WF_SCHEMA_4);
+    if (!e.paged) // an ordinary edit would reactivate a suspended silence or probe
         kind.changed = NULL;
     wf_thing_replace(op, &kind, resource,
-                     wf_arena_printf(op->arena, "%s replaced %s in the %s %s", op->display,
-                                     h->leaver, noun, name));
+                     wf_arena_printf(op->arena, "%s %s %s %s the %s %s", op->display,
+                                     removed ? "removed" : "replaced", h->leaver,
+                                     removed ? "from" : "in", noun, name));
 }
 
 static void transfer_resources(struct handover *h)
@@ -113,7 +177,7 @@ static void transfer_resources(struct handover *h)
         const char *name = "";
         while (k && k != &wf_kind_schedule && (op->dry || h->budget > -REPORTED_AHEAD) &&
                (name = wf_thing_named_by(op, NULL, h->leaver, k, name)))
-            if (take(h, f->name, name, 1))
+            if (take(h, reported_kind(h, k, f->name, name), name, 1))
                 transfer_resource(h, k, f->name, name);
     }
 }
@@ -153,7 +217,8 @@ static void transfer_shifts(struct handover *h)
     Wf__Override **overrides;
 
     for (size_t i = 0, n = wf_shifts_schedules_of(op, h->leaver, &schedules); i < n; i++) {
-        if (!take(h, "schedule", schedules[i], SCHEDULE_COST))
+        const char *kind = reported_kind(h, &wf_kind_schedule, "schedule", schedules[i]);
+        if (!take(h, kind, schedules[i], SCHEDULE_COST))
             continue;
         size_t count = wf_overrides_between(&op->s->db, op->arena, schedules[i], op->time,
                                             INT64_MAX, &overrides);
@@ -161,6 +226,85 @@ static void transfer_shifts(struct handover *h)
             transfer_override(h, overrides[k]);
         transfer_resource(h, &wf_kind_schedule, "schedule", schedules[i]);
         wf_shifts_refresh(op, schedules[i]);
+    }
+}
+
+// --- incidents ----------------------------------------------------------------------------------
+
+static void notify_of_roles(const struct handover *h, const char *user, const Wf__Incident *inc)
+{
+    struct wf_arena *a = h->op->arena;
+    const char *list = "";
+
+    for (size_t i = 0; i < inc->n_roles; i++) {
+        const Wf__RoleAssignment *r = inc->roles[i];
+        bool offered = r->offer && strcmp(r->offer->to, user) == 0;
+        if (offered || strcmp(r->holder, user) == 0)
+            list = wf_arena_printf(a, "%s%s%s%s", list, *list ? ", " : "",
+                                   wf_role_label(a, (int)r->role, r->group),
+                                   offered ? " (offered)" : "");
+    }
+    if (*list)
+        wf_notices_warn(h->op, user,
+                        wf_arena_printf(a, "%s has left. Your roles in %s are now: %s.", h->leaver,
+                                        inc->id, list));
+}
+
+static void transfer_roles(struct handover *h)
+{
+    struct wf_op *op = h->op;
+    struct wf_db *db = &op->s->db;
+    struct wf_succession s = {h->leaver, {h->owner, h->responder}};
+    int64_t id = wf_db_int(
+        db, 0, "SELECT id FROM incidents WHERE state <> 4 ORDER BY id DESC LIMIT 1 OFFSET ?", "i",
+        (int64_t)WF_SCAN_DOCS);
+
+    while ((id = wf_db_int(db, 0,
+                           "SELECT id FROM incidents WHERE state <> 4 AND id > ?"
+                           " AND instr(doc, ?) ORDER BY id",
+                           "ib", id, h->leaver, strlen(h->leaver))) != 0) {
+        struct wf_arena_mark mark = wf_arena_here(op->arena);
+        Wf__Incident *inc = wf_incident_read(db, op->arena, (uint64_t)id, false);
+        if (!inc || !wf_succession_applies(op, &s, inc)) {
+            wf_arena_back(op->arena, mark);
+        } else if (take(h, "incident role", inc->id, INCIDENT_COST)) {
+            wf_succession_apply(op, &s, inc);
+            notify_of_roles(h, h->owner, inc);
+            if (strcmp(h->owner, h->responder) != 0)
+                notify_of_roles(h, h->responder, inc);
+        }
+    }
+}
+
+static void transfer_tasks(struct handover *h)
+{
+    struct wf_op *op = h->op;
+    struct wf_db *db = &op->s->db;
+    int64_t number = 0,
+            incident = wf_db_int(db, 0,
+                                 "SELECT incident FROM tasks INDEXED BY tasks_open WHERE closed = 0"
+                                 " ORDER BY 1 DESC LIMIT 1 OFFSET ?",
+                                 "i", (int64_t)WF_SCAN_ROWS);
+
+    while (wf_fits(op)) {
+        Wf__UpdateTaskRequest request = WF__UPDATE_TASK_REQUEST__INIT;
+        Wf__Task task = WF__TASK__INIT;
+        sqlite3_stmt *q = wf_db_query(db,
+                                      "SELECT incident, number FROM tasks INDEXED BY tasks_open"
+                                      " WHERE closed = 0 AND (incident, number) > (?, ?)"
+                                      " AND owner = ? ORDER BY incident, number",
+                                      "iis", incident, number, h->leaver);
+        if (!wf_db_next(db, q))
+            return;
+        incident = sqlite3_column_int64(q, 0);
+        number = sqlite3_column_int64(q, 1);
+        wf_db_done(q);
+        request.incident_id = wf_arena_printf(op->arena, "INC-%lld", (long long)incident);
+        request.task = &task;
+        task.number = (uint32_t)number;
+        task.owner = h->owner;
+        if (take(h, "incident task", request.incident_id, 1))
+            wf_task_update(op, &request);
     }
 }
 
@@ -224,10 +368,36 @@ static void notify_successor(const struct handover *h, const char *user, const c
         wf_arena_printf(h->op->arena, "%s has left. You take over their %s.", h->leaver, what));
 }
 
+// Removes the user, and adds the report to the answer.
+static void remove_user(struct handover *h, const Wf__RevokeRoleRequest *r)
+{
+    Wf__RevokeRoleResponse *answer = wf_role_revoke(h->op, r);
+
+    answer->transfers = h->report.transfers;
+    answer->n_transfers = h->report.n_transfers;
+    for (size_t i = 0; i < answer->n_left; i++)
+        h->report.left = wf_arena_grow(h->op->arena, h->report.left, h->report.n_left++,
+                                       wf_arena_text(h->op->arena, answer->left[i]));
+    answer->left = h->report.left;
+    answer->n_left = h->report.n_left;
+}
+
+static bool has_transferred(const Wf__RevokeRoleResponse *report)
+{
+    for (size_t i = 0; i < report->n_transfers; i++)
+        if (strncmp(report->transfers[i]->kind, REMOVED, strlen(REMOVED)) != 0)
+            return true;
+    return false;
+}
+
 static void offboard(struct handover *h, const Wf__RevokeRoleRequest *r)
 {
     struct wf_op *op = h->op;
 
+    if (wf_has_schema(op, WF_SCHEMA_4)) {
+        transfer_roles(h);
+        transfer_tasks(h);
+    }
     transfer_shifts(h);
     transfer_resources(h);
     transfer_actions(h);
@@ -240,10 +410,8 @@ static void offboard(struct handover *h, const Wf__RevokeRoleRequest *r)
         *WF_ANSWER(op, Wf__RevokeRoleResponse, wf__revoke_role_response__init) = h->report;
         return;
     }
-    Wf__RevokeRoleResponse *answer = wf_role_revoke(op, r);
-    answer->transfers = h->report.transfers;
-    answer->n_transfers = h->report.n_transfers;
-    if (answer->n_transfers == 0)
+    remove_user(h, r);
+    if (!has_transferred(&h->report))
         return;
     bool split = strcmp(h->owner, h->responder) != 0;
     notify_successor(h, h->owner, split ? "resources" : "on-call duties and resources");
@@ -262,15 +430,16 @@ void wf_user_remove(struct wf_op *op, const Wf__RevokeRoleRequest *r)
 
     if (!wf_need_removable(op, r->name))
         return;
-    if (!*h.responder) {
-        wf_role_revoke(op, r);
-        return;
-    }
-    if (!wf_need_new_owner(op, h.leaver, h.owner) ||
-        !wf_need_successor(op, "shifts_successor", h.leaver, h.responder))
+    if (*h.responder && (!wf_need_new_owner(op, h.leaver, h.owner) ||
+                         !wf_need_successor(op, "shifts_successor", h.leaver, h.responder)))
         return;
     struct wf_meta before = wf_apply_try(op);
-    offboard(&h, r);
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_unsubscribe_user(op, h.leaver, &h.report);
+    if (wf_fits(op) && *h.responder)
+        offboard(&h, r);
+    else if (wf_fits(op))
+        remove_user(&h, r);
     if (wf_fits(op))
         wf_apply_keep(op);
     else

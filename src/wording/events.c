@@ -65,6 +65,7 @@ static const struct wf_phrase config[] = {
     {"@ deleted the $ $", "{?/config.action=DELETED}{actor} deleted the {1:noun} {name}"},
     {"@ renamed the *", "{?/config.action=UPDATED}{actor} renamed the {1}"},
     {"@ replaced $ in the $ $", "{actor} replaced {1:user} in the {2:noun} {name}"},
+    {"@ removed $ from the $ $", "{actor} removed {1:user} from the {2:noun} {name}"},
     {"The $ $ has ended, and is deleted", "The {1:noun} {name} has expired and was deleted"},
     {"The $ $ is over, and is deleted", "The {1:noun} {name} has ended and was deleted"},
     {0}};
