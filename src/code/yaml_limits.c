@@ -6,6 +6,8 @@
 
 // No message nests deeper than about ten levels. The comparisons take less than a second.
 enum { DEPTH_MAX = 64, ANCHOR_COMPARISONS_MAX = 100000000 };
+// A loaded value takes about 160 bytes. A company of 1,000 people has about 100,000 values.
+enum { VALUES_MAX = 3000000 };
 
 static bool has_anchor(const yaml_event_t *e)
 {
@@ -18,7 +20,7 @@ const char *wf_yaml_check_limits(const uint8_t *text, size_t len, unsigned *line
 {
     yaml_parser_t parser;
     yaml_event_t e;
-    size_t depth = 0, anchors = 0, comparisons = 0;
+    size_t depth = 0, anchors = 0, comparisons = 0, values = 0;
     const char *problem = NULL;
     if (len == 0 || !yaml_parser_initialize(&parser))
         return NULL;
@@ -29,7 +31,11 @@ const char *wf_yaml_check_limits(const uint8_t *text, size_t len, unsigned *line
         anchors = e.type == YAML_DOCUMENT_START_EVENT ? 0 : anchors + has_anchor(&e);
         if (has_anchor(&e) || e.type == YAML_ALIAS_EVENT)
             comparisons += anchors;
-        if (depth > DEPTH_MAX)
+        values += e.type == YAML_SCALAR_EVENT || e.type == YAML_ALIAS_EVENT ||
+                  e.type == YAML_SEQUENCE_START_EVENT || e.type == YAML_MAPPING_START_EVENT;
+        if (values > VALUES_MAX)
+            problem = "the YAML has more than 3,000,000 keys and values: apply it in several parts";
+        else if (depth > DEPTH_MAX)
             problem = "the YAML is nested more than 64 levels deep: check brackets and indentation";
         else if (comparisons > ANCHOR_COMPARISONS_MAX)
             problem = "the YAML has too many anchors and aliases: split the file";

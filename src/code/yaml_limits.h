@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Bounds the work of yaml_parser_load(), which is quadratic in nesting depth and in anchors.
-// Pure; any thread.
+// Bounds the work of yaml_parser_load(), which is quadratic in nesting depth and in anchors, and
+// its memory. Pure; any thread.
 #ifndef WF_CODE_YAML_LIMITS_H
 #define WF_CODE_YAML_LIMITS_H
 

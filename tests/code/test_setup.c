@@ -57,6 +57,19 @@ static void a_fault_names_file_and_line(void **state)
     }
 }
 
+static void a_dense_file_is_refused_before_it_is_loaded(void **state)
+{
+    GString *text = g_string_new("teams: [");
+    (void)state;
+    for (int i = 0; i < 3000000; i++)
+        g_string_append(text, "a,");
+    struct wf_setup *s = setup_of(g_string_append(text, "]")->str);
+    assert_int_equal(s->remarks->len, 1);
+    assert_non_null(strstr(s->remarks->pdata[0], "more than 3,000,000 keys and values"));
+    wf_setup_free(s);
+    g_string_free(text, TRUE);
+}
+
 static void what_is_written_is_what_was_read(void **state)
 {
     static const char text[] = "policies:\n"
@@ -114,6 +127,7 @@ int main(void)
         cmocka_unit_test(a_fault_names_file_and_line),
         cmocka_unit_test(what_is_written_is_what_was_read),
         cmocka_unit_test(a_diff_keeps_managers_and_roles_and_prunes_given_sections),
+        cmocka_unit_test(a_dense_file_is_refused_before_it_is_loaded),
         cmocka_unit_test(a_diff_knows_that_a_renamed_site_is_deleted),
     };
     struct wf_schema_source source = wf_schema_embedded();
