@@ -1,13 +1,12 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A request's own integration key is stored nowhere, and moving a webhook names the secrets that it loses."""
+"""A request's own integration key is stored nowhere."""
 import contextlib
 import gzip
 import http.client
 import json
 import pathlib
 import ssl
-import subprocess
 
 from lib import Cli, Cluster, check, step, wait_for
 
@@ -59,24 +58,6 @@ def stored_unmasked():
         check(open_alerts() == before + more, f"the {action} missed the alert")
 
 
-def set_secret(*flags):
-    subprocess.run([*cli.argv, "webhook", "secret", "out", *flags], input=b"secret", env=cli.env, check=True)
-
-
-def moving():
-    step("webhook update and apply name the deleted secrets")
-    cli.ok("webhook", "create", "out", "http://127.0.0.1:1/", "--event", "incident.declared")
-    set_secret("--header", "Authorization")
-    said = cli("webhook", "update", "out", "--url", "http://127.0.0.1:2/")[2]
-    check("watchfire webhook secret out --header Authorization" in said, said)
-    set_secret()
-    file = pathlib.Path(c.home, "webhook.yaml")
-    file.write_text("webhooks: [{name: out, url: 'http://127.0.0.1:3/'}]")
-    check("out: signing key" in cli.ok("apply", str(file), "-y"), "apply does not warn")
-    shown = json.loads(cli.ok("webhook", "show", "out", "--json"))
-    check(not shown["webhook"]["condition"].get("hasSigningKey"), "the signing key stays")
-
-
 with Cluster(1) as c:
     c.start()
     cli, tls = Cli(c), ssl.create_default_context(cafile=c.ca)
@@ -84,4 +65,3 @@ with Cluster(1) as c:
     key = cli.ok("key", "create", "web", "-q").strip()
     masking()
     stored_unmasked()
-    moving()

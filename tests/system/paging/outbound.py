@@ -128,6 +128,20 @@ def as_code():
         check(b"github-token" not in file.read_bytes(), "%s contains the secret" % file)
 
 
+def moving():
+    step("webhook update and apply name the secrets that another server does not get")
+    wf("webhook create moved %s/a --event alert.reopened" % URL)
+    wf("webhook secret moved --header Authorization", "Bearer x")
+    said = cli("webhook", "update", "moved", "--url", "http://127.0.0.1:1/")[2]
+    check("watchfire webhook secret moved --header Authorization" in said, said)
+    wf("webhook secret moved", "signing-key")
+    file = pathlib.Path(c.home, "moved.yaml")
+    file.write_text("webhooks: [{name: moved, url: '%s/a', events: [alert.reopened]}]" % URL)
+    check("moved: signing key" in cli.ok("apply", str(file), "-y"), "apply does not warn")
+    check(not c.call("WebhookService/GetWebhook", name="moved")["webhook"]["condition"].get("hasSigningKey"), "kept")
+    wf("webhook delete moved -y")
+
+
 def failures():
     step("a redirect is not followed, and the admins get an alert whose runbook the node serves")
     contact = c.call("ContactService/CreateContact", contact=dict(
@@ -181,5 +195,5 @@ with Pager() as c:
         c.person(user, slack="U0" + user.upper())
         cli.ok("policy", "create", service, "--step", user + " 1h")
         cli.ok("service", "create", service, "--policy", service)
-    for part in stakeholders, recipes, as_code, failures, leader_change:
+    for part in stakeholders, recipes, as_code, moving, failures, leader_change:
         part()
