@@ -234,7 +234,21 @@ static void take_claim(const json_t *claims, const Wf__Oidc *o, struct wf_arena 
         is_true(claims, json_object_get(claims, "email_verified") ? "email_verified" : "xms_edov");
 }
 
-// Some providers send a single group as a string.
+static bool maps_groups(const Wf__Oidc *o)
+{
+    return o->n_group_roles > 0 || o->n_group_teams > 0;
+}
+
+// Adds the group if the claim has it. Some providers send a single group as a string.
+static bool take_group(const json_t *groups, const char *group, struct wf_arena *a,
+                       struct wf_oidc_person *p)
+{
+    if (!has(groups, group) && !is(json_string_value(groups), group))
+        return false;
+    p->groups = wf_arena_grow(a, p->groups, p->n_groups++, wf_arena_text(a, group));
+    return true;
+}
+
 static void take_profile(const json_t *claims, const Wf__Oidc *o, struct wf_arena *a,
                          struct wf_oidc_person *p)
 {
@@ -245,10 +259,11 @@ static void take_profile(const json_t *claims, const Wf__Oidc *o, struct wf_aren
     p->has_groups |= groups != NULL;
     for (size_t i = 0; i < o->n_group_roles; i++) {
         const Wf__GroupRole *m = o->group_roles[i];
-        if (m->role > p->group_role &&
-            (has(groups, m->group) || is(json_string_value(groups), m->group)))
+        if (take_group(groups, m->group, a, p) && m->role > p->group_role)
             p->group_role = m->role;
     }
+    for (size_t i = 0; i < o->n_group_teams; i++)
+        take_group(groups, o->group_teams[i]->group, a, p);
 }
 
 static bool needs_verification(const Wf__Oidc *o, const struct wf_oidc_person *p)
@@ -296,7 +311,7 @@ int wf_oidc_read_claims(struct wf_bytes claims, const Wf__Oidc *o, const char *n
         wrong = "is not good yet, or a clock is wrong";
     else if (!subject || !*subject)
         wrong = "names nobody";
-    else if (o->n_group_roles > 0 &&
+    else if (maps_groups(o) &&
              json_object_get(json_object_get(root, "_claim_names"), groups_claim(o)))
         wrong = "omits your groups because there are too many: ask an admin to have the provider "
                 "send only this application's groups";
@@ -313,7 +328,7 @@ int wf_oidc_read_claims(struct wf_bytes claims, const Wf__Oidc *o, const char *n
 
 bool wf_oidc_lacks(const Wf__Oidc *o, const struct wf_oidc_person *p)
 {
-    return !p->claim || needs_verification(o, p) || (o->n_group_roles > 0 && !p->has_groups);
+    return !p->claim || needs_verification(o, p) || (maps_groups(o) && !p->has_groups);
 }
 
 int wf_oidc_read_userinfo(struct wf_bytes body, const Wf__Oidc *o, struct wf_arena *a,

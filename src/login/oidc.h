@@ -38,6 +38,8 @@ struct wf_oidc_person {
     const char *display_name; // the claim "name", or NULL
     bool has_groups;          // the groups claim was present
     Wf__Role group_role;      // the highest role of those groups
+    const char **groups;      // those that the settings map to a role or a team
+    size_t n_groups;
 };
 
 // Checks an ID token's signature by the provider's keys, a JWK set. *claims is its JSON then.

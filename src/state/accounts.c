@@ -6,6 +6,7 @@
 #include "state/apply.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
+#include "state/auth/groups.h"
 #include "state/auth/login_email.h"
 #include "state/auth/oidc.h"
 #include "state/auth/sessions.h"
@@ -34,6 +35,7 @@ static bool keep_unless_refused(struct wf_op *op, const struct wf_meta *before)
 
 void wf_login_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c)
 {
+    wf_groups_check_loss(op, c); // its changes stay although the login is refused
     struct wf_meta before = wf_apply_try(op);
 
     wf_login_begin_oidc(op, c);
@@ -165,6 +167,8 @@ static void invite(struct wf_op *op, const Wf__InviteUserCommand *c, int64_t lif
     if (!(r->role != WF__ROLE__UNSPECIFIED ? create_user(op, r)
                                            : wf_need_person(op, "name", r->name)))
         return;
+    if (!wf_may_choose_login_email(op, r->name, r->email))
+        return;
     if (*r->email)
         wf_login_email_store(op, r->name, r->email);
     struct wf_login_email email = wf_login_email_of(db, op->arena, r->name);
@@ -178,6 +182,11 @@ static void invite(struct wf_op *op, const Wf__InviteUserCommand *c, int64_t lif
               "si", r->name, (int64_t)link.method);
     if ((r->send_email && !need_email_delivery(op, email)) || !wf_login_issue_link(op, link))
         return;
+    if (wf_caller_is_temporary(op)) { // the link may expire with the caller's credential
+        link.ends = wf_db_int(db, 0, "SELECT expires_at FROM tokens WHERE id = ?", "i",
+                              (int64_t)op->s->meta.tokens);
+        life = link.ends - op->time;
+    }
     if (r->send_email)
         send_link(op, r->name, c->encrypted_url, "", invitation_text(op, r->name, life));
     Wf__InviteUserResponse *answer =

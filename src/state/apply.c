@@ -182,7 +182,8 @@ static void run(struct wf_op *op, const struct rule *rule)
         wf_due_settle_pages(op);
     if (op->s->meta.last_seq != seq && (op->s->contested || op->s->due_changed))
         wf_roles_heard(op, wf_incident_number(wf_target_of(request_of(op))));
-    WF_ASSERT(op->result.code == WF_OK || op->s->meta.last_seq == seq || op->s->db.broken);
+    WF_ASSERT(op->result.code == WF_OK || op->s->meta.last_seq == seq || op->s->db.broken ||
+              op->cmd->request_case == WF__COMMAND__REQUEST_OIDC_SESSION); // may demote the user
 }
 
 struct wf_meta wf_apply_try(struct wf_op *op)

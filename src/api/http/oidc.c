@@ -37,6 +37,8 @@ struct flow {
     struct wf_oidc_tokens tokens; // a code is good once
     const char *user, *display_name;
     Wf__Role group_role;
+    const char **groups;
+    size_t n_groups;
     uint64_t revision; // of the settings with which the code was redeemed
 };
 
@@ -339,6 +341,13 @@ static int find_user(struct step *s, struct wf_err *err)
     s->flow->user = wf_arena_text(&s->v->http->arena, name);
     s->flow->display_name = wf_arena_text(&s->v->http->arena, p.display_name ? p.display_name : "");
     s->flow->group_role = p.group_role;
+    s->flow->groups = wf_arena_calloc(&s->v->http->arena, p.n_groups + 1, sizeof *p.groups);
+    if (!s->flow->groups)
+        return no_memory(err);
+    for (size_t i = 0; i < p.n_groups; i++)
+        if (!(s->flow->groups[i] = wf_arena_text(&s->v->http->arena, p.groups[i])))
+            return no_memory(err);
+    s->flow->n_groups = p.n_groups;
     return s->flow->user && s->flow->display_name ? WF_OK : no_memory(err);
 }
 
@@ -362,6 +371,8 @@ static int open_session(struct step *s, struct wf_err *err)
     c.user = s->flow->user;
     c.display_name = s->o->create_users ? s->flow->display_name : "";
     c.group_role = s->flow->group_role;
+    c.groups = s->flow->groups;
+    c.n_groups = s->flow->n_groups;
     c.revision = s->flow->revision;
     c.secret_hash = (ProtobufCBinaryData){sizeof l->hash, l->hash};
     c.browser = l->browser;

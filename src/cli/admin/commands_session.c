@@ -80,6 +80,8 @@ static const struct wf_cli_command commands[] = {
          FLAG("create-users", 0, "oidc.create_users", BOOL, "create users at their first login"),
          FLAG("group", 0, "oidc.group_roles", FORM,
               "GROUP=ROLE, applied at each login; may be repeated"),
+         FLAG("group-team", 0, "oidc.group_teams", FORM,
+              "GROUP=TEAM, applied at each login; may be repeated"),
          FLAG("groups-claim", 0, "oidc.groups_claim", STRING,
               "the claim with the user's groups (groups)"),
          CHOSEN_FLAG("default-role", "oidc.default_role", BROWSER_ROLES,
@@ -109,6 +111,7 @@ const struct wf_cli_part wf_cli_session = {
     .commands = commands,
     .tables =
         TABLES({&wf__group_role__descriptor, COLUMNS(TEXT("GROUP", "group"), TEXT("ROLE", "role"))},
+               {&wf__group_team__descriptor, COLUMNS(TEXT("GROUP", "group"), TEXT("TEAM", "team"))},
                {&wf__session__descriptor,
                 COLUMNS(TEXT("ID", "id"), TEXT("USER", "owner"), TEXT("ROLE", "role"),
                         TEXT("BY", "method"), AGO("BEGAN", "created_at"), AGO("ENDS", "expires_at"),

@@ -131,6 +131,16 @@ static int read_group_role(ProtobufCMessage *mapping, char *text, struct wf_err 
     return rc == WF_OK ? wf_cli_request_set(mapping, "role", WF_PARAM_ENUM, role, err) : rc;
 }
 
+static int read_group_team(ProtobufCMessage *mapping, char *text, struct wf_err *err)
+{
+    char *team = strrchr(text, '=');
+    if (!team)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" is not GROUP=TEAM", text);
+    *team++ = '\0';
+    int rc = wf_cli_request_set(mapping, "group", WF_PARAM_STRING, text, err);
+    return rc == WF_OK ? wf_cli_request_set(mapping, "team", WF_PARAM_STRING, team, err) : rc;
+}
+
 static int read_contact(ProtobufCMessage *contact, char *text, struct wf_err *err)
 {
     wf_value_tidy(text);
@@ -176,6 +186,8 @@ int wf_cli_form_read(ProtobufCMessage *msg, const char *text, struct wf_err *err
         rc = read_rule(msg, copy, err);
     } else if (msg->descriptor == &wf__group_role__descriptor) {
         rc = read_group_role(msg, copy, err);
+    } else if (msg->descriptor == &wf__group_team__descriptor) {
+        rc = read_group_team(msg, copy, err);
     } else if (msg->descriptor == &wf__contact__descriptor) {
         rc = read_contact(msg, copy, err);
     } else if (msg->descriptor == &wf__default_rule__descriptor) {

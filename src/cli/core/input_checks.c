@@ -8,6 +8,7 @@
 #include "base/text/value.h"
 #include "cli/core/form.h"
 #include "proto/fields.h"
+#include "watchfire/v1/session.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"
 
 static void warn_if_bare(struct wf_cli *cli, const char *dashes, const char *name, const char *text,
@@ -67,6 +68,10 @@ int wf_cli_check_user_filter(struct wf_cli *cli, const ProtobufCMessage *request
     const char *type = request->descriptor->short_name;
     if ((strncmp(type, "List", 4) != 0 && strcmp(type, "RevokeSessionsRequest") != 0) ||
         wf_field_is_set(&response->descriptor->fields[0], response))
+        return WF_CLI_EXIT_OK;
+    // A removed user has no sessions left, but their revocation can still suspend resources.
+    if (response->descriptor == &wf__revoke_sessions_response__descriptor &&
+        ((const Wf__RevokeSessionsResponse *)response)->orphans)
         return WF_CLI_EXIT_OK;
     Wf__GetUserRequest get = WF__GET_USER_REQUEST__INIT;
     for (size_t i = 0; i < sizeof filters / sizeof *filters && !*get.name; i++)

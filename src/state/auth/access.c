@@ -9,6 +9,7 @@
 #include "base/text/value.h"
 #include "proto/names.h"
 #include "state/auth/grants.h"
+#include "state/auth/groups.h"
 #include "state/auth/identifiers.h"
 #include "state/auth/leaving.h"
 #include "state/auth/login_email.h"
@@ -156,6 +157,16 @@ Wf__User *wf_user_read(struct wf_db *db, struct wf_arena *a, const char *name)
     return u;
 }
 
+// A join token without its creator is refused: see state/members/invitations.c.
+static void revoke_join_tokens(struct wf_op *op, const char *user)
+{
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(&op->s->db,
+                  "DELETE FROM marks WHERE kind = ?1 AND part GLOB 'by *' AND name IN"
+                  " (SELECT name FROM marks WHERE kind = ?1 AND part = 'of ' || ?2)",
+                  "is", (int64_t)WF_MARK_INVITED, user);
+}
+
 void wf_user_put(struct wf_op *op, const Wf__User *u)
 {
     struct wf_user_row old;
@@ -170,6 +181,8 @@ void wf_user_put(struct wf_op *op, const Wf__User *u)
               "siisii", u->name, (int64_t)u->kind, (int64_t)u->role, u->display_name,
               (int64_t)op->s->meta.last_seq + 1, op->time);
     wf_marks_drop(&op->s->db, WF_MARK_WRITTEN, u->name);
+    if (known && old.role == WF__ROLE__ADMIN && u->role != WF__ROLE__ADMIN)
+        revoke_join_tokens(op, u->name);
     if (known && wf_has_schema(op, WF_SCHEMA_3)) // no credential limits the role of these sessions
         wf_db_run(&op->s->db, "UPDATE tokens SET role = ? WHERE owner = ? AND method IN (?, ?)",
                   "isii", (int64_t)u->role, u->name, (int64_t)WF__LOGIN_METHOD__EMAIL,
@@ -286,6 +299,9 @@ void wf_role_grant(struct wf_op *op, const Wf__GrantRoleRequest *r)
     check_grant(op, r, old);
     if (!wf_fits(op) || !keeps_an_admin(op, r->name, (int)r->role))
         return;
+    if (r->role == WF__ROLE__ADMIN && (!old || old->role != r->role) &&
+        !wf_may_promote(op, r->name))
+        return;
     if ((!old && !need_room(op)) ||
         (*r->successor && !wf_need_new_owner(op, r->name, r->successor)))
         return;
@@ -302,7 +318,8 @@ void wf_role_grant(struct wf_op *op, const Wf__GrantRoleRequest *r)
                                         .what = wf_enum_name(&wf__role__descriptor, (int)r->role),
                                         .role = WF__ROLE__ADMIN});
     if (old && old->role != r->role)
-        answer->orphans = wf_grants_revoke_role(op, r->name, (int)r->role);
+        answer->orphans =
+            wf_grants_revoke_role(op, r->name, (int)r->role, *r->successor ? 0 : (int)old->role);
 }
 
 bool wf_need_removable(struct wf_op *op, const char *name)
@@ -337,6 +354,8 @@ Wf__RevokeRoleResponse *wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleReq
     } else {
         wf_tokens_revoke_of(op, r->name);
     }
+    revoke_join_tokens(op, r->name);
+    wf_groups_forget(op, r->name);
     op->s->hooks->contacts_drop(op, r->name);
     op->s->hooks->calendars_drop_owner(op, r->name);
     const char *naming = wf_things_naming(op, r->name);
@@ -349,7 +368,8 @@ Wf__RevokeRoleResponse *wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleReq
     wf_grant_forget(op, WF_GRANT_ROLE, r->name);
     Wf__RevokeRoleResponse *answer =
         WF_ANSWER(op, Wf__RevokeRoleResponse, wf__revoke_role_response__init);
-    answer->orphans = wf_grants_revoke_role(op, r->name, WF__ROLE__UNSPECIFIED);
+    answer->orphans = wf_grants_revoke_role(op, r->name, WF__ROLE__UNSPECIFIED,
+                                            *r->successor ? 0 : WF__ROLE__ADMIN);
     wf_leaving_tell(op, r->name, answer);
     answer->ends_own_session = wf_has_schema(op, WF_SCHEMA_3) &&
                                wf_db_int(&op->s->db, 0, "SELECT revoked FROM tokens WHERE id = ?",

@@ -159,6 +159,12 @@ bool wf_need_all_scopes(struct wf_op *op, const char *what)
                      op->who->token_id, what);
 }
 
+static void drop_former_makers(struct wf_op *op, const char *id)
+{
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(&op->s->db, "DELETE FROM former_makers WHERE id = ?", "s", id);
+}
+
 // Deletes a grant that has ended if nothing rests on it, then the same for the one that it rests on.
 static void prune(struct wf_op *op, const char *id)
 {
@@ -172,6 +178,7 @@ static void prune(struct wf_op *op, const char *id)
                                               " WHERE parent = ?1)",
                                               "s", id)))) {
         wf_db_run(db, "DELETE FROM grants WHERE id = ?", "s", id);
+        drop_former_makers(op, id);
         id = parent;
     }
 }
@@ -227,8 +234,10 @@ static void store(struct wf_op *op, const char *id, const struct wf_new_grant *g
               "sisssissi", id, (int64_t)g->kind, g->what, g->owner ? g->owner : "",
               g->maker ? g->maker : op->actor->name, (int64_t)(others ? WF__ROLE__ADMIN : g->role),
               parent, *parent ? "" : serial_of(op), adopted ? 0 : op->time);
-    if (before)
+    if (before) {
+        drop_former_makers(op, id);
         prune(op, before);
+    }
 }
 
 static void note_mend(struct wf_op *op, enum wf_grant_kind kind, const char *name)
@@ -425,8 +434,9 @@ bool wf_grants_have_sessions(struct wf_op *op, const char *owner)
 }
 
 // Cuts the grants that fit off their access. orphan is 2 for these until settle().
-#define CUT(which) "UPDATE grants SET cut = 1, orphan = iif(orphan, orphan, 2) WHERE " which
-#define FRESH      "orphan <> 0 AND orphan = 2" // the first half is for the index
+#define CUT(which)  "UPDATE grants SET cut = 1, orphan = iif(orphan, orphan, 2) WHERE " which
+#define TRANSFERRED "id IN (SELECT id FROM former_makers WHERE name = ?)"
+#define FRESH       "orphan <> 0 AND orphan = 2" // the first half is for the index
 
 // Raises the owners' alert, and sends a notice to the admins whom that may miss and to the people of
 // the fresh orphans among the contacts: to WF_PAGED_MAX in all.
@@ -525,8 +535,15 @@ Wf__Orphans *wf_grants_revoke_sessions(struct wf_op *op, const char *owner)
 
 Wf__Orphans *wf_grants_revoke_certificate(struct wf_op *op, const char *serial, const char *name)
 {
-    wf_db_run(&op->s->db, CUT("parent = '' AND ?1 IN ('', serial) AND ?2 IN ('', maker)"), "ss",
-              serial, name);
+    struct wf_db *db = &op->s->db;
+    bool follows = wf_has_schema(op, WF_SCHEMA_4);
+    struct wf_user_row user;
+
+    wf_db_run(db, CUT("parent = '' AND ?1 IN ('', serial) AND ?2 IN ('', maker)"), "ss", serial,
+              follows && *serial ? "" : name);
+    // Revoking the name of a user who has left is a routine step of offboarding.
+    if (follows && !*serial && wf_user_find(db, name, &user))
+        wf_db_run(db, CUT("+parent = '' AND " TRANSFERRED), "s", name);
     return settle(op);
 }
 
@@ -535,8 +552,11 @@ static int64_t suffices_for(int role)
     return role == WF__ROLE__UNSPECIFIED ? -1 : role == WF__ROLE__INGEST ? 0 : role;
 }
 
-Wf__Orphans *wf_grants_revoke_role(struct wf_op *op, const char *user, int role)
+Wf__Orphans *wf_grants_revoke_role(struct wf_op *op, const char *user, int role, int held)
 {
+    if (wf_has_schema(op, WF_SCHEMA_4) && held != WF__ROLE__UNSPECIFIED)
+        wf_db_run(&op->s->db, CUT(TRANSFERRED " AND role > ? AND role <= ?"), "sii", user,
+                  suffices_for(role), suffices_for(held));
     wf_db_run(&op->s->db, CUT("maker = ? AND role > ?"), "si", user, suffices_for(role));
     return settle(op);
 }
@@ -545,6 +565,11 @@ Wf__Orphans *wf_grants_revoke_role(struct wf_op *op, const char *user, int role)
 
 void wf_grants_transfer(struct wf_op *op, const char *user, const char *successor, int role)
 {
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(&op->s->db,
+                  "INSERT OR IGNORE INTO former_makers SELECT maker, id FROM grants"
+                  " WHERE maker = ? AND role > ? AND NOT orphan AND kind <> ?",
+                  "sii", user, suffices_for(role), (int64_t)WF_GRANT_QUIET);
     wf_db_run(
         &op->s->db,
         "UPDATE grants SET maker = ? WHERE maker = ? AND role > ? AND NOT orphan AND kind <> ?",

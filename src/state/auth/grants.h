@@ -103,7 +103,8 @@ bool wf_grants_have_sessions(struct wf_op *op, const char *owner);
 Wf__Orphans *wf_grants_revoke_token(struct wf_op *op, const char *id);
 Wf__Orphans *wf_grants_revoke_sessions(struct wf_op *op, const char *owner);
 Wf__Orphans *wf_grants_revoke_certificate(struct wf_op *op, const char *serial, const char *name);
-Wf__Orphans *wf_grants_revoke_role(struct wf_op *op, const char *user, int role);
+// Also reaches what the user has transferred to a successor, if it needs at most the role held (0: nothing).
+Wf__Orphans *wf_grants_revoke_role(struct wf_op *op, const char *user, int role, int held);
 
 void wf_grants_adopt(struct wf_op *op, const Wf__AdoptGrantsRequest *r);
 

@@ -44,6 +44,16 @@ bool wf_need_login_email(struct wf_op *op, const char *user, const char *address
                                   "%s already logs in with this address: use another", other);
 }
 
+bool wf_may_choose_login_email(struct wf_op *op, const char *user, const char *address)
+{
+    struct wf_login_email old = wf_login_email_of(&op->s->db, op->arena, user);
+    struct wf_user_row u;
+
+    return !*address || !wf_user_find(&op->s->db, user, &u) || u.role != WF__ROLE__ADMIN ||
+           (strcmp(old.address, address) == 0 && !wf_orphaned(&op->s->db, old.grant)) ||
+           wf_need_lasting(op, "set an admin's login email address");
+}
+
 static void drop(struct wf_op *op, const char *user, const char *grant)
 {
     wf_db_run(&op->s->db,
@@ -83,7 +93,8 @@ void wf_login_email_store(struct wf_op *op, const char *user, const char *addres
 static bool may_set(struct wf_op *op, const char *user, const char *address)
 {
     if (op->actor->role == WF__ROLE__ADMIN)
-        return wf_need_all_scopes(op, "a login email address");
+        return wf_need_all_scopes(op, "a login email address") &&
+               wf_may_choose_login_email(op, user, address);
     if (!wf_is(op, user))
         return wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NOT_OWNER,
                          "only an admin can change another user's login email address");

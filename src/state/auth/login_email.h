@@ -17,6 +17,8 @@ struct wf_login_email wf_login_email_of(struct wf_db *db, struct wf_arena *a, co
 
 // Checks that the address is valid, and that no other user has it.
 bool wf_need_login_email(struct wf_op *op, const char *user, const char *address);
+// Checks that a temporary credential does not set the address of an admin.
+bool wf_may_choose_login_email(struct wf_op *op, const char *user, const char *address);
 // Stores a checked address, or removes the address for "". Unused links to the old one stop working.
 void wf_login_email_store(struct wf_op *op, const char *user, const char *address);
 

@@ -8,6 +8,7 @@
 #include "proto/names.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
+#include "state/auth/groups.h"
 #include "state/auth/sessions.h"
 #include "state/core/hooks.h"
 #include "state/core/methods.h"
@@ -88,6 +89,7 @@ static void check(struct wf_op *op, const Wf__Oidc *o)
     wf_need_line(op, "hosted_domain", o->hosted_domain, 0, WF_NAME_MAX);
     check_scopes(op, o);
     check_groups(op, o);
+    wf_groups_check_teams(op, o);
     if (o->role == WF__ROLE__INGEST)
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "role", 0, "a browser needs VIEWER or more");
     wf_need_duration(op, "session_life", o->session_life, WF_SESSION_SECONDS_DEFAULT, 1,
@@ -145,7 +147,8 @@ void wf_oidc_set(struct wf_op *op, const Wf__SetOidcCommand *c)
     ProtobufCBinaryData secret = c->sealed;
     Wf__Oidc *o = c->oidc ? wf_arena_clone(op->arena, &c->oidc->base) : NULL;
 
-    if (!wf_need_all_scopes(op, "the login"))
+    if (!wf_need_all_scopes(op, "the login") ||
+        (o && !wf_need_lasting(op, "change single sign-on")))
         return;
     if (o) {
         o->claim = o->claim[0] != '\0' ? o->claim : "email";
@@ -169,6 +172,7 @@ void wf_oidc_set(struct wf_op *op, const Wf__SetOidcCommand *c)
     }
     if (old)
         wf_grant_forget(op, WF_GRANT_OIDC, wf_oidc_name(op->arena, old));
+    wf_groups_remap(op, old, o);
     WF_ANSWER(op, Wf__SetOidcResponse, wf__set_oidc_response__init)->oidc = o;
 }
 

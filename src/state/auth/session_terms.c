@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/auth/session_terms.h"
 
+#include "state/auth/grants.h"
+#include "state/core/refuse.h"
 #include "state/core/schema.h"
 
 struct wf_session_terms wf_session_terms_read(struct wf_db *db, int64_t token)
@@ -28,6 +30,42 @@ bool wf_caller_is_personal(struct wf_op *op)
 {
     return op->who->session && !op->who->lesser &&
            wf_session_terms_read(&op->s->db, (int64_t)op->cmd->caller->token).personal;
+}
+
+bool wf_caller_is_temporary(struct wf_op *op)
+{
+    return wf_has_schema(op, WF_SCHEMA_4) && *op->who->token_id && !wf_caller_is_personal(op);
+}
+
+bool wf_need_lasting(struct wf_op *op, const char *action)
+{
+    return !wf_caller_is_temporary(op) ||
+           wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
+                     "%s has a fixed lifetime, so it cannot %s: use a certificate, or a console "
+                     "login without a fixed lifetime",
+                     op->who->token_id, action);
+}
+
+// True if one of the user's logins depends on the caller's credential, or on a temporary credential behind it.
+static bool caller_set_up_login(struct wf_op *op, const char *user)
+{
+    return wf_db_int(
+        &op->s->db, 0,
+        "WITH RECURSIVE mine(id) AS (SELECT ?1 UNION SELECT parent FROM grants JOIN mine "
+        "USING(id)),"
+        " theirs(id) AS (SELECT parent FROM grants WHERE owner = ?2 AND kind IN (?3, ?4)"
+        " AND NOT orphan UNION SELECT parent FROM grants JOIN theirs USING(id))"
+        " SELECT 1 FROM mine WHERE id IN theirs AND id GLOB 'tok-*' AND NOT EXISTS (SELECT 1"
+        " FROM session_terms t WHERE t.id = CAST(substr(mine.id, 5) AS INTEGER) AND personal)",
+        "ssii", op->who->token_id, user, (int64_t)WF_GRANT_SESSION, (int64_t)WF_GRANT_LOGIN_EMAIL);
+}
+
+bool wf_may_promote(struct wf_op *op, const char *user)
+{
+    return !wf_caller_is_temporary(op) ||
+           (wf_need_all_scopes(op, "the admin role") &&
+            (!caller_set_up_login(op, user) ||
+             wf_need_lasting(op, "give the admin role to a user whose login it has set up")));
 }
 
 void wf_session_renew(struct wf_op *op, int64_t token)

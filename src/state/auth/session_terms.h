@@ -21,6 +21,13 @@ void wf_session_terms_store(struct wf_op *op, int64_t token, struct wf_session_t
 // True if the caller uses a personal session that still has all rights of its user.
 bool wf_caller_is_personal(struct wf_op *op);
 
+// True if the caller uses a token, or a session that is not personal. False before schema 4.
+bool wf_caller_is_temporary(struct wf_op *op);
+// Refuses such a caller. action: "change single sign-on".
+bool wf_need_lasting(struct wf_op *op, const char *action);
+// Checks that making the user an admin gives the caller no wider or longer access.
+bool wf_may_promote(struct wf_op *op, const char *user);
+
 // Extends an open session to the default lifetime from now, as far as its terms allow.
 void wf_session_renew(struct wf_op *op, int64_t token);
 

@@ -6,6 +6,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
+#include "state/auth/groups.h"
 #include "state/auth/oidc.h"
 #include "state/auth/principal.h"
 #include "state/auth/tokens.h"
@@ -123,6 +124,11 @@ static void announce(struct wf_op *op, int64_t number, int64_t pushed_out)
 
     if (!s) // the database has failed
         return;
+    if (*s->browser && wf_has_schema(op, WF_SCHEMA_4)) // a login ends the unused invitation
+        wf_db_run(
+            &op->s->db,
+            "UPDATE tokens SET revoked = 1 WHERE owner = ? AND method = ? AND opened_ends <> 0",
+            "si", s->owner, (int64_t)WF__LOGIN_METHOD__INVITATION);
     WF_ANSWER(op, Wf__CreateLoginLinkResponse, wf__create_login_link_response__init)->session = s;
     const char *did = s->method == WF__LOGIN_METHOD__INVITATION ? "invited"
                       : s->method == WF__LOGIN_METHOD__EMAIL    ? "emailed a login link to"
@@ -191,6 +197,10 @@ bool wf_login_issue_link(struct wf_op *op, struct wf_new_token link)
     link.role = owner.role;
     link.opened_ends = link.ends; // opening it renews it
     link.terms = (struct wf_session_terms){renewal_limit(op), true};
+    if (owner.role == WF__ROLE__ADMIN && wf_caller_is_temporary(op)) {
+        link.terms = inherited_terms(op, 0);
+        link.ends = link.opened_ends = earlier(link.ends, link.terms.until);
+    }
     if (caller.kind == WF__ACTOR_KIND__NODE) // a user may have the node's name
         op->self.name = wf_the_pager.name;
     begin(op, &link);
@@ -309,6 +319,8 @@ static void begin_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c)
     if (!o->session_life && t.role == op->who->role)
         t.terms = (struct wf_session_terms){t.ends, true};
     begin(op, &t);
+    if (wf_fits(op))
+        wf_groups_remember(op, c);
 }
 
 // A request id is remembered under the name that it was looked up by: the node's.

@@ -17,6 +17,7 @@
 #include "state/auth/tokens.h"
 
 // Creates an invitation or an emailed link, which opens a personal session with the owner's role.
+// An admin's session is temporary instead if the caller is, and expires with the caller's credential.
 // Requires secret_hash, owner, method and ends. False after refusing.
 bool wf_login_issue_link(struct wf_op *op, struct wf_new_token link);
 

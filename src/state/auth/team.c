@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "base/limits.h"
+#include "state/auth/groups.h"
 #include "state/core/refuse.h"
 #include "state/core/things.h"
 #include "watchfire/v1/team.pb-c.h"
@@ -18,4 +19,5 @@ const struct wf_kind wf_kind_team = {
     .type = &wf__team__descriptor,
     .names = {{.field = "manager"}, {.field = "members"}, {.field = "synced_members"}},
     .check = check,
+    .may_go = wf_need_unmapped_team,
 };

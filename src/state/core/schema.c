@@ -366,6 +366,17 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         // state/members/settings.h. One row. sealed: the S3 secret.
         "CREATE TABLE settings_secrets(id INTEGER PRIMARY KEY, heartbeat_url TEXT NOT NULL,"
         " sealed BLOB NOT NULL) STRICT",
+        // state/auth/grants.h. name: an earlier maker of the grant, who had a successor.
+        "CREATE TABLE former_makers(name TEXT NOT NULL, id TEXT NOT NULL, PRIMARY KEY(name, id))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX former_makers_of ON former_makers(id)",
+        // state/auth/groups.h. Each user also has a row with the name ''.
+        "CREATE TABLE user_groups(user TEXT NOT NULL, name TEXT NOT NULL, PRIMARY KEY(user, name))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX user_groups_named ON user_groups(name)",
+        "CREATE TABLE group_teams(team TEXT NOT NULL, name TEXT NOT NULL, PRIMARY KEY(team, name))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX group_teams_named ON group_teams(name)",
         // state/members/ca.h
         "CREATE TABLE cluster_cas(id INTEGER PRIMARY KEY, retired INTEGER NOT NULL,"
         " certificate TEXT NOT NULL, fingerprint TEXT NOT NULL, expires_at INTEGER NOT NULL,"

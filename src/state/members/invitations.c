@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "state/auth/grants.h"
 #include "state/auth/principal.h"
 #include "state/auth/revoked.h"
 #include "state/auth/tokens.h"
@@ -65,6 +66,9 @@ static void store_creator(struct wf_op *op, const char *name)
     char *hex = wf_arena_alloc(op->arena, 2 * packed.len + 1);
     wf_mark_set(&op->s->db, WF_MARK_INVITED, name,
                 wf_arena_printf(op->arena, "by %s", wf_hex(packed.data, packed.len, hex)), 1);
+    if (wf_has_schema(op, WF_SCHEMA_4)) // lets a demotion or removal delete the mark above
+        wf_mark_set(&op->s->db, WF_MARK_INVITED, name,
+                    wf_arena_printf(op->arena, "of %s", op->actor->name), 1);
 }
 
 static const Wf__Caller *load_creator(struct wf_db *db, struct wf_arena *a, const char *name)
@@ -106,7 +110,8 @@ void wf_invitation_create(struct wf_op *op, const Wf__InviteMemberCommand *c)
     struct wf_err err;
     int64_t ttl = 0;
 
-    if (!wf_need_message(op, "request", r))
+    if (!wf_need_message(op, "request", r) ||
+        (wf_has_schema(op, WF_SCHEMA_4) && !wf_need_all_scopes(op, "up a node")))
         return;
     wf_need_range(op, "token_hash", c->token_hash.len, WF_HASH_SIZE, WF_HASH_SIZE);
     wf_need_duration(op, "ttl", r->ttl, TTL_S, 1, TTL_MAX_S, &ttl);

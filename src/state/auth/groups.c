@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/auth/groups.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "state/auth/access.h"
+#include "state/auth/grants.h"
+#include "state/auth/oidc.h"
+#include "state/auth/tokens.h"
+#include "state/core/hooks.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+
+enum { GROUP_TEAMS_MAX = 1000 };
+
+struct names {
+    const char **all;
+    size_t n, capacity;
+};
+
+static void collect(struct wf_op *op, struct names *to, sqlite3_stmt *q)
+{
+    while (wf_db_next(&op->s->db, q)) {
+        if (to->n == to->capacity) {
+            to->capacity = 2 * to->capacity + 8;
+            const char **all = wf_arena_calloc(op->arena, to->capacity, sizeof *all);
+            for (size_t i = 0; i < to->n; i++)
+                all[i] = to->all[i];
+            to->all = all;
+        }
+        to->all[to->n++] = wf_arena_text(op->arena, wf_db_text(q, 0));
+    }
+}
+
+// --- teams ---
+
+void wf_groups_check_teams(struct wf_op *op, const Wf__Oidc *o)
+{
+    if (!wf_need_range(op, "group_teams", o->n_group_teams, 0, GROUP_TEAMS_MAX))
+        return;
+    for (size_t i = 0; i < o->n_group_teams && wf_fits(op); i++) {
+        wf_need_line(op, wf_arena_printf(op->arena, "group_teams[%zu].group", i),
+                     o->group_teams[i]->group, 1, WF_OIDC_CLIENT_MAX);
+        if (wf_thing_revision(&op->s->db, &wf_kind_team, o->group_teams[i]->team) == 0)
+            wf_need_thing(op, &wf_kind_team, wf_arena_printf(op->arena, "group_teams[%zu].team", i),
+                          o->group_teams[i]->team);
+    }
+}
+
+bool wf_need_unmapped_team(struct wf_op *op, const char *team)
+{
+    return !wf_has_schema(op, WF_SCHEMA_4) ||
+           !wf_db_int(&op->s->db, 0, "SELECT 1 FROM group_teams WHERE team = ?", "s", team) ||
+           wf_refuse(
+               op, WF_FAILED_PRECONDITION, WF_WHY_STILL_USED,
+               "team %s is used by single sign-on: ask an admin to remove its group mapping first",
+               team);
+}
+
+static void sync_team(struct wf_op *op, const char *name)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Team *team = (Wf__Team *)wf_thing_find(db, op->arena, &wf_kind_team, name);
+    struct names members = {0};
+
+    if (!team)
+        return;
+    collect(op, &members,
+            wf_db_query(db,
+                        "SELECT DISTINCT user FROM group_teams CROSS JOIN user_groups USING(name) "
+                        "WHERE team = ? ORDER BY user",
+                        "s", name));
+    bool same = members.n == team->n_synced_members;
+    for (size_t i = 0; same && i < members.n; i++)
+        same = strcmp(members.all[i], team->synced_members[i]) == 0;
+    if (same)
+        return;
+    team->synced_members = members.all;
+    team->n_synced_members = members.n;
+    wf_thing_replace(
+        op, &wf_kind_team, &team->base,
+        wf_arena_printf(op->arena, "Single sign-on updated the members of the team %s", name));
+}
+
+static void sync_teams(struct wf_op *op, const struct names *teams)
+{
+    for (size_t i = 0; i < teams->n; i++)
+        sync_team(op, teams->all[i]);
+}
+
+// login NULL: forgets the user.
+static void store(struct wf_op *op, const char *user, const Wf__OidcSessionCommand *login)
+{
+    static const char teams_of[] = "SELECT DISTINCT team FROM user_groups CROSS JOIN group_teams "
+                                   "USING(name) WHERE user = ? ORDER BY team";
+    struct wf_db *db = &op->s->db;
+    struct names teams = {0};
+
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return;
+    collect(op, &teams, wf_db_query(db, teams_of, "s", user));
+    wf_db_run(db, "DELETE FROM user_groups WHERE user = ?", "s", user);
+    for (size_t i = 0; login && i <= login->n_groups; i++)
+        wf_db_run(db, "INSERT OR IGNORE INTO user_groups VALUES(?, ?)", "ss", user,
+                  i < login->n_groups ? login->groups[i] : "");
+    collect(op, &teams, wf_db_query(db, teams_of, "s", user));
+    sync_teams(op, &teams);
+}
+
+void wf_groups_remember(struct wf_op *op, const Wf__OidcSessionCommand *c)
+{
+    store(op, c->user, c);
+}
+
+void wf_groups_forget(struct wf_op *op, const char *user)
+{
+    store(op, user, NULL);
+}
+
+// --- roles ---
+
+// Lowers the user's role. UNSPECIFIED leaves a viewer, whose single sign-on sessions end.
+static void demote(struct wf_op *op, const char *name, Wf__Role role)
+{
+    Wf__User *u = wf_user_read(&op->s->db, op->arena, name);
+    const char *display = op->display;
+
+    if (!u || u->kind != WF__ACTOR_KIND__USER ||
+        (u->role == WF__ROLE__ADMIN && !wf_other_admins(op, name)))
+        return;
+    if (role == WF__ROLE__UNSPECIFIED) {
+        wf_db_run(&op->s->db,
+                  WF_TOKENS_REVOKE("SELECT id FROM tokens WHERE owner = ? AND method = ?"), "si",
+                  name, (int64_t)WF__LOGIN_METHOD__OIDC);
+        op->s->access++;
+        role = WF__ROLE__VIEWER;
+    }
+    if (u->role == WF__ROLE__INGEST || u->role <= role)
+        return;
+    u->role = role;
+    op->display = "Single sign-on";
+    wf_user_put(op, u);
+    op->s->hooks->roles_access_changed(op);
+    op->display = display;
+}
+
+void wf_groups_check_loss(struct wf_op *op, const Wf__OidcSessionCommand *c)
+{
+    const Wf__Oidc *o = wf_oidc_read(&op->s->db, op->arena, NULL);
+
+    if (!wf_has_schema(op, WF_SCHEMA_4) || !o || o->revision != c->revision ||
+        o->n_group_roles == 0 || c->group_role != WF__ROLE__UNSPECIFIED ||
+        o->default_role != WF__ROLE__UNSPECIFIED ||
+        wf_orphaned(&op->s->db, wf_grant_id(op->arena, WF_GRANT_OIDC, wf_oidc_name(op->arena, o))))
+        return;
+    wf_groups_forget(op, c->user);
+    demote(op, c->user, WF__ROLE__UNSPECIFIED);
+}
+
+static Wf__Role mapped_role(const Wf__Oidc *o, const char *const *groups, size_t n)
+{
+    Wf__Role role = WF__ROLE__UNSPECIFIED;
+
+    for (size_t i = 0; i < o->n_group_roles; i++)
+        for (size_t k = 0; k < n; k++)
+            if (o->group_roles[i]->role > role && strcmp(o->group_roles[i]->group, groups[k]) == 0)
+                role = o->group_roles[i]->role;
+    return role != WF__ROLE__UNSPECIFIED ? role : o->default_role;
+}
+
+static void lower_roles(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc *o)
+{
+    struct wf_db *db = &op->s->db;
+    bool narrower = o->default_role < old->default_role;
+    struct names users = {0};
+
+    for (size_t i = 0; i < old->n_group_roles; i++)
+        narrower |= mapped_role(o, &old->group_roles[i]->group, 1) < old->group_roles[i]->role;
+    if (!narrower)
+        return;
+    // The groups of a login before schema 4 are unknown, so its user has to log in again.
+    wf_db_run(db,
+              WF_TOKENS_REVOKE("SELECT id FROM tokens WHERE method = ? AND NOT EXISTS (SELECT 1 "
+                               "FROM user_groups WHERE user = owner)"),
+              "i", (int64_t)WF__LOGIN_METHOD__OIDC);
+    op->s->access++;
+    collect(op, &users,
+            wf_db_query(db, "SELECT user FROM user_groups WHERE name = '' ORDER BY user", ""));
+    for (size_t i = 0; i < users.n; i++) {
+        struct names groups = {0};
+        collect(op, &groups,
+                wf_db_query(db, "SELECT name FROM user_groups WHERE user = ?", "s", users.all[i]));
+        Wf__Role role = mapped_role(o, groups.all, groups.n);
+        if (role < mapped_role(old, groups.all, groups.n))
+            demote(op, users.all[i], role);
+    }
+}
+
+void wf_groups_remap(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc *o)
+{
+    static const char mapped[] =
+        "SELECT DISTINCT team FROM group_teams WHERE team > '' ORDER BY team";
+    struct wf_db *db = &op->s->db;
+    struct names teams = {0};
+
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return;
+    if (old && o && old->n_group_roles > 0 && o->n_group_roles > 0)
+        lower_roles(op, old, o);
+    if (!old || !o || strcmp(old->issuer, o->issuer) != 0)
+        wf_db_run(db, "DELETE FROM user_groups WHERE user > ''", "");
+    collect(op, &teams, wf_db_query(db, mapped, ""));
+    wf_db_run(db, "DELETE FROM group_teams WHERE team > ''", "");
+    for (size_t i = 0; o && i < o->n_group_teams; i++)
+        wf_db_run(db, "INSERT OR IGNORE INTO group_teams VALUES(?, ?)", "ss",
+                  o->group_teams[i]->team, o->group_teams[i]->group);
+    collect(op, &teams, wf_db_query(db, mapped, ""));
+    sync_teams(op, &teams);
+}
