@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "base/limits.h"
+#include "state/auth/groups.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
@@ -44,4 +45,5 @@ const struct wf_kind wf_kind_team = {
     .names = {{.field = "manager"}, {.field = "members"}, {.field = "synced_members"}},
     .check = check,
     .changed = changed,
+    .may_go = wf_need_unmapped_team,
 };
