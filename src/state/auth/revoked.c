@@ -268,6 +268,10 @@ static void shut_out(struct wf_op *op, const char *serial, const char *node, wf_
     struct wf_db *db = &op->s->db;
 
     wf_givers_oust(op, serial[0] != '\0' ? serial : node);
+    // A spare may repeat its join, which hands out new keys. A serial number may be any spare's.
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(db, "UPDATE marks SET part = 'revoked' WHERE kind = ? AND ? IN ('', name)", "is",
+                  (int64_t)WF_MARK_REDEEMED, node);
     if (serial[0] != '\0') {
         wf_mark_set(db, WF_MARK_SERIAL, serial, node, at);
         return;

@@ -391,9 +391,8 @@ void wf_ca_renew(struct wf_op *op, const Wf__RenewCertificatesRequest *r)
 {
     struct wf_ca_state s;
     uint32_t days = r->days ? r->days : WF_CA_RENEWAL_DAYS;
-    if (!wf_need_range(op, "days", days, 1, WF_CA_RENEWAL_DAYS_MAX))
+    if (!begin_change(op, &s) || !wf_need_range(op, "days", days, 1, WF_CA_RENEWAL_DAYS_MAX))
         return;
-    load(&op->s->db, op->arena, &s);
     if (!s.newest) {
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_CONFIG,
                   "the CA key is not replicated: run `watchfire ca share` first, or run `watchfire "

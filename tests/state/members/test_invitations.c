@@ -55,6 +55,29 @@ static void only_the_same_request_may_use_a_token_again(void **state)
     assert_int_equal(managed(), 0);
 }
 
+static void repeat_after_revoking(const char *certificate)
+{
+    assert_int_equal(invite("ada", KEY), WF_OK);
+    assert_int_equal(redeem(KEY, KEY), WF_OK);
+    gru_becomes(WF__MEMBER_ROLE__SPARE);
+    ok("ada", "revoke_certificate", "'kind':'ACTOR_KIND_NODE','name':'other'");
+    assert_int_equal(redeem(KEY, KEY), WF_OK);
+    ok("ada", "revoke_certificate", "%s", certificate);
+    assert_int_equal(redeem(KEY, KEY), WF_ALREADY_EXISTS);
+}
+
+static void a_spare_revoked_by_name_cannot_repeat_its_join(void **state)
+{
+    (void)state;
+    repeat_after_revoking("'kind':'ACTOR_KIND_NODE','name':'gru'");
+}
+
+static void a_spare_revoked_by_serial_number_cannot_repeat_its_join(void **state)
+{
+    (void)state;
+    repeat_after_revoking("'serial':'b7'");
+}
+
 static void replaced_expired_and_cancelled_tokens_are_refused(void **state)
 {
     (void)state;
@@ -116,6 +139,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(only_the_same_request_may_use_a_token_again),
+        PAGING_TEST(a_spare_revoked_by_name_cannot_repeat_its_join),
+        PAGING_TEST(a_spare_revoked_by_serial_number_cannot_repeat_its_join),
         PAGING_TEST(replaced_expired_and_cancelled_tokens_are_refused),
         PAGING_TEST(a_token_ends_with_its_creators_access),
         PAGING_TEST(two_tokens_for_one_address_admit_one_node),
