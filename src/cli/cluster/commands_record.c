@@ -8,9 +8,11 @@
 #include "watchfire/v1/encryption.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
 
-#define KNEW_SECRETS "watchfire cluster rotate-key   # its files still decrypt your secrets"
-#define MEMBER_ARG   ARG("NAME", "name", STRING, "the member")
-#define MEMBER_IS    "{member.name} ({member.region}) is now a {member.role}"
+#define KNEW_SECRETS                                                                               \
+    "watchfire cluster rotate-key   # its files still decrypt your secrets\n"                      \
+    "watchfire ca add   # then ca drop, if it had the CA key: its files give admin access"
+#define MEMBER_ARG ARG("NAME", "name", STRING, "the member")
+#define MEMBER_IS  "{member.name} ({member.region}) is now a {member.role}"
 
 static const struct wf_cli_command commands[] = {
     {.noun = "log",

@@ -55,10 +55,13 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
             cli, "Not stored yet on {members_without_key}: a member fetches the key when it runs",
             response);
     if (r->phase == WF__KEY_ROTATION_PHASE__FINISHED)
-        wf_cli_line(cli,
-                    "Backups with a recovery bundle include the new key. Otherwise, keep a copy of "
-                    "the file keyring from a server's data directory (docs/operate/backups.md).",
-                    response);
+        wf_cli_line(
+            cli,
+            "Backups with a recovery bundle include the new key. Otherwise, keep a copy of "
+            "the file keyring from a server's data directory (docs/operate/backups.md).\n"
+            "If a removed server had the CA key, its files still give admin access: run "
+            "`watchfire ca add`, then `watchfire ca drop` (docs/operate/encryption-key.md).",
+            response);
     show_secrets(cli, r, true, "No node can decrypt these secrets. Set them again:");
     show_secrets(cli, r, false,
                  "A removed server's files still have these secrets. If the files left your "

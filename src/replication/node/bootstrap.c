@@ -41,10 +41,9 @@ int wf_check_not_ended(struct wf_log_store *store, struct wf_err *err)
                               fence.why);
     return wf_fail_reason(
         err, WF_FAILED_PRECONDITION, wf_reason_of(fence.ended),
-        "%s. Its data is intact: if the others are gone, or this is wrong, \"watchfired recover "
-        "--config FILE --force --leave-behind\" makes it a cluster of its own. Otherwise, to use "
-        "the "
-        "machine again, empty its data directory and add it under a new name",
+        "%s. To use the machine again, empty its data directory and add it under a new name. "
+        "Its data is intact: only if the others are gone, or this is wrong, \"watchfired recover "
+        "--config FILE --force --leave-behind\" makes it a cluster of its own",
         fence.why);
 }
 
