@@ -69,7 +69,7 @@ static bool is_endpoint(const char *url)
 {
     const char *path = path_of(url);
 
-    return path && (!*path || strcmp(path, "/") == 0);
+    return path && strspn(url, LOWER) == strcspn(url, ":") && (!*path || strcmp(path, "/") == 0);
 }
 
 static bool is_hostname(const char *name)
@@ -101,7 +101,7 @@ static bool is_s3_url(const char *url)
     size_t n = strspn(bucket, DIGITS LOWER "-.");
     return n >= 3 && n <= LABEL_MAX && (bucket[n] == '\0' || bucket[n] == '/') &&
            consists_of(bucket, ALNUM "-._/", S3_URL_MAX) && !strstr(bucket, "..") &&
-           !strstr(bucket, "//") && !strstr(bucket, "/./");
+           !strstr(bucket, "//") && !strstr(bucket, "/./") && url[strlen(url) - 1] != '.';
 }
 
 static bool is_region(const char *text)
@@ -138,7 +138,9 @@ const char *wf_setting_problem(const char *field, const char *value)
          "an HTTPS URL, such as https://acme.example.org/directory"},
         {"acme_email", is_email, "one email address"},
         {"proxy_listen", is_interface, "all, advertised or loopback"},
-        {"s3_url", is_s3_url, "like s3://bucket/prefix, with only letters, digits and -._/"},
+        {"s3_url", is_s3_url,
+         "like s3://bucket/prefix, with only letters, digits and -._/, and 3 to 63 of them in the "
+         "bucket"},
         {"s3_endpoint", is_endpoint,
          "a URL without a user or path, such as https://s3.example.org"},
         {"s3_region", is_region, "a region's name, such as eu-central-1"},

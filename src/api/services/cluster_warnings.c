@@ -141,8 +141,9 @@ static void warn_of_backups(const struct wf_node_status *s, const struct wf_back
     }
     if (b && b->own_disk && !b->bucket)
         add(w, WF_WARNING_BACKUPS,
-            "this node's backups are on its own disk, and would be lost with it: set "
-            "backup.s3_url, or a backup.folder on another disk");
+            "this node's backups are on its own disk, and would be lost with it: run "
+            "`watchfire settings set --s3-url s3://BUCKET/PREFIX`, or set a backup.folder on "
+            "another disk");
     else if (b && b->bundle_fails)
         add(w, WF_WARNING_BACKUPS,
             "this node cannot store its recovery bundle, which a restore on a new machine needs: "

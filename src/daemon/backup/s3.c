@@ -412,11 +412,13 @@ int wf_s3_open(struct wf_s3 **out, const struct wf_settings *settings,
         check("region", region, wf_s3_region_problem, err) != WF_OK)
         return WF_INVALID_ARGUMENT;
     if (!id || !*id || !secret || !*secret || !fits_header(id) || !fits_header(token))
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
-                              "no valid credentials for %s: set backup.s3_access_key_id and "
-                              "backup.s3_secret_access_key, or AWS_ACCESS_KEY_ID and "
-                              "AWS_SECRET_ACCESS_KEY",
-                              settings->s3_url);
+        return wf_fail_reason(
+            err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
+            "no valid credentials for %s: run `watchfire settings set --s3-access-key-id ID` and "
+            "`watchfire settings s3-secret`, or set backup.s3_access_key_id and "
+            "backup.s3_secret_access_key, or AWS_ACCESS_KEY_ID and "
+            "AWS_SECRET_ACCESS_KEY",
+            settings->s3_url);
     if (curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK)
         return wf_fail(err, WF_INTERNAL, "cannot initialise libcurl");
     struct wf_s3 *s3 = g_new0(struct wf_s3, 1);

@@ -80,6 +80,9 @@ static void drop_misfits(struct wf_arena *a, struct wf_overlay *o, const struct 
         leave_out(a, o, "public.name");
         shared->public_name = NULL;
     }
+    // Without its endpoint, the bucket would be looked for at AWS.
+    if (shared->s3_endpoint && wf_config_key_named("backup.s3_endpoint")->rule(shared->s3_endpoint))
+        shared->s3_url = NULL;
     // Credentials belong to one server and account.
     bool own_server = own->s3_endpoint && g_strcmp0(own->s3_endpoint, shared->s3_endpoint) != 0;
     if (own_server || (own->s3_url && g_strcmp0(own->s3_url, shared->s3_url) != 0))

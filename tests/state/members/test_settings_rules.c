@@ -38,6 +38,8 @@ static void invalid_values_are_refused(void **state)
         "'s3_url':'/mnt/backups'",
         "'s3_url':'s3://bucket/../other'",
         "'s3_endpoint':'file:///tmp'",
+        "'s3_endpoint':'HTTP://127.0.0.1:9000'",
+        "'s3_url':'s3://bucket/.'",
         "'s3_region':'a.example/'",
         "'s3_access_key_id':'a\\r\\nb'",
         "'heartbeat_url':'file:///tmp/x'",
