@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/doctor/diagnosis.h"
+#include "pager/cluster_settings.h"
 #include "pager/finding_groups.h"
 #include "pager/silenced_text.h"
 #include "proto/time.h"
@@ -120,11 +121,34 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
     return WF_OK;
 }
 
+static void check_self_monitoring_suppressed(struct wf_diagnosis *d,
+                                             const struct wf_owner_reach *reach)
+{
+    if (reach->silence)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__OWNERS, "OWNERS_UNREACHABLE", true, "",
+                      WF_DOCTOR_TEXT(d,
+                                     "the silence %s suppresses alerts about Watchfire itself, so "
+                                     "a lost server or region would page nobody",
+                                     reach->silence),
+                      WF_DOCTOR_TEXT(d,
+                                     "add the matcher service!=" WF_OWNERS_SERVICE
+                                     " to it, or run `watchfire silence delete %s`",
+                                     reach->silence));
+    else if (reach->in_maintenance)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__OWNERS, "OWNERS_UNREACHABLE", true, "",
+                      "the service " WF_OWNERS_SERVICE
+                      " is in maintenance, so a lost server or region would page nobody",
+                      "when your work is done, run `watchfire service resume " WF_OWNERS_SERVICE
+                      "`");
+}
+
 int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     struct wf_owner_reach owners;
     *token = "";
     int rc = wf_state_owner_reach(d->api->reader, d->now, &owners, err);
+    if (rc == WF_OK && owners.reachable)
+        check_self_monitoring_suppressed(d, &owners);
     if (rc != WF_OK || owners.reachable)
         return rc;
     Wf__DoctorFinding *f = wf_doctor_add(
@@ -144,13 +168,14 @@ int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf
 // Warns of a period without pages if it overlaps the next 24 hours. Either time may be absent.
 static void check_suppression(struct wf_diagnosis *d, const Google__Protobuf__Timestamp *start,
                               const Google__Protobuf__Timestamp *end, const char *code,
-                              const char *subject, const char *problem, const char *fix)
+                              bool critical, const char *subject, const char *problem,
+                              const char *fix)
 {
     wf_unix_ms from = start ? wf_timestamp_ms(start) : 0;
     if (from > d->now + WF_DOCTOR_HORIZON_MS || (end && wf_timestamp_ms(end) <= d->now))
         return;
     Wf__DoctorFinding *f =
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, code, false, subject, problem, fix);
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, code, critical, subject, problem, fix);
     if (from > d->now)
         f->starts_at = wf_arena_time(&d->arena, from);
 }
@@ -172,7 +197,7 @@ static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
                       WF_DOCTOR_TEXT(d, "run `watchfire service live %s`", s->name));
     if (s->maintenance_ends_at)
         check_suppression(
-            d, s->maintenance_starts_at, s->maintenance_ends_at, "IN_MAINTENANCE", subject,
+            d, s->maintenance_starts_at, s->maintenance_ends_at, "IN_MAINTENANCE", false, subject,
             "it is in maintenance and pages nobody",
             WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire service resume %s`",
                            s->name));
@@ -224,6 +249,27 @@ static int check_silenced_monitors(struct wf_diagnosis *d, const Wf__Silence *s,
     return WF_OK;
 }
 
+static int check_silenced_services(struct wf_diagnosis *d, const Wf__Silence *s, int64_t *work,
+                                   struct wf_err *err)
+{
+    struct wf_silenced_services found;
+    int rc = wf_state_silenced_services(d->api->reader, s, &found, work, err);
+    if (rc != WF_OK || found.n == 0)
+        return rc;
+    const char *services =
+        found.any_name
+            ? (s->condition && s->condition->skipped ? "all unrestricted services" : "all services")
+        : found.n == 1 ? found.first
+                       : WF_DOCTOR_TEXT(d, "%s and other services", found.first);
+    check_suppression(
+        d, s->starts_at, s->ends_at, "SERVICE_SILENCED", found.any_name,
+        WF_DOCTOR_TEXT(d, "silence %s", s->name),
+        WF_DOCTOR_TEXT(d, "it suppresses every %salert of %s%s", s->n_matchers ? "critical " : "",
+                       services, s->n_hours ? " during its hours" : ""),
+        WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire silence delete %s`", s->name));
+    return WF_OK;
+}
+
 int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListSilencesRequest request = WF__LIST_SILENCES_REQUEST__INIT;
@@ -240,16 +286,10 @@ int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct 
             return WF_OK;
         }
         int rc = check_silenced_monitors(d, s, &work, err);
+        if (rc == WF_OK)
+            rc = check_silenced_services(d, s, &work, err);
         if (rc != WF_OK)
             return rc;
-        if (s->n_matchers == 0 && !(s->condition && s->condition->skipped))
-            check_suppression(
-                d, s->starts_at, s->ends_at, "SERVICE_SILENCED",
-                WF_DOCTOR_TEXT(d, "silence %s", s->name),
-                WF_DOCTOR_TEXT(d, "it suppresses every alert of %s%s", s->service,
-                               s->n_hours ? " during its hours" : ""),
-                WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire silence delete %s`",
-                               s->name));
     }
     *token = r->next_page_token;
     return WF_OK;

@@ -31,7 +31,7 @@ static const struct {
     {WF__DOCTOR_CHECK__SCHEDULES, "Schedules"},
     {WF__DOCTOR_CHECK__SERVICES, "Services"},
     {WF__DOCTOR_CHECK__BACKUPS, "Backups"},
-    {WF__DOCTOR_CHECK__HEARTBEAT, "Outside heartbeat"},
+    {WF__DOCTOR_CHECK__HEARTBEAT, "External heartbeat"},
 };
 
 static const char *title_of(Wf__DoctorCheck check)

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text/words.h"
 #include "pager/match/matcher.h"
 #include "proto/fields.h"
 #include "proto/time.h"
@@ -325,6 +326,68 @@ int wf_state_silenced(struct wf_state_reader *r, const Wf__Silence *silence,
     *out = read_silenced(r, silence, work);
     return wf_reader_finish(r, WF_OK, err);
 }
+
+// --- whole services ---
+
+static bool tests_labels(const Wf__Silence *silence)
+{
+    struct wf_matcher m;
+
+    for (size_t i = 0; i < silence->n_matchers; i++)
+        if (wf_matcher_read(silence->matchers[i], &m) ||
+            !wf_word_among(m.name, "service severity source summary"))
+            return true;
+    return false;
+}
+
+// A matcher that accepts this meaningless text is taken to accept any.
+#define ANY_TEXT "zq7x"
+
+static bool matches_any_alert(struct survey *s, const Wf__Silence *silence,
+                              const Wf__Service *service)
+{
+    Wf__Signal any = WF__SIGNAL__INIT;
+    int64_t steps = WF_SILENCE_STEPS;
+
+    any.summary = any.source = ANY_TEXT;
+    any.severity = WF__ALERT_SEVERITY__CRITICAL;
+    enum wf_match result =
+        wf_service_matchers_test(s->arena, silence->matchers, silence->n_matchers, service, &any,
+                                 WF_EVERY_RECIPIENT, &steps);
+    s->work += (WF_SILENCE_STEPS - steps) / STEPS_PER_WORK;
+    return result == WF_MATCH_YES;
+}
+
+int wf_state_silenced_services(struct wf_state_reader *r, const Wf__Silence *silence,
+                               struct wf_silenced_services *out, int64_t *work, struct wf_err *err)
+{
+    const int64_t kind = WF__CONFIG_CHANGED__THING_SERVICE;
+    Wf__Service other = WF__SERVICE__INIT;
+    const Wf__Service *service;
+
+    *out = (struct wf_silenced_services){0};
+    if (tests_labels(silence))
+        return WF_OK;
+    struct wf_arena_mark start = wf_arena_here(&r->arena);
+    struct survey s = begin(r->db, &r->arena, 0, WF_SILENCED_READ_WORK);
+    struct wf_arena_mark mark = wf_arena_here(s.arena);
+    sqlite3_stmt *q =
+        *silence->service
+            ? wf_db_query(s.db, "SELECT doc FROM things WHERE kind = ? AND name = ?", "is", kind,
+                          silence->service)
+            : wf_db_query(s.db, "SELECT doc FROM things WHERE kind = ? ORDER BY name", "i", kind);
+    for (; (service = next(&s, &wf__service__descriptor, q)); wf_arena_back(s.arena, mark))
+        if (matches_any_alert(&s, silence, service) &&
+            !wf_silence_skips(s.db, s.arena, silence, service) && out->n++ == 0)
+            (void)snprintf(out->first, sizeof out->first, "%s", service->name);
+    other.name = ANY_TEXT;
+    out->any_name = !*silence->service && matches_any_alert(&s, silence, &other);
+    *work += s.work;
+    wf_arena_back(s.arena, start);
+    return wf_reader_finish(r, WF_OK, err);
+}
+
+// --- previews ---
 
 int wf_query_match_preview_by(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
                               Wf__SilenceAuthor *author, ProtobufCMessage **out, struct wf_err *err)

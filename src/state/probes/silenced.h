@@ -23,6 +23,16 @@ Wf__SilencedMonitors *wf_silenced_since(struct wf_op *op, uint64_t seq);
 int wf_state_silenced(struct wf_state_reader *r, const Wf__Silence *silence,
                       Wf__SilencedMonitors **out, int64_t *work, struct wf_err *err);
 
+// The services of which a silence suppresses every critical alert, whatever its labels and text.
+struct wf_silenced_services {
+    int n;
+    char first[WF_USER_NAME_MAX + 1];
+    bool any_name; // its matchers fit any service
+};
+// Adds its work to *work. The reader's messages stay valid.
+int wf_state_silenced_services(struct wf_state_reader *r, const Wf__Silence *silence,
+                               struct wf_silenced_services *out, int64_t *work, struct wf_err *err);
+
 // Answers MatchAlerts for a silence by that author: wf_query_matches(), the monitors and the skipped services.
 int wf_query_match_preview_by(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
                               Wf__SilenceAuthor *author, ProtobufCMessage **out,

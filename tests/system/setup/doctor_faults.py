@@ -375,6 +375,33 @@ def nobody_is_on_call():
                         "schedule delete later -y")
 
 
+@fault("SERVICE_SILENCED", "silence all", critical=True)
+def a_pattern_silences_every_service():
+    yield from commands("silence create all --until 2h --match severity=~.+", "silence delete all -y")
+
+
+@fault("SERVICE_SILENCED", "silence web")
+def a_matcher_silences_one_service():
+    yield from commands("silence create web --until 2h --match service=web", "silence delete web -y")
+
+
+def with_self_monitoring_policy(break_it, repair):
+    cli.ok("service", "create", "watchfire", "--policy", "ops")
+    yield from commands(break_it, repair)
+    cli.ok("service", "delete", "watchfire", "-y")
+
+
+@fault("OWNERS_UNREACHABLE", "", critical=True)
+def self_monitoring_is_silenced():
+    yield from with_self_monitoring_policy("silence create own --until 2h --match source=Watchfire",
+                                           "silence delete own -y")
+
+
+@fault("OWNERS_UNREACHABLE", "", critical=True)
+def self_monitoring_is_in_maintenance():
+    yield from with_self_monitoring_policy("service maintenance watchfire --until 1h", "service resume watchfire")
+
+
 @fault("NO_POLICY", "service db", critical=True)
 def service_has_no_policy():
     yield from commands("service create db", "service delete db -y")
