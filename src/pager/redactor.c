@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "proto/wire.h"
 
 enum { MARKER = sizeof WF_REDACTED - 1, SHORT_STRING = 100, TELLING_PREFIX = 12, DEPTH_MAX = 16 };
@@ -49,9 +50,30 @@ uint64_t wf_address_fingerprint(const char *s, size_t len)
     return hash << 8 | len;
 }
 
+int wf_also_fingerprints(const char *const *also, size_t n, uint64_t out[WF_REDACT_TEXTS],
+                         struct wf_err *err)
+{
+    for (size_t i = 0; i < n; i++) {
+        size_t len = strlen(also[i]);
+        if (i == WF_REDACT_TEXTS || len < WF_REDACT_MIN || len > WF_IDENTIFIER_MAX)
+            return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+                                  "also: give at most %d texts, each of %d to %d bytes",
+                                  WF_REDACT_TEXTS, WF_REDACT_MIN, WF_IDENTIFIER_MAX);
+        out[i] = wf_address_fingerprint(also[i], len);
+    }
+    return WF_OK;
+}
+
 bool wf_is_redacted(const char *s)
 {
     return strstr(s, WF_REDACTED) || strstr(s, "***");
+}
+
+static void note_lengths(struct wf_redactor *r, const uint64_t *fingerprints, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if ((uint8_t)fingerprints[i] > r->longest_identifier)
+            r->longest_identifier = (uint8_t)fingerprints[i];
 }
 
 void wf_redactor_init(struct wf_redactor *r, const Wf__Sweep *sweep)
@@ -59,12 +81,31 @@ void wf_redactor_init(struct wf_redactor *r, const Wf__Sweep *sweep)
     *r = (struct wf_redactor){.sweep = sweep, .name = WF_REDACTED};
     for (size_t i = 0; i < sweep->n_texts; i++)
         r->starts[flat(sweep->texts[i]->text[0])] = true;
-    for (size_t i = 0; i < sweep->n_names + sweep->n_addresses; i++) {
-        uint8_t len =
-            (uint8_t)(i < sweep->n_names ? sweep->names[i] : sweep->addresses[i - sweep->n_names]);
-        if (len > r->longest_identifier)
-            r->longest_identifier = len;
-    }
+    note_lengths(r, sweep->names, sweep->n_names);
+    note_lengths(r, sweep->addresses, sweep->n_addresses);
+    note_lengths(r, sweep->own_names, sweep->n_own_names);
+    note_lengths(r, sweep->own_addresses, sweep->n_own_addresses);
+}
+
+// True if a field of that length may have been cut, between characters, to fit its limit.
+static bool is_at_limit(size_t len)
+{
+    static const size_t limits[] = {WF_NAME_MAX, WF_TITLE_MAX, WF_LABEL_VALUE_MAX, WF_SUMMARY_MAX,
+                                    WF_BODY_MAX};
+
+    for (size_t i = 0; i < sizeof limits / sizeof *limits; i++)
+        if (len <= limits[i] && len + 4 > limits[i])
+            return true;
+    return false;
+}
+
+// True if s, or the quotation after its first colon, was cut at s + end.
+static bool is_cut_at(const char *s, size_t end)
+{
+    if (s[end])
+        return end >= WF_REDACT_CONTEXT && strncmp(s + end, "...", 3) == 0;
+    const char *colon = strstr(s, ": ");
+    return is_at_limit(end) || (colon && is_at_limit(strlen(colon + 2)));
 }
 
 // True if the n bytes at s + at are what a truncation has left of the text.
@@ -96,16 +137,19 @@ static size_t match_text(struct wf_redactor *r, const Wf__SweepText *t, const ch
     while (n > 0 && ((uint8_t)s[at + n] & 0xc0) == 0x80)
         n--;
     if (t->text[n])
-        return is_truncated_copy(t, s, at, n) ? n : 0;
+        return is_truncated_copy(t, s, at, n) ||
+                       (r->short_ends && n >= WF_REDACT_MIN && is_cut_at(s, at + n))
+                   ? n
+                   : 0;
     if (n < WF_REDACT_MIN && at > 0 && (at < 2 || strncmp(s + at - 2, ": ", 2) != 0))
         return 0; // a note "1" is not part of "INC-1"
     return (t->exact && s[at + n]) || (t->word && is_word(s[at + n])) ? 0 : n;
 }
 
-static bool contains(const uint64_t *list, size_t n, uint64_t value)
+bool wf_fingerprint_in(const uint64_t *list, size_t n, uint64_t fingerprint)
 {
     for (size_t i = 0; i < n; i++)
-        if (list[i] == value)
+        if (list[i] == fingerprint)
             return true;
     return false;
 }
@@ -134,6 +178,50 @@ static bool is_in_longer_email(const char *s, size_t at, size_t n)
             (*rest == '.' && rest[1] >= 'a' && rest[1] <= 'z'));
 }
 
+// Scripts without case count as capitalised.
+static bool is_capital(char c)
+{
+    return (c >= 'A' && c <= 'Z') || (uint8_t)c >= 0xc0;
+}
+
+// True for "Ada Lovelace", and in a note for "Ada". Users choose their names, and may choose "disk full".
+static bool looks_like_name(const struct wf_redactor *r, const char *s, size_t n)
+{
+    size_t last_word = n;
+
+    while (last_word > 0 && s[last_word - 1] != ' ')
+        last_word--;
+    return is_capital(*s) &&
+           (last_word > 0 ? is_capital(s[last_word]) : r->record == WF_RECORD_NOTE);
+}
+
+// True for an email address, a phone number or a numeric chat ID, but not for "db-prod-1".
+static bool looks_like_address(const char *s, size_t n)
+{
+    return memchr(s, '@', n) || strspn(s, "+0123456789") >= n;
+}
+
+static bool is_user_name(const struct wf_redactor *r, uint64_t fingerprint, const char *s, size_t n)
+{
+    const Wf__Sweep *w = r->sweep;
+    bool shared = wf_fingerprint_in(w->names, w->n_names, fingerprint);
+
+    if (!wf_fingerprint_in(w->own_names, w->n_own_names, fingerprint))
+        return shared;
+    return r->record == WF_RECORD_OWN || (shared && looks_like_name(r, s, n));
+}
+
+static bool is_user_address(const struct wf_redactor *r, uint64_t fingerprint, const char *s,
+                            size_t n)
+{
+    const Wf__Sweep *w = r->sweep;
+    bool shared = wf_fingerprint_in(w->addresses, w->n_addresses, fingerprint);
+
+    if (!wf_fingerprint_in(w->own_addresses, w->n_own_addresses, fingerprint))
+        return shared;
+    return r->record == WF_RECORD_OWN || (shared && looks_like_address(s, n));
+}
+
 static size_t match_identifier(struct wf_redactor *r, const char *text, size_t at,
                                const char **replacement)
 {
@@ -147,9 +235,9 @@ static size_t match_identifier(struct wf_redactor *r, const char *text, size_t a
         address = fnv(address, lower(s[n - 1]));
         if (starts_letter(s[n]) || ((uint8_t)s[n] & 0xc0) == 0x80)
             continue;
-        r->steps += w->n_names + w->n_addresses;
-        bool is_name = contains(w->names, w->n_names, name << 8 | n);
-        if (is_name || contains(w->addresses, w->n_addresses, address << 8 | n)) {
+        r->steps += w->n_names + w->n_addresses + w->n_own_names + w->n_own_addresses;
+        bool is_name = is_user_name(r, name << 8 | n, s, n);
+        if (is_name || is_user_address(r, address << 8 | n, s, n)) {
             found = n;
             *replacement = is_name ? r->name : WF_REDACTED;
         }
@@ -159,8 +247,7 @@ static size_t match_identifier(struct wf_redactor *r, const char *text, size_t a
     return r->spare && r->spare(r->ctx, text, at, found) ? 0 : found;
 }
 
-// Moves *at to the next match and returns its length; 0 at the end of s.
-static size_t next_match(struct wf_redactor *r, const char *s, size_t *at, const char **replacement)
+size_t wf_redactor_next(struct wf_redactor *r, const char *s, size_t *at, const char **replacement)
 {
     for (size_t i = *at; s[i]; i++, r->steps++) {
         size_t n = 0;
@@ -187,7 +274,7 @@ static bool mask(struct wf_redactor *r, const char *s, void *copy)
     const char *unused;
     size_t at = 0;
 
-    for (size_t n; (n = next_match(r, s, &at, &unused)) > 0; at += n)
+    for (size_t n; (n = wf_redactor_next(r, s, &at, &unused)) > 0; at += n)
         memset((char *)copy + at, '*', n);
     return at > 0;
 }
@@ -195,13 +282,13 @@ static bool mask(struct wf_redactor *r, const char *s, void *copy)
 const char *wf_redactor_replace(struct wf_redactor *r, struct wf_arena *a, const char *s)
 {
     const char *replacement;
-    size_t at = 0, done = 0, used = 0, n = next_match(r, s, &at, &replacement);
+    size_t at = 0, done = 0, used = 0, n = wf_redactor_next(r, s, &at, &replacement);
 
     if (n == 0)
         return NULL;
     size_t len = strlen(s), room = len > SHORT_STRING ? len : SHORT_STRING;
     char *out = wf_arena_alloc(a, room + 1);
-    for (; n > 0 && used <= room; n = next_match(r, s, &at, &replacement)) {
+    for (; n > 0 && used <= room; n = wf_redactor_next(r, s, &at, &replacement)) {
         used += (size_t)snprintf(out + used, room + 1 - used, "%.*s%s", (int)(at - done), s + done,
                                  replacement);
         done = at += n;

@@ -5,6 +5,7 @@
 #define WF_PAGER_REDACTOR_H
 
 #include "base/arena.h"
+#include "base/result.h"
 #include "watchfire/internal/v1/sweep.pb-c.h"
 
 #define WF_REDACTED "[redacted]"
@@ -16,9 +17,23 @@ enum {
     WF_IDENTIFIER_MAX = 255, // bytes of a name or an address
 };
 
+// Whose record an erasure is searching. It decides which fingerprints of the sweep count:
+//
+//     only in names or addresses            everywhere
+//     only in own_names or own_addresses    in the user's own records
+//     in both                               also elsewhere, unless the match could be an ordinary word
+enum wf_record_kind {
+    WF_RECORD_OTHER,
+    WF_RECORD_NOTE, // somebody else's, in which a single capitalised word is likely to mean a person
+    WF_RECORD_OWN,
+};
+
 struct wf_redactor {
     const Wf__Sweep *sweep;
     const char *name; // replaces a display name
+    enum wf_record_kind record;
+    bool
+        short_ends; // also find the first WF_REDACT_MIN or more bytes of a text where a field was cut
     // May veto the match of a fingerprint at text[at..at + len). NULL: none.
     bool (*spare)(void *ctx, const char *text, size_t at, size_t len);
     void *ctx;
@@ -33,6 +48,9 @@ void wf_redactor_init(struct wf_redactor *r, const Wf__Sweep *sweep);
 // stays within its limit: its matches become asterisks instead.
 const char *wf_redactor_replace(struct wf_redactor *r, struct wf_arena *a, const char *s);
 
+// Moves *at to the next match in s, and returns its length and its replacement; 0 at the end of s.
+size_t wf_redactor_next(struct wf_redactor *r, const char *s, size_t *at, const char **replacement);
+
 // Overwrites the matches in a packed message of unknown type with asterisks. False if there is none.
 bool wf_redactor_mask_message(struct wf_redactor *r, struct wf_arena *a, uint8_t *data, size_t len);
 
@@ -44,5 +62,11 @@ bool wf_is_redacted(const char *s);
 uint64_t wf_name_fingerprint(const char *s, size_t len);
 // Likewise, but ignores the case of ASCII letters.
 uint64_t wf_address_fingerprint(const char *s, size_t len);
+
+// Checks EraseUserRequest.also, and writes its fingerprints.
+int wf_also_fingerprints(const char *const *also, size_t n, uint64_t out[WF_REDACT_TEXTS],
+                         struct wf_err *err);
+
+bool wf_fingerprint_in(const uint64_t *list, size_t n, uint64_t fingerprint);
 
 #endif

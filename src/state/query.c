@@ -461,6 +461,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_retention_request, wf_query_retention, Wf__GetRetentionRequest)                          \
     X(match_alerts_request, wf_query_match_preview, Wf__MatchAlertsRequest)                        \
     X(get_redactable_text_request, wf_query_redactable_text, Wf__GetRedactableTextRequest)         \
+    X(preview_redaction_request, wf_query_redaction_preview, Wf__PreviewRedactionRequest)          \
     X(list_redactions_request, wf_query_redactions, Wf__ListRedactionsRequest)                     \
     X(simulate_alert_request, wf_query_simulation, Wf__SimulateAlertRequest)                       \
     X(list_contacts_request, wf_query_contacts, Wf__ListContactsRequest)                           \

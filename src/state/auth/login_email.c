@@ -67,7 +67,7 @@ void wf_login_email_store(struct wf_op *op, const char *user, const char *addres
         *address ? WF__ACCESS_ACTION__CREATED : WF__ACCESS_ACTION__REVOKED, WF__ROLE__UNSPECIFIED,
         wf_arena_printf(op->arena, "%s %s the login email address of %s", op->display,
                         *address ? "set" : "removed", user));
-    wf_identifiers_keep_address(op, user, old.address);
+    wf_identifiers_keep_address(op, user, old.address, true);
     if (*old.grant)
         drop(op, user, old.grant);
     if (!*address)

@@ -366,6 +366,8 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         // state/members/settings.h. One row. sealed: the S3 secret.
         "CREATE TABLE settings_secrets(id INTEGER PRIMARY KEY, heartbeat_url TEXT NOT NULL,"
         " sealed BLOB NOT NULL) STRICT",
+        // enum wf_reach in state/auth/identifiers.h
+        "ALTER TABLE identifiers ADD reach INTEGER NOT NULL DEFAULT 2",
         // state/members/ca.h
         "CREATE TABLE cluster_cas(id INTEGER PRIMARY KEY, retired INTEGER NOT NULL,"
         " certificate TEXT NOT NULL, fingerprint TEXT NOT NULL, expires_at INTEGER NOT NULL,"

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Runs a redaction batch by batch, and records it.
-#include "state/auth/identifiers.h"
 #include "state/core/actors.h"
 #include "state/core/audit.h"
 #include "state/core/compaction_marks.h"
@@ -14,10 +13,6 @@
 #include "state/redaction/redaction.h"
 
 enum { PAUSE_MS = 10 };
-
-// Between batches, other commands may copy text into rows that are already swept. The second round finds
-// those copies; its events continue where the first round ended.
-enum phase { LEARN, TABLES, EVENTS, TABLES_AGAIN, EVENTS_AGAIN, FINISHED };
 
 #define NEWEST " FROM redaction_jobs WHERE id = (SELECT max(id) FROM redaction_jobs)"
 
@@ -36,14 +31,15 @@ static void prepare(struct wf_sweep_batch *b)
     b->redactor.steps = steps;
     b->redactor.spare = wf_erasure_spares;
     b->redactor.ctx = b;
-    b->archive.db = &b->op->s->db;
+    b->redactor.short_ends = b->schema >= WF_SCHEMA_4 && b->job->everywhere;
+    b->archive.db = b->db;
 }
 
 // The cursor's cached block must not outlive a rewrite.
 static void close_archive(struct wf_sweep_batch *b)
 {
     wf_archive_close(&b->archive);
-    b->archive = (struct wf_archive_cursor){.db = &b->op->s->db};
+    b->archive = (struct wf_archive_cursor){.db = b->db};
 }
 
 static bool visit_events(struct wf_sweep_batch *b,
@@ -51,7 +47,7 @@ static bool visit_events(struct wf_sweep_batch *b,
 {
     _Static_assert(WF_SWEEP_STEPS / WF_SWEEP_WRITE < WF_EVENT_REWRITE_MAX,
                    "one event pins a batch");
-    while (b->sweep->after_seq < b->op->s->meta.last_seq) {
+    while (b->sweep->after_seq < (b->op ? b->op->s->meta.last_seq : b->last_seq)) {
         if (!wf_sweep_has_time(b))
             return false;
         visit(b, ++b->sweep->after_seq);
@@ -63,19 +59,28 @@ static bool visit_events(struct wf_sweep_batch *b,
 static bool run_phase(struct wf_sweep_batch *b)
 {
     switch (b->sweep->phase) {
-    case LEARN:
+    case WF_SWEEP_LEARN:
+        wf_erasure_begin_learning(b);
         if (!visit_events(b, wf_erasure_learn))
             return false;
         b->sweep->after_seq = 0;
-        wf_identifiers_take(b->op, b->sweep);
+        wf_erasure_end_learning(b);
         prepare(b);
         return true;
-    case TABLES:
-    case TABLES_AGAIN:
+    case WF_SWEEP_TABLES:
+    case WF_SWEEP_TABLES_AGAIN:
         return wf_sweep_tables(b);
     default:
         return visit_events(b, wf_sweep_event);
     }
+}
+
+void wf_sweep_until(struct wf_sweep_batch *b, enum wf_sweep_phase end)
+{
+    prepare(b);
+    while (b->sweep->phase < end && run_phase(b))
+        b->sweep->phase++;
+    close_archive(b);
 }
 
 // Appends an event that pins the events changed so far. It can never be redacted, so it has no display
@@ -109,10 +114,8 @@ static void run_batch(struct wf_sweep_batch *b)
     struct wf_op *op = b->op;
     struct wf_bytes sweep = {(const uint8_t *)"", 0};
 
-    while (b->sweep->phase < FINISHED && run_phase(b))
-        b->sweep->phase++;
-    close_archive(b);
-    if (b->sweep->phase < FINISHED) {
+    wf_sweep_until(b, WF_SWEEP_FINISHED);
+    if (b->sweep->phase < WF_SWEEP_FINISHED) {
         sweep = wf_row_pack(op->arena, &b->sweep->base);
         wf_due_set(op, WF_DUE_REDACTION, "", op->time + PAUSE_MS);
     } else {
@@ -126,27 +129,28 @@ static void run_batch(struct wf_sweep_batch *b)
               doc.data, doc.len, sweep.data, sweep.len);
 }
 
-void wf_redaction_start(struct wf_op *op, Wf__RedactionJob *job, Wf__Sweep *sweep)
+void wf_redaction_start(struct wf_sweep_batch *b)
 {
-    struct wf_sweep_batch b = {.op = op, .job = job, .sweep = sweep};
+    struct wf_op *op = b->op;
+    Wf__RedactionJob *job = b->job;
+    const Wf__Sweep *sweep = b->sweep;
 
-    prepare(&b);
-    const char *reason = wf_redactor_replace(&b.redactor, op->arena, job->reason);
+    prepare(b);
+    const char *reason = wf_redactor_replace(&b->redactor, op->arena, job->reason);
     job->reason = reason ? reason : job->reason;
     job->id = op->s->meta.last_seq + 1;
     job->started_by = op->actor->name;
     job->started_at = wf_arena_time(op->arena, op->time);
-    sweep->phase = *sweep->user ? LEARN : TABLES;
     if (sweep->seq != 0)
-        wf_sweep_event(&b, sweep->seq);
-    close_archive(&b);
+        wf_sweep_event(b, sweep->seq);
+    close_archive(b);
     const char *sentence =
         wf_arena_printf(op->arena, "%s %s %s%s%s", job->started_by,
                         *sweep->user ? "erased the personal data of" : "redacted text of",
                         job->target, *job->reason ? ": " : "", job->reason);
-    record(&b, sentence);
+    record(b, sentence);
     wf_audit_change(op, job->target, sentence, job->id);
-    run_batch(&b);
+    run_batch(b);
 }
 
 static void redact_key(struct wf_op *op, int64_t number)
@@ -166,7 +170,7 @@ static void redact_key(struct wf_op *op, int64_t number)
 void wf_redaction_fall_due(struct wf_op *op, const char *id)
 {
     struct wf_db *db = &op->s->db;
-    struct wf_sweep_batch b = {.op = op};
+    struct wf_sweep_batch b = wf_sweep_batch_of(op);
 
     if (*id) {
         redact_key(op, wf_alert_number(id));
@@ -178,7 +182,6 @@ void wf_redaction_fall_due(struct wf_op *op, const char *id)
                           wf_db_query(db, "SELECT sweep" NEWEST, ""));
     if (!b.job || !b.sweep || b.job->finished_at)
         return;
-    prepare(&b);
     run_batch(&b);
 }
 

@@ -13,6 +13,7 @@ enum { REMAINING_MAX = 20 };
 
 struct edit {
     struct wf_sweep_batch *batch;
+    const ProtobufCMessage *root;
     enum wf_text_class least;
     Wf__Alert *open_alert; // the message, if it is one
     bool changed;
@@ -21,7 +22,7 @@ struct edit {
 bool wf_sweep_report(struct wf_sweep_batch *b, const char *place)
 {
     Wf__RedactionJob *job = b->job;
-    struct wf_arena *a = b->op->arena;
+    struct wf_arena *a = b->arena;
 
     for (size_t i = 0; i < job->n_remaining; i++)
         if (strcmp(job->remaining[i], place) == 0)
@@ -41,7 +42,7 @@ bool wf_sweep_covers(struct wf_sweep_batch *b, int64_t incident, int64_t alert)
     if (b->job->everywhere || (incident != 0 && incident == w->incident) ||
         (alert != 0 && alert == w->alert))
         return true;
-    const Wf__Alert *m = alert != 0 ? wf_alert_read(&b->op->s->db, b->op->arena, alert) : NULL;
+    const Wf__Alert *m = alert != 0 ? wf_alert_read(b->db, b->arena, alert) : NULL;
     if (!m)
         return false;
     b->redactor.steps += WF_SWEEP_READ + wf__alert__get_packed_size(m);
@@ -63,31 +64,46 @@ static void mark_unknown(struct wf_arena *a, Wf__Signal *s, const struct wf_text
     }
 }
 
+// Opsgenie's clients find heartbeats and schedules by display name, and `apply` finds keys by name.
+static bool is_looked_up(const struct edit *edit, const struct wf_text_field *f)
+{
+    return edit->least == WF_TEXT_PROSE && edit->batch->schema >= WF_SCHEMA_4 &&
+           wf_text_field_in(f, " Heartbeat.display_name Schedule.display_name RoutingKey.name ");
+}
+
 static void edit_field(void *ctx, const struct wf_text_field *f)
 {
     struct edit *edit = ctx;
     struct wf_sweep_batch *b = edit->batch;
-    const char *text = wf_redactor_replace(&b->redactor, b->op->arena, *f->value);
     Wf__Alert *alert = edit->open_alert;
 
+    if (b->sweep->n_own_names + b->sweep->n_own_addresses > 0)
+        b->redactor.record = wf_erasure_record_of(b, edit->root, f);
+    const char *text = wf_redactor_replace(&b->redactor, b->arena, *f->value);
     if (!text || (!b->job->everywhere && wf_text_field_in(f, " Label.name ")))
         return;
-    if (wf_text_class_of(f, b->op->s->schema) < edit->least) {
-        b->kept |= b->job->everywhere;
+    bool fixed = wf_text_class_of(f, b->schema) < edit->least;
+    if (fixed && !b->job->everywhere)
         return;
-    }
-    if (alert && f->value == &alert->signal->key) {
-        edit->changed |= !alert->redact_key;
-        alert->redact_key = b->kept = true;
+    bool is_key = alert && f->value == &alert->signal->key;
+    if (fixed || is_key || is_looked_up(edit, f)) {
+        b->kept = true;
+        wf_preview_match(b, f->name, *f->value, NULL);
+        if (is_key) {
+            edit->changed |= !alert->redact_key;
+            alert->redact_key = true;
+        }
         return;
     }
     // A provider may reject a page that has a malformed link.
-    *f->value =
-        wf_text_field_in(f, " Signal.url runbook_url call_url VendorTicket.url ") ? "" : text;
+    if (wf_text_field_in(f, " Signal.url runbook_url call_url VendorTicket.url "))
+        text = "";
+    wf_preview_match(b, f->name, *f->value, text);
+    *f->value = text;
     edit->changed = true;
     if (alert && f->message->descriptor != &wf__paged_person__descriptor) {
         alert->redacted = true;
-        mark_unknown(b->op->arena, alert->signal, f);
+        mark_unknown(b->arena, alert->signal, f);
     }
 }
 
@@ -102,7 +118,7 @@ static void find_user(void *ctx, const struct wf_text_field *f)
 
 bool wf_sweep_message(struct wf_sweep_batch *b, ProtobufCMessage *m, enum wf_text_class least)
 {
-    struct edit edit = {.batch = b, .least = least};
+    struct edit edit = {.batch = b, .root = m, .least = least};
 
     if (m->descriptor == &wf__alert__descriptor &&
         ((Wf__Alert *)m)->state != WF__ALERT_STATE__RESOLVED)
@@ -113,6 +129,7 @@ bool wf_sweep_message(struct wf_sweep_batch *b, ProtobufCMessage *m, enum wf_tex
     }
     wf_text_walk(&(struct wf_text_walk){.visit = edit_field, .ctx = &edit}, m, "");
     b->redactor.name = WF_REDACTED;
+    b->redactor.record = WF_RECORD_OTHER;
     return edit.changed;
 }
 
@@ -126,7 +143,7 @@ static bool covers_event(struct wf_sweep_batch *b, const Wf__Event *e)
 
 void wf_sweep_event(struct wf_sweep_batch *b, uint64_t seq)
 {
-    struct wf_arena *a = b->op->arena;
+    struct wf_arena *a = b->arena;
     struct wf_arena_mark mark = wf_arena_here(a);
     Wf__Event *e = wf_event_read_with(&b->archive, a, seq);
 
@@ -134,7 +151,14 @@ void wf_sweep_event(struct wf_sweep_batch *b, uint64_t seq)
     b->kept = false;
     bool changed = e && e->what_case != WF__EVENT__WHAT_REDACTION_JOB &&
                    wf_sweep_message(b, &e->base, WF_TEXT_SETTING) && covers_event(b, e);
-    bool reported = b->kept && wf_sweep_report(b, wf_arena_printf(a, "event %" PRIu64, seq));
+    const char *place = changed || b->kept ? wf_arena_printf(a, "event %" PRIu64, seq) : "";
+    if (b->preview) {
+        wf_preview_end_row(b, *place ? place : NULL);
+        if (!*place)
+            wf_arena_back(a, mark);
+        return;
+    }
+    bool reported = b->kept && wf_sweep_report(b, place);
     if (changed) {
         wf_event_rewrite_add(&b->rewrite, e);
         b->redactor.steps += WF_SWEEP_WRITE;

@@ -16,6 +16,8 @@ void wf_redaction_fall_due(struct wf_op *op, const char *id);
 
 int wf_query_redactable_text(struct wf_state_reader *r, const Wf__GetRedactableTextRequest *q,
                              ProtobufCMessage **out, struct wf_err *err);
+int wf_query_redaction_preview(struct wf_state_reader *r, const Wf__PreviewRedactionRequest *q,
+                               ProtobufCMessage **out, struct wf_err *err);
 int wf_query_redactions(struct wf_state_reader *r, const Wf__ListRedactionsRequest *q,
                         ProtobufCMessage **out, struct wf_err *err);
 

@@ -236,28 +236,36 @@ static Wf__Sweep *plan(struct wf_op *op, const struct target *t, const Wf__Redac
     return NULL;
 }
 
-void wf_redact_text(struct wf_op *op, const Wf__RedactTextRequest *r)
+bool wf_redaction_plan(struct wf_op *op, struct wf_sweep_batch *b, const Wf__RedactTextRequest *r)
 {
-    struct target t = {.db = &op->s->db, .arena = op->arena, .schema = op->s->schema};
+    struct target t = {.db = b->db, .arena = b->arena, .schema = b->schema};
     struct wf_err why;
 
     wf_need_line(op, "reason", r->reason, 0, REASON_MAX);
     wf_need_range(op, "selections", r->n_selections, r->everywhere ? 1 : 0,
                   r->everywhere ? WF_REDACT_TEXTS : FIELDS_MAX);
-    if (!wf_fits(op) || !wf_need_no_redaction(op))
+    if (!wf_fits(op) || (b->op && !wf_need_no_redaction(op)))
+        return false;
+    if (load(&t, r->seq, r->alert_id, &why) != WF_OK)
+        return wf_refuse_err(op, &why);
+    b->sweep = plan(op, &t, r);
+    if (!b->sweep)
+        return false;
+    b->sweep->phase = WF_SWEEP_TABLES;
+    b->job = WF_NEW(b->arena, Wf__RedactionJob, wf__redaction_job__init);
+    b->job->target = r->seq != 0 ? wf_arena_printf(b->arena, "event %" PRIu64, r->seq)
+                                 : wf_alert_id(b->arena, t.alert);
+    b->job->reason = r->reason;
+    b->job->everywhere = r->everywhere;
+    return true;
+}
+
+void wf_redact_text(struct wf_op *op, const Wf__RedactTextRequest *r)
+{
+    struct wf_sweep_batch b = wf_sweep_batch_of(op);
+
+    if (!wf_redaction_plan(op, &b, r))
         return;
-    if (load(&t, r->seq, r->alert_id, &why) != WF_OK) {
-        wf_refuse_err(op, &why);
-        return;
-    }
-    Wf__Sweep *sweep = plan(op, &t, r);
-    if (!sweep)
-        return;
-    Wf__RedactionJob *job = WF_NEW(op->arena, Wf__RedactionJob, wf__redaction_job__init);
-    job->target = r->seq != 0 ? wf_arena_printf(op->arena, "event %" PRIu64, r->seq)
-                              : wf_alert_id(op->arena, t.alert);
-    job->reason = r->reason;
-    job->everywhere = r->everywhere;
-    wf_redaction_start(op, job, sweep);
-    WF_ANSWER(op, Wf__RedactTextResponse, wf__redact_text_response__init)->job = job;
+    wf_redaction_start(&b);
+    WF_ANSWER(op, Wf__RedactTextResponse, wf__redact_text_response__init)->job = b.job;
 }

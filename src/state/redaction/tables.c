@@ -16,6 +16,7 @@ enum { VALUE, INCIDENT, ALERT, SEQ, USER, PLACE, FIRST_KEY }; // of a selected r
 enum treatment {
     REPLACE,
     RESOURCE, // its type is in the first key, and its settings stay
+    LIVE,     // configuration in use, whose settings stay
     RESULT,   // a remembered Result, whose response has an unknown type
     BROWSER,  // cleared for an erased user
     REPORT,   // in use, so it stays
@@ -37,7 +38,7 @@ struct column {
 #define COPY             COPY_OF("''")
 #define ONLY_IF(sql)     "iif(" sql ", 0, -1)" // for SEQ: no job covers other rows
 
-// place: SQL for the row's name in RedactionJob.remaining.
+// place: SQL for the row's name in a preview and in RedactionJob.remaining.
 #define SQL(from, column, keys, marks, owner, place)                                               \
     .table = (from), .name = (column),                                                             \
     .select = "SELECT " column ", " owner ", " place ", " keys " FROM " from " WHERE (" keys       \
@@ -55,7 +56,7 @@ static const struct column columns[] = {
     {BY1("bulletins", "doc", "id", OF_INCIDENT("(SELECT substr(owner, 5) FROM stories s WHERE s.id = story)"),
          "'status page'"), &wf__bulletin__descriptor},
     {BY1("incidents", "doc", "id", OF_INCIDENT("id"), "'INC-' || id"), &wf__incident__descriptor},
-    {BY1("incidents", "title", "id", OF_INCIDENT("id"), "''")},
+    {BY1("incidents", "title", "id", OF_INCIDENT("id"), "'INC-' || id")},
     {INCIDENT_PART(BY2, "tasks", "title", ", number")},
     {INCIDENT_PART(BY2, "links", "title", ", url")},
     {INCIDENT_PART(BY2, "links", "url", ", url")},
@@ -69,22 +70,22 @@ static const struct column columns[] = {
     {BY2("things", "doc", "kind, name", "0, 0, revision, ''", "name"), .treatment = RESOURCE},
     {BY1("overrides", "doc", "id", "0, 0, id, ''", "'ovr-' || id"), &wf__override__descriptor},
     {BY1("probes", "doc", "name", OF_NOTHING, "'probe ' || name"), &wf__probe_condition__descriptor},
-    {BY1("routing_keys", "doc", "id", OF_NOTHING, "'key-' || id"), &wf__routing_key__descriptor},
-    {BY1("conditions", "failure", "provider", COPY, "''")},
-    {BY2("soundings", "failure", "provider, node", COPY, "''")},
+    {BY1("routing_keys", "doc", "id", OF_NOTHING, "'key-' || id"), &wf__routing_key__descriptor, LIVE},
+    {BY1("conditions", "failure", "provider", COPY, "'provider ' || provider")},
+    {BY2("soundings", "failure", "provider, node", COPY, "'provider ' || provider")},
     {BY2("outbound_status", "doc", "kind, name", OF_NOTHING, "'recipients of ' || name"),
      &wf__outbound_status__descriptor},
     {BY1("alert_notes", "doc", "seq", OF_ALERT("alert"), "'ALT-' || alert"), &wf__alert_note__descriptor},
     {BY1("alerts", "doc", "id", OF_ALERT("id"), "'ALT-' || id"), &wf__alert__descriptor},
-    {BY3("waiting", "text", "alert, contact, kind", OF_ALERT("alert"), "''")},
-    {BY1("chat_queue", "text", "id", COPY, "''")},
+    {BY3("waiting", "text", "alert, contact, kind", OF_ALERT("alert"), "'queued notification'")},
+    {BY1("chat_queue", "text", "id", COPY, "'queued chat message'")},
     {BY1("pages", "doc", "id", COPY, "'notification log'"), &wf__page__descriptor},
-    {BY1("tokens", "name", "id", OF_USER("iif(method <> 0, owner, '')"), "''"), .treatment = BROWSER},
-    {BY1("grants", "what", "n", OF_NOTHING, "''")},
-    {BY1("revoked", "reason", "id", OF_NOTHING, "''")},
-    {BY1("audit", "message", "id", "0, 0, iif(method GLOB '*.RedactionService/*', -1, seq), actor", "''")},
+    {BY1("tokens", "name", "id", OF_USER("iif(method <> 0, owner, '')"), "'tok-' || id"), .treatment = BROWSER},
+    {BY1("grants", "what", "n", OF_NOTHING, "'owned resource'")},
+    {BY1("revoked", "reason", "id", OF_NOTHING, "'revoked certificate'")},
+    {BY1("audit", "message", "id", "0, 0, iif(method GLOB '*.RedactionService/*', -1, seq), actor", "'audit log'")},
     {BY2("requests", "result", "caller, n", COPY_OF("(SELECT name FROM request_callers WHERE id = caller)"),
-         "''"), .treatment = RESULT},
+         "'remembered API response'"), .treatment = RESULT},
     {BY1("users", "display_name", "name", OF_NOTHING, "'user ' || name"), .treatment = REPORT},
     {BY1("contacts", "address", "id", OF_NOTHING, "'contact method of ' || user"), .treatment = REPORT},
     {BY1("login_emails", "email", "id", OF_NOTHING, "'login email of ' || user"), .treatment = REPORT},
@@ -92,9 +93,9 @@ static const struct column columns[] = {
     {BY1("subscribers", "address", "id", OF_NOTHING, "'status page subscribers'"), .treatment = REPORT},
     {BY1("staged", "doc", "id", OF_NOTHING, "'unfinished apply of ' || owner"), .treatment = REPORT},
     // A refused request names whatever its caller typed.
-    {BY1("audit", "target", "id", "0, 0, " ONLY_IF("code <> 0") ", ''", "''"), .since = WF_SCHEMA_4},
+    {BY1("audit", "target", "id", "0, 0, " ONLY_IF("code <> 0") ", ''", "'audit log'"), .since = WF_SCHEMA_4},
     // The output of the program that failed to publish the status page.
-    {BY3("marks", "part", "kind, name, part", "-1, 0, " ONLY_IF("kind = 76 AND name = 'failure'") ", ''", "''"),
+    {BY3("marks", "part", "kind, name, part", "-1, 0, " ONLY_IF("kind = 76 AND name = 'failure'") ", ''", "'status page'"),
      .since = WF_SCHEMA_4},
     {BY1("deleted_keys", "doc", "id", OF_NOTHING, "'key-' || number"), &wf__routing_key__descriptor,
      .since = WF_SCHEMA_4},
@@ -232,7 +233,7 @@ struct row {
 static bool edit_document(struct wf_sweep_batch *b, const ProtobufCMessageDescriptor *type,
                           enum wf_text_class least, struct row *row)
 {
-    struct wf_arena *a = b->op->arena;
+    struct wf_arena *a = b->arena;
     ProtobufCMessage *m = wf_arena_unpack(a, type, row->len, (const uint8_t *)row->value);
     bool changed = m && wf_sweep_message(b, m, least);
 
@@ -253,7 +254,7 @@ static bool edit_resource(struct wf_sweep_batch *b, int kind, struct row *row)
 
     if (!f || f->type != PROTOBUF_C_TYPE_MESSAGE)
         return false;
-    row->place = wf_arena_printf(b->op->arena, "%s %s", f->name, row->place);
+    row->place = wf_arena_printf(b->arena, "%s %s", f->name, row->place);
     return edit_document(b, f->descriptor, WF_TEXT_PROSE, row);
 }
 
@@ -261,27 +262,38 @@ static bool edit_resource(struct wf_sweep_batch *b, int kind, struct row *row)
 static bool edit_row(struct wf_sweep_batch *b, const struct column *c, sqlite3_stmt *q,
                      struct row *row)
 {
-    struct wf_arena *a = b->op->arena;
+    struct wf_arena *a = b->arena;
     bool own = *b->sweep->user && strcmp(wf_db_text(q, USER), b->sweep->user) == 0;
 
     if (own && (c->treatment == BROWSER || c->treatment == RESULT)) {
+        if (c->treatment == BROWSER)
+            wf_preview_match(b, c->name, row->value, "");
+        else
+            wf_preview_hidden(b, c->name, false);
         row->value[row->len = 0] = '\0';
         return true;
     }
     if (c->treatment == RESULT || c->treatment == REPORT) {
         bool found = wf_redactor_mask_message(&b->redactor, a, (uint8_t *)row->value, row->len);
         b->kept = found && c->treatment == REPORT;
+        if (found)
+            wf_preview_hidden(b, c->name, b->kept);
         return found && !b->kept;
     }
     if (c->treatment == RESOURCE)
         return edit_resource(b, sqlite3_column_int(q, FIRST_KEY), row);
     if (c->type)
-        return edit_document(b, c->type, WF_TEXT_SETTING, row);
+        return edit_document(b, c->type, c->treatment == LIVE ? WF_TEXT_PROSE : WF_TEXT_SETTING,
+                             row);
     b->redactor.name = own ? b->sweep->user : WF_REDACTED;
+    b->redactor.record = own ? WF_RECORD_OWN : WF_RECORD_OTHER;
     const char *text = wf_redactor_replace(&b->redactor, a, row->value);
-    b->redactor.name = WF_REDACTED;
-    if (text)
+    if (text) {
+        wf_preview_match(b, c->name, row->value, text);
         row->value = wf_arena_text(a, text);
+    }
+    b->redactor.name = WF_REDACTED;
+    b->redactor.record = WF_RECORD_OTHER;
     return text != NULL;
 }
 
@@ -308,7 +320,7 @@ static void refresh_chat(struct wf_op *op, int64_t number)
 static void store(struct wf_sweep_batch *b, const struct column *c, const struct row *row,
                   int64_t alert)
 {
-    struct wf_db *db = &b->op->s->db;
+    struct wf_db *db = b->db;
     const char **key = b->sweep->after_key;
 
     if (c->type || c->treatment == RESOURCE || c->treatment == RESULT)
@@ -327,8 +339,8 @@ static void store(struct wf_sweep_batch *b, const struct column *c, const struct
 // Advances to the next match, or until time is up. False at the end of the table.
 static bool advance(struct wf_sweep_batch *b, const struct column *c)
 {
-    struct wf_db *db = &b->op->s->db;
-    struct wf_arena *a = b->op->arena;
+    struct wf_db *db = b->db;
+    struct wf_arena *a = b->arena;
     struct wf_arena_mark mark = wf_arena_here(a);
     const char **key = b->sweep->after_key;
     sqlite3_stmt *q = wf_db_query(db, c->select, "sssi", key[0], key[1], key[2], INT64_MAX);
@@ -340,14 +352,16 @@ static bool advance(struct wf_sweep_batch *b, const struct column *c)
         b->redactor.steps += WF_SWEEP_READ + row.len;
         b->kept = false;
         bool changed = row.len > 0 && edit_row(b, c, q, &row) && covers_row(b, q);
-        bool reported = b->kept && covers_row(b, q) && wf_sweep_report(b, row.place);
+        bool reported =
+            b->kept && covers_row(b, q) && (b->preview || wf_sweep_report(b, row.place));
+        wf_preview_end_row(b, changed || reported ? row.place : NULL);
         if (!changed && !reported && wf_sweep_has_time(b))
             continue;
         int64_t alert = sqlite3_column_int64(q, ALERT);
         for (int i = FIRST_KEY; i < sqlite3_column_count(q); i++)
             key[i - FIRST_KEY] = wf_arena_text(a, wf_db_text(q, i));
         wf_db_done(q);
-        if (changed)
+        if (changed && b->op)
             store(b, c, &row, alert);
         return true;
     }
@@ -358,11 +372,11 @@ bool wf_sweep_tables(struct wf_sweep_batch *b)
 {
     Wf__Sweep *w = b->sweep;
 
-    while (w->column < SWEPT && wf_has_schema(b->op, columns[w->column].since)) {
+    while (w->column < SWEPT && b->schema >= columns[w->column].since) {
         if (!wf_sweep_has_time(b))
             return false;
         if (w->n_after_key != KEYS) {
-            w->after_key = wf_arena_calloc(b->op->arena, KEYS, sizeof *w->after_key);
+            w->after_key = wf_arena_calloc(b->arena, KEYS, sizeof *w->after_key);
             for (w->n_after_key = 0; w->n_after_key < KEYS; w->n_after_key++)
                 w->after_key[w->n_after_key] = "-1"; // before every number and every name
         }

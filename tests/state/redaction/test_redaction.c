@@ -76,6 +76,71 @@ static const Wf__RedactionJob *newest_job(void)
     return ((Wf__ListRedactionsResponse *)query(&rig.w, &q.base))->jobs[0];
 }
 
+static struct preview {
+    uint64_t events;
+    unsigned pages, kept;
+    char lines[20000]; // the first matches: "place, field: before -> after"
+} previewed;
+
+// Reads all pages, and checks that they change nothing.
+static void preview(Wf__RedactTextRequest *redact, Wf__EraseUserRequest *erase)
+{
+    Wf__PreviewRedactionRequest q = WF__PREVIEW_REDACTION_REQUEST__INIT;
+    char token[4000] = "", place[200] = "";
+    int64_t changes = wf_db_changed(&rig.w.s->db);
+
+    previewed = (struct preview){0};
+    q.redact = redact;
+    q.erase = erase;
+    q.page_token = token;
+    do {
+        const Wf__PreviewRedactionResponse *page = query(&rig.w, &q.base);
+        assert_non_null(page);
+        for (size_t i = 0; i < page->n_matches; i++) {
+            const Wf__RedactionMatch *m = page->matches[i];
+            size_t used = strlen(previewed.lines);
+            snprintf(previewed.lines + used, sizeof previewed.lines - used, "%s, %s: %s -> %s\n",
+                     m->place, m->field, m->before, m->kept ? "kept" : m->after);
+            previewed.kept += m->kept != 0;
+            if (m->kept || strncmp(m->place, "event ", 6) != 0 || strcmp(m->place, place) == 0)
+                continue;
+            previewed.events++;
+            snprintf(place, sizeof place, "%s", m->place);
+        }
+        snprintf(token, sizeof token, "%s", page->next_page_token);
+        previewed.pages++;
+    } while (*token);
+    assert_int_equal(wf_db_changed(&rig.w.s->db), changes);
+}
+
+static void assert_previewed(const char *passage)
+{
+    if (!strstr(previewed.lines, passage))
+        fail_msg("no \"%s\" in:\n%s", passage, previewed.lines);
+}
+
+static void assert_job_agrees_with_preview(void)
+{
+    const Wf__RedactionJob *job = newest_job();
+
+    assert_non_null(job->finished_at);
+    assert_int_equal(job->events, previewed.events);
+    assert_int_equal(job->n_remaining > 0, previewed.kept > 0);
+    for (size_t i = 0; i < job->n_remaining; i++)
+        assert_previewed(job->remaining[i]);
+}
+
+static void erase(const char *user)
+{
+    Wf__EraseUserRequest request = WF__ERASE_USER_REQUEST__INIT;
+
+    request.name = user;
+    preview(NULL, &request);
+    ok("ada", "erase_user", "'name':'%s'", user);
+    assert_job_agrees_with_preview();
+}
+
+// Also previews the redaction, unless the text is too short.
 static int redact_part(int seq, const char *alert_id, const char *text)
 {
     Wf__GetRedactableTextRequest q = WF__GET_REDACTABLE_TEXT_REQUEST__INIT;
@@ -87,12 +152,25 @@ static int redact_part(int seq, const char *alert_id, const char *text)
     while (i < r->n_fields && !strstr(r->fields[i]->text, text))
         i++;
     assert_true(i < r->n_fields);
-    const Wf__RedactableField *f = r->fields[i];
+    Wf__TextSelection part = WF__TEXT_SELECTION__INIT, *parts[] = {&part};
+    Wf__RedactTextRequest request = WF__REDACT_TEXT_REQUEST__INIT;
+    char path[100];
+    snprintf(path, sizeof path, "%s", r->fields[i]->path);
+    part.path = path;
+    part.checksum = r->fields[i]->checksum;
+    part.offset = (uint32_t)(strstr(r->fields[i]->text, text) - r->fields[i]->text);
+    part.length = (uint32_t)strlen(text);
+    request.seq = q.seq;
+    request.alert_id = alert_id;
+    request.everywhere = true;
+    request.selections = parts;
+    request.n_selections = 1;
+    if (part.length >= WF_REDACT_MIN)
+        preview(&request, NULL);
     return ask("ada", "redact_text",
                "'seq':%d,'alert_id':'%s','everywhere':true,'reason':'leaked %s','selections':"
-               "[{'path':'%s','checksum':%u,'offset':%td,'length':%zu}]",
-               seq, alert_id, text, f->path, f->checksum, strstr(f->text, text) - f->text,
-               strlen(text));
+               "[{'path':'%s','checksum':%u,'offset':%u,'length':%u}]",
+               seq, alert_id, text, path, part.checksum, part.offset, part.length);
 }
 
 static void set_up_paging(void)
@@ -142,6 +220,9 @@ static void a_secret_leaves_every_table(void **state)
 
     assert_int_equal(redact_part(seq, "", SECRET), WF_OK);
     until(101);
+    assert_job_agrees_with_preview();
+    assert_previewed("text: the password is " SECRET ". -> the password is [redacted].");
+    assert_previewed("ALT-1, url: https://h/" SECRET " -> \n");
     assert_gone(SECRET);
     assert_string_equal(holders("the password is [redacted]."), "events");
     assert_int_equal(newest_job()->n_remaining, 0);
@@ -245,6 +326,8 @@ static void a_long_history_takes_batches_and_pages_go_out_meanwhile(void **state
     got("0 sam SMS ALT-1");
     until(5);
     assert_int_equal(newest_job()->events, 501);
+    assert_int_equal(previewed.events, 500); // without the task
+    assert_true(previewed.pages > 1);
     assert_gone(SECRET);
 }
 
@@ -306,7 +389,7 @@ static void erasure_removes_what_providers_quote(void **state)
     act("ada", "resolve", 1);
     ok("ada", "revoke_role", "'name':'sam'");
     wf_db_exec(&rig.w.s->db, "DELETE FROM identifiers"); // as after a removal by release 8e970c2b
-    ok("ada", "erase_user", "'name':'sam'");
+    erase("sam");
     assert_gone(phone_of("sam"));
     assert_true(recorded("ALT-1 to sam") > 1);
     drain();
@@ -344,6 +427,7 @@ static void refusals_and_publish_failures_are_redacted(void **state)
 {
     (void)state;
     leak_into_settings_and_failures();
+    assert_job_agrees_with_preview();
     assert_string_equal(holders(SECRET), "oidc things");
     assert_string_equal(holders("fra: cannot log in with [redacted]"), "marks");
     assert_int_equal(newest_job()->n_remaining, 2);
@@ -363,6 +447,7 @@ static void schema_3_redacts_as_its_release_does(void **state)
 {
     (void)state;
     leak_into_settings_and_failures();
+    assert_job_agrees_with_preview();
     assert_string_equal(holders(SECRET), "audit events marks oidc things");
     assert_int_equal(newest_job()->n_remaining, 2);
     assert_string_equal(newest_job()->remaining[0], "site s");
@@ -465,10 +550,114 @@ static void erasure_leaves_similar_names_and_addresses_alone(void **state)
     declare(&rig.w, "sam", "Outage");
     note(&rig.w, "sam", OTHERS "; ask Ren, «Ren», 找Ren吧, lee@example.com.");
     ok("ada", "revoke_role", "'name':'chris'");
-    ok("ada", "erase_user", "'name':'chris'");
+    erase("chris");
     assert_int_equal(recorded("Kylo Ren declared INC-1"), 1);
     assert_string_equal(holders(OTHERS "; ask ***, «***», 找***吧, ***************."), "events");
     drain();
+}
+
+#define WORDS "disk full, Disk on db-prod-1 is down"
+
+static void rename_sam(const char *name)
+{
+    ok("sam", "update_user", "'user':{'name':'sam','display_name':'%s'}", name);
+}
+
+static void erasure_leaves_words_that_the_user_chose(void **state)
+{
+    (void)state;
+    set_up_paging();
+    trigger("'summary':'" WORDS "','details':'Sam Olsen'");
+    rename_sam("Sam Olsen");
+    rename_sam("disk");
+    act("sam", "resolve", 1);
+    rename_sam("is down");
+    rename_sam("Disk");
+    ok("sam", "create_contact",
+       "'request':{'contact':{'channel':'CHANNEL_NTFY','address':'db-prod-1'}},'code':123456");
+    declare(&rig.w, "ricardo", WORDS);
+    steps(STEP("tia", 300));
+    ok("ada", "revoke_role", "'name':'sam'");
+    erase("sam");
+    assert_string_equal(alert(1)->signal->summary, WORDS);
+    assert_string_equal(alert(1)->signal->details, "Sam Olsen");
+    assert_string_equal(incident(&rig.w, "INC-1")->title, WORDS);
+    assert_int_equal(recorded("declared INC-1: " WORDS), 1);
+    assert_int_equal(recorded("sam resolved ALT-1"), 1);
+    assert_previewed("display_name: Disk -> \n");
+    assert_string_equal(holders("Sam Olsen changed"), "");
+    drain();
+}
+
+static void identifiers_without_a_mark_count_only_if_distinctive(void **state)
+{
+    char phone[32];
+
+    (void)state;
+    snprintf(phone, sizeof phone, "%s", phone_of("sam"));
+    contact("sam", "SMS", "");
+    ok("sam", "create_contact",
+       "'request':{'contact':{'channel':'CHANNEL_NTFY','address':'db-prod-1'}},'code':123456");
+    declare(&rig.w, "ricardo", "Outage");
+    ok("tia", "add_note", INCIDENT "'text':'db-prod-1: call %s'", phone);
+    ok("ada", "revoke_role", "'name':'sam'");
+    wf_db_exec(&rig.w.s->db, "UPDATE identifiers SET reach = 2"); // as after the migration
+    erase("sam");
+    assert_string_equal(holders("db-prod-1: call [redacted]"), "events");
+    drain();
+}
+
+static void schema_3_erases_former_names_everywhere(void **state)
+{
+    (void)state;
+    declare(&rig.w, "ricardo", "disk full");
+    rename_sam("disk");
+    rename_sam("Sam Olsen");
+    ok("ada", "revoke_role", "'name':'sam'");
+    erase("sam");
+    assert_previewed("INC-1, title: disk full -> [redacted] full");
+    assert_string_equal(incident(&rig.w, "INC-1")->title, "[redacted] full");
+}
+
+static void names_that_clients_look_up_stay(void **state)
+{
+    (void)state;
+    ok("ada", "create_heartbeat",
+       "'heartbeat':{'name':'hb','service':'web','every':'86400s','display_name':'" SECRET "'}");
+    assert_int_equal(redact_part(last_seq(), "", SECRET), WF_OK);
+    assert_job_agrees_with_preview();
+    assert_previewed("heartbeat hb, display_name: " SECRET " -> kept");
+    assert_string_equal(holders(SECRET), "things");
+}
+
+static void the_beginning_of_a_secret_leaves_a_cut_summary(void **state)
+{
+    (void)state;
+    set_up_paging();
+    ok("ada", "trigger_alert", "'service':'web','signal':{'key':'a','summary':'%01018d" SECRET "'}",
+       0);
+    trigger("'key':'b','summary':'" SECRET "'");
+    assert_non_null(strstr(holders("0Xq7-hu"), "alerts"));
+    assert_int_equal(redact_part(0, "ALT-2", SECRET), WF_OK);
+    assert_gone("Xq7-");
+    drain();
+}
+
+static void a_preview_refuses_bad_requests(void **state)
+{
+    Wf__PreviewRedactionRequest q = WF__PREVIEW_REDACTION_REQUEST__INIT;
+    Wf__EraseUserRequest request = WF__ERASE_USER_REQUEST__INIT;
+
+    (void)state;
+    assert_null(query(&rig.w, &q.base));
+    q.erase = &request;
+    request.name = "sam";
+    assert_null(query(&rig.w, &q.base));
+    assert_string_equal(rig.w.err.reason, wf_reason_name(WF_WHY_USER_ACTIVE));
+    ok("ada", "revoke_role", "'name':'sam'");
+    q.page_token = "nonsense";
+    assert_null(query(&rig.w, &q.base));
+    assert_string_equal(rig.w.err.reason, wf_reason_name(WF_WHY_BAD_PAGE_TOKEN));
 }
 
 int main(void)
@@ -489,6 +678,13 @@ int main(void)
         PAGING_TEST(erasure_keeps_who_did_what),
         PAGING_TEST(erasure_leaves_similar_names_and_addresses_alone),
         PAGING_TEST(erasure_removes_what_providers_quote),
+        PAGING_TEST(erasure_leaves_words_that_the_user_chose),
+        PAGING_TEST(identifiers_without_a_mark_count_only_if_distinctive),
+        cmocka_unit_test_setup_teardown(schema_3_erases_former_names_everywhere, open_at_schema_3,
+                                        rig_close),
+        PAGING_TEST(names_that_clients_look_up_stay),
+        PAGING_TEST(the_beginning_of_a_secret_leaves_a_cut_summary),
+        PAGING_TEST(a_preview_refuses_bad_requests),
         PAGING_TEST(queued_messages_are_redacted),
         PAGING_TEST(archived_events_are_redacted),
     };

@@ -160,7 +160,7 @@ static void erase(struct wf_op *op, const Wf__Contact *c)
     int64_t number = wf_contact_number(c->id);
 
     wf_db_run(&op->s->db, "DELETE FROM contacts WHERE id = ?", "i", number);
-    wf_identifiers_keep_address(op, c->user, c->address);
+    wf_identifiers_keep_address(op, c->user, c->address, c->verified);
     wf_db_run(&op->s->db, "DELETE FROM reply_codes WHERE contact = ?", "i", number);
     wf_db_run(&op->s->db, "DELETE FROM replies WHERE contact = ?", "i", number);
     wf_device_set(op, number, NULL);
