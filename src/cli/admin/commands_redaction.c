@@ -82,6 +82,63 @@ static int show_finished(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
+static void print_line(FILE *out, const char *begin, const char *text)
+{
+    WF_SCOPED_BUF(line, INPUT_MAX);
+
+    wf_text_clean(&line, text, strlen(text), true);
+    fprintf(out, "%s%s", begin, wf_buf_text(&line));
+}
+
+static void print_matches(FILE *out, const Wf__PreviewRedactionResponse *preview)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < preview->n_matches; i++) {
+        const Wf__RedactionMatch *m = preview->matches[i];
+        print_line(out, "", m->place);
+        print_line(out, ", ", m->field);
+        print_line(out, m->kept ? " (stays: still in use)\n    " : "\n  - ", m->before);
+        if (!m->kept)
+            print_line(out, "\n  + ", *m->after ? m->after : "(removed)");
+        fputc('\n', out);
+        kept += m->kept != 0;
+    }
+    fprintf(out, "Matches to change: %zu. Still in use: %zu.\n", preview->n_matches - kept, kept);
+}
+
+static bool is_dry_run(const struct wf_cli *cli)
+{
+    return wf_cli_args_get(&cli->args, "dry-run") != NULL;
+}
+
+// A dry run's preview is its result. Otherwise only a person who is about to be asked needs it.
+static int preview(struct wf_cli *cli, Wf__RedactTextRequest *redact, Wf__EraseUserRequest *erase)
+{
+    Wf__PreviewRedactionRequest request = WF__PREVIEW_REDACTION_REQUEST__INIT;
+    ProtobufCMessage *response = NULL;
+    struct wf_err err;
+
+    if (!is_dry_run(cli) && (cli->yes || !cli->terminal_in))
+        return WF_CLI_EXIT_OK;
+    request.redact = redact;
+    request.erase = erase;
+    wf_cli_aside(cli, "searching the history for a preview%s",
+                 is_dry_run(cli) ? "" : "; -y skips it");
+    int code =
+        wf_cli_call_pages(cli, METHOD("PreviewRedaction"), &request.base, "matches", &response);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    Wf__PreviewRedactionResponse all = *(Wf__PreviewRedactionResponse *)response;
+    all.next_page_token = "";
+    if (!is_dry_run(cli) || cli->printer.format == WF_PRINT_HUMAN)
+        print_matches(is_dry_run(cli) ? cli->out : cli->err, &all);
+    else if (wf_print(&cli->printer, &all.base, NULL, &err) != WF_OK)
+        code = wf_cli_report_local(cli, &err);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
 // Selects the first occurrence of text, or without text all default fields. Returns their number.
 static size_t select_fields(struct wf_cli *cli, const Wf__GetRedactableTextResponse *target,
                             const char *text, Wf__TextSelection *out)
@@ -122,11 +179,14 @@ static int submit(struct wf_cli *cli, Wf__RedactTextRequest request,
         code = refuse(cli, WF_INVALID_ARGUMENT,
                       text ? "the target does not contain that text: check its spelling and case"
                            : "the target has no written text left: name a part with --text");
-    } else if ((code = wf_cli_confirm(cli)) == WF_CLI_EXIT_OK) {
+    } else {
         for (size_t i = 0; i < request.n_selections; i++)
             request.selections[i] = &selections[i];
-        code = wf_cli_call(cli, &request.base, &response);
+        code = preview(cli, &request, NULL);
     }
+    if (code == WF_CLI_EXIT_OK && !is_dry_run(cli) &&
+        (code = wf_cli_confirm(cli)) == WF_CLI_EXIT_OK)
+        code = wf_cli_call(cli, &request.base, &response);
     if (code == WF_CLI_EXIT_OK && response)
         code = show_finished(cli, response);
     protobuf_c_message_free_unpacked(response, NULL);
@@ -195,10 +255,20 @@ static int run_redact(struct wf_cli *cli)
 
 static int run_erase(struct wf_cli *cli)
 {
-    return wf_cli_run_shown(cli, show_finished);
+    ProtobufCMessage *request;
+    int code = wf_cli_request(cli, &request);
+
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    code = preview(cli, NULL, (Wf__EraseUserRequest *)request);
+    if (code == WF_CLI_EXIT_OK && !is_dry_run(cli))
+        return wf_cli_run_request(cli, request, show_finished);
+    protobuf_c_message_free_unpacked(request, NULL);
+    return code;
 }
 
-#define COUNTS " (changed events: {job.events}, other records: {job.records})"
+#define DRY_RUN_FLAG FLAG("dry-run", 0, NULL, BOOL, "only list the matches")
+#define COUNTS       " (changed events: {job.events}, other records: {job.records})"
 
 static const struct wf_cli_command commands[] = {
     {.noun = "log",
@@ -209,7 +279,7 @@ static const struct wf_cli_command commands[] = {
          PARAMS(ARG("TARGET", NULL, STRING, "an event's number, or an alert such as ALT-7"),
                 FLAG("text", 0, NULL, STRING,
                      "remove only this part, but from the whole history (\"-\": standard input)"),
-                FLAG("reason", 0, "reason", STRING, "why, for the event log")),
+                FLAG("reason", 0, "reason", STRING, "why, for the event log"), DRY_RUN_FLAG),
      .id = "job.id",
      .done = "Redacted {job.target}" COUNTS,
      .warning = "A redaction cannot be undone. If the text is a secret, change the secret too.",
@@ -227,7 +297,8 @@ static const struct wf_cli_command commands[] = {
      .summary = "Erase a removed user's personal data from the history",
      REDACTION_CALL("EraseUser"),
      .params = PARAMS(ARG("NAME", "name", STRING, "the removed user"),
-                      FLAG("also", 0, "also", LIST, "another spelling or address to erase")),
+                      FLAG("also", 0, "also", LIST, "another spelling or address to erase"),
+                      DRY_RUN_FLAG),
      .id = "job.id",
      .done = "Erased {job.target}" COUNTS,
      .warning = "This erases the display names and addresses of {NAME}, and cannot be undone. The "

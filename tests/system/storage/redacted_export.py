@@ -56,6 +56,10 @@ with Cluster(1) as c:
     cli, node, path = Cli(c), c.nodes[0], pathlib.Path(c.home, "export")
     note("The password is hunter2hunter2")
     seq, original = seq_of("hunter2"), export()
+    dry_run = ["log", "redact", str(seq), "--text", "hunter2hunter2", "--dry-run"]
+    check("+ The password is [redacted]" in cli.ok(*dry_run), "the dry run does not show the result")
+    check(json.loads(cli.ok(*dry_run, "--json"))["matches"], "the dry run has no matches")
+    check(export() == original, "the dry run has changed the log")
     check(b"hunter2" not in redact_at_terminal(seq, b"hunter2hunter2"), "the terminal showed the secret")
 
     step("the CLI, the API and an independent verifier accept the redaction")
