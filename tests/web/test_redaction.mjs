@@ -11,6 +11,7 @@ await withServer(async (server) => {
   const button = (name) => page.getByRole('button', { name, exact: true }).first();
   const drops = (tab, text) => until(`${text} to disappear`, async () => !(await tab.content()).includes(text));
   async function confirm() {
+    await button('Preview').click();
     await button('Redact permanently').click();
     await sees(page, 'Redaction finished');
     await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
@@ -19,6 +20,7 @@ await withServer(async (server) => {
   await call('IncidentService/DeclareIncident', { title: `Leak of ${SECRET}`, severity: 'SEVERITY_SEV2' });
   for (const text of ['Blake Miller is away', `Zürich \u001b[1m uses ${SECRET} today`, 'Still looking'])
     await call('IncidentService/AddNote', { incidentId: 'INC-1', text });
+  await call('TeamService/CreateTeam', { team: { name: 'ops', chatChannel: `#${SECRET}` } });
   const { seq } = (await call('LogService/ListEvents', { incidentId: 'INC-1' })).events.find(({ note }) =>
     note?.text.includes(SECRET),
   );
@@ -34,10 +36,18 @@ await withServer(async (server) => {
   await button(`Redact event ${seq}`).click();
   await page.getByRole('dialog').getByText('Zürich').waitFor();
   await page.getByLabel('Text to remove').fill('misspelt');
-  await button('Redact permanently').click();
+  await button('Preview').click();
   await sees(page, 'does not occur here');
   await page.getByLabel('Text to remove').fill(SECRET);
   await look(page, 'redact-dialog');
+  await button('Preview').click();
+  await button('Redact permanently').waitFor();
+  const matches = page.getByRole('list', { name: 'Matches' });
+  await matches.getByText('Leak of [redacted]').first().waitFor();
+  await matches.getByText('stays, still in use').waitFor();
+  await look(page, 'redact-preview');
+  await button('Cancel').click();
+  assert.equal(await page.getByLabel('Text to remove').inputValue(), SECRET);
   const sent = page.waitForRequest(/RedactText/);
   await confirm();
   assert.ok(!(await sent).postDataBuffer().includes(SECRET));
@@ -66,6 +76,9 @@ await withServer(async (server) => {
   await button('Erase a former user').click();
   await page.getByLabel('User name').fill('blake');
   await look(page, 'redact-erase');
+  await button('Preview').click();
+  await matches.getByText('[redacted] is away').first().waitFor();
+  await look(page, 'redact-erase-preview');
   await button('Erase permanently').click();
   await sees(page, 'user blake');
   await drops(other, 'Blake Miller');

@@ -3,30 +3,51 @@
   import { RedactionService } from '$proto/redaction_pb';
   import { client } from '../../api/client';
   import Dialog from '../../parts/Dialog.svelte';
+  import Preview from './Preview.svelte';
 
   const { onclose }: { onclose: () => void } = $props();
   let name = $state(''),
-    also = $state('');
-  const submit = () =>
-    client(RedactionService).eraseUser({
-      name: name.trim(),
-      also: also
-        .split('\n')
-        .map((line) => line.trim())
-        .filter(Boolean),
-    });
+    also = $state(''),
+    previewing = $state(false);
+  let accepted = false; // the open dialog closes because it was submitted
+  const erase = $derived({
+    name: name.trim(),
+    also: also
+      .split('\n')
+      .map((line) => line.trim())
+      .filter(Boolean),
+  });
+
+  async function submit() {
+    if (previewing) await client(RedactionService).eraseUser(erase);
+    accepted = true;
+  }
+
+  // Cancelling the preview returns to the form.
+  function closed() {
+    if (accepted === previewing) onclose();
+    else previewing = !previewing;
+    accepted = false;
+  }
 </script>
 
-<Dialog title="Erase a former user" verb="Erase permanently" danger {submit} {onclose}>
-  <p>
-    This removes the display names, email addresses, phone numbers and chat IDs of an offboarded user from the history.
-    The user name stays, and so does what the user did and wrote.
-  </p>
-  <label class="field">
-    <span>User name</span><input required autocomplete="off" autocapitalize="off" bind:value={name} />
-  </label>
-  <label class="field">
-    <span>Other spellings and addresses (optional, one per line)</span><textarea rows="2" bind:value={also}></textarea>
-  </label>
-  <div class="notice warn"><p><b>This cannot be undone.</b> Earlier backups and sent messages keep the data.</p></div>
-</Dialog>
+{#if previewing}
+  <Preview title="Erase {erase.name}" verb="Erase permanently" request={{ erase }} {submit} onclose={closed}>
+    Earlier backups and sent messages keep the data.
+  </Preview>
+{:else}
+  <Dialog title="Erase a former user" verb="Preview" {submit} onclose={closed}>
+    <p>
+      This removes the display names, email addresses, phone numbers and chat IDs of an offboarded user from the
+      history. The user name stays, and so does what the user did and wrote. Former display names and unverified
+      addresses are replaced only in the user's own records.
+    </p>
+    <label class="field">
+      <span>User name</span><input required autocomplete="off" autocapitalize="off" bind:value={name} />
+    </label>
+    <label class="field">
+      <span>Other spellings and addresses (optional, one per line)</span><textarea rows="2" bind:value={also}
+      ></textarea>
+    </label>
+  </Dialog>
+{/if}

@@ -1,12 +1,14 @@
 <!-- Chooses text of an event or an alert, and redacts it. The request carries only the text's position. -->
 <script lang="ts">
+  import type { MessageInitShape } from '@bufbuild/protobuf';
   import { ConnectError, Code } from '@connectrpc/connect';
-  import { RedactionService, type RedactableField } from '$proto/redaction_pb';
+  import { RedactionService, type RedactableField, type RedactTextRequestSchema } from '$proto/redaction_pb';
   import { client, visible } from '../../api/client';
   import { query } from '../../api/live';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import Outcome from './Outcome.svelte';
+  import Preview from './Preview.svelte';
 
   const { seq, alertId, onclose }: { seq?: bigint; alertId?: string; onclose: () => void } = $props();
   const redactions = client(RedactionService);
@@ -20,7 +22,9 @@
     part = $state(''),
     reason = $state(''),
     jobId = $state<bigint>(),
-    submitted = $state(false);
+    stage = $state<'form' | 'preview' | 'outcome'>('form');
+  let request = $state.raw<MessageInitShape<typeof RedactTextRequestSchema>>();
+  const title = $derived(`Redact ${alertId ?? `event ${seq}`}`);
 
   const bytes = (text: string) => new TextEncoder().encode(text).length;
   const label = ({ path }: RedactableField) =>
@@ -37,22 +41,29 @@
     return [{ path, checksum, offset: bytes(text.slice(0, text.indexOf(wanted))), length: bytes(wanted) }];
   }
 
+  async function preview() {
+    request = { seq, alertId, reason, everywhere: !whole, selections: selections() };
+  }
+
   async function submit() {
-    const request = { seq, alertId, reason, everywhere: !whole, selections: selections() };
-    jobId = (await redactions.redactText(request).finally(target.reload)).job!.id;
+    jobId = (await redactions.redactText(request!).finally(target.reload)).job!.id;
+  }
+
+  // Cancelling the preview returns to the form.
+  function previewClosed() {
+    stage = jobId ? 'outcome' : 'form';
+    request = undefined;
   }
 </script>
 
-{#if submitted && jobId}
+{#if stage === 'outcome' && jobId}
   <Outcome id={jobId} {onclose} />
+{:else if stage === 'preview'}
+  <Preview {title} verb="Redact permanently" request={{ redact: request }} {submit} onclose={previewClosed}>
+    Earlier backups and sent messages keep the text. If it is a secret, change the secret too.
+  </Preview>
 {:else}
-  <Dialog
-    title="Redact {alertId ?? `event ${seq}`}"
-    verb="Redact permanently"
-    danger
-    {submit}
-    onclose={() => (jobId ? (submitted = true) : onclose())}
-  >
+  <Dialog {title} verb="Preview" submit={preview} onclose={() => (request ? (stage = 'preview') : onclose())}>
     <Problem text={$target.error} />
     <ul class="boxed list">
       {#each defaults.length ? defaults : fields as field (field.path)}<li>
@@ -86,12 +97,6 @@
         bind:value={reason}
       />
     </label>
-    <div class="notice warn">
-      <p>
-        <b>This cannot be undone.</b> Earlier backups and sent messages keep the text. If it is a secret, change the secret
-        too.
-      </p>
-    </div>
   </Dialog>
 {/if}
 
