@@ -45,6 +45,13 @@ def redact_at_terminal(seq, text):
     return os.read(keyboard, 1000)
 
 
+def decline_at_terminal(*args):
+    """Answers the question with no, and returns what was shown."""
+    keyboard, terminal = pty.openpty()
+    os.write(keyboard, b"n\n")
+    return subprocess.run([*cli.argv, *args], env=cli.env, stdin=terminal, stderr=subprocess.PIPE, text=True).stderr
+
+
 def rejected(records, why):
     path.write_bytes(MAGIC + b"".join(records))
     code, _, err = cli("log", "verify", str(path))
@@ -59,7 +66,9 @@ with Cluster(1) as c:
     dry_run = ["log", "redact", str(seq), "--text", "hunter2hunter2", "--dry-run"]
     check("+ The password is [redacted]" in cli.ok(*dry_run), "the dry run does not show the result")
     check(json.loads(cli.ok(*dry_run, "--json"))["matches"], "the dry run has no matches")
-    check(export() == original, "the dry run has changed the log")
+    shown = decline_at_terminal(*dry_run[:-1])
+    check("+ The password is [redacted]" in shown and "Continue?" in shown, shown)
+    check(export() == original, "a preview has changed the log")
     check(b"hunter2" not in redact_at_terminal(seq, b"hunter2hunter2"), "the terminal showed the secret")
 
     step("the CLI, the API and an independent verifier accept the redaction")
