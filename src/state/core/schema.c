@@ -377,6 +377,8 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE group_teams(team TEXT NOT NULL, name TEXT NOT NULL, PRIMARY KEY(team, name))"
         " STRICT, WITHOUT ROWID",
         "CREATE INDEX group_teams_named ON group_teams(name)",
+        // enum wf_reach in state/auth/identifiers.h
+        "ALTER TABLE identifiers ADD reach INTEGER NOT NULL DEFAULT 2",
         // state/members/ca.h
         "CREATE TABLE cluster_cas(id INTEGER PRIMARY KEY, retired INTEGER NOT NULL,"
         " certificate TEXT NOT NULL, fingerprint TEXT NOT NULL, expires_at INTEGER NOT NULL,"
