@@ -18,6 +18,11 @@ for (const [, file] of files.log.matchAll(IMPORT))
   for (const { kind, name } of ['alert', 'common', 'incident', 'status'].includes(file) ? [] : typesOf(file))
     files.log = files.log.replace(new RegExp(`\\b${name}(?= \\w+ = \\d+;)`, 'g'), kind === 'enum' ? 'int32' : 'bytes');
 
+// Every first load has the health metrics of incidents. Their enums from probe.proto become numbers, so that the
+// descriptors of probes and heartbeats come only with the screens that show them.
+for (const { kind, name } of typesOf('probe'))
+  if (kind === 'enum') files.vital = files.vital.replace(new RegExp(`\\b${name}(?= \\w+ = \\d+;)`, 'g'), 'int32');
+
 // Methods that no source names go, then the types and the imports that nothing needs any more.
 const named = new Set(readdirSync(sources, { recursive: true }).filter((path) => /\.(ts|svelte)$/.test(path))
   .flatMap((path) => read(sources, path).match(/[A-Za-z][A-Za-z0-9]*/g) ?? []).map((word) => word.replace(/Schema$/, '')));

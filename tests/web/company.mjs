@@ -49,6 +49,7 @@ export const SCREENS = [
   '/policies/everyone',
   '/teams',
   '/teams/everyone',
+  '/teams/everyone/edit',
   '/people',
   '/probes',
   '/heartbeats',

@@ -13,7 +13,7 @@ const checks = points.map((point) => ({ point, owner: 'blake', evidence: `https:
 export const usual = (url) => ({
   users: ['Noah', 'Keiko', 'Femi', 'Ana'].map((name) => ({ name: name.toLowerCase(), display_name: name })),
   providers: [{ name: 'push', channel: 'ntfy', url }],
-  teams: [{ name: 'runtime', manager: 'ricardo', members: ['blake', 'noah'] }, { name: 'data', manager: 'keiko' }],
+  teams: [{ name: 'runtime', manager: 'ricardo', members: ['blake', 'noah'], restricted: true }, { name: 'data', manager: 'keiko' }],
   schedules: [
     schedule('runtime', 'Runtime', daily(['ricardo', 'noah', 'keiko', 'femi', 'blake', 'ana', 'ricardo', 'noah', '', 'femi', 'blake', 'ana', 'keiko', 'chris', 'noah'], { name: 'Daily' })),
     schedule('data', 'Data', daily(['keiko', 'femi'], { unit: 'week' })),
@@ -27,14 +27,14 @@ export const usual = (url) => ({
     { name: 'router', stage: 'production', board_group: 'kernel', team: 'runtime', manager: 'blake', policy: 'runtime', checks, runbook_url: 'https://runbooks.example.org/router', urgent_from: 'error' },
     { name: 'postgres', stage: 'production', board_group: 'platform', team: 'data', manager: 'keiko', policy: 'data', checks: checks.slice(3) },
     { name: 'dashboard', stage: 'production', board_group: 'platform', manager: 'ana' },
-    { name: 'logplex', display_name: 'Logplex', stage: 'development', team: 'runtime', manager: 'blake', policy: 'runtime', depends_on: ['postgres'], checks: checks.slice(0, -1) },
+    { name: 'logplex', display_name: 'Logplex', stage: 'development', owner_team: 'runtime', manager: 'blake', policy: 'runtime', depends_on: ['postgres'], checks: checks.slice(0, -1) },
     { name: 'pipelines', stage: 'prototype', manager: 'noah' },
     { name: 'bamboo', stage: 'deprecated', team: 'runtime', manager: 'femi' },
     { name: 'aspen', stage: 'sunset', team: 'runtime', manager: 'femi' },
     { name: 'cron', manager: 'chris' },
   ],
   routes: [{ name: 'databases', service: 'router', matchers: ['app=~"pg.*"', 'region=fra'], to_service: 'postgres' }],
-  probes: [{ name: 'drains', url, service: 'logplex', every: '1s' }],
+  probes: [{ name: 'drains', url, service: 'logplex', owner_team: 'runtime', every: '1s' }],
 });
 
 // Adds one of everything to usual(), and returns for each list the name of an item. Needs the users blake and chris.

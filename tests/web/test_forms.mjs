@@ -37,13 +37,13 @@ await withServer(async (server) => {
   await page.goto(url.slice(url.indexOf('/login/')));
   await page.getByRole('button', { name: 'Log in as' }).click();
   await sees(page, 'unsaved changes were restored');
-  await submit('Create team', '/teams');
+  await submit('Create team', '/teams/platform');
   await sees(page, '#platform');
   assert.deepEqual((await team()).members, ['dana']);
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('form '))), []);
 
   step('a concurrent edit is explained and merged');
-  await page.getByRole('link', { name: 'Platform' }).click();
+  await page.getByRole('link', { name: 'Edit team' }).click();
   await field('Name').fill('Platform team');
   await field('Chat channel').fill('#mine');
   await call('TeamService/UpdateTeam', { team: { name: 'platform', chatChannel: '#theirs', members: ['ricardo'] } });
@@ -52,7 +52,7 @@ await withServer(async (server) => {
   await look(page, 'team-conflict');
   assert.equal((await team()).displayName, 'Platform');
   await press('Use their value');
-  await submit('Save team', '/teams');
+  await submit('Save team', '/teams/platform');
   const { displayName, chatChannel, members } = await team();
   assert.deepEqual([displayName, chatChannel, members], ['Platform team', '#theirs', ['ricardo']]);
 
@@ -107,7 +107,7 @@ await withServer(async (server) => {
   await press('Cancel');
 
   step('deleting names every dependant');
-  await goTo(page, '/teams/platform');
+  await goTo(page, '/teams/platform/edit');
   await press('Delete');
   await sees(page, 'Platform team is in use');
   const names = await page.getByRole('dialog').getByRole('link').allInnerTexts();

@@ -60,12 +60,12 @@ async function checkSearches(page, visit) {
 
 async function checkEditors(server, page, visit) {
   const { field, pick, press, submit } = formSteps(page);
-  await visit('/teams/everyone');
+  await visit('/teams/everyone/edit');
   await look(page, 'large-team');
   await field('Filter the selection').fill('user123');
   await press('Remove Person 123');
   await pick('Members', 'Person 1049');
-  await submit('Save team', '/teams');
+  await submit('Save team', '/teams/everyone');
   const {
     team: { members },
   } = await server.call('ricardo', 'TeamService/GetTeam', { name: 'everyone' });

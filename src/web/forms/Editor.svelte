@@ -7,12 +7,14 @@
   import { go } from '../shell/router.svelte';
   import DeleteButton from './DeleteButton.svelte';
   import type { Field } from './fields';
-  import { Form, type Change } from './form.svelte';
+  import { Form, type Change, type FormOptions } from './form.svelte';
   import FormCard from './FormCard.svelte';
   import { mayCreate, mayEdit, pathOf, returnPath, titleOf, type Named, type Resource } from './resource';
+  import { setAt, type Values } from './values';
 
-  const props: { resource: Resource<M>; fields: Field<M>[]; saved?: M } = $props();
-  const { resource, fields, saved } = untrack(() => ({ ...props }));
+  // team: the proposed owner of a new resource that a team can own.
+  const props: { resource: Resource<M>; fields: Field<M>[]; saved?: M; team?: string } = $props();
+  const { resource, fields, saved, team } = untrack(() => ({ ...props }));
   const { api, noun, path, schema } = resource;
   const idOf = (item: M) => resource.id?.(item) ?? item.name;
   const form: Form<M> = new Form({
@@ -20,11 +22,23 @@
     fields,
     saved,
     save,
-    initial: resource.initial?.(),
+    initial: { ...resource.initial?.(), ownerTeam: team } as FormOptions<M>['initial'],
     draft: `${path}/${saved ? idOf(saved) : ''}`,
     reload: () => api.get(idOf(form.base)),
   });
   const allowed = $derived(saved ? mayEdit(resource, saved) : mayCreate(resource));
+
+  // The proposal follows the chosen service, until the user picks another owner.
+  let proposed = team;
+  async function proposeFor(service: string) {
+    const next = await (await import('./owner')).proposeTeam(service);
+    const { ownerTeam, manager, service: chosen } = form.value as Values;
+    if (form.creating && chosen === service && ownerTeam === proposed && !manager) setAt(form.value, 'ownerTeam', (proposed = next));
+  }
+  $effect(() => {
+    const { service } = form.value as Values;
+    if (team !== undefined && service) void proposeFor(service as string);
+  });
 
   async function save(value: M, change: Change) {
     if (change.creating) form.partlySaved(await api.create(value, change));

@@ -4,6 +4,7 @@
   import type { Event } from '$proto/log_pb';
   import { query } from '../api/live';
   import Icon from '../parts/Icon.svelte';
+  import NoneInMyTeams from '../parts/NoneInMyTeams.svelte';
   import Problem from '../parts/Problem.svelte';
   import { offer } from '../shell/actions.svelte';
   import { setParams } from '../shell/router.svelte';
@@ -18,9 +19,10 @@
     concerns: (event: Event) => boolean;
     everyMs?: number;
     order?: (a: T, b: T) => number;
+    filtered?: boolean; // by "My teams"
     empty: Snippet; // a sentence and a button
   }
-  const { plural, page, columns, concerns, everyMs, order, empty }: Props = $props();
+  const { plural, page, columns, concerns, everyMs, order, filtered, empty }: Props = $props();
   const ROWS = 50;
   let search = $state(new URLSearchParams(location.search).get('q') ?? '');
   let limit = ROWS,
@@ -71,7 +73,9 @@
 </script>
 
 <Problem text={$found.error} />
-{#if $found.data?.searched === 0 && !$found.data.onServer}
+{#if $found.data?.searched === 0 && !$found.data.onServer && filtered}
+  <div class="card"><NoneInMyTeams {plural} /></div>
+{:else if $found.data?.searched === 0 && !$found.data.onServer}
   <div class="card empty">
     <h2>No {plural} yet</h2>
     {@render empty()}
@@ -93,7 +97,7 @@
     {#if items.length}<Table {items} {columns} />
     {:else}
       <div class="empty">
-        <h2>No matching {plural}</h2>
+        <h2>No matching {plural}{filtered ? ' in your teams' : ''}</h2>
         <p>{searched || 'All are'} hidden by the search.</p>
         <button onclick={() => find('')}>Clear search</button>
       </div>

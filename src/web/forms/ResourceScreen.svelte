@@ -4,9 +4,11 @@
   import { explain } from '../api/client';
   import { changes } from '../api/words';
   import Icon from '../parts/Icon.svelte';
+  import MyTeams from '../parts/MyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
   import { address } from '../shell/router.svelte';
+  import { myTeams, teamsLoaded } from '../shell/teams.svelte';
   import { myName } from '../shell/who.svelte';
   import List from './List.svelte';
   import { mayCreate, pathOf, titleOf, type Named, type Resource } from './resource';
@@ -16,6 +18,7 @@
   const { api, path, title, noun, about, refresh, fields } = resource;
   const [, name, action] = location.pathname.slice(path.length).split('/').map(decodeURIComponent);
   const creating = $derived(name === 'new' && !action && !new URLSearchParams(address.search).has('view'));
+  const teams = $derived(resource.byTeam ? myTeams.filter : []);
   const nameCell = (item: M) => ({
     text: titleOf(item),
     note: titleOf(item) === item.name ? '' : item.name,
@@ -23,8 +26,10 @@
   });
 
   async function load(creating: boolean) {
-    const [saved] = await Promise.all([creating ? undefined : api.get(name), myName()]);
-    return { saved, fields: Array.isArray(fields) ? fields : await fields(saved) };
+    const [saved] = await Promise.all([creating ? undefined : api.get(name), myName(), teamsLoaded]);
+    const service = new URLSearchParams(location.search).get('service');
+    const team = creating && 'ownerTeam' in resource.schema.field ? await (await import('./owner')).proposeTeam(service) : undefined;
+    return { saved, team, fields: Array.isArray(fields) ? fields : await fields(saved) };
   }
 </script>
 
@@ -46,10 +51,11 @@
         <Problem text={explain(error)} />
       {/await}
     {:else}
-      <PageHead {title}><resource.actions />{@render create(true)}</PageHead>
-      <List
+      <PageHead {title}>{#if resource.byTeam}<MyTeams />{/if}<resource.actions />{@render create(true)}</PageHead>
+      {#key teams}<List
         plural={title.toLowerCase()}
-        page={api.list}
+        page={(token, search) => api.list(token, search, { teams })}
+        filtered={teams.length > 0}
         columns={[{ label: 'Name', cell: nameCell }, ...resource.columns]}
         order={resource.order}
         concerns={(event) => changes(api.kind)(event) || !!refresh?.on?.(event)}
@@ -57,7 +63,7 @@
       >
         {#snippet empty()}<p>{about}</p>
           {@render create(false)}{/snippet}
-      </List>
+      </List>{/key}
     {/if}
   </main>
 {/if}

@@ -5,10 +5,11 @@ import type { GenMessage } from '@bufbuild/protobuf/codegenv2';
 import type { Component } from 'svelte';
 import type { Event } from '$proto/log_pb';
 import { client } from '../api/client';
+import { mayChange, type Owned } from '../shell/teams.svelte';
 import { me } from '../shell/who.svelte';
 import type { Field } from './fields';
 import type { Change, Form, FormOptions } from './form.svelte';
-import { PAGE_SIZE, type FetchPage } from './pages';
+import { PAGE_SIZE, type Page } from './pages';
 import { getAt, type Values } from './values';
 
 export type Tone = 'ok' | 'warn' | 'fire' | 'dim' | 'you';
@@ -29,7 +30,7 @@ export interface Column<T> {
 
 export interface Api<M> {
   kind: string; // as in ConfigChanged: "team"
-  list: FetchPage<M>;
+  list: (pageToken: string, search?: string, filter?: { teams: string[] }) => Promise<Page<M>>;
   get: (name: string) => Promise<M>;
   create: (value: M, change: Change) => Promise<M>;
   update: (value: M, change: Change) => Promise<M>;
@@ -51,6 +52,7 @@ export interface Resource<M extends Named> {
   id?: (item: M) => string; // in URLs; the name by default
   mayCreate?: () => boolean; // responders by default
   mayEdit?: (item: M) => boolean; // the owner and admins by default
+  byTeam?: boolean; // the list has the switch "My teams"
   order?: (a: M, b: M) => number;
   refresh?: { on?: (event: Event) => boolean; everyMs?: number }; // besides changes of the configuration
   afterSave?: (saved: M, change: Change) => Promise<unknown>; // for example, stores change.secrets
@@ -65,7 +67,7 @@ export interface Resource<M extends Named> {
 export const titleOf = (item: Named) => item.displayName || item.name || 'Unnamed';
 export const mayCreate = <M extends Named>(resource: Resource<M>) => resource.mayCreate?.() ?? me.responds;
 export const mayEdit = <M extends Named>(resource: Resource<M>, item: M) =>
-  resource.mayEdit?.(item) ?? (me.admin || (mayCreate(resource) && getAt(item, 'manager') === me.name));
+  resource.mayEdit?.(item) ?? (me.admin || (mayCreate(resource) && mayChange(item as M & Owned)));
 
 // "?view" tells an item called "new" from the form that creates items.
 export const itemPath = (path: string, name: string) =>
@@ -99,8 +101,8 @@ export function crud<M extends Named, S extends DescService>(
     create: async (value) => (await calls[create]({ [kind]: value }))[kind] as M,
     update: async (value, { updateMask }) => (await calls[update]({ [kind]: value, updateMask }))[kind] as M,
     remove: (item) => calls[remove]({ name: item.name, revision: getAt(item, 'revision') }),
-    async list(pageToken, search) {
-      const page = await calls[list]({ pageToken, pageSize: PAGE_SIZE, search });
+    async list(pageToken, search, filter) {
+      const page = await calls[list]({ pageToken, pageSize: PAGE_SIZE, search, ...filter });
       return {
         items: page[plural] as M[],
         next: page.nextPageToken as string,

@@ -2,12 +2,14 @@
 import { durationFromMs } from '@bufbuild/protobuf/wkt';
 import { HeartbeatSchema, HeartbeatService, type Heartbeat } from '$proto/heartbeat_pb';
 import { DAY, HOUR } from '../api/time';
-import { labelsField, nameFields, ownerField, timeZoneField } from '../forms/common';
+import { labelsField, nameFields, timeZoneField } from '../forms/common';
+import { teamOwnerField } from '../forms/owner';
 import { crud, linkTo } from '../forms/resource';
 import { screen } from '../forms/screen';
 import { services } from '../forms/sources';
 import Detail from '../screens/monitoring/Heartbeat.svelte';
 import { heartbeatStatus, lastPing, problemsFirst, schedule } from '../screens/monitoring/status';
+import { ownerColumn } from '../shell/teams.svelte';
 
 const [nameField, idField] = nameFields('Nightly backup');
 const usesCron = (heartbeat: Heartbeat) => !!heartbeat.cron;
@@ -31,6 +33,7 @@ export default screen<Heartbeat>({
     { label: 'Schedule', cell: schedule },
     { label: 'Last ping', cell: lastPing },
     { label: 'Service', cell: (heartbeat) => linkTo('/services', heartbeat.service) },
+    ownerColumn,
   ],
   initial: () => ({ every: durationFromMs(DAY), grace: durationFromMs(HOUR) }),
   fields: [
@@ -64,7 +67,7 @@ export default screen<Heartbeat>({
       hint: "How late a ping may be. Allow for the job's longest run.",
     },
     labelsField,
-    ownerField,
+    teamOwnerField,
   ],
   order: problemsFirst(heartbeatStatus),
   refresh: { everyMs: 10_000 },

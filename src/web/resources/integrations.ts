@@ -47,7 +47,7 @@ export default screen<RoutingKey>({
   deleting: 'The key stops working immediately, and alerts sent with it page nobody.',
   api: {
     kind: 'key',
-    list: listKeys,
+    list: (pageToken, search) => listKeys(pageToken, search),
     get: getKey,
     create,
     update: async (key, { updateMask }) => (await services.updateRoutingKey({ key, updateMask })).key!,

@@ -9,6 +9,7 @@ import { screen } from '../forms/screen';
 import Detail from '../screens/monitoring/Probe.svelte';
 import { probeFields } from '../screens/monitoring/probeFields';
 import { mayManage, probeStatus, problemsFirst } from '../screens/monitoring/status';
+import { ownerColumn } from '../shell/teams.svelte';
 
 const api: Api<Probe> = crud(ProbeService, 'createProbe', 'updateProbe', 'deleteProbe', 'getProbe', 'listProbes');
 
@@ -60,6 +61,7 @@ export default screen<Probe>({
     { label: 'Target', cell: (probe) => probe.url },
     { label: 'Regions', cell: (probe) => probe.regions.join(', ') || 'All', wide: true },
     { label: 'Service', cell: (probe) => (probe.service ? linkTo('/services', probe.service) : 'None') },
+    ownerColumn,
   ],
   fields,
   afterSave: saveCredentials,

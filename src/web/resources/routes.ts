@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import { RouteSchema, RouteService, type Route } from '$proto/route_pb';
-import { holidaysField, hoursFields, nameFields, ownerField } from '../forms/common';
+import { holidaysField, hoursFields, nameFields } from '../forms/common';
+import { teamOwnerField } from '../forms/owner';
 import { crud, linkTo } from '../forms/resource';
 import { screen } from '../forms/screen';
 import { policies, services } from '../forms/sources';
 import { routeColumns } from '../screens/services/columns';
 import MatchPreview from '../screens/services/MatchPreview.svelte';
+import { ownerColumn } from '../shell/teams.svelte';
 
 const timed = (route: Route) => route.hours.length > 0;
 
@@ -18,7 +20,7 @@ export default screen<Route>({
   deleting: 'New alerts go to the next matching route, or stay with their service.',
   api: crud(RouteService, 'createRoute', 'updateRoute', 'deleteRoute', 'getRoute', 'listRoutes'),
   order: (a, b) => a.service.localeCompare(b.service) || a.position - b.position,
-  columns: [{ label: 'Service', cell: (route) => linkTo('/services', route.service) }, ...routeColumns],
+  columns: [{ label: 'Service', cell: (route) => linkTo('/services', route.service) }, ...routeColumns, ownerColumn],
   aside: MatchPreview,
   fields: [
     ...nameFields('Database alerts'),
@@ -69,6 +71,6 @@ export default screen<Route>({
         },
       ],
     },
-    ownerField,
+    teamOwnerField,
   ],
 });

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import { SilenceSchema, SilenceService, type Silence } from '$proto/silence_pb';
 import { clock, DAY, HOUR, MINUTE, wire } from '../api/time';
+import { changes } from '../api/words';
 import { hoursFields, nameFields, ownerField } from '../forms/common';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
 import { services } from '../forms/sources';
 import MatchPreview from '../screens/services/MatchPreview.svelte';
+import { skipsText } from '../screens/services/SkippedServices.svelte';
 import { nameOf } from '../shell/who.svelte';
 import { activeFirst, periodColumns } from './period';
 
@@ -18,13 +20,14 @@ export default screen<Silence>({
   deleting: 'Matching alerts that are still open start paging.',
   api: crud(SilenceService, 'createSilence', 'updateSilence', 'deleteSilence', 'getSilence', 'listSilences'),
   order: activeFirst,
-  refresh: { everyMs: MINUTE },
+  refresh: { on: changes('team', 'service'), everyMs: MINUTE },
   columns: [
     ...periodColumns,
     {
       label: 'Matches',
       cell: ({ service, matchers }) => ({ text: service || 'All services', note: matchers.join(', ') }),
     },
+    { label: 'Exceptions', cell: ({ condition }) => skipsText(condition?.skipped) },
     { label: 'Owner', wide: true, cell: (silence) => nameOf(silence.manager) },
   ],
   initial: () => ({ endsAt: wire(clock() + 2 * HOUR) }),

@@ -7,14 +7,18 @@
   import { count } from '../api/words';
   import Empty from '../parts/Empty.svelte';
   import Icon from '../parts/Icon.svelte';
+  import MyTeams from '../parts/MyTeams.svelte';
+  import NoneInMyTeams from '../parts/NoneInMyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
   import { param } from '../shell/router.svelte';
+  import { myTeams } from '../shell/teams.svelte';
   import { me } from '../shell/who.svelte';
   import { alerts, concernsAlerts } from './alerts/alerts';
   import BulkBar from './alerts/BulkBar.svelte';
   import Filters from './alerts/Filters.svelte';
+  import PagingElsewhere from './alerts/PagingElsewhere.svelte';
   import { clearFilters, currentFilter, isFiltered, linkWith, search, type Filter, type Results } from './alerts/search';
   import Table from './alerts/Table.svelte';
 
@@ -77,7 +81,8 @@
 <main>
   <div class={{ split: panel.value }}>
     <div class="page">
-      <PageHead title="Alerts">
+      <PageHead title="Alerts" text={myTeams.on && !filter.teams.length ? '“My teams” does not apply to a chosen team, service or incident.' : ''}>
+        <MyTeams />
         <a class="button wide" href="/silences"><Icon name="mute" />Silences</a>
         {#if me.responds}<button onclick={() => (creating = true)}><Icon name="plus" />Create alert</button>{/if}
       </PageHead>
@@ -90,14 +95,17 @@
       </nav>
       <Filters />
       <Problem text={answer.error || selecting.error} />
+      {#if filter.teams.length}<PagingElsewhere teams={myTeams.filter} />{/if}
       {#if answer.data}
         {const { list, more, incomplete } = $derived(answer.data)}
         <div class="card" aria-busy={loading}>
           {#if list.length}
             {#if selectable}<header class="narrow"><button class="link" onclick={selectAll}>Select all {total}</button></header>{/if}
             <Table {list} selection={selectable ? { selected, total, selectAll } : undefined} current={panel.value} href={(alert) => linkWith({ alert })} />
+          {:else if filter.teams.length && !isFiltered()}
+            <NoneInMyTeams plural="open alerts" />
           {:else if isFiltered()}
-            <Empty title="No alerts match" text={unfiltered ? `Your search and filters hide ${count(unfiltered, 'open alert')}.` : 'No alert is open.'}>
+            <Empty title="No alerts match{filter.teams.length ? ' in your teams' : ''}" text={unfiltered ? `Your search and filters hide ${count(unfiltered, 'open alert')}.` : 'No alert is open.'}>
               <button onclick={clearFilters}>Clear search and filters</button>
             </Empty>
           {:else}

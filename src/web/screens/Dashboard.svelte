@@ -7,6 +7,7 @@
   import Empty from '../parts/Empty.svelte';
   import Health from '../parts/Health.svelte';
   import Icon from '../parts/Icon.svelte';
+  import MyTeams from '../parts/MyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
   import { me } from '../shell/who.svelte';
@@ -28,6 +29,7 @@
 
 <main class="page">
   <PageHead title="Dashboard" text="{localDate($now)}, {local($now)}{duty}">
+    <MyTeams />
     {#if me.responds}<button onclick={() => (paging = true)}><Icon name="send" />Page someone</button>{/if}
     <DeclareButton />
   </PageHead>

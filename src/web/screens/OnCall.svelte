@@ -9,9 +9,12 @@
   import Empty from '../parts/Empty.svelte';
   import Icon from '../parts/Icon.svelte';
   import Loading from '../parts/Loading.svelte';
+  import MyTeams from '../parts/MyTeams.svelte';
+  import NoneInMyTeams from '../parts/NoneInMyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import { offer } from '../shell/actions.svelte';
   import { param } from '../shell/router.svelte';
+  import { myTeams } from '../shell/teams.svelte';
   import { me, myName } from '../shell/who.svelte';
   import MyShifts from './oncall/MyShifts.svelte';
   import Requests from './oncall/Requests.svelte';
@@ -20,15 +23,16 @@
   import Take from './oncall/Take.svelte';
   import TimeOff from './oncall/TimeOff.svelte';
 
-  const answer = query(async () => {
+  const follow = (teams: string[]) => query(async () => {
     const aheadFor = await myName();
     const [rows, { shifts }, { requests }] = await Promise.all([
-      all((pageToken) => schedules.getOnCall({ aheadFor, pageToken, pageSize: 250 }), (page) => page.onCall),
+      all((pageToken) => schedules.getOnCall({ aheadFor, teams, pageToken, pageSize: 250 }), (page) => page.onCall),
       schedules.listUserShifts({ endsAt: wire(clock() + 400 * DAY), pageSize: 1000 }),
       schedules.listCoverRequests({ pageSize: 1000 }),
     ]);
     return { rows, shifts, requests };
   }, concernsShifts, MINUTE / 2, (data) => data.rows.length);
+  const answer = $derived(follow(myTeams.filter));
 
   const { rows, shifts, requests } = $derived($answer.data ?? { rows: [], shifts: [], requests: [] });
   const held = $derived(rows.filter((on) => on.users.includes(me.name)));
@@ -37,6 +41,7 @@
   const summary = $derived(
     held.length > 1 ? `You are on call in ${held.length} schedules.`
     : held.length ? `You are on call in ${titleOf(held[0])} until ${local(moment(held[0].until))}.`
+    : shifts.length && moment(shifts[0].startsAt) <= clock() ? `You are on call in ${titleOf(shifts[0])}.`
     : shifts.length ? `Your next shift starts ${local(moment(shifts[0].startsAt))}.` : 'You have no upcoming shifts.');
 
   // The viewer's schedules come first, then those with a problem.
@@ -61,11 +66,17 @@
 <main class="page">
   {#if !$answer.data}
     <Loading title="On-call" error={$answer.error} />
+  {:else if !rows.length && myTeams.on}
+    <PageHead title="On-call"><MyTeams />{@render create(true)}</PageHead>
+    <Requests {requests} titleOf={titleByName} />
+    <div class="card"><NoneInMyTeams plural="schedules" /></div>
+    <MyShifts {shifts} {requests} />
   {:else if !rows.length}
-    <PageHead title="On-call" />
+    <PageHead title="On-call"><MyTeams /></PageHead>
     <div class="card"><Empty title="No schedules yet" text="A schedule decides who is on call, and when the next person takes over.">{@render create(true)}</Empty></div>
   {:else}
     <PageHead title="On-call" text={summary}>
+      <MyTeams />
       {@render create(false)}
       {#if mayTake}<button onclick={() => (taking = true)}>Take over</button>{/if}
       {#if mayLeave}<button class="go" onclick={() => (away = true)}><Icon name="calendar" />Time off</button>{/if}

@@ -76,7 +76,7 @@
   const shown = $derived.by(() => {
     const [text, wantedStatus, wantedRole] = [search.value, status.value, role.value];
     const wantedTeam = $teams.data?.find(({ name }) => name === team.value),
-      members = wantedTeam && new Set(wantedTeam.members);
+      members = wantedTeam && new Set([...wantedTeam.members, ...wantedTeam.syncedMembers]);
     return sorted.filter((account) => {
       const user = account.user!;
       return (

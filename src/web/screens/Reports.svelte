@@ -8,11 +8,13 @@
   import Table from '../forms/Table.svelte';
   import Choose from '../parts/Choose.svelte';
   import Icon from '../parts/Icon.svelte';
+  import MyTeams from '../parts/MyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
   import { offer } from '../shell/actions.svelte';
   import { param, setParams } from '../shell/router.svelte';
+  import { myTeams } from '../shell/teams.svelte';
   import Figures from './reports/Figures.svelte';
   import Noisiest from './reports/Noisiest.svelte';
   import { exportCsv, readReport, WEEK, weekLabel, withAllRows } from './reports/report';
@@ -26,8 +28,10 @@
     changes('team'), 0, ({ length }) => length);
   const teamChoices = $derived(($teams.data ?? []).map(({ name, displayName }): [string, string] => [name, displayName || name]));
 
+  const scope = $derived(team.value ? { team: team.value } : { teams: myTeams.filter });
+
   // A report scans the event log, so events do not refresh it.
-  const answer = $derived(query(readReport.bind(null, weeks, team.value, lastWeek.value), () => false, 5 * MINUTE));
+  const answer = $derived(query(readReport.bind(null, weeks, scope, lastWeek.value), () => false, 5 * MINUTE));
   const data = $derived($answer.data);
   const range = $derived(data && `${count(data.report.weeks.length, 'week')} from Monday ${weekLabel(data.report.weeks[0].name)}, ${data.report.timeZone}`);
 
@@ -37,7 +41,7 @@
     setParams({ weeks: `${weeks}`, week: new Date(monday).toISOString().slice(0, 10) });
   }
   const exporting = new Sending();
-  const save = () => data && exporting.run(async () => exportCsv(await withAllRows(data.report, team.value)));
+  const save = () => data && exporting.run(async () => exportCsv(await withAllRows(data.report, scope)));
 
   offer(() => [
     { label: 'Earlier period', key: '[', run: () => move(-1) },
@@ -48,7 +52,8 @@
 
 <main class="page">
   <PageHead title="Reports" text={$answer.error ? '' : range ?? 'Loading…'}>
-    <Choose label="Team" choices={[['', 'All teams'], ...teamChoices]} bare bind:value={team.value} />
+    <MyTeams />
+    <Choose label="Team" choices={[['', myTeams.on ? 'All my teams' : 'All teams'], ...teamChoices]} bare bind:value={team.value} />
     <select aria-label="Period" bind:value={() => weeks, (n) => (period.value = `${n}`)}>
       {#each PERIODS as n (n)}<option value={n}>{count(n, 'week')}</option>{/each}
     </select>
@@ -73,7 +78,7 @@
     <Figures title="People" of="Person" rows={report.people} />
     <Figures title="Services" of="Service" rows={report.services} />
     {#if report.nextPageToken}<p class="dim">Each table has the 2,000 rows with the most pages. Choose a team or export the CSV to see the others.</p>{/if}
-    {#if incidents.length && !team.value}
+    {#if incidents.length && !team.value && !myTeams.on}
       <section class="card">
         <header><h2>Incidents</h2><span class="count">{incidents.length}</span><a class="see" href="/incidents">All incidents<Icon name="right" /></a></header>
         <Table items={incidents.slice(0, INCIDENTS)} columns={incidentColumns} />

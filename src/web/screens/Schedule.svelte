@@ -11,6 +11,7 @@
   import { Sending } from '../parts/sending.svelte';
   import { offer } from '../shell/actions.svelte';
   import { param } from '../shell/router.svelte';
+  import { mayChange, ownerOf } from '../shell/teams.svelte';
   import { me, myName } from '../shell/who.svelte';
   import Load from './oncall/Load.svelte';
   import Month from './oncall/Month.svelte';
@@ -44,7 +45,7 @@
   const gaps = $derived(upcoming.filter((turn) => !turn.users.length));
   // The timeline shows short shifts on fewer days, so that their names fit.
   const length = $derived([DAYS, 7, 3].find((days) => cut(turns, firstDay, firstDay + days * DAY).length <= 30) ?? 1);
-  const manages = $derived(me.admin || (me.responds && data?.schedule.manager === me.name));
+  const manages = $derived(mayChange(data?.schedule));
   const atRisk = (kind: RiskKind) => data?.shifts.risks.filter((risk) => risk.kind === kind && upcoming.some(({ users }) => users.includes(risk.user))).map((risk) => risk.user) ?? [];
 
   let adding = $state.raw<Turn>(), preview = $state.raw<Turn[]>([]);
@@ -75,7 +76,7 @@
     {const overrides = $derived(shifts.overrides.filter((o) => !o.offered && moment(o.endsAt) > clock()).sort((a, b) => moment(a.startsAt) - moment(b.startsAt)))}
     {const weak = $derived(atRisk(RiskKind.ONE_PROVIDER))}
     <PageHead title={titleOf(on)} parent={['On-call', '/oncall']}
-      text="{names(on.users)} {on.users.length > 1 ? 'are' : 'is'} on call{on.until && on.next.length ? ` until ${local(moment(on.until))}. Next: ${names(on.next)}` : ''}.">
+      text="{names(on.users)} {on.users.length > 1 ? 'are' : 'is'} on call{on.until && on.next.length ? ` until ${local(moment(on.until))}. Next: ${names(on.next)}` : ''}.{ownerOf(data.schedule) && ` Owner: ${ownerOf(data.schedule)}.`}">
       {#if manages}<a class="button" href="/oncall/{name}/edit">Edit schedule</a>{/if}
       {#if me.responds && !adding}<button class="go" onclick={() => add()}><Icon name="plus" />Create override</button>{/if}
     </PageHead>

@@ -15,7 +15,7 @@
   import { Sending } from '../parts/sending.svelte';
   import { offer } from '../shell/actions.svelte';
   import { param } from '../shell/router.svelte';
-  import { me, nameOf } from '../shell/who.svelte';
+  import { mayChange, ownerOf, teamTitle } from '../shell/teams.svelte';
   import Integrations from './integrations/OfService.svelte';
   import Escalation from './services/Escalation.svelte';
   import Maintenance, { setMaintenance } from './services/Maintenance.svelte';
@@ -31,8 +31,9 @@
   const service = $derived($answer.data?.service);
   const alerts = $derived($open.data?.alerts ?? []);
   const triggered = $derived(alerts.filter(({ state }) => state === AlertState.TRIGGERED).length);
-  const manages = $derived(me.admin || (me.responds && service?.manager === me.name));
-  const facts = $derived(service && [service.team && `Team ${service.team}`, service.manager && `Owned by ${nameOf(service.manager)}`, service.stage && stageName(service.stage)]);
+  const manages = $derived(mayChange(service));
+  const facts = $derived(service && [ownerOf(service) && `Owner: ${ownerOf(service)}`,
+    service.team && service.team !== service.ownerTeam && `For team ${teamTitle(service.team)}`, service.stage && stageName(service.stage)]);
 
   const view = param('view'), ending = new Sending();
   const tabs = { overview: 'Overview', alerts: 'Alerts', rules: 'Alert rules', dependencies: 'Dependencies', readiness: 'Readiness' };

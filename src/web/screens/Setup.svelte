@@ -8,6 +8,7 @@
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
   import { setup } from '../shell/Reminders.svelte';
+  import { teamsLoaded } from '../shell/teams.svelte';
   import { me, people } from '../shell/who.svelte';
   import { needsSetup } from './dashboard/findings';
   import Findings from './dashboard/Findings.svelte';
@@ -91,7 +92,7 @@
 {#snippet contactForm()}<Contacts />{/snippet}
 {#snippet serviceForm()}
   {#if data?.services.length}<div class="actions"><a class="button" href="/services">View services</a></div>
-  {:else}<FirstService schedule={data?.schedules.at(0)} />{/if}
+  {:else}{#await teamsLoaded then}<FirstService schedule={data?.schedules.at(0)} />{/await}{/if}
 {/snippet}
 {#snippet testForm()}<TestPage contacts={data?.contacts ?? []} {passed} />{/snippet}
 

@@ -16,6 +16,7 @@
   import { Sending } from '../../parts/sending.svelte';
   import Title from '../../parts/Title.svelte';
   import { offer, type Action } from '../../shell/actions.svelte';
+  import { teamTitle } from '../../shell/teams.svelte';
   import { me } from '../../shell/who.svelte';
   import { declaration } from '../room/declare';
   import { alerts, burns, concernsAlerts, standing, summaryOf, waitsForMe } from './alerts';
@@ -35,24 +36,26 @@
 
   const answer = query(
     async () => {
-      const alert = (await alerts.getAlert({ alertId })).alert!;
+      const response = await alerts.getAlert({ alertId }),
+        alert = response.alert!;
       const service = alert.service
         ? (await client(ServiceService).getService({ name: alert.service }).catch(ifDeleted))?.service
         : undefined;
       const policy = service?.policy
         ? (await client(PolicyService).getPolicy({ name: service.policy }).catch(ifDeleted))?.policy
         : undefined;
-      return { alert, service, policy };
+      return { alert, service, policy, restrictedBy: response.restrictedBy };
     },
-    (event) => concernsAlerts(event) || changes('service', 'policy')(event),
+    (event) => concernsAlerts(event) || changes('service', 'policy', 'team')(event),
     ALONE_MS,
   );
 
   const alert = $derived($answer.data?.alert);
   const mayAct = $derived(me.responds && !!alert && alert.state !== AlertState.RESOLVED);
+  const restrictedBy = $derived($answer.data?.restrictedBy);
   const unanswered = $derived(!!alert && (alert.state === AlertState.TRIGGERED || waitsForMe(alert)));
   const isRequest = $derived(!alert?.service); // a person has asked for responders
-  const mayDeclare = $derived(mayAct && me.commands && !isRequest && !alert?.drill && !alert?.incidentId);
+  const mayDeclare = $derived(mayAct && !restrictedBy && me.commands && !isRequest && !alert?.drill && !alert?.incidentId);
   const incidents = $derived(
     ($overview.data?.open ?? []).map(({ incident }) => incident!).filter(({ id }) => id !== alert?.incidentId),
   );
@@ -86,9 +89,9 @@
     isRequest
       ? [action('Join later', 'snooze', send(alerts.snoozeAlert))]
       : [
-          action('Snooze', 'snooze', confirm(BulkAction.SNOOZE)),
+          ...(restrictedBy ? [] : [action('Snooze', 'snooze', confirm(BulkAction.SNOOZE)),
           action('Reassign', 'reassign', confirm(BulkAction.REASSIGN)),
-          action('Merge', 'merge', confirm(BulkAction.MERGE)),
+          action('Merge', 'merge', confirm(BulkAction.MERGE))]),
           ...(alert?.state === AlertState.ACKNOWLEDGED
             ? [action('Unacknowledge', 'unack', send(alerts.unacknowledgeAlert))]
             : []),
@@ -99,7 +102,7 @@
   offer(() => [
     onclose && { label: 'Close the alert panel', key: 'Escape', run: onclose },
     mayAct && unanswered && action(`Acknowledge ${alertId}`, 'ack', acknowledge, 'a'),
-    mayAct && action(`Resolve ${alertId}`, 'resolve', resolve, 'r'),
+    mayAct && !restrictedBy && action(`Resolve ${alertId}`, 'resolve', resolve, 'r'),
     mayDeclare && action('Declare an incident', 'declare', declare, 'd'),
     ...(mayAct ? [action(isRequest ? 'Decline' : 'Escalate', 'escalate', escalate), ...others] : []),
   ]);
@@ -133,10 +136,13 @@
       {#if unanswered}<button class="go grow" aria-disabled={sending.busy} onclick={acknowledge}>
           {isRequest ? 'I am coming' : 'Acknowledge'}
         </button>{/if}
-      <button class={{ go: !unanswered, grow: !unanswered }} onclick={resolve}>Resolve</button>
+      {#if !restrictedBy}<button class={{ go: !unanswered, grow: !unanswered }} onclick={resolve}>Resolve</button>{/if}
       <button aria-disabled={sending.busy} onclick={escalate}>{isRequest ? 'Decline' : 'Escalate'}</button>
       <More actions={others} />
     </div>
+    {#if restrictedBy}
+      <div class="notice"><Icon name="key" /><p>Only members of <a class="link" href="/teams/{restrictedBy}"><bdi>{teamTitle(restrictedBy)}</bdi></a>, admins, people who were paged and the incident commander can resolve or silence this alert.</p></div>
+    {/if}
   {/if}
 </div>
 
@@ -150,10 +156,10 @@
         <a class="button compact" {href} title={href} target="_blank" rel="noreferrer">{text}<Icon name="out" /></a>
       {/each}
       {#if mayDeclare}<button class="compact" onclick={declare}><Icon name="flame" />Declare an incident</button>{/if}
-      {#if mayAct && !isRequest && incidents.length}<button class="compact" onclick={attach}>
+      {#if mayAct && !restrictedBy && !isRequest && incidents.length}<button class="compact" onclick={attach}>
           Add to incident
         </button>{/if}
-      {#if me.responds && service}<button class="compact" onclick={() => (silencing = true)}>
+      {#if me.responds && service && !restrictedBy}<button class="compact" onclick={() => (silencing = true)}>
           <Icon name="mute" />Silence alerts like this
         </button>{/if}
       {#if !alert.noQuorum}<RedactButton alertId={alert.id} />{/if}

@@ -9,6 +9,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import SilencedMonitors from '../services/SilencedMonitors.svelte';
+  import SkippedServices from '../services/SkippedServices.svelte';
   import { alerts, DURATIONS, summaryOf } from './alerts';
 
   const { alert, onclose }: { alert: Alert; onclose: () => void } = $props();
@@ -58,11 +59,12 @@
       <p>With nothing ticked, every alert of {service} is silenced.</p>
     </div>{/if}
   <div aria-live="polite">
-    {#await alerts.matchAlerts({ service, matchers }) then { matched, incomplete, alerts: found, silenced }}
+    {#await alerts.matchAlerts({ service, matchers }) then { matched, incomplete, alerts: found, silenced, skipped }}
       <b>Matches {incomplete ? 'at least ' : ''}{count(matched, 'open alert')}</b>
       {#each found.slice(0, 3) as match (match.id)}<small class="two">
           {match.id} <bdi>{summaryOf(match)}</bdi>
         </small>{/each}
+      <SkippedServices {skipped} />
       <SilencedMonitors {silenced} />
     {:catch error}
       <Problem text={explain(error)} />

@@ -9,7 +9,7 @@
 
   const targets = (s: PolicyStep) => [
     ...s.schedules.map((name) => `On call in ${name}`), ...s.teams.map((name) => `Team ${name}`),
-    ...s.managersOf.map((name) => `Manager of ${name}`), ...(s.commanders ? ['The commander on call'] : []), ...s.users.map(nameOf),
+    ...s.managersOf.map((name) => `Owner of team ${name}`), ...(s.commanders ? ['The commander on call'] : []), ...s.users.map(nameOf),
   ];
   const after = (i: number) => policy.steps.slice(0, i).reduce((ms, s) => ms + (span(s.wait) || 5 * MINUTE), 0);
 </script>

@@ -14,7 +14,7 @@ export interface Change {
 }
 export interface Outcome {
   updated: string[];
-  failures: { alertId: string; message: string }[];
+  failures: { alertId: string; reason: string; message: string }[];
 }
 
 const BATCH = 100;
@@ -68,10 +68,18 @@ export async function updateAlerts(ids: string[], change: Change) {
       await updateOne(alertId, change);
       outcome.updated.push(alertId);
     } catch (error) {
-      if (ids.length === 1 || ![Code.FailedPrecondition, Code.NotFound].includes(ConnectError.from(error).code))
-        throw error;
-      outcome.failures.push({ alertId, message: explain(error) });
+      const concernsOnlyThisAlert = [Code.FailedPrecondition, Code.NotFound].includes(ConnectError.from(error).code) || reasonOf(error) === 'TEAM_RESTRICTED';
+      if (ids.length === 1 || !concernsOnlyThisAlert) throw error;
+      outcome.failures.push({ alertId, reason: reasonOf(error), message: explain(error) });
     }
   }
   return outcome;
+}
+
+// Resolves the alerts, and throws if a team's restriction keeps any of them open.
+export async function resolveAll(ids: string[]) {
+  const { failures } = await updateAlerts(ids, { action: BulkAction.RESOLVE });
+  const refused = failures.filter(({ reason }) => reason === 'TEAM_RESTRICTED');
+  if (refused.length)
+    throw new ConnectError(`${refused.map(({ alertId }) => alertId).join(', ')} could not be resolved: ${refused[0].message}`, Code.PermissionDenied);
 }

@@ -2,6 +2,7 @@
 // The alert list's filters, as URL parameters and as a request.
 import { AlertSeverity, AlertState, type Alert } from '$proto/alert_pb';
 import { address, param, setParams } from '../../shell/router.svelte';
+import { myTeams } from '../../shell/teams.svelte';
 import { alerts } from './alerts';
 
 const PAGE_SIZE = 25;
@@ -11,6 +12,7 @@ const read = (name: string) => param(name).value;
 export const currentFilter = () => ({
   query: read('q').trim(),
   team: read('team'),
+  teams: read('team') || read('service') || read('incident') ? [] : myTeams.filter, // a narrower choice wins
   service: read('service'),
   assignee: read('assignee'),
   incidentId: read('incident'),

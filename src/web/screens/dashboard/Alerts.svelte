@@ -7,20 +7,23 @@
   import { numberOf } from '../../api/incident';
   import { query } from '../../api/live';
   import { countdown, duration, moment, now } from '../../api/time';
-  import { myAlerts, reloadAlerts, summaryOf, triggeredAlerts } from '../../api/triggered';
+  import { myAlerts, reloadAlerts, summaryOf, triggeredAlerts, triggeredIn } from '../../api/triggered';
   import { count, isolate, word } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { offer } from '../../shell/actions.svelte';
+  import { myTeams } from '../../shell/teams.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { updateAlerts } from '../alerts/bulk';
 
   const ROWS = 6;
-  const counts = $derived($triggeredAlerts.data?.counts);
+  // The viewer's own alerts are added below, so the filter never hides them.
+  const triggered = $derived(myTeams.on ? triggeredIn(myTeams.filter) : triggeredAlerts);
+  const counts = $derived($triggered.data?.counts);
   const mine = $derived(me.responds ? waitingFor($myAlerts.data, me.name) : []);
   const rows = $derived([
-    ...new Map([...mine, ...($triggeredAlerts.data?.alerts ?? [])].map((alert) => [alert.id, alert])).values(),
+    ...new Map([...mine, ...($triggered.data?.alerts ?? [])].map((alert) => [alert.id, alert])).values(),
   ]);
   const total = $derived(Math.max(counts?.triggered ?? 0, rows.length));
   const acknowledged = $derived(
@@ -75,6 +78,7 @@
         )
       ).failures.at(0)?.message;
       reloadAlerts();
+      triggered.reload();
     });
 
   offer(() =>
@@ -117,12 +121,12 @@
   </td>
 {/snippet}
 
-<Problem text={$triggeredAlerts.error || sending.error || failure} />
+<Problem text={$triggered.error || sending.error || failure} />
 {#if total || counts}
   <section class={['card', { burning: total }]} aria-label="Triggered alerts">
     <header>
       <Icon name="bell" class={total ? 'fire' : 'dim'} />
-      <h2 class={{ fire: total }}>{total ? count(total, 'triggered alert') : 'No triggered alerts'}</h2>
+      <h2 class={{ fire: total }}>{total ? count(total, 'triggered alert') : `No triggered alerts${myTeams.on ? ' in your teams' : ''}`}</h2>
       <a class="see" href="/alerts">All alerts<Icon name="right" /></a>
     </header>
     {#if total}

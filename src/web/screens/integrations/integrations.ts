@@ -6,7 +6,7 @@ import type { IntegrationType, RoutingKey } from '$proto/service_pb';
 import { age, clock, DAY, moment } from '../../api/time';
 import { PAGE_SIZE } from '../../forms/pages';
 import type { Cell, Column } from '../../forms/resource';
-import { me } from '../../shell/who.svelte';
+import { mayChange, type Owned } from '../../shell/teams.svelte';
 import { services } from '../services/stages';
 
 export const REFRESH_MS = 3000; // requests from monitoring tools cause no event
@@ -21,14 +21,14 @@ export const loadTypes = async () =>
 // Requires loadTypes(). The last type is the generic one.
 export const typeOf = (key: RoutingKey) => types!.find(({ id }) => id === key.type) ?? types!.at(-1)!;
 
-const owners = new Map<string, string>(); // by service
+const owners = new Map<string, Owned>(); // by service
 // Requires getKey().
-export const mayEditKey = (key: RoutingKey) => me.admin || (me.responds && owners.get(key.service) === me.name);
+export const mayEditKey = (key: RoutingKey) => mayChange(owners.get(key.service));
 
 export async function getKey(id: string) {
   const [{ key }] = await Promise.all([services.getRoutingKey({ id }), loadTypes()]);
   const { service } = await services.getService({ name: key!.service });
-  owners.set(service!.name, service!.manager);
+  owners.set(service!.name, service!);
   return key!;
 }
 

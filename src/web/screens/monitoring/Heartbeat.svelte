@@ -6,6 +6,7 @@
   import { MINUTE } from '../../api/time';
   import { changes } from '../../api/words';
   import When from '../../parts/When.svelte';
+  import { ownerOf } from '../../shell/teams.svelte';
   import Badge from './Badge.svelte';
   import Head from './Head.svelte';
   import PingSetup from './PingSetup.svelte';
@@ -51,6 +52,10 @@
         <div>
           <dt>Service</dt>
           <dd><a class="link" href="/services/{heartbeat.service}">{heartbeat.service}</a></dd>
+        </div>
+        <div>
+          <dt>Owner</dt>
+          <dd><bdi>{ownerOf(heartbeat) || 'None'}</bdi></dd>
         </div>
       </dl>
     </section>

@@ -5,7 +5,7 @@
   import { query } from '../../api/live';
   import { changes, word } from '../../api/words';
   import When from '../../parts/When.svelte';
-  import { nameOf } from '../../shell/who.svelte';
+  import { ownerOf } from '../../shell/teams.svelte';
   import Badge from './Badge.svelte';
   import Head from './Head.svelte';
   import ProbeCharts from './ProbeCharts.svelte';
@@ -99,7 +99,7 @@
             <dt>Credentials</dt>
             <dd>{word(probe.condition?.credentials.toUpperCase()) || 'None'}</dd>
             <dt>Owner</dt>
-            <dd><bdi>{nameOf(probe.manager)}</bdi></dd>
+            <dd><bdi>{ownerOf(probe)}</bdi></dd>
           </dl>
         </section>
       </div>

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The probe form. Each field appears only for the types of target that use it.
 import { ProbeAction, ProbeFamily, ProbeQuorum, type Probe } from '$proto/probe_pb';
-import { labelsField, nameFields, ownerField } from '../../forms/common';
+import { labelsField, nameFields } from '../../forms/common';
 import type { Field } from '../../forms/fields';
+import { teamOwnerField } from '../../forms/owner';
 import { services } from '../../forms/sources';
 import { me } from '../../shell/who.svelte';
 import { actionChoices } from './status';
@@ -274,7 +275,7 @@ const alerting: Field<Probe>[] = [
     hint: 'For a reliable external target. A region that fails all canaries does not vote.',
     when: () => me.admin,
   },
-  ownerField,
+  teamOwnerField,
 ];
 
 export const probeFields = (regions: string[], saved?: Probe): Field<Probe>[] => [

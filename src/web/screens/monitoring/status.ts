@@ -7,6 +7,7 @@ import { age, clock, DAY, HOUR, MINUTE, moment, span } from '../../api/time';
 import { count } from '../../api/words';
 import type { Choice } from '../../forms/fields';
 import type { Cell, Tone } from '../../forms/resource';
+import { mayChange, type Owned } from '../../shell/teams.svelte';
 import { me } from '../../shell/who.svelte';
 
 export const badge = (text: string, tone: Tone): Cell => ({ text, tone });
@@ -108,8 +109,7 @@ export const schedule = ({ cron, timeZone, every }: Heartbeat) =>
 export const lastPing = ({ condition }: Heartbeat) =>
   condition?.pingedAt ? age(clock() - moment(condition.pingedAt)) : 'never';
 
-export const mayManage = (item: { manager: string; canary?: boolean }) =>
-  me.admin || (me.responds && item.manager === me.name && !item.canary);
+export const mayManage = (item: Owned & { canary?: boolean }) => (item.canary ? me.admin : mayChange(item));
 
 export const actionChoices: Choice[] = [
   { value: ProbeAction.PAGE, label: 'Page' },

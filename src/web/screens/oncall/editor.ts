@@ -2,8 +2,9 @@
 // The schedule editor.
 import { ScheduleSchema, ScheduleService, TurnUnit, type Layer, type Schedule } from '$proto/schedule_pb';
 import { clock, HOUR, isoDate, zone } from '../../api/time';
-import { nameFields, ownerField, timeZoneField } from '../../forms/common';
+import { nameFields, timeZoneField } from '../../forms/common';
 import type { Field } from '../../forms/fields';
+import { teamOwnerField } from '../../forms/owner';
 import { crud } from '../../forms/resource';
 import { screen } from '../../forms/screen';
 import { me } from '../../shell/who.svelte';
@@ -74,7 +75,7 @@ const fields: Field<Schedule>[] = [
     label: 'Owner and chat',
     folded: true,
     fields: [
-      ownerField,
+      teamOwnerField,
       {
         kind: 'text',
         key: 'chatChannel',

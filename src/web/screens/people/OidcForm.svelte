@@ -7,6 +7,7 @@
   import type { Field } from '../../forms/fields';
   import { Form } from '../../forms/form.svelte';
   import FormCard from '../../forms/FormCard.svelte';
+  import { teams } from '../../forms/sources';
   import { roles } from './accounts';
 
   const { saved }: { saved?: Oidc } = $props();
@@ -74,6 +75,11 @@
         },
       ],
     },
+    { kind: 'section', label: 'Teams', fields: [
+      { kind: 'repeat', key: 'groupTeams', label: 'Teams by group', noun: 'team mapping', max: 1000,
+        hint: 'Each login adds the user to the teams of their groups, and removes them from the other mapped teams. Members who were added by hand stay.',
+        fields: [{ kind: 'text', key: 'group', label: 'Group', required: true, half: true },
+          { kind: 'reference', key: 'team', label: 'Team', to: teams, required: true, half: true }] }] },
     {
       kind: 'section',
       label: 'Advanced',

@@ -3,11 +3,12 @@
 import { PolicySchema, PolicyService, type Policy, type PolicyStep } from '$proto/policy_pb';
 import { MINUTE, wire } from '../../api/time';
 import { count } from '../../api/words';
-import { nameFields, ownerField } from '../../forms/common';
+import { nameFields } from '../../forms/common';
 import type { Field } from '../../forms/fields';
+import { teamOwnerField } from '../../forms/owner';
 import { crud } from '../../forms/resource';
 import { screen } from '../../forms/screen';
-import { nameOf } from '../../shell/who.svelte';
+import { ownerColumn } from '../../shell/teams.svelte';
 import PolicyPreview from './PolicyPreview.svelte';
 import { setTargets, targetLabel, targetsOf, targetSource } from './targets';
 
@@ -56,13 +57,13 @@ export default screen<Policy>({
         },
     },
     { label: 'Repeats', cell: ({ repeats }) => (repeats ? count(repeats, 'time') : 'No'), wide: true },
-    { label: 'Owner', cell: ({ manager }) => nameOf(manager), wide: true },
+    ownerColumn,
   ],
   fields: [
     ...nameFields('Platform'),
     { kind: 'repeat', key: 'steps', label: 'Steps', noun: 'step', max: 16, fields: stepFields },
     { kind: 'number', key: 'repeats', label: 'Repeat all steps', unit: 'times', placeholder: '0', min: 0, max: 9 },
-    ownerField,
+    teamOwnerField,
   ],
   initial: () => ({
     steps: [{ schedules: new URLSearchParams(location.search).getAll('schedule'), wait: wire(5 * MINUTE) }],

@@ -19,6 +19,7 @@ export const weekLabel = (monday: string) =>
 async function getReport(request: {
   weeks: number;
   team?: string;
+  teams?: string[];
   noisiest?: number;
   pageToken?: string;
   endsAt?: Pick<Timestamp, 'seconds' | 'nanos'>;
@@ -43,13 +44,15 @@ async function incidentsBetween(from: number, until: number) {
   return found.filter(({ declaredAt }) => from <= moment(declaredAt) && moment(declaredAt) < until);
 }
 
+type Scope = { team?: string; teams?: string[] };
+
 // lastMonday names the period's last week; empty means this week. Charts get at least TREND_WEEKS.
-export async function readReport(weeks: number, team: string, lastMonday: string) {
+export async function readReport(weeks: number, scope: Scope, lastMonday: string) {
   const last = Date.parse(lastMonday);
   const following = last ? await getReport({ weeks: 1, endsAt: wire(last + WEEK + 3 * DAY) }) : undefined;
   const endsAt = following && Date.parse(following.weeks[0].name) > last ? following.startsAt : undefined;
-  const report = await getReport({ weeks, team, endsAt, noisiest: 10 });
-  const trend = weeks < TREND_WEEKS ? await getReport({ weeks: TREND_WEEKS, team, endsAt }) : report;
+  const report = await getReport({ weeks, ...scope, endsAt, noisiest: 10 });
+  const trend = weeks < TREND_WEEKS ? await getReport({ weeks: TREND_WEEKS, ...scope, endsAt }) : report;
   return {
     report,
     trend,
@@ -59,10 +62,10 @@ export async function readReport(weeks: number, team: string, lastMonday: string
 }
 
 // Adds the rows of the report's later pages. The page token names the period's end.
-export async function withAllRows(report: GetPagerReportResponse, team: string) {
+export async function withAllRows(report: GetPagerReportResponse, scope: Scope) {
   let whole = report;
   while (whole.nextPageToken) {
-    const page = await getReport({ weeks: report.weeks.length, team, pageToken: whole.nextPageToken });
+    const page = await getReport({ weeks: report.weeks.length, ...scope, pageToken: whole.nextPageToken });
     whole = {
       ...page,
       teams: whole.teams.concat(page.teams),

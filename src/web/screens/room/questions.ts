@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The room's small dialogs: what each asks, and the call that it makes.
-import { AlertService, BulkAction } from '$proto/alert_pb';
+import { AlertService } from '$proto/alert_pb';
 import { ActorKind, Role } from '$proto/common_pb';
 import { IncidentRole, IncidentState, type Incident, type RoleAssignment, type Task, type VendorTicket } from '$proto/incident_pb';
 import { client } from '../../api/client';
@@ -33,8 +33,7 @@ export const edges: [IncidentState, string, string][][] = [
 ];
 
 async function resolveAlerts(ids: string[]) {
-  const { updateAlerts } = await import('../alerts/bulk');
-  await updateAlerts(ids, { action: BulkAction.RESOLVE });
+  await (await import('../alerts/bulk')).resolveAll(ids);
 }
 
 export function changeState(incident: Incident, to: IncidentState): Questionnaire {

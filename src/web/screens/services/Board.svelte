@@ -11,6 +11,7 @@
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { param } from '../../shell/router.svelte';
+  import { inTeam, teamTitle } from '../../shell/teams.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { services, stageName, stages } from './stages';
 
@@ -29,7 +30,7 @@
   const entries = $derived($board.data ?? []);
   const found = $derived(
     entries.filter((e) =>
-      matches([e.service, e.displayName, e.team, e.boardGroup, e.manager, nameOf(e.manager)].join(' '), search.value),
+      matches([e.service, e.displayName, e.team, teamTitle(e.team), e.boardGroup, e.manager, nameOf(e.manager)].join(' '), search.value),
     ),
   );
   // By name, and services without a group last.
@@ -38,9 +39,9 @@
 </script>
 
 {#snippet tile(e: BoardEntry)}
-  <li class={{ mine: e.manager === me.name }}>
+  <li class={{ mine: e.manager ? e.manager === me.name : inTeam(e.team) }}>
     <a href="/services/{e.service}?view=readiness" data-row><b><bdi>{e.displayName || e.service}</bdi></b></a>
-    <small><bdi>{nameOf(e.manager) || 'No owner'}</bdi>{e.team && ` · ${e.team}`}</small>
+    <small><bdi>{[nameOf(e.manager), teamTitle(e.team)].filter(Boolean).join(' · ') || 'No owner'}</bdi></small>
     {#if e.stage === Stage.PRODUCTION && !e.policy}<small class="warn">No escalation policy</small>
     {:else if e.stage === Stage.SUNSET}<small>Since {localDate(moment(e.since))}</small>
     {:else if e.owed}<small>{count(e.owed, 'checklist item')} due</small>

@@ -10,7 +10,8 @@
   import Empty from '../../parts/Empty.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { mayChange } from '../../shell/teams.svelte';
+  import { nameOf } from '../../shell/who.svelte';
 
   const { service, manages }: { service: Service; manages: boolean } = $props();
   const follow = (name: string) =>
@@ -40,7 +41,7 @@
         class="button compact"
         href="/policies/{policy.name}/edit?next={itemPath('/services', service.name)}"
       >
-        {me.admin || (me.responds && policy.manager === me.name) ? 'Edit' : 'View'} policy
+        {mayChange(policy) ? 'Edit' : 'View'} policy
       </a>{/if}
   </header>
   {#if !policyName}

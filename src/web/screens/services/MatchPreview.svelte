@@ -8,6 +8,7 @@
   import { count } from '../../api/words';
   import type { Form } from '../../forms/form.svelte';
   import SilencedMonitors from './SilencedMonitors.svelte';
+  import SkippedServices from './SkippedServices.svelte';
 
   const { form }: { form: Form<Silence | Route> } = $props();
   const route = $derived(form.base.$typeName === 'watchfire.v1.Route');
@@ -50,6 +51,7 @@
       </li>
     {/each}
   </ul>
+  {#if $preview.data?.skipped}<div class="body"><SkippedServices skipped={$preview.data.skipped} /></div>{/if}
   {#if $preview.data?.silenced}<div class="body"><SilencedMonitors silenced={$preview.data.silenced} /></div>{/if}
   <p class="body">
     <small>

@@ -13,6 +13,7 @@
   import { periodColumns } from '../../resources/period';
   import { me } from '../../shell/who.svelte';
   import { routeColumns } from './columns';
+  import { skipsText } from './SkippedServices.svelte';
 
   const { service, manages }: { service: string; manages: boolean } = $props();
   const answer = query(
@@ -63,7 +64,7 @@
         columns={[
           nameColumn('/silences'),
           ...periodColumns,
-          { label: 'Matches', cell: ({ matchers }) => matchers.join(', ') || 'All alerts' },
+          { label: 'Matches', cell: ({ matchers, condition }) => ({ text: matchers.join(', ') || 'All alerts', note: skipsText(condition?.skipped) }) },
         ]}
       />
     {:else}<p class="body dim">No silences apply to this service.</p>{/if}

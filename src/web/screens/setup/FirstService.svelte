@@ -9,17 +9,20 @@
   import Fields from '../../forms/Fields.svelte';
   import { FieldError, Form } from '../../forms/form.svelte';
   import FormFrame from '../../forms/FormFrame.svelte';
+  import { teamOwnerField } from '../../forms/owner';
+  import { defaultTeam } from '../../shell/teams.svelte';
   import { me } from '../../shell/who.svelte';
 
   const { schedule }: { schedule?: Schedule } = $props();
   const services = client(ServiceService);
   let policy = ''; // kept for a second attempt
 
-  async function save({ name, displayName }: Service) {
-    await services.createService({ service: { name, displayName }, dryRun: true });
+  async function save({ name, displayName, manager, ownerTeam }: Service) {
+    const shared = { name, displayName, manager, ownerTeam };
+    await services.createService({ service: shared, dryRun: true });
     const steps = [...(schedule ? [{ schedules: [schedule.name] }] : []), { users: [me.name] }];
     policy ||= await client(PolicyService)
-      .createPolicy({ policy: { name, displayName, steps, repeats: 2 } })
+      .createPolicy({ policy: { ...shared, steps, repeats: 2 } })
       .then(
         () => name,
         (error) => {
@@ -28,13 +31,14 @@
             : error;
         },
       );
-    await services.createService({ service: { name, displayName, policy } });
+    await services.createService({ service: { ...shared, policy } });
   }
 
   const form = new Form<Service>({
     schema: ServiceSchema,
     draft: 'setup/service',
-    fields: [...nameFields('Checkout')],
+    fields: [...nameFields('Checkout'), teamOwnerField],
+    initial: { ownerTeam: defaultTeam() },
     save,
   });
 </script>

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+// The service form.
+import { Stage, type Service } from '$proto/service_pb';
+import { holidaysField, hoursFields, nameFields } from '../../forms/common';
+import type { Field } from '../../forms/fields';
+import { teamOwnerField } from '../../forms/owner';
+import { policies, services, teams } from '../../forms/sources';
+import { stageName, stages } from './stages';
+import { severities } from './status';
+
+const fromSeverity = (none: string) => [
+  { value: 0, label: none },
+  ...severities.map(({ value, label }, i) => ({ value, label: i ? `${label} and above` : label })),
+];
+const [nameField, idField] = nameFields('Checkout');
+const hasHours = (service: Service) => service.supportHours.length > 0;
+
+export const serviceFields: Field<Service>[] = [
+    nameField,
+    { ...idField, hint: "Used in URLs and the API. To change it later, choose Rename on the service's page." },
+    {
+      kind: 'reference',
+      key: 'policy',
+      label: 'Escalation policy',
+      to: policies,
+      hint: 'Without a policy, alerts page nobody.',
+    },
+    { ...teamOwnerField, hint: 'A team or a person who can edit the service. If nobody acknowledges, the person or the team’s owner is paged.' },
+    {
+      kind: 'text',
+      key: 'runbookUrl',
+      label: 'Runbook URL',
+      type: 'url',
+      hint: 'For alerts without a runbook of their own.',
+    },
+    {
+      kind: 'section',
+      label: 'Urgency and support hours',
+      folded: true,
+      fields: [
+        { kind: 'choice', key: 'urgentFrom', label: 'High urgency for', choices: fromSeverity('All alerts') },
+        ...hoursFields(
+          'supportHours',
+          'Support hours',
+          'Outside these hours, alerts have low urgency until the hours start.',
+        ),
+        { ...holidaysField, when: hasHours },
+        {
+          kind: 'choice',
+          key: 'alwaysUrgentFrom',
+          label: 'Urgent outside support hours',
+          choices: fromSeverity('No alerts'),
+          when: hasHours,
+        },
+      ],
+    },
+    {
+      kind: 'section',
+      label: 'Timeouts and grouping',
+      folded: true,
+      fields: [
+        {
+          kind: 'duration',
+          key: 'waitBeforePaging',
+          label: 'Wait before paging',
+          hint: 'An alert that resolves within this time pages nobody.',
+        },
+        {
+          kind: 'duration',
+          key: 'ackTimeout',
+          label: 'Acknowledgement timeout',
+          half: true,
+          placeholder: '30 minutes',
+          hint: 'An acknowledged alert then pages again.',
+        },
+        {
+          kind: 'duration',
+          key: 'idleTimeout',
+          label: 'Auto-resolve after',
+          half: true,
+          placeholder: 'Never',
+          hint: 'Counted from the last repeat of the alert.',
+        },
+        {
+          kind: 'list',
+          key: 'groupBy',
+          label: 'Group by labels',
+          hint: 'Only the first alert with the same values pages. "service" groups all alerts.',
+        },
+        {
+          kind: 'duration',
+          key: 'groupWindow',
+          label: 'Group window',
+          placeholder: '10 minutes',
+          when: ({ groupBy }) => groupBy.length > 0,
+        },
+      ],
+    },
+    {
+      kind: 'section',
+      label: 'Dependencies',
+      folded: true,
+      fields: [
+        {
+          kind: 'reference',
+          key: 'dependsOn',
+          label: 'Depends on',
+          to: services,
+          many: true,
+          hint: 'New alerts are suppressed while one of these services is paging.',
+        },
+        {
+          kind: 'duration',
+          key: 'inhibitFor',
+          label: 'Suppress for at most',
+          placeholder: '30 minutes',
+          when: ({ dependsOn }) => dependsOn.length > 0,
+        },
+      ],
+    },
+    {
+      kind: 'section',
+      label: 'Reports and chat',
+      folded: true,
+      fields: [{ kind: 'reference', key: 'team', label: 'Team', to: teams, placeholder: 'The owner team',
+        hint: "Lists the service in this team's reports and filters, and posts its alerts in the team's chat channel. It does not let members edit the service." }],
+    },
+    {
+      kind: 'section',
+      label: 'Lifecycle',
+      folded: true,
+      fields: [
+        {
+          kind: 'choice',
+          key: 'stage',
+          label: 'Stage',
+          half: true,
+          choices: [Stage.UNSPECIFIED, ...stages].map((value) => ({ value, label: stageName(value) })),
+        },
+        { kind: 'text', key: 'boardGroup', label: 'Board group', half: true },
+        {
+          kind: 'list',
+          key: 'formerNames',
+          label: 'Former IDs',
+          hint: 'Their history and matchers belong to this service, and no other service can take them.',
+        },
+        {
+          kind: 'toggle',
+          key: 'shadow',
+          label: 'Shadow mode',
+          hint: 'Alerts escalate but page nobody. Use it while migrating from another pager.',
+        },
+      ],
+    },
+  ];
