@@ -44,6 +44,13 @@ files.cluster = files.cluster
   .replace(/^message (?!GetClusterStatus)\w+(?:Request|Response) \{(?:\}|[^]*?^\})\n/gm, (type) => ((messages += type), ''));
 files.cluster_admin = `${files.cluster.split(/^service /m)[0]}import "watchfire/v1/cluster.proto";
 service ClusterAdminService {\n${methods}}\n${messages}`;
+// First loads need types of these files, but none of their methods: those move to FILE_service.proto.
+for (const file of ['contact', 'vital']) {
+  const head = files[file].split(/^(?:service|message|enum) /m)[0];
+  let moved = '';
+  files[file] = files[file].replace(/^(?:service \w+|message \w+(?:Request|Response)) \{(?:\}|[^]*?^\})\n/gm, (part) => ((moved += part), ''));
+  files[`${file}_service`] = `${head}import "watchfire/v1/${file}.proto";\n${moved}`;
+}
 rewrite(IMPORT, (file, line, other) => (typesOf(other).some(({ name }) => new RegExp(`\\b${name}\\b`).test(files[file])) ? line : ''));
 rewrite(/^import "google\/protobuf\/(\w+)\.proto";\n/gm, (file, line, other) =>
   (files[file].toLowerCase().includes(`google.protobuf.${other.replace('_', '')}`) ? line : ''));

@@ -64,6 +64,7 @@ const worker = {
 // Small files compress badly, so what is loaded together is one file.
 const groups = [
   { name: 'parts', test: /parts\/(Crew|Empty|Fault|Loading|PageHead|When)\.svelte$/ },
+  { name: 'teams', test: /shell\/teams\.svelte\.ts$|parts\/(MyTeams|NoneInMyTeams)\.svelte$/ },
   { name: 'asking', test: /parts\/Questions\.svelte$/ },
   { name: 'incident', test: /parts\/(Flag|Line|SitrepParts)\.svelte$|room\/questions\.ts$/ },
 ];

@@ -32,7 +32,11 @@ async function memberSetsUpService({ dana: page, call, phones }) {
   await sees(page, 'Team Payments');
   await look(page, 'team-service-form');
   await submit('Create service', '/services/checkout');
-  for (const [kind, name] of [['Schedule', 'primary'], ['Policy', 'payments-policy'], ['Service', 'checkout']]) {
+  for (const [kind, name] of [
+    ['Schedule', 'primary'],
+    ['Policy', 'payments-policy'],
+    ['Service', 'checkout'],
+  ]) {
     const { manager, ownerTeam } = (await call(`${kind}Service/Get${kind}`, { name }))[kind.toLowerCase()];
     assert.deepEqual([manager, ownerTeam], [undefined, 'payments'], kind);
   }
@@ -40,7 +44,10 @@ async function memberSetsUpService({ dana: page, call, phones }) {
   await link(page, 'Create integration').click();
   await field('Monitoring tool').selectOption('json');
   await press('Create integration');
-  const url = await page.locator('code', { hasText: /^http\S+$/ }).first().innerText();
+  const url = await page
+    .locator('code', { hasText: /^http\S+$/ })
+    .first()
+    .innerText();
   const response = await fetch(url, { method: 'POST', body: JSON.stringify({ summary: 'Cards are declined' }) });
   assert.ok(response.ok, await response.text());
   await phones.take((message) => message.user === 'dana' && JSON.stringify(message).includes('Cards are declined'));
@@ -58,6 +65,8 @@ async function secondMemberChangesIt({ eli: page, call }) {
 
   await link(page, 'Edit schedule').click();
   await page.getByText('Owner and chat').click();
+  await pick('Owner', 'Eli Stone');
+  await gone(page, 'Team Payments');
   await pick('Owner', 'Payments');
   await submit('Save schedule', '/oncall/primary');
   const { displayName, manager, ownerTeam } = await schedule();
@@ -130,7 +139,11 @@ async function myTeamsFilters({ dana: page, call }) {
   await sees(page, '1 of 1 alert');
   await sees(region(page, 'Paging you from other teams'), 'VPN is down');
   await look(page, 'my-teams-alerts');
-  for (const [path, own, other] of [['/oncall', 'Payments primary', 'Helpdesk'], ['/services', 'Checkout', 'wiki'], ['/reports', 'Cards are declined', 'Wiki is']]) {
+  for (const [path, own, other] of [
+    ['/oncall', 'Payments primary', 'Helpdesk'],
+    ['/services', 'Checkout', 'wiki'],
+    ['/reports', 'Cards are declined', 'Wiki is'],
+  ]) {
     await goTo(page, path);
     await sees(page.getByRole('main'), own);
     assert.equal(await page.getByRole('main').getByText(other).count(), 0, path);
@@ -149,7 +162,12 @@ async function teamPage({ eli: page, call }) {
   await sees(region(page, 'Open alerts'), 'Cards are declined');
   await sees(region(page, 'Members'), 'Eli Stone');
   await sees(region(page, 'Resources'), 'Settlement');
-  assert.deepEqual(await region(page, 'Resources').getByRole('link').allInnerTexts(), ['Checkout', 'Payments primary', 'Payments policy', 'Settlement']);
+  assert.deepEqual(await region(page, 'Resources').getByRole('link').allInnerTexts(), [
+    'Checkout',
+    'Payments primary',
+    'Payments policy',
+    'Settlement',
+  ]);
   await look(page, 'team');
 
   await call('TeamService/UpdateTeam', { team: { name: 'payments', members: ['dana'] } });
@@ -188,16 +206,37 @@ await withServer(async (server) => {
       { name: 'payments', display_name: 'Payments', manager: 'dana', members: ['dana', 'eli'] },
       { name: 'billing', display_name: 'Billing', members: ['eli'] },
     ],
-    schedules: [{ name: 'helpdesk', display_name: 'Helpdesk', time_zone: 'UTC', layers: [{ users: ['omar'], unit: 'week', first_handover: '2024-01-01T09:00' }] }],
-    policies: [{ name: 'wiki', steps: [{ schedules: ['helpdesk'] }] }, { name: 'vpn', steps: [{ users: ['dana'] }] }],
-    services: [{ name: 'wiki', policy: 'wiki' }, { name: 'vpn', policy: 'vpn' }],
+    schedules: [
+      {
+        name: 'helpdesk',
+        display_name: 'Helpdesk',
+        time_zone: 'UTC',
+        layers: [{ users: ['omar'], unit: 'week', first_handover: '2024-01-01T09:00' }],
+      },
+    ],
+    policies: [
+      { name: 'wiki', steps: [{ schedules: ['helpdesk'] }] },
+      { name: 'vpn', steps: [{ users: ['dana'] }] },
+    ],
+    services: [
+      { name: 'wiki', policy: 'wiki' },
+      { name: 'vpn', policy: 'vpn' },
+    ],
   });
   const pages = {};
   for (const user of Object.keys(people)) pages[user] = await server.open(user, '/me');
-  for (const part of [memberSetsUpService, secondMemberChangesIt, outsiderIsRefused, myTeamsFilters, teamPage, groupsMapToTeams]) {
+  for (const part of [
+    memberSetsUpService,
+    secondMemberChangesIt,
+    outsiderIsRefused,
+    myTeamsFilters,
+    teamPage,
+    groupsMapToTeams,
+  ]) {
     step(part.name);
     await part({ server, call, phones, ...pages }).catch(async (error) => {
-      for (const page of Object.values(pages)) console.error(page.url(), (await page.locator('main').innerText()).replaceAll('\n', ' '));
+      for (const page of Object.values(pages))
+        console.error(page.url(), (await page.locator('main').innerText()).replaceAll('\n', ' '));
       throw error;
     });
   }

@@ -12,11 +12,20 @@ const alerts = client(AlertService);
 const isPagerEvent = ({ what }: Event) => what.case === 'pager';
 
 // The most severe triggered alerts, and the counts of all open alerts.
-export const triggeredIn = (teams: string[], everyMs = ALONE_MS) => query(
-  () => alerts.listAlerts({ teams, open: true, state: AlertState.TRIGGERED, problemsFirst: true, count: true, pageSize: 6 }),
-  isPagerEvent,
-  everyMs,
-);
+export const triggeredIn = (teams: string[], everyMs = ALONE_MS) =>
+  query(
+    () =>
+      alerts.listAlerts({
+        teams,
+        open: true,
+        state: AlertState.TRIGGERED,
+        problemsFirst: true,
+        count: true,
+        pageSize: 6,
+      }),
+    isPagerEvent,
+    everyMs,
+  );
 export const triggeredAlerts = triggeredIn([], 0);
 
 // The first 200 alerts that are paging the viewer, or that the viewer has acknowledged.

@@ -33,7 +33,8 @@
   async function proposeFor(service: string) {
     const next = await (await import('./owner')).proposeTeam(service);
     const { ownerTeam, manager, service: chosen } = form.value as Values;
-    if (form.creating && chosen === service && ownerTeam === proposed && !manager) setAt(form.value, 'ownerTeam', (proposed = next));
+    if (form.creating && chosen === service && ownerTeam === proposed && !manager)
+      setAt(form.value, 'ownerTeam', (proposed = next));
   }
   $effect(() => {
     const { service } = form.value as Values;

@@ -28,7 +28,10 @@
   async function load(creating: boolean) {
     const [saved] = await Promise.all([creating ? undefined : api.get(name), myName(), teamsLoaded]);
     const service = new URLSearchParams(location.search).get('service');
-    const team = creating && 'ownerTeam' in resource.schema.field ? await (await import('./owner')).proposeTeam(service) : undefined;
+    const team =
+      creating && 'ownerTeam' in resource.schema.field
+        ? await (await import('./owner')).proposeTeam(service)
+        : undefined;
     return { saved, team, fields: Array.isArray(fields) ? fields : await fields(saved) };
   }
 </script>
@@ -51,19 +54,21 @@
         <Problem text={explain(error)} />
       {/await}
     {:else}
-      <PageHead {title}>{#if resource.byTeam}<MyTeams />{/if}<resource.actions />{@render create(true)}</PageHead>
+      <PageHead {title}>
+        {#if resource.byTeam}<MyTeams />{/if}<resource.actions />{@render create(true)}
+      </PageHead>
       {#key teams}<List
-        plural={title.toLowerCase()}
-        page={(token, search) => api.list(token, search, { teams })}
-        filtered={teams.length > 0}
-        columns={[{ label: 'Name', cell: nameCell }, ...resource.columns]}
-        order={resource.order}
-        concerns={(event) => changes(api.kind)(event) || !!refresh?.on?.(event)}
-        everyMs={refresh?.everyMs}
-      >
-        {#snippet empty()}<p>{about}</p>
-          {@render create(false)}{/snippet}
-      </List>{/key}
+          plural={title.toLowerCase()}
+          page={(token, search) => api.list(token, search, { teams })}
+          filtered={teams.length > 0}
+          columns={[{ label: 'Name', cell: nameCell }, ...resource.columns]}
+          order={resource.order}
+          concerns={(event) => changes(api.kind)(event) || !!refresh?.on?.(event)}
+          everyMs={refresh?.everyMs}
+        >
+          {#snippet empty()}<p>{about}</p>
+            {@render create(false)}{/snippet}
+        </List>{/key}
     {/if}
   </main>
 {/if}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { ProbeAction, ProbeService } from '$proto/probe_pb';
-import { VitalLevel, VitalSchema, VitalService, VitalSource, type Vital, type VitalReading } from '$proto/vital_pb';
+import { VitalLevel, VitalSchema, VitalSource, type Vital, type VitalReading } from '$proto/vital_pb';
+import { VitalService } from '$proto/vital_service_pb';
 import { client } from '../api/client';
 import { labelsField, nameFields, ownerField } from '../forms/common';
 import type { Field } from '../forms/fields';

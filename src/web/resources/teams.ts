@@ -32,7 +32,14 @@ export default screen<Team>({
   ],
   fields: [
     ...nameFields('Platform'),
-    { kind: 'reference', key: 'members', label: 'Members', to: users, many: true, hint: 'They can change what the team owns. Members from single sign-on are added at their login, and are not listed here.' },
+    {
+      kind: 'reference',
+      key: 'members',
+      label: 'Members',
+      to: users,
+      many: true,
+      hint: 'They can change what the team owns. Members from single sign-on are added at their login, and are not listed here.',
+    },
     {
       kind: 'text',
       key: 'chatChannel',
@@ -40,8 +47,12 @@ export default screen<Team>({
       placeholder: '#platform',
       hint: "Receives the alerts of the team's services.",
     },
-    { kind: 'toggle', key: 'restricted', label: 'Restrict resolving and silencing',
-      hint: "Only members, admins, people who were paged and the incident commander can resolve or silence alerts of the team's services. Other people's silences skip these services. Everyone can still see the alerts." },
+    {
+      kind: 'toggle',
+      key: 'restricted',
+      label: 'Restrict resolving and silencing',
+      hint: "Only members, admins, people who were paged and the incident commander can resolve or silence alerts of the team's services. Other people's silences skip these services. Everyone can still see the alerts.",
+    },
     { ...ownerField, hint: 'The owner and admins can change the team. Defaults to the creator.' },
   ],
   detail: Detail,

@@ -18,9 +18,7 @@
   import { mayChange, ownerOf, teamTitle } from '../shell/teams.svelte';
   import Integrations from './integrations/OfService.svelte';
   import Escalation from './services/Escalation.svelte';
-  import Maintenance, { setMaintenance } from './services/Maintenance.svelte';
   import Probes from './services/Probes.svelte';
-  import Rename from './services/Rename.svelte';
   import Simulation from './services/Simulation.svelte';
   import { services, stageName } from './services/stages';
   import TestAlert from './services/TestAlert.svelte';
@@ -73,7 +71,7 @@
       <div class="notice warn">
         <Icon name="mute" />
         <p><b>Maintenance {starts > $now ? `from ${local(starts)} ` : ''}until {local(moment(service.maintenanceEndsAt))}.</b> New alerts page nobody during that time.</p>
-        {#if manages}<button class="compact" onclick={() => ending.run(() => setMaintenance(name))}>End maintenance</button>{/if}
+        {#if manages}<button class="compact" onclick={() => ending.run(async () => (await import('./services/tabs')).setMaintenance(name))}>End maintenance</button>{/if}
       </div>
     {/if}
   {/if}
@@ -101,8 +99,14 @@
   {/if}
 </main>
 
-{#if planning}<Maintenance {name} onclose={() => (planning = false)} />{/if}
-{#if renaming}<Rename {name} onclose={() => (renaming = false)} />{/if}
+{#if planning || renaming}
+  {#await import('./services/tabs') then { Maintenance, Rename }}
+    {#if planning}<Maintenance {name} onclose={() => (planning = false)} />{/if}
+    {#if renaming}<Rename {name} onclose={() => (renaming = false)} />{/if}
+  {:catch}
+    <Problem text="The form could not be loaded. Check your connection and reload." />
+  {/await}
+{/if}
 
 <style>
   .tabs { flex-wrap: wrap; row-gap: 0; }

@@ -55,7 +55,9 @@
   const restrictedBy = $derived($answer.data?.restrictedBy);
   const unanswered = $derived(!!alert && (alert.state === AlertState.TRIGGERED || waitsForMe(alert)));
   const isRequest = $derived(!alert?.service); // a person has asked for responders
-  const mayDeclare = $derived(mayAct && !restrictedBy && me.commands && !isRequest && !alert?.drill && !alert?.incidentId);
+  const mayDeclare = $derived(
+    mayAct && !restrictedBy && me.commands && !isRequest && !alert?.drill && !alert?.incidentId,
+  );
   const incidents = $derived(
     ($overview.data?.open ?? []).map(({ incident }) => incident!).filter(({ id }) => id !== alert?.incidentId),
   );
@@ -89,9 +91,13 @@
     isRequest
       ? [action('Join later', 'snooze', send(alerts.snoozeAlert))]
       : [
-          ...(restrictedBy ? [] : [action('Snooze', 'snooze', confirm(BulkAction.SNOOZE)),
-          action('Reassign', 'reassign', confirm(BulkAction.REASSIGN)),
-          action('Merge', 'merge', confirm(BulkAction.MERGE))]),
+          ...(restrictedBy
+            ? []
+            : [
+                action('Snooze', 'snooze', confirm(BulkAction.SNOOZE)),
+                action('Reassign', 'reassign', confirm(BulkAction.REASSIGN)),
+                action('Merge', 'merge', confirm(BulkAction.MERGE)),
+              ]),
           ...(alert?.state === AlertState.ACKNOWLEDGED
             ? [action('Unacknowledge', 'unack', send(alerts.unacknowledgeAlert))]
             : []),
@@ -141,7 +147,13 @@
       <More actions={others} />
     </div>
     {#if restrictedBy}
-      <div class="notice"><Icon name="key" /><p>Only members of <a class="link" href="/teams/{restrictedBy}"><bdi>{teamTitle(restrictedBy)}</bdi></a>, admins, people who were paged and the incident commander can resolve or silence this alert.</p></div>
+      <div class="notice">
+        <Icon name="key" />
+        <p>
+          Only members of <a class="link" href="/teams/{restrictedBy}"><bdi>{teamTitle(restrictedBy)}</bdi></a>, admins,
+          people who were paged and the incident commander can resolve or silence this alert.
+        </p>
+      </div>
     {/if}
   {/if}
 </div>

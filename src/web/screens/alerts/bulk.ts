@@ -68,7 +68,9 @@ export async function updateAlerts(ids: string[], change: Change) {
       await updateOne(alertId, change);
       outcome.updated.push(alertId);
     } catch (error) {
-      const concernsOnlyThisAlert = [Code.FailedPrecondition, Code.NotFound].includes(ConnectError.from(error).code) || reasonOf(error) === 'TEAM_RESTRICTED';
+      const concernsOnlyThisAlert =
+        [Code.FailedPrecondition, Code.NotFound].includes(ConnectError.from(error).code) ||
+        reasonOf(error) === 'TEAM_RESTRICTED';
       if (ids.length === 1 || !concernsOnlyThisAlert) throw error;
       outcome.failures.push({ alertId, reason: reasonOf(error), message: explain(error) });
     }
@@ -81,5 +83,8 @@ export async function resolveAll(ids: string[]) {
   const { failures } = await updateAlerts(ids, { action: BulkAction.RESOLVE });
   const refused = failures.filter(({ reason }) => reason === 'TEAM_RESTRICTED');
   if (refused.length)
-    throw new ConnectError(`${refused.map(({ alertId }) => alertId).join(', ')} could not be resolved: ${refused[0].message}`, Code.PermissionDenied);
+    throw new ConnectError(
+      `${refused.map(({ alertId }) => alertId).join(', ')} could not be resolved: ${refused[0].message}`,
+      Code.PermissionDenied,
+    );
 }

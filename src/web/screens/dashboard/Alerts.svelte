@@ -126,7 +126,9 @@
   <section class={['card', { burning: total }]} aria-label="Triggered alerts">
     <header>
       <Icon name="bell" class={total ? 'fire' : 'dim'} />
-      <h2 class={{ fire: total }}>{total ? count(total, 'triggered alert') : `No triggered alerts${myTeams.on ? ' in your teams' : ''}`}</h2>
+      <h2 class={{ fire: total }}>
+        {total ? count(total, 'triggered alert') : `No triggered alerts${myTeams.on ? ' in your teams' : ''}`}
+      </h2>
       <a class="see" href="/alerts">All alerts<Icon name="right" /></a>
     </header>
     {#if total}

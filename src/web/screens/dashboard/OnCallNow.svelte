@@ -16,19 +16,20 @@
   const schedules = client(ScheduleService),
     changed = changes('schedule', 'override');
   const rank = ({ own, users }: OnCall) => (own.length ? 0 : users.length ? 2 : 1);
-  const follow = (teams: string[]) => query(
-    async () => {
-      const aheadFor = await myName();
-      const first = await schedules.getOnCall({ aheadFor, teams }),
-        more = !!first.nextPageToken;
-      const own = more
-        ? (await schedules.getOnCall({ aheadFor, teams, user: aheadFor, pageToken: first.nextPageToken })).onCall
-        : [];
-      return { rows: [...first.onCall, ...own].sort((a, b) => rank(a) - rank(b)), more };
-    },
-    changed,
-    MINUTE,
-  );
+  const follow = (teams: string[]) =>
+    query(
+      async () => {
+        const aheadFor = await myName();
+        const first = await schedules.getOnCall({ aheadFor, teams }),
+          more = !!first.nextPageToken;
+        const own = more
+          ? (await schedules.getOnCall({ aheadFor, teams, user: aheadFor, pageToken: first.nextPageToken })).onCall
+          : [];
+        return { rows: [...first.onCall, ...own].sort((a, b) => rank(a) - rank(b)), more };
+      },
+      changed,
+      MINUTE,
+    );
   const onCall = $derived(follow(myTeams.filter));
   const cover = query(
     async () => (await schedules.listCoverRequests({ user: await myName() })).requests,
@@ -61,7 +62,10 @@
         </li>
       {:else}
         <li>
-          <span class="grow dim">No schedules {myTeams.on ? 'in your teams' : 'yet'}.</span>{#if me.responds}<a class="button compact" href="/oncall/new">
+          <span class="grow dim">No schedules {myTeams.on ? 'in your teams' : 'yet'}.</span>{#if me.responds}<a
+              class="button compact"
+              href="/oncall/new"
+            >
               Create schedule
             </a>{/if}
         </li>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The channels of contact methods, and their notification rules as text.
-import { Channel, ContactService, Urgency, type Contact } from '$proto/contact_pb';
+import { Channel, Urgency, type Contact } from '$proto/contact_pb';
+import { ContactService } from '$proto/contact_service_pb';
 import { ProviderService } from '$proto/provider_pb';
 import { client } from '../../api/client';
 import { query } from '../../api/live';

@@ -75,11 +75,24 @@
         },
       ],
     },
-    { kind: 'section', label: 'Teams', fields: [
-      { kind: 'repeat', key: 'groupTeams', label: 'Teams by group', noun: 'team mapping', max: 1000,
-        hint: 'Each login adds the user to the teams of their groups, and removes them from the other mapped teams. Members who were added by hand stay.',
-        fields: [{ kind: 'text', key: 'group', label: 'Group', required: true, half: true },
-          { kind: 'reference', key: 'team', label: 'Team', to: teams, required: true, half: true }] }] },
+    {
+      kind: 'section',
+      label: 'Teams',
+      fields: [
+        {
+          kind: 'repeat',
+          key: 'groupTeams',
+          label: 'Teams by group',
+          noun: 'team mapping',
+          max: 1000,
+          hint: 'Each login adds the user to the teams of their groups, and removes them from the other mapped teams. Members who were added by hand stay.',
+          fields: [
+            { kind: 'text', key: 'group', label: 'Group', required: true, half: true },
+            { kind: 'reference', key: 'team', label: 'Team', to: teams, required: true, half: true },
+          ],
+        },
+      ],
+    },
     {
       kind: 'section',
       label: 'Advanced',

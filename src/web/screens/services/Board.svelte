@@ -30,7 +30,10 @@
   const entries = $derived($board.data ?? []);
   const found = $derived(
     entries.filter((e) =>
-      matches([e.service, e.displayName, e.team, teamTitle(e.team), e.boardGroup, e.manager, nameOf(e.manager)].join(' '), search.value),
+      matches(
+        [e.service, e.displayName, e.team, teamTitle(e.team), e.boardGroup, e.manager, nameOf(e.manager)].join(' '),
+        search.value,
+      ),
     ),
   );
   // By name, and services without a group last.

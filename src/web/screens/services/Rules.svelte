@@ -64,7 +64,13 @@
         columns={[
           nameColumn('/silences'),
           ...periodColumns,
-          { label: 'Matches', cell: ({ matchers, condition }) => ({ text: matchers.join(', ') || 'All alerts', note: skipsText(condition?.skipped) }) },
+          {
+            label: 'Matches',
+            cell: ({ matchers, condition }) => ({
+              text: matchers.join(', ') || 'All alerts',
+              note: skipsText(condition?.skipped),
+            }),
+          },
         ]}
       />
     {:else}<p class="body dim">No silences apply to this service.</p>{/if}

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The tabs of a service that load on demand.
+// The tabs and dialogs of a service that load on demand.
 export { default as Dependencies } from './Dependencies.svelte';
 export { default as Readiness } from './Readiness.svelte';
 export { default as Rules } from './Rules.svelte';
+export { default as Maintenance, setMaintenance } from './Maintenance.svelte';
+export { default as Rename } from './Rename.svelte';

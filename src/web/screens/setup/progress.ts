@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How far the setup has come. It is derived from the configuration, so changes made with the CLI count too.
 import { AlertService } from '$proto/alert_pb';
-import { ContactService } from '$proto/contact_pb';
+import { ContactService } from '$proto/contact_service_pb';
 import { ProviderService } from '$proto/provider_pb';
 import { ScheduleService } from '$proto/schedule_pb';
 import { ServiceService } from '$proto/service_pb';
