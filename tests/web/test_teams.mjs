@@ -158,7 +158,7 @@ async function myTeamsFilters({ dana: page, call }) {
 async function teamPage({ eli: page, call }) {
   await goTo(page, '/teams');
   await link(page, 'Payments').click();
-  await sees(region(page, 'On call now'), 'Dana Novak');
+  await sees(region(page, 'On call now'), /Dana Novak\s*Payments primary/);
   await sees(region(page, 'Open alerts'), 'Cards are declined');
   await sees(region(page, 'Members'), 'Eli Stone');
   await sees(region(page, 'Resources'), 'Settlement');

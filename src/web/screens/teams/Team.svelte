@@ -13,7 +13,7 @@
   import Person from '../../parts/Person.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { mayChange, membersOf } from '../../shell/teams.svelte';
-  import { nameOf } from '../../shell/who.svelte';
+  import { myName, nameOf } from '../../shell/who.svelte';
   import { alerts, concernsAlerts } from '../alerts/alerts';
   import Table from '../alerts/Table.svelte';
   import { concernsShifts, schedulePath, schedules, titleOf } from '../oncall/shifts';
@@ -30,7 +30,11 @@
     (event) => concernsAlerts(event) || changes('service')(event),
     ALONE_MS,
   );
-  const onCall = query(() => schedules.getOnCall({ teams: [name], pageSize: ROWS }), concernsShifts, MINUTE);
+  const onCall = query(
+    async () => schedules.getOnCall({ teams: [name], aheadFor: await myName(), pageSize: ROWS }),
+    concernsShifts,
+    MINUTE,
+  );
   const team = $derived($answer.data?.team);
   const members = $derived(team ? membersOf(team) : []);
   const facts = $derived(
