@@ -86,6 +86,16 @@ struct effect {
     bool transferred; // a successor is named
 };
 
+// A team's owner gets the pages that the manager of its resource would have got.
+static bool team_has_owner(struct wf_op *op, const ProtobufCMessage *resource)
+{
+    const char *name = wf_field_text(resource, "owner_team");
+    const ProtobufCMessage *team =
+        *name ? wf_thing_find(&op->s->db, op->arena, &wf_kind_team, name) : NULL;
+
+    return team && *wf_field_text(team, "manager");
+}
+
 // Replaces the leaver in a field such as "steps.users".
 // NOLINTNEXTLINE(misc-no-recursion): the paths are constants
 static void replace_at(const struct handover *h, ProtobufCMessage *m, const char *path,
@@ -104,7 +114,7 @@ static void replace_at(const struct handover *h, ProtobufCMessage *m, const char
             e->paged = e->transferred = true;
         return;
     }
-    bool team_keeps = strcmp(f->name, "manager") == 0 && *wf_field_text(m, "owner_team");
+    bool team_keeps = strcmp(f->name, "manager") == 0 && team_has_owner(h->op, m);
     for (struct wf_field_iter it = wf_field_values(f, m); wf_field_next(&it);) {
         if (it.nested) {
             replace_at(h, it.nested, path + len + 1, e);

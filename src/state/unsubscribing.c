@@ -7,6 +7,7 @@
 #include "state/auth/leaving.h"
 #include "state/auth/login_email.h"
 #include "state/auth/oidc.h"
+#include "state/core/actors.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
@@ -59,7 +60,9 @@ static void find_addresses(struct leaver *l)
 {
     struct wf_db *db = &l->op->s->db;
     struct wf_arena *a = l->op->arena;
-    const Wf__Oidc *sso = wf_oidc_read(db, a, NULL);
+    struct wf_user_row user;
+    bool person = wf_user_find(db, l->name, &user) && user.kind == WF__ACTOR_KIND__USER;
+    const Wf__Oidc *sso = person ? wf_oidc_read(db, a, NULL) : NULL;
 
     add(a, &l->own, wf_login_email_of(db, a, l->name).address);
     const char *sso_address = wf_arena_printf(a, "%s%s", l->name, sso ? sso->suffix : "");

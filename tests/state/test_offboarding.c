@@ -83,6 +83,27 @@ static void a_team_keeps_its_resources(void **state)
     assert_string_equal(((const Wf__Service *)find(&wf_kind_service, "b"))->manager, "tia");
 }
 
+static void a_team_without_an_owner_leaves_the_pages_to_the_successor(void **state)
+{
+    (void)state;
+    ok("ada", "create_team", "'team':{'name':'t'}");
+    ok("ada", "update_team", "'team':{'name':'t'},'update_mask':'manager'");
+    ok("ada", "create_service", "'service':{'name':'a','manager':'sam','owner_team':'t'}");
+    ok("ada", "revoke_role", "'name':'sam','successor':'tia'");
+    assert_string_equal(((const Wf__Service *)find(&wf_kind_service, "a"))->manager, "tia");
+}
+
+static void a_service_account_has_no_mailbox(void **state)
+{
+    (void)state;
+    ok("ada", "set_oidc",
+       "'oidc':{'issuer':'https://id.example','client_id':'c','suffix':'@example.org'}");
+    ok("ada", "grant_role", "'name':'billing','kind':'ACTOR_KIND_SERVICE','role':'ROLE_VIEWER'");
+    ok("ada", "create_stakeholder", "'stakeholder':{'name':'f','emails':['billing@example.org']}");
+    ok("ada", "revoke_role", "'name':'billing'");
+    assert_non_null(find(&wf_kind_stakeholder, "f"));
+}
+
 // Nobody has a contact method in these tests.
 static int close_rig(void **state)
 {
@@ -101,6 +122,8 @@ int main(void)
         TEST(command_goes_only_to_somebody_who_may_command),
         TEST(a_compromised_user_loses_their_subscriptions),
         TEST(a_team_keeps_its_resources),
+        TEST(a_team_without_an_owner_leaves_the_pages_to_the_successor),
+        TEST(a_service_account_has_no_mailbox),
     };
     wf_arena_init_sure(&arena);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);

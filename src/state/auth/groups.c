@@ -121,21 +121,30 @@ void wf_groups_forget(struct wf_op *op, const char *user)
 
 // --- roles ---
 
-// Lowers the user's role. UNSPECIFIED leaves a viewer, whose single sign-on sessions end.
-static void demote(struct wf_op *op, const char *name, Wf__Role role)
+// A service account may have no credential that anybody can use.
+static bool is_last_admin(struct wf_op *op, const Wf__User *u)
+{
+    return u->role == WF__ROLE__ADMIN &&
+           (!wf_other_admins(op, u->name) ||
+            !wf_db_int(&op->s->db, 0,
+                       "SELECT count(*) FROM users WHERE role = 4 AND kind = ? AND name <> ?", "is",
+                       (int64_t)WF__ACTOR_KIND__USER, u->name));
+}
+
+// Lowers the user's role, but not below least. If their groups give less, their single sign-on sessions end.
+static void demote(struct wf_op *op, const char *name, Wf__Role role, Wf__Role least)
 {
     Wf__User *u = wf_user_read(&op->s->db, op->arena, name);
     const char *display = op->display;
 
-    if (!u || u->kind != WF__ACTOR_KIND__USER ||
-        (u->role == WF__ROLE__ADMIN && !wf_other_admins(op, name)))
+    if (!u || u->kind != WF__ACTOR_KIND__USER || is_last_admin(op, u))
         return;
-    if (role == WF__ROLE__UNSPECIFIED) {
+    if (role < least) {
         wf_db_run(&op->s->db,
                   WF_TOKENS_REVOKE("SELECT id FROM tokens WHERE owner = ? AND method = ?"), "si",
                   name, (int64_t)WF__LOGIN_METHOD__OIDC);
         op->s->access++;
-        role = WF__ROLE__VIEWER;
+        role = least;
     }
     if (u->role == WF__ROLE__INGEST || u->role <= role)
         return;
@@ -146,17 +155,28 @@ static void demote(struct wf_op *op, const char *name, Wf__Role role)
     op->display = display;
 }
 
+// No group has given anything to a user who has never logged in by single sign-on.
+static bool has_signed_on(struct wf_op *op, const char *user)
+{
+    return wf_db_int(
+        &op->s->db, 0,
+        "SELECT 1 FROM user_groups WHERE user = ?1"
+        " UNION ALL SELECT 1 FROM tokens WHERE owner = ?1 AND method = ?2"
+        " UNION ALL SELECT 1 FROM grants WHERE id = 'role/' || ?1 AND parent GLOB 'oidc/*'",
+        "si", user, (int64_t)WF__LOGIN_METHOD__OIDC);
+}
+
 void wf_groups_check_loss(struct wf_op *op, const Wf__OidcSessionCommand *c)
 {
     const Wf__Oidc *o = wf_oidc_read(&op->s->db, op->arena, NULL);
 
     if (!wf_has_schema(op, WF_SCHEMA_4) || !o || o->revision != c->revision ||
         o->n_group_roles == 0 || c->group_role != WF__ROLE__UNSPECIFIED ||
-        o->default_role != WF__ROLE__UNSPECIFIED ||
+        o->default_role != WF__ROLE__UNSPECIFIED || !has_signed_on(op, c->user) ||
         wf_orphaned(&op->s->db, wf_grant_id(op->arena, WF_GRANT_OIDC, wf_oidc_name(op->arena, o))))
         return;
     wf_groups_forget(op, c->user);
-    demote(op, c->user, WF__ROLE__UNSPECIFIED);
+    demote(op, c->user, WF__ROLE__UNSPECIFIED, WF__ROLE__VIEWER);
 }
 
 static Wf__Role mapped_role(const Wf__Oidc *o, const char *const *groups, size_t n)
@@ -168,6 +188,20 @@ static Wf__Role mapped_role(const Wf__Oidc *o, const char *const *groups, size_t
             if (o->group_roles[i]->role > role && strcmp(o->group_roles[i]->group, groups[k]) == 0)
                 role = o->group_roles[i]->role;
     return role != WF__ROLE__UNSPECIFIED ? role : o->default_role;
+}
+
+// Only the groups that were mapped at a user's last login are known, so a renamed group looks like a lost one.
+// A viewer is not paged. Whoever may be paged therefore stays a responder until their next login decides.
+static Wf__Role least_role(struct wf_op *op, const char *user)
+{
+    return wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM named WHERE user = ?1 AND kind IN (?2, ?3, ?4)"
+                     " UNION ALL SELECT 1 FROM overrides WHERE user = ?1 AND ends_at > ?5",
+                     "siiii", user, (int64_t)WF__CONFIG_CHANGED__THING_SCHEDULE,
+                     (int64_t)WF__CONFIG_CHANGED__THING_POLICY,
+                     (int64_t)WF__CONFIG_CHANGED__THING_TEAM, op->time)
+               ? WF__ROLE__RESPONDER
+               : WF__ROLE__VIEWER;
 }
 
 static void lower_roles(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc *o)
@@ -194,7 +228,7 @@ static void lower_roles(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc *o
                 wf_db_query(db, "SELECT name FROM user_groups WHERE user = ?", "s", users.all[i]));
         Wf__Role role = mapped_role(o, groups.all, groups.n);
         if (role < mapped_role(old, groups.all, groups.n))
-            demote(op, users.all[i], role);
+            demote(op, users.all[i], role, least_role(op, users.all[i]));
     }
 }
 

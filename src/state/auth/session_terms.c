@@ -54,7 +54,7 @@ static bool caller_set_up_login(struct wf_op *op, const char *user)
         "WITH RECURSIVE mine(id) AS (SELECT ?1 UNION SELECT parent FROM grants JOIN mine "
         "USING(id)),"
         " theirs(id) AS (SELECT parent FROM grants WHERE owner = ?2 AND kind IN (?3, ?4)"
-        " AND NOT orphan UNION SELECT parent FROM grants JOIN theirs USING(id))"
+        " UNION SELECT parent FROM grants JOIN theirs USING(id))"
         " SELECT 1 FROM mine WHERE id IN theirs AND id GLOB 'tok-*' AND NOT EXISTS (SELECT 1"
         " FROM session_terms t WHERE t.id = CAST(substr(mine.id, 5) AS INTEGER) AND personal)",
         "ssii", op->who->token_id, user, (int64_t)WF_GRANT_SESSION, (int64_t)WF_GRANT_LOGIN_EMAIL);

@@ -8,11 +8,14 @@
 #include "state/core/refuse.h"
 #include "state/core/things.h"
 
+// A removed user's name stays in the team, and a service account may take that name.
 bool wf_team_has(struct wf_db *db, const char *team, const char *user)
 {
-    return *team &&
-           wf_db_int(db, 0, "SELECT 1 FROM named WHERE user = ? AND kind = ? AND thing = ?", "sis",
-                     user, (int64_t)WF__CONFIG_CHANGED__THING_TEAM, team);
+    return *team && wf_db_int(db, 0,
+                              "SELECT 1 FROM named n CROSS JOIN users u ON u.name = n.user"
+                              " WHERE n.user = ? AND n.kind = ? AND n.thing = ? AND u.kind = ?",
+                              "sisi", user, (int64_t)WF__CONFIG_CHANGED__THING_TEAM, team,
+                              (int64_t)WF__ACTOR_KIND__USER);
 }
 
 bool wf_caller_in_team(struct wf_op *op, const char *team)

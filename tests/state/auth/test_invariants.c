@@ -277,8 +277,10 @@ static void rights_end_with_the_group(void **state)
     assert_int_equal(role_of(1), 0); // the invitation
     assert_true(role_of(session) == ADMIN && wf_team_has(db, "t", "sam"));
     assert_int_equal(ask("ada", "delete_team", "'name':'t'"), WF_FAILED_PRECONDITION);
+    map(ADMIN, "");
+    assert_true(role_of(session) == ADMIN && !wf_team_has(db, "t", "sam"));
     map(VIEWER, "");
-    assert_true(role_of(session) == VIEWER && !wf_team_has(db, "t", "sam"));
+    assert_int_equal(role_of(session), VIEWER);
     map(ADMIN, team);
     session = sign_on(ADMIN);
     sign_on(0);
@@ -289,11 +291,51 @@ static void rights_end_with_the_group(void **state)
     assert_false(wf_team_has(db, "t", "sam"));
 }
 
+static int64_t sams_role(void)
+{
+    return wf_db_int(&rig.w.s->db, 0, "SELECT role FROM users WHERE name = 'sam'", "");
+}
+
+static void a_refused_login_takes_only_what_groups_gave(void **state)
+{
+    (void)state;
+    map(ADMIN, "");
+    sign_on(0);
+    assert_int_equal(sams_role(), WF__ROLE__RESPONDER);
+}
+
+static void a_refused_login_leaves_a_person_as_admin(void **state)
+{
+    (void)state;
+    map(ADMIN, "");
+    sign_on(ADMIN);
+    ok("ada", "grant_role", "'name':'deploy','kind':'ACTOR_KIND_SERVICE','role':%d", ADMIN);
+    ok("sam", "grant_role", "'name':'ada','role':%d,'successor':'sam'", VIEWER);
+    sign_on(0);
+    assert_int_equal(sams_role(), ADMIN);
+}
+
+static void a_new_mapping_takes_nobody_off_paging(void **state)
+{
+    (void)state;
+    ok("ada", "create_team", "'team':{'name':'t','members':['sam']}");
+    map(ADMIN, "");
+    int session = sign_on(ADMIN);
+    ok("ada", "set_oidc", OIDC ",'group_roles':[{'group':'renamed','role':%d}]}", ADMIN);
+    assert_int_equal(role_of(session), 0);
+    assert_int_equal(sams_role(), WF__ROLE__RESPONDER);
+    sign_on(0);
+    assert_int_equal(sams_role(), VIEWER);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(join_tokens_and_temporary_admins),
         PAGING_TEST(rights_end_with_the_group),
+        PAGING_TEST(a_refused_login_takes_only_what_groups_gave),
+        PAGING_TEST(a_refused_login_leaves_a_person_as_admin),
+        PAGING_TEST(a_new_mapping_takes_nobody_off_paging),
         cmocka_unit_test(random_sequences_keep_the_invariants),
     };
     if (getenv("WF_OLD_RULES")) // every test must then fail

@@ -44,6 +44,27 @@ static void attach_if_allowed(struct wf_op *op, struct wf_alert *a, const Wf__In
         wf_muster_tie(op, a, inc);
 }
 
+// An outsider's repeat of a restricted alert can only raise it. Other labels or texts could lead it to a silence, or
+// by a route to another service.
+static void keep_restricted_content(struct wf_op *op, const char *service, Wf__Signal *s)
+{
+    struct wf_keyed_alerts keyed;
+    struct wf_alert a;
+
+    if (!*s->key || !wf_restrictions_exist(&op->s->db))
+        return;
+    wf_route_open_all(&op->s->db, service, s->key, &keyed);
+    for (size_t i = 0; i < keyed.n; i++)
+        if (wf_alert_load(op, keyed.number[i], &a) && wf_restricts(op, &a, op->actor)) {
+            const Wf__Signal given = *s;
+            *s = *a.m->signal;
+            s->key = given.key;
+            s->severity = given.severity;
+            s->ticket = given.ticket;
+            return;
+        }
+}
+
 void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
 {
     static const Wf__Signal nothing = WF__SIGNAL__INIT;
@@ -64,6 +85,7 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
         s->summary = wf_arena_printf(op->arena, "%s: %s", inc->id, inc->title);
     if (inc && s->url[0] == '\0')
         s->url = inc->call_url;
+    keep_restricted_content(op, name, s);
     Wf__Alert *m = wf_route_signal(op, op->actor, service, s);
     if (inc && wf_alert_load(op, wf_alert_number(m->id), &a)) {
         attach_if_allowed(op, &a, inc);

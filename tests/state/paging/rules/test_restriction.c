@@ -464,6 +464,30 @@ static void a_silence_of_the_last_release_counts_for_its_creator(void **state)
     assert_true(is_silenced(1));
 }
 
+static void an_outsiders_repeat_cannot_relabel_an_alert(void **state)
+{
+    (void)state;
+    restricted_team();
+    ok("tia", SILENCE(WEB ",'matchers':['env=staging']"));
+    ok("tia", "trigger_alert", WEB ",'signal':{'key':'k','summary':'down','severity':2}");
+    ok("chris", "trigger_alert",
+       WEB ",'signal':{'key':'k','summary':'x','severity':1,"
+           "'labels':[{'name':'env','value':'staging'}]}");
+    assert_false(is_silenced(1));
+    assert_int_equal(alert(1)->signal->severity, WF__ALERT_SEVERITY__CRITICAL);
+    assert_string_equal(alert(1)->signal->summary, "down");
+}
+
+static void a_service_account_does_not_inherit_a_members_name(void **state)
+{
+    (void)state;
+    restricted_team();
+    fire("a");
+    ok("ada", "revoke_role", "'name':'tia'");
+    ok("ada", "grant_role", "'name':'tia','kind':'ACTOR_KIND_SERVICE','role':'ROLE_RESPONDER'");
+    assert_string_equal(restricted_by("tia", WF__ROLE__RESPONDER), "t");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -471,6 +495,8 @@ int main(void)
         PAGING_TEST(an_outsider_can_only_acknowledge_escalate_and_add_notes),
         PAGING_TEST(members_owners_admins_the_paged_and_the_source_resolve),
         PAGING_TEST(an_owner_team_restricts_too),
+        PAGING_TEST(an_outsiders_repeat_cannot_relabel_an_alert),
+        PAGING_TEST(a_service_account_does_not_inherit_a_members_name),
         PAGING_TEST(the_commander_has_rights_once_the_team_attaches_the_alert),
         PAGING_TEST(an_outsider_does_not_resolve_a_merged_alert_along),
         PAGING_TEST(a_page_can_be_answered_but_a_channels_button_is_checked),
