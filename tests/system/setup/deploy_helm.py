@@ -139,12 +139,13 @@ check([publishes[name] for name in ("zones", "zones-http", "zones-peers", "fra")
       str(publishes))
 
 step("an upgrade is refused while a pod is down")
-report_ready("acme", 2)
-done = install("acme", attempt, domain="page.test")
+install("degraded", domain="page.test")
+report_ready("degraded", 2)
+done = install("degraded", attempt, domain="page.test")
 check(done.returncode != 0 and "only 2 of 3 pods are ready" in done.stderr, done.stderr)
-install("acme", domain="page.test", upgradeWhileDegraded=True)
-report_ready("acme", 3)
-install("acme", domain="page.test")
+install("degraded", domain="page.test", upgradeWhileDegraded=True)
+report_ready("degraded", 3)
+install("degraded", domain="page.test")
 
 step("wrong values are refused")
 for values, words in (({"replicas": 1, "firstNode": {"advertise": "fra.test:7411"}}, "firstNode.peers"),

@@ -334,7 +334,7 @@ static void set_restricted(bool restricted)
 static void create_team(void)
 {
     ok("ada", "create_team",
-       "'team':{'name':'all','members':['sam','tia','chris','ricardo','blake']}");
+       "'team':{'name':'all','members':['sam','tia','chris','ricardo','blake','dana']}");
     for (int s = 0; s < SERVICES; s++)
         ok("ada", "update_service", "'service':{'name':'%s','team':'all'}", services[s]);
 }
