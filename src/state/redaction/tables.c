@@ -261,6 +261,17 @@ static bool edit_resource(struct wf_sweep_batch *b, int kind, struct row *row)
     return edit_document(b, f->descriptor, WF_TEXT_PROSE, row);
 }
 
+// True if a packed message has the user's name as a field, as the response to a change of their profile has.
+static bool names_erased_user(const struct wf_sweep_batch *b, const struct row *row)
+{
+    size_t len = strlen(b->sweep->user);
+
+    for (size_t at = 0; len > 0 && at + len < row->len; at++)
+        if ((uint8_t)row->value[at] == len && memcmp(row->value + at + 1, b->sweep->user, len) == 0)
+            return true;
+    return false;
+}
+
 // True if the row has changed.
 static bool edit_row(struct wf_sweep_batch *b, const struct column *c, sqlite3_stmt *q,
                      struct row *row)
@@ -277,7 +288,10 @@ static bool edit_row(struct wf_sweep_batch *b, const struct column *c, sqlite3_s
         return true;
     }
     if (c->treatment == RESULT || c->treatment == REPORT) {
+        if (c->treatment == RESULT && names_erased_user(b, row))
+            b->redactor.record = WF_RECORD_OWN;
         bool found = wf_redactor_mask_message(&b->redactor, a, (uint8_t *)row->value, row->len);
+        b->redactor.record = WF_RECORD_OTHER;
         b->kept = found && c->treatment == REPORT;
         if (found)
             wf_preview_hidden(b, c->name, b->kept);
