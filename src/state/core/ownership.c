@@ -6,6 +6,7 @@
 #include "proto/fields.h"
 #include "state/core/actors.h"
 #include "state/core/refuse.h"
+#include "state/core/rows.h"
 #include "state/core/things.h"
 
 // A removed user's name stays in the team, and a service account may take that name.
@@ -28,6 +29,20 @@ bool wf_caller_owns(struct wf_op *op, const ProtobufCMessage *resource)
 {
     return wf_is(op, wf_field_text(resource, "manager")) ||
            wf_caller_in_team(op, wf_field_text(resource, "owner_team"));
+}
+
+bool wf_caller_owns_service_of(struct wf_op *op, const ProtobufCMessage *resource)
+{
+    const ProtobufCMessageDescriptor *type = resource->descriptor;
+    struct wf_db *db = &op->s->db;
+
+    if (type != &wf__silence__descriptor && type != &wf__probe__descriptor &&
+        type != &wf__heartbeat__descriptor)
+        return false;
+    const Wf__Service *s =
+        (void *)wf_thing_find(db, op->arena, &wf_kind_service, wf_field_text(resource, "service"));
+    return s && (wf_caller_in_team(op, s->owner_team) ||
+                 (wf_mark(db, WF_MARK_RESTRICTED, s->team, "") && wf_caller_in_team(op, s->team)));
 }
 
 bool wf_refuse_outsider(struct wf_op *op, const ProtobufCMessage *resource, const char *kind,

@@ -571,8 +571,10 @@ void wf_thing_delete(struct wf_op *op, const void *request)
     int method;
     const struct wf_kind *k = kind_of(op->s, request, &method);
     const char *name = wf_field_text(request, "name");
-    ProtobufCMessage *thing = wf_need_own_thing(op, k, "name", name);
+    ProtobufCMessage *thing = wf_thing_find(&op->s->db, op->arena, k, name);
 
+    if (!thing || !wf_caller_owns_service_of(op, thing))
+        thing = wf_need_own_thing(op, k, "name", name);
     if (!thing ||
         !wf_need_revision(op, *(uint64_t *)wf_field_at((ProtobufCMessage *)request, "revision"),
                           *(uint64_t *)wf_field_at(thing, "revision")) ||

@@ -488,6 +488,19 @@ static void a_service_account_does_not_inherit_a_members_name(void **state)
     assert_string_equal(restricted_by("tia", WF__ROLE__RESPONDER), "t");
 }
 
+static void the_team_deletes_what_others_have_added_to_its_service(void **state)
+{
+    (void)state;
+    open_team();
+    ok("chris", SILENCE(WEB));
+    ok("chris", "create_heartbeat", "'heartbeat':{'name':'h'," WEB ",'every':'86400s'}");
+    assert_int_equal(ask("tia", "delete_silence", "'name':'s'"), WF_PERMISSION_DENIED);
+    set_team("restricted", "true");
+    assert_int_equal(ask("sam", "delete_silence", "'name':'s'"), WF_PERMISSION_DENIED);
+    ok("tia", "delete_silence", "'name':'s'");
+    ok("tia", "delete_heartbeat", "'name':'h'");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -495,6 +508,7 @@ int main(void)
         PAGING_TEST(an_outsider_can_only_acknowledge_escalate_and_add_notes),
         PAGING_TEST(members_owners_admins_the_paged_and_the_source_resolve),
         PAGING_TEST(an_owner_team_restricts_too),
+        PAGING_TEST(the_team_deletes_what_others_have_added_to_its_service),
         PAGING_TEST(an_outsiders_repeat_cannot_relabel_an_alert),
         PAGING_TEST(a_service_account_does_not_inherit_a_members_name),
         PAGING_TEST(the_commander_has_rights_once_the_team_attaches_the_alert),
