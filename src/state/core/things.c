@@ -342,9 +342,9 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
         return NULL;
     }
     wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, manager, 0,
-                     "%s manages %s %s: only they, or an admin, can change it",
-                     manager[0] != '\0' ? wf_display_name(op, manager) : "nobody", word_of(k),
-                     name);
+                     "%s %s %s %s: only they, or an admin, can change it",
+                     manager[0] != '\0' ? wf_display_name(op, manager) : "nobody",
+                     wf_has_schema(op, WF_SCHEMA_4) ? "owns" : "manages", word_of(k), name);
     return NULL;
 }
 

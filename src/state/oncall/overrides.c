@@ -262,10 +262,14 @@ static bool need_say(struct wf_op *op, const char *schedule, bool own)
     if (*((Wf__Schedule *)s)->owner_team)
         return wf_refuse_outsider(op, s, "schedule",
                                   "put others on call; for your own shifts, request cover");
-    return wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, manager, 0,
-                            "%s manages schedule %s: only they, or an admin, can put others on "
-                            "call; for your own shifts, request cover",
-                            manager[0] != '\0' ? wf_display_name(op, manager) : "nobody", schedule);
+    return wf_refuse_holder(
+        op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, manager, 0,
+        wf_has_schema(op, WF_SCHEMA_4)
+            ? "%s owns schedule %s: only they, or an admin, can put others on call; for your own "
+              "shifts, request cover"
+            : "%s manages schedule %s: only they, or an admin, can put others on "
+              "call; for your own shifts, request cover",
+        manager[0] != '\0' ? wf_display_name(op, manager) : "nobody", schedule);
 }
 
 // --- overrides ----------------------------------------------------------------------------------

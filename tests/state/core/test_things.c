@@ -112,14 +112,14 @@ static void who_may_change_a_team(void **state)
     assert_int_equal(create(&w, "sam", &t), WF_OK);
     t.chat_channel = "#web";
     assert_int_equal(update(&w, "sam", &t, NULL), WF_PERMISSION_DENIED);
-    refused(&w, "NOT_MANAGER", "tia manages team web");
+    refused(&w, "NOT_MANAGER", "tia owns team web");
     assert_string_equal(w.result->detail->holder, "tia");
     assert_int_equal(update(&w, "tia", &t, NULL), WF_OK);
     t.manager = "";
     assert_int_equal(update(&w, "ada", &t, MASK("manager")), WF_OK);
     assert_string_equal(newest_event(&w)->text, "Ada (admin) changed the team web");
     assert_int_equal(drop(&w, "tia", "web", 0), WF_PERMISSION_DENIED);
-    refused(&w, "NOT_MANAGER", "nobody manages");
+    refused(&w, "NOT_MANAGER", "nobody owns");
     // A program answers for nothing.
     assert_int_equal(make(&w, "bot", "batch"), WF_OK);
     assert_string_equal(team(&w, "batch")->manager, "");

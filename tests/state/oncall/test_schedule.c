@@ -190,7 +190,7 @@ static void an_override_counts_in_its_hours(void **state)
     assert_string_equal(at(&w, 10), "tia");
     assert_string_equal(at(&w, 12), "ricardo");
     assert_int_equal(override(&w, "tia", 20, 22, "chris", "ricardo"), WF_PERMISSION_DENIED);
-    refused(&w, "NOT_MANAGER", "sam manages schedule ops");
+    refused(&w, "NOT_MANAGER", "sam owns schedule ops");
     assert_int_equal(override(&w, "sam", 20, 22, "chris", ""), WF_OK);
     assert_string_equal(at(&w, 21), "ricardo chris");
     assert_int_equal(override(&w, "sam", 30, 32, "", "ricardo"), WF_OK);
