@@ -41,15 +41,16 @@ void wf_get_ca(struct wf_api *api, struct wf_call *call, const struct wf_princip
     wf_arena_free(&arena);
 }
 
-// The CA to replace is the issuer of this node's certificate. The state may lack that CA's key.
+// The CA to replace is the issuer of this node's certificate. The state may lack that CA's key, or
+// have it under an encryption key that is lost.
 static int load_previous(const struct wf_api *api, const struct wf_ca_state *s,
                          struct wf_pki_pair *previous, struct wf_err *err)
 {
     const struct wf_enrollment *e = api->o.enrollment;
     g_autoptr(X509) own = e ? wf_pem_load_cert(e->files.cert_file) : NULL;
     const struct wf_ca *issuer = wf_authority_issuer(s, own);
-    if (issuer && issuer->sealed_key.len > 0)
-        return wf_authority_load(issuer, api->o.pager_key, NULL, previous, err);
+    if (issuer && wf_authority_load(issuer, api->o.pager_key, NULL, previous, err) == WF_OK)
+        return WF_OK;
     previous->cert = e ? wf_pem_load_issuer(e->files.ca_file, e->files.cert_file) : NULL;
     return previous->cert
                ? WF_OK

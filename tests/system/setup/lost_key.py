@@ -37,6 +37,10 @@ check(unreadable(first.cli("cluster", "rotate-key", "--json")) == ["push"], "the
 check(set_secret(first).returncode == 0, "the secret was refused")
 check(not unreadable(first.cli("cluster", "key-status", "--json")), "the new secret is listed")
 
+step("a CA rotation replaces the CA key, which was lost too")
+first.cli("ca", "add")
+first.cli("ca", "drop", "-y")
+
 step("a server that joins gets all keys")
 second = join(first, "iad-1")
 check((second.dir / "pager.key").read_text() == (first.dir / "keyring").read_text(), "the keys differ")
