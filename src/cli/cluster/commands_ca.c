@@ -157,11 +157,6 @@ static int run_share(struct wf_cli *cli)
     return change(cli, is_shared);
 }
 
-static int run_add(struct wf_cli *cli)
-{
-    return change(cli, is_ready);
-}
-
 // Returns the file of this CLI that would stop working without the old CA, or NULL.
 static const char *outdated_file(const struct wf_cli *cli, const Wf__GetCaResponse *r)
 {
@@ -181,6 +176,21 @@ static const char *outdated_file(const struct wf_cli *cli, const Wf__GetCaRespon
     X509_free(old);
     X509_free(own);
     return file;
+}
+
+// A server renews its admin/ a moment after the rotation is ready. `ca drop` would refuse until then.
+static int run_add(struct wf_cli *cli)
+{
+    enum { RENEWAL_US = 5000000 };
+    Wf__GetCaResponse *r = NULL;
+    int code = change(cli, is_ready);
+    if (code == WF_CLI_EXIT_OK)
+        code = get_ca(cli, &r);
+    for (int waited = 0; r && r->n_cas > 1 && waited < RENEWAL_US && outdated_file(cli, r);
+         waited += POLL_US)
+        usleep(POLL_US);
+    wf__get_ca_response__free_unpacked(r, NULL);
+    return code;
 }
 
 static int run_drop(struct wf_cli *cli)
