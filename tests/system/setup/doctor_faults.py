@@ -107,7 +107,7 @@ class Deployment(Cluster):
                                                                  for name, keys in sections.items()))
 
     def restart(self, node, prefix=(), **changes):
-        node.process.stop()
+        node.process.kill()  # a slow shutdown looks like a broken path at this test's short interval
         self.configure(node, **changes)
         self.start_node(node, prefix)
         self.wait()
