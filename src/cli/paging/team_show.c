@@ -46,7 +46,7 @@ static int print_section(struct wf_cli *cli, const struct section *s, const char
     int code = rc == WF_OK ? wf_cli_call_pages(cli, s->method, request, s->list, &response)
                            : wf_cli_report_local(cli, &err);
     const ProtobufCFieldDescriptor *f =
-        code == WF_CLI_EXIT_OK
+        code == WF_CLI_EXIT_OK && response
             ? protobuf_c_message_descriptor_get_field_by_name(response->descriptor, s->list)
             : NULL;
     if (f && wf_field_is_set(f, response)) {

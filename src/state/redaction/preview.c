@@ -3,6 +3,7 @@
 // reader. The page token is the sweep without its texts, which every page selects again.
 #include <string.h>
 
+#include "base/assert.h"
 #include "base/text/base64.h"
 #include "state/core/rows.h"
 #include "state/core/schema.h"
@@ -177,9 +178,10 @@ int wf_query_redaction_preview(struct wf_state_reader *r, const Wf__PreviewRedac
                                    (uint64_t)wf_db_int(r->db, 0, "SELECT last_seq FROM meta", "")};
     int rc = plan(&b, q, err);
 
-    if (rc == WF_OK && *q->page_token)
-        rc = resume(&b, q->page_token, err);
     if (rc != WF_OK)
+        return rc;
+    WF_ASSERT(b.job && b.sweep);
+    if (*q->page_token && (rc = resume(&b, q->page_token, err)) != WF_OK)
         return rc;
     b.job->id = b.last_seq + 1; // as if the job started now
     wf_sweep_until(&b, WF_SWEEP_TABLES_AGAIN);
