@@ -451,7 +451,8 @@ static bool become(struct typed *t, const Wf__Contact *contact)
     if (!wf_need_caller(op))
         return false;
     // The chat's word is not enough to act in anybody's place.
-    struct wf_principal *who = wf_arena_copy(op->arena, op->who, sizeof *who);
+    struct wf_principal *who = wf_arena_alloc(op->arena, sizeof *who);
+    *who = *op->who;
     who->role = who->role == WF__ROLE__ADMIN ? WF__ROLE__COMMANDER : who->role;
     wf_act_as(op, who);
     return wf_need_role(op, WF__ROLE__VIEWER);

@@ -161,7 +161,8 @@ static Wf__ClusterSettings *commit(struct wf_op *op, struct edit *e)
     wf_thing_replace(op, &kind, &s->base,
                      wf_arena_printf(op->arena, "%s changed the cluster settings: %s", op->display,
                                      list_changes(op, e)));
-    Wf__ClusterSettings *shown = wf_arena_copy(op->arena, s, sizeof *s);
+    Wf__ClusterSettings *shown = wf_arena_alloc(op->arena, sizeof *shown);
+    *shown = *s;
     shown->self_monitoring_policy = policy;
     return shown;
 }
