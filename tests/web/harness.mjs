@@ -3,7 +3,7 @@
 //
 //   WF_BUILD=$PWD/.build/debug src/web/build.sh --run node $PWD/tests/web/test_shell.mjs
 //
-// With WF_PICTURES=FOLDER, look() also leaves pictures there: 390 and 1440 px wide. WF_DARK=1 makes them dark.
+// With WF_PICTURES=FOLDER, look() also leaves pictures there: 390 and 1440 px wide, light and dark.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { X509Certificate, createHash, randomUUID } from 'node:crypto';
@@ -340,11 +340,15 @@ export async function look(page, name) {
 
 export async function takePictures(page, prefix) {
   const before = page.viewportSize();
-  if (process.env.WF_DARK) await page.emulateMedia({ colorScheme: 'dark' });
+  const wasDark = await page.evaluate(() => matchMedia('(prefers-color-scheme: dark)').matches);
   for (const size of [PHONE, DESK]) {
     await page.setViewportSize(size);
-    await page.screenshot({ path: `${prefix}-${size.width}.png`, caret: 'initial', fullPage: true, clip: { x: 0, y: 0, width: size.width, height: 2400 } });
+    for (const [colorScheme, suffix] of [['light', ''], ['dark', '-dark']]) {
+      await page.emulateMedia({ colorScheme });
+      await page.screenshot({ path: `${prefix}-${size.width}${suffix}.png`, caret: 'initial', fullPage: true, clip: { x: 0, y: 0, width: size.width, height: 2400 } });
+    }
   }
+  await page.emulateMedia({ colorScheme: wasDark ? 'dark' : 'light' });
   await page.setViewportSize(before);
 }
 

@@ -8,13 +8,15 @@
 
 #include "http/routes.h"
 
-// The policies of Trusted Types: for the templates that Svelte has compiled, for the status site's
-// page in a frame without scripts, and for the address of the service worker.
+// The policies of Trusted Types: for the templates that Svelte has compiled, for Markdown that the
+// server has rendered, for the status site's page in a frame without scripts, and for the address
+// of the service worker.
 static const char policy[] =
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
     "connect-src 'self'; "
     "manifest-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'; "
-    "require-trusted-types-for 'script'; trusted-types svelte-trusted-html status-preview worker";
+    "require-trusted-types-for 'script'; "
+    "trusted-types svelte-trusted-html markdown status-preview worker";
 
 // True if a header such as "gzip, br;q=0.5" names the word, with a weight above 0.
 static bool accepts(const struct wf_request *r, const char *header, const char *word)

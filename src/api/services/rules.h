@@ -43,6 +43,9 @@ bool wf_rule_is_of(const struct wf_rule *r, const char *service);
 // The handlers. incident.c
 void wf_get_overview(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                      const Wf__ReadInfo *info);
+// markdown.c
+void wf_render_markdown(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                        const Wf__ReadInfo *info);
 // postmortem.c
 void wf_export_postmortem(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                           const Wf__ReadInfo *info);

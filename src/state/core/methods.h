@@ -82,6 +82,7 @@
     READ(Incident, ListIncidents, VIEWER, NULL) \
     READ(Incident, GetBrief, VIEWER, NULL) \
     READ(Incident, ListSitreps, VIEWER, NULL) \
+    LOOK(Incident, RenderMarkdown, VIEWER, wf_render_markdown) \
     WRITE(Postmortem, UpdatePostmortem, RESPONDER, UPDATE_POSTMORTEM, update_postmortem, wf_postmortem_update) \
     WRITE(Postmortem, PublishPostmortem, RESPONDER, PUBLISH_POSTMORTEM, publish_postmortem, wf_postmortem_publish) \
     WRITE(Postmortem, WaivePostmortem, RESPONDER, WAIVE_POSTMORTEM, waive_postmortem, wf_postmortem_waive) \
