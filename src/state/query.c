@@ -15,6 +15,7 @@
 #include "state/auth/sessions.h"
 #include "state/auth/tokens.h"
 #include "state/core/audit.h"
+#include "state/core/display_names.h"
 #include "state/core/events.h"
 #include "state/core/list_search.h"
 #include "state/core/page.h"
@@ -474,6 +475,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_routing_keys_request, wf_query_routing_keys, Wf__ListRoutingKeysRequest)                \
     X(get_routing_key_request, wf_query_routing_key, Wf__GetRoutingKeyRequest)                     \
     X(list_dependents_request, wf_query_dependents_and_keys, Wf__ListDependentsRequest)            \
+    X(get_display_names_request, wf_query_display_names, Wf__GetDisplayNamesRequest)               \
     X(get_readiness_request, wf_query_readiness, Wf__GetReadinessRequest)                          \
     X(get_board_request, wf_query_board, Wf__GetBoardRequest)                                      \
     X(list_risks_request, wf_query_risks, Wf__ListRisksRequest)                                    \

@@ -31,6 +31,8 @@ struct wf_audience {
     struct wf_arena *arena;
     // Returns the display name, which is valid until the next call, or NULL if there is no such user.
     const char *(*display_name)(void *ctx, const char *user);
+    // The same for a resource. kind is a filter of wording/rules.h, such as "service".
+    const char *(*resource_name)(void *ctx, const char *kind, const char *id);
     void *ctx;
     uint64_t seq; // for display_name: the event being worded, or 0. A user name can be reused
     struct wf_time_zone zone;

@@ -98,14 +98,39 @@ static bool match(struct writer *w, const char *format, struct slice s, struct s
 
 static bool apply(struct writer *w, const struct wf_phrase *phrases, struct slice stored);
 
-static void put_user(struct writer *w, struct slice user)
+// Returns the kind of resource that a filter names, or NULL.
+static const char *kind_of(struct slice filter)
 {
-    char name[WF_USER_NAME_MAX + 1];
-    const char *shown = w->to->display_name && copy(name, sizeof name, user)
-                            ? w->to->display_name(w->to->ctx, name)
-                            : NULL;
-    user = shown ? slice_of(shown) : user;
-    wf_buf_append(w->out, user.p, user.n);
+    static const char *const kinds[] = {
+        "user",    "service",   "team",    "schedule",    "policy",      "route",
+        "probe",   "heartbeat", "vital",   "provider",    "integration", "stakeholder",
+        "webhook", "checklist", "silence", "maintenance", "site"};
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+        if (equals(filter, kinds[i]))
+            return kinds[i];
+    return NULL;
+}
+
+// An unknown ID stays as it is.
+static void put_name(struct writer *w, const char *kind, struct slice value)
+{
+    const struct wf_audience *to = w->to;
+    char id[WF_USER_NAME_MAX + 1];
+    const char *shown = NULL;
+    bool fits = copy(id, sizeof id, value), is_user = strcmp(kind, "user") == 0;
+    if (fits && is_user && to->display_name)
+        shown = to->display_name(to->ctx, id);
+    else if (fits && !is_user && to->resource_name)
+        shown = to->resource_name(to->ctx, kind, id);
+    value = shown ? slice_of(shown) : value;
+    wf_buf_append(w->out, value.p, value.n);
+}
+
+static const struct wf_phrase *list_named(const struct wf_phrase_list *list, struct slice name)
+{
+    while (list->name && !equals(name, list->name))
+        list++;
+    return list->phrases;
 }
 
 // Turns "2026-12-30T13:05:00Z" into "2026-12-30 14:05 CET".
@@ -131,19 +156,19 @@ static void put_filtered(struct writer *w, struct slice value, struct slice filt
 {
     if (filter.n == 0) {
         wf_buf_append(w->out, value.p, value.n);
-    } else if (equals(filter, "user")) {
-        put_user(w, value);
+    } else if (kind_of(filter)) {
+        put_name(w, kind_of(filter), value);
     } else if (equals(filter, "time")) {
         put_time(w, value);
     } else if (equals(filter, "lower")) {
         for (const char *c = value.p; c < value.p + value.n; c++)
             wf_buf_putc(w->out, (char)(*c >= 'A' && *c <= 'Z' ? *c - 'A' + 'a' : *c));
     } else {
-        const struct wf_phrase_list *list = wf_phrase_lists;
-        while (list->name && !equals(filter, list->name))
-            list++;
-        WF_ASSERT(list->name);
-        if (!apply(w, list->phrases, value))
+        const struct wf_phrase *list = list_named(wf_resource_phrase_lists, filter);
+        if (!list)
+            list = list_named(wf_phrase_lists, filter);
+        WF_ASSERT(list);
+        if (!apply(w, list, value))
             wf_buf_append(w->out, value.p, value.n);
     }
 }

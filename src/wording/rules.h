@@ -13,6 +13,10 @@
 //     {actor}        who did it
 //     {title}        a field of the subject, such as Event.declared; {/seq} is one of the event
 //     {owner:user}   a value through a filter: user, time, lower, or a list in wf_phrase_lists
+//     {1:service}    an ID as its display name. Also team, schedule, policy, route, probe, heartbeat,
+//                    vital, provider, integration, stakeholder, webhook, checklist, silence,
+//                    maintenance and site
+//     {1:where}      "schedule ops" as "schedule Operations"; see wf_resource_phrase_lists
 //     {?closed}      only a condition: the field is set. {?to=MAJOR}: it has that value
 //     <: {reason}>   a part that is left out if one of its values is empty
 #ifndef WF_WORDING_RULES_H
@@ -31,7 +35,7 @@ struct wf_phrase_list {
     const char *name;
     const struct wf_phrase *phrases;
 };
-extern const struct wf_phrase_list wf_phrase_lists[];
+extern const struct wf_phrase_list wf_phrase_lists[], wf_resource_phrase_lists[];
 
 // Returns the rules for an event, or NULL, and sets *subject to the message that their fields are in.
 const struct wf_phrase *wf_event_phrases(const Wf__Event *e, const ProtobufCMessage **subject);

@@ -19,7 +19,7 @@ export async function firstPage(server) {
 
   step('provider');
   await click('link', 'Add provider', checklist);
-  await page.getByLabel('Type').selectOption('ntfy');
+  await page.getByRole('radio', { name: 'ntfy' }).check();
   await page.getByLabel('URL').fill(ntfy.url);
   await click('button', 'Create provider');
   await sees(page, '1 of 6 steps done');

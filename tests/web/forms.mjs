@@ -19,6 +19,12 @@ export function formSteps(page) {
     await page.getByRole('listbox').getByRole('option', { name: text }).first().click();
   }
 
+  // Replaces the ID that the form has derived from the name.
+  async function setId(id) {
+    if (!(await field('ID').isVisible())) await page.getByText('Change ID').click();
+    await field('ID').fill(id);
+  }
+
   // Presses the button and waits for the page that follows.
   async function submit(name, path) {
     await press(name);
@@ -32,5 +38,5 @@ export function formSteps(page) {
     await sees(page, afterwards);
   }
 
-  return { field, press, confirm, errorAt, pick, submit, remove };
+  return { field, press, confirm, errorAt, pick, setId, submit, remove };
 }

@@ -59,7 +59,7 @@ await withServer(async (server) => {
   step('the URL prefills a form, and only a local page can follow it');
   await goTo(page, '/services/new?displayName=Web&team=platform&next=/teams');
   await submit('Create service', '/teams');
-  await goTo(page, '/services/new?name=new&team=platform&next=//elsewhere.invalid');
+  await goTo(page, '/services/new?displayName=New&team=platform&next=//elsewhere.invalid');
   await submit('Create service', /\/services\/new\?view$/);
   await sees(page, 'This service pages nobody');
 

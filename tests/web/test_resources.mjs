@@ -29,7 +29,7 @@ async function provider({ page, field, press, submit, errorAt }) {
   await press('Save provider');
   await press('Send test');
   await sees(page, /The test failed.*401/);
-  assert.equal(await field('Type').isDisabled(), true);
+  assert.equal(await page.getByRole('radio', { name: 'ntfy' }).isDisabled(), true);
   await look(page, 'provider');
   await press('Remove stored secret');
   await press('Remove secret');

@@ -339,7 +339,12 @@ static void close_account(struct wf_op *op, const char *name)
     wf_identifiers_keep_profile(op, name);
     wf_login_email_store(op, name, "");
     wf_db_run(&op->s->db, "DELETE FROM proposed_contacts WHERE user = ?", "s", name);
-    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO removed_users VALUES(?)", "s", name);
+    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO removed_users(name) VALUES(?)", "s", name);
+    if (wf_has_schema(op, WF_SCHEMA_4)) // reports and old alerts still show the user
+        wf_db_run(&op->s->db,
+                  "UPDATE removed_users SET display_name ="
+                  " (SELECT display_name FROM users WHERE name = ?1) WHERE name = ?1",
+                  "s", name);
 }
 
 Wf__RevokeRoleResponse *wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleRequest *r)

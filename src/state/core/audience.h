@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-// Gives wording/describe.h the users' display names. For reads only: worded text must never reach
-// the state machine's tables, events or results.
+// Gives wording/describe.h the display names of users and resources. For reads only: worded text
+// must never reach the state machine's tables, events or results.
 #ifndef WF_STATE_AUDIENCE_H
 #define WF_STATE_AUDIENCE_H
 
-#include "state/core/actors.h"
+#include "state/core/display_names.h"
 #include "wording/describe.h"
 
 // Must not be copied.
 struct wf_state_audience {
     struct wf_audience to;
     struct wf_db *db;
-    int schema;              // 0: not read yet
-    struct wf_user_row last; // neighbouring events often name the same user
-    uint64_t removed_seq;    // the event that removed an earlier user of that name, or 0
+    int schema; // 0: not read yet
+    // Neighbouring events often name the same user.
+    char user[WF_USER_NAME_MAX + 1], user_shown[WF_DISPLAY_NAME_SIZE];
+    uint64_t removed_seq; // the event that removed an earlier user of that name, or 0
+    char resource_shown[WF_DISPLAY_NAME_SIZE];
 };
 
 // Returns &s->to, with times in UTC.

@@ -196,6 +196,7 @@
     WRITE(Config, ApplyChanges, RESPONDER, APPLY_CHANGES, apply_changes, wf_changes_apply) \
     LOOK(Config, PlanChanges, ADMIN, wf_plan_changes) \
     READ(Config, ListDependents, VIEWER, NULL) \
+    READ(Name, GetDisplayNames, VIEWER, NULL) \
     WF_PLAIN_KINDS(WF_KIND_METHODS, WRITE, READ) \
     MAKE(Schedule, CreateSchedule, RESPONDER, CREATE_SCHEDULE, create_schedule, wf_schedule_create, wf_create_schedule) \
     MAKE(Schedule, UpdateSchedule, RESPONDER, UPDATE_SCHEDULE, update_schedule, wf_schedule_update, wf_update_schedule) \

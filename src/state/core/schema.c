@@ -370,6 +370,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE former_makers(name TEXT NOT NULL, id TEXT NOT NULL, PRIMARY KEY(name, id))"
         " STRICT, WITHOUT ROWID",
         "CREATE INDEX former_makers_of ON former_makers(id)",
+        "ALTER TABLE removed_users ADD display_name TEXT NOT NULL DEFAULT ''",
         // state/auth/groups.h. Each user also has a row with the name ''.
         "CREATE TABLE user_groups(user TEXT NOT NULL, name TEXT NOT NULL, PRIMARY KEY(user, name))"
         " STRICT, WITHOUT ROWID",

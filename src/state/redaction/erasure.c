@@ -280,6 +280,8 @@ void wf_user_erase(struct wf_op *op, const Wf__EraseUserCommand *c)
 
     if (!wf_erasure_plan(op, &b, c))
         return;
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(b.db, "UPDATE removed_users SET display_name = '' WHERE name = ?", "s", c->name);
     wf_redaction_start(&b);
     WF_ANSWER(op, Wf__EraseUserResponse, wf__erase_user_response__init)->job = b.job;
 }

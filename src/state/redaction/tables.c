@@ -99,6 +99,7 @@ static const struct column columns[] = {
      .since = WF_SCHEMA_4},
     {BY1("deleted_keys", "doc", "id", OF_NOTHING, "'key-' || number"), &wf__routing_key__descriptor,
      .since = WF_SCHEMA_4},
+    {BY1("removed_users", "display_name", "name", OF_USER("name"), "'former user ' || name"), .since = WF_SCHEMA_4},
     {BY1("oidc", "doc", "id", OF_NOTHING, "'single sign-on'"), .treatment = REPORT, .since = WF_SCHEMA_4},
 };
 _Static_assert(WF_MARK_PUBLISHED == 76, "the statement above has this number");

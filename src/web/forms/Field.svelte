@@ -5,6 +5,7 @@
   import Fields from './Fields.svelte';
   import type { AnyField, InputProps } from './fields';
   import type { Form } from './form.svelte';
+  import IdField from './IdField.svelte';
   import { inputs } from './inputs/index';
   import Repeat from './Repeat.svelte';
   import { getAt, join, setAt } from './values';
@@ -21,17 +22,20 @@
   const value = $derived(field.get ? field.get(getAt(form.value, at) ?? {}) : getAt(form.value, path));
   const error = $derived(form.errors[path]);
   const disabled = $derived(field.fixed && !form.creating);
+  const required = $derived(field.required && (!field.mayStayEmpty || form.creating || !!getAt(form.base, path)));
+  const component = $derived(field.kind === 'custom' || field.kind === 'choice' ? field.component : undefined);
   const notesId = $derived(error || field.hint ? `${id}-notes` : undefined);
   const control = $derived({
     id,
-    required: field.required,
+    required,
     placeholder: field.placeholder,
+    'data-exact': field.exact,
     'aria-invalid': !!error,
     'aria-describedby': notesId,
   });
   const manyControls = $derived(
     field.kind === 'choice'
-      ? field.many || field.choices.some((choice) => choice.hint)
+      ? field.many || !!component || field.choices.some((choice) => choice.hint)
       : ['group', 'repeat', 'matchers', 'hours'].includes(field.kind),
   );
 
@@ -58,6 +62,29 @@
   {/if}
 {/snippet}
 
+{#snippet labelled()}
+  <fieldset
+    class="field"
+    {disabled}
+    role={manyControls ? undefined : 'none'}
+    aria-describedby={manyControls ? notesId : undefined}
+  >
+    {#if manyControls}<legend class={{ heading: field.kind === 'group' }}>{field.label}</legend>
+    {:else}<span>
+        <label for={id}>{field.label}</label>
+        {#if required && !disabled}<span class="dim required" aria-hidden="true">(required)</span>{/if}
+      </span>{/if}
+    {#if children}{@render children(control)}
+    {:else if field.kind === 'group'}<Fields {form} fields={field.fields} at={path} />
+    {:else if field.kind === 'repeat'}<Repeat {form} {field} {path} />
+    {:else}
+      {const Input = $derived((component ?? inputs[field.kind as keyof typeof inputs]) as Component<Props>)}
+      <Input {field} {value} {onchange} {control} />
+    {/if}
+    {@render notes()}
+  </fieldset>
+{/snippet}
+
 {#if field.kind === 'section'}
   <details open={!field.folded}>
     <summary class="row">
@@ -80,27 +107,10 @@
     </label>
     {@render notes()}
   </div>
+{:else if field.kind === 'id'}
+  <IdField {form} kinds={field.kinds}>{@render labelled()}</IdField>
 {:else}
-  <fieldset
-    class="field"
-    {disabled}
-    role={manyControls ? undefined : 'none'}
-    aria-describedby={manyControls ? notesId : undefined}
-  >
-    {#if manyControls}<legend class={{ heading: field.kind === 'group' }}>{field.label}</legend>
-    {:else}<span>
-        <label for={id}>{field.label}</label>
-        {#if field.required && !disabled}<span class="dim required" aria-hidden="true">(required)</span>{/if}
-      </span>{/if}
-    {#if children}{@render children(control)}
-    {:else if field.kind === 'group'}<Fields {form} fields={field.fields} at={path} />
-    {:else if field.kind === 'repeat'}<Repeat {form} {field} {path} />
-    {:else}
-      {const Input = $derived((field.kind === 'custom' ? field.component : inputs[field.kind]) as Component<Props>)}
-      <Input {field} {value} {onchange} {control} />
-    {/if}
-    {@render notes()}
-  </fieldset>
+  {@render labelled()}
 {/if}
 
 <style>

@@ -1,36 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // Fields that many resources share.
 import { zone } from '../api/time';
+import { followsName, idFor } from './ids';
 import { users } from './sources';
 
-// "Zürich DB" becomes "zurich-db".
-export const slug = (text: string) =>
-  text
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
-    .replace(/[^a-z0-9_.]+/g, '-')
-    .slice(0, 63)
-    .replace(/^[-_.]+|-$/g, '');
-
 // The ID follows the name until the user edits the ID.
-function setName(item: { name: string; displayName: string }, text: string, creating: boolean) {
-  if (creating && item.name === slug(item.displayName)) item.name = slug(text);
+export function setName(item: { name: string; displayName: string }, text: string, creating: boolean) {
+  if (creating && followsName(item.name, item.displayName)) item.name = idFor(text);
   item.displayName = text;
 }
 
 export const nameFields = (example: string, label = 'Name') =>
   [
-    { kind: 'text', key: 'displayName', label, placeholder: example, half: true, set: setName },
+    { kind: 'text', key: 'displayName', label, placeholder: example, required: true, mayStayEmpty: true, set: setName },
     {
-      kind: 'text',
+      kind: 'id',
       key: 'name',
       label: 'ID',
-      placeholder: slug(example),
-      half: true,
-      required: true,
-      fixed: true,
-      hint: 'Used in URLs and the API. Cannot be changed.',
+      placeholder: idFor(example),
+      hint: 'Used in URLs and the API: lower-case letters, digits, "-", "_" and ".". Cannot be changed later.',
     },
   ] as const;
 

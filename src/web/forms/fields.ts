@@ -3,6 +3,8 @@
 import type { Duration } from '@bufbuild/protobuf/wkt';
 import type { Component } from 'svelte';
 import { duration, local, span, wire } from '../api/time';
+import { trim } from '../api/trim';
+import type { Kind } from '../shell/names.svelte';
 import type { Source } from './sources';
 import { getAt, setAt, type Values } from './values';
 
@@ -19,6 +21,8 @@ interface Common<T> {
   hint?: string;
   placeholder?: string;
   required?: boolean;
+  mayStayEmpty?: boolean; // not required of a resource that was saved without it, as the API allows
+  exact?: boolean; // spaces around the text are part of it, so it is not trimmed
   fixed?: boolean; // cannot change after creation
   half?: boolean; // shares its row with the next field
   param?: string; // the URL parameter that prefills it; the key by default
@@ -35,10 +39,12 @@ type Input =
       code?: boolean;
       suggest?: () => string[];
     }
+  | { kind: 'id'; kinds?: Kind[] } // derived from displayName, and unique among these kinds; by default the form's
   | { kind: 'number'; min?: number; max?: number; decimals?: boolean; unit?: string }
   | { kind: 'duration' }
   | { kind: 'time'; presets?: Record<string, number> } // buttons, in milliseconds from now
-  | { kind: 'choice'; choices: Choice[]; many?: boolean } // radio buttons if the choices have hints
+  // Radio buttons if the choices have hints. A component, which gets InputProps, may show them instead.
+  | { kind: 'choice'; choices: Choice[]; many?: boolean; component?: Component<never> }
   | { kind: 'toggle'; inverted?: boolean }
   | { kind: 'file'; accept?: string; maxBytes: number; text?: boolean; secret?: boolean }
   | { kind: 'reference'; to: Source; many?: boolean }
@@ -79,6 +85,7 @@ export interface InputProps<V, K extends AnyField['kind'] = 'custom'> {
     id: string;
     required?: boolean;
     placeholder?: string;
+    'data-exact'?: boolean;
     'aria-invalid'?: boolean;
     'aria-describedby'?: string;
   };
@@ -109,7 +116,8 @@ function parse(field: AnyField, texts: string[]) {
   const [text] = texts;
   switch (field.kind) {
     case 'text':
-      return text;
+    case 'id':
+      return field.exact ? text : trim(text);
     case 'number':
       return Number(text) || undefined;
     case 'toggle':

@@ -53,6 +53,7 @@ export class Form<M extends Message = Message> {
   errors = $state<Record<string, string>>({}); // by path
   conflicts = $state.raw<Conflict[]>();
   restored = $state(false);
+  preparing?: Promise<unknown>; // a lookup that may still change the value; saving waits for it
   readonly fields: AnyField[];
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- only consulted when a message is shown
   readonly mounted = new Set<{ path: string; field: AnyField }>();
@@ -168,6 +169,7 @@ export class Form<M extends Message = Message> {
     this.busy = true;
     this.#clearMessages();
     try {
+      await this.preparing;
       const { message, change } = this;
       // The server reads an empty mask as "all fields that are set".
       const needed = change.creating || change.updateMask.paths.length || Object.keys(change.secrets).length;

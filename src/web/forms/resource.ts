@@ -5,6 +5,7 @@ import type { GenMessage } from '@bufbuild/protobuf/codegenv2';
 import type { Component } from 'svelte';
 import type { Event } from '$proto/log_pb';
 import { client } from '../api/client';
+import { resourceName, type Kind } from '../shell/names.svelte';
 import { mayChange, type Owned } from '../shell/teams.svelte';
 import { me } from '../shell/who.svelte';
 import type { Field } from './fields';
@@ -74,7 +75,33 @@ export const itemPath = (path: string, name: string) =>
   `${path}/${encodeURIComponent(name)}${name === 'new' ? '?view' : ''}`;
 export const pathOf = <M extends Named>(resource: Resource<M>, item: M) =>
   itemPath(resource.path, resource.id?.(item) ?? item.name);
-export const linkTo = (path: string, name: string): Cell => ({ text: name, href: name && itemPath(path, name) });
+
+// Where each kind of resource has its screens.
+export const kindPaths: Record<Kind, string> = {
+  checklist: '/checklists',
+  heartbeat: '/heartbeats',
+  integration: '/integrations',
+  maintenance: '/maintenance',
+  policy: '/policies',
+  probe: '/probes',
+  provider: '/providers',
+  route: '/routes',
+  schedule: '/oncall',
+  service: '/services',
+  silence: '/silences',
+  site: '/status-page',
+  stakeholder: '/stakeholders',
+  team: '/teams',
+  user: '/people',
+  vital: '/health-metrics',
+  webhook: '/webhooks',
+};
+
+// A link with the display name of a resource, such as linkTo('/services', 'checkout').
+export function linkTo(path: string, name: string): Cell {
+  const kind = (Object.keys(kindPaths) as Kind[]).find((one) => kindPaths[one] === path);
+  return { text: kind ? resourceName(kind, name) : name, keywords: name, href: name && itemPath(path, name) };
+}
 
 // The local page that ?next= names, or else the fallback.
 export function returnPath(fallback: string) {

@@ -7,6 +7,7 @@ import { ServiceService } from '$proto/service_pb';
 import { TeamService } from '$proto/team_pb';
 import { UserService } from '$proto/user_pb';
 import { client } from '../api/client';
+import { resourceName, type Kind } from '../shell/names.svelte';
 import { nameOf } from '../shell/who.svelte';
 import { PAGE_SIZE, type FetchPage } from './pages';
 
@@ -46,11 +47,11 @@ export const users: Source = {
   ),
   label: nameOf,
 };
-export const teams = searchedSource('teams', client(TeamService).listTeams, (list) => list.teams);
-export const services = searchedSource('services', client(ServiceService).listServices, (list) => list.services);
-export const policies = searchedSource(
-  'escalation policies',
-  client(PolicyService).listPolicies,
-  (list) => list.policies,
-);
-export const schedules = searchedSource('schedules', client(ScheduleService).listSchedules, (list) => list.schedules);
+
+// Shows the chosen values of a source by their display names.
+export const named = (kind: Kind, options: Source): Source => ({ ...options, label: (id) => resourceName(kind, id) });
+
+export const teams = named('team', searchedSource('teams', client(TeamService).listTeams, (list) => list.teams));
+export const services = named('service', searchedSource('services', client(ServiceService).listServices, (list) => list.services));
+export const policies = named('policy', searchedSource('escalation policies', client(PolicyService).listPolicies, (list) => list.policies));
+export const schedules = named('schedule', searchedSource('schedules', client(ScheduleService).listSchedules, (list) => list.schedules));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { ChecklistSchema, ChecklistService, type Checklist, type ChecklistPoint } from '$proto/checklist_pb';
 import { count } from '../api/words';
-import { slug } from '../forms/common';
+import { idFor, slug } from '../forms/ids';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
 import { stageName, stages } from '../screens/services/stages';
@@ -9,7 +9,7 @@ import { me } from '../shell/who.svelte';
 
 // A saved item, which has a type name, keeps its ID: services store their evidence under that ID.
 function setText(item: ChecklistPoint, text: string) {
-  if (!item.$typeName && item.name === slug(item.text)) item.name = slug(text);
+  if (!item.$typeName && item.name === idFor(item.text)) item.name = idFor(text);
   item.text = text;
 }
 

@@ -8,7 +8,7 @@ import {
   type ProviderKind,
 } from '$proto/provider_pb';
 import { explain } from '../api/client';
-import { nameFields, slug } from '../forms/common';
+import { nameFields, setName } from '../forms/common';
 import type { Field } from '../forms/fields';
 import { FieldError, type Change } from '../forms/form.svelte';
 import { crud } from '../forms/resource';
@@ -17,6 +17,7 @@ import { schedules, services } from '../forms/sources';
 import { setAt } from '../forms/values';
 import { kindOf, listWithHealth, loadKinds, providers, statusOf } from '../screens/providers/providers';
 import Test from '../screens/providers/Test.svelte';
+import TypeChoice from '../screens/providers/TypeChoice.svelte';
 import { me } from '../shell/who.svelte';
 
 const descriptorOf = ({ name }: ProviderField) => ProviderSchema.fields.find((field) => field.name === name);
@@ -75,8 +76,7 @@ async function saveSecret(provider: Provider, { secrets }: Change) {
 
 function setKind(provider: Provider, kind: ProviderKind) {
   const previous = kindOf(provider);
-  if (provider.displayName === (previous?.label ?? '')) provider.displayName = kind.label;
-  if (provider.name === slug(previous?.label ?? '')) provider.name = slug(kind.label);
+  if (provider.displayName === (previous?.label ?? '')) setName(provider, kind.label, true);
   for (const field of previous?.fields ?? []) setAt(provider, descriptorOf(field)?.localName ?? field.name, undefined);
   for (const field of kind.fields)
     if (field.defaultValue) setAt(provider, descriptorOf(field)?.localName ?? field.name, field.defaultValue);
@@ -94,6 +94,7 @@ async function fields(saved?: Provider): Promise<Field<Provider>[]> {
       label: 'Type',
       required: true,
       fixed: true,
+      component: TypeChoice,
       choices: kinds.map(({ id, label }) => ({ value: id, label })),
       get: (provider) => kindOf(provider)?.id,
       set: (provider, id: string) =>

@@ -5,6 +5,7 @@ import { all, client } from '../api/client';
 import { query } from '../api/live';
 import { keep, recall } from '../api/store';
 import { changes, changesRoles } from '../api/words';
+import { resourceName } from './names.svelte';
 import { me, myName, nameOf } from './who.svelte';
 
 export interface Owned {
@@ -14,24 +15,23 @@ export interface Owned {
 
 const FILTER_MAX = 100; // the API's limit
 
-const follow = (member: () => Promise<string> | string) =>
-  query(
-    () =>
-      all(
-        async (pageToken) => client(TeamService).listTeams({ member: await member(), pageToken, pageSize: 1000 }),
-        (page) => page.teams,
-      ),
-    (event) => changes('team')(event) || changesRoles(event),
-    0,
-    ({ length }) => length,
-  );
+const ownTeams = query(
+  () =>
+    all(
+      async (pageToken) => client(TeamService).listTeams({ member: await myName(), pageToken, pageSize: 1000 }),
+      (page) => page.teams,
+    ),
+  (event) => changes('team')(event) || changesRoles(event),
+  0,
+  ({ length }) => length,
+);
 
 let mine = $state.raw<Team[]>([]);
 let switchedOn = $state(false);
 
 // Resolves after the first attempt to read the viewer's teams.
 export const teamsLoaded = new Promise<void>((resolve) =>
-  follow(myName).subscribe(({ data, error }) => {
+  ownTeams.subscribe(({ data, error }) => {
     if (data) mine = data;
     if (data || error) resolve();
   }),
@@ -79,22 +79,7 @@ export const membersOf = ({ members, syncedMembers }: Team) => [
 export const defaultTeam = () =>
   (mine.find((team) => membersOf(team).includes(me.name)) ?? (mine.length === 1 ? mine[0] : undefined))?.name ?? '';
 
-let titles = $state.raw<Record<string, string | undefined>>({});
-let followsAll = false;
-
-// A team's display name. All teams are read when the first of the other teams is shown.
-export function teamTitle(team: string) {
-  const own = mine.find(({ name }) => name === team);
-  if (team && !own && !followsAll) {
-    followsAll = true;
-    queueMicrotask(() =>
-      follow(() => '').subscribe(({ data }) => {
-        if (data) titles = Object.fromEntries(data.map(({ name, displayName }) => [name, displayName]));
-      }),
-    );
-  }
-  return (own?.displayName ?? (Object.hasOwn(titles, team) && titles[team])) || team;
-}
+export const teamTitle = (team: string) => resourceName('team', team);
 
 // "Team Payments", "Dana Novak", or both.
 export const ownerOf = ({ manager, ownerTeam }: Owned) =>

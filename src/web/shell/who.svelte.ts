@@ -4,6 +4,7 @@ import { Role, type Actor } from '$proto/common_pb';
 import type { User } from '$proto/user_pb';
 import { callerName, overview, users } from '../api/cluster';
 import { setZone } from '../api/time';
+import { resourceName } from './names.svelte';
 
 let caller = $state.raw<Actor>();
 let commandRole = $state(Role.RESPONDER);
@@ -31,8 +32,9 @@ export const me = {
   get admin() { return atLeast(Role.ADMIN); },
 };
 
-export const nameOf = (user: string) => everybody.get(user)?.displayName || user;
-// A person's colour class, p1 to p8. Colours go by position in the list of users, so a small team has no duplicates.
-const positions = $derived(new Map([...everybody.keys()].map((name, i) => [name, i])));
-export const colourOf = (user: string) => `p${((positions.get(user) ?? user.length) % 8) + 1}`;
+// Also knows former users, and integration keys that acted on an alert.
+export const nameOf = (user: string) =>
+  everybody.get(user)?.displayName || (everybody.size && !everybody.has(user) ? resourceName('user', user) : user);
+// A person's colour class, p1 to p8. It depends only on their ID, so it stays when others join or leave.
+export const colourOf = (user: string) => `p${([...user].reduce((sum, c) => (sum * 31 + c.charCodeAt(0)) % 9973, 0) % 8) + 1}`;
 export const people = () => [...everybody.values()];

@@ -5,7 +5,7 @@
   import type { InputProps } from '../fields';
 
   const { field, value, onchange, control }: InputProps<Duration, 'duration'> = $props();
-  const units: Record<string, number> = { ms: 1, seconds: 1000, minutes: MINUTE, hours: HOUR, days: DAY };
+  const units: Record<string, number> = { seconds: 1000, minutes: MINUTE, hours: HOUR, days: DAY };
   let typed = $state.raw<{ amount: number | null; unit: number; ms?: number }>();
   const [placeholder, usualUnit] = $derived(field.placeholder?.split(/(?<=^\d+) /) ?? []);
 
@@ -13,7 +13,7 @@
     const ms = value && span(value);
     if (typed && typed.ms === ms) return typed;
     const unit = ms
-      ? Object.values(units).findLast((size) => ms % size === 0)!
+      ? (Object.values(units).findLast((size) => ms % size === 0) ?? units.seconds)
       : (units[usualUnit] ?? units[`${usualUnit}s`] ?? MINUTE);
     return { amount: ms === undefined ? null : ms / unit, unit };
   });

@@ -16,6 +16,7 @@ export const inputs = {
   duration,
   file,
   hours,
+  id: text,
   list: tokens,
   matchers,
   number,

@@ -110,12 +110,13 @@ const conditions: Field<Probe>[] = [
     half: true,
     hint: 'A slower check fails.',
   },
-  { kind: 'text', key: 'expect', label: 'Response contains', half: true, when: is(...HTTP, 'tcp', 'tls') },
+  { kind: 'text', key: 'expect', label: 'Response contains', exact: true, half: true, when: is(...HTTP, 'tcp', 'tls') },
   { kind: 'text', key: 'expect', label: 'Expected record', placeholder: '192.0.2.1', half: true, when: is('dns') },
   {
     kind: 'text',
     key: 'pattern',
     label: 'Response matches',
+    exact: true,
     placeholder: 'Regular expression',
     code: true,
     half: true,
@@ -148,7 +149,7 @@ const credentials = (stored?: string): Field<Probe>[] => [
     when: hasSecretHeaders,
   },
   { kind: 'secret', key: 'username', label: 'Basic auth user name', half: true, when: hasSecretHeaders },
-  { kind: 'secret', key: 'password', label: 'Basic auth password', half: true, when: hasSecretHeaders },
+  { kind: 'secret', key: 'password', label: 'Basic auth password', exact: true, half: true, when: hasSecretHeaders },
   {
     kind: 'secret',
     key: 'clientCertificate',

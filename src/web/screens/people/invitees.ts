@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads a list of people as it is pasted from an email client or a spreadsheet.
-import { slug } from '../../forms/common';
+import { slug } from '../../forms/ids';
 
 export interface Invitee {
   entry: string; // as typed

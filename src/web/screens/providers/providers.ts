@@ -19,7 +19,8 @@ export const providers = client(ProviderService);
 let table: ListProviderKindsResponse | undefined;
 export const loadKinds = async () => (table ??= await providers.listProviderKinds({})).kinds;
 
-// These two require loadKinds().
+// These three require loadKinds().
+export const loadedKinds = () => table?.kinds ?? [];
 export const kindOf = ({ channel, vendor }: Provider) =>
   table?.kinds.find(
     (kind) => kind.channel === channel && kind.vendor === (vendor === Vendor.TWILIO ? Vendor.UNSPECIFIED : vendor),

@@ -86,6 +86,7 @@
           autocomplete="off"
           autocapitalize="off"
           spellcheck="false"
+          data-exact
           bind:value={part}
         />
       </label>
