@@ -41,6 +41,7 @@
 #include "state/paging/rules/risks.h"
 #include "state/paging/triage/alert_notes.h"
 #include "state/paging/triage/alert_search.h"
+#include "state/paging/triage/service_activity.h"
 #include "state/practice/actions.h"
 #include "state/practice/drill.h"
 #include "state/practice/loop.h"
@@ -476,6 +477,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_dependents_request, wf_query_dependents_and_keys, Wf__ListDependentsRequest)            \
     X(get_readiness_request, wf_query_readiness, Wf__GetReadinessRequest)                          \
     X(get_board_request, wf_query_board, Wf__GetBoardRequest)                                      \
+    X(get_service_activity_request, wf_query_service_activity, Wf__GetServiceActivityRequest)      \
     X(list_risks_request, wf_query_risks, Wf__ListRisksRequest)                                    \
     X(list_user_shifts_request, wf_query_user_shifts, Wf__ListUserShiftsRequest)                   \
     X(list_cover_requests_request, wf_query_cover_requests, Wf__ListCoverRequestsRequest)          \

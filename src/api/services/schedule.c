@@ -345,6 +345,7 @@ void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf
         ProtobufCMessage base;
         Wf__GetOnCallRequest on_call;
         Wf__GetPromptRequest prompt;
+        Wf__GetServiceActivityRequest activity;
         Wf__ListRisksRequest risks;
         Wf__PreviewPolicyRequest policy;
         Wf__ProveAlertRequest proof;

@@ -228,6 +228,7 @@
     WRITE(Service, SetCheck, RESPONDER, SET_CHECK, set_check, wf_lifecycle_set_check) \
     READ(Service, GetReadiness, VIEWER, NULL) \
     READ(Service, GetBoard, VIEWER, NULL) \
+    LOOK(Service, GetServiceActivity, VIEWER, wf_read_as_of_now) \
     MAKE(Service, CreateRoutingKey, RESPONDER, CREATE_ROUTING_KEY, create_routing_key, wf_routing_key_create, wf_create_routing_key) \
     WRITE(Service, DeleteRoutingKey, RESPONDER, DELETE_ROUTING_KEY, delete_routing_key, wf_routing_key_delete) \
     READ(Service, ListRoutingKeys, VIEWER, NULL) \

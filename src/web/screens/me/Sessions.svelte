@@ -10,6 +10,8 @@
   import { Sending } from '../../parts/sending.svelte';
   import { me } from '../../shell/who.svelte';
   import { changesAccess } from '../people/accounts';
+  import LogOut from '../setup/LogOut.svelte';
+  import NoWayBack from '../setup/NoWayBack.svelte';
   import PhoneLogin from './PhoneLogin.svelte';
 
   let { owner }: { owner: string } = $props();
@@ -40,7 +42,7 @@
           <small>Since {localDate(moment(createdAt))} · {browser && renewsUntil ? 'renews while in use' : `expires ${local(moment(expiresAt))}`}</small>
         </p>
         <span>
-          {#if id === $found.data?.current}<button class="compact" onclick={() => sending.run(() => sessions.logOut({}).then(leave))}>Log out</button>
+          {#if id === $found.data?.current}<LogOut logOut={() => sending.run(() => sessions.logOut({}).then(leave))} />
           {:else}<button class="compact" aria-label="End {id}" onclick={() => (ending = id)}>End</button>{/if}
         </span>
       </li>
@@ -58,6 +60,7 @@
 {#if ending !== undefined}
   <Dialog title={ending ? 'End this session?' : 'Log out everywhere?'} verb="{stolen ? 'Revoke' : 'End'} {ending ? 'session' : 'all sessions'}"
     danger={stolen} submit={end} onclose={() => ([ending, stolen] = [undefined, false])}>
+    {#if !ending && owner === me.name}<NoWayBack />{/if}
     <label class="check"><input type="checkbox" bind:checked={stolen} />Somebody else may have used {ending ? 'this session' : 'a session'}</label>
     {#if stolen}
       <div class="notice fire"><p>Tokens, logins and invitations created there are revoked. Contact methods and providers added there

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/triage/service_activity.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "base/text/words.h"
+#include "proto/time.h"
+#include "proto/wire.h"
+#include "state/core/team_filter.h"
+#include "state/core/things.h"
+#include "state/paging/rules/policy.h"
+#include "state/paging/rules/risks.h"
+#include "state/paging/triage/alert_scan.h"
+
+enum { ALERTING_MAX = 100 };
+
+struct survey {
+    struct wf_db *db;
+    struct wf_arena *arena;
+    wf_unix_ms at;
+    GHashTable *counts;  // Wf__ServiceActivity by service, with only the numbers of alerts
+    GHashTable *on_call; // Wf__ServiceActivity by policy, with only what follows from the policy
+};
+
+// Returns the entry for that key, which is empty at first.
+static Wf__ServiceActivity *entry_of(struct survey *s, GHashTable *table, const char *key)
+{
+    Wf__ServiceActivity *entry = g_hash_table_lookup(table, key);
+
+    if (!entry) {
+        entry = wf_arena_message(s->arena, &wf__service_activity__descriptor);
+        entry->service = wf_arena_text(s->arena, key);
+        g_hash_table_insert(table, (void *)(uintptr_t)entry->service, entry);
+    }
+    return entry;
+}
+
+static void count_alert(struct survey *s, struct wf_bytes doc)
+{
+    enum { ALERT_SERVICE = 2, ALERT_STATE = 4 };
+    char service[WF_USER_NAME_MAX + 1] = "";
+    struct wf_wire w = wf_wire_of(doc.data, doc.len);
+    struct wf_wire_field f;
+    uint64_t state = 0;
+
+    while (wf_wire_next(&w, &f))
+        if (f.number == ALERT_SERVICE && f.len > 0 && f.len < sizeof service)
+            memcpy(service, f.data, f.len);
+        else if (f.number == ALERT_STATE)
+            state = f.value;
+    if (!*service) // a responder request
+        return;
+    Wf__ServiceActivity *counts = entry_of(s, s->counts, service);
+    counts->triggered += state == WF__ALERT_STATE__TRIGGERED;
+    counts->acknowledged += state == WF__ALERT_STATE__ACKNOWLEDGED;
+    counts->silenced += state == WF__ALERT_STATE__SILENCED;
+}
+
+static const Wf__ServiceActivity *on_call_for(struct survey *s, const Wf__Service *service)
+{
+    bool known = g_hash_table_contains(s->on_call, service->policy);
+    Wf__ServiceActivity *entry = entry_of(s, s->on_call, service->policy);
+    struct wf_chosen people = {0};
+
+    if (known)
+        return entry;
+    const Wf__Policy *policy = wf_policy_of(s->db, s->arena, service);
+    entry->policy_title = wf_text_or(policy->display_name, service->policy);
+    for (size_t i = 0; i < policy->n_steps && people.n == 0; i++)
+        wf_policy_people(s->db, s->arena, policy, i, s->at, WF__URGENCY__HIGH, &people);
+    entry->on_call = (const char **)wf_arena_calloc(s->arena, people.n + 1, sizeof *entry->on_call);
+    entry->unreachable = people.n > 0;
+    for (size_t i = 0; i < people.n; i++) {
+        entry->on_call[entry->n_on_call++] = people.user[i];
+        entry->unreachable =
+            entry->unreachable && wf_user_unreachable(s->db, s->arena, people.user[i]);
+    }
+    return entry;
+}
+
+static Wf__ServiceActivity *activity_of(struct survey *s, const Wf__Service *service)
+{
+    const Wf__ServiceActivity *counts = g_hash_table_lookup(s->counts, service->name);
+    Wf__ServiceActivity *activity = wf_arena_alloc(s->arena, sizeof *activity);
+
+    *activity = *on_call_for(s, service);
+    activity->service = service->name;
+    if (counts) {
+        activity->triggered = counts->triggered;
+        activity->acknowledged = counts->acknowledged;
+        activity->silenced = counts->silenced;
+    }
+    return activity;
+}
+
+static const Wf__Service *find_service(struct survey *s, const char *name)
+{
+    return (void *)wf_thing_find(s->db, s->arena, &wf_kind_service, name);
+}
+
+static int triggered_first(const void *a, const void *b)
+{
+    const Wf__ServiceActivity *x = a, *y = b;
+    int order = (y->triggered > 0) - (x->triggered > 0);
+
+    return order ? order : strcmp(x->service, y->service);
+}
+
+static void list_alerting(struct survey *s, const struct wf_team_filter *teams,
+                          Wf__GetServiceActivityResponse *answer)
+{
+    g_autoptr(GList) all = g_list_sort(g_hash_table_get_values(s->counts), triggered_first);
+
+    for (const GList *next = all; next && answer->n_alerting < ALERTING_MAX; next = next->next) {
+        const char *name = ((const Wf__ServiceActivity *)next->data)->service;
+        ProtobufCMessage *service = wf_team_filter_passes_service(teams, name)
+                                        ? wf_thing_find(s->db, s->arena, &wf_kind_service, name)
+                                        : NULL;
+        if (service)
+            answer->alerting =
+                wf_arena_grow(s->arena, answer->alerting, answer->n_alerting++, service);
+    }
+}
+
+int wf_query_service_activity(struct wf_state_reader *r, const Wf__GetServiceActivityRequest *q,
+                              ProtobufCMessage **out, struct wf_err *err)
+{
+    Wf__GetServiceActivityResponse *answer =
+        wf_arena_message(&r->arena, &wf__get_service_activity_response__descriptor);
+    g_autoptr(GHashTable) counts = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) on_call = g_hash_table_new(g_str_hash, g_str_equal);
+    struct survey s = {r->db, &r->arena, wf_timestamp_ms(q->at), counts, on_call};
+    WF_SCOPED_TEAM_FILTER(teams);
+
+    if (q->n_services > WF_PAGE_SIZE_MAX)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
+                              "services has %zu names: ask for at most %d at once", q->n_services,
+                              WF_PAGE_SIZE_MAX);
+    int rc = wf_team_filter_begin(&teams, r, &q->base, err);
+    if (rc != WF_OK)
+        return rc;
+    struct wf_alert_scan scan = wf_alert_scan_begin(r->db, "", true, INT64_MAX);
+    while (wf_alert_scan_next(r->db, &scan))
+        count_alert(&s, scan.doc);
+    answer->incomplete = scan.incomplete;
+    answer->activities = wf_reader_rows(r, q->n_services);
+    for (size_t i = 0; i < q->n_services; i++) {
+        const Wf__Service *service = find_service(&s, q->services[i]);
+        if (service)
+            answer->activities[answer->n_activities++] = activity_of(&s, service);
+    }
+    if (q->alerting)
+        list_alerting(&s, &teams, answer);
+    *out = &answer->base;
+    return WF_OK;
+}

@@ -1,0 +1,22 @@
+<!-- The "Log out" button. It asks first if logging in again would need help. -->
+<script lang="ts">
+  import Dialog from '../../parts/Dialog.svelte';
+  import NoWayBack from './NoWayBack.svelte';
+  import { loginObstacle, type Obstacle } from './wayBack';
+
+  const { logOut }: { logOut: () => Promise<unknown> } = $props();
+  let obstacle = $state.raw<Obstacle>();
+
+  // A failed check must not keep anybody logged in.
+  async function ask() {
+    obstacle = await loginObstacle().catch(() => undefined);
+    if (!obstacle) await logOut();
+  }
+</script>
+
+<button class="compact" onclick={ask}>Log out</button>
+{#if obstacle}
+  <Dialog title="Log out?" verb="Log out anyway" danger submit={logOut} onclose={() => (obstacle = undefined)}>
+    <NoWayBack {obstacle} />
+  </Dialog>
+{/if}
