@@ -82,3 +82,28 @@ Wf__VitalReading *wf_gauge_read(struct wf_arena *a, const struct wf_gauge *g, wf
     r->pushed_at = g->pushed_at ? wf_arena_time(a, g->pushed_at) : NULL;
     return r;
 }
+
+void wf_gauge_history_put(struct wf_gauge_history *h, wf_unix_ms at, int64_t value)
+{
+    int64_t minute = at / WF_GAUGE_MINUTE_MS;
+
+    if (minute <= 0)
+        return;
+    h->minute[minute % WF_GAUGE_MINUTES] = minute;
+    h->value[minute % WF_GAUGE_MINUTES] = value;
+}
+
+void wf_gauge_history_show(struct wf_arena *a, const struct wf_gauge_history *h, wf_unix_ms now,
+                           Wf__VitalReading *r)
+{
+    int64_t minute = now / WF_GAUGE_MINUTE_MS - WF_GAUGE_MINUTES + 1;
+
+    r->last_hour = wf_arena_calloc(a, WF_GAUGE_MINUTES, sizeof *r->last_hour);
+    r->n_last_hour = 0;
+    for (size_t i = 0; i < WF_GAUGE_MINUTES; i++, minute++) {
+        bool known = minute > 0 && h->minute[minute % WF_GAUGE_MINUTES] == minute;
+        r->last_hour[i] = known ? text_of(a, h->value[minute % WF_GAUGE_MINUTES]) : "";
+        if (known)
+            r->n_last_hour = WF_GAUGE_MINUTES;
+    }
+}

@@ -17,6 +17,14 @@ struct wf_glance_row {
     uint32_t latency_us;              // the median of those that pass
 };
 
+// The last hour of a vital that is based on probes.
+struct wf_glance_vital {
+    char name[WF_USER_NAME_MAX + 1];
+    Wf__VitalSource source;
+    wf_unix_ms recorded_at;
+    struct wf_gauge_history history;
+};
+
 // The owner makes it with zeros.
 struct wf_glance {
     pthread_mutex_t lock;
@@ -24,6 +32,7 @@ struct wf_glance {
     size_t n, capacity;
     struct wf_glance_row *rows;    // by name
     struct wf_tally_cache tallies; // the newest statistics, with their own lock
+    struct wf_glance_vital vitals[WF_VITALS_MAX];
 };
 
 // Frees the rows. Readers may continue, and find none.
@@ -37,5 +46,11 @@ void wf_glance_end(struct wf_glance *g, int64_t now);
 
 // Gives a vital of probes its number. Rows of a thread that has stopped do not count.
 void wf_glance_measure(struct wf_glance *g, struct wf_gauge *gauge, int64_t now);
+
+// Measures a vital of probes, and adds the number to its history. time is the cluster's. A new vital
+// replaces the one that was recorded longest ago.
+void wf_glance_record(struct wf_glance *g, const Wf__Vital *v, int64_t now, wf_unix_ms time);
+// Copies the vital's history, which is empty if it was never recorded.
+void wf_glance_history(struct wf_glance *g, const Wf__Vital *v, struct wf_gauge_history *out);
 
 #endif

@@ -11,6 +11,13 @@
 #define WF_TIMELINE_ALERTS_MAX 10
 // Events of each such alert that are searched for its acknowledgement, on an API worker.
 #define WF_TIMELINE_SEARCH_MAX 1000
+// The acknowledgements of each such alert, which may expire and be repeated for days.
+#define WF_TIMELINE_ACKS_MAX 5
+// The newest notes of an incident's alerts, and the bytes shown of each: 400 kB in all.
+#define WF_TIMELINE_NOTES_MAX  100
+#define WF_TIMELINE_NOTE_BYTES 4000
+// Lines for an incident's newest responder requests and their responses.
+#define WF_TIMELINE_REQUEST_LINES_MAX 300
 
 // Teams, services and people on one page of a report. As JSON they still fit in a response.
 #define WF_REPORT_PAGE_ROWS 2000

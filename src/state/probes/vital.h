@@ -19,6 +19,9 @@ void wf_vitals_set_back(struct wf_op *op, int64_t ms);
 // Reads all vitals, by name, into an arena that does not fail. The reader's messages stay.
 int wf_state_vitals(struct wf_state_reader *r, struct wf_arena *a,
                     struct wf_gauge out[WF_VITALS_MAX], size_t *n, struct wf_err *err);
+// Reads the last hour of a pushed vital, which the state keeps since schema 4.
+int wf_state_vital_history(struct wf_state_reader *r, const char *name,
+                           struct wf_gauge_history *out, struct wf_err *err);
 
 // --- alerts (vital_alert.c) ----------------------------------------------------------------------
 // A health metric with a service has one alert, "vital/NAME". An unknown value leaves it as it is.

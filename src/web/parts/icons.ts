@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Outlines on a 16 by 16 grid.
 export const icons = {
+  adduser: 'M3.3 5a2.7 2.7 0 1 0 5.4 0a2.7 2.7 0 1 0-5.4 0M1.5 13.5a4.5 4 0 0 1 9 0M13 5v4m-2-2h4',
   arrow: 'M3 8h10M9.5 4.5L13 8l-3.5 3.5',
   bell: 'M2.5 11.5h11L12 9V6a4 4 0 0 0-8 0v3zM6.5 14h3',
   box: 'M8 1.5l6 3v7l-6 3-6-3v-7zM2 4.5l6 3 6-3M8 7.5v7',
@@ -12,6 +13,7 @@ export const icons = {
   copy: 'M7 5.5h5.5q1.5 0 1.5 1.5v5.5q0 1.5-1.5 1.5h-5.5q-1.5 0-1.5-1.5v-5.5q0-1.5 1.5-1.5M2.5 10V4A1.5 1.5 0 0 1 4 2.5h6',
   dashboard: 'M2 2h4.8v6.5H2zM9.2 7.5H14V14H9.2zM9.2 2H14v3H9.2zM2 11h4.8v3H2z',
   diamond: 'M8 2.5L13.5 8 8 13.5 2.5 8z',
+  doc: 'M3.5 1.5h6l3 3v10h-9zM6 8h4M6 11h4',
   down: 'M4.5 6.5L8 10l3.5-3.5',
   filter: 'M2 4h12M4.5 8h7M6.5 12h3',
   flame:
@@ -36,8 +38,11 @@ export const icons = {
   settings: 'M2 4.5h6m4 0h2M2 11.5h2m4 0h6M8 4.5a2 2 0 1 0 4 0a2 2 0 1 0-4 0M4 11.5a2 2 0 1 0 4 0a2 2 0 1 0-4 0',
   sms: 'M2 3h12v8H7.5L4.5 13.5V11H2z',
   sort: 'M8 3v10M4.5 9.5L8 13l3.5-3.5',
+  ticket: 'M1.5 4h13v2.5a1.5 1.5 0 0 0 0 3V12h-13V9.5a1.5 1.5 0 0 0 0-3zM10 4v8',
   triangle: 'M8 3.5l5 9H3z',
   up: 'M4.5 9.5L8 6l3.5 3.5',
+  user: 'M5.3 5a2.7 2.7 0 1 0 5.4 0a2.7 2.7 0 1 0-5.4 0M3 13.5a5 4 0 0 1 10 0',
+  video: 'M3 4h6q1.5 0 1.5 1.5v5Q10.5 12 9 12H3q-1.5 0-1.5-1.5v-5Q1.5 4 3 4M10.5 7l4-2v6l-4-2',
   voice: 'M2.5 2.5h3l1 3L5 7a8 8 0 0 0 4 4l1.5-1.5 3 1v3c-6.5.5-11.5-4.5-11-11z',
   warning: 'M8 2l6.5 11.5h-13zM8 6.5V9m0 2.3h0',
   x: 'M4.5 4.5l7 7m0-7l-7 7',

@@ -18,6 +18,7 @@
 #include "state/core/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/steps.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/not_notified.h"
 #include "state/paging/delivery/notified.h"
@@ -409,9 +410,15 @@ int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, Prot
     Wf__GetAlertResponse *answer =
         WF_NEW(&r->arena, Wf__GetAlertResponse, wf__get_alert_response__init);
     int rc = wf_alert_get(r, q->alert_id, &answer->alert, err);
+    struct wf_chosen next = {0};
 
-    if (rc == WF_OK)
-        complete(r, answer->alert);
     *out = &answer->base;
-    return rc;
+    if (rc != WF_OK)
+        return rc;
+    complete(r, answer->alert);
+    if (*q->escalated_by)
+        wf_steps_preview(r->db, &r->arena, answer->alert, q->escalated_by, 0, &next);
+    answer->escalates_to = next.user;
+    answer->n_escalates_to = next.n;
+    return WF_OK;
 }

@@ -4,7 +4,11 @@
 #include <string.h>
 
 #include "state/core/ownership.h"
+#include "state/core/schema.h"
+#include "state/core/things.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/rules/service.h"
 
 // Removes the person who escalates. True if they were chosen.
 static bool skip_escalating(const struct wf_alert *a, struct wf_chosen *c)
@@ -94,4 +98,72 @@ void wf_steps_advance(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
         tell_manager(op, a, meant);
     }
     a->escalated_by = NULL;
+}
+
+// --- the preview, which follows wf_steps_advance() -----------------------------------------------
+
+// Removes the people who cannot be paged, and the person who escalates. True if that person was chosen.
+static bool keep_reachable(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
+                           const char *user, struct wf_chosen *c)
+{
+    bool skipped = skip_escalating(&(struct wf_alert){.escalated_by = user}, c);
+    size_t before = c->n;
+
+    c->n = 0;
+    for (size_t i = 0; i < before; i++)
+        if (wf_contacts_reach(db, a, c->user[i], m->urgency)) {
+            c->user[c->n] = c->user[i];
+            c->why[c->n++] = c->why[i];
+        }
+    return skipped;
+}
+
+// Chooses the people of step i. True if the person who escalates was left out.
+static bool preview_step(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
+                         const Wf__Policy *policy, size_t i, const char *user, wf_unix_ms at,
+                         struct wf_chosen *c)
+{
+    *c = (struct wf_chosen){0};
+    size_t turn = (size_t)wf_policy_people(db, a, policy, i, at, m->urgency, c);
+    bool skipped = keep_reachable(db, a, m, user, c);
+
+    if (!skipped || !policy->steps[i]->round_robin)
+        return skipped;
+    struct wf_chosen all = {0};
+    wf_step_people(db, a, policy->steps[i], at, &all);
+    for (size_t k = 0; k < all.n && c->n == 0; k++) {
+        wf_choose(a, c, &all.user[(turn + k) % all.n], 1, "by turns");
+        keep_reachable(db, a, m, user, c);
+    }
+    return true;
+}
+
+void wf_steps_preview(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m, const char *user,
+                      wf_unix_ms at, struct wf_chosen *c)
+{
+    const Wf__Service *service = wf_service_with_policy(
+        db, a, (void *)wf_thing_find(db, a, &wf_kind_service, m->service), m->policy);
+    const Wf__Policy *policy = wf_policy_of(db, a, service);
+    size_t step = m->step, round = m->round;
+
+    if (!service || m->shadow || m->state == WF__ALERT_STATE__RESOLVED || policy->n_steps == 0)
+        return;
+    if (wf_schema_version(db) < WF_SCHEMA_4)
+        user = NULL; // nobody is skipped yet
+    if (at == 0)
+        at = wf_db_int(db, 0, "SELECT time FROM meta", "");
+    for (int pass = 0; pass < 2 && (step < policy->n_steps || round < policy->repeats); pass++) {
+        bool skipped = false;
+        if (step >= policy->n_steps) {
+            step = 0;
+            round++;
+        }
+        while (c->n == 0 && step < policy->n_steps)
+            skipped |= preview_step(db, a, m, policy, step++, user, at, c);
+        if (c->n > 0 || !skipped)
+            return;
+    }
+    const char *owner = wf_owner_person(db, a, &service->base);
+    wf_choose(a, c, &owner, *owner != '\0', "the service's owner");
+    keep_reachable(db, a, m, user, c);
 }

@@ -3,6 +3,7 @@
 #ifndef WF_STATE_STEPS_H
 #define WF_STATE_STEPS_H
 
+#include "state/core/actors.h"
 #include "state/paging/alerts/alerts.h"
 
 // Takes the step that was due at the time meant, and the following steps until one reaches somebody. Sets
@@ -10,5 +11,10 @@
 // Requires a policy with steps.
 void wf_steps_advance(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy,
                       wf_unix_ms meant);
+
+// Chooses, into an empty c, the people whom the alert would page if the user escalated it at that
+// time (0: the state's time). Changes nothing. c stays empty for a responder request.
+void wf_steps_preview(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m, const char *user,
+                      wf_unix_ms at, struct wf_chosen *c);
 
 #endif
