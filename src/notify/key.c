@@ -221,13 +221,14 @@ uint64_t wf_page_token_number(const char *token)
     return ok ? strtoull(token, NULL, 10) : 0;
 }
 
+// Also accepts the keys that were retired after that time.
 static bool token_ok(const struct wf_pager_key *k, const char *token, const char *page_key,
-                     bool any_key)
+                     int64_t retired_after)
 {
     char right[WF_PAGE_TOKEN_SIZE];
     uint64_t page = wf_page_token_number(token);
     for (unsigned i = 0; k && page && i < k->n; i++)
-        if ((any_key || k->keys[i].verifies_pages) &&
+        if ((k->keys[i].verifies_pages || k->keys[i].retired_at > retired_after) &&
             strlen(token_of(&k->keys[i], page, page_key, right)) == strlen(token) &&
             CRYPTO_memcmp(right, token, strlen(right)) == 0)
             return true;
@@ -236,10 +237,17 @@ static bool token_ok(const struct wf_pager_key *k, const char *token, const char
 
 bool wf_page_token_ok(const struct wf_pager_key *k, const char *token, const char *page_key)
 {
-    return token_ok(k, token, page_key, false);
+    return token_ok(k, token, page_key, INT64_MAX);
 }
 
 bool wf_lasting_token_ok(const struct wf_pager_key *k, const char *token, const char *page_key)
 {
-    return token_ok(k, token, page_key, true);
+    return token_ok(k, token, page_key, INT64_MIN);
+}
+
+bool wf_dated_token_ok(const struct wf_pager_key *k, const char *token, const char *page_key,
+                       int64_t about)
+{
+    enum { LAG_MS = 3600 * 1000 }; // a node signs with the old key until it has fetched the new one
+    return token_ok(k, token, page_key, about > LAG_MS ? about - LAG_MS : 0);
 }

@@ -24,6 +24,7 @@ struct wf_key {
     char
         id[WF_HASH_HEX_SIZE]; // not secret; its first WF_KEY_FINGERPRINT digits are the fingerprint
     atomic_bool verifies_pages; // the links that it has signed are still accepted
+    _Atomic int64_t retired_at; // when a rotation replaced it, in milliseconds since 1970; or 0
 };
 
 struct wf_pager_key {
@@ -77,5 +78,9 @@ uint64_t wf_page_token_number(const char *token);
 bool wf_page_token_ok(const struct wf_pager_key *k, const char *token, const char *page_key);
 // The same with every key of the keyring, for tokens that never expire, such as unsubscribe links.
 bool wf_lasting_token_ok(const struct wf_pager_key *k, const char *token, const char *page_key);
+// The same for tokens that outlast those of pages. A retired key is accepted only if the token is about
+// something that happened, at the time about, before the key was retired.
+bool wf_dated_token_ok(const struct wf_pager_key *k, const char *token, const char *page_key,
+                       int64_t about);
 
 #endif

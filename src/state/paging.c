@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text/utf8.h"
+#include "pager/beside.h"
 #include "pager/match/signal.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

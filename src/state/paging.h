@@ -4,7 +4,6 @@
 #ifndef WF_STATE_PAGING_H
 #define WF_STATE_PAGING_H
 
-#include "pager/beside.h"
 #include "pager/time/ical.h"
 #include "proto/arena.h"
 #include "state/state.h"
@@ -23,6 +22,7 @@ int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delive
 
 // Reads what a link shows beside a delivery, which must have an alert, and marks the alert's people who
 // are not notified. The reader's messages stay.
+struct wf_beside;
 int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms now,
                     struct wf_beside *out, struct wf_err *err);
 

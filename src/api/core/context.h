@@ -8,6 +8,7 @@
 #include "api/core/streams.h"
 #include "api/services/schedule.h"
 #include "base/buf.h"
+#include "base/limits/outbound.h"
 #include "base/ratelimit.h"
 #include "base/telemetry/log_limit.h"
 #include "base/text/line.h"
@@ -39,6 +40,10 @@ struct wf_api {
     struct wf_buf scratch;            // for one packed message at a time
     struct wf_ratelimit calendars;    // bytes of feeds
     struct wf_ratelimit calendars_of[WF_CALENDAR_BUCKETS];
+    struct wf_ratelimit updates; // updates.c: bytes of pages, in all and by stakeholder
+    struct wf_ratelimit updates_of[WF_UPDATE_LINK_BUCKETS];
+    struct wf_ratelimit update_misses[WF_UPDATE_LINK_BUCKETS]; // wrong links, by address
+
     struct wf_ratelimit drafts_of[WF_DRAFT_BUCKETS];       // status.c
     struct wf_ratelimit posts_of[WF_DRAFT_BUCKETS];        // apart: no draft keeps a post back
     struct wf_ratelimit subscribing[WF_SUBSCRIBE_BUCKETS]; // site.c

@@ -20,7 +20,7 @@
 // A form: Twilio's have about thirty fields, and an SMS of 1600 characters with escapes.
 #define WF_FORM_BYTES_MAX  (32 * 1024)
 #define WF_FORM_FIELDS_MAX 128
-#define WF_LINK_PAGE_MAX   20000 // the page behind a link: five seconds at WF_SLOWEST
+#define WF_LINK_PAGE_MAX   15000 // the page behind a link: under four seconds at WF_SLOWEST
 // Alerts and answers that one front has under way in the cluster, beside WF_CALLS_AT_WORK. A
 // responder's call waits for no more of them.
 #define WF_VISITS_AT_WORK 512

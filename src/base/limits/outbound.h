@@ -17,4 +17,16 @@
 #define WF_OUTBOUND_AGE_MS       86400000 // older deliveries get no retry
 #define WF_OUTBOUND_REQUESTS     16       // at once, so that pages keep their sockets
 
+// The page behind the link of an update.
+#define WF_UPDATE_LINK_DAYS    7           // after the update; each later update has a new link
+#define WF_UPDATE_LINK_SITREPS 50          // the newest
+#define WF_UPDATE_LINK_TEXT    (64 * 1024) // bytes of sitreps, after which older ones are left out
+// Bytes of these pages that an API worker writes at once, and in a second: a mailing list of a
+// thousand people can open a usual page together. One stakeholder gets one of so many parts of both.
+#define WF_UPDATE_LINK_BURST   (64 * 1024 * 1024)
+#define WF_UPDATE_LINK_RATE    (4 * 1024 * 1024)
+#define WF_UPDATE_LINK_PARTS   4
+#define WF_UPDATE_LINK_MISSES  30 // wrong links from one address at once; then one each second
+#define WF_UPDATE_LINK_BUCKETS 251
+
 #endif

@@ -15,6 +15,10 @@
                        "the provider that posts to chat"),                                         \
         CLEARABLE_FLAG("chat-channel", "stakeholder.chat_channel", STRING, "none",                 \
                        "the channel, room or chat ID"),                                            \
+        FLAG("timezone", 'z', "stakeholder.time_zone", STRING,                                     \
+             "time zone of the times in updates: \"Europe/Prague\" (UTC)"),                        \
+        FLAG("no-links", 0, "stakeholder.no_links", BOOL,                                          \
+             "send no links that work without a login, and end those already sent"),               \
         PERSON_OWNER_FLAGS("stakeholder"),                                                         \
         CLEARABLE_FLAG("service", "stakeholder.services", LIST, "all", "only these services"),     \
         CLEARABLE_FLAG("min-severity", "stakeholder.min_severity", ENUM, "all",                    \

@@ -101,6 +101,7 @@ static void assign_roles(struct wf_key_rotator *r, const struct wf_key_rotation 
         int found = wf_pager_key_find(k, listed->id);
         if (found < 0)
             continue;
+        k->keys[found].retired_at = listed->retired_at;
         verifies[found] = listed->retired_at == 0 || now - listed->retired_at < LINKS_MS;
         if (strcmp(listed->id, rotation->next) != 0)
             current = found;

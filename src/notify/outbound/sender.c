@@ -7,6 +7,7 @@
 
 #include "notify/courier.h"
 #include "notify/outbound/request.h"
+#include "notify/outbound/update_token.h"
 #include "pager/delivery/channel.h"
 #include "port/settings.h"
 
@@ -91,6 +92,23 @@ static const char *console_link(struct wf_outbound_sender *s, const struct wf_ou
     return console_url;
 }
 
+// Returns a stakeholder's link that needs no login. If there can be none, it clears job->link_holder and
+// returns the link to the console.
+static const char *update_link(struct wf_outbound_sender *s, struct wf_outbound_job *job)
+{
+    const struct wf_settings *settings = wf_settings_now();
+    const char *base = settings->public_url ? settings->public_url : settings->console_url;
+
+    // Until the migration, the link could reach a node that does not serve it.
+    if (!base || !s->o.key || s->o.port->board->schema < WF_SCHEMA_4)
+        job->link_holder = 0;
+    if (job->link_holder == 0)
+        return console_link(s, job);
+    return wf_arena_printf(&s->arena, "%s/u/%s", base,
+                           wf_update_token(&s->arena, s->o.key, job->link_holder, job->stakeholder,
+                                           job->row.address, job->about.event));
+}
+
 static void send_job(struct slot *slot, struct wf_outbound_job *job)
 {
     struct wf_outbound_sender *s = slot->sender;
@@ -105,7 +123,7 @@ static void send_job(struct slot *slot, struct wf_outbound_job *job)
     struct wf_dispatch e = {0};
     struct wf_err err;
 
-    job->about.url = console_link(s, job);
+    job->about.url = update_link(s, job);
     if (job->suspended)
         wf_fate_set(f, WF__OUTCOME__REFUSED, "the credential that configured it was revoked");
     else if (job->webhook)

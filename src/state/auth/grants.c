@@ -517,6 +517,11 @@ static Wf__Orphans *settle(struct wf_op *op)
               WF_DUE_INSERT "SELECT ?, n, ? FROM grants WHERE " FRESH " AND kind = ?" WF_DUE_SOONER,
               "iii", (int64_t)WF_DUE_QUIET, op->time, (int64_t)WF_GRANT_QUIET);
     wf_due_count_rows(op);
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(db,
+                  "REPLACE INTO marks SELECT ?, id, '', ? FROM grants WHERE " FRESH " AND kind = ?",
+                  "iii", (int64_t)WF_MARK_LINKS_ENDED, (int64_t)op->s->meta.last_seq,
+                  (int64_t)WF_GRANT_STAKEHOLDER);
     wf_db_run(db, "UPDATE grants SET orphan = 1 WHERE " FRESH, "");
     return o->n_grants > 0 ? o : NULL;
 }

@@ -93,6 +93,8 @@ enum wf_pager_mark {
     WF_MARK_REVISED = 811,    // when a story with an edited or withdrawn post began; of: that time
 
     WF_MARK_RESTRICTED = 1260, // 1 for a restricted team
+
+    WF_MARK_LINKS_ENDED = 1340, // by a stakeholder's grant ID: see state/outbound/update_link.h
 };
 int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of);
 void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,

@@ -14,6 +14,7 @@
 #include "state/core/rows.h"
 #include "state/core/things.h"
 #include "state/outbound/filter.h"
+#include "state/outbound/update_link.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/provider.h"
 
@@ -92,8 +93,11 @@ static void choose_email_provider(struct wf_db *db, struct wf_arena *a, struct w
     job->other_providers = job->row.attempts + 1 < n;
 }
 
-static void read_provider(struct wf_db *db, struct wf_arena *a, struct wf_outbound_job *job)
+static void read_stakeholder(struct wf_db *db, struct wf_arena *a, struct wf_outbound_job *job)
 {
+    job->stakeholder = (void *)wf_thing_find(db, a, &wf_kind_stakeholder, job->row.of.name);
+    if (job->stakeholder && job->about.incident && job->about.event->seq == job->row.seq)
+        job->link_holder = wf_update_link_holder(db, a, job->stakeholder, job->row.seq);
     if (strcmp(job->row.lane, WF_LANE_EMAIL) == 0) {
         choose_email_provider(db, a, job);
     } else {
@@ -122,7 +126,7 @@ bool wf_outbound_next_job(struct wf_state_reader *r, const char *lane, wf_unix_m
     if (found) {
         out->suspended = wf_orphaned(r->db, wf_subscription_id(&r->arena, out->row.of));
         read_event(r->db, &r->arena, out);
-        (out->row.of.kind == WF_WEBHOOK ? read_webhook : read_provider)(r->db, &r->arena, out);
+        (out->row.of.kind == WF_WEBHOOK ? read_webhook : read_stakeholder)(r->db, &r->arena, out);
     }
     return wf_reader_end(r, begun, WF_OK, &err) == WF_OK && found;
 }

@@ -19,6 +19,10 @@ struct wf_outbound_job {
     const Wf__Provider *provider; // for a stakeholder; NULL: none is enabled
     bool other_providers;         // the next attempt would use one that has not been tried
     const char *commander;        // the display name, or NULL
+
+    const Wf__Stakeholder *stakeholder; // NULL for a webhook
+    uint64_t link_holder; // see state/outbound/update_link.h; 0: the update links to the console
+
     struct wf_outbound_secret {
         const char *slot; // see state/outbound/webhook.h
         struct wf_bytes sealed;

@@ -14,6 +14,8 @@
 #include "state/core/things.h"
 #include "state/incident/incident.h"
 #include "state/outbound/filter.h"
+#include "state/outbound/update_link.h"
+#include "state/paging/rules/clocks.h"
 
 static struct wf_subscription subscription(const Wf__Stakeholder *s)
 {
@@ -68,6 +70,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
                                 s->emails[i]);
     wf_need_names(op, "services", s->services, s->n_services);
     check_chat(op, s);
+    wf_need_hours(op, "time_zone", NULL, 0, s->time_zone);
 }
 
 static void changed(struct wf_op *op, const void *before, const void *after)
@@ -77,8 +80,15 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 
     if (!s) {
         wf_outbound_forget(op, subscription(old));
+        wf_marks_drop(&op->s->db, WF_MARK_LINKS_ENDED,
+                      wf_subscription_id(op->arena, subscription(old)));
         return;
     }
+    if (*s->time_zone)
+        wf_clock_keep(op, s->time_zone);
+    // A new stakeholder can have the name and the number of a deleted one.
+    if (!before || s->disabled || s->no_links)
+        wf_update_links_end(op, s->name);
     bool new_recipient = strcmp(old->chat_provider, s->chat_provider) != 0 ||
                          strcmp(old->chat_channel, s->chat_channel) != 0;
     if (new_recipient || s->disabled)

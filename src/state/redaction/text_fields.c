@@ -132,7 +132,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"Stakeholder",
      .prose = "display_name",
      .settings = "emails chat_channel",
-     .names = "name chat_provider services manager"},
+     .names = "name chat_provider services manager time_zone"},
     {"StateChanged", .prose = "reason", .names = "duplicate_of"},
     {"StatusPost", .prose = "body title", .settings = "url", .names = "component_groups"},
     {"Subscriber", .names = "id address groups added_by"},

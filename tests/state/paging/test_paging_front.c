@@ -7,6 +7,7 @@
 #include "api/core/context.h"
 #include "check.h"
 #include "notify/message.h"
+#include "pager/beside.h"
 #include "state/paging.h"
 
 static struct world *w;

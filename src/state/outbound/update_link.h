@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whose link an incident update has, and what the page behind the link shows. Requires schema 4.
+//
+// Links are signed (notify/outbound/update_token.h), not stored. The state only records, in
+// WF_MARK_LINKS_ENDED, the last event whose links have ended for a stakeholder. So links that were
+// turned off stay ended when links are turned on again.
+#ifndef WF_STATE_OUTBOUND_UPDATE_LINK_H
+#define WF_STATE_OUTBOUND_UPDATE_LINK_H
+
+#include "state/core/machine.h"
+
+// Ends the links of all updates that the stakeholder has received so far.
+void wf_update_links_end(struct wf_op *op, const char *stakeholder);
+
+// Returns the number that stands for the stakeholder in its link to event seq. 0: it has no such link.
+uint64_t wf_update_link_holder(struct wf_db *db, struct wf_arena *a, const Wf__Stakeholder *s,
+                               uint64_t seq);
+
+#endif
