@@ -207,8 +207,13 @@ int wf_import(struct wf_setup *s, const char *pager, struct wf_bytes dump, wf_un
     int rc = load(&im, dump, err);
     if (rc == WF_OK)
         rc = check_dump(&im, pager, kinds, err);
+    im.total = count_items(&im, kinds);
+    if (rc == WF_OK && s->import_max > 0 && im.total > s->import_max)
+        rc = wf_fail(err, WF_INVALID_ARGUMENT,
+                     "the dump has %zu resources, and a server imports at most %zu: use the "
+                     "command line, as the migration guide describes",
+                     im.total, s->import_max);
     if (rc == WF_OK) {
-        im.total = count_items(&im, kinds);
         im.about = "every service";
         wf_import_remark(&im,
                          "its owner is paged when nobody has acknowledged after the last step: the "

@@ -48,6 +48,7 @@ struct wf_setup {
     GHashTable *set_by_cluster;   // full names of fields
     GPtrArray *remarks;           // what is wrong with the files, or was not imported
     unsigned derived;             // schedules of an import that the old pager does not have
+    size_t import_max;            // an import refuses a dump with more resources; 0: no limit
     size_t values, bytes;         // read so far
     struct wf_progress *progress; // that an import advances, or NULL
 };

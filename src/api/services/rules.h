@@ -110,6 +110,9 @@ void wf_get_debug_info(struct wf_api *api, struct wf_call *call, const struct wf
 void wf_plan_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                      const Wf__ReadInfo *info);
 void wf_stage_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// import.c
+void wf_preview_import(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info);
 // schedule.c
 void wf_create_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_update_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);

@@ -187,6 +187,7 @@
     READ(User, GetUser, VIEWER, NULL) \
     READ(User, ListUsers, VIEWER, NULL) \
     LOOK(Report, GetPagerReport, VIEWER, wf_get_report) \
+    LOOK(Report, ListReportAlerts, VIEWER, wf_get_report) \
     LOOK(Report, GetShadowReport, VIEWER, wf_get_report) \
     READ(Report, GetRetention, VIEWER, NULL) \
     WRITE(Report, SetRetention, ADMIN, SET_RETENTION, set_retention, wf_retention_set) \
@@ -195,6 +196,7 @@
     MAKE(Config, StageChanges, RESPONDER, STAGE_CHANGES, stage_changes, wf_changes_stage, wf_stage_changes) \
     WRITE(Config, ApplyChanges, RESPONDER, APPLY_CHANGES, apply_changes, wf_changes_apply) \
     LOOK(Config, PlanChanges, ADMIN, wf_plan_changes) \
+    LOOK(Config, PreviewImport, ADMIN, wf_preview_import) \
     READ(Config, ListDependents, VIEWER, NULL) \
     WF_PLAIN_KINDS(WF_KIND_METHODS, WRITE, READ) \
     MAKE(Schedule, CreateSchedule, RESPONDER, CREATE_SCHEDULE, create_schedule, wf_schedule_create, wf_create_schedule) \
@@ -220,6 +222,7 @@
     WRITE(Probe, DeleteProbe, RESPONDER, DELETE_PROBE, delete_probe, wf_thing_delete) \
     LOOK(Probe, GetProbe, VIEWER, wf_get_probe) \
     READ(Probe, ListProbes, VIEWER, NULL) \
+    READ(Probe, ListProbeFailures, VIEWER, NULL) \
     NODE(PROBE_VERDICT, probe_verdict, wf_probe_verdict) \
     MAKE(Probe, SetProbeCredentials, RESPONDER, SET_PROBE_CREDENTIALS, set_probe_credentials, wf_probe_credentials_set, wf_set_probe_credentials) \
     NODE(VITAL_MEASURED, vital_measured, wf_vital_measured) \
