@@ -47,9 +47,60 @@ const char *wf_site_current_name(const Wf__Site *site, const char *name)
     return current ? current : name;
 }
 
+static bool among(const char *const *groups, size_t n, const char *group)
+{
+    return wf_group_place(groups, n, group) < n;
+}
+
+enum wf_impact wf_states_impact(const Wf__ComponentStates *states, const char *group)
+{
+    if (!states)
+        return WF_IMPACT_NONE;
+    if (among(states->major_outage, states->n_major_outage, group))
+        return WF_IMPACT_MAJOR;
+    if (among(states->partial_outage, states->n_partial_outage, group))
+        return WF_IMPACT_PARTIAL;
+    return among(states->degraded, states->n_degraded, group) ? WF_IMPACT_DEGRADED : WF_IMPACT_NONE;
+}
+
+static enum wf_impact impact_on(const Wf__Bulletin *b, const char *group)
+{
+    static const enum wf_impact by_level[] = {
+        [WF__STORY_LEVEL__MAINTENANCE] = WF_IMPACT_MAINTENANCE,
+        [WF__STORY_LEVEL__INVESTIGATING] = WF_IMPACT_DEGRADED,
+        [WF__STORY_LEVEL__CONFIRMED] = WF_IMPACT_PARTIAL,
+        [WF__STORY_LEVEL__MAJOR] = WF_IMPACT_MAJOR,
+    };
+    enum wf_impact usual = by_level[(size_t)b->level <= WF__STORY_LEVEL__MAJOR ? b->level : 0];
+    enum wf_impact chosen = group ? wf_states_impact(b->states, group) : WF_IMPACT_NONE;
+
+    return usual >= WF_IMPACT_DEGRADED && chosen != WF_IMPACT_NONE ? chosen : usual;
+}
+
+enum wf_impact wf_bulletin_impact(const Wf__Bulletin *b, const char *group)
+{
+    enum wf_impact worst = WF_IMPACT_NONE;
+
+    if (group)
+        return among(b->groups, b->n_groups, group) ? impact_on(b, group) : WF_IMPACT_NONE;
+    for (size_t i = 0; i == 0 || i < b->n_groups; i++) {
+        enum wf_impact one = impact_on(b, b->n_groups > 0 ? b->groups[i] : NULL);
+        worst = one > worst ? one : worst;
+    }
+    return worst;
+}
+
+const char *wf_impact_words(enum wf_impact impact)
+{
+    static const char *const words[WF_IMPACTS] = {
+        "Operational", "Maintenance", "Degraded performance", "Partial outage", "Major outage"};
+
+    return words[impact];
+}
+
 const char *wf_bulletin_word(Wf__BulletinKind kind)
 {
-    static const char *const words[] = {"Update",    "Investigating", "Issue",       "Update",
+    static const char *const words[] = {"Update",    "Investigating", "Identified",  "Update",
                                         "Resolved",  "Scheduled",     "In progress", "Completed",
                                         "Cancelled", "Post-mortem",   "Moved"};
 

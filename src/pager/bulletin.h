@@ -29,11 +29,6 @@ struct wf_site_facts {
     size_t n_stories;
     wf_unix_ms now;
     wf_unix_ms as_of; // nothing was posted until then that is missing here
-    struct wf_site_region {
-        const char *name;
-        bool answers;
-    } regions[WF_MEMBERS_MAX];
-    size_t n_regions;
     // Stories with an edited, withdrawn or redacted post. They need not be among those above.
     struct wf_revised_story {
         uint64_t number;
@@ -54,6 +49,21 @@ size_t wf_group_place(const char *const *groups, size_t n, const char *group);
 const char *wf_site_component(const Wf__Site *site, const char *name);
 // Likewise, but returns name itself in place of NULL. site may be NULL in both.
 const char *wf_site_current_name(const Wf__Site *site, const char *name);
+
+// How a component is doing, the worst last.
+enum wf_impact {
+    WF_IMPACT_NONE,
+    WF_IMPACT_MAINTENANCE,
+    WF_IMPACT_DEGRADED,
+    WF_IMPACT_PARTIAL,
+    WF_IMPACT_MAJOR,
+    WF_IMPACTS,
+};
+// Returns the state that the lists give a component; NONE: they do not name it. states may be NULL.
+enum wf_impact wf_states_impact(const Wf__ComponentStates *states, const char *group);
+// Returns a component's state from this bulletin on. With NULL, returns the worst state of the story.
+enum wf_impact wf_bulletin_impact(const Wf__Bulletin *b, const char *group);
+const char *wf_impact_words(enum wf_impact impact); // "Partial outage"
 
 const char *wf_bulletin_word(Wf__BulletinKind kind); // "Investigating"
 // Returns a copy of s with spaces in place of all controls but the line feed.

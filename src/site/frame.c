@@ -154,22 +154,6 @@ void wf_frame_begin(const struct wf_pen *p, const char *title, bool live)
                wf_bulletin_time(p->arena, "%e %B, %H:%M", f->as_of));
 }
 
-static void put_seen(const struct wf_pen *p)
-{
-    const struct wf_site_facts *f = p->facts;
-    const char *names[2][WF_MEMBERS_MAX] = {0};
-    size_t n[2] = {0, 0};
-    for (size_t i = 0; i < f->n_regions; i++)
-        names[f->regions[i].answers][n[f->regions[i].answers]++] = f->regions[i].name;
-    wf_put(p, "<p>Refreshed%s%s <span id=age>at %s UTC</span>.", n[true] > 0 ? " by " : "",
-           wf_bulletin_list(p->arena, names[true], n[true]),
-           wf_bulletin_time(p->arena, "%H:%M:%S", f->as_of));
-    if (n[false] > 0)
-        wf_put(p, " %s %s not respond.", wf_bulletin_list(p->arena, names[false], n[false]),
-               n[false] > 1 ? "do" : "does");
-    wf_put(p, "</p>");
-}
-
 void wf_frame_end(const struct wf_pen *p, bool live)
 {
     const Wf__Site *site = p->facts->site;
@@ -184,7 +168,7 @@ void wf_frame_end(const struct wf_pen *p, bool live)
     wf_put(p, "<a href=\"/feed.atom\">Atom</a> or <a href=\"/feed.rss\">RSS</a>. "
               "<a href=\"/history\">History</a></p>");
     if (live)
-        put_seen(p);
+        wf_put(p, "<p>Updated <span id=age></span></p>");
     wf_put(p, "</footer>\n<script>");
     wf_buf_puts(p->out, script);
     wf_put(p, "</script>\n");

@@ -12,27 +12,24 @@ enum { RENEW_MS = 60000, RETRY_MS = 1000, REST = 4 };
 
 // --- editions ------------------------------------------------------------------------------------
 
-// A node that is out of touch vouches only for itself, and for the time when it last was in touch.
-static void add_own_view(const struct wf_press *p, const struct wf_view *view,
-                         struct wf_site_facts *f)
+// A node that is out of touch vouches only for the time when it last was in touch.
+static void add_own_view(const struct wf_press *p, struct wf_site_facts *f)
 {
     int64_t age = wf_board_age_ms(p->port.board);
     f->now = wf_board_time(p->port.board);
     if (age >= 0)
         f->as_of = f->now - age;
-    for (size_t i = 0; i < f->n_regions && !view->ready; i++)
-        f->regions[i].answers = strcmp(f->regions[i].name, p->config->node.region) == 0;
 }
 
 // After a failure the last edition stays. It will confess its age.
-static bool render(struct wf_press *p, const struct wf_view *view)
+static bool render(struct wf_press *p)
 {
     struct wf_err err = {.msg = "out of memory"};
     struct wf_edition *e = NULL;
     struct wf_site_facts f;
     int rc = wf_state_site(p->reader, &f, &err);
     if (rc == WF_OK && f.site) {
-        add_own_view(p, view, &f);
+        add_own_view(p, &f);
         e = wf_site_render(&f);
     }
     if (rc != WF_OK || (f.site && !e)) {
@@ -58,7 +55,7 @@ static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
     if (version == p->version && now < p->render_at)
         return;
     wf_mono_ns began = wf_clock_mono_ns();
-    bool done = render(p, view);
+    bool done = render(p);
     uint64_t took = (wf_clock_mono_ns() - began) / 1000000;
     p->version = done ? version : p->version;
     p->rendered = done ? applied : p->rendered;
@@ -181,7 +178,7 @@ int wf_press_open(struct wf_press *p, const struct wf_config *config, struct wf_
     p->publisher.data_dir = config->data_dir;
     wf_board_view(p->port.board, &view);
     if (!view.fenced)
-        render(p, &view); // the first request finds the site
+        render(p); // the first request finds the site
     return WF_OK;
 }
 

@@ -31,6 +31,7 @@ const struct wf_message_texts wf_message_texts[] = {
      .names = "name proxy_listen s3_region s3_access_key_id log_level",
      .unstored = "heartbeat_url self_monitoring_policy"},
     {"CommandRotation", .names = "users next asked"},
+    {"ComponentStates", .names = "degraded partial_outage major_outage"},
     {"ComponentRename", .names = "from to"},
     {"ConfigChanged", .names = "renamed_from"},
     // Events omit the address, and tables.c reports it while it is in use.
@@ -124,7 +125,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"SilenceAuthor", .names = "name services"},
     {"Site",
      .prose = "display_name",
-     .settings = "url auto_post publish",
+     .settings = "url auto_post publish support_url",
      .names = "name groups auto_groups mail_provider logo",
      .unstored = "condition"},
     {"SiteChanged", .names = "subscriber_id"},

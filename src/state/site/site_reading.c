@@ -8,7 +8,6 @@
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/incident/incident.h"
-#include "state/members/liveness.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 #include "state/site/subscribers.h"
@@ -99,20 +98,6 @@ static void read_revised(struct wf_state_reader *r, struct wf_site_facts *f)
                                                                sqlite3_column_int64(q, 1)};
 }
 
-static void read_regions(struct wf_state_reader *r, struct wf_site_facts *f)
-{
-    sqlite3_stmt *q =
-        wf_db_query(r->db, "SELECT region, name FROM members WHERE role > ? ORDER BY region", "i",
-                    (int64_t)WF__MEMBER_ROLE__SPARE);
-
-    while (f->n_regions < WF_MEMBERS_MAX && wf_db_next(r->db, q)) {
-        if (f->n_regions == 0 || strcmp(f->regions[f->n_regions - 1].name, wf_db_text(q, 0)) != 0)
-            f->regions[f->n_regions++].name = wf_arena_text(&r->arena, wf_db_text(q, 0));
-        f->regions[f->n_regions - 1].answers |= !wf_liveness_is_down(r->db, wf_db_text(q, 1));
-    }
-    wf_db_done(q);
-}
-
 int wf_state_site(struct wf_state_reader *r, struct wf_site_facts *out, struct wf_err *err)
 {
     bool begun = wf_reader_begin(r);
@@ -122,7 +107,6 @@ int wf_state_site(struct wf_state_reader *r, struct wf_site_facts *out, struct w
     if (out->site) {
         read_stories(r, out);
         read_revised(r, out);
-        read_regions(r, out);
     }
     return wf_reader_end(r, begun, WF_OK, err);
 }
