@@ -6,6 +6,7 @@
 #include "state/core/events.h"
 #include "state/core/reader.h"
 #include "state/paging/delivery/not_notified.h"
+#include "wording/alerts.h"
 
 struct walk {
     struct wf_audience *to;
@@ -76,6 +77,8 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
 // NOLINTNEXTLINE(misc-no-recursion): the API's messages do not contain themselves
 static void describe(struct walk *w, ProtobufCMessage *m)
 {
+    if (m->descriptor == &wf__alert__descriptor)
+        wf_describe_alert(w->to, (Wf__Alert *)m);
     if (describe_own(w, m))
         return;
     for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);)

@@ -27,6 +27,7 @@
 #include "state/paging/rules/service.h"
 #include "state/paging/spool/spooled.h"
 #include "state/site/news.h"
+#include "wording/alerts.h"
 
 int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *each, void *ctx,
                     struct wf_err *err)
@@ -73,7 +74,11 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
         p->number = p->alias;
     if (d->provider && d->provider->one_way)
         p->reply_code = 0;
-    p->text = wf_describe_page(wf_state_audience_init(&audience, db, a), p);
+    struct wf_audience *to = wf_state_audience_init(&audience, db, a);
+    if (d->alert)
+        wf_describe_alert(to, d->alert);
+    d->stored_text = p->text;
+    p->text = wf_describe_page(to, p);
     return d;
 }
 

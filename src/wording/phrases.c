@@ -141,18 +141,33 @@ static const struct wf_phrase cluster_faults[] = {
      "the cluster accepts no more alerts; check its disks"},
     {0}};
 
-const struct wf_phrase_list wf_phrase_lists[] = {{"noun", nouns},
-                                                 {"role", roles},
-                                                 {"channel", channels},
-                                                 {"reason", reasons},
-                                                 {"people", people},
-                                                 {"names", names},
-                                                 {"gap", gaps},
-                                                 {"cause", causes},
-                                                 {"page", pages},
-                                                 {"delivery", deliveries},
-                                                 {"notice", notices},
-                                                 {"session", sessions},
-                                                 {"resource", resources},
-                                                 {"fault", cluster_faults},
-                                                 {0}};
+// An incident role's label.
+static const struct wf_phrase duties[] = {
+    {"IC", "Incident commander"}, {"Comms", "Communications"}, {0}};
+
+// The summaries of self-monitoring alerts.
+static const struct wf_phrase troubles[] = {
+    {"Region $ is lost: *", "Watchfire has lost the region {1}: {2}"},
+    {"$ of $ is urgent and reaches nobody. See watchfire *",
+     "{1} of {2} is urgent and reaches nobody. Check its escalation policy and who is on call"},
+    {0}};
+
+// An alert's summary where it is quoted without the alert. wording/alerts.c has the titles.
+static const struct wf_phrase summaries[] = {
+    {"* offers you *. To take it: watchfire *", "{1} offers the {2:duty} role"},
+    {"* claims *. To keep it: watchfire *", "{1} is taking over the {2:duty} role"},
+    {"*Nobody of the rotation takes over. Find somebody: watchfire *",
+     "<{1}>Nobody has accepted the handoff"},
+    {"*A sitrep is due: watchfire sitrep post $", "<{1}>A sitrep is due for {2}"},
+    {"*", "{1:trouble}"},
+    {0}};
+
+const struct wf_phrase_list wf_phrase_lists[] = {{"noun", nouns},         {"role", roles},
+                                                 {"channel", channels},   {"reason", reasons},
+                                                 {"people", people},      {"names", names},
+                                                 {"gap", gaps},           {"cause", causes},
+                                                 {"page", pages},         {"delivery", deliveries},
+                                                 {"notice", notices},     {"session", sessions},
+                                                 {"resource", resources}, {"fault", cluster_faults},
+                                                 {"duty", duties},        {"trouble", troubles},
+                                                 {"summary", summaries},  {0}};

@@ -15,7 +15,8 @@ const struct wf_message_texts wf_message_texts[] = {
     {"Alert",
      .prose = "other_summary",
      .names = "id service routing_key_ids acknowledged_by resolved_by policy merged_into merged"
-              " commander_call_id incident_id no_quorum"},
+              " commander_call_id incident_id no_quorum",
+     .unstored = "kind_label title details_description"},
     {"AlertNote", .prose = "on_behalf_of text", .names = "author"},
     {"AlertText", .prose = "summary details"},
     {"Attempt", .prose = "detail", .names = "provider node receipt no_quorum"},
@@ -65,7 +66,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"OutboundStatus", .unstored = "secret_headers"},
     {"Override", .prose = "reason", .names = "id schedule user instead_of made_by declined_by"},
     // erasure.c clears login_email.
-    {"Page", .prose = "text", .names = "key user login_email encrypted_url provider"},
+    {"Page", .prose = "text", .names = "key user login_email encrypted_url provider schedule"},
     {"PagedPerson", .prose = "why", .names = "user", .unstored = "why_description"},
     {"PagerRecord", .names = "alert_id service users page_key contact_id provider node no_quorum"},
     {"Policy", .prose = "display_name", .names = "name manager owner_team"},

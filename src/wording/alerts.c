@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "wording/alerts.h"
+
+#include <string.h>
+
+#include "wording/rules.h"
+
+#define DRILL_MARK "[DRILL] "
+
+// What Watchfire pages one person about. The rules see "USER: SUMMARY".
+static const struct own_request {
+    Wf__AlertKind kind;
+    struct wf_phrase phrase;
+} own_requests[] = {
+    {WF__ALERT_KIND__COMMANDER_ASSIGNED,
+     {"$: You are its commander. *", "{1:user} is the commander of {incident_id}: {2}"}},
+    {WF__ALERT_KIND__HANDOFF,
+     {"$: * offers you IC. To take it: watchfire ic accept $",
+      "{2} asks {1:user} to take command of {incident_id}"}},
+    {WF__ALERT_KIND__HANDOFF,
+     {"$: * offers you *. To take it: watchfire role accept *",
+      "{2} asks {1:user} to take the {3:duty} role in {incident_id}"}},
+    {WF__ALERT_KIND__TAKEOVER,
+     {"$: * claims IC. To keep it: watchfire ic refuse $",
+      "{2} is taking over command of {incident_id} from {1:user}"}},
+    {WF__ALERT_KIND__TAKEOVER,
+     {"$: * claims *. To keep it: watchfire role refuse *",
+      "{2} is taking over the {3:duty} role in {incident_id} from {1:user}"}},
+    {WF__ALERT_KIND__HANDOFF,
+     {"$: Nobody of the rotation takes over. Find somebody: watchfire *",
+      "Nobody has accepted the handoff of {incident_id}: choose the next commander"}},
+    {WF__ALERT_KIND__SITREP_DUE,
+     {"$: A sitrep is due: watchfire sitrep post $", "A sitrep is due for {incident_id}"}},
+    {WF__ALERT_KIND__COMMANDER_REQUEST,
+     {"$: No incident commander comes for $: find one yourself",
+      "No incident commander has accepted {2}: find a commander yourself"}},
+    {WF__ALERT_KIND__SELF_MONITORING,
+     {"$: The shifts of $ are known until $ only: is tzdata installed on the nodes?",
+      "The shifts of {2} are planned only until {3:time}: check that tzdata is installed on "
+      "the nodes"}},
+};
+
+static const struct wf_phrase commander_requests[] = {
+    {"* needs a commander for $ of $: *", "{1} needs an incident commander for {2} of {3}: {4}"},
+    {0}};
+
+static const struct wf_phrase self_monitoring[] = {{"*", "{1:trouble}"}, {0}};
+
+static const char *label_of(Wf__AlertKind kind)
+{
+    static const char *const labels[] = {
+        [WF__ALERT_KIND__UNSPECIFIED] = "",
+        [WF__ALERT_KIND__RESPONDER_REQUEST] = "Responder request",
+        [WF__ALERT_KIND__COMMANDER_REQUEST] = "Commander needed",
+        [WF__ALERT_KIND__HANDOFF] = "Handoff",
+        [WF__ALERT_KIND__TAKEOVER] = "Takeover",
+        [WF__ALERT_KIND__COMMANDER_ASSIGNED] = "New incident",
+        [WF__ALERT_KIND__SITREP_DUE] = "Sitrep due",
+        [WF__ALERT_KIND__SELF_MONITORING] = "Self-monitoring",
+        [WF__ALERT_KIND__REGION_LOST] = "Region lost",
+    };
+    return labels[kind];
+}
+
+static bool starts_with(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+static bool is_own(const Wf__Alert *m)
+{
+    return strcmp(m->signal->source, "Watchfire") == 0 && m->n_routing_key_ids == 0 &&
+           (!*m->service || strcmp(m->service, "watchfire") == 0);
+}
+
+// Sets the kind, and returns the title or NULL.
+static const char *describe_request(struct wf_audience *to, Wf__Alert *m, const char *summary)
+{
+    m->kind =
+        m->for_commander ? WF__ALERT_KIND__COMMANDER_REQUEST : WF__ALERT_KIND__RESPONDER_REQUEST;
+    if (m->for_commander)
+        return wf_phrases_apply(to, commander_requests,
+                                &(struct wf_wording_input){.stored = summary});
+    if (!is_own(m))
+        return NULL;
+    const struct wf_wording_input in = {
+        .stored = wf_arena_printf(to->arena, "%s: %s",
+                                  m->n_people > 0 ? m->people[0]->user : "somebody", summary),
+        .subject = &m->base};
+    for (size_t i = 0; in.stored && i < sizeof own_requests / sizeof *own_requests; i++) {
+        const char *title =
+            wf_phrases_apply(to, (const struct wf_phrase[]){own_requests[i].phrase, {0}}, &in);
+        if (title) {
+            m->kind = own_requests[i].kind;
+            return title;
+        }
+    }
+    return NULL;
+}
+
+void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
+{
+    static const struct wf_phrase probe_details[] = {
+        {"The votes now: watchfire probe show $", "The probe's page has each region's result."},
+        {0}};
+    if (!m->signal)
+        return;
+    const char *summary = m->latest ? m->latest->summary : m->signal->summary, *title = NULL;
+    const char *mark = m->drill && starts_with(summary, DRILL_MARK) ? DRILL_MARK : "";
+
+    if (is_own(m) && *m->signal->key) {
+        m->kind = starts_with(m->signal->key, "region/") ? WF__ALERT_KIND__REGION_LOST
+                                                         : WF__ALERT_KIND__SELF_MONITORING;
+        title = wf_phrases_reword(to, self_monitoring, summary);
+    } else if (!*m->service) {
+        title = describe_request(to, m, summary + strlen(mark));
+    } else if (starts_with(m->signal->key, "probe/")) {
+        const char *details = wf_phrases_reword(to, probe_details, m->signal->details);
+        m->details_description = details != m->signal->details ? details : "";
+    }
+    m->kind_label = label_of(m->kind);
+    if (title && *mark)
+        title = wf_arena_printf(to->arena, "%s%s", mark, title);
+    m->title = title && strcmp(title, summary) != 0 ? title : "";
+}
