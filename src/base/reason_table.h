@@ -108,7 +108,7 @@
       "the incident was never resolved, so it has no post-mortem", \
       "resolve it first") \
     X(PARTS_MISSING, "FAILED_PRECONDITION", \
-      "a post-mortem is published with all three parts", \
+      "a version of a post-mortem is published with all of its parts", \
       "write them: `watchfire help postmortem`") \
     X(UNKNOWN_ACTION, "NOT_FOUND", \
       "no action of that number", \

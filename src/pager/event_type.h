@@ -13,7 +13,7 @@ const char *wf_event_type(const Wf__Event *e);
 // True if the pattern is the type, or a wildcard such as "alert.*" that includes it.
 bool wf_event_type_matches(const char *pattern, const char *type);
 
-// All types. The list ends with NULL.
+// The types that webhooks receive. The list ends with NULL.
 extern const char *const wf_event_types[];
 
 #endif

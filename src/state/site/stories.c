@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "pager/postmortem.h"
 #include "proto/time.h"
 #include "state/core/rows.h"
 #include "state/site/news.h"
@@ -32,6 +33,7 @@ Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before)
         *b = *before;
         b->next_ms = b->edited_ms = 0;
         b->same = false;
+        b->headline = "";
     }
     return b;
 }
@@ -220,8 +222,7 @@ void wf_story_postmortem(struct wf_op *op, const Wf__Incident *inc, const Wf__Po
     }
     b->kind = WF__BULLETIN_KIND__POST_MORTEM;
     b->same = first != 0;
-    b->body = wf_arena_printf(op->arena, "%s" WF_BULLETIN_EVENTS "%s" WF_BULLETIN_REMEDY "%s",
-                              p->apology, p->what_happened, p->remedy);
+    wf_postmortem_to_bulletin(op->arena, p, b);
     wf_story_add(op, inc->id, b);
     wf_mark_set(db, WF_MARK_REVIEW, inc->id, "", (int64_t)b->number);
     if (first != 0)
