@@ -48,6 +48,7 @@
 #include "state/practice/loop.h"
 #include "state/practice/postmortem.h"
 #include "state/probes/probe.h"
+#include "state/probes/probe_failures.h"
 #include "state/probes/silenced.h"
 #include "state/redaction/redaction.h"
 #include "state/reports/brief.h"
@@ -470,6 +471,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_contact_card_request, wf_query_contact_card, Wf__GetContactCardRequest)                  \
     X(get_probe_request, wf_query_probe, Wf__GetProbeRequest)                                      \
     X(list_probes_request, wf_query_probes, Wf__ListProbesRequest)                                 \
+    X(list_probe_failures_request, wf_query_probe_failures, Wf__ListProbeFailuresRequest)          \
     X(list_calendars_request, wf_query_calendars, Wf__ListCalendarsRequest)                        \
     X(get_provider_request, wf_query_provider, Wf__GetProviderRequest)                             \
     X(list_providers_request, wf_query_providers, Wf__ListProvidersRequest)                        \

@@ -55,6 +55,13 @@ static int run_report(struct wf_cli *cli)
     return code;
 }
 
+static int run_alerts(struct wf_cli *cli)
+{
+    if (!cli->config.timeout)
+        cli->config.timeout_ms = 2 * WF_REPORT_MS;
+    return wf_cli_run_shown(cli, wf_cli_show);
+}
+
 static void print_archive_period(struct wf_cli *cli, uint32_t days)
 {
     if (days == 0)
@@ -116,6 +123,7 @@ static const struct wf_cli_command commands[] = {
      REPORT_CALL("GetPagerReport"),
      .params = PARAMS(
          FLAG("weeks", 'w', "weeks", NUMBER, "number of weeks, including this week: 1 to 53 (8)"),
+         FLAG("start", 0, "starts_at", WHEN, "start of the period, instead of --weeks"),
          FLAG("team", 't', "team", LIST, "only its services; may be repeated"), MY_TEAMS_FLAG,
          REPORT_FLAGS,
          FLAG("noisiest", 0, "noisiest", NUMBER, "also list this many noisiest alerts: 1 to 100"),
@@ -123,6 +131,20 @@ static const struct wf_cli_command commands[] = {
          FLAG("csv", 0, NULL, BOOL, "print CSV; durations are in seconds"), STALE_FLAG),
      .id = "total.pages",
      .run = run_report},
+    {.noun = "report",
+     .verb = "alerts",
+     .summary = "List the alerts behind a figure of the report",
+     REPORT_CALL("ListReportAlerts"),
+     .params = PARAMS(
+         FLAG("figure", 0, "figure", ENUM, "what to list (pages)"),
+         FLAG("start", 0, "starts_at", WHEN, "start of the period (7 days ago)"),
+         FLAG("until", 0, "ends_at", WHEN, "end of the period (now)"), TEAM_FILTER_FLAGS,
+         FLAG("service", 's', "service", STRING, "only this service"),
+         FLAG("user", 0, "user", STRING, "only this person"),
+         FLAG("like", 0, "like", STRING, "only alerts like this one, such as ALT-42"), PAGE_FLAGS),
+     .view = "alerts",
+     .id = "alerts.alert_id",
+     .run = run_alerts},
     {.noun = "report",
      .verb = "shadow",
      .summary = "Whom the services in shadow mode would have paged, and when",
@@ -176,5 +198,8 @@ const struct wf_cli_part wf_cli_report = {
         {&wf__pager_figures__descriptor, COLUMNS(TEXT("NAME", "name"), NUMBER("PAGES", "pages"))},
         {&wf__noisy_alert__descriptor,
          COLUMNS(TEXT("SERVICE", "service"), NUMBER("PAGES", "pages"), TEXT("SUMMARY", "summary"))},
+        {&wf__report_alert__descriptor,
+         COLUMNS(UTC("WHEN", "at"), TEXT("ALERT", "alert_id"), TEXT("SERVICE", "service"),
+                 TEXT("WHO", "user"), TEXT("TOOK", "took"), TEXT("SUMMARY", "summary"))},
         {&wf__shadow_step__descriptor,
          COLUMNS(UTC("WHEN", "at"), TEXT("ALERT", "alert_id"), TEXT("WHO", "users"))})};

@@ -25,8 +25,7 @@ struct noise_table {
     bool incomplete;
 };
 
-// Ignores numbers, so "Disk 91% full on db-4" and "Disk 94.5% full on db-7" have the same key.
-static void group_key(const Wf__Alert *alert, uint8_t key[WF_HASH_SIZE])
+void wf_noise_key(const Wf__Alert *alert, uint8_t key[WF_HASH_SIZE])
 {
     struct wf_hash hash;
     wf_hash_init(&hash);
@@ -44,7 +43,7 @@ static struct noise_group *group_of(struct noise_table *table, const Wf__Alert *
 {
     uint8_t key[WF_HASH_SIZE];
     struct noise_group *group;
-    group_key(alert, key);
+    wf_noise_key(alert, key);
     struct noise_bucket *bucket = &table->buckets[(key[0] << 8 | key[1]) % BUCKETS];
     SLIST_FOREACH(group, bucket, link)
     {

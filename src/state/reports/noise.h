@@ -11,4 +11,8 @@
 int wf_tally_count_noise(struct wf_tally *t, size_t limit, Wf__GetPagerReportResponse *report,
                          struct wf_err *err);
 
+// Computes the key by which alerts count together. It ignores numbers, so "Disk 91% full on db-4" and
+// "Disk 94.5% full on db-7" have the same key.
+void wf_noise_key(const Wf__Alert *alert, uint8_t key[WF_HASH_SIZE]);
+
 #endif

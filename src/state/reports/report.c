@@ -14,15 +14,22 @@
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/reports/noise.h"
+#include "state/reports/report_alerts.h"
 #include "state/reports/tally.h"
 
 enum { WEEKS = 8, SUMMARY_SHOWN = 120, DATE = 10, MINUTE = 16, PAGES = 1000 };
 
+static bool lists_alerts(const ProtobufCMessage *request)
+{
+    return request->descriptor == &wf__list_report_alerts_request__descriptor;
+}
+
 // A misspelt name must not look like a quiet week.
 static int choose(struct wf_tally *t, const ProtobufCMessage *request, struct wf_err *err)
 {
-    const char *service = wf_field_text(request, "service"), *team = wf_field_text(request, "team");
-    const char *manager = wf_field_text(request, "manager");
+    // A list of alerts filters by service itself, because the service may be deleted.
+    const char *service = lists_alerts(request) ? "" : wf_field_text(request, "service");
+    const char *team = wf_field_text(request, "team"), *manager = wf_field_text(request, "manager");
     ProtobufCMessage *thing;
     WF_SCOPED_TEAM_FILTER(teams);
     int rc = wf_team_filter_begin(&teams, t->r, request, err);
@@ -89,6 +96,45 @@ static bool keep_page(Wf__PagerFigures ***rows, size_t *n, size_t page)
     return left > *n;
 }
 
+static wf_local_ms start_of_column(wf_local_ms at, bool daily)
+{
+    return daily ? at - (at % WF_DAY_MS + WF_DAY_MS) % WF_DAY_MS : wf_tally_monday(at);
+}
+
+// Sets the period's start, and divides it into weeks or days. Each is named after its first day.
+static int divide(struct wf_tally *t, const Wf__GetPagerReportRequest *q,
+                  const struct wf_zone *zone, struct wf_err *err)
+{
+    int64_t step = (q->daily ? 1 : 7) * WF_DAY_MS, n = q->weeks ? q->weeks : WEEKS;
+    wf_local_ms last = start_of_column(wf_zone_shows(zone, t->until - 1), q->daily);
+
+    if (q->starts_at ? q->weeks != 0 : q->daily)
+        return wf_fail_reason(
+            err, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+            "starts_at: cannot be combined with weeks, and is required for daily");
+    if (q->starts_at) {
+        t->from = wf_timestamp_ms(q->starts_at);
+        if (wf_tally_check_period(t, err) != WF_OK)
+            return WF_INVALID_ARGUMENT;
+        n = MAX((last - start_of_column(wf_zone_shows(zone, t->from), q->daily)) / step, 0) + 1;
+    }
+    if (n > WF_REPORT_WEEKS_MAX)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+                              "starts_at: a period can touch at most %d %s", WF_REPORT_WEEKS_MAX,
+                              q->daily ? "days" : "weeks");
+    t->n_weeks = (unsigned)n;
+    for (int64_t i = 0; i <= n; i++)
+        t->mondays[i] = wf_zone_when(zone, last + (i + 1 - n) * step);
+    if (!q->starts_at)
+        t->from = t->mondays[0];
+    for (int64_t i = 0; i < n; i++) {
+        bool partial = t->mondays[i] < t->from;
+        t->weeks[i].m.name = wf_tally_date(
+            t, partial ? wf_zone_shows(zone, t->from) : last + (i + 1 - n) * step, DATE);
+    }
+    return WF_OK;
+}
+
 // A page token is end * PAGES + page: all pages count the same period, and so agree on the order.
 static int pager_report(struct wf_tally *t, const char *user, const Wf__GetPagerReportRequest *q,
                         ProtobufCMessage **out, struct wf_err *err)
@@ -112,22 +158,17 @@ static int pager_report(struct wf_tally *t, const char *user, const Wf__GetPager
         return (int)err->code;
     r->time_zone =
         *q->time_zone ? wf_arena_text(a, q->time_zone) : wf_tally_zone(t, user, t->until, &zone);
-    r->n_weeks = t->n_weeks = q->weeks ? q->weeks : WEEKS;
-    wf_local_ms first =
-        wf_tally_monday(wf_zone_shows(&zone, t->until - 1)) - (t->n_weeks - 1) * 7 * WF_DAY_MS;
-    for (unsigned i = 0; i <= t->n_weeks; i++)
-        t->mondays[i] = wf_zone_when(&zone, first + i * 7 * WF_DAY_MS);
-    t->from = t->mondays[0];
+    if (divide(t, q, &zone, err) != WF_OK)
+        return WF_INVALID_ARGUMENT;
+    r->n_weeks = t->n_weeks;
     list_people(t);
     int rc = q->noisiest ? wf_tally_count_noise(t, q->noisiest, r, err) : wf_tally_count(t, err);
     r->starts_at = wf_arena_time(a, t->from);
     r->ends_at = wf_arena_time(a, t->until);
     r->total = wf_tally_figures(t, &t->total);
     r->weeks = wf_reader_rows(t->r, t->n_weeks);
-    for (unsigned i = 0; i < t->n_weeks; i++) {
+    for (unsigned i = 0; i < t->n_weeks; i++)
         r->weeks[i] = wf_tally_figures(t, &t->weeks[i]);
-        r->weeks[i]->name = wf_tally_date(t, first + i * 7 * WF_DAY_MS, DATE);
-    }
     r->teams = wf_tally_list(t, &t->teams, &r->n_teams);
     r->services = wf_tally_list(t, &t->services, &r->n_services);
     r->people = wf_tally_list(t, &t->people, &r->n_people);
@@ -240,6 +281,8 @@ int wf_report_make(struct wf_tally *t, const char *user, const ProtobufCMessage 
     t->until = (applied > t->ask->now ? applied : t->ask->now) + 1;
     if (ends_at && wf_timestamp_ms(ends_at) < t->until)
         t->until = wf_timestamp_ms(ends_at) > 0 ? wf_timestamp_ms(ends_at) : 0;
+    if (lists_alerts(request))
+        return wf_report_alerts(t, q, response, err);
     return request->descriptor == &wf__get_pager_report_request__descriptor
                ? pager_report(t, user, q, response, err)
                : shadow_report(t, user, q, response, err);

@@ -232,7 +232,7 @@ static void add(struct wf_tally_row *row, const Wf__Event *e, const struct wf_ta
     }
 }
 
-static const char *current_name(const struct wf_tally *t, const char *service)
+const char *wf_tally_current_name(const struct wf_tally *t, const char *service)
 {
     const struct wf_tally_rows *former = &t->former_names;
     struct wf_tally_row *const *row =
@@ -268,26 +268,41 @@ static unsigned find_rows(struct wf_tally *t, const char *name, const char *user
     return week;
 }
 
-static void count_pages(struct wf_tally *t, const Wf__NotificationCount *c, const char *user,
-                        wf_unix_ms at)
+static void show_part(struct wf_tally *t, const Wf__Event *e, struct wf_tally_row *rows[PLACES],
+                      const Wf__PagerFigures *figures)
 {
+    t->counted(t, &(struct wf_tally_part){.event = e,
+                                          .service = rows[SERVICE] ? rows[SERVICE]->m.name : "",
+                                          .user = rows[PERSON] ? rows[PERSON]->m.name : "",
+                                          .figures = figures});
+}
+
+// e is NULL for a message that has not left.
+static void count_pages(struct wf_tally *t, const Wf__Event *e, const Wf__NotificationCount *c,
+                        const char *user, wf_unix_ms at)
+{
+    Wf__PagerFigures part = WF__PAGER_FIGURES__INIT;
     struct wf_tally_row *rows[PLACES];
 
     if (!wf_tally_includes(t, c->service))
         return;
     unsigned week = find_rows(t, c->service, user, at, rows);
+    wf_local_ms local = rows[PERSON] ? wf_zone_shows(rows[PERSON]->zone, at) : at;
     for (int k = 0; k < PLACES; k++)
         if (rows[k])
-            add_pages(&rows[k]->m, c, week,
-                      rows[PERSON] ? wf_zone_shows(rows[PERSON]->zone, at) : at);
+            add_pages(&rows[k]->m, c, week, local);
+    if (!t->counted || !e)
+        return;
+    add_pages(&part, c, week, local);
+    show_part(t, e, rows, &part);
 }
 
 static void count(struct wf_tally *t, const Wf__Event *e)
 {
     Wf__PagerRecord *r = e->pager;
-    r->service = current_name(t, r->service);
+    r->service = wf_tally_current_name(t, r->service);
     for (size_t i = 0; i < r->n_notifications; i++)
-        r->notifications[i]->service = current_name(t, r->notifications[i]->service);
+        r->notifications[i]->service = wf_tally_current_name(t, r->notifications[i]->service);
     const char *by =
         r->took && e->actor && e->actor->kind == WF__ACTOR_KIND__USER ? e->actor->name : "";
     wf_unix_ms at = wf_timestamp_ms(e->at);
@@ -299,7 +314,7 @@ static void count(struct wf_tally *t, const Wf__Event *e)
     struct wf_tally_row *rows[PLACES];
 
     for (size_t i = 0; r->n_users > 0 && i < r->n_notifications; i++)
-        count_pages(t, r->notifications[i], r->users[0], at);
+        count_pages(t, e, r->notifications[i], r->users[0], at);
     if (r->n_notifications == 0 && !wf_tally_includes(t, r->service))
         return;
     if (t->each)
@@ -310,8 +325,13 @@ static void count(struct wf_tally *t, const Wf__Event *e)
         for (int k = 0; k < PLACES; k++)
             if (rows[k])
                 add(rows[k], e, rows[PERSON]);
+        if (t->counted) {
+            struct wf_tally_row part = {.m = WF__PAGER_FIGURES__INIT};
+            add(&part, e, rows[PERSON]);
+            show_part(t, e, rows, &part.m);
+        }
         if (r->action == WF__PAGER_ACTION__ESCALATED)
-            count_pages(t, &step, user, at);
+            count_pages(t, e, &step, user, at);
     }
 }
 
@@ -326,7 +346,7 @@ static void count_overdue(struct wf_tally *t)
                                   "ii", t->from, t->until - 1 - WF_LATE_MS);
 
     while (wf_db_next(db, q))
-        count_pages(t, &(Wf__NotificationCount){.service = wf_db_text(q, 0), .late = 1},
+        count_pages(t, NULL, &(Wf__NotificationCount){.service = wf_db_text(q, 0), .late = 1},
                     wf_db_text(q, 1), sqlite3_column_int64(q, 2));
 }
 
@@ -369,6 +389,17 @@ static bool count_stored(void *ctx, const struct wf_stored_event *stored)
     return true;
 }
 
+int wf_tally_check_period(const struct wf_tally *t, struct wf_err *err)
+{
+    if (t->from >= t->until)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+                              "starts_at: the period must start before its end, and before now");
+    if (t->until - t->from > WF_DAY_MS * 7 * WF_REPORT_WEEKS_MAX)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+                              "starts_at: a period has at most %d weeks", WF_REPORT_WEEKS_MAX);
+    return WF_OK;
+}
+
 int wf_tally_count(struct wf_tally *t, struct wf_err *err)
 {
     struct wf_db *db = t->r->db;
@@ -409,8 +440,8 @@ Wf__PagerFigures *wf_tally_figures(struct wf_tally *t, struct wf_tally_row *row)
     m->time_to_resolve = mean(t, row->resolve_s, m->resolved);
     m->n_weekly_pages = m->weekly_pages ? t->n_weeks : 0;
     for (size_t i = 0; i < m->n_weekly_pages && !m->shadow; i++)
-        m->quiet_weeks +=
-            m->weekly_pages[i] == 0 && t->mondays[i + 1] > founded && t->mondays[i + 1] <= t->until;
+        m->quiet_weeks += m->weekly_pages[i] == 0 && t->mondays[i] >= t->from &&
+                          t->mondays[i + 1] > founded && t->mondays[i + 1] <= t->until;
     return m;
 }
 

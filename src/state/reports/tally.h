@@ -25,6 +25,13 @@ struct wf_tally_rows {
     struct wf_tally_row **by_name;
 };
 
+// What one event adds to the figures of one service and person.
+struct wf_tally_part {
+    const Wf__Event *event;
+    const char *service, *user; // in the reader's arena, or ""
+    const Wf__PagerFigures *figures;
+};
+
 struct wf_tally {
     struct wf_state_reader *r;
     const struct wf_report_ask *ask;
@@ -41,6 +48,8 @@ struct wf_tally {
     bool all;    // count calls and deleted services, too
     // Sees each event of a chosen service, and each event with notifications. The event is gone afterwards. May be NULL.
     void (*each)(struct wf_tally *t, const Wf__Event *e);
+    // Sees each part that is counted, which is gone afterwards. May be NULL.
+    void (*counted)(struct wf_tally *t, const struct wf_tally_part *part);
     void *ctx;
 };
 
@@ -48,6 +57,8 @@ struct wf_tally {
 struct wf_tally *wf_tally_new(struct wf_state_reader *r, const struct wf_report_ask *ask);
 // Lists a person, also if they are not paged. Returns NULL for "".
 struct wf_tally_row *wf_tally_person(struct wf_tally *t, const char *user);
+// Returns the name of the service that has this former name, or else the name itself.
+const char *wf_tally_current_name(const struct wf_tally *t, const char *service);
 // True if the events of the service count. "" stands for responder requests.
 bool wf_tally_includes(struct wf_tally *t, const char *service);
 // True if the user manages the service or its team.
@@ -64,6 +75,8 @@ wf_local_ms wf_tally_monday(wf_local_ms at);
 // Returns the first len bytes of "2026-12-24 03:12:00".
 const char *wf_tally_date(struct wf_tally *t, wf_local_ms at, size_t len);
 
+// Fails with INVALID_ARGUMENT unless from is before until, by at most WF_REPORT_WEEKS_MAX weeks.
+int wf_tally_check_period(const struct wf_tally *t, struct wf_err *err);
 int wf_tally_count(struct wf_tally *t, struct wf_err *err);
 
 // Complete one row, or those that are chosen, the most paged first.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "paging_rig.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/version.h"
@@ -76,6 +77,72 @@ static void the_last_vantage_pages_and_a_pause_ends_that(void **state)
     verdict("DOWN", "FAILS");
     is(1, RESOLVED);
     assert_int_equal(list()->probes[0]->condition->verdict, WF__PROBE_VERDICT__PAUSED);
+}
+
+// "START-END VERDICT REGIONS ALERT" for each failure. Times are seconds, and 0 is no limit.
+static const char *failures(int64_t from, int64_t to, uint32_t limit)
+{
+    static char text[400];
+    Wf__ListProbeFailuresRequest q = WF__LIST_PROBE_FAILURES_REQUEST__INIT;
+    Google__Protobuf__Timestamp starts, ends;
+    int len = 0;
+
+    wf_timestamp_init(&starts, rig.began + from * 1000);
+    wf_timestamp_init(&ends, rig.began + to * 1000);
+    q.name = "shop";
+    q.limit = limit;
+    q.starts_at = from ? &starts : NULL;
+    q.ends_at = to ? &ends : NULL;
+    const Wf__ListProbeFailuresResponse *r = (void *)query(&rig.w, &q.base);
+    for (size_t i = 0; i < r->n_failures; i++) {
+        const Wf__ProbeFailure *f = r->failures[i];
+        len += snprintf(text + len, sizeof text - (size_t)len, "%d-%d %s %s %s; ",
+                        (int)((wf_timestamp_ms(f->starts_at) - rig.began) / 1000),
+                        f->ends_at ? (int)((wf_timestamp_ms(f->ends_at) - rig.began) / 1000) : 0,
+                        f->verdict == WF__PROBE_VERDICT__DOWN ? "down" : "other",
+                        f->n_votes == 1 ? f->votes[0]->region : "?", f->alert_id);
+    }
+    snprintf(text + len, sizeof text - (size_t)len, "%s", r->incomplete ? "more" : "");
+    return text;
+}
+
+static void verdict_at(int64_t s, const char *word, const char *syd)
+{
+    until(s);
+    verdict(word, syd);
+}
+
+static void failures_are_listed_with_their_alerts(void **state)
+{
+    (void)state;
+    shop();
+    assert_string_equal(failures(0, 0, 0), "");
+    verdict_at(10, "UP", "PASSES");
+    verdict_at(100, "PARTIAL", "FAILS");
+    verdict_at(110, "DOWN", "FAILS");
+    verdict_at(180, "PARTIAL", "FAILS"); // resolves the page, and opens a ticket
+    verdict_at(190, "UP", "PASSES");
+    verdict_at(300, "DOWN", "FAILS");
+    assert_string_equal(failures(0, 0, 0), "300-0 down syd ALT-3; 100-190 down syd ALT-1; ");
+    assert_string_equal(failures(310, 0, 0), "300-0 down syd ALT-3; ");
+    until(320);
+    set("'paused':true");
+    until(400);
+    set("'paused':false");
+    verdict_at(410, "UNKNOWN", "SILENT");
+    verdict_at(420, "UP", "PASSES");
+    assert_string_equal(failures(200, 0, 0), "410-420 other syd ALT-4; 300-320 down syd ALT-3; ");
+    assert_string_equal(failures(150, 160, 0), "100-190 down syd ALT-1; ");
+    assert_string_equal(failures(200, 300, 0), "");
+    assert_string_equal(failures(421, 0, 0), "");
+    assert_string_equal(failures(0, 0, 1), "410-420 other syd ALT-4; more");
+    ok("sam", "delete_probe", "'name':'shop'");
+    ok("sam", "create_probe", "'probe':{'name':'shop','url':'https://shop/'}");
+    assert_string_equal(failures(0, 0, 0), "");
+    recorded("nobody");
+    recorded("no contact for low urgency");
+    while (next_message())
+        continue;
 }
 
 static void a_planted_ticket_keeps_no_page_back(void **state)
@@ -250,6 +317,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_ticket_becomes_a_page_and_only_a_sure_verdict_ends_it),
         PAGING_TEST(the_last_vantage_pages_and_a_pause_ends_that),
+        PAGING_TEST(failures_are_listed_with_their_alerts),
         PAGING_TEST(a_planted_ticket_keeps_no_page_back),
         PAGING_TEST(a_verdict_after_a_lost_quorum_may_be_a_repeat),
         PAGING_TEST(the_overview_changes_with_definitions_only),

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/reports/report_alerts.h"
+
+#include <string.h>
+
+#include "pager/alert_kind.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/audience.h"
+#include "state/core/events.h"
+#include "state/core/page.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/paging/delivery/waiting.h"
+#include "state/reports/noise.h"
+#include "wording/alerts.h"
+
+enum { SUMMARY_BYTES = 200, DEFAULT_DAYS = 7 };
+
+struct entry {
+    wf_unix_ms at;
+    int64_t alert;   // 0: unknown
+    int64_t took_ms; // negative: none
+    const char *service, *user;
+};
+
+// Entries are numbered from 1 in the order of the log, and that number is the page token.
+struct listing {
+    const Wf__ListReportAlertsRequest *q;
+    struct wf_arena scratch;
+    struct wf_page page;
+    uint8_t like[WF_HASH_SIZE];
+    struct entry *ring; // the newest page.size + 1 entries before page.below
+    int64_t total;
+};
+
+static uint32_t figure_of(const Wf__PagerFigures *m, Wf__ReportFigure figure)
+{
+    switch (figure) {
+    case WF__REPORT_FIGURE__AFTER_HOURS:
+        return m->after_hours;
+    case WF__REPORT_FIGURE__SLEEPING_HOURS:
+        return m->sleeping_hours;
+    case WF__REPORT_FIGURE__ALERTS:
+        return m->alerts;
+    case WF__REPORT_FIGURE__ACKNOWLEDGED:
+        return m->acknowledged;
+    case WF__REPORT_FIGURE__RESOLVED:
+        return m->resolved;
+    case WF__REPORT_FIGURE__NO_ACTION:
+        return m->no_action;
+    default:
+        return m->pages;
+    }
+}
+
+static bool is_alike(struct wf_tally *t, struct listing *l, int64_t number)
+{
+    uint8_t key[WF_HASH_SIZE] = {0};
+
+    wf_arena_reset(&l->scratch);
+    const Wf__Alert *m = wf_alert_read(t->r->db, &l->scratch, number);
+    if (m)
+        wf_noise_key(m, key);
+    return m && memcmp(key, l->like, sizeof key) == 0;
+}
+
+static void keep(struct wf_tally *t, struct listing *l, struct entry entry, int64_t alert)
+{
+    if (*l->q->like && !is_alike(t, l, alert))
+        return;
+    entry.alert = alert;
+    if (++l->total < l->page.below)
+        l->ring[l->total % (l->page.size + 1)] = entry;
+}
+
+// A message with very many services has several events in a row, and only the last has its page.
+static int64_t page_of(struct wf_tally *t, struct listing *l, const Wf__Event *e)
+{
+    wf_arena_reset(&l->scratch);
+    while (e && e->what_case == WF__EVENT__WHAT_PAGER && e->pager->n_notifications > 0) {
+        if (e->pager->page != 0)
+            return (int64_t)e->pager->page;
+        e = wf_event_read(t->r->db, &l->scratch, e->seq + 1);
+    }
+    return 0;
+}
+
+// Keeps the n urgent alerts of one service for which the page was the first message.
+static void keep_paged(struct wf_tally *t, struct listing *l, struct entry entry, int64_t page,
+                       uint32_t n)
+{
+    sqlite3_stmt *q = wf_db_query(t->r->db,
+                                  "SELECT alert, iif(owner GLOB '@*', '', owner) FROM told"
+                                  " WHERE page = ? AND due_at > 0 AND rank <= ?",
+                                  "ii", page, (int64_t)WF_RANK_LOW);
+
+    while (n > 0 && wf_db_next(t->r->db, q))
+        if (strcmp(wf_tally_current_name(t, wf_db_text(q, 1)), entry.service) == 0) {
+            keep(t, l, entry, sqlite3_column_int64(q, 0));
+            n--;
+        }
+    wf_db_done(q);
+    for (; n > 0; n--) // retention has deleted them
+        keep(t, l, entry, 0);
+}
+
+static void consider(struct wf_tally *t, const struct wf_tally_part *part)
+{
+    struct listing *l = t->ctx;
+    const Wf__ListReportAlertsRequest *q = l->q;
+    const Wf__PagerRecord *r = part->event->pager;
+    uint32_t n = figure_of(part->figures, q->figure);
+
+    if (n == 0 || (*q->user && strcmp(q->user, part->user) != 0) ||
+        (*q->service && strcmp(wf_tally_current_name(t, q->service), part->service) != 0))
+        return;
+    bool own = *q->user && (r->took_since_notified || r->unprompted);
+    const Google__Protobuf__Duration *took = own ? r->took_since_notified : r->took;
+    const struct entry entry = {.at = wf_timestamp_ms(part->event->at),
+                                .took_ms = took ? wf_duration_ms(took) : -1,
+                                .service = part->service,
+                                .user = part->user};
+    if (r->n_notifications > 0)
+        keep_paged(t, l, entry, page_of(t, l, part->event), n);
+    else
+        keep(t, l, entry, wf_alert_number(r->alert_id));
+}
+
+static Wf__ReportAlert *row_of(struct wf_tally *t, struct listing *l, const struct entry *entry)
+{
+    struct wf_arena *a = &t->r->arena;
+    Wf__ReportAlert *row = WF_NEW(a, Wf__ReportAlert, wf__report_alert__init);
+
+    row->at = wf_arena_time(a, entry->at);
+    row->alert_id = entry->alert != 0 ? wf_alert_id(a, entry->alert) : "";
+    row->service = entry->service;
+    row->user = entry->user;
+    if (entry->took_ms >= 0) {
+        row->took = wf_arena_alloc(a, sizeof *row->took);
+        wf_duration_init(row->took, entry->took_ms);
+    }
+    wf_arena_reset(&l->scratch);
+    Wf__Alert *m = wf_alert_read(t->r->db, &l->scratch, entry->alert);
+    if (m) {
+        struct wf_state_audience audience;
+        wf_describe_alert(wf_state_audience_init(&audience, t->r->db, &l->scratch), m);
+        row->summary = wf_arena_cut(a, wf_alert_title(m), SUMMARY_BYTES);
+    }
+    return row;
+}
+
+static int prepare(struct wf_tally *t, struct listing *l, struct wf_err *err)
+{
+    const Wf__ListReportAlertsRequest *q = l->q;
+    Wf__Alert *like = NULL;
+    int rc = wf_page_begin(&l->page, q->page_size, q->page_token, err);
+
+    t->from = q->starts_at ? wf_timestamp_ms(q->starts_at) : t->until - DEFAULT_DAYS * WF_DAY_MS;
+    if (rc == WF_OK)
+        rc = wf_tally_check_period(t, err);
+    if (rc == WF_OK && *q->like)
+        rc = wf_alert_get(t->r, q->like, &like, err);
+    if (rc != WF_OK)
+        return rc;
+    if (like)
+        wf_noise_key(like, l->like);
+    l->ring = wf_arena_calloc(&t->r->arena, l->page.size + 1, sizeof *l->ring);
+    return WF_OK;
+}
+
+// A misspelt name must not look like a quiet week.
+static int check_names(struct wf_tally *t, const Wf__ListReportAlertsRequest *q, struct wf_err *err)
+{
+    ProtobufCMessage *service;
+
+    if (*q->user && !wf_user_read(t->r->db, &t->r->arena, q->user))
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER,
+                              "nothing was found, and there is no user \"%s\"",
+                              wf_arena_cut(&t->r->arena, q->user, WF_USER_NAME_MAX));
+    return *q->service ? wf_thing_get(t->r, &wf_kind_service, wf_tally_current_name(t, q->service),
+                                      &service, err)
+                       : WF_OK;
+}
+
+static Wf__ListReportAlertsResponse *respond(struct wf_tally *t, struct listing *l)
+{
+    Wf__ListReportAlertsResponse *r =
+        WF_NEW(&t->r->arena, Wf__ListReportAlertsResponse, wf__list_report_alerts_response__init);
+
+    r->total = (uint32_t)l->total;
+    r->alerts = wf_reader_rows(t->r, l->page.size);
+    for (int64_t n = l->total < l->page.below ? l->total : l->page.below - 1; n > 0; n--) {
+        Wf__ReportAlert *row = row_of(t, l, &l->ring[n % (l->page.size + 1)]);
+        if (!wf_page_take(&l->page, &row->base, n))
+            break;
+        r->alerts[r->n_alerts++] = row;
+    }
+    r->next_page_token = wf_page_next(&l->page, &t->r->arena);
+    return r;
+}
+
+int wf_report_alerts(struct wf_tally *t, const Wf__ListReportAlertsRequest *q,
+                     ProtobufCMessage **out, struct wf_err *err)
+{
+    struct listing l = {.q = q};
+    int rc = prepare(t, &l, err);
+
+    if (rc != WF_OK)
+        return rc;
+    wf_arena_init_sure(&l.scratch);
+    t->ctx = &l;
+    t->counted = consider;
+    rc = wf_tally_count(t, err);
+    t->ctx = NULL;
+    if (rc == WF_OK && l.total == 0)
+        rc = check_names(t, q, err);
+    if (rc == WF_OK)
+        *out = &respond(t, &l)->base;
+    wf_arena_free(&l.scratch);
+    return rc;
+}
