@@ -128,6 +128,8 @@ void wf_cli_put_called(struct wf_cli *cli, Wf__PagedPerson **people, size_t n)
 static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
 {
     bool over = a->state == WF__ALERT_STATE__RESOLVED;
+    bool stays_silent =
+        a->silence && wf_timestamp_ms(a->silence->ends_at) > wf_timestamp_ms(a->ack_ends_at);
     const struct {
         bool shown; // unless it is empty
         const char *label, *text;
@@ -144,7 +146,9 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
         {a->urgency == WF__URGENCY__LOW, "Urgency", "low: it does not escalate"},
         {a->count > 1, "Sent", "{count} times, last {repeated_at}"},
         {!over, "Escalates", "{escalates_at}"},
-        {!over, "Pages again", a->ack_hold ? "after {ack_hold.cause}" : "{ack_ends_at}"},
+        {true, "Silenced by", a->silence ? "{silence.cause} until {silence.ends_at}" : ""},
+        {!over && !stays_silent, "Pages again",
+         a->ack_hold ? "after {ack_hold.cause}" : "{ack_ends_at}"},
         {true, "Incident", "{incident_id}"},
         {true, "Merged into", "{merged_into}"},
         {true, "Merged", "{merged}"},

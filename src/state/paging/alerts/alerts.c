@@ -30,6 +30,7 @@
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/service.h"
 #include "state/paging/rules/service_names.h"
+#include "state/paging/rules/silence.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/spooled.h"
 
@@ -398,6 +399,7 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
     if (s && a->signal && !*a->signal->runbook_url && !*a->signal->runbook_text)
         a->signal->runbook_url = s->runbook_url;
     wf_not_notified_fill(r->db, &r->arena, a, &(int){WF_NOT_NOTIFIED_ROWS});
+    wf_silence_fill(r->db, &r->arena, a, &(int64_t){WF_SILENCE_STEPS});
     for (size_t i = 0; i < a->n_people; i++)
         if (wf_alert_fate(r->db, &r->arena, wf_alert_number(a->id), a->people[i], 0) ==
             WF_FATE_FAILED)

@@ -243,6 +243,29 @@ Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq)
     return NULL;
 }
 
+void wf_silence_fill(struct wf_db *db, struct wf_arena *arena, Wf__Alert *m, int64_t *steps)
+{
+    if (m->state != WF__ALERT_STATE__ACKNOWLEDGED || *steps < 0 ||
+        !wf_db_int(db, 0, "SELECT 1 FROM silences WHERE service IN ('', ?)", "s", m->service))
+        return;
+    // A silence's beginning and end are timers, so the state's time is recent enough.
+    wf_unix_ms now = wf_db_int(db, 0, "SELECT time FROM meta", "");
+    wf_unix_ms expires = wf_timestamp_ms(m->ack_hold && m->ack_hold->ends_at ? m->ack_hold->ends_at
+                                                                             : m->ack_ends_at);
+    struct wf_case c = {.db = db,
+                        .arena = arena,
+                        .service = (void *)wf_thing_find(db, arena, &wf_kind_service, m->service),
+                        .signal = m->signal,
+                        .at = expires,
+                        .steps = *steps};
+    if (c.service && expires > now)
+        m->silence = wf_silence_hold(&c, m->escalated_seq);
+    c.at = now;
+    if (c.service && !m->silence)
+        m->silence = wf_silence_hold(&c, m->escalated_seq);
+    *steps = c.steps;
+}
+
 bool wf_silence_misses(struct wf_op *op, const struct wf_alert *a, Wf__Signal *repeat)
 {
     const Wf__Signal *first = a->m->signal;

@@ -14,6 +14,10 @@ bool wf_need_matchers(struct wf_op *op, const char **matchers, size_t n);
 // Returns the hold of the first silence that matches and is newer than that event, or NULL.
 Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq);
 
+// Sets Alert.silence in an alert that was read from db. Subtracts the steps of matching from *steps, and
+// does nothing once they are used up.
+void wf_silence_fill(struct wf_db *db, struct wf_arena *arena, Wf__Alert *m, int64_t *steps);
+
 // True if a silence suppresses the alert, but none would suppress this repeat of it. The repeat's
 // labels then replace the alert's, so that deduplication does not hide it. The repeat must not be
 // worse than the alert, and is then raised to the alert's severity, which never falls.

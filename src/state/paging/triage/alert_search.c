@@ -8,6 +8,7 @@
 #include "pager/match/labels.h"
 #include "pager/match/matcher.h"
 #include "pager/match/signal.h"
+#include "proto/names.h"
 #include "proto/wire.h"
 #include "state/auth/access.h"
 #include "state/core/page.h"
@@ -18,11 +19,21 @@
 #include "state/paging/delivery/not_notified.h"
 #include "state/paging/rules/matches.h"
 #include "state/paging/rules/service_names.h"
+#include "state/paging/rules/silence.h"
 #include "state/paging/triage/alert_scan.h"
 
 enum { WORDS_MAX = 16, TEAM_CACHE = 1024, UNLIMITED_BYTES = 128 * 1024 };
 // A sort key is the alert's number, with its rank above these bits. It fits a page token.
 enum { NUMBER_BITS = 55 };
+// A page matches its alerts against silences with the steps of this many single alerts.
+enum { SILENCE_SHARES = 8 };
+
+// An alert that passes all filters except the state.
+struct match {
+    int64_t number, merged_into; // 0: not merged
+    uint32_t folded;             // the number of matches that are merged into it
+    uint8_t state, severity;
+};
 
 struct team_entry {
     char service[WF_USER_NAME_MAX + 1];
@@ -43,6 +54,7 @@ struct search {
     int64_t *keys;       // of the matches
     size_t n_keys;
     Wf__AlertCounts *counts;
+    GArray *matches; // with fold_merged: struct match, newest first
 };
 
 bool wf_lists_open_alerts(const Wf__ListAlertsRequest *q)
@@ -60,7 +72,7 @@ bool wf_searches_alerts(const ProtobufCMessage *request)
 
 static bool needs_all_matches(const Wf__ListAlertsRequest *q)
 {
-    return q->problems_first || q->count || q->all_ids;
+    return q->problems_first || q->count || q->all_ids || q->fold_merged;
 }
 
 // --- filters ------------------------------------------------------------------------------------
@@ -179,23 +191,75 @@ static struct wf_wire_field packed_field(const uint8_t *data, size_t len, unsign
     return (struct wf_wire_field){0};
 }
 
+static int64_t merged_into(struct wf_bytes doc)
+{
+    enum { ALERT_MERGED_INTO = 30 };
+    struct wf_wire_field f = packed_field(doc.data, doc.len, ALERT_MERGED_INTO);
+    char id[WF_ID_SIZE] = "";
+
+    if (f.len > 0 && f.len < sizeof id)
+        memcpy(id, f.data, f.len);
+    return wf_alert_number(id);
+}
+
+static void accept_match(struct search *s, const struct match *m)
+{
+    s->counts->triggered += m->state == WF__ALERT_STATE__TRIGGERED;
+    s->counts->acknowledged += m->state == WF__ALERT_STATE__ACKNOWLEDGED;
+    s->counts->silenced += m->state == WF__ALERT_STATE__SILENCED;
+    if (s->q->state && m->state != s->q->state)
+        return;
+    uint64_t rank = (uint64_t)(WF__ALERT_STATE__RESOLVED - m->state) * 5 +
+                    WF__ALERT_SEVERITY__INFO - m->severity;
+    s->keys[s->n_keys++] = m->number | (int64_t)(s->q->problems_first ? rank << NUMBER_BITS : 0);
+}
+
 // Every open console asks for counts, so state and severity are read without unpacking.
 static void consider(struct search *s, struct wf_alert_scan *scan)
 {
     enum { ALERT_SIGNAL = 3, ALERT_STATE = 4, SIGNAL_SEVERITY = 3 };
+    const Wf__ListAlertsRequest *q = s->q;
     struct wf_wire_field signal = packed_field(scan->doc.data, scan->doc.len, ALERT_SIGNAL);
-    uint64_t severity = packed_field(signal.data, signal.len, SIGNAL_SEVERITY).value;
-    uint64_t state = packed_field(scan->doc.data, scan->doc.len, ALERT_STATE).value;
+    const struct match m = {
+        .number = scan->number,
+        .merged_into = q->fold_merged || *q->merged_into ? merged_into(scan->doc) : 0,
+        .state = (uint8_t)packed_field(scan->doc.data, scan->doc.len, ALERT_STATE).value,
+        .severity = (uint8_t)packed_field(signal.data, signal.len, SIGNAL_SEVERITY).value};
 
-    if ((s->q->severity && severity != (uint64_t)s->q->severity) || !content_matches(s, scan))
+    if ((q->severity && m.severity != q->severity) ||
+        (*q->merged_into && m.merged_into != wf_alert_number(q->merged_into)) ||
+        !content_matches(s, scan))
         return;
-    s->counts->triggered += state == WF__ALERT_STATE__TRIGGERED;
-    s->counts->acknowledged += state == WF__ALERT_STATE__ACKNOWLEDGED;
-    s->counts->silenced += state == WF__ALERT_STATE__SILENCED;
-    if (s->q->state && state != (uint64_t)s->q->state)
-        return;
-    uint64_t rank = (WF__ALERT_STATE__RESOLVED - state) * 5 + WF__ALERT_SEVERITY__INFO - severity;
-    s->keys[s->n_keys++] = scan->number | (int64_t)(s->q->problems_first ? rank << NUMBER_BITS : 0);
+    if (s->matches)
+        g_array_append_val(s->matches, m);
+    else
+        accept_match(s, &m);
+}
+
+static int descending(const void *a, const void *b)
+{
+    int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
+
+    return (x < y) - (x > y);
+}
+
+// Requires at least one match. A match begins with its number.
+static struct match *find_match(const struct search *s, int64_t number)
+{
+    return bsearch(&number, s->matches->data, s->matches->len, sizeof(struct match), descending);
+}
+
+// A merged alert stays in the list if the filters hide the alert that it is merged into.
+static void fold(struct search *s)
+{
+    for (unsigned i = 0; i < s->matches->len; i++) {
+        const struct match *m = &g_array_index(s->matches, struct match, i);
+        struct match *into = m->merged_into != 0 ? find_match(s, m->merged_into) : NULL;
+        if (into)
+            into->folded++;
+        else
+            accept_match(s, m);
+    }
 }
 
 // --- the request --------------------------------------------------------------------------------
@@ -206,7 +270,10 @@ static int prepare(struct search *s, struct wf_err *err)
 
     if (needs_all_matches(s->q) && !wf_lists_open_alerts(s->q))
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
-                              "open: required with problems_first, count and all_ids");
+                              "open: required with problems_first, count, all_ids and fold_merged");
+    if (*s->q->merged_into && wf_alert_number(s->q->merged_into) == 0)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
+                              "merged_into: must be an alert's id, such as ALT-41");
     if (strlen(s->q->query) > WF_SUMMARY_MAX)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "query: a search has at most %d bytes", WF_SUMMARY_MAX);
@@ -248,18 +315,16 @@ static int check_names(struct wf_state_reader *r, const Wf__ListAlertsRequest *q
     return rc;
 }
 
-static int descending(const void *a, const void *b)
-{
-    int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
-
-    return (x < y) - (x > y);
-}
-
 static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResponse *answer)
 {
     struct wf_state_reader *r = s->reader;
     int budget = WF_NOT_NOTIFIED_ROWS;
+    int64_t steps = (int64_t)SILENCE_SHARES * WF_SILENCE_STEPS;
 
+    if (s->matches) {
+        fold(s);
+        answer->folded = wf_arena_calloc(&r->arena, page->size, sizeof *answer->folded);
+    }
     answer->alerts = wf_reader_rows(r, page->size);
     if (s->q->all_ids)
         answer->alert_ids = wf_reader_rows(r, s->n_keys);
@@ -273,10 +338,15 @@ static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResp
         if (key >= page->below || page->more)
             continue;
         Wf__Alert *m = wf_alert_read(r->db, &r->arena, number);
-        if (m)
-            wf_not_notified_fill(r->db, &r->arena, m, &budget);
-        if (m && wf_page_take(page, &m->base, key))
-            answer->alerts[answer->n_alerts++] = m;
+        if (!m)
+            continue;
+        wf_not_notified_fill(r->db, &r->arena, m, &budget);
+        wf_silence_fill(r->db, &r->arena, m, &steps);
+        if (!wf_page_take(page, &m->base, key))
+            continue;
+        answer->alerts[answer->n_alerts++] = m;
+        if (s->matches)
+            answer->folded[answer->n_folded++] = find_match(s, number)->folded;
     }
 }
 
@@ -289,7 +359,9 @@ static int list_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q
         WF_NEW(&r->arena, Wf__ListAlertsResponse, wf__list_alerts_response__init);
     WF_SCOPED_BUF(text, 2 * (size_t)WF_SIGNAL_BYTES);
     WF_SCOPED_TEAM_FILTER(filter);
-    struct search s = {.reader = r, .q = q, .filter = &filter, .text = &text};
+    g_autoptr(GArray) matches =
+        q->fold_merged ? g_array_new(false, false, sizeof(struct match)) : NULL;
+    struct search s = {.reader = r, .q = q, .filter = &filter, .text = &text, .matches = matches};
     bool all = needs_all_matches(q);
     struct wf_page page;
     int rc = wf_page_begin(&page, q->page_size, q->page_token, err);

@@ -87,6 +87,54 @@ static void counts_and_ids_cover_all_pages(void **state)
                 r->counts->unfiltered == 4);
 }
 
+static void merged_alerts_fold_into_a_listed_alert(void **state)
+{
+    (void)state;
+    four_alerts();
+    ok("sam", "merge_alert", "'alert_id':'ALT-3','into':'ALT-1'");
+    ok("sam", "merge_alert", "'alert_id':'ALT-4','into':'ALT-1'");
+    const Wf__ListAlertsResponse *r = LIST(q.open = q.fold_merged = q.count = q.all_ids = true);
+    assert_string_equal(numbers(r), "2 1");
+    assert_true(r->n_folded == 2 && r->folded[0] == 0 && r->folded[1] == 2);
+    assert_true(r->counts->triggered == 2 && r->counts->acknowledged == 0 && r->n_alert_ids == 2);
+    FINDS("", q.fold_merged = true, q.state = WF__ALERT_STATE__ACKNOWLEDGED);
+    FINDS("4 3", q.open = q.fold_merged = true, q.service = "shop");
+    FINDS("", q.open = q.fold_merged = true, q.query = "nothing");
+    FINDS("4 3", q.merged_into = "ALT-1");
+    FINDS("4 3 2 1", q.open = true);
+    assert_null(LIST(q.fold_merged = true));
+    assert_null(LIST(q.merged_into = "first"));
+}
+
+static void silence(const char *name, int64_t from_s, int64_t until_s)
+{
+    char from[WF_RFC3339_SIZE], end[WF_RFC3339_SIZE];
+
+    ok("ada", "create_silence",
+       "'silence':{'name':'%s','matchers':['tier=shop'],'starts_at':'%s','ends_at':'%s'}", name,
+       wf_rfc3339(rig.began + from_s * 1000, from), wf_rfc3339(rig.began + until_s * 1000, end));
+}
+
+static void an_acknowledged_alert_shows_the_silence_that_matches_it(void **state)
+{
+    (void)state;
+    four_alerts();
+    act("tia", "acknowledge", 1);
+    assert_null(alert(4)->silence);
+    silence("short", 0, 60);
+    assert_string_equal(alert(4)->silence->name, "short");
+    assert_null(alert(1)->silence);
+    until(61);
+    assert_null(alert(4)->silence);
+    silence("later", 600, 7200); // the acknowledgement expires after 1800 s
+    const Wf__Hold *hold = LIST(q.open = true)->alerts[0]->silence;
+    assert_string_equal(hold->name, "later");
+    assert_int_equal(wf_timestamp_ms(hold->ends_at), rig.began + 7200000);
+    until(1801);
+    assert_int_equal(alert(4)->state, WF__ALERT_STATE__SILENCED);
+    assert_null(alert(4)->silence);
+}
+
 static void bulk(const char *action, const char *more, size_t updated, const char *failure)
 {
     ok("sam", "bulk_update_alerts",
@@ -180,6 +228,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(filters_combine),
         PAGING_TEST(counts_and_ids_cover_all_pages),
+        PAGING_TEST(merged_alerts_fold_into_a_listed_alert),
+        PAGING_TEST(an_acknowledged_alert_shows_the_silence_that_matches_it),
         PAGING_TEST(a_failure_does_not_stop_a_bulk_action),
         PAGING_TEST(a_delayed_bulk_resolve_spares_an_alert_that_fired_since),
         PAGING_TEST(earlier_occurrences_come_with_their_notes),
