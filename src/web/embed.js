@@ -12,6 +12,7 @@ const types = {
   '.js': 'text/javascript; charset=utf-8',
   '.md': 'text/html; charset=utf-8', // rendered by manual.js
   '.png': 'image/png',
+  '.sh': 'text/plain; charset=utf-8',
   '.svg': 'image/svg+xml',
   '.webmanifest': 'application/manifest+json',
 };
@@ -23,7 +24,13 @@ function literal(bytes) {
 
 const folder = process.argv[2];
 console.log('#include "api/http/console.h"\nconst struct wf_console_file wf_console_files[] = {');
-const bundle = ['index.html', 'worker.js', ...readdirSync(`${folder}/assets`).sort().map((name) => `assets/${name}`)];
+const bundle = [
+  'index.html',
+  'worker.js',
+  ...readdirSync(`${folder}/assets`)
+    .sort()
+    .map((name) => `assets/${name}`),
+];
 const root = process.argv[3] ?? '../..';
 for (const [path, bytes] of [...bundle.map((path) => [path, readFileSync(`${folder}/${path}`)]), ...manual(root)]) {
   const type = types[extname(path)];

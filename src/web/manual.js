@@ -5,6 +5,7 @@ import { Marked } from 'marked';
 
 const FOLDERS = ['runbooks', 'operate', 'guides', 'reference'];
 const STYLE = 'docs/runbooks/manual.css';
+const DUMP_SCRIPT = 'docs/examples/dump-pager.sh'; // the import screen offers it
 
 function render(path, markdown) {
   let title = '';
@@ -42,6 +43,7 @@ export function manual(root) {
   );
   return [
     [STYLE, readFileSync(new URL('style/manual.css', import.meta.url))],
+    [DUMP_SCRIPT, readFileSync(`${root}/${DUMP_SCRIPT}`)],
     ...paths.map((path) => [path, Buffer.from(render(path, readFileSync(`${root}/${path}`, 'utf8')))]),
   ];
 }

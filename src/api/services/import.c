@@ -70,7 +70,8 @@ static int read_neighbours(const struct import *im, const ProtobufCMessage *m,
     keys.page_size = WF_PAGE_SIZE_MAX;
     shifts.schedule = wf_field_text(m, "schedule");
     shifts.starts_at = wf_arena_time(
-        &known->arena, MAX(wf_timestamp_ms(wf_field_message(m, "ends_at")) - 1, im->now));
+        &known->arena,
+        MAX(wf_timestamp_ms((const void *)wf_field_message(m, "ends_at")) - 1, im->now));
     shifts.ends_at = wf_arena_time(&known->arena, wf_timestamp_ms(shifts.starts_at) + SHIFTS_MS);
     int rc = wf_state_query(im->reader, is_key ? &keys.base : &shifts.base, &response, err);
     if (rc != WF_OK)

@@ -1,0 +1,173 @@
+<!-- Imports the configuration of Opsgenie, PagerDuty or Grafana OnCall from a dump. -->
+<script lang="ts">
+  import { count } from '../../api/words';
+  import Icon from '../../parts/Icon.svelte';
+  import PageHead from '../../parts/PageHead.svelte';
+  import Problem from '../../parts/Problem.svelte';
+  import Segments from '../../parts/Segments.svelte';
+  import { Sending } from '../../parts/sending.svelte';
+  import Snippet from '../monitoring/Snippet.svelte';
+  import Confirmations from './Confirmations.svelte';
+  import { apply, PAGERS, preview, type Preview } from './importer';
+  import Summary from './Summary.svelte';
+
+  const HINTS: Record<string, string> = {
+    opsgenie:
+      'Create an API key with "Read" and "Configuration access" that belongs to no team. For an EU account, also set API_URL to https://api.eu.opsgenie.com.',
+    pagerduty: 'Create a read-only API key. For an EU account, also set API_URL to https://api.eu.pagerduty.com.',
+    'grafana-oncall': "Create an API token in OnCall's settings, and set API_URL to the API URL that is shown there.",
+  };
+  let pager = $state('opsgenie');
+  let dump = $state<FileList | null>(),
+    keys = $state<FileList | null>();
+  let previewed = $state.raw<Preview>(),
+    failures = $state.raw<string[]>(); // set once the import has finished
+  let done = $state(0);
+  const reading = new Sending(),
+    importing = new Sending();
+  const steps = $derived(previewed ? previewed.changes.length + previewed.contacts.length : 0);
+
+  function reset() {
+    previewed = failures = undefined;
+    reading.error = importing.error = '';
+  }
+
+  function onsubmit(event: SubmitEvent) {
+    event.preventDefault();
+    reset();
+    void reading.run(
+      async () => (previewed = await preview(pager, dump![0], pager === 'opsgenie' ? keys?.[0] : undefined)),
+    );
+  }
+
+  async function run() {
+    await importing.run(async () => {
+      done = 0;
+      failures = await apply(previewed!, (finished) => (done = finished));
+    });
+    previewed = undefined; // after an error, a new preview shows what is left
+  }
+</script>
+
+<main class="page">
+  <PageHead
+    title="Import from another pager"
+    text="Bring over people, schedules, escalation policies and services. Imported services start in shadow mode, so they page nobody."
+  >
+    <a class="button" href="/docs/guides/migration.md" target="_blank">Migration guide<Icon name="out" /></a>
+  </PageHead>
+  {#if !importing.busy}<Confirmations />{/if}
+
+  <form {onsubmit} onchange={reset}>
+    <fieldset class="stack" disabled={reading.busy || importing.busy}>
+      <section class="card">
+        <header>
+          <span class="number">1</span>
+          <h2>Export your configuration</h2>
+        </header>
+        <div class="body stack">
+          <Segments label="Pager" choices={PAGERS} bind:value={pager} />
+          <p>{HINTS[pager]}</p>
+          <p>
+            Download the <a href="/docs/examples/dump-pager.sh" download>export script</a> and run it on your computer. It
+            needs curl and jq, and only reads. Watchfire never sees your API key.
+          </p>
+          <Snippet
+            title="Paste the API key when the first line waits for it"
+            text={`umask 077; read -rs API_KEY; export API_KEY\nbash dump-pager.sh ${pager} > dump.jsonl`}
+          />
+        </div>
+      </section>
+
+      <section class="card">
+        <header>
+          <span class="number">2</span>
+          <h2>Choose the file</h2>
+        </header>
+        <div class="body stack">
+          <label class="field">
+            <span>Dump of {PAGERS[pager]}</span>
+            <input type="file" required bind:files={dump} />
+            <small>It contains phone numbers and integration keys, so delete it after the import.</small>
+          </label>
+          {#if pager === 'opsgenie'}
+            <label class="field">
+              <span>Integration keys (optional)</span>
+              <input type="file" bind:files={keys} />
+              <small>
+                Opsgenie does not export its keys. To keep using them, list them by integration in a JSON file:
+                <code>{JSON.stringify({ Prometheus: 'KEY' })}</code>
+              </small>
+            </label>
+          {/if}
+          <Problem text={reading.error} />
+          <div>
+            <button class={{ go: !previewed && !failures }}>{reading.busy ? 'Reading…' : 'Preview import'}</button>
+          </div>
+        </div>
+      </section>
+    </fieldset>
+  </form>
+
+  <div class="stack" aria-live="polite">
+    {#if previewed}
+      <section class="card" aria-label="Preview">
+        <header>
+          <span class="number now">3</span>
+          <h2>Review and import</h2>
+        </header>
+        <div class="body stack">
+          <Summary preview={previewed} />
+          <Problem text={previewed.problem && `This cannot be imported. ${previewed.problem}`} />
+        </div>
+        <footer>
+          {#if importing.busy}
+            <progress max={steps} value={done} aria-label="Importing"></progress> Importing. Keep this tab open.
+          {:else if !steps}
+            Everything in this dump is already here.
+          {:else if !previewed.problem}
+            <button class="go" onclick={run}>
+              Import {previewed.changes.length ? count(previewed.changes.length, 'resource') : 'contact methods'}
+            </button>
+            Nothing has been changed yet. The import only adds.
+          {/if}
+        </footer>
+      </section>
+    {:else if failures}
+      <section class="card" aria-label="Result">
+        <header>
+          <span class="number ok"><Icon name="check" /></span>
+          <h2>The import is complete</h2>
+        </header>
+        <div class="body stack">
+          <Problem text={failures.length ? `Some contact details were refused.\n${failures.join('\n')}` : ''} />
+          <ol class="stack tight">
+            <li><p>Check the <a href="/oncall">schedules</a> and <a href="/policies">escalation policies</a>.</p></li>
+            <li>
+              <p>Set up <a href="/providers">providers</a>, then send the invitations from the top of this page.</p>
+            </li>
+            <li><p>Send your alerts to both pagers, and compare who would be paged.</p></li>
+            <li><p>Turn off shadow mode for one <a href="/services">service</a> at a time.</p></li>
+          </ol>
+        </div>
+      </section>
+    {/if}
+    <Problem
+      text={importing.error && `${importing.error}\nWhat was imported so far stays. Preview again to import the rest.`}
+    />
+  </div>
+</main>
+
+<style>
+  .page {
+    max-width: 56rem;
+  }
+  input {
+    padding: 0.375rem;
+    font-size: var(--small);
+  }
+  ol {
+    padding-left: 1.25rem;
+    list-style: decimal;
+  }
+</style>

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// Imports another pager's dump. The server converts it to changes, which are applied in batches that delay no page.
+import { Code, ConnectError } from '@connectrpc/connect';
+import type { Account } from '$proto/account_pb';
+import { Role } from '$proto/common_pb';
+import { ConfigService, type Change, type UserContacts } from '$proto/config_pb';
+import { all, client, explain, reasonOf } from '../../api/client';
+import { pause } from '../../api/link';
+import { MINUTE } from '../../api/time';
+import { nameOf } from '../../shell/who.svelte';
+import { accounts } from '../people/accounts';
+
+export const PAGERS: Record<string, string> = {
+  opsgenie: 'Opsgenie',
+  pagerduty: 'PagerDuty',
+  'grafana-oncall': 'Grafana OnCall',
+};
+
+const DUMP_MAX = 8 * 1024 * 1024,
+  COMPRESSED_MAX = 1_000_000; // the server's limits
+const STAGED_AT_ONCE = 50,
+  BATCH = 1000,
+  BUSY_MS = 2000,
+  BUSY_TRIES = 30;
+const patient = { timeoutMs: 2 * MINUTE };
+const config = client(ConfigService);
+
+const refusal = (message: string) => new ConnectError(message, Code.InvalidArgument);
+const tooLarge = () =>
+  refusal(
+    'This dump is too large to import in the browser. The migration guide shows how to import it from a terminal.',
+  );
+
+async function keysLine(file: File) {
+  const keys: unknown = await new Response(file).json().catch(() => undefined);
+  if (!keys || typeof keys !== 'object' || Array.isArray(keys))
+    throw refusal(`${file.name} must be a JSON object with a key for each integration, such as {"Prometheus": "KEY"}.`);
+  return `\n${JSON.stringify({ path: '/keys', answer: keys })}`;
+}
+
+async function compress(dump: File, keys?: File) {
+  const whole = new Blob([dump, keys ? await keysLine(keys) : '']);
+  if (whole.size >= DUMP_MAX) throw tooLarge();
+  const bytes = await new Response(whole.stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer();
+  if (bytes.byteLength > COMPRESSED_MAX) throw tooLarge();
+  return new Uint8Array(bytes);
+}
+
+// The importer's remarks are written for its command line.
+const reword = (remark: string) =>
+  remark
+    .replace(/use watchfire key create .*/, 'create an integration for it')
+    .replace('use watchfire service maintenance', "set it on the service's page")
+    .replace('applies services.yaml', 'imports')
+    .replace('give it with --keys', 'add it to the file of integration keys')
+    .replace(/^--keys/, 'integration keys')
+    .replace(/^(\w+)\.yaml/, '$1');
+
+export const allAccounts = () =>
+  all(
+    (pageToken) => accounts.listAccounts({ pageToken }),
+    (page) => page.accounts,
+  );
+
+// A login email grants access to an account, so the import leaves admins and accounts that are in use alone.
+const isInUse = ({ user, email, contacts }: Account) => user!.role === Role.ADMIN || !!email || contacts.length > 0;
+
+// Stages the changes, and validates them on a copy of the state. A staged set expires after ten minutes.
+async function plan(changes: Change[]) {
+  const name = crypto.randomUUID();
+  let staged = 0;
+  while (staged < changes.length)
+    ({ staged } = await config.stageChanges({ name, staged, changes: changes.slice(staged, staged + STAGED_AT_ONCE) }));
+  return { name, staged, order: staged ? (await config.planChanges({ name, staged }, patient)).order : [] };
+}
+
+// Changes nothing. `problem` says why the cluster would refuse the import.
+export async function preview(pager: string, dump: File, keys?: File) {
+  const response = await config.previewImport({ pager, dump: await compress(dump, keys) }, patient);
+  const inUse = new Set((await allAccounts()).filter(isInUse).map(({ user }) => user!.name));
+  return {
+    ...response,
+    remarks: response.remarks.map(reword),
+    contacts: response.contacts.filter(({ name }) => !inUse.has(name)),
+    problem: await plan(response.changes).then(() => '', explain),
+  };
+}
+export type Preview = Awaited<ReturnType<typeof preview>>;
+
+// The cluster limits the rate of configuration changes.
+async function whenAllowed<T>(change: () => Promise<T>) {
+  for (let tries = 1; ; tries++)
+    try {
+      return await change();
+    } catch (error) {
+      if (reasonOf(error) !== 'CHANGES_TOO_OFTEN' || tries === BUSY_TRIES) throw error;
+      await pause(BUSY_MS);
+    }
+}
+
+async function propose({ name: user, loginEmail: email, methods: contacts }: UserContacts) {
+  if (contacts.length) await accounts.proposeContacts({ user, contacts });
+  if (email) await accounts.setLoginEmail({ user, email });
+}
+
+// Reports the number of finished changes and people. Returns a sentence for each person whose contacts were refused.
+export async function apply({ changes, contacts }: Preview, onprogress: (done: number) => void) {
+  const { name, staged, order } = await plan(changes);
+  const failures: string[] = [];
+  let done = 0;
+  while (done < order.length) {
+    const batch = order.slice(done, done + BATCH),
+      lastBatch = done + batch.length === order.length;
+    done += (await whenAllowed(() => config.applyChanges({ name, staged, batch, lastBatch }))).applied;
+    onprogress(done);
+  }
+  for (const person of contacts) {
+    await propose(person).catch((error) => failures.push(`${nameOf(person.name)}: ${explain(error)}`));
+    onprogress(++done);
+  }
+  return failures;
+}
