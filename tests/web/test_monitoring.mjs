@@ -26,7 +26,7 @@ async function fill(page, values) {
   for (const [label, value] of Object.entries(values)) await field(page, label).fill(value);
 }
 
-async function probes(page) {
+async function probes(page, server) {
   step('a probe with credentials and a JSON condition');
   await goTo(page, '/services/web');
   await follow(page, 'Create probe');
@@ -54,12 +54,33 @@ async function probes(page) {
   await sees(page, 'Condition not met: lag < 5');
   const latency = page.getByRole('slider', { name: 'Latency' });
   const read = async (key) => latency.press(key).then(() => latency.getAttribute('aria-valuetext'));
-  for (const range of ['30 days', '24 hours']) {
-    await page.getByText(range).click();
+  for (const range of ['Last 30 days', 'Last 24 hours']) {
+    await field(page, 'Period').selectOption(range);
     assert.match(await read('Home'), /no data/);
     assert.match((await read('End')) + (await read('ArrowLeft')), /[\d.]+ ms/); // a new hour may just have begun
   }
+
+  step('a short failure stays listed with its cause and its alert, and a chart leads to it');
+  const failures = page.getByRole('region', { name: 'Failures' });
+  await sees(failures, 'so far');
+  lag = 1;
+  await hasStatus(page, 'Up');
+  await until('the end of the failure', async () => !(await failures.innerText()).includes('so far'));
+  assert.match(
+    await failures.locator('tbody').innerText(),
+    /Down\s+\d+ (s|min).*Condition not met: lag < 5\s+\S+\s+ALT-\d/s,
+  );
+  assert.match(await server.cli('ricardo', 'probe', 'failures', 'shop'), /ALT-\d.*lag < 5/);
   await look(page, 'probe');
+  await read('Home');
+  await read('Enter');
+  await page.reload();
+  await sees(failures, 'No failure at that time');
+  await failures.getByTitle('Show the whole period').click();
+  await failures.getByRole('link', { name: 'ALT-' }).click();
+  await sees(page, 'Shop is down');
+  await follow(page, 'Shop');
+  lag = 9;
 
   step('another target needs the credentials again');
   await follow(page, 'Edit');
@@ -119,7 +140,7 @@ await withServer(async (server) => {
     services: [{ name: 'web', policy: 'p' }],
   });
   const page = await server.login();
-  await probes(page);
+  await probes(page, server);
   await heartbeats(page);
   await healthMetrics(page, server);
 

@@ -134,7 +134,7 @@ await withServer(async (server) => {
   await sees(region('Noisiest alerts'), 'Disk 100% full on db-12');
   await look(page, 'reports');
   for (const [name, value] of [
-    ['Pages by week and team', /runtime 4/],
+    ['Pages by week and team', /runtime 4/i],
     ['MTTA', /MTTA \d/],
     ['MTTR', /MTTR \d/],
     ['Off-hours', /Nights [0-5]/],

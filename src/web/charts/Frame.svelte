@@ -13,10 +13,12 @@
     low,
     high,
     marks,
+    action,
     format = (value) => value.toLocaleString('en-GB'),
     empty = 'No data in this period.',
   }: ChartProps & { low: number; high: number; marks: Snippet<[Scale, number | undefined]> } = $props();
 
+  const id = $props.id();
   const HEIGHT = 200,
     TOP = 10,
     BOTTOM = 24,
@@ -52,6 +54,14 @@
     hovered = true;
   }
 
+  // A finger cannot hover, so its first tap shows the values, and a second tap runs the action.
+  let armed = true;
+  function touch(event: PointerEvent & { currentTarget: HTMLElement }) {
+    const shown = active;
+    point(event);
+    armed = event.pointerType !== 'touch' || shown === index;
+  }
+
   function press(event: KeyboardEvent) {
     const targets: Record<string, number> = {
       ArrowLeft: index - 1,
@@ -61,6 +71,7 @@
       Home: 0,
       End: last,
     };
+    if (event.key === 'Enter') action?.run(index);
     if (event.key === 'Escape') hovered = focused = false;
     if (!(event.key in targets)) return;
     event.preventDefault();
@@ -73,7 +84,7 @@
   <figcaption>{title}</figcaption>
   {#if valuesOf(series).length}
     <div
-      class="chart-plot"
+      class={['chart-plot', { action }]}
       role="slider"
       tabindex="0"
       aria-label={title}
@@ -81,8 +92,10 @@
       aria-valuemax={last}
       aria-valuenow={index}
       aria-valuetext="{heading}: {readings.map(({ name, text }) => `${name} ${text}`).join(', ')}"
+      aria-describedby={action && id}
       bind:clientWidth={width}
-      onpointerdown={point}
+      onclick={() => armed && action?.run(index)}
+      onpointerdown={touch}
       onpointermove={point}
       onpointerleave={() => (hovered = false)}
       onfocus={() => (focused = true)}
@@ -118,9 +131,11 @@
           {#each readings as { name, text }, i (i)}<span>
               <i style:background={color(i)}></i><bdi>{name}</bdi><b>{text}</b>
             </span>{/each}
+          {#if action}<small>Select to {action.label}</small>{/if}
         </div>
       {/if}
     </div>
+    {#if action}<div {id} hidden>Press Enter to {action.label}.</div>{/if}
     <ul aria-label="Legend">
       {#each series as { name }, i (i)}<li><i style:background={color(i)}></i><bdi>{name}</bdi></li>{/each}
     </ul>
@@ -162,6 +177,9 @@
     position: relative;
     touch-action: pan-y pinch-zoom;
     border-radius: var(--round);
+  }
+  .action {
+    cursor: pointer;
   }
   svg {
     display: block;

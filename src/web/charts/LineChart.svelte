@@ -6,6 +6,7 @@
   const { min = 0, max = min, ...chart }: ChartProps & { min?: number; max?: number } = $props();
   const all = $derived(valuesOf(chart.series));
 
+  const DOTS_MAX = 35; // longer series show a dot only where no line would
   // Dashes keep a line visible where a later series has the same values.
   const DASHES = ['none', '16 3', '9 3', '5 3'];
   const path = (values: Series['values'], { x, y }: Scale) =>
@@ -26,8 +27,8 @@
         style:stroke={color(s)}
       />
       {#each values as value, i (i)}
-        {#if isValue(value) && (i === active || (!isValue(values[i - 1]) && !isValue(values[i + 1])))}
-          <circle cx={scale.x(i)} cy={scale.y(value)} r="3.5" style:fill={color(s)} />
+        {#if isValue(value) && (i === active || values.length <= DOTS_MAX || (!isValue(values[i - 1]) && !isValue(values[i + 1])))}
+          <circle cx={scale.x(i)} cy={scale.y(value)} r={i === active ? 4.5 : 3} style:fill={color(s)} />
         {/if}
       {/each}
     {/each}

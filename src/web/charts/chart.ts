@@ -20,6 +20,8 @@ export interface ChartProps {
   // The values are counts, so the y axis has no fractions.
   integers?: boolean;
   empty?: string;
+  // What a click or Enter on a column does. The label completes "Press Enter to".
+  action?: { label: string; run: (index: number) => void };
 }
 
 // Converts data to pixels. `band` is the width of one label's column.

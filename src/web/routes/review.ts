@@ -26,4 +26,5 @@ export default [
   },
   { path: '/i/*/review', load: () => import('../screens/Review.svelte'), section: 'incidents' },
   { path: '/reports', load: () => import('../screens/Reports.svelte'), section: 'reports', title: 'Reports', key: 'r' },
+  { path: '/reports/alerts', load: () => import('../screens/reports/ReportAlerts.svelte'), section: 'reports' },
 ] satisfies Screen[];

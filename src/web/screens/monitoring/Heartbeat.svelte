@@ -5,6 +5,7 @@
   import { query } from '../../api/live';
   import { MINUTE } from '../../api/time';
   import { changes } from '../../api/words';
+  import Name from '../../parts/Name.svelte';
   import When from '../../parts/When.svelte';
   import { ownerOf } from '../../shell/teams.svelte';
   import Badge from './Badge.svelte';
@@ -51,7 +52,9 @@
         </div>
         <div>
           <dt>Service</dt>
-          <dd><a class="link" href="/services/{heartbeat.service}">{heartbeat.service}</a></dd>
+          <dd>
+            <a class="link" href="/services/{heartbeat.service}"><Name kind="service" id={heartbeat.service} /></a>
+          </dd>
         </div>
         <div>
           <dt>Owner</dt>

@@ -6,6 +6,7 @@
   import { query } from '../../api/live';
   import { changes } from '../../api/words';
   import Copy from '../../parts/Copy.svelte';
+  import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { loadTypes } from '../integrations/integrations';
@@ -29,7 +30,9 @@
   const curl = $derived(`curl -fsS -m 10 --retry 5 -o /dev/null ${url}`);
 
   async function createKey() {
-    key = (await services.createRoutingKey({ service: heartbeat.service, name: heartbeat.name })).secret;
+    key = (
+      await services.createRoutingKey({ service: heartbeat.service, name: heartbeat.displayName || heartbeat.name })
+    ).secret;
   }
 </script>
 
@@ -45,7 +48,8 @@
     <div class="copy"><code>{url}</code><Copy text={url} /></div>
     {#if key}<small class="warn" role="status">Copy the URL now. The key is shown only once.</small>
     {:else}<small>
-        Use any integration key of the service {heartbeat.service}. The service's owner and admins can create a key.
+        Use any integration key of the service <Name kind="service" id={heartbeat.service} />. The service's owner and
+        admins can create a key.
       </small>{/if}
     <Snippet
       title={heartbeat.cron ? `Crontab (${heartbeat.timeZone || 'UTC'})` : 'Report the exit code'}

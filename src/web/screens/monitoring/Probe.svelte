@@ -4,17 +4,19 @@
   import { client } from '../../api/client';
   import { query } from '../../api/live';
   import { changes, word } from '../../api/words';
+  import Name from '../../parts/Name.svelte';
   import When from '../../parts/When.svelte';
   import { ownerOf } from '../../shell/teams.svelte';
   import Badge from './Badge.svelte';
   import Head from './Head.svelte';
+  import { DAYS_KEPT, HOURS_KEPT } from './history';
   import ProbeCharts from './ProbeCharts.svelte';
   import { interval, lacksCredentials, probeStatus, voteError, voteStatus } from './status';
 
   const { name }: { name: string } = $props();
   const probes = client(ProbeService);
   const answer = query(
-    () => probes.getProbe({ name, days: 90, hours: 168 }),
+    () => probes.getProbe({ name, days: DAYS_KEPT, hours: HOURS_KEPT }),
     (event) => event.what.case === 'probe' || changes('probe')(event),
     10_000,
   );
@@ -59,13 +61,15 @@
         <div>
           <dt>Service</dt>
           <dd>
-            {#if probe.service}<a class="link" href="/services/{probe.service}">{probe.service}</a>{:else}None{/if}
+            {#if probe.service}<a class="link" href="/services/{probe.service}">
+                <Name kind="service" id={probe.service} />
+              </a>{:else}None{/if}
           </dd>
         </div>
       </dl>
     </section>
     <div class="columns">
-      <ProbeCharts response={$answer.data} />
+      <ProbeCharts {name} response={$answer.data} />
       <div class="stack">
         <section class="card">
           <header><h2>Regions</h2></header>

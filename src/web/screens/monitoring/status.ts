@@ -39,11 +39,13 @@ const heartbeatStates: Partial<Record<HeartbeatState, Cell>> = {
 
 export const lacksCredentials = (probe: Probe) => probe.authenticated && !probe.condition?.credentials;
 
+export const verdictStatus = (verdict: ProbeVerdict) => verdicts[verdict] ?? UNKNOWN;
+
 export function probeStatus(probe: Probe) {
   if (lacksCredentials(probe) && !probe.paused) return badge('Needs credentials', 'warn');
   return probe.condition?.fearedDown
     ? badge('Probably down', 'fire')
-    : (verdicts[probe.condition?.verdict ?? ProbeVerdict.WAITING] ?? UNKNOWN);
+    : verdictStatus(probe.condition?.verdict ?? ProbeVerdict.WAITING);
 }
 
 export const voteStatus = ({ vote }: ProbeVote) => votes[vote] ?? badge('No result', 'dim');

@@ -2,8 +2,10 @@
 <script lang="ts">
   import type { GetPagerReportResponse } from '$proto/report_pb';
   import { numberOf } from '../../api/incident';
+  import Name from '../../parts/Name.svelte';
+  import type { LinkTo } from './report';
 
-  const { report }: { report: GetPagerReportResponse } = $props();
+  const { report, linkTo }: { report: GetPagerReportResponse; linkTo: LinkTo } = $props();
 </script>
 
 {#if report.noisiest.length}
@@ -19,14 +21,20 @@
           <tr>
             <td class="name">
               <a href="/alerts/{numberOf(alertId)}" data-row><b class="two"><bdi>{summary}</bdi></b></a><small>
-                {service}
+                <Name kind="service" id={service} />
               </small>
             </td>
             <td class="pages" data-label="Pages">
-              <i class="wide" style:--share={pages / (report.noisiest[0].pages || 1)}></i>{pages}
+              {#if pages}<a class="link" href={linkTo('pages', { like: alertId })}>
+                  <i class="wide" style:--share={pages / report.noisiest[0].pages}></i>{pages}
+                </a>{:else}0{/if}
             </td>
-            <td class="num" data-label="Alerts">{alerts}</td>
-            <td class="num" data-label="No action">{noAction}</td>
+            <td class="num" data-label="Alerts">
+              {#if alerts}<a class="link" href={linkTo('alerts', { like: alertId })}>{alerts}</a>{:else}0{/if}
+            </td>
+            <td class="num" data-label="No action">
+              {#if noAction}<a class="link" href={linkTo('no_action', { like: alertId })}>{noAction}</a>{:else}0{/if}
+            </td>
           </tr>
         {/each}
       </tbody>
@@ -40,6 +48,10 @@
 <style>
   .pages {
     white-space: nowrap;
+  }
+  .link {
+    margin: -0.5rem;
+    padding: 0.5rem;
   }
   i {
     display: inline-block;

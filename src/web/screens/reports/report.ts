@@ -1,39 +1,67 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads and exports the report of a period.
-import type { Duration, Timestamp } from '@bufbuild/protobuf/wkt';
+import type { Duration } from '@bufbuild/protobuf/wkt';
 import type { Incident } from '$proto/incident_pb';
 import { PagerFiguresSchema, ReportService, type GetPagerReportResponse } from '$proto/report_pb';
 import { client, reasonOf } from '../../api/client';
 import { incidents } from '../../api/cluster';
-import { DAY, moment, wire, zone } from '../../api/time';
+import { clock, DAY, isoDate, MINUTE, moment, wire, zone } from '../../api/time';
 import { download } from '../../api/words';
+import { addDays, datesOf, days, type Period, type Preset } from '../../charts/period';
 
-export const WEEK = 7 * DAY;
-const TREND_WEEKS = 8;
+export const REPORT_MS = 2 * MINUTE; // a report may wait for another one
+const DAILY_MAX = 35;
 
-// "7 Dec" for the week "2026-12-07".
-export const weekLabel = (monday: string) =>
-  new Date(monday).toLocaleDateString('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
-
-// The server may not know the browser's name for its zone. The response then names the zone that was used.
-async function getReport(request: {
-  weeks: number;
-  team?: string;
-  teams?: string[];
-  noisiest?: number;
-  pageToken?: string;
-  endsAt?: Pick<Timestamp, 'seconds' | 'nanos'>;
-}) {
-  const reports = client(ReportService);
-  try {
-    return await reports.getPagerReport({ ...request, timeZone: zone.value });
-  } catch (error) {
-    if (reasonOf(error) !== 'UNKNOWN_TIME_ZONE') throw error;
-    return reports.getPagerReport(request);
-  }
+// The last n weeks, including this one.
+function weeks(n: number) {
+  const today = isoDate(clock()),
+    sunday = addDays(today, (7 - new Date(today).getUTCDay()) % 7);
+  return days(addDays(sunday, 1 - 7 * n), sunday);
 }
 
-async function incidentsBetween(from: number, until: number) {
+// The month that is `offset` months after that of the date.
+function month(date: string, offset: number) {
+  const first = (months: number) =>
+    new Date(Date.UTC(+date.slice(0, 4), +date.slice(5, 7) - 1 + months)).toISOString().slice(0, 10);
+  return days(first(offset), addDays(first(offset + 1), -1));
+}
+
+export const PRESETS: Preset[] = [
+  { id: '1w', label: 'This week', period: () => weeks(1) },
+  { id: 'month', label: 'This month', period: () => month(isoDate(clock()), 0) },
+  { id: 'last-month', label: 'Last month', period: () => month(isoDate(clock()), -1) },
+  ...[8, 13, 26, 52].map((n) => ({ id: `${n}w`, label: `Last ${n} weeks`, period: () => weeks(n) })),
+];
+
+const lengthOf = ({ from, until }: Period) => Math.round((until - from) / DAY);
+export const isDaily = (period: Period) => lengthOf(period) <= DAILY_MAX;
+
+// The period of the same length before (-1) or after (1) this one. A month is followed by a month.
+export function neighbour(period: Period, direction: number) {
+  const { from, to } = datesOf(period),
+    shift = direction * lengthOf(period);
+  const isMonth = from.endsWith('-01') && month(from, 0).until === period.until;
+  return isMonth ? month(from, direction) : days(addDays(from, shift), addDays(to, shift));
+}
+
+export type Scope = { team?: string; teams?: string[] };
+
+// Returns the link to the alerts behind a figure, such as "after_hours". `only` narrows the report's period or scope.
+export type LinkTo = (figure: string, only?: Record<string, string>) => string;
+export const linksOf =
+  (period: Period, { team, teams }: Scope): LinkTo =>
+  (figure, only) =>
+    `/reports/alerts?${new URLSearchParams({ figure, ...datesOf(period), ...(team && { team }), ...(teams?.length ? { teams: teams.join() } : {}), ...only })}`;
+
+// The server may not know the browser's name for its zone. The response then names the zone that was used.
+async function getReport(period: Period, more: Scope & { noisiest?: number; pageToken?: string }) {
+  const request = { startsAt: wire(period.from), endsAt: wire(period.until), daily: isDaily(period), ...more };
+  const ask = (timeZone: string) =>
+    client(ReportService).getPagerReport({ ...request, timeZone }, { timeoutMs: REPORT_MS });
+  return ask(zone.value).catch((error) => (reasonOf(error) === 'UNKNOWN_TIME_ZONE' ? ask('') : Promise.reject(error)));
+}
+
+async function incidentsIn({ from, until }: Period) {
   const found: Incident[] = [];
   let pageToken = '';
   do {
@@ -44,28 +72,16 @@ async function incidentsBetween(from: number, until: number) {
   return found.filter(({ declaredAt }) => from <= moment(declaredAt) && moment(declaredAt) < until);
 }
 
-type Scope = { team?: string; teams?: string[] };
-
-// lastMonday names the period's last week; empty means this week. Charts get at least TREND_WEEKS.
-export async function readReport(weeks: number, scope: Scope, lastMonday: string) {
-  const last = Date.parse(lastMonday);
-  const following = last ? await getReport({ weeks: 1, endsAt: wire(last + WEEK + 3 * DAY) }) : undefined;
-  const endsAt = following && Date.parse(following.weeks[0].name) > last ? following.startsAt : undefined;
-  const report = await getReport({ weeks, ...scope, endsAt, noisiest: 10 });
-  const trend = weeks < TREND_WEEKS ? await getReport({ weeks: TREND_WEEKS, ...scope, endsAt }) : report;
-  return {
-    report,
-    trend,
-    past: !!endsAt,
-    incidents: await incidentsBetween(moment(report.startsAt), moment(endsAt) || Infinity),
-  };
-}
+export const readReport = async (period: Period, scope: Scope) => ({
+  report: await getReport(period, { ...scope, noisiest: 10 }),
+  incidents: await incidentsIn(period),
+});
 
 // Adds the rows of the report's later pages. The page token names the period's end.
-export async function withAllRows(report: GetPagerReportResponse, scope: Scope) {
+export async function withAllRows(report: GetPagerReportResponse, period: Period, scope: Scope) {
   let whole = report;
   while (whole.nextPageToken) {
-    const page = await getReport({ weeks: report.weeks.length, ...scope, pageToken: whole.nextPageToken });
+    const page = await getReport(period, { ...scope, pageToken: whole.nextPageToken });
     whole = {
       ...page,
       teams: whole.teams.concat(page.teams),
@@ -77,15 +93,20 @@ export async function withAllRows(report: GetPagerReportResponse, scope: Scope) 
 }
 
 // The columns of `watchfire report pager --csv`. Texts are names and zones, which need no quotes.
-export function exportCsv({ total, weeks, teams, services, people }: GetPagerReportResponse) {
+export function exportCsv({ total, weeks, teams, services, people }: GetPagerReportResponse, daily: boolean) {
   const fields = PagerFiguresSchema.fields.filter(({ fieldKind }) => fieldKind !== 'list');
   const cell = (value: unknown) => {
     if (typeof value === 'string') return value.replace(/^[=+@-]/, "'$&"); // not a formula
     return typeof value === 'object' ? (value as Duration).seconds : typeof value === 'boolean' ? +value : value;
   };
-  const rows = Object.entries({ week: weeks, team: teams, service: services, person: people, total: [total!] }).flatMap(
-    ([by, group]) =>
-      group.map((figures) => [by, ...fields.map(({ localName }) => cell(figures[localName as keyof typeof figures]))]),
+  const rows = Object.entries({
+    [daily ? 'day' : 'week']: weeks,
+    team: teams,
+    service: services,
+    person: people,
+    total: [total!],
+  }).flatMap(([by, group]) =>
+    group.map((figures) => [by, ...fields.map(({ localName }) => cell(figures[localName as keyof typeof figures]))]),
   );
   download(
     `pages-${weeks[0].name}.csv`,
