@@ -94,6 +94,9 @@ await withServer(async (server) => {
     await button(`${verb} 2 alerts`).click();
     await sees(page, done);
   }
+  await sees(page, '25 of 121 alerts');
+  await page.getByRole('link', { name: '1 merged alert' }).click();
+  await sees(page, '1 of 1 alert');
   await sees(page, 'Merged into ALT-160');
 
   step('a note shows again when the alert recurs');

@@ -21,6 +21,7 @@ export const triggeredIn = (teams: string[], everyMs = ALONE_MS) =>
         state: AlertState.TRIGGERED,
         problemsFirst: true,
         count: true,
+        foldMerged: true,
         pageSize: 6,
       }),
     isPagerEvent,
@@ -31,7 +32,15 @@ export const triggeredAlerts = triggeredIn([], 0);
 // The first 200 alerts that are paging the viewer, or that the viewer has acknowledged.
 export const myAlerts = query(
   async () =>
-    (await alerts.listAlerts({ open: true, assignee: await callerName, problemsFirst: true, pageSize: 200 })).alerts,
+    (
+      await alerts.listAlerts({
+        open: true,
+        assignee: await callerName,
+        problemsFirst: true,
+        foldMerged: true,
+        pageSize: 200,
+      })
+    ).alerts,
   isPagerEvent,
 );
 
@@ -43,4 +52,4 @@ export function reloadAlerts() {
 // In degraded mode, alerts change without an event.
 setInterval(() => link.value.state === 'no quorum' && reloadAlerts(), ALONE_MS);
 
-export const summaryOf = ({ latest, signal }: Alert) => latest?.summary || signal?.summary;
+export const summaryOf = ({ title, latest, signal }: Alert) => title || (latest ?? signal!).summary;

@@ -5,8 +5,8 @@ export default [
   { path: '/me', load: () => import('../screens/Me.svelte'), title: 'Profile', key: 'm' },
   { path: '/welcome', load: () => import('../screens/Welcome.svelte') },
   { path: '/login/cli', load: () => import('../screens/CliLogin.svelte') },
-  { path: '/people', load: () => import('../screens/People.svelte'), section: 'settings', title: 'People', order: 0 },
-  { path: '/people/*', load: () => import('../screens/people/Details.svelte'), section: 'settings' },
+  { path: '/people', load: () => import('../screens/People.svelte'), section: 'people', title: 'People', order: 0 },
+  { path: '/people/*', load: () => import('../screens/people/Details.svelte'), section: 'people' },
   {
     path: '/settings/sso',
     load: () => import('../screens/SingleSignOn.svelte'),

@@ -34,7 +34,7 @@ const resources: Screen[] = [
     title: 'Maintenance',
     order: 60,
   },
-  { path: '/teams', load: () => import('../resources/teams'), section: 'settings', title: 'Teams', order: 10 },
+  { path: '/teams', load: () => import('../resources/teams'), section: 'people', title: 'Teams', order: 10 },
   {
     path: '/providers',
     load: () => import('../resources/providers'),

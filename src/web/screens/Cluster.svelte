@@ -10,6 +10,7 @@
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
   import { offer } from '../shell/actions.svelte';
+  import { resourceName } from '../shell/names.svelte';
   import { me } from '../shell/who.svelte';
   import Overview from './cluster/Overview.svelte';
   import Providers from './cluster/Providers.svelte';
@@ -86,11 +87,17 @@
   <Problem text={$status.error || $checks.error || sending.error} />
   {#if $status.data}
     {const s = $derived($status.data)}
-    {#if s.fenceReason}<div class="notice fire"><Icon name="warning" /><p>{capitalise(s.fenceReason)}</p></div>{/if}
+    {#if s.fenceReason}<div class="notice fire">
+        <Icon name="warning" />
+        <p>{capitalise(s.fenceReason)}</p>
+      </div>{/if}
     <!-- The findings include these warnings, but a node that serves no reads has only its status. -->
     {#if s.fenceReason || $findings.error}
       {#each s.warningDetails as { description }, i (i)}
-        <div class="notice warn"><Icon name="warning" /><p>{capitalise(description)}</p></div>
+        <div class="notice warn">
+          <Icon name="warning" />
+          <p>{capitalise(description)}</p>
+        </div>
       {/each}
     {/if}
     <Tiles status={s} {servers} />
@@ -121,7 +128,10 @@
             {#each $findings.data.notChecked as { check, subject, reason }, i (i)}
               <li>
                 <span>
-                  <b>{word(DoctorCheck[check]).replace('url', 'URL')}{subject && `: ${subject}`}</b>
+                  <b>
+                    {word(DoctorCheck[check]).replace('url', 'URL')}{subject &&
+                      `: ${subject.replace(/^provider (.+)/, (_, id) => resourceName('provider', id))}`}
+                  </b>
                   <small>{capitalise(reason).replaceAll('`', '')}</small>
                 </span>
               </li>
@@ -136,9 +146,13 @@
     <Providers {regions} {up} />
 
     <details class="fold card" bind:open={exporting}>
-      <summary><h2 class="grow">Escalation policies and routes as YAML</h2><Icon name="down" /></summary>
+      <summary>
+        <h2 class="grow">Escalation policies and routes as YAML</h2>
+        <Icon name="down" />
+      </summary>
       {#if exporting}
-        {#await import('./cluster/Export.svelte') then { default: Export }}<Export />{:catch}{@render notLoaded()}{/await}
+        {#await import('./cluster/Export.svelte') then { default: Export }}<Export
+          />{:catch}{@render notLoaded()}{/await}
       {/if}
     </details>
   {/if}

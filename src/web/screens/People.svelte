@@ -143,7 +143,7 @@
 
   {#if shown.length}
     <div class="card">
-      <table class="people">
+      <table>
         <thead>
           <tr>
             <th>Name</th><th>Reachability</th><th>Contact methods</th><th>Role</th><th>On call</th><th class="optional">

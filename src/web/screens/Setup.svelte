@@ -167,3 +167,41 @@
     </div>
   {/if}
 </main>
+
+<style>
+  .progress {
+    display: flex;
+    gap: 0.25rem;
+    width: 45%;
+    margin-left: auto;
+  }
+  .progress i {
+    flex: 1;
+    height: 0.375rem;
+    border-radius: 1rem;
+    background: var(--line);
+  }
+  .progress .done {
+    background: var(--ok);
+  }
+  .step + .step {
+    border-top: 1px solid var(--line);
+  }
+  .step > .body {
+    padding: 0.25rem var(--pad) 1.25rem 3.625rem;
+  }
+  @media (max-width: 47.99rem) {
+    .progress {
+      width: 35%;
+    }
+    .step > .body {
+      padding-left: var(--pad);
+    }
+    .step:not([open]) summary small {
+      display: none;
+    }
+    .step :global(.go) {
+      width: 100%;
+    }
+  }
+</style>

@@ -10,7 +10,7 @@
   import MyShift from './MyShift.svelte';
   import { address } from './router.svelte';
   import { screens, type Screen } from './screens';
-  import { permitted, sections } from './sections';
+  import { permitted, sections, TABS } from './sections';
   import { me, nameOf } from './who.svelte';
 
   const { screen, onsearch, onskip }: { screen?: Screen; onsearch: () => void; onskip: () => void } = $props();
@@ -31,12 +31,15 @@
       .filter(({ path }) => `${address.path}/`.startsWith(`${path}/`))
       .sort((a, b) => b.path.length - a.path.length)[0],
   );
+  // The sidebar's entry already leads to the page with its title.
+  const children = $derived(siblings.filter(({ title }) => title !== active?.title));
   const triggered = $derived($triggeredAlerts.data?.counts?.triggered);
   const incidents = $derived($overview.data?.open.length);
 
   $effect(() => {
-    if (current)
-      document.querySelector('.tabs.section [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
+    if (!current) return;
+    for (const link of document.querySelectorAll(':is(.tabs.section, .subnav) [aria-current]'))
+      link.scrollIntoView({ block: 'nearest', inline: 'center' });
   });
 </script>
 
@@ -54,8 +57,8 @@
   </a>
 {/snippet}
 
-{#snippet links(kind?: string)}
-  {#each siblings as page (page.path)}<a
+{#snippet links(pages: Screen[], kind?: string)}
+  {#each pages as page (page.path)}<a
       class={kind}
       href={page.path}
       aria-current={page === current ? 'page' : undefined}
@@ -72,7 +75,7 @@
     {#each entries as entry, i (entry.id)}
       {#if i && entries[i - 1].group !== entry.group}<hr />{/if}
       {@render item(entry)}
-      {#if entry === active && siblings.length}<div class="subnav">{@render links()}</div>{/if}
+      {#if entry === active && children.length}<div class="subnav">{@render links(children)}</div>{/if}
     {/each}
   </nav>
   <footer>
@@ -92,17 +95,23 @@
   <button class="square plain" aria-label="Search" onclick={onsearch}><Icon name="search" /></button>
   <a class="button square plain" href="/me"><Avatar user={me.name} /><span class="off">Profile</span></a>
 </header>
-{#if screen?.title && siblings.length}<nav class="tabs section" aria-label="Section">{@render links('tab')}</nav>{/if}
+{#if screen?.title && siblings.length}<nav class="tabs section" aria-label="Section">
+    {@render links(siblings, 'tab')}
+  </nav>{/if}
 <nav class="tabbar" aria-label="Main">
-  {#each entries.filter(({ group }) => !group) as entry (entry.id)}{@render item(entry)}{/each}
-  <button class="nav-item" aria-current={!!active?.group || undefined} onclick={() => (more = true)}>
+  {#each entries.slice(0, TABS) as entry (entry.id)}{@render item(entry)}{/each}
+  <button
+    class="nav-item"
+    aria-current={(active && entries.indexOf(active) >= TABS) || undefined}
+    onclick={() => (more = true)}
+  >
     <Icon name="menu" />More
   </button>
 </nav>
 {#if more}
   <Dialog title="More" onclose={() => (more = false)}>
     <nav class="nav" aria-label="More">
-      {#each entries.filter(({ group }) => group) as entry (entry.id)}{@render item(entry)}{/each}
+      {#each entries.slice(TABS) as entry (entry.id)}{@render item(entry)}{/each}
     </nav>
   </Dialog>
 {/if}

@@ -5,14 +5,25 @@ import type { Screen } from './screens';
 import { me } from './who.svelte';
 
 export type SectionId =
-  'dashboard' | 'alerts' | 'incidents' | 'oncall' | 'services' | 'probes' | 'status' | 'reports' | 'settings';
+  | 'dashboard'
+  | 'alerts'
+  | 'incidents'
+  | 'oncall'
+  | 'people'
+  | 'services'
+  | 'probes'
+  | 'status'
+  | 'reports'
+  | 'settings';
 
-// Group 0 also forms the tab bar on phones.
+// The first TABS entries also form the tab bar on phones.
+export const TABS = 4;
 export const sections: { id: SectionId; title: string; icon: IconName; group: number }[] = [
   { id: 'dashboard', title: 'Dashboard', icon: 'dashboard', group: 0 },
   { id: 'alerts', title: 'Alerts', icon: 'bell', group: 0 },
   { id: 'incidents', title: 'Incidents', icon: 'flame', group: 0 },
   { id: 'oncall', title: 'On-call', icon: 'calendar', group: 0 },
+  { id: 'people', title: 'People', icon: 'user', group: 0 },
   { id: 'services', title: 'Services', icon: 'box', group: 1 },
   { id: 'probes', title: 'Probes', icon: 'pulse', group: 1 },
   { id: 'status', title: 'Status page', icon: 'globe', group: 1 },

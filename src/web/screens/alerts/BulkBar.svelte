@@ -97,10 +97,53 @@
 
 <style>
   .bulk {
+    position: sticky;
+    bottom: calc(var(--tabbar) + 1rem);
+    z-index: 2;
+    display: flex;
     flex-wrap: wrap;
+    align-items: center;
+    gap: 0.25rem;
+    padding: 0.5rem 0.5rem 0.5rem var(--pad);
+    border-radius: var(--round-2);
+    background: var(--inverse);
+    box-shadow: var(--float);
+    color: #fff;
+  }
+  .bulk :global(.plain) {
+    color: inherit;
+  }
+  .bulk p {
+    display: flex;
+    align-items: baseline;
+    gap: 0 0.75rem;
+    margin-right: auto;
+    white-space: nowrap;
+  }
+  .link {
+    font-size: var(--small);
+  }
+  .go {
+    background: #2465d6;
   }
   .done {
     gap: 0.5rem;
     min-height: 2.875rem;
+  }
+  @media (max-width: 47.99rem) {
+    .bulk {
+      position: fixed;
+      inset: auto 0 var(--tabbar);
+      padding-right: 0.25rem;
+      border-radius: 0;
+      font-size: var(--small);
+    }
+    .bulk p {
+      position: relative;
+      flex-direction: column;
+    }
+    .link::after {
+      inset: 0;
+    }
   }
 </style>

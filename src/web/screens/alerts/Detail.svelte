@@ -1,11 +1,12 @@
 <!-- One alert with its actions: in the list's panel if it has onclose, else on its own page. -->
 <script lang="ts">
-  import { AlertState, BulkAction } from '$proto/alert_pb';
+  import { AlertKind, AlertState, BulkAction } from '$proto/alert_pb';
   import { PolicyService } from '$proto/policy_pb';
   import { ServiceService } from '$proto/service_pb';
-  import { ALONE_MS } from '../../api/alert';
+  import { ALONE_MS, isDuty, isRequest } from '../../api/alert';
   import { client, reasonOf } from '../../api/client';
   import { overview } from '../../api/cluster';
+  import { roomOf } from '../../api/incident';
   import { query } from '../../api/live';
   import { moment, now } from '../../api/time';
   import { changes } from '../../api/words';
@@ -17,7 +18,7 @@
   import Title from '../../parts/Title.svelte';
   import { offer, type Action } from '../../shell/actions.svelte';
   import { teamTitle } from '../../shell/teams.svelte';
-  import { me } from '../../shell/who.svelte';
+  import { me, myName, nameOf } from '../../shell/who.svelte';
   import { declaration } from '../room/declare';
   import { alerts, burns, concernsAlerts, standing, summaryOf, waitsForMe } from './alerts';
   import { updateAlerts } from './bulk';
@@ -36,15 +37,16 @@
 
   const answer = query(
     async () => {
-      const response = await alerts.getAlert({ alertId }),
+      const response = await alerts.getAlert({ alertId, escalatedBy: await myName() }),
         alert = response.alert!;
       const service = alert.service
         ? (await client(ServiceService).getService({ name: alert.service }).catch(ifDeleted))?.service
         : undefined;
-      const policy = service?.policy
-        ? (await client(PolicyService).getPolicy({ name: service.policy }).catch(ifDeleted))?.policy
+      const policyName = alert.policy || service?.policy;
+      const policy = policyName
+        ? (await client(PolicyService).getPolicy({ name: policyName }).catch(ifDeleted))?.policy
         : undefined;
-      return { alert, service, policy, restrictedBy: response.restrictedBy };
+      return { alert, service, policy, restrictedBy: response.restrictedBy, escalatesTo: response.escalatesTo };
     },
     (event) => concernsAlerts(event) || changes('service', 'policy', 'team')(event),
     ALONE_MS,
@@ -54,9 +56,23 @@
   const mayAct = $derived(me.responds && !!alert && alert.state !== AlertState.RESOLVED);
   const restrictedBy = $derived($answer.data?.restrictedBy);
   const unanswered = $derived(!!alert && (alert.state === AlertState.TRIGGERED || waitsForMe(alert)));
-  const isRequest = $derived(!alert?.service); // a person has asked for responders
+  const hasService = $derived(!!alert?.service);
+  const request = $derived(!!alert && isRequest(alert));
+  const duties: Partial<Record<AlertKind, string>> = {
+    [AlertKind.HANDOFF]: 'Review handoff',
+    [AlertKind.TAKEOVER]: 'Review takeover',
+    [AlertKind.SITREP_DUE]: 'Post sitrep',
+  };
+  // Acknowledging such an alert only stops the paging, so the main button leads to its incident.
+  const duty = $derived(alert && isDuty(alert) ? (duties[alert.kind] ?? 'Open incident') : '');
+  const mayResolve = $derived(mayAct && !restrictedBy && !duty);
+  const escalation = $derived.by(() => {
+    const [first, ...rest] = $answer.data?.escalatesTo ?? [];
+    if (!hasService) return request ? 'Decline' : '';
+    return first ? `Escalate to ${nameOf(first)}${rest.length ? ` and ${rest.length} more` : ''}` : 'Escalate';
+  });
   const mayDeclare = $derived(
-    mayAct && !restrictedBy && me.commands && !isRequest && !alert?.drill && !alert?.incidentId,
+    mayAct && !restrictedBy && me.commands && hasService && !alert?.drill && !alert?.incidentId,
   );
   const incidents = $derived(
     ($overview.data?.open ?? []).map(({ incident }) => incident!).filter(({ id }) => id !== alert?.incidentId),
@@ -88,8 +104,10 @@
     key: shortcuts ? key : undefined,
   });
   const others = $derived(
-    isRequest
-      ? [action('Join later', 'snooze', send(alerts.snoozeAlert))]
+    !hasService
+      ? request
+        ? [action('Join later', 'snooze', send(alerts.snoozeAlert))]
+        : []
       : [
           ...(restrictedBy
             ? []
@@ -108,9 +126,10 @@
   offer(() => [
     onclose && { label: 'Close the alert panel', key: 'Escape', run: onclose },
     mayAct && unanswered && action(`Acknowledge ${alertId}`, 'ack', acknowledge, 'a'),
-    mayAct && !restrictedBy && action(`Resolve ${alertId}`, 'resolve', resolve, 'r'),
+    mayResolve && action(`Resolve ${alertId}`, 'resolve', resolve, 'r'),
     mayDeclare && action('Declare an incident', 'declare', declare, 'd'),
-    ...(mayAct ? [action(isRequest ? 'Decline' : 'Escalate', 'escalate', escalate), ...others] : []),
+    mayAct && !!escalation && action(escalation, 'escalate', escalate),
+    ...(mayAct ? others : []),
   ]);
 
   // Where the panel covers the list, the keyboard must follow it.
@@ -139,12 +158,15 @@
   <Problem text={sending.error || $answer.error} />
   {#if mayAct}
     <div class="actions respond">
-      {#if unanswered}<button class="go grow" aria-disabled={sending.busy} onclick={acknowledge}>
-          {isRequest ? 'I am coming' : 'Acknowledge'}
+      {#if duty && alert}<a class="button go grow" href={roomOf(alert.incidentId)}>{duty}</a>{/if}
+      {#if unanswered}<button class={{ go: !duty, grow: !duty }} aria-disabled={sending.busy} onclick={acknowledge}>
+          {request ? 'Accept' : 'Acknowledge'}
         </button>{/if}
-      {#if !restrictedBy}<button class={{ go: !unanswered, grow: !unanswered }} onclick={resolve}>Resolve</button>{/if}
-      <button aria-disabled={sending.busy} onclick={escalate}>{isRequest ? 'Decline' : 'Escalate'}</button>
-      <More actions={others} />
+      {#if mayResolve}<button class={{ go: !unanswered, grow: !unanswered }} onclick={resolve}>Resolve</button>{/if}
+      {#if escalation}<button class="escalate" aria-disabled={sending.busy} onclick={escalate}>
+          <span class="two">{escalation}</span>
+        </button>{/if}
+      {#if others.length}<More actions={others} />{/if}
     </div>
     {#if restrictedBy}
       <div class="notice">
@@ -164,11 +186,11 @@
   <div class="stack tight">
     <Facts {alert} serviceName={service?.displayName || alert.service} />
     <div class="actions">
-      {#each [['Runbook', runbookUrl], [isRequest ? 'Join the call' : 'Source', url]].filter( ([, href]) => /^https?:\/\//i.test(href) ) as [text, href] (text)}
+      {#each [['Runbook', runbookUrl], [request || duty ? 'Join the call' : 'Source', url]].filter( ([, href]) => /^https?:\/\//i.test(href) ) as [text, href] (text)}
         <a class="button compact" {href} title={href} target="_blank" rel="noreferrer">{text}<Icon name="out" /></a>
       {/each}
       {#if mayDeclare}<button class="compact" onclick={declare}><Icon name="flame" />Declare an incident</button>{/if}
-      {#if mayAct && !restrictedBy && !isRequest && incidents.length}<button class="compact" onclick={attach}>
+      {#if mayAct && !restrictedBy && hasService && incidents.length}<button class="compact" onclick={attach}>
           Add to incident
         </button>{/if}
       {#if me.responds && service && !restrictedBy}<button class="compact" onclick={() => (silencing = true)}>
@@ -213,12 +235,25 @@
 {/if}
 
 <style>
-  :global(.panel > dialog) {
-    padding: 0;
+  .respond {
+    flex-wrap: nowrap;
+  }
+  .respond .go {
+    flex: 1 0 auto;
+  }
+  .escalate {
+    flex: 0 1 auto;
+    min-width: 4.5rem;
+    white-space: normal;
   }
   @media (min-width: 48rem) {
     .respond {
-      max-width: 26rem;
+      max-width: 32rem;
+    }
+  }
+  @media (max-width: 47.99rem) {
+    .respond button {
+      padding-inline: 0.625rem;
     }
   }
   @media (max-width: 26rem) {

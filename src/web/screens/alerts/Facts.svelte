@@ -2,8 +2,9 @@
 <script lang="ts">
   import type { Alert, Answer, Label, PagedPerson } from '$proto/alert_pb';
   import { Urgency } from '$proto/contact_pb';
-  import { notNotifiedText } from '../../api/alert';
+  import { isRequest, notNotifiedText } from '../../api/alert';
   import { numberOf } from '../../api/incident';
+  import Name from '../../parts/Name.svelte';
   import Person from '../../parts/Person.svelte';
   import When from '../../parts/When.svelte';
 
@@ -11,7 +12,9 @@
   const PREVIEW = 400; // characters of the details
   let expanded = $state(false);
   const signal = $derived(alert.signal!);
-  const { summary, details } = $derived(alert.latest ?? signal);
+  const text = $derived(alert.latest ?? signal);
+  const details = $derived(alert.detailsDescription || text.details);
+  const monitor = $derived(/^(probe|heartbeat)\/([\w.-]+)$/.exec(signal.key));
   const cuts = $derived([
     ...signal.cutFields,
     ...signal.labels.filter(({ cut }) => cut).map(({ name }) => `label ${name}`),
@@ -23,9 +26,9 @@
     ['Commander page', [alert.commanderCallId]],
   ] as const);
   const responses = $derived(
-    (alert.service
+    (!isRequest(alert)
       ? ['No response', 'Acknowledged', 'Resolved', 'Escalated', 'Snoozed']
-      : ['No response', 'Coming', 'Resolved', 'Declined', 'Later']) satisfies Record<Answer, string>,
+      : ['No response', 'Accepted', 'Resolved', 'Declined', 'Later']) satisfies Record<Answer, string>,
   );
 
   // The first value of a list may be the whole list as JSON, which older matchers compare with.
@@ -72,7 +75,12 @@
   </dd>
   {#if alert.incidentId}<dt>Incident</dt>
     <dd><a href="/i/{numberOf(alert.incidentId)}">{alert.incidentId}</a></dd>{/if}
-  {#if signal.source}<dt>{alert.service ? 'Source' : 'Requested by'}</dt>
+  {#if monitor}
+    {const kind = $derived(monitor[1] as 'probe' | 'heartbeat')}
+    <dt>{kind === 'probe' ? 'Probe' : 'Heartbeat'}</dt>
+    <dd><a href="/{kind}s/{monitor[2]}"><Name {kind} id={monitor[2]} /></a></dd>
+  {/if}
+  {#if signal.source}<dt>{isRequest(alert) ? 'Requested by' : 'Source'}</dt>
     <dd><bdi>{signal.source}</bdi></dd>{/if}
   {#each related as [title, ids] (title)}
     {#if ids[0]}<dt>{title}</dt>
@@ -84,13 +92,13 @@
     <dd><a href="/{signal.runbookText}" target="_blank">Open the runbook</a></dd>
   {:else if signal.runbookText}<dt>Runbook</dt>
     <dd><bdi>{signal.runbookText}</bdi></dd>{/if}
-  {#if summary !== signal.summary}<dt>First sent as</dt>
+  {#if !alert.title && text.summary !== signal.summary}<dt>First sent as</dt>
     <dd><bdi>{signal.summary}</bdi></dd>{/if}
   {#if cuts.length}<dt>{alert.redacted ? 'Redacted or truncated' : 'Truncated'}</dt>
     <dd><bdi>{cuts.join('; ')}</bdi></dd>{/if}
   {#if signal.labels.length}
     <dt>Labels</dt>
-    <dd class="row wrap labels">
+    <dd class="row wrap labels" data-technical>
       {#each signal.labels as label, i (i)}<bdi class="badge dim">
           {label.name}: {valuesOf(label).join(', ')}
         </bdi>{/each}

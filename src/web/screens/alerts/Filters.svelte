@@ -14,9 +14,10 @@
     { title: 'Service', chosen: param('service'), source: services },
     { title: 'Assigned to', chosen: param('assignee'), source: users },
     { title: 'Incident', chosen: param('incident') },
+    { title: 'Merged into', chosen: param('merged') },
   ];
   const active = $derived(filters.filter(({ chosen }) => chosen.value).length + (severity.value ? 1 : 0));
-  let expanded = $state(false);
+  let expanded = $state(!!param('merged').value);
   let input: HTMLInputElement;
   offer(() => [{ label: 'Search alerts', key: '/', cli: 'alert list --search', run: () => input.focus() }]);
 </script>

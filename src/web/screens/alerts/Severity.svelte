@@ -1,14 +1,27 @@
-<!-- An alert's severity, as a shape and a word. -->
+<!-- An alert's severity, as a shape and a word. An alert that a person or Watchfire raised shows its kind instead. -->
 <script lang="ts">
-  import { AlertSeverity, type Alert } from '$proto/alert_pb';
+  import { AlertKind, AlertSeverity, type Alert } from '$proto/alert_pb';
   import { word } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
+  import type { IconName } from '../../parts/icons';
 
+  type Look = [tone: string, icon: IconName];
   const { alert }: { alert: Alert } = $props();
   const severity = $derived(alert.signal!.severity);
+  const kinds: Partial<Record<AlertKind, Look>> = {
+    [AlertKind.RESPONDER_REQUEST]: ['you', 'adduser'],
+    [AlertKind.COMMANDER_REQUEST]: ['you', 'adduser'],
+    [AlertKind.HANDOFF]: ['you', 'repeat'],
+    [AlertKind.TAKEOVER]: ['you', 'repeat'],
+    [AlertKind.COMMANDER_ASSIGNED]: ['you', 'flame'],
+    [AlertKind.SITREP_DUE]: ['warn', 'clock'],
+    [AlertKind.REGION_LOST]: ['fire', 'globe'],
+  };
+  const severities: Partial<Record<AlertSeverity, Look>> = {
+    [AlertSeverity.CRITICAL]: ['fire', 'diamond'],
+    [AlertSeverity.ERROR]: ['warn', 'triangle'],
+  };
+  const [tone, icon] = $derived<Look>(kinds[alert.kind] ?? severities[severity] ?? ['dim', 'circle']);
 </script>
 
-{#if !alert.service}<span class="status dim"><Icon name="voice" />Request</span>
-{:else if severity === AlertSeverity.CRITICAL}<span class="status fire"><Icon name="diamond" />Critical</span>
-{:else if severity === AlertSeverity.ERROR}<span class="status warn"><Icon name="triangle" />Error</span>
-{:else}<span class="status dim"><Icon name="circle" />{word(AlertSeverity[severity])}</span>{/if}
+<span class="status {tone}"><Icon name={icon} />{alert.kindLabel || word(AlertSeverity[severity])}</span>

@@ -7,6 +7,7 @@
   import { clock, wire } from '../../api/time';
   import { count } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
+  import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
   import SilencedMonitors from '../services/SilencedMonitors.svelte';
   import SkippedServices from '../services/SkippedServices.svelte';
@@ -39,8 +40,8 @@
 </script>
 
 <Dialog title="Silence alerts like this" verb="Create silence" {submit} {onclose}>
-  <fieldset>
-    <legend>Alerts of {service} with the same</legend>
+  <fieldset data-technical>
+    <legend>Alerts of <Name kind="service" id={service} /> with the same</legend>
     {#each [...values].filter(([, value]) => value) as [name, value] (name)}
       <label class="tick">
         <input type="checkbox" value={name} bind:group={names} /><span class="two">
@@ -56,7 +57,7 @@
   </label>
   <label>Reason (optional) <input bind:value={comment} dir="auto" /></label>
   {#if !names.length}<div class="notice warn">
-      <p>With nothing ticked, every alert of {service} is silenced.</p>
+      <p>With nothing ticked, every alert of <Name kind="service" id={service} /> is silenced.</p>
     </div>{/if}
   <div aria-live="polite">
     {#await alerts.matchAlerts({ service, matchers }) then { matched, incomplete, alerts: found, silenced, skipped }}

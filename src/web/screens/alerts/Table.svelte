@@ -4,6 +4,9 @@
   import { firstUnnotified, notNotifiedText } from '../../api/alert';
   import { numberOf } from '../../api/incident';
   import { duration, moment, now } from '../../api/time';
+  import { count } from '../../api/words';
+  import Icon from '../../parts/Icon.svelte';
+  import { resourceName } from '../../shell/names.svelte';
   import { me } from '../../shell/who.svelte';
   import { assigneeOf, burns, nextEvent, summaryOf } from './alerts';
   import Severity from './Severity.svelte';
@@ -12,10 +15,11 @@
   interface Props {
     list: Alert[];
     selection?: { selected: Set<string>; total: number; selectAll: () => unknown };
+    folded?: Record<string, number>; // by id, how many merged alerts the list leaves out
     current?: string;
     href?: (number: string) => string;
   }
-  const { list, selection, current, href = (number) => `/alerts/${number}` }: Props = $props();
+  const { list, selection, folded = {}, current, href = (number) => `/alerts/${number}` }: Props = $props();
   const everything = $derived(
     !!selection && selection.selected.size >= selection.total && list.every(({ id }) => selection.selected.has(id)),
   );
@@ -71,10 +75,21 @@
         <td class="name">
           <a href={href(number)} data-row><b class="two"><bdi>{summaryOf(alert)}</bdi></b></a>
           <small>
-            {[alert.id, alert.service, alert.incidentId, alert.count > 1n && `${alert.count} events`]
+            {[
+              alert.id,
+              resourceName('service', alert.service),
+              alert.incidentId,
+              alert.count > 1n && `${alert.count} events`,
+            ]
               .filter(Boolean)
               .join(' · ')}
           </small>
+          {#if folded[alert.id]}
+            <a class="badge you merged" href="/alerts?merged={alert.id}">
+              {count(folded[alert.id], 'merged alert')}<Icon name="right" />
+            </a>
+          {/if}
+          {#if alert.silence}<span class="badge dim"><Icon name="mute" />Silenced</span>{/if}
           {#if unsent}<small class="warn unsent">{unsent}</small>{/if}
         </td>
         <td><Severity {alert} /></td>
@@ -96,6 +111,10 @@
   .status-column {
     width: 8rem;
   }
+  .merged {
+    position: relative;
+    z-index: 1;
+  }
   .unsent {
     display: block;
     white-space: normal;
@@ -106,5 +125,33 @@
     overflow: hidden;
     text-overflow: ellipsis;
     vertical-align: bottom;
+  }
+  .pick {
+    width: 1%;
+    text-align: right;
+  }
+  tbody tr:has(.pick :checked) {
+    background: var(--you-wash);
+  }
+  @media (max-width: 47.99rem) {
+    tr:has(.pick) {
+      padding-left: 3rem;
+    }
+    td.pick {
+      position: absolute;
+      inset: 0 auto 0 0;
+      z-index: 1;
+      width: 3rem;
+    }
+    .pick label {
+      display: block;
+      height: 100%;
+      padding-top: 0.6875rem;
+      text-align: center;
+    }
+    .pick input {
+      width: 1.25rem;
+      height: 1.25rem;
+    }
   }
 </style>

@@ -6,16 +6,17 @@ import { myTeams } from '../../shell/teams.svelte';
 import { alerts } from './alerts';
 
 const PAGE_SIZE = 25;
-const PARAMS = ['q', 'state', 'team', 'service', 'severity', 'assignee', 'incident'];
+const PARAMS = ['q', 'state', 'team', 'service', 'severity', 'assignee', 'incident', 'merged'];
 const read = (name: string) => param(name).value;
 
 export const currentFilter = () => ({
   query: read('q').trim(),
   team: read('team'),
-  teams: read('team') || read('service') || read('incident') ? [] : myTeams.filter, // a narrower choice wins
+  teams: read('team') || read('service') || read('incident') || read('merged') ? [] : myTeams.filter, // a narrower choice wins
   service: read('service'),
   assignee: read('assignee'),
   incidentId: read('incident'),
+  mergedInto: read('merged'),
   state: (Number(AlertState[read('state').toUpperCase() as keyof typeof AlertState]) || 0) as AlertState,
   severity: (Number(AlertSeverity[read('severity').toUpperCase() as keyof typeof AlertSeverity]) || 0) as AlertSeverity,
 });
@@ -37,6 +38,7 @@ export async function search(filter: Filter, pages: number) {
   const open = filter.state !== AlertState.RESOLVED,
     wanted = pages * PAGE_SIZE;
   const found = new Map<string, Alert>(); // an alert that changes its state can be on two pages
+  const folded: Record<string, number> = {};
   let page,
     requests = 0;
   do {
@@ -46,12 +48,18 @@ export async function search(filter: Filter, pages: number) {
       open,
       count: open,
       problemsFirst: open,
+      foldMerged: open,
       pageToken,
       pageSize: Math.min(wanted - found.size, 1000),
     });
-    for (const alert of page.alerts) found.set(alert.id, alert);
+    for (const [i, alert] of page.alerts.entries()) {
+      found.set(alert.id, alert);
+      folded[alert.id] = page.folded[i];
+    }
   } while (page.nextPageToken && found.size < wanted && ++requests < pages);
-  const { counts } = open ? page : await alerts.listAlerts({ ...filter, open: true, count: true, pageSize: 1 });
-  return { list: [...found.values()], counts, more: !!page.nextPageToken, incomplete: page.incomplete };
+  const { counts } = open
+    ? page
+    : await alerts.listAlerts({ ...filter, open: true, count: true, foldMerged: true, pageSize: 1 });
+  return { list: [...found.values()], folded, counts, more: !!page.nextPageToken, incomplete: page.incomplete };
 }
 export type Results = Awaited<ReturnType<typeof search>>;

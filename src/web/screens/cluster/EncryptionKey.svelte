@@ -7,6 +7,7 @@
   import { count } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import { resourceName, type Kind } from '../../shell/names.svelte';
 
   const encryption = client(EncryptionService);
   const progress = query(
@@ -24,7 +25,7 @@
   function placeOf({ kind, name }: StoredSecret): [label: string, href: string] {
     if (kind === 'oidc') return ['Single sign-on', '/settings/sso'];
     if (['provider', 'probe', 'webhook'].includes(kind))
-      return [`${kind[0].toUpperCase()}${kind.slice(1)} ${name}`, `/${kind}s/${name}`];
+      return [`${kind[0].toUpperCase()}${kind.slice(1)} ${resourceName(kind as Kind, name)}`, `/${kind}s/${name}`];
     return ['S3 secret access key', '/cluster/settings'];
   }
 </script>

@@ -32,11 +32,13 @@
 <div class="body stack tight">
   <Problem text={$yaml.error} />
   {#if $yaml.data === ''}
-    <p class="dim">There are too many to show here. <code>watchfire export</code> writes all of them as YAML.</p>
+    <p class="dim">
+      There are too many to show here. <code data-technical>watchfire export</code> writes all of them as YAML.
+    </p>
   {:else if $yaml.data}
     <div><Copy text={$yaml.data} label="Copy as YAML" bind:this={copier} /></div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <pre tabindex="0" role="group" aria-label="YAML"><code>{$yaml.data}</code></pre>
+    <pre tabindex="0" role="group" aria-label="YAML" data-technical><code>{$yaml.data}</code></pre>
   {/if}
 </div>
 

@@ -3,6 +3,7 @@
   import type { ServerChecks } from '$proto/doctor_pb';
   import { duration, span } from '../../api/time';
   import Problem from '../../parts/Problem.svelte';
+  import { resourceName } from '../../shell/names.svelte';
   import { me } from '../../shell/who.svelte';
   import { settings } from './clusterSettings';
 
@@ -13,7 +14,7 @@
     'Cluster settings': [
       ['Public URL', valueOf('pager.public_url') || 'Not set'],
       ['Domain', valueOf('public.name') || 'Not set'],
-      ['Self-monitoring', policy ? `Pages the policy ${policy}` : 'Pages the admins'],
+      ['Self-monitoring', policy ? `Pages the policy ${resourceName('policy', policy)}` : 'Pages the admins'],
       ['External heartbeat', valueOf('pager.heartbeat_url') ? 'On' : 'Off'],
     ],
     Backups: [

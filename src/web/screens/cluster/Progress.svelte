@@ -122,7 +122,8 @@
       {@render command('Run this on the new server, with an empty data directory', `watchfired serve --join ${token}`)}
       {@render command('Or, with the package, add this line to /etc/default/watchfired', `WATCHFIRED_JOIN=${token}`)}
       <small>
-        With the package, then run <code>systemctl enable --now watchfired</code>. The token works once, and expires at
+        With the package, then run <code data-technical>systemctl enable --now watchfired</code>. The token works once,
+        and expires at
         {local(plan.expiresAt!)}. Keep it secret: until it is used, it gives access to all data.
       </small>
     {:else if step === 'join'}

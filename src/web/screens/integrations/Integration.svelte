@@ -92,7 +92,15 @@
 
 <style>
   .connect {
-    background: var(--paper);
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+    gap: 1.5rem;
+    padding: var(--pad);
+  }
+  @media (max-width: 77.99rem) {
+    .connect {
+      grid-template-columns: minmax(0, 1fr);
+    }
   }
   .connect :global(button) {
     min-height: var(--touch-2);

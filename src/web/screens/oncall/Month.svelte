@@ -141,9 +141,67 @@
     overflow: hidden;
     container-type: inline-size;
   }
+  .week,
+  .weekdays {
+    display: grid;
+    grid-template-columns: repeat(7, minmax(0, 1fr));
+    color: var(--ink-2);
+    font-size: var(--tiny);
+  }
+  .weekdays span {
+    padding: 0.375rem 0.625rem;
+    background: var(--canvas);
+    font-weight: 500;
+  }
+  .week {
+    padding-bottom: 0.625rem;
+    border-top: 1px solid var(--line);
+    background: linear-gradient(to left, var(--line) 1px, transparent 1px) 0 0 / calc((100% + 1px) / 7) 100%;
+  }
+  .week > time {
+    justify-self: start;
+    margin: 0.3125rem 0.25rem;
+    padding: 0.0625rem 0.375rem;
+    border-radius: 1rem;
+  }
+  .week > time[aria-current] {
+    background: var(--ink);
+    color: var(--paper);
+    font-weight: 600;
+  }
   .shift {
-    height: auto;
-    margin: 0;
+    display: flex;
+    flex-direction: column;
+    justify-content: center;
+    padding: 0 0.5rem;
+    overflow: hidden;
+    border-left: 3px solid var(--solid);
+    border-radius: 0.3125rem;
+    background: var(--tint);
+    color: var(--tone);
+    line-height: 1.3;
+    white-space: nowrap;
+  }
+  .shift b {
+    font-size: 0.8125rem;
+  }
+  .changed {
+    border: 1px dashed var(--tone);
+    border-left: 3px solid var(--solid);
+  }
+  .gap {
+    border: 1px solid var(--fire);
+    background: var(--fire-wash);
+    color: var(--fire);
+  }
+  @media (max-width: 47.99rem) {
+    .shift {
+      padding: 0 0.1875rem;
+      font-size: 0.6875rem;
+    }
+    .shift b {
+      font-size: var(--tiny);
+    }
   }
   .shift > * {
     overflow: hidden;

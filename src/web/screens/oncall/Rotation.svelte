@@ -50,6 +50,15 @@
     background: var(--paper);
   }
   li {
-    padding-left: 0.625rem;
+    display: flex;
+    align-items: center;
+    gap: 0.5rem;
+    padding: 0.1875rem 0.25rem 0.1875rem 0.625rem;
+  }
+  @media (max-width: 47.99rem) {
+    li {
+      gap: 0.125rem;
+      padding: 0 0 0 0.625rem;
+    }
   }
 </style>

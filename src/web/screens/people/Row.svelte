@@ -97,4 +97,41 @@
   .nav-item {
     justify-content: start;
   }
+  .methods {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.25rem 0.75rem;
+  }
+  .methods .status {
+    font-weight: 400;
+  }
+  .menu {
+    position: relative;
+  }
+  .nav {
+    position: absolute;
+    top: 0;
+    right: 100%;
+    z-index: 3;
+    padding: 0.25rem;
+    border: 1px solid var(--line-2);
+    border-radius: 0.5rem;
+    background: var(--paper);
+    box-shadow: var(--float);
+  }
+  tr:nth-last-child(-n + 3) .nav {
+    top: auto;
+    bottom: 0;
+  }
+  @media (max-width: 47.99rem) {
+    tr {
+      padding-left: 3.625rem;
+    }
+    .full {
+      order: 1;
+    }
+    .person {
+      margin-left: -2.625rem;
+    }
+  }
 </style>

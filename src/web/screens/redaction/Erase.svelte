@@ -3,6 +3,7 @@
   import { RedactionService } from '$proto/redaction_pb';
   import { client } from '../../api/client';
   import Dialog from '../../parts/Dialog.svelte';
+  import { nameOf } from '../../shell/who.svelte';
   import Preview from './Preview.svelte';
 
   const { onclose }: { onclose: () => void } = $props();
@@ -32,7 +33,7 @@
 </script>
 
 {#if previewing}
-  <Preview title="Erase {erase.name}" verb="Erase permanently" request={{ erase }} {submit} onclose={closed}>
+  <Preview title="Erase {nameOf(erase.name)}" verb="Erase permanently" request={{ erase }} {submit} onclose={closed}>
     Earlier backups and sent messages keep the data.
   </Preview>
 {:else}

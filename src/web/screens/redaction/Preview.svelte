@@ -52,7 +52,7 @@
   {/if}
   {#if rows.length}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-    <ul class="boxed list" aria-label="Matches" tabindex="0">
+    <ul class="boxed list" aria-label="Matches" data-technical tabindex="0">
       {#each rows as match (match)}
         <li>
           <small>

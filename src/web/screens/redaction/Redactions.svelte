@@ -26,7 +26,7 @@
   }
 
   const columns: Column<RedactionJob>[] = [
-    { label: 'Target', cell: ({ target }) => target },
+    { label: 'Target', cell: ({ target }) => target.replace(/^user (.+)/, (_, user) => `Former user ${nameOf(user)}`) },
     {
       label: 'Status',
       cell: ({ finishedAt, remaining }) =>

@@ -83,4 +83,27 @@
   .token {
     padding: 0.3125rem 0.625rem;
   }
+  .levels > li {
+    position: relative;
+    display: flex;
+    gap: 0.75rem;
+  }
+  .levels > li:not(:last-child) {
+    padding-bottom: 1.125rem;
+  }
+  .levels > li:not(:last-child)::before {
+    content: '';
+    position: absolute;
+    inset: 2.375rem auto -0.125rem 0.78rem;
+    border-left: 1px solid var(--line-2);
+  }
+  .levels .number {
+    margin-top: 0.4375rem;
+  }
+  .levels .stack {
+    gap: 0.5rem;
+  }
+  .last {
+    min-height: 2.5rem;
+  }
 </style>

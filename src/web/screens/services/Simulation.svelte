@@ -82,4 +82,30 @@
   section.card > div.body {
     align-content: start;
   }
+  .timeline > li {
+    position: relative;
+    display: flex;
+    gap: 0.75rem;
+  }
+  .timeline > li:not(:last-child) {
+    padding-bottom: 1.125rem;
+  }
+  .timeline > li:not(:last-child)::before {
+    content: '';
+    position: absolute;
+    inset: 2.25rem auto 0.25rem 4.97rem;
+    border-left: 1px solid var(--line-2);
+  }
+  .timeline b {
+    font-weight: 500;
+  }
+  .when {
+    flex: none;
+    width: 3.25rem;
+    padding-top: 0.375rem;
+    color: var(--ink-2);
+    font-size: 0.8125rem;
+    text-align: right;
+    white-space: nowrap;
+  }
 </style>
