@@ -122,7 +122,7 @@ target_compile_definitions(test_probe_check PRIVATE
 target_link_options(test_probe_lookout PRIVATE
   -Wl,--wrap=wf_check_start,--wrap=wf_check_cancel,--wrap=wf_checker_lookups,--wrap=wf_port_ask
   -Wl,--wrap=wf_state_probe,--wrap=wf_state_probe_names,--wrap=wf_state_probe_overview
-  -Wl,--wrap=wf_state_vital_alerts)
+  -Wl,--wrap=wf_state_vital_alerts,--wrap=wf_state_vitals)
 
 # Memory that runs out: what our objects allocate can be refused.
 target_link_options(test_replication_node_memory PRIVATE

@@ -94,3 +94,41 @@ void wf_glance_measure(struct wf_glance *g, struct wf_gauge *gauge, int64_t now)
     if (gauge->known) // in tenths, rounded to the worse
         gauge->value = (latency ? (us + 99) / 100 : 1000 * passing / all) * (WF_GAUGE_ONE / 10);
 }
+
+// Returns NULL if the vital has no history. Requires the lock.
+static struct wf_glance_vital *history_of(struct wf_glance *g, const Wf__Vital *v)
+{
+    for (size_t i = 0; i < WF_VITALS_MAX; i++)
+        if (g->vitals[i].source == v->source && strcmp(g->vitals[i].name, v->name) == 0)
+            return &g->vitals[i];
+    return NULL;
+}
+
+void wf_glance_record(struct wf_glance *g, const Wf__Vital *v, int64_t now, wf_unix_ms time)
+{
+    struct wf_gauge gauge = {.vital = v};
+
+    wf_glance_measure(g, &gauge, now);
+    pthread_mutex_lock(&g->lock);
+    struct wf_glance_vital *kept = history_of(g, v);
+    if (!kept) {
+        kept = g->vitals;
+        for (size_t i = 1; i < WF_VITALS_MAX; i++)
+            if (g->vitals[i].recorded_at < kept->recorded_at)
+                kept = &g->vitals[i];
+        *kept = (struct wf_glance_vital){.source = v->source};
+        snprintf(kept->name, sizeof kept->name, "%s", v->name);
+    }
+    kept->recorded_at = time;
+    if (gauge.known)
+        wf_gauge_history_put(&kept->history, time, gauge.value);
+    pthread_mutex_unlock(&g->lock);
+}
+
+void wf_glance_history(struct wf_glance *g, const Wf__Vital *v, struct wf_gauge_history *out)
+{
+    pthread_mutex_lock(&g->lock);
+    const struct wf_glance_vital *kept = history_of(g, v);
+    *out = kept ? kept->history : (struct wf_gauge_history){0};
+    pthread_mutex_unlock(&g->lock);
+}

@@ -558,6 +558,9 @@ void wf_lookout_beat(struct wf_lookout *l, int64_t now)
     if (!reads || !l->o.glance)
         return;
     show_votes(l);
+    for (size_t i = 0; i < l->n_gauges; i++)
+        if (l->gauges[i].vital->n_probes > 0)
+            wf_glance_record(l->o.glance, l->gauges[i].vital, now, l->history.time);
     for (size_t i = 0; i < l->n_vitals; i++)
         judge_vital(l, &l->vitals[i]);
 }

@@ -58,6 +58,8 @@ struct wf_lookout {
     uint8_t n_makers;
     struct wf_vital_watch vitals[WF_VITALS_MAX];
     size_t n_vitals;
+    struct wf_gauge gauges[WF_VITALS_MAX]; // all health metrics, for their history
+    size_t n_gauges;
     struct wf_arena kept;  // has the impaired regions and the vitals
     struct wf_arena arena; // of one step
     struct wf_history history;

@@ -177,6 +177,10 @@ static bool read_vitals(struct wf_lookout *l)
         l->vitals[i].alert = alerts[i];
         l->vitals[i].revision = alerts[i].vital->revision;
     }
+    if (rc == WF_OK)
+        rc = wf_state_vitals(l->o.reader, &l->kept, l->gauges, &l->n_gauges, &err);
+    if (rc != WF_OK)
+        l->n_gauges = 0;
     return rc == WF_OK;
 }
 

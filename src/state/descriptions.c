@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/descriptions.h"
 
+#include <string.h>
+
 #include "proto/fields.h"
 #include "state/core/audience.h"
 #include "state/core/events.h"
@@ -29,6 +31,22 @@ static void describe_proof_line(struct walk *w, Wf__ProofLine *line)
     line->description = e ? e->description : line->text;
 }
 
+static void describe_timeline_line(struct walk *w, Wf__TimelineLine *line)
+{
+    const Wf__Event *e = described_event(w, line->seq);
+
+    wf_describe_timeline_line(w->to, line, e);
+    if (!e || !e->actor || e->actor->role == WF__ROLE__INGEST)
+        return;
+    w->to->seq = e->seq;
+    const char *name = e->actor->kind == WF__ACTOR_KIND__NODE
+                           ? "Watchfire"
+                           : w->to->display_name(w->to->ctx, e->actor->name);
+    w->to->seq = 0;
+    if (!name || !(line->actor_name = wf_arena_copy(w->to->arena, name, strlen(name))))
+        line->actor_name = line->actor;
+}
+
 // Only incidents have long texts, in which the reader needs to be shown the passage.
 static void describe_hit(struct walk *w, Wf__SearchHit *hit)
 {
@@ -48,7 +66,6 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
 {
     const ProtobufCMessageDescriptor *type = m->descriptor;
     Wf__AuditEntry *entry = (void *)m;
-    Wf__TimelineLine *line = (void *)m;
     Wf__Contact *contact = (void *)m;
 
     if (type == &wf__event__descriptor)
@@ -60,7 +77,7 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
     else if (type == &wf__audit_entry__descriptor)
         wf_describe_audit_entry(w->to, entry, described_event(w, entry->seq));
     else if (type == &wf__timeline_line__descriptor)
-        wf_describe_timeline_line(w->to, line, described_event(w, line->seq));
+        describe_timeline_line(w, (Wf__TimelineLine *)m);
     else if (type == &wf__paged_person__descriptor)
         describe_person(w, (Wf__PagedPerson *)m);
     else if (type == &wf__contact__descriptor)

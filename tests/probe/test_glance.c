@@ -37,10 +37,44 @@ static void only_fresh_votes_of_enough_regions_make_a_whole_number(void **state)
     is(WF__VITAL_SOURCE__LATENCY, "partial", 1, 21, true);
 }
 
+static void a_history_has_the_last_number_of_each_minute(void **state)
+{
+    enum { START = 1000 * WF_GAUGE_MINUTE_MS };
+    Wf__Vital v = {.name = "web",
+                   .source = WF__VITAL_SOURCE__LATENCY,
+                   .probes = (const char *[]){"up"},
+                   .n_probes = 1};
+    Wf__VitalReading r = WF__VITAL_READING__INIT;
+    struct wf_gauge_history history;
+    struct wf_arena a;
+
+    (void)state;
+    wf_arena_init_sure(&a);
+    for (uint32_t i = 0; i < 4; i++) {
+        wf_glance_begin(&glance);
+        wf_glance_add(&glance, "up", true, (struct wf_region_vote[]){PASSES(1000 * (i + 1))}, 1);
+        wf_glance_end(&glance, 1);
+        wf_glance_record(&glance, &v, 1, START + (int64_t)i * 30000);
+    }
+    wf_glance_record(&glance, &v, 60000, START + 120000); // the votes are stale
+    wf_glance_history(&glance, &v, &history);
+    wf_gauge_history_show(&a, &history, START + 120000, &r);
+    assert_int_equal(r.n_last_hour, WF_GAUGE_MINUTES);
+    assert_string_equal(r.last_hour[57], "2");
+    assert_string_equal(r.last_hour[58], "4");
+    assert_string_equal(r.last_hour[59], "");
+    v.source = WF__VITAL_SOURCE__AVAILABILITY;
+    wf_glance_history(&glance, &v, &history);
+    wf_gauge_history_show(&a, &history, START + 120000, &r);
+    assert_int_equal(r.n_last_hour, 0);
+    wf_arena_free(&a);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_fresh_votes_of_enough_regions_make_a_whole_number),
+        cmocka_unit_test(a_history_has_the_last_number_of_each_minute),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -55,6 +55,7 @@ typeof(wf_state_probe) __wrap_wf_state_probe;
 typeof(wf_state_probe_names) __wrap_wf_state_probe_names;
 typeof(wf_state_probe_overview) __wrap_wf_state_probe_overview;
 typeof(wf_state_vital_alerts) __wrap_wf_state_vital_alerts;
+typeof(wf_state_vitals) __wrap_wf_state_vitals;
 typeof(wf_board_time) __wrap_wf_board_time;
 // NOLINTEND(bugprone-reserved-identifier)
 
@@ -130,6 +131,14 @@ int __wrap_wf_state_probe_overview(struct wf_state_reader *r, struct wf_probe_ov
 int __wrap_wf_state_vital_alerts(struct wf_state_reader *r, struct wf_arena *a,
                                  struct wf_vital_alert out[WF_VITALS_MAX], size_t *n,
                                  struct wf_err *err)
+{
+    (void)r, (void)a, (void)out, (void)err;
+    *n = 0;
+    return WF_OK;
+}
+
+int __wrap_wf_state_vitals(struct wf_state_reader *r, struct wf_arena *a,
+                           struct wf_gauge out[WF_VITALS_MAX], size_t *n, struct wf_err *err)
 {
     (void)r, (void)a, (void)out, (void)err;
     *n = 0;

@@ -11,7 +11,7 @@
 #include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"
 
-enum { TEXT_MAX = 256 * 1024 };
+enum { TEXT_MAX = 256 * 1024, TIMELINE_LINES = 40 };
 
 static void put_filled(const struct wf_cli *cli, const char *text, const ProtobufCMessage *msg)
 {
@@ -104,6 +104,30 @@ static void put_status(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
                    &b->base);
 }
 
+static bool is_later(const Wf__TimelineLine *x, const Wf__TimelineLine *y)
+{
+    int64_t gap = wf_timestamp_ms(x->at) - wf_timestamp_ms(y->at);
+    return gap != 0 ? gap > 0 : x->seq > y->seq;
+}
+
+// Merges in the lines about alerts and responder requests, as far back as the incident's own lines go.
+static void put_timeline(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
+{
+    Wf__TimelineLine *lines[TIMELINE_LINES];
+    Wf__GetBriefResponse merged = *b;
+    size_t own = b->n_timeline, others = b->n_alert_timeline, first = TIMELINE_LINES;
+    while (first > 0 && (own > 0 || (others > 0 && !b->timeline_cut))) {
+        bool other = others > 0 &&
+                     (own == 0 || is_later(b->alert_timeline[others - 1], b->timeline[own - 1]));
+        lines[--first] = other ? b->alert_timeline[--others] : b->timeline[--own];
+    }
+    merged.timeline = lines + first;
+    merged.n_timeline = TIMELINE_LINES - first;
+    put_list(cli, "Timeline", &merged.base, "timeline");
+    if (b->timeline_cut || own + others > 0)
+        put_filled(cli, "  Earlier events: watchfire log show {incident.id} --all\n", &b->base);
+}
+
 static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
 {
     wf_cli_put_health(cli, b->health, b->n_health);
@@ -121,9 +145,7 @@ static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
     put_list(cli, "Open tasks", &b->base, "tasks");
     put_list(cli, "Vendor tickets", &b->base, "vendor_tickets");
     put_list(cli, "Links", &b->base, "links");
-    put_list(cli, "Timeline", &b->base, "timeline");
-    if (b->timeline_cut)
-        put_filled(cli, "  Earlier events: watchfire log show {incident.id} --all\n", &b->base);
+    put_timeline(cli, b);
     if (b->read && b->read->stale)
         fputc('\n', cli->out);
     wf_print_staleness(&cli->printer, &b->base);

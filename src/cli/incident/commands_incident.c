@@ -176,12 +176,13 @@ static const struct wf_cli_command commands[] = {
 const struct wf_cli_part wf_cli_incident = {
     .nouns = NOUNS({"incident", "inc", "Declare, update and resolve incidents"}),
     .commands = commands,
-    .tables = TABLES({&wf__incident__descriptor,
-                      COLUMNS(TEXT("ID", "id"), TEXT("STATE", "state"),
-                              TEXT("SEVERITY", "severity"), TEXT("GOES ON AS", "duplicate_of"),
-                              TEXT("IC", "commander"), AGO("DECLARED", "declared_at"),
-                              AGO("UPDATED", "updated_at"), TEXT("TITLE", "title"))},
-                     {&wf__timeline_line__descriptor,
-                      COLUMNS(NUMBER("SEQ", "seq"), UTC("TIME", "at"), TEXT("WHO", "actor"),
-                              NUMBER("CORRECTED IN", "corrected_by"),
-                              DESCRIBED("WHAT", "description", "text"))})};
+    .tables = TABLES(
+        {&wf__incident__descriptor,
+         COLUMNS(TEXT("ID", "id"), TEXT("STATE", "state"), TEXT("SEVERITY", "severity"),
+                 TEXT("GOES ON AS", "duplicate_of"), TEXT("IC", "commander"),
+                 AGO("DECLARED", "declared_at"), AGO("UPDATED", "updated_at"),
+                 TEXT("TITLE", "title"))},
+        {&wf__timeline_line__descriptor,
+         COLUMNS(NUMBER("SEQ", "seq"), UTC("TIME", "at"), DESCRIBED("WHO", "actor_name", "actor"),
+                 NUMBER("CORRECTED IN", "corrected_by"),
+                 DESCRIBED("WHAT", "description", "text"))})};

@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-// The alerts in a post-mortem's timeline. They are computed on each read and never stored.
+// What an incident's alerts and responder requests add to its timeline. Their events belong to no
+// incident, so the lines are computed on each read and never stored.
 #ifndef WF_STATE_ALERT_TIMELINE_H
 #define WF_STATE_ALERT_TIMELINE_H
 
 #include "state/core/reader.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 
-// Merges into p->timeline, by time, when the incident's oldest alerts were triggered and first
-// acknowledged. The new timeline lives in the arena.
+// Returns the number of lines in *out, oldest first, in the arena: the triggers and acknowledgements
+// of the incident's oldest alerts, the newest notes of all its alerts, and the responder requests that
+// people made, with the responses. base/limits/reports.h has the limits.
+size_t wf_timeline_of_alerts(struct wf_db *db, struct wf_arena *a, const char *incident_id,
+                             Wf__TimelineLine ***out);
+
+// Merges those lines into p->timeline, by time. The new timeline lives in the arena.
 void wf_timeline_add_alerts(struct wf_db *db, struct wf_arena *a, Wf__Postmortem *p);
 
 #endif

@@ -28,6 +28,43 @@ static struct wf_gauge last_pushed(struct wf_db *db, const Wf__Vital *v)
                              .pushed_at = at};
 }
 
+// --- the last hour -------------------------------------------------------------------------------
+// A WF_MARK_VITAL_MINUTE is the last number of a minute, doubled and plus one, because a mark of 0 has no
+// row. Its part is the minute since 1970, padded so that parts sort by time.
+
+static const char *minute_part(struct wf_arena *a, int64_t minute)
+{
+    return wf_arena_printf(a, "%012lld", (long long)minute);
+}
+
+static void remember(struct wf_op *op, const char *name, int64_t value)
+{
+    int64_t minute = op->time / WF_GAUGE_MINUTE_MS;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return;
+    wf_db_run(&op->s->db, "DELETE FROM marks WHERE kind = ? AND name = ? AND part <= ?", "iss",
+              (int64_t)WF_MARK_VITAL_MINUTE, name,
+              minute_part(op->arena, minute - WF_GAUGE_MINUTES));
+    wf_mark_set(&op->s->db, WF_MARK_VITAL_MINUTE, name, minute_part(op->arena, minute),
+                2 * value + 1);
+}
+
+int wf_state_vital_history(struct wf_state_reader *r, const char *name,
+                           struct wf_gauge_history *out, struct wf_err *err)
+{
+    sqlite3_stmt *q = wf_db_query(r->db, "SELECT part, n FROM marks WHERE kind = ? AND name = ?",
+                                  "is", (int64_t)WF_MARK_VITAL_MINUTE, name);
+
+    *out = (struct wf_gauge_history){0};
+    while (wf_db_next(r->db, q))
+        wf_gauge_history_put(out, (wf_unix_ms)sqlite3_column_int(q, 0) * WF_GAUGE_MINUTE_MS,
+                             sqlite3_column_int64(q, 1) >> 1);
+    return wf_reader_finish(r, WF_OK, err);
+}
+
+// --- the resource --------------------------------------------------------------------------------
+
 // Returns the number, or absent for an empty or a refused text.
 static int64_t need_number(struct wf_op *op, const char *field, const char *text, int64_t absent)
 {
@@ -124,8 +161,11 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Vital *old = before, *v = after;
 
-    if (old && (!v || v->source != old->source || strcmp(v->unit, old->unit) != 0))
+    if (old && (!v || v->source != old->source || strcmp(v->unit, old->unit) != 0)) {
         wf_marks_drop(&op->s->db, WF_MARK_VITAL, old->name);
+        if (wf_has_schema(op, WF_SCHEMA_4))
+            wf_marks_drop(&op->s->db, WF_MARK_VITAL_MINUTE, old->name);
+    }
     wf_vital_alert_changed(op, old, v);
     if (!v)
         return;
@@ -171,6 +211,7 @@ void wf_vital_push(struct wf_op *op, const Wf__PushVitalRequest *r)
         return;
     wf_mark_set(&op->s->db, WF_MARK_VITAL, r->name, "value", g.value);
     wf_mark_set(&op->s->db, WF_MARK_VITAL, r->name, "at", op->time);
+    remember(op, r->name, g.value);
     wf_vital_alert_follow(op, &g);
     Wf__PushVitalResponse *answer =
         WF_NEW(op->arena, Wf__PushVitalResponse, wf__push_vital_response__init);
@@ -182,6 +223,9 @@ void wf_vitals_set_back(struct wf_op *op, int64_t ms)
 {
     wf_db_run(&op->s->db, "UPDATE marks SET n = n - ? WHERE kind = ? AND part = 'at'", "ii", ms,
               (int64_t)WF_MARK_VITAL);
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(&op->s->db, "DELETE FROM marks WHERE kind = ?", "i",
+                  (int64_t)WF_MARK_VITAL_MINUTE);
 }
 
 // The open query keeps one snapshot for the others.

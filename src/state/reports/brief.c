@@ -5,6 +5,7 @@
 #include "state/core/events.h"
 #include "state/incident/notes.h"
 #include "state/paging/alerts/muster.h"
+#include "state/practice/alert_timeline.h"
 
 enum { TIMELINE_LINES = 20 };
 
@@ -80,4 +81,6 @@ void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__
     links(db, a, (int64_t)incident, b);
     wf_muster_brief(db, a, incident, b);
     timeline(db, a, (int64_t)incident, b);
+    b->n_alert_timeline = wf_timeline_of_alerts(
+        db, a, wf_arena_printf(a, "INC-%llu", (unsigned long long)incident), &b->alert_timeline);
 }

@@ -61,6 +61,16 @@ static void on_call(void *ctx, struct wf_call *call)
     wf_duration_init(&age, 180000);
     info.age = &age;
     info.node = "fra-1";
+    Wf__TimelineLine lines[3], *own[] = {&lines[1]}, *others[] = {&lines[0], &lines[2]};
+    for (size_t n = 0; n < 3; n++) {
+        wf__timeline_line__init(&lines[n]);
+        lines[n].seq = n + 1;
+        lines[n].text = (const char *[]){"Note on ALT-1", "declared", "Accepted"}[n];
+    }
+    a.timeline = own;
+    a.n_timeline = 1;
+    a.alert_timeline = others;
+    a.n_alert_timeline = 2;
     a.incident = &i;
     a.read = &info;
     wf_call_reply(call, &a.base);
@@ -132,10 +142,23 @@ static void the_only_open_incident_needs_no_name(void **state)
     assert_non_null(strstr(screen, "no incident is open"));
 }
 
+static void the_timeline_includes_alerts_and_requests(void **state)
+{
+    (void)state;
+    leads = true;
+    assert_int_equal(brief("7"), WF_CLI_EXIT_OK);
+    const char *note = strstr(screen, "Note on ALT-1");
+    assert_non_null(note);
+    const char *declared = strstr(note, "declared");
+    assert_non_null(declared);
+    assert_non_null(strstr(declared, "Accepted"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_a_node_has_is_shown_while_nobody_leads),
+        cmocka_unit_test(the_timeline_includes_alerts_and_requests),
         cmocka_unit_test(what_was_written_since_is_shown_then),
         cmocka_unit_test(a_node_that_is_behind_denies_nothing),
         cmocka_unit_test(the_only_open_incident_needs_no_name),

@@ -77,11 +77,45 @@ static void what_does_not_fit_is_refused(void **state)
     ok("sam", "update_vital", VITAL("c", "'badAbove':'6'") ",'updateMask':'badAbove'");
 }
 
+// Asserts the last hour's numbers, each as "MINUTES_AGO:VALUE ".
+static void last_hour_is(const char *expected)
+{
+    Wf__VitalReading r = WF__VITAL_READING__INIT;
+    struct wf_gauge_history history;
+    const char *text = "";
+    struct wf_arena a;
+    wf_arena_init_sure(&a);
+    assert_int_equal(wf_state_vital_history(rig.w.r, "a", &history, NULL), WF_OK);
+    wf_gauge_history_show(&a, &history, rig.w.now, &r);
+    for (size_t i = 0; i < r.n_last_hour; i++)
+        if (*r.last_hour[i])
+            text = wf_arena_printf(&a, "%s%zu:%s ", text, WF_GAUGE_MINUTES - 1 - i, r.last_hour[i]);
+    assert_string_equal(text, expected);
+    wf_arena_free(&a);
+}
+
+static void the_last_hour_is_kept(void **state)
+{
+    (void)state;
+    ok("sam", "create_vital", VITAL("a", "'badAbove':'5'"));
+    ok("sam", PUSH("7"));
+    ok("sam", PUSH("0"));
+    until(120);
+    ok("sam", PUSH("-999999999999.999999"));
+    last_hour_is("2:0 0:-999999999999.999999 ");
+    until(3600);
+    ok("sam", PUSH("1.5"));
+    last_hour_is("58:-999999999999.999999 0:1.5 ");
+    ok("sam", "update_vital", "'vital':{'name':'a','unit':'ms'},'update_mask':'unit'");
+    last_hour_is("");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(thresholds_give_levels),
         PAGING_TEST(stale_is_never_good),
+        PAGING_TEST(the_last_hour_is_kept),
         PAGING_TEST(what_does_not_fit_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/delivery/way.h"
 #include "pager/match/signal.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
@@ -188,14 +189,72 @@ bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc,
     return true;
 }
 
+// Chooses the people to whom somebody has escalated or reassigned the alert, and who have not responded.
+// The declaration's acknowledgement would send them away. A declarer who is one of them speaks for all.
+static void choose_wanted(struct wf_op *op, const Wf__Alert *m, struct wf_chosen *c)
+{
+    const Wf__PagedPerson *own = wf_alert_person(m, op->actor->name);
+
+    if (!wf_has_schema(op, WF_SCHEMA_4) || m->escalated_seq == 0 ||
+        m->state != WF__ALERT_STATE__TRIGGERED || m->urgency != WF__URGENCY__HIGH ||
+        (own && own->rules_done_at))
+        return;
+    for (size_t i = 0; i < m->n_people; i++)
+        if (wf_person_reached(m->people[i]) && !m->people[i]->needed)
+            wf_choose(op->arena, c, &m->people[i]->user, 1,
+                      wf_arena_printf(op->arena, "%s calls, by name", op->actor->name));
+}
+
 void wf_muster_declared(struct wf_op *op, const Wf__Incident *inc, struct wf_alert *a)
 {
-    if (wf_is(op, inc->commander) && wf_alert_answer(op, a, op->actor, WF__ANSWER__ACKNOWLEDGE, 0))
-        wf_quiet_put(op, a, op->actor, NULL);
+    struct wf_muster_call call = {.by = op->actor, .whose = inc->id, .incident = inc};
+    struct wf_chosen wanted = {0};
+
+    if (wf_is(op, inc->commander)) {
+        choose_wanted(op, a->m, &wanted);
+        if (wf_alert_answer(op, a, op->actor, WF__ANSWER__ACKNOWLEDGE, 0))
+            wf_quiet_put(op, a, op->actor, NULL);
+    }
     wf_muster_tie(op, a, inc);
+    if (wanted.n == 0)
+        return;
+    call.summary = wf_arena_printf(op->arena, "Join %s: %s", inc->id, inc->title);
+    wf_muster_call(op, &call, &wanted);
 }
 
 // --- the brief ----------------------------------------------------------------------------------
+
+// Adds the channels on which a message of the request has left for each person from `from` on.
+static void add_notified(struct wf_db *db, struct wf_arena *a, const Wf__Alert *call, size_t from,
+                         Wf__GetBriefResponse *b, int *budget)
+{
+    enum { CHANNELS_SHOWN = 8 };
+    Wf__ResponderNotification *of[WF_PAGED_MAX] = {0};
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT doc, at FROM told CROSS JOIN pages ON id = page WHERE alert = ? ORDER BY page",
+        "i", wf_alert_number(call->id));
+
+    while (--*budget > 0 && wf_db_next(db, q)) {
+        const Wf__Page *page = wf_row_doc(db, a, &wf__page__descriptor, q);
+        size_t i = from, k = 0;
+        while (page && i < b->n_called && strcmp(b->called[i]->user, page->user) != 0)
+            i++;
+        if (!page || i == b->n_called || b->called[i]->answer || !wf_way_left(page))
+            continue;
+        if (!of[i]) {
+            of[i] = b->notified[b->n_notified++] =
+                WF_NEW(a, Wf__ResponderNotification, wf__responder_notification__init);
+            of[i]->user = page->user;
+            of[i]->notified_at = wf_arena_time(a, sqlite3_column_int64(q, 1));
+            of[i]->channels = wf_arena_calloc(a, CHANNELS_SHOWN, sizeof *of[i]->channels);
+        }
+        while (k < of[i]->n_channels && of[i]->channels[k] != page->channel)
+            k++;
+        if (k == of[i]->n_channels && k < CHANNELS_SHOWN)
+            of[i]->channels[of[i]->n_channels++] = page->channel;
+    }
+    wf_db_done(q);
+}
 
 static void add_called(struct wf_db *db, struct wf_arena *a, Wf__Alert *call,
                        Wf__GetBriefResponse *b, int *budget)
@@ -226,13 +285,18 @@ void wf_muster_brief(struct wf_db *db, struct wf_arena *a, uint64_t incident,
     const char *id = wf_arena_printf(a, "INC-%llu", (unsigned long long)incident);
     int64_t all[WF_LINKED_MAX];
     size_t n = listed(db, WF_MARK_CALLS, id, all);
-    int budget = WF_NOT_NOTIFIED_ROWS;
+    int budget = WF_NOT_NOTIFIED_ROWS, pages = WF_NOT_NOTIFIED_ROWS;
     Wf__Alert *m;
 
     b->called = wf_arena_alloc(a, WF_PAGED_MAX * sizeof *b->called);
-    for (size_t i = 0; i < n && b->n_called < WF_PAGED_MAX; i++)
+    b->notified = wf_arena_alloc(a, WF_PAGED_MAX * sizeof *b->notified);
+    for (size_t i = 0; i < n && b->n_called < WF_PAGED_MAX; i++) {
+        size_t from = b->n_called;
         if ((m = wf_alert_read(db, a, all[i])))
             add_called(db, a, m, b, &budget);
+        if (b->n_called > from && !m->resolved_at)
+            add_notified(db, a, m, from, b, &pages);
+    }
     n = listed(db, WF_MARK_ALERTS, id, all);
     b->alerts = wf_arena_alloc(a, WF_LINKED_MAX * sizeof *b->alerts);
     for (size_t i = 0; i < n; i++) {

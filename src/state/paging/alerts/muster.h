@@ -4,6 +4,8 @@
 // - An alert belongs to at most one incident. Both records say so. Neither ends with the other: the
 //   alert's source knows when that is over, and the commander when the incident is.
 // - A call to an incident carries its call_url, and ends when the incident is resolved.
+// - Declaring from an alert acknowledges it. If it was escalated or reassigned, and is paging people other
+//   than the declarer, they get a call instead (since schema 4).
 // - An incident shows its newest WF_LINKED_MAX alerts, and as many calls.
 #ifndef WF_STATE_MUSTER_H
 #define WF_STATE_MUSTER_H

@@ -14,12 +14,25 @@ static void policy(const char *json, int repeats)
     until(100);
 }
 
+// Escalates ALT-1, after checking whom GetAlert says that this pages.
+static void escalate(const char *user, const char *next)
+{
+    Wf__GetAlertRequest q = WF__GET_ALERT_REQUEST__INIT;
+
+    q.alert_id = "ALT-1";
+    q.escalated_by = user;
+    const Wf__GetAlertResponse *r = query(&rig.w, &q.base);
+    assert_int_equal(r->n_escalates_to, 1);
+    assert_string_equal(r->escalates_to[0], next);
+    act(user, "escalate", 1);
+}
+
 static void a_step_with_nobody_else_is_skipped(void **state)
 {
     (void)state;
     policy(STEP("sam", 300) "," STEP("sam", 300) "," STEP("tia", 600), 0);
     act("sam", "acknowledge", 1);
-    act("sam", "escalate", 1);
+    escalate("sam", "tia");
     until(1000);
     got("0 sam NTFY ALT-1");
     got("100 tia NTFY ALT-1");
@@ -30,7 +43,7 @@ static void the_others_of_a_step_are_paged(void **state)
 {
     (void)state;
     policy(STEP("sam", 300) ",{'users':['sam','tia'],'everybody':true}", 0);
-    act("sam", "escalate", 1);
+    escalate("sam", "tia");
     act("tia", "acknowledge", 1);
     until(1000);
     got("0 sam NTFY ALT-1");
@@ -41,7 +54,7 @@ static void a_round_robin_step_takes_the_next_person(void **state)
 {
     (void)state;
     policy(STEP("sam", 300) ",{'users':['sam','tia'],'round_robin':true}", 0);
-    act("sam", "escalate", 1);
+    escalate("sam", "tia");
     got("0 sam NTFY ALT-1");
     got("100 tia NTFY ALT-1");
 }
@@ -50,7 +63,7 @@ static void a_skipped_last_step_goes_on_with_the_repeat(void **state)
 {
     (void)state;
     policy(STEP("tia", 60) "," STEP("sam", 300) "," STEP("sam", 300), 1);
-    act("sam", "escalate", 1);
+    escalate("sam", "tia");
     until(200);
     got("0 tia NTFY ALT-1");
     got("60 sam NTFY ALT-1");
@@ -62,7 +75,7 @@ static void a_policy_with_nobody_else_pages_the_owner(void **state)
 {
     (void)state;
     policy(STEP("sam", 300), 5);
-    act("sam", "escalate", 1);
+    escalate("sam", "ada");
     until(1000);
     got("0 sam NTFY ALT-1");
     got("100 ada NTFY ALT-1");
@@ -73,7 +86,7 @@ static void an_owner_who_escalates_returns_it_to_the_policy(void **state)
     (void)state;
     policy(STEP("sam", 300), 0);
     act("ada", "acknowledge", 1);
-    act("ada", "escalate", 1);
+    escalate("ada", "sam");
     got("0 sam NTFY ALT-1");
     got("100 sam NTFY ALT-1");
     assert_int_equal(recorded("owner escalated it, and no step is left"), 1);

@@ -394,6 +394,9 @@ static bool declares_or_attaches(struct model_alert *a)
            scene.incident);
     } else {
         tell("dana declares an incident from ALT-%d", a->number);
+        // The model has no responder requests. test_alert_timeline.c has the one that this would send.
+        if (a->mode != ACKNOWLEDGED && alert(a->number)->escalated_seq != 0)
+            act("dana", "acknowledge", a->number);
         ok("dana", "declare_incident", "'alert_id':'ALT-%d'", a->number);
         scene.incident++;
         scene.commander = "dana";
