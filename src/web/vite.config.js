@@ -66,7 +66,6 @@ const groups = [
   { name: 'parts', test: /parts\/(Crew|Empty|Fault|Loading|PageHead|When)\.svelte$/ },
   { name: 'teams', test: /shell\/teams\.svelte\.ts$|parts\/(MyTeams|NoneInMyTeams)\.svelte$/ },
   { name: 'asking', test: /parts\/Questions\.svelte$/ },
-  { name: 'incident', test: /parts\/(Flag|Line|SitrepParts)\.svelte$|room\/questions\.ts$/ },
 ];
 
 // A group takes its modules and their imports, unless the entry point or an earlier group has them.

@@ -16,15 +16,15 @@ function noteSamples() {
       const [, sample] = /sample (\d+)/.exec(textContent) ?? [];
       if (sample) requestAnimationFrame(() => setTimeout(() => window.painted(sample).resolve(Date.now())));
     }
-  }).observe(document.querySelector('.log'), { childList: true, subtree: true });
+  }).observe(document.querySelector('#timeline'), { childList: true, subtree: true });
 }
 
 // In the page: from the newest line to the oldest. Returns the time from each frame to the next.
-async function scrollUp(pixels) {
-  const log = document.querySelector('.log'), frames = [];
+async function scrollDown(pixels) {
+  const log = document.scrollingElement, frames = [];
   const frame = () => new Promise(requestAnimationFrame);
-  for (let last = await frame(); log.scrollHeight + log.scrollTop > log.clientHeight + 1; ) {
-    log.scrollBy(0, -pixels);
+  for (let last = await frame(); log.scrollHeight - log.scrollTop > log.clientHeight + 1; ) {
+    log.scrollBy(0, pixels);
     const now = await frame();
     frames.push(now - last);
     last = now;
@@ -39,7 +39,7 @@ await withCluster(async (cluster) => {
   await Promise.all(Array.from({ length: EVENTS }, (_, i) => note(`note ${i}. ${'The replica is behind, and catches up. '.repeat(1 + (i % 4))}`)));
   const page = await cluster.open('chris', '/i/1', { at: cluster.nodes.find((node) => (node === leader) === AT_LEADER) });
   await sees(page, 'Live from');
-  await until('the whole timeline', () => page.evaluate((count) => document.querySelectorAll('.log li').length > count, EVENTS));
+  await until('the whole timeline', () => page.evaluate((count) => document.querySelectorAll('#timeline li').length > count, EVENTS));
 
   // The time that the page's thread has worked does not depend on what else the machine does.
   const devtools = await page.context().newCDPSession(page);
@@ -55,7 +55,7 @@ await withCluster(async (cluster) => {
     delays.push((await page.evaluate((sample) => window.painted(sample).promise, i)) - sent);
   }
   marks.push(await worked());
-  const frames = await page.evaluate(scrollUp, PIXELS_A_FRAME);
+  const frames = await page.evaluate(scrollDown, PIXELS_A_FRAME);
   marks.push(await worked());
 
   console.log(`the page's thread works ${((marks[1] - marks[0]) / SAMPLES).toFixed(1)} ms for a note, ${((marks[2] - marks[1]) / frames.length).toFixed(1)} ms for a frame`);

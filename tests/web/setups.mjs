@@ -58,7 +58,7 @@ export async function populate(server, url) {
   await cli('incident', 'declare', 'Logins fail');
   await cli('drill', 'start', 'outage-2012');
   return {
-    '/alerts': '1', '/i': '1', '/drills': 'INC-3', '/oncall': 'runtime', '/policies': 'runtime', '/services': 'logplex', '/integrations': key.id,
+    '/alerts': '1', '/i': '1', '/incidents': 'INC-2', '/drills': 'INC-3', '/oncall': 'runtime', '/policies': 'runtime', '/services': 'logplex', '/integrations': key.id,
     '/providers': 'push', '/routes': 'databases', '/silences': 'staging', '/maintenance': 'db', '/checklists': 'sunset', '/teams': 'runtime', '/people': 'blake',
     '/probes': 'drains', '/heartbeats': 'backup', '/health-metrics': 'deploys', '/webhooks': 'tickets', '/stakeholders': 'company',
   };

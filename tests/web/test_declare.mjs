@@ -29,9 +29,9 @@ await withCluster(async (cluster) => {
   await sees(page, 'Nobody is notified.');
   await look(page, 'declare');
   await click(/^Declare$/);
-  await sees(page, 'ALT-1 of router belongs to this');
+  await sees(page, 'attached ALT-1: Requests fail');
   const { incident } = await cluster.call('blake', 'IncidentService/GetIncident', { incidentId: 'INC-1' });
-  assert.deepEqual([incident.title, incident.severity, incident.componentGroups], ['Requests fail', 'SEVERITY_SEV1', ['Production', 'Development']]);
+  assert.deepEqual([incident.title, incident.severity, incident.componentGroups], ['Requests fail', 'SEVERITY_SEV2', ['Production', 'Development']]);
 
   step('a post leaves a group out, and so does the next one');
   for (const [i, body] of ['Production works again.', 'We are still working on Development.'].entries()) {
@@ -75,7 +75,7 @@ await withCluster(async (cluster) => {
   await sees(page, 'INC-1 is resolved, but still open on the status page');
   await look(page, 'now-untold');
   await page.locator('.notice a[href="/i/1"]').click();
-  await click('Tell customers');
+  await click('Post status update');
   await click('Post to customers');
   await sees(page, 'What is there to learn?');
   assert.equal((await cluster.call('blake', 'IncidentService/GetOverview')).stillPublic, undefined);

@@ -59,7 +59,7 @@ await withServer(async (server) => {
   await until('the sitrep', () => posts.some((post) => post.includes('Impact: All of Europe')));
 
   step('a status post leads to creating the status page, and asks for the component');
-  await click('Tell customers');
+  await click(/^Status update/);
   await click('Create status page', 'link');
   await field('Title').fill('Acme status');
   await field('URL').fill('https://status.example.com/');
@@ -76,7 +76,7 @@ await withServer(async (server) => {
   await page.goto(await page.getByRole('link', { name: 'Local preview' }).getAttribute('href'));
   await sees(page, 'Operational');
   await page.goto('/i/1');
-  await click('Tell customers');
+  await click(/^Status update/);
   await sees(page, 'Appears on status.example.com');
   await click('Post to customers');
   await sees(page, 'Select the affected components.');

@@ -63,9 +63,10 @@ await withCluster(async (cluster) => {
   await sees(page, '2 of 3 regions');
   await page.getByText('· sending').waitFor({ state: 'detached' });
   assert.deepEqual((await notes()).sort(), ['Seen from elsewhere', 'Written while the region went dark']);
-  for (const text of await notes()) await until(text, async () => (await page.locator('.log').getByText(text).count()) === 1);
+  for (const text of await notes()) await until(text, async () => (await page.locator('#timeline').getByText(text).count()) === 1);
 
   step('a promise of a time is found while it is typed, and mended');
+  await page.keyboard.press('Escape'); // leaves the note's field
   await page.keyboard.press('p');
   await type('What customers read', 'Größere Störung: we restore databases. Everything will be back by 05:00. Thank you.');
   await sees(page, 'Promises a time.');
@@ -85,7 +86,7 @@ await withCluster(async (cluster) => {
   await press('Resolve');
   await inDialog('Resolve');
   await sees(page, 'The status page still shows this incident as open');
-  await press('Tell customers');
+  await press('Post status update');
   await press('Post to customers');
   await until('the last post', async () => (await events()).some(({ status }) => status?.kind === 'STATUS_KIND_RESOLVED'));
 

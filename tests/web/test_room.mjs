@@ -34,9 +34,9 @@ await withCluster(async (cluster) => {
   await look(blake, 'now-offered');
   await click(blake, 'Accept command');
   await blake.waitForURL('/i/1');
-  for (const [page, commander] of [[ricardo, 'Blake'], [blake, 'Blake, you']]) {
+  for (const [page, commander] of [[ricardo, /Blake\s*$/], [blake, /Blake\s*You\s*$/]]) {
     await sees(page, 'IC → Blake');
-    await until(commander, async () => (await page.locator('.cells dd').first().textContent()) === commander);
+    await page.locator('.commander dd').filter({ hasText: commander }).waitFor();
   }
 
   step('the commander is asked a question of the loop, and the answer is an event');
@@ -56,20 +56,24 @@ await withCluster(async (cluster) => {
   step('a task is added in one browser and done in the other');
   await blake.keyboard.press('t');
   await blake.keyboard.type('Call the ten largest customers\n');
-  await click(ricardo, 'Done: Call the ten');
-  await blake.getByRole('button', { name: 'Done: Call the ten' }).waitFor({ state: 'detached' });
+  await ricardo.getByRole('link', { name: 'Tasks' }).click();
+  await ricardo.getByRole('checkbox', { name: 'Done: Call the ten' }).click();
+  await ricardo.getByRole('checkbox', { name: 'Done: Call the ten', checked: true }).waitFor();
+  await look(ricardo, 'room-tasks');
+  await blake.getByRole('link', { name: 'Tasks and vendors 2' }).waitFor();
 
   step('the room has the vitals, and a sitrep is corrected without a new number');
-  await sees(blake, /^\s*Bad: below 98/);
+  await blake.getByRole('list', { name: 'Health' }).getByText(/Bad\s+below 98/).waitFor();
   await blake.keyboard.press('s');
   await blake.getByRole('textbox', { name: 'Impact' }).fill('40 % of app servers');
   await blake.getByLabel('Only correct sitrep 1').check();
   await look(blake, 'room-amend');
   await click(blake, 'Correct sitrep');
-  await ricardo.locator('.parts').getByText('40 % of app servers').waitFor();
+  await ricardo.locator('.sitrep').getByText('40 % of app servers').waitFor();
   assert.equal((await call('blake', 'GetIncident')).incident.lastSitrep, 1);
 
   step('the brief needs nobody');
+  await ricardo.getByRole('link', { name: 'Timeline' }).click();
   await ricardo.keyboard.press('b');
   await sees(ricardo, 'What customers were told');
   await look(ricardo, 'brief');
@@ -104,7 +108,7 @@ await withCluster(async (cluster) => {
   await call('chris', 'AddNote', { text: `${markup} \u202egnp.exe \u001b[2J` });
   await call('chris', 'AddTask', { title: 'x'.repeat(200), owner: 'chris' });
   await sees(blake, `${markup} <U+202E>gnp.exe <U+001B>[2J`);
-  await sees(blake, `INC-1 ${markup}WWW`);
+  await blake.getByRole('heading', { name: `${markup}WWW` }).waitFor();
   assert.equal(await blake.locator('main img').count(), 0);
   await look(blake, 'room-overfull');
 
@@ -113,7 +117,7 @@ await withCluster(async (cluster) => {
   await blake.goto('/i/1/brief');
   await write(0, count - 100);
   await Promise.all([blake.goto('/i/1'), write(count - 100, count)]);
-  const shown = async () => (await blake.locator('.log li > :last-child').allTextContents()).map((text) => text.trim()).filter((text) => text.startsWith('write '));
+  const shown = async () => (await blake.locator('#timeline .prose').allTextContents()).map((text) => text.trim()).filter((text) => text.startsWith('write '));
   await until('all lines', async () => (await shown()).length >= count);
   const recorded = [];
   for (let page = {}; page.nextPageToken !== ''; page.nextPageToken ??= '') {
@@ -121,5 +125,5 @@ await withCluster(async (cluster) => {
     recorded.push(...(page.events ?? []).flatMap(({ note }) => (note?.text.startsWith('write ') ? note.text : [])));
   }
   assert.equal(recorded.length, count);
-  assert.deepEqual(await shown(), recorded);
+  assert.deepEqual(await shown(), recorded.reverse());
 });

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // An incident's words and addresses, as all screens have them.
-import { IncidentRole, IncidentState, type Incident, type RoleAssignment } from '$proto/incident_pb';
+import { IncidentRole, IncidentState, type GetBriefResponse, type Incident, type RoleAssignment } from '$proto/incident_pb';
+import type { StatusPost } from '$proto/status_pb';
 import { incidents } from './cluster';
-import { query } from './live';
+import { query, type Query } from './live';
+import { moment } from './time';
 
 export const numberOf = (id: string) => id.replace(/^\D+/, '');
 export const roomOf = (id: string) => `/i/${numberOf(id)}`;
@@ -12,6 +14,13 @@ export const isOpen = (incident: Incident) => incident.state !== IncidentState.R
 
 export const stateNames = ['', 'Investigating', 'Confirmed', 'Major incident', 'Resolved'];
 export const stateOf = ({ state, drill }: Incident) => (drill ? `Drill: ${stateNames[state].split(' ')[0].toLowerCase()}` : stateNames[state]);
+
+// The classes of the two badges. A drill is never red.
+export const severityLook = (incident: Incident) => (incident.drill || !isOpen(incident) || incident.severity > 3 ? '' : incident.severity < 3 ? 'solid' : 'warn');
+export const stateLook = ({ state, drill }: Incident) => (drill ? '' : ['', 'warn', 'fire', 'solid', 'ok'][state]);
+
+// When customers were last told, or 0. A post from before the incident was reopened does not count.
+export const toldAt = ({ reopenedAt }: Incident, status?: StatusPost) => (moment(status?.postedAt) > moment(reopenedAt) ? moment(status?.postedAt) : 0);
 
 export const severities: [string, string][] = [['1', 'SEV1: most customers cannot use the product'], ['2', 'SEV2: many customers, or a core function'],
   ['3', 'SEV3: some customers, with a way around'], ['4', 'SEV4: no customer notices']];
@@ -30,5 +39,14 @@ export function roleLine(verb: string, id: string, { role, group }: Post) {
 export const holds = (incident: Incident, user: string, role: IncidentRole) =>
   incident.roles.some((post) => post.role === role && post.holder === user);
 
-export const briefOf = (incidentId: string) =>
-  query(() => incidents.getBrief({ incidentId }), (event) => event.incidentId === incidentId && event.what.case !== 'note', 15_000);
+// The events of alerts name no incident. A pager event without a service may be about a new responder request.
+export function briefOf(incidentId: string) {
+  const brief: Query<GetBriefResponse> = query(
+    () => incidents.getBrief({ incidentId }),
+    ({ incidentId: id, what }) =>
+      what.case === 'pager'
+        ? !what.value.service || !!brief.value.data?.alerts.some((alert) => alert.id === what.value.alertId)
+        : id === incidentId && (what.case !== 'note' || what.value.text.startsWith('ALT-')), // attaching an alert adds such a note
+    15_000);
+  return brief;
+}

@@ -33,6 +33,5 @@
 <style>
   fieldset { display: flex; flex-wrap: wrap; column-gap: var(--s5); min-width: 0; max-height: 30dvh; overflow: auto; margin-inline: calc(-1 * var(--s1)); padding: 0 var(--s1); border: 0; }
   legend, .names { display: block; padding: 0; color: var(--ink-2); font-size: var(--small); }
-  :global(.draft) > :is(fieldset, .names) { margin-bottom: var(--s2); }
-  .names input { min-height: var(--touch); }
+  .names input { display: block; width: 100%; margin-top: var(--s1); }
 </style>

@@ -11,13 +11,20 @@ export interface Line {
   all?: boolean;
 }
 
-export function lineOf({ actor, announcement, shortDescription: done, what }: Event): Line {
-  const who = !actor || actor.kind === ActorKind.NODE ? 'Watchfire' : nameOf(actor.name);
+export const actorOf = ({ actor }: Event) => (!actor || actor.kind === ActorKind.NODE ? 'Watchfire' : nameOf(actor.name));
+
+// The cluster records the attaching of an alert as a note of this form.
+export const attachedAlert = (note: string) => /^(ALT-\d+) of \S+ belongs to this: (.*)$/.exec(note);
+
+export function lineOf(event: Event): Line {
+  const { announcement, shortDescription: done, what } = event, who = actorOf(event);
   const reason = what.case === 'stateChanged' || what.case === 'role' ? what.value.reason : '';
   if (announcement) return { who: '@all', all: true, wrote: done, did: reason === 'declared' ? '' : reason };
   switch (what.case) {
-    case 'note':
-      return { who, wrote: what.value.text };
+    case 'note': {
+      const attached = attachedAlert(what.value.text);
+      return attached ? { who, did: `attached ${attached[1]}: ${attached[2]}` } : { who, wrote: what.value.text };
+    }
     case 'status':
       return { who, did: 'told customers', wrote: `“${what.value.body}”` };
     case 'statusChanged':
@@ -35,4 +42,6 @@ export function lineOf({ actor, announcement, shortDescription: done, what }: Ev
   }
 }
 
-export const sentence = ({ who, did, wrote, all }: Line) => (all ? `${wrote}` : did ? `${who} ${did} ${wrote ?? ''}` : `${who}: ${wrote}`);
+// For screen readers, which would spell out the signs of Markdown.
+export const sentence = ({ who, did, wrote, all }: Line) =>
+  (all ? `${wrote}` : did ? `${who} ${did} ${wrote ?? ''}` : `${who}: ${wrote}`).replace(/\]\(\S*\)|[*_`#~[]/g, '');

@@ -2,9 +2,15 @@
 import { resourceRoutes } from '../forms/routes';
 import type { Screen } from '../shell/screens';
 
+const room = () => import('../screens/Room.svelte'),
+  brief = () => import('../screens/Brief.svelte');
+
 export default [
-  { path: '/i/*', load: () => import('../screens/Room.svelte'), section: 'incidents' },
-  { path: '/i/*/brief', load: () => import('../screens/Brief.svelte'), section: 'incidents' },
+  { path: '/i/*', load: room, section: 'incidents' },
+  { path: '/i/*/brief', load: brief, section: 'incidents' },
+  { path: '/incidents/*', load: room, section: 'incidents' },
+  { path: '/incidents/*/brief', load: brief, section: 'incidents' },
+  { path: '/incidents/*/review', load: () => import('../screens/Review.svelte'), section: 'incidents' },
   ...resourceRoutes({
     path: '/stakeholders',
     load: () => import('../resources/stakeholders'),

@@ -7,7 +7,7 @@
   import Segments from '../parts/Segments.svelte';
   import { param } from '../shell/router.svelte';
   import DeclareButton from './dashboard/DeclareButton.svelte';
-  import { incidentColumns } from './review/columns';
+  import { incidentColumns, nextSitrepColumn } from './review/columns';
 
   const show = param('show', 'all');
   const open = $derived(show.value === 'open');
@@ -27,7 +27,7 @@
     <List
       plural={open ? 'open incidents' : 'incidents'}
       {page}
-      columns={incidentColumns}
+      columns={[...incidentColumns, nextSitrepColumn]}
       everyMs={MINUTE}
       concerns={({ incidentId, what }) => !!incidentId && what.case !== 'note' && what.case !== 'pager'}
     >

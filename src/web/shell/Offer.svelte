@@ -33,8 +33,8 @@
 
 {#if mine}
   {const what = $derived(roleInWords(mine.post))}
-  <section class="ask offer" aria-label="Handoff">
-    <div>
+  <section class="actions" aria-label="Handoff">
+    <div class="grow">
       <b role="alert"><bdi>{nameOf(offered?.by ?? mine.post.claim!.by)}</bdi> {offered ? 'offers you' : 'wants to take over'} {what} of {mine.incident.id}</b>
       <small>
         {offered ? `${countdown(moment(offered.expiresAt) - $now)} left` : `Takes effect in ${countdown(moment(mine.post.claim!.validAt) - $now)}`} ·
@@ -46,3 +46,11 @@
     <button class="go" aria-disabled={sending.busy} onclick={offered ? accept : refuse}>{sending.busy ? 'Sending' : offered ? `Accept ${what}` : 'I am here'}</button>
   </section>
 {/if}
+
+<style>
+  section { padding: var(--s3) var(--gutter); border-bottom: 1px solid var(--line); background: var(--you-wash); }
+  div { flex-basis: 20rem; }
+  .go { flex: 1; max-width: 20rem; }
+  /* The offer has the screen's only blue button. */
+  section ~ :global(main .go:not(dialog *)) { border-color: var(--edge); background: var(--paper); color: var(--ink); }
+</style>

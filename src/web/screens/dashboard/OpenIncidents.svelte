@@ -1,8 +1,9 @@
 <!-- Open incidents, and resolved ones that the status page still shows as open. -->
 <script lang="ts">
   import type { GetOverviewResponse } from '$proto/incident_pb';
-  import { roomOf, stateOf } from '../../api/incident';
-  import { age, countdown, duration, moment, now } from '../../api/time';
+  import { roomOf, severityLook, stateLook, stateOf } from '../../api/incident';
+  import { age, duration, moment, now } from '../../api/time';
+  import Deadlines from '../../parts/Deadlines.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Person from '../../parts/Person.svelte';
 
@@ -24,8 +25,6 @@
     </header>
     <ul class="list">
       {#each open.slice(0, ROWS) as { incident, sitrep, status } (incident.id)}
-        {const left = $derived(moment(incident.nextSitrepDueAt) - $now)}
-        {const posted = $derived(moment(status?.postedAt))}
         <li>
           <div class="grow stack tight">
             <div class="row wrap">
@@ -34,12 +33,17 @@
                   <span class="dim">{incident.id}</span> <bdi>{incident.title}</bdi>
                 </a>
               </h3>
-              <span class={['badge', { solid: !incident.drill }]}>SEV{incident.severity}</span>
-              <span class={['badge', { fire: !incident.drill }]}>{stateOf(incident)}</span>
+              <span class={['badge', severityLook(incident)]}>SEV{incident.severity}</span>
+              <span class={['badge', stateLook(incident)]}>{stateOf(incident)}</span>
             </div>
-            {#if sitrep}<p class="dim two">
-                <b>Sitrep, {age($now - moment(sitrep.postedAt))}:</b> <bdi>{sitrep.whatIsBroken}</bdi>
-              </p>{/if}
+            {#if sitrep}
+              <div class="sitrep">
+                <small>Sitrep, {age($now - moment(sitrep.postedAt))}</small>
+                {#await import('../../parts/Markdown.svelte') then { default: Markdown }}
+                  <Markdown text={sitrep.whatIsBroken} heading={4} />
+                {/await}
+              </div>
+            {/if}
             <dl class="stats">
               <div>
                 <dt>Incident commander</dt>
@@ -49,16 +53,7 @@
                 <dt>Duration</dt>
                 <dd>{duration($now - moment(incident.declaredAt))}</dd>
               </div>
-              <div>
-                <dt>Next sitrep</dt>
-                {#if !incident.nextSitrepDueAt}<dd>None due</dd>{:else if left < 0}<dd class="fire">
-                    {duration(-left)} overdue
-                  </dd>{:else}<dd>Due in {countdown(left)}</dd>{/if}
-              </div>
-              <div>
-                <dt>Status page</dt>
-                <dd>{posted > moment(incident.reopenedAt) ? `Updated ${age($now - posted)}` : 'Not updated'}</dd>
-              </div>
+              <Deadlines {incident} {status} />
             </dl>
           </div>
         </li>
@@ -74,3 +69,10 @@
     </p>
   </div>
 {/each}
+
+<style>
+  .sitrep :global(.prose) {
+    max-height: 3.1em; /* two lines */
+    overflow: clip;
+  }
+</style>

@@ -1,23 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 // A table of incidents, for the incident list and for reports.
-import type { Incident } from '$proto/incident_pb';
+import { IncidentState, type Incident } from '$proto/incident_pb';
 import { isOpen, roomOf, stateOf } from '../../api/incident';
-import { clock, duration, local, moment } from '../../api/time';
+import { clock, duration, local, moment, wallClock } from '../../api/time';
 import type { Cell, Column } from '../../forms/resource';
 import { nameOf } from '../../shell/who.svelte';
 
 function status(incident: Incident): Cell {
   if (incident.duplicateOf) return { text: 'Merged', tone: 'dim' };
-  return { text: stateOf(incident), tone: incident.drill ? 'dim' : isOpen(incident) ? 'fire' : 'ok' };
+  const tone = incident.state === IncidentState.INVESTIGATING ? 'warn' : isOpen(incident) ? 'fire' : 'ok';
+  return { text: stateOf(incident), tone: incident.drill ? 'dim' : tone };
 }
 
-export const incidentColumns: Column<Incident>[] = [
-  {
-    label: 'Incident',
-    cell: ({ id, title, severity }) => ({ text: title, note: `${id} · SEV${severity}`, href: roomOf(id) }),
+function severity(incident: Incident): Cell {
+  const calm = incident.drill || !isOpen(incident) || incident.severity > 3;
+  return { text: `SEV${incident.severity}`, tone: calm ? 'dim' : incident.severity < 3 ? 'fire' : 'warn' };
+}
+
+export const nextSitrepColumn: Column<Incident> = {
+  label: 'Next sitrep',
+  cell({ nextSitrepDueAt, drill }) {
+    const due = moment(nextSitrepDueAt);
+    if (!due || due >= clock()) return due ? wallClock(due) : '';
+    return { text: `Sitrep ${duration(clock() - due)} overdue`, tone: drill ? 'dim' : 'fire' };
   },
-  { label: 'Status', cell: status },
-  { label: 'Commander', cell: ({ commander }) => nameOf(commander), wide: true },
+};
+
+export const incidentColumns: Column<Incident>[] = [
+  { label: 'Incident', cell: ({ id, title }) => ({ text: title, note: id, href: roomOf(id) }) },
+  { label: 'Severity', cell: severity },
+  { label: 'State', cell: status },
+  { label: 'Commander', cell: ({ commander }) => nameOf(commander) },
   { label: 'Declared', cell: ({ declaredAt }) => local(moment(declaredAt)) },
   {
     label: 'Duration',

@@ -4,9 +4,10 @@
   import { IncidentRole, IncidentState, PromptKind, type Incident, type Prompt } from '$proto/incident_pb';
   import { StatusKind, type StatusPost } from '$proto/status_pb';
   import { incidents } from '../../api/cluster';
-  import { holds, isOpen, roomOf } from '../../api/incident';
+  import { holds, isOpen, roomOf, toldAt } from '../../api/incident';
   import { query } from '../../api/live';
-  import { MINUTE, countdown, duration, moment, now, timeOfDay, zoneName } from '../../api/time';
+  import { MINUTE, countdown, duration, moment, now, wallClock } from '../../api/time';
+  import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import type { Questionnaire } from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
@@ -19,13 +20,12 @@
   interface Props {
     incident: Incident;
     status?: StatusPost;
-    reports: boolean; // I may post a sitrep
     posts: boolean; // I may tell customers
-    write: (what: 'note' | 'sitrep' | 'post') => void;
+    write: (what: 'sitrep' | 'post') => void;
     ask: (questions: Questionnaire) => void;
   }
-  interface Step { name: string; text: string; verb: string; key?: string; run: () => unknown; prompt?: Prompt }
-  let { incident, status, reports, posts, write, ask }: Props = $props();
+  interface Step { name: string; text: string; verb: string; key?: string; detail?: string; overdue?: boolean; run: () => unknown; prompt?: Prompt }
+  let { incident, status, posts, write, ask }: Props = $props();
   const putOff = $state<Record<string, number>>({});
   const incidentId = untrack(() => incident.id), sending = new Sending();
   const prompts = query(() => incidents.getPrompt({ incidentId }), (event) => event.incidentId === incidentId && event.what.case !== 'note', 15_000);
@@ -46,9 +46,9 @@
   function* steps(): Generator<Step> {
     const leads = incident.commander === me.name;
     const comms = incident.roles.find(({ role }) => role === IncidentRole.COMMUNICATIONS)?.holder || incident.commander;
-    const told = moment(status?.postedAt) > moment(incident.reopenedAt) ? moment(status?.postedAt) : 0;
-    const post = (text: string) => ({ name: 'post', text, verb: 'Tell customers', key: 'p', run: () => write('post') });
-    const sitrep = (text: string) => ({ name: 'sitrep', text, verb: 'Write sitrep', key: 's', run: () => write('sitrep') });
+    const told = toldAt(incident, status);
+    const post = (text: string) => ({ name: 'post', text, verb: 'Post status update', key: 'P', run: () => write('post') });
+    const sitrep = (text: string) => ({ name: 'sitrep', text, verb: 'Write sitrep', key: 'S', run: () => write('sitrep') });
     const decide = (text: string, verb: string, to: IncidentState) => ({ name: verb, text, verb, run: () => ask(changeState(incident, to)) });
     if (!isOpen(incident)) {
       if (posts && status && status.kind !== StatusKind.RESOLVED && !incident.duplicateOf) yield post('The status page still shows this incident as open');
@@ -62,34 +62,55 @@
     const next = `Sitrep ${incident.lastSitrep + 1}`, scribes = holds(incident, me.name, IncidentRole.SCRIBE);
     const prompt = leads ? $prompts.data?.prompt : undefined;
     if (prompt?.kind === PromptKind.SITREP_DUE || (scribes && !leads && incident.nextSitrepDueAt && left < SOON))
-      yield { ...sitrep(left < 0 ? `${next} is ${duration(-left)} late` : `${next} is due in ${countdown(left)}`), prompt };
+      yield { ...sitrep(left < 0 ? `${next} is ${duration(-left)} overdue` : `${next} is due in ${countdown(left)}`), overdue: left < 0, prompt };
     if (prompt?.kind === PromptKind.HAND_OVER)
       yield { name: 'offer', text: prompt.text, verb: 'Offer command', run: () => ask(offerRole(incident, incident.roles[0])), prompt };
     if (leads && !sure) yield decide('Is this a real incident?', 'Confirm', IncidentState.CONFIRMED);
     if ((leads || scribes) && sure && !incident.lastSitrep && left >= SOON) yield sitrep('There is no sitrep yet');
     const promised = told && moment(status?.nextUpdateAt);
-    if (comms === me.name && promised && promised - $now < SOON) yield post(`Customers were promised an update by ${timeOfDay(promised)} ${zoneName()}`);
+    if (promised && (comms === me.name ? promised - $now < SOON : leads && promised < $now))
+      yield { ...post('Customers need an update'), detail: `Promised by ${wallClock(promised)}.`, overdue: promised < $now };
     else if (comms === me.name && (told ? $now - told > SILENCE : sure))
       yield post(told ? `Customers have heard nothing for ${duration($now - told)}` : 'Customers have not been told');
     if (prompt && prompt.kind < PromptKind.SITREP_DUE) yield { name: 'loop', text: prompt.text, verb: 'Answer', run: () => answer(prompt), prompt };
   }
 
-  const due = $derived([...steps()].filter(({ name }) => !(putOff[name] > $now)));
+  const due = $derived([...steps()].filter(({ name }) => !(putOff[name] > $now)).sort((a, b) => +!a.overdue - +!b.overdue));
   const step = $derived(due.at(0));
   const then = $derived(due.at(1));
   const mayEnd = $derived(isOpen(incident) && incident.commander === me.name);
 </script>
 
-<div class={['ask', { calm: !step, idle: !step && !mayEnd }]}>
-  {#if step}
-    <div><b>{step.text}</b>{#if then}<small>Then: {then.name === 'loop' ? 'a check-in question' : then.verb.toLowerCase()}</small>{/if}<Problem text={sending.error} /></div>
+{#if step}
+  {const late = $derived(step.overdue && !incident.drill)}
+  <section class={{ late }} aria-label="Next step">
+    <Icon name={late ? 'clock' : 'arrow'} class={late ? 'fire' : 'you'} />
+    <div class="grow">
+      <h2>{step.text}</h2>
+      <small>{step.detail} {#if then}Then: {then.name === 'loop' ? 'a check-in question' : then.verb.toLowerCase()}.{/if}</small>
+      <Problem text={sending.error} />
+    </div>
     <button class="plain" aria-disabled={sending.busy} onclick={() => later(step)}>{sending.busy ? 'Sending' : 'Later'}</button>
     <button class="go" onclick={step.run}>{step.verb} {#if step.key}<kbd>{step.key}</kbd>{/if}</button>
-  {:else if mayEnd}
-    <div class="dim">Nothing is due.</div>
-    <button onclick={() => ask(changeState(incident, IncidentState.RESOLVED))}>Resolve</button>
-  {/if}
-  {#if !step && reports}<button class="plain also" onclick={() => write('sitrep')}>Sitrep</button>{/if}
-  {#if !step && posts}<button class="plain also" onclick={() => write('post')}>Tell customers</button>{/if}
-  <button class={['note', { go: !step }]} onclick={() => write('note')}>{step ? 'Note' : 'Add a note'}</button>
-</div>
+  </section>
+{:else if mayEnd}
+  <div class="row calm dim">
+    <Icon name="check" class="ok" />
+    <span class="grow">Nothing is due.</span>
+    <button class="compact narrow" onclick={() => ask(changeState(incident, IncidentState.RESOLVED))}>Resolve</button>
+  </div>
+{/if}
+
+<style>
+  section, .calm { padding: .875rem var(--s4); border: 1px solid var(--line); border-radius: var(--round-2); }
+  section { display: flex; align-items: center; gap: var(--s3); background: var(--you-wash); }
+  section > :global(.icon) { width: 1.25rem; height: 1.25rem; }
+  .late { border-color: var(--fire-line); background: var(--fire-wash); }
+  .calm { padding-block: var(--s2); }
+  @media (max-width: 47.99rem) {
+    section { flex-wrap: wrap; align-items: start; }
+    div.grow { flex-basis: 80%; }
+    .go { flex: 1; }
+    .plain { order: 1; }
+  }
+</style>

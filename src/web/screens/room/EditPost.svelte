@@ -5,8 +5,10 @@
   import type { Incident } from '$proto/incident_pb';
   import { StatusService, type StatusPost } from '$proto/status_pb';
   import { client } from '../../api/client';
+  import { isOpen } from '../../api/incident';
   import Dialog from '../../parts/Dialog.svelte';
   import Groups from '../../parts/Groups.svelte';
+  import ComponentStates, { type States } from '../status/ComponentStates.svelte';
   import { asCommander } from './questions';
 
   let { incident, post, onclose }: { incident: Incident; post: StatusPost; onclose: () => void } = $props();
@@ -14,7 +16,8 @@
     saved = untrack(() => post);
   let body = $state(saved.body),
     title = $state(saved.title),
-    components = $state.raw(saved.componentGroups);
+    components = $state.raw(saved.componentGroups),
+    states = $state.raw<States | undefined>(saved.states);
   let advised = $state(false),
     overrideFindings = $state(false);
 
@@ -26,8 +29,9 @@
       body: body === saved.body ? '' : body,
       title: title === saved.title ? '' : title,
       componentGroups: components === saved.componentGroups ? [] : components,
+      states: states === saved.states ? undefined : (states ?? {}),
     };
-    if (!changes.body && !changes.title && !changes.componentGroups.length) return;
+    if (!changes.body && !changes.title && !changes.componentGroups.length && !changes.states) return;
     advised = changes.body !== '' && (await api.checkStatusDraft({ body })).findings.length > 0;
     await api.editStatusPost({ ...asCommander(incident), number: saved.number, ...changes, overrideFindings });
   }
@@ -39,6 +43,9 @@
     Heading <input class="field" dir="auto" required={saved.title !== ''} placeholder="Unchanged" bind:value={title} />
   </label>
   <Groups chosen={components} onchange={(names) => (components = names)} />
+  {#if isOpen(incident)}
+    <ComponentStates {components} {states} continued={saved.number > 1} onchange={(chosen) => (states = chosen)} />
+  {/if}
   {#if advised}<label class="tick">
       <input type="checkbox" bind:checked={overrideFindings} /> Save despite the wording advice
     </label>{/if}

@@ -1,78 +1,143 @@
-<!-- The timeline. It stands in blocks, of which the browser lays out only those in sight. -->
+<!-- The timeline, newest first. It is cut into blocks, of which the browser lays out only those in sight. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Event } from '$proto/log_pb';
+  import type { TimelineLine } from '$proto/incident_pb';
   import { forget, outbox } from '../../api/outbox';
-  import { isoDate, moment, timeOfDay, localDate, zoneName } from '../../api/time';
+  import { isoDate, localDate, moment, zoneName } from '../../api/time';
   import { correctedAmong, type Timeline } from '../../api/timeline';
-  import { lineOf, sentence } from '../../parts/line';
-  import Line from '../../parts/Line.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
-  import type { Unread } from './unread.svelte';
+  import Segments from '../../parts/Segments.svelte';
+  import { param } from '../../shell/router.svelte';
+  import { me } from '../../shell/who.svelte';
+  import Entry from './Entry.svelte';
+  import { filters, passes, rowsOf, type Row } from './feed';
 
-  const BLOCK = 40, AT_ONCE = 5000;
-  let { id, timeline, unread }: { id: string; timeline: Timeline; unread: Unread } = $props();
-  const events = $derived($timeline.events);
-  const firstNew = $derived(unread.among(events).at(0)?.seq);
-  const corrected = $derived(correctedAmong(events));
-  let choosing = $state(false), redacting = $state<bigint>();
+  interface Props {
+    id: string;
+    timeline: Timeline;
+    lines: TimelineLine[];
+    firstNew?: bigint;
+  }
+  interface Block {
+    key: bigint;
+    rows: Row[];
+    newer?: Row;
+  }
+  const BLOCK = 41n,
+    AT_ONCE = 5000;
+  const { id, timeline, lines, firstNew }: Props = $props();
+  const filter = param('show', 'all');
+  const corrected = $derived(correctedAmong($timeline.events));
+  const rows = $derived.by(() => {
+    const all = rowsOf($timeline, lines),
+      shown = filter.value;
+    return shown === 'all' ? all : all.filter((row) => passes(row, shown));
+  });
+  let choosing = $state(false),
+    redacting = $state<bigint>();
 
-  // Blocks are counted from one event, and one that has not changed stays the same object: it is not drawn again.
-  interface Block { number: number; events: Event[]; before?: Event }
-  let anchor: bigint | undefined, drawn = new Map<number, Block>();
+  // A block ends at a row whose number is a multiple of BLOCK, so a new row changes only its own block. A block
+  // that has not changed stays the same object, and is not drawn again.
+  let drawn: Record<string, Block> = {};
   const blocks = $derived.by(() => {
-    anchor ??= events.at(0)?.seq;
-    const zero = events.findIndex(({ seq }) => seq === anchor), list: Block[] = [];
-    for (let number = Math.floor(-zero / BLOCK); zero >= 0 && zero + number * BLOCK < events.length; number++) {
-      const from = Math.max(0, zero + number * BLOCK), some = events.slice(from, zero + (number + 1) * BLOCK), old = drawn.get(number);
-      const same = old?.events.length === some.length && old.events.every((event, i) => event === some[i]) && old.before === events[from - 1];
-      list.push(same ? old : { number, events: some, before: events[from - 1] });
+    const list: Block[] = [];
+    for (let i = rows.length - 1, end = rows.length; i >= 0; i--) {
+      if (i > 0 && rows[i].seq % BLOCK) continue;
+      const key = i > 0 ? rows[i].seq : 0n,
+        some = rows.slice(i, end).reverse(),
+        newer = rows.at(end),
+        old = drawn[`${key}`];
+      const same =
+        old?.rows.length === some.length && old.rows.every((row, k) => row === some[k]) && old.newer === newer;
+      list.push(same ? old : { key, rows: some, newer });
+      end = i;
     }
-    drawn = new Map(list.map((block) => [block.number, block]));
+    drawn = Object.fromEntries(list.map((block) => [block.key, block]));
     return list;
   });
 
-  const dayOf = (event: Event) => isoDate(moment(event.at));
-  const reach = () => $timeline.loaded && events.length && untrack(() => unread.reach(events.at(-1)!.seq));
-  $effect(() => void reach());
+  const dayOf = (row: Row) => isoDate(moment(row.at));
   $effect(() => untrack(() => void (matchMedia('(min-width: 64rem)').matches && timeline.earlier(AT_ONCE))));
 </script>
 
-<svelte:document onvisibilitychange={reach} />
-
-<!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-<section class="log" id="timeline" tabindex="0" aria-label="Timeline, times in {zoneName()}">
-  <div>
-    {#if $timeline.cut}<p class="more"><button class="link" onclick={() => timeline.earlier(AT_ONCE)}>Show earlier events</button></p>{/if}
-    {#each blocks as block (block.number)}
-      <ol>
-        {#each block.events as event, i (event.seq)}
-          {const before = $derived(block.events[i - 1] ?? block.before)}
-          {#if !before || dayOf(before) !== dayOf(event)}<li class="day">{localDate(moment(event.at))}, {zoneName()}</li>{/if}
-          {#if event.seq === firstNew}<li class="new" id="new">New</li>{/if}
-          <li class={{ all: event.announcement, wrong: corrected.has(event.seq) }}><Line {event} /></li>
-          {#if choosing}<li class="choose"><button class="compact" onclick={() => (redacting = event.seq)}>Redact event {event.seq}</button></li>{/if}
-        {/each}
-      </ol>
-    {/each}
-    <ul>
-      {#each $outbox.filter(({ incidentId }) => incidentId === id) as { requestId, at, text, refused } (requestId)}
-        <li class="dim">
-          <time>{timeOfDay(at)}</time><span><bdi>{nameOf(me.name)}</bdi></span>
-          <span><bdi>{text}</bdi> · {#if refused}<b role="alert">Not sent. {refused}</b> <button class="link" onclick={() => forget(requestId)}>Discard</button>{:else}sending{/if}</span>
-        </li>
+<div class="row">
+  <Segments label="Timeline filter" choices={filters} bind:value={filter.value} />
+  {#if rows.length}
+    {const newest = $derived(moment(rows.at(-1)!.at))}
+    <small class="end wide">Newest first · {localDate(newest)}, {zoneName(newest)}</small>
+  {/if}
+</div>
+<div id="timeline" tabindex="-1">
+  {#each $outbox.filter(({ incidentId }) => incidentId === id).reverse() as { requestId, text, refused } (requestId)}
+    <div class={['notice', { fire: refused }]}>
+      <p>
+        <bdi>{text}</bdi> · {#if refused}<b role="alert">Not sent. {refused}</b>{:else}sending{/if}
+      </p>
+      {#if refused}<button class="compact" onclick={() => forget(requestId)}>Discard</button>{/if}
+    </div>
+  {/each}
+  {#each blocks as block (block.key)}
+    <ol>
+      {#each block.rows as row, i (row.seq)}
+        {const newer = $derived(block.rows[i - 1] ?? block.newer)}
+        {#if newer && dayOf(newer) !== dayOf(row)}
+          <li class="rule dim">{localDate(moment(row.at))}, {zoneName(moment(row.at))}</li>
+        {/if}
+        <Entry {row} corrected={corrected.has(row.seq)}>
+          {#if choosing}<button class="compact" onclick={() => (redacting = row.seq)}>
+              Redact event {row.seq}
+            </button>{/if}
+        </Entry>
+        {#if row.seq === firstNew}<li class="rule you">New above</li>{/if}
       {/each}
-    </ul>
-    {#if me.admin && $timeline.loaded}
-      <p class="more"><button class="link" onclick={() => (choosing = !choosing)}>{choosing ? 'Done redacting' : 'Redact text'}</button></p>
-    {/if}
-  </div>
-</section>
-<p class="off" aria-live="polite">{events.length ? sentence(lineOf(events.at(-1)!)) : ''}</p>
+    </ol>
+  {:else}
+    {#if $timeline.loaded}<p class="dim">Nothing of this kind yet.</p>{/if}
+  {/each}
+</div>
+<div class="actions">
+  {#if $timeline.cut}<button class="compact" onclick={() => timeline.earlier(AT_ONCE)}>Show earlier events</button>{/if}
+  {#if me.admin && $timeline.loaded}
+    <button class="compact plain" onclick={() => (choosing = !choosing)}>
+      {choosing ? 'Done redacting' : 'Redact text'}
+    </button>
+  {/if}
+</div>
 {#if redacting}
-  {#await import('../redaction/Redact.svelte') then { default: Redact }}<Redact seq={redacting} onclose={() => (redacting = undefined)} />{/await}
+  {#await import('../redaction/Redact.svelte') then { default: Redact }}
+    <Redact seq={redacting} onclose={() => (redacting = undefined)} />
+  {/await}
 {/if}
 
 <style>
-  .choose button { grid-column: 3; justify-self: start; }
+  #timeline {
+    outline: 0;
+  }
+  ol + ol ~ ol {
+    content-visibility: auto;
+    contain-intrinsic-block-size: auto 90rem;
+  }
+  .notice {
+    margin-bottom: var(--s2);
+  }
+  .rule {
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+    padding: var(--s2) 0;
+    font-size: var(--small);
+    font-weight: 500;
+  }
+  .rule::after {
+    content: '';
+    flex: 1;
+    border-top: 1px solid;
+  }
+  @media (max-width: 47.99rem) {
+    .row > :global(.segments) {
+      flex: 1;
+    }
+    #timeline {
+      font-size: 0.9375rem;
+    }
+  }
 </style>

@@ -13,6 +13,8 @@
   import Problem from '../../parts/Problem.svelte';
   import Questions from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import ComponentStates, { type States } from '../status/ComponentStates.svelte';
+  import { postKinds } from './feed';
   import { asCommander } from './questions';
 
   let { incident, last, close }: { incident: Incident; last?: StatusPost; close: () => void } = $props();
@@ -48,7 +50,7 @@
   const named = $derived((fields.componentGroups.length ? fields : incident).componentGroups.map((name) => name.toLowerCase()));
   const unnamed = $derived(isOpen(incident) && components.length > 0 && !components.some((name) => named.includes(name.toLowerCase())));
   const lacksComponent = () => (asked = unnamed && !noComponent);
-  let overriding = $state(false);
+  let overriding = $state(false), states = $state.raw<States>();
   let field: HTMLTextAreaElement;
 
   // Posting checks again, so a check that fails loses nothing.
@@ -62,7 +64,7 @@
   });
 
   async function post(overrideFindings: boolean) {
-    await status.postStatus({ ...asCommander(incident), ...fields, overrideFindings });
+    await status.postStatus({ ...asCommander(incident), ...fields, states, overrideFindings });
     drop();
   }
 
@@ -81,7 +83,7 @@
 
   let previewing = $state.raw<[typeof import('./Preview.svelte'), PreviewStatusPostResponse]>();
   const preview = () => looking.run(async () =>
-    (previewing = await Promise.all([import('./Preview.svelte'), status.previewStatusPost({ incidentId: incident.id, ...fields })])));
+    (previewing = await Promise.all([import('./Preview.svelte'), status.previewStatusPost({ incidentId: incident.id, ...fields, states })])));
 
   async function improve() {
     fields.body = better!.text;
@@ -90,8 +92,8 @@
   }
 </script>
 
-<form class="draft" {onsubmit}>
-  <h2>Tell customers</h2>
+<form class="stack tight" {onsubmit}>
+  <div class="row"><h2>Status update</h2><small class="end">Markdown is supported</small></div>
   {#await import('../../parts/Groups.svelte') then { default: Groups }}
     <Groups chosen={fields.componentGroups} onchange={(groups) => (fields.componentGroups = groups)} />
   {:catch}
@@ -102,18 +104,21 @@
   {:else if !fields.componentGroups.length && incident.componentGroups.length}
     <p><small>If you select none, the post uses the incident’s components: <bdi>{incident.componentGroups.join(', ')}</bdi></small></p>
   {/if}
-  {#if !last}<input class="field heading" dir="auto" aria-label="Heading" placeholder="Heading (optional)" bind:value={fields.title}>{/if}
+  {#if isOpen(incident) && components.length}
+    <ComponentStates components={fields.componentGroups.length ? fields.componentGroups : incident.componentGroups} {states} continued={!!last} onchange={(chosen) => (states = chosen)} />
+  {/if}
+  {#if !last}<input dir="auto" aria-label="Heading" placeholder="Heading (optional)" bind:value={fields.title}>{/if}
   <div class="marked">
-    <div class="field" dir="auto" aria-hidden="true">{#each pieces(fields.body, findings) as piece, i (i)}{#if i % 2}<mark>{piece}</mark>{:else}{piece}{/if}{/each}{'\n'}</div>
-    <textarea class="field" dir="auto" required readonly={sending.busy} aria-label="What customers read" aria-describedby="finding"
+    <div dir="auto" aria-hidden="true">{#each pieces(fields.body, findings) as piece, i (i)}{#if i % 2}<mark>{piece}</mark>{:else}{piece}{/if}{/each}{'\n'}</div>
+    <textarea dir="auto" required readonly={sending.busy} aria-label="What customers read" aria-describedby="finding"
       placeholder="What is broken, what is being done, what customers can do meanwhile" bind:value={fields.body} bind:this={field}></textarea>
   </div>
   <div id="finding" role="status">
     {#if finding && !better}
-      <p class="finding">{finding.advice}</p>
+      <p class="finding notice warn">{finding.advice}</p>
     {:else if finding}
-      <p class="finding">
-        <span><b>{advice[finding.kind][0]}</b> Better: “<bdi>{better?.sentences}</bdi>”</span>
+      <p class="finding notice warn">
+        <span class="grow"><b>{advice[finding.kind][0]}</b> Better: “<bdi>{better?.sentences}</bdi>”</span>
         <button type="button" class="go" onclick={improve}>Use this</button>
       </p>
     {/if}
@@ -124,10 +129,10 @@
     <p class="dim">The status page’s settings could not be loaded.</p>
   {/await}
   <Problem text={(asked && unnamed && !noComponent ? 'Select the affected components.' : '') || sending.error || looking.error} />
-  <footer>
+  <footer class="actions">
     <label><span class="off">Kind</span>
       <select bind:value={fields.kind}>
-        {#each kinds as kind (kind)}<option value={kind}>{['', 'Investigating', 'Issue', 'Update', 'Resolved'][kind]}</option>{/each}
+        {#each kinds as kind (kind)}<option value={kind}>{postKinds[kind]}</option>{/each}
       </select>
     </label>
     <button type="button" class="plain" onclick={preview}>Preview</button>
@@ -147,3 +152,14 @@
   <Questions onclose={() => (overriding = false)}
     ask={{ title: 'Post despite the wording advice', text: finding?.advice, verb: 'Post as it is', fields: [{ label: 'Reason (saved in the timeline)' }], submit: override }} />
 {/if}
+
+<style>
+  /* The text lies twice in one place: the copy behind the field shows the findings, and gives both their height. */
+  .marked { display: grid; }
+  .marked > * { grid-area: 1 / 1; min-height: 5.5rem; padding: var(--s2) .625rem; overflow: hidden; white-space: pre-wrap; overflow-wrap: anywhere; }
+  .marked > div { border: 1px solid transparent; color: transparent; }
+  textarea { background: none; resize: none; }
+  mark { background: none; color: inherit; text-decoration: underline 2px var(--fire); text-underline-offset: .2em; }
+  .finding { color: var(--ink); }
+  .finding > span { flex-basis: 70%; }
+</style>

@@ -1,51 +1,88 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- An incident's status posts, to edit or withdraw. -->
+<!-- The Customers tab: an incident's status updates, to edit or withdraw, and its impact. -->
 <script lang="ts">
-  import { IncidentRole, type Incident } from '$proto/incident_pb';
+  import type { Incident } from '$proto/incident_pb';
   import { StatusService, type StatusPost } from '$proto/status_pb';
   import { client } from '../../api/client';
-  import { holds } from '../../api/incident';
   import { query } from '../../api/live';
+  import { moment, wallClock } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import Markdown from '../../parts/Markdown.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import { me } from '../../shell/who.svelte';
+  import type { Questionnaire } from '../../parts/Questions.svelte';
+  import { me, nameOf } from '../../shell/who.svelte';
   import EditPost from './EditPost.svelte';
-  import { asCommander } from './questions';
+  import { postKinds } from './feed';
+  import { asCommander, setImpact } from './questions';
 
-  let { incident }: { incident: Incident } = $props();
-  const api = client(StatusService),
-    kinds = ['', 'Investigating', 'Issue', 'Update', 'Resolved'];
+  interface Props {
+    incident: Incident;
+    ask: (questions: Questionnaire) => void;
+    onpost?: () => void; // given if the reader may post, and so edit and withdraw
+  }
+  const { incident, ask, onpost }: Props = $props();
+  const api = client(StatusService);
   const list = query(
     () => api.listStatusPosts({ incidentId: incident.id, pageSize: 1000 }),
     ({ incidentId, what }) => incidentId === incident.id && (what.case === 'status' || what.case === 'statusChanged'),
     15_000,
-  );
-  const mayPost = $derived(
-    me.admin ||
-      (me.responds && (incident.commander === me.name || holds(incident, me.name, IncidentRole.COMMUNICATIONS))),
   );
   let editing = $state.raw<StatusPost>(),
     withdrawing = $state.raw<StatusPost>();
   const withdraw = () => api.withdrawStatusPost({ ...asCommander(incident), number: withdrawing?.number });
 </script>
 
-<Problem text={$list.error} />
-<ul aria-label="Status posts">
-  {#each $list.data?.posts ?? [] as post (post.number)}
-    <li>
-      <div>
-        <small class="dim">{post.number}. {kinds[post.kind]}{post.editedAt ? ' (edited)' : ''}</small>
-        {#if mayPost}
-          <button class="link" aria-label="Edit post {post.number}" onclick={() => (editing = post)}>Edit</button>
-          <button class="link" aria-label="Withdraw post {post.number}" onclick={() => (withdrawing = post)}>
-            Withdraw
-          </button>
-        {/if}
-      </div>
-      <p><bdi>{post.body}</bdi></p>
-    </li>
-  {/each}
-</ul>
+<section class="card">
+  <header>
+    <h2>Status updates</h2>
+    {#if onpost}<button class="compact end" onclick={onpost}><Icon name="plus" />New update</button>{/if}
+  </header>
+  <Problem text={$list.error} />
+  <ul class="list">
+    {#each $list.data?.posts ?? [] as post (post.number)}
+      <li>
+        <div class="grow">
+          <div class="row wrap">
+            <b>{post.number}. {postKinds[post.kind]}{post.editedAt ? ' (edited)' : ''}</b>
+            <small class="grow">
+              {wallClock(moment(post.postedAt))} by <bdi>{nameOf(post.postedBy?.name ?? '')}</bdi>
+            </small>
+            {#if onpost}
+              <span>
+                <button class="compact plain" aria-label="Edit post {post.number}" onclick={() => (editing = post)}>
+                  Edit
+                </button>
+                <button
+                  class="compact plain"
+                  aria-label="Withdraw post {post.number}"
+                  onclick={() => (withdrawing = post)}
+                >
+                  Withdraw
+                </button>
+              </span>
+            {/if}
+          </div>
+          <Markdown text={post.body} />
+        </div>
+      </li>
+    {:else}
+      {#if $list.data}<li class="dim">Customers have not been told anything.</li>{/if}
+    {/each}
+  </ul>
+</section>
+<section class="card">
+  <header>
+    <h2>Impact</h2>
+    {#if me.responds}<button class="compact end" onclick={() => ask(setImpact(incident))}>Record impact</button>{/if}
+  </header>
+  <dl class="body facts">
+    <dt>Customers affected</dt>
+    <dd>{incident.impact?.customersAffected ?? 'Not recorded'}</dd>
+    <dt>Support tickets</dt>
+    <dd>{incident.impact?.supportTickets ?? 'Not recorded'}</dd>
+  </dl>
+</section>
 {#if editing}<EditPost {incident} post={editing} onclose={() => (editing = undefined)} />{/if}
 {#if withdrawing}
   <Dialog
@@ -66,22 +103,7 @@
 {/if}
 
 <style>
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  li {
-    padding-block: var(--s2);
-    overflow-wrap: anywhere;
-  }
-  div {
-    display: flex;
-    align-items: baseline;
-    gap: var(--s4);
-    font-size: var(--small);
-  }
   small {
-    margin-inline-end: auto;
+    flex-basis: 8rem;
   }
 </style>

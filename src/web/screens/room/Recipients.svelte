@@ -1,10 +1,11 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Names who receives an incident update, or says that nobody does. -->
 <script lang="ts">
-  import { StakeholderService } from '$proto/stakeholder_pb';
+  import { StakeholderService, type UpdateRecipient } from '$proto/stakeholder_pb';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
   import { changes } from '../../api/words';
+  import { resourceName } from '../../shell/names.svelte';
   import { me } from '../../shell/who.svelte';
 
   interface Props {
@@ -27,10 +28,13 @@
     if (level) answer.reload();
   });
 
+  // A chat without channels has its provider's ID as the address.
+  const destination = ({ address, provider }: UpdateRecipient) =>
+    address === provider ? resourceName('provider', provider) : address;
   const recipients = $derived($answer.data?.recipients ?? []);
   const failing = $derived(recipients.filter(({ problem }) => problem));
   const reached = $derived([
-    ...recipients.filter(({ problem }) => !problem).map(({ address }) => address),
+    ...recipients.filter(({ problem }) => !problem).map(destination),
     ...(sitrep ? [] : ($answer.data?.announcementChannels ?? [])),
   ]);
 
@@ -56,7 +60,7 @@
   {#if failing.length}
     {const { problem, problemCode, stakeholder } = $derived(failing[0])}
     <div class="notice warn">
-      <p>May not reach <b><bdi>{names(failing.map(({ address }) => address))}</bdi></b>: {problem}.</p>
+      <p>May not reach <b><bdi>{names(failing.map(destination))}</bdi></b>: {problem}.</p>
       {#if me.admin && problemCode === 'NO_EMAIL_PROVIDER'}<a
           class="button compact"
           href="/providers/new?type=email&next={next}"

@@ -8,9 +8,9 @@
   import { draft } from '../../parts/draft.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
-  import { parts } from '../../parts/SitrepParts.svelte';
   import { nameOf } from '../../shell/who.svelte';
   import { asCommander } from './questions';
+  import { parts } from './SitrepParts.svelte';
 
   let { incident, last, close }: { incident: Incident; last?: Sitrep; close: () => void } = $props();
   const sending = new Sending();
@@ -35,11 +35,11 @@
   }
 </script>
 
-<form class="draft" {onsubmit}>
-  <h2>Sitrep {incident.lastSitrep + +!amending}</h2>
-  <div class="four">
+<form class="stack tight" {onsubmit}>
+  <div class="row"><h2>Sitrep {incident.lastSitrep + +!amending}</h2><small class="end">Markdown is supported</small></div>
+  <div class="fields">
     {#each parts as [part, label] (part)}
-      <label>{label}<textarea rows="3" dir="auto" required readonly={sending.busy} bind:value={fields[part]}></textarea></label>
+      <label class="field"><span>{label}</span><textarea rows="3" dir="auto" required readonly={sending.busy} bind:value={fields[part]}></textarea></label>
     {/each}
   </div>
   {#if last}<label class="tick"><input type="checkbox" bind:checked={amending}> Only correct sitrep {last.number}</label>{/if}
@@ -49,7 +49,7 @@
     <p class="dim">The recipients could not be loaded.</p>
   {/await}
   <Problem text={sending.error} />
-  <footer>
+  <footer class="actions">
     <label>Next in
       <select bind:value={fields.minutes} disabled={amending}>
         <option value={15}>15 minutes</option><option value={30}>30 minutes</option><option value={60}>1 hour</option><option value={240}>4 hours</option>

@@ -1,18 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 // The dialog that declares an incident, by itself or from an alert.
-import { AlertSeverity, type Alert } from '$proto/alert_pb';
+import { AlertSeverity, AlertState, type Alert } from '$proto/alert_pb';
+import { Urgency } from '$proto/contact_pb';
 import { incidents } from '../../api/cluster';
 import { roomOf, severities } from '../../api/incident';
 import { lines } from '../../api/words';
 import type { Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
+import { me, nameOf } from '../../shell/who.svelte';
+
+// The people who get a responder request, by the rule in state/paging/alerts/muster.c.
+function kept(alert?: Alert) {
+  if (!alert?.escalatedSeq || alert.state !== AlertState.TRIGGERED || alert.urgency !== Urgency.HIGH) return [];
+  const paged = alert.people.filter(({ rulesDoneAt }) => rulesDoneAt);
+  if (paged.some(({ user }) => user === me.name)) return [];
+  return paged.filter((p) => !p.unreachable && !p.failing && !p.earlier && !p.needed).map(({ user }) => nameOf(user));
+}
 
 export function declaration(alert?: Alert): Questionnaire {
-  const summary = alert?.signal?.summary.trim(), how = alert?.signal?.severity;
+  const summary = alert?.signal?.summary.trim(), how = alert?.signal?.severity, others = kept(alert);
+  const also = others.length ? ` ${new Intl.ListFormat('en').format(others)} will be asked to join.` : '';
   return {
-    title: alert ? `Declare an incident from ${alert.id}` : 'Declare an incident', text: 'You become the incident commander.', verb: 'Declare',
+    title: alert ? `Declare an incident from ${alert.id}` : 'Declare an incident', text: `You become the incident commander.${also}`, verb: 'Declare',
     fields: [{ label: 'What is wrong, in one line', value: summary },
-      { label: 'Severity', choices: severities, value: how === AlertSeverity.CRITICAL ? '1' : how === AlertSeverity.ERROR ? '2' : '3' }, { label: '', type: 'groups' }],
+      // SEV1 reaches the most stakeholders, so somebody has to choose it.
+      { label: 'Severity', choices: severities, value: how === AlertSeverity.CRITICAL || how === AlertSeverity.ERROR ? '2' : '3' }, { label: '', type: 'groups' }],
     extra: { load: () => import('./Recipients.svelte'), props: (_, severity) => ({ severity: +severity, service: alert?.service }) },
     // Without a title the cluster cuts the alert's summary to one.
     submit: async (title, severity, groups) => go(roomOf((await incidents.declareIncident(

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The room's small dialogs: what each asks, and the call that it makes.
-import { AlertService } from '$proto/alert_pb';
 import { ActorKind, Role } from '$proto/common_pb';
 import { IncidentRole, IncidentState, type Incident, type RoleAssignment, type Task, type VendorTicket } from '$proto/incident_pb';
-import { client } from '../../api/client';
 import { incidents, overview } from '../../api/cluster';
 import { numberOf, roleInWords, roomOf, severities } from '../../api/incident';
-import { lines, list } from '../../api/words';
+import { lines } from '../../api/words';
 import { typeNumber, type Field, type Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
 import { me, nameOf, people } from '../../shell/who.svelte';
@@ -70,12 +68,6 @@ export const claimRole = ({ id }: Incident): Questionnaire => ({
   submit: (role, reason) => incidents.claimRole({ incidentId: id, role: +role, reason }),
 });
 
-export const callPeople = ({ id, title }: Incident): Questionnaire => ({
-  title: 'Add responders', text: 'They are paged until they accept or decline.', verb: 'Page responders',
-  fields: [{ label: 'Users, teams, schedules or services (comma-separated)' }, { label: 'Reason', value: title }],
-  submit: (targets, why) => client(AlertService).callPeople({ incidentId: id, targets: list(targets), why }),
-});
-
 const owner = (value = ''): Field => ({ label: 'Assignee', choices: [['', 'Unassigned'], ...responders()], value, optional: true });
 
 export const addTask = ({ id }: Incident): Questionnaire => ({
@@ -89,7 +81,7 @@ export const assignTask = ({ id }: Incident, task: Task): Questionnaire => ({
 });
 
 export const addTicket = ({ id }: Incident): Questionnaire => ({
-  title: 'Record a vendor’s ticket', verb: 'Record ticket',
+  title: 'Add a vendor ticket', verb: 'Add ticket',
   fields: [{ label: 'Vendor' }, { label: 'Ticket' }, { label: 'State', value: 'open' }, { label: 'URL', type: 'url', optional: true }],
   submit: (vendor, ticket, state, url) => incidents.addVendorTicket({ incidentId: id, ticket: { vendor, ticket, state, url } }),
 });
@@ -111,16 +103,23 @@ export const setImpact = ({ id, impact }: Incident): Questionnaire => ({
     updateMask: { paths: ['customers_affected', 'support_tickets'] } }),
 });
 
-export const edit = (incident: Incident): Questionnaire => ({
-  title: `Edit ${incident.id}`, text: 'Stakeholders are notified if the severity changes.', verb: 'Save',
-  fields: [{ label: 'Title', value: incident.title }, { label: 'Severity', choices: severities, value: `${incident.severity}` },
-    { label: '', type: 'groups', value: incident.componentGroups.join('\n') },
-    { label: 'Conference call URL', type: 'url', value: incident.callUrl, optional: true },
-    { label: 'Services (comma-separated)', value: incident.services.join(', '), optional: true }],
-  submit: (title, severity, groups, callUrl, services) => incidents.updateIncident({ commandEpoch: asCommander(incident).commandEpoch,
-    incident: { id: incident.id, title, severity: +severity, componentGroups: lines(groups), callUrl, services: list(services) },
-    updateMask: { paths: ['title', 'severity', 'component_groups', 'call_url', 'services'] } }),
+export const changeSeverity = (incident: Incident, severity: number): Questionnaire => ({
+  title: `Change the severity to SEV${severity}`, text: 'Stakeholders are notified of the change.', verb: 'Change severity', fields: [],
+  submit: () => incidents.updateIncident({ commandEpoch: asCommander(incident).commandEpoch, incident: { id: incident.id, severity }, updateMask: { paths: ['severity'] } }),
 });
+
+export function edit(incident: Incident): Questionnaire {
+  let { services } = incident;
+  return {
+    title: `Edit ${incident.id}`, verb: 'Save',
+    fields: [{ label: 'Title', value: incident.title }, { label: '', type: 'groups', value: incident.componentGroups.join('\n') },
+      { label: 'Conference call URL', type: 'url', value: incident.callUrl, optional: true }],
+    extra: { load: () => import('./ServicesField.svelte'), props: () => ({ initial: services, onchange: (chosen: string[]) => (services = chosen) }) },
+    submit: (title, groups, callUrl) => incidents.updateIncident({ commandEpoch: asCommander(incident).commandEpoch,
+      incident: { id: incident.id, title, componentGroups: lines(groups), callUrl, services },
+      updateMask: { paths: ['title', 'component_groups', 'call_url', 'services'] } }),
+  };
+}
 
 export const others = ({ id }: Incident) => (overview.value.data?.open ?? []).map(({ incident }) => incident!).filter((other) => other.id !== id);
 

@@ -1,0 +1,136 @@
+<!-- Pages people, teams, schedules or services for an incident. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { AlertService } from '$proto/alert_pb';
+  import type { Incident } from '$proto/incident_pb';
+  import { ScheduleService } from '$proto/schedule_pb';
+  import { client } from '../../api/client';
+  import { clock } from '../../api/time';
+  import { matches } from '../../forms/pages';
+  import Picker from '../../forms/Picker.svelte';
+  import { schedules, services, teams, type Option, type Source } from '../../forms/sources';
+  import Dialog from '../../parts/Dialog.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import Unreachable from '../../parts/Unreachable.svelte';
+  import { me, nameOf, people } from '../../shell/who.svelte';
+  import { responders } from './questions';
+  import type { Responder } from './roster';
+
+  const { incident, roster, onclose }: { incident: Incident; roster: Responder[]; onclose: () => void } = $props();
+  const id = $props.id();
+  let values = $state.raw<string[]>([]),
+    why = $state(untrack(() => incident.title));
+
+  // The picker also searches the values, so they name their kind by a sign instead of a word.
+  const KINDS: Record<string, string> = {
+    '@': 'user:',
+    '+': 'team:',
+    '~': 'schedule:',
+    '#': 'service:',
+    '!': 'oncall:',
+  };
+  const targetOf = (value: string) => (KINDS[value[0]] ? KINDS[value[0]] + value.slice(1) : value);
+  const known: Record<string, Option> = {};
+  const labelOf = (value: string) => known[value]?.displayName ?? value;
+
+  const onCall = client(ScheduleService)
+    .getOnCall({ pageSize: 1000 })
+    .then((response) => response.onCall)
+    .catch(() => []);
+  const zones = $derived(new Map(people().map(({ name, timeZone }) => [name, timeZone])));
+
+  // Undefined if the person has no time zone, or the browser does not know it.
+  function localTime(user: string) {
+    const timeZone = zones.get(user);
+    if (!timeZone) return;
+    try {
+      const time = new Date(clock()).toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' });
+      return {
+        text: `${time} in ${timeZone.split('/').at(-1)!.replaceAll('_', ' ')}`,
+        night: time < '07:00' || time >= '22:00',
+      };
+    } catch {
+      return;
+    }
+  }
+
+  function aboutPerson(user: string, onDuty: boolean) {
+    const time = localTime(user),
+      status = roster.find((one) => one.user === user)?.status;
+    return [status, onDuty && 'On call', time && `${time.night ? 'Night, ' : ''}${time.text}`]
+      .filter(Boolean)
+      .join(' · ');
+  }
+
+  async function page(token: string, search = '') {
+    if (token) return { items: [], next: '' }; // the rest is found by typing more
+    const [duty, ...pages] = await Promise.all([
+      onCall,
+      teams.page('', search),
+      schedules.page('', search),
+      services.page('', search),
+    ]);
+    const onDuty = new Set(duty.flatMap(({ users }) => users));
+    const aboutSchedule = (name: string) => {
+      const users = duty.find(({ schedule }) => schedule === name)?.users;
+      return users ? `Schedule · ${users.map(nameOf).join(', ') || 'Nobody'} on call` : 'Schedule';
+    };
+    const of = (i: number, sign: string, note: (name: string) => string) =>
+      pages[i].items.map(({ name, displayName }) => ({
+        name: sign + name,
+        displayName: displayName || name,
+        note: note(name),
+      }));
+    const items = [
+      ...responders()
+        .filter(([user, name]) => user !== me.name && matches(`${user} ${name}`, search.replaceAll('"', '')))
+        .map(([user, displayName]) => ({ name: `@${user}`, displayName, note: aboutPerson(user, onDuty.has(user)) })),
+      ...of(0, '+', () => 'Team · all its members'),
+      ...of(1, '~', aboutSchedule),
+      ...of(2, '#', () => 'Service · whoever it pages first'),
+      { name: '!ic', displayName: 'Incident commander on call', note: 'Commander rotation' },
+    ];
+    for (const option of items) known[option.name] = option;
+    return { items, next: pages.some(({ next }) => next) ? 'more' : '', searchable: true };
+  }
+  const source: Source = { plural: 'people, teams, schedules or services', page, label: labelOf };
+
+  // Typed text that matches only one option means that option.
+  function resolve(text: string) {
+    const found = known[text] ? [] : Object.values(known).filter(({ displayName }) => matches(displayName!, text));
+    return found.length === 1 ? found[0].name : text;
+  }
+
+  const chosenPeople = $derived(values.filter((value) => value[0] === '@').map((value) => value.slice(1)));
+  const verb = $derived(
+    values.length === 1 && chosenPeople.length ? `Page ${nameOf(chosenPeople[0]).split(' ')[0]}` : 'Page responders',
+  );
+  const submit = () => client(AlertService).callPeople({ incidentId: incident.id, targets: values.map(targetOf), why });
+</script>
+
+<Dialog title="Add responders" {verb} {submit} {onclose}>
+  <p class="dim">Watchfire pages them until they accept or decline.</p>
+  <div class="field">
+    <span><label for={id}>People, teams, schedules or services</label></span>
+    <Picker
+      {id}
+      {source}
+      {values}
+      onchange={(chosen) => (values = [...new Set(chosen.map(resolve))])}
+      placeholder="Search by name"
+      many
+      required
+    />
+  </div>
+  <label>Message <input required dir="auto" bind:value={why} /></label>
+  {#each chosenPeople as user (user)}
+    {const time = $derived(localTime(user))}
+    <div class={['notice', { warn: time?.night }]}>
+      <Icon name={time?.night ? 'clock' : 'send'} />
+      <p>
+        <b><bdi>{nameOf(user)}</bdi></b><Unreachable {user} />
+        {time?.night ? `may be asleep: it is ${time.text}.` : 'is paged by their rules for urgent alerts.'}
+      </p>
+    </div>
+  {/each}
+</Dialog>

@@ -1,0 +1,62 @@
+<!-- What an incident affects, and its links. -->
+<script lang="ts">
+  import type { GetBriefResponse, Incident } from '$proto/incident_pb';
+  import { isOpen, toldAt } from '../../api/incident';
+  import { link } from '../../api/link';
+  import { HOUR, moment, wallClock } from '../../api/time';
+  import { count } from '../../api/words';
+  import { resourceName } from '../../shell/names.svelte';
+  import { postKinds } from './feed';
+
+  const { brief, incident }: { brief: GetBriefResponse; incident: Incident } = $props();
+  const told = $derived(toldAt(incident, brief.status));
+  const handoff = $derived(moment(incident.rotation?.nextAt) || moment(incident.roles[0].takenAt) + 8 * HOUR);
+</script>
+
+{#snippet outside(url: string, text: string)}
+  {#if url}<a href={url} target="_blank" rel="noreferrer"><bdi>{text}</bdi></a>{:else}{text}{/if}
+{/snippet}
+
+<dl class="facts">
+  {#if incident.services.length}
+    <dt>Services</dt>
+    <dd>
+      {#each incident.services as id, i (i)}{i ? ', ' : ''}<a href="/services/{encodeURIComponent(id)}">
+          <bdi>{resourceName('service', id)}</bdi>
+        </a>{/each}
+    </dd>
+  {/if}
+  {#if incident.componentGroups.length}
+    <dt>Components</dt>
+    <dd><bdi>{incident.componentGroups.join(', ')}</bdi></dd>
+  {/if}
+  <dt>Status page</dt>
+  <dd>
+    {#if told}{@render outside(brief.status!.url, `${postKinds[brief.status!.kind]}, ${wallClock(told)}`)}{:else}Not
+      updated{/if}
+  </dd>
+  {#if incident.impact}
+    <dt>Impact</dt>
+    <dd>
+      {count(incident.impact.customersAffected, 'customer')}, {count(incident.impact.supportTickets, 'support ticket')}
+    </dd>
+  {/if}
+  {#if incident.callUrl}
+    <dt>Call</dt>
+    <dd>{@render outside(incident.callUrl, incident.callUrl)}</dd>
+  {/if}
+  {#if brief.links.length}
+    <dt>Links</dt>
+    <dd class="stack tight">
+      {#each brief.links as { url, title }, i (i)}{@render outside(url, title || url)}{/each}
+    </dd>
+  {/if}
+  {#if isOpen(incident)}
+    <dt>Handoff due</dt>
+    <dd>{wallClock(handoff)}</dd>
+  {/if}
+  {#if $link.regionsUp < $link.regions && $link.state !== 'offline'}
+    <dt>Watchfire</dt>
+    <dd class="fire">{$link.regionsUp} of {$link.regions} regions up</dd>
+  {/if}
+</dl>

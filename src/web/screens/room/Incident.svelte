@@ -1,0 +1,307 @@
+<!-- The incident screen once its brief has arrived, and everything that can be done there. -->
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { IncidentRole, IncidentState, type GetBriefResponse, type Incident } from '$proto/incident_pb';
+  import { holds, isOpen, numberOf, roomOf, severities } from '../../api/incident';
+  import { Timeline } from '../../api/timeline';
+  import Health from '../../parts/Health.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import { lineOf, sentence } from '../../parts/line';
+  import Problem from '../../parts/Problem.svelte';
+  import Questions, { type Questionnaire } from '../../parts/Questions.svelte';
+  import { offer, type Action } from '../../shell/actions.svelte';
+  import { go, param } from '../../shell/router.svelte';
+  import { me } from '../../shell/who.svelte';
+  import Composer from './Composer.svelte';
+  import Details from './Details.svelte';
+  import Dock from './Dock.svelte';
+  import Due from './Due.svelte';
+  import Head from './Head.svelte';
+  import LatestSitrep from './LatestSitrep.svelte';
+  import Log from './Log.svelte';
+  import Menu from './Menu.svelte';
+  import * as q from './questions';
+  import Responders from './Responders.svelte';
+  import { rosterOf } from './roster';
+  import { Unread } from './unread.svelte';
+
+  const { brief, incident }: { brief: GetBriefResponse; incident: Incident } = $props();
+  const id = untrack(() => incident.id),
+    n = numberOf(id),
+    timeline = new Timeline(id),
+    unread = new Unread(id),
+    tabParam = param('tab', 'timeline');
+  const NOT_LOADED = 'This could not be loaded. Check your connection and reload.';
+
+  let width = $state(innerWidth),
+    asked = $state.raw<Questionnaire>(),
+    adding = $state(false),
+    writing = $state<'sitrep' | 'post'>(),
+    work = $state<HTMLElement>();
+  const wide = $derived(width >= 1024); // the responders are beside the tabs, instead of in one
+  const tab = $derived(
+    ['alerts', 'tasks', 'customers', wide || 'people'].includes(tabParam.value) ? tabParam.value : 'timeline',
+  );
+  const roster = $derived(rosterOf(brief));
+  const unnotified = $derived(roster.filter(({ tone }) => tone === 'fire').length);
+  const events = $derived($timeline.events);
+  const news = $derived(unread.among(events));
+
+  const works = $derived(me.responds && isOpen(incident));
+  const leads = $derived(me.responds && (incident.commander === me.name || me.admin));
+  const reports = $derived(works && (leads || holds(incident, me.name, IncidentRole.SCRIBE)));
+  const posts = $derived(leads || (me.responds && holds(incident, me.name, IncidentRole.COMMUNICATIONS)));
+  const own = $derived(incident.roles.find(({ holder }) => holder === me.name));
+
+  const ask = (questions: Questionnaire) => (asked = questions);
+  const add = () => (adding = true);
+  const write = (what: typeof writing) => (writing = what);
+
+  function close() {
+    writing = undefined;
+    work?.focus({ preventScroll: true });
+  }
+
+  async function writeNote() {
+    tabParam.value = 'timeline';
+    await tick();
+    document.getElementById('note')?.focus();
+  }
+
+  const asks = (
+    label: string,
+    cli: string,
+    questions: (incident: Incident) => Questionnaire,
+    key?: string,
+  ): Action => ({
+    label,
+    cli,
+    key,
+    run: () => ask(questions(incident)),
+  });
+  const some = (...actions: (Action | false | undefined)[]) => actions.filter((action) => !!action);
+  const forState = $derived(
+    ((isOpen(incident) ? leads : me.commands) ? q.edges[incident.state] : []).map(([to, label, verb]) =>
+      asks(label, `incident ${verb} ${n}`, () => q.changeState(incident, to)),
+    ),
+  );
+  const forSeverity = $derived(
+    (leads ? severities : [])
+      .filter(([severity]) => +severity !== incident.severity)
+      .map(([severity, label]) => ({ label, run: () => ask(q.changeSeverity(incident, +severity)) })),
+  );
+  const forRoles = $derived(
+    some(
+      works &&
+        (leads || own) &&
+        asks('Offer a role', `role offer ${n} ROLE NAME`, () => q.offerRole(incident, leads ? undefined : own), 'o'),
+      works && asks('Take over', `role claim ${n} ROLE`, q.claimRole),
+    ),
+  );
+  const forWriting = $derived(
+    some(
+      reports && { label: 'Write a sitrep', key: 's', cli: `sitrep post ${n}`, run: () => write('sitrep') },
+      posts && { label: 'Post a status update', key: 'p', cli: `status post ${n} KIND TEXT`, run: () => write('post') },
+    ),
+  );
+  const forIncident = $derived(
+    some(
+      me.responds && asks('Add a link', `link add ${n} URL`, q.addLink),
+      me.responds && asks('Record impact', `impact set ${n}`, q.setImpact),
+      leads && asks('Edit incident', `incident update ${n}`, q.edit),
+      leads && works && q.others(incident).length > 0 && asks('Merge', `incident merge ${n} INTO`, q.merge),
+      { label: 'Read the brief', key: 'b', cli: `brief ${n}`, run: () => go(`${roomOf(n)}/brief`) },
+    ),
+  );
+  offer(() => [
+    me.responds && { label: 'Add a note', key: 'n', cli: `note add ${n} TEXT`, run: writeNote },
+    ...forWriting,
+    ...forState,
+    ...forRoles,
+    works && { label: 'Add responders', cli: `page WHO WHY --incident ${n}`, run: add },
+    me.responds && asks('Add a task', `task add ${n} TITLE`, q.addTask, 't'),
+    me.responds && asks('Add a vendor ticket', `vendor set ${n} VENDOR TICKET STATE`, q.addTicket),
+    ...forIncident,
+  ]);
+
+  const reach = () => $timeline.loaded && events.length && untrack(() => unread.reach(events.at(-1)!.seq));
+  $effect(() => void reach());
+</script>
+
+<svelte:window bind:innerWidth={width} />
+<svelte:document onvisibilitychange={reach} />
+
+{#snippet tabLink(name: string, label: string, count = 0, tone = '', meaning = '')}
+  <a class="tab" href="?tab={name}" aria-current={tab === name ? 'page' : undefined}>
+    {label}
+    {#if count}<span class={['count', tone || 'wide']}>{count}<span class="off">{meaning}</span></span>{/if}
+  </a>
+{/snippet}
+
+{#snippet invite()}
+  {#if works}<button class="invite" onclick={add}><Icon name="adduser" class="wide" />Add responders</button>{/if}
+{/snippet}
+
+{#snippet responders()}
+  <section>
+    <div class="row">
+      <h2>Responders</h2>
+      <span class="count">{roster.length}</span>
+      {#if forRoles.length}<span class="end">
+          <Menu class="compact plain" actions={forRoles}>Assign roles<Icon name="down" /></Menu>
+        </span>{/if}
+    </div>
+    {#if wide}{@render invite()}{/if}
+    <Responders {incident} {roster} onadd={works ? add : undefined} />
+  </section>
+{/snippet}
+
+{#snippet health()}
+  {#if brief.health.length}
+    <section>
+      <div class="row wide">
+        <h2>Health</h2>
+        <small class="end">Last hour</small>
+      </div>
+      <Health readings={brief.health} />
+    </section>
+  {/if}
+{/snippet}
+
+{#snippet details()}
+  <section>
+    <div class="row">
+      <h2>Details</h2>
+      <a class="see" href="{roomOf(n)}/brief">Brief<Icon name="right" /></a>
+    </div>
+    <Details {brief} {incident} />
+  </section>
+{/snippet}
+
+<main>
+  <Head {incident} status={brief.status} severities={forSeverity} states={forState}>
+    {#if !wide}{@render invite()}{/if}
+    {#if incident.callUrl && isOpen(incident)}
+      <a class="button" href={incident.callUrl} target="_blank" rel="noreferrer"><Icon name="video" />Join call</a>
+    {/if}
+    {#if !isOpen(incident)}<a class="button" href="{roomOf(n)}/review"><Icon name="doc" />Post-mortem</a>
+    {:else if leads}
+      <button class="wide" onclick={() => ask(q.changeState(incident, IncidentState.RESOLVED))}>
+        <Icon name="check" />Resolve
+      </button>
+    {/if}
+    <Menu label="More actions" actions={[...forWriting, ...forRoles, ...forIncident]}><Icon name="more" /></Menu>
+  </Head>
+  <div class={{ beside: wide }}>
+    <div class="page" tabindex="-1" bind:this={work}>
+      {#if writing}<Dock {brief} {incident} {writing} {close} />
+      {:else if me.responds}<Due {incident} status={brief.status} {posts} {write} {ask} />{/if}
+      {#if brief.sitrep}<LatestSitrep sitrep={brief.sitrep} short />{/if}
+      {#if !wide}{@render health()}{/if}
+      <nav class="tabs" aria-label="Incident">
+        {@render tabLink('timeline', 'Timeline', news.length, 'you', ' new')}
+        {#if !wide}{@render tabLink('people', 'People', unnotified, 'fire', ' not notified')}{/if}
+        {@render tabLink('alerts', 'Alerts', brief.alerts.length)}
+        {@render tabLink(
+          'tasks',
+          wide ? 'Tasks and vendors' : 'Tasks',
+          brief.tasks.length + brief.vendorTickets.length,
+        )}
+        {@render tabLink('customers', 'Customers')}
+      </nav>
+      {#if tab === 'timeline'}
+        <div class="stack tight">
+          <h2 class="off">Timeline</h2>
+          {#if me.responds}
+            <Composer {id}>
+              {#if reports}<button type="button" class="compact plain wide" onclick={() => write('sitrep')}>
+                  Sitrep <kbd>S</kbd>
+                </button>{/if}
+              {#if posts}<button type="button" class="compact plain wide" onclick={() => write('post')}>
+                  Status update <kbd>P</kbd>
+                </button>{/if}
+            </Composer>
+          {/if}
+          <Log {id} {timeline} lines={brief.alertTimeline} firstNew={news.at(0)?.seq} />
+        </div>
+      {:else if tab === 'people'}{@render responders()}
+      {:else}
+        {#await import('./tabs') then { Alerts, Posts, Tasks }}
+          {#if tab === 'alerts'}<Alerts {brief} {incident} {ask} />
+          {:else if tab === 'tasks'}<Tasks {brief} {incident} {events} ask={me.responds ? ask : undefined} />
+          {:else}<Posts {incident} {ask} onpost={posts ? () => write('post') : undefined} />{/if}
+        {:catch}
+          <Problem text={NOT_LOADED} />
+        {/await}
+      {/if}
+      {#if !wide}{@render details()}{/if}
+    </div>
+    {#if wide}<div class="rail">{@render responders()}{@render health()}{@render details()}</div>{/if}
+  </div>
+  <p class="off" aria-live="polite">{events.length ? sentence(lineOf(events.at(-1)!)) : ''}</p>
+  {#if asked}{#key asked}<Questions ask={asked} onclose={() => (asked = undefined)} />{/key}{/if}
+  {#if adding}
+    {#await import('./AddResponders.svelte') then { default: AddResponders }}
+      <AddResponders {incident} {roster} onclose={() => (adding = false)} />
+    {:catch}
+      <Problem text={NOT_LOADED} />
+    {/await}
+  {/if}
+</main>
+
+<style>
+  .beside {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr) clamp(19rem, 25vw, 22.5rem);
+  }
+  .page {
+    gap: var(--s3);
+    padding-top: var(--s3);
+    outline: 0;
+  }
+  .beside > .page {
+    gap: var(--s4);
+    padding: var(--pad) var(--s5) var(--s6) var(--gutter);
+  }
+  .rail {
+    border-left: 1px solid var(--line);
+    background: var(--paper);
+  }
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s3);
+  }
+  .rail > section {
+    padding: var(--pad) var(--s5);
+  }
+  .rail > section + section {
+    border-top: 1px solid var(--line);
+  }
+  .page > section {
+    padding: var(--s3) var(--s4);
+    border: 1px solid var(--line);
+    border-radius: var(--round-2);
+    background: var(--paper);
+  }
+  span.end {
+    margin: calc(-1 * var(--s1)) -0.625rem calc(-1 * var(--s1)) auto;
+  }
+  .invite {
+    border-color: var(--you);
+    background: var(--you-wash);
+    color: var(--you);
+    font-weight: 600;
+  }
+  .count.you {
+    background: var(--you-wash);
+    color: var(--you);
+  }
+  @media (max-width: 47.99rem) {
+    .tabs {
+      justify-content: space-between;
+      gap: var(--s2);
+    }
+  }
+</style>

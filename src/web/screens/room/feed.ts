@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rows of an incident's timeline: its own events, and the lines about its alerts and responder requests.
+import { PagerAction } from '$proto/alert_pb';
+import type { TimelineLine } from '$proto/incident_pb';
+import type { Event } from '$proto/log_pb';
+import { attachedAlert } from '../../parts/line';
+
+export type Row = Event | TimelineLine;
+export const isEvent = (row: Row): row is Event => 'what' in row;
+
+export const postKinds = ['', 'Investigating', 'Identified', 'Update', 'Resolved'];
+
+// Oldest first. While earlier events are not loaded, the lines of that time are left out too.
+export function rowsOf(
+  { events, cut, loaded }: { events: Event[]; cut: boolean; loaded: boolean },
+  lines: TimelineLine[],
+): Row[] {
+  const shown = loaded ? lines.filter(({ seq }) => !cut || seq > (events.at(0)?.seq ?? 0n)) : [];
+  return shown.length ? [...events, ...shown].sort((a, b) => (a.seq < b.seq ? -1 : 1)) : events;
+}
+
+export const filters = { all: 'All', key: 'Key events', notes: 'Notes', updates: 'Updates', paging: 'Paging' };
+
+export function topicOf(row: Row): keyof typeof filters | undefined {
+  if (!isEvent(row)) return row.alertAction === PagerAction.NOTED ? 'notes' : 'paging';
+  const { what, announcement } = row;
+  if (what.case === 'note') return attachedAlert(what.value.text) ? 'paging' : 'notes';
+  if (what.case === 'correction') return 'notes';
+  if (what.case === 'sitrep' || what.case === 'status' || what.case === 'statusChanged') return 'updates';
+  if (what.case === 'pager') return 'paging';
+  if (what.case === 'declared' || announcement) return 'key';
+}
+
+export const passes = (row: Row, filter: string, topic = topicOf(row)) =>
+  topic === filter || (filter === 'key' && topic === 'updates');

@@ -1,0 +1,5 @@
+// SPDX-License-Identifier: Apache-2.0
+// The tabs that are loaded when somebody leaves the timeline.
+export { default as Alerts } from './Alerts.svelte';
+export { default as Posts } from './Posts.svelte';
+export { default as Tasks } from './Tasks.svelte';
