@@ -9,6 +9,8 @@
 #include "proto/arena.h"
 #include "proto/time.h"
 
+#define ON_PROVIDER " on one provider, "
+
 struct entry {
     const char *cause;
     size_t index; // in the response
@@ -56,7 +58,10 @@ static const char *sentence(struct wf_arena *a, const Wf__DoctorFinding *f)
 {
     const char *text = wf_text_or(f->description, f->problem);
     bool url = strncmp(f->subject, "url ", strlen("url ")) == 0; // the text has the URL
-    return *f->user || url || strstr(text, f->subject)
+    // A description that begins with the subject's kind has the subject's display name.
+    bool named = strcmp(text, f->problem) != 0 &&
+                 strncmp(text, f->subject, strcspn(f->subject, " ") + 1) == 0;
+    return *f->user || url || named || strstr(text, f->subject)
                ? text
                : wf_arena_printf(a, "%s: %s", f->subject, text);
 }
@@ -87,8 +92,9 @@ static void list_effects(struct wf_arena *a, Wf__DoctorGroup *g, const struct en
     if (one_provider && g->n_effects == 1) {
         g->n_effects = 0;
     } else if (one_provider) {
-        g->summary = wf_arena_printf(a, "%zu people depend on one provider, %s", g->n_effects,
-                                     g->cause + prefix);
+        const char *provider = strstr(g->summary, ON_PROVIDER); // with its display name
+        g->summary = wf_arena_printf(a, "%zu people depend" ON_PROVIDER "%s", g->n_effects,
+                                     provider ? provider + strlen(ON_PROVIDER) : g->cause + prefix);
         g->fix = "add a second provider with `watchfire provider create NAME CHANNEL`, or give "
                  "them contact methods on another channel";
     }

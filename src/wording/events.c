@@ -7,29 +7,37 @@
 #define PHRASES(...)  ((const struct wf_phrase[]){__VA_ARGS__, {0}})
 #define ON(what, ...) [WF__EVENT__WHAT_##what] = PHRASES(__VA_ARGS__)
 
+// Tokens and sessions keep their IDs, with which an operator traces a stolen credential.
 static const struct wf_phrase access[] = {
     {"@ added $ as *", "{?action=CREATED}{?object=USER}{actor} added {name:user} as {2:role}"},
     {"@ removed $ and revoked their tokens*",
-     "{?action=REVOKED}{?object=USER}{actor} removed {name} and revoked their tokens<{2}>"},
+     "{?action=REVOKED}{?object=USER}{actor} removed {name:user} and revoked their "
+     "tokens<{2:effects}>"},
     {"@ made $ *",
      "{?action=ROLE_CHANGED}{?object=USER}{actor} set the role of {name:user} to {2:role}"},
     {"@ made token $ (*) for $ with $", "{?object=TOKEN}{?action=CREATED}{actor} created the token "
-                                        "{name} ({2}) for {3:user} with {4}"},
+                                        "{2} ({name}) for {3:user} with {4}"},
     {"@ made token $ (*) for $",
-     "{?object=TOKEN}{?action=CREATED}{actor} created the token {name} ({2}) for {3:user}"},
+     "{?object=TOKEN}{?action=CREATED}{actor} created the token {2} ({name}) for {3:user}"},
+    {"@ revoked token $ (*) of $, and $ made with it",
+     "{?object=TOKEN}{?action=REVOKED}{actor} revoked the token {2} ({name}) of {3:user}, and {4} "
+     "created with it"},
     {"@ revoked token $ (*) of *",
-     "{?object=TOKEN}{?action=REVOKED}{actor} revoked the token {name} ({2}) of {3:user}"},
+     "{?object=TOKEN}{?action=REVOKED}{actor} revoked the token {2} ({name}) of {3:user}"},
     {"@ made a login link for $ (tok-$)*", "{?object=SESSION}{?action=CREATED}{actor} created a "
                                            "login link for {1:user} ({name})<{3:session}>"},
     {"@ invited $ (tok-$)*",
      "{?object=SESSION}{?action=CREATED}{actor} invited {1:user} ({name})<{3:session}>"},
-    {"@ logged in with *; tok-$ has made room",
-     "{?object=SESSION}{?action=CREATED}{actor} logged in with {1}; the session tok-{2} was ended "
-     "to stay within the limit"},
-    {"@ logged in with *", "{?action=CREATED}{?object=SESSION}{actor} logged in with {1}"},
+    {"@ logged in with * (tok-$, *); tok-$ has made room",
+     "{?object=SESSION}{?action=CREATED}{actor} logged in with {1}, in {3} ({name}); an older "
+     "session (tok-{4}) was ended to stay within the limit"},
+    {"@ logged in with * (tok-$, *)",
+     "{?action=CREATED}{?object=SESSION}{actor} logged in with {1}, in {3} ({name})"},
     {"@ logged out (tok-$)", "{?object=SESSION}{?action=REVOKED}{actor} logged out ({name})"},
+    {"@ logged out * of $",
+     "{?object=SESSION}{?action=REVOKED}{actor} logged out {1:which} of {2:user}"},
     {"@ ended session $ of $",
-     "{?object=SESSION}{?action=REVOKED}{actor} revoked the session {name} of {2:user}"},
+     "{?object=SESSION}{?action=REVOKED}{actor} revoked a session ({name}) of {2:user}"},
     {"@ ended all sessions of $",
      "{?object=SESSION}{?action=REVOKED}{actor} revoked all sessions of {name:user}"},
     {"@ let users log in at $, by the claim *",
@@ -39,38 +47,60 @@ static const struct wf_phrase access[] = {
      "sessions"},
     {"@ let $ and above command incidents",
      "{actor} allowed the role {role:lower} and above to command incidents"},
+    {"@ $ the login email address of $",
+     "{?object=ACCOUNT}{actor} {1} the login email address of {name:user}"},
+    {"@ $ contact methods for $", "{?object=ACCOUNT}{actor} {1} contact methods for {name:user}"},
     {"@ made the routing key $ for $",
-     "{?object=ROUTING_KEY}{?action=CREATED}{actor} created the integration key {name} for {2}"},
+     "{?object=ROUTING_KEY}{?action=CREATED}{actor} created {name:key} for {2:service}"},
+    {"@ updated the integration key $ of $; *",
+     "{?object=ROUTING_KEY}{actor} updated {name:key} of {2:service}; {3}"},
+    {"@ updated the integration key $ of $",
+     "{?object=ROUTING_KEY}{actor} updated {name:key} of {2:service}"},
     {"@ deleted the routing key $ of $",
-     "{?object=ROUTING_KEY}{?action=REVOKED}{actor} deleted the integration key {name} of {2}"},
+     "{?object=ROUTING_KEY}{?action=REVOKED}{actor} deleted {name:key} of {2:service}"},
     {"@ made the calendar $ of *",
-     "{?object=CALENDAR}{?action=CREATED}{actor} created the calendar feed {name} of {2}"},
+     "{?object=CALENDAR}{?action=CREATED}{actor} created a calendar feed of {2:schedule}"},
     {"@ revoked the calendar $ of $",
-     "{?object=CALENDAR}{?action=REVOKED}{actor} revoked the calendar feed {name} of {2:user}"},
+     "{?object=CALENDAR}{?action=REVOKED}{actor} revoked a calendar feed of {2:user}"},
+    {"@ adopted $/$ (*) from $",
+     "{?action=ADOPTED}{actor} took ownership of the {name:owned} from {4:user}"},
     {"@ adopted $ (*) from $",
-     "{?action=ADOPTED}{actor} took ownership of {name} ({2:resource}) from {3:user}"},
+     "{?action=ADOPTED}{actor} took ownership of a resource ({2:resource}) from {3:user}"},
     {"@ transferred resources of $ to $",
      "{?action=ADOPTED}{actor} transferred the resources of {name:user} to {2:user}"},
-    {NULL,
-     "{?object=PROVIDER_SECRET}{?action=CREATED}{actor} set the secret of the provider {name}"},
-    {NULL, "{?object=PROVIDER_SECRET}{actor} removed the secret of the provider {name}"},
+    {NULL, "{?object=PROVIDER_SECRET}{?action=CREATED}{actor} set the secret of the provider "
+           "{name:provider}"},
+    {NULL, "{?object=PROVIDER_SECRET}{actor} removed the secret of the provider {name:provider}"},
     {0}};
 
 // The subject of these rules is the resource.
 static const struct wf_phrase config[] = {
-    {"@ made the $ $", "{?/config.action=CREATED}{actor} created the {1:noun} {name}"},
+    {"@ made the $ $", "{?/config.action=CREATED}{actor} created the {1:noun} {resource}"},
     {"@ changed the profile of $", "{actor} updated the profile of {name:user}"},
     {"@ changed the cluster settings: *", "{actor} changed the cluster settings: {1}"},
-    {"@ changed the $ $", "{?/config.action=UPDATED}{actor} updated the {1:noun} {name}"},
-    {"@ deleted the $ $", "{?/config.action=DELETED}{actor} deleted the {1:noun} {name}"},
+    {"@ changed the $ $", "{?/config.action=UPDATED}{actor} updated the {1:noun} {resource}"},
+    {"@ deleted the $ $", "{?/config.action=DELETED}{actor} deleted the {1:noun} {resource}"},
     {"@ renamed the *", "{?/config.action=UPDATED}{actor} renamed the {1}"},
-    {"@ replaced $ in the $ $", "{actor} replaced {1:user} in the {2:noun} {name}"},
-    {"@ removed $ from the $ $", "{actor} removed {1:user} from the {2:noun} {name}"},
-    {"The $ $ has ended, and is deleted", "The {1:noun} {name} has expired and was deleted"},
-    {"The $ $ is over, and is deleted", "The {1:noun} {name} has ended and was deleted"},
+    {"@ replaced $ in the $ $", "{actor} replaced {1:user} in the {2:noun} {resource}"},
+    {"@ removed $ from the $ $", "{actor} removed {1:user} from the {2:noun} {resource}"},
+    {"@ moved the service $ to *", "{actor} moved the service {resource} to {2}"},
+    {"@ gave the point $ of the service $ to *",
+     "{actor} assigned the checklist item {1} of the service {resource} to {3}"},
+    {"@ $ the point $ of the service $",
+     "{actor} {1} the checklist item {2} of the service {resource}"},
+    {"@ $ the credentials of the probe $", "{actor} {1} the credentials of the probe {resource}"},
+    {"@ moved webhook $ to *", "{actor} moved the webhook {resource} to {2}"},
+    {"@ set the * of webhook $", "{actor} set the {1} of the webhook {resource}"},
+    {"@ removed the * of webhook $", "{actor} removed the {1} of the webhook {resource}"},
+    {"Single sign-on updated the members of the team $",
+     "Single sign-on updated the members of the team {resource}"},
+    {"The $ $ has ended, and is deleted", "The {1:noun} {resource} has expired and was deleted"},
+    {"The $ $ is over, and is deleted", "The {1:noun} {resource} has ended and was deleted"},
+    {"The silence $ is over and deleted, *", "The silence {resource} was deleted, {2}"},
+    {"The maintenance of $ *", "The maintenance of {resource} {2}"},
     {0}};
 
-#define CONTACT "the contact method {id} ({channel:channel}) of {user:user}"
+#define CONTACT "a contact method ({channel:channel}) of {user:user}"
 static const struct wf_phrase contact[] = {
     {"An answer by phone $ the contact *", "A reply by phone {1} " CONTACT},
     {"The end of its subscription disabled the contact *",
@@ -84,17 +114,23 @@ static const struct wf_phrase contact[] = {
     {"@ deleted the contact *", "{?/config.action=DELETED}{actor} deleted " CONTACT},
     {0}};
 
-#define PERIOD "in {schedule} from {starts_at:time} until {ends_at:time}"
+#define PERIOD "in {schedule:schedule} from {starts_at:time} until {ends_at:time}"
 static const struct wf_phrase override[] = {
     {"@ took $ off call in *", "{actor} took {instead_of:user} off call " PERIOD},
     {"@ put $ on call *",
      "{actor} put {user:user} on call<{?taken} alone>< instead of {instead_of:user}> " PERIOD},
-    {"@ took back ovr-*", "{?/config.action=DELETED}{actor} cancelled the override {id} " PERIOD},
+    {"@ took back ovr-*", "{?/config.action=DELETED}{?offered}{actor} cancelled the cover request "
+                          "of {instead_of:user} " PERIOD},
+    {"@ took back ovr-*",
+     "{?/config.action=DELETED}{actor} cancelled the override< for {user:user}> " PERIOD},
     {"@ offered $ their hours in *", "{actor} requested cover< from {user:user}> " PERIOD},
     {"@ requested cover in *", "{actor} requested cover " PERIOD},
     {"The cover request $ was closed, because $ replaces it",
-     "The cover request {id} of {instead_of:user} " PERIOD " was closed, because {2} replaces it"},
-    {"@ declined ovr-*", "{actor} declined the cover request {id} of {instead_of:user} " PERIOD},
+     "The cover request of {instead_of:user} " PERIOD
+     " was closed, because an override replaces it"},
+    {"@ declined ovr-*", "{actor} declined the cover request of {instead_of:user} " PERIOD},
+    {"@ $ the override $ in $, because $ leaves",
+     "{actor} {1} the override " PERIOD ", because {4:user} leaves"},
     {0}};
 
 static const struct wf_phrase cluster[] = {
@@ -110,7 +146,9 @@ static const struct wf_phrase cluster[] = {
     {NULL, "{?action=RENEWAL_REQUESTED}{actor} requested new certificates for all nodes"},
     {"@ switched the autopilot $", "{actor} turned the autopilot {detail}"},
     {"Time zones of $ moved hand-overs of $, the first one on $",
-     "The time zone database {1} moved handoffs of {detail}, the first one on {3:time}"},
+     "The time zone database {1} moved handoffs of {detail:schedule}, the first one on {3:time}"},
+    {"The shifts of $ are known until $ only: *",
+     "The shifts of {1:schedule} are known only until {2:time}: {3}"},
     {NULL,
      "{?action=DIGEST_DIFFERS}The data of node {node} differs from the other nodes': see its log"},
     {NULL, "{?action=DIGEST_AGREES}The data of node {node} matches the other nodes' again"},
@@ -138,7 +176,7 @@ static const struct wf_phrase *const by_kind[] = {
     ON(STATUS, {NULL, "{actor} published status post {number} ({kind:lower}): {body}"}),
     ON(STATUS_CHANGED, {NULL, "{?withdrawn_at}{actor} withdrew status post {number}"},
        {NULL, "{actor} edited status post {number}: {body}"}),
-    ON(NOTE, {"", "{actor} added a note: {text}"}),
+    ON(NOTE, {"", "{actor} {text:note}"}),
     ON(LINK, {NULL, "{actor} added a link: {title}"}, {NULL, "{actor} added a link: {url}"}),
     ON(VENDOR_TICKET, {NULL, "{actor} recorded the ticket {ticket} with {vendor}: {state}"}),
     ON(IMPACT, {NULL, "{actor} recorded the impact. Support tickets: {support_tickets}, "
@@ -162,6 +200,7 @@ static const struct wf_phrase *const by_kind[] = {
         "{actor} published the post-mortem, also on the status page"},
        {"@ published the post-mortem, and took it off the status site",
         "{actor} published the post-mortem, and removed it from the status page"}),
+    ON(PROBE, {"Probe $ is *", "Probe {probe:probe} is {2}"}),
     ON(SITE, {NULL, "The status page was updated automatically: {post.body}"}),
 };
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Risks, doctor findings, cluster warnings and owned resources.
+#include <string.h>
+
 #include "proto/names.h"
 #include "wording/rules.h"
 
@@ -25,7 +27,7 @@ void wf_describe_risk(struct wf_audience *to, Wf__Risk *risk)
         {NULL, "{?code=NOT_A_RESPONDER}{user:user} has left, or lacks the responder role"},
         {NULL,
          "{?code=NO_PROVIDER_FOR_USER}no provider sends to the contact methods of {user:user}"},
-        {"$ depends on one provider, $", "{user:user} depends on one provider, {2}"},
+        {"$ depends on one provider, $", "{user:user} depends on one provider, {2:provider}"},
         {"step $: *", "step {1}: {2:gap}"},
         {0}};
     const char *code = *risk->code ? risk->code : describe(to, codes, NULL, risk->text);
@@ -37,12 +39,27 @@ void wf_describe_risk(struct wf_audience *to, Wf__Risk *risk)
 void wf_describe_finding(struct wf_audience *to, Wf__DoctorFinding *finding)
 {
     static const struct wf_phrase phrases[] = {
-        {"it *", "{subject} {1}"},
-        {"its *", "{subject}’s {1}"},
+        {"it would suppress the alerts of *",
+         "{subject:where} would suppress the alerts of {1:resources}"},
+        {"it suppresses every *alert of $ *",
+         "{subject:where} suppresses every <{1}>alert of {2:service} {3}"},
+        {"it suppresses every *alert of $",
+         "{subject:where} suppresses every <{1}>alert of {2:service}"},
+        {"it *", "{subject:where} {1}"},
+        {"its *", "{subject:where}’s {1}"},
+        {"the silence $ suppresses *", "the silence {1:silence} suppresses {2}"},
+        {"step $: *", "step {1}: {2:gap}"},
         {"$ cannot reach it at *", "{1} cannot reach {subject} at {2}"},
         {0}};
+    static const struct wf_phrase where[] = {{"*", "{1:where}"}, {0}};
     const char *text = describe(to, phrases, &finding->base, finding->problem);
-    finding->description = text ? text : wf_describe_cluster_warning(to, finding->problem);
+    const char *subject = wf_phrases_reword(to, where, finding->subject), *both = NULL;
+    if (!text)
+        text = wf_describe_cluster_warning(to, finding->problem);
+    // A client can add the subject itself, but not its display name.
+    if (strcmp(subject, finding->subject) != 0 && !strstr(text, subject))
+        both = wf_arena_printf(to->arena, "%s: %s", subject, text);
+    finding->description = both ? both : text;
 }
 
 const char *wf_describe_cluster_warning(struct wf_audience *to, const char *text)
@@ -56,21 +73,11 @@ const char *wf_describe_cluster_warning(struct wf_audience *to, const char *text
 void wf_describe_grant(struct wf_audience *to, Wf__Grant *grant)
 {
     static const struct wf_phrase by_id[] = {{"con-*", "contact method: {what:resource}"},
-                                             {"key-*", "{what:resource} ({id})"},
-                                             {"tok-*", "{what:resource}"},
-                                             {"cal-*", "{what:resource}"},
-                                             {"email/*", "{what:resource}"},
+                                             {"key-*", "{what:resource}< ({id:integration!})>"},
                                              {"role/*", "{what:lower} role of {1:user}"},
-                                             {"secret/*", "secret of the provider {1}"},
                                              {"oidc/*", "single sign-on at {what}"},
-                                             {"provider/*", "provider {1}"},
-                                             {"silence/*", "silence {1}"},
-                                             {"drill/*", "drill {1}"},
-                                             {"probe/*", "probe {1}"},
-                                             {"heartbeat/*", "heartbeat {1}"},
-                                             {"vital/*", "health metric {1}"},
-                                             {"webhook/*", "outgoing webhook {1}"},
-                                             {"stakeholder/*", "stakeholder {1}"},
+                                             {"*/*", "{id:owned}"},
+                                             {"*", "{what:resource}"},
                                              {0}};
     const char *text = describe(to, by_id, &grant->base, grant->id);
     grant->description = text ? text : grant->what;

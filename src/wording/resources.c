@@ -7,7 +7,7 @@ static const struct wf_phrase where[] = {{"the *", "the {1:where}"},
                                          {"service $", "service {1:service}"},
                                          {"team $", "team {1:team}"},
                                          {"schedule $", "schedule {1:schedule}"},
-                                         {"policy $", "escalation policy {1:policy}"},
+                                         {"policy $", "policy {1:policy}"},
                                          {"route $", "route {1:route}"},
                                          {"probe $", "probe {1:probe}"},
                                          {"heartbeat $", "heartbeat {1:heartbeat}"},
@@ -22,4 +22,86 @@ static const struct wf_phrase where[] = {{"the *", "the {1:where}"},
                                          {"user $", "user {1:user}"},
                                          {0}};
 
-const struct wf_phrase_list wf_resource_phrase_lists[] = {{"where", where}, {0}};
+// "probe web, heartbeat backup and 3 more"
+static const struct wf_phrase resources[] = {
+    {"*, *", "{1:resources}, {2:resources}"},
+    {"* and *", "{1:resources} and {2:resources}"},
+    {"health metric $", "health metric {1:vital}"},
+    {"the test of provider $", "the test of provider {1:provider}"},
+    {"*", "{1:where}"},
+    {0}};
+
+static const struct wf_phrase services[] = {
+    {"$, *", "{1:service}, {2:services}"}, {"$", "{1:service}"}, {0}};
+
+static const struct wf_phrase nouns[] = {
+    {"policy", "escalation policy"}, {"site", "status page"}, {"vital", "health metric"}, {0}};
+
+// An integration key's ID.
+static const struct wf_phrase keys[] = {
+    {"*", "the integration key {1:integration!}"}, {"*", "an integration key"}, {0}};
+
+// Hold.cause.
+static const struct wf_phrase holds[] = {
+    {"the silence $", "the silence {1:silence}"},
+    {"the maintenance of $", "the maintenance of {1:service}"},
+    {"the wait before paging of $", "the wait before paging of {1:service}"},
+    {"$ of its dependency $", "{1} of its dependency {2:service}"},
+    {"$ of its group in $", "{1} of its group in {2:service}"},
+    {0}};
+
+// A note of an incident, after its author. Watchfire writes one when an alert is attached.
+static const struct wf_phrase notes[] = {
+    {"ALT-$ of $ belongs to this: *", "attached ALT-{1} on {2:service}: {3:summary}"},
+    {"*", "added a note: {1}"},
+    {0}};
+
+// What follows from a user's removal or demotion.
+static const struct wf_phrase effects[] = {
+    {"; still named by *; *", "; still named by {1:resources}; {2:effects}"},
+    {"; still named by *", "; still named by {1:resources}"},
+    {"; *", "; {1:effects}"},
+    {"nobody is on call in $ from $ until $; *",
+     "nobody is on call in {1:schedule} from {2:time} until {3:time}; {4:effects}"},
+    {"nobody is on call in $ from $ until $",
+     "nobody is on call in {1:schedule} from {2:time} until {3:time}"},
+    {0}};
+
+static const struct wf_phrase roles[] = {
+    {"$; *", "{1:lower}; {2:effects}"}, {"$", "{1:lower}"}, {0}};
+
+static const struct wf_phrase sessions[] = {
+    {"; $ has made room", "; an older session ({1}) was ended to stay within the limit"}, {0}};
+
+static const struct wf_phrase which[] = {{"*tok-$", "a session (tok-{2})"}, {0}};
+
+// Grant.id, where it has the form KIND/NAME.
+static const struct wf_phrase owned[] = {{"role/*", "role of {1:user}"},
+                                         {"email/*", "login email address of {1:user}"},
+                                         {"secret/*", "secret of the provider {1:provider}"},
+                                         {"oidc/*", "single sign-on"},
+                                         {"provider/*", "provider {1:provider}"},
+                                         {"silence/*", "silence {1:silence}"},
+                                         {"probe/*", "probe {1:probe}"},
+                                         {"heartbeat/*", "heartbeat {1:heartbeat}"},
+                                         {"vital/*", "health metric {1:vital}"},
+                                         {"webhook/*", "outgoing webhook {1:webhook}"},
+                                         {"stakeholder/*", "stakeholder {1:stakeholder}"},
+                                         {"*/*", "{1} {2}"},
+                                         {0}};
+
+// Grant.what.
+static const struct wf_phrase grants[] = {{"routing key of $", "integration key of {1:service}"},
+                                          {"token of $: *", "token of {1:user}: {2}"},
+                                          {"calendar of $", "calendar feed of {1:user}"},
+                                          {"$ of $", "{1:channel} of {2:user}"},
+                                          {0}};
+
+const struct wf_phrase_list wf_resource_phrase_lists[] = {
+    {"where", where},       {"resources", resources},
+    {"services", services}, {"noun", nouns},
+    {"key", keys},          {"hold", holds},
+    {"note", notes},        {"effects", effects},
+    {"role", roles},        {"session", sessions},
+    {"which", which},       {"owned", owned},
+    {"resource", grants},   {0}};

@@ -111,8 +111,8 @@ static const char *kind_of(struct slice filter)
     return NULL;
 }
 
-// An unknown ID stays as it is.
-static void put_name(struct writer *w, const char *kind, struct slice value)
+// Without a display name, the ID stays as it is. If `needed`, nothing is written and the result is false.
+static bool put_name(struct writer *w, const char *kind, struct slice value, bool needed)
 {
     const struct wf_audience *to = w->to;
     char id[WF_USER_NAME_MAX + 1];
@@ -122,8 +122,11 @@ static void put_name(struct writer *w, const char *kind, struct slice value)
         shown = to->display_name(to->ctx, id);
     else if (fits && !is_user && to->resource_name)
         shown = to->resource_name(to->ctx, kind, id);
+    if (needed && (!shown || equals(value, shown)))
+        return false;
     value = shown ? slice_of(shown) : value;
     wf_buf_append(w->out, value.p, value.n);
+    return true;
 }
 
 static const struct wf_phrase *list_named(const struct wf_phrase_list *list, struct slice name)
@@ -152,12 +155,14 @@ static void put_time(struct writer *w, struct slice rfc3339)
     w->to->has_time = true;
 }
 
-static void put_filtered(struct writer *w, struct slice value, struct slice filter)
+static bool put_filtered(struct writer *w, struct slice value, struct slice filter)
 {
+    bool needed = filter.n > 0 && filter.p[filter.n - 1] == '!';
+    const char *kind = kind_of((struct slice){filter.p, filter.n - needed});
+    if (kind)
+        return put_name(w, kind, value, needed);
     if (filter.n == 0) {
         wf_buf_append(w->out, value.p, value.n);
-    } else if (kind_of(filter)) {
-        put_name(w, kind_of(filter), value);
     } else if (equals(filter, "time")) {
         put_time(w, value);
     } else if (equals(filter, "lower")) {
@@ -171,6 +176,7 @@ static void put_filtered(struct writer *w, struct slice value, struct slice filt
         if (!apply(w, list, value))
             wf_buf_append(w->out, value.p, value.n);
     }
+    return true;
 }
 
 // --- values --------------------------------------------------------------------------------------
@@ -251,6 +257,8 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
         (struct slice){name.p + condition, (mark ? (size_t)(mark - name.p) : name.n) - condition};
     if (equals(name, "actor"))
         return put_actor(w, captures[0]);
+    if (equals(name, "resource"))
+        name = slice_of(*field_text(w, slice_of("display_name"), buffer) ? "display_name" : "name");
     bool captured = *name.p >= '1' && *name.p < '0' + CAPTURES;
     struct slice value = captured ? captures[*name.p - '0'] : slice_of(field_text(w, name, buffer));
     if (value.n == 0)
@@ -260,7 +268,8 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
     size_t whole = value.n;
     if (!captured && whole > WF_FIELD_SHOWN)
         value.n = wf_utf8_valid_prefix(value.p, WF_FIELD_SHOWN);
-    put_filtered(w, value, argument);
+    if (!put_filtered(w, value, argument))
+        return false;
     wf_buf_puts(w->out, value.n < whole ? "…" : "");
     return true;
 }

@@ -21,6 +21,13 @@ static const char *display_name(void *ctx, const char *user)
                                        : NULL;
 }
 
+// Resources whose ID contains "-1" have a display name.
+static const char *resource_name(void *ctx, const char *kind, const char *id)
+{
+    (void)ctx;
+    return strstr(id, "-1") ? wf_arena_printf(&arena, "[%s]", kind) : NULL;
+}
+
 static bool in_kolkata(const char *name, wf_unix_ms at, int64_t *offset_ms,
                        char abbreviation[WF_ZONE_ABBREVIATION_SIZE])
 {
@@ -36,8 +43,10 @@ static int begin(void **state)
     struct wf_err err;
     (void)state;
     wf_arena_init_sure(&arena);
-    to = (struct wf_audience){
-        .arena = &arena, .display_name = display_name, .zone = {"Asia/Kolkata", in_kolkata}};
+    to = (struct wf_audience){.arena = &arena,
+                              .display_name = display_name,
+                              .resource_name = resource_name,
+                              .zone = {"Asia/Kolkata", in_kolkata}};
     return wf_schema_new(&source, &schema, &err);
 }
 
@@ -75,7 +84,7 @@ static void events_are_worded_from_their_fields(void **state)
     static const char *const cases[][2] = {
         {ADA "'text':'Ada L made the routing key key-9 for "
              "web','access':{'object':5,'action':1,'name':'key-9'}",
-         "Ada King created the integration key key-9 for web"},
+         "Ada King created an integration key for web"},
         {ADA
          "'text':'Ada L made the vital signups','config':{'action':1,'vital':{'name':'signups'}}",
          "Ada King created the health metric signups"},
@@ -101,6 +110,62 @@ static void events_are_worded_from_their_fields(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
         assert_string_equal(described(cases[i][0])->description, cases[i][1]);
     assert_false(to.has_time);
+}
+
+static void resources_are_shown_by_their_display_names(void **state)
+{
+    static const char *const cases[][2] = {
+        {"'text':'ALT-1 of s-1 is ERROR: x','pager':{'action':1,'alertId':'ALT-1','service':'s-1'}",
+         "ALT-1 triggered on [service] (error): x"},
+        {"'text':'ALT-2 is held back by ALT-1 of its dependency "
+         "s-1','pager':{'action':20,'alertId':'ALT-2'}",
+         "ALT-2 is suppressed by ALT-1 of its dependency [service]"},
+        {"'text':'ALT-1 to ada by SMS: vm sends through "
+         "p-1','pager':{'action':8,'node':'vm','provider':'p-1'}",
+         "ALT-1 to Ada King by SMS: sending through [provider] (from server vm)"},
+        {"'text':'Probe p-1 is down','probe':{'probe':'p-1'}", "Probe [probe] is down"},
+        {ADA "'note':{'text':'ALT-3 of s-1 belongs to this: 5xx'}",
+         "Ada King attached ALT-3 on [service]: 5xx"},
+        {ADA "'text':'Ada deleted the team "
+             "t','config':{'action':3,'team':{'name':'t','displayName':'Ops'}}",
+         "Ada King deleted the team Ops"},
+        {ADA "'text':'Ada made the routing key key-1 for "
+             "s-1','access':{'object':5,'action':1,'name':'key-1'}",
+         "Ada King created the integration key [integration] for [service]"},
+        {ADA "'text':'Ada adopted silence/q-1 (silence of s) from "
+             "dana','access':{'object':200,'action':200,'name':'silence/q-1'}",
+         "Ada King took ownership of the silence [silence] from Dana <D> {1}"},
+        {ADA "'text':'Ada removed bob and revoked their tokens; still named by team t-1, schedule "
+             "s-1 and 2 more; "
+             "nobody is on call in s-1 from 2027-01-04T00:00:00Z until 2027-01-05T00:00:00Z',"
+             "'access':{'object':1,'action':3,'name':'bob'}",
+         "Ada King removed bob and revoked their tokens; still named by team [team], schedule "
+         "[schedule] and 2 more; "
+         "nobody is on call in [schedule] from 2027-01-04 05:30 IST until 2027-01-05 05:30 IST"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        assert_string_equal(described(cases[i][0])->description, cases[i][1]);
+}
+
+static void findings_name_their_subject(void **state)
+{
+    static const char *const cases[][2] = {
+        {"'subject':'service s-1','problem':'it has no escalation policy'",
+         "service [service] has no escalation policy"},
+        {"'subject':'schedule s-1','problem':'nobody is on call'",
+         "schedule [schedule]: nobody is on call"},
+        {"'subject':'silence q-1','problem':'it would suppress the alerts of probe p-1 and health "
+         "metric v-1'",
+         "silence [silence] would suppress the alerts of probe [probe] and health metric [vital]"},
+        {"'subject':'node fra-1','problem':'it is down'", "node fra-1 is down"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        Wf__DoctorFinding *f = parse(&wf__doctor_finding__descriptor, cases[i][0]);
+        wf_describe_finding(&to, f);
+        assert_string_equal(f->description, cases[i][1]);
+    }
 }
 
 static void times_are_in_the_given_zone(void **state)
@@ -144,10 +209,11 @@ static void quoted_text_and_names_do_not_change_the_action(void **state)
          "Ada King assigned task 1 to Ada King: T"},
         {ADA "'text':'Ada adopted tok-6 (token of bob: x revoked token a (b) of c) from bob',"
              "'access':{'object':200,'action':200,'name':'tok-6'}",
-         "Ada King took ownership of tok-6 (token of bob: x revoked token a (b) of c) from bob"},
+         "Ada King took ownership of a resource (token of bob: x revoked token a (b) of c) from "
+         "bob"},
         {ADA "'text':'E added the contact x deleted the contact con-9 (SMS) of ada',"
              "'config':{'action':3,'contact':{'id':'con-9','user':'ada','channel':2}}",
-         "Ada King deleted the contact method con-9 (SMS) of Ada King"},
+         "Ada King deleted a contact method (SMS) of Ada King"},
         {ADA "'text':'The time-out resolved ALT-4','pager':{'action':7,'alertId':'ALT-4'}",
          "Ada King resolved ALT-4"},
     };
@@ -229,6 +295,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(events_are_worded_from_their_fields),
+        TEST(resources_are_shown_by_their_display_names),
+        TEST(findings_name_their_subject),
         TEST(times_are_in_the_given_zone),
         TEST(users_text_stays_as_it_is),
         TEST(quoted_text_and_names_do_not_change_the_action),

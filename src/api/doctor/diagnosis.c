@@ -8,7 +8,7 @@
 
 #include "api/core/read.h"
 #include "pager/finding_groups.h"
-#include "wording/describe.h"
+#include "state/descriptions.h"
 
 // A page token is the prefix of a list, followed by that list's own token.
 static const struct {
@@ -41,7 +41,7 @@ Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, 
     f->problem = wf_arena_text(&d->arena, problem);
     f->fix = wf_arena_text(&d->arena, fix);
     f->code = wf_arena_text(&d->arena, code);
-    wf_describe_finding(&(struct wf_audience){.arena = &d->arena}, f);
+    wf_state_describe(d->api->reader, &d->arena, &f->base, (struct wf_time_zone){0});
     r->findings = wf_arena_grow(&d->arena, r->findings, r->n_findings++, f);
     return f;
 }

@@ -358,7 +358,8 @@ int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_
         Wf__DoctorFinding *f =
             wf_doctor_add(d, check, risk->code, loses_pages && from < d->now + WF_DOCTOR_HORIZON_MS,
                           risk->where, risk->text, fix_for(d, risk));
-        f->description = wf_arena_text(&d->arena, risk->description);
+        if (*risk->user)
+            f->description = wf_arena_text(&d->arena, risk->description);
         f->user = wf_arena_text(&d->arena, risk->user);
         f->cause = cause_for(d, risk);
         if (from > d->now)

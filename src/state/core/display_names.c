@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text/utf8.h"
 #include "base/version.h"
 #include "proto/names.h"
 #include "proto/wire.h"
@@ -18,7 +19,10 @@ static bool take_text(struct wf_db *db, sqlite3_stmt *q, char *out)
 {
     if (!wf_db_next(db, q))
         return false;
-    snprintf(out, WF_DISPLAY_NAME_SIZE, "%s", wf_db_text(q, 0));
+    const char *text = wf_db_text(q, 0);
+    size_t len = wf_utf8_valid_prefix(text, strnlen(text, WF_NAME_MAX)); // a title may be longer
+
+    snprintf(out, WF_DISPLAY_NAME_SIZE, "%.*s", (int)len, text);
     wf_db_done(q);
     return true;
 }
@@ -107,6 +111,11 @@ bool wf_display_name_find(struct wf_db *db, const char *kind, const char *id,
         found = find_user(db, id, out);
     else if (strcmp(kind, "integration") == 0)
         found = find_integration(db, id, out);
+    else if (strcmp(kind, "incident") == 0)
+        found = take_text(db,
+                          wf_db_query(db, "SELECT title FROM incidents WHERE id = ?", "i",
+                                      (int64_t)wf_id_number("INC-", id)),
+                          out);
     else
         found = find_thing(db, kind, id, out) ||
                 (strcmp(kind, "service") == 0 && find_renamed_service(db, id, out));

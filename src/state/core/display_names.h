@@ -2,7 +2,7 @@
 // The names under which resources are shown to people. For reads only: a display name can change,
 // so the state machine stores IDs.
 //
-// A kind is "integration", or the name of a field of ConfigChanged: "service", "vital", "user".
+// A kind is "incident", "integration", or the name of a field of ConfigChanged, such as "service".
 #ifndef WF_STATE_DISPLAY_NAMES_H
 #define WF_STATE_DISPLAY_NAMES_H
 

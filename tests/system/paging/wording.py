@@ -61,7 +61,7 @@ def an_alert():
     shows("page prove 1", "ALT-1 is assigned to Dana Novak (step 1, named directly)", "by email: accepted by mail")
     shows("contact list dana", "accepted by mail")
     for command in "log show --all", "audit", "log search key", "watch --after 0 --count 20":
-        shows(command, "root created the integration key key-")
+        shows(command, "root created an integration key for web")
     shows("grant list --of root", "integration key of web")
     sent = dict(bodies.get(timeout=60) for _ in range(2))
     check(sent["/own"] == {"text": "ALT-1 triggered on web (critical): Disk [db, eu]"}, str(sent["/own"]))
