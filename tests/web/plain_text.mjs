@@ -19,7 +19,7 @@ export function problemsIn(text, ids = []) {
   const prose = text.replace(ADDRESS, ' ');
   const rules = [
     ...Object.entries(PATTERNS),
-    ...ids.map((id) => [`the ID ${id}`, new RegExp(`(?<![\\w#.-])${id.replaceAll('.', '\\.')}(?![\\w-])`)]),
+    ...ids.map((id) => [`the ID ${id}`, new RegExp(`(?<![\\w#./=-])${id.replaceAll('.', '\\.')}(?![\\w-])`)]),
   ];
   return rules.flatMap(([what, pattern]) => {
     const found = pattern.exec(what === 'Markdown' ? text : prose);

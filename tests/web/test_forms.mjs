@@ -110,8 +110,13 @@ await withServer(async (server) => {
   await goTo(page, '/teams/platform/edit');
   await press('Delete');
   await sees(page, 'Platform team is in use');
-  const names = await page.getByRole('dialog').getByRole('link').allInnerTexts();
-  assert.deepEqual(names, ['new', 'svc-0', 'svc-1', 'svc-2', 'svc-3', 'svc-4', 'web']);
+  const names = ['new', 'svc-0', 'svc-1', 'svc-2', 'svc-3', 'svc-4', 'web'];
+  await sees(page.getByRole('dialog'), /^Web$/);
+  assert.deepEqual(await page.getByRole('dialog').getByRole('link').allInnerTexts(), [
+    'New',
+    ...names.slice(1, -1),
+    'Web',
+  ]);
   await look(page, 'team-in-use');
   assert.equal(await server.cli('ricardo', 'dependents', 'team', 'platform', '-q'), names.join('\n'));
   for (const name of names) await call('ServiceService/DeleteService', { name });

@@ -109,7 +109,7 @@ await withServer(async (server) => {
   await button(phone, 'New feed').click();
   assert.match(await phone.locator('.secret code').textContent(), /\/calendar\//);
   await submit(phone, 'Close');
-  await phone.getByRole('button', { name: 'Revoke cal-' }).click();
+  await phone.getByRole('button', { name: 'Revoke the feed' }).click();
   await submit(phone, 'Revoke');
   await sees(phone, 'A feed shows your shifts');
 

@@ -89,7 +89,7 @@ await withServer(async (server) => {
   });
   await manage(maria, 'sam', 'Revoke as compromised…');
   await submit(maria, 'Revoke account');
-  await button(maria, 'Take ownership of silence/quiet').click();
+  await button(maria, 'Take ownership: silence quiet').click();
   await maria.getByText('Suspended resources').waitFor({ state: 'detached' });
 
   step('Maria sets up single sign-on, and edits it without the secret');

@@ -53,7 +53,7 @@ async function serviceAndIntegration({ server, page, call, field, press, confirm
   await field('Name').fill('x'.repeat(200));
   await press('Create integration');
   await errorAt('Name', '120');
-  await field('Name').fill('');
+  await field('Name').fill('Datadog');
   await press('Create integration');
   await sees(page, 'Waiting for first event');
   const [url, key] = await page.locator('.copy code').allInnerTexts();
@@ -86,7 +86,7 @@ async function servicePage({ page, press, confirm }) {
   for (const [name, text] of [
     [/^Alerts/, '5xx rate'],
     ['Alert rules', 'Deploy'],
-    ['Dependencies', 'to-db'],
+    ['Dependencies', 'To db'],
   ]) {
     await page.getByRole('navigation', { name: 'Service', exact: true }).getByRole('link', { name }).click();
     await sees(page, text);
@@ -227,10 +227,11 @@ async function deletion({ page, call, press, remove }) {
   await goTo(page, '/services/checkout/edit');
   await press('Delete');
   await sees(page, 'My service is in use');
+  await sees(page.getByRole('dialog'), 'My route');
   assert.deepEqual((await page.getByRole('dialog').getByRole('link').allInnerTexts()).sort(), [
     '2 open alerts',
-    'deploy',
-    'to-db',
+    'My route',
+    'My silence',
   ]);
   for (const { id } of (await call('AlertService/ListAlerts', { service: 'checkout' })).alerts)
     await call('AlertService/ResolveAlert', { alertId: id });

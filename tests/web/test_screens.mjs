@@ -2,8 +2,21 @@
 // Every registered screen, for an admin: empty, with usual data, and overfull.
 import assert from 'node:assert/strict';
 import { DESK, look, receiver, sees, step, visitor, withServer } from './harness.mjs';
+import { problemsOn } from './plain_text.mjs';
 import { examplePaths, screenPaths } from './routes.mjs';
 import { LONG, overfull, populate } from './setups.mjs';
+
+// Those of populate() that are no ordinary words.
+const IDS = ['router', 'postgres', 'logplex', 'pipelines', 'bamboo', 'aspen', 'runtime', 'drains', 'ricardo', 'blake', 'chris', 'noah', 'keiko', 'femi'];
+
+// Gives each resource a display name that differs from its ID.
+async function nameAll(server) {
+  for (const [type, list] of [['User'], ['Team'], ['Schedule'], ['Policy', 'Policies'], ['Service'], ['Probe']]) {
+    const plural = list ?? `${type}s`, items = (await server.call('ricardo', `${type}Service/List${plural}`))[plural.toLowerCase()];
+    for (const { name } of items.filter((item) => (item.displayName || item.name) === item.name))
+      await server.call('ricardo', `${type}Service/Update${type}`, { [type.toLowerCase()]: { name, displayName: name[0].toUpperCase() + name.slice(1) } });
+  }
+}
 
 await withServer(async (server) => {
   const page = await server.login({ timezoneId: 'Asia/Kolkata', permissions: ['clipboard-read', 'clipboard-write'] });
@@ -14,6 +27,7 @@ await withServer(async (server) => {
     await visit(path);
     await look(page, `${path.slice(1).replaceAll('/', '_') || 'dashboard'}-${state}`).catch((error) => problems.push(error.actual?.join?.() ?? error.message));
     for (const text of await page.locator('.problem').allInnerTexts()) problems.push(`${path} (${state}): ${text}`);
+    if (state !== 'full') for (const text of await problemsOn(page, state === 'usual' ? IDS : [])) problems.push(`${path} (${state}) has ${text}`);
     await page.setViewportSize({ width: 320, height: 640 });
     const width = await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(() => done(document.documentElement.scrollWidth)))));
     if (width > 320) problems.push(`${path} (${state}) is ${width} px wide on a small phone`);
@@ -21,16 +35,14 @@ await withServer(async (server) => {
   }
 
   step('empty screens show no shell command');
-  for (const path of screenPaths.filter((list) => !/\*|\/new$|^\/login/.test(list))) {
-    await check(path, 'empty');
-    const command = /\bwatchfire [a-z]+.*/.exec(await page.locator('main').innerText());
-    if (command && !command[0].includes('was created')) problems.push(`${path} says: ${command}`);
-  }
+  for (const path of screenPaths.filter((list) => !/\*|\/new$|^\/login/.test(list))) await check(path, 'empty');
 
-  step('every screen is served, passes axe and fits a small phone');
+  step('every screen is served, shows names, passes axe and fits a small phone');
   await server.addUser('blake', 'commander', 'Blake');
   await server.addUser('chris', 'responder', 'Chris Stolt');
-  for (const path of examplePaths(await populate(server, (await receiver()).url))) {
+  const examples = await populate(server, (await receiver()).url);
+  await nameAll(server);
+  for (const path of examplePaths(examples)) {
     assert.equal((await page.request.get(path)).status(), 200, path);
     if (path !== '/login/cli') await check(path, 'usual'); // needs a waiting CLI: see test_cli_login.mjs
   }

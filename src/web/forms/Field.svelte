@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Component, Snippet } from 'svelte';
   import Icon from '../parts/Icon.svelte';
+  import { reword } from '../shell/refusals';
   import Fields from './Fields.svelte';
   import type { AnyField, InputProps } from './fields';
   import type { Form } from './form.svelte';
@@ -56,7 +57,7 @@
 {#snippet notes()}
   {#if notesId}
     <div id={notesId}>
-      {#if error}<small class="warn" role="alert" data-error><Icon name="warning" /> {error}</small>{/if}
+      {#if error}<small class="warn" role="alert" data-error><Icon name="warning" /> {reword(error)}</small>{/if}
       {#if field.hint}<small>{field.hint}</small>{/if}
     </div>
   {/if}
@@ -64,13 +65,13 @@
 
 {#snippet labelled()}
   <fieldset
-    class="field"
+    class={['field', { beside: field.labelAt === 'side' }]}
     {disabled}
     role={manyControls ? undefined : 'none'}
     aria-describedby={manyControls ? notesId : undefined}
   >
     {#if manyControls}<legend class={{ heading: field.kind === 'group' }}>{field.label}</legend>
-    {:else}<span>
+    {:else}<span class={{ off: field.labelAt === 'hidden' }}>
         <label for={id}>{field.label}</label>
         {#if required && !disabled}<span class="dim required" aria-hidden="true">(required)</span>{/if}
       </span>{/if}
@@ -108,7 +109,7 @@
     {@render notes()}
   </div>
 {:else if field.kind === 'id'}
-  <IdField {form} kinds={field.kinds}>{@render labelled()}</IdField>
+  <IdField {form} id={value as string} nested={!!at} kinds={field.kinds}>{@render labelled()}</IdField>
 {:else}
   {@render labelled()}
 {/if}
@@ -121,6 +122,12 @@
   }
   details[open] > summary {
     margin-bottom: 0.875rem;
+  }
+  .beside {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0.25rem 0.5rem;
   }
   .required {
     font-weight: 400;

@@ -5,31 +5,39 @@
   import type { Form } from './form.svelte';
   import { followsName, freeId, idFor } from './ids';
 
-  const { form, kinds, children }: { form: Form; kinds?: Kind[]; children: Snippet } = $props();
+  interface Props {
+    form: Form;
+    id?: string;
+    nested: boolean; // the ID of a part, such as a checklist's item. Its own form derives it, and it can always change
+    kinds?: Kind[];
+    children: Snippet;
+  }
+  const { form, id, nested, kinds, children }: Props = $props();
   const item = $derived(form.value as unknown as { name: string; displayName: string });
   const name = $derived(item.displayName);
   let taken = $state(''); // a name that another resource has
 
   async function derive(name: string) {
     const before = item.name;
-    const { id, nameTaken } = await freeId(kinds ?? [form.base.$typeName.split('.')[2].toLowerCase() as Kind], name);
+    const free = await freeId(kinds ?? [form.base.$typeName.split('.')[2].toLowerCase() as Kind], name);
     if (!form.creating || item.displayName !== name) return;
-    if (nameTaken) taken = name;
-    if (item.name === before && followsName(before, name)) item.name = id;
+    if (free.nameTaken) taken = name;
+    if (item.name === before && followsName(before, name)) item.name = free.id;
   }
 
   // If the lookup fails, saving reports an ID that is taken.
   $effect(() => {
     const current = name;
-    if (form.creating && idFor(current)) form.preparing = untrack(() => derive(current)).catch(() => undefined);
+    if (!nested && form.creating && idFor(current))
+      form.preparing = untrack(() => derive(current)).catch(() => undefined);
   });
 </script>
 
-{#if form.creating}
+{#if form.creating || nested}
   <details>
     <summary>
       <small>
-        {#if item.name}ID <code data-technical>{item.name}</code>{:else}The ID is derived from the name.{/if}
+        {#if id}ID <code data-technical>{id}</code>{:else}The ID is derived automatically.{/if}
         <span class="link">Change ID</span>
       </small>
     </summary>
@@ -39,7 +47,7 @@
     <small class="warn" role="status">This name is already in use. Another name is easier to tell apart.</small>
   {/if}
 {:else}
-  <small class="saved">ID <code data-technical>{item.name}</code></small>
+  <small class="saved">ID <code data-technical>{id}</code></small>
 {/if}
 
 <style>

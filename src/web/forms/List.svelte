@@ -7,6 +7,7 @@
   import NoneInMyTeams from '../parts/NoneInMyTeams.svelte';
   import Problem from '../parts/Problem.svelte';
   import { offer } from '../shell/actions.svelte';
+  import { pendingNames } from '../shell/names.svelte';
   import { setParams } from '../shell/router.svelte';
   import { matches, PageCache, type FetchPage } from './pages';
   import type { Column } from './resource';
@@ -32,7 +33,7 @@
   const textOf = (item: T) =>
     columns
       .map((column) => cellOf(column, item))
-      .map(({ text, note, keywords }) => `${text} ${keywords ?? note ?? ''}`)
+      .map(({ text, note, keywords }) => `${text} ${note ?? ''} ${keywords ?? ''}`)
       .join(' ');
 
   async function read() {
@@ -41,10 +42,11 @@
     const pages = cache,
       text = search;
     const onServer = !!text && !order && (await pages.searchesOnServer()); // an ordered list is loaded whole anyway
-    const result = await pages.find((item) => !text || onServer || matches(textOf(item), text), limit, {
-      order,
-      search: onServer ? text : '',
-    });
+    const wanted = (item: T) => !text || onServer || matches(textOf(item), text);
+    const run = () => pages.find(wanted, limit, { order, search: onServer ? text : '' });
+    let result = await run();
+    // The search reads the names of related resources, which may have had to be fetched.
+    if (text && pendingNames()) result = await pendingNames()!.then(run);
     return { ...result, onServer };
   }
 

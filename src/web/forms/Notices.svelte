@@ -2,11 +2,18 @@
 <script lang="ts">
   import { word } from '../api/words';
   import Icon from '../parts/Icon.svelte';
-  import { describe } from './fields';
-  import type { Form } from './form.svelte';
+  import { reword } from '../shell/refusals';
+  import { differences } from './conflicts';
+  import type { Conflict, Form } from './form.svelte';
 
   const { form }: { form: Form } = $props();
-  const fieldOf = (key: string) => [...form.mounted].find(({ path }) => path === key)?.field;
+  const LINES = 6;
+
+  function linesOf({ key, theirs, before }: Conflict) {
+    const own = [...form.mounted].filter(({ path, field }) => path === field.key).map(({ field }) => field);
+    const lines = differences(form.fields.length ? form.fields : own, before, { ...before, [key]: theirs });
+    return lines.length ? lines : [{ label: word(key.replace(/[A-Z]/g, '_$&').toUpperCase()), news: 'was changed' }];
+  }
 </script>
 
 {#if form.restored}
@@ -26,11 +33,13 @@
         and save again.
       </p>
       {#each form.conflicts as conflict (conflict.key)}
-        {const field = $derived(fieldOf(conflict.key))}
+        {const lines = $derived(linesOf(conflict))}
         <div class="row wrap">
           <p>
-            <b>{field?.label ?? word(conflict.key.replace(/[A-Z]/g, '_$&').toUpperCase())}</b> is now
-            <bdi>{describe(conflict.theirs, field) || 'empty'}</bdi>.
+            {#each lines.slice(0, LINES) as { label, news }, i (i)}
+              <span class="difference"><b>{label}</b> <bdi dir="ltr">{news}</bdi>.</span>
+            {/each}
+            {#if lines.length > LINES}And {lines.length - LINES} more.{/if}
             {#if conflict.clashes}Saving replaces it with your value.{/if}
           </p>
           {#if conflict.clashes}<button type="button" class="compact" onclick={() => form.useTheirs(conflict)}>
@@ -43,5 +52,12 @@
 {/if}
 {#if form.error}<div class="notice warn" role="alert" data-error>
     <Icon name="warning" />
-    <p>{form.error}</p>
+    <p>{reword(form.error)}</p>
   </div>{/if}
+
+<style>
+  .difference {
+    display: block;
+    overflow-wrap: anywhere;
+  }
+</style>

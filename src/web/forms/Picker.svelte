@@ -46,6 +46,10 @@
   const isTyped = ({ name, displayName }: Option) =>
     [name, displayName].some((one) => one && one.toLowerCase() === text.trim().toLowerCase());
 
+  // An ID is shown if it tells namesakes apart, or is what the search has found.
+  const needsId = (shown: string) =>
+    !matches(shown, text.trim()) || options.filter(({ displayName }) => displayName === shown).length > 1;
+
   async function load({ page, plural }: Source) {
     const pages = (cache ??= new PageCache(page)),
       search = text.trim();
@@ -155,7 +159,7 @@
           {#each options as { name, displayName, note }, i (name)}
             <!-- svelte-ignore a11y_click_events_have_key_events (the input handles the keys) -->
             <li id="{id}-{i}" role="option" aria-selected={i === active} onclick={() => add(name)}>
-              <bdi>{displayName || name}</bdi><small>{note ?? (displayName ? name : '')}</small>
+              <bdi>{displayName || name}</bdi><small>{note ?? (displayName && needsId(displayName) ? name : '')}</small>
             </li>
           {/each}
         </ul>

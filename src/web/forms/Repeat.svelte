@@ -17,22 +17,23 @@
 
 {#each items as item, i (item)}
   {const name = $derived(`${field.noun} ${i + 1}`)}
-  <div class="item" role="group" aria-label={name}>
-    <div class="row">
-      <b class="grow">{name}</b>
+  <div class={['item', { slim: field.compact }]} role="group" aria-label={name}>
+    {#if field.compact}<span class="number">{i + 1}</span>{:else}<b>{name}</b>{/if}
+    <div class="inputs"><Fields {form} fields={field.fields} at={join(path, i)} /></div>
+    <div class="buttons">
       {#if i > 0}<button
           type="button"
-          class="plain compact"
+          class="square plain"
           aria-label="Move up {name}"
+          title="Move up"
           onclick={() => splice(i - 1, 2, item, items[i - 1])}
         >
-          Move up
+          <Icon name="up" />
         </button>{/if}
-      <button type="button" class="square plain" aria-label="Remove {name}" onclick={() => splice(i, 1)}>
+      <button type="button" class="square plain" aria-label="Remove {name}" title="Remove" onclick={() => splice(i, 1)}>
         <Icon name="x" />
       </button>
     </div>
-    <Fields {form} fields={field.fields} at={join(path, i)} />
   </div>
 {/each}
 {#if items.length < (field.max ?? Infinity)}
@@ -45,11 +46,45 @@
 
 <style>
   .item {
+    display: grid;
+    grid-template: 'title buttons' auto 'inputs inputs' auto / minmax(0, 1fr) auto;
+    align-items: center;
     margin-bottom: 0.25rem;
     padding: 0.25rem 0.75rem 0.75rem;
     border: 1px solid var(--line);
     border-radius: 0.5rem;
     background: var(--canvas);
+  }
+  .inputs {
+    grid-area: inputs;
+    min-width: 0;
+  }
+  .buttons {
+    display: flex;
+    grid-area: buttons;
+    justify-content: end;
+  }
+  .slim :global(.fields) {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2) var(--s3);
+  }
+  .slim :global(.fields > .whole) {
+    flex-basis: 100%;
+  }
+  .slim :global([type='number']) {
+    width: 4rem;
+  }
+  @media (min-width: 48rem) {
+    .slim {
+      grid-template: 'title inputs buttons' auto / auto minmax(0, 1fr) calc(2 * var(--touch-2));
+      align-items: start;
+      gap: var(--s2);
+      padding: var(--s2);
+    }
+    .number {
+      margin-top: 0.3125rem;
+    }
   }
   b {
     font-size: var(--small);

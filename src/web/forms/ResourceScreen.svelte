@@ -21,7 +21,7 @@
   const teams = $derived(resource.byTeam ? myTeams.filter : []);
   const nameCell = (item: M) => ({
     text: titleOf(item),
-    note: titleOf(item) === item.name ? '' : item.name,
+    keywords: item.name,
     href: pathOf(resource, item),
   });
 

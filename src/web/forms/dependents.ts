@@ -7,26 +7,28 @@ import { ServiceService } from '$proto/service_pb';
 import { client } from '../api/client';
 import { age, clock, moment } from '../api/time';
 import { count, word } from '../api/words';
+import { resourceName, type Kind } from '../shell/names.svelte';
 import { PAGE_SIZE } from './pages';
-import { itemPath, type Cell } from './resource';
+import { itemPath, kindPaths, type Cell } from './resource';
 
 export interface Dependents {
   blocking: Cell[]; // these prevent the deletion
   deleted: Cell[]; // these are deleted too
 }
 
-// The kinds whose label and path do not follow from their name.
-const irregular: Record<string, [label: string, path: string]> = {
-  policy: ['Escalation policy', '/policies'],
-  schedule: ['Schedule', '/oncall'],
-  vital: ['Health metric', '/health-metrics'],
-  maintenance: ['Maintenance', '/maintenance'],
-};
+// The kinds whose label does not follow from their name.
+const labels: Record<string, string> = { policy: 'Escalation policy', vital: 'Health metric', site: 'Status page' };
 
+// The text is a getter, so that the cell shows the display name when it arrives.
 function link({ kind, name }: Dependent): Cell {
-  if (kind === 'site') return { text: name, note: 'Status page', href: '/status-page' };
-  const [note, path] = irregular[kind] ?? [word(kind.toUpperCase()), `/${kind}s`];
-  return { text: name, note, href: itemPath(path, name) };
+  const path = kindPaths[kind as Kind];
+  return {
+    get text() {
+      return resourceName(kind as Kind, name);
+    },
+    note: labels[kind] ?? word(kind.toUpperCase()),
+    href: kind === 'site' ? path : itemPath(path, name),
+  };
 }
 
 // One page is enough to read: an escalation policy may serve thousands of services.
@@ -54,7 +56,7 @@ export async function dependentsOf(kind: string, name: string): Promise<Dependen
   return {
     blocking,
     deleted: keys.map(({ id, name, lastUsedAt }) => ({
-      text: name || id,
+      text: name || 'Unnamed',
       note: `Integration, ${lastUsedAt ? `last used ${age(clock() - moment(lastUsedAt))}` : 'never used'}`,
       href: `/integrations/${id}`,
     })),

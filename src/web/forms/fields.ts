@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The declarations of form fields. T is the message, or the nested message, that holds the field.
-import type { Duration } from '@bufbuild/protobuf/wkt';
 import type { Component } from 'svelte';
-import { duration, local, span, wire } from '../api/time';
+import { wire } from '../api/time';
 import { trim } from '../api/trim';
 import type { Kind } from '../shell/names.svelte';
 import type { Source } from './sources';
@@ -25,6 +24,7 @@ interface Common<T> {
   exact?: boolean; // spaces around the text are part of it, so it is not trimmed
   fixed?: boolean; // cannot change after creation
   half?: boolean; // shares its row with the next field
+  labelAt?: 'side' | 'hidden'; // above the input by default. A screen reader still says a hidden label
   param?: string; // the URL parameter that prefills it; the key by default
   when?(parent: T): boolean; // a field that the user's edit hides is cleared on saving
   get?(parent: T): unknown; // instead of reading parent[key]
@@ -51,11 +51,20 @@ type Input =
   | { kind: 'list'; suggest?: Source }
   | { kind: 'matchers' }
   | { kind: 'hours' }
-  | { kind: 'custom'; component: Component<never> }; // gets InputProps
+  // The component gets InputProps. describe() words a value, for the notice about a concurrent edit.
+  | { kind: 'custom'; component: Component<never>; describe?: (value: never) => string };
 
 type Nested<T> = {
   [K in keyof T & string]: NonNullable<T[K]> extends (infer Item)[]
-    ? { kind: 'repeat'; key: K; noun: string; fields: Field<Item>[]; blank?: () => Partial<Item>; max?: number }
+    ? {
+        kind: 'repeat';
+        key: K;
+        noun: string;
+        fields: Field<Item>[];
+        blank?: () => Partial<Item>;
+        max?: number;
+        compact?: boolean;
+      }
     : { kind: 'group'; key: K; fields: Field<NonNullable<T[K]>>[] };
 }[keyof T & string];
 
@@ -71,7 +80,7 @@ export type Field<T> = Common<T> &
 export type AnyField = Common<unknown> & { key?: string } & (
     | Input
     | { kind: 'secret'; rows?: number }
-    | { kind: 'repeat'; noun: string; fields: AnyField[]; blank?: () => object; max?: number }
+    | { kind: 'repeat'; noun: string; fields: AnyField[]; blank?: () => object; max?: number; compact?: boolean }
     | { kind: 'group'; fields: AnyField[] }
     | { kind: 'section'; fields: AnyField[]; folded?: boolean }
   );
@@ -153,20 +162,4 @@ export function prefill(fields: AnyField[], value: object, parameters: URLSearch
     if (field.set) field.set(value, parsed as never, true);
     else setAt(value, field.key!, parsed);
   }
-}
-
-// A value as text, to explain a conflict.
-export function describe(value: unknown, field?: AnyField): string {
-  if (Array.isArray(value)) return value.map((item) => describe(item, field)).join(', ');
-  if (field?.kind === 'choice') return field.choices.find((choice) => choice.value === value)?.label ?? '';
-  if (typeof value === 'boolean') return value !== (field?.kind === 'toggle' && !!field.inverted) ? 'on' : 'off';
-  if (!value || typeof value !== 'object') return String(value ?? '');
-  if (value instanceof Uint8Array) return value.length ? 'another file' : '';
-  if ('seconds' in value)
-    return (getAt(value, '$typeName') === 'google.protobuf.Timestamp' ? local : duration)(span(value as Duration));
-  return Object.entries(value)
-    .filter(([key, item]) => item && !key.startsWith('$'))
-    .map(([, item]) => describe(item))
-    .join(' ')
-    .trim();
 }

@@ -30,6 +30,7 @@ export interface FormOptions<M extends Message> {
 export interface Conflict {
   key: string;
   theirs: unknown;
+  before: Message; // the version that the edit had started from
   clashes: boolean;
 }
 
@@ -132,6 +133,7 @@ export class Form<M extends Message = Message> {
     const conflicts = this.#edited(this.base, latest).map((key) => ({
       key,
       theirs: getAt(latest, key),
+      before: this.base,
       clashes: mine.includes(key) && unequal.includes(key),
     }));
     for (const { key, theirs } of conflicts) if (!mine.includes(key)) setAt(this.value, key, copy(theirs));

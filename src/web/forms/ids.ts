@@ -2,7 +2,7 @@
 // Derives a resource's ID from its name.
 import { readNames, type Kind } from '../shell/names.svelte';
 
-const ID_MAX = 63;
+export const ID_MAX = 63;
 const TRIED_AT_ONCE = 20;
 
 // Latin letters that Unicode does not decompose, Cyrillic and Greek. Each letter is followed by its spelling.

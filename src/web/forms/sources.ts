@@ -14,7 +14,7 @@ import { PAGE_SIZE, type FetchPage } from './pages';
 export interface Option {
   name: string; // the stored value
   displayName?: string;
-  note?: string; // shown beside the option, instead of its name
+  note?: string; // shown beside the option
 }
 
 export interface Source {
@@ -51,7 +51,19 @@ export const users: Source = {
 // Shows the chosen values of a source by their display names.
 export const named = (kind: Kind, options: Source): Source => ({ ...options, label: (id) => resourceName(kind, id) });
 
-export const teams = named('team', searchedSource('teams', client(TeamService).listTeams, (list) => list.teams));
-export const services = named('service', searchedSource('services', client(ServiceService).listServices, (list) => list.services));
-export const policies = named('policy', searchedSource('escalation policies', client(PolicyService).listPolicies, (list) => list.policies));
-export const schedules = named('schedule', searchedSource('schedules', client(ScheduleService).listSchedules, (list) => list.schedules));
+export const teams = named(
+  'team',
+  searchedSource('teams', client(TeamService).listTeams, (list) => list.teams),
+);
+export const services = named(
+  'service',
+  searchedSource('services', client(ServiceService).listServices, (list) => list.services),
+);
+export const policies = named(
+  'policy',
+  searchedSource('escalation policies', client(PolicyService).listPolicies, (list) => list.policies),
+);
+export const schedules = named(
+  'schedule',
+  searchedSource('schedules', client(ScheduleService).listSchedules, (list) => list.schedules),
+);

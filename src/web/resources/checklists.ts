@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { ChecklistSchema, ChecklistService, type Checklist, type ChecklistPoint } from '$proto/checklist_pb';
-import { count } from '../api/words';
+import { count, word } from '../api/words';
 import { idFor, slug } from '../forms/ids';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
@@ -11,6 +11,14 @@ import { me } from '../shell/who.svelte';
 function setText(item: ChecklistPoint, text: string) {
   if (!item.$typeName && item.name === idFor(item.text)) item.name = idFor(text);
   item.text = text;
+}
+
+const nameFor = (stage: string) => stage && `${word(stage.toUpperCase())} checklist`;
+
+// The stage is the ID, and suggests the name.
+function setStage(checklist: Checklist, stage: string) {
+  if (checklist.displayName === nameFor(checklist.name)) checklist.displayName = nameFor(stage);
+  checklist.name = stage;
 }
 
 export default screen<Checklist>({
@@ -45,26 +53,40 @@ export default screen<Checklist>({
       fixed: true,
       half: true,
       choices: stages.map(stageName).map((label) => ({ label, value: slug(label) })),
+      set: setStage,
     },
-    { kind: 'text', key: 'displayName', label: 'Name', half: true, placeholder: 'Production readiness' },
+    {
+      kind: 'text',
+      key: 'displayName',
+      label: 'Name',
+      half: true,
+      placeholder: 'Production readiness',
+      required: true,
+      mayStayEmpty: true,
+    },
     {
       kind: 'repeat',
       key: 'points',
       label: 'Items',
       noun: 'item',
+      compact: true,
       blank: () => ({ name: '', text: '' }),
-      hint: 'Items with the same ID share their evidence across checklists.',
       fields: [
         {
           kind: 'text',
           key: 'text',
           label: 'Requirement',
           required: true,
-          half: true,
+          labelAt: 'hidden',
           placeholder: 'Backups are tested',
           set: setText,
         },
-        { kind: 'text', key: 'name', label: 'ID', required: true, half: true },
+        {
+          kind: 'id',
+          key: 'name',
+          label: 'ID',
+          hint: 'Items with the same ID share their evidence across checklists.',
+        },
       ],
     },
   ],

@@ -7,14 +7,18 @@ import { labelsField, nameFields, ownerField } from '../forms/common';
 import type { Field } from '../forms/fields';
 import { crud, linkTo, type Api, type Cell } from '../forms/resource';
 import { screen } from '../forms/screen';
-import { searchedSource, services, users } from '../forms/sources';
+import { named, searchedSource, services, users } from '../forms/sources';
 import PushSetup from '../screens/monitoring/PushSetup.svelte';
 import { actionChoices, badge, problemsFirst } from '../screens/monitoring/status';
+import { resourceName } from '../shell/names.svelte';
 
 type Listed = Vital & { reading?: VitalReading };
 
 const api: Api<Vital> = crud(VitalService, 'createVital', 'updateVital', 'deleteVital', 'getVital', 'listVitals');
-const probes = searchedSource('probes', client(ProbeService).listProbes, (page) => page.probes);
+const probes = named(
+  'probe',
+  searchedSource('probes', client(ProbeService).listProbes, (page) => page.probes),
+);
 
 async function list(pageToken: string) {
   const { vitals, health, nextPageToken } = await client(VitalService).listVitals({ pageToken });
@@ -65,7 +69,7 @@ export default screen<Vital>({
       label: 'Source',
       cell: (vital) => ({
         text: sources.find(({ value }) => value === vital.source)?.label ?? '',
-        note: vital.probes.join(', '),
+        note: vital.probes.map((probe) => resourceName('probe', probe)).join(', '),
       }),
     },
     { label: 'Service', cell: (vital) => (vital.service ? linkTo('/services', vital.service) : 'None') },

@@ -24,11 +24,18 @@ async function create(value: RoutingKey, { secrets }: Change) {
     service,
     type,
     scopes,
-    name: value.name || typeOf(value).label,
+    name: value.name,
     secret: secrets.secret,
   });
   newSecrets.set(key!.id, secret);
   return key!;
+}
+
+// A new integration is named after its tool, until the user types another name.
+function setType(key: RoutingKey, type: string, creating: boolean) {
+  const follows = creating && (!key.name || key.name === typeOf(key).label);
+  key.type = type;
+  if (follows) key.name = typeOf(key).label;
 }
 
 const scopes = [
@@ -66,6 +73,7 @@ export default screen<RoutingKey>({
       label: 'Monitoring tool',
       required: !saved,
       half: true,
+      set: setType,
       choices: (await loadTypes()).map(({ id, label }) => ({ value: id, label })),
     },
     {
@@ -77,7 +85,14 @@ export default screen<RoutingKey>({
       fixed: true,
       half: true,
     },
-    { kind: 'text', key: 'name', label: 'Name', placeholder: 'prometheus-fra' },
+    {
+      kind: 'text',
+      key: 'name',
+      label: 'Name',
+      placeholder: 'Prometheus in Frankfurt',
+      required: true,
+      mayStayEmpty: true,
+    },
     {
       kind: 'section',
       label: 'Advanced',

@@ -8,6 +8,7 @@ import { screen } from '../forms/screen';
 import { services } from '../forms/sources';
 import MatchPreview from '../screens/services/MatchPreview.svelte';
 import { skipsText } from '../screens/services/SkippedServices.svelte';
+import { resourceName } from '../shell/names.svelte';
 import { nameOf } from '../shell/who.svelte';
 import { activeFirst, periodColumns } from './period';
 
@@ -25,7 +26,10 @@ export default screen<Silence>({
     ...periodColumns,
     {
       label: 'Matches',
-      cell: ({ service, matchers }) => ({ text: service || 'All services', note: matchers.join(', ') }),
+      cell: ({ service, matchers }) => ({
+        text: resourceName('service', service) || 'All services',
+        note: matchers.join(', '),
+      }),
     },
     { label: 'Exceptions', cell: ({ condition }) => skipsText(condition?.skipped) },
     { label: 'Owner', wide: true, cell: (silence) => nameOf(silence.manager) },

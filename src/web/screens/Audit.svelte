@@ -3,10 +3,12 @@
   import { AccessService, type AuditEntry } from '$proto/access_pb';
   import { client } from '../api/client';
   import { local, moment } from '../api/time';
+  import { capitalise } from '../api/words';
   import List from '../forms/List.svelte';
   import type { Column } from '../forms/resource';
   import PageHead from '../parts/PageHead.svelte';
   import Segments from '../parts/Segments.svelte';
+  import { reword } from '../shell/refusals';
   import { param } from '../shell/router.svelte';
   import { nameOf } from '../shell/who.svelte';
 
@@ -14,8 +16,17 @@
   const show = param('show', 'all');
   const refusalsOnly = $derived(show.value === 'denied');
 
+  // The IDs of tokens and sessions are left out, but the search finds them.
+  const eventCell = ({ description, code, target }: AuditEntry) => ({
+    text: (code ? capitalise(reword(description)) : description).replace(
+      / (?:\(tok-\d+\)|\[tok-\d+\]|with tok-\d+)/g,
+      '',
+    ),
+    keywords: `${description} ${target}`,
+  });
+
   const columns: Column<AuditEntry>[] = [
-    { label: 'Event', cell: ({ description }) => description },
+    { label: 'Event', cell: eventCell },
     {
       label: 'Result',
       cell: ({ code, count }) =>

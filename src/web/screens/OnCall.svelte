@@ -13,6 +13,7 @@
   import NoneInMyTeams from '../parts/NoneInMyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import { offer } from '../shell/actions.svelte';
+  import { resourceName } from '../shell/names.svelte';
   import { param } from '../shell/router.svelte';
   import { myTeams } from '../shell/teams.svelte';
   import { me, myName } from '../shell/who.svelte';
@@ -37,7 +38,7 @@
   const { rows, shifts, requests } = $derived($answer.data ?? { rows: [], shifts: [], requests: [] });
   const held = $derived(rows.filter((on) => on.users.includes(me.name)));
   const others = $derived(rows.filter((on) => !on.users.includes(me.name)));
-  const titleByName = (name: string) => rows.find((on) => on.schedule === name)?.displayName || name;
+  const titleByName = (name: string) => resourceName('schedule', name);
   const summary = $derived(
     held.length > 1 ? `You are on call in ${held.length} schedules.`
     : held.length ? `You are on call in ${titleOf(held[0])} until ${local(moment(held[0].until))}.`

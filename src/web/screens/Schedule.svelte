@@ -10,6 +10,7 @@
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
   import { offer } from '../shell/actions.svelte';
+  import { resourceName } from '../shell/names.svelte';
   import { param } from '../shell/router.svelte';
   import { mayChange, ownerOf } from '../shell/teams.svelte';
   import { me, myName } from '../shell/who.svelte';
@@ -70,7 +71,7 @@
 
 <main class="page">
   {#if !data}
-    <Loading title={name} error={$answer.error} />
+    <Loading title={resourceName('schedule', name)} error={$answer.error} />
   {:else}
     {const { on, shifts, requests } = $derived(data)}
     {const overrides = $derived(shifts.overrides.filter((o) => !o.offered && moment(o.endsAt) > clock()).sort((a, b) => moment(a.startsAt) - moment(b.startsAt)))}

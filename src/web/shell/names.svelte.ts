@@ -6,6 +6,7 @@ import { listen } from '../api/live';
 import { changesRoles } from '../api/words';
 
 export type Kind =
+  | 'incident'
   | 'checklist'
   | 'heartbeat'
   | 'integration'
@@ -49,7 +50,7 @@ function expire(afterMs: number) {
 
 async function load() {
   await Promise.resolve(); // the rest of the screen joins the batch
-  for (let batch; (batch = wanted.splice(0, BATCH)).length; )
+  for (let batch; (batch = wanted.splice(0, BATCH)).length;)
     try {
       const found = await readNames(batch);
       names = { ...names, ...Object.fromEntries(batch.map((key, i) => [key, found[i]])) };
@@ -60,11 +61,12 @@ async function load() {
 }
 
 listen((event) => {
-  if (!event || ['config', 'redactionJob'].includes(event.what.case!) || changesRoles(event)) expire(REFRESH_MS);
+  if (!event || ['config', 'updated', 'redactionJob'].includes(event.what.case!) || changesRoles(event))
+    expire(REFRESH_MS);
 });
 
 // A resource's display name, which updates the template or $derived that reads it. The ID stands in until the name
-// has arrived, and for a resource that no longer exists.
+// has arrived, and for a resource that no longer exists. An integration's ID would tell the reader nothing.
 export function resourceName(kind: Kind, id = '') {
   const key = `${kind}/${id}`;
   if (id && !asked[key]) {
@@ -72,7 +74,7 @@ export function resourceName(kind: Kind, id = '') {
     wanted.push(key);
     loading ??= load();
   }
-  return names[key] || id;
+  return (names[key] || id).replace(/^key-\d+$/, 'Integration');
 }
 
 // For text that is built only once, such as a file: call resourceName(), await this, and call it again.

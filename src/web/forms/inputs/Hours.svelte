@@ -1,6 +1,7 @@
 <!-- Weekly time windows: a list of watchfire.v1.Hours. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
+  import { WEEKDAYS } from '../conflicts';
   import type { InputProps } from '../fields';
 
   interface TimeWindow {
@@ -9,8 +10,7 @@
     weekdays: number[];
   }
   const { value = [], onchange }: InputProps<TimeWindow[], 'hours'> = $props();
-  const DAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'],
-    EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
+  const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
   const edit = (i: number, part: Partial<TimeWindow>) =>
     onchange(value.map((old, k) => (k === i ? { ...old, ...part } : old)));
   const add = () => onchange([...value, { starts: '09:00', ends: '17:00', weekdays: [1, 2, 3, 4, 5] }]);
@@ -28,7 +28,7 @@
             checked={days.includes(day)}
             disabled={days.length === 1 && days[0] === day}
             onchange={() => edit(i, { weekdays: EVERY_DAY.filter((one) => days.includes(one) !== (one === day)) })}
-          />{DAYS[day - 1]}
+          />{WEEKDAYS[day - 1]}
         </label>
       {/each}
     </div>
@@ -56,6 +56,11 @@
   .segments {
     flex: 1 1 17rem;
     gap: 2px;
+  }
+  .segments label:has(:checked) {
+    background: var(--you-fill);
+    box-shadow: none;
+    color: var(--on-fill);
   }
   .times {
     gap: 0.25rem;

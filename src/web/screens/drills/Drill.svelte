@@ -8,6 +8,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import { resourceName } from '../../shell/names.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
 
   const { name: incidentId }: { name: string } = $props();
@@ -23,7 +24,7 @@
 
 <main class="page">
   <PageHead
-    title={drill?.scenario ?? incidentId}
+    title={resourceName('incident', incidentId)}
     parent={['Drills', '/drills']}
     text={drill && `Started ${local(moment(drill.startedAt))} by ${nameOf(drill.director)}`}
   >

@@ -7,6 +7,7 @@
   import type { Column } from '../../forms/resource';
   import Icon from '../../parts/Icon.svelte';
   import PageHead from '../../parts/PageHead.svelte';
+  import { resourceName } from '../../shell/names.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
 
   async function page(pageToken: string) {
@@ -17,7 +18,12 @@
   const columns: Column<Drill>[] = [
     {
       label: 'Scenario',
-      cell: ({ scenario, incidentId }) => ({ text: scenario, note: incidentId, href: `/drills/${incidentId}` }),
+      cell: ({ scenario, incidentId }) => ({
+        text: resourceName('incident', incidentId),
+        note: incidentId,
+        keywords: scenario,
+        href: `/drills/${incidentId}`,
+      }),
     },
     {
       label: 'Status',

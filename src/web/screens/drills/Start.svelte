@@ -7,6 +7,7 @@
   import type { Field } from '../../forms/fields';
   import { Form } from '../../forms/form.svelte';
   import FormCard from '../../forms/FormCard.svelte';
+  import { idFor } from '../../forms/ids';
   import { returnPath } from '../../forms/resource';
   import { users } from '../../forms/sources';
   import PageHead from '../../parts/PageHead.svelte';
@@ -15,7 +16,6 @@
   import { me } from '../../shell/who.svelte';
 
   const scenario = {
-    name: 'checkout-errors',
     title: 'Checkout is failing',
     severity: Severity.SEV2,
     cues: [
@@ -50,8 +50,7 @@
       key: 'scenario',
       label: 'Scenario',
       fields: [
-        { kind: 'text', key: 'title', label: 'Incident title', required: true, half: true },
-        { kind: 'text', key: 'name', label: 'ID', required: true, half: true },
+        { kind: 'text', key: 'title', label: 'Incident title', required: true },
         {
           kind: 'choice',
           key: 'severity',
@@ -79,6 +78,7 @@
 
   let started = '';
   async function save(request: StartDrillRequest) {
+    request.scenario!.name = idFor(request.scenario!.title);
     started = (await client(DrillService).startDrill(request)).drill!.incidentId;
   }
   const form = new Form({

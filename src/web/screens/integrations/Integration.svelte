@@ -6,6 +6,7 @@
   import { itemPath, returnPath } from '../../forms/resource';
   import Copy from '../../parts/Copy.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import Name from '../../parts/Name.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { nameOf } from '../../shell/who.svelte';
@@ -32,11 +33,11 @@
 
 <main class="page">
   <PageHead
-    title={key?.name || id}
+    title={key?.name || 'Integration'}
     parent={['Integrations', '/integrations']}
     text={key && `Created ${localDate(moment(key.createdAt))} by ${nameOf(key.createdBy)}`}
   >
-    {#if key}<TestAlert service={key.service} subject={key.name || id} />{/if}
+    {#if key}<TestAlert service={key.service} subject={key.name || 'the integration'} />{/if}
     {#if key && mayEditKey(key)}<a class="button" href="/integrations/{id}/edit">Edit</a>{/if}
     {#if next}<a class="button go" href={next}>Done</a>{/if}
   </PageHead>
@@ -51,7 +52,7 @@
       </header>
       <dl class="body facts">
         <dt>Service</dt>
-        <dd><a class="link" href={itemPath('/services', key.service)}>{key.service}</a></dd>
+        <dd><a class="link" href={itemPath('/services', key.service)}><Name kind="service" id={key.service} /></a></dd>
         {#if key.scopes.length}<dt>Scopes</dt>
           <dd>{key.scopes.join(', ')}</dd>{/if}
         <dt>Last event received</dt>
@@ -71,7 +72,7 @@
       <div class="stack tight">
         <div>
           <h2>Connect {type.label}</h2>
-          <small>{type.instructions}</small>
+          <small data-technical>{type.instructions}</small>
         </div>
         {@render copyable('URL', withKey(type.url))}
         {#if secret}

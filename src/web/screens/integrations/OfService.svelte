@@ -21,7 +21,7 @@
     <Table
       items={$keys.data.items}
       columns={[
-        { label: 'Name', cell: ({ id, name }) => ({ text: name || id, href: `/integrations/${id}` }) },
+        { label: 'Name', cell: ({ id, name }) => ({ text: name || 'Unnamed', href: `/integrations/${id}` }) },
         ...keyColumns,
       ]}
     />

@@ -10,7 +10,8 @@
   import Secret from '../../parts/Secret.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { offer } from '../../shell/actions.svelte';
-  import { me } from '../../shell/who.svelte';
+  import { resourceName } from '../../shell/names.svelte';
+  import { me, nameOf } from '../../shell/who.svelte';
   import { changesAccess, roleName } from '../people/accounts';
   import NewToken from './NewToken.svelte';
 
@@ -30,7 +31,7 @@
   });
   function created(secret: string) {
     creating = false;
-    if (secret) shown = { title: 'New API token', secret, hint: `Anyone who has this token can act as ${owner}.` };
+    if (secret) shown = { title: 'New API token', secret, hint: `Anyone who has this token can act as ${nameOf(owner)}.` };
   }
   const revokeToken = (id: string, title: string) =>
     (revoking = { title, warning: 'The token stops working, and resources created with it are suspended.', submit: () => access.revokeToken({ id }) });
@@ -66,8 +67,8 @@
     <ul class="list">
       {#each $feeds.data?.calendars ?? [] as { id, schedule, createdAt } (id)}
         <li>
-          <p class="grow"><b>{schedule ? `All shifts of ${schedule}` : 'Personal shifts'}</b><small>Created {localDate(moment(createdAt))}</small></p>
-          <span><button class="compact" aria-label="Revoke {id}" onclick={() => revokeFeed(id)}>Revoke</button></span>
+          <p class="grow"><b>{schedule ? `All shifts of ${resourceName('schedule', schedule)}` : 'Personal shifts'}</b><small>Created {localDate(moment(createdAt))}</small></p>
+          <span><button class="compact" aria-label="Revoke the feed created {localDate(moment(createdAt))}" onclick={() => revokeFeed(id)}>Revoke</button></span>
         </li>
       {:else}
         <li class="dim">{$feeds.error ?? 'A feed shows your shifts in your calendar.'}</li>

@@ -12,7 +12,7 @@
   import { Sending } from '../../parts/sending.svelte';
   import When from '../../parts/When.svelte';
   import { param } from '../../shell/router.svelte';
-  import { me, myName } from '../../shell/who.svelte';
+  import { me, myName, nameOf } from '../../shell/who.svelte';
   import { accountOf, changesAccounts } from '../people/accounts';
   import AddContact from './AddContact.svelte';
   import { availableChannels, channelIcon, channelName, contacts, describeRules } from './channels';
@@ -116,7 +116,7 @@
       <ContactRules {contact} onclose={close} />
     {:else if dialog.action === 'adopt'}
       <Dialog title="Reactivate {contact.address}?" verb="Reactivate" submit={() => client(AccessService).adoptGrants({ ids: [contact.id] })} onclose={close}>
-        <p>Whoever receives its messages can acknowledge and resolve alerts as {contact.user}. If you do not recognise the address, delete it.</p>
+        <p>Whoever receives its messages can acknowledge and resolve alerts as {nameOf(contact.user)}. If you do not recognise the address, delete it.</p>
       </Dialog>
     {:else}
       <Dialog title="Delete {contact.address}?" verb="Delete contact method" danger submit={() => contacts.deleteContact({ contactId: contact.id })} onclose={close}>

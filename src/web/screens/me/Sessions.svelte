@@ -43,7 +43,7 @@
         </p>
         <span>
           {#if id === $found.data?.current}<LogOut logOut={() => sending.run(() => sessions.logOut({}).then(leave))} />
-          {:else}<button class="compact" aria-label="End {id}" onclick={() => (ending = id)}>End</button>{/if}
+          {:else}<button class="compact" aria-label="End session: {browser || 'unused link'}" onclick={() => (ending = id)}>End</button>{/if}
         </span>
       </li>
     {:else}

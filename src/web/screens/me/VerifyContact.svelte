@@ -25,7 +25,7 @@
       inputmode="numeric"
       autocomplete="one-time-code"
       pattern={'\\d{6}'}
-      bind:value={code}
+      bind:value={() => code, (typed) => (code = typed.replace(/\s/g, ''))}
     />
   </label>
   {#if contact.lastResult}<small>Delivery: {contact.lastResultDescription}</small>{/if}

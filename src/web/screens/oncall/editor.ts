@@ -7,7 +7,7 @@ import type { Field } from '../../forms/fields';
 import { teamOwnerField } from '../../forms/owner';
 import { crud } from '../../forms/resource';
 import { screen } from '../../forms/screen';
-import { me } from '../../shell/who.svelte';
+import { me, nameOf } from '../../shell/who.svelte';
 import Detail from '../Schedule.svelte';
 import LocalTime from './LocalTime.svelte';
 import Rotation from './Rotation.svelte';
@@ -27,7 +27,13 @@ const units = [
 ];
 
 const layerFields: Field<Layer>[] = [
-  { kind: 'custom', key: 'users', label: 'People, in rotation order', component: Rotation },
+  {
+    kind: 'custom',
+    key: 'users',
+    label: 'People, in rotation order',
+    component: Rotation,
+    describe: (users: string[] = []) => users.map((user) => nameOf(user) || 'Nobody').join(', '),
+  },
   { kind: 'number', key: 'length', label: 'Shift length', placeholder: '1', min: 1, max: 366, half: true },
   { kind: 'choice', key: 'unit', label: 'Unit', choices: units, half: true },
   {
@@ -35,6 +41,7 @@ const layerFields: Field<Layer>[] = [
     key: 'firstHandover',
     label: 'First handoff',
     component: LocalTime,
+    describe: (time: string = '') => time.replace('T', ' '),
     required: true,
     hint: "In the schedule's time zone.",
   },

@@ -6,7 +6,7 @@ import type { OutboundStatus } from '$proto/webhook_pb';
 import { client } from '../../api/client';
 import { age, clock, moment } from '../../api/time';
 import type { Cell } from '../../forms/resource';
-import { services, source } from '../../forms/sources';
+import { named, services, source } from '../../forms/sources';
 
 const severities = ['All incidents', 'SEV1 only', 'SEV1 and SEV2', 'SEV1 to SEV3', 'SEV1 to SEV4'];
 export const severityLabel = (severity: number) => severities[severity];
@@ -27,8 +27,11 @@ export const servicesField = {
 export const enabledField = { kind: 'toggle', key: 'disabled', inverted: true, label: 'Enabled' } as const;
 
 export const providers = (plural: string, wanted: (channel: Channel) => boolean) =>
-  source(plural, client(ProviderService).listProviders, (list) =>
-    list.providers.filter(({ channel }) => wanted(channel)),
+  named(
+    'provider',
+    source(plural, client(ProviderService).listProviders, (list) =>
+      list.providers.filter(({ channel }) => wanted(channel)),
+    ),
   );
 
 export function statusCell({ disabled, condition }: { disabled: boolean; condition?: OutboundStatus }): Cell {

@@ -22,7 +22,7 @@
     draft: `profile/${name}`,
     saved: untrack(() => editable(account)),
     fields: [
-      { kind: 'text', key: 'user.displayName', label: 'Full name' },
+      { kind: 'text', key: 'user.displayName', label: 'Full name', required: true, mayStayEmpty: true },
       {
         kind: 'text',
         key: 'email',

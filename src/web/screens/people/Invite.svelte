@@ -6,17 +6,21 @@
   import { TeamService } from '$proto/team_pb';
   import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
-  import { client, explain } from '../../api/client';
+  import { all, client, explain } from '../../api/client';
   import { DAY, wire } from '../../api/time';
   import { count } from '../../api/words';
+  import { freeId } from '../../forms/ids';
   import Picker from '../../forms/Picker.svelte';
   import { teams } from '../../forms/sources';
   import Copy from '../../parts/Copy.svelte';
   import Dialog from '../../parts/Dialog.svelte';
+  import Problem from '../../parts/Problem.svelte';
+  import { Sending } from '../../parts/sending.svelte';
   import { nameOf, people } from '../../shell/who.svelte';
   import { availableChannels } from '../me/channels';
   import { accounts, roles } from './accounts';
   import { parseInvitees, type Invitee } from './invitees';
+  import { Preview } from './preview.svelte';
 
   const { account, onclose }: { account?: Account; onclose: () => void } = $props();
   const id = $props.id();
@@ -27,6 +31,7 @@
     days = $state(7),
     copyLinks = $state(false);
   let errors = $state<string[]>([]),
+    teamError = $state(''),
     finished = $state(false);
   const invited = $state<{ name: string; email: string; url: string }[]>([]);
 
@@ -34,11 +39,11 @@
   const invitees = $derived(
     account
       ? [{ entry: account.user!.name, name: account.user!.name, displayName: '', email }]
-      : parseInvitees(
-          text,
-          people().map(({ name }) => name),
-        ),
+      : parseInvitees(text, people()),
   );
+  const teamService = client(TeamService),
+    creating = new Sending();
+  const unknownTeam = new Preview(() => (team.length ? findTeam(team[0]).then((found) => !found) : undefined));
   const emailed = (invitee: Invitee) => canEmail && !copyLinks && !!invitee.email;
   const verb = $derived(
     canEmail && !copyLinks && invitees.every(emailed)
@@ -59,12 +64,27 @@
     invited.push({ name, email, url });
   }
 
+  // The picker gives a team's ID, or else the text as it was typed.
+  async function findTeam(typed: string) {
+    const candidates = await all(
+      (pageToken) => teamService.listTeams({ search: `"${typed}"`, pageToken }),
+      (page) => page.teams,
+    );
+    return candidates.find(({ name }) => name === typed) ?? candidates.at(0);
+  }
+
+  async function createTeam() {
+    const [displayName] = team,
+      { id: name } = await freeId(['team'], displayName);
+    await teamService.createTeam({ team: { name, displayName } });
+    team = [name];
+  }
+
   async function addToTeam(name: string) {
-    const service = client(TeamService),
-      { members, revision } = (await service.getTeam({ name })).team!;
+    const { members, revision } = (await teamService.getTeam({ name })).team!;
     const added = invited.map((person) => person.name).filter((user) => !members.includes(user));
     if (added.length)
-      await service.updateTeam({
+      await teamService.updateTeam({
         team: { name, revision, members: [...members, ...added] },
         updateMask: { paths: ['members'] },
       });
@@ -73,6 +93,9 @@
   async function submit() {
     const failed: string[] = [];
     errors = [];
+    const target = team.length ? await findTeam(team[0]) : undefined;
+    if (team.length && !target)
+      throw new ConnectError('Nobody was invited yet. Create the team, or remove it from the form.', Code.NotFound);
     for (const invitee of invitees) {
       await invite(invitee).catch((error) => {
         failed.push(invitee.entry);
@@ -80,7 +103,8 @@
       });
     }
     text = failed.join('\n');
-    if (team.length) await addToTeam(team[0]);
+    teamError = '';
+    if (target) await addToTeam(target.name).catch((error) => (teamError = explain(error)));
     if (failed.length)
       throw new ConnectError(`${invited.length} invited, ${failed.length} not invited. See above.`, Code.Aborted);
   }
@@ -96,6 +120,7 @@
           </small>{/if}
       </div>
     {/each}
+    <Problem text={teamError && `They were invited, but not added to the team. ${teamError}`} />
     {#if invited.some(({ url }) => url)}<p class="dim">
         Links are shown only now. Send each privately: it logs in whoever uses it first.
       </p>{/if}
@@ -124,7 +149,7 @@
           bind:value={text}></textarea>
         <small>
           {invitees.length
-            ? `User names: ${invitees.map(({ name }) => name).join(', ')}`
+            ? `Invites ${invitees.map(({ name, displayName }) => displayName || name).join(', ')}`
             : 'Separate people with commas or line breaks.'}
         </small>
       {/if}
@@ -158,6 +183,15 @@
         </select>
       </label>
     </div>
+    {#if unknownTeam.data}
+      <div class="notice warn" role="status">
+        <p>There is no team called <b><bdi>{team[0]}</bdi></b>.</p>
+        <button type="button" class="compact" aria-disabled={creating.busy} onclick={() => creating.run(createTeam)}>
+          Create team
+        </button>
+      </div>
+      <Problem text={creating.error} />
+    {/if}
     {#if canEmail}<label class="check">
         <input type="checkbox" bind:checked={copyLinks} />Copy links instead of sending emails
       </label>

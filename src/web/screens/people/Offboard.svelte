@@ -6,9 +6,12 @@
   import { client } from '../../api/client';
   import { count } from '../../api/words';
   import Picker from '../../forms/Picker.svelte';
+  import { kindPaths } from '../../forms/resource';
   import { users } from '../../forms/sources';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import { resourceName, type Kind } from '../../shell/names.svelte';
+  import { reword } from '../../shell/refusals';
   import { me, nameOf } from '../../shell/who.svelte';
   import { accounts } from './accounts';
   import { Preview } from './preview.svelte';
@@ -23,6 +26,21 @@
   const request = $derived({ name, successor: owner[0], shiftsSuccessor: responder[0] ?? owner[0] ?? name });
   const preview = new Preview(() => (owner.length ? access.revokeRole({ ...request, dryRun: true }) : undefined));
   const paged = new Preview(() => accounts.listAccounts({ user: request.shiftsSuccessor }));
+
+  // For the kinds of transfer that are not named after a kind of resource.
+  const KINDS: Record<string, Kind[]> = {
+    'provider secret': ['provider'],
+    'removed subscription': ['stakeholder'],
+    'removed membership': ['team'],
+    'removed ownership': ['service', 'schedule', 'policy', 'route', 'probe', 'heartbeat'],
+  };
+  const NAMELESS = ['override', 'token', 'calendar feed'];
+
+  function nameIn(transfer: string, item: string) {
+    if (transfer === 'integration key') return resourceName('integration', `key-${item}`);
+    const kinds = KINDS[transfer] ?? (transfer in kindPaths ? [transfer as Kind] : []);
+    return kinds.map((kind) => resourceName(kind, item)).find((shown) => shown !== item) ?? item;
+  }
 
   async function submit() {
     for (let more = true; more;) ({ more } = await access.revokeRole({ ...request }));
@@ -72,7 +90,11 @@
                   ? count(total, 'escalation policy', 'escalation policies')
                   : count(total, kind === 'vital' ? 'health metric' : kind)}
               </b>
-              <small>{names.join(', ')}{total > names.length ? ` and ${total - names.length} more` : ''}</small>
+              {#if !NAMELESS.includes(kind)}<small>
+                  {names.map((item) => nameIn(kind, item)).join(', ')}{total > names.length
+                    ? ` and ${total - names.length} more`
+                    : ''}
+                </small>{/if}
             </p>
           </li>
         {:else}
@@ -85,7 +107,9 @@
       </small>
     </div>
     <ShiftEffects report={shiftReport} />
-    {#each left as duty (duty)}<div class="notice warn"><p><b>Reassign by hand:</b> {name} {duty}</p></div>{/each}
+    {#each left as duty (duty)}<div class="notice warn">
+        <p><b>Reassign by hand:</b> {nameOf(name)} {reword(duty)}</p>
+      </div>{/each}
   {/if}
 </Dialog>
 

@@ -40,9 +40,9 @@
       </header>
       <dl class="body facts">
         <dt>Name</dt>
-        <dd>
-          <bdi>{nameOf(user.name)}</bdi>{#if user.displayName}&nbsp;<span class="dim">({user.name})</span>{/if}
-        </dd>
+        <dd><bdi>{nameOf(user.name)}</bdi></dd>
+        <dt>User name</dt>
+        <dd><code data-technical>{user.name}</code></dd>
         <dt>Role</dt>
         <dd>{roleName(user.role)}</dd>
         {#if isPerson(account) && (own || me.responds)}

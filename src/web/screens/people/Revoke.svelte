@@ -5,6 +5,7 @@
   import { capitalise } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import { reword } from '../../shell/refusals';
   import { nameOf } from '../../shell/who.svelte';
   import { Preview } from './preview.svelte';
   import ShiftEffects from './ShiftEffects.svelte';
@@ -50,6 +51,8 @@
       </div>
     {/if}
     <ShiftEffects report={shiftReport} />
-    {#each left as duty (duty)}<div class="notice warn"><p><b>Reassign by hand:</b> {name} {duty}</p></div>{/each}
+    {#each left as duty (duty)}<div class="notice warn">
+        <p><b>Reassign by hand:</b> {nameOf(name)} {reword(duty)}</p>
+      </div>{/each}
   {/if}
 </Dialog>

@@ -41,7 +41,7 @@
           <a href="/people/{name}" data-row><bdi>{nameOf(name)}</bdi></a>
           {#if name === me.name}<span class="badge you">You</span>{/if}
         </b>
-        <small>{isPerson(account) ? account.email || name : 'Service account'}</small>
+        <small>{isPerson(account) ? account.email : 'Service account'}</small>
       </span>
     </span>
   </td>

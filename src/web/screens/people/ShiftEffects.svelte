@@ -3,6 +3,7 @@
   import type { ShiftReport } from '$proto/schedule_pb';
   import { local, moment } from '../../api/time';
   import Icon from '../../parts/Icon.svelte';
+  import Name from '../../parts/Name.svelte';
   import { nameOf } from '../../shell/who.svelte';
 
   const { report }: { report?: ShiftReport } = $props();
@@ -14,13 +15,13 @@
   {#if gap}
     <div class="notice fire">
       <Icon name="warning" />
-      <p><b>Nobody is on call in {schedule}</b> from {local(moment(gap.startsAt))}.</p>
+      <p><b>Nobody is on call in <Name kind="schedule" id={schedule} /></b> from {local(moment(gap.startsAt))}.</p>
     </div>
   {:else if next}
     <div class="notice ok">
       <Icon name="check" />
       <p>
-        <bdi>{nameOf(next.user)}</bdi> takes over shifts in <b>{schedule}</b>, starting {local(
+        <bdi>{nameOf(next.user)}</bdi> takes over shifts in <b><Name kind="schedule" id={schedule} /></b>, starting {local(
           moment(next.firstChangeAt),
         )}.
       </p>

@@ -6,6 +6,7 @@
   import { capitalise } from '../../api/words';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import { nameOf } from '../../shell/who.svelte';
 
   const access = client(AccessService),
     sending = new Sending();
@@ -37,12 +38,14 @@
         {const { id, madeBy } = $derived(grant)}
         {const remedy = $derived(remedies[id.split(/[-/]/)[0]])}
         <li>
-          <p class="grow"><b><bdi>{capitalise(grant.description)}</bdi></b><small>Created by {madeBy}</small></p>
+          <p class="grow">
+            <b><bdi>{capitalise(grant.description)}</bdi></b><small>Created by {nameOf(madeBy)}</small>
+          </p>
           {#if remedy}<small>{remedy}</small>
           {:else}<span>
               <button
                 class="compact"
-                aria-label="Take ownership of {id}"
+                aria-label="Take ownership: {grant.description}"
                 onclick={() => sending.run(() => access.adoptGrants({ ids: [id] }))}
               >
                 Take ownership

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads a list of people as it is pasted from an email client or a spreadsheet.
-import { slug } from '../../forms/ids';
+import type { User } from '$proto/user_pb';
+import { ID_MAX, idFor } from '../../forms/ids';
 
 export interface Invitee {
   entry: string; // as typed
@@ -20,19 +21,31 @@ const entriesOf = (text: string) =>
     })
     .filter(Boolean);
 
+// "noor.aziz" becomes "Noor Aziz".
+const nameFrom = (mailbox: string) =>
+  mailbox
+    .replace(/\+.*/, '')
+    .replace(/[._]+/g, ' ')
+    .trim()
+    .replace(/(?<!\p{L})\p{Ll}/gu, (letter) => letter.toUpperCase());
+
 // The user name is the address's local part, as with single sign-on. A name that is taken gets a number.
-export function parseInvitees(text: string, existing: string[]): Invitee[] {
-  const taken = new Set(existing);
+export function parseInvitees(text: string, existing: Pick<User, 'name' | 'displayName'>[]): Invitee[] {
+  // The server keeps both kinds of name apart from those of all other users.
+  const taken = new Set(existing.flatMap(({ name, displayName }) => [name, displayName.toLowerCase()]));
   return [...new Set(entriesOf(text))].map((entry) => {
     const email = entry.match(ADDRESS)?.[0] ?? '';
     const fullName = entry
       .replace(email, '')
       .replace(/[<>()"\s]+/g, ' ')
       .trim();
-    const base = slug(email.split('@')[0] || fullName) || 'user';
+    const [mailbox] = email.split('@'),
+      base = idFor(mailbox || fullName) || 'user';
     let name = base;
-    for (let n = 2; taken.has(name); n++) name = `${base}${n}`;
-    taken.add(name);
-    return { entry, name, email, displayName: fullName === name ? '' : fullName };
+    for (let n = 2; taken.has(name); n++) name = `${base.slice(0, ID_MAX - `${n}`.length)}${n}`;
+    const guess = nameFrom(mailbox),
+      displayName = fullName || (taken.has(guess.toLowerCase()) ? '' : guess);
+    taken.add(name).add(displayName.toLowerCase());
+    return { entry, name, email, displayName: displayName === name ? '' : displayName };
   });
 }

@@ -6,6 +6,7 @@
   import { count } from '../../api/words';
   import type { Form } from '../../forms/form.svelte';
   import Avatar from '../../parts/Avatar.svelte';
+  import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Preview } from '../oncall/preview.svelte';
   import Risks from '../oncall/Risks.svelte';
@@ -95,7 +96,7 @@
 {#if saved.result?.services.length}
   <p class="dim">
     Used by {#each saved.result.services.slice(0, SHOWN) as name, i (name)}{i ? ', ' : ''}<a href="/services/{name}">
-        {name}
+        <Name kind="service" id={name} />
       </a>{/each}{#if others(saved.result.services)}, and <a href="/services?q={form.base.name}">more services</a>{/if}.
   </p>
 {/if}

@@ -2,15 +2,26 @@
 // The targets of a policy step as one list, so that one picker edits them. A target is "FIELD:NAME".
 import type { PolicyStep } from '$proto/policy_pb';
 import { schedules, teams, type Source } from '../../forms/sources';
+import { resourceName } from '../../shell/names.svelte';
 import { nameOf } from '../../shell/who.svelte';
 import { responderSource } from '../oncall/responders';
 
 const COMMANDERS = 'commanders';
 const KINDS = [
-  { field: 'schedules', source: schedules, note: 'Schedule', label: (name: string) => `On call in ${name}` },
+  {
+    field: 'schedules',
+    source: schedules,
+    note: 'Schedule',
+    label: (name: string) => `On call in ${resourceName('schedule', name)}`,
+  },
   { field: 'users', source: responderSource, note: 'Person', label: nameOf },
-  { field: 'teams', source: teams, note: 'Whole team', label: (name: string) => `Team ${name}` },
-  { field: 'managersOf', source: teams, note: 'Team owner', label: (name: string) => `Owner of team ${name}` },
+  { field: 'teams', source: teams, note: 'Whole team', label: (name: string) => `Team ${resourceName('team', name)}` },
+  {
+    field: 'managersOf',
+    source: teams,
+    note: 'Team owner',
+    label: (name: string) => `Owner of team ${resourceName('team', name)}`,
+  },
 ] as const;
 
 export const targetsOf = (step: Partial<PolicyStep>) => [

@@ -68,7 +68,7 @@
 {/if}
 {#if kind?.hint}<section class="card">
     <header><h2>Setting up {kind.label}</h2></header>
-    <p class="body">{kind.hint}</p>
+    <p class="body" data-technical>{kind.hint}</p>
   </section>{/if}
 
 <style>
