@@ -156,6 +156,8 @@ static const struct wf_phrase *const by_kind[] = {
     ON(POSTMORTEM, {"@ changed the post-mortem: *", "{actor} changed the post-mortem: {1}"},
        {"@ waived the post-mortem: *", "{actor} waived the post-mortem: {1}"},
        {"@ published the post-mortem", "{actor} published the post-mortem"},
+       {"@ published the public post-mortem on the status page",
+        "{actor} published the public post-mortem on the status page"},
        {"@ left the post-mortem as it is, and took it off the status site",
         "{actor} removed the post-mortem from the status page"},
        {"@ published the post-mortem, also on the status site",

@@ -53,7 +53,8 @@ bool wf_filter_follow(struct wf_op *op, struct wf_subscription s, const Wf__Even
     int64_t number = (int64_t)wf_incident_number(inc->id);
 
     if (inc->state == WF__INCIDENT_STATE__RESOLVED) {
-        if (e->what_case == WF__EVENT__WHAT_STATE_CHANGED)
+        bool awaits_postmortem = s.kind == WF_STAKEHOLDER && wf_has_schema(op, WF_SCHEMA_4);
+        if (e->what_case == WF__EVENT__WHAT_STATE_CHANGED && !awaits_postmortem)
             wf_db_run(db, "DELETE" ROW, "isi", s.kind, s.name, number);
         return false;
     }

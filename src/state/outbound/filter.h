@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which incidents a subscription receives. Once it has received an update, it follows the incident
-// until that is resolved, even if the incident no longer matches.
+// Which incidents a subscription receives. Once it has received an update, it follows the incident,
+// even if that no longer matches: a webhook until the incident is resolved, and a stakeholder also
+// afterwards, for the post-mortem.
 #ifndef WF_STATE_OUTBOUND_FILTER_H
 #define WF_STATE_OUTBOUND_FILTER_H
 

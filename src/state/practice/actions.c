@@ -60,6 +60,16 @@ static void changed_by_caller(struct wf_op *op, Wf__Action *x, const char *did)
                             : due);
 }
 
+static void notify_owner(struct wf_op *op, const Wf__Action *x)
+{
+    char due[WF_RFC3339_SIZE];
+
+    wf_notices_assigned(op, x->owner,
+                        wf_arena_printf(op->arena, "action item %u of %s, due %s: %s", x->number,
+                                        x->incident_id, wf_rfc3339(wf_timestamp_ms(x->due_at), due),
+                                        x->title));
+}
+
 enum { TITLE = 1, OWNER = 2, DUE_AT = 4, STATE = 8 };
 
 static void check(struct wf_op *op, Wf__Action *x, uint32_t fields)
@@ -103,6 +113,7 @@ void wf_action_add(struct wf_op *op, const Wf__AddActionRequest *r)
     if (!wf_fits(op))
         return;
     changed_by_caller(op, x, "added");
+    notify_owner(op, x);
     WF_ANSWER(op, Wf__AddActionResponse, wf__add_action_response__init)->action = x;
 }
 
@@ -134,6 +145,8 @@ void wf_action_update(struct wf_op *op, const Wf__UpdateActionRequest *r)
                       : x->state == WF__ACTION_STATE__OPEN ? "reopened"
                       : x->state == WF__ACTION_STATE__DONE ? "finished"
                                                            : "dropped");
+    if ((changed & (OWNER | STATE)) && x->state == WF__ACTION_STATE__OPEN)
+        notify_owner(op, x);
     WF_ANSWER(op, Wf__UpdateActionResponse, wf__update_action_response__init)->action = x;
 }
 

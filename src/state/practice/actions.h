@@ -3,6 +3,7 @@
 //
 // - An action always has an owner and a date. Every responder may add and change one, also after the
 //   post-mortem is published, and may open it again.
+// - Its owner is notified when somebody else adds, reassigns or reopens it.
 // - When its date passes while it is open it becomes overdue, which is an event. Its owner is reminded
 //   then and each week.
 #ifndef WF_STATE_ACTIONS_H

@@ -18,6 +18,7 @@
 #include "state/paging/delivery/notices.h"
 #include "state/practice/actions.h"
 #include "state/practice/alert_timeline.h"
+#include "state/site/site.h"
 #include "state/site/stories.h"
 
 enum { DAY = 24 * 3600 * 1000, WEEK = 7 * DAY, LINE_MAX_BYTES = 1000 };
@@ -124,14 +125,65 @@ static bool may_decide(struct wf_op *op, const char *owner)
                             op->incident->id);
 }
 
-// Stores the post-mortem, and appends the event with what it shows of it.
-static void tell(struct wf_op *op, Wf__Postmortem *p, Wf__Postmortem shown,
-                 Wf__PostmortemChange change, Wf__Event *e)
+// In the order of the fields of wf_postmortem_update().
+enum {
+    OWNER = 1,
+    APOLOGY = 2,
+    WHAT_HAPPENED = 4,
+    REMEDY = 8,
+    TIMELINE = 16,
+    SEPARATE = 32,
+    PUBLIC_TITLE = 64,
+    PUBLIC_WHAT_HAPPENED = 128,
+    PUBLIC_REMEDY = 256,
+    PUBLIC_PARTS = APOLOGY | PUBLIC_TITLE | PUBLIC_WHAT_HAPPENED | PUBLIC_REMEDY,
+};
+
+static uint32_t internal_parts(const Wf__Postmortem *p)
+{
+    return WHAT_HAPPENED | REMEDY | TIMELINE | (p->separate_versions ? 0 : APOLOGY);
+}
+
+static Wf__Postmortem with_only(Wf__Postmortem p, uint32_t parts)
+{
+    p.apology = parts & APOLOGY ? p.apology : "";
+    p.what_happened = parts & WHAT_HAPPENED ? p.what_happened : "";
+    p.remedy = parts & REMEDY ? p.remedy : "";
+    p.public_title = parts & PUBLIC_TITLE ? p.public_title : "";
+    p.public_what_happened = parts & PUBLIC_WHAT_HAPPENED ? p.public_what_happened : "";
+    p.public_remedy = parts & PUBLIC_REMEDY ? p.public_remedy : "";
+    return p;
+}
+
+// From now on, what_happened and remedy are internal. Returns SEPARATE if they were shared before.
+static uint32_t separate_versions(Wf__Postmortem *p)
+{
+    if (p->separate_versions)
+        return 0;
+    p->separate_versions = true;
+    if (p->on_status_site) {
+        p->public_what_happened = p->what_happened;
+        p->public_remedy = p->remedy;
+        p->public_published_at = p->published_at;
+        p->public_edited = p->edited;
+    }
+    return SEPARATE;
+}
+
+static Wf__PostmortemChanged change_of(Wf__PostmortemChange change)
 {
     Wf__PostmortemChanged c = WF__POSTMORTEM_CHANGED__INIT;
 
-    shown.revision = ++p->revision;
     c.change = change;
+    return c;
+}
+
+// Stores the post-mortem, and appends the event, which shows those parts.
+static void tell(struct wf_op *op, Wf__Postmortem *p, uint32_t parts, Wf__PostmortemChanged c,
+                 Wf__Event *e)
+{
+    p->revision++;
+    Wf__Postmortem shown = with_only(*p, parts);
     c.postmortem = &shown;
     e->postmortem = &c;
     wf_event_append(op, wf_incident_number(p->incident_id), e);
@@ -173,33 +225,43 @@ static void check_timeline(struct wf_op *op, Wf__Postmortem *p)
     p->n_timeline_seqs = kept;
 }
 
-enum { OWNER = 1, APOLOGY = 2, WHAT_HAPPENED = 4, REMEDY = 8, TIMELINE = 16 };
-
 static Wf__Event *update_event(struct wf_op *op, const Wf__Postmortem *p, uint32_t changed)
 {
-    static const char *const words[] = {"", "apology", "what happened", "remedy", "timeline"};
+    static const struct {
+        uint32_t parts;
+        const char *words;
+    } all[] = {{APOLOGY, "apology"},
+               {WHAT_HAPPENED, "what happened"},
+               {REMEDY, "remedy"},
+               {TIMELINE, "timeline"},
+               {PUBLIC_PARTS & ~APOLOGY, "public version"}};
     const char *what = "";
 
     if (changed & OWNER)
         what = wf_arena_printf(op->arena, "%s owns it", wf_display_name(op, p->owner));
-    for (size_t i = 1; i < sizeof words / sizeof *words; i++)
-        if (changed & 1u << i)
-            what = wf_arena_printf(op->arena, "%s%s%s", what, *what ? ", " : "", words[i]);
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
+        if (changed & all[i].parts)
+            what = wf_arena_printf(op->arena, "%s%s%s", what, *what ? ", " : "", all[i].words);
     return wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM, "%s changed the post-mortem: %s",
-                        op->display, what);
+                        op->display, *what ? what : "separate internal and public versions");
 }
 
-void wf_postmortem_update(struct wf_op *op, const Wf__UpdatePostmortemRequest *r)
+// Copies the request's fields to the post-mortem, and checks them. Returns those that changed.
+static uint32_t take_fields(struct wf_op *op, Wf__Postmortem *p,
+                            const Wf__UpdatePostmortemRequest *r)
 {
-    static const char *const fields[] = {"owner",  "apology",       "what_happened",
-                                         "remedy", "timeline_seqs", NULL};
-    Wf__Postmortem *p;
+    static const char *const fields[] = {"owner",         "apology",
+                                         "what_happened", "remedy",
+                                         "timeline_seqs", "separate_versions",
+                                         "public_title",  "public_what_happened",
+                                         "public_remedy", NULL};
+    const Wf__Postmortem *given = r->postmortem;
+    uint32_t changed = 0;
 
-    if (!wf_need_message(op, "postmortem", r->postmortem) ||
-        !(p = wf_postmortem_load(op, "postmortem.incident_id", r->postmortem->incident_id)))
-        return;
-    const char *owner = p->owner;
-    uint32_t changed = wf_update(op, &p->base, &r->postmortem->base, r->update_mask, fields);
+    if (given->separate_versions || *given->public_title || *given->public_what_happened ||
+        *given->public_remedy)
+        changed = separate_versions(p);
+    changed |= wf_update(op, &p->base, &given->base, r->update_mask, fields);
     op->within = "postmortem.";
     if ((changed & OWNER) && wf_need_line(op, "owner", p->owner, 1, WF_USER_NAME_MAX))
         wf_need_recipient(op, "owner", p->owner, WF__INCIDENT_ROLE__SCRIBE);
@@ -208,18 +270,69 @@ void wf_postmortem_update(struct wf_op *op, const Wf__UpdatePostmortemRequest *r
     wf_need_text(op, "remedy", p->remedy, 0, WF_BODY_MAX);
     if (changed & TIMELINE)
         check_timeline(op, p);
+    if ((changed & SEPARATE) && !p->separate_versions)
+        wf_refuse_field(op, WF_WHY_NOT_CHANGEABLE, "separate_versions", 0,
+                        "separate versions cannot be joined again: copy the text instead");
+    if (changed & PUBLIC_TITLE)
+        wf_need_line(op, "public_title", p->public_title, 0, WF_TITLE_MAX);
+    if (changed & PUBLIC_WHAT_HAPPENED)
+        wf_need_text(op, "public_what_happened", p->public_what_happened, 0, WF_BODY_MAX);
+    if (changed & PUBLIC_REMEDY)
+        wf_need_text(op, "public_remedy", p->public_remedy, 0, WF_BODY_MAX);
+    return changed;
+}
+
+void wf_postmortem_update(struct wf_op *op, const Wf__UpdatePostmortemRequest *r)
+{
+    Wf__Postmortem *p;
+
+    if (!wf_need_message(op, "postmortem", r->postmortem) ||
+        !(p = wf_postmortem_load(op, "postmortem.incident_id", r->postmortem->incident_id)))
+        return;
+    const char *owner = p->owner;
+    uint32_t changed = take_fields(op, p, r);
     if (!wf_fits(op) || !wf_need_revision(op, r->postmortem->revision, p->revision) ||
         ((changed & OWNER) && !may_decide(op, owner)) ||
         !wf_need_change(op, changed != 0, "the post-mortem"))
         return;
-    p->edited = p->edited || (p->published_at && changed != OWNER);
-    Wf__Postmortem shown = *p;
-    shown.apology = changed & APOLOGY ? p->apology : "";
-    shown.what_happened = changed & WHAT_HAPPENED ? p->what_happened : "";
-    shown.remedy = changed & REMEDY ? p->remedy : "";
-    tell(op, p, shown, WF__POSTMORTEM_CHANGE__UPDATED, update_event(op, p, changed));
+    p->edited = p->edited || (p->published_at && (changed & internal_parts(p)));
+    p->public_edited = p->public_edited || (p->public_published_at && (changed & PUBLIC_PARTS));
+    tell(op, p, changed, change_of(WF__POSTMORTEM_CHANGE__UPDATED), update_event(op, p, changed));
+    if ((changed & OWNER) && p->state == WF__POSTMORTEM_STATE__DRAFT)
+        wf_notices_assigned(
+            op, p->owner,
+            wf_arena_printf(op->arena, "the post-mortem of %s: %s", p->incident_id, p->title));
     WF_ANSWER(op, Wf__UpdatePostmortemResponse, wf__update_postmortem_response__init)->postmortem =
         p;
+}
+
+// --- publishing ---------------------------------------------------------------------------------
+
+// What a request asks for.
+struct publication {
+    bool internal, public, withdraw;
+    Wf__StakeholderNotice notify;
+};
+
+// False after refusing.
+static bool read_publication(struct wf_op *op, const Wf__Postmortem *p,
+                             const Wf__PublishPostmortemRequest *r, struct publication *out)
+{
+    bool both = r->version == WF__POSTMORTEM_VERSION__UNSPECIFIED && !r->withdraw;
+
+    *out = (struct publication){
+        .internal = both || r->version == WF__POSTMORTEM_VERSION__INTERNAL,
+        .public = r->on_status_site || r->version == WF__POSTMORTEM_VERSION__PUBLIC,
+        .withdraw = r->withdraw || (both && p->on_status_site && !r->on_status_site),
+        .notify = r->notify};
+    if (r->withdraw && (out->internal || out->public))
+        return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "withdraw", 0,
+                               "withdraw publishes nothing: leave out version and on_status_site");
+    if (r->on_status_site && r->version == WF__POSTMORTEM_VERSION__INTERNAL)
+        return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "on_status_site", 0,
+                               "the internal version never goes to the status page: publish the "
+                               "public version");
+    return true;
 }
 
 static bool is_blank(const char *text)
@@ -235,74 +348,135 @@ static void need_part(struct wf_op *op, const Wf__Postmortem *p, const char *fie
                      "a part is missing: watchfire postmortem %s %s TEXT", verb, p->incident_id);
 }
 
-static bool may_publish(struct wf_op *op, const Wf__Postmortem *p, bool on_site)
+static bool may_publish(struct wf_op *op, const Wf__Postmortem *p, struct publication what)
 {
     if (!op->incident->resolved_at)
         return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_RESOLVED,
                          "%s is open again: resolve it before you publish", p->incident_id);
-    if (on_site && p->drill)
+    if (what.public && p->drill)
         return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_DRILL, "on_status_site", 0,
                             "%s was a drill: customers see nothing of it", p->incident_id);
-    need_part(op, p, "apology", p->apology, "apology");
-    need_part(op, p, "what_happened", p->what_happened, "happened");
-    need_part(op, p, "remedy", p->remedy, "remedy");
-    return wf_fits(op) && wf_need_change(op,
-                                         p->state != WF__POSTMORTEM_STATE__PUBLISHED || p->edited ||
-                                             on_site != (bool)p->on_status_site,
-                                         "the post-mortem");
+    if (what.public || !wf_has_schema(op, WF_SCHEMA_4))
+        need_part(op, p, "apology", p->apology, "apology");
+    if (what.internal) {
+        need_part(op, p, "what_happened", p->what_happened, "happened");
+        need_part(op, p, "remedy", p->remedy, "remedy");
+    }
+    if (what.public && p->separate_versions) {
+        need_part(op, p, "public_what_happened", p->public_what_happened, "public-happened");
+        need_part(op, p, "public_remedy", p->public_remedy, "public-remedy");
+    }
+    bool changes = what.withdraw || what.notify == WF__STAKEHOLDER_NOTICE__ALWAYS ||
+                   (what.internal && (p->state != WF__POSTMORTEM_STATE__PUBLISHED || p->edited)) ||
+                   (what.public && (!p->on_status_site || p->public_edited));
+    return wf_fits(op) && wf_need_change(op, changes, "the post-mortem");
 }
 
 // Taking it off the site is always possible, also when it cannot be published as it stands.
-static bool only_takes_off(struct wf_op *op, const Wf__Postmortem *p, bool on_site)
+static bool only_takes_off(struct wf_op *op, const Wf__Postmortem *p, struct publication what)
 {
-    return p->on_status_site && !on_site &&
-           (!op->incident->resolved_at || is_blank(p->apology) || is_blank(p->what_happened) ||
-            is_blank(p->remedy));
+    return what.withdraw &&
+           (!what.internal || !op->incident->resolved_at || is_blank(p->what_happened) ||
+            is_blank(p->remedy) || (!p->separate_versions && is_blank(p->apology)));
 }
 
-static void take_off(struct wf_op *op, Wf__Postmortem *p)
+static bool take_off(struct wf_op *op, Wf__Postmortem *p)
 {
+    if (!p->on_status_site)
+        return wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOTHING_TO_CHANGE,
+                         "the post-mortem of %s is not on the status page", p->incident_id);
     p->on_status_site = false;
-    Wf__Postmortem shown = *p;
-    shown.apology = shown.what_happened = shown.remedy = "";
-    tell(op, p, shown, WF__POSTMORTEM_CHANGE__UPDATED,
+    tell(op, p, 0, change_of(WF__POSTMORTEM_CHANGE__UPDATED),
          wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM,
                       "%s left the post-mortem as it is, and took it off the status site",
                       op->display));
+    wf_story_postmortem(op, op->incident, p);
+    return true;
 }
 
-static void publish(struct wf_op *op, Wf__Postmortem *p, bool on_site)
+// Decides from the post-mortem as it was before the publication.
+static Wf__PostmortemVersion for_stakeholders(struct wf_op *op, const Wf__Postmortem *p,
+                                              struct publication what)
 {
-    Wf__Event *e =
-        wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM, "%s published the post-mortem%s", op->display,
-                     on_site             ? ", also on the status site"
-                     : p->on_status_site ? ", and took it off the status site"
-                                         : "");
-    p->state = WF__POSTMORTEM_STATE__PUBLISHED;
-    p->published_at = wf_arena_time(op->arena, op->time);
-    p->published_seq = op->s->meta.last_seq + 1;
-    p->edited = false;
-    p->on_status_site = on_site;
-    p->waived_because = "";
-    tell(op, p, *p, WF__POSTMORTEM_CHANGE__PUBLISHED, e);
-    wf_due_set(op, WF_DUE_OWED, p->incident_id, 0);
+    bool always = what.notify == WF__STAKEHOLDER_NOTICE__ALWAYS;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4) || p->drill || what.notify == WF__STAKEHOLDER_NOTICE__NEVER)
+        return WF__POSTMORTEM_VERSION__UNSPECIFIED;
+    if (what.internal && (always || p->state != WF__POSTMORTEM_STATE__PUBLISHED))
+        return what.public && !p->separate_versions ? WF__POSTMORTEM_VERSION__PUBLIC
+                                                    : WF__POSTMORTEM_VERSION__INTERNAL;
+    return what.public && (always || (p->separate_versions && !p->public_published_at))
+               ? WF__POSTMORTEM_VERSION__PUBLIC
+               : WF__POSTMORTEM_VERSION__UNSPECIFIED;
+}
+
+static const char *public_url(struct wf_db *db, struct wf_arena *a, const Wf__Postmortem *p)
+{
+    const Wf__Site *site = p->on_status_site ? wf_site_read(db, a) : NULL;
+    const Wf__Bulletin *b =
+        site ? wf_bulletin_read(db, a, wf_mark(db, WF_MARK_REVIEW, p->incident_id, "")) : NULL;
+
+    return b ? wf_arena_printf(a, "%s/incidents/%" PRIu64, site->url, b->story) : "";
+}
+
+static void mark_published(struct wf_op *op, Wf__Postmortem *p, struct publication what)
+{
+    if (what.internal) {
+        p->state = WF__POSTMORTEM_STATE__PUBLISHED;
+        p->published_at = wf_arena_time(op->arena, op->time);
+        p->published_seq = op->s->meta.last_seq + 1;
+        p->edited = false;
+        p->waived_because = "";
+    }
+    if (what.public && p->separate_versions) {
+        p->public_published_at = wf_arena_time(op->arena, op->time);
+        p->public_edited = false;
+    }
+    p->on_status_site = what.public || (p->on_status_site && !what.withdraw);
+}
+
+static bool publish(struct wf_op *op, Wf__Postmortem *p, struct publication what)
+{
+    if (!may_publish(op, p, what))
+        return false;
+    Wf__PostmortemChanged c = change_of(what.internal ? WF__POSTMORTEM_CHANGE__PUBLISHED
+                                                      : WF__POSTMORTEM_CHANGE__PUBLISHED_PUBLIC);
+    Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM, "%s published the %s", op->display,
+                                !what.internal  ? "public post-mortem on the status page"
+                                : what.public   ? "post-mortem, also on the status site"
+                                : what.withdraw ? "post-mortem, and took it off the status site"
+                                                : "post-mortem");
+    bool site_first = wf_has_schema(op, WF_SCHEMA_4); // so that the event can have the address
+    c.stakeholders_get = for_stakeholders(op, p, what);
+    mark_published(op, p, what);
+    if (site_first && (what.public || what.withdraw)) {
+        wf_story_postmortem(op, op->incident, p);
+        c.url = public_url(&op->s->db, op->arena, p);
+    }
+    tell(op, p, (what.internal ? internal_parts(p) : 0) | (what.public ? PUBLIC_PARTS : 0), c, e);
+    if (what.internal)
+        wf_due_set(op, WF_DUE_OWED, p->incident_id, 0);
+    if (!site_first)
+        wf_story_postmortem(op, op->incident, p);
+    return true;
 }
 
 void wf_postmortem_publish(struct wf_op *op, const Wf__PublishPostmortemRequest *r)
 {
     Wf__Postmortem *p = wf_postmortem_load(op, "incident_id", r->incident_id);
+    struct publication what;
 
-    if (!p || !wf_need_revision(op, r->revision, p->revision) || !may_decide(op, p->owner))
+    if (!p || !read_publication(op, p, r, &what) ||
+        !wf_need_revision(op, r->revision, p->revision) || !may_decide(op, p->owner))
         return;
-    if (only_takes_off(op, p, r->on_status_site))
-        take_off(op, p);
-    else if (may_publish(op, p, r->on_status_site))
-        publish(op, p, r->on_status_site);
-    else
-        return;
-    wf_story_postmortem(op, op->incident, p);
-    WF_ANSWER(op, Wf__PublishPostmortemResponse, wf__publish_postmortem_response__init)
-        ->postmortem = p;
+    bool takes_off = only_takes_off(op, p, what);
+    // A script for 0.2.0 can make none of these requests, so it keeps its shared text.
+    if (r->version != WF__POSTMORTEM_VERSION__UNSPECIFIED || r->withdraw ||
+        (wf_has_schema(op, WF_SCHEMA_4) && !takes_off && !what.public && is_blank(p->apology)))
+        separate_versions(p);
+    if (takes_off ? take_off(op, p) : publish(op, p, what))
+        WF_ANSWER(op, Wf__PublishPostmortemResponse, wf__publish_postmortem_response__init)
+            ->postmortem = p;
 }
 
 void wf_postmortem_waive(struct wf_op *op, const Wf__WaivePostmortemRequest *r)
@@ -318,9 +492,7 @@ void wf_postmortem_waive(struct wf_op *op, const Wf__WaivePostmortemRequest *r)
     }
     p->state = WF__POSTMORTEM_STATE__WAIVED;
     p->waived_because = r->reason;
-    Wf__Postmortem shown = *p;
-    shown.apology = shown.what_happened = shown.remedy = "";
-    tell(op, p, shown, WF__POSTMORTEM_CHANGE__WAIVED,
+    tell(op, p, 0, change_of(WF__POSTMORTEM_CHANGE__WAIVED),
          wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM, "%s waived the post-mortem: %s", op->display,
                       r->reason));
     wf_due_set(op, WF_DUE_OWED, p->incident_id, 0);
@@ -352,6 +524,17 @@ static Wf__TimelineLine *line_of(struct wf_db *db, struct wf_arena *a, const Wf_
     return l;
 }
 
+// The title that wf_story_postmortem() would give the story. The incident's own title is internal.
+static const char *story_title(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc)
+{
+    const Wf__Bulletin *last = wf_story_newest(db, a, inc->id);
+    Wf__Bulletin first = WF__BULLETIN__INIT;
+
+    first.groups = inc->component_groups;
+    first.n_groups = inc->n_component_groups;
+    return last ? last->title : wf_story_title(db, a, &first);
+}
+
 int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemRequest *q,
                         ProtobufCMessage **out, struct wf_err *err)
 {
@@ -363,7 +546,8 @@ int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemReques
 
     if (rc != WF_OK)
         return rc;
-    Wf__Postmortem *p = wf_postmortem_read(r->db, a, wf_incident_read(r->db, a, number, false));
+    const Wf__Incident *inc = wf_incident_read(r->db, a, number, false);
+    Wf__Postmortem *p = wf_postmortem_read(r->db, a, inc);
     if (!p)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_POSTMORTEM, NONE_YET, q->incident_id);
     p->timeline = wf_reader_rows(r, p->n_timeline_seqs + 1);
@@ -373,8 +557,11 @@ int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemReques
         if (e)
             p->timeline[p->n_timeline++] = line_of(r->db, a, e);
     }
-    if (q->with_alerts)
+    if (q->with_alerts) {
         wf_timeline_add_alerts(r->db, a, p);
+        answer->default_public_title = story_title(r->db, a, inc);
+    }
+    answer->public_url = public_url(r->db, a, p);
     p->n_actions = wf_actions_of(r->db, a, number, &p->actions);
     answer->postmortem = p;
     *out = &answer->base;
@@ -406,7 +593,7 @@ int wf_query_postmortems(struct wf_state_reader *r, const Wf__ListPostmortemsReq
         // Counted with its parts, which have been read.
         if (!p || !wf_page_take(&page, &p->base, id))
             break;
-        p->apology = p->what_happened = p->remedy = "";
+        *p = with_only(*p, 0);
         p->n_timeline_seqs = 0;
         answer->postmortems[answer->n_postmortems++] = p;
     }

@@ -8,6 +8,10 @@
 // - Every responder may write in it. The owner, the commander or an admin names another owner,
 //   publishes and waives.
 // - What is published is an event. Later changes show on the status site when it is published again.
+// - The state, and so the reminders, concern the internal version. The public version is optional.
+// - Both versions share their text, as in 0.2.0, until a request shows that its sender knows of two
+//   versions. From then on, no request puts the internal text on the status page.
+// - Stakeholders are sent each version when it is first published (state/outbound).
 #ifndef WF_STATE_POSTMORTEM_H
 #define WF_STATE_POSTMORTEM_H
 

@@ -178,6 +178,50 @@ static void stakeholders_follow_an_incident_through_a_downgrade(void **state)
     delivers(WF_LANE_EMAIL, 2, "incident.updated incident.updated incident.resolved");
 }
 
+// Publishes the post-mortem, and returns the version that stakeholders are sent, or 0.
+static Wf__PostmortemVersion published(int64_t s, const char *more)
+{
+    ok("ricardo", "publish_postmortem", "'incident_id':'INC-1'%s", more);
+    if (!*due(WF_LANE_EMAIL, s))
+        return WF__POSTMORTEM_VERSION__UNSPECIFIED;
+    Wf__PostmortemVersion version = job.about.event->postmortem->stakeholders_get;
+    delivers(WF_LANE_EMAIL, s, "incident.postmortem");
+    return version;
+}
+
+static void stakeholders_get_each_version_of_the_postmortem_once(void **state)
+{
+    (void)state;
+    assert_int_equal(WEBHOOK(""), WF_OK);
+    STAKEHOLDER("leads", ",'min_severity':1");
+    DECLARE(1);
+    UPDATE("severity", "3");
+    RESOLVE();
+    delivers(WF_LANE_EMAIL, 1, "incident.declared incident.updated incident.resolved");
+    ok("sam", "update_postmortem",
+       "'postmortem':{'incident_id':'INC-1','what_happened':'a','remedy':'b','apology':'c',"
+       "'public_what_happened':'d','public_remedy':'e'}");
+    assert_int_equal(published(2, ",'version':1"), WF__POSTMORTEM_VERSION__INTERNAL);
+    assert_int_equal(published(3, ",'version':2"), WF__POSTMORTEM_VERSION__PUBLIC);
+    ok("sam", "update_postmortem",
+       "'postmortem':{'incident_id':'INC-1','remedy':'f','public_remedy':'g'}");
+    assert_int_equal(published(4, ",'on_status_site':true"), 0);
+    assert_int_equal(published(5, ",'version':2,'notify':1"), WF__POSTMORTEM_VERSION__PUBLIC);
+    delivers(HOOK, 6, "incident.declared incident.updated incident.resolved");
+}
+
+static void a_postmortem_can_be_published_without_notifying(void **state)
+{
+    (void)state;
+    STAKEHOLDER("all", "");
+    DECLARE(3);
+    RESOLVE();
+    delivers(WF_LANE_EMAIL, 1, "incident.declared incident.resolved");
+    ok("sam", "update_postmortem",
+       "'postmortem':{'incident_id':'INC-1','what_happened':'a','remedy':'b'}");
+    assert_int_equal(published(2, ",'notify':'STAKEHOLDER_NOTICE_NEVER'"), 0);
+}
+
 static void an_address_in_many_subscriptions_gets_one_email(void **state)
 {
     (void)state;
@@ -217,6 +261,8 @@ int main(void)
         TEST(retries_keep_the_order_and_honour_retry_after),
         TEST(giving_up_raises_an_alert_with_a_runbook),
         TEST(stakeholders_follow_an_incident_through_a_downgrade),
+        TEST(stakeholders_get_each_version_of_the_postmortem_once),
+        TEST(a_postmortem_can_be_published_without_notifying),
         TEST(an_address_in_many_subscriptions_gets_one_email),
         TEST(revoking_the_creator_suspends_a_stakeholder),
     };

@@ -90,6 +90,8 @@ static void it_is_never_taken_for_a_real_one(void **state)
        "'postmortem':{" ONE ",'apology':'a','what_happened':'b','remedy':'c'}");
     ask("ricardo", "publish_postmortem", ONE ",'on_status_site':true");
     refused(&rig.w, "IS_A_DRILL", "customers");
+    ok("ricardo", "publish_postmortem", ONE ",'notify':'STAKEHOLDER_NOTICE_ALWAYS'");
+    assert_int_equal(newest_event(&rig.w)->postmortem->stakeholders_get, 0);
 }
 
 static void its_mark_outlives_a_restart(void **state)

@@ -41,14 +41,15 @@ static const char *on_site(void)
     return b && b->kind == WF__BULLETIN_KIND__POST_MORTEM ? strrchr(b->body, '\n') + 1 : "";
 }
 
-static void reminded(int day, const char *who, const char *begin)
+static void reminded(int day, const char *who, const char *words)
 {
     const struct message *m = next_message();
     char line[200];
 
-    snprintf(line, sizeof line, "%d %s SLACK %s", day * DAY, who, begin);
+    snprintf(line, sizeof line, "%d %s SLACK ", day * DAY, who);
     assert_non_null(m);
     assert_memory_equal(m->line, line, strlen(line));
+    assert_non_null(strstr(m->line, words));
 }
 
 // Gives the user a contact that takes updates.
@@ -74,7 +75,7 @@ static void resolving_gives_it_an_owner_who_is_asked_until_it_is_published(void 
     until(23 * DAY);
     static const int days[] = {1, 2, 4, 8, 15, 22};
     for (size_t i = 0; i < sizeof days / sizeof *days; i++)
-        reminded(days[i], "ricardo", "The post-mortem of INC-1 is assigned to you");
+        reminded(days[i], "ricardo", "post-mortem of INC-1");
     ok("sam", "update_postmortem", "'postmortem':{" ONE "," PARTS "}");
     ok("ricardo", "publish_postmortem", ONE);
     assert_int_equal(overview()->postmortems_owed, 0);
@@ -122,6 +123,128 @@ static void customers_see_only_what_was_published_for_them(void **state)
     assert_string_equal(on_site(), "");
     assert_int_equal(recorded("took it off the status site"), 1);
     assert_true(postmortem(INC)->edited); // without a remedy it was not published
+}
+
+// --- two versions -------------------------------------------------------------------------------
+
+#define SECRETS "'what_happened':'Bob did it.','remedy':'Blame Bob.'"
+#define PUBLIC_PARTS                                                                               \
+    "'apology':'Sorry.','public_what_happened':'A disk.','public_remedy':'Two disks.'"
+#define INTERNAL     ONE ",'version':'POSTMORTEM_VERSION_INTERNAL'"
+#define PUBLIC       ONE ",'version':'POSTMORTEM_VERSION_PUBLIC'"
+#define BOTH         ONE ",'on_status_site':true"
+#define WRITE(parts) ok("sam", "update_postmortem", "'postmortem':{" ONE "," parts "}")
+
+static int64_t bulletins_with(const char *words)
+{
+    return wf_db_int(&rig.w.s->db, 0, "SELECT count(*) FROM bulletins WHERE instr(doc, ?)", "b",
+                     words, strlen(words));
+}
+
+static void only_the_public_version_needs_an_apology(void **state)
+{
+    (void)state;
+    resolved();
+    WRITE(SECRETS);
+    ask("ricardo", "publish_postmortem", BOTH);
+    refused(&rig.w, "PARTS_MISSING", "postmortem apology INC-1");
+    ok("ricardo", "publish_postmortem", ONE);
+    assert_int_equal(postmortem(INC)->state, WF__POSTMORTEM_STATE__PUBLISHED);
+    WRITE("'apology':'Sorry.'");
+    assert_false(postmortem(INC)->edited);
+    ask("ricardo", "publish_postmortem", BOTH); // what was published as internal stays internal
+    refused(&rig.w, "PARTS_MISSING", "public-happened");
+}
+
+static void no_request_publishes_internal_text(void **state)
+{
+    (void)state;
+    resolved();
+    WRITE("'separate_versions':true,'apology':'Sorry.'," SECRETS);
+    ask("ricardo", "publish_postmortem", BOTH);
+    refused(&rig.w, "PARTS_MISSING", "");
+    ask("ricardo", "publish_postmortem", PUBLIC);
+    refused(&rig.w, "PARTS_MISSING", "");
+    ask("ricardo", "publish_postmortem", INTERNAL ",'on_status_site':true");
+    refused(&rig.w, "OUT_OF_RANGE", "never goes to the status page");
+    ask("ricardo", "publish_postmortem", PUBLIC ",'withdraw':true");
+    refused(&rig.w, "OUT_OF_RANGE", "withdraw publishes nothing");
+    ask("sam", "update_postmortem", "'postmortem':{" ONE "},'update_mask':'separateVersions'");
+    refused(&rig.w, "NOT_CHANGEABLE", "");
+    ask("sam", "update_postmortem", "'postmortem':{" ONE ",'public_title':'a\\nb'}");
+    blamed(&rig.w, 0, "postmortem.public_title", 0);
+    WRITE(PUBLIC_PARTS ",'public_title':'Why we were down'");
+    ok("ricardo", "publish_postmortem", BOTH);
+    assert_string_equal(on_site(), "Two disks.");
+    assert_int_equal(bulletins_with("Why we were down"), 1);
+    assert_int_equal(bulletins_with("Bob") + bulletins_with("Down"), 0);
+}
+
+static void each_version_is_published_on_its_own(void **state)
+{
+    (void)state;
+    resolved();
+    WRITE(PUBLIC_PARTS "," SECRETS);
+    ask("sam", "publish_postmortem", PUBLIC);
+    refused(&rig.w, "NOT_OWNER", "");
+    ok("ricardo", "publish_postmortem", PUBLIC);
+    assert_string_equal(newest_event(&rig.w)->postmortem->postmortem->remedy, "");
+    assert_int_equal(postmortem(INC)->state, WF__POSTMORTEM_STATE__DRAFT);
+    WRITE("'public_remedy':'Three disks.'");
+    ok("ricardo", "publish_postmortem", INTERNAL);
+    assert_string_equal(on_site(), "Two disks.");
+    assert_true(postmortem(INC)->public_edited && !postmortem(INC)->edited);
+    ok("ricardo", "publish_postmortem", PUBLIC);
+    assert_string_equal(on_site(), "Three disks.");
+    ask("ricardo", "publish_postmortem", PUBLIC);
+    refused(&rig.w, "NOTHING_TO_CHANGE", "");
+    WRITE("'remedy':'Thank Bob.'");
+    ok("ricardo", "publish_postmortem", ONE ",'withdraw':true");
+    assert_string_equal(on_site(), "");
+    assert_true(postmortem(INC)->edited);
+    ask("ricardo", "publish_postmortem", ONE ",'withdraw':true");
+    refused(&rig.w, "NOTHING_TO_CHANGE", "not on the status page");
+}
+
+static void shared_text_on_the_status_page_becomes_the_public_version(void **state)
+{
+    (void)state;
+    resolved();
+    WRITE(PARTS);
+    ok("ricardo", "publish_postmortem", BOTH);
+    WRITE("'separate_versions':true," SECRETS);
+    assert_string_equal(postmortem(INC)->public_what_happened, "A region went.");
+    assert_false(postmortem(INC)->public_edited);
+    ok("ricardo", "publish_postmortem", BOTH);
+    assert_string_equal(on_site(), "Three regions.");
+    assert_int_equal(bulletins_with("Bob"), 0);
+}
+
+static int open_at_schema_3(void **state)
+{
+    int newest = world_schema;
+
+    world_schema = 3;
+    int rc = rig_open(state);
+    world_schema = newest;
+    return rc;
+}
+
+static void until_the_migration_the_old_rules_apply(void **state)
+{
+    (void)state;
+    reachable("sam");
+    resolved();
+    WRITE(SECRETS);
+    ask("ricardo", "publish_postmortem", ONE);
+    refused(&rig.w, "PARTS_MISSING", "apology");
+    WRITE("'apology':'Sorry.'");
+    ok("ricardo", "update_postmortem", "'postmortem':{" ONE ",'owner':'sam'}");
+    ok("sam", "publish_postmortem", ONE);
+    assert_int_equal(newest_event(&rig.w)->postmortem->stakeholders_get, 0);
+    assert_false(postmortem(INC)->separate_versions);
+    until(1);
+    assert_null(next_message());
 }
 
 static void its_timeline_is_picked_from_its_own_events(void **state)
@@ -195,8 +318,9 @@ static void an_action_is_tracked_to_done(void **state)
     assert_true(postmortem(INC)->actions[0]->overdue);
     assert_int_equal(overview()->actions_overdue, 1);
     assert_int_equal(recorded("Overdue: action 1"), 1);
-    reminded(3, "sam", "Your action is overdue");
-    reminded(10, "sam", "Your action is overdue");
+    reminded(0, "sam", "Mend");
+    reminded(3, "sam", "overdue");
+    reminded(10, "sam", "overdue");
     ok("sam", "update_action", ONE ",'action':{'number':1,'due_at':'%s'}", day(20));
     assert_int_equal(overview()->actions_overdue, 0);
     ok("sam", "update_action", ONE ",'action':{'number':1,'state':2}");
@@ -204,6 +328,47 @@ static void an_action_is_tracked_to_done(void **state)
     assert_non_null(postmortem(INC)->actions[0]->closed_at);
     ask("sam", "update_action", ONE ",'action':{'number':1001,'state':2}");
     refused(&rig.w, "UNKNOWN_ACTION", "");
+}
+
+// Asserts the start of the next message's line, after the time.
+static void assigned(const char *to, const char *words)
+{
+    const struct message *m = next_message();
+
+    assert_non_null(m);
+    assert_memory_equal(strchr(m->line, ' ') + 1, to, strlen(to));
+    assert_non_null(strstr(m->line, words));
+}
+
+static void an_assignment_notifies_its_owner_without_waking_them(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider",
+       "'provider':{'name':'mail','channel':'CHANNEL_EMAIL','url':'smtp://mail.example',"
+       "'sender':'pager@example.com'}");
+    reachable("sam");
+    contact("sam", "EMAIL", "");
+    contact("ricardo", "VOICE", "");
+    int sms = contact("ricardo", "SMS", AFTER(0));
+    ok("ricardo", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'", sms);
+    resolved();
+    assert_int_equal(add("sam", 9), WF_OK);
+    until(1);
+    assigned("sam EMAIL", "Mend");
+    ok("tia", "update_action", ONE ",'action':{'number':1,'title':'Fix'}");
+    ok("tia", "update_action", ONE ",'action':{'number':1,'owner':'ricardo'}");
+    ok("sam", "update_action", ONE ",'action':{'number':1,'owner':'sam'}");
+    ok("tia", "update_action", ONE ",'action':{'number':1,'state':2}");
+    until(2);
+    assert_null(next_message());
+    ok("ricardo", "update_contact",
+       "'contact':{'id':'con-%d','rules':[{'urgency':'URGENCY_LOW'}]},'update_mask':'rules'", sms);
+    ok("tia", "update_action", ONE ",'action':{'number':1,'owner':'ricardo','state':1}");
+    until(3);
+    assigned("ricardo SMS", "Fix");
+    ok("ricardo", "update_postmortem", "'postmortem':{" ONE ",'owner':'sam'}");
+    until(4);
+    assigned("sam EMAIL", "post-mortem of INC-1");
 }
 
 // Returns the numbers of the actions, read in pages of one.
@@ -251,6 +416,13 @@ int main(void)
         PAGING_TEST(resolving_gives_it_an_owner_who_is_asked_until_it_is_published),
         PAGING_TEST(it_is_published_with_three_parts_by_its_owner),
         PAGING_TEST(customers_see_only_what_was_published_for_them),
+        PAGING_TEST(only_the_public_version_needs_an_apology),
+        PAGING_TEST(no_request_publishes_internal_text),
+        PAGING_TEST(each_version_is_published_on_its_own),
+        PAGING_TEST(shared_text_on_the_status_page_becomes_the_public_version),
+        cmocka_unit_test_setup_teardown(until_the_migration_the_old_rules_apply, open_at_schema_3,
+                                        rig_close),
+        PAGING_TEST(an_assignment_notifies_its_owner_without_waking_them),
         PAGING_TEST(its_timeline_is_picked_from_its_own_events),
         PAGING_TEST(none_is_owed_when_waived_or_for_a_duplicate),
         PAGING_TEST(an_action_is_tracked_to_done),

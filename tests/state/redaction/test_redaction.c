@@ -209,7 +209,11 @@ static void a_secret_leaves_every_table(void **state)
     assert_int_equal(note(&rig.w, "sam", "the password is " SECRET "."), WF_OK);
     int seq = last_seq();
     assert_int_equal(change(&rig.w, "ricardo", WF__INCIDENT_STATE__RESOLVED), WF_OK);
-    ok("ricardo", "update_postmortem", "'postmortem':{" INCIDENT "'what_happened':'" SECRET "'}");
+    ok("ricardo", "update_postmortem",
+       "'postmortem':{" INCIDENT "'what_happened':'" SECRET "','apology':'Sorry.',"
+       "'public_title':'" SECRET "','public_what_happened':'" SECRET "',"
+       "'public_remedy':'" SECRET "'}");
+    ok("ricardo", "publish_postmortem", INCIDENT "'version':'POSTMORTEM_VERSION_PUBLIC'");
     ok("ricardo", "add_action",
        INCIDENT "'action':{'title':'" SECRET "','owner':'sam',"
                 "'due_at':'2012-08-01T00:00:00Z'}");

@@ -104,6 +104,31 @@ void wf_notices_warn(struct wf_op *op, const char *user, const char *text)
             wf_outbox_notice(op, all[i], WF__PAGE_KIND__REMINDER, "", text);
 }
 
+static bool takes_assignments(const Wf__Contact *c)
+{
+    const struct wf_channel_info *channel = wf_channel_of(c->channel);
+
+    return !c->no_updates && !channel->spoken &&
+           (!channel->reply_codes || wf_contacts_have_rule(&c, 1, WF__URGENCY__LOW));
+}
+
+void wf_notices_assigned(struct wf_op *op, const char *user, const char *what)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    const Wf__Contact *to = NULL;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4) || strcmp(user, op->actor->name) == 0)
+        return;
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all);
+    for (size_t i = 0; i < n && !to; i++)
+        to = wf_channel_of(all[i]->channel)->quiet ? all[i] : NULL;
+    for (size_t i = 0; i < n && !to; i++)
+        to = takes_assignments(all[i]) ? all[i] : NULL;
+    if (to)
+        wf_outbox_notice(op, to, WF__PAGE_KIND__REMINDER, "",
+                         wf_arena_printf(op->arena, "%s assigned you %s", op->actor->name, what));
+}
+
 static void tell(struct wf_op *op, const Wf__Shift *people, const char *text)
 {
     for (size_t u = 0; u < people->n_users; u++)

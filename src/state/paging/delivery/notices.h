@@ -23,5 +23,8 @@ void wf_notices_fall_due(struct wf_op *op, const char *schedule);
 void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text);
 // Sends a text that the user must get: to each contact that is no phone call, or else by a call.
 void wf_notices_warn(struct wf_op *op, const char *user, const char *text);
+// Tells a user "CALLER assigned you WHAT", unless they are the caller. It must not wake them, so it
+// prefers email, is never a call, and is an SMS only to a number that takes low-urgency pages.
+void wf_notices_assigned(struct wf_op *op, const char *user, const char *what);
 
 #endif
