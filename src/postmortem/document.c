@@ -4,8 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "base/text/utf8.h"
+#include "markdown/markdown.h"
+#include "pager/postmortem.h"
 #include "proto/time.h"
+#include "style/base.h"
+#include "style/prose.h"
 
 // What stands around each kind of text.
 struct format {
@@ -25,26 +30,31 @@ static const struct format markdown = {.title = {"# ", "\n\n"},
                                        .signs = "\\`*_[]<>#|&~"};
 static const struct format html = {.title = {"<h1 dir=\"auto\">", "</h1>\n"},
                                    .heading = {"<h2>", "</h2>\n"},
-                                   .paragraph = {"<p dir=\"auto\">", "</p>\n"},
+                                   .paragraph = {"<p class=\"dim\">", "</p>\n"},
                                    .table = {"<table>\n", "</table>\n"},
                                    .row = {"<tr>", "</tr>\n"},
                                    .head = {"<th scope=\"col\">", "</th>"},
                                    .cell = {"<td dir=\"auto\">", "</td>"},
                                    .signs = "&<>\"'"};
 
-static const char style[] =
-    ":root{color-scheme:light dark}"
-    "body{font:1rem/1.55 system-ui,sans-serif;max-width:46rem;margin:2.5rem auto;padding:0 1rem}"
-    "h1{font-size:1.7rem;line-height:1.2}h2{font-size:1.15rem;margin:2.2rem 0 .5rem}"
-    "h1,p{overflow-wrap:anywhere}p{white-space:pre-wrap}h1+p{opacity:.75}"
-    "table{border-collapse:collapse;width:100%;font-size:.92rem;font-variant-numeric:tabular-nums}"
-    "th,td{text-align:start;vertical-align:top;padding:.4rem .9rem .4rem 0;"
-    "border-bottom:1px solid #8884}td:last-child{overflow-wrap:anywhere;width:55%}";
+static const char layout[] =
+    "main.card{max-width:53rem;margin:2rem auto;padding:2.5rem 4.5rem 3rem;font-size:1rem}"
+    "h1{font-size:2rem}main>h2{margin-top:1em;font-size:1.25em}"
+    "dl{display:flex;flex-wrap:wrap;justify-content:space-between;gap:.75rem 1.5rem;"
+    "padding:1rem 0;border-block:1px solid var(--line)}dd{font-weight:500}"
+    "table{width:100%;border-collapse:collapse;font-size:.9375rem}"
+    "main :is(th,td),main .prose :is(th,td){padding:.5rem 1rem .5rem 0;border-width:0 0 1px;"
+    "border-style:solid;border-color:var(--line);text-align:start;vertical-align:top;"
+    "overflow-wrap:break-word}main td:last-child{padding-right:0;overflow-wrap:anywhere}"
+    "th{color:var(--ink-2);font-size:var(--small);font-weight:500}"
+    "@media(max-width:48rem),print{main.card{margin:0;padding:1.25rem 1rem;border:0;"
+    "box-shadow:none}h1{font-size:1.5rem}}";
 
 struct writer {
     struct wf_buf *out;
     const struct format *f;
     const char *escaped; // the characters to escape
+    struct wf_time_zone zone;
 };
 
 // lines: line feeds and tabs stay.
@@ -75,6 +85,23 @@ static void put(const struct writer *w, const char *const around[2], const char 
     wf_buf_puts(w->out, around[1]);
 }
 
+// Returns a writer that leaves the author's Markdown as it is, apart from those characters.
+static struct writer keeping_markdown(const struct writer *w, const char *escaped)
+{
+    struct writer copy = *w;
+
+    if (w->f == &markdown)
+        copy.escaped = escaped;
+    return copy;
+}
+
+static void put_rendered(const struct writer *w, const char *s)
+{
+    wf_buf_puts(w->out, "<div class=\"prose\" dir=\"auto\">");
+    wf_markdown_html(w->out, s, 3);
+    wf_buf_puts(w->out, "</div>\n");
+}
+
 // cells ends with NULL.
 static void row(const struct writer *w, const char *const around[2], const char *const *cells)
 {
@@ -97,82 +124,192 @@ static void begin_table(const struct writer *w, const char *heading, const char 
     wf_buf_puts(w->out, w->f->row[1]);
 }
 
-enum { DATE = 10, MINUTE = 16 };
+struct local_time {
+    char date[sizeof "2012-06-30"], clock[sizeof "03:18"], zone[WF_ZONE_ABBREVIATION_SIZE];
+};
 
-// Returns "2012-06-30 03:18", or so many bytes of it.
-static const char *utc(const Google__Protobuf__Timestamp *t, size_t len, char out[WF_RFC3339_SIZE])
+static struct local_time local(const struct writer *w, const Google__Protobuf__Timestamp *t)
 {
-    wf_rfc3339(wf_timestamp_ms(t), out);
-    out[DATE] = ' ';
-    out[len] = '\0';
+    struct local_time out = {0};
+    char all[WF_RFC3339_SIZE];
+    int64_t offset = 0;
+
+    if (!w->zone.lookup || !w->zone.lookup(w->zone.name, wf_timestamp_ms(t), &offset, out.zone)) {
+        offset = 0;
+        memcpy(out.zone, "UTC", sizeof "UTC");
+    }
+    wf_rfc3339(wf_timestamp_ms(t) + offset, all);
+    memcpy(out.date, all, sizeof out.date - 1);
+    memcpy(out.clock, all + sizeof out.date, sizeof out.clock - 1);
     return out;
 }
 
-static void facts(const struct writer *w, const Wf__Postmortem *p)
+// --- the head ------------------------------------------------------------------------------------
+
+enum { STATUS_SIZE = 32, LINE_SIZE = 200 + WF_NAME_MAX };
+
+static const char *status(const struct writer *w, const Wf__Postmortem *p, bool is_public,
+                          char out[STATUS_SIZE])
 {
-    char from[WF_RFC3339_SIZE], to[WF_RFC3339_SIZE], published[WF_RFC3339_SIZE], line[300];
-    bool final = p->state == WF__POSTMORTEM_STATE__PUBLISHED && !p->edited;
-    snprintf(line, sizeof line, "Post-mortem of %s, from %s to %s UTC. Owner: %s. %s%s.",
-             p->incident_id, utc(p->declared_at, MINUTE, from), utc(p->resolved_at, MINUTE, to),
-             p->owner, final ? "Published " : "DRAFT, not published",
-             final ? utc(p->published_at, DATE, published) : "");
+    bool own = is_public && p->separate_versions;
+    bool published = is_public ? p->on_status_site : p->state == WF__POSTMORTEM_STATE__PUBLISHED;
+
+    if (!published || (own ? p->public_edited : p->edited))
+        return "DRAFT, not published";
+    snprintf(out, STATUS_SIZE, "Published %s",
+             local(w, own ? p->public_published_at : p->published_at).date);
+    return out;
+}
+
+static void markdown_facts(const struct writer *w, const Wf__Postmortem *p)
+{
+    struct local_time from = local(w, p->declared_at), to = local(w, p->resolved_at);
+    char published[STATUS_SIZE], line[LINE_SIZE];
+
+    snprintf(line, sizeof line, "Post-mortem of %s, from %s %s to %s %s UTC. Owner: %s. %s.",
+             p->incident_id, from.date, from.clock, to.date, to.clock, p->owner,
+             status(w, p, false, published));
     put(w, w->f->paragraph, line);
 }
 
-static void part(const struct writer *w, const char *heading, const char *s)
+static void html_fact(const struct writer *w, const char *name, const char *value)
 {
-    put(w, w->f->heading, heading);
-    put(w, w->f->paragraph, *s ? s : "(not written yet)");
+    wf_buf_printf(w->out, "<div><dt>%s</dt>", name);
+    put(w, (const char *const[]){"<dd>", "</dd></div>"}, value);
 }
 
+static void html_time(const struct writer *w, const char *name,
+                      const Google__Protobuf__Timestamp *t)
+{
+    struct local_time at = local(w, t);
+    char line[LINE_SIZE];
+
+    snprintf(line, sizeof line, "%s, %s %s", at.date, at.clock, at.zone);
+    html_fact(w, name, line);
+}
+
+static void html_facts(const struct writer *w, const Wf__Postmortem *p)
+{
+    char published[STATUS_SIZE], line[LINE_SIZE];
+
+    snprintf(line, sizeof line, "Internal post-mortem of %s. %s.", p->incident_id,
+             status(w, p, false, published));
+    put(w, w->f->paragraph, line);
+    wf_buf_puts(w->out, "<dl class=\"stats\">");
+    html_time(w, "Declared", p->declared_at);
+    html_time(w, "Resolved", p->resolved_at);
+    html_fact(w, "Owner", p->owner);
+    wf_buf_puts(w->out, "</dl>\n");
+}
+
+static void html_head(const struct writer *w, const char *title)
+{
+    wf_buf_puts(w->out, "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
+                        "<meta name=\"viewport\" content=\"width=device-width\">\n");
+    put(w, (const char *const[]){"<title>Post-mortem: ", "</title>\n"}, title);
+    wf_buf_printf(w->out, "<style>%s%s%s</style>\n<main class=\"card stack\">\n", WF_CSS_BASE,
+                  WF_CSS_PROSE, layout);
+}
+
+// --- the body ------------------------------------------------------------------------------------
+
+// The Markdown export keeps the headings of 0.2.0, because scripts may look for them.
+static void section(const struct writer *w, const struct wf_postmortem_text *t, size_t i)
+{
+    static const char *const last_first[] = {"The remedy", "What happened", "Our apology"};
+    const struct wf_postmortem_section *s = &t->sections[i];
+    const char *heading = w->f == &markdown ? last_first[t->n_sections - 1 - i] : s->heading;
+    struct writer prose = keeping_markdown(w, "");
+
+    if (*heading)
+        put(w, w->f->heading, heading);
+    if (w->f == &html && *s->markdown)
+        put_rendered(w, s->markdown);
+    else
+        put(&prose, w->f->paragraph, *s->markdown ? s->markdown : "(not written yet)");
+}
+
+// People write Markdown, but alerts do not.
+static void timeline_text(const struct writer *w, const Wf__TimelineLine *l)
+{
+    const char *s = *l->description ? l->description : l->text;
+    WF_SCOPED_BUF(plain, WF_MARKDOWN_OUTPUT_MAX(strlen(s)));
+
+    if (*l->alert_id && !*l->note) {
+        put(w, w->f->cell, s);
+    } else if (w->f == &html) {
+        wf_buf_puts(w->out, "<td>");
+        put_rendered(w, *l->note ? l->note : s);
+        wf_buf_puts(w->out, "</td>");
+    } else {
+        wf_markdown_plain(&plain, s);
+        put(w, w->f->cell, wf_buf_cstr(&plain) ? wf_buf_text(&plain) : s);
+    }
+}
+
+// HTML shows a date only where it changes.
 static void timeline(const struct writer *w, const Wf__Postmortem *p)
 {
-    char at[WF_RFC3339_SIZE];
-    begin_table(w, "Timeline", (const char *const[]){"UTC", "Who", "What", NULL});
+    struct local_time before = local(w, p->declared_at);
+    char when[LINE_SIZE];
+
+    begin_table(w, "Timeline", (const char *const[]){before.zone, "Who", "What", NULL});
     for (size_t i = 0; i < p->n_timeline; i++) {
         const Wf__TimelineLine *l = p->timeline[i];
-        row(w, w->f->cell,
-            (const char *const[]){utc(l->at, MINUTE, at), l->actor,
-                                  *l->description ? l->description : l->text, NULL});
+        struct local_time at = local(w, l->at);
+        bool dated = w->f == &markdown || strcmp(at.date, before.date) != 0;
+        snprintf(when, sizeof when, "%s%s%s", dated ? at.date : "", dated ? " " : "", at.clock);
+        before = at;
+        wf_buf_puts(w->out, w->f->row[0]);
+        put(w, w->f->cell, when);
+        put(w, w->f->cell, *l->actor_name ? l->actor_name : l->actor);
+        timeline_text(w, l);
+        wf_buf_puts(w->out, w->f->row[1]);
     }
     wf_buf_puts(w->out, w->f->table[1]);
 }
 
 static void actions(const struct writer *w, const Wf__Postmortem *p)
 {
-    char by[WF_RFC3339_SIZE];
+    struct writer cells = keeping_markdown(w, "|");
+
     begin_table(w, "Actions", (const char *const[]){"State", "Owner", "By", "Action", NULL});
     for (size_t i = 0; i < p->n_actions; i++) {
         const Wf__Action *x = p->actions[i];
+        struct local_time due = local(w, x->due_at);
         const char *state = x->overdue                           ? "OVERDUE"
                             : x->state == WF__ACTION_STATE__OPEN ? "open"
                             : x->state == WF__ACTION_STATE__DONE ? "done"
                                                                  : "dropped";
-        row(w, w->f->cell,
-            (const char *const[]){state, x->owner, utc(x->due_at, DATE, by), x->title, NULL});
+        row(&cells, w->f->cell, (const char *const[]){state, x->owner, due.date, x->title, NULL});
     }
     wf_buf_puts(w->out, w->f->table[1]);
 }
 
-void wf_document_write(struct wf_buf *out, const Wf__Postmortem *p, Wf__DocumentFormat format)
+void wf_document_write(struct wf_buf *out, const Wf__Postmortem *p,
+                       const struct wf_document_options *options)
 {
-    const struct format *f = format == WF__DOCUMENT_FORMAT__HTML ? &html : &markdown;
-    const struct writer w = {out, f, f->signs};
-    const struct writer prose = {out, f, f == &markdown ? "" : f->signs};
-    const struct writer cells = {out, f, f == &markdown ? "|" : f->signs};
-    if (w.f == &html) {
-        wf_buf_puts(out, "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
-                         "<meta name=\"viewport\" content=\"width=device-width\">\n");
-        put(&w, (const char *const[]){"<title>Post-mortem: ", "</title>\n"}, p->title);
-        wf_buf_printf(out, "<style>%s</style>\n", style);
+    bool is_html = options->format == WF__DOCUMENT_FORMAT__HTML;
+    bool is_public = options->version == WF__POSTMORTEM_VERSION__PUBLIC;
+    const struct format *f = is_html ? &html : &markdown;
+    const struct writer w = {out, f, f->signs, is_html ? options->zone : (struct wf_time_zone){0}};
+    const struct wf_postmortem_text t = wf_postmortem_text(p, options->version);
+    char published[STATUS_SIZE];
+
+    if (is_html)
+        html_head(&w, t.title);
+    put(&w, f->title, t.title);
+    if (is_public)
+        put(&w, f->paragraph, status(&w, p, true, published));
+    else
+        (is_html ? html_facts : markdown_facts)(&w, p);
+    for (size_t i = 0; i < t.n_sections; i++) {
+        if (!is_public && p->n_timeline > 0 && i == t.n_sections - 1)
+            timeline(&w, p);
+        section(&w, &t, i);
     }
-    put(&w, w.f->title, p->title);
-    facts(&w, p);
-    part(&prose, "Our apology", p->apology);
-    part(&prose, "What happened", p->what_happened);
-    if (p->n_timeline > 0)
-        timeline(&w, p);
-    part(&prose, "The remedy", p->remedy);
-    if (p->n_actions > 0)
-        actions(&cells, p);
+    if (!is_public && p->n_actions > 0)
+        actions(&w, p);
+    if (is_html)
+        wf_buf_puts(out, "</main>\n");
 }

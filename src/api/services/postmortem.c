@@ -2,23 +2,74 @@
 // ExportPostmortem: the state's post-mortem as a document.
 #include "api/core/context.h"
 #include "api/core/read.h"
+#include "api/core/zones.h"
 #include "api/services/rules.h"
 #include "postmortem/document.h"
+#include "proto/arena.h"
+#include "watchfire/v1/name.pb-c.h"
 
-// Writes the post-mortem that the scratch buffer has.
-static int write_document(struct wf_api *api, Wf__DocumentFormat format, struct wf_buf *out,
-                          struct wf_err *err)
+static int no_memory(struct wf_err *err)
 {
-    Wf__GetPostmortemResponse *got =
-        wf__get_postmortem_response__unpack(NULL, api->scratch.len, api->scratch.data);
-    bool made = got && got->postmortem;
-    if (made)
-        wf_document_write(out, got->postmortem, format);
-    wf__get_postmortem_response__free_unpacked(got, NULL);
-    return made && wf_buf_cstr(out)
-               ? WF_OK
-               : wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                                "the node has no memory for the document: try again");
+    return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
+                          "the node has no memory for the document: try again");
+}
+
+// Returns the response in the arena, or NULL after setting err.
+static void *ask(struct wf_api *api, struct wf_arena *a, const ProtobufCMessage *request,
+                 const ProtobufCMessageDescriptor *type, Wf__ReadInfo *info, struct wf_err *err)
+{
+    if (wf_read_query(api, request, info, err) != WF_OK)
+        return NULL;
+    void *response = wf_arena_unpack(a, type, api->scratch.len, api->scratch.data);
+    if (!response)
+        no_memory(err);
+    return response;
+}
+
+// Replaces the owners' user names with their display names. False after setting err.
+static bool name_owners(struct wf_api *api, struct wf_arena *a, Wf__Postmortem *p,
+                        Wf__ReadInfo info, struct wf_err *err)
+{
+    Wf__GetDisplayNamesRequest get = WF__GET_DISPLAY_NAMES_REQUEST__INIT;
+    const char **owners[WF_ACTIONS_MAX + 1] = {&p->owner}, *ids[WF_ACTIONS_MAX + 1];
+    size_t n = 1;
+
+    for (size_t i = 0; i < p->n_actions && i < WF_ACTIONS_MAX; i++)
+        owners[n++] = &p->actions[i]->owner;
+    for (size_t i = 0; i < n; i++)
+        ids[i] = wf_arena_printf(a, "user/%s", *owners[i]);
+    get.resources = ids;
+    get.n_resources = n;
+    const Wf__GetDisplayNamesResponse *got =
+        ask(api, a, &get.base, &wf__get_display_names_response__descriptor, &info, err);
+    for (size_t i = 0; got && i < n && i < got->n_display_names; i++)
+        if (*got->display_names[i])
+            *owners[i] = got->display_names[i];
+    return got != NULL;
+}
+
+// False after setting err.
+static bool write_document(struct wf_api *api, struct wf_arena *a,
+                           const Wf__ExportPostmortemRequest *q, Wf__ReadInfo *info,
+                           struct wf_buf *out, struct wf_err *err)
+{
+    Wf__GetPostmortemRequest get = WF__GET_POSTMORTEM_REQUEST__INIT;
+    struct wf_document_options options = {q->format, q->version,
+                                          wf_zone_named(q->read ? q->read->time_zone : "")};
+
+    get.incident_id = q->incident_id;
+    get.with_alerts = true;
+    get.read = q->format == WF__DOCUMENT_FORMAT__HTML ? q->read : NULL; // for its time zone
+    const Wf__GetPostmortemResponse *got =
+        ask(api, a, &get.base, &wf__get_postmortem_response__descriptor, info, err);
+    if (!got || !name_owners(api, a, got->postmortem, *info, err))
+        return false;
+    if (q->version == WF__POSTMORTEM_VERSION__PUBLIC) // the incident's title is internal
+        got->postmortem->title = got->default_public_title;
+    wf_document_write(out, got->postmortem, &options);
+    if (!wf_buf_cstr(out))
+        no_memory(err);
+    return wf_buf_cstr(out) != NULL;
 }
 
 void wf_export_postmortem(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
@@ -26,15 +77,20 @@ void wf_export_postmortem(struct wf_api *api, struct wf_call *call, const struct
 {
     const Wf__ExportPostmortemRequest *q = (const void *)wf_call_request(call);
     Wf__ExportPostmortemResponse answer = WF__EXPORT_POSTMORTEM_RESPONSE__INIT;
-    Wf__GetPostmortemRequest get = WF__GET_POSTMORTEM_REQUEST__INIT;
     Wf__ReadInfo now = *info;
+    struct wf_arena arena;
     struct wf_err err;
     WF_SCOPED_BUF(document, WF_MESSAGE_MAX);
+    bool written = false;
     (void)who;
-    get.incident_id = q->incident_id;
-    get.with_alerts = true;
-    if (wf_read_query(api, &get.base, &now, &err) != WF_OK ||
-        write_document(api, q->format, &document, &err) != WF_OK) {
+
+    if (wf_arena_try_sure(&arena)) {
+        written = write_document(api, &arena, q, &now, &document, &err);
+        wf_arena_free(&arena);
+    } else {
+        no_memory(&err);
+    }
+    if (!written) {
         wf_api_fail(api, call, &err);
         return;
     }
