@@ -8,16 +8,19 @@
 #define OF_ARG                                                                                     \
     KEY_ARG("INCIDENT", "postmortem.incident_id", INCIDENT, "the incident, \"INC-42\" or 42")
 #define SHOW "watchfire postmortem show {postmortem.incident_id}"
-#define PART(name, field, what)                                                                    \
+#define PART(name, field, what, ...)                                                               \
     {                                                                                              \
         .noun = "postmortem", .verb = name, .summary = what, CALL("UpdatePostmortem"),             \
-        .params = PARAMS(                                                                          \
-            OF_ARG,                                                                                \
-            OPT_ARG("TEXT", "postmortem." field, TEXT, "the section's text (opens $EDITOR)"),      \
-            FILE_FLAG),                                                                            \
+        .params = PARAMS(OF_ARG,                                                                   \
+                         OPT_ARG("TEXT", "postmortem." field, TEXT,                                \
+                                 "the section, in Markdown (opens $EDITOR)"),                      \
+                         __VA_ARGS__),                                                             \
         .view = "postmortem", .id = "postmortem.revision", .run = wf_cli_run_postmortem_write,     \
         .done = "Updated the post-mortem of {postmortem.incident_id}", .next = SHOW                \
     }
+#define INTERNAL_FLAG                                                                              \
+    FLAG("internal", 0, "postmortem.separate_versions", BOOL,                                      \
+         "never put this text on the status page; customers get the public sections")
 
 #define NUMBER_ARG KEY_ARG("NUMBER", "action.number", NUMBER, "the action")
 #define BY_HELP    "due date: 14d, or 2026-12-24T18:00"
@@ -39,9 +42,22 @@ static const struct wf_cli_command commands[] = {
      .view = "postmortem",
      .id = "postmortem.state",
      .run = wf_cli_run_postmortem},
-    PART("apology", "apology", "Write the apology"),
-    PART("happened", "what_happened", "Write what happened"),
-    PART("remedy", "remedy", "Write the remedy"),
+    PART("happened", "what_happened", "Write what happened", FILE_FLAG, INTERNAL_FLAG),
+    PART("remedy", "remedy", "Write the remedy", FILE_FLAG, INTERNAL_FLAG),
+    PART("apology", "apology", "Write the public version's apology", FILE_FLAG),
+    PART("public-happened", "public_what_happened", "Write what happened, for customers",
+         FILE_FLAG),
+    PART("public-remedy", "public_remedy", "Write the remedy, for customers", FILE_FLAG),
+    {.noun = "postmortem",
+     .verb = "public-title",
+     .summary = "Set the public version's title",
+     CALL("UpdatePostmortem"),
+     .params = PARAMS(OF_ARG, ARG("TITLE", "postmortem.public_title", STRING,
+                                  "one line; empty: the title on the status page")),
+     .view = "postmortem",
+     .id = "postmortem.revision",
+     .done = "Updated the post-mortem of {postmortem.incident_id}",
+     .next = SHOW},
     {.noun = "postmortem",
      .verb = "pick",
      .summary = "Add events to the timeline",
@@ -68,13 +84,26 @@ static const struct wf_cli_command commands[] = {
      .verb = "publish",
      .summary = "Publish or republish the post-mortem",
      CALL("PublishPostmortem"),
-     .params = PARAMS(INCIDENT_ARG, FLAG("status-site", 0, "on_status_site", BOOL,
-                                         "also publish its three sections on the status page")),
+     .params = PARAMS(
+         INCIDENT_ARG,
+         FLAG("only", 0, "version", ENUM, "publish this version, and leave the other as it is"),
+         FLAG("status-site", 0, "on_status_site", BOOL,
+              "publish both versions; without this or --only, the public version is withdrawn"),
+         FLAG("notify", 0, "notify", ENUM, "send stakeholders the text (only the first time)")),
      .view = "postmortem",
      .id = "postmortem.published_seq",
      .done = "The post-mortem of {INCIDENT}: {postmortem.state}\n"
              "On the status page: {postmortem.on_status_site}",
      .next = "watchfire postmortem export {INCIDENT}"},
+    {.noun = "postmortem",
+     .verb = "withdraw",
+     .summary = "Remove the public version from the status page",
+     CALL("PublishPostmortem"),
+     .params = PARAMS(INCIDENT_ARG),
+     .presets = PRESETS({"withdraw", "true"}),
+     .view = "postmortem",
+     .id = "postmortem.revision",
+     .done = "The post-mortem of {INCIDENT} is no longer on the status page"},
     {.noun = "postmortem",
      .verb = "waive",
      .summary = "Skip the post-mortem, with a reason",
@@ -90,6 +119,8 @@ static const struct wf_cli_command commands[] = {
      .summary = "Print it as Markdown or HTML",
      CALL("ExportPostmortem"),
      .params = PARAMS(INCIDENT_ARG, OPT_ARG("FORMAT", "format", ENUM, "output format (markdown)"),
+                      FLAG("only", 0, "version", ENUM, "the version to print (internal)"),
+                      FLAG("timezone", 0, "read.time_zone", STRING, "of the times in HTML (UTC)"),
                       STALE_FLAG),
      .run = wf_cli_run_postmortem_export},
     {.noun = "postmortem",

@@ -41,12 +41,30 @@ static const char *next_step(const Wf__Postmortem *p)
     if (p->state == WF__POSTMORTEM_STATE__WAIVED)
         return NULL;
     if (p->state == WF__POSTMORTEM_STATE__PUBLISHED && !p->edited)
-        return "watchfire postmortem export {incident_id}";
-    return !*p->apology         ? "watchfire postmortem apology {incident_id} TEXT"
-           : !*p->what_happened ? "watchfire postmortem happened {incident_id} TEXT"
-           : !*p->remedy        ? "watchfire postmortem remedy {incident_id} TEXT"
-           : p->on_status_site  ? "watchfire postmortem publish {incident_id} --status-site"
-                                : "watchfire postmortem publish {incident_id}";
+        return p->on_status_site && p->public_edited
+                   ? "watchfire postmortem publish {incident_id} --only public"
+                   : "watchfire postmortem export {incident_id}";
+    return !*p->what_happened     ? "watchfire postmortem happened {incident_id} --internal TEXT"
+           : !*p->remedy          ? "watchfire postmortem remedy {incident_id} --internal TEXT"
+           : !p->on_status_site   ? "watchfire postmortem publish {incident_id}"
+           : p->separate_versions ? "watchfire postmortem publish {incident_id} --only internal"
+                                  : "watchfire postmortem publish {incident_id} --status-site";
+}
+
+static void put_public_version(struct wf_cli *cli, const Wf__Postmortem *p)
+{
+    wf_print_heading(&cli->printer, "Public version");
+    wf_print_section(&cli->printer, NULL,
+                     !p->on_status_site ? "not on the status page"
+                     : p->public_edited ? "on the status page, and CHANGED since"
+                                        : "on the status page");
+    if (!*p->public_title && !*p->apology && !*p->public_what_happened && !*p->public_remedy)
+        return;
+    if (*p->public_title)
+        put_part(cli, "Public title", p->public_title);
+    put_part(cli, "Apology", p->apology);
+    put_part(cli, "What happened, for customers", p->public_what_happened);
+    put_part(cli, "Remedy, for customers", p->public_remedy);
 }
 
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
@@ -54,22 +72,30 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     const Wf__Postmortem *p = ((const Wf__GetPostmortemResponse *)response)->postmortem;
     if (!for_people(cli) || !p)
         return wf_cli_show(cli, response);
+    bool shared = !p->separate_versions;
     wf_cli_line(cli, "Post-mortem of {incident_id} ({state}): {title}", &p->base);
     wf_cli_line(cli, "{owner} owns it. Resolved {resolved_at}", &p->base);
     if (*p->waived_because)
         wf_cli_line(cli, "Skipped: {waived_because}", &p->base);
     if (p->published_at)
         wf_cli_line(cli,
-                    p->on_status_site ? "Published {published_at}, also on the status page"
-                                      : "Published {published_at}",
+                    shared && p->on_status_site
+                        ? "Published {published_at}, also on the status page"
+                        : "Published {published_at}",
                     &p->base);
     if (p->edited)
         fputs("It was CHANGED since.\n", cli->out);
-    put_part(cli, "Apology", p->apology);
+    if (shared && *p->apology) {
+        fputs("It has no separate public version: --status-site shows customers these sections.\n",
+              cli->out);
+        put_part(cli, "Apology", p->apology);
+    }
     put_part(cli, "What happened", p->what_happened);
     put_list(cli, "Timeline", p, "timeline");
     put_part(cli, "Remedy", p->remedy);
     put_list(cli, "Actions", p, "actions");
+    if (!shared)
+        put_public_version(cli, p);
     wf_print_staleness(&cli->printer, response);
     if (next_step(p))
         wf_cli_hint(cli, next_step(p), &p->base);
