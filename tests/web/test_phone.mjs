@@ -91,10 +91,9 @@ await withCluster(async (cluster) => {
 
   step('the post-mortem is written and published');
   await press('Go to the post-mortem');
-  await sees(page, 'Three parts are missing');
-  await type('Apology', 'We are sorry.');
+  await sees(page, 'Still to write');
   await type('What happened', 'One region lost its storage.');
-  await type('Remedy', 'We run in three regions.');
+  await type('What we are changing', 'We run in three regions.');
   await press('Add action item');
   await type('Title', 'Move the API out of one region');
   await inDialog('Add');
@@ -104,12 +103,11 @@ await withCluster(async (cluster) => {
   await until('the ticked note', async () => (await read()).timeline.some(({ text }) => /went dark|from elsewhere/.test(text)));
   await look(page, 'review');
   await press('Publish');
-  await type('Type 1', '1');
   await inDialog('Publish');
-  await sees(page, 'Published to the company');
+  await sees(page, 'Published internally');
   const postmortem = await read();
   assert.deepEqual([postmortem.apology, postmortem.remedy, postmortem.actions[0].owner, postmortem.edited],
-    ['We are sorry.', 'We run in three regions.', 'blake', undefined]);
+    [undefined, 'We run in three regions.', 'blake', undefined]);
 
   step('an offer of command hides no alert');
   const { incident } = await cluster.call('ricardo', 'IncidentService/DeclareIncident', { title: 'Another' });

@@ -80,7 +80,7 @@ await withServer(async (server) => {
   await click('Card payments fail', 'link');
   const { triggeredAt } = (await call('AlertService/GetAlert', { alertId: 'ALT-1' })).alert;
   const start = (timeZone) =>
-    `${new Date(triggeredAt).toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' })}ALT-1 triggered on router`;
+    `${new Date(triggeredAt).toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' })} ALT-1 triggered on router`;
   await sees(page, start('America/New_York'));
   await cli('user', 'profile', 'blake', '--zone', 'Asia/Tokyo');
   await sees(page, start('Asia/Tokyo'));
@@ -93,6 +93,7 @@ await withServer(async (server) => {
 
   step('the export keeps the Markdown of the author, but not of the alert');
   const markdown = '* **Disk** `db_1` filled up\n* See [the graph](https://example.org/a_b)';
+  await click('Edit');
   await page.getByRole('textbox', { name: 'What happened' }).fill(markdown);
   await click('Add action item');
   await page.getByLabel('Title').fill('Alert at 80%');
@@ -100,7 +101,10 @@ await withServer(async (server) => {
   await sees(page, 'Alert at 80%');
   const exported = await download('Export as Markdown');
   assert.ok(exported.includes(markdown), exported);
-  assert.match(exported, /ALT-1 triggered on router: Checkout is \\\*failing\\\*[^]*\| blake \| ALT-1 acknowledged/);
+  assert.match(
+    exported,
+    /ALT-1 triggered on router: Checkout is \\\*failing\\\*[^]*\| Blake Turner \| ALT-1 acknowledged/,
+  );
   await look(page, 'postmortem');
 
   step('action items are listed, and are due at the end of the day in Tokyo');

@@ -21,3 +21,14 @@
 </script>
 
 <div class="prose" dir="auto" {@attach show}></div>
+
+<style>
+  /* On a phone, the console's own tables become lists. These stay tables. */
+  .prose :global(:is(table, thead, tbody, tr, th, td)) {
+    display: revert;
+  }
+  .prose :global(tr > *) {
+    width: auto;
+    padding: 0.375em 0.625em;
+  }
+</style>

@@ -10,7 +10,7 @@
   import Segments from '../parts/Segments.svelte';
   import { param } from '../shell/router.svelte';
   import { myName, nameOf } from '../shell/who.svelte';
-  import { actionStatus } from './review/actionStatus';
+  import { actionStatus } from './review/status';
 
   const show = param('show', 'open');
   const filter = $derived(show.value);

@@ -1,31 +1,27 @@
 <!-- All post-mortems, newest incident first. -->
 <script lang="ts">
-  import { PostmortemService, PostmortemState, type Postmortem } from '$proto/postmortem_pb';
+  import { PostmortemService, type Postmortem } from '$proto/postmortem_pb';
   import { client } from '../api/client';
   import { roomOf } from '../api/incident';
   import { local, moment } from '../api/time';
   import List from '../forms/List.svelte';
-  import type { Cell, Column } from '../forms/resource';
+  import type { Column } from '../forms/resource';
   import PageHead from '../parts/PageHead.svelte';
   import Segments from '../parts/Segments.svelte';
   import { param } from '../shell/router.svelte';
   import { nameOf } from '../shell/who.svelte';
+  import { internalStatus, publicStatus } from './review/status';
 
   const show = param('show', 'all');
   const owed = $derived(show.value === 'due');
-
-  function status({ state, onStatusSite }: Postmortem): Cell {
-    if (state === PostmortemState.PUBLISHED)
-      return { text: onStatusSite ? 'Published on status page' : 'Published', tone: 'ok' };
-    return state === PostmortemState.DRAFT ? { text: 'Due', tone: 'warn' } : { text: 'Skipped', tone: 'dim' };
-  }
 
   const columns: Column<Postmortem>[] = [
     {
       label: 'Incident',
       cell: ({ title, incidentId }) => ({ text: title, note: incidentId, href: `${roomOf(incidentId)}/review` }),
     },
-    { label: 'Status', cell: status },
+    { label: 'Internal version', cell: internalStatus },
+    { label: 'Public version', cell: (postmortem) => (postmortem.onStatusSite ? publicStatus(postmortem) : '') },
     { label: 'Owner', cell: ({ owner }) => nameOf(owner) },
     { label: 'Resolved', cell: ({ resolvedAt }) => (resolvedAt ? local(moment(resolvedAt)) : '') },
   ];

@@ -1,6 +1,7 @@
-<!-- The post-mortem of an incident: a timeline of ticked events, three parts, actions. -->
+<!-- The post-mortem of an incident. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { PagerAction } from '$proto/alert_pb';
   import { PostmortemService } from '$proto/postmortem_pb';
   import { client, reasonOf } from '../api/client';
   import { briefOf, idOf, roomOf } from '../api/incident';
@@ -14,16 +15,16 @@
   let { name }: { name: string } = $props();
   const id = idOf(untrack(() => name)), brief = briefOf(id);
   const answer = query(
-    () => client(PostmortemService).getPostmortem({ incidentId: id, withAlerts: true }).then(({ postmortem }) => postmortem, (error) => {
+    () => client(PostmortemService).getPostmortem({ incidentId: id, withAlerts: true }).catch((error) => {
       if (reasonOf(error) !== 'NO_POSTMORTEM') throw error;
       return null;
     }),
-    ({ incidentId }) => incidentId === id);
+    ({ incidentId, what }) => incidentId === id || (what.case === 'pager' && what.value.action === PagerAction.NOTED));
 </script>
 
 <main class="page">
   {#if $answer.data && $brief.data?.incident && me.name}
-    <Paper postmortem={$answer.data} incident={$brief.data.incident} />
+    <Paper response={$answer.data} incident={$brief.data.incident} />
   {:else}
     <PageHead title="Post-mortem of {id}" parent={['Post-mortems', '/postmortems']} />
     <Problem text={$answer.error ?? $brief.error} />
@@ -32,3 +33,7 @@
     {/if}
   {/if}
 </main>
+
+<style>
+  main { max-width: 57rem; }
+</style>

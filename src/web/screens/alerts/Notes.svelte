@@ -9,6 +9,7 @@
   import { duration, moment } from '../../api/time';
   import Avatar from '../../parts/Avatar.svelte';
   import { draft } from '../../parts/draft.svelte';
+  import Markdown from '../../parts/Markdown.svelte';
   import Problem from '../../parts/Problem.svelte';
   import RedactButton from '../../parts/RedactButton.svelte';
   import { Sending } from '../../parts/sending.svelte';
@@ -53,9 +54,9 @@
       <Avatar user={author} mini />
       <div class="grow">
         <b><bdi>{onBehalfOf || nameOf(author)}</bdi></b>
-        <span class="dim">{onBehalfOf ? `via ${author}, ` : ''}<When at={createdAt} /></span>
+        <span class="dim">{onBehalfOf ? `via ${nameOf(author)}, ` : ''}<When at={createdAt} /></span>
         <RedactButton {seq} />
-        <p dir="auto">{text}</p>
+        <Markdown {text} />
       </div>
     </div>
   {/each}
@@ -102,9 +103,6 @@
 {/if}
 
 <style>
-  p {
-    white-space: pre-wrap;
-  }
   textarea {
     field-sizing: content;
     padding-block: 0.4375rem;

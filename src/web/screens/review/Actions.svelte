@@ -2,55 +2,39 @@
 <script lang="ts">
   import { ActionState, PostmortemService, type Action, type Postmortem } from '$proto/postmortem_pb';
   import { client } from '../../api/client';
-  import { numberOf } from '../../api/incident';
-  import { DAY, clock, fromField, isoDate, localDate, moment, wire } from '../../api/time';
+  import { localDate, moment } from '../../api/time';
+  import Icon from '../../parts/Icon.svelte';
   import Person from '../../parts/Person.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import type { Field, Questionnaire } from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
-  import { offer } from '../../shell/actions.svelte';
   import { me } from '../../shell/who.svelte';
-  import { responders } from '../room/questions';
-  import { actionStatus } from './actionStatus';
+  import { actionStatus } from './status';
 
-  let { postmortem, ask }: { postmortem: Postmortem; ask: (questions: Questionnaire) => void } = $props();
-  const service = client(PostmortemService), sending = new Sending();
-  const incidentId = $derived(postmortem.incidentId);
-  const endOf = (day: string) => wire(fromField(`${day}T23:59:59`));
-  const fields = (title: string, owner: string, due: number): Field[] =>
-    [{ label: 'Title', value: title }, { label: 'Owner', choices: responders(), value: owner }, { label: 'Due date', type: 'date', value: isoDate(due) }];
+  let { postmortem, add, edit }: { postmortem: Postmortem; add: () => void; edit: (action: Action) => void } = $props();
+  const sending = new Sending();
 
-  const add = () => ask({ title: 'Add action item', verb: 'Add', fields: fields('', me.name, clock() + 14 * DAY),
-    submit: (title, owner, day) => service.addAction({ incidentId, action: { title, owner, dueAt: endOf(day) } }) });
-
-  const change = (action: Action) => ask({
-    title: `Action item ${action.number}`, verb: 'Save',
-    fields: [...fields(action.title, action.owner, moment(action.dueAt)), { label: 'Status', choices: [['1', 'Open'], ['2', 'Done'], ['3', 'Dropped']], value: `${action.state}` }],
-    submit: (title, owner, day, state) => service.updateAction({ incidentId, action: { number: action.number, title, owner, dueAt: endOf(day), state: +state },
-      updateMask: { paths: ['title', 'owner', 'state', ...(day === isoDate(moment(action.dueAt)) ? [] : ['due_at'])] } }),
-  });
-
-  const finish = (number: number) =>
-    sending.run(() => service.updateAction({ incidentId, action: { number, state: ActionState.DONE }, updateMask: { paths: ['state'] } }));
-
-  offer(() => [me.responds && { label: 'Add action item', key: 't', cli: `action add ${numberOf(incidentId)} TITLE --owner NAME --by TIME`, run: add }]);
+  const finish = ({ incidentId, number }: Action) =>
+    sending.run(() => client(PostmortemService).updateAction({ incidentId, action: { number, state: ActionState.DONE }, updateMask: { paths: ['state'] } }));
 </script>
 
-<section class="card">
-  <header><h2>Action items</h2>{#if me.responds}<button class="compact end" onclick={add}>Add action item</button>{/if}</header>
-  <ul class="list">
+<section class="stack tight" aria-label="Action items">
+  <div class="row">
+    <h2 class="grow">Action items</h2>
+    {#if me.responds}<button class="compact" onclick={add}><Icon name="plus" />Add action item</button>{/if}
+  </div>
+  <ul>
     {#each postmortem.actions as action (action.number)}
       {const open = $derived(action.state === ActionState.OPEN)}
       {const { text, tone } = $derived(actionStatus(action))}
-      <li class="wrap">
+      <li class="row wrap">
         <div class="grow">
-          <b><bdi>{action.title}</bdi> <span class={['badge', tone]}>{text}</span></b>
+          <bdi>{action.title}</bdi> <span class={['badge', tone]}>{text}</span>
           <small><Person user={action.owner} quiet /> · {open ? 'Due' : 'Closed'} {localDate(moment(open ? action.dueAt : action.closedAt))}</small>
         </div>
         {#if me.responds}
           <div class="actions">
-            {#if open}<button class="compact" aria-label="Done: {action.title}" onclick={() => finish(action.number)}>Done</button>{/if}
-            <button class="compact plain" aria-label="Edit: {action.title}" onclick={() => change(action)}>Edit</button>
+            {#if open}<button class="compact" aria-label="Done: {action.title}" onclick={() => finish(action)}>Done</button>{/if}
+            <button class="compact plain" aria-label="Edit: {action.title}" onclick={() => edit(action)}>Edit</button>
           </div>
         {/if}
       </li>
@@ -60,3 +44,10 @@
   </ul>
   <Problem text={sending.error} />
 </section>
+
+<style>
+  h2 { font-size: 1.25em; letter-spacing: -.014em; }
+  li { padding-block: .625rem; border-top: 1px solid var(--line); }
+  li:last-child { padding-bottom: 0; }
+  li .grow { flex-basis: 14rem; }
+</style>

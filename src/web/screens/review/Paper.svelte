@@ -1,142 +1,148 @@
-<!-- A post-mortem that exists. A part is saved when its field is left; until then this browser keeps it. -->
+<!-- A post-mortem that exists: its internal and its public version, each as a document or in the editor. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { Code, ConnectError } from '@connectrpc/connect';
   import type { Incident } from '$proto/incident_pb';
-  import { DocumentFormat, PostmortemService, PostmortemState, type Postmortem } from '$proto/postmortem_pb';
+  import { DocumentFormat, PostmortemService, PostmortemState, PostmortemVersion } from '$proto/postmortem_pb';
+  import type { Action, GetPostmortemResponse, Postmortem } from '$proto/postmortem_pb';
   import { client } from '../../api/client';
-  import { numberOf, roomOf } from '../../api/incident';
-  import { duration, moment, localDate } from '../../api/time';
-  import { draft } from '../../parts/draft.svelte';
+  import { isOpen, numberOf, roomOf } from '../../api/incident';
+  import { localDate, moment } from '../../api/time';
+  import { download } from '../../api/words';
+  import Empty from '../../parts/Empty.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import Questions, { typeNumber, type Questionnaire } from '../../parts/Questions.svelte';
+  import type { Questionnaire } from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { offer } from '../../shell/actions.svelte';
+  import { param } from '../../shell/router.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
-  import { responders } from '../room/questions';
   import Actions from './Actions.svelte';
-  import Picks from './Picks.svelte';
+  import Document from './Document.svelte';
+  import Editor from './Editor.svelte';
+  import { partsOf, publicTitle } from './parts';
+  import { internalStatus, publicStatus } from './status';
+  import { textsOf } from './texts.svelte';
 
-  const parts = [
-    ['apology', 'apology', 'Apology', 'Say that you are sorry, and to whom'],
-    ['whatHappened', 'what_happened', 'What happened', 'The events in order, and their causes'],
-    ['remedy', 'remedy', 'Remedy', 'What changes, so that it does not happen again'],
-  ] as const;
-  type Part = (typeof parts)[number];
-
-  let { postmortem, incident }: { postmortem: Postmortem; incident: Incident } = $props();
+  let { response, incident }: { response: GetPostmortemResponse; incident: Incident } = $props();
+  const postmortem = $derived(response.postmortem!), defaultTitle = $derived(response.defaultPublicTitle);
   const incidentId = untrack(() => incident.id), n = numberOf(incidentId);
-  const service = client(PostmortemService), exporting = new Sending();
-  const decides = $derived(me.admin || [postmortem.owner, incident.commander].includes(me.name));
-  const published = $derived(postmortem.state === PostmortemState.PUBLISHED);
+  const service = client(PostmortemService), sending = new Sending(), texts = textsOf(() => postmortem);
+  const decides = $derived(me.admin || (me.responds && [postmortem.owner, incident.commander].includes(me.name)));
 
-  // What was typed, and the text that it was typed over.
-  const { fields: mine } = draft(`review ${incidentId}`, {} as Partial<Record<Part[0], { text: string; over: string }>>);
-  const saving = { apology: new Sending(), whatHappened: new Sending(), remedy: new Sending() };
-  const textOf = ([part]: Part) => mine[part]?.text ?? postmortem[part];
-  const overtaken = ([part]: Part) => !!mine[part] && ![mine[part].over, mine[part].text].includes(postmortem[part]);
-  const missing = $derived(parts.filter((part) => !textOf(part).trim()).length);
-  const changed = $derived(postmortem.edited || parts.some(([part]) => mine[part]));
+  const view = param('version');
+  const isPublic = $derived(view.value === 'public' && !postmortem.drill);
+  const parts = $derived(partsOf(isPublic));
+  const missing = $derived(parts.filter((part) => part !== publicTitle && !texts.text(part).trim()));
+  const written = $derived(parts.some(texts.text));
+  const unsaved = $derived(parts.some(texts.unsaved));
+  const status = $derived((isPublic ? publicStatus : internalStatus)(postmortem));
+  const due = $derived(!isPublic && postmortem.state === PostmortemState.DRAFT);
+  const published = $derived(isPublic ? postmortem.onStatusSite : postmortem.state === PostmortemState.PUBLISHED);
+  const publishedAt = $derived((isPublic && postmortem.publicPublishedAt) || postmortem.publishedAt);
+  const changed = $derived(published && (status.tone === 'warn' || unsaved));
+  const publishable = $derived(decides && !missing.length && !isOpen(incident) && (!published || changed));
 
-  $effect(() => {
-    for (const [part] of parts) if (mine[part]?.text === postmortem[part]) delete mine[part];
+  // The editor opens by itself for the owner of an unfinished draft, and for text that this browser has kept.
+  let editing = $derived.by(() => {
+    void isPublic;
+    return untrack(() => me.responds && (unsaved || (due && missing.length > 0 && postmortem.owner === me.name)));
   });
 
-  let saved: Promise<unknown> = Promise.resolve();
-  function save([part, path]: Part) {
-    return (saved = saved.then(() => mine[part] && saving[part].run(async () => {
-      const typed = mine[part]!, { text } = typed;
-      await service.updatePostmortem({ postmortem: { incidentId, [part]: text }, updateMask: { paths: [path] } });
-      typed.over = text;
-    })));
-  }
+  let asked = $state.raw<Questionnaire>(), publishing = $state.raw<Postmortem>();
+  const ask = (choose: (all: typeof import('./questions')) => Questionnaire) => () =>
+    sending.run(async () => (asked = choose(await import('./questions'))));
+  const addAction = ask((all) => all.addAction(postmortem));
+  const editAction = (action: Action) => ask((all) => all.editAction(action))();
 
-  let ask = $state.raw<Questionnaire>();
-  function publish() {
-    const inside: [string, string] = ['', 'The company'], outside: [string, string] = ['site', 'Customers, too: the three parts go to the status page'];
-    ask = {
-      title: `Publish the post-mortem of ${incidentId}`, verb: 'Publish',
-      fields: [{ label: 'Audience', choices: incident.drill ? [inside] : [inside, outside], value: postmortem.onStatusSite ? 'site' : '', optional: true }, typeNumber(n)],
-      async submit(where) {
-        for (const part of parts) if (!overtaken(part)) await save(part);
-        const unsaved = parts.find((part) => saving[part[0]].error || overtaken(part));
-        if (unsaved) throw new ConnectError(`“${unsaved[2]}” is not saved. Resolve the message at that field first.`, Code.Aborted);
-        await service.publishPostmortem({ incidentId, onStatusSite: where === 'site' });
-      },
-    };
-  }
-  const waive = () => (ask = { title: 'Skip this post-mortem', verb: 'Skip post-mortem', fields: [{ label: 'Reason' }],
-    submit: (reason) => service.waivePostmortem({ incidentId, reason }) });
-  const handOn = () => (ask = { title: 'Change owner', verb: 'Change owner', fields: [{ label: 'Owner', choices: responders(), value: postmortem.owner }],
-    submit: (owner) => service.updatePostmortem({ postmortem: { incidentId, owner }, updateMask: { paths: ['owner'] } }) });
-
-  const download = (format: DocumentFormat, ending: string) => exporting.run(async () => {
-    await saved;
-    const href = URL.createObjectURL(new Blob([(await service.exportPostmortem({ incidentId, format })).document]));
-    Object.assign(document.createElement('a'), { href, download: `${incidentId}.${ending}` }).click();
-    URL.revokeObjectURL(href);
+  const publish = () => sending.run(async () => {
+    await texts.save(...parts);
+    if (unsaved) editing = true; // the field says why
+    else publishing = (await service.getPostmortem({ incidentId })).postmortem;
   });
 
+  const save = (format: DocumentFormat, ending: string, type: string) => () => sending.run(async () => {
+    if (me.responds) await texts.save(...parts);
+    const version = isPublic ? PostmortemVersion.PUBLIC : PostmortemVersion.INTERNAL;
+    download(`${incidentId}${isPublic ? '-public' : ''}.${ending}`, type, (await service.exportPostmortem({ incidentId, format, version })).document);
+  });
+
+  // Shared text is no public version until it is on the status page.
+  const exportable = $derived(!isPublic || (written && (postmortem.separateVersions || published)));
+  const only = $derived(`--only ${isPublic ? 'public' : 'internal'}`);
   const more = $derived([
-    { label: 'Export as Markdown', cli: `postmortem export ${n}`, run: () => download(DocumentFormat.MARKDOWN, 'md') },
-    { label: 'Export as HTML', cli: `postmortem export ${n} html`, run: () => download(DocumentFormat.HTML, 'html') },
-    decides && { label: 'Change owner', cli: `postmortem assign ${n} NAME`, run: handOn },
-    decides && postmortem.state === PostmortemState.DRAFT && { label: 'Skip post-mortem', cli: `postmortem waive ${n} REASON`, run: waive },
+    exportable && { label: 'Export as Markdown', cli: `postmortem export ${n} ${only}`, run: save(DocumentFormat.MARKDOWN, 'md', 'text/markdown') },
+    exportable && { label: 'Export as HTML', cli: `postmortem export ${n} html ${only}`, run: save(DocumentFormat.HTML, 'html', 'text/html') },
+    decides && !isPublic && { label: 'Change owner', cli: `postmortem assign ${n} NAME`, run: ask((all) => all.changeOwner(postmortem)) },
+    decides && due && { label: 'Skip post-mortem', cli: `postmortem waive ${n} REASON`, run: ask((all) => all.skip(postmortem)) },
+    decides && isPublic && published && { label: 'Remove from the status page', cli: `postmortem withdraw ${n}`, run: ask((all) => all.withdraw(postmortem)) },
   ].filter((action) => !!action));
-  offer(() => [decides && !missing && { label: 'Publish', cli: `postmortem publish ${n}`, run: publish }, ...more]);
+  offer(() => [
+    publishable && { label: 'Publish', cli: `postmortem publish ${n} ${only}`, run: publish },
+    me.responds && { label: 'Add action item', key: 't', cli: `action add ${n} TITLE --owner NAME --by TIME`, run: addAction },
+    ...more,
+  ]);
 </script>
 
-<PageHead title="Post-mortem: {incident.title}" parent={[incidentId, roomOf(n)]}
-  text="SEV{incident.severity} · {localDate(moment(incident.declaredAt))} · {duration(moment(postmortem.resolvedAt) - moment(incident.declaredAt))} · Owner: {nameOf(postmortem.owner)}">
-  {#each more as { label, run } (label)}<button class="compact" onclick={run}>{label}</button>{/each}
+{#snippet tab(name: string, search: string, current: boolean, { text, tone }: typeof status)}
+  <a class="tab" href="{roomOf(n)}/review{search}" aria-current={current ? 'page' : undefined}>{name} <span class={['badge', tone]}>{text}</span></a>
+{/snippet}
+{#snippet actions()}<Actions {postmortem} add={addAction} edit={editAction} />{/snippet}
+{#snippet failed()}<Problem text="A part of this page could not be loaded. Check your connection and reload." />{/snippet}
+
+<PageHead title="Post-mortem: {incident.title}" parent={[incidentId, roomOf(n)]} text="Owner: {nameOf(postmortem.owner)}">
+  {#if me.responds && (editing || written || !isPublic)}<button onclick={() => (editing = !editing)}>{editing ? 'Preview' : 'Edit'}</button>{/if}
+  {#if publishable}<button class="go" onclick={publish}>{published ? 'Publish changes' : 'Publish'}</button>{/if}
 </PageHead>
-<Problem text={exporting.error} />
+{#if !postmortem.drill}
+  <nav class="tabs" aria-label="Versions">
+    {@render tab('Internal', '', !isPublic, internalStatus(postmortem))}
+    {@render tab('Public', '?version=public', isPublic, publicStatus(postmortem))}
+  </nav>
+{/if}
+<Problem text={sending.error} />
 
-<div class={['notice', { ok: published && !changed, warn: published ? changed : postmortem.state === PostmortemState.DRAFT }]}>
-  <p role="status">
-    {#if published}
-      <b>Published {postmortem.onStatusSite ? 'on the status page' : 'to the company'}</b>
-      on {localDate(moment(postmortem.publishedAt))}. {changed ? 'It has unpublished changes.' : ''}
-    {:else if postmortem.state === PostmortemState.WAIVED}
-      <b>Skipped:</b> <bdi>{postmortem.waivedBecause}</bdi>
-    {:else}
-      <b>{['Ready to publish', 'One part is missing', 'Two parts are missing', 'Three parts are missing'][missing]}.</b>
-      The owner gets reminders until the post-mortem is published.
-    {/if}
-  </p>
-  {#if decides && !missing}<button class={{ go: !published || changed }} onclick={publish}>{published ? 'Publish again' : 'Publish'}</button>{/if}
-</div>
-
-<div class="columns">
-  <div class="stack">
-    <div class="card">
-      <div class="body stack">
-        {#each parts as part (part[0])}
-          {const [name, , title, hint] = $derived(part)}
-          <section class="field">
-            <h2 class="row"><label for={name}>{title}</label> <small class="end">{saving[name].busy ? 'Saving…' : mine[name] ? 'Not saved yet' : ''}</small></h2>
-            <textarea id={name} dir="auto" placeholder={hint} readonly={!me.responds} onblur={() => overtaken(part) || save(part)}
-              bind:value={() => textOf(part), (text) => (mine[name] = { text, over: mine[name]?.over ?? postmortem[name] })}></textarea>
-            <Problem text={saving[name].error} />
-            {#if overtaken(part)}
-              <p class="problem" role="alert">Someone else changed this part while you were editing:</p>
-              <p class="theirs"><bdi>{postmortem[name]}</bdi></p>
-              <div class="actions"><button onclick={() => save(part)}>Keep mine</button> <button onclick={() => delete mine[name]}>Keep theirs</button></div>
-            {/if}
-          </section>
-        {/each}
-      </div>
-      {#if me.responds}<footer>Each part is saved when you leave its field. The Markdown export keeps your formatting.</footer>{/if}
-    </div>
-    <Actions {postmortem} ask={(questions) => (ask = questions)} />
+{#if isPublic && !written && !editing && !published}
+  <div class="card">
+    <Empty title="No public version" text="Customers never see the internal version. To explain the incident on your status page, write a version for them.">
+      {#if me.responds}<button class="go" onclick={() => (editing = true)}>Write public version</button>{/if}
+    </Empty>
   </div>
-  <Picks {postmortem} />
-</div>
-{#if ask}<Questions {ask} onclose={() => (ask = undefined)} />{/if}
+{:else}
+  <div class={['notice', { ok: published && !changed, warn: changed || due }]}>
+    <p role="status">
+      {#if published}
+        <b>Published {isPublic ? 'on the status page' : 'internally'}</b> on {localDate(moment(publishedAt))}.
+        {changed ? 'It has unpublished changes.' : ''}
+        {#if isPublic && response.publicUrl}<a href={response.publicUrl}>View on the status page</a>{/if}
+      {:else if !isPublic && !due}
+        <b>Skipped:</b> <bdi>{postmortem.waivedBecause}</bdi>
+      {:else}
+        <b>{missing.length ? 'Draft.' : 'Ready to publish.'}</b>
+        {isPublic ? 'Customers see this version once it is published.' : 'Customers never see this version.'}
+      {/if}
+      {#if missing.length && (published || due || isPublic)}Still to write: {missing.map(({ label }) => `“${label}”`).join(', ')}.
+      {:else if isOpen(incident)}The incident is open again. Resolve it before you publish.
+      {:else if !decides && me.responds && (due || changed || (isPublic && !published))}The owner, the commander or an admin can publish it.{/if}
+    </p>
+  </div>
+  {#if editing}
+    <Editor {texts} {isPublic} {defaultTitle} />
+    {#if !isPublic}
+      <div class="card body">{@render actions()}</div>
+      {#await import('./Picks.svelte') then { default: Picks }}<Picks {postmortem} />{:catch}{@render failed()}{/await}
+    {/if}
+  {:else}
+    {#if parts.some((part) => texts.error(part) || texts.conflicts(part))}<Problem text="Some of this text is not saved. Choose Edit to see why." />{/if}
+    <Document {postmortem} {incident} {texts} {isPublic} {defaultTitle}>{@render actions()}</Document>
+  {/if}
+  <div class="actions">{#each more as { label, run } (label)}<button class="compact" onclick={run}>{label}</button>{/each}</div>
+{/if}
 
-<style>
-  .columns { grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr)); }
-  textarea { min-height: 6.5rem; field-sizing: content; }
-  .theirs { white-space: pre-line; }
-</style>
+{#if asked}
+  {#await import('../../parts/Questions.svelte') then { default: Questions }}<Questions ask={asked} onclose={() => (asked = undefined)} />{:catch}{@render failed()}{/await}
+{/if}
+{#if publishing}
+  {#await import('./Publish.svelte') then { default: Publish }}
+    <Publish postmortem={publishing} {isPublic} {defaultTitle} onclose={() => (publishing = undefined)} />
+  {:catch}{@render failed()}{/await}
+{/if}

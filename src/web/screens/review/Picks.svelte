@@ -6,15 +6,15 @@
   import { client, explain, reasonOf } from '../../api/client';
   import { moment, timeOfDay, zoneName } from '../../api/time';
   import { Timeline, correctedAmong } from '../../api/timeline';
-  import Line from '../../parts/Line.svelte';
+  import { lineOf } from '../../parts/line';
+  import Markdown from '../../parts/Markdown.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
 
   let { postmortem }: { postmortem: Postmortem } = $props();
   const incidentId = untrack(() => postmortem.incidentId), timeline = new Timeline(incidentId), service = client(PostmortemService);
   const events = $derived($timeline.events.filter(({ what }) => what.case !== 'postmortem' && what.case !== 'action'));
   const corrected = $derived(correctedAmong(events));
-  // The server adds the start and acknowledgement of the incident's alerts.
+  // The server always adds the incident's alerts and responder requests, with their responses and notes.
   const alertLines = $derived(postmortem.timeline.filter(({ seq }) => !postmortem.timelineSeqs.includes(seq)));
   const rows = $derived([...alertLines, ...events.filter(({ seq }) => !alertLines.some((line) => line.seq === seq))]
     .sort((a, b) => moment(a.at) - moment(b.at)));
@@ -47,34 +47,40 @@
   }
 </script>
 
-<section class="card">
+<section class="card" aria-label="Timeline">
   <header><h2>Timeline</h2><small class="end">{postmortem.timeline.length} selected · {zoneName(moment(postmortem.declaredAt))}</small></header>
   <Problem text={error} />
   {#if $timeline.cut}<p class="body"><button class="compact" onclick={() => timeline.earlier(1000)}>Show earlier events</button></p>{/if}
   <ul>
     {#each rows as row (row.seq)}
       <li class={{ corrected: corrected.has(row.seq) }}>
-        <label>
-          {#if 'what' in row}
-            <input type="checkbox" disabled={!me.responds} data-row
-              bind:checked={() => wishes.get(row.seq) ?? postmortem.timelineSeqs.includes(row.seq), (wanted) => pick(row.seq, wanted)}>
-            <span><Line event={row} /></span>
-          {:else}
-            <input type="checkbox" checked disabled>
-            <span><time>{timeOfDay(moment(row.at))}</time><bdi>{row.description}</bdi> <bdi class="dim">{nameOf(row.actor)}</bdi></span>
-          {/if}
-        </label>
+        {#if 'what' in row}
+          {const { who, did, wrote, all } = $derived(lineOf(row))}
+          <input id="pick-{row.seq}" type="checkbox" data-row
+            bind:checked={() => wishes.get(row.seq) ?? postmortem.timelineSeqs.includes(row.seq), (wanted) => pick(row.seq, wanted)}>
+          <time class="dim">{timeOfDay(moment(row.at))}</time>
+          <label for="pick-{row.seq}">
+            {#if all}<bdi>{wrote}</bdi> <bdi class="dim">{did}</bdi>
+            {:else}<bdi>{who}</bdi> <bdi class="dim">{did}</bdi>{#if wrote}<Markdown text={wrote} />{/if}{/if}
+          </label>
+        {:else}
+          <input id="pick-{row.seq}" type="checkbox" checked disabled>
+          <time class="dim">{timeOfDay(moment(row.at))}</time>
+          <label for="pick-{row.seq}">
+            {#if row.note}<bdi>{row.actorName}</bdi> <span class="dim">added a note to {row.alertId}</span><Markdown text={row.note} />
+            {:else}<bdi>{row.description}</bdi> <bdi class="dim">{row.actorName}</bdi>{/if}
+          </label>
+        {/if}
       </li>
     {/each}
   </ul>
 </section>
 
 <style>
+  li { display: grid; grid-template-columns: auto auto minmax(0, 1fr); gap: var(--s3); padding: .625rem var(--pad); }
   li + li { border-top: 1px solid var(--line); }
+  li:has(:checked) { background: var(--wash); }
   .corrected { text-decoration: line-through; }
-  label { display: flex; gap: var(--s3); padding: .625rem var(--pad); cursor: pointer; }
-  label:has(:checked) { background: var(--wash); }
   input { margin-top: .15em; }
-  label > span { position: relative; min-width: 0; padding-left: 3.25rem; }
-  label :global(time) { position: absolute; left: 0; color: var(--ink-2); }
+  input:enabled ~ label { cursor: pointer; }
 </style>
