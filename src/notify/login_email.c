@@ -2,7 +2,6 @@
 #include "notify/login_email.h"
 
 #include <openssl/crypto.h>
-#include <string.h>
 
 #include "notify/key.h"
 #include "notify/provider_internal.h"
@@ -11,7 +10,6 @@ bool wf_login_email_compose(struct wf_letter *l, struct wf_fate *f)
 {
     const Wf__Page *p = l->delivery->page;
     struct wf_bytes encrypted = {p->encrypted_url.data, p->encrypted_url.len};
-    size_t subject = strcspn(p->text, "\n");
     char url[WF_SECRET_MAX + 1];
     struct wf_err err;
 
@@ -19,10 +17,7 @@ bool wf_login_email_compose(struct wf_letter *l, struct wf_fate *f)
         wf_fate_set(f, WF__OUTCOME__UNREACHABLE, "%s", err.msg);
         return false;
     }
-    l->words =
-        (struct wf_wording){.title = wf_arena_copy(l->arena, p->text, subject),
-                            .text = wf_arena_printf(l->arena, "%s\n\n%s", p->text + subject, url),
-                            .link = ""};
+    l->words.link = wf_arena_text(l->arena, url);
     OPENSSL_cleanse(url, sizeof url);
     return true;
 }

@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/text/utf8.h"
 #include "notify/gsm.h"
+#include "pager/alert_kind.h"
 #include "pager/self_alerts.h"
 
 enum { SPOKEN_MAX = 300 };   // of a title: twenty seconds until the call names its keys
@@ -16,10 +17,16 @@ static bool is_alert(const Wf__Delivery *d)
     return d->page->kind == WF__PAGE_KIND__ALERT && d->alert && d->alert->signal;
 }
 
-// True for a request to join. Self-monitoring alerts for the admins have no service either.
+// True for a request to join.
 static bool by_hand(const Wf__Delivery *d)
 {
-    return !*d->alert->service && !*d->alert->signal->runbook_text;
+    return wf_alert_is_request(d->alert);
+}
+
+// A handoff or a due sitrep has no runbook, and can be neither escalated nor resolved.
+static bool is_duty(const Wf__Delivery *d)
+{
+    return wf_alert_is_incident_duty(d->alert);
 }
 
 static bool is_repeat(const Wf__Page *p)
@@ -56,7 +63,7 @@ const char *wf_message_severity(Wf__AlertSeverity s)
 static const char *headline(struct wf_arena *a, const Wf__Delivery *d)
 {
     const Wf__Alert *al = d->alert;
-    const char *summary = *al->signal->summary ? al->signal->summary : "(no summary was given)";
+    const char *summary = *wf_alert_title(al) ? wf_alert_title(al) : "(no summary was given)";
     const char *name =
         d->service && *d->service->display_name ? d->service->display_name : al->service;
     const char *how = wf_message_severity(al->signal->severity);
@@ -66,11 +73,13 @@ static const char *headline(struct wf_arena *a, const Wf__Delivery *d)
                                                    *al->incident_id ? "join " : "respond",
                                                    al->incident_id, summary)
                                  : wf_arena_printf(a, "%s %s, %s: %s", al->id, name, how, summary);
+    if (is_duty(d) || al->kind == WF__ALERT_KIND__REGION_LOST)
+        one = wf_arena_printf(a, "%s %s: %s", al->id, al->kind_label, summary);
     if (n <= 1)
         return one;
     if (d->page->services > 1)
         return wf_arena_printf(a, "%u services: %u unacknowledged. %s", d->page->services, n, one);
-    if (by_hand(d))
+    if (by_hand(d) || is_duty(d))
         return wf_arena_printf(a, "%u requests to respond. %s", n, one);
     return wf_arena_printf(a, "%s: %u unacknowledged. %s, %s: %s", name, n, al->id, how, summary);
 }
@@ -99,7 +108,7 @@ static const char *own_runbook(struct wf_arena *a, const char *path, const char 
                                  : path;
 }
 
-static const char *runbook(struct wf_arena *a, const Wf__Delivery *d, const char *link)
+const char *wf_message_runbook(struct wf_arena *a, const Wf__Delivery *d, const char *link)
 {
     if (d->page->kind == WF__PAGE_KIND__CLUSTER)
         return own_runbook(a, wf_distress_runbook(d->page->text), link);
@@ -107,7 +116,13 @@ static const char *runbook(struct wf_arena *a, const Wf__Delivery *d, const char
     if (*s->runbook_text && strcmp(s->runbook_text, wf_self_alert_runbook(s->key)) == 0)
         return own_runbook(a, s->runbook_text, link);
     const char *own = *s->runbook_url ? s->runbook_url : s->runbook_text;
-    return *own ? own : d->service && *d->service->runbook_url ? d->service->runbook_url : "none";
+    return *own ? own : d->service ? d->service->runbook_url : "";
+}
+
+static const char *runbook(struct wf_arena *a, const Wf__Delivery *d, const char *link)
+{
+    const char *found = wf_message_runbook(a, d, link);
+    return *found ? found : "none";
 }
 
 static void add(struct wf_arena *a, const char **text, const char *name, const char *value)
@@ -125,7 +140,7 @@ static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d, const c
                *what = by_hand(d)
                            ? wf_arena_printf(a, "%s %s adds responders%s%s: %s", al->id,
                                              al->signal->source, *al->incident_id ? " to " : "",
-                                             al->incident_id, al->signal->summary)
+                                             al->incident_id, wf_alert_title(al))
                            : headline(a, d);
     struct wf_wording w = {
         .text = "", .link = "", .repeat = is_repeat(d->page) && !*d->page->post->message};
@@ -137,18 +152,18 @@ static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d, const c
     else if (al->hold)
         add(a, &w.text, "Suppressed by", al->hold->cause);
     else if (al->state == WF__ALERT_STATE__ACKNOWLEDGED)
-        add(a, &w.text, by_hand(d) ? "Coming" : "Acknowledged by", al->acknowledged_by);
+        add(a, &w.text, by_hand(d) ? "Accepted by" : "Acknowledged by", al->acknowledged_by);
     else
-        add(a, &w.text, "Not acknowledged", wf_arena_printf(a, "watchfire ack %s", al->id));
+        add(a, &w.text, "Status", "not acknowledged");
     for (size_t i = 0; i < al->n_people && i <= NAMES_SHOWN; i++)
         if (al->people[i]->paged_at)
             people = wf_arena_printf(a, "%s%s%s%s", people, *people ? ", " : "",
                                      i < NAMES_SHOWN ? al->people[i]->user : "...",
                                      al->people[i]->unreachable ? " (cannot be reached)" : "");
     add(a, &w.text, "Paged", *people ? people : "nobody");
-    if (!by_hand(d))
+    if (!by_hand(d) && !is_duty(d))
         add(a, &w.text, "Runbook", runbook(a, d, link));
-    add(a, &w.text, by_hand(d) ? "Join" : "Link", al->signal->url);
+    add(a, &w.text, by_hand(d) || is_duty(d) ? "Join" : "Link", al->signal->url);
     return w;
 }
 
@@ -157,12 +172,9 @@ bool wf_message_is_card(const Wf__Delivery *d)
     return d->page->post && d->page->post->card && d->alert && d->alert->signal;
 }
 
-// Says how a reminder is followed.
-static const char *way_to_commander(struct wf_arena *a, const Wf__Delivery *d, const char *link)
+static const char *link_or_console(const char *link)
 {
-    return *link ? link
-                 : wf_arena_printf(a, "watchfire alert ic ALT-%llu",
-                                   (unsigned long long)d->page->alert);
+    return *link ? link : "in the Watchfire console";
 }
 
 struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, const char *link)
@@ -175,7 +187,7 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
                            .repeat = is_repeat(d->page)};
     if (d->page->reminder) {
         w.link = link;
-        add(a, &w.text, "Page the incident commander", way_to_commander(a, d, link));
+        add(a, &w.text, "Page the incident commander", link_or_console(link));
     }
     const char *text = d->page->text;
     const char *body = d->page->kind == WF__PAGE_KIND__REPORT ? strchr(text, '\n') : NULL;
@@ -189,15 +201,26 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
         return wf_message_is_card(d) ? card(a, d, link) : w;
     w.link = link;
     w.urgent = d->alert->urgency != WF__URGENCY__LOW;
-    w.button = by_hand(d) ? "Coming" : "Acknowledge";
+    w.button = by_hand(d) ? "Accept" : "Acknowledge";
     add(a, &w.text, "Why you", text);
-    add(a, &w.text, by_hand(d) ? "Accept or decline" : "Acknowledge",
-        *link ? link : wf_arena_printf(a, "watchfire alert ack %s", d->alert->id));
-    if (!by_hand(d))
+    add(a, &w.text, by_hand(d) ? "Accept or decline" : "Acknowledge", link_or_console(link));
+    if (!by_hand(d) && !is_duty(d))
         add(a, &w.text, "Runbook", runbook(a, d, link));
-    add(a, &w.text, by_hand(d) ? "From" : "Source", d->alert->signal->source);
-    add(a, &w.text, by_hand(d) ? "Join" : "Link", d->alert->signal->url);
+    if (!is_duty(d))
+        add(a, &w.text, by_hand(d) ? "From" : "Source", d->alert->signal->source);
+    add(a, &w.text, by_hand(d) || is_duty(d) ? "Join" : "Link", d->alert->signal->url);
     return w;
+}
+
+void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const Wf__Delivery *d,
+                                 const char *console_url)
+{
+    Wf__PageKind kind = d->page->kind;
+    bool needed = is_alert(d) ? is_duty(d) || !*w->link
+                              : kind == WF__PAGE_KIND__ON_CALL || kind == WF__PAGE_KIND__REMINDER;
+    if (needed && console_url && d->notice && *d->notice->path)
+        add(a, &w->text, d->notice->button,
+            wf_arena_printf(a, "%s%s", console_url, d->notice->path));
 }
 
 // An SMS that is being composed.
@@ -258,14 +281,15 @@ const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char
         links && strncmp(d->address, "+91", 3) != 0 && !(d->provider && d->provider->one_way);
     struct sms m = begin_sms(a, d);
     unsigned n = d->page->reply_code;
-    if (d->page->reminder && !fit(&m, "", way_to_commander(a, d, links ? link : "")))
-        fit(&m, "", way_to_commander(a, d, ""));
+    if (d->page->reminder && !(links && *link && fit(&m, "", link)))
+        fit(&m, "", "Use the Watchfire console.");
     if (links && d->page->kind == WF__PAGE_KIND__CLUSTER)
         fit(&m, "", runbook(a, d, link));
     if (!is_alert(d))
         return m.text;
-    const char *codes = by_hand(d)
-                            ? wf_arena_printf(a, "Reply %ua coming, %ue no", n, n)
+    const char *codes = by_hand(d) ? wf_arena_printf(a, "Reply %ua accept, %ue decline", n, n)
+                        : is_duty(d)
+                            ? wf_arena_printf(a, "Reply %ua ack", n)
                             : wf_arena_printf(a, "Reply %ua ack, %uc close, %ue escalate", n, n, n);
     bool linked = links && *link && squeeze(&m, link);
     if (replies && n && linked)
@@ -278,7 +302,7 @@ const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char
         fit(&m, "Join: ", d->alert->signal->url);
     if (*d->page->text)
         fit(&m, "", m.encode(a, line(a, d->page->text), m.capacity));
-    if (links && !by_hand(d))
+    if (links && !by_hand(d) && !is_duty(d))
         fit(&m, "Runbook: ", runbook(a, d, link));
     return m.text;
 }
@@ -306,7 +330,8 @@ const char *wf_message_spoken_help(struct wf_arena *a, const Wf__Delivery *d, bo
     if (!is_alert(d))
         return more;
     const char *how = !keys        ? "Acknowledge in Watchfire: this call takes no keys."
-                      : by_hand(d) ? "Press 4 if you are coming, 5 if not."
+                      : by_hand(d) ? "Press 4 to accept, 5 to decline."
+                      : is_duty(d) ? "Press 4 to acknowledge, then open the incident in Watchfire."
                                    : "Press 4 to acknowledge, 5 to escalate, 6 to resolve.";
     return wf_arena_printf(a, " Why you: %s. %s%s",
                            line(a, wf_arena_cut(a, d->page->text, SPOKEN_MAX)), how, more);

@@ -13,13 +13,18 @@ struct wf_wording {
     const char *title;  // one line: "ALT-4 Runtime, critical: disk full"
     const char *text;   // lines below it: why you, how to answer, the runbook. May be empty
     const char *link;   // where to answer, or ""
-    const char *button; // "Acknowledge" or "Coming"; NULL: there is nothing to answer
+    const char *button; // "Acknowledge" or "Accept"; NULL: there is nothing to answer
     bool urgent;        // worth waking somebody
     bool repeat;        // an earlier attempt may have arrived, and the title says so
 };
 
 // link is the page's, or "". Requires d->page.
 struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, const char *link);
+// Adds the link to the console, if a person's page needs one. console_url may be NULL.
+void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const Wf__Delivery *d,
+                                 const char *console_url);
+// Returns the runbook of an alert or a CLUSTER page, or "". Watchfire's own are served beside link.
+const char *wf_message_runbook(struct wf_arena *a, const Wf__Delivery *d, const char *link);
 // True if the page shows an alert in a chat channel.
 bool wf_message_is_card(const Wf__Delivery *d);
 // Returns one SMS, with link and reply codes where the country allows them. It is in the GSM

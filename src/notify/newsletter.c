@@ -3,7 +3,7 @@
 
 #include "notify/provider_internal.h"
 #include "pager/bulletin.h"
-#include "pager/match/signal.h"
+#include "pager/postmortem.h"
 
 static const char *link_to(const struct wf_letter *l, const char *what)
 {
@@ -21,37 +21,61 @@ const char *wf_newsletter_way_out(const struct wf_letter *l)
     return l->delivery->newsletter->bulletin ? link_to(l, "unsubscribe") : "";
 }
 
-static const char *line(struct wf_arena *a, const char *name, const char *value)
+static enum wf_email_tone tone(const Wf__Bulletin *b)
 {
-    return *value ? wf_arena_printf(a, "%s: %s\n", name, value) : "";
+    if (b->kind == WF__BULLETIN_KIND__RESOLVED || b->kind == WF__BULLETIN_KIND__COMPLETED)
+        return WF_TONE_GOOD;
+    if (b->level >= WF__STORY_LEVEL__CONFIRMED)
+        return WF_TONE_URGENT;
+    return b->level == WF__STORY_LEVEL__INVESTIGATING ? WF_TONE_WARNING : WF_TONE_INFO;
 }
 
-struct wf_wording wf_newsletter_words(const struct wf_letter *l)
+static void add_postmortem(struct wf_arena *a, struct wf_email *e, const Wf__Bulletin *b)
+{
+    struct wf_postmortem_text text = wf_postmortem_of_bulletin(a, b);
+
+    e->heading = text.title;
+    e->button.text = "Read it on the status page";
+    for (size_t i = 0; i < text.n_sections; i++)
+        e->sections[i] = (struct wf_email_section){text.sections[i].heading,
+                                                   text.sections[i].markdown, WF_EMAIL_MARKDOWN};
+}
+
+// A subscriber has no time zone, so times are in UTC.
+struct wf_email wf_newsletter_email(const struct wf_letter *l)
 {
     static const char when[] = "%e %B %Y, %H:%M UTC";
     const Wf__Newsletter *n = l->delivery->newsletter;
     const Wf__Bulletin *b = n->bulletin;
     struct wf_arena *a = l->arena;
-    struct wf_wording w = {.link = ""};
-    if (b) {
-        w.title = wf_arena_printf(a, "%s: %s", wf_bulletin_word(b->kind), b->title);
-        w.text = wf_arena_printf(
-            a, "\n%s\n\n%s%s%s%s%s\nUnsubscribe: %s", b->body,
-            line(a, "When", wf_bulletin_window(a, b)),
-            line(a, "Components", wf_bulletin_list(a, b->groups, b->n_groups)),
-            line(a, "Posted", wf_bulletin_time(a, when, b->at_ms)),
-            line(a, "Next update by", b->next_ms ? wf_bulletin_time(a, when, b->next_ms) : ""),
-            line(a, "All updates", story_link(l)), wf_newsletter_way_out(l));
-    } else {
-        w.title = wf_arena_printf(a, "Confirm your subscription to %s", n->site);
-        w.text = wf_arena_printf(a,
-                                 "\nOpen this link within a day, and press the button:\n%s\n\n"
-                                 "If you did not request this, you can ignore this email.",
-                                 link_to(l, "confirm"));
-    }
-    w.title = wf_signal_line(a, wf_bulletin_plain(a, w.title), WF_SUMMARY_MAX);
-    w.text = wf_bulletin_plain(a, w.text);
-    return w;
+
+    if (!b)
+        return (struct wf_email){
+            .subject = wf_arena_printf(a, "Confirm your subscription to %s", n->site),
+            .brand = n->site,
+            .badges = {"Subscription"},
+            .heading = "Confirm your subscription",
+            .lead = "You will get an email about each incident and maintenance.",
+            .button = {"Confirm subscription", link_to(l, "confirm")},
+            .note = "The link works for a day. You confirm on the next page.",
+            .why = "If you did not request this, you can ignore this email."};
+    struct wf_email e = {.brand = n->site,
+                         .tone = tone(b),
+                         .badges = {wf_bulletin_word(b->kind)},
+                         .heading = b->title,
+                         .button = {"View all updates", story_link(l)},
+                         .why = wf_arena_printf(a, "You are subscribed to %s.", n->site),
+                         .footer = {"Unsubscribe", wf_newsletter_way_out(l)}};
+    if (b->kind == WF__BULLETIN_KIND__POST_MORTEM)
+        add_postmortem(a, &e, b);
+    else
+        e.sections[0].text = b->body;
+    e.subject = wf_arena_printf(a, "%s: %s", e.badges[0], e.heading);
+    wf_email_fact(&e, "When", wf_bulletin_window(a, b));
+    wf_email_fact(&e, "Components", wf_bulletin_list(a, b->groups, b->n_groups));
+    wf_email_fact(&e, "Posted", wf_bulletin_time(a, when, b->at_ms));
+    wf_email_fact(&e, "Next update by", b->next_ms ? wf_bulletin_time(a, when, b->next_ms) : "");
+    return e;
 }
 
 // NULL for 0.

@@ -4,10 +4,10 @@
 #ifndef WF_NOTIFY_NEWSLETTER_H
 #define WF_NOTIFY_NEWSLETTER_H
 
+#include "notify/email/email.h"
 #include "notify/provider.h"
 
-// Returns subject and text of the mail.
-struct wf_wording wf_newsletter_words(const struct wf_letter *l);
+struct wf_email wf_newsletter_email(const struct wf_letter *l);
 // Returns the link that ends the subscription; "": the page only asks for its confirmation.
 const char *wf_newsletter_way_out(const struct wf_letter *l);
 // Describes the request to a webhook.

@@ -11,6 +11,8 @@
 #include "notify/message.h"
 #include "notify/web_push.h"
 
+struct wf_email;
+
 // What a dispatch is made of.
 struct wf_letter {
     struct wf_arena *arena; // one that does not fail; it gets the dispatch's texts
@@ -20,6 +22,8 @@ struct wf_letter {
     // To send:
     const Wf__Delivery *delivery;
     struct wf_wording words;
+    const struct wf_email *email;       // for the email driver; NULL: it is made from the delivery
+    const char *console_url;            // or NULL
     const char *public_url, *token;     // token NULL: the page has no link
     const char *programs;               // the folder, or NULL
     const struct wf_pager_key *key;     // or NULL

@@ -7,12 +7,13 @@
 
 #include "notify/courier.h"
 #include "notify/login_email.h"
-#include "notify/newsletter.h"
 #include "notify/reports.h"
 #include "notify/twilio.h"
 #include "pager/delivery/channel.h"
 #include "pager/delivery/way.h"
 #include "port/settings.h"
+#include "port/time_zones.h"
+#include "state/delivery_wording.h"
 #include "state/paging.h"
 
 enum {
@@ -226,20 +227,19 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
                           .receipt = "",
                           .delivery = d,
                           .public_url = settings->public_url,
+                          .console_url = settings->console_url,
                           .programs = o->o.programs,
                           .key = o->o.key,
                           .push_tokens = &o->push_tokens,
                           .now = wf_board_time(o->o.port->board)};
     if (d->newsletter) {
         l.token = wf_page_token(o->o.key, d->page->news->subscriber, d->newsletter->key, token);
-        l.words = wf_newsletter_words(&l);
     } else {
         if (o->o.key && l.public_url)
             l.token = wf_page_token(o->o.key, d->page->number, d->page->key, token);
         l.words = wf_message_words(
             l.arena, d, l.token ? wf_arena_printf(l.arena, "%s/a/%s", l.public_url, l.token) : "");
-        if (d->page->kind == WF__PAGE_KIND__ON_CALL && settings->console_url)
-            l.words.text = wf_arena_printf(l.arena, "Schedules: %s/oncall", settings->console_url);
+        wf_message_add_console_link(l.arena, &l.words, d, l.console_url);
     }
     j->carrier = wf_carrier_for(d->provider); // its vendor may have changed while the page waited
     if (d->page->kind != WF__PAGE_KIND__LOGIN || wf_login_email_compose(&l, &f))
@@ -249,6 +249,12 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
     else if (!fly(j, &e, ms))
         give_back(j, WF__OUTCOME__UNREACHABLE, "the node is out of memory, or of threads");
     wf_arena_reset(&o->arena);
+}
+
+static const Wf__Delivery *worded(const struct wf_sender *o, const Wf__Delivery *d)
+{
+    return wf_state_word_delivery(o->o.reader, d, (struct wf_time_zone){.lookup = wf_zone_lookup},
+                                  wf_board_time(o->o.port->board));
 }
 
 // Reads the page again, so that one that has waited says how things stand now.
@@ -273,7 +279,7 @@ static void send_page(struct job *j, int64_t ms)
     else if (wf_pager_key_unseal(j->sender->o.key, a->provider, sealed, secret, &err) != WF_OK)
         give_back(j, WF__OUTCOME__UNREACHABLE, err.msg);
     else
-        compose(j, d, secret, ms);
+        compose(j, worded(j->sender, d), secret, ms);
     OPENSSL_cleanse(secret, sizeof secret);
 }
 

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text/utf8.h"
 #include "proto/time.h"
 
 enum { NAME = 22, BAR = 20, WIDTH = 79, INDENT = 8 };
@@ -42,7 +43,7 @@ static bool is_idle(const Wf__PagerFigures *f)
 static void put_name(struct wf_buf *out, const Wf__PagerFigures *f)
 {
     const char *mark = f->shadow ? " (shadow)" : "";
-    size_t len = strlen(f->name) + strlen(mark);
+    size_t len = wf_utf8_length(f->name, strlen(f->name)) + strlen(mark);
     wf_buf_printf(out, "%s%s%s%*s", f->name, mark, len > NAME ? "\n" : "",
                   len > NAME ? NAME : NAME - (int)len, "");
 }

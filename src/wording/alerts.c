@@ -36,15 +36,10 @@ static const struct own_request {
       "No incident commander has accepted {2}: find a commander yourself"}},
     {WF__ALERT_KIND__SELF_MONITORING,
      {"$: The shifts of $ are known until $ only: is tzdata installed on the nodes?",
-      "The shifts of {2} are planned only until {3:time}: check that tzdata is installed on "
+      "The shifts of {2:schedule} are planned only until {3:time}: check that tzdata is installed "
+      "on "
       "the nodes"}},
 };
-
-static const struct wf_phrase commander_requests[] = {
-    {"* needs a commander for $ of $: *", "{1} needs an incident commander for {2} of {3}: {4}"},
-    {0}};
-
-static const struct wf_phrase self_monitoring[] = {{"*", "{1:trouble}"}, {0}};
 
 static const char *label_of(Wf__AlertKind kind)
 {
@@ -79,8 +74,7 @@ static const char *describe_request(struct wf_audience *to, Wf__Alert *m, const 
     m->kind =
         m->for_commander ? WF__ALERT_KIND__COMMANDER_REQUEST : WF__ALERT_KIND__RESPONDER_REQUEST;
     if (m->for_commander)
-        return wf_phrases_apply(to, commander_requests,
-                                &(struct wf_wording_input){.stored = summary});
+        return wf_phrase_apply(to, "*", "{1:summary}", summary);
     if (!is_own(m))
         return NULL;
     const struct wf_wording_input in = {
@@ -100,9 +94,6 @@ static const char *describe_request(struct wf_audience *to, Wf__Alert *m, const 
 
 void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
 {
-    static const struct wf_phrase probe_details[] = {
-        {"The votes now: watchfire probe show $", "The probe's page has each region's result."},
-        {0}};
     if (!m->signal)
         return;
     const char *summary = m->latest ? m->latest->summary : m->signal->summary, *title = NULL;
@@ -111,12 +102,17 @@ void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
     if (is_own(m) && *m->signal->key) {
         m->kind = starts_with(m->signal->key, "region/") ? WF__ALERT_KIND__REGION_LOST
                                                          : WF__ALERT_KIND__SELF_MONITORING;
-        title = wf_phrases_reword(to, self_monitoring, summary);
+        title = wf_phrase_apply(to, "*", "{1:trouble}", summary);
     } else if (!*m->service) {
         title = describe_request(to, m, summary + strlen(mark));
     } else if (starts_with(m->signal->key, "probe/")) {
-        const char *details = wf_phrases_reword(to, probe_details, m->signal->details);
-        m->details_description = details != m->signal->details ? details : "";
+        const char *details =
+            wf_phrase_apply(to, "The votes now: watchfire probe show $",
+                            "The probe {1:probe} shows each region's result.", m->signal->details);
+        m->details_description = details ? details : "";
+    } else if (starts_with(m->signal->key, "provider/")) {
+        title = wf_phrase_apply(to, "The test of provider $: *",
+                                "The test of provider {1:provider}: {2:test_failure}", summary);
     }
     m->kind_label = label_of(m->kind);
     if (title && *mark)

@@ -1,22 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The texts of notifications, and the replies to them.
+#include "wording/pages.h"
+
+#include <string.h>
+
 #include "wording/rules.h"
 
 static const struct wf_phrase reason[] = {{"*", "{1:reason}"}, {0}};
 
-// News about an alert, for a person or in a chat thread.
-static const struct wf_phrase updates[] = {
-    {"ALT-$ is over (*)", "ALT-{1} is resolved ({2:cause})"},
-    {"ALT-$ comes to nobody", "ALT-{1} now pages nobody"},
-    {"ALT-$ comes to *", "ALT-{1} now pages {2:people}"},
-    {"Its source $ ALT-$", "The integration {1} ALT-{2}"},
-    {"The time-out resolved ALT-$", "The idle timeout resolved ALT-{1}"},
-    {"* is coming for ALT-$", "{1} accepted ALT-{2}"},
-    {"* comes later for ALT-$", "{1} will respond to ALT-{2} later"},
-    {"* cannot come for ALT-$", "{1} declined ALT-{2}"},
-    {"No incident commander comes for *", "No incident commander has accepted {1}"},
-    {0}};
+static const struct wf_phrase updates[] = {{"$ alerts were acknowledged or resolved. *",
+                                            "{1} alerts were acknowledged or resolved. {2:update}"},
+                                           {"*", "{1:update}"},
+                                           {0}};
 
+// Also the refusals that a phone, a chat or the link page shows.
 static const struct wf_phrase replies[] = {
     {"ALT-$ is passed on", "ALT-{1} is escalated"},
     {"$ alerts are passed on", "{1} alerts are escalated"},
@@ -26,32 +23,67 @@ static const struct wf_phrase replies[] = {
     {"Nothing was done: these alerts are reassigned, or have had their answer",
      "Nothing was done: these alerts are reassigned, or you have already responded"},
     {"Nothing was done: replies rest on a revoked access. *",
-     "Nothing was done: replies are suspended. {1}"},
+     "Nothing was done: replies are suspended. Use the console"},
+    {"Nothing was done: no responder has your account in this chat as a contact. *",
+     "Nothing was done: no responder has your account in this chat as a contact method. Add it in "
+     "your profile"},
+    {"*nobody has your account as a verified contact that is on: watchfire contact add $ *",
+     "<{1}>nobody has your account {3} as an enabled contact method. Add it in your profile"},
+    {"*this page cannot be answered any more: *",
+     "<{1}>this page has expired. Use a newer page, or the console"},
+    {"*this contact cannot answer: it was added with an access that is revoked. *",
+     "<{1}>this contact method is suspended, because the credential that added it was revoked. Use "
+     "the console"},
+    {"* was set up with an access that is revoked: answer in the console, *",
+     "this provider is suspended, because the credential that set it up was revoked. Use the "
+     "console"},
+    {"* is already $ by key-$", "{1} is already {2} by its integration"},
+    {"*: an admin * with watchfire user set", "{1}: ask an admin"},
+    {"*: see watchfire *", "{1}"},
+    {"*: watchfire brief $", "{1}"},
+    {"*: watchfire ic loop $", "{1}"},
+    {"* (watchfire *)", "{1}"},
+    {0}};
+
+// One line of the reply to a chat command.
+static const struct wf_phrase chat_lines[] = {
+    {"ALT-$ $, acknowledged by $: *", "ALT-{1} {2:service}, acknowledged by {3:user}: {4:summary}"},
+    {"ALT-$ $, held back: *", "ALT-{1} {2:service}, suppressed: {3:summary}"},
+    {"ALT-$ $, NOT acknowledged: *", "ALT-{1} {2:service}, NOT acknowledged: {3:summary}"},
+    {"On call in $: *", "On call in {1:schedule}: {2:names}"},
+    {"$ is paged", "{1:user} is paged"},
+    {"$ CANNOT be reached", "{1:user} CANNOT be reached"},
+    {"More are open: watchfire *", "More are open: see the console."},
     {0}};
 
 static const struct wf_phrase reminders[] = {
-    {"The post-mortem of $ is yours, and not published: *",
+    {"$ assigned you action item $ of $, due $: *",
+     "{1:user} assigned you an action item of {3}, due {4:day}: {5}"},
+    {"$ assigned you the post-mortem of $: *", "{1:user} assigned you the post-mortem of {2}: {3}"},
+    {"The post-mortem of $ is yours, and not published: *. See watchfire postmortem show $",
      "The post-mortem of {1} is assigned to you, and not published: {2}"},
+    {"Your action is overdue: *. If it is done: watchfire action done $ $",
+     "Your action item of {2} is overdue: {1}"},
     {"Your * does NOT count: the cluster was away, and refuses it now. *",
      "Your {1} does NOT count: it was sent without a quorum and rejected later. {2}"},
-    {"A contact of yours cannot answer pages: it was added with an access that is revoked. Answer "
-     "*",
+    {"A contact of yours cannot answer pages: *",
      "One of your contact methods is suspended, because the credential that added it was revoked. "
-     "Acknowledge {1}"},
-    {"Contacts or providers were set up with an access that is revoked. They get pages, and take "
-     "no "
-     "answers: *",
-     "Contact methods or providers are suspended. Pages still arrive, but cannot be acknowledged: "
-     "{1}"},
+     "Acknowledge in the console"},
+    {"Contacts or providers were set up with an access that is revoked. *",
+     "Contact methods or providers are suspended. Pages still arrive, but cannot be acknowledged"},
     {"*", "{1:notice}"},
     {0}};
 
+static const struct wf_phrase codes[] = {
+    {"Your code is $. Enter it*", "Your code is {1}. Enter it in your profile."}, {0}};
+
+static const struct wf_phrase provider_tests[] = {
+    {"This tests the provider $. There *", "This tests the provider {1:provider}. There {2}"}, {0}};
+
 static const struct wf_phrase notices[] = {{"*", "{1:notice}"}, {0}};
 
-static const struct wf_phrase reports[] = {
-    {"*\nNo more of these mails: watchfire user profile $ --no-reports",
-     "{1}\nTo unsubscribe: watchfire user profile {2} --no-reports"},
-    {0}};
+// Releases before 0.3.0 end a report with shell commands.
+static const struct wf_phrase reports[] = {{"*\nAll of it: watchfire report *", "{1}"}, {0}};
 
 static const struct wf_phrase distress[] = {
     {"Watchfire needs you, says $: *", "Watchfire needs you, says {1}: {2:fault}"}, {0}};
@@ -79,7 +111,22 @@ const char *wf_describe_not_notified(struct wf_audience *to, const Wf__NotNotifi
 
 const char *wf_describe_reply(struct wf_audience *to, const char *text)
 {
-    return wf_phrases_reword(to, replies, text);
+    // The reply to a chat command has several lines, and may quote users' text.
+    return strchr(text, '\n') ? text : wf_phrases_reword(to, replies, text);
+}
+
+const char *wf_describe_chat_reply(struct wf_audience *to, const char *text)
+{
+    const char *reply = "";
+    for (const char *p = text; reply && *p;) {
+        size_t n = strcspn(p, "\n");
+        const char *line = wf_arena_copy(to->arena, p, n);
+        reply = line ? wf_arena_printf(to->arena, "%s%s%s", reply,
+                                       wf_phrases_reword(to, chat_lines, line), p[n] ? "\n" : "")
+                     : NULL;
+        p += n + (p[n] != '\0');
+    }
+    return reply ? reply : text;
 }
 
 const char *wf_describe_delivery(struct wf_audience *to, const char *result)
@@ -103,6 +150,10 @@ static const struct wf_phrase *phrases_of(const Wf__Page *page)
         return reminders;
     case WF__PAGE_KIND__ON_CALL:
         return notices;
+    case WF__PAGE_KIND__CODE:
+        return codes;
+    case WF__PAGE_KIND__SYNTHETIC:
+        return provider_tests;
     case WF__PAGE_KIND__REPORT:
         return reports;
     case WF__PAGE_KIND__CLUSTER:

@@ -27,8 +27,10 @@ static const struct wf_phrase reasons[] = {
     {"step $, *", "step {1}, {2:reason}"},
     {"*, by turns", "{1:reason}, round robin"},
     {"by name", "named directly"},
-    {"in team $", "member of team {1}"},
-    {"nobody came, manager of $", "nobody acknowledged, owner of {1}"},
+    {"in team $", "member of team {1:team}"},
+    {"on call in $", "on call in {1:schedule}"},
+    {"manager of team $", "owner of team {1:team}"},
+    {"nobody came, manager of $", "nobody acknowledged, owner of {1:service}"},
     {"manager of the schedule", "owner of the schedule"},
     {"manager", "owner of the service"},
     {"a commander, and no other comes", "incident commander; nobody else has accepted"},
@@ -37,6 +39,9 @@ static const struct wf_phrase reasons[] = {
     {"called the commander", "paged the incident commander"},
     {"$ calls, *", "requested by {1:user}, {2:reason}"},
     {"$ reassigned it, *", "reassigned by {1:user}, {2:reason}"},
+    {"ALT-$: *", "ALT-{1}: {2:summary}"}, // in an incident's brief
+    {"offered *", "offered the {1:duty} role"},
+    {"holds *", "holds the {1:duty} role"},
     {0}};
 
 // "ada (step 1, by name), bob (step 1, by name) and 3 more"
@@ -49,24 +54,40 @@ static const struct wf_phrase people[] = {
 static const struct wf_phrase names[] = {{"$, *", "{1:user}, {2:names}"}, {"$", "{1:user}"}, {0}};
 
 // Why a step pages nobody.
-static const struct wf_phrase gaps[] = {{"nobody came, and the service has no manager",
-                                         "nobody acknowledged, and the service has no owner"},
-                                        {"nobody is in team $", "the team {1} has no members"},
-                                        {"nobody is by name", "nobody is named"},
-                                        {0}};
+static const struct wf_phrase gaps[] = {
+    {"nobody came, and the service has no manager",
+     "nobody acknowledged, and the service has no owner"},
+    {"nobody is in team $", "the team {1:team} has no members"},
+    {"nobody is by name", "nobody is named"},
+    {"nobody is on call in $", "nobody is on call in {1:schedule}"},
+    {"the service $ pages nobody", "the service {1:service} pages nobody"},
+    {"nobody is manager of team $", "the team {1:team} has no owner"},
+    {"there is no commander rotation (watchfire *)", "there is no commander rotation"},
+    {0}};
+
+// Hold.cause.
+static const struct wf_phrase holds[] = {
+    {"the silence $", "the silence {1:silence}"},
+    {"the maintenance of $", "the maintenance of {1:service}"},
+    {"the wait before paging of $", "the wait before paging of {1:service}"},
+    {"ALT-$ of its dependency $", "ALT-{1} of its dependency {2:service}"},
+    {"ALT-$ of its group in $", "ALT-{1} of its group in {2:service}"},
+    {0}};
 
 // Why an alert restarts its escalation, is resolved, or is in doubt.
 static const struct wf_phrase causes[] = {
-    {"* holds it back no longer", "{1} no longer suppresses it"},
+    {"* holds it back no longer", "{1:hold} no longer suppresses it"},
     {"its acknowledgement has ended", "its acknowledgement or snooze has expired"},
     {"its policy has changed", "its escalation policy has changed"},
     {"it was over, and has fired anew", "it was resolved, and has fired again"},
     {"it was sent in other words, too", "it was also sent with a different summary or labels"},
     {"an incident needs its people", "an incident needs its responders"},
-    {"it has fired anew, and goes to $", "it has fired again, and is routed to {1}"},
-    {"it is worse now, and goes to $", "its severity has increased, and it is routed to {1}"},
+    {"it has fired anew, and goes to $", "it has fired again, and is routed to {1:service}"},
+    {"it is worse now, and goes to $",
+     "its severity has increased, and it is routed to {1:service}"},
     {"its cause is settled", "it is no longer needed"},
     {"$ has taken command of $", "{1:user} has taken command of {2}"},
+    {"$ has room again", "{1:service} has room again"},
     {"a new call follows", "a new request replaces it"},
     {"a newer one takes its place", "a newer alert replaces it"},
     {"the node goes on, or is down", "the node is no longer stalled, or is down"},
@@ -83,6 +104,19 @@ static const struct wf_phrase causes[] = {
      "was sent by {1:user} with a credential that is now revoked"},
     {"ALT-$ is over (*)", "ALT-{1} is resolved ({2:cause})"},
     {"Its source resolved $", "the integration resolved {1}"},
+    {0}};
+
+// News about an alert, for a person or in a chat thread.
+static const struct wf_phrase updates[] = {
+    {"ALT-$ is over (*)", "ALT-{1} is resolved ({2:cause})"},
+    {"ALT-$ comes to nobody", "ALT-{1} now pages nobody"},
+    {"ALT-$ comes to *", "ALT-{1} now pages {2:people}"},
+    {"Its source $ ALT-$", "The integration {1} ALT-{2}"},
+    {"The time-out resolved ALT-$", "The idle timeout resolved ALT-{1}"},
+    {"* is coming for ALT-$", "{1} accepted ALT-{2}"},
+    {"* comes later for ALT-$", "{1} will respond to ALT-{2} later"},
+    {"* cannot come for ALT-$", "{1} declined ALT-{2}"},
+    {"No incident commander comes for *", "No incident commander has accepted {1}"},
     {0}};
 
 // What a notification is about.
@@ -102,13 +136,13 @@ static const struct wf_phrase pages[] = {
 
 // What became of a notification. A provider's own words follow in parentheses.
 static const struct wf_phrase deliveries[] = {
-    {"$ is asked*", "being sent through {1}<{2}>"},
-    {"$ has taken it*", "accepted by {1}<{2}>"},
-    {"$ delivered it*", "delivered by {1}<{2}>"},
-    {"$ was not reached*", "{1} was unreachable<{2}>"},
-    {"$ may have it*", "no confirmation from {1}<{2}>"},
-    {"$ cannot take it now*", "{1} is temporarily unavailable<{2}>"},
-    {"$ has failed*", "failed at {1}<{2}>"},
+    {"$ is asked*", "being sent through {1:provider}<{2}>"},
+    {"$ has taken it*", "accepted by {1:provider}<{2}>"},
+    {"$ delivered it*", "delivered by {1:provider}<{2}>"},
+    {"$ was not reached*", "{1:provider} was unreachable<{2}>"},
+    {"$ may have it*", "no confirmation from {1:provider}<{2}>"},
+    {"$ cannot take it now*", "{1:provider} is temporarily unavailable<{2}>"},
+    {"$ has failed*", "failed at {1:provider}<{2}>"},
     {"not needed any more", "cancelled, no longer needed"},
     {"dropped, the contact is disabled or gone",
      "cancelled, the contact method is disabled or deleted"},
@@ -116,10 +150,14 @@ static const struct wf_phrase deliveries[] = {
 
 // Messages that are both sent to a person and recorded.
 static const struct wf_phrase notices[] = {
-    {"On call in $ now: *. No longer: *", "On call in {1} now: {2:names}. No longer: {3:names}"},
-    {"On call in $ now: *", "On call in {1} now: {2:names}"},
+    {"On call in $ now: *. No longer: *",
+     "On call in {1:schedule} now: {2:names}. No longer: {3:names}"},
+    {"On call in $ now: *", "On call in {1:schedule} now: {2:names}"},
     {"$'s * does NOT count: it rests on a revoked access. *",
-     "{1:user}'s {2} does NOT count: it depends on a revoked credential. {3}"},
+     "{1:user}'s {2} does NOT count: it depends on a revoked credential. Use the console"},
+    {"$ has left. *", "{1:user} has left. {2}"},
+    {"Too much at once, $ more not shown here: see watchfire overview",
+     "Too much at once, {1} more not shown here: see the dashboard"},
     {0}};
 
 static const struct wf_phrase sessions[] = {
@@ -149,25 +187,66 @@ static const struct wf_phrase duties[] = {
 static const struct wf_phrase troubles[] = {
     {"Region $ is lost: *", "Watchfire has lost the region {1}: {2}"},
     {"$ of $ is urgent and reaches nobody. See watchfire *",
-     "{1} of {2} is urgent and reaches nobody. Check its escalation policy and who is on call"},
+     "{1} of {2:service} is urgent and reaches nobody. Check its escalation policy and who is on "
+     "call"},
+    {"Service $ is full: *", "Service {1:service} is full: it has too many open alerts, so new "
+                             "alerts are rejected and page nobody. Resolve some alerts"},
+    {"Integration key $ of service $ has exceeded *",
+     "The integration {1:integration} of service {2:service} has exceeded {3}"},
+    {"Routing key $ has sent too much today, * watchfire key create $",
+     "The integration {1:integration} of service {3:service} has exceeded its daily quota, so its "
+     "alerts page nobody. Create a new key"},
+    {"A sender still uses the integration key $ (*) of the deleted service *",
+     "A sender still uses the integration key {2} of the deleted service {3}"},
+    {"An update for $ $ could not be delivered *",
+     "An update for {?1=webhook}webhook {2:webhook} could not be delivered {3}"},
+    {"An update for $ $ could not be delivered *",
+     "An update for {1} {2:stakeholder} could not be delivered {3}"},
+    {"* subscribers fails (provider $)",
+     "Email to status page subscribers fails (provider {2:provider})"},
+    {"Spooled * (*), and *: see watchfire log show*",
+     "Spooled {1} ({2}), and {3}: see the event log<{4}>"},
+    {"The certificate of node $ ends soon, and senders then cannot reach it: watchfire *",
+     "The certificate of node {1} expires soon: renew it, or clients will be unable to connect"},
+    {"*: see watchfire *", "{1}"},
     {0}};
 
-// An alert's summary where it is quoted without the alert. wording/alerts.c has the titles.
+// Why a provider's scheduled test has failed.
+static const struct wf_phrase test_failures[] = {
+    {"nobody on call in $ has a contact on its channel",
+     "nobody on call in {1:schedule} has a contact method on its channel"},
+    {0}};
+
+// An alert's summary where it is quoted without the alert, and maybe cut. wording/alerts.c has the titles.
 static const struct wf_phrase summaries[] = {
-    {"* offers you *. To take it: watchfire *", "{1} offers the {2:duty} role"},
-    {"* claims *. To keep it: watchfire *", "{1} is taking over the {2:duty} role"},
+    {"* offers you *. To take it:*", "{1} offers the {2:duty} role"},
+    {"* claims *. To keep it:*", "{1} is taking over the {2:duty} role"},
     {"*Nobody of the rotation takes over. Find somebody: watchfire *",
      "<{1}>Nobody has accepted the handoff"},
     {"*A sitrep is due: watchfire sitrep post $", "<{1}>A sitrep is due for {2}"},
+    {"* needs a commander for $ of $: *",
+     "{1} needs an incident commander for {2} of {3:service}: {4}"},
     {"*", "{1:trouble}"},
     {0}};
 
-const struct wf_phrase_list wf_phrase_lists[] = {{"noun", nouns},         {"role", roles},
-                                                 {"channel", channels},   {"reason", reasons},
-                                                 {"people", people},      {"names", names},
-                                                 {"gap", gaps},           {"cause", causes},
-                                                 {"page", pages},         {"delivery", deliveries},
-                                                 {"notice", notices},     {"session", sessions},
-                                                 {"resource", resources}, {"fault", cluster_faults},
-                                                 {"duty", duties},        {"trouble", troubles},
-                                                 {"summary", summaries},  {0}};
+const struct wf_phrase_list wf_phrase_lists[] = {{"noun", nouns},
+                                                 {"role", roles},
+                                                 {"channel", channels},
+                                                 {"reason", reasons},
+                                                 {"people", people},
+                                                 {"names", names},
+                                                 {"gap", gaps},
+                                                 {"cause", causes},
+                                                 {"page", pages},
+                                                 {"delivery", deliveries},
+                                                 {"notice", notices},
+                                                 {"session", sessions},
+                                                 {"resource", resources},
+                                                 {"fault", cluster_faults},
+                                                 {"duty", duties},
+                                                 {"trouble", troubles},
+                                                 {"summary", summaries},
+                                                 {"hold", holds},
+                                                 {"update", updates},
+                                                 {"test_failure", test_failures},
+                                                 {0}};

@@ -13,6 +13,7 @@
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
+#include "wording/times.h"
 
 enum {
     CAPTURES = 6,              // capture 0 is the @
@@ -152,6 +153,18 @@ static void put_time(struct writer *w, struct slice rfc3339)
     w->to->has_time = true;
 }
 
+// Turns it into "30 Dec".
+static void put_day(struct writer *w, struct slice rfc3339)
+{
+    char text[WF_RFC3339_SIZE];
+    wf_unix_ms at;
+    const char *day = copy(text, sizeof text, rfc3339) && wf_rfc3339_parse(text, &at) == WF_OK
+                          ? wf_describe_time(w->to, at, WF_TIME_DAY)
+                          : NULL;
+    struct slice shown = day ? slice_of(day) : rfc3339;
+    wf_buf_append(w->out, shown.p, shown.n);
+}
+
 static void put_filtered(struct writer *w, struct slice value, struct slice filter)
 {
     if (filter.n == 0) {
@@ -160,6 +173,8 @@ static void put_filtered(struct writer *w, struct slice value, struct slice filt
         put_name(w, kind_of(filter), value);
     } else if (equals(filter, "time")) {
         put_time(w, value);
+    } else if (equals(filter, "day")) {
+        put_day(w, value);
     } else if (equals(filter, "lower")) {
         for (const char *c = value.p; c < value.p + value.n; c++)
             wf_buf_putc(w->out, (char)(*c >= 'A' && *c <= 'Z' ? *c - 'A' + 'a' : *c));

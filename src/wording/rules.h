@@ -12,7 +12,7 @@
 //     {1}            the first $ or * of `stored`
 //     {actor}        who did it
 //     {title}        a field of the subject, such as Event.declared; {/seq} is one of the event
-//     {owner:user}   a value through a filter: user, time, lower, or a list in wf_phrase_lists
+//     {owner:user}   a value through a filter: user, time, day, lower, or a list in wf_phrase_lists
 //     {1:service}    an ID as its display name. Also team, schedule, policy, route, probe, heartbeat,
 //                    vital, provider, integration, stakeholder, webhook, checklist, silence,
 //                    maintenance and site
@@ -53,6 +53,14 @@ const char *wf_phrases_apply(struct wf_audience *to, const struct wf_phrase *phr
 // The same for a text without fields. Returns that text if no rule applies.
 const char *wf_phrases_reword(struct wf_audience *to, const struct wf_phrase *phrases,
                               const char *stored);
+
+// Applies a single rule to a text without fields. NULL if it does not apply.
+static inline const char *wf_phrase_apply(struct wf_audience *to, const char *format,
+                                          const char *shown, const char *stored)
+{
+    return wf_phrases_apply(to, (const struct wf_phrase[]){{format, shown}, {0}},
+                            &(struct wf_wording_input){.stored = stored});
+}
 
 // Returns the current display name of the person or service account that caused the event, or NULL.
 const char *wf_actor_name(struct wf_audience *to, const Wf__Event *e);

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "base/text/zone_name.h"
 
@@ -25,44 +24,14 @@ int wf_zones_version(char out[WF_ZONES_VERSION_SIZE], struct wf_err *err)
                                   path);
 }
 
-// GLib would also read any other file, and rules like "EST5EDT4" that are no place.
-static bool is_place(const char *name)
-{
-    char path[512];
-    struct stat st;
-    if (name[strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_+-/")] ||
-        (!strchr(name, '/') && strcmp(name, "UTC") != 0) || *name == '/' ||
-        strncmp(name, "right/", 6) == 0 || strncmp(name, "posix/", 6) == 0)
-        return false;
-    int n = snprintf(path, sizeof path, "%s/%s", wf_zone_directory(), name);
-    return n < (int)sizeof path && stat(path, &st) == 0 && S_ISREG(st.st_mode);
-}
-
-GTimeZone *wf_zone_hold(const char *name)
-{
-    return is_place(name) ? g_time_zone_new_identifier(name) : NULL;
-}
-
 static int interval_at(GTimeZone *tz, int64_t second)
 {
     return g_time_zone_find_interval(tz, G_TIME_TYPE_UNIVERSAL, second);
 }
 
-static bool lookup(const char *name, wf_unix_ms at, int64_t *offset_ms,
-                   char abbreviation[WF_ZONE_ABBREVIATION_SIZE])
-{
-    g_autoptr(GTimeZone) tz = wf_zone_hold(name);
-    if (!tz)
-        return false;
-    int interval = interval_at(tz, at / 1000);
-    *offset_ms = (int64_t)g_time_zone_get_offset(tz, interval) * 1000;
-    g_strlcpy(abbreviation, g_time_zone_get_abbreviation(tz, interval), WF_ZONE_ABBREVIATION_SIZE);
-    return true;
-}
-
 struct wf_time_zone wf_zone_named(const char *name)
 {
-    return (struct wf_time_zone){name, lookup};
+    return (struct wf_time_zone){name, wf_zone_lookup};
 }
 
 // The first second from low on that is in that interval or a later one; high is.

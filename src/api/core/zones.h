@@ -8,6 +8,7 @@
 
 #include "base/result.h"
 #include "pager/time/zone.h"
+#include "port/time_zones.h"
 #include "wording/describe.h"
 
 enum { WF_ZONES_VERSION_SIZE = 16 };
@@ -20,9 +21,6 @@ int wf_zones_version(char out[WF_ZONES_VERSION_SIZE], struct wf_err *err);
 // there is none.
 int wf_zone_read(const char *name, wf_unix_ms from, wf_unix_ms until, struct wf_zone *out,
                  struct wf_err *err);
-
-// Keeps a zone in memory until g_time_zone_unref(), which makes reading it again quick. NULL if there is none.
-struct _GTimeZone *wf_zone_hold(const char *name);
 
 // Returns the zone with that name for wording/describe.h. The name is borrowed.
 struct wf_time_zone wf_zone_named(const char *name);

@@ -12,6 +12,7 @@
 #include "port/settings.h"
 #include "replies/callback.h"
 #include "state/paging.h"
+#include "wording/describe.h"
 
 static const char xml[] = "text/xml; charset=utf-8";
 
@@ -244,7 +245,9 @@ static void end_key(struct wf_visit *v, const struct wf_err *err)
         gather(v, wf_exchange_query(v->http->ex),
                "<Say>Your answer is not confirmed. Press the key again.</Say>");
     else if (err)
-        say(out, wf_arena_printf(v->arena, "Nothing was done: %s", err->msg));
+        say(out,
+            wf_arena_printf(v->arena, "Nothing was done: %s",
+                            wf_describe_reply(&(struct wf_audience){.arena = v->arena}, err->msg)));
     else if (v->note == done)
         say(out, wf_link_said(v));
     else if (v->note == leaving)

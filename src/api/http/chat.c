@@ -7,9 +7,11 @@
 
 #include "api/http/link.h"
 #include "api/services/vitals.h"
+#include "markdown/markdown.h"
 #include "proto/names.h"
 #include "replies/button.h"
 #include "replies/slash.h"
+#include "state/delivery_wording.h"
 #include "state/paging.h"
 
 // Checks that the provider's chat has sent the body. The proof is the second word of its secret.
@@ -73,13 +75,18 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     return wf_visit_add(v, WF__COMMAND__REQUEST_BUTTON, &c, 1, err);
 }
 
+static const char *refusal(struct wf_visit *v, const struct wf_err *err)
+{
+    return wf_describe_reply(&(struct wf_audience){.arena = v->arena}, err->msg);
+}
+
 static void end(struct wf_visit *v, const struct wf_err *err)
 {
     bool forged = err && (err->code == WF_NOT_FOUND || err->code == WF_UNAUTHENTICATED);
     // A chat shows the text of a response only if its status is 200.
     bool restricted = err && wf_reason_is(err->reason, WF_WHY_TEAM_RESTRICTED);
     wf_button_answer(&v->api->scratch, forged    ? "the button is not known, or not signed"
-                                       : err     ? err->msg
+                                       : err     ? refusal(v, err)
                                        : v->note ? v->note
                                                  : wf_link_said(v));
     wf_visit_reply(v->api, v->http,
@@ -126,11 +133,25 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
                        : rc;
 }
 
+// Below its first line, a sitrep is Markdown.
+static const char *without_markdown(struct wf_visit *v, const char *text)
+{
+    const char *body = strncmp(text, "Sitrep ", strlen("Sitrep ")) == 0 ? strchr(text, '\n') : NULL;
+    WF_SCOPED_BUF(plain, WF_MARKDOWN_OUTPUT_MAX(strlen(text)));
+    if (!body)
+        return text;
+    wf_markdown_plain(&plain, body + 1);
+    return plain.failed ? text
+                        : wf_arena_printf(v->arena, "%.*s\n%s", (int)(body - text), text,
+                                          wf_buf_text(&plain));
+}
+
 // The state does not know the product's health: that is worked out here, when somebody asks.
 static const char *said(struct wf_visit *v)
 {
     Wf__VitalReading *all[WF_VITALS_MAX];
-    const char *text = wf_link_said(v);
+    const char *text =
+        without_markdown(v, wf_state_word_chat_reply(v->api->reader, v->arena, wf_link_said(v)));
     struct wf_err err;
     size_t n;
     if (!v->note || wf_vitals_read(v->api, v->arena, all, &n, &err) != WF_OK)
@@ -159,7 +180,7 @@ static void end_command(struct wf_visit *v, const struct wf_err *err)
                     : err->code == WF_UNAVAILABLE
                         ? "The cluster does not answer, so this may or may not be done. An alert's "
                           "buttons, and the link in its page, work without a quorum."
-                        : wf_arena_printf(v->arena, "Nothing was done: %s", err->msg));
+                        : wf_arena_printf(v->arena, "Nothing was done: %s", refusal(v, err)));
     wf_visit_reply(v->api, v->http, 200, "application/json");
 }
 

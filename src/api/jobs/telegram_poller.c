@@ -104,7 +104,9 @@ static const char *result_text(struct wf_arena *a, struct wf_bytes packed)
 {
     const Wf__Result *r = wf_arena_unpack(a, &wf__result__descriptor, packed.len, packed.data);
     if (!r || r->code != WF_OK)
-        return r && r->n_messages > 0 ? r->messages[0] : try_again;
+        return r && r->n_messages > 0
+                   ? wf_describe_reply(&(struct wf_audience){.arena = a}, r->messages[0])
+                   : try_again;
     const Wf__AnswerResult *answer =
         wf_arena_unpack(a, &wf__answer_result__descriptor, r->response.len, r->response.data);
     return answer && *answer->text

@@ -65,8 +65,6 @@ static void send_test(struct test *t, Wf__Delivery *d)
     struct wf_err err;
     d->page->key =
         wf_arena_printf(&t->arena, "%s%llu", api->id_prefix, (unsigned long long)api->id_next++);
-    d->page->text = wf_arena_printf(&t->arena, "Watchfire test from %s: the provider %s works",
-                                    d->page->user, d->provider->name);
     d->page->attempts[0]->node = api->o.node;
     const struct wf_letter l = {.arena = &t->arena,
                                 .provider = d->provider,
@@ -75,6 +73,7 @@ static void send_test(struct test *t, Wf__Delivery *d)
                                 .delivery = d,
                                 .words = wf_message_words(&t->arena, d, ""),
                                 .public_url = wf_settings_now()->public_url,
+                                .console_url = wf_settings_now()->console_url,
                                 .programs = api->o.programs,
                                 .key = api->o.pager_key,
                                 .now = wf_api_time(api)};

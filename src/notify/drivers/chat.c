@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "notify/chat_message.h"
+#include "pager/alert_kind.h"
 #include "pager/match/signal.h"
 
 static const char slack_url[] = "https://slack.com";
@@ -47,7 +48,8 @@ static json_t *attachments(const struct wf_letter *l, bool heard)
     json_t *actions = json_array();
     heard = heard && l->token && !l->provider->one_way && !over;
     if (heard && (call || !taken))
-        json_array_append_new(actions, button(l, "ack", call ? "Coming" : "Acknowledge"));
+        json_array_append_new(actions,
+                              button(l, "ack", wf_alert_is_request(a) ? "Accept" : "Acknowledge"));
     if (heard && !call)
         json_array_append_new(actions, button(l, "resolve", "Resolve"));
     return json_pack("[{ss ss ss ss so}]", "color",

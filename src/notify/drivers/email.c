@@ -4,13 +4,14 @@
 #include <string.h>
 #include <time.h>
 
+#include "notify/email/page.h"
 #include "notify/newsletter.h"
 #include "notify/provider_internal.h"
-#include "pager/bulletin.h"
 #include "pager/delivery/mail_address.h"
+#include "pager/match/signal.h"
 
 // Bytes that fit a line of 76 as base64: in the body, and as a word of the subject (RFC 2047).
-enum { LINE = 57, WORD = 39, SUBJECT_MAX = 200 };
+enum { LINE = 57, WORD = 39, SUBJECT_MAX = 4 * WF_SUBJECT_CHARACTERS };
 
 static bool is_ascii(const char *s)
 {
@@ -33,27 +34,41 @@ static const char *header_text(const struct wf_letter *l, const char *text, cons
     return out;
 }
 
-// The details are quoted, so that none of their lines passes for one of ours.
-static const char *body(const struct wf_letter *l)
+// The boundary cannot occur in base64.
+#define BOUNDARY "=_watchfire"
+
+static const char *part(const struct wf_letter *l, const char *type, const char *text)
 {
-    const char *details = l->words.button ? l->delivery->alert->signal->details : "";
-    details = wf_letter_escape(l, details, "\r\n", (const char *const[]){"", "\n> "});
-    const char *s =
-        wf_arena_printf(l->arena, "%s%s%s\n", wf_letter_text(l), *details ? "\n\n> " : "", details);
-    s = wf_letter_escape(l, s, "\n", (const char *const[]){"\r\n"});
+    const char *s = wf_letter_escape(l, text, "\n", (const char *const[]){"\r\n"});
     char *out = wf_arena_calloc(l->arena, strlen(s) / LINE + 1, 80), *to = out;
+    if (!*s)
+        return "";
     for (size_t n; (n = strnlen(s, LINE)) > 0; s += n) {
         to += EVP_EncodeBlock((uint8_t *)to, (const uint8_t *)s, (int)n);
         to = stpcpy(to, "\r\n");
     }
-    return out;
+    return wf_arena_printf(l->arena,
+                           "--" BOUNDARY "\r\nContent-Type: text/%s; charset=utf-8\r\n"
+                           "Content-Transfer-Encoding: base64\r\n\r\n%s",
+                           type, out);
+}
+
+static const char *sender_name(const struct wf_letter *l, const struct wf_email *m,
+                               const char *configured)
+{
+    const char *name = wf_email_has(m->brand) ? m->brand : *configured ? configured : "Watchfire";
+    if (wf_email_has(m->sender))
+        name = wf_arena_printf(l->arena, "%s via %s", m->sender, name);
+    return header_text(l, wf_signal_line(l->arena, name, SUBJECT_MAX), "()<>[]:;@\\,.\"");
 }
 
 // All mails of an alert answer the same mail, which was never sent. The time tells the alert from
 // one with its number before a restore. An incident's alerts and calls have one above it in common.
-static const char *thread(const struct wf_letter *l, const char *domain)
+static const char *thread(const struct wf_letter *l, const struct wf_email *m, const char *domain)
 {
     const Wf__Alert *a = l->delivery->alert;
+    if (m->thread)
+        return wf_arena_printf(l->arena, "References: <%s%s>\r\n", m->thread, domain);
     if (!a || !a->triggered_at)
         return "";
     const char *id = wf_arena_printf(l->arena, "<%s.%lld%s>", a->id,
@@ -124,9 +139,6 @@ static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
     const Wf__Provider *p = l->provider;
     const Wf__Newsletter *news = l->delivery->newsletter;
     struct wf_mail_address from = wf_mail_address_parse(l->arena, p->sender);
-    const char *name = news         ? wf_bulletin_plain(l->arena, news->site)
-                       : *from.name ? from.name
-                                    : "Watchfire";
     const char *to = l->delivery->address, *domain = strrchr(from.address, '@');
     char date[64];
     struct tm tm = {0};
@@ -143,14 +155,20 @@ static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
     e->knock = false;
     e->to = to;
     log_in(l, e);
+    const struct wf_email m = l->email ? *l->email
+                              : news   ? wf_newsletter_email(l)
+                                       : wf_page_email(l);
     e->body = wf_arena_printf(
         l->arena,
         "Date: %s\r\nFrom: %s <%s>\r\nTo: <%s>\r\nSubject: %s\r\nMessage-ID: <%s%s>\r\n%s"
         "Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
-        "Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n%s",
-        date, header_text(l, name, "()<>[]:;@\\,.\""), from.address, to,
-        header_text(l, l->words.title, ""), wf_letter_percent(l, l->delivery->page->key), domain,
-        news ? way_out(l) : thread(l, domain), body(l));
+        "Content-Type: multipart/alternative; boundary=\"" BOUNDARY "\"\r\n\r\n%s%s--" BOUNDARY
+        "--\r\n",
+        date, sender_name(l, &m, from.name), from.address, to,
+        header_text(l, wf_email_subject(l->arena, &m), ""),
+        wf_letter_percent(l, l->delivery->page->key), domain,
+        news ? way_out(l) : thread(l, &m, domain), part(l, "plain", wf_email_text(l->arena, &m)),
+        part(l, "html", wf_email_html(l->arena, &m)));
 }
 
 // True if the reply's enhanced status code (RFC 3463) says: unknown, disabled or full mailbox.

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "notify/chat_message.h"
+#include "pager/alert_kind.h"
 
 enum { TEXT_MAX = 4096 };
 
@@ -51,8 +52,9 @@ static json_t *keyboard(const struct wf_letter *l)
         add_button(l, row, WF__ANSWER__ACKNOWLEDGE, personal ? l->words.button : "Acknowledge");
     if (!invitation)
         add_button(l, row, WF__ANSWER__RESOLVE, "Resolve");
-    if (personal)
-        add_button(l, row, WF__ANSWER__ESCALATE, invitation ? "Decline" : "Escalate");
+    if (personal && !wf_alert_is_incident_duty(d->alert))
+        add_button(l, row, WF__ANSWER__ESCALATE,
+                   wf_alert_is_request(d->alert) ? "Decline" : "Escalate");
     return json_pack("{s[o]}", "inline_keyboard", row);
 }
 

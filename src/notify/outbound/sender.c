@@ -117,6 +117,7 @@ static void send_job(struct slot *slot, struct wf_outbound_job *job)
                           .provider = job->provider,
                           .secret = secret,
                           .receipt = "",
+                          .console_url = wf_settings_now()->console_url,
                           .key = s->o.key,
                           .now = wf_board_time(s->o.port->board)};
     struct wf_fate *f = &slot->fate;

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "pager/bulletin.h"
 #include "pager/delivery/channel.h"
 #include "pager/event_type.h"
 #include "state/auth/grants.h"
@@ -93,9 +94,24 @@ static void choose_email_provider(struct wf_db *db, struct wf_arena *a, struct w
     job->other_providers = job->row.attempts + 1 < n;
 }
 
+static void read_names(struct wf_db *db, struct wf_arena *a, struct wf_outbound_job *job)
+{
+    const Wf__Incident *inc = job->about.incident;
+    const Wf__Actor *by = job->about.event->actor;
+    size_t n = inc ? inc->n_services : 0;
+    const char **names = wf_arena_calloc(a, n + 1, sizeof *names);
+
+    for (size_t i = 0; i < n; i++)
+        names[i] = wf_display_name_of(db, a, "service", inc->services[i]);
+    job->services = wf_bulletin_list(a, names, n);
+    job->actor =
+        by && by->kind == WF__ACTOR_KIND__USER ? wf_display_name_of(db, a, "user", by->name) : "";
+}
+
 static void read_stakeholder(struct wf_db *db, struct wf_arena *a, struct wf_outbound_job *job)
 {
     job->stakeholder = (void *)wf_thing_find(db, a, &wf_kind_stakeholder, job->row.of.name);
+    read_names(db, a, job);
     if (job->stakeholder && job->about.incident && job->about.event->seq == job->row.seq)
         job->link_holder = wf_update_link_holder(db, a, job->stakeholder, job->row.seq);
     if (strcmp(job->row.lane, WF_LANE_EMAIL) == 0) {

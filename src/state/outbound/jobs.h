@@ -23,6 +23,8 @@ struct wf_outbound_job {
     const Wf__Stakeholder *stakeholder; // NULL for a webhook
     uint64_t link_holder; // see state/outbound/update_link.h; 0: the update links to the console
 
+    const char *actor, *services; // for a stakeholder: display names, or ""
+
     struct wf_outbound_secret {
         const char *slot; // see state/outbound/webhook.h
         struct wf_bytes sealed;

@@ -82,7 +82,8 @@ static const char *names(struct wf_op *op, const Wf__Shift *s, const char *betwe
     return text;
 }
 
-void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text)
+static void tell_user(struct wf_op *op, const char *user, Wf__PageKind kind, const char *about,
+                      const char *text)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
     size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0;
@@ -90,8 +91,19 @@ void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, cons
     while (i < n && (all[i]->no_updates || wf_channel_of(all[i]->channel)->spoken))
         i++;
     if (i < n)
-        wf_outbox_notice(op, all[i], kind, "", text);
+        wf_outbox_notice(op, all[i], kind, about, text);
     op->work++;
+}
+
+void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text)
+{
+    tell_user(op, user, kind, "", text);
+}
+
+void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *schedule,
+                               const char *text)
+{
+    tell_user(op, user, WF__PAGE_KIND__ON_CALL, schedule, text);
 }
 
 void wf_notices_warn(struct wf_op *op, const char *user, const char *text)

@@ -21,6 +21,9 @@ void wf_notices_fall_due(struct wf_op *op, const char *schedule);
 
 // Sends a text to the user's first contact that takes updates and is no phone call, if there is one.
 void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text);
+// The same for a change of shifts. The message links to the schedule.
+void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *schedule,
+                               const char *text);
 // Sends a text that the user must get: to each contact that is no phone call, or else by a call.
 void wf_notices_warn(struct wf_op *op, const char *user, const char *text);
 

@@ -747,13 +747,16 @@ void wf_outbox_say(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, co
     wf_outbox_send(op, p, kind == WF__PAGE_KIND__REPLY ? "" : tests_of(op, c->user), op->time);
 }
 
-void wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
-                      const char *provider, const char *text)
+void wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *about,
+                      const char *text)
 {
     enum { HOUR_MS = 3600000 };
     Wf__Page *p = wf_outbox_new(op, c, kind);
 
-    p->provider = provider;
+    if (kind != WF__PAGE_KIND__ON_CALL)
+        p->provider = about;
+    else if (wf_has_schema(op, WF_SCHEMA_4))
+        p->schedule = about;
     p->text = text;
     op->work++;
     if (wf_db_int(&op->s->db, 0,

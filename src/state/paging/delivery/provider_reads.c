@@ -6,6 +6,7 @@
 #include "pager/delivery/channel.h"
 #include "pager/normalize.h"
 #include "proto/arena.h"
+#include "state/core/display_names.h"
 #include "state/core/reader.h"
 #include "state/core/things.h"
 #include "state/paging/delivery/contacts.h"
@@ -73,6 +74,9 @@ int wf_state_test_delivery(struct wf_state_reader *r, const Wf__TestProviderRequ
     d->page->kind = WF__PAGE_KIND__SYNTHETIC; // not urgent: nobody could stop it ringing
     d->page->channel = d->provider->channel;
     d->page->user = user;
+    d->page->text = wf_arena_printf(a, "Watchfire test from %s: the provider %s works",
+                                    wf_display_name_of(r->db, a, "user", user),
+                                    wf_display_name_of(r->db, a, "provider", q->name));
     d->page->attempts = wf_arena_grow(a, NULL, d->page->n_attempts++, attempt);
     attempt->provider = d->provider->name;
     return wf_reader_end(r, begun, choose_recipient(r, user, d, err), err);

@@ -48,10 +48,10 @@ static const char *local_time(const struct context *c, const Google__Protobuf__T
     return wf_arena_printf(c->op->arena, "%.10s %.5s", text, text + strlen("2027-01-04T"));
 }
 
-static void notify(struct wf_op *op, const char *user, const char *text)
+static void notify(const struct context *c, const char *user, const char *text)
 {
-    if (*user && !wf_is(op, user))
-        wf_notices_tell(op, user, WF__PAGE_KIND__ON_CALL, text);
+    if (*user && !wf_is(c->op, user))
+        wf_notices_tell_of_shifts(c->op, user, c->schedule->name, text);
 }
 
 // Notifies the people in the schedule's layers, its manager and its chat channel.
@@ -66,7 +66,7 @@ static void notify_everyone(const struct context *c, const char *text)
     for (size_t i = 0, n = wf_schedule_layers(op->arena, c->schedule, &layers); i < n; i++)
         wf_choose(op->arena, &people, layers[i]->users, layers[i]->n_users, "");
     for (size_t i = 0; i < people.n; i++)
-        notify(op, people.user[i], text);
+        notify(c, people.user[i], text);
     wf_chat_say(op, c->schedule->chat_channel, text);
 }
 
@@ -127,8 +127,8 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
                                text, *o->reason ? " Reason: " : "", o->reason);
     if (event == WF_COVER_REQUESTED && !*o->user)
         notify_everyone(&c, text);
-    notify(op, o->user, text);
-    notify(op, o->instead_of, text);
+    notify(&c, o->user, text);
+    notify(&c, o->instead_of, text);
 }
 
 void wf_notify_shift_changes(struct wf_op *op, const Wf__ShiftReport *report)
@@ -140,7 +140,7 @@ void wf_notify_shift_changes(struct wf_op *op, const Wf__ShiftReport *report)
             continue;
         for (size_t i = 0; i < impact->n_users; i++) {
             const Wf__UserImpact *u = impact->users[i];
-            notify(op, u->user,
+            notify(&c, u->user,
                    wf_arena_printf(op->arena, "%s %s in %s, starting %s (%s).", op->display,
                                    !u->lost     ? "gave you new shifts"
                                    : !u->gained ? "removed shifts of yours"

@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/delivery_wording.h"
+
+#include <string.h>
+
+#include "pager/alert_kind.h"
+#include "proto/time.h"
+#include "state/auth/users.h"
+#include "state/core/audience.h"
+#include "state/core/reader.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/incident/incident.h"
+#include "state/oncall/shifts.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/paging/alerts/steps.h"
+#include "state/paging/spool/spooled.h"
+#include "wording/alerts.h"
+#include "wording/notices.h"
+#include "wording/pages.h"
+#include "wording/rules.h"
+#include "wording/times.h"
+
+enum { OTHER_ALERTS_SHOWN = 5, OTHER_TITLE_MAX = 200, CARD_NAMES = 21 };
+
+struct context {
+    struct wf_db *db;
+    struct wf_arena *a;
+    struct wf_audience *to;
+    Wf__Page *page;
+    Wf__Notice *n;
+    wf_unix_ms now;
+};
+
+static const char *name_of(const struct context *c, const char *kind, const char *id)
+{
+    return *id ? wf_display_name_of(c->db, c->a, kind, id) : "";
+}
+
+static const char *time_of(const struct context *c, const Google__Protobuf__Timestamp *t)
+{
+    enum { SOON_MS = 12 * 3600 * 1000 };
+    wf_unix_ms at = wf_timestamp_ms(t);
+
+    return wf_describe_time(c->to, at, at - c->now < SOON_MS ? WF_TIME_CLOCK : WF_TIME_FULL);
+}
+
+// --- alerts -------------------------------------------------------------------------------------
+
+static const char *next_step(const struct context *c, const Wf__Alert *m)
+{
+    struct wf_chosen next = {0};
+
+    if (!m->escalates_at || m->state != WF__ALERT_STATE__TRIGGERED)
+        return "";
+    wf_steps_preview(c->db, c->a, m, c->page->user, wf_timestamp_ms(m->escalates_at), &next);
+    if (next.n == 0)
+        return "";
+    return wf_arena_printf(c->a, "Escalates to %s%s at %s.", name_of(c, "user", next.user[0]),
+                           next.n > 1 ? wf_arena_printf(c->a, " and %zu more", next.n - 1) : "",
+                           time_of(c, m->escalates_at));
+}
+
+// Says how long the recipient has to respond to a handoff or a takeover.
+static const char *deadline(const struct context *c, const Wf__Alert *m, const Wf__Incident *inc)
+{
+    for (size_t i = 0; i < inc->n_roles; i++) {
+        const Wf__RoleAssignment *r = inc->roles[i];
+        if (m->kind == WF__ALERT_KIND__HANDOFF && r->offer &&
+            strcmp(r->offer->to, c->page->user) == 0)
+            return wf_arena_printf(
+                c->a, "The role is yours only when you accept it. The offer expires at %s.",
+                time_of(c, r->offer->expires_at));
+        if (m->kind == WF__ALERT_KIND__TAKEOVER && r->claim &&
+            strcmp(r->holder, c->page->user) == 0)
+            return wf_arena_printf(c->a, "To keep the role, refuse before %s.",
+                                   time_of(c, r->claim->valid_at));
+    }
+    if (m->kind == WF__ALERT_KIND__SITREP_DUE && inc->next_sitrep_due_at)
+        return wf_arena_printf(c->a, "It was due at %s.", time_of(c, inc->next_sitrep_due_at));
+    return "";
+}
+
+static void add_other_alerts(const struct context *c)
+{
+    int64_t others[OTHER_ALERTS_SHOWN];
+    size_t n = wf_rows_numbers(
+        c->db,
+        wf_db_query(c->db, "SELECT alert FROM told WHERE page = ? AND alert != ? ORDER BY alert",
+                    "ii", wf_spooled_page(c->db, (int64_t)c->page->number),
+                    (int64_t)c->page->alert),
+        others, OTHER_ALERTS_SHOWN);
+
+    for (size_t i = 0; i < n; i++) {
+        Wf__Alert *m = wf_alert_read(c->db, c->a, others[i]);
+        if (!m)
+            continue;
+        wf_describe_alert(c->to, m);
+        wf_notice_add(c->a, c->n, m->id,
+                      wf_arena_printf(c->a, "%s%s%s", name_of(c, "service", m->service),
+                                      *m->service ? ": " : "",
+                                      wf_arena_cut(c->a, wf_alert_title(m), OTHER_TITLE_MAX)));
+    }
+}
+
+static void link_alert(const struct context *c, const Wf__Alert *m)
+{
+    Wf__Notice *n = c->n;
+
+    if (c->page->alerts > 1) {
+        n->button = "Open alerts";
+        n->path = "/alerts";
+    } else if (wf_alert_is_incident_duty(m) && c->page->kind == WF__PAGE_KIND__ALERT) {
+        n->button = m->kind == WF__ALERT_KIND__HANDOFF      ? "Review handoff"
+                    : m->kind == WF__ALERT_KIND__TAKEOVER   ? "Review takeover"
+                    : m->kind == WF__ALERT_KIND__SITREP_DUE ? "Post sitrep"
+                                                            : "Open the incident";
+        n->path = wf_arena_printf(c->a, "/i/%s", m->incident_id);
+    } else {
+        n->button = "Open the alert";
+        n->path = wf_arena_printf(c->a, "/alerts/%s", m->id);
+    }
+}
+
+// Only an email has room for these.
+static void add_alert_facts(const struct context *c, const Wf__Alert *m)
+{
+    const Wf__Incident *inc =
+        *m->incident_id ? wf_incident_read(c->db, c->a, wf_incident_number(m->incident_id), false)
+                        : NULL;
+    bool pages = c->page->kind == WF__PAGE_KIND__ALERT;
+
+    if (pages)
+        c->n->lead = inc && wf_alert_is_incident_duty(m) ? deadline(c, m, inc) : next_step(c, m);
+    wf_notice_add(c->a, c->n, "Service", name_of(c, "service", m->service));
+    if (inc)
+        wf_notice_add(c->a, c->n, "Incident", wf_arena_printf(c->a, "%s: %s", inc->id, inc->title));
+    if (!wf_alert_is_incident_duty(m))
+        wf_notice_add(c->a, c->n, wf_alert_is_request(m) ? "Requested" : "Triggered",
+                      wf_describe_time(c->to, wf_timestamp_ms(m->triggered_at), WF_TIME_FULL));
+    if (pages && c->page->alerts > 1)
+        add_other_alerts(c);
+}
+
+static void name_people(const struct context *c, Wf__Alert *m)
+{
+    m->acknowledged_by = name_of(c, "user", m->acknowledged_by);
+    m->resolved_by = name_of(c, "user", m->resolved_by);
+    for (size_t i = 0; i < m->n_people && i < CARD_NAMES; i++)
+        m->people[i]->user = name_of(c, "user", m->people[i]->user);
+    const char *cause = m->hold ? wf_phrase_apply(c->to, "*", "{1:hold}", m->hold->cause) : NULL;
+    if (cause)
+        m->hold->cause = cause;
+}
+
+// --- handoffs of a schedule ---------------------------------------------------------------------
+
+// Returns when the user's turn in the schedule ends; 0 if they are not on call, or for very long.
+static wf_unix_ms turn_end(const struct context *c, const char *schedule, const char *user)
+{
+    enum { DAYS_AHEAD = 35 }; // more than a turn of a month
+    const struct wf_shifts_asked off = {c->now, c->now + DAYS_AHEAD * 86400000LL, 1,
+                                        WF_SHIFTS_WITHOUT, user};
+    Wf__Shift **shifts;
+
+    if (wf_shifts_find(c->db, c->a, schedule, &off, &shifts) == 0)
+        return 0;
+    wf_unix_ms end = wf_timestamp_ms(shifts[0]->starts_at);
+    return end > c->now ? end : 0;
+}
+
+static bool is_listed(const struct context *c, const char *user, const char *names)
+{
+    return strstr(wf_arena_printf(c->a, ", %s,", names), wf_arena_printf(c->a, ", %s,", user)) !=
+           NULL;
+}
+
+// Words "On call in ops now: ada, bob. No longer: cy". False for another text.
+static bool word_handoff(const struct context *c, const char *stored)
+{
+    static const char both[] = "On call in $ now: *. No longer: *";
+    const char *gone = wf_phrase_apply(c->to, both, "{3:names}", stored);
+    const char *format = gone ? both : "On call in $ now: *";
+    const char *id = wf_phrase_apply(c->to, format, "{1}", stored);
+    const char *users = wf_phrase_apply(c->to, format, "{2}", stored);
+    const char *names = wf_phrase_apply(c->to, format, "{2:names}", stored);
+    Wf__Notice *n = c->n;
+
+    if (!id || !users || !names)
+        return false;
+    const Wf__Schedule *s = (void *)wf_thing_find(c->db, c->a, &wf_kind_schedule, id);
+    if (s && c->page->post) // a chat channel has no zone of its own
+        c->to->zone.name = s->time_zone;
+    const char *schedule = name_of(c, "schedule", id);
+    bool own = is_listed(c, c->page->user, users);
+    wf_unix_ms end = s ? turn_end(c, id, own ? c->page->user : users) : 0; // 0 for several users
+    const char *until = end ? wf_describe_time(c->to, end, WF_TIME_FULL) : "";
+
+    c->page->text = wf_arena_printf(c->a, "On call in %s now: %s%s%s%s%s", schedule, names,
+                                    end ? ", until " : "", until, gone ? ". No longer: " : "",
+                                    gone ? gone : "");
+    n->label = "On-call";
+    n->subject = n->heading = wf_arena_printf(
+        c->a, own ? "You are on call for %s" : "Your shift in %s has ended", schedule);
+    n->button = "Open the schedule";
+    n->path = wf_arena_printf(c->a, "/oncall/%s", id);
+    wf_notice_add(c->a, n, "On call", names);
+    wf_notice_add(c->a, n, "Until", until);
+    wf_notice_add(c->a, n, "Before", gone ? gone : "");
+    return true;
+}
+
+const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__Delivery *d,
+                                           struct wf_time_zone zone, wf_unix_ms now)
+{
+    struct wf_state_audience audience;
+    struct wf_arena *a = &r->arena;
+    Wf__Delivery *out = wf_arena_alloc(a, sizeof *out);
+    const struct context c = {.db = r->db,
+                              .a = a,
+                              .to = wf_state_audience_init(&audience, r->db, a),
+                              .page = d->page,
+                              .n = WF_NEW(a, Wf__Notice, wf__notice__init),
+                              .now = now};
+    Wf__PageKind kind = d->page->kind;
+    bool email = d->page->channel == WF__CHANNEL__EMAIL;
+
+    *out = *d;
+    out->notice = c.n;
+    if (d->page->news)
+        return out;
+    c.to->zone.lookup = zone.lookup;
+    if (*d->page->user && (email || !d->alert))
+        c.to->zone.name = wf_user_zone(r->db, a, d->page->user);
+    if (d->alert) {
+        link_alert(&c, d->alert);
+        if (email)
+            add_alert_facts(&c, d->alert);
+        if (d->page->post && d->page->post->card)
+            name_people(&c, d->alert);
+    } else if ((kind != WF__PAGE_KIND__ON_CALL && kind != WF__PAGE_KIND__CHAT) ||
+               !word_handoff(&c, d->stored_text)) {
+        c.page->text = d->stored_text;
+        c.page->text = wf_describe_notice(c.to, c.page, c.n);
+    }
+    if (c.to->has_time)
+        c.n->time_zone = wf_zone_in_use(c.to);
+    return out;
+}
+
+const char *wf_state_word_chat_reply(struct wf_state_reader *r, struct wf_arena *a,
+                                     const char *text)
+{
+    struct wf_state_audience audience;
+
+    return wf_describe_chat_reply(wf_state_audience_init(&audience, r->db, a), text);
+}

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+// Words the replies to chat commands. wording/describe.h has the other functions of pages.c.
+#ifndef WF_WORDING_PAGES_H
+#define WF_WORDING_PAGES_H
+
+#include "wording/describe.h"
+
+// Replaces IDs with display names in each line of the reply.
+const char *wf_describe_chat_reply(struct wf_audience *to, const char *text);
+
+#endif

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Times in messages, in the audience's zone. Pure, any thread. Results are NULL if memory runs out.
+#ifndef WF_WORDING_TIMES_H
+#define WF_WORDING_TIMES_H
+
+#include "wording/describe.h"
+
+enum wf_time_style {
+    WF_TIME_FULL,  // "Thu 14 Jan, 23:00 CET"
+    WF_TIME_CLOCK, // "23:00 CET"
+    WF_TIME_DAY,   // "14 Jan"
+};
+
+const char *wf_describe_time(struct wf_audience *to, wf_unix_ms at, enum wf_time_style style);
+
+// Returns "14 to 18 Jan", "30 Jan to 2 Feb" or "14 Jan".
+const char *wf_describe_days(struct wf_audience *to, wf_unix_ms from, wf_unix_ms until);
+
+// Returns the name of the zone that those use: the audience's, or "UTC" if that is unknown.
+const char *wf_zone_in_use(const struct wf_audience *to);
+
+#endif
