@@ -261,8 +261,8 @@ set_up_pager() {
     as ricardo provider create phones exec --program phone -q
     for who in "${paged[@]}"; do
       contact=$(as ricardo contact add exec "$who" --user "$who" -q)
-      code=$(received code "$who" | cut -f 5)
-      as ricardo contact verify "$contact" "${code##* }" -q
+      code=$(received code "$who" | cut -f 5 | tr -cd 0-9)
+      as ricardo contact verify "$contact" "$code" -q
     done
     rota monkey dana,emil,fay
     rota primary emil,fay,dana
@@ -292,8 +292,8 @@ on_call() { # PERSON SERVICE: both are new
   local contact code
   as ricardo user set "$1" responder --display "${1^}" -q
   contact=$(as ricardo contact add exec "$1" --user "$1" --rule high -q)
-  code=$(received code "$1" | cut -f 5)
-  as ricardo contact verify "$contact" "${code##* }" -q
+  code=$(received code "$1" | cut -f 5 | tr -cd 0-9)
+  as ricardo contact verify "$contact" "$code" -q
   as ricardo policy create "$2" --step "$1 1h" -q
   as ricardo service create "$2" --policy "$2" --stage production -q
 } >/dev/null

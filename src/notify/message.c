@@ -59,11 +59,23 @@ const char *wf_message_severity(Wf__AlertSeverity s)
                                               : "error";
 }
 
+const char *wf_message_summary(const Wf__Alert *m)
+{
+    static const char join[] = "Join ";
+    const char *title = wf_alert_title(m), *id = title + strnlen(title, strlen(join));
+    size_t n = strlen(m->incident_id);
+    // The message says "Please join INC-4" itself.
+    if (wf_alert_is_request(m) && strncmp(title, join, strlen(join)) == 0 &&
+        strncmp(id, m->incident_id, n) == 0 && strncmp(id + n, ": ", 2) == 0)
+        title = id + n + 2;
+    return *title ? title : "(no summary was given)";
+}
+
 // The summary comes last, because channels cut the end.
 static const char *headline(struct wf_arena *a, const Wf__Delivery *d)
 {
     const Wf__Alert *al = d->alert;
-    const char *summary = *wf_alert_title(al) ? wf_alert_title(al) : "(no summary was given)";
+    const char *summary = wf_message_summary(al);
     const char *name =
         d->service && *d->service->display_name ? d->service->display_name : al->service;
     const char *how = wf_message_severity(al->signal->severity);
@@ -140,7 +152,7 @@ static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d, const c
                *what = by_hand(d)
                            ? wf_arena_printf(a, "%s %s adds responders%s%s: %s", al->id,
                                              al->signal->source, *al->incident_id ? " to " : "",
-                                             al->incident_id, wf_alert_title(al))
+                                             al->incident_id, wf_message_summary(al))
                            : headline(a, d);
     struct wf_wording w = {
         .text = "", .link = "", .repeat = is_repeat(d->page) && !*d->page->post->message};

@@ -36,6 +36,8 @@ const char *wf_message_speech(struct wf_arena *a, const Wf__Delivery *d, bool ke
 const char *wf_message_spoken_title(struct wf_arena *a, const Wf__Delivery *d);
 const char *wf_message_spoken_help(struct wf_arena *a, const Wf__Delivery *d, bool keys);
 
+// Returns the alert's title, which is never empty.
+const char *wf_message_summary(const Wf__Alert *m);
 const char *wf_message_severity(Wf__AlertSeverity s); // "critical"
 
 // Returns the region that sends the page without a quorum, or "".

@@ -8,7 +8,8 @@
 #include "base/text/utf8.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
-#include "wording/describe.h"
+#include "wording/notices.h"
+#include "wording/pages.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -59,12 +60,22 @@ static void describe_kinds(struct wf_audience *to, Wf__Event *e)
     describe_event(to, e);
 }
 
+static bool any_zone(const char *name, wf_unix_ms at, int64_t *offset_ms,
+                     char abbreviation[WF_ZONE_ABBREVIATION_SIZE])
+{
+    (void)name, (void)at;
+    *offset_ms = 0;
+    memcpy(abbreviation, "UTC", sizeof "UTC");
+    return true;
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const ProtobufCMessageDescriptor *type = &wf__event__descriptor;
     const ProtobufCEnumDescriptor *kinds = &wf__page_kind__descriptor;
     struct wf_arena a;
     struct wf_audience to = {.arena = &a, .display_name = display_name};
+    struct wf_audience in_utc = {.arena = &a, .zone = {"UTC", any_zone}};
     Wf__Event e = WF__EVENT__INIT;
     Wf__Page page = WF__PAGE__INIT;
     Wf__Risk risk = WF__RISK__INIT;
@@ -84,7 +95,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     for (unsigned i = 0; i < kinds->n_values; i++) {
         page.kind = (Wf__PageKind)kinds->values[i].value;
         check(wf_describe_page(&to, &page), size);
+        check(wf_describe_notice(&in_utc, &page, &(Wf__Notice)WF__NOTICE__INIT), size);
     }
+    check(wf_describe_reply(&to, page.text), size);
+    check(wf_describe_chat_reply(&to, page.text), size);
     wf_describe_risk(&to, &risk);
     check(risk.description, size);
     wf_describe_grant(&to, &grant);

@@ -197,8 +197,9 @@ class World:
 
     async def handle_DATA(self, server, session, envelope):
         mail = email.message_from_bytes(envelope.content, policy=email.policy.strict)
+        text = "%s\n%s" % (mail["Subject"], mail.get_body(["plain"]).get_content())  # all that a reader sees
         for to in envelope.rcpt_tos:
-            self.keep("email", to, mail.get_content(), mail)
+            self.keep("email", to, text, mail)
         return "250 OK"
 
     def keep(self, provider, to, text, fields=None, node=None, status=None):

@@ -43,7 +43,8 @@ static void a_page_says_what_why_and_how(void **state)
     (void)state;
     assert_string_equal(words().title, TITLE);
     assert_string_equal(words().text, "Why you: step 1\nAcknowledge: " LINK "\nRunbook: none");
-    assert_non_null(strstr(wf_message_words(&a, &s.d, "").text, "watchfire alert ack ALT-4"));
+    assert_non_null(
+        strstr(wf_message_words(&a, &s.d, "").text, "Acknowledge: in the Watchfire console"));
     s.signal.summary = "a\nb\u2028c";
     s.attempt.repeat = true;
     assert_string_equal(words().title, "(may be a repeat) ALT-4 runtime, error: a b c");
@@ -79,7 +80,7 @@ static void a_reminder_says_how_to_call_the_commander(void **state)
     s.d.page->reminder = true;
     assert_true(strstr(words().text, LINK) && strstr(sms(), LINK) && !words().button);
     s.d.address = "+865551230100";
-    assert_non_null(strstr(sms(), "watchfire alert ic ALT-"));
+    assert_non_null(strstr(sms(), "Use the Watchfire console"));
 }
 
 static void a_long_sms_keeps_a_way_to_answer(void **state)
@@ -134,10 +135,24 @@ static void a_call_by_hand_asks_who_comes(void **state)
 {
     (void)state;
     s.alert.service = "";
+    s.alert.kind = WF__ALERT_KIND__RESPONDER_REQUEST;
     s.alert.incident_id = "INC-2";
     assert_string_equal(words().title, "ALT-4 Please join INC-2: disk full");
-    assert_string_equal(words().button, "Coming");
-    assert_non_null(strstr(sms(), "3a coming, 3e no"));
+    assert_string_equal(words().button, "Accept");
+    assert_non_null(strstr(sms(), "3a accept, 3e decline"));
+}
+
+static void a_handoff_says_what_it_is_and_pages(void **state)
+{
+    (void)state;
+    s.alert.service = "";
+    s.alert.kind = WF__ALERT_KIND__HANDOFF;
+    s.alert.kind_label = "Handoff";
+    s.alert.title = "Dana asks Ada to take command of INC-2";
+    assert_string_equal(sms(), "ALT-4 Handoff: Dana asks Ada to take command of INC-2\n" LINK
+                               "\nReply 3a ack\nstep 1");
+    assert_true(words().urgent && !strstr(words().text, "Runbook"));
+    assert_non_null(strstr(wf_message_speech(&a, &s.d, true), "then open the incident"));
 }
 
 static void a_voice_names_keys_that_work_and_spells_codes(void **state)
@@ -176,6 +191,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(other_characters_are_mapped, begin, end),
         cmocka_unit_test_setup_teardown(bundles_count, begin, end),
         cmocka_unit_test_setup_teardown(a_call_by_hand_asks_who_comes, begin, end),
+        cmocka_unit_test_setup_teardown(a_handoff_says_what_it_is_and_pages, begin, end),
         cmocka_unit_test_setup_teardown(self_monitoring_links_to_its_runbook, begin, end),
         cmocka_unit_test_setup_teardown(a_voice_names_keys_that_work_and_spells_codes, begin, end),
         cmocka_unit_test_setup_teardown(other_scripts_are_sent_as_ucs2, begin, end),

@@ -8,6 +8,7 @@
 #include "notify/courier.h"
 #include "port/hub.h"
 #include "sample.h"
+#include "state/delivery_wording.h"
 #include "state/paging.h"
 
 enum { FULL = WF_PROVIDER_FLIGHTS + WF_PROVIDER_QUEUE, PAGES = FULL + 3, FLOOR = 10 };
@@ -51,6 +52,13 @@ int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delive
     (void)r, (void)err;
     *out = &w.pages[page].d;
     return WF_OK;
+}
+
+const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__Delivery *d,
+                                           struct wf_time_zone zone, wf_unix_ms now)
+{
+    (void)r, (void)zone, (void)now;
+    return d;
 }
 
 int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Provider **out,

@@ -5,13 +5,26 @@ import net from 'node:net';
 import { createInterface } from 'node:readline';
 import { until } from './harness.mjs';
 
+const decode = (base64) => Buffer.from(base64, 'base64').toString().replaceAll('\r\n', '\n');
+
+// `body` is the text part, and `text` is the subject and the body: all that a reader sees.
 function parse(lines) {
-  const blank = lines.indexOf(''),
-    headers = lines.slice(0, blank).join('\n');
+  const headers = lines.slice(0, lines.indexOf('')).join('\n');
+  const header = (name) =>
+    new RegExp(`^${name}: (.*(?:\n .*)*)`, 'm')
+      .exec(headers)[1]
+      .replace(/=\?UTF-8\?B\?(.*?)\?=(\n )?/g, (_, word) => decode(word));
+  const part = (type) => decode(new RegExp(`^Content-Type: text/${type};[^]*?\n\n([^-]*)`, 'm').exec(lines.join('\n'))[1]);
+  const subject = header('Subject'),
+    body = part('plain');
   return {
-    to: /^To: <(.*)>/m.exec(headers)[1],
+    to: header('To').slice(1, -1),
+    from: header('From'),
     headers,
-    text: Buffer.from(lines.slice(blank).join(''), 'base64').toString(),
+    subject,
+    body,
+    text: `${subject}\n${body}`,
+    html: part('html'),
   };
 }
 
@@ -34,16 +47,19 @@ export async function mailbox() {
     .unref();
   await once(server, 'listening');
 
-  // Waits for an email to that address whose text matches, removes it, and returns the match.
-  async function take(to, pattern = /http\S+\/login\/link\/\S+/) {
-    const email = await until(`an email to ${to}`, () => emails.find((one) => one.to === to && pattern.test(one.text)));
-    emails.splice(emails.indexOf(email), 1);
-    return pattern.exec(email.text)[0];
+  // Waits for an email to that address that the function accepts, and removes it.
+  async function takeEmail(to, accepts) {
+    const email = await until(`an email to ${to}`, () => emails.find((one) => one.to === to && accepts(one)));
+    return emails.splice(emails.indexOf(email), 1)[0];
   }
+  // The same for a text that matches. Returns the match.
+  const take = async (to, pattern = /http\S+\/login\/link\/\S+/) =>
+    pattern.exec((await takeEmail(to, (one) => pattern.test(one.text))).text)[0];
   const url = `smtp://127.0.0.1:${server.address().port}`;
   return {
     emails,
     take,
+    takeEmail,
     provider: { name: 'mail', channel: 'CHANNEL_EMAIL', url, sender: 'pager@example.org', noTls: true },
   };
 }

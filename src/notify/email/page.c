@@ -141,7 +141,7 @@ static void add_alert(const struct wf_letter *l, struct wf_email *e)
     const Wf__Page *p = l->delivery->page;
     const Wf__Alert *m = l->delivery->alert;
 
-    e->heading = wf_text_or(wf_alert_title(m), "(no summary was given)");
+    e->heading = wf_message_summary(m);
     e->subject = alert_subject(l, e->heading);
     e->tone = tone(m);
     e->badges[0] = state(m);

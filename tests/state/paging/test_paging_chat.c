@@ -123,7 +123,7 @@ static void a_storm_is_counted_and_not_shown(void **state)
         snprintf(line, sizeof line, "%d #web card ALT-%d", i, i + 1);
         got(line);
     }
-    got("10 #web Too much at once, 90 more not shown here: see watchfire overview");
+    got("10 #web Too much at once, 90 more not shown here: see the dashboard");
 }
 
 static void a_chat_that_fails_keeps_its_order_and_gets_a_new_card(void **state)

@@ -159,7 +159,7 @@ with Reported() as c:
 
     step("one service goes live")
     wf("service live aws")
-    mail("ALT-2")
+    mail(": disk$")
     wf("ack 2")
     wf("alert resolve 2 --no-action")
     table = wf("report pager --weeks 8", r"root +1 +1 +0 .*█.*100%")
@@ -173,8 +173,9 @@ with Reported() as c:
 
     step("on Monday morning the manager gets both reports")
     c.set_clock(SUNDAY + DAY)
-    check("ALT-3 ups: DOWN: Kühlung" in mail("^Shadow mode: 3 alerts would have made 3 pages; 0 faults$"), "no steps")
-    check("100%" in mail("^Week of .*: 1 page, 1 after hours"), "no figures")
+    shadow, week = mail("^Daily shadow mode report$"), mail("^On-call report for the week of ")
+    check("3 alerts would have made 3 pages; 0 faults" in shadow and "ALT-3 ups: DOWN: Kühlung" in shadow, shadow)
+    check("1 page, 1 after hours" in week and "100%" in week and "as an owner" in week and "watchfire " not in week, week)
 
     step("other messages of SNS open alerts, and a node that has fetched stops cleanly")
     sns(200, signed(Subject="Failover of db1"))

@@ -102,8 +102,9 @@ def behaviour_31():
     step("31: who is on call is announced; ical.js reads the final shifts; a revoked address answers 403")
     wf("schedule create ops --zone Europe/Prague --user ada,bob --every week --notices --chat '#ops' --chat-group S1 "
        "--since %s --display '%s'" % (time.strftime("%Y-%m-%dT%H:%M", time.gmtime(time.time() - 86400)), TITLE))
-    check(c.take("#ops").text == "On call in ops now: ada" and c.take("S1").text == "U0ADA", "notices")
-    check(c.take("U0ADA").text == "On call in ops now: ada\nSchedules: %s/oncall" % PUBLIC, "her notice")
+    notice = r"On call in %s now: ada, until \w{3} \d+ \w{3}, \d\d:\d\d CES?T" % re.escape(TITLE)
+    check(re.fullmatch(notice, c.take("#ops").text) and c.take("S1").text == "U0ADA", "notices")
+    check(re.fullmatch(notice + "\nOpen the schedule: %s/oncall/ops" % PUBLIC, c.take("U0ADA").text), "her notice")
     name, url = re.search(r"(cal-\d+).*\n(.*)", wf("calendar create ops")).groups()
     before = ical_js(outsider(url)[1])["events"]
     c.call("ScheduleService/CreateOverride", override=dict(schedule="ops", user="ada", startsAt=before[1][1] + "Z",

@@ -29,6 +29,11 @@ def says(cli, command, text, ok=True):
     check((code == 0) == ok and text in out + err, "expected: " + text)
 
 
+def at_nine(n):
+    when = TODAY + timedelta(days=n)
+    return f"{when:%a} {when.day} {when:%b}, 09:00 UTC-05"
+
+
 def notified(user, text):
     print(wait_for(text, lambda: [p["title"] for p in pager.arrived if p["to"] == user and text in p["title"]])[0])
 
@@ -52,7 +57,7 @@ with Cluster(1) as c:
     step("a swap finds both shifts by a day in them")
     says(ann, f"oncall swap ops bob --mine {day(215)} --theirs {day(210)}", "bob has no shift on that day", ok=False)
     says(ann, f"oncall swap ops bob --mine {day(210)} --theirs {day(215)}", "In return")
-    notified("bob", f"asks you to swap a shift in ops, {day(208)} 09:00 to {day(215)} 09:00 (America/Lima)")
+    notified("bob", f"asks you to swap a shift in ops, {at_nine(208)} to {at_nine(215)}")
     swap, = requests(bob)
     check(requests(cyd) == [], "cyd sees a request to bob")
     for other in ann, cyd:

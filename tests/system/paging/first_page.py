@@ -63,7 +63,7 @@ with InitCluster() as c:
         if " CODE" in line:
             line = line.replace("CODE", message(r"code is (\d{6})")[1])
         if "watchfire ack" in line:
-            message(env["topic"] + ".*My first page.* ack ALT-1")
+            message(env["topic"] + ".*My first page.*Acknowledge: in the Watchfire console")
         sh(line, 0, INVALID if "page prove" in line else 0)  # a busy machine may be late
     sh("watchfire alert show 1", shows="Resolved .* by root")
     sh("watchfire simulate --service website --at 03:00", shows="root +step 1")
@@ -167,6 +167,6 @@ with InitCluster() as c:
     sh("watchfire page oncall:ic come --incident $inc", shows="https://meet/1")
     sh("watchfire ic rotate $inc", shows="root, dan\ndan is asked")
     sh("watchfire role offer $inc ops/db ada")
-    wait_for("the call", lambda: "offers you" in sh("watchfire brief $inc", shows="dan +(no response|not notified)"), 60)
+    wait_for("the call", lambda: "Ops (db) role" in sh("watchfire brief $inc", shows="dan +(no response|not notified)"), 60)
     sh(ada + re.search("To take it: watchfire (.*)", sh("watchfire alert list"))[1], shows="Ops|ops")
     sh("watchfire ic unrotate $inc", shows="root stays")

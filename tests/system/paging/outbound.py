@@ -88,7 +88,7 @@ def stakeholders():
                         ("Resolved", "State: Resolved")]:
         mail, post = c.take("staff@example.org"), c.take("#company")
         print(mail.text)
-        check(mail.fields["Subject"] == "[INC-2 SEV1] %s: Checkout <!channel>" % title and text in mail.text, mail.text)
+        check(mail.fields["Subject"] == "SEV1 %s: Checkout <!channel>" % title.lower() and text in mail.text, mail.text)
         check(title in post.text and text in post.text and "<!" not in post.text, post.text)
     check("#company" in wf("stakeholder recipients 2"), "the recipients of a SEV1")
     check("#company" not in wf("stakeholder recipients 1"), "the recipients of a SEV4")

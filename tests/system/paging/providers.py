@@ -108,7 +108,8 @@ def every_provider(c):
         summary=HOSTILE, severity="ALERT_SEVERITY_CRITICAL", details="a\n.\nQUIT"))["alert"]["id"]
     got = {channel: c.take(address) for channel, address in ADA.items()}
     for channel, m in got.items():
-        check(alert + " runtime, critical" in m.text and (channel == "voice" or PUBLIC + "/a/" in m.text), str(m))
+        title = "Alert: " + alert if channel == "email" else alert + " runtime, critical"
+        check(title in m.text and (channel == "voice" or PUBLIC + "/a/" in m.text), str(m))
         check((HOSTILE in m.text) == (channel not in ("sms", "slack", "mattermost")), str(m))
     check(got["email"].fields["Subject"].endswith(HOSTILE), got["email"].fields["Subject"])
     check(got["ntfy"].fields["actions"][0]["url"] == got["ntfy"].fields["click"] + "/ack", str(got["ntfy"]))
