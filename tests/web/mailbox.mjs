@@ -14,7 +14,8 @@ function parse(lines) {
     new RegExp(`^${name}: (.*(?:\n .*)*)`, 'm')
       .exec(headers)[1]
       .replace(/=\?UTF-8\?B\?(.*?)\?=(\n )?/g, (_, word) => decode(word));
-  const part = (type) => decode(new RegExp(`^Content-Type: text/${type};[^]*?\n\n([^-]*)`, 'm').exec(lines.join('\n'))[1]);
+  const part = (type) =>
+    decode(new RegExp(`^Content-Type: text/${type};[^]*?\n\n([^-]*)`, 'm').exec(lines.join('\n'))[1]);
   const subject = header('Subject'),
     body = part('plain');
   return {

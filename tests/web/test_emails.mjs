@@ -63,10 +63,27 @@ async function test(server) {
     '--display',
     'Platform primary',
   );
-  await arrives('on-call', 'dana', /^You are on call for Platform primary$/, /\/oncall\/platform-24-7$/, /Until: .* JST/);
+  await arrives(
+    'on-call',
+    'dana',
+    /^You are on call for Platform primary$/,
+    /\/oncall\/platform-24-7$/,
+    /Until: .* JST/,
+  );
   const period = { startsAt: `${inDays(2)}:00Z`, endsAt: `${inDays(4)}:00Z` };
-  await call('ScheduleService/OfferShift', { schedule: 'platform-24-7', ...period, to: 'blake', reason: 'I am away.' }, 'dana');
-  const cover = await arrives('cover', 'blake', /^Can you cover for Dana/, /\/oncall\/platform-24-7$/, /From: .*17:30 IST/, /Kolkata time/);
+  await call(
+    'ScheduleService/OfferShift',
+    { schedule: 'platform-24-7', ...period, to: 'blake', reason: 'I am away.' },
+    'dana',
+  );
+  const cover = await arrives(
+    'cover',
+    'blake',
+    /^Can you cover for Dana/,
+    /\/oncall\/platform-24-7$/,
+    /From: .*17:30 IST/,
+    /Kolkata time/,
+  );
   assert.equal(cover.from, 'Dana Nováková via Watchfire <pager@example.org>');
 
   step('an alert');
@@ -81,7 +98,14 @@ async function test(server) {
       runbookUrl: 'https://wiki.example.org/checkout',
     },
   });
-  await arrives('alert', 'dana', /^Critical: 31% of/, /\/a\//, /Escalates to Blake Turner at \d\d:\d\d JST/, /on call in Platform primary/);
+  await arrives(
+    'alert',
+    'dana',
+    /^Critical: 31% of/,
+    /\/a\//,
+    /Escalates to Blake Turner at \d\d:\d\d JST/,
+    /on call in Platform primary/,
+  );
   await call('AlertService/ResolveAlert', { alertId: 'ALT-1' }, 'blake');
   await arrives('resolved', 'dana', /^Resolved: 31% of/, /\/alerts\/ALT-1$/, /Blake Turner resolved ALT-1/);
 
@@ -94,7 +118,11 @@ async function test(server) {
   });
   const incidentId = 'INC-1',
     title = 'Card payments are failing in Europe';
-  await call('IncidentService/DeclareIncident', { title, severity: 'SEVERITY_SEV2', services: ['checkout-api'] }, 'dana');
+  await call(
+    'IncidentService/DeclareIncident',
+    { title, severity: 'SEVERITY_SEV2', services: ['checkout-api'] },
+    'dana',
+  );
   await arrives('declared', 'staff', /^SEV2 declared: Card/, /\/u\//, /Services: Checkout/);
   await call(
     'IncidentService/PostSitrep',
@@ -110,17 +138,36 @@ async function test(server) {
   await arrives('sitrep', 'staff', /^SEV2 sitrep 1: Card/, /\/u\//, /Next sitrep by: .* JST/, /No login needed/);
   assert.equal(await page.locator('strong').innerText(), 'main gateway');
   const body = 'Card payments are **failing** for some customers in Europe. We are moving to a second gateway.';
-  await call('StatusService/PostStatus', { incidentId, kind: 'STATUS_KIND_ISSUE', title, body, componentGroups: ['Payments'], overrideFindings: true }, 'dana');
-  await arrives('status', 'ann', /: Card payments are failing/, /^https:\/\/status.example.org\/incidents\//, /Unsubscribe: /);
+  await call(
+    'StatusService/PostStatus',
+    { incidentId, kind: 'STATUS_KIND_ISSUE', title, body, componentGroups: ['Payments'], overrideFindings: true },
+    'dana',
+  );
+  await arrives(
+    'status',
+    'ann',
+    /: Card payments are failing/,
+    /^https:\/\/status.example.org\/incidents\//,
+    /Unsubscribe: /,
+  );
   await call('AlertService/CallPeople', { incidentId, targets: ['blake'], why: 'We need the gateway team' }, 'dana');
   await arrives('request', 'blake', /^Please join INC-1: We need/, /\/a\//, /requested by Dana Nováková/);
 
   step('a handoff is no critical alert');
   await call('IncidentService/OfferRole', { incidentId, role: 'INCIDENT_ROLE_COMMANDER', to: 'blake' }, 'dana');
-  const handoff = await arrives('handoff', 'blake', /^Handoff/, /\/i\/INC-1$/, /Dana Nováková asks Blake Turner to take command/);
+  const handoff = await arrives(
+    'handoff',
+    'blake',
+    /^Handoff/,
+    /\/i\/INC-1$/,
+    /Dana Nováková asks Blake Turner to take command/,
+  );
   assert.doesNotMatch(handoff.html, /Critical/);
   const { alerts } = await call('AlertService/ListAlerts', { open: true });
-  assert.deepEqual(alerts.map((alert) => alert.kindLabel), ['Handoff', 'Responder request']);
+  assert.deepEqual(
+    alerts.map((alert) => alert.kindLabel),
+    ['Handoff', 'Responder request'],
+  );
   assert.match(alerts[0].signal.summary, /watchfire ic accept/); // as released
   assert.deepEqual(fetched, []);
 }
