@@ -52,5 +52,5 @@ bool wf_status_page_needs_acme(const struct wf_settings *s, const char *host)
 {
     return s->public_name && s->public_listen && s->acme_directory &&
            !wf_authority_is(host, s->public_name) && strchr(host, '.') &&
-           !g_hostname_is_ip_address(host);
+           !g_str_has_suffix(host, ".localhost") && !g_hostname_is_ip_address(host);
 }

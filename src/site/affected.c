@@ -2,35 +2,34 @@
 #include "site/affected.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 enum { DAY_MS = 86400000 };
 
 struct span {
     wf_unix_ms from, to;
+    enum wf_impact impact;
+    const char *title;
 };
 
-static bool names(const Wf__Bulletin *b, const char *group)
+// Returns what bulletin i means for the group. Time may have been set back since.
+static struct span span_of(const struct wf_story *s, size_t i, const char *group, wf_unix_ms now)
 {
-    return wf_group_place(b->groups, b->n_groups, group) < b->n_groups;
-}
-
-// True if bulletin i affects the group. Time may have been set back since.
-static bool span_of(const struct wf_story *s, size_t i, const char *group, wf_unix_ms now,
-                    struct span *out)
-{
-    wf_unix_ms from = s->posts[i]->at_ms, to = i > 0 ? s->posts[i - 1]->at_ms : now;
-    out->to = to < now ? to : now;
-    out->from = from < out->to ? from : out->to;
-    return s->posts[i]->level >= WF__STORY_LEVEL__INVESTIGATING && names(s->posts[i], group);
+    wf_unix_ms to = i > 0 ? MIN(s->posts[i - 1]->at_ms, now) : now;
+    return (struct span){.from = MIN(s->posts[i]->at_ms, to),
+                         .to = to,
+                         .impact = wf_bulletin_impact(s->posts[i], group),
+                         .title = s->posts[0]->title};
 }
 
 int64_t wf_affected_by(const struct wf_story *s, const char *group, wf_unix_ms now)
 {
     int64_t ms = -1;
-    struct span span;
-    for (size_t i = 0; i < s->n; i++)
-        if (span_of(s, i, group, now, &span))
-            ms = (ms < 0 ? 0 : ms) + span.to - span.from;
+    for (size_t i = 0; i < s->n; i++) {
+        struct span span = span_of(s, i, group, now);
+        if (span.impact >= WF_IMPACT_DEGRADED)
+            ms = MAX(ms, 0) + span.to - span.from;
+    }
     return ms;
 }
 
@@ -40,21 +39,40 @@ static int by_beginning(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-static void count(struct span s, wf_unix_ms now, struct wf_affected *out)
+// Until when earlier spans have been counted.
+struct counted {
+    wf_unix_ms affected, in_state[WF_IMPACTS];
+};
+
+// Spans must come in the order of their beginnings. One that has just begun marks its day too.
+static void count(const struct span *s, wf_unix_ms now, struct counted *counted,
+                  struct wf_affected *out)
 {
-    wf_unix_ms day = (now / DAY_MS - WF_SITE_DAYS + 1) * DAY_MS;
-    for (int i = 0; i < WF_SITE_DAYS; i++, day += DAY_MS) {
-        int64_t ms = (s.to < day + DAY_MS ? s.to : day + DAY_MS) - (s.from > day ? s.from : day);
-        out->days[i] += ms > 0 ? ms : 0;
+    int64_t first = now / DAY_MS - WF_SITE_DAYS + 1, last = MAX(s->from, s->to - 1) / DAY_MS;
+    bool affects = s->impact >= WF_IMPACT_DEGRADED;
+    for (int64_t number = MAX(s->from / DAY_MS, first); number <= last; number++) {
+        struct wf_affected_day *day = &out->days[number - first];
+        wf_unix_ms from = MAX(s->from, number * DAY_MS), to = MIN(s->to, (number + 1) * DAY_MS);
+        if (affects)
+            day->affected_ms += to - MIN(MAX(from, counted->affected), to);
+        if (s->impact > day->worst) {
+            day->worst = s->impact;
+            day->worst_ms = 0;
+            day->title = s->title;
+        }
+        if (s->impact == day->worst)
+            day->worst_ms += to - MIN(MAX(from, counted->in_state[s->impact]), to);
     }
-    if (s.to == now)
-        out->lasting_ms = s.to - s.from;
+    if (affects)
+        counted->affected = MAX(counted->affected, s->to);
+    counted->in_state[s->impact] = MAX(counted->in_state[s->impact], s->to);
 }
 
 void wf_affected_of(const struct wf_site_facts *f, const char *group, struct wf_arena *a,
                     struct wf_affected *out)
 {
     struct wf_arena_mark mark = wf_arena_here(a);
+    struct counted counted = {0};
     size_t n = 0, room = 1;
     for (size_t i = 0; i < f->n_stories; i++)
         room += f->stories[i].n;
@@ -62,21 +80,20 @@ void wf_affected_of(const struct wf_site_facts *f, const char *group, struct wf_
     *out = (struct wf_affected){0};
     for (size_t k = 0; k < f->n_stories; k++) {
         const struct wf_story *s = &f->stories[k];
-        if (s->posts[0]->level > out->level && names(s->posts[0], group))
-            out->level = s->posts[0]->level;
         for (size_t i = 0; i < s->n; i++) {
-            n += span_of(s, i, group, f->now, &spans[n]);
-            if (s->posts[i]->at_ms > out->changed && names(s->posts[i], group))
-                out->changed = s->posts[i]->at_ms;
+            const Wf__Bulletin *b = s->posts[i];
+            spans[n] = span_of(s, i, group, f->now);
+            if (i == 0)
+                out->impact = MAX(out->impact, spans[n].impact);
+            n += spans[n].impact != WF_IMPACT_NONE;
+            if (b->at_ms > out->changed &&
+                wf_group_place(b->groups, b->n_groups, group) < b->n_groups)
+                out->changed = b->at_ms;
         }
     }
     qsort(spans, n, sizeof *spans, by_beginning);
-    for (size_t i = 0; i < n;) {
-        struct span whole = spans[i++];
-        for (; i < n && spans[i].from <= whole.to; i++)
-            whole.to = spans[i].to > whole.to ? spans[i].to : whole.to;
-        count(whole, f->now, out);
-    }
+    for (size_t i = 0; i < n; i++)
+        count(&spans[i], f->now, &counted, out);
     wf_arena_back(a, mark);
 }
 
@@ -84,15 +101,34 @@ unsigned wf_affected_uptime(const struct wf_affected *of, wf_unix_ms now)
 {
     int64_t total = (int64_t)(WF_SITE_DAYS - 1) * DAY_MS + now % DAY_MS, up = total;
     for (int i = 0; i < WF_SITE_DAYS; i++)
-        up -= of->days[i];
+        up -= of->days[i].affected_ms;
     return up > 0 ? (unsigned)(up * WF_UPTIME_FULL / total) : 0;
 }
 
-Wf__StoryLevel wf_site_level(const struct wf_site_facts *f)
+enum wf_impact wf_site_impact(const struct wf_site_facts *f)
 {
-    Wf__StoryLevel worst = WF__STORY_LEVEL__UNSPECIFIED;
-    for (size_t i = 0; i < f->n_stories; i++)
-        worst = f->stories[i].posts[0]->level > worst ? f->stories[i].posts[0]->level : worst;
+    enum wf_impact worst = WF_IMPACT_NONE;
+    for (size_t i = 0; i < f->n_stories; i++) {
+        enum wf_impact one = wf_bulletin_impact(f->stories[i].posts[0], NULL);
+        worst = MAX(worst, one);
+    }
+    return worst;
+}
+
+const char *wf_site_impact_words(enum wf_impact impact)
+{
+    return impact == WF_IMPACT_NONE          ? "All systems operational"
+           : impact == WF_IMPACT_MAINTENANCE ? "Maintenance in progress"
+                                             : wf_impact_words(impact);
+}
+
+enum wf_impact wf_story_worst(const struct wf_story *s, const char *group)
+{
+    enum wf_impact worst = WF_IMPACT_NONE;
+    for (size_t i = 0; i < s->n; i++) {
+        enum wf_impact one = wf_bulletin_impact(s->posts[i], group);
+        worst = MAX(worst, one);
+    }
     return worst;
 }
 

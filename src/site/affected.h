@@ -10,10 +10,14 @@ enum { WF_SITE_DAYS = 90 };
 
 // A group over all stories. Time in which two of them overlap counts once.
 struct wf_affected {
-    Wf__StoryLevel level;       // the worst of the open stories that name it now
-    int64_t lasting_ms;         // without a break until now
-    int64_t days[WF_SITE_DAYS]; // milliseconds of each day in UTC; today is the last
-    wf_unix_ms changed;         // by its newest bulletin; 0: it has none
+    enum wf_impact impact; // now
+    wf_unix_ms changed;    // by its newest bulletin; 0: it has none
+    struct wf_affected_day {
+        int64_t affected_ms;
+        enum wf_impact worst; // may be maintenance
+        int64_t worst_ms;     // spent in that state
+        const char *title;    // of the first story that caused it
+    } days[WF_SITE_DAYS];     // in UTC; today is the last
 };
 void wf_affected_of(const struct wf_site_facts *f, const char *group, struct wf_arena *a,
                     struct wf_affected *out);
@@ -26,8 +30,12 @@ unsigned wf_affected_uptime(const struct wf_affected *of, wf_unix_ms now);
 // Returns how long one story has affected the group; negative: it has not.
 int64_t wf_affected_by(const struct wf_story *s, const char *group, wf_unix_ms now);
 
-// Returns the worst level of all open stories.
-Wf__StoryLevel wf_site_level(const struct wf_site_facts *f);
+// Returns the worst state of all open stories.
+enum wf_impact wf_site_impact(const struct wf_site_facts *f);
+// Returns the words for that state, such as "All systems operational".
+const char *wf_site_impact_words(enum wf_impact impact);
+// Returns the worst state that a story has ever given the group, or with NULL any group.
+enum wf_impact wf_story_worst(const struct wf_story *s, const char *group);
 bool wf_story_is_maintenance(const struct wf_story *s);
 // Return when it began, or was announced if it has not; and when it was over, or 0.
 wf_unix_ms wf_story_began(const struct wf_story *s);

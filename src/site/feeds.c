@@ -6,7 +6,7 @@
 
 #include "proto/time.h"
 #include "site/affected.h"
-#include "site/pages.h"
+#include "site/updates.h"
 
 enum { ENTRIES = 50 };
 
@@ -46,15 +46,17 @@ static void put_content(const struct wf_pen *p, const Wf__Bulletin *b)
 {
     WF_SCOPED_BUF(html, p->out->max);
     const struct wf_pen inner = {.out = &html, .arena = p->arena};
-    char *rest = wf_bulletin_plain(p->arena, b->body);
-    for (const char *line; (line = strsep(&rest, "\n"));)
-        if (*line)
-            wf_put(&inner, "<p dir=\"auto\">%s</p>", line);
+    wf_site_body(&inner, b, 2);
     if (b->ends_ms != 0)
         wf_put(&inner, "<p>When: %s</p>", wf_bulletin_window(p->arena, b));
     if (b->n_groups > 0)
-        wf_put(&inner, "<p>Concerns: %s</p>", wf_bulletin_list(p->arena, b->groups, b->n_groups));
+        wf_put(&inner, "<p>Components: %s</p>", wf_bulletin_list(p->arena, b->groups, b->n_groups));
     wf_put(p, "%s", wf_buf_text(&html));
+}
+
+static const char *title_of(const Wf__Bulletin *b)
+{
+    return *b->headline ? b->headline : b->title;
 }
 
 // With the time in it, an entry's id is new also after a restore.
@@ -79,7 +81,7 @@ void wf_site_atom(const struct wf_pen *p)
         wf_put(p,
                "<entry><id>%s</id><title>%s: %s</title><updated>%s</updated>"
                "<link href=\"%s#u%u\"/>",
-               id_of(p, b), wf_bulletin_word(b->kind), b->title,
+               id_of(p, b), wf_bulletin_word(b->kind), title_of(b),
                wf_pen_stamp(p, wf_bulletin_updated(b)), wf_pen_url(p, b), (unsigned)b->number);
         for (size_t i = 0; i < b->n_groups; i++)
             wf_put(p, "<category term=\"%s\"/>", b->groups[i]);
@@ -116,7 +118,7 @@ void wf_site_rss(const struct wf_pen *p)
         wf_put(p,
                "<item><guid isPermaLink=\"false\">%s</guid><title>%s: %s</title>"
                "<pubDate>%s</pubDate><link>%s#u%u</link>",
-               id_of(p, b), wf_bulletin_word(b->kind), without_tags(p, b->title),
+               id_of(p, b), wf_bulletin_word(b->kind), without_tags(p, title_of(b)),
                wf_bulletin_time(p->arena, "%a, %d %b %Y %H:%M:%S +0000", b->at_ms),
                wf_pen_url(p, b), (unsigned)b->number);
         for (size_t i = 0; i < b->n_groups; i++)
@@ -131,8 +133,10 @@ void wf_site_rss(const struct wf_pen *p)
 void wf_site_badge(const struct wf_pen *p)
 {
     enum { LEFT = 48, LETTER = 6, PAD = 8 };
-    Wf__StoryLevel level = wf_site_level(p->facts);
-    const char *words = wf_site_level_words(level);
+    static const char *const colours[WF_IMPACTS] = {"#1a7842", "#0a57c9", "#935f00", "#bd320a",
+                                                    "#bd320a"};
+    enum wf_impact impact = wf_site_impact(p->facts);
+    const char *words = wf_site_impact_words(impact);
     unsigned text = (unsigned)strlen(words) * LETTER + 2, right = text + 2 * PAD;
     wf_put(p,
            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%u\" height=\"20\" role=\"img\">"
@@ -141,7 +145,5 @@ void wf_site_badge(const struct wf_pen *p)
            "<g fill=\"#fff\" font-family=\"system-ui,sans-serif\" font-size=\"11\">"
            "<text x=\"8\" y=\"14\" textLength=\"32\">Status</text>"
            "<text x=\"%u\" y=\"14\" textLength=\"%u\">%s</text></g></svg>\n",
-           LEFT + right, words, LEFT + right,
-           level >= WF__STORY_LEVEL__CONFIRMED ? "#bd320a" : "#535c65", (unsigned)LEFT + PAD, text,
-           words);
+           LEFT + right, words, LEFT + right, colours[impact], (unsigned)LEFT + PAD, text, words);
 }

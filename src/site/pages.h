@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The site's pages. They need no script and load nothing. Pure functions, any thread.
+// The site's pages, apart from the front page. They need no script and load nothing. Pure functions, any thread.
 #ifndef WF_SITE_PAGES_H
 #define WF_SITE_PAGES_H
 
 #include "site/pen.h"
 
-// The first page leaves out older updates, and makes the groups' bars coarser, to stay within WF_SITE_FRONT.
-void wf_site_front(const struct wf_pen *p);
+// An incident or a maintenance. A post-mortem is shown as a document, above the updates.
 void wf_site_story(const struct wf_pen *p, const struct wf_story *s);
 
 // Months are counted from the year 0 on.
@@ -20,8 +19,5 @@ void wf_site_subscribe(const struct wf_pen *p);
 // Needs only facts->site.
 void wf_site_notice(const struct wf_pen *p, const char *title, const char *text,
                     const char *button);
-
-// Returns "Everything works", "Major incident" and so on.
-const char *wf_site_level_words(Wf__StoryLevel level);
 
 #endif

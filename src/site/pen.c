@@ -36,7 +36,7 @@ const char *wf_pen_duration(const struct wf_pen *p, int64_t ms)
     if (hours >= 72)
         return wf_arena_printf(p->arena, "%lld days", hours / 24);
     return minutes % 60 == 0 ? wf_arena_printf(p->arena, "%lld h", hours)
-                             : wf_arena_printf(p->arena, "%lld h %02lld", hours, minutes % 60);
+                             : wf_arena_printf(p->arena, "%lld h %lld min", hours, minutes % 60);
 }
 
 const char *wf_pen_url(const struct wf_pen *p, const Wf__Bulletin *b)

@@ -7,6 +7,7 @@
 #include "site/affected.h"
 #include "site/feeds.h"
 #include "site/frame.h"
+#include "site/front.h"
 #include "site/pages.h"
 #include "site/statuspage.h"
 
@@ -34,7 +35,7 @@ static void add_history(const struct wf_pen *p, struct wf_edition *e)
 
 static void put_not_found(const struct wf_pen *p)
 {
-    wf_site_notice(p, "Page not found", "Past incidents are listed in the history.", NULL);
+    wf_site_notice(p, "Page not found", "There is no such page, or it was removed.", NULL);
 }
 
 static void add_logo(const struct wf_pen *p, struct wf_edition *e)

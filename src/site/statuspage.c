@@ -19,12 +19,11 @@ enum {
 
 static const struct {
     const char *indicator, *description, *component;
-} levels[LEVELS] = {{"none", "All Systems Operational", "operational"},
-                    {"none", "All Systems Operational", "operational"},
-                    {"maintenance", "Service Under Maintenance", "under_maintenance"},
-                    {"minor", "Minor Service Outage", "degraded_performance"},
-                    {"major", "Partial System Outage", "partial_outage"},
-                    {"critical", "Major System Outage", "major_outage"}};
+} impacts[WF_IMPACTS] = {{"none", "All Systems Operational", "operational"},
+                         {"maintenance", "Service Under Maintenance", "under_maintenance"},
+                         {"minor", "Minor Service Outage", "degraded_performance"},
+                         {"major", "Partial System Outage", "partial_outage"},
+                         {"critical", "Major System Outage", "major_outage"}};
 
 static size_t known(Wf__StoryLevel level)
 {
@@ -71,7 +70,7 @@ static json_t *components(const struct wf_pen *p)
             all, json_pack("{ss ss ss ss ss si sn sb sn sn ss sb sb}", "id",
                            component_id(p, site->groups[i]), "name",
                            wf_bulletin_plain(p->arena, site->groups[i]), "status",
-                           levels[known(of.level)].component, "created_at", wf_pen_stamp(p, made),
+                           impacts[of.impact].component, "created_at", wf_pen_stamp(p, made),
                            "updated_at", wf_pen_stamp(p, of.changed > made ? of.changed : made),
                            "position", (int)i + 1, "description", "showcase", true, "start_date",
                            "group_id", "page_id", id_of(p, site->url), "group", false,
@@ -92,8 +91,7 @@ static const char *status_of(const Wf__Bulletin *b)
 // Returns what a component is by that bulletin, which may be NULL.
 static const char *component_by(const Wf__Bulletin *b, const char *group)
 {
-    bool named = b && wf_group_place(b->groups, b->n_groups, group) < b->n_groups;
-    return levels[named ? known(b->level) : 0].component;
+    return impacts[b ? wf_bulletin_impact(b, group) : WF_IMPACT_NONE].component;
 }
 
 static json_t *update_of(const struct wf_pen *p, const Wf__Bulletin *b, const Wf__Bulletin *before)
@@ -131,9 +129,7 @@ static json_t *story_of(const struct wf_pen *p, const struct wf_story *s, json_t
     const Wf__Site *site = p->facts->site;
     const Wf__Bulletin *b = s->posts[0];
     json_t *updates = updates_of(p, s, room), *named = json_array();
-    size_t worst = 0;
-    for (size_t i = 0; i < s->n; i++)
-        worst = known(s->posts[i]->level) > worst ? known(s->posts[i]->level) : worst;
+    enum wf_impact worst = wf_story_worst(s, NULL);
     for (size_t i = 0; i < site->n_groups; i++)
         if (wf_affected_by(s, site->groups[i], p->facts->now) >= 0 ||
             wf_group_place(b->groups, b->n_groups, site->groups[i]) < b->n_groups)
@@ -144,9 +140,9 @@ static json_t *story_of(const struct wf_pen *p, const struct wf_story *s, json_t
                   wf_pen_stamp(p, s->posts[s->n - 1]->at_ms), "updated_at",
                   wf_pen_stamp(p, wf_story_updated(s)), "monitoring_at", "resolved_at",
                   stamp(p, wf_story_ended(s)), "impact",
-                  wf_story_is_maintenance(s) ? "maintenance" : levels[worst].indicator, "shortlink",
-                  wf_pen_url(p, b), "started_at", wf_pen_stamp(p, wf_story_began(s)), "page_id",
-                  id_of(p, site->url), "incident_updates", updates, "components", named);
+                  wf_story_is_maintenance(s) ? "maintenance" : impacts[worst].indicator,
+                  "shortlink", wf_pen_url(p, b), "started_at", wf_pen_stamp(p, wf_story_began(s)),
+                  "page_id", id_of(p, site->url), "incident_updates", updates, "components", named);
     if (wf_story_is_maintenance(s)) {
         json_object_set_new(story, "scheduled_for", json_string(wf_pen_stamp(p, b->starts_ms)));
         json_object_set_new(story, "scheduled_until", json_string(wf_pen_stamp(p, b->ends_ms)));
@@ -197,10 +193,10 @@ void wf_statuspage_add(const struct wf_pen *p, struct wf_edition *e)
     static const char planned[] = "scheduled_maintenances";
     const Wf__StoryLevel before = WF__STORY_LEVEL__PLANNED, during = WF__STORY_LEVEL__MAINTENANCE,
                          worst = WF__STORY_LEVEL__MAJOR;
-    size_t level = known(wf_site_level(p->facts));
+    enum wf_impact impact = wf_site_impact(p->facts);
     json_t *groups = components(p), *open = stories(p, groups, false, before, worst);
-    json_t *status = json_pack("{ss ss}", "indicator", levels[level].indicator, "description",
-                               levels[level].description);
+    json_t *status = json_pack("{ss ss}", "indicator", impacts[impact].indicator, "description",
+                               impacts[impact].description);
     add(p, e, "summary",
         json_pack("{sO sO so sO}", "components", groups, "incidents", open, planned,
                   stories(p, groups, true, before, during), "status", status));

@@ -31,10 +31,7 @@ static int make(void **state)
     site.url = "https://status.example.net:8443";
     site.groups = both;
     site.n_groups = 2;
-    facts = (struct wf_site_facts){.site = &site,
-                                   .stories = stories,
-                                   .regions = {{"fra", true}, {"iad", false}, {"syd", true}},
-                                   .n_regions = 3};
+    facts = (struct wf_site_facts){.site = &site, .stories = stories};
     wf_arena_init_sure(&arena);
     posted = 0;
     return 0;
@@ -124,8 +121,9 @@ static void an_empty_site_works(void **state)
 {
     (void)state;
     render(9 * HOUR);
-    HAS("/", "All systems operational", "Saturday 30 June, 09:00 UTC", "Production", "Operational",
-        "100% uptime", "Refreshed by fra and syd", "iad does not respond");
+    HAS("/", "<h1>All systems operational", "30 Jun 2012, 09:00 UTC", "Production", "100% uptime",
+        "Operational", "No past incidents");
+    assert_null(strstr(file("/"), "support"));
     HAS("/history", "June 2012", "No incident");
     HAS("/api/v2/status.json", "\"indicator\":\"none\"");
     assert_null(strstr(file("/subscribe"), "<form"));
@@ -140,16 +138,18 @@ static void the_outage_has_its_updates_newest_first(void **state)
     (void)state;
     outage();
     render(4 * HOUR + 22 * MINUTE);
-    HAS("/", "flag major", "Widespread Application Outage", "Next update by", "04:30 UTC",
-        "Production", "Affected for 1 h 04", "<b>Update", "03:49 UTC", "<b>Issue", "03:25 UTC",
-        "<b>Investigating", "03:18 UTC");
-    HAS("/feed.atom", "Update: Wide", "Issue: Wide", "Investigating: Wide", "</feed>");
+    HAS("/", "card down", "<h1>Major outage", "Affects Production and Development",
+        "Widespread Application Outage", "03:18 UTC", "1 h 4 min ago", "<b>Update", "03:49 UTC",
+        "Next update by", "04:30 UTC", "2 earlier updates", "<b>Identified", "03:25 UTC",
+        "<b>Investigating", "03:18 UTC", "<h2>Components", "Production", "Major outage");
+    HAS("/incidents/1", "Major outage", "1 h 4 min", "Next update by", "Affected for 1 h 4 min");
+    HAS("/feed.atom", "Update: Wide", "Identified: Wide", "Investigating: Wide", "</feed>");
     HAS("/feed.rss", "Sat, 30 Jun 2012 03:49:00 +0000", "status.example.net:8443/incidents/1#u3");
-    HAS("/badge.svg", "Major incident");
+    HAS("/badge.svg", "Major outage");
     HAS("/api/v2/summary.json", "major_outage", "\"status\":\"identified\"", "\"resolved_at\":null",
         "\"indicator\":\"critical\"");
     render(5 * HOUR);
-    HAS("/", "Last update", "03:49 UTC"); // a promise that is past is not repeated
+    assert_null(strstr(file("/"), "Next update")); // a promise that is past is not repeated
 }
 
 static void each_group_was_affected_for_its_own_time(void **state)
@@ -158,10 +158,10 @@ static void each_group_was_affected_for_its_own_time(void **state)
     outage();
     recovery();
     render(2 * DAY);
-    HAS("/", "All systems operational", "M87 32V", "Past incidents",
-        "Production\u200e 5 h, Development\u200e 8 h");
+    HAS("/", "All systems operational", "Production", "Major outage, 4 h 53 min", "Past incidents",
+        "Major outage for 8 h", "Resolved");
     HAS("/", "99.76% uptime", "99.62% uptime"); // of 89 days and a few hours
-    HAS("/incidents/1", "Resolved", "30 June 2012, 11:18 UTC", "for 5 h", "for 8 h");
+    HAS("/incidents/1", "Resolved", "30 Jun 2012, 11:18 UTC", "for 5 h", "for 8 h");
     HAS("/history/2012-06", "/incidents/1", "/history/2012-07");
     HAS("/history/2012-07", "No incident", "/history/2012-06");
     HAS("/api/v2/incidents.json", "\"resolved\"", "2012-06-30T11:18:00Z", "\"critical\"");
@@ -172,15 +172,83 @@ static void each_group_was_affected_for_its_own_time(void **state)
     HAS("/", "Affected on 0 of 90");
 }
 
-static void a_post_mortem_has_its_headings(void **state)
+static void a_post_mortem_is_a_document(void **state)
 {
     (void)state;
     outage();
     recovery();
-    POST(DAY, POST_MORTEM, UNSPECIFIED, "Sorry." WF_BULLETIN_EVENTS "A <." WF_BULLETIN_REMEDY "B.");
+    Wf__Bulletin *b =
+        POST(DAY, POST_MORTEM, UNSPECIFIED,
+             "Sorry.\n```" WF_BULLETIN_EVENTS
+             "## Root cause\nThe **gateway** <i>." WF_BULLETIN_REMEDY "- Two gateways");
     render(2 * DAY);
-    HAS("/incidents/1", "Resolved", "11:18 UTC", "Sorry.<b>", "happened\n</b>A &lt;.<b>", "</b>B.");
-    HAS("/api/v2/incidents.json", "\"postmortem\"", "\"resolved_at\":\"2012-06-30T11:18:00Z");
+    HAS("/incidents/1", "Post-mortem", "<h1 dir=auto>Widespread", "id=u6>Published", "Resolved",
+        "8 h", "<p>Sorry.</p>", "<h2>What happened</h2>", "<h3>Root cause</h3>",
+        "<strong>gateway</strong> &lt;i&gt;", "<h2>What we are changing</h2>", "<li>Two gateways",
+        "<h2>Updates", "All is back.");
+    HAS("/", "Past incidents", "Read the post-mortem");
+    HAS("/api/v2/incidents.json", "\"postmortem\"", "\"resolved_at\":\"2012-06-30T11:18:00Z",
+        "## Root cause");
+    b->headline = "Why we were down";
+    render(2 * DAY);
+    HAS("/incidents/1", "<h1 dir=auto>Why we were down");
+    HAS("/feed.rss", "Post-mortem: Why we were down", "&lt;h2&gt;What happened");
+    POST(2 * DAY, ISSUE, CONFIRMED, "It is back."); // the incident was reopened
+    render(2 * DAY);
+    HAS("/incidents/1", "<h1 dir=auto>Widespread", "It is back.", "<h3>What happened");
+}
+
+static void updates_are_markdown_except_in_json(void **state)
+{
+    (void)state;
+    begin_story();
+    POST(0, ISSUE, CONFIRMED, "Pay by **transfer**: ![how](https://example.net/a.png)");
+    render(HOUR);
+    HAS("/", "<strong>transfer</strong>: <a href=\"https://example.net/a.png\">how</a>");
+    HAS("/incidents/1", "<strong>transfer</strong>");
+    HAS("/feed.atom", "&lt;strong&gt;transfer");
+    HAS("/feed.rss", "&lt;strong&gt;transfer");
+    HAS("/api/v2/summary.json", "Pay by **transfer**");
+}
+
+// Returns a letter for each bar of the component: d(own), s(low), p(lanned), or a dot.
+static const char *bars(const char *component)
+{
+    char *letters = wf_arena_calloc(&arena, WF_SITE_DAYS + 1, 1);
+    const char *at = strstr(file("/"), wf_arena_printf(&arena, "%s</h3>", component));
+    assert_non_null(at);
+    const char *end = strstr(at, "</div>");
+    for (size_t n = 0; (at = strstr(at + 1, "<p")) && at < end; n++) {
+        assert_true(n < WF_SITE_DAYS);
+        letters[n] = at[2] == '>' ? '.' : at[strlen("<p class=")];
+    }
+    return letters;
+}
+
+static void each_component_has_its_own_state_and_bars(void **state)
+{
+    Wf__ComponentStates states = WF__COMPONENT_STATES__INIT;
+    (void)state;
+    states.degraded = both + 1;
+    states.n_degraded = 1;
+    begin_story();
+    POST(-3 * DAY, BEGUN, MAINTENANCE, "Work.")->ends_ms = JUNE_30 - 2 * DAY;
+    POST(-2 * DAY, COMPLETED, UNSPECIFIED, "Done.")->ends_ms = JUNE_30 - 2 * DAY;
+    begin_story();
+    POST(-HOUR, INVESTIGATING, INVESTIGATING, "Slow.");
+    POST(HOUR, ISSUE, CONFIRMED, "Down.")->states = &states;
+    render(HOUR);
+    assert_string_equal(bars("Production") + 85, ".p.sd");
+    assert_string_equal(bars("Development") + 85, ".p.ss");
+    HAS("/", "<h1>Partial outage", "Production</h3>", "Partial outage", "Wed 27 Jun",
+        "Maintenance, 24 h", "Fri 29 Jun", "Degraded performance, 1 h<", "Widespread",
+        "Development</h3>", "Degraded performance<");
+    HAS("/api/v2/components.json", "partial_outage", "degraded_performance");
+    states.degraded = both;
+    states.n_degraded = 2;
+    render(HOUR);
+    HAS("/", "card slow", "<h1>Degraded performance");
+    HAS("/api/v2/status.json", "\"indicator\":\"minor\"");
 }
 
 static void time_of_two_incidents_counts_once(void **state)
@@ -194,12 +262,12 @@ static void time_of_two_incidents_counts_once(void **state)
     POST(23 * HOUR, ISSUE, CONFIRMED, "Two.");
     facts.now = JUNE_30 + 26 * HOUR;
     wf_affected_of(&facts, "Production", &arena, &of);
-    assert_int_equal(of.days[WF_SITE_DAYS - 2], 2 * HOUR);
-    assert_int_equal(of.days[WF_SITE_DAYS - 1], 2 * HOUR);
-    assert_int_equal(of.lasting_ms, 4 * HOUR);
+    assert_int_equal(of.days[WF_SITE_DAYS - 2].affected_ms, 2 * HOUR);
+    assert_int_equal(of.days[WF_SITE_DAYS - 1].affected_ms, 2 * HOUR);
+    assert_int_equal(of.days[WF_SITE_DAYS - 1].worst_ms, 2 * HOUR);
     facts.now = JUNE_30; // time was set back
     wf_affected_of(&facts, "Production", &arena, &of);
-    assert_int_equal(of.lasting_ms, 0);
+    assert_int_equal(of.days[WF_SITE_DAYS - 1].affected_ms, 0);
 }
 
 static void during(Wf__Bulletin *b)
@@ -214,17 +282,19 @@ static void maintenance_is_shown_before_during_and_after(void **state)
     begin_story();
     during(POST(0, SCHEDULED, PLANNED, "We upgrade."));
     render(HOUR);
-    HAS("/", "All systems operational", "Planned",
-        "<time datetime=\"2012-06-30T02:00:00Z\" data-to=\"2012-06-30T04:00:00Z\">"
-        "30 June 2012, 02:00 to 04:00 UTC");
+    HAS("/", "All systems operational", "Scheduled maintenance", "30 Jun 2012, 02:00</time> to ",
+        "04:00 UTC", "<p>We upgrade.</p>", "data:text/calendar;base64,QkVHSU46VkNBTEVOREFS");
     HAS("/api/v2/scheduled-maintenances/upcoming.json", "\"scheduled\"", "scheduled_until");
     during(POST(2 * HOUR, BEGUN, MAINTENANCE, "We upgrade."));
     render(3 * HOUR);
-    HAS("/", "Maintenance, ", "In progress");
+    HAS("/", "card planned", "<h1>Maintenance in progress", "We upgrade.", "Production",
+        "100% uptime");
     HAS("/api/v2/summary.json", "under_maintenance", "\"incidents\":[]", "in_progress");
     during(POST(4 * HOUR, COMPLETED, UNSPECIFIED, "Over."));
     render(5 * HOUR);
-    HAS("/", "All systems operational", "Affected on 0 of 90", "Past incidents", "Maintenance, ");
+    HAS("/", "All systems operational", "Affected on 0 of 90", "Maintenance, 2 h",
+        "No past incidents");
+    HAS("/history", "Maintenance, ", "Completed");
     HAS("/api/v2/scheduled-maintenances.json", "completed");
 }
 
@@ -285,7 +355,7 @@ static void an_old_page_confesses_without_a_script(void **state)
     HAS("/", "data-at=\"2012-06-30T14:00:00Z\" hidden>");
     facts.as_of = JUNE_30 + 14 * HOUR + 2 * MINUTE;
     render(14 * HOUR + 14 * MINUTE);
-    HAS("/", "Z\"><span>Not refreshed for 12 min", "this is the status as of 30 June, 14:02 UTC");
+    HAS("/", "Z\"><p><b>This page may be out of date.", "30 Jun 2012, 14:02 UTC");
 }
 
 static void the_first_page_stays_small(void **state)
@@ -309,7 +379,7 @@ static void the_first_page_stays_small(void **state)
     }
     render(91 * DAY);
     assert_true(strlen(file("/")) < WF_SITE_FRONT);
-    HAS("/", "3 more", "The newest.", "All 10 updates", "Component group 39");
+    HAS("/", "The newest.", "Read all updates", "3 more in progress", "Component group 39");
 }
 
 // Gives the site all the groups that it can have, with names of so many bytes.
@@ -340,9 +410,36 @@ static void the_first_page_stays_small_when_all_groups_failed_each_day(void **st
         most_groups(width);
         render(90 * DAY + 2 * HOUR);
         assert_in_range(strlen(file("/")), 0, WF_SITE_FRONT - 1);
-        HAS("/", "The newest.", site.groups[WF_LIST_MAX - 1], "Affected for");
+        HAS("/", "The newest.", site.groups[WF_LIST_MAX - 1], "Degraded performance");
     }
-    HAS("/", "Affected on 90 of 90 days", "A bar is 9 days");
+    HAS("/", "A bar is 9 days", "Affected on 90 of 90 days");
+}
+
+static void the_most_components_keep_their_daily_bars(void **state)
+{
+    (void)state;
+    most_groups(12);
+    site.support_url = "mailto:help@example.net";
+    begin_story();
+    POST(0, ISSUE, CONFIRMED, "Down.")->n_groups = 3;
+    render(HOUR);
+    assert_in_range(strlen(file("/")), 0, WF_SITE_FRONT - 1);
+    assert_int_equal(strlen(bars(site.groups[WF_LIST_MAX - 1])), WF_SITE_DAYS);
+    HAS("/", "href=\"mailto:help@example.net\">Contact support", "Partial outage, 1 h");
+}
+
+static void the_next_maintenance_comes_first(void **state)
+{
+    (void)state;
+    for (int i = 0; i < 7; i++) {
+        begin_story();
+        Wf__Bulletin *b = POST(0, SCHEDULED, PLANNED, wf_arena_printf(&arena, "Work %d.", i));
+        b->starts_ms = JUNE_30 + (i + 1) * DAY;
+        b->ends_ms = b->starts_ms + HOUR;
+    }
+    render(0);
+    HAS("/", "Work 0.", "Work 4.", "All scheduled maintenance");
+    HAS("/history", "Work 6.", "Work 0.");
 }
 
 static void json_has_the_newest_updates_only(void **state)
@@ -367,7 +464,9 @@ int main(void)
         TEST(an_empty_site_works),
         TEST(the_outage_has_its_updates_newest_first),
         TEST(each_group_was_affected_for_its_own_time),
-        TEST(a_post_mortem_has_its_headings),
+        TEST(a_post_mortem_is_a_document),
+        TEST(updates_are_markdown_except_in_json),
+        TEST(each_component_has_its_own_state_and_bars),
         TEST(time_of_two_incidents_counts_once),
         TEST(maintenance_is_shown_before_during_and_after),
         TEST(texts_stay_texts_in_every_file),
@@ -375,6 +474,8 @@ int main(void)
         TEST(an_old_page_confesses_without_a_script),
         TEST(the_first_page_stays_small),
         TEST(the_first_page_stays_small_when_all_groups_failed_each_day),
+        TEST(the_most_components_keep_their_daily_bars),
+        TEST(the_next_maintenance_comes_first),
         TEST(json_has_the_newest_updates_only),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

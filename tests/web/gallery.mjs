@@ -42,7 +42,7 @@ await withCluster(async (cluster) => {
       if (!wanted.test(name)) continue;
       if (screen.startsWith('site')) {
         await until(path, async () => (await customer.goto(path)).ok());
-        await customer.evaluate((part) => part && document.querySelector(part).scrollIntoView(), screen === 'sitegroups' && '.many');
+        await customer.evaluate((part) => part && document.querySelector(part).scrollIntoView(), screen === 'sitegroups' && '.components');
         await picture(customer, name);
         continue;
       }

@@ -42,7 +42,9 @@ static void check_status_page(struct wf_diagnosis *d, const struct wf_settings *
         return;
     const char *subject = WF_DOCTOR_TEXT(d, "status page %s", site->name);
     g_autofree char *host = wf_status_page_host(site->url);
-    const char *why = why_not_served(d, s, host);
+    const char *why = g_str_has_prefix(site->url, "http://")
+                          ? "it is the local preview, which customers cannot reach"
+                          : why_not_served(d, s, host);
     if (why)
         wf_doctor_add(d, WF__DOCTOR_CHECK__PUBLIC_URL, "STATUS_PAGE_NOT_SERVED", false, subject,
                       WF_DOCTOR_TEXT(d, "no node serves the status page at %s: %s", host, why),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/http/site.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "api/core/read.h"
@@ -20,15 +21,36 @@ static struct wf_edition *edition_for(struct wf_api *api, struct wf_request *r)
     if (e && (preview || wf_edition_is_for(e, wf_exchange_authority(r->ex))))
         return e;
     wf_edition_unref(e);
-    wf_request_reply_text(r, 404,
-                          preview
-                              ? "There is no status page yet. Create it in the console, or with:\n"
-                                "  watchfire site create status https://status.example.org\n"
-                              : "no such page\n");
+    wf_request_reply_text(
+        r, 404,
+        preview ? "There is no status page yet. Create it in the console, under Status page.\n"
+                : "no such page\n");
     return NULL;
 }
 
 // --- files ---
+
+// The edition's form posts to the site's URL, as the mirror needs. The local preview's posts to itself.
+static bool reply_local_form(struct wf_api *api, struct wf_request *r, const struct wf_edition *e)
+{
+    const Wf__Site *site = wf_state_site_settings(api->reader);
+    WF_SCOPED_BUF(html, WF_RESPONSE_MAX);
+    struct wf_arena arena;
+    if (!site)
+        return false;
+    Wf__Site local = *site;
+    struct wf_site_facts facts = {.site = &local};
+    local.url = "";
+    wf_arena_init_sure(&arena);
+    wf_site_subscribe(&(struct wf_pen){.out = &html, .arena = &arena, .facts = &facts});
+    wf_arena_free(&arena);
+    if (html.failed)
+        return false;
+    wf_request_set_header(r, "cache-control", "no-store");
+    wf_request_set_header(r, "content-security-policy", e->policy);
+    wf_request_reply(r, 200, WF_SITE_HTML, html.data, html.len);
+    return true;
+}
 
 void wf_on_site_file(void *api, struct wf_request *r, const char *const *parts)
 {
@@ -36,6 +58,11 @@ void wf_on_site_file(void *api, struct wf_request *r, const char *const *parts)
     (void)parts;
     if (!e)
         return;
+    if (wf_exchange_is_cleartext(r->ex) && strcmp(wf_exchange_path(r->ex), "/subscribe") == 0 &&
+        reply_local_form(api, r, e)) {
+        wf_edition_unref(e);
+        return;
+    }
     const struct wf_site_file *found = wf_edition_find(e, wf_exchange_path(r->ex));
     if (found && found->gone)
         found = NULL;
@@ -121,7 +148,7 @@ static int begin_subscribe(struct wf_visit *v, struct wf_err *err)
     const Wf__Site *site;
     if (!v->api->o.pager_key)
         return wf_fail(err, WF_UNAVAILABLE, "this node does not have the pager's key");
-    c.address = field(v, "address");
+    c.address = g_strstrip(wf_arena_text(v->arena, field(v, "address")));
     int rc = wf_state_subscribable(v->api->reader, c.address, wf_api_time(v->api), &site, err);
     if (rc != WF_OK)
         return rc;
@@ -132,13 +159,14 @@ static int begin_subscribe(struct wf_visit *v, struct wf_err *err)
     for (size_t i = 0; i < site->n_groups && i < WF_LIST_MAX; i++) {
         const char *ticked = field(v, wf_arena_printf(v->arena, "g%zu", i));
         if (*ticked && strcmp(ticked, site->groups[i]) != 0)
-            return wf_fail(err, WF_INVALID_ARGUMENT, "the form is old: load it again");
+            return wf_fail(err, WF_INVALID_ARGUMENT,
+                           "the components have changed: reload the form and try again");
         if (*ticked)
             groups[c.n_groups++] = site->groups[i];
     }
     v->note = strncmp(c.address, "https://", 8) == 0
                   ? "Your webhook gets a message with a confirm_url. Open that, or post to it."
-                  : "Check your email, and confirm your subscription with the link.";
+                  : "Check your email, and open the link to confirm your subscription.";
     return wf_visit_add(v, WF__COMMAND__REQUEST_SUBSCRIBE, &c, 1, err);
 }
 
@@ -189,19 +217,20 @@ static void end_link(struct wf_visit *v, const struct wf_err *err)
 {
     bool confirm = wf_request_route(v->http)->with != NULL;
     if (err && err->code == WF_NOT_FOUND)
-        notice(v, 404, "This link has no subscription",
-               "It was cancelled or replaced, or not confirmed within a day.", NULL);
+        notice(v, 404, "This link has expired",
+               "The subscription was cancelled or replaced, or not confirmed within a day.", NULL);
     else if (err)
         refuse(v, err);
     else if (confirm && acts(v))
         notice(v, 200, "You are subscribed", "Every update has a link to unsubscribe.", NULL);
     else if (confirm)
-        notice(v, 200, "Get updates?", "You will be notified of incidents and maintenance.",
-               "Confirm my subscription");
+        notice(v, 200, "Confirm your subscription",
+               "You will be notified of incidents and maintenance.", "Confirm my subscription");
     else if (acts(v))
         notice(v, 200, "You are unsubscribed", "You will receive no more updates.", NULL);
     else
-        notice(v, 200, "No more updates?", "You can subscribe again at any time.", "Unsubscribe");
+        notice(v, 200, "Unsubscribe from updates?", "You can subscribe again at any time.",
+               "Unsubscribe");
 }
 
 void wf_on_subscription(void *api, struct wf_request *r, const char *const *parts)
@@ -215,17 +244,30 @@ void wf_on_subscription(void *api, struct wf_request *r, const char *const *part
 
 // --- the preview ---
 
+static bool names_fit(const char *const *names, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if (strlen(names[i]) > WF_NAME_MAX)
+            return false;
+    return true;
+}
+
 static int check_draft(const Wf__PreviewStatusPostRequest *q, struct wf_err *err)
 {
+    static const Wf__ComponentStates none = WF__COMPONENT_STATES__INIT;
+    const Wf__ComponentStates *s = q->states ? q->states : &none;
     if (strlen(q->body) > WF_BODY_MAX || strlen(q->title) > WF_TITLE_MAX ||
-        q->n_component_groups > WF_LIST_MAX)
+        q->n_component_groups > WF_LIST_MAX ||
+        s->n_degraded + s->n_partial_outage + s->n_major_outage > WF_LIST_MAX)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "a post has at most %d bytes, a title of %d, and %d groups",
                               WF_BODY_MAX, WF_TITLE_MAX, WF_LIST_MAX);
-    for (size_t i = 0; i < q->n_component_groups; i++)
-        if (strlen(q->component_groups[i]) > WF_NAME_MAX)
-            return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
-                                  "a group's name has at most %d bytes", WF_NAME_MAX);
+    if (!names_fit(q->component_groups, q->n_component_groups) ||
+        !names_fit(s->degraded, s->n_degraded) ||
+        !names_fit(s->partial_outage, s->n_partial_outage) ||
+        !names_fit(s->major_outage, s->n_major_outage))
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                              "a group's name has at most %d bytes", WF_NAME_MAX);
     return WF_OK;
 }
 

@@ -25,6 +25,8 @@
                        "the email provider for subscribers"),                                      \
         CLEARABLE_FLAG("logo", "site.logo", STRING, "none",                                        \
                        "a PNG, JPEG or WebP file of at most 32 KiB"),                              \
+        CLEARABLE_FLAG("support-url", "site.support_url", STRING, "none",                          \
+                       "where Contact support leads: https://... or mailto:..."),                  \
         FLAG("hide-uptime", 0, "site.hide_uptime", BOOL, "do not show uptime percentages"),        \
         FLAG("webhooks", 0, "site.webhooks", BOOL, "anybody may subscribe a webhook")
 #define MAINTENANCE_FLAGS                                                                          \
@@ -32,7 +34,7 @@
         PERSON_OWNER_FLAGS("maintenance")
 #define MAINTENANCE_FACTS(F)                                                                       \
     F("title", 't', "maintenance.display_name", STRING, "its heading for customers"),              \
-        F("text", 0, "maintenance.body", STRING, "what customers read"),                           \
+        F("text", 0, "maintenance.body", STRING, "what customers read, in Markdown"),              \
         F("from", 0, "maintenance.starts_at", WHEN,                                                \
           "when it begins: 18:00, 2h, 2026-12-24T18:00"),                                          \
         F("until", 0, "maintenance.ends_at", WHEN, "when it ends")

@@ -14,6 +14,11 @@
         FLAG("file", 'f', NULL, STRING,                                                            \
              "read the sections from FILE (\"-\": standard input), each begun by a line "          \
              "\"broken:\", \"impact:\", \"doing:\" or \"who:\"")
+#define STATE_FLAGS                                                                                \
+    FLAG("degraded", 0, "states.degraded", LIST, "a component with degraded performance"),         \
+        FLAG("partial-outage", 0, "states.partial_outage", LIST,                                   \
+             "a component with a partial outage"),                                                 \
+        FLAG("major-outage", 0, "states.major_outage", LIST, "a component with a major outage")
 
 static const struct wf_cli_command commands[] = {
     {.noun = "sitrep",
@@ -84,10 +89,10 @@ static const struct wf_cli_command commands[] = {
      STATUS_CALL("PostStatus"),
      .params = PARAMS(
          INCIDENT_ARG, ARG("KIND", "kind", ENUM, "what kind of post it is"),
-         ARG("TEXT", "body", TEXT, "what customers read"),
+         ARG("TEXT", "body", TEXT, "what customers read, in Markdown"),
          FLAG("group", 'g', "component_groups", LIST,
               "an affected component (those of the incident)"),
-         FLAG("title", 't', "title", STRING, "the heading for customers (unchanged)"),
+         STATE_FLAGS, FLAG("title", 't', "title", STRING, "the heading for customers (unchanged)"),
          FLAG("next", 0, "next_update_at", WHEN, "promise the next update by then: 30m, 18:00"),
          FLAG("override", 0, "override_findings", BOOL,
               "post despite wording advice; this is saved in the event log"),
@@ -105,7 +110,7 @@ static const struct wf_cli_command commands[] = {
          INCIDENT_ARG, ARG("NUMBER", "number", NUMBER, "the post, as in watchfire status list"),
          OPT_ARG("TEXT", "body", TEXT, "what customers read (unchanged)"),
          FLAG("group", 'g', "component_groups", LIST, "an affected component (unchanged)"),
-         FLAG("title", 't', "title", STRING, "the heading for customers (unchanged)"),
+         STATE_FLAGS, FLAG("title", 't', "title", STRING, "the heading for customers (unchanged)"),
          FLAG("override", 0, "override_findings", BOOL, "save despite wording advice"), EPOCH_FLAG,
          FILE_FLAG),
      .view = "post",

@@ -4,7 +4,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "pager/bulletin.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
@@ -145,6 +144,103 @@ void wf_component_rename(struct wf_op *op, const Wf__RenameComponentRequest *r)
                      wf_arena_printf(op->arena, "%s renamed the component \"%s\" to \"%s\"",
                                      op->display, rename->from, rename->to));
     WF_ANSWER(op, Wf__RenameComponentResponse, wf__rename_component_response__init)->site = s;
+}
+
+// --- states -------------------------------------------------------------------------------------
+
+enum { STATES = 3 };
+
+struct state_lists {
+    struct {
+        const char *field;
+        const char **names;
+        size_t n;
+    } of[STATES];
+};
+
+static struct state_lists lists_of(const Wf__ComponentStates *s)
+{
+    if (!s)
+        return (struct state_lists){0};
+    return (struct state_lists){{{"states.degraded", s->degraded, s->n_degraded},
+                                 {"states.partial_outage", s->partial_outage, s->n_partial_outage},
+                                 {"states.major_outage", s->major_outage, s->n_major_outage}}};
+}
+
+static bool is_listed(const Wf__Site *site, const char *const *names, size_t n, const char *name)
+{
+    const char *current = wf_site_current_name(site, name);
+
+    for (size_t i = 0; i < n; i++)
+        if (strcasecmp(wf_site_current_name(site, names[i]), current) == 0)
+            return true;
+    return false;
+}
+
+void wf_components_check_states(struct wf_op *op, const Wf__Site *site,
+                                const Wf__ComponentStates *states)
+{
+    struct state_lists lists = lists_of(states);
+
+    for (size_t k = 0; states && k < STATES; k++) {
+        if (site)
+            wf_need_groups(op, site, lists.of[k].field, lists.of[k].names, lists.of[k].n);
+        else
+            wf_need_names(op, lists.of[k].field, lists.of[k].names, lists.of[k].n);
+        for (size_t i = 0; i < lists.of[k].n && wf_fits(op); i++)
+            for (size_t other = 0; other < k; other++)
+                if (is_listed(site, lists.of[other].names, lists.of[other].n, lists.of[k].names[i]))
+                    wf_refuse_field(op, WF_WHY_TWICE, lists.of[k].field, 0,
+                                    "the component \"%s\" has two states: choose one",
+                                    lists.of[k].names[i]);
+    }
+}
+
+static void append(struct wf_arena *a, const char ***names, size_t *n, const char *name)
+{
+    *names = (const char **)wf_arena_grow(a, (void *)*names, (*n)++, (void *)name);
+}
+
+void wf_components_add_states(const Wf__Site *site, struct wf_arena *a,
+                              const Wf__ComponentStates *states, const char ***names, size_t *n)
+{
+    struct state_lists lists = lists_of(states);
+
+    for (size_t k = 0; k < STATES; k++)
+        for (size_t i = 0; i < lists.of[k].n; i++)
+            if (!is_listed(site, *names, *n, lists.of[k].names[i]))
+                append(a, names, n, lists.of[k].names[i]);
+}
+
+void wf_components_inherit_states(const Wf__Site *site, struct wf_arena *a, Wf__Bulletin *b,
+                                  const Wf__Bulletin *before)
+{
+    const Wf__ComponentStates *earlier = before && before->level != 0 ? before->states : NULL;
+    Wf__ComponentStates own = WF__COMPONENT_STATES__INIT;
+
+    if (!b->states && !earlier)
+        return;
+    if (b->states)
+        own = *b->states;
+    own.degraded = wf_components_current(site, a, own.degraded, own.n_degraded);
+    own.partial_outage = wf_components_current(site, a, own.partial_outage, own.n_partial_outage);
+    own.major_outage = wf_components_current(site, a, own.major_outage, own.n_major_outage);
+    Wf__ComponentStates *all = WF_NEW(a, Wf__ComponentStates, wf__component_states__init);
+    all->degraded = (const char **)wf_arena_calloc(a, b->n_groups + 1, sizeof(char *));
+    all->partial_outage = (const char **)wf_arena_calloc(a, b->n_groups + 1, sizeof(char *));
+    all->major_outage = (const char **)wf_arena_calloc(a, b->n_groups + 1, sizeof(char *));
+    for (size_t i = 0; i < b->n_groups; i++) {
+        enum wf_impact impact = wf_states_impact(&own, b->groups[i]);
+        if (impact == WF_IMPACT_NONE)
+            impact = wf_states_impact(earlier, b->groups[i]);
+        if (impact == WF_IMPACT_DEGRADED)
+            all->degraded[all->n_degraded++] = b->groups[i];
+        else if (impact == WF_IMPACT_PARTIAL)
+            all->partial_outage[all->n_partial_outage++] = b->groups[i];
+        else if (impact == WF_IMPACT_MAJOR)
+            all->major_outage[all->n_major_outage++] = b->groups[i];
+    }
+    b->states = all;
 }
 
 // --- missing components -------------------------------------------------------------------------

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Renaming the status page's components. Nothing is rewritten: subscribers, posts, maintenance and incidents keep the
-// name that they were given, and are compared through Site.renamed_groups (wf_site_component()).
+// The status page's components: their states in a post, and renaming them. A rename rewrites nothing: subscribers,
+// posts, maintenance and incidents keep the name that they were given, and are compared through Site.renamed_groups
+// (wf_site_component()).
 #ifndef WF_STATE_COMPONENTS_H
 #define WF_STATE_COMPONENTS_H
 
+#include "pager/bulletin.h"
 #include "state/core/machine.h"
 
 void wf_component_rename(struct wf_op *op, const Wf__RenameComponentRequest *r);
@@ -14,6 +16,17 @@ void wf_components_check(struct wf_op *op, Wf__Site *s, const Wf__Site *stored);
 // Returns the list with each renamed component under its current name. site may be NULL.
 const char **wf_components_current(const Wf__Site *site, struct wf_arena *a, const char **names,
                                    size_t n);
+
+// Checks that a post's states name components of the site, each only once. site and states may be NULL.
+void wf_components_check_states(struct wf_op *op, const Wf__Site *site,
+                                const Wf__ComponentStates *states);
+// Adds the components that have a state to the list, unless it has them already.
+void wf_components_add_states(const Wf__Site *site, struct wf_arena *a,
+                              const Wf__ComponentStates *states, const char ***names, size_t *n);
+// Completes a bulletin's states with those of the bulletin before it, which may be NULL. Both must have only the
+// site's own components (wf_site_own_groups()), and the earlier one must be complete.
+void wf_components_inherit_states(const Wf__Site *site, struct wf_arena *a, Wf__Bulletin *b,
+                                  const Wf__Bulletin *before);
 
 // Fills in missing_components.
 void wf_components_find_missing(struct wf_state_reader *r, const Wf__Site *site,

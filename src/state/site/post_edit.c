@@ -153,6 +153,8 @@ void wf_story_edit_post(struct wf_op *op, const Wf__Incident *inc, const Wf__Sta
         b->groups = edit->component_groups;
         b->n_groups = edit->n_component_groups;
     }
+    if (edit->states)
+        b->states = edit->states;
     b->edited_ms = op->time;
     store(op, (int64_t)b->number, b);
     for (size_t i = 0; i < b->n_groups; i++)

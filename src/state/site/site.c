@@ -21,6 +21,7 @@
 
 #define ALERT_KEY "site/publish"
 enum { WITHIN_S = 300, WITHIN_MIN_S = 5, HOUR_S = 3600, DAY_S = 86400, ORIGIN_MAX = 270 };
+enum { SUPPORT_URL_MAX = 512 }; // every page has it twice
 
 Wf__Site *wf_site_read(struct wf_db *db, struct wf_arena *a)
 {
@@ -65,10 +66,13 @@ void wf_site_own_groups(const Wf__Site *site, struct wf_arena *a, Wf__Bulletin *
 
 // --- the kind -----------------------------------------------------------------------------------
 
-// True for "https://host" and "https://host:port".
-static bool is_origin(const char *url)
+// True for "https://host" and "https://host:port". With local, also for the local preview's address.
+static bool is_origin(const char *url, bool local)
 {
-    static const char scheme[] = "https://";
+    static const char preview[] = "http://status.localhost";
+    bool is_preview = local && strncmp(url, preview, strlen(preview)) == 0 &&
+                      (url[strlen(preview)] == '\0' || url[strlen(preview)] == ':');
+    const char *scheme = is_preview ? "http://" : "https://";
 
     if (strncmp(url, scheme, strlen(scheme)) != 0 || strlen(url) > ORIGIN_MAX)
         return false;
@@ -76,6 +80,15 @@ static bool is_origin(const char *url)
     const char *end = host + strspn(host, "abcdefghijklmnopqrstuvwxyz0123456789.-");
     size_t digits = *end == ':' ? strspn(end + 1, "0123456789") : 0;
     return end > host && end[digits > 0 ? digits + 1 : 0] == '\0';
+}
+
+static bool is_support_url(const char *url)
+{
+    static const char web[] = "https://", mail[] = "mailto:";
+
+    return !strchr(url, ' ') &&
+           ((strncmp(url, web, strlen(web)) == 0 && url[strlen(web)] != '\0') ||
+            (strncmp(url, mail, strlen(mail)) == 0 && strchr(url, '@')));
 }
 
 static void check(struct wf_op *op, ProtobufCMessage *thing)
@@ -90,9 +103,14 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_NAME_EXISTS, "name", 0,
                      "a cluster has one status page, and %s already exists: update it",
                      there->name);
-    if (!is_origin(s->url))
+    if (!is_origin(s->url, wf_has_schema(op, WF_SCHEMA_4)))
         wf_refuse_field(op, WF_WHY_BAD_URL, "url", 0,
                         "url must be like https://status.example.net: lower case, and no path");
+    if (*s->support_url && wf_need_line(op, "support_url", s->support_url, 0, SUPPORT_URL_MAX) &&
+        !is_support_url(s->support_url))
+        wf_refuse_field(op, WF_WHY_BAD_URL, "support_url", 0,
+                        "support_url must be like https://example.net/support or "
+                        "mailto:support@example.net");
     if (*s->logo && wf_logo_decode(op->arena, s->logo).len == 0)
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "logo", WF_LOGO_MAX,
                         "logo must be the data URL of a PNG, JPEG or WebP image of at most %d KiB",

@@ -8,6 +8,7 @@
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/incident/incident.h"
+#include "state/site/components.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 #include "state/site/subscribers.h"
@@ -39,7 +40,7 @@ const Wf__Site *wf_state_site_settings(struct wf_state_reader *r)
 // Reads a story's newest bulletins while *bytes lasts, and at least one. first goes before them, and
 // may be NULL.
 static struct wf_story read_story(struct wf_state_reader *r, const Wf__Site *site, int64_t number,
-                                  const Wf__Bulletin *first, int64_t *bytes)
+                                  Wf__Bulletin *first, int64_t *bytes)
 {
     int64_t all =
         wf_db_int(r->db, 0, "SELECT count(*) FROM bulletins WHERE story = ?", "i", number);
@@ -59,6 +60,9 @@ static struct wf_story read_story(struct wf_state_reader *r, const Wf__Site *sit
         s.posts[s.n++] = b;
     }
     wf_db_done(q);
+    for (size_t i = s.n; i-- > 0;)
+        wf_components_inherit_states(site, &r->arena, (Wf__Bulletin *)s.posts[i],
+                                     i + 1 < s.n ? s.posts[i + 1] : NULL);
     return s;
 }
 
@@ -125,6 +129,9 @@ static void read_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostReq
     post.component_groups = own ? q->component_groups : inc->component_groups;
     post.n_component_groups = own ? q->n_component_groups : inc->n_component_groups;
     post.next_update_at = q->next_update_at;
+    post.states = q->states;
+    wf_components_add_states(site, &r->arena, q->states, &post.component_groups,
+                             &post.n_component_groups);
     if (!site) {
         site = WF_NEW(&r->arena, Wf__Site, wf__site__init);
         site->groups = post.component_groups;

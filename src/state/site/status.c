@@ -10,6 +10,7 @@
 #include "state/core/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
+#include "state/site/components.h"
 #include "state/site/post_edit.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
@@ -96,11 +97,13 @@ static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatus
     post->next_update_at = r->next_update_at;
     post->component_groups = own ? r->component_groups : inc->component_groups;
     post->n_component_groups = own ? r->n_component_groups : inc->n_component_groups;
+    post->states = r->states;
     post->posted_at = wf_arena_time(op->arena, op->time);
     post->posted_by = (Wf__Actor *)op->actor;
 }
 
-static void check_components(struct wf_op *op, const char **names, size_t n)
+static void check_components(struct wf_op *op, const char **names, size_t n,
+                             const Wf__ComponentStates *states)
 {
     const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
 
@@ -108,6 +111,17 @@ static void check_components(struct wf_op *op, const char **names, size_t n)
         wf_need_groups(op, site, "component_groups", names, n);
     else
         wf_need_names(op, "component_groups", names, n);
+    wf_components_check_states(op, site, states);
+}
+
+// Adds the components that have a state to a post's list. False after refusing.
+static bool add_states(struct wf_op *op, const Wf__ComponentStates *states, const char ***names,
+                       size_t *n)
+{
+    if (!states)
+        return true;
+    wf_components_add_states(wf_site_read(&op->s->db, op->arena), op->arena, states, names, n);
+    return wf_need_names(op, "component_groups", *names, *n);
 }
 
 static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
@@ -122,7 +136,7 @@ static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
     if (r->next_update_at && (next <= op->time || next > op->time + WEEK_MS))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "next_update_at", 0,
                         "the next update must be within a week from now");
-    check_components(op, r->component_groups, r->n_component_groups);
+    check_components(op, r->component_groups, r->n_component_groups, r->states);
 }
 
 static void answer(struct wf_op *op, Wf__StatusPost *post)
@@ -152,6 +166,8 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     uint64_t incident = wf_incident_number(inc->id);
     Wf__StatusPost *post = WF_NEW(op->arena, Wf__StatusPost, wf__status_post__init);
     fill(op, inc, r, post);
+    if (!add_states(op, r->states, &post->component_groups, &post->n_component_groups))
+        return;
     post->overridden = c->findings;
     post->n_overridden = c->n_findings;
     wf_story_post(op, inc, post);
@@ -207,16 +223,23 @@ void wf_status_edit(struct wf_op *op, const Wf__EditStatusPostCommand *c)
 
     if (!wf_need_message(op, "request", r) || !(inc = wf_incident_load(op, r->incident_id)))
         return;
-    if (r->body[0] == '\0' && r->title[0] == '\0' && r->n_component_groups == 0)
+    if (r->body[0] == '\0' && r->title[0] == '\0' && r->n_component_groups == 0 && !r->states)
         wf_refuse_field(op, WF_WHY_REQUIRED, "body", 0,
                         "nothing to change: give a new text, title or components");
     wf_need_text(op, "body", r->body, r->body[0] != '\0', WF_BODY_MAX);
     wf_need_line(op, "title", r->title, 0, WF_TITLE_MAX);
-    check_components(op, r->component_groups, r->n_component_groups);
+    check_components(op, r->component_groups, r->n_component_groups, r->states);
     Wf__StatusPost *post = need_post(op, inc, r->number, r->command_epoch);
     if (!post || !draft_fits(op, c->findings, c->n_findings, r->override_findings))
         return;
-    wf_story_edit_post(op, inc, post, r);
+    Wf__EditStatusPostRequest edit = *r;
+    if (r->states && r->n_component_groups == 0) {
+        edit.component_groups = post->component_groups;
+        edit.n_component_groups = post->n_component_groups;
+    }
+    if (!add_states(op, r->states, &edit.component_groups, &edit.n_component_groups))
+        return;
+    wf_story_edit_post(op, inc, post, &edit);
     if (r->body[0] != '\0') {
         post->body = r->body;
         post->overridden = c->findings;
@@ -224,10 +247,12 @@ void wf_status_edit(struct wf_op *op, const Wf__EditStatusPostCommand *c)
     }
     if (r->title[0] != '\0')
         post->title = r->title;
-    if (r->n_component_groups > 0) {
-        post->component_groups = r->component_groups;
-        post->n_component_groups = r->n_component_groups;
+    if (edit.n_component_groups > 0) {
+        post->component_groups = edit.component_groups;
+        post->n_component_groups = edit.n_component_groups;
     }
+    if (r->states)
+        post->states = r->states;
     post->edited_at = wf_arena_time(op->arena, op->time);
     record_change(op, inc, post);
     WF_ANSWER(op, Wf__EditStatusPostResponse, wf__edit_status_post_response__init)->post = post;

@@ -33,6 +33,7 @@ Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before)
         *b = *before;
         b->next_ms = b->edited_ms = 0;
         b->same = false;
+        b->states = NULL;
         b->headline = "";
     }
     return b;
@@ -44,8 +45,11 @@ static bool is_same(const Wf__Bulletin *a, const Wf__Bulletin *b)
                 a->n_groups == b->n_groups && strcmp(a->title, b->title) == 0 &&
                 strcmp(a->body, b->body) == 0;
 
-    for (size_t i = 0; same && i < a->n_groups; i++)
-        same = wf_group_place(b->groups, b->n_groups, a->groups[i]) < b->n_groups;
+    for (size_t i = 0; same && i < a->n_groups; i++) {
+        enum wf_impact state = wf_states_impact(b->states, a->groups[i]);
+        same = wf_group_place(b->groups, b->n_groups, a->groups[i]) < b->n_groups &&
+               (state == WF_IMPACT_NONE || state == wf_states_impact(a->states, a->groups[i]));
+    }
     return same;
 }
 
@@ -138,6 +142,7 @@ Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Inc
     b->body = post->body;
     b->groups = post->component_groups;
     b->n_groups = post->n_component_groups;
+    b->states = post->states;
     b->next_ms = wf_timestamp_ms(post->next_update_at);
     if (post->title[0] != '\0' || !own)
         b->title = post->title[0] != '\0' ? post->title : wf_story_title(db, a, b);

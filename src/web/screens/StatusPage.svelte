@@ -37,7 +37,7 @@
 <main class="page">
   <PageHead title="Status page" text="The public site with updates for your customers.">
     {#if site}
-      {#if preview}<a class="button" href={preview} target="_blank" rel="noreferrer">Local preview</a>{/if}
+      {#if preview && preview !== site.url}<a class="button" href={preview} target="_blank" rel="noreferrer">Local preview</a>{/if}
       <a class="button" href={site.url} target="_blank" rel="noreferrer">Open status page</a>
       {#if me.admin}
         {#if site.groups.length}<button onclick={() => (renaming = true)}>Rename component</button>{/if}
@@ -66,11 +66,11 @@
   {/each}
   {#if site}
     <div class="columns">
-      {#key components}<Settings saved={site} /><Subscribers total={site.condition?.subscribers ?? 0} />{/key}
+      {#key components}<Settings saved={site} {preview} /><Subscribers total={site.condition?.subscribers ?? 0} />{/key}
     </div>
   {:else if $sites.data && creating && me.admin}
     <div class="columns">
-      <Settings />
+      <Settings {preview} />
       <div class="notice warn"><p>Status posts of earlier incidents become public too.</p></div>
     </div>
   {:else if $sites.data}

@@ -23,7 +23,7 @@
 
 static struct wf_site_facts facts;
 
-// Asserts the stories, newest first: "2 level 4 'Title' Prod: Issue Investigating | 1 ...".
+// Asserts the stories, newest first: "2 level 4 'Title' Prod: Identified Investigating | 1 ...".
 static void shown(const char *wanted)
 {
     WF_SCOPED_BUF(b, 4096);

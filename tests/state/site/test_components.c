@@ -34,16 +34,16 @@ static void a_renamed_component_keeps_subscribers_and_posts(void **state)
     assert_int_equal(updates_until(10), 1);
     rename_component("prod", "Live");
     rename_component("Live", "Public API");
-    shown("1 level 4 'A' Public API: Issue");
+    shown("1 level 4 'A' Public API: Identified");
     POST(1, "UPDATE", "The incident has the first name.", "");
-    shown("1 level 4 'A' Public API: Update Issue");
+    shown("1 level 4 'A' Public API: Update Identified");
     assert_int_equal(updates_until(20), 1);
     ADD("new@x.example", "'Public API'");
     POST(1, "UPDATE", "Only Dev is left.", ",'component_groups':['Dev']");
     assert_int_equal(updates_until(30), 3);
     rename_component("Public API", "Prod");
     POST(1, "UPDATE", "It is back.", ",'component_groups':['Public API']");
-    shown("1 level 4 'A' Prod: Update Update Update Issue");
+    shown("1 level 4 'A' Prod: Update Update Update Identified");
 }
 
 static void a_former_name_stays_with_its_component(void **state)
@@ -97,6 +97,53 @@ static void bad_renames_are_refused(void **state)
             WF_OK);
 }
 
+// Asserts the states of the two components after the newest post.
+static void states_are(enum wf_impact first, enum wf_impact second)
+{
+    assert_int_equal(wf_state_site(rig.w.r, &facts, NULL), WF_OK);
+    assert_int_equal(wf_bulletin_impact(facts.stories[0].posts[0], facts.site->groups[0]), first);
+    assert_int_equal(wf_bulletin_impact(facts.stories[0].posts[0], facts.site->groups[1]), second);
+}
+
+static void a_state_lasts_until_a_post_changes_it_or_omits_the_component(void **state)
+{
+    (void)state;
+    SITE("");
+    DECLARE();
+    POST(1, "ISSUE", "It is slow.", ",'states':{'degraded':['dev']}");
+    states_are(WF_IMPACT_PARTIAL, WF_IMPACT_DEGRADED);
+    rename_component("Dev", "Test");
+    POST(1, "UPDATE", "Still.", ",'component_groups':['Prod','Test']");
+    states_are(WF_IMPACT_PARTIAL, WF_IMPACT_DEGRADED);
+    POST(1, "UPDATE", "Still.", ",'component_groups':['Test'],'states':{'major_outage':['Prod']}");
+    states_are(WF_IMPACT_MAJOR, WF_IMPACT_DEGRADED);
+    assert_false(facts.stories[0].posts[0]->same);
+    POST(1, "UPDATE", "Only Test.", ",'component_groups':['Test']");
+    states_are(WF_IMPACT_NONE, WF_IMPACT_DEGRADED);
+    POST(1, "UPDATE", "Both again.", ",'component_groups':['Prod','Test']");
+    states_are(WF_IMPACT_PARTIAL, WF_IMPACT_DEGRADED);
+}
+
+#define EDIT_STATES(states)                                                                        \
+    ask("ricardo", "edit_status_post",                                                             \
+        "'request':{'incident_id':'INC-1','number':1,'states':{%s}}", states)
+
+static void editing_a_state_corrects_later_posts(void **state)
+{
+    (void)state;
+    SITE("");
+    DECLARE();
+    POST(1, "ISSUE", "It is down.", ",'states':{'major_outage':['Prod']}");
+    POST(1, "UPDATE", "Still.", "");
+    assert_int_equal(EDIT_STATES("'degraded':['Prod']"), WF_OK);
+    states_are(WF_IMPACT_DEGRADED, WF_IMPACT_NONE);
+    assert_int_equal(EDIT_STATES("'degraded':['Typo']"), WF_NOT_FOUND);
+    assert_int_equal(EDIT_STATES("'degraded':['Prod'],'major_outage':['prod']"),
+                     WF_INVALID_ARGUMENT);
+    assert_int_equal(EDIT_STATES(""), WF_OK);
+    states_are(WF_IMPACT_PARTIAL, WF_IMPACT_NONE);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -104,6 +151,8 @@ int main(void)
         PAGING_TEST(a_former_name_stays_with_its_component),
         PAGING_TEST(a_removed_component_is_reported_and_can_be_moved),
         PAGING_TEST(bad_renames_are_refused),
+        PAGING_TEST(a_state_lasts_until_a_post_changes_it_or_omits_the_component),
+        PAGING_TEST(editing_a_state_corrects_later_posts),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -18,7 +18,7 @@ static void an_edit_changes_text_heading_and_components(void **state)
     assert_int_equal(EDIT("ricardo", 2, ",'body':'2.','title':'A'"), WF_OK);
     assert_int_not_equal(wf_state_site_version(rig.w.r), version);
     assert_int_equal(EDIT("ada", 3, ",'component_groups':['Dev']"), WF_OK);
-    shown("1 level 4 'A' Dev: Update Update Issue");
+    shown("1 level 4 'A' Dev: Update Update Identified");
     assert_string_equal(facts.stories[0].posts[0]->body, "Three.");
     assert_string_equal(facts.stories[0].posts[1]->body, "2.");
     assert_string_equal(facts.stories[0].posts[2]->title, "A");
@@ -39,7 +39,7 @@ static void after_a_withdrawal_the_other_posts_decide(void **state)
     POST(1, "RESOLVED", "Over.", "");
     assert_int_equal(WITHDRAW("sam", 3), WF_PERMISSION_DENIED);
     assert_int_equal(WITHDRAW("ricardo", 3), WF_OK);
-    shown("1 level 4 'ACME' Dev: Update Issue");
+    shown("1 level 4 'ACME' Dev: Update Identified");
     assert_int_equal(WITHDRAW("ricardo", 1), WF_OK);
     shown("1 level 4 'Disruption of Dev' Dev: Update");
     EDIT("ricardo", 1, ",'body':'Back.'");
@@ -61,7 +61,7 @@ static void an_edit_follows_merges(void **state)
     ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
     ok("ricardo", "merge_incident", "'incident_id':'INC-3','into':'INC-2'");
     assert_int_equal(EDIT("ada", 1, ",'title':'A'"), WF_OK);
-    shown("2 level 0 'B' Prod: Moved Issue | 1 level 4 'A' Prod: Issue");
+    shown("2 level 0 'B' Prod: Moved Identified | 1 level 4 'A' Prod: Identified");
     assert_string_equal(
         facts.stories[0].posts[0]->body,
         "This is a part of \"A\". Updates go on there. https://s.example/incidents/1");

@@ -26,6 +26,31 @@ static void only_an_admin_switches_the_one_site_on(void **state)
                      WF_ALREADY_EXISTS);
 }
 
+static int set_site(const char *field, const char *value)
+{
+    return ask("ada", "update_site", "'site':{'name':'s','%s':'%s'},'update_mask':'%s'", field,
+               value, strcmp(field, "url") == 0 ? "url" : "supportUrl");
+}
+
+static void only_the_local_preview_has_a_plain_http_url(void **state)
+{
+    (void)state;
+    SITE("");
+    assert_int_equal(set_site("url", "http://status.localhost:8411"), WF_OK);
+    assert_int_equal(set_site("url", "http://status.localhost.example.net"), WF_INVALID_ARGUMENT);
+    assert_int_equal(set_site("url", "http://status.localhost:1@example.net"), WF_INVALID_ARGUMENT);
+}
+
+static void the_support_link_is_a_web_or_email_address(void **state)
+{
+    (void)state;
+    SITE("");
+    assert_int_equal(set_site("support_url", "https://example.net/help?a=b"), WF_OK);
+    assert_int_equal(set_site("support_url", "mailto:help@example.net"), WF_OK);
+    assert_int_equal(set_site("support_url", "javascript:void(0)"), WF_INVALID_ARGUMENT);
+    assert_int_equal(set_site("support_url", "https://"), WF_INVALID_ARGUMENT);
+}
+
 static void the_site_has_only_what_was_posted(void **state)
 {
     (void)state;
@@ -38,13 +63,13 @@ static void the_site_has_only_what_was_posted(void **state)
     TURN(2, "MAJOR");
     shown("1 level 3 'Disruption of Prod' Prod: Investigating");
     POST(2, "ISSUE", "It is down.", ",'title':'Outage','component_groups':['Dev','Prod']");
-    shown("1 level 5 'Outage' Prod Dev: Issue Investigating");
+    shown("1 level 5 'Outage' Prod Dev: Identified Investigating");
     TURN(2, "RESOLVED");
     POST(2, "UPDATE", "We watch.", "");
-    shown("1 level 5 'Outage' Prod: Update Issue Investigating");
+    shown("1 level 5 'Outage' Prod: Update Identified Investigating");
     POST(2, "RESOLVED", "Over.", "");
     POST(2, "UPDATE", "Sorry.", "");
-    shown("1 level 0 'Outage' Prod: Update Resolved Update Issue Investigating");
+    shown("1 level 0 'Outage' Prod: Update Resolved Update Identified Investigating");
 }
 
 static void a_duplicate_does_not_stay_open(void **state)
@@ -57,9 +82,9 @@ static void a_duplicate_does_not_stay_open(void **state)
     POST(3, "ISSUE", "Three.", ",'title':'B'");
     ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
     POST(2, "UPDATE", "Two.", "");
-    shown("2 level 4 'B' Prod: Issue | 1 level 4 'A' Prod: Update Issue");
+    shown("2 level 4 'B' Prod: Identified | 1 level 4 'A' Prod: Update Identified");
     ok("ricardo", "merge_incident", "'incident_id':'INC-3','into':'INC-2'");
-    shown("2 level 0 'B' Prod: Moved Issue | 1 level 4 'A' Prod: Update Issue");
+    shown("2 level 0 'B' Prod: Moved Identified | 1 level 4 'A' Prod: Update Identified");
 }
 
 static void a_duplicate_takes_no_post(void **state)
@@ -73,7 +98,7 @@ static void a_duplicate_takes_no_post(void **state)
     ask("ricardo", "post_status",
         "'request':{'incident_id':'INC-1','kind':'STATUS_KIND_UPDATE','body':'Still.'}");
     refused(&rig.w, "INCIDENT_RESOLVED", "INC-1 was merged into INC-2: post there");
-    shown("1 level 4 'A' Prod: Issue");
+    shown("1 level 4 'A' Prod: Identified");
 }
 
 static void a_post_names_only_groups_of_the_site(void **state)
@@ -225,7 +250,7 @@ static void people_take_the_automatic_post_over(void **state)
     until(200);
     fire("b");
     until(400);
-    shown("1 level 4 'Disruption of Prod' Prod: Issue Investigating");
+    shown("1 level 4 'Disruption of Prod' Prod: Identified Investigating");
     recorded("nobody");
 }
 
@@ -245,7 +270,7 @@ static void an_old_alert_does_not_hide_a_new_one(void **state)
     until(200);
     fire("new");
     until(259);
-#define OVER "1 level 0 'A' Prod: Resolved Issue Investigating"
+#define OVER "1 level 0 'A' Prod: Resolved Identified Investigating"
     shown(OVER);
     until(260);
     shown("2 level 3 'Potential platform errors' Prod: Investigating | " OVER);
@@ -479,9 +504,9 @@ static void a_post_mortem_stays_its_incidents_after_a_merge(void **state)
     TURN(2, "RESOLVED");
     write_post_mortem(2, "R");
     ok("ricardo", "publish_postmortem", "'incident_id':'INC-2'");
-    shown("1 level 4 'A' Prod: Issue Post-mortem");
+    shown("1 level 4 'A' Prod: Identified Post-mortem");
     PUBLISH(false);
-    shown("1 level 4 'A' Prod: Issue");
+    shown("1 level 4 'A' Prod: Identified");
 }
 
 static const char *is_busy(const char *node, const char *provider)
@@ -730,6 +755,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(only_an_admin_switches_the_one_site_on),
+        PAGING_TEST(only_the_local_preview_has_a_plain_http_url),
+        PAGING_TEST(the_support_link_is_a_web_or_email_address),
         PAGING_TEST(the_site_has_only_what_was_posted),
         PAGING_TEST(a_duplicate_does_not_stay_open),
         PAGING_TEST(a_duplicate_takes_no_post),

@@ -47,6 +47,10 @@ with Cluster(1) as c:
     wait_for("the mirror", lambda: mirrored("Logins fail") and not mirrored("Acme"), PATIENCE)
     check("Logins fail." in cli.ok("status", "list", incident), "the list has the old text")
 
+    step("an edit sets each component's state")
+    cli.ok("status", "edit", incident, "1", "--degraded", "Web", "--major-outage", "API")
+    wait_for("the states", lambda: components() == ["degraded_performance", "major_outage"], PATIENCE)
+
     step("withdrawing the only post removes the incident")
     print(cli.ok("status", "withdraw", incident, "1", "--yes"))
     wait_for("the withdrawal", lambda: not served("Logins") and not mirrored("Logins"), PATIENCE)

@@ -125,7 +125,7 @@ with Cluster() as c:
                           ("dev@example.org", "&g1=Development")):
         check(posts(second, "/subscribe", "address=" + urllib.parse.quote(address) + more).status == 200, address)
     links = [re.search(r"/confirm/\S+", mail(to, "/confirm/").text)[0] for to in ("ann@example.org", "dev@example.org")]
-    shows(third, links[0], "<button>")
+    shows(third, links[0], "<button")
     check("subscribers" not in condition(), "a GET has confirmed")
     check(posts(third, links[0][:-2] + "__").status == 404, "a wrong link works")
     check(all("You are subscribed" in posts(third, link).text for link in links), "not confirmed")
@@ -149,7 +149,7 @@ with Cluster() as c:
     check("&lt;b&gt;Draft" in draft["html"] and "automated" in draft["html"] and draft["siteUrl"] == URL, draft)
     cli.ok("status", "post", incident, "issue", "--title", "Outage <i>", "Applications are <script>down\x1b[2J.")
     news = mail("ann@example.org", "Applications are <script>down [2J.")
-    check(news.fields["Subject"] == "Issue: Outage <i>" and news.fields["From"].startswith("Platform status"), news.fields)
+    check(news.fields["Subject"] == "Identified: Outage <i>" and news.fields["From"].startswith("Platform status"), news.fields)
     wait_for("the webhook", lambda: [m["kind"] for m in hook.arrived] == ["investigating", "issue"], PATIENCE)
     shows(first, "/incidents/1", "Applications are &lt;script&gt;down [2J.")
     check(len(xml.fromstring(public.ask(first, "/feed.atom").text).findall("{*}entry")) == 2, "Atom")
@@ -212,10 +212,11 @@ with Cluster() as c:
 
     step("with two of three dead the last node serves the site, also after a restart")
     other.process.kill()
-    check("Both are down." in shows(last, "/", "do not respond").text, "the post is gone")
+    wait_for("the quorum's end", lambda: public.ask(last, "/readyz").status == 503, PATIENCE)
+    shows(last, "/", "Both are down.")
     last.process.kill()
     c.start_node(last)
     wait_for("the listener", lambda: socket.socket().connect_ex(("127.0.0.1", int(last.public.split(":")[1]))) == 0, PATIENCE)
-    check("Both are down." in shows(last, "/", "Refreshed by %s <" % last.region).text, "the post is gone")
+    shows(last, "/", "Both are down.")
     check(public.ask(last, "/readyz").status == 503, "it has a quorum")
     world.mail.stop()

@@ -45,7 +45,7 @@ server.cli("service", "create", "shop", "--policy", "me")
 event = json.dumps({"routing_key": server.cli("key", "create", "shop", "-q"), "event_action": "trigger",
                     "payload": {"summary": "Shop is down", "source": "test", "severity": "critical"}})
 expect(202, "/v2/enqueue", event + " " * 200000)
-check("site create" in expect(404, "/", Host="status.localhost").text, "no hint")
+check("Create it in the console" in expect(404, "/", Host="status.localhost").text, "no hint")
 server.cli("site", "create", "status", "https://status.example", "--display", "Shop status")
 wait_for("the status page", lambda: "Shop status" in server.http("/", Host="status.localhost").text)
 

@@ -13,8 +13,8 @@
   import { providers } from '../outbound/common';
   import LogoInput from './LogoInput.svelte';
 
-  const props: { saved?: Site } = $props();
-  const saved = untrack(() => props.saved),
+  const props: { saved?: Site; preview: string } = $props();
+  const { saved, preview } = untrack(() => ({ ...props })),
     api = client(SiteService);
   const fields: Field<Site>[] = [
     { kind: 'text', key: 'displayName', label: 'Title', placeholder: 'Acme status', half: true },
@@ -26,14 +26,14 @@
       placeholder: 'https://status.example.com',
       required: true,
       half: true,
-      hint: "Point this hostname at Watchfire's public listener.",
+      hint: `Point this hostname at Watchfire's public listener.${preview && ` To try it first, enter ${preview}.`}`,
     },
     {
       kind: 'custom',
       key: 'logo',
       label: 'Logo',
       component: LogoInput,
-      hint: 'Shown 40 pixels high, on light and dark backgrounds.',
+      hint: 'Shown 32 pixels high, on light and dark backgrounds.',
     },
     {
       kind: 'list',
@@ -41,6 +41,13 @@
       label: 'Components',
       placeholder: 'Add a component',
       hint: 'The parts of your product, in display order. To change a name, choose Rename component.',
+    },
+    {
+      kind: 'text',
+      key: 'supportUrl',
+      label: 'Support link',
+      placeholder: 'https://example.com/support',
+      hint: 'Adds "Contact support" to the page. A web address or an email address.',
     },
     { kind: 'toggle', key: 'hideUptime', inverted: true, label: 'Show uptime percentages for the last 90 days' },
     {
@@ -96,7 +103,11 @@
     initial: { name: 'status' },
     reload: async () => (await api.listSites({})).sites.at(0),
     async save(typed, { creating, updateMask }) {
-      const site = { ...typed, url: typed.url.replace(/\/$/, '') }; // browsers add the slash to a copied address
+      const site = {
+        ...typed,
+        url: typed.url.trim().replace(/\/$/, ''), // browsers add the slash to a copied address
+        supportUrl: typed.supportUrl.trim().replace(/^[^:/]+@/, 'mailto:$&'),
+      };
       if (creating) return (await api.createSite({ site })).site;
       return updateMask.paths.length ? (await api.updateSite({ site, updateMask })).site : site;
     },
