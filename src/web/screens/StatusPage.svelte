@@ -37,7 +37,9 @@
 <main class="page">
   <PageHead title="Status page" text="The public site with updates for your customers.">
     {#if site}
-      {#if preview && preview !== site.url}<a class="button" href={preview} target="_blank" rel="noreferrer">Local preview</a>{/if}
+      {#if preview && preview !== site.url}<a class="button" href={preview} target="_blank" rel="noreferrer">
+          Local preview
+        </a>{/if}
       <a class="button" href={site.url} target="_blank" rel="noreferrer">Open status page</a>
       {#if me.admin}
         {#if site.groups.length}<button onclick={() => (renaming = true)}>Rename component</button>{/if}

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/version.h"
 #include "site_rig.h"
 
 static void only_an_admin_switches_the_one_site_on(void **state)
@@ -39,6 +40,17 @@ static void only_the_local_preview_has_a_plain_http_url(void **state)
     assert_int_equal(set_site("url", "http://status.localhost:8411"), WF_OK);
     assert_int_equal(set_site("url", "http://status.localhost.example.net"), WF_INVALID_ARGUMENT);
     assert_int_equal(set_site("url", "http://status.localhost:1@example.net"), WF_INVALID_ARGUMENT);
+}
+
+static void before_the_upgrade_the_url_is_https(void **state)
+{
+    (void)state;
+    world_schema = 3;
+    rig_open(NULL);
+    world_schema = WF_SCHEMA_VERSION;
+    SITE("");
+    assert_int_equal(set_site("url", "http://status.localhost:8411"), WF_INVALID_ARGUMENT);
+    rig_close(NULL);
 }
 
 static void the_support_link_is_a_web_or_email_address(void **state)
@@ -756,6 +768,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(only_an_admin_switches_the_one_site_on),
         PAGING_TEST(only_the_local_preview_has_a_plain_http_url),
+        cmocka_unit_test(before_the_upgrade_the_url_is_https),
         PAGING_TEST(the_support_link_is_a_web_or_email_address),
         PAGING_TEST(the_site_has_only_what_was_posted),
         PAGING_TEST(a_duplicate_does_not_stay_open),
