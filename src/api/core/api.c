@@ -169,7 +169,7 @@ static void refuse(struct wf_api *api, struct wf_call *call, const struct wf_pri
                    const struct wf_err *err)
 {
     if (err->code == WF_UNAUTHENTICATED || err->code == WF_PERMISSION_DENIED)
-        wf_refused(api, who, wf_call_method(call)->path, wf_target_of(wf_call_request(call)), err);
+        wf_refused_call(api, who, call, wf_target_of(wf_call_request(call)), err);
     wf_api_fail(api, call, err);
 }
 

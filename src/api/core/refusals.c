@@ -12,6 +12,7 @@
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"
 #include "base/text/utf8.h"
+#include "http/browser.h"
 #include "proto/time.h"
 
 enum { KEPT = WF_AUDIT_REFUSALS_KEPT, SHARE = KEPT / 4, TOKENS = 64 };
@@ -125,8 +126,8 @@ static struct refusal *remember(struct wf_refusals *r, const struct refusal *it)
     return place;
 }
 
-void wf_refused(struct wf_api *api, const struct wf_principal *who, const char *method,
-                const char *target, const struct wf_err *why)
+static void note(struct wf_api *api, const struct wf_principal *who, const char *method,
+                 const char *target, const struct wf_err *why, bool audited)
 {
     WF_ASSERT(why->code != WF_OK);
     struct refusal it = {.code = why->code}, *x;
@@ -140,17 +141,43 @@ void wf_refused(struct wf_api *api, const struct wf_principal *who, const char *
     wf_utf8_copy(it.message, sizeof it.message, why->msg);
     x = remember(api->refusals, &it);
     if (!x) {
-        api->refusals->more++;
+        api->refusals->more += audited;
         return;
     }
-    if (x->count++ == 0)
+    if (audited && x->count++ == 0)
         x->at = wf_api_time(api);
     if (!wf_seldom(&x->seldom, now_ms(), &before))
         return;
-    x->due = true;
+    x->due |= audited;
     wf_log(WF_LOG_WARN, "refused", "actor", it.name, "method", method, "code",
            wf_code_name((int)why->code), "reason", why->reason, "why", why->msg, "times_not_logged",
            wf_log_u(before), NULL);
+}
+
+void wf_refused(struct wf_api *api, const struct wf_principal *who, const char *method,
+                const char *target, const struct wf_err *why)
+{
+    note(api, who, method, target, why, true);
+}
+
+// True if the console has called without a session, or with one that has ended.
+static bool needs_login(const struct wf_request *r, const struct wf_err *why)
+{
+    return r->ex && !wf_request_header(r, "authorization") &&
+           wf_browser_origin(r->ex) == WF_ORIGIN_OWN &&
+           (wf_reason_is(why->reason, WF_WHY_NO_CREDENTIALS) ||
+            wf_reason_is(why->reason, WF_WHY_UNKNOWN_TOKEN) ||
+            wf_reason_is(why->reason, WF_WHY_TOKEN_EXPIRED) ||
+            wf_reason_is(why->reason, WF_WHY_TOKEN_REVOKED));
+}
+
+void wf_refused_call(struct wf_api *api, const struct wf_principal *who, struct wf_call *call,
+                     const char *target, const struct wf_err *why)
+{
+    if (needs_login(wf_call_http(call), why))
+        note(api, who, "console", "", why, false);
+    else
+        note(api, who, wf_call_method(call)->path, target, why, true);
 }
 
 void wf_note_token_use(struct wf_api *api, const struct wf_principal *who)

@@ -17,6 +17,12 @@ void wf_refusals_free(struct wf_refusals *r);
 void wf_refused(struct wf_api *api, const struct wf_principal *who, const char *method,
                 const char *target, const struct wf_err *why);
 
+// The same for a call. If a browser only has to log in, that goes to the node's log and not to the audit
+// log: the console makes many calls at once, and none of them is an attempt to gain access.
+struct wf_call;
+void wf_refused_call(struct wf_api *api, const struct wf_principal *who, struct wf_call *call,
+                     const char *target, const struct wf_err *why);
+
 // Records the use of a token, if the last record is more than an hour old.
 void wf_note_token_use(struct wf_api *api, const struct wf_principal *who);
 

@@ -49,10 +49,15 @@ export function defuse<T extends object>(message: T): T {
 }
 
 let leaving = false; // a second start would break off the first, and on a slow line none would end
+let loggedIn = false; // a call has succeeded
+export function toLogin(query: string) {
+  leaving = true;
+  location.assign(`/login?${query}`);
+}
+
 export function logInIfNeeded(error: unknown) {
   if (leaving || ConnectError.from(error).code !== Code.Unauthenticated) return;
-  leaving = true;
-  location.assign(`/login?next=${encodeURIComponent(location.pathname + location.search)}`);
+  toLogin(`next=${encodeURIComponent(location.pathname + location.search)}${loggedIn ? '&why=ended' : ''}`);
 }
 
 addEventListener('pageshow', () => (leaving = false));
@@ -76,6 +81,7 @@ const persist: Interceptor = (next) => async (request) => {
     const limit = AbortSignal.timeout(mayBeStale && !message.read?.stale ? FRESH_MS : TRY_MS);
     try {
       const response = await next({ ...request, signal: AbortSignal.any([request.signal, limit]) });
+      loggedIn = true;
       const { read } = defuse(response.message) as { read?: ReadInfo };
       if (read?.age && !link.value.asOf) report({ asOf: clock() - span(read.age) });
       return response;

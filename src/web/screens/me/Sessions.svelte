@@ -2,7 +2,7 @@
 <script lang="ts">
   import { AccessService } from '$proto/access_pb';
   import { LoginMethod, SessionService } from '$proto/session_pb';
-  import { client } from '../../api/client';
+  import { client, toLogin } from '../../api/client';
   import { query } from '../../api/live';
   import { local, localDate, moment } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
@@ -22,7 +22,7 @@
   }), changesAccess);
 
   let ending = $state<string>(), stolen = $state(false); // ending: a session's id, or '' for all
-  const leave = () => location.assign('/login');
+  const leave = () => toLogin('why=logout');
 
   async function end() {
     const everywhere = !ending;
