@@ -1,48 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "login/login_page.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/text/markup.h"
+#include "standalone/frame.h"
 
 // Bytes of HTML that each part may take.
 enum { NAME = 200, NOTICE = 1200, PATH = 5 * WF_LOGIN_NEXT_MAX };
-
-static const char style[] =
-    ":root{color-scheme:light dark;--paper:#fff;--wash:#f4f5f6;--line:#dfe2e5;--edge:#838c95;"
-    "--ink:#14171a;--dim:#535c65;--fire:#bd320a;--you:#0a57c9}"
-    "@media(prefers-color-scheme:dark){:root{--paper:#0f1214;--wash:#191d20;--line:#2a3035;"
-    "--edge:#6f7982;--ink:#e3e6e8;--dim:#9ca6ae;--fire:#ff8a63;--you:#2465d6}}"
-    "*{box-sizing:border-box;margin:0}"
-    "body{background:var(--paper);color:var(--ink);overflow-wrap:anywhere;"
-    "font:1rem/1.5 system-ui,-apple-system,'Segoe UI',Roboto,sans-serif}"
-    "main{display:flex;flex-direction:column;gap:1.5rem;max-width:25rem;min-height:100vh;"
-    "min-height:100dvh;margin:auto;padding:1.5rem 1rem max(1rem,env(safe-area-inset-bottom))}"
-    "h1{font-size:1.375rem;font-weight:600;line-height:1.3}h1+p{margin-top:.25rem}"
-    "header{margin-bottom:auto}b,label{font-weight:600}"
-    ".dim,::placeholder{color:var(--dim)}.fire{color:var(--fire)}"
-    ".notice{padding:.75rem 1rem;border-radius:.375rem;background:var(--wash)}"
-    "header p+p{margin-top:1rem}"
-    "code{font:.9em ui-monospace,'SF Mono',Menlo,Consolas,monospace;color:var(--ink);"
-    "white-space:nowrap}"
-    "input,button,a{display:block;width:100%;min-height:2.75rem;padding:.5625rem .75rem;"
-    "border:1px solid var(--edge);border-radius:.375rem;background:none;color:inherit;font:inherit}"
-    "input{margin:.25rem 0 .75rem}input[type=hidden]{display:none}"
-    "button,a{cursor:pointer;text-align:center;text-decoration:none;font-weight:600}"
-    ".you{border-color:var(--you);background:var(--you);color:#fff}"
-    "section{display:grid;gap:.75rem}section+form,form+form{padding-top:1.5rem;"
-    "border-top:1px solid var(--line)}"
-    "@media(min-width:48rem){main{padding-top:16vh}header{margin:0}}"
-    ":focus-visible{outline:2px solid var(--ink);outline-offset:2px}";
-
-void wf_login_page_policy(struct wf_buf *out)
-{
-    wf_markup_policy(out, style);
-    // After a redirect from the console, Chromium may load the console's icon under this policy.
-    wf_buf_puts(out, "; img-src 'self'");
-}
 
 struct page {
     struct wf_buf *out;
@@ -52,9 +17,7 @@ struct page {
 
 static void put(struct page *p, const char *before, const char *text, size_t max, const char *after)
 {
-    wf_buf_puts(p->out, before);
-    wf_markup_text(p->out, text, max);
-    wf_buf_puts(p->out, after);
+    wf_frame_put(p->out, before, text, max, after);
 }
 
 // The first button is the blue one.
@@ -62,104 +25,159 @@ static const char *look(struct page *p)
 {
     bool first = !p->blue;
     p->blue = true;
-    return first ? " class=\"you\"" : "";
+    return first ? "button go" : "button";
 }
 
 static void put_form(struct page *p, const char *action)
 {
-    wf_buf_printf(p->out, "<form method=\"post\"%s>", action);
+    wf_buf_printf(p->out, "<form class=\"stack\" method=\"post\"%s>", action);
     put(p, "<input type=\"hidden\" name=\"next\" value=\"", p->v->next, PATH, "\">\n");
 }
 
-static void put_header(struct page *p)
+// Appends the attribute, and ends the tag.
+static void put_href(struct page *p, const char *path)
 {
-    const struct wf_login_view *v = p->v;
-    put(p, "<header><h1>Log in to Watchfire</h1>\n<p class=\"dim\">Cluster ", v->cluster, NAME, "");
-    put(p, ", at ", v->node, NAME, v->link ? ". This link works once.</p>\n" : "</p>\n");
-    if (v->session)
-        put(p, "<p>You are logged in as <b><bdi>", v->session, NAME, "</bdi></b>.</p>\n");
-    if (v->notice)
-        put(p, "<p class=\"notice\" role=\"alert\">", v->notice, NOTICE, "</p>\n");
-    if (v->email_sent)
-        wf_buf_printf(p->out,
-                      "<p class=\"notice\" role=\"status\"><b>Check your email.</b> If this is the "
-                      "login address of an account, a link is on its way. It works for %d minutes. "
-                      "If nothing arrives, ask an admin for an invitation.</p>\n",
-                      WF_LOGIN_EMAIL_SECONDS / 60);
-    if (v->no_quorum)
-        wf_buf_puts(p->out,
-                    "<p class=\"notice\"><b class=\"fire\">No quorum at this node.</b> A new "
-                    "login needs one: try another node. A browser that is logged in, or "
-                    "has a certificate, can still read.</p>\n");
-    wf_buf_puts(p->out, "</header>\n");
-}
-
-static void put_open(struct page *p)
-{
-    wf_buf_printf(p->out, "<a%s", look(p));
-    put(p, " href=\"", p->v->next, PATH, "\">Open the console</a>\n");
-}
-
-// A link, since the policy lets no form lead to another host.
-static void put_oidc(struct page *p)
-{
-    const Wf__Oidc *o = p->v->oidc;
-    const char *host = o->issuer + strlen("https://");
-    char name[NAME];
-    snprintf(name, sizeof name, "%.*s", (int)strcspn(host, "/"), host);
-    wf_buf_printf(p->out, "<a%s href=\"/login/oidc?next=", look(p));
+    wf_buf_printf(p->out, " href=\"%s?next=", path);
     for (const char *c = p->v->next; *c; c++)
         wf_buf_printf(p->out, strchr("?#=&%+", *c) ? "%%%02X" : "%c", *c);
-    put(p, "\">Log in with <bdi>", *o->display_name ? o->display_name : name, NAME, "</bdi></a>\n");
+    wf_buf_puts(p->out, "\">");
+}
+
+static void put_notices(struct page *p)
+{
+    static const char *const causes[] = {
+        [WF_LOGIN_NO_CAUSE] = "Log in to open this page.",
+        [WF_LOGIN_LOGGED_OUT] = "<b>You are logged out.</b> Your pages still reach you.",
+        [WF_LOGIN_EXPIRED] = "<b>Your session expired.</b> Log in again to continue.",
+        [WF_LOGIN_REVOKED] = "<b>Your session was ended</b> by a logout or by an admin. Log in "
+                             "again to continue.",
+        [WF_LOGIN_ENDED] = "<b>Your session ended.</b> Log in again to continue.",
+    };
+    const struct wf_login_view *v = p->v;
+
+    if (v->notice) {
+        wf_frame_notice(p->out, "fire", WF_ICON_INFO);
+        put(p, "", v->notice, NOTICE, WF_NOTICE_END);
+    } else if (!v->session && !v->link && (v->cause != WF_LOGIN_NO_CAUSE || v->next[1] != '\0')) {
+        wf_frame_notice(p->out, "you", WF_ICON_INFO);
+        wf_buf_printf(p->out, "%s" WF_NOTICE_END, causes[v->cause]);
+    }
+    if (v->no_quorum) {
+        wf_frame_notice(p->out, "warn", WF_ICON_INFO);
+        wf_buf_puts(p->out,
+                    "<b>No quorum at this server.</b> A new login needs one, so try another "
+                    "server. A browser that is logged in, or has a certificate, can still "
+                    "read." WF_NOTICE_END);
+    }
+    if (v->session)
+        put(p, "<p>You are logged in as <b><bdi>", v->session, NAME, "</bdi></b>.</p>\n");
+}
+
+// The ways in that take one click. Single sign-on is a link, since the policy lets no form lead to another host.
+static void put_buttons(struct page *p)
+{
+    const struct wf_login_view *v = p->v;
+
+    if (v->session || (v->certificate && v->no_quorum)) {
+        wf_buf_printf(p->out, "<a class=\"%s\"", look(p));
+        put(p, " href=\"", v->next, PATH, "\">Open the console</a>\n");
+    }
+    if (v->certificate && !v->no_quorum) {
+        put_form(p, " action=\"/login\"");
+        wf_buf_printf(p->out, "<button class=\"%s\" name=\"with\" value=\"certificate\">", look(p));
+        put(p, "<span>Log in as <bdi>", v->certificate, NAME,
+            "</bdi>, by certificate</span></button></form>\n");
+    }
+    if (v->oidc) {
+        wf_buf_printf(p->out, "<a class=\"%s\"", look(p));
+        put_href(p, "/login/oidc");
+        wf_frame_icon(p->out, WF_ICON_KEY);
+        put(p, "<span>Continue with <bdi>",
+            *v->oidc->display_name ? v->oidc->display_name : "single sign-on", NAME,
+            "</bdi></span></a>\n");
+    }
+}
+
+static void put_divider(struct page *p)
+{
+    if (p->blue)
+        wf_buf_puts(p->out, "<p class=\"or row dim\">or</p>\n");
+}
+
+static void put_email(struct page *p)
+{
+    put_divider(p);
+    put_form(p, " action=\"/login/email\"");
+    wf_buf_printf(p->out,
+                  "<label class=\"field\"><span>Work email</span><input name=\"email\" "
+                  "type=\"email\" autocomplete=\"email\" placeholder=\"you@example.com\" required>"
+                  "</label>\n<button class=\"%s\">",
+                  look(p));
+    wf_frame_icon(p->out, WF_ICON_MAIL);
+    wf_buf_puts(p->out, "Email me a login link</button></form>\n");
+}
+
+// Few people use a token, so its form is folded if there is email or single sign-on.
+static void put_token(struct page *p)
+{
+    bool folded = p->v->email || p->v->oidc;
+
+    if (folded)
+        wf_buf_printf(p->out,
+                      "<details%s><summary class=\"dim link\">Log in with a token</summary>",
+                      p->v->token_tried ? " open" : "");
+    else
+        put_divider(p);
+    put_form(p, " action=\"/login\"");
+    wf_buf_printf(p->out,
+                  "<label class=\"field\"><span>Token</span><input name=\"token\" "
+                  "type=\"password\" placeholder=\"wf_…\" autocomplete=\"current-password\" "
+                  "required></label>\n<button class=\"%s\">Log in with the token</button>\n"
+                  "<small>No token? Ask an admin for an invitation, or see the "
+                  "<a href=\"/docs/operate/login.md\">other ways to log in</a>.</small></form>%s\n",
+                  look(p), folded ? "</details>" : "");
+}
+
+// The same for every address, whether or not it has an account.
+static void put_confirmation(struct page *p)
+{
+    put(p, "<h2>Check your email</h2><p class=\"dim\">If <bdi>", p->v->emailed, NOTICE, "</bdi>");
+    wf_buf_printf(p->out,
+                  " has an account, a login link is on its way. It works once, for %d minutes. If "
+                  "nothing arrives, ask an admin for an invitation.</p>\n<a class=\"link\"",
+                  WF_LOGIN_EMAIL_SECONDS / 60);
+    put_href(p, "/login");
+    wf_buf_puts(p->out, "Use another address</a>\n");
 }
 
 static void put_ways(struct page *p)
 {
-    const struct wf_login_view *v = p->v;
-    if (v->session || v->certificate || v->oidc) {
-        wf_buf_puts(p->out, "<section>");
-        if (v->session || (v->certificate && v->no_quorum))
-            put_open(p);
-        if (v->certificate && !v->no_quorum) {
-            put_form(p, " action=\"/login\"");
-            wf_buf_printf(p->out, "<button%s name=\"with\" value=\"certificate\">", look(p));
-            put(p, "Log in as <bdi>", v->certificate, NAME,
-                "</bdi>, by certificate</button></form>\n");
-        }
-        if (v->oidc)
-            put_oidc(p);
-        wf_buf_puts(p->out, "</section>\n");
+    put_notices(p);
+    if (p->v->link) {
+        put_form(p, "");
+        put(p, "<button class=\"go\"><span>Log in as <bdi>", p->v->link, NAME,
+            "</bdi></span></button></form>\n<small class=\"empty\">This link works once.</small>");
+        return;
     }
-    if (v->email) {
-        put_form(p, " action=\"/login/email\"");
-        wf_buf_printf(
-            p->out,
-            "<label for=\"email\">Email address</label><input id=\"email\" name=\"email\" "
-            "type=\"email\" autocomplete=\"email\" required>\n"
-            "<button%s>Email me a login link</button></form>\n",
-            look(p));
-    }
-    put_form(p, " action=\"/login\"");
-    wf_buf_printf(
-        p->out,
-        "<label for=\"token\">Token</label><input id=\"token\" name=\"token\" "
-        "type=\"password\" placeholder=\"wf_…\" autocomplete=\"current-password\" required>\n"
-        "<button%s>Log in with the token</button></form>\n"
-        "<p class=\"dim\">You can also scan the QR code in your profile on another device, ask an "
-        "admin for an invitation, or run <code>watchfire login</code>.</p>\n",
-        look(p));
+    put_buttons(p);
+    if (p->v->email)
+        put_email(p);
+    put_token(p);
 }
 
 void wf_login_page(struct wf_buf *out, const struct wf_login_view *v)
 {
     struct page p = {out, v, false};
-    wf_markup_head(out, "Log in · Watchfire", NAME, style);
-    put_header(&p);
-    if (v->link) {
-        put_form(&p, "");
-        put(&p, "<button class=\"you\">Log in as <bdi>", v->link, NAME, "</bdi></button></form>\n");
-    } else {
+
+    wf_frame_begin_centred(out, "Log in", "Log in to Watchfire", "On-call and incidents");
+    wf_buf_printf(out, "<div class=\"card stack%s\">", v->emailed ? " empty" : "");
+    if (v->emailed)
+        put_confirmation(&p);
+    else
         put_ways(&p);
-    }
-    wf_buf_puts(out, WF_MARKUP_FOOT);
+    wf_buf_puts(out, "</div>\n");
+    if (!v->link)
+        wf_buf_puts(out, "<small>Being paged? You can acknowledge from the link in your "
+                         "notification, without logging in.</small>\n");
+    wf_frame_end(out);
 }

@@ -7,23 +7,30 @@
 #include "base/buf.h"
 #include "watchfire/v1/session.pb-c.h"
 
+// Why the browser has no session.
+enum wf_login_cause {
+    WF_LOGIN_NO_CAUSE,
+    WF_LOGIN_LOGGED_OUT,
+    WF_LOGIN_EXPIRED,
+    WF_LOGIN_REVOKED,
+    WF_LOGIN_ENDED, // how is no longer known
+};
+
 // What is not there is NULL. People are given by their display names.
 struct wf_login_view {
-    const char *cluster, *node;
     const char *next;        // a path that wf_browser_own_path() accepts
     const char *notice;      // what went wrong
     const char *link;        // whom the link of this page logs in; then no other way is shown
     const char *session;     // whom the browser is logged in as
     const char *certificate; // whose certificate it has shown
+    const char *emailed;     // the address for which the browser has just requested a link
     const Wf__Oidc *oidc;
+    enum wf_login_cause cause;
     bool no_quorum;
-    bool email;      // login links can be emailed
-    bool email_sent; // the browser has just asked for one
+    bool email;       // login links can be emailed
+    bool token_tried; // the token's form stays open
 };
 
 void wf_login_page(struct wf_buf *out, const struct wf_login_view *v);
-
-// Appends the value of the page's header content-security-policy.
-void wf_login_page_policy(struct wf_buf *out);
 
 #endif

@@ -1,21 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the page behind a link shows beside its delivery. It owns nothing.
+// What the page behind a link shows beside its delivery. It owns nothing. People, services and
+// schedules are given by their display names.
 #ifndef WF_PAGER_BESIDE_H
 #define WF_PAGER_BESIDE_H
 
 #include <stdbool.h>
 
-#include "pager/time/zone.h"
-#include "watchfire/v1/alert.pb-c.h"
-#include "watchfire/v1/vital.pb-c.h"
+#include "base/clock.h"
 #include "base/limits.h"
+#include "watchfire/v1/alert.pb-c.h"
+#include "watchfire/v1/incident.pb-c.h"
+#include "watchfire/v1/vital.pb-c.h"
 
 enum { WF_BESIDE_ALERTS = 8, WF_BESIDE_UNCOVERED = 200 };
 struct wf_beside {
-    const char *console; // its base URL; NULL: on the same host as the page
+    const char *reader;
+    const char *responder;            // who has resolved the alert, or else acknowledged it
+    const char *people[WF_PAGED_MAX]; // in the order of the alert's people
+    const Wf__Incident *incident;     // the alert's, or NULL
+    const char *commander;            // of that incident
     Wf__VitalReading *health[WF_VITALS_MAX];
     size_t n_health;
-    const Wf__Alert *others[WF_BESIDE_ALERTS]; // open, and answered with the page
+    // Open, and answered with the page.
+    struct wf_covered_alert {
+        const Wf__Alert *alert;
+        const char *service;
+    } others[WF_BESIDE_ALERTS];
     size_t n_others;
     bool more;
     // Alerts that also wait for the reader, and are not answered with the page. Newest first.
@@ -24,12 +34,12 @@ struct wf_beside {
         char text[100]; // service and summary
     } uncovered[WF_BESIDE_UNCOVERED];
     size_t n_uncovered;
-    bool more_uncovered;    // there may be others
-    const char *next;       // who is paged if nobody answers: "sam and 2 more"; NULL: not known
-    const char *pager;      // a schedule of the policy in which the reader is on call, or NULL
-    wf_unix_ms pager_until; // 0: for weeks
-    const char *time_zone;  // the reader's; NULL: times are in UTC
-    struct wf_zone zone;    // its clock, which the front reads
+    bool more_uncovered;      // there may be others
+    const char *next;         // who is paged if nobody answers: "Sam and 2 more"; NULL: not known
+    const char *escalates_to; // likewise, if the reader escalates now
+    const char *pager;        // a schedule of the policy in which the reader is on call, or NULL
+    wf_unix_ms pager_until;   // 0: for weeks
+    const char *time_zone;    // the reader's; NULL: times are in UTC
 };
 
 #endif

@@ -3,56 +3,47 @@
 
 #include <glib.h>
 #include <string.h>
-#include <time.h>
 
 #include "base/limits.h"
 #include "base/text/markup.h"
 #include "base/text/words.h"
+#include "pager/alert_kind.h"
 #include "pager/match/labels.h"
 #include "pager/match/signal.h"
+#include "proto/names.h"
 #include "proto/time.h"
+#include "standalone/frame.h"
 
-// Bytes of HTML that each part may take. Together they stay below WF_LINK_PAGE_MAX.
-enum { NAME = 130, LINE = 300, SUMMARY = 1200, ADDRESS = 2600, DETAILS = 2500, LIST = 1200 };
-enum { HEADLINE = 70 }; // a longer summary gets smaller letters
+// Bytes of HTML that each part may take. A page that is too large is written again with a smaller
+// share of these, down to SHORTEST.
+enum { NAME = 130, LINE = 400, SUMMARY = 1200, ADDRESS = 2600, DETAILS = 2500, LIST = 1200 };
+enum { IDS = 3000, SHORTEST = 60, SHARES = 16 };
+enum {
+    HEADLINE = 70,
+    LEAD = 200
+}; // a longer summary gets smaller letters; longer details are folded
 
-static const char style[] =
-    ":root{color-scheme:light dark;--paper:#fff;--line:#dfe2e5;--ink:#14171a;--dim:#535c65;"
-    "--fire:#bd320a;--calm:#17693a;--you:#0a57c9}"
-    "@media(prefers-color-scheme:dark){:root{--paper:#0f1214;--line:#2a3035;--ink:#e3e6e8;"
-    "--dim:#9ca6ae;--fire:#ff8a63;--calm:#62cf8f;--you:#2465d6}}"
-    "*{box-sizing:border-box;margin:0}"
-    "body{background:var(--paper);color:var(--ink);overflow-wrap:anywhere;"
-    "font:1.0625rem/1.5 system-ui,-apple-system,'Segoe UI',Roboto,sans-serif}"
-    "main{display:flex;flex-direction:column;max-width:28rem;min-height:100vh;min-height:100dvh;"
-    "margin:auto;padding:1.5rem 1rem 0}"
-    "header{padding-bottom:1.5rem}h1,p{text-wrap:balance}"
-    "h1{margin:.5rem 0 1rem;font-size:2.25rem;line-height:1.15;letter-spacing:-.02em}"
-    "h1.long{font-size:1.375rem;line-height:1.3;letter-spacing:0}"
-    "svg{width:1em;height:1em;margin-right:.5em;vertical-align:-.125em;fill:currentColor}"
-    ".fire{color:var(--fire);font-weight:600}.calm{color:var(--calm);font-weight:600}"
-    ".dim{color:var(--dim)}"
-    ".notice{margin-bottom:1.5rem;padding:.75rem 1rem;border:2px solid;border-radius:.5rem}"
-    "header,a,main>details,section{border-bottom:1px solid var(--line)}"
-    "a,summary,section,small{padding:1rem 0}summary,button{cursor:pointer}"
-    "a,section p{display:flex;justify-content:space-between;gap:1rem;color:inherit;"
-    "text-decoration:none}"
-    "pre{padding-bottom:1rem;font-size:.875rem;white-space:pre-wrap}"
-    "form{margin-top:auto;padding:1rem 0 max(1rem,env(safe-area-inset-bottom));"
-    "background:var(--paper);text-align:center}"
-    "button{width:100%;min-height:3rem;margin-top:.75rem;border:1px solid var(--dim);"
-    "border-radius:.5rem;background:none;color:inherit;font:inherit}"
-    "button+p{margin-top:1rem}"
-    "button[value=ack]{min-height:4.5rem;border:0;background:var(--you);color:#fff;"
-    "font-size:1.375rem;font-weight:600}"
-    "@media(min-height:32rem){form{position:sticky;bottom:0;box-shadow:0 -1px var(--line)}}"
-    "@media(min-width:48rem){form{margin:0}}"
-    ":focus-visible{outline:3px solid var(--ink);outline-offset:3px}";
+// What the reader is asked to do. A page with several alerts is always for ALERTS.
+enum task {
+    ALERTS,  // acknowledge, escalate, resolve
+    REQUEST, // accept or decline
+    DUTY,    // act on the incident's screen
+    WARNING, // acknowledge a problem of Watchfire itself, which has no service
+};
 
-void wf_link_page_policy(struct wf_buf *out)
-{
-    wf_markup_policy(out, style);
-}
+struct page {
+    struct wf_buf *out;
+    const struct wf_link_view *v;
+    const struct wf_beside *b;
+    const Wf__Page *page;
+    const Wf__Alert *alert;
+    const Wf__PagedPerson *you; // NULL if the alert does not list the reader
+    enum task task;
+    bool many;
+    bool resolved;
+    bool waiting; // for the reader's response
+    unsigned share;
+};
 
 Wf__Answer wf_link_page_answer(const char *word)
 {
@@ -61,379 +52,619 @@ Wf__Answer wf_link_page_answer(const char *word)
     return (Wf__Answer)wf_word_among(word, "ack resolve escalate snooze");
 }
 
-// --- pieces ---
-
-static void put(struct wf_buf *out, const char *before, const char *text, size_t max,
-                const char *after)
+static const Wf__PagedPerson *person(const Wf__Alert *a, const char *user)
 {
-    wf_buf_puts(out, before);
-    wf_markup_text(out, text, max);
-    wf_buf_puts(out, after);
-}
-
-// Writes a time on the reader's clock, with the day if that could be in doubt.
-static void put_time(struct wf_buf *out, const char *before, wf_unix_ms at,
-                     const struct wf_beside *b, wf_unix_ms now)
-{
-    time_t shown = (b->time_zone ? wf_zone_shows(&b->zone, at) : at) / 1000;
-    int64_t hours = (at > now ? at - now : now - at) / 3600000;
-    char text[32];
-    struct tm tm;
-    if (gmtime_r(&shown, &tm) && strftime(text, sizeof text,
-                                          hours < 12       ? "%H:%M"
-                                          : hours < 6 * 24 ? "%H:%M on %A"
-                                                           : "%H:%M on %d %B",
-                                          &tm))
-        wf_buf_printf(out, "%s%s%s", before, text, b->time_zone ? "" : " UTC");
-}
-
-void wf_link_page_plain(struct wf_buf *out, const char *title, const char *text)
-{
-    wf_markup_head(out, title, NAME, style);
-    put(out, "<h1>", title, LINE, "</h1>\n");
-    put(out, "<p>", text, SUMMARY, "</p>\n");
-    wf_buf_puts(out, WF_MARKUP_FOOT);
-}
-
-// --- an alert ---
-
-static bool is_call(const Wf__Alert *a)
-{
-    return !*a->service;
-}
-
-static void put_state(struct wf_buf *out, const Wf__Alert *a, const Wf__Signal *s,
-                      const struct wf_beside *b, wf_unix_ms now)
-{
-    static const char *const severities[] = {"Open since ", "Critical since ", "Error since ",
-                                             "Warning since "};
-    bool over = a->state == WF__ALERT_STATE__RESOLVED;
-    bool calm = over || (a->state == WF__ALERT_STATE__ACKNOWLEDGED && !is_call(a));
-    wf_unix_ms since = wf_timestamp_ms(a->triggered_at);
-    wf_buf_printf(out,
-                  "<p class=\"%s\"><svg viewBox=\"0 0 16 16\" aria-hidden=\"true\">"
-                  "<path d=\"%s\"/></svg>",
-                  calm ? "calm" : "fire",
-                  calm ? "M0 9l2-2 4 4 8-9 2 2L6 15z" : "M8 0l8 8-8 8-8-8z");
-    if (over) {
-        put(out, "Resolved by ", a->resolved_by, NAME, "");
-        put_time(out, " at ", wf_timestamp_ms(a->resolved_at), b, now);
-    } else if (calm) {
-        put(out, "Acknowledged by ", a->acknowledged_by, NAME, "");
-    } else if (is_call(a)) {
-        put_time(out, "You were paged at ", since, b, now);
-    } else {
-        put_time(out, severities[(unsigned)s->severity < 4 ? s->severity : 0], since, b, now);
-    }
-    wf_buf_puts(out, "</p>\n");
+    for (size_t i = 0; i < a->n_people; i++)
+        if (strcmp(a->people[i]->user, user) == 0)
+            return a->people[i];
+    return NULL;
 }
 
 static bool is_reassigned(const Wf__Alert *a, const char *from)
 {
-    for (size_t i = 0; i < a->n_people; i++)
-        if (strcmp(a->people[i]->user, from) == 0)
-            return a->people[i]->relieved;
-    return false;
+    const Wf__PagedPerson *p = person(a, from);
+    return p && p->relieved;
 }
 
-static void put_what(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signal *s)
+static enum task task_of(const Wf__Delivery *d)
 {
     const Wf__Alert *a = d->alert;
-    const char *service = wf_text_or(d->service ? d->service->display_name : "", a->service);
-    const char *facts[] = {service, a->incident_id, s->source};
-    put(out, strlen(s->summary) > HEADLINE ? "<h1 class=\"long\">" : "<h1>", s->summary, SUMMARY,
-        "</h1>\n");
-    put(out, "<p>", a->id, NAME, "");
-    for (size_t i = 0; i < sizeof facts / sizeof *facts; i++)
-        if (*facts[i])
-            put(out, " · ", facts[i], NAME, "");
-    wf_buf_puts(out, "</p>\n");
-    if (d->page->alerts > 1) {
-        wf_buf_printf(out, "<p><b>This is the worst of %u alerts", d->page->alerts);
-        if (d->page->services > 1)
-            wf_buf_printf(out, " of %u services", d->page->services);
-        wf_buf_printf(out, ".</b> %s.</p>\n",
-                      is_reassigned(a, d->page->user)
+    if (*a->service || d->page->alerts > 1)
+        return ALERTS;
+    if (wf_alert_is_incident_duty(a))
+        return DUTY;
+    return a->kind == WF__ALERT_KIND__SELF_MONITORING || a->kind == WF__ALERT_KIND__REGION_LOST
+               ? WARNING
+               : REQUEST;
+}
+
+bool wf_link_page_confirms(const Wf__Delivery *d, Wf__Answer answer)
+{
+    const Wf__PagedPerson *you = person(d->alert, d->page->user);
+    if (d->page->alerts > 1 || !you || you->answer != answer)
+        return false;
+    return task_of(d) != ALERTS ||
+           (answer != WF__ANSWER__ESCALATE && d->alert->state != WF__ALERT_STATE__TRIGGERED);
+}
+
+// --- pieces ---
+
+static size_t room(const struct page *p, size_t bytes)
+{
+    return MAX(bytes * p->share / SHARES, SHORTEST);
+}
+
+static void put(struct page *p, const char *before, const char *text, size_t max, const char *after)
+{
+    wf_frame_put(p->out, before, text ? text : "", room(p, max), after);
+}
+
+static void put_time(struct page *p, const char *before, const Google__Protobuf__Timestamp *at)
+{
+    wf_reader_time(p->out, before, &p->v->clock, wf_timestamp_ms(at));
+}
+
+static void put_badge(struct page *p, const char *tone, enum wf_icon icon, const char *text)
+{
+    wf_buf_printf(p->out, "<span class=\"badge %s\">", tone);
+    wf_frame_icon(p->out, icon);
+    wf_buf_printf(p->out, "%s</span>", text);
+}
+
+// --- the state ---
+
+// When the alert pages again, after a sentence about its acknowledgement.
+static void put_reminder(struct page *p)
+{
+    const Wf__Alert *a = p->alert;
+    if (a->ack_hold && a->ack_hold->kind == WF__HOLD_KIND__INCIDENT) {
+        put(p, " It does not page again during ", a->ack_hold->name, NAME, ".");
+    } else if (a->ack_hold) {
+        wf_buf_puts(p->out, " It does not page again during maintenance.");
+    } else if (a->ack_ends_at) {
+        put_time(p, " If the alert is still open at ", a->ack_ends_at);
+        wf_buf_puts(p->out, ", it pages again.");
+    }
+}
+
+static void put_response(struct page *p)
+{
+    const Wf__Alert *a = p->alert;
+    bool mine = strcmp(p->resolved ? a->resolved_by : a->acknowledged_by, p->page->user) == 0;
+    const Google__Protobuf__Timestamp *at = p->resolved      ? a->resolved_at
+                                            : mine && p->you ? p->you->answered_at
+                                                             : a->acknowledged_at;
+    wf_frame_notice(p->out, "ok", WF_ICON_CHECK);
+    if (mine)
+        wf_buf_puts(p->out, p->resolved ? "<b>You resolved this" : "<b>You acknowledged");
+    else
+        put(p, p->resolved ? "<b>Resolved by " : "<b>Acknowledged by ", p->b->responder, NAME, "");
+    if (at)
+        put_time(p, " at ", at);
+    wf_buf_puts(p->out, ".</b>");
+    if (!p->resolved)
+        put_reminder(p);
+    wf_buf_puts(p->out, WF_NOTICE_END);
+}
+
+// For everything but ALERTS, each person responds for themselves.
+static void put_own_response(struct page *p)
+{
+    static const char *const ends[] = {[REQUEST] = "This request is closed.",
+                                       [DUTY] = "This is settled.",
+                                       [WARNING] = "This problem is resolved."};
+    Wf__Answer answer = p->you ? p->you->answer : WF__ANSWER__UNSPECIFIED;
+    bool declined = answer == WF__ANSWER__ESCALATE;
+
+    if (p->resolved) {
+        wf_frame_notice(p->out, "ok", WF_ICON_CHECK);
+        wf_buf_printf(p->out, "<b>%s</b> You need not respond." WF_NOTICE_END, ends[p->task]);
+        return;
+    }
+    if (answer == WF__ANSWER__UNSPECIFIED)
+        return;
+    wf_frame_notice(p->out, declined ? "" : "ok", declined ? WF_ICON_INFO : WF_ICON_CHECK);
+    put_time(p,
+             declined                       ? "<b>You declined at "
+             : answer == WF__ANSWER__SNOOZE ? "<b>You chose Later at "
+             : p->task == REQUEST           ? "<b>You accepted at "
+                                            : "<b>You acknowledged at ",
+             p->you->answered_at);
+    wf_buf_printf(p->out, ".</b>%s" WF_NOTICE_END,
+                  p->task == DUTY ? " That only stops the paging: continue in the incident." : "");
+}
+
+static void put_notices(struct page *p)
+{
+    if (p->v->notice && *p->v->notice) {
+        wf_frame_notice(p->out, p->v->warning ? "warn" : "you", WF_ICON_INFO);
+        wf_frame_put(p->out, "", p->v->notice, LINE, WF_NOTICE_END);
+    }
+    if (p->task != ALERTS)
+        put_own_response(p);
+    else if (p->resolved || p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED)
+        put_response(p);
+}
+
+static const char *severity_of(const Wf__Alert *a)
+{
+    static const char *const words[] = {"", "Critical", "Error", "Warning", "Info"};
+    unsigned severity = (unsigned)a->signal->severity;
+    return *a->kind_label ? a->kind_label : words[severity < G_N_ELEMENTS(words) ? severity : 0];
+}
+
+static const char *tone_of(const Wf__Alert *a)
+{
+    if (a->kind == WF__ALERT_KIND__SITREP_DUE)
+        return "warn";
+    if (wf_alert_is_request(a) || wf_alert_is_incident_duty(a))
+        return "you";
+    if (a->kind == WF__ALERT_KIND__REGION_LOST)
+        return "fire";
+    return a->signal->severity == WF__ALERT_SEVERITY__INFO      ? "dim"
+           : a->signal->severity == WF__ALERT_SEVERITY__WARNING ? "warn"
+                                                                : "fire";
+}
+
+// True if the details are short enough to stand below the heading.
+static bool details_lead(const Wf__Alert *a)
+{
+    const char *details = wf_alert_details(a);
+    return strlen(details) <= LEAD && !strchr(details, '\n');
+}
+
+static void put_heading(struct page *p)
+{
+    const Wf__Alert *a = p->alert;
+    const char *title = wf_alert_title(a);
+    const char *details = wf_alert_details(a);
+
+    wf_buf_puts(p->out, "<div class=\"row\">");
+    if (p->task == ALERTS && a->state == WF__ALERT_STATE__SILENCED)
+        put_badge(p, "dim", WF_ICON_INFO, "Suppressed");
+    else if (p->waiting && (p->task == ALERTS || p->task == WARNING))
+        put_badge(p, "solid", WF_ICON_BELL, "Triggered");
+    if (*severity_of(a))
+        put_badge(p, tone_of(a),
+                  p->task == REQUEST || p->task == DUTY ? WF_ICON_BELL : WF_ICON_DIAMOND,
+                  severity_of(a));
+    if (p->task == ALERTS || p->task == WARNING)
+        put(p, "<small class=\"end\">", a->id, NAME, "</small>");
+    put(p,
+        p->waiting && strlen(title) <= HEADLINE ? "</div>\n<h1 class=\"large\">" : "</div>\n<h1>",
+        title, SUMMARY, "</h1>\n");
+    if (*details && details_lead(a))
+        put(p, "<p class=\"dim\">", details, LINE, "</p>\n");
+    if (p->many) {
+        wf_buf_printf(p->out, "<p><b>This is the worst of %u alerts", p->page->alerts);
+        if (p->page->services > 1)
+            wf_buf_printf(p->out, " of %u services", p->page->services);
+        wf_buf_printf(p->out, ".</b> %s.</p>\n",
+                      p->you && p->you->relieved
                           ? "It was reassigned, so the buttons apply to the others"
                           : "The buttons apply to all of them");
-    } else if (is_reassigned(a, d->page->user)) {
-        wf_buf_puts(out, "<p><b>It was reassigned.</b></p>\n");
+    } else if (p->you && p->you->relieved) {
+        wf_buf_puts(p->out, "<p><b>It was reassigned.</b></p>\n");
     }
 }
 
-static void put_why(struct wf_buf *out, const Wf__Page *page, const struct wf_beside *b,
-                    wf_unix_ms now)
-{
-    if (b->pager) {
-        put(out, "<p class=\"dim\">You are on call for ", b->pager, NAME, "");
-        if (b->pager_until != 0)
-            put_time(out, " until ", b->pager_until, b, now);
-        wf_buf_puts(out, ".</p>\n");
-    } else if (page->kind == WF__PAGE_KIND__ALERT && *page->text) {
-        put(out, "<p class=\"dim\">Paged as: ", page->text, LINE, "</p>\n");
-    }
-}
+// --- facts ---
 
-// Leaves out an address that is none, or too long: a part of it would lead elsewhere.
-static bool put_link(struct wf_buf *out, const char *url, const char *what, const char *where)
+static void put_incident(struct page *p)
 {
-    size_t before = out->len;
-    wf_buf_puts(out, "<a rel=\"noreferrer\" href=\"");
-    if (!wf_is_web_url(url) || !wf_markup_text(out, url, ADDRESS)) {
-        out->len = before;
-        return false;
-    }
-    wf_buf_printf(out, "\"><span>%s</span> <span class=\"dim\">%s →</span></a>\n", what, where);
-    return true;
-}
-
-static void put_links(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signal *s)
-{
-    const char *runbook = wf_text_or(s->runbook_url, d->service ? d->service->runbook_url : "");
-    // Self-monitoring names a runbook that each node serves.
-    if (g_str_has_prefix(s->runbook_text, "docs/runbooks/") &&
-        g_regex_match_simple("^docs/runbooks/[a-zA-Z-]+\\.md$", s->runbook_text, 0, 0))
-        put(out, "<a href=\"/", s->runbook_text, LINE,
-            "\"><span>Watchfire's runbook</span> <span class=\"dim\">→</span></a>\n");
-    else if (*s->runbook_text)
-        put(out, "<section>Runbook: ", s->runbook_text, LINE, "</section>\n");
-    if (is_call(d->alert)) {
-        put_link(out, s->url, "Incident call", "Join");
+    const Wf__Incident *inc = p->b->incident;
+    if (!inc)
         return;
-    }
-    if (!put_link(out, runbook, "What to do", "Runbook") && !*s->runbook_text)
-        wf_buf_puts(out, "<section class=\"dim\">There is no runbook.</section>\n");
-    put_link(out, s->url, "Where to look", "Source");
+    put(p, "<dt>Incident<dd>", inc->id, NAME, ", ");
+    wf_buf_puts(p->out, wf_enum_name(&wf__severity__descriptor, (int)inc->severity));
+    put(p, ": ", inc->title, LINE, "");
+    if (*inc->commander)
+        put(p, "<dt>Commander<dd>", p->b->commander, NAME, "");
 }
 
-static void put_console(struct wf_buf *out, const Wf__Delivery *d, const struct wf_beside *b)
+static void put_role(struct page *p)
 {
-    put(out, "<a href=\"", b->console ? b->console : "", LINE, "/alerts");
-    if (d->page->alerts > 1)
-        put(out, "?assignee=", d->page->user, NAME, "");
-    else
-        put(out, "/", d->alert->id, NAME, "");
-    wf_buf_puts(out, "\"><span>Open in the console</span> <span class=\"dim\">→</span></a>\n");
-}
-
-static void put_health(struct wf_buf *out, const struct wf_beside *b)
-{
-    enum { WORD = 40 };
-    static const char *const levels[][2] = {[WF__VITAL_LEVEL__GOOD] = {"calm", "good"},
-                                            [WF__VITAL_LEVEL__WARNING] = {"fire", "warning"},
-                                            [WF__VITAL_LEVEL__BAD] = {"fire", "bad"},
-                                            [WF__VITAL_LEVEL__UNKNOWN] = {"dim", "unknown"}};
-    if (b->n_health == 0)
-        return;
-    wf_buf_puts(out, "<section>");
-    for (size_t i = 0; i < b->n_health; i++) {
-        const Wf__VitalReading *r = b->health[i];
-        put(out, "<p>", r->display_name, WORD, "");
-        wf_buf_printf(out, " <span class=\"%s\">", levels[r->level][0]);
-        if (r->level != WF__VITAL_LEVEL__UNKNOWN) {
-            put(out, "", r->value, WORD, *r->unit ? " " : "");
-            put(out, "", r->unit, WORD, ", ");
-        }
-        wf_buf_printf(out, "%s</span></p>", levels[r->level][1]);
+    if (p->b->pager) {
+        put(p, "<dt>Your role<dd>On call, ", p->b->pager, NAME, "");
+        if (p->b->pager_until != 0)
+            wf_reader_time(p->out, ", until ", &p->v->clock, p->b->pager_until);
+    } else if (p->page->kind == WF__PAGE_KIND__ALERT && *p->page->text) {
+        put(p, "<dt>Paged as<dd>", p->page->text, LINE, "");
     }
-    wf_buf_puts(out, "</section>\n");
 }
 
-// Nobody should answer for alerts that they have not seen.
-static void put_others(struct wf_buf *out, const struct wf_beside *b, const char *reader)
-{
-    size_t end = out->len + LIST, i;
-    if (b->n_others == 0)
-        return;
-    wf_buf_puts(out, "<section><b>Also open</b>");
-    for (i = 0; i < b->n_others && out->len < end; i++) {
-        put(out, "<div><span class=\"dim\">", b->others[i]->id, NAME, " ");
-        put(out, "", b->others[i]->service, NAME, "</span> ");
-        put(out, "", b->others[i]->signal->summary, NAME,
-            is_reassigned(b->others[i], reader) ? " <b>(reassigned: left out)</b></div>\n"
-                                                : "</div>\n");
-    }
-    if (b->more || i < b->n_others)
-        wf_buf_puts(out, "<div class=\"dim\">and more in the console</div>");
-    wf_buf_puts(out, "</section>\n");
-}
-
-// The list takes the room that the other parts leave: first with summaries, then only with ids.
-static void put_uncovered(struct wf_buf *out, const struct wf_beside *b)
-{
-    enum { END = WF_LINK_PAGE_MAX - DETAILS - 4 * LIST, IDS = 3000 };
-    size_t i;
-    if (b->n_uncovered == 0 && !b->more_uncovered)
-        return;
-    wf_buf_puts(out, "<section><b>Also triggered for you</b>");
-    for (i = 0; i < b->n_uncovered && out->len < END - IDS; i++) {
-        wf_buf_printf(out, "<div><span class=\"dim\">ALT-%lld", (long long)b->uncovered[i].number);
-        put(out, "</span> ", b->uncovered[i].text, NAME, "</div>\n");
-    }
-    wf_buf_puts(out, "<div class=\"dim\">");
-    for (; i < b->n_uncovered && out->len < END; i++)
-        wf_buf_printf(out, "ALT-%lld ", (long long)b->uncovered[i].number);
-    if (b->more_uncovered || i < b->n_uncovered)
-        wf_buf_puts(out, "(list cut short) ");
-    wf_buf_puts(out, "Acknowledge these from their own notifications, or in the console."
-                     "</div></section>\n");
-}
-
-static void put_details(struct wf_buf *out, const Wf__Signal *s)
-{
-    if (!*s->details && s->n_labels == 0)
-        return;
-    put(out, "<details><summary>Details</summary><pre>", s->details, DETAILS,
-        *s->details && s->n_labels > 0 ? "\n\n" : "");
-    size_t end = out->len + LIST, i;
-    for (i = 0; i < s->n_labels && out->len < end; i++) {
-        const Wf__Label *l = s->labels[i];
-        size_t first = wf_label_first_shown(l);
-        put(out, "", l->name, NAME, ": ");
-        for (size_t k = first; k <= l->n_more_values && (k == first || out->len < end); k++)
-            put(out, k > first ? ", " : "", wf_label_value(l, k), LINE, "");
-        wf_buf_puts(out, "\n");
-    }
-    wf_buf_printf(out, "%s</pre></details>\n", i < s->n_labels ? "…" : "");
-}
-
-static const char *answer_of(const Wf__Alert *a, const Wf__PagedPerson *p)
+static const char *answer_of(const Wf__Alert *a, const Wf__PagedPerson *who)
 {
     static const char *const words[2][5] = {
-        {"paged, no response", "acknowledged", "resolved", "escalated", "snoozed"},
-        {"paged, no response", "coming", "closed the request", "declined", "later"}};
-    if (p->unreachable && !p->answer)
+        {"no response", "acknowledged", "resolved", "escalated", "snoozed"},
+        {"no response", "accepted", "closed the request", "declined", "joins later"}};
+    if (who->unreachable && !who->answer)
         return "cannot be reached";
-    if (p->not_notified && !p->not_notified->notified_before)
-        return p->rules_done_at ? "not notified yet" : "not notified";
-    return words[is_call(a)][(unsigned)p->answer < 5 ? p->answer : 0];
+    if (who->not_notified && !who->not_notified->notified_before)
+        return who->rules_done_at ? "not notified yet" : "not notified";
+    return words[wf_alert_is_request(a)][(unsigned)who->answer < 5 ? who->answer : 0];
 }
 
-// Returns the reader, if the alert lists them.
-static const Wf__PagedPerson *put_people(struct wf_buf *out, const Wf__Delivery *d)
+static void put_people(struct page *p)
 {
-    const Wf__PagedPerson *you = NULL;
-    size_t end = out->len + LIST, more = 0;
-    wf_buf_puts(out, "<section aria-label=\"Who was paged\">");
-    for (size_t i = 0; i < d->alert->n_people; i++) {
-        const Wf__PagedPerson *p = d->alert->people[i];
-        if (strcmp(p->user, d->page->user) == 0)
-            you = p;
-        if (p == you && !p->answer)
+    const Wf__Alert *a = p->alert;
+    size_t end = p->out->len + room(p, LIST);
+    size_t more = 0;
+
+    if (a->n_people > (p->you ? 1U : 0U))
+        wf_buf_puts(p->out, "<dt>Also paged<dd>");
+    for (size_t i = 0; i < a->n_people; i++) {
+        if (a->people[i] == p->you)
             continue;
-        if (out->len >= end) {
+        if (p->out->len >= end || i >= WF_PAGED_MAX) {
             more++;
             continue;
         }
-        put(out, "<p>", p == you ? "You" : p->user, NAME, " <span class=\"dim\">");
-        wf_buf_printf(out, "%s</span></p>\n", answer_of(d->alert, p));
+        put(p, "<p>", p->b->people[i], NAME, " <span class=\"dim\">");
+        wf_buf_printf(p->out, "%s</span></p>", answer_of(a, a->people[i]));
     }
     if (more > 0)
-        wf_buf_printf(out, "<div class=\"dim\">and %zu more</div>", more);
-    if (d->alert->n_people == (you ? 1 : 0))
-        wf_buf_puts(out, "<div class=\"dim\">Nobody else was paged.</div>");
-    wf_buf_puts(out, "</section>\n");
-    return you;
+        wf_buf_printf(p->out, "<p class=\"dim\">and %zu more</p>", more);
+}
+
+static void put_facts(struct page *p)
+{
+    const Wf__Alert *a = p->alert;
+    const Wf__Service *service = p->v->delivery->service;
+    const char *source = a->signal->source;
+
+    wf_buf_puts(p->out, "<dl class=\"card body facts\">");
+    if (*a->service)
+        put(p, "<dt>Service<dd>", wf_text_or(service ? service->display_name : "", a->service),
+            NAME, "");
+    if (*source && (p->task == REQUEST || !*a->kind_label))
+        put(p, p->task == REQUEST ? "<dt>From<dd>" : "<dt>Source<dd>", source, NAME, "");
+    put_incident(p);
+    wf_reader_time_and_distance(
+        p->out, p->task == REQUEST || p->task == DUTY ? "<dt>Sent<dd>" : "<dt>Triggered<dd>",
+        &p->v->clock, wf_timestamp_ms(a->triggered_at));
+    if (p->task == ALERTS)
+        put_role(p);
+    put_people(p);
+    if (*a->signal->runbook_text && !g_str_has_prefix(a->signal->runbook_text, "docs/runbooks/"))
+        put(p, "<dt>Runbook<dd>", a->signal->runbook_text, LINE, "");
+    wf_buf_puts(p->out, "</dl>\n");
+}
+
+static void put_health(struct page *p)
+{
+    enum { WORD = 40 };
+    static const char *const levels[][2] = {[WF__VITAL_LEVEL__GOOD] = {"ok", "good"},
+                                            [WF__VITAL_LEVEL__WARNING] = {"warn", "warning"},
+                                            [WF__VITAL_LEVEL__BAD] = {"fire", "bad"},
+                                            [WF__VITAL_LEVEL__UNKNOWN] = {"dim", "unknown"}};
+    size_t end = p->out->len + room(p, LIST);
+
+    if (p->b->n_health == 0)
+        return;
+    wf_buf_puts(p->out, "<dl class=\"card body facts\">");
+    for (size_t i = 0; i < p->b->n_health && p->out->len < end; i++) {
+        const Wf__VitalReading *r = p->b->health[i];
+        wf_frame_put(p->out, "<dt>", r->display_name, WORD, "");
+        wf_buf_printf(p->out, "<dd class=\"%s\">", levels[r->level][0]);
+        if (r->level != WF__VITAL_LEVEL__UNKNOWN) {
+            wf_frame_put(p->out, "", r->value, WORD, *r->unit ? " " : "");
+            wf_frame_put(p->out, "", r->unit, WORD, ", ");
+        }
+        wf_buf_puts(p->out, levels[r->level][1]);
+    }
+    wf_buf_puts(p->out, "</dl>\n");
+}
+
+// --- other alerts ---
+
+// Nobody should answer for alerts that they have not seen.
+static void put_others(struct page *p)
+{
+    const struct wf_beside *b = p->b;
+    size_t end = p->out->len + room(p, LIST);
+    size_t i = 0;
+
+    if (b->n_others == 0)
+        return;
+    wf_buf_puts(p->out, "<section class=\"card body stack tight\"><h2>Also open</h2>");
+    for (; i < b->n_others && p->out->len < end; i++) {
+        const Wf__Alert *other = b->others[i].alert;
+        put(p, "<p><span class=\"dim\">", other->id, NAME, " ");
+        put(p, "", b->others[i].service, NAME, "</span> ");
+        put(p, "", wf_alert_title(other), NAME,
+            is_reassigned(other, p->page->user) ? " <b>(reassigned: left out)</b></p>\n"
+                                                : "</p>\n");
+    }
+    if (b->more || i < b->n_others)
+        wf_buf_puts(p->out, "<small>and more in the console</small>");
+    wf_buf_puts(p->out, "</section>\n");
+}
+
+// The first ones have their summaries, and the rest only their numbers.
+static void put_uncovered(struct page *p)
+{
+    const struct wf_beside *b = p->b;
+    size_t end = p->out->len + room(p, LIST);
+    size_t i = 0;
+
+    if (b->n_uncovered == 0 && !b->more_uncovered)
+        return;
+    wf_buf_puts(p->out, "<section class=\"card body stack tight\"><h2>Also triggered for you</h2>");
+    for (; i < b->n_uncovered && p->out->len < end; i++) {
+        wf_buf_printf(p->out, "<p><span class=\"dim\">ALT-%lld", (long long)b->uncovered[i].number);
+        put(p, "</span> ", b->uncovered[i].text, NAME, "</p>\n");
+    }
+    wf_buf_puts(p->out, "<small>");
+    for (end = p->out->len + room(p, IDS); i < b->n_uncovered && p->out->len < end; i++)
+        wf_buf_printf(p->out, "ALT-%lld ", (long long)b->uncovered[i].number);
+    if (b->more_uncovered || i < b->n_uncovered)
+        wf_buf_puts(p->out, "(list cut short) ");
+    wf_buf_puts(p->out, "Acknowledge these from their own notifications, or in the console."
+                        "</small></section>\n");
+}
+
+// Labels are what monitoring sent, so they may have IDs.
+static void put_details(struct page *p)
+{
+    const Wf__Signal *s = p->alert->signal;
+    const char *details = details_lead(p->alert) ? "" : wf_alert_details(p->alert);
+    size_t i = 0;
+
+    if (!*details && s->n_labels == 0)
+        return;
+    put(p,
+        "<details class=\"card\"><summary class=\"body link\">Details</summary><pre "
+        "data-technical>",
+        details, DETAILS, *details && s->n_labels > 0 ? "\n\n" : "");
+    for (size_t end = p->out->len + room(p, LIST); i < s->n_labels && p->out->len < end; i++) {
+        const Wf__Label *l = s->labels[i];
+        size_t first = wf_label_first_shown(l);
+        put(p, "", l->name, NAME, ": ");
+        for (size_t k = first; k <= l->n_more_values && (k == first || p->out->len < end); k++)
+            put(p, k > first ? ", " : "", wf_label_value(l, k), LINE, "");
+        wf_buf_puts(p->out, "\n");
+    }
+    wf_buf_printf(p->out, "%s</pre></details>\n", i < s->n_labels ? "…" : "");
+}
+
+// --- links and buttons ---
+
+// Leaves out an address that is none, or too long: a part of it would lead elsewhere.
+static void put_link(struct page *p, const char *url, size_t max, const char *text)
+{
+    size_t before = p->out->len;
+    wf_buf_puts(p->out, "<a class=\"button compact\" rel=\"noreferrer\" href=\"");
+    if (wf_is_web_url(url) && wf_markup_text(p->out, url, room(p, max)))
+        wf_buf_printf(p->out, "\">%s</a>\n", text);
+    else
+        p->out->len = before;
+}
+
+// Opens a link to the incident if the reader is needed there, and otherwise to the alerts.
+static void open_console_link(struct page *p, const char *classes)
+{
+    wf_buf_printf(p->out, "<a class=\"button %s\" href=\"", classes);
+    wf_markup_text(p->out, p->v->console ? p->v->console : "", LINE);
+    if (p->many)
+        wf_frame_put(p->out, "/alerts?assignee=", p->page->user, WF_USER_NAME_MAX, "\">");
+    else if (!*p->alert->service && *p->alert->incident_id)
+        put(p, "/i/", p->alert->incident_id, NAME, "\">");
+    else
+        put(p, "/alerts/", p->alert->id, NAME, "\">");
 }
 
 // A link gives each answer once.
-static void put_button(struct wf_buf *out, const Wf__Page *page, const char *word, const char *text)
+static bool is_unused(const struct page *p, const char *word)
 {
-    if (!(page->answers & 1u << wf_link_page_answer(word)))
-        wf_buf_printf(out, "<button name=\"do\" value=\"%s\">%s</button>\n", word, text);
+    return (p->page->answers & 1U << wf_link_page_answer(word)) == 0;
 }
 
-// The five-minute rule. The button stands above the others, away from a second tap on Acknowledge.
-static void put_commander(struct wf_buf *out, const Wf__Delivery *d)
+static void open_button(struct page *p, const char *word, const char *classes)
 {
-    if (d->commander_callable)
-        wf_buf_puts(out,
-                    "<p class=\"dim\">Does it take more than five minutes?</p><button name=\"do\" "
-                    "value=\"" WF_LINK_COMMANDER "\">Call the incident commander</button>\n");
-    else if (*d->alert->commander_call_id)
-        wf_buf_puts(out, "<p>The incident commander was called.</p>\n");
+    wf_buf_printf(p->out, "<button form=\"f\" class=\"%s\" name=\"do\" value=\"%s\">", classes,
+                  word);
 }
 
-static void put_next(struct wf_buf *out, const Wf__Alert *a, const Wf__PagedPerson *you,
-                     const struct wf_beside *b, wf_unix_ms now)
+static void put_button(struct page *p, const char *word, const char *classes, const char *text)
 {
-    if (a->ack_hold && !a->escalates_at) {
-        put(out, "<p class=\"dim\">Pages again after ", a->ack_hold->cause, NAME, ".</p>\n");
+    if (!is_unused(p, word))
         return;
-    }
-    if (!a->escalates_at && !a->ack_ends_at)
-        return;
-    wf_buf_puts(out, "<p class=\"dim\">");
-    if (a->escalates_at && b->next)
-        put(out, "Escalates to ", b->next, NAME, "");
+    open_button(p, word, classes);
+    wf_buf_printf(p->out, "%s</button>", text);
+}
+
+static bool can_respond(const struct page *p)
+{
+    // The other alerts of a page may be open, whatever became of this one.
+    return p->page->kind == WF__PAGE_KIND__ALERT && (!p->resolved || p->many);
+}
+
+static void put_actions(struct page *p)
+{
+    const Wf__Signal *s = p->alert->signal;
+    const Wf__Delivery *d = p->v->delivery;
+    bool commander = (can_respond(p) || p->page->reminder) && !p->resolved;
+
+    wf_buf_puts(p->out, "<div class=\"actions\">");
+    // Self-monitoring names a runbook that each node serves.
+    if (g_regex_match_simple("^docs/runbooks/[a-zA-Z-]{1,100}\\.md$", s->runbook_text, 0, 0))
+        wf_frame_put(p->out, "<a class=\"button compact\" href=\"/", s->runbook_text, LINE,
+                     "\">Runbook</a>\n");
     else
-        wf_buf_puts(out, a->escalates_at ? "Escalates" : "Pages again");
-    put_time(out, " at ", wf_timestamp_ms(a->escalates_at ? a->escalates_at : a->ack_ends_at), b,
-             now);
-    wf_buf_puts(out, a->escalates_at && you && you->rules_done_at ? " unless you acknowledge.</p>\n"
-                                                                  : ".</p>\n");
+        put_link(p, wf_text_or(s->runbook_url, d->service ? d->service->runbook_url : ""),
+                 2 * ADDRESS, "Runbook");
+    put_link(p, s->url, ADDRESS, *p->alert->service ? "View source" : "Join the call");
+    if (commander && d->commander_callable) {
+        open_button(p, WF_LINK_COMMANDER, p->page->reminder ? "compact go" : "compact");
+        wf_buf_puts(p->out, "Page a commander</button>\n");
+    }
+    if (p->task != DUTY || !can_respond(p)) {
+        open_console_link(p, "compact plain end");
+        wf_buf_puts(p->out, "Open in console");
+        wf_frame_icon(p->out, WF_ICON_OUT);
+        wf_buf_puts(p->out, "</a>");
+    }
+    wf_buf_puts(p->out, "</div>\n");
+    if (commander && !d->commander_callable && *p->alert->commander_call_id)
+        wf_buf_puts(p->out, "<small>An incident commander was paged.</small>\n");
+    if (can_respond(p) && p->task == ALERTS && p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED) {
+        wf_buf_puts(p->out, "<details><summary class=\"dim link\">False alarm?</summary>");
+        put_button(p, WF_LINK_NO_ACTION, "compact", "Resolve: no action needed");
+        wf_buf_puts(p->out, "</details>\n");
+    }
 }
 
-static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedPerson *you,
-                     const struct wf_beside *b, wf_unix_ms now)
+// --- the dock ---
+
+// Returns when the reader's offer lapses, or the claim of their role takes effect; or NULL.
+static const Google__Protobuf__Timestamp *deadline_of(const struct page *p)
 {
-    const Wf__Alert *a = d->alert;
-    bool many = d->page->alerts > 1; // the others may be open, whatever became of this one
-    bool taken = a->state == WF__ALERT_STATE__ACKNOWLEDGED;
-    if ((d->page->kind != WF__PAGE_KIND__ALERT && !d->page->reminder) ||
-        (a->state == WF__ALERT_STATE__RESOLVED && !many))
-        return;
-    wf_buf_puts(out, "<form method=\"post\">");
-    put_commander(out, d);
-    if (d->page->reminder) {
-        wf_buf_puts(out, "</form>\n");
-        return;
+    const Wf__Incident *inc = p->b->incident;
+    for (size_t i = 0; inc && i < inc->n_roles; i++) {
+        const Wf__RoleAssignment *r = inc->roles[i];
+        if (p->alert->kind == WF__ALERT_KIND__HANDOFF && r->offer &&
+            strcmp(r->offer->to, p->page->user) == 0)
+            return r->offer->expires_at;
+        if (p->alert->kind == WF__ALERT_KIND__TAKEOVER && r->claim &&
+            strcmp(r->holder, p->page->user) == 0)
+            return r->claim->valid_at;
     }
-    if (is_call(a) && !many) {
-        put_button(out, d->page, "ack", "I am coming");
-        put_button(out, d->page, "snooze", "Later");
-        put_button(out, d->page, "escalate", "Decline");
-        wf_buf_puts(out, "</form>\n");
-        return;
+    return NULL;
+}
+
+// Nobody gets or keeps a role by a link (state/paging/alerts/summons.h), so the main button leads to
+// the incident.
+static void put_duty_buttons(struct page *p)
+{
+    Wf__AlertKind kind = p->alert->kind;
+    const Google__Protobuf__Timestamp *deadline = deadline_of(p);
+
+    if (deadline) {
+        wf_frame_notice(p->out, "you", WF_ICON_CLOCK);
+        wf_reader_time_and_distance(p->out,
+                                    kind == WF__ALERT_KIND__HANDOFF ? "The offer expires at "
+                                                                    : "The takeover happens at ",
+                                    &p->v->clock, wf_timestamp_ms(deadline));
+        wf_buf_puts(p->out, WF_NOTICE_END);
     }
-    put_next(out, a, you, b, now);
+    open_console_link(p, "go huge");
+    wf_buf_printf(p->out, "%s</a>",
+                  kind == WF__ALERT_KIND__HANDOFF      ? "Review handoff"
+                  : kind == WF__ALERT_KIND__TAKEOVER   ? "Review takeover"
+                  : kind == WF__ALERT_KIND__SITREP_DUE ? "Post sitrep"
+                                                       : "Open incident");
+    if (p->waiting)
+        put_button(p, "ack", "plain", "Acknowledge, to stop the paging");
+}
+
+static void put_escalation(struct page *p)
+{
+    const struct wf_beside *b = p->b;
+
     if (b->n_uncovered > 0)
-        wf_buf_printf(out, "<p class=\"fire\">Not included: %zu%s other alert%s</p>\n",
+        wf_buf_printf(p->out, "<p class=\"fire\">Not included: %zu%s other alert%s</p>\n",
                       b->n_uncovered, b->more_uncovered ? "+" : "", b->n_uncovered > 1 ? "s" : "");
-    if (!taken || many || (you && you->needed))
-        put_button(out, d->page, "ack", many ? "Acknowledge all" : "Acknowledge");
-    if (taken) { // folded: it stands where Acknowledge stood, and people tap twice
-        wf_buf_puts(out, "<details><summary>Resolve…</summary>");
-        put_button(out, d->page, "resolve", many ? "Resolve all" : "Resolve");
-        put_button(out, d->page, WF_LINK_NO_ACTION, "Resolve: no action needed");
-        wf_buf_puts(out, "</details>\n");
-    }
-    put_button(out, d->page, "escalate", "Escalate");
-    wf_buf_puts(out, "</form>\n");
+    if (!p->alert->escalates_at)
+        return;
+    wf_frame_notice(p->out, "fire", WF_ICON_CLOCK);
+    put(p, b->next ? "Escalates to " : "Escalates", b->next, NAME, "");
+    wf_reader_time_and_distance(p->out, " at ", &p->v->clock,
+                                wf_timestamp_ms(p->alert->escalates_at));
+    wf_buf_puts(p->out, WF_NOTICE_END);
 }
 
-void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, const struct wf_beside *beside,
-                  wf_unix_ms now, const char *notice)
+static void put_escalate(struct page *p, bool plain)
 {
-    static const Wf__Signal none = WF__SIGNAL__INIT;
-    const Wf__Signal *s = d->alert->signal ? d->alert->signal : &none;
-    wf_markup_head(out, s->summary, NAME, style);
-    if (*notice)
-        put(out, "<p class=\"notice\" role=\"status\">", notice, LINE, "</p>\n");
-    wf_buf_puts(out, "<header>");
-    put_state(out, d->alert, s, beside, now);
-    put_what(out, d, s);
-    put_why(out, d->page, beside, now);
-    wf_buf_puts(out, "</header>\n");
-    put_health(out, beside);
-    put_links(out, d, s);
-    put_console(out, d, beside);
-    put_others(out, beside, d->page->user);
-    put_uncovered(out, beside);
-    put_details(out, s);
-    const Wf__PagedPerson *you = put_people(out, d);
-    if (beside->time_zone)
-        put(out, "<small class=\"dim\">Time zone: ", beside->time_zone, NAME, ".</small>\n");
-    put_form(out, d, you, beside, now);
-    wf_buf_puts(out, WF_MARKUP_FOOT);
+    const char *next = p->many ? NULL : p->b->escalates_to;
+
+    if (!is_unused(p, "escalate"))
+        return;
+    open_button(p, "escalate", plain ? "plain" : "");
+    if (!plain)
+        wf_frame_icon(p->out, WF_ICON_UP);
+    put(p, next ? "Escalate to " : "Escalate", next, NAME, p->many ? " all" : "");
+    wf_buf_puts(p->out, plain ? " now</button>" : "</button>");
+}
+
+// The last row keeps its height even if it is empty. So no button of the next page stands where
+// Acknowledge stood, and a second tap there does nothing.
+static void put_buttons(struct page *p)
+{
+    bool taken = p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED;
+    bool accepted = p->you && p->you->answer == WF__ANSWER__ACKNOWLEDGE;
+    bool asks = is_unused(p, "ack") && (p->task == ALERTS ? p->waiting || p->many : !accepted);
+
+    if (p->task == ALERTS)
+        put_escalation(p);
+    if (asks) {
+        open_button(p, "ack", "go huge");
+        wf_frame_icon(p->out, WF_ICON_CHECK);
+        wf_buf_printf(p->out, "%s</button>\n",
+                      p->task == REQUEST ? "Accept"
+                      : p->many          ? "Acknowledge all"
+                                         : "Acknowledge");
+    }
+    wf_buf_puts(p->out, "<div class=\"row\">");
+    if (p->task == REQUEST) {
+        put_button(p, "snooze", "", "Later");
+        put_button(p, "escalate", "", "Decline");
+    } else if (p->task == ALERTS) {
+        put_escalate(p, asks && !taken);
+        if (taken && is_unused(p, "resolve")) {
+            open_button(p, "resolve", "");
+            wf_frame_icon(p->out, WF_ICON_CHECK);
+            wf_buf_puts(p->out, p->many ? "Resolve all</button>" : "Resolve</button>");
+        }
+    }
+    wf_buf_puts(p->out, "</div>");
+}
+
+static void put_page(struct page *p)
+{
+    wf_frame_begin_link(p->out, wf_alert_title(p->alert), p->v->tapped ? "solo tapped" : "solo",
+                        p->b->reader, false);
+    put_notices(p);
+    put_heading(p);
+    put_facts(p);
+    put_health(p);
+    put_others(p);
+    put_uncovered(p);
+    put_details(p);
+    put_actions(p);
+    wf_buf_puts(p->out, "<form id=\"f\" class=\"dock\" method=\"post\">");
+    if (can_respond(p) && p->task == DUTY)
+        put_duty_buttons(p);
+    else if (can_respond(p))
+        put_buttons(p);
+    wf_buf_puts(p->out, "</form>\n");
+    wf_frame_end(p->out);
+}
+
+void wf_link_page(struct wf_buf *out, const struct wf_link_view *v)
+{
+    WF_SCOPED_BUF(html, 8 * (size_t)WF_LINK_PAGE_MAX);
+    const Wf__Delivery *d = v->delivery;
+    struct page p = {.out = &html,
+                     .v = v,
+                     .b = v->beside,
+                     .page = d->page,
+                     .alert = d->alert,
+                     .you = person(d->alert, d->page->user),
+                     .task = task_of(d),
+                     .many = d->page->alerts > 1,
+                     .resolved = d->alert->state == WF__ALERT_STATE__RESOLVED,
+                     .share = SHARES + 1};
+
+    p.waiting = !p.resolved &&
+                (p.task == ALERTS
+                     ? d->alert->state != WF__ALERT_STATE__ACKNOWLEDGED || (p.you && p.you->needed)
+                     : !p.you || !p.you->answer);
+    do {
+        p.share--;
+        wf_buf_reset(&html);
+        put_page(&p);
+    } while (p.share > 0 && html.len > WF_LINK_PAGE_MAX);
+    wf_buf_append(out, html.data, html.len);
+    out->failed |= html.failed;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text/utf8.h"
+#include "pager/alert_kind.h"
 #include "pager/beside.h"
 #include "pager/match/signal.h"
 #include "proto/time.h"
@@ -14,9 +15,11 @@
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/incident/incident.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/commanders.h"
+#include "state/paging/alerts/steps.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/devices.h"
@@ -102,25 +105,62 @@ static const Wf__Policy *policy_of(struct wf_db *db, struct wf_arena *a, const W
     return wf_policy_of(db, a, wf_service_with_policy(db, a, d->service, d->alert->policy));
 }
 
-// Returns who the alert's next step would reach besides the page's person, or NULL.
-static const char *next_of(struct wf_db *db, struct wf_arena *a, const Wf__Delivery *d)
+static const char *user_name(struct wf_state_reader *r, const char *user)
 {
-    const Wf__Policy *p = policy_of(db, a, d);
-    const Wf__Alert *m = d->alert;
-    struct wf_chosen c = {0};
+    return wf_display_name_of(r->db, &r->arena, "user", user);
+}
+
+// Returns "Sam and 2 more" for those of c whom the alert can reach besides the page's person, or NULL.
+static const char *name_chosen(struct wf_state_reader *r, const Wf__Delivery *d,
+                               const struct wf_chosen *c)
+{
     const char *first = NULL;
     size_t n = 0;
 
+    for (size_t i = 0; i < c->n; i++) // the rest of a large team is only counted
+        if (strcmp(c->user[i], d->page->user) != 0 &&
+            (n >= WF_PAGED_MAX ||
+             wf_contacts_reach(r->db, &r->arena, c->user[i], d->alert->urgency)) &&
+            n++ == 0)
+            first = user_name(r, c->user[i]);
+    return n > 1 ? wf_arena_printf(&r->arena, "%s and %zu more", first, n - 1) : first;
+}
+
+static void find_people(struct wf_state_reader *r, const Wf__Delivery *d, const Wf__Policy *p,
+                        wf_unix_ms now, struct wf_beside *out)
+{
+    const Wf__Alert *m = d->alert;
+    struct wf_chosen next = {0};
+    struct wf_chosen escalated = {0};
+
     if (m->escalates_at && m->step < p->n_steps)
-        wf_policy_people(db, a, p, m->step, wf_timestamp_ms(m->escalates_at), m->urgency, &c);
-    for (size_t i = 0; i < c.n; i++) // the rest of a large team is only counted
-        if (strcmp(c.user[i], d->page->user) != 0 &&
-            (n >= WF_PAGED_MAX || wf_contacts_reach(db, a, c.user[i], m->urgency)) && n++ == 0)
-            first = c.user[i];
-    const Wf__User *u = first ? wf_user_read(db, a, first) : NULL;
-    if (u && u->display_name[0] != '\0')
-        first = u->display_name;
-    return n > 1 ? wf_arena_printf(a, "%s and %zu more", first, n - 1) : first;
+        wf_policy_people(r->db, &r->arena, p, m->step, wf_timestamp_ms(m->escalates_at), m->urgency,
+                         &next);
+    wf_steps_preview(r->db, &r->arena, m, d->page->user, now, &escalated);
+    out->next = name_chosen(r, d, &next);
+    out->escalates_to = name_chosen(r, d, &escalated);
+    out->reader = user_name(r, d->page->user);
+    out->responder = strcmp(m->resolved_by, "watchfire") == 0
+                         ? "Watchfire"
+                         : user_name(r, *m->resolved_by ? m->resolved_by : m->acknowledged_by);
+    for (size_t i = 0; i < m->n_people && i < WF_PAGED_MAX; i++)
+        out->people[i] = user_name(r, m->people[i]->user);
+    out->incident = wf_incident_read(r->db, &r->arena, wf_incident_number(m->incident_id), false);
+    if (out->incident)
+        out->commander = user_name(r, out->incident->commander);
+}
+
+// Reads an alert with its title, and its service's display name.
+static struct wf_covered_alert read_named(struct wf_state_reader *r, int64_t number)
+{
+    struct wf_state_audience audience;
+    Wf__Alert *m = wf_alert_read(r->db, &r->arena, number);
+
+    if (!m)
+        return (struct wf_covered_alert){0};
+    wf_describe_alert(wf_state_audience_init(&audience, r->db, &r->arena), m);
+    return (struct wf_covered_alert){m,
+                                     wf_display_name_of(r->db, &r->arena, "service", m->service)};
 }
 
 // Names the schedule and the end of the user's turn, if they are on call in it.
@@ -157,14 +197,15 @@ static void find_uncovered(struct wf_state_reader *r, const Wf__Page *page, stru
 
     out->more_uncovered = n > WF_BESIDE_UNCOVERED;
     for (size_t i = 0; i < n && i < WF_BESIDE_UNCOVERED; i++) {
-        const Wf__Alert *m = wf_alert_read(r->db, &r->arena, alerts[i]);
+        struct wf_covered_alert named = read_named(r, alerts[i]);
+        const Wf__Alert *m = named.alert;
         const Wf__PagedPerson *p = m ? wf_alert_person(m, page->user) : NULL;
         if (p && p->rules_done_at) {
             struct wf_uncovered_alert *u = &out->uncovered[out->n_uncovered++];
             u->number = alerts[i];
             wf_utf8_copy(u->text, sizeof u->text,
-                         wf_arena_printf(&r->arena, "%s%s%s", m->service, *m->service ? ": " : "",
-                                         m->signal->summary));
+                         wf_arena_printf(&r->arena, "%s%s%s", named.service,
+                                         *m->service ? ": " : "", wf_alert_title(m)));
         }
         wf_arena_back(&r->arena, mark);
     }
@@ -176,8 +217,8 @@ int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms
     const Wf__Policy *p = policy_of(r->db, &r->arena, d);
     unsigned left = WF_STEPS_MAX; // schedules to read: whoever has the link can ask again and again
 
-    *out = (struct wf_beside){.next = next_of(r->db, &r->arena, d),
-                              .time_zone = wf_user_zone(r->db, &r->arena, d->page->user)};
+    *out = (struct wf_beside){.time_zone = wf_user_zone(r->db, &r->arena, d->page->user)};
+    find_people(r, d, p, now, out);
     for (size_t i = 0; i < p->n_steps; i++)
         for (size_t k = 0; k < p->steps[i]->n_schedules && !out->pager && left > 0; k++, left--)
             find_turn(r, p->steps[i]->schedules[k], d->page->user, now, out);
@@ -188,10 +229,10 @@ int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms
                                   (int64_t)d->page->alert, (int64_t)WF_BESIDE_ALERTS + 1);
 
     while (wf_db_next(r->db, q)) {
-        const Wf__Alert *m = wf_alert_read(r->db, &r->arena, sqlite3_column_int64(q, 0));
+        struct wf_covered_alert other = read_named(r, sqlite3_column_int64(q, 0));
         out->more = out->n_others == WF_BESIDE_ALERTS;
-        if (m && !out->more)
-            out->others[out->n_others++] = m;
+        if (other.alert && !out->more)
+            out->others[out->n_others++] = other;
     }
     if (d->page->kind == WF__PAGE_KIND__ALERT)
         find_uncovered(r, d->page, out);

@@ -5,6 +5,7 @@ import { Marked } from 'marked';
 
 const FOLDERS = ['runbooks', 'operate', 'guides', 'reference'];
 const STYLE = 'docs/runbooks/manual.css';
+const SHEETS = ['base', 'prose', 'manual'];
 
 function render(path, markdown) {
   let title = '';
@@ -29,7 +30,7 @@ function render(path, markdown) {
   const body = new Marked({ renderer }).parse(markdown);
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
 <title>${title} · Watchfire</title><link rel="stylesheet" href="/${STYLE}">
-<nav><a href="/docs/runbooks/README.md">Watchfire runbooks</a></nav><main>${body}</main>`;
+<nav><a class="link" href="/docs/runbooks/README.md">Watchfire runbooks</a></nav><main class="prose">${body}</main>`;
 }
 
 // Returns the files as [path, bytes]. root is the top of the source tree.
@@ -41,7 +42,7 @@ export function manual(root) {
       .map((name) => `docs/${folder}/${name}`),
   );
   return [
-    [STYLE, readFileSync(new URL('style/manual.css', import.meta.url))],
+    [STYLE, Buffer.concat(SHEETS.map((name) => readFileSync(new URL(`style/${name}.css`, import.meta.url))))],
     ...paths.map((path) => [path, Buffer.from(render(path, readFileSync(`${root}/${path}`, 'utf8')))]),
   ];
 }

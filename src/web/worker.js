@@ -37,7 +37,7 @@ addEventListener('fetch', (event) => {
   const { method, mode, url } = event.request, { pathname } = new URL(url);
   if (method !== 'GET') return;
   if (pathname.startsWith('/assets/')) event.respondWith(kept(pathname).then((file) => file ?? fetch(event.request)));
-  else if (mode === 'navigate' && !/^\/(login|a)(\/|$)/.test(pathname)) event.respondWith(open(event));
+  else if (mode === 'navigate' && !/^\/(login|a|u)(\/|$)/.test(pathname)) event.respondWith(open(event));
 });
 
 // --- notifications ---

@@ -40,7 +40,11 @@ static bool shows(const char *words)
     d.commander_callable =
         alert.state == WF__ALERT_STATE__ACKNOWLEDGED && !*alert.commander_call_id;
     wf_buf_reset(&out);
-    wf_link_page(&out, &d, &beside, 420000, page.text);
+    wf_link_page(&out, &(struct wf_link_view){.delivery = &d,
+                                              .beside = &beside,
+                                              .clock.now = 420000,
+                                              .console = page.text,
+                                              .notice = page.text});
     const char *html = wf_buf_cstr(&out);
     assert_non_null(html);
     return html && strstr(html, words);
@@ -49,14 +53,19 @@ static bool shows(const char *words)
 static void buttons_follow_the_alert(void **state)
 {
     (void)state;
-    assert_true(shows("Open since 00:00 UTC") && shows(">Acknowledge<") && !shows(">Resolve<"));
-    assert_true(shows("href=\"/alerts/") && shows("Open in the console"));
-    assert_true(shows("There is no runbook") && shows(">Escalate<"));
+    assert_true(shows("Triggered<dd>00:00 UTC, 7 min ago") && shows(">Acknowledge<") &&
+                !shows(">Resolve<"));
+    assert_true(shows("href=\"/alerts/") && shows("Open in console"));
+    assert_true(!shows("Runbook") && shows(">Escalate now<"));
+    beside.escalates_to = "Blake Turner";
+    assert_true(shows(">Escalate to Blake Turner now<"));
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
     page.answers = 1 << WF__ANSWER__ESCALATE;
-    assert_true(!shows(">Acknowledge<") && shows(">Resolve<") && !shows(">Escalate<"));
+    assert_true(!shows(">Acknowledge<") && shows(">Resolve<") && !shows(">Escalate"));
     alert.state = WF__ALERT_STATE__RESOLVED;
-    assert_true(shows("Resolved by") && !shows("<form"));
+    alert.resolved_by = "blake";
+    beside.responder = "Blake Turner";
+    assert_true(shows("Resolved by Blake Turner") && !shows("<button"));
     page.alerts = 4;
     assert_true(shows("the worst of 4 alerts") && shows(">Acknowledge all<"));
 }
@@ -79,9 +88,9 @@ static void a_reminder_has_one_button(void **state)
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
     page.kind = WF__PAGE_KIND__UPDATE;
     page.reminder = true;
-    assert_true(shows(">Call the incident commander<") && !shows(">Resolve<"));
+    assert_true(shows(">Page a commander<") && !shows(">Resolve<"));
     alert.commander_call_id = "ALT-2";
-    assert_true(shows("commander was called") && !shows("<button"));
+    assert_true(shows("commander was paged") && !shows("<button"));
 }
 
 static void a_call_by_hand_has_its_own_answers(void **state)
@@ -89,10 +98,42 @@ static void a_call_by_hand_has_its_own_answers(void **state)
     (void)state;
     alert.service = "";
     says.url = "https://meet/?a=\"&b";
-    assert_true(shows("\"ack\">I am coming") && shows("\"snooze\">Later") && !shows("runbook"));
+    assert_true(shows(">Accept<") && shows("\"snooze\">Later") && shows("\"escalate\">Decline"));
     assert_true(shows("href=\"https://meet/?a=&quot;&amp;b\""));
     says.url = "javascript:alert(1)";
     assert_false(shows("noreferrer"));
+}
+
+static void watchfires_own_pages_look_like_what_they_are(void **state)
+{
+    (void)state;
+    says.severity = WF__ALERT_SEVERITY__CRITICAL;
+    says.summary = "A sitrep is due: watchfire sitrep post INC-1";
+    alert.service = "";
+    alert.incident_id = "INC-1";
+    alert.title = "A sitrep is due for INC-1";
+    alert.kind = WF__ALERT_KIND__SITREP_DUE;
+    alert.kind_label = "Sitrep due";
+    assert_true(shows(">Sitrep due<") && shows("href=\"/i/INC-1\">Post sitrep<"));
+    assert_false(shows("watchfire sitrep") || shows("Critical") || shows("\"escalate\""));
+    alert.kind = WF__ALERT_KIND__HANDOFF;
+    assert_true(shows("href=\"/i/INC-1\">Review handoff<") && shows("\"ack\">Acknowledge"));
+    alert.kind = WF__ALERT_KIND__REGION_LOST;
+    alert.kind_label = "Region lost";
+    says.runbook_text = "docs/runbooks/region-down.md";
+    assert_true(shows(">Region lost<") && shows(">Acknowledge<") && !shows("Decline"));
+    assert_true(shows("href=\"/docs/runbooks/region-down.md\">Runbook<"));
+}
+
+static void a_large_but_usual_alert_is_shown_whole(void **state)
+{
+    static char details[1001], url[801] = "https://";
+    (void)state;
+    memset(details, 'd', sizeof details - 1);
+    memset(url + strlen(url), 'u', sizeof url - 1 - strlen(url));
+    says.details = details;
+    says.url = says.runbook_url = url;
+    assert_true(shows(details) && shows(">Runbook<") && shows(">View source<"));
 }
 
 static void the_worst_alert_is_escaped_and_fits(void **state)
@@ -107,6 +148,7 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
         url[i] = i < 145 ? '&' : 'a';
     for (int i = 0; i < WF_PAGED_MAX; i++) {
         people[i] = &person;
+        beside.people[i] = evil;
         labels[i % WF_LABELS_MAX] = &label;
     }
     says.summary = says.source = says.details = label.name = label.value = person.user = evil;
@@ -119,19 +161,24 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
     alert.n_people = WF_PAGED_MAX;
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
     while (beside.n_others < WF_BESIDE_ALERTS)
-        beside.others[beside.n_others++] = &alert;
+        beside.others[beside.n_others++] = (struct wf_covered_alert){&alert, evil};
     while (beside.n_uncovered < WF_BESIDE_UNCOVERED)
         memcpy(beside.uncovered[beside.n_uncovered++].text, evil, 99);
-    beside.pager = beside.next = beside.time_zone = evil;
-    beside.zone.n = 1;
+    Wf__Incident incident = WF__INCIDENT__INIT;
+    Google__Protobuf__Timestamp soon = GOOGLE__PROTOBUF__TIMESTAMP__INIT;
+    incident.id = incident.title = incident.commander = evil;
+    alert.escalates_at = alert.ack_ends_at = &soon;
+    beside.incident = &incident;
+    beside.pager = beside.next = beside.escalates_to = evil;
+    beside.reader = beside.responder = beside.commander = evil;
     Wf__VitalReading vital = WF__VITAL_READING__INIT;
     vital.display_name = vital.value = vital.unit = evil;
     vital.level = WF__VITAL_LEVEL__WARNING;
     while (beside.n_health < WF_VITALS_MAX)
         beside.health[beside.n_health++] = &vital;
     page.alerts = page.services = WF_BUNDLE_MAX;
-    assert_true(shows("&lt;x&quot; ") && !shows("<x") && !shows("\x1b") && shows("Runbook →"));
-    assert_true(shows("Runbook: &lt;x"));
+    assert_true(shows("&lt;x&quot; ") && !shows("<x") && !shows("\x1b"));
+    assert_true(shows("Runbook<dd>&lt;x") && shows(">Acknowledge all<") && shows("</html>"));
 }
 
 int main(void)
@@ -141,6 +188,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(alerts_that_the_buttons_leave_out_are_listed, make, end),
         cmocka_unit_test_setup_teardown(a_reminder_has_one_button, make, end),
         cmocka_unit_test_setup_teardown(a_call_by_hand_has_its_own_answers, make, end),
+        cmocka_unit_test_setup_teardown(watchfires_own_pages_look_like_what_they_are, make, end),
+        cmocka_unit_test_setup_teardown(a_large_but_usual_alert_is_shown_whole, make, end),
         cmocka_unit_test_setup_teardown(the_worst_alert_is_escaped_and_fits, make, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -120,7 +120,7 @@ await withServer(async (server) => {
   await submit(phone, 'Close');
   await look(phone, 'profile');
   await button(phone.getByRole('main'), 'Log out').click();
-  await phone.getByLabel('Email address').waitFor();
+  await sees(phone, 'You are logged out');
   assert.equal((await callAs(tablet, 'AccessService/WhoAmI')).actor.name, 'noor');
   assert.ok(
     (
@@ -133,7 +133,7 @@ await withServer(async (server) => {
 
   step('she logs in again by email, after a scanner has opened the link');
   await phone.goto('/me');
-  await phone.getByLabel('Email address').fill('Noor@example.org');
+  await phone.getByLabel('Work email').fill('Noor@example.org');
   await button(phone, 'Email me a login link').click();
   await sees(phone, 'Check your email');
   await look(phone, 'login-email');

@@ -38,7 +38,8 @@ await withCluster(async (cluster) => {
 
   step('a session that is revoked leaves the console at once');
   await cli('ricardo', 'session', 'revoke', '--all', '--user', 'blake', '-y');
-  await page.waitForURL('/login?next=%2F%3Ffrom%3Dmail');
+  await page.waitForURL('/login?next=%2F%3Ffrom%3Dmail&why=ended');
+  await sees(page, 'Your session was ended');
 
   step('a link on another site logs in with one key');
   const link = await cli('chris', 'login', '/?from=mail', '-q');

@@ -80,5 +80,5 @@ await withCluster(async (cluster) => {
   step('a session that ends leads to the login, which knows the way back');
   await page.getByRole('link', { name: /INC-1/ }).click();
   await cluster.call('blake', 'SessionService/RevokeSessions', { all: true, owner: 'blake' });
-  await page.waitForURL('/login?next=%2Fi%2F1');
+  await page.waitForURL('/login?next=%2Fi%2F1&why=ended');
 });

@@ -5,11 +5,13 @@
 #include <string.h>
 
 #include "api/core/zones.h"
+#include "api/http/standalone.h"
 #include "api/services/vitals.h"
 #include "http/url.h"
 #include "port/address.h"
 #include "proto/arena.h"
 #include "replies/link_page.h"
+#include "standalone/frame.h"
 #include "state/core/methods.h"
 #include "state/paging.h"
 #include "state/paging/spool/spooled.h"
@@ -119,39 +121,10 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
     // The button of an app shows only the status.
     if (c.answer == WF__ANSWER__ACKNOWLEDGE && d->alert->state == WF__ALERT_STATE__TRIGGERED)
-        return wf_fail(err, WF_ABORTED, "this link was used before: take that of a newer page");
+        return wf_fail(err, WF_ABORTED,
+                       "this link was already used: open the link in a newer page");
     v->note = "This link was already used for that action.";
     return WF_OK;
-}
-
-static int put_failure(struct wf_buf *out, const struct wf_err *err)
-{
-    if (wf_reason_is(err->reason, WF_WHY_PAGE_EXPIRED)) {
-        wf_link_page_plain(out, "This link has expired",
-                           "Use the link of a newer page, or the console.");
-        return 410;
-    }
-    if (err->code == WF_NOT_FOUND) {
-        wf_link_page_plain(out, "This link is not known",
-                           "A part of it may be missing. Open it from the message again.");
-        return 404;
-    }
-    wf_link_page_plain(out, "Try again",
-                       "This node cannot check the link yet. Reload the page in a few seconds, or "
-                       "use the console or the command line.");
-    return 503;
-}
-
-static int read_beside(struct wf_api *api, const Wf__Delivery *d, struct wf_beside *b,
-                       struct wf_err *err)
-{
-    const int64_t half_year = 183 * 86400000LL;
-    wf_unix_ms now = wf_api_time(api);
-    int rc = wf_state_beside(api->reader, d, now, b, err);
-    if (rc == WF_OK && b->time_zone &&
-        wf_zone_read(b->time_zone, now - half_year, now + half_year, &b->zone, NULL) != WF_OK)
-        b->time_zone = NULL;
-    return rc;
 }
 
 // The public listener serves links even if it does not serve the console.
@@ -167,52 +140,92 @@ static const char *console_url(struct wf_visit *v)
     return wf_arena_printf(v->arena, "%s", origin);
 }
 
-static int put_page(struct wf_visit *v, const struct wf_err *err, struct wf_buf *out)
+static int put_message(struct wf_visit *v, int status, const char *heading, const char *text)
 {
-    const char *notice = v->note ? v->note : wf_link_said(v);
+    const char *console = console_url(v);
+    wf_frame_message(&v->api->scratch, heading, text,
+                     wf_arena_printf(v->arena, "%s/alerts", console ? console : ""),
+                     "Open the console");
+    return status;
+}
+
+static int put_failure(struct wf_visit *v, const struct wf_err *err)
+{
+    if (wf_reason_is(err->reason, WF_WHY_PAGE_EXPIRED))
+        return put_message(v, 410, "This link has expired",
+                           "Use the link in a newer notification, or the console.");
+    // Whoever has no valid link is not told where the console is.
+    if (err->code == WF_NOT_FOUND) {
+        wf_frame_message(&v->api->scratch, "This link is not known",
+                         "A part of it may be missing. Open it from the message again.", NULL,
+                         NULL);
+        return 404;
+    }
+    wf_frame_message(&v->api->scratch, "Try again",
+                     "This server cannot check the link yet. Reload the page in a few seconds, or "
+                     "use the console.",
+                     NULL, NULL);
+    return 503;
+}
+
+static void set_notice(struct wf_visit *v, const struct wf_err *err, struct wf_link_view *view)
+{
+    const char *said = v->note ? v->note : wf_link_said(v);
+    const char *word = acts(v) ? word_of(v) : "";
+
+    view->warning = true;
+    if (err && err->code == WF_UNAVAILABLE && acts(v)) {
+        view->notice = "Your response is not confirmed. Try again.";
+    } else if (err) {
+        view->notice =
+            wf_arena_printf(v->arena, "Nothing was done: %s",
+                            wf_describe_reply(&(struct wf_audience){.arena = v->arena}, err->msg));
+    } else if (v->spooled) {
+        view->notice = wf_arena_printf(
+            v->arena, "%s. There is no quorum: other regions may not know it.", said);
+    } else if (!v->current && !*said) {
+        view->notice =
+            "This server cannot reach the rest of its cluster. What it shows may be old.";
+    } else if (!wf_link_page_answer(word) ||
+               !wf_link_page_confirms(view->delivery, wf_link_page_answer(word))) {
+        view->notice = said;
+        view->warning = strstr(said, "NOBODY") || strstr(said, "NOT") || strstr(said, "Nothing");
+    }
+}
+
+static int put_page(struct wf_visit *v, const struct wf_err *err)
+{
+    struct wf_beside beside = {0};
+    struct wf_link_view view = {
+        .beside = &beside, .clock.now = wf_api_time(v->api), .tapped = acts(v)};
     const Wf__Delivery *d = NULL;
-    struct wf_beside beside;
     struct wf_err why;
     if (wf_api_fenced(v->api, &why) || look_up(v, &d, &why) != WF_OK ||
-        (d->alert && read_beside(v->api, d, &beside, &why) != WF_OK) ||
+        (d->alert && wf_state_beside(v->api->reader, d, view.clock.now, &beside, &why) != WF_OK) ||
         wf_vitals_read(v->api, v->arena, beside.health, &beside.n_health, &why) != WF_OK) {
         if (why.code == WF_NOT_FOUND) // if begin() found the page, its spool is being merged
             why.code = WF_UNAVAILABLE;
-        return put_failure(out, err ? err : &why);
+        return put_failure(v, err ? err : &why);
     }
-    if (err && err->code == WF_UNAVAILABLE && acts(v))
-        notice = "Your response is not confirmed. Try again.";
-    else if (err)
-        notice = wf_arena_printf(v->arena, "Nothing was done: %s", err->msg);
-    else if (v->spooled)
-        notice = wf_arena_printf(v->arena, "%s. There is no quorum: other regions may not know it.",
-                                 notice);
-    else if (!v->current && !*notice)
-        notice = "This node is out of touch with its cluster. What it shows may be old.";
-    beside.console = console_url(v);
-    if (d->alert)
-        wf_link_page(out, d, &beside, wf_api_time(v->api), notice);
-    else
-        wf_link_page_plain(out, "The link works", "This message has no alert to acknowledge.");
-    return err ? wf_http_status((int)err->code) : 200;
+    int status = err ? wf_http_status((int)err->code) : 200;
+    if (!d->alert)
+        return put_message(v, status, "The link works",
+                           "This message has no alert to acknowledge.");
+    g_autoptr(GTimeZone) held = beside.time_zone ? wf_zone_hold(beside.time_zone) : NULL;
+    view.clock.zone = wf_zone_named(held ? beside.time_zone : NULL);
+    view.delivery = d;
+    view.console = console_url(v);
+    set_notice(v, err, &view);
+    wf_link_page(&v->api->scratch, &view);
+    return status;
 }
 
 static void end(struct wf_visit *v, const struct wf_err *err)
 {
-    struct wf_buf *out = &v->api->scratch;
-    wf_link_page_policy(out);
-    const char *policy = wf_buf_cstr(out);
-    wf_request_set_header(v->http, "content-security-policy",
-                          policy ? policy : "default-src 'none'");
-    wf_request_set_header(v->http, "referrer-policy", "no-referrer");
     // ntfy's web app reads the response to its button. The link is the only credential.
     if (acts(v))
         wf_request_set_header(v->http, "access-control-allow-origin", "*");
-    wf_buf_reset(out);
-    int status = put_page(v, err, out);
-    if (status == 503)
-        wf_request_set_header(v->http, "retry-after", "2");
-    wf_visit_reply(v->api, v->http, status, "text/html; charset=utf-8");
+    wf_standalone_reply(v->api, v->http, put_page(v, err), "no-referrer");
 }
 
 void wf_link_visit(void *api, struct wf_request *r, const char *const *parts)

@@ -8,6 +8,7 @@
 
 #include "api/core/refusals.h"
 #include "api/core/write.h"
+#include "api/http/standalone.h"
 #include "api/services/login_link.h"
 #include "http/browser.h"
 #include "http/url.h"
@@ -73,12 +74,7 @@ struct wf_login *wf_login_draw(struct wf_visit *v, struct wf_err *err)
 // Forms need a policy for referrers under which a browser names its origin.
 static void reply(struct wf_api *api, struct wf_request *r, int status)
 {
-    WF_SCOPED_BUF(policy, 512);
-    wf_login_page_policy(&policy);
-    const char *text = wf_buf_cstr(&policy);
-    wf_request_set_header(r, "content-security-policy", text ? text : "default-src 'none'");
-    wf_request_set_header(r, "referrer-policy", "strict-origin");
-    wf_visit_reply(api, r, status, "text/html; charset=utf-8");
+    wf_standalone_reply(api, r, status, "strict-origin");
 }
 
 void wf_login_redirect(struct wf_api *api, struct wf_request *r, const char *to)
@@ -110,9 +106,14 @@ static void look_at_browser(struct wf_api *api, struct wf_request *r, struct wf_
         wf_secret_hash("cookie", cookie.data, cookie.len, shown.token);
         view->session = name_by(api, &r->arena, &shown, &err);
     }
-    if (wf_reason_is(err.reason, WF_WHY_TOKEN_REVOKED) ||
-        wf_reason_is(err.reason, WF_WHY_TOKEN_EXPIRED))
+    bool expired = wf_reason_is(err.reason, WF_WHY_TOKEN_EXPIRED);
+    if (expired || wf_reason_is(err.reason, WF_WHY_TOKEN_REVOKED)) {
         wf_request_set_header(r, "set-cookie", WF_SESSION_COOKIE_GONE);
+        if (view->cause != WF_LOGIN_LOGGED_OUT)
+            view->cause = expired ? WF_LOGIN_EXPIRED : WF_LOGIN_REVOKED;
+    } else if (wf_reason_is(err.reason, WF_WHY_UNKNOWN_TOKEN) && !view->no_quorum) {
+        view->cause = WF_LOGIN_ENDED; // expired sessions are deleted after a while
+    }
     if (wf_credential_of_peer(&shown, wf_request_peer(r), &err) == WF_OK)
         view->certificate = name_by(api, &r->arena, &shown, &err);
 }
@@ -124,8 +125,6 @@ static void show(struct wf_api *api, struct wf_request *r, struct wf_login_view 
     struct wf_err err;
     wf_arena_init_sure(&a);
     wf_board_view(api->o.port->board, &cluster);
-    view->cluster = api->o.cluster_name;
-    view->node = api->o.node;
     view->no_quorum = !cluster.ready;
     if (!cluster.fenced && r->ex) {
         look_at_browser(api, r, view);
@@ -161,7 +160,8 @@ void wf_login_let_in(struct wf_visit *v, const char *next)
 void wf_login_turn_away(struct wf_visit *v, const struct wf_err *err, const char *next,
                         const char *notice)
 {
-    struct wf_login_view view = {.next = next, .notice = notice};
+    struct wf_login_view view = {
+        .next = next, .notice = notice, .token_tried = *wf_login_param(v->http, "token") != '\0'};
     struct wf_err why = *err;
     if (why.code == WF_NOT_FOUND)
         why.code = WF_UNAUTHENTICATED;
@@ -169,7 +169,7 @@ void wf_login_turn_away(struct wf_visit *v, const struct wf_err *err, const char
     if (refused)
         wf_refused(v->api, NULL, wf_request_route(v->http)->path, "", &why);
     if (!notice && why.code == WF_UNAVAILABLE)
-        view.notice = "The cluster has not confirmed your login. Try again, or at another node.";
+        view.notice = "The cluster has not confirmed your login. Try again, or use another server.";
     else if (!notice)
         view.notice = wf_arena_printf(v->arena, "You are not logged in: %s.", why.msg);
     show(v->api, v->http, &view,
@@ -178,10 +178,16 @@ void wf_login_turn_away(struct wf_visit *v, const struct wf_err *err, const char
                                   : wf_http_status((int)why.code));
 }
 
+// The console says why it has left, because the cookie may be gone already.
 void wf_on_login_page(void *api, struct wf_request *r, const char *const *parts)
 {
+    const char *why = wf_login_param(r, "why");
+    struct wf_login_view view = {.next = next_of(r),
+                                 .cause = strcmp(why, "logout") == 0  ? WF_LOGIN_LOGGED_OUT
+                                          : strcmp(why, "ended") == 0 ? WF_LOGIN_ENDED
+                                                                      : WF_LOGIN_NO_CAUSE};
     (void)parts;
-    show(api, r, &(struct wf_login_view){.next = next_of(r)}, 200);
+    show(api, r, &view, 200);
 }
 
 // --- a token or a certificate ---
@@ -292,7 +298,9 @@ static void end_with_email(struct wf_visit *v, const struct wf_err *err)
     if (err && (!v->note || err->code == WF_UNAVAILABLE))
         wf_login_turn_away(v, err, next, NULL);
     else
-        show(v->api, v->http, &(struct wf_login_view){.next = next, .email_sent = true}, 200);
+        show(v->api, v->http,
+             &(struct wf_login_view){.next = next, .emailed = wf_login_param(v->http, "email")},
+             200);
 }
 
 void wf_on_login_email(void *api, struct wf_request *r, const char *const *parts)

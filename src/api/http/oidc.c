@@ -278,7 +278,7 @@ static int redeem(struct step *s, struct wf_err *err)
     if (wf_pager_key_unseal(s->v->api->o.pager_key, s->o->issuer, s->sealed, secret, err) != WF_OK)
         return wf_fail(err, WF_UNKNOWN,
                        "%s cannot read the client's secret; an admin must check pager.key_file, or "
-                       "run watchfire oidc set again",
+                       "enter the secret again under Single sign-on",
                        s->v->api->o.node);
     if (*secret && !s->provider.secret_in_form) {
         d.user = client;
@@ -360,8 +360,7 @@ static int open_session(struct step *s, struct wf_err *err)
     struct wf_login *l;
     int rc = wf_state_certificate(v->api->reader, s->flow->user, WF__ACTOR_KIND__USER, &who, err);
     if (rc == WF_OK && !s->o->create_users && !wf_role_suffices(who.role, WF__ROLE__VIEWER))
-        rc = wf_fail(err, WF_NOT_FOUND,
-                     "%s is no user here. An admin runs: watchfire user set %s ROLE", who.name,
+        rc = wf_fail(err, WF_NOT_FOUND, "%s has no account here; ask an admin for an invitation",
                      who.name);
     if (rc != WF_OK || (rc = wf_check_allowance(&who, WF__COMMAND__REQUEST_OIDC_SESSION,
                                                 wf_api_time(v->api), err)) != WF_OK)

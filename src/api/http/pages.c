@@ -21,6 +21,7 @@
 #include "api/http/public_home.h"
 #include "api/http/readiness.h"
 #include "api/http/site.h"
+#include "api/http/updates.h"
 #include "api/services/enrollment.h"
 #include "api/services/keyring.h"
 #include "intake/intake.h"
@@ -219,6 +220,7 @@ static const struct wf_http_route rows[] = {
     {"GET", "/a/*", 0, 0, wf_link_visit, NULL, EVERYWHERE},
     {"POST", "/a/*", 0, WF_FORM_BYTES_MAX, wf_link_visit, NULL, EVERYWHERE},
     {"POST", "/a/*/ack", 0, WF_FORM_BYTES_MAX, wf_link_visit, "ack", EVERYWHERE},
+    {"GET", "/u/*", 0, 0, wf_on_updates, NULL, EVERYWHERE},
     {"POST", "/chat/button", 0, WF_BUTTON_BYTES_MAX, wf_on_chat_button, NULL, EVERYWHERE},
     {"POST", "/chat/command/*", 0, WF_BUTTON_BYTES_MAX / 2, wf_on_chat_command, NULL, EVERYWHERE},
     {"GET", "/calendar/*", 0, 0, wf_on_calendar, NULL, EVERYWHERE},

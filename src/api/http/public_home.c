@@ -2,12 +2,13 @@
 #include "api/http/public_home.h"
 
 #include <glib.h>
-#include <string.h>
 
 #include "api/core/context.h"
 #include "api/http/site.h"
+#include "api/http/standalone.h"
 #include "port/address.h"
 #include "site/edition.h"
+#include "standalone/frame.h"
 
 static bool has_public_name(const struct wf_settings *s, const struct wf_request *r)
 {
@@ -28,16 +29,16 @@ void wf_on_console_elsewhere(void *api, struct wf_request *r, const char *const 
         s->proxy_url ? g_strdup(s->proxy_url)
                      : wf_public_console_origin(s, ((struct wf_api *)api)->o.advertise);
     g_autofree char *escaped = g_uri_escape_string(query, "&=%", false);
-    g_autofree char *html = g_markup_printf_escaped(
-        "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\">"
-        "<meta name=\"viewport\" content=\"width=device-width\"><title>Watchfire</title>\n"
-        "<p>The Watchfire console is at <a href=\"%s%s%s%s\">%s</a>.\n"
-        "<p>To serve it at this address too, an admin sets <code>public.console</code> to "
-        "<code>on</code>.\n",
-        origin, wf_request_route(r)->path, *query ? "?" : "", escaped, origin);
-    wf_request_set_header(r, "cache-control", "no-store");
-    wf_request_set_header(r, "content-security-policy", "default-src 'none'");
-    wf_request_reply(r, 200, "text/html; charset=utf-8", html, strlen(html));
+    g_autofree char *url =
+        g_strconcat(origin, wf_request_route(r)->path, *query ? "?" : "", escaped, NULL);
+    g_autofree char *text =
+        g_strdup_printf("The console is at %s. To serve it at this address too, an admin turns on "
+                        "the setting public.console.",
+                        origin);
+    struct wf_buf *out = &((struct wf_api *)api)->scratch;
+    wf_buf_reset(out);
+    wf_frame_message(out, "Watchfire", text, url, "Open the console");
+    wf_standalone_reply(api, r, 200, "no-referrer");
 }
 
 void wf_on_public_home(void *api, struct wf_request *r, const char *const *parts)

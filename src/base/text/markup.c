@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "base/hash.h"
-#include "base/text/base64.h"
 #include "base/text/utf8.h"
 
 static const char *in_place_of(uint32_t code)
@@ -33,24 +31,4 @@ bool wf_markup_text(struct wf_buf *out, const char *text, size_t max)
         max -= len;
     }
     return true;
-}
-
-void wf_markup_head(struct wf_buf *out, const char *title, size_t max, const char *style)
-{
-    wf_buf_puts(
-        out,
-        "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
-        "content=\"width=device-width, initial-scale=1, viewport-fit=cover\">"
-        "<meta name=\"robots\" content=\"noindex\">\n<title>");
-    wf_markup_text(out, title, max);
-    wf_buf_printf(out, "</title>\n<style>%s</style></head>\n<body><main>\n", style);
-}
-
-void wf_markup_policy(struct wf_buf *out, const char *style)
-{
-    uint8_t hash[WF_HASH_SIZE];
-    wf_hash_pair(style, strlen(style), "", 0, hash);
-    wf_buf_puts(out, "default-src 'none'; style-src 'sha256-");
-    wf_base64_put(out, hash, sizeof hash, true);
-    wf_buf_puts(out, "'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'");
 }

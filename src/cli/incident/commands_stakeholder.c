@@ -56,8 +56,9 @@ static const struct wf_cli_command commands[] = {
      .alias = "set edit",
      .summary = "Change a stakeholder",
      CALL("UpdateStakeholder"),
-     .params =
-         PARAMS(KEY_ARG("NAME", "stakeholder.name", STRING, "the stakeholder's name"), SETTINGS),
+     .params = PARAMS(
+         KEY_ARG("NAME", "stakeholder.name", STRING, "the stakeholder's name"), SETTINGS,
+         OFF_FLAG("links", "stakeholder.no_links", "send links that work without a login again")),
      .view = "stakeholder",
      .id = "stakeholder.name"},
     {.noun = "stakeholder",

@@ -1,8 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/outbound/update_link.h"
 
+#include <string.h>
+
 #include "state/auth/grants.h"
+#include "state/core/display_names.h"
+#include "state/core/events.h"
+#include "state/core/reader.h"
 #include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/incident/incident.h"
+#include "state/incident/sitrep.h"
 
 void wf_update_links_end(struct wf_op *op, const char *stakeholder)
 {
@@ -20,4 +28,48 @@ uint64_t wf_update_link_holder(struct wf_db *db, struct wf_arena *a, const Wf__S
     if (s->disabled || s->no_links || (int64_t)seq <= wf_mark(db, WF_MARK_LINKS_ENDED, id, ""))
         return 0;
     return (uint64_t)wf_db_int(db, 0, "SELECT n FROM grants WHERE id = ? AND NOT orphan", "s", id);
+}
+
+int wf_state_update_link(struct wf_state_reader *r, uint64_t holder, uint64_t seq,
+                         struct wf_incident_updates *out, bool *ended, struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+    struct wf_arena *a = &r->arena;
+    const char *id =
+        wf_rows_text(r->db, a,
+                     wf_db_query(r->db, "SELECT id FROM grants WHERE n = ? AND kind = ?", "ii",
+                                 (int64_t)holder, (int64_t)WF_GRANT_STAKEHOLDER));
+    const char *slash = id ? strchr(id, '/') : NULL;
+
+    *out = (struct wf_incident_updates){0};
+    if (slash)
+        out->stakeholder = (void *)wf_thing_find(r->db, a, &wf_kind_stakeholder, slash + 1);
+    if (out->stakeholder)
+        out->event = wf_event_read(r->db, a, seq);
+    if (out->event)
+        out->incident =
+            wf_incident_read(r->db, a, wf_incident_number(out->event->incident_id), false);
+    if (!out->incident || out->incident->drill)
+        return wf_reader_end(r, begun, wf_fail(err, WF_NOT_FOUND, "no update has this link"), err);
+    *ended = wf_update_link_holder(r->db, a, out->stakeholder, seq) != holder;
+    return wf_reader_end(r, begun, WF_OK, err);
+}
+
+int wf_state_sitreps_for_link(struct wf_state_reader *r, struct wf_incident_updates *u,
+                              struct wf_err *err)
+{
+    const Wf__Incident *inc = u->incident;
+    size_t bytes = 0;
+
+    u->commander = wf_display_name_of(r->db, &r->arena, "user", inc->commander);
+    for (uint32_t number = inc->last_sitrep;
+         number > 0 && u->n_sitreps < WF_UPDATE_LINK_SITREPS && bytes < WF_UPDATE_LINK_TEXT;
+         number--) {
+        const Wf__Sitrep *s = wf_sitrep_read(r->db, &r->arena, wf_incident_number(inc->id), number);
+        if (!s)
+            break;
+        u->sitreps[u->n_sitreps++] = s;
+        bytes += wf__sitrep__get_packed_size(s);
+    }
+    return wf_reader_finish(r, WF_OK, err);
 }

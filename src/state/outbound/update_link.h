@@ -7,6 +7,7 @@
 #ifndef WF_STATE_OUTBOUND_UPDATE_LINK_H
 #define WF_STATE_OUTBOUND_UPDATE_LINK_H
 
+#include "pager/incident_updates.h"
 #include "state/core/machine.h"
 
 // Ends the links of all updates that the stakeholder has received so far.
@@ -15,5 +16,13 @@ void wf_update_links_end(struct wf_op *op, const char *stakeholder);
 // Returns the number that stands for the stakeholder in its link to event seq. 0: it has no such link.
 uint64_t wf_update_link_holder(struct wf_db *db, struct wf_arena *a, const Wf__Stakeholder *s,
                                uint64_t seq);
+
+// Reads the stakeholder, event and incident that a link names. It does not check the signature. NOT_FOUND
+// if one is missing, or the incident is a drill. The results stay until the reader's next query.
+int wf_state_update_link(struct wf_state_reader *r, uint64_t holder, uint64_t seq,
+                         struct wf_incident_updates *out, bool *ended, struct wf_err *err);
+// Adds the commander's name and the sitreps to that.
+int wf_state_sitreps_for_link(struct wf_state_reader *r, struct wf_incident_updates *u,
+                              struct wf_err *err);
 
 #endif

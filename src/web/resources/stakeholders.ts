@@ -2,7 +2,7 @@
 import { ProviderService } from '$proto/provider_pb';
 import { StakeholderSchema, StakeholderService, type Stakeholder } from '$proto/stakeholder_pb';
 import { client } from '../api/client';
-import { nameFields, ownerField } from '../forms/common';
+import { nameFields, ownerField, timeZoneField } from '../forms/common';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
 import {
@@ -14,6 +14,7 @@ import {
   statusCell,
 } from '../screens/outbound/common';
 import StakeholderAside from '../screens/outbound/StakeholderAside.svelte';
+import { resourceName } from '../shell/names.svelte';
 
 async function chatProviders() {
   const { channels } = await client(ProviderService).listProviderKinds({});
@@ -43,11 +44,14 @@ export default screen<Stakeholder>({
     {
       label: 'Recipients',
       cell: ({ emails, chatChannel, chatProvider }) =>
-        [...emails, chatChannel || chatProvider].filter(Boolean).join(', '),
+        [...emails, chatChannel || (chatProvider && resourceName('provider', chatProvider))].filter(Boolean).join(', '),
     },
     {
       label: 'Incidents',
-      cell: ({ minSeverity, services }) => ({ text: severityLabel(minSeverity), note: services.join(', ') }),
+      cell: ({ minSeverity, services }) => ({
+        text: severityLabel(minSeverity),
+        note: services.map((id) => resourceName('service', id)).join(', '),
+      }),
     },
   ],
   fields: async () => [
@@ -70,8 +74,16 @@ export default screen<Stakeholder>({
       half: true,
       hint: 'The channel, room or chat ID. Not needed for Teams, Discord and Google Chat.',
     },
+    { ...timeZoneField, placeholder: 'UTC', hint: 'For the times in their updates.' },
     severityField,
     servicesField,
+    {
+      kind: 'toggle',
+      key: 'noLinks',
+      inverted: true,
+      label: 'Links work without a login',
+      hint: "For 7 days, anybody with an update's link can read that incident's state and sitreps. Turning this off also ends the links that were already sent.",
+    },
     ownerField,
     enabledField,
   ],

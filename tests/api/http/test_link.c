@@ -25,16 +25,16 @@ static void get_shows_and_post_acts_once(void **state)
                "default-src 'none'; style-src 'sha256-");
     assert_string_equal(fake_answer(ex, "referrer-policy"), "no-referrer");
     assert_string_equal(fake_answer(ex, "cache-control"), "no-store");
-    outside_expect(w, ex, 200, "<h1>disk &lt;full&gt;</h1>");
+    outside_expect(w, ex, 200, ">disk &lt;full&gt;</h1>");
     outside_expect(w, visit(w, token, "/ack", NULL), 405, "use POST");
     outside_expect(w, visit(w, token, "", "do=dance"), 400, "Nothing was done");
     assert_int_equal(w->proposed, 0);
-    outside_expect(w, visit(w, token, "/ack", ""), 200, "Acknowledged by ricardo");
+    outside_expect(w, visit(w, token, "/ack", ""), 200, "You acknowledged at ");
     outside_expect(w, visit(w, token, "", "do=ack"), 200, "already used for that action");
     assert_int_equal(w->proposed, 1);
     world_pass(w, 31 * 60 * 1000); // the acknowledgement ends
     outside_expect(w, visit(w, token, "/ack", ""), 409, "a newer page");
-    outside_expect(w, visit(w, token, "", "do=resolve"), 200, "Resolved by ricardo");
+    outside_expect(w, visit(w, token, "", "do=resolve"), 200, "You resolved this at ");
 }
 
 static void a_wrong_or_old_link_shows_nothing(void **state)

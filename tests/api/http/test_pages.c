@@ -175,6 +175,7 @@ static const char *const wanted[] = {
     "GET /a/*",
     "POST /a/*",
     "POST /a/*/ack",
+    "GET /u/*",
     "POST /chat/button",
     "POST /chat/command/*",
     "GET /calendar/*",

@@ -206,6 +206,25 @@ static void revoking_the_creator_suspends_a_stakeholder(void **state)
     assert_string_equal(to->recipients[0]->problem, "the stakeholder is suspended");
 }
 
+static void links_end_with_a_suspension_and_stay_ended(void **state)
+{
+    (void)state;
+    STAKEHOLDER("leak", "");
+    DECLARE(3);
+    due(WF_LANE_EMAIL, 1);
+    assert_int_not_equal(job.link_holder, 0);
+    ok("ada", "revoke_role", "'name':'sam'");
+    assert_string_equal(due(WF_LANE_EMAIL, 2), "incident.declared");
+    assert_int_equal(job.link_holder, 0);
+    ok("ada", "adopt_grants", "'ids':['stakeholder/leak']");
+    assert_string_equal(due(WF_LANE_EMAIL, 3), "incident.declared");
+    assert_true(!job.suspended && job.link_holder == 0);
+    result("'ok':true");
+    RESOLVE();
+    due(WF_LANE_EMAIL, 4);
+    assert_int_not_equal(job.link_holder, 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rig_open, close_rig)
 
 int main(void)
@@ -219,6 +238,7 @@ int main(void)
         TEST(stakeholders_follow_an_incident_through_a_downgrade),
         TEST(an_address_in_many_subscriptions_gets_one_email),
         TEST(revoking_the_creator_suspends_a_stakeholder),
+        TEST(links_end_with_a_suspension_and_stay_ended),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -163,9 +163,9 @@ static void a_link_shows_all_that_it_answers_and_who_is_next(void **state)
     pages++;
     const char *link =
         TEXT("/a/%s", wf_page_token(w->api->o.pager_key, pages, delivery(pages)->page->key, token));
-    http("GET", link, "", 200, "host 10</div>\n<div class=\"dim\">and more");
+    http("GET", link, "", 200, "host 10</p>\n<small>and more");
     ok("AlertService/ResolveAlert", "{'alertId':'ALT-3'}");
-    http("GET", link, "", 200, "host 11</div>\n</section>");
+    http("GET", link, "", 200, "host 11</p>\n</section>");
 
     // tia has no contact, and ricardo is next only for somebody else.
     http("GET", link, "", 200, "Escalates at ");
@@ -368,13 +368,13 @@ static void a_link_has_the_readers_clock_and_turn(void **state)
     ok("PolicyService/UpdatePolicy", "{'policy':{'name':'p','steps':[{'schedules':['ops']}]}}");
     move_to("03-01T18:14");
     const char *link = TEXT("/a/%s", page("CHANNEL_SMS"));
-    http("GET", link, "", 200, " since 03:1");
-    http("GET", link, "", 200, "You are on call for Runtime until 09:00.");
+    http("GET", link, "", 200, "Triggered<dd>03:1");
+    http("GET", link, "", 200, "On call, Runtime, until 09:00 JST<");
     ok("UserService/UpdateUser", "{'user':{'name':'ricardo','timeZone':'Europe/Prague'}}");
-    http("GET", link, "", 200, "Runtime until 01:00.");
+    http("GET", link, "", 200, "Runtime, until 01:00 CET<");
     ok("ScheduleService/CreateOverride",
        "{'override':{'schedule':'ops','user':'ricardo','endsAt':'2011-03-03T12:00:00Z'}}");
-    http("GET", link, "", 200, "Runtime until 13:00 on Thursday.");
+    http("GET", link, "", 200, "Runtime, until 13:00 CET on Thursday<");
 }
 
 // --- calendars, and bodies ---

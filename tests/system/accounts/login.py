@@ -170,8 +170,13 @@ def by_token_and_certificate():
         check(wall.call("SessionService/" + method, **request)["status"] == 403, method)
     cli.ok("token", "revoke", "-y", made["token"]["id"])
     ended(wall, "its token's")
-    wall.page("/login")
+    check("Your session was ended" in wall.page("/login").text, "the page does not say why")
     check(not wall.cookies, "the page keeps a cookie that has ended")
+
+    step("the page says that a session has expired")
+    brief = logged_in("--expires", "5s")
+    ended(brief, "its lifetime")
+    check(re.search("Your session (expired|ended)", brief.page("/login").text), "the page does not say why")
 
     step("a session ends with its certificate")
     c.grant_role("bob", VIEWER)

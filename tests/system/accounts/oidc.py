@@ -66,7 +66,7 @@ def refused(browser, answer, words, status=403):
 def people():
     step("a user logs in at each node, with no more than the provider's role")
     provider.set("--client", "watch fire", "--suffix", "@example.com", "--role", "responder", "--display", "Example ID")
-    check("Log in with <bdi>Example ID" in Browser(c, c.nodes[1]).page("/login").text, "the button")
+    check("Continue with <bdi>Example ID" in Browser(c, c.nodes[1]).page("/login").text, "the button")
     for node in range(3):
         browser, answer = log_in("Root@Example.com", node)
         check(answer.status == 303 and answer.headers["location"] == "/i/1?a=b" and list(browser.cookies) == [KNOWN, COOKIE], answer.text)
@@ -77,7 +77,7 @@ def people():
     check("s3cret" not in shown and b"s3cret" not in data and browser.cookies[COOKIE].encode() not in data, "a secret is kept")
 
     step("who is no user, of another domain, or not verified stays out")
-    for who, words in (("eve@example.com", "eve is no user here"), ("root@evil.example", "does not end with @example.com"),
+    for who, words in (("eve@example.com", "eve has no account here"), ("root@evil.example", "does not end with @example.com"),
                        ("root@x@example.com", "is not the name of a user"), ("unverified:root@example.com", "not verified")):
         refused(*log_in(who), words)
     return browser
@@ -185,7 +185,7 @@ def changes(root):
     cli.ok("oidc", "remove", "-y")
     wait_for("the session's end", lambda: browser.me()["status"] == 401)
     check("There is no" in cli.ok("oidc", "show"), "it is still shown")
-    check("Log in with <bdi>" not in browser.page("/login").text, "the button stays")
+    check("Continue with <bdi>" not in browser.page("/login").text, "the button stays")
 
 
 def provisioning():

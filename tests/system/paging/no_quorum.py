@@ -130,7 +130,7 @@ with Planted() as c:
     check(proof["lines"][0]["at"] == proof["lines"][0]["record"]["spooledAt"], "the proof has the time of the merge")
     check("without a quorum" in cli("page", "prove", "ALT-99999999999")[2], "a provisional number is called unknown")
     print(cli("page", "prove", page["alert"]["id"])[1])
-    wait_for("the link at another node", lambda: "resolved" in ask(syd, link, "do=resolve")[2])
+    wait_for("the link at another node", lambda: "You resolved" in ask(syd, link, "do=resolve")[2])
 
     step("a node whose consensus thread is stuck hands over by a public address, and stays silent")
     stuck = c.others(c.leader())[0]
@@ -152,7 +152,7 @@ with Planted() as c:
              and "\nwatchfire_last_gasp 1" in ask(fra, "/metrics")[2], 120)
     check(fire(fra, 7, "dns is down") == "quorum", "another sender's alert is spooled")
     answer = ask(fra, page_to("gus")["link"].removeprefix(PUBLIC), "do=ack")
-    check(answer[0] == 200 and answer[1] != "node" and "is acknowledged" in answer[2], str(answer))
+    check(answer[0] == 200 and answer[1] != "node" and "You acknowledged" in answer[2], str(answer))
     for node in c.nodes:
         flag(node, "short").unlink()
     healed()
