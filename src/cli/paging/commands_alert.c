@@ -70,6 +70,8 @@ static const struct wf_cli_command commands[] = {
          FLAG("details", 0, "signal.details", STRING, "a longer description"),
          FLAG("url", 0, "signal.url", STRING, "a link to a graph or dashboard"),
          FLAG("runbook", 'r', "signal.runbook_url", STRING, "the runbook's URL (the service's)"),
+         FLAG("test", 0, "signal.test", BOOL,
+              "do not escalate; resolve once acknowledged, or after 15 minutes"),
          FLAG("label", 'l', "signal.labels", FORM, "NAME=VALUE; may be repeated"), FILE_FLAG),
      .view = "alert",
      .id = "alert.id",

@@ -41,6 +41,7 @@ static Wf__Signal *fit_text(struct wf_arena *a, const Wf__Signal *s)
         out->summary = "(no summary was given)";
     out->severity = s->severity ? s->severity : WF__ALERT_SEVERITY__ERROR;
     out->ticket = s->ticket;
+    out->test = s->test;
     out->source = wf_signal_line(a, s->source, WF_LABEL_VALUE_MAX);
     out->details = wf_arena_cut(a, s->details, WF_BODY_MAX);
     return out;

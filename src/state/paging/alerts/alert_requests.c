@@ -75,6 +75,9 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
     const void *service = wf_need_thing(op, &wf_kind_service, "service", name);
 
     wf_need_text(op, "signal.key", s->key, 0, WF_ALERT_KEY_MAX);
+    if (s->test && *s->key) // a real firing with that key would end with the test
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "signal.key", 0,
+                        "a test alert cannot have a deduplication key: leave it empty");
     if (!wf_fits(op) || !wf_need_alert_room(op, name,
                                             wf_alert_open(&op->s->db, name, s->key) == 0 &&
                                                 !wf_route_spares(op, service, s, false, 0)))

@@ -87,8 +87,10 @@ static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, int
         ++*left;
         there = false;
     }
-    if (there)
+    if (there) {
         a.m->no_action = no_action;
+        a.m->test_arrived = a.m->signal->test;
+    }
     bool changed = there && (answer != WF__ANSWER__ESCALATE || may_pass_on(&a, by->name)) &&
                    wf_alert_answer(op, &a, by, answer, 0);
 

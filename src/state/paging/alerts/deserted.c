@@ -66,7 +66,7 @@ static bool reaches_nobody(const Wf__Alert *m)
 
 bool wf_deserted(struct wf_op *op, const struct wf_alert *a)
 {
-    if (!reaches_nobody(a->m))
+    if (!reaches_nobody(a->m) || a->m->signal->test)
         return false;
     if (!a->service)
         return wf_owners_call(a);

@@ -32,6 +32,7 @@
 #include "state/paging/spool/spooled.h"
 
 enum { CALL_MS = 24 * 3600 * 1000, REASSIGNED_MS = 5 * 60 * 1000, NAMES_SHOWN = 5 };
+enum { TEST_MS = 15 * 60 * 1000 };
 
 static wf_unix_ms sooner(wf_unix_ms a, wf_unix_ms b)
 {
@@ -254,6 +255,8 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
         return;
     }
     wf_steps_advance(op, a, policy, meant);
+    if (m->signal->test)
+        m->escalates_at = NULL;
 }
 
 // Makes the first step due at that time.
@@ -424,9 +427,12 @@ static wf_unix_ms follow_deserted(struct wf_op *op, struct wf_alert *a)
     return sooner(again, follow_people(op, a));
 }
 
-// Returns when the alert is resolved because nothing has been heard of it.
+// Returns when the alert is resolved because nothing has been heard of it, or because it is a test.
 static wf_unix_ms end_of(const struct wf_alert *a)
 {
+    if (a->m->signal->test)
+        return a->m->acknowledged_at ? wf_timestamp_ms(a->m->acknowledged_at)
+                                     : wf_timestamp_ms(a->m->triggered_at) + TEST_MS;
     if (a->m->leased || (a->service && !a->service->idle_timeout) ||
         (a->m->state == WF__ALERT_STATE__SILENCED && is_unheard(a->m)))
         return INT64_MAX;
@@ -767,6 +773,10 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
     if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
         return;
     wf_unix_ms end = end_of(&a);
+    if (a.m->signal->test && end <= op->time) {
+        wf_alert_end(op, &a, &wf_the_pager, "it was a test");
+        return;
+    }
     // A late time-out counts anew: no source was heard meanwhile, or the clocks have jumped.
     if (a.service && end <= op->time && op->time - sooner(end, op->due_at) > WF_LATE_MS) {
         a.m->held_at = wf_arena_time(op->arena, op->time);

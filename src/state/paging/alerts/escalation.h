@@ -13,6 +13,7 @@
 //   urgent one, when its source repeats it with a severity that is urgent.
 // - An alert that gets worse pages again (state/paging/alerts/worsening.h).
 // - An alert that is held back (state/paging/rules/holds.h) pages nobody, and begins again afterwards.
+// - A test (Signal.test) takes one step, and is resolved once it is acknowledged, or after 15 minutes.
 // - A call by hand is an alert without service and steps, which wants everybody. A call with
 //   escalates_at wants one commander (state/paging/alerts/commanders.h).
 #ifndef WF_STATE_ESCALATION_H

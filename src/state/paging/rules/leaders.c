@@ -221,7 +221,7 @@ static bool is_stale(struct wf_op *op, const Wf__Alert *m)
 
 static bool leads(struct wf_op *op, const struct wf_alert *a)
 {
-    return is_attended(a->m) && !is_stale(op, a->m) &&
+    return is_attended(a->m) && !a->m->signal->test && !is_stale(op, a->m) &&
            (has_group(a->service, a->m->signal) ||
             wf_thing_named_by(op, &wf_kind_service, a->service->name, &wf_kind_service, "")) &&
            !wf_may_be_decoy(op, a->m);
