@@ -112,6 +112,13 @@ await withServer(async (server) => {
     assert.ok((await page.locator('*').count()) <= ELEMENTS_MAX, `${path} has too many elements`);
   }
 
+  step('the last service comes first while it has an alert');
+  await server.call('ricardo', 'AlertService/TriggerAlert', { service: 'svc999', signal: { summary: 'Down' } });
+  await visit('/services');
+  await until('its row', async () =>
+    /svc999[^]*1 triggered[^]*Person 999/.test(await page.locator('tbody tr').first().innerText()),
+  );
+
   step('searches and pickers find the last item');
   await checkSearches(page, visit);
   await checkEditors(server, page, visit);

@@ -113,11 +113,11 @@ async function outsiderIsRefused({ dana, omar: page, call }) {
   await press('Close');
 
   await goTo(page, '/silences/new?matchers=summary%3D~%22Cards.*%22');
-  await sees(page, 'Skips 1 restricted service: checkout');
+  await sees(page, 'Skips 1 restricted service: Checkout');
   await field('Name').fill('Everything');
   await look(page, 'silence-skips');
   await submit('Create silence', '/silences');
-  await sees(page, 'Skips 1 restricted service: checkout');
+  await sees(page, 'Skips 1 restricted service: Checkout');
   assert.equal((await call('AlertService/GetAlert', { alertId: 'ALT-1' })).alert.state, 'ALERT_STATE_TRIGGERED');
 }
 

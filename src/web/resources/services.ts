@@ -3,7 +3,8 @@ import { ServiceSchema, ServiceService, type Service } from '$proto/service_pb';
 import { clock, MINUTE } from '../api/time';
 import { crud, linkTo } from '../forms/resource';
 import { screen } from '../forms/screen';
-import Detail from '../screens/Service.svelte';
+import { alertingFirst, alertsCell, onCallCell } from '../screens/services/activity.svelte';
+import LazyDetail from '../screens/services/LazyDetail.svelte';
 import { stageName } from '../screens/services/stages';
 import { pagingStatus } from '../screens/services/status';
 import { ownerOf, teamTitle } from '../shell/teams.svelte';
@@ -19,14 +20,18 @@ export default screen<Service>({
   title: 'Services',
   noun: 'service',
   about: 'A service receives alerts from its integrations and pages by its escalation policy.',
-  api: crud(ServiceService, 'createService', 'updateService', 'deleteService', 'getService', 'listServices'),
-  detail: Detail,
+  api: alertingFirst(
+    crud(ServiceService, 'createService', 'updateService', 'deleteService', 'getService', 'listServices'),
+  ),
+  detail: LazyDetail,
   byTeam: true,
   refresh: { everyMs: MINUTE },
   columns: [
+    { label: 'Open alerts', cell: alertsCell },
+    { label: 'On call', cell: onCallCell },
     { label: 'Paging', cell: (service) => pagingStatus(service, clock()) },
-    { label: 'Escalation policy', cell: ({ policy }) => linkTo('/policies', policy) },
-    { label: 'Owner', cell: ownerCell },
+    { label: 'Escalation policy', wide: true, cell: ({ policy }) => linkTo('/policies', policy) },
+    { label: 'Owner', wide: true, cell: ownerCell },
     { label: 'Stage', wide: true, cell: ({ stage }) => (stage ? stageName(stage) : '') },
   ],
   fields: async () => (await import('../screens/services/serviceFields')).serviceFields,

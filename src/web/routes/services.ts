@@ -45,6 +45,9 @@ const resources: Screen[] = [
 ];
 
 export default [
+  // A service's page needs neither the list nor the editor, so it comes before their routes.
+  { path: '/services/*', load: () => import('../screens/Service.svelte'), section: 'services' },
+  { path: '/services/new', load: resources[0].load, section: 'services' },
   ...resources.flatMap(resourceRoutes),
   {
     path: '/services/lifecycle/board',

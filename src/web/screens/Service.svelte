@@ -4,6 +4,7 @@
   import { client } from '../api/client';
   import { query } from '../api/live';
   import { local, moment, now } from '../api/time';
+  import { summaryOf } from '../api/triggered';
   import { changes, count, word } from '../api/words';
   import type { Column } from '../forms/resource';
   import Table from '../forms/Table.svelte';
@@ -14,6 +15,7 @@
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
   import { offer } from '../shell/actions.svelte';
+  import { resourceName } from '../shell/names.svelte';
   import { param } from '../shell/router.svelte';
   import { mayChange, ownerOf, teamTitle } from '../shell/teams.svelte';
   import Integrations from './integrations/OfService.svelte';
@@ -25,7 +27,7 @@
 
   let { name }: { name: string } = $props();
   const answer = query(() => services.getService({ name }), changes('service'));
-  const open = query(() => client(AlertService).listAlerts({ service: name, open: true }), ({ what }) => what.case === 'pager');
+  const open = query(() => client(AlertService).listAlerts({ service: name, open: true, foldMerged: true }), ({ what }) => what.case === 'pager');
   const service = $derived($answer.data?.service);
   const alerts = $derived($open.data?.alerts ?? []);
   const triggered = $derived(alerts.filter(({ state }) => state === AlertState.TRIGGERED).length);
@@ -37,7 +39,7 @@
   const tabs = { overview: 'Overview', alerts: 'Alerts', rules: 'Alert rules', dependencies: 'Dependencies', readiness: 'Readiness' };
   const tab = $derived(view.value in tabs ? view.value : 'overview');
   const alertColumns: Column<Alert>[] = [
-    { label: 'Alert', cell: ({ id, signal }) => ({ text: signal?.summary ?? '', note: id, href: `/alerts/${id}` }) },
+    { label: 'Alert', cell: (alert) => ({ text: summaryOf(alert) ?? '', note: alert.id, href: `/alerts/${alert.id}` }) },
     { label: 'Status', cell: ({ state }) => ({ text: word(AlertState[state]), tone: state === AlertState.TRIGGERED ? 'fire' : 'dim' }) },
     { label: 'Source', cell: ({ signal }) => signal?.source ?? '' },
   ];
@@ -48,7 +50,7 @@
 </script>
 
 <main class="page">
-  <PageHead title={service?.displayName || name} text={facts?.filter(Boolean).join(' · ')} parent={['Services', '/services']}>
+  <PageHead title={service ? service.displayName || name : resourceName('service', name)} text={facts?.filter(Boolean).join(' · ')} parent={['Services', '/services']}>
     {#if service && manages}<button onclick={() => (renaming = true)}>Rename</button>{/if}
     {#if service && manages}<button onclick={() => (planning = true)}><Icon name="mute" />Start maintenance</button>{/if}
     {#if service}<TestAlert service={name} />{/if}

@@ -5,6 +5,7 @@
 
 #include "pager/match/signal.h"
 #include "proto/time.h"
+#include "state/core/display_names.h"
 #include "state/core/due.h"
 #include "state/core/rows.h"
 #include "state/core/schema.h"
@@ -248,6 +249,20 @@ static void say(struct wf_case *c, Wf__SimulateAlertResponse *answer, const char
     answer->n_notes++;
 }
 
+static const char *title(struct wf_case *c, const char *kind, const char *id)
+{
+    return wf_display_name_of(c->db, c->arena, kind, id);
+}
+
+// As words_of(), but with a display name in place of the ID that ends the cause.
+static const char *titled_words_of(struct wf_case *c, Wf__Hold h)
+{
+    h.cause =
+        wf_arena_printf(c->arena, "%.*s%s", (int)(strlen(h.cause) - strlen(h.name)), h.cause,
+                        title(c, h.kind == WF__HOLD_KIND__SILENCE ? "silence" : "service", h.name));
+    return words_of(c->arena, &h);
+}
+
 // Follows the first recipient, names the services of the others, and returns the first route.
 static const Wf__Route *foresee_branches(struct wf_case *c, Wf__SimulateAlertResponse *answer)
 {
@@ -257,8 +272,8 @@ static const Wf__Route *foresee_branches(struct wf_case *c, Wf__SimulateAlertRes
     for (size_t i = 1; i < plan.n; i++)
         say(c, answer,
             wf_arena_printf(c->arena, "opens a separate alert in %s for %s=%s (not shown here)",
-                            plan.all[i].service->name, plan.all[i].recipients.name,
-                            plan.all[i].recipients.value));
+                            title(c, "service", plan.all[i].service->name),
+                            plan.all[i].recipients.name, plan.all[i].recipients.value));
     if (plan.doubt)
         say(c, answer,
             wf_arena_printf(c->arena, "is not routed to every recipient: %s", plan.doubt));
@@ -288,10 +303,12 @@ Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answe
         say(c, answer,
             wf_arena_printf(c->arena,
                             "follows the escalation policy %s in %s, chosen by the route %s",
-                            r->policy, c->service->name, r->name));
+                            title(c, "policy", r->policy), title(c, "service", c->service->name),
+                            title(c, "route", r->name)));
     else if (r)
         say(c, answer,
-            wf_arena_printf(c->arena, "goes to %s by the route %s", c->service->name, r->name));
+            wf_arena_printf(c->arena, "goes to %s by the route %s",
+                            title(c, "service", c->service->name), title(c, "route", r->name)));
     else if (c->steps < 0)
         say(c, answer, "is not routed: the routes take too long to match");
     for (int i = 0; i < HOLDS_SHOWN; i++) {
@@ -305,7 +322,7 @@ Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answe
                 say(c, answer, wf_service_why_low(c->arena, rises));
             return urgency;
         }
-        say(c, answer, words_of(c->arena, h));
+        say(c, answer, titled_words_of(c, *h));
         if (!h->ends_at)
             break;
         c->at = wf_timestamp_ms(h->ends_at);

@@ -4,11 +4,11 @@
 #include <glib.h>
 #include <string.h>
 
-#include "base/text/words.h"
 #include "proto/time.h"
 #include "proto/wire.h"
 #include "state/core/team_filter.h"
 #include "state/core/things.h"
+#include "state/paging/alerts/alerts.h"
 #include "state/paging/rules/policy.h"
 #include "state/paging/rules/risks.h"
 #include "state/paging/triage/alert_scan.h"
@@ -36,10 +36,19 @@ static Wf__ServiceActivity *entry_of(struct survey *s, GHashTable *table, const 
     return entry;
 }
 
+// As in lists of alerts, an alert is not counted if it is merged into an open alert of its service.
+static bool is_folded(struct survey *s, const char *service, const char *merged_into)
+{
+    return *merged_into &&
+           wf_db_int(s->db, 0, "SELECT 1 FROM open_alerts WHERE id = ? AND owner = ?", "is",
+                     wf_alert_number(merged_into), service);
+}
+
+// Reads the three fields without unpacking the alert.
 static void count_alert(struct survey *s, struct wf_bytes doc)
 {
-    enum { ALERT_SERVICE = 2, ALERT_STATE = 4 };
-    char service[WF_USER_NAME_MAX + 1] = "";
+    enum { ALERT_SERVICE = 2, ALERT_STATE = 4, ALERT_MERGED_INTO = 30 };
+    char service[WF_USER_NAME_MAX + 1] = "", merged_into[sizeof "ALT-9223372036854775807"] = "";
     struct wf_wire w = wf_wire_of(doc.data, doc.len);
     struct wf_wire_field f;
     uint64_t state = 0;
@@ -47,9 +56,11 @@ static void count_alert(struct survey *s, struct wf_bytes doc)
     while (wf_wire_next(&w, &f))
         if (f.number == ALERT_SERVICE && f.len > 0 && f.len < sizeof service)
             memcpy(service, f.data, f.len);
+        else if (f.number == ALERT_MERGED_INTO && f.len > 0 && f.len < sizeof merged_into)
+            memcpy(merged_into, f.data, f.len);
         else if (f.number == ALERT_STATE)
             state = f.value;
-    if (!*service) // a responder request
+    if (!*service || is_folded(s, service, merged_into))
         return;
     Wf__ServiceActivity *counts = entry_of(s, s->counts, service);
     counts->triggered += state == WF__ALERT_STATE__TRIGGERED;
@@ -66,7 +77,6 @@ static const Wf__ServiceActivity *on_call_for(struct survey *s, const Wf__Servic
     if (known)
         return entry;
     const Wf__Policy *policy = wf_policy_of(s->db, s->arena, service);
-    entry->policy_title = wf_text_or(policy->display_name, service->policy);
     for (size_t i = 0; i < policy->n_steps && people.n == 0; i++)
         wf_policy_people(s->db, s->arena, policy, i, s->at, WF__URGENCY__HIGH, &people);
     entry->on_call = (const char **)wf_arena_calloc(s->arena, people.n + 1, sizeof *entry->on_call);

@@ -34,7 +34,7 @@
           {#if p.owner}<small><bdi>{nameOf(p.owner)}</bdi>{#if p.evidence}: <Address text={p.evidence} />{/if}</small>{/if}
         </p>
         {#if manages || (me.responds && p.owner === me.name)}
-          <span><button class="compact" data-row onclick={() => edit(p)}>{p.evidence ? 'Edit' : 'Add evidence'}<span class="off"> {p.point}</span></button></span>
+          <span><button class="compact" data-row onclick={() => edit(p)}>{p.evidence ? 'Edit' : 'Add evidence'}<span class="off">: {p.text}</span></button></span>
         {/if}
       </li>
     {/each}

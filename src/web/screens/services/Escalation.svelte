@@ -10,7 +10,8 @@
   import Empty from '../../parts/Empty.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import { mayChange } from '../../shell/teams.svelte';
+  import { resourceName } from '../../shell/names.svelte';
+  import { mayChange, teamTitle } from '../../shell/teams.svelte';
   import { nameOf } from '../../shell/who.svelte';
 
   const { service, manages }: { service: Service; manages: boolean } = $props();
@@ -21,9 +22,9 @@
   const policy = $derived($answer.data?.policy);
 
   const targets = (step: PolicyStep) => [
-    ...step.schedules.map((name) => `On call in ${name}`),
-    ...step.teams.map((name) => `Team ${name}`),
-    ...step.managersOf.map((name) => `Owner of ${name}`),
+    ...step.schedules.map((name) => `On call in ${resourceName('schedule', name)}`),
+    ...step.teams.map((name) => `Team ${teamTitle(name)}`),
+    ...step.managersOf.map((name) => `Owner of ${teamTitle(name)}`),
     ...(step.commanders ? ['Incident commander'] : []),
     ...step.users.map(nameOf),
   ];
@@ -35,7 +36,7 @@
   <header>
     <div class="grow">
       <h2>Escalation policy</h2>
-      <small><bdi>{policy?.displayName || policyName || 'None'}</bdi></small>
+      <small><bdi>{resourceName('policy', policyName) || 'None'}</bdi></small>
     </div>
     {#if policy}<a
         class="button compact"

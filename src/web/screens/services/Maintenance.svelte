@@ -15,6 +15,7 @@
 
 <script lang="ts">
   import Dialog from '../../parts/Dialog.svelte';
+  import { resourceName } from '../../shell/names.svelte';
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
   let starts = $state(''),
@@ -22,7 +23,7 @@
 </script>
 
 <Dialog
-  title="Maintenance of {name}"
+  title="Maintenance of {resourceName('service', name)}"
   verb="{starts ? 'Schedule' : 'Start'} maintenance"
   submit={() => setMaintenance(name, starts, ends)}
   {onclose}

@@ -5,8 +5,10 @@
   import type { Silence } from '$proto/silence_pb';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
+  import { summaryOf } from '../../api/triggered';
   import { count } from '../../api/words';
   import type { Form } from '../../forms/form.svelte';
+  import Name from '../../parts/Name.svelte';
   import SilencedMonitors from './SilencedMonitors.svelte';
   import SkippedServices from './SkippedServices.svelte';
 
@@ -43,10 +45,11 @@
     </div>
   </header>
   <ul class="list">
-    {#each $preview.data?.alerts ?? [] as { id, service, signal } (id)}
+    {#each $preview.data?.alerts ?? [] as alert (alert.id)}
       <li>
         <span class="grow">
-          <a href="/alerts/{id}"><b><bdi>{signal?.summary}</bdi></b></a><small>{id} · {service}</small>
+          <a href="/alerts/{alert.id}"><b><bdi>{summaryOf(alert)}</bdi></b></a>
+          <small>{alert.id} · <Name kind="service" id={alert.service} /></small>
         </span>
       </li>
     {/each}

@@ -8,6 +8,7 @@
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { offer } from '../../shell/actions.svelte';
+  import { resourceName } from '../../shell/names.svelte';
   import Checklist from './Checklist.svelte';
   import { services, stageName, stages } from './stages';
 
@@ -69,7 +70,7 @@
 
 {#if target}
   <Dialog
-    title="Change the stage of {name}"
+    title="Change the stage of {resourceName('service', name)}"
     verb="Move to {stageName(target)}"
     submit={() => services.advanceService({ name, stage: target })}
     onclose={() => (target = 0)}

@@ -1,6 +1,7 @@
 <!-- Changes a service's ID. -->
 <script lang="ts">
   import Dialog from '../../parts/Dialog.svelte';
+  import { resourceName } from '../../shell/names.svelte';
   import { go } from '../../shell/router.svelte';
   import { services } from './stages';
 
@@ -13,10 +14,10 @@
   }
 </script>
 
-<Dialog title="Rename {name}" verb="Rename service" {submit} {onclose}>
+<Dialog title="Change the ID of {resourceName('service', name)}" verb="Rename service" {submit} {onclose}>
   <label>New ID <input bind:value={newName} required autocapitalize="none" spellcheck="false" /></label>
   <p>
     The service keeps its integration keys, alerts and history. Its heartbeats, probes and alert rules follow. If you
-    use <code>watchfire apply</code>, change the name in your files too.
+    use <code data-technical>watchfire apply</code>, change the ID in your files too.
   </p>
 </Dialog>

@@ -2,6 +2,8 @@
 <script lang="ts">
   import type { SilencedMonitors } from '$proto/common_pb';
   import { itemPath } from '../../forms/resource';
+  import Name from '../../parts/Name.svelte';
+  import type { Kind } from '../../shell/names.svelte';
 
   const { silenced }: { silenced?: SilencedMonitors } = $props();
   const kinds: Record<string, [label: string, path: string] | undefined> = {
@@ -19,7 +21,7 @@
       {#if shown.length}<p><b>These would page nobody while the silence is active:</b></p>{/if}
       {#each shown as { kind, name } (`${kind}/${name}`)}
         {const [label, path] = $derived(kinds[kind] ?? [kind, `/${kind}s`])}
-        <p>{label} <a class="link" href={itemPath(path, name)}>{name}</a></p>
+        <p>{label} <a class="link" href={itemPath(path, name)}><Name kind={kind as Kind} id={name} /></a></p>
       {/each}
       {#if silenced.total > shown.length}<p>And {silenced.total - shown.length} more.</p>{/if}
       {#if silenced.incomplete}<p>There are too many heartbeats and probes to check them all.</p>{/if}

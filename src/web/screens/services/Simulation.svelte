@@ -8,7 +8,7 @@
   import Avatar from '../../parts/Avatar.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
-  import { severities } from './status';
+  import { severities, withLocalTimes } from './status';
 
   const { service }: { service: string } = $props();
   let severity = $state(AlertSeverity.CRITICAL),
@@ -73,7 +73,7 @@
           </li>
         {:else}<li class="warn">Nobody would be paged.</li>{/each}
       </ol>
-      {#each notes as note, i (i)}<small>{note}</small>{/each}
+      {#each notes as note, i (i)}<small>{withLocalTimes(note)}</small>{/each}
     {/if}
   </div>
 </section>

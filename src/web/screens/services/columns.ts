@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Route } from '$proto/route_pb';
 import type { Column } from '../../forms/resource';
+import { resourceName } from '../../shell/names.svelte';
 
 function conditions({ matchers, detailMatchers, hours, outsideHours }: Route) {
   return {
@@ -10,7 +11,13 @@ function conditions({ matchers, detailMatchers, hours, outsideHours }: Route) {
 }
 
 const destination = ({ toService, toLabel, policy }: Route) =>
-  [toService, toLabel && `the service in label ${toLabel}`, policy && `policy ${policy}`].filter(Boolean).join(', ');
+  [
+    resourceName('service', toService),
+    toLabel && `the service in label ${toLabel}`,
+    policy && `policy ${resourceName('policy', policy)}`,
+  ]
+    .filter(Boolean)
+    .join(', ');
 
 export const routeColumns: Column<Route>[] = [
   { label: 'Matches', cell: conditions },
