@@ -117,6 +117,6 @@ await withCluster(async (cluster) => {
   await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'All requests fail', severity: 'ALERT_SEVERITY_CRITICAL' } });
   await byKeys(page, 'link', 'Dashboard');
   await sees(page, 'offers you command');
-  await page.getByRole('button', { name: 'Acknowledge' }).click({ trial: true });
+  await page.getByRole('button', { name: 'Acknowledge my' }).click({ trial: true });
   await look(page, 'now-paged-and-offered');
 });

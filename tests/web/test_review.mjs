@@ -28,7 +28,7 @@ await withServer(async (server) => {
 
   step('people without a contact method are flagged until they have one');
   await sees(region('On call now'), 'Chris Okafor No contact method');
-  await region('Paging readiness').getByRole('link', { name: 'Create override' }).first().waitFor();
+  await region('People who cannot be paged').getByRole('link', { name: 'Create override' }).first().waitFor();
   await sees(page, 'Pages cannot reach you');
   const contacts = {};
   for (const user of ['blake', 'keiko']) {

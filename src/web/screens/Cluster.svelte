@@ -101,7 +101,7 @@
       {:catch}{@render notLoaded()}{/await}
     {/if}
 
-    <Findings title="Findings" serversFirst>
+    <Findings title="Findings" show="cluster">
       {#snippet action({ finding })}
         {const server = $derived(members.find(({ name }) => finding?.subject === `node ${name}`))}
         {#if me.admin && s.quorum && server && /^NODE_(UNREACHABLE|QUARANTINED|ROLLED_BACK)$/.test(finding!.code)}

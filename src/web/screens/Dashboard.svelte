@@ -4,6 +4,7 @@
   import { link } from '../api/link';
   import { myShift } from '../api/shift';
   import { local, localDate, moment, now } from '../api/time';
+  import { triggeredAlerts } from '../api/triggered';
   import Empty from '../parts/Empty.svelte';
   import Health from '../parts/Health.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -20,12 +21,16 @@
   import OpenIncidents from './dashboard/OpenIncidents.svelte';
 
   let paging = $state(false);
+  // Only triggered alerts come before the people who cannot be paged.
+  const burning = $derived(!!$triggeredAlerts.data?.counts?.triggered);
   const duty = $derived.by(() => {
     if (!$myShift.data) return '';
     const start = moment($myShift.data.startsAt);
     return start <= $now ? ' · You are on call' : ` · Your next shift: ${local(start)}`;
   });
 </script>
+
+{#snippet unreachablePeople()}<Findings title="People who cannot be paged" show="people" />{/snippet}
 
 <main class="page">
   <PageHead title="Dashboard" text="{localDate($now)}, {local($now)}{duty}">
@@ -43,9 +48,11 @@
   {/if}
   <div class="columns">
     <div class="stack">
+      {#if !burning}{@render unreachablePeople()}{/if}
       <Alerts />
+      {#if burning}{@render unreachablePeople()}{/if}
       {#if $overview.data}<OpenIncidents overview={$overview.data} />{/if}
-      {#if me.admin && $findings.data?.groups.some(needsSetup)}
+      {#if me.admin && $findings.data?.all.some(needsSetup)}
         <section class="card">
           <Empty
             title="Watchfire cannot page anyone yet"
@@ -61,7 +68,7 @@
           <div class="body"><Health readings={$overview.data.health} /></div>
         </section>
       {/if}
-      <Findings title="Paging readiness" />
+      <Findings title="Paging readiness" show="others" />
     </div>
     <div class="stack">
       <OnCallNow />

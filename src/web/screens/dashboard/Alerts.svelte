@@ -1,39 +1,58 @@
-<!-- Triggered alerts, the viewer's first, and the alerts that the viewer has acknowledged. -->
+<!-- The viewer's incident duties; triggered alerts, the viewer's first; and the alerts that the viewer has acknowledged. -->
 <script lang="ts">
-  import { AlertSeverity, AlertState, BulkAction, type Alert } from '$proto/alert_pb';
+  import { AlertKind, AlertState, BulkAction, type Alert } from '$proto/alert_pb';
   import { ServiceService } from '$proto/service_pb';
   import { awaited, firstUnnotified, isNotified, notNotifiedText, waitingFor, waitsFor } from '../../api/alert';
   import { client } from '../../api/client';
-  import { numberOf } from '../../api/incident';
+  import { numberOf, roomOf } from '../../api/incident';
   import { query } from '../../api/live';
   import { countdown, duration, moment, now } from '../../api/time';
   import { myAlerts, reloadAlerts, summaryOf, triggeredAlerts, triggeredIn } from '../../api/triggered';
-  import { count, isolate, word } from '../../api/words';
+  import { count, isolate } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { offer } from '../../shell/actions.svelte';
+  import { resourceName } from '../../shell/names.svelte';
   import { myTeams } from '../../shell/teams.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { updateAlerts } from '../alerts/bulk';
+  import Severity from '../alerts/Severity.svelte';
 
   const ROWS = 6;
+  // These page like alerts, but are settled on the incident's screen. Each has its button's label.
+  const DUTIES: Partial<Record<AlertKind, string>> = {
+    [AlertKind.HANDOFF]: 'Review handoff',
+    [AlertKind.TAKEOVER]: 'Review takeover',
+    [AlertKind.COMMANDER_ASSIGNED]: 'Open incident',
+    [AlertKind.SITREP_DUE]: 'Post sitrep',
+  };
+  const isAlert = ({ kind }: Alert) => !DUTIES[kind];
+  const isRequest = ({ kind }: Alert) => kind === AlertKind.RESPONDER_REQUEST || kind === AlertKind.COMMANDER_REQUEST;
   // The viewer's own alerts are added below, so the filter never hides them.
   const triggered = $derived(myTeams.on ? triggeredIn(myTeams.filter) : triggeredAlerts);
   const counts = $derived($triggered.data?.counts);
-  const mine = $derived(me.responds ? waitingFor($myAlerts.data, me.name) : []);
-  const rows = $derived([
-    ...new Map([...mine, ...($triggered.data?.alerts ?? [])].map((alert) => [alert.id, alert])).values(),
+  const waiting = $derived(me.responds ? waitingFor($myAlerts.data, me.name) : []);
+  const duties = $derived(waiting.filter((alert) => !isAlert(alert)));
+  const mine = $derived(waiting.filter(isAlert));
+  const loaded = $derived([
+    ...new Map([...waiting, ...($triggered.data?.alerts ?? [])].map((alert) => [alert.id, alert])).values(),
   ]);
-  const total = $derived(Math.max(counts?.triggered ?? 0, rows.length));
+  const rows = $derived(loaded.filter(isAlert));
+  const shown = $derived(rows.slice(0, ROWS));
+  const total = $derived(rows.length + Math.max((counts?.triggered ?? 0) - loaded.length, 0));
   const acknowledged = $derived(
     ($myAlerts.data ?? []).filter(
-      (alert) => alert.service && alert.state === AlertState.ACKNOWLEDGED && alert.acknowledgedBy === me.name,
+      (alert) =>
+        isAlert(alert) &&
+        !isRequest(alert) &&
+        alert.state === AlertState.ACKNOWLEDGED &&
+        alert.acknowledgedBy === me.name,
     ),
   );
   const others = $derived(
     [
-      total > ROWS && `${total - ROWS} more triggered`,
+      total > shown.length && `${total - shown.length} more triggered`,
       counts?.acknowledged && `${counts.acknowledged} acknowledged`,
       counts?.silenced && `${counts.silenced} silenced`,
     ]
@@ -60,8 +79,8 @@
     const reached = awaited(alert).filter((person) => !person.unreachable && !person.failing && isNotified(person));
     if (waitsFor(alert, me.name))
       return reached.some(({ user }) => user === me.name) ? 'Paging you' : 'Assigned to you';
-    const waiting = firstUnnotified(alert, me.name);
-    if (waiting) return isolate(nameOf(waiting.user));
+    const next = firstUnnotified(alert, me.name);
+    if (next) return isolate(nameOf(next.user));
     return reached.length
       ? `Paging ${isolate(nameOf(reached.at(-1)!.user))}${reached.length > 1 ? ` +${reached.length - 1}` : ''}`
       : 'Nobody reached';
@@ -92,29 +111,15 @@
 </script>
 
 {#snippet describe(alert: Alert)}
-  {const severity = $derived(alert.signal!.severity)}
   {const runbook = $derived(runbookOf(alert))}
   {const unsent = $derived(notNotifiedText(firstUnnotified(alert, me.name)))}
-  <td class="severity">
-    <span
-      class={[
-        'status',
-        severity === AlertSeverity.CRITICAL ? 'fire' : severity === AlertSeverity.ERROR ? 'warn' : 'dim',
-      ]}
-    >
-      <Icon
-        name={severity === AlertSeverity.CRITICAL
-          ? 'diamond'
-          : severity === AlertSeverity.ERROR
-            ? 'triangle'
-            : 'circle'}
-      />{word(AlertSeverity[severity])}
-    </span>
-  </td>
+  <td class="severity"><Severity {alert} /></td>
   <td class="name">
     <a href="/alerts/{numberOf(alert.id)}" data-row><b class="two"><bdi>{summaryOf(alert)}</bdi></b></a>
     <small>
-      {[alert.id, alert.service, duration($now - moment(alert.triggeredAt))].filter(Boolean).join(' · ')}
+      {[alert.id, resourceName('service', alert.service), duration($now - moment(alert.triggeredAt))]
+        .filter(Boolean)
+        .join(' · ')}
       {#if runbook}· <a href={runbook} target="_blank" rel="noreferrer">Runbook</a>{/if}
     </small>
     {#if unsent}<small class="warn unsent">{unsent}</small>{/if}
@@ -122,6 +127,18 @@
 {/snippet}
 
 <Problem text={$triggered.error || sending.error || failure} />
+{#each duties as duty, i (duty.id)}
+  <section class="card body duty" aria-label="{duty.kindLabel}: {duty.id}">
+    <div class="grow">
+      <Severity alert={duty} />
+      <p><b><bdi>{summaryOf(duty)}</bdi></b></p>
+    </div>
+    <div class="actions">
+      <a class={['button', { go: !i && !mine.length }]} href={roomOf(duty.incidentId)} data-row>{DUTIES[duty.kind]}</a>
+      <button class="plain" onclick={() => acknowledge([duty])}>Acknowledge</button>
+    </div>
+  </section>
+{/each}
 {#if total || counts}
   <section class={['card', { burning: total }]} aria-label="Triggered alerts">
     <header>
@@ -134,7 +151,8 @@
     {#if total}
       <table class="alerts">
         <tbody>
-          {#each rows.slice(0, ROWS) as alert (alert.id)}
+          {#each shown as alert (alert.id)}
+            {const verb = $derived(isRequest(alert) ? 'Accept' : 'Acknowledge')}
             <tr class="triggered">
               {@render describe(alert)}
               <td class="who">
@@ -144,8 +162,8 @@
               </td>
               {#if me.responds}
                 <td class="act wide">
-                  <button class="compact" aria-label="Acknowledge {alert.id}" onclick={() => acknowledge([alert])}>
-                    Acknowledge
+                  <button class="compact" aria-label="{verb} {alert.id}" onclick={() => acknowledge([alert])}>
+                    {verb}
                   </button>
                 </td>
               {/if}
@@ -185,6 +203,15 @@
 <style>
   header {
     margin-bottom: -1px;
+  }
+  .duty {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s3);
+  }
+  .duty .grow {
+    flex-basis: 16rem;
   }
   small a {
     position: relative;

@@ -1,87 +1,90 @@
-<!-- What could stop a page, grouped by cause, each with its effects and the next step. -->
+<!-- What could stop a page: people who cannot be paged first, then the rest by severity. -->
 <script lang="ts">
-  import { DoctorSeverity, type DoctorGroup } from '$proto/doctor_pb';
+  import type { DoctorFinding, DoctorGroup } from '$proto/doctor_pb';
   import type { Snippet } from 'svelte';
-  import { local, moment } from '../../api/time';
-  import { capitalise, count } from '../../api/words';
+  import { capitalise } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import { findings, isConfiguration, remedy } from './findings';
+  import { me } from '../../shell/who.svelte';
+  import { findings } from './findings';
+  import { configurationRows, serverRows, unreachableRows } from './problems';
 
   interface Props {
     title: string;
-    hide?: (group: DoctorGroup) => boolean;
-    serversFirst?: boolean; // among findings of the same severity
-    action?: Snippet<[DoctorGroup]>; // for a finding that no other screen fixes
+    // 'people' is only those who cannot be paged, and 'others' is the rest. Only admins see findings about the
+    // servers, except with 'cluster', which puts them first and explains them.
+    show: 'people' | 'others' | 'all' | 'cluster';
+    hide?: (finding: DoctorFinding) => boolean;
+    action?: Snippet<[DoctorGroup]>; // for a finding about the servers that no other screen fixes
     children?: Snippet;
   }
-  const { title, hide, serversFirst = false, action, children }: Props = $props();
-  let limit = $state(5);
+  const { title, show, hide, action, children }: Props = $props();
+  let more = $state(0);
   const open = $state<Record<string, boolean>>({});
-  const rank = (group: DoctorGroup) => +(isConfiguration(group) === serversFirst) + (group.startsAt ? 2 : 0);
-  const list = $derived(
-    $findings.data?.groups
-      .filter((group) => !hide?.(group))
-      .sort((a, b) => b.severity - a.severity || rank(a) - rank(b)),
-  );
+  const limit = $derived((show === 'people' ? 3 : 5) + more);
+  const rows = $derived.by(() => {
+    if (!$findings.data) return;
+    const all = $findings.data.all.filter((finding) => !hide?.(finding)),
+      people = show === 'others' ? [] : unreachableRows(all);
+    if (show === 'people') return people;
+    const servers = me.admin || show === 'cluster' ? serverRows($findings.data.groups) : [];
+    return (
+      show === 'cluster'
+        ? [...servers, ...people, ...configurationRows(all)]
+        : [...people, ...configurationRows(all), ...servers]
+    ).sort((a, b) => +b.urgent - +a.urgent);
+  });
 </script>
 
-<section class="card" aria-label={title}>
-  <header>
-    <h2>{title}</h2>
-    {#if list?.length}<span class="count">{list.length}</span><small class="end wide">
-        Grouped by cause, worst first
-      </small>{/if}
-  </header>
-  <Problem text={$findings.error} />
-  {#if list}
-    <ul class="list">
-      {#each list.slice(0, limit) as group (group.cause)}
-        {const { cause, effects, startsAt } = $derived(group)}
-        {const critical = $derived(group.severity === DoctorSeverity.CRITICAL)}
-        {const fix = $derived(remedy(group))}
-        <li class="wrap">
-          <span class={['tile', critical ? 'fire' : 'warn']}>
-            <Icon name={group.finding?.user && critical ? 'mute' : 'warning'} />
-          </span>
-          <span class="grow">
-            <b>{capitalise(group.summary)}</b>
-            <small>
-              {[
-                critical ? 'Critical' : 'Warning',
-                effects.length ? count(effects.length, 'effect') : group.finding?.user && group.finding.subject,
-                startsAt && `from ${local(moment(startsAt))}`,
-              ]
-                .filter(Boolean)
-                .join(' · ')}
-            </small>
-          </span>
-          <span class="row">
-            {#if fix}<a class="button compact" href={fix[1]}>{fix[0]}</a>{:else}{@render action?.(group)}{/if}
-            <button class="compact plain" aria-expanded={!!open[cause]} onclick={() => (open[cause] = !open[cause])}>
-              Details<Icon name={open[cause] ? 'up' : 'down'} />
-            </button>
-          </span>
-          {#if open[cause]}
-            <div class="effects">
-              {#each effects as effect (effect)}<small>{capitalise(effect)}</small>{/each}
-              <p>
-                <b>Next step:</b>
-                {#each group.fix.split('`') as piece, i (i)}{#if i % 2}<code>{piece}</code>{:else}{piece}{/if}{/each}
-              </p>
-            </div>
-          {/if}
-        </li>
-      {:else}
-        <li class="dim">No problems found in schedules, contact methods, providers or the cluster.</li>
-      {/each}
-    </ul>
-    {#if list.length > limit}<footer>
-        <button class="compact" onclick={() => (limit += 50)}>Show more</button>
-      </footer>{/if}
-    {@render children?.()}
-  {/if}
-</section>
+{#if show !== 'people' || rows?.length}
+  <section class={['card', { burning: show === 'people' }]} aria-label={title}>
+    <header>
+      <h2 class={{ fire: show === 'people' }}>{title}</h2>
+      {#if rows?.length}<span class={['count', { fire: show === 'people' }]}>{rows.length}</span>{/if}
+    </header>
+    <Problem text={$findings.error} />
+    {#if rows}
+      <ul class="list">
+        {#each rows.slice(0, limit) as row (row.key)}
+          {const { key, group, actions } = $derived(row)}
+          <li class="wrap">
+            <span class={['tile', row.urgent ? 'fire' : 'warn']}><Icon name={row.icon} /></span>
+            <span class="grow"><b>{row.title()}</b><small>{row.note()}</small></span>
+            {#if actions.length || group}
+              <span class="row wrap">
+                {#each actions as [label, href] (href)}<a class="button compact" {href}>{label}</a>{/each}
+                {#if group && show === 'cluster'}
+                  {#if !actions.length}{@render action?.(group)}{/if}
+                  <button class="compact plain" aria-expanded={!!open[key]} onclick={() => (open[key] = !open[key])}>
+                    Details<Icon name={open[key] ? 'up' : 'down'} />
+                  </button>
+                {:else if !actions.length}<a class="button compact" href="/cluster">Open cluster</a>{/if}
+              </span>
+            {/if}
+            {#if group && open[key]}
+              <div class="effects" data-technical>
+                {#if group.finding?.code === 'OWNERS_UNREACHABLE'}<small>{capitalise(group.summary)}</small>{/if}
+                {#each group.effects as effect (effect)}<small>{capitalise(effect)}</small>{/each}
+                <p>
+                  <b>Next step:</b>
+                  {#each group.fix.split('`') as piece, i (i)}{#if i % 2}<code>{piece}</code>{:else}{piece}{/if}{/each}
+                </p>
+              </div>
+            {/if}
+          </li>
+        {:else}
+          <li class="dim">
+            No {show === 'others' && unreachableRows($findings.data!.all).length ? 'other ' : ''}problems found.
+          </li>
+        {/each}
+      </ul>
+      {#if rows.length > limit}<footer>
+          <button class="compact" onclick={() => (more += 50)}>Show more</button>
+        </footer>{/if}
+      {@render children?.()}
+    {/if}
+  </section>
+{/if}
 
 <style>
   .wrap {

@@ -8,6 +8,7 @@
   import Avatar from '../../parts/Avatar.svelte';
   import Crew from '../../parts/Crew.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { myTeams } from '../../shell/teams.svelte';
   import { me, myName, nameOf } from '../../shell/who.svelte';
@@ -91,7 +92,9 @@
             <b>
               <bdi>{insteadOf === me.name ? 'You' : nameOf(insteadOf)}</bdi> requested {inReturn ? 'a swap' : 'cover'}
             </b>
-            <small>{schedule} · {wallClock(moment(startsAt))} to {wallClock(moment(endsAt))}</small>
+            <small>
+              <Name kind="schedule" id={schedule} /> · {wallClock(moment(startsAt))} to {wallClock(moment(endsAt))}
+            </small>
           </a>
         </li>
       {/each}

@@ -1,17 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-// The findings of `watchfire doctor`, and the screen on which each is fixed.
-import { DoctorCheck, DoctorService, type DiagnoseResponse, type DoctorGroup } from '$proto/doctor_pb';
+// The findings of `watchfire doctor`.
+import {
+  DoctorCheck,
+  DoctorService,
+  type DiagnoseResponse,
+  type DoctorFinding,
+  type DoctorGroup,
+} from '$proto/doctor_pb';
 import { all, client, editedSince } from '../../api/client';
 import { query } from '../../api/live';
 import { MINUTE, moment } from '../../api/time';
-import { me } from '../../shell/who.svelte';
 
 // These concern the configuration. The other checks need the server's operator.
-export const isConfiguration = ({ finding }: DoctorGroup) =>
-  [DoctorCheck.PROVIDERS, DoctorCheck.PEOPLE, DoctorCheck.SCHEDULES, DoctorCheck.SERVICES].includes(finding!.check);
+export const isConfiguration = ({ check }: DoctorFinding) =>
+  [DoctorCheck.PROVIDERS, DoctorCheck.PEOPLE, DoctorCheck.SCHEDULES, DoctorCheck.SERVICES].includes(check);
 
 // There is no provider, or no service.
-export const needsSetup = ({ finding }: DoctorGroup) => ['NO_PROVIDER', 'NO_SERVICE'].includes(finding!.code);
+export const needsSetup = ({ code }: DoctorFinding) => ['NO_PROVIDER', 'NO_SERVICE'].includes(code);
 
 // The first page checks the cluster and the providers, and all of a small configuration. A large configuration
 // is checked again after a few minutes, or after the viewer has changed it.
@@ -56,6 +61,7 @@ export const findings = query(
   async () => {
     const pages = await diagnose();
     return {
+      all: pages.flatMap((page) => page.findings),
       groups: mergeGroups(pages.flatMap((page) => page.groups)),
       notChecked: pages.flatMap((page) => page.notChecked),
     };
@@ -64,31 +70,3 @@ export const findings = query(
   MINUTE,
   () => PAGE_ROWS * (later?.pages.length ?? 0),
 );
-
-const fixedInSettings = /OUTSIDE_HEARTBEAT|^(BACKUPS_UNSAFE|PUBLIC_URL_UNUSABLE|SETTINGS_DIFFER)$/,
-  fixedInKeys = /^(CA_NOT_SHARED|CA_ROTATION_UNFINISHED|NO_CA_HOLDER|CERTIFICATE_EXPIRING)$/;
-
-const paths: Record<string, string> = {
-  provider: 'providers',
-  service: 'services',
-  silence: 'silences',
-  route: 'routes',
-  policy: 'policies',
-  schedule: 'oncall',
-};
-
-export function remedy(group: DoctorGroup): [label: string, href: string] | undefined {
-  const { check, code, subject, user } = group.finding!,
-    [kind, name] = subject.split(' ');
-  if (!me.responds || (check === DoctorCheck.PROVIDERS && !me.admin)) return;
-  if (needsSetup(group))
-    return check === DoctorCheck.PROVIDERS
-      ? ['Add provider', '/providers']
-      : ['Create service', '/services/new?next=/'];
-  if (me.admin && fixedInSettings.test(code)) return ['Change settings', '/cluster/settings'];
-  if (me.admin && fixedInKeys.test(code)) return ['Manage the CA', '/cluster/keys'];
-  if (user === me.name) return ['Add contact method', '/me?add=1'];
-  if (user && me.admin) return ['Add contact method', `/people/${user}`];
-  if (kind === 'schedule') return [user ? 'Create override' : 'Fill gap', `/oncall/${name}`];
-  if (paths[kind]) return [`Edit ${kind}`, `/${paths[kind]}/${name}`];
-}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the dashboard and the list of services show to an admin, a responder and a viewer.
+import assert from 'node:assert/strict';
+import { goTo, look, receiver, sees, step, until, withServer } from './harness.mjs';
+import { assertPlain } from './plain_text.mjs';
+import { DAY, times } from './setups.mjs';
+
+const IDS = ['platform-24-7', 'platform-policy', 'checkout-api', 'orders-db', 'hook-eu', 'priya', 'dana'];
+const PEOPLE = { dana: 'Dana Novak', blake: 'Blake Turner', chris: 'Chris Okafor', priya: 'Priya Nair' };
+const region = (page, name) => page.getByRole('region', { name });
+const actions = (within) => within.getByRole('link').allInnerTexts();
+
+async function company(server) {
+  const hook = await receiver(),
+    cli = (...words) => server.cli('ricardo', ...words);
+  await cli('user', 'set', 'ricardo', 'admin', '--display', 'Ricardo Alves');
+  for (const [user, name] of Object.entries(PEOPLE)) await server.addUser(user, 'commander', name);
+  await server.addUser('vic', 'viewer', 'Vic Reader');
+  const first_handover = new Date(Date.now() - DAY).toISOString().slice(0, 16);
+  await server.apply({
+    providers: [{ name: 'hook-eu', display_name: 'Pager relay', channel: 'webhook', url: hook.url }],
+    schedules: [
+      {
+        name: 'platform-24-7',
+        display_name: 'Platform primary',
+        time_zone: 'UTC',
+        layers: [{ users: Object.keys(PEOPLE), unit: 'week', first_handover }],
+      },
+    ],
+    policies: [
+      { name: 'platform-policy', display_name: 'Platform default', steps: [{ schedules: ['platform-24-7'] }] },
+      { name: 'data', display_name: 'Data team', steps: [{ users: ['priya'] }] },
+    ],
+    services: [
+      { name: 'checkout-api', display_name: 'Checkout', policy: 'platform-policy' },
+      { name: 'orders-db', display_name: 'Orders database', policy: 'data' },
+      ...times(5, (i) => ({ name: `batch-${i}`, display_name: `Batch ${i}`, stage: 'prototype' })),
+    ],
+  });
+  for (const user of ['ricardo', 'dana', 'blake', 'chris']) {
+    const contact = await cli('contact', 'add', 'webhook', user, '--user', user, '-q');
+    await cli('contact', 'verify', contact, (await hook.take('code')).text.match(/\d{6}/)[0]);
+  }
+}
+
+async function findings(admin, dana, viewer) {
+  step('a person who cannot be paged leads in red, even weeks before their shift');
+  for (const page of [admin, dana, viewer]) {
+    await sees(page.locator('main section').first(), /Priya Nair. cannot be paged/);
+    assert.equal(await region(page, 'People who cannot be paged').locator('li .tile.fire').count(), 1);
+    await assertPlain(page, IDS);
+  }
+  assert.deepEqual(await actions(region(admin, 'People who cannot be paged')), [
+    'Propose contact method',
+    'Create override',
+  ]);
+  assert.deepEqual(await actions(region(dana, 'People who cannot be paged')), ['Create override']);
+  assert.deepEqual(await actions(region(viewer, 'People who cannot be paged')), []);
+
+  step('people with one provider share a row, and so do many services without a policy');
+  const rows = (page) => region(page, 'Paging readiness').getByRole('listitem');
+  const single = (page) => rows(page).filter({ hasText: 'one provider' });
+  assert.match(await single(dana).innerText(), /3 people depend on one provider[^]*Pager relay/);
+  assert.deepEqual(await actions(single(dana)), ['Add contact method']);
+  assert.deepEqual(await actions(single(admin)), ['Add provider']);
+  await sees(rows(dana), /No escalation policy for .*and 2 more/);
+  assert.deepEqual(await actions(region(viewer, 'Paging readiness')), []);
+
+  step('only admins see findings about the servers');
+  await sees(rows(admin), /· Cluster/);
+  assert.deepEqual([await rows(dana).count(), await rows(viewer).count()], [2, 2]);
+  await look(admin, 'dashboard-admin');
+}
+
+async function duties(server, dana) {
+  step('a handoff is no triggered alert, and leads to its incident');
+  const { incident } = await server.call('blake', 'IncidentService/DeclareIncident', { title: 'Card payments fail' });
+  await server.call('blake', 'IncidentService/OfferRole', {
+    incidentId: incident.id,
+    role: 'INCIDENT_ROLE_COMMANDER',
+    to: 'dana',
+  });
+  const handoff = region(dana, 'Handoff');
+  assert.equal(await handoff.getByRole('link', { name: 'Review handoff' }).getAttribute('href'), '/i/1');
+  await sees(dana, 'No triggered alerts');
+  await look(dana, 'dashboard-handoff');
+  assert.doesNotMatch(await handoff.innerText(), /Critical/);
+  await assertPlain(dana, IDS);
+  await handoff.getByRole('button', { name: 'Acknowledge' }).click();
+  await handoff.waitFor({ state: 'detached' });
+}
+
+async function services(server, dana) {
+  step('services show their open alerts and who is on call, and follow both');
+  const trigger = (summary) =>
+    server.call('ricardo', 'AlertService/TriggerAlert', {
+      service: 'checkout-api',
+      signal: { summary, severity: 'ALERT_SEVERITY_CRITICAL' },
+    });
+  const { alert } = await trigger('Checkout 5xx rate above 30%');
+  await sees(dana.locator('main section').first(), '1 triggered alert');
+  await look(dana, 'dashboard-alert');
+  await goTo(dana, '/services');
+  const first = dana.locator('tbody tr').first();
+  await sees(first, '1 triggered');
+  assert.match(await first.innerText(), /Checkout[^]*Dana Novak/);
+  await sees(dana.getByRole('row', { name: 'Orders database' }), 'Cannot be paged');
+  await trigger('Checkout is slow');
+  await server.call('dana', 'AlertService/AcknowledgeAlert', { alertId: alert.id });
+  await until('both alerts', async () => /1 triggered\s*1 acknowledged/.test(await first.innerText()));
+  await look(dana, 'services');
+  await dana.getByRole('link', { name: 'Checkout', exact: true }).click();
+  await sees(dana, 'On call in Platform primary');
+  await look(dana, 'service');
+}
+
+await withServer(async (server) => {
+  await company(server);
+  const admin = await server.open('ricardo', '/'),
+    dana = await server.open('dana', '/');
+  await findings(admin, dana, await server.open('vic', '/'));
+  await duties(server, dana);
+  await services(server, dana);
+});
