@@ -381,6 +381,8 @@ int wf_query_accounts(struct wf_state_reader *r, const Wf__ListAccountsRequest *
         answer->accounts[answer->n_accounts++] = account;
     }
     wf_db_done(q);
+    answer->email_login = email_login_enabled(r->db, &r->arena);
+    answer->single_sign_on = wf_oidc_read(r->db, &r->arena, NULL) != NULL;
     if (page.more)
         answer->next_page_token = answer->accounts[answer->n_accounts - 1]->user->name;
     *out = &answer->base;

@@ -15,14 +15,21 @@ export async function firstPage(server) {
   await sees(page, 'Watchfire cannot page anyone yet');
   await look(page, 'dashboard-empty');
   await click('link', 'Set up Watchfire');
-  await sees(page, '0 of 6 steps done');
+  await sees(page, '0 of 8 steps done');
+
+  step('name and email');
+  await page.getByLabel('Full name').fill('Maria Keller');
+  await page.getByLabel('Email address').fill('maria@example.org');
+  await look(page, 'setup-name');
+  await click('button', 'Save and continue');
+  await sees(page, 'Maria Keller, maria@example.org');
 
   step('provider');
   await click('link', 'Add provider', checklist);
   await page.getByRole('radio', { name: 'ntfy' }).check();
   await page.getByLabel('URL').fill(ntfy.url);
   await click('button', 'Create provider');
-  await sees(page, '1 of 6 steps done');
+  await sees(page, '2 of 8 steps done');
 
   step('contact method');
   await click('button', 'Add contact method');
@@ -30,7 +37,7 @@ export async function firstPage(server) {
   await page.keyboard.press('Enter');
   await page.getByRole('textbox', { name: /code/i }).fill((await ntfy.take(() => true)).message.match(/\b\d{6}\b/)[0]);
   await page.keyboard.press('Enter');
-  await sees(page, '2 of 6 steps done');
+  await sees(page, '3 of 8 steps done');
 
   step('no team yet, and a schedule');
   await click('link', 'Invite people', checklist);
@@ -40,21 +47,35 @@ export async function firstPage(server) {
   await click('link', 'Create schedule', checklist);
   await page.getByLabel('Name', { exact: true }).first().fill('Primary');
   await click('button', 'Create schedule');
-  await sees(page, '4 of 6 steps done');
+  await sees(page, '5 of 8 steps done');
 
   step('service');
   await page.getByLabel('Name', { exact: true }).fill('Checkout');
   await look(page, 'setup');
   await click('button', 'Create service');
 
-  step('the test page is acknowledged on the phone, without a login');
+  step('operators');
+  await sees(page, 'Now Maria Keller');
+  await look(page, 'setup-operators');
+  await click('button', 'Save operators');
+
+  step('the test page is an alert of the service; it is acknowledged on the phone, without a login, and ends');
+  await sees(checklist, 'Pages now');
+  await look(page, 'setup-test');
   await click('button', 'Send test page');
-  await sees(page, 'Waiting for your acknowledgement');
-  await phone.goto((await ntfy.take((push) => JSON.stringify(push).includes('Test page'))).click);
-  await phone.getByRole('button').first().click();
-  await sees(page, 'Paging works');
+  await sees(page, 'Waiting for the acknowledgement');
+  await sees(page, 'Test alert triggered on Checkout');
+  await phone.goto((await ntfy.take((push) => JSON.stringify(push).includes('Test page from Maria Keller'))).click);
+  await click('button', 'Acknowledge', phone);
+  await sees(page, 'The page arrived, and the response to it came back');
+  await sees(page, 'Test alert resolved');
+  const { findings } = await server.call('ricardo', 'DoctorService/Diagnose');
+  assert.deepEqual(
+    findings.filter(({ check }) => check === 'DOCTOR_CHECK_OWNERS'),
+    [],
+  );
   await page.reload();
-  await sees(page, '6 of 6 steps done');
+  await sees(page, '8 of 8 steps done');
   await look(page, 'setup-done');
 
   step('an alert from monitoring is assigned to the person on call');
@@ -74,4 +95,5 @@ export async function firstPage(server) {
   await sees(page, 'Acknowledged by you');
   await sees(page, 'No triggered alerts');
   assert.doesNotMatch(await page.getByRole('region', { name: 'Paging readiness' }).innerText(), /Critical/);
+  return page;
 }

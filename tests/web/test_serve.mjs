@@ -73,6 +73,18 @@ try {
   await sees(visitor, 'Acknowledged by');
   assert.match(await cli('alert', 'show', alert, '--json'), /ACKNOWLEDGED/);
 
+  step('a test alert ends when it is acknowledged');
+  const test = await cli('alert', 'trigger', 'shop', 'Only a test', '--test', '-q');
+  await cli('alert', 'ack', test);
+  await until('the end of the test', async () => /STATE_RESOLVED/.test(await cli('alert', 'show', test, '--json')));
+
+  step('the admin has no other way to log in, and is warned before logging out');
+  await page.goto(new URL('/me', page.url()).href);
+  await page.getByRole('main').getByRole('button', { name: 'Log out', exact: true }).click();
+  await sees(page, 'You may not be able to log in again');
+  await page.getByRole('button', { name: 'Log out anyway' }).click();
+  await page.waitForURL(/\/login/);
+
   step('the status page opens at the printed address');
   await cli('site', 'create', 'status', 'https://status.example', '--display', 'Shop status');
   const preview = await printed(/http:\/\/status\S+/);

@@ -1,19 +1,21 @@
 <!-- The checklist from an empty server to a test page. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { PagerAction } from '$proto/alert_pb';
-  import { ActorKind } from '$proto/common_pb';
+  import { ActorKind, Role } from '$proto/common_pb';
   import { keep, recall } from '../api/store';
   import Icon from '../parts/Icon.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
+  import { resourceName } from '../shell/names.svelte';
   import { setup } from '../shell/Reminders.svelte';
   import { teamsLoaded } from '../shell/teams.svelte';
   import { me, people } from '../shell/who.svelte';
-  import { needsSetup } from './dashboard/findings';
+  import { findings, needsSetup } from './dashboard/findings';
   import Findings from './dashboard/Findings.svelte';
   import Contacts from './me/Contacts.svelte';
   import FirstService from './setup/FirstService.svelte';
+  import Identity from './setup/Identity.svelte';
+  import Operators from './setup/Operators.svelte';
   import { progress, testPage } from './setup/progress';
   import TestPage from './setup/TestPage.svelte';
 
@@ -22,7 +24,7 @@
     hint: string;
     result: string; // what was set up; empty until the step is done
     link?: [label: string, href: string];
-    form?: Snippet;
+    form?: Snippet<[Step]>;
     optional?: boolean;
   }
 
@@ -31,13 +33,32 @@
       .slice(0, 3)
       .map(({ name, displayName }) => displayName || name)
       .join(', ') + (items.length > 3 ? ' and more' : '');
-  const logged = (action: PagerAction) => !!$testPage.data?.lines.some(({ record }) => record?.action === action);
 
   const data = $derived($progress.data);
-  const passed = $derived(
-    (logged(PagerAction.SENT) || logged(PagerAction.DELIVERED)) && logged(PagerAction.ACKNOWLEDGED),
-  );
+  const passed = $derived(!!$testPage.data?.evidence);
+  const identity = $derived.by(() => {
+    const { user, email, emailSuspended } = data?.account ?? {};
+    return user?.displayName && email && !emailSuspended ? `${user.displayName}, ${email}` : '';
+  });
+
+  // "All admins" is the default, so the cluster does not record that choice. A test page shows that the step is past.
+  let operatorsChosen = $state(recall('setup operators', false));
+  const admins = $derived(names(people().filter(({ role, kind }) => role === Role.ADMIN && kind === ActorKind.USER)));
+  const noOperator = $derived(!!$findings.data?.all.some(({ code }) => code === 'OWNERS_UNREACHABLE'));
+  const operators = $derived.by(() => {
+    if (noOperator) return '';
+    if (data?.operatorPolicy) return `The escalation policy ${resourceName('policy', data.operatorPolicy)}`;
+    return operatorsChosen || $testPage.data ? `All admins: ${admins}` : '';
+  });
+
   const steps: Step[] = $derived([
+    {
+      title: 'Add your name and email',
+      hint: 'So that your team knows who invites them, and you can log in again.',
+      optional: true,
+      result: identity,
+      form: identityForm,
+    },
     {
       title: 'Connect a provider',
       hint: 'A provider delivers pages by push, SMS, phone call, email or chat. ntfy needs no account.',
@@ -71,9 +92,15 @@
       form: serviceForm,
     },
     {
+      title: 'Choose who is paged about Watchfire',
+      hint: 'These operators get the alerts about Watchfire itself, such as a lost server.',
+      result: operators,
+      form: operatorsForm,
+    },
+    {
       title: 'Send a test page',
-      hint: 'Respond on your phone to finish.',
-      result: passed ? 'Sent and acknowledged' : '',
+      hint: 'A real alert goes through your service and its policy. Acknowledge it on your phone to finish.',
+      result: passed ? 'The page arrived' : '',
       form: testForm,
     },
   ]);
@@ -83,21 +110,57 @@
   const done = $derived(steps.filter(finished).length);
   const current = $derived(steps.findIndex((step, i) => !finished(step) || i === steps.length - 1));
 
+  const nextSteps = $derived(
+    data?.services.length
+      ? ([
+          ['key', 'Connect your monitoring', `/integrations/new?service=${data.services[0].name}&next=/setup`],
+          ...(data.emailLogin
+            ? []
+            : [['mail', 'Add an email provider, for login links', '/providers/new?type=email&next=/setup'] as const]),
+          ['pulse', 'Create a probe', '/probes/new'],
+          ['globe', 'Publish a status page', '/status-page'],
+        ] as const)
+      : [],
+  );
+
   $effect(() => keep('setup skipped', skipped));
+  $effect(() => keep('setup operators', operatorsChosen));
   $effect(() => {
     if (passed) setup.active = false;
   });
 </script>
 
+{#snippet skipButton(step: Step)}
+  {#if step.optional && !finished(step)}
+    <button type="button" class="plain" onclick={() => skipped.push(step.title)}>Skip for now</button>
+  {/if}
+{/snippet}
+{#snippet identityForm(step: Step)}
+  <Identity account={data!.account}>{#snippet skip()}{@render skipButton(step)}{/snippet}</Identity>
+{/snippet}
 {#snippet contactForm()}<Contacts />{/snippet}
 {#snippet serviceForm()}
   {#if data?.services.length}<div class="actions"><a class="button" href="/services">View services</a></div>
   {:else}{#await teamsLoaded then}<FirstService schedule={data?.schedules.at(0)} />{/await}{/if}
 {/snippet}
-{#snippet testForm()}<TestPage contacts={data?.contacts ?? []} {passed} />{/snippet}
+{#snippet operatorsForm()}
+  <Operators
+    saved={data!.operatorPolicy}
+    suggested={data!.services.at(0)?.policy}
+    {admins}
+    unreachable={noOperator}
+    onsaved={() => (operatorsChosen = true)}
+  />
+{/snippet}
+{#snippet testForm()}
+  {#if data?.services.length}
+    {#key data.services[0].name}<TestPage service={data.services[0]} contacts={data.contacts} />{/key}
+  {:else}<p class="dim">Create a service first.</p>{/if}
+{/snippet}
 
 <main class="page">
-  <PageHead title="Set up Watchfire" text="Six steps to your first page.">
+  <PageHead title="Set up Watchfire" text="Eight steps to your first page.">
+    <a class="button" href="/settings/import" onclick={() => (setup.active = true)}>Import from another pager</a>
     {#if !passed}<a class="button plain" href="/" onclick={() => (setup.active = false)}>Finish later</a>{/if}
   </PageHead>
   <Problem text={$progress.error} />
@@ -124,7 +187,7 @@
                 <Icon name="down" class="dim" />
               </summary>
               <div class="body stack">
-                {@render step.form?.()}
+                {@render step.form?.(step)}
                 {#if step.link}
                   <div class="actions">
                     <a
@@ -134,12 +197,7 @@
                     >
                       {step.link[0]}
                     </a>
-                    {#if step.optional && !finished(step)}<button
-                        class="plain"
-                        onclick={() => skipped.push(step.title)}
-                      >
-                        Skip for now
-                      </button>{/if}
+                    {@render skipButton(step)}
                   </div>
                 {/if}
               </div>
@@ -148,11 +206,11 @@
         {/each}
       </section>
       <div class="stack">
-        {#if data.services.length}
+        {#if nextSteps.length}
           <section class="card">
             <header><h2>Next steps</h2></header>
             <ul class="list">
-              {#each [['key', 'Connect your monitoring', `/integrations/new?service=${data.services[0].name}&next=/setup`], ['pulse', 'Create a probe', '/probes/new'], ['globe', 'Publish a status page', '/status-page']] as const as [icon, label, href] (icon)}
+              {#each nextSteps as [icon, label, href] (icon)}
                 <li>
                   <span class="tile dim"><Icon name={icon} /></span><a class="row grow" {href}>
                     <b class="grow">{label}</b><Icon name="right" class="dim" />
@@ -162,7 +220,7 @@
             </ul>
           </section>
         {/if}
-        <Findings title="Before you go live" hide={needsSetup} />
+        <Findings title="Before you go live" show="all" hide={needsSetup} />
       </div>
     </div>
   {/if}

@@ -12,12 +12,15 @@
   import { teamOwnerField } from '../../forms/owner';
   import { defaultTeam } from '../../shell/teams.svelte';
   import { me } from '../../shell/who.svelte';
+  import { OWN_SERVICE } from './progress';
 
   const { schedule }: { schedule?: Schedule } = $props();
   const services = client(ServiceService);
   let policy = ''; // kept for a second attempt
 
   async function save({ name, displayName, manager, ownerTeam }: Service) {
+    if (name === OWN_SERVICE)
+      throw new FieldError('displayName', 'This name is reserved for alerts about Watchfire itself. Choose another.');
     const shared = { name, displayName, manager, ownerTeam };
     await services.createService({ service: shared, dryRun: true });
     const steps = [...(schedule ? [{ schedules: [schedule.name] }] : []), { users: [me.name] }];
@@ -34,10 +37,11 @@
     await services.createService({ service: { ...shared, policy } });
   }
 
+  const [nameField, idField] = nameFields('Checkout');
   const form = new Form<Service>({
     schema: ServiceSchema,
     draft: 'setup/service',
-    fields: [...nameFields('Checkout'), teamOwnerField],
+    fields: [nameField, { ...idField, kinds: ['service', 'policy'] }, teamOwnerField],
     initial: { ownerTeam: defaultTeam() },
     save,
   });

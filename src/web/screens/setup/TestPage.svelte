@@ -1,44 +1,64 @@
-<!-- Pages the viewer, and shows the delivery and the acknowledgement as they happen. -->
+<!-- Triggers a test alert on a service, and shows the delivery and the acknowledgement as they happen. -->
 <script lang="ts">
-  import { AlertService, AlertState, PagerAction, type ProofLine } from '$proto/alert_pb';
+  import { AlertService, AlertSeverity, AlertState, PagerAction, type ProofLine } from '$proto/alert_pb';
   import type { Contact } from '$proto/contact_pb';
   import { DoctorCheck } from '$proto/doctor_pb';
+  import type { Service } from '$proto/service_pb';
+  import { firstUnnotified, notNotifiedText } from '../../api/alert';
   import { client } from '../../api/client';
   import { moment, timeOfDay } from '../../api/time';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
-  import { me } from '../../shell/who.svelte';
+  import { resourceName } from '../../shell/names.svelte';
+  import { me, nameOf } from '../../shell/who.svelte';
   import { findings } from '../dashboard/findings';
-  import { TEST_SUMMARY, testPage } from './progress';
+  import { ARRIVAL_NOTE, TEST_SOURCE, testPage } from './progress';
+  import TestRoute from './TestRoute.svelte';
 
-  const { contacts, passed }: { contacts: Contact[]; passed: boolean } = $props();
+  const { service, contacts }: { service: Service; contacts: Contact[] } = $props();
   const alerts = client(AlertService),
     sending = new Sending();
-  const alert = $derived($testPage.data?.alert);
+  const signal = $derived({
+    summary: `Test page from ${nameOf(me.name)}`,
+    source: TEST_SOURCE,
+    severity: AlertSeverity.CRITICAL,
+    test: true,
+  });
+  let reachable = $state(false);
+  const test = $derived($testPage.data);
+  const waiting = $derived(test?.alert.state === AlertState.TRIGGERED);
   const advice = $derived(
-    $findings.data?.groups.some(({ finding }) => finding?.check === DoctorCheck.PUBLIC_URL)
-      ? 'A phone cannot open its link until the server has a public URL, so acknowledge here once it arrives.'
-      : 'Open the link in the message and choose “I am coming”.',
+    $findings.data?.all.some(({ check }) => check === DoctorCheck.PUBLIC_URL)
+      ? 'Its Acknowledge link opens only on the server’s machine until you set a public URL, so confirm here once it arrives.'
+      : 'Open the link in the message and choose Acknowledge.',
   );
 
   const send = () =>
     sending.run(async () => {
-      if (alert && alert.state !== AlertState.RESOLVED) await alerts.resolveAlert({ alertId: alert.id });
-      await alerts.callPeople({ targets: [`user:${me.name}`], why: TEST_SUMMARY });
+      if (test && test.alert.state !== AlertState.RESOLVED) await alerts.resolveAlert({ alertId: test.alert.id });
+      await alerts.triggerAlert({ service: service.name, signal });
+    });
+
+  const confirm = (alertId: string) =>
+    sending.run(async () => {
+      if (waiting) await alerts.acknowledgeAlert({ alertId });
+      await alerts.addAlertNote({ alertId, text: ARRIVAL_NOTE });
     });
 
   function describe({ record, description, fault }: ProofLine) {
-    const address = contacts.find(({ id }) => id === record?.contactId)?.address ?? 'you';
+    const recipient = contacts.find(({ id }) => id === record?.contactId)?.address ?? nameOf(record?.users[0] ?? '');
     switch (record?.action) {
       case PagerAction.TRIGGERED:
-        return 'Test page triggered';
+        return `Test alert triggered on ${resourceName('service', record.service)}`;
       case PagerAction.SENT:
-        return `Sent to ${address} through ${record.provider}`;
+        return `Sent to ${recipient} through ${resourceName('provider', record.provider)}`;
       case PagerAction.DELIVERED:
-        return `Delivered to ${address}`;
+        return `Delivered to ${recipient}`;
+      case PagerAction.RESOLVED:
+        return 'Test alert resolved';
       case PagerAction.ACKNOWLEDGED:
-        return 'Acknowledged';
+      case PagerAction.SUPPRESSED:
       case PagerAction.FAILED:
       case PagerAction.HELD:
         return description;
@@ -48,28 +68,36 @@
   }
 </script>
 
-<div role="status">
-  {#if passed}
+<TestRoute {service} {signal} bind:reachable />
+<div role="status" class={{ off: !test }}>
+  {#if test?.evidence}
     <div class="notice ok">
       <Icon name="check" />
-      <p><b>Paging works.</b> The page was sent and you acknowledged it.</p>
+      <p><b>Paging works.</b> {test.evidence}</p>
     </div>
-  {:else if alert?.state === AlertState.TRIGGERED}
+  {:else if test?.alert.state === AlertState.SILENCED}
+    <div class="notice warn">
+      <Icon name="mute" />
+      <p><b>The test alert is suppressed.</b> It pages nobody until that ends.</p>
+    </div>
+  {:else if test && waiting}
     <div class="notice">
       <Icon name="clock" />
-      <p><b>Waiting for your acknowledgement.</b> {advice}</p>
+      {#if test.sent}<p><b>Waiting for the acknowledgement.</b> The provider has accepted the page. {advice}</p>
+      {:else}<p><b>Nothing has been sent yet.</b> {notNotifiedText(firstUnnotified(test.alert, me.name))}</p>{/if}
     </div>
-  {:else}
-    <p>
-      {contacts.length
-        ? `The test follows your notification rules for ${contacts.map(({ address }) => address).join(', ')}.`
-        : 'Add a contact method first.'}
-    </p>
+  {:else if test}
+    <div class="notice warn">
+      <Icon name="warning" />
+      {#if test.sent}
+        <p><b>Did the page arrive?</b> The provider accepted it, but nobody responded from the message.</p>
+      {:else}<p><b>The test ended before a page was sent.</b> Send it again.</p>{/if}
+    </div>
   {/if}
 </div>
-{#if $testPage.data}
+{#if test}
   <ol class="log">
-    {#each $testPage.data.lines.filter(describe) as line (line.seq)}
+    {#each test.lines.filter(describe) as line (line.seq)}
       <li class={{ fire: line.fault || line.record?.action === PagerAction.FAILED }}>
         <time>{timeOfDay(moment(line.at), true)}</time><bdi>{describe(line)}</bdi>
       </li>
@@ -78,11 +106,14 @@
 {/if}
 <Problem text={sending.error || $testPage.error} />
 <div class="actions">
-  {#if passed}<a class="button go" href="/">Go to dashboard</a>{/if}
-  <button class={{ go: !alert }} disabled={!contacts.length} aria-disabled={sending.busy} onclick={send}>
-    <Icon name="send" />{alert ? 'Send again' : 'Send test page'}
+  {#if test?.evidence}<a class="button go" href="/">Go to dashboard</a>
+  {:else if test?.sent}
+    <button aria-disabled={sending.busy} onclick={() => confirm(test.alert.id)}><Icon name="check" />It arrived</button>
+  {/if}
+  <button class={{ go: !test }} disabled={!reachable} aria-disabled={sending.busy} onclick={send}>
+    <Icon name="send" />{test ? 'Send again' : 'Send test page'}
   </button>
-  {#if alert?.state === AlertState.TRIGGERED}
-    <button onclick={() => sending.run(() => alerts.acknowledgeAlert({ alertId: alert.id }))}>Acknowledge here</button>
-  {:else if !passed}<small>Only you are paged.</small>{/if}
+  {#if !test?.evidence}<small>
+      The test does not escalate. It ends when it is acknowledged, or after 15 minutes.
+    </small>{/if}
 </div>
