@@ -41,15 +41,6 @@ static const struct wf_phrase nouns[] = {
 static const struct wf_phrase keys[] = {
     {"*", "the integration key {1:integration!}"}, {"*", "an integration key"}, {0}};
 
-// Hold.cause.
-static const struct wf_phrase holds[] = {
-    {"the silence $", "the silence {1:silence}"},
-    {"the maintenance of $", "the maintenance of {1:service}"},
-    {"the wait before paging of $", "the wait before paging of {1:service}"},
-    {"$ of its dependency $", "{1} of its dependency {2:service}"},
-    {"$ of its group in $", "{1} of its group in {2:service}"},
-    {0}};
-
 // A note of an incident, after its author. Watchfire writes one when an alert is attached.
 static const struct wf_phrase notes[] = {
     {"ALT-$ of $ belongs to this: *", "attached ALT-{1} on {2:service}: {3:summary}"},
@@ -97,11 +88,16 @@ static const struct wf_phrase grants[] = {{"routing key of $", "integration key 
                                           {"$ of $", "{1:channel} of {2:user}"},
                                           {0}};
 
-const struct wf_phrase_list wf_resource_phrase_lists[] = {
-    {"where", where},       {"resources", resources},
-    {"services", services}, {"noun", nouns},
-    {"key", keys},          {"hold", holds},
-    {"note", notes},        {"effects", effects},
-    {"role", roles},        {"session", sessions},
-    {"which", which},       {"owned", owned},
-    {"resource", grants},   {0}};
+const struct wf_phrase_list wf_resource_phrase_lists[] = {{"where", where},
+                                                          {"resources", resources},
+                                                          {"services", services},
+                                                          {"noun", nouns},
+                                                          {"key", keys},
+                                                          {"note", notes},
+                                                          {"effects", effects},
+                                                          {"role", roles},
+                                                          {"session", sessions},
+                                                          {"which", which},
+                                                          {"owned", owned},
+                                                          {"resource", grants},
+                                                          {0}};
