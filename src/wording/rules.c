@@ -13,6 +13,7 @@
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
+#include "wording/times.h"
 
 enum {
     CAPTURES = 6,              // capture 0 is the @
@@ -111,8 +112,8 @@ static const char *kind_of(struct slice filter)
     return NULL;
 }
 
-// An unknown ID stays as it is.
-static void put_name(struct writer *w, const char *kind, struct slice value)
+// Without a display name, the ID stays as it is. If `needed`, nothing is written and the result is false.
+static bool put_name(struct writer *w, const char *kind, struct slice value, bool needed)
 {
     const struct wf_audience *to = w->to;
     char id[WF_USER_NAME_MAX + 1];
@@ -122,8 +123,11 @@ static void put_name(struct writer *w, const char *kind, struct slice value)
         shown = to->display_name(to->ctx, id);
     else if (fits && !is_user && to->resource_name)
         shown = to->resource_name(to->ctx, kind, id);
+    if (needed && (!shown || equals(value, shown)))
+        return false;
     value = shown ? slice_of(shown) : value;
     wf_buf_append(w->out, value.p, value.n);
+    return true;
 }
 
 static const struct wf_phrase *list_named(const struct wf_phrase_list *list, struct slice name)
@@ -152,14 +156,30 @@ static void put_time(struct writer *w, struct slice rfc3339)
     w->to->has_time = true;
 }
 
-static void put_filtered(struct writer *w, struct slice value, struct slice filter)
+// Turns it into "30 Dec".
+static void put_day(struct writer *w, struct slice rfc3339)
 {
+    char text[WF_RFC3339_SIZE];
+    wf_unix_ms at;
+    const char *day = copy(text, sizeof text, rfc3339) && wf_rfc3339_parse(text, &at) == WF_OK
+                          ? wf_describe_time(w->to, at, WF_TIME_DAY)
+                          : NULL;
+    struct slice shown = day ? slice_of(day) : rfc3339;
+    wf_buf_append(w->out, shown.p, shown.n);
+}
+
+static bool put_filtered(struct writer *w, struct slice value, struct slice filter)
+{
+    bool needed = filter.n > 0 && filter.p[filter.n - 1] == '!';
+    const char *kind = kind_of((struct slice){filter.p, filter.n - needed});
+    if (kind)
+        return put_name(w, kind, value, needed);
     if (filter.n == 0) {
         wf_buf_append(w->out, value.p, value.n);
-    } else if (kind_of(filter)) {
-        put_name(w, kind_of(filter), value);
     } else if (equals(filter, "time")) {
         put_time(w, value);
+    } else if (equals(filter, "day")) {
+        put_day(w, value);
     } else if (equals(filter, "lower")) {
         for (const char *c = value.p; c < value.p + value.n; c++)
             wf_buf_putc(w->out, (char)(*c >= 'A' && *c <= 'Z' ? *c - 'A' + 'a' : *c));
@@ -171,6 +191,7 @@ static void put_filtered(struct writer *w, struct slice value, struct slice filt
         if (!apply(w, list, value))
             wf_buf_append(w->out, value.p, value.n);
     }
+    return true;
 }
 
 // --- values --------------------------------------------------------------------------------------
@@ -251,6 +272,8 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
         (struct slice){name.p + condition, (mark ? (size_t)(mark - name.p) : name.n) - condition};
     if (equals(name, "actor"))
         return put_actor(w, captures[0]);
+    if (equals(name, "resource"))
+        name = slice_of(*field_text(w, slice_of("display_name"), buffer) ? "display_name" : "name");
     bool captured = *name.p >= '1' && *name.p < '0' + CAPTURES;
     struct slice value = captured ? captures[*name.p - '0'] : slice_of(field_text(w, name, buffer));
     if (value.n == 0)
@@ -260,7 +283,8 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
     size_t whole = value.n;
     if (!captured && whole > WF_FIELD_SHOWN)
         value.n = wf_utf8_valid_prefix(value.p, WF_FIELD_SHOWN);
-    put_filtered(w, value, argument);
+    if (!put_filtered(w, value, argument))
+        return false;
     wf_buf_puts(w->out, value.n < whole ? "…" : "");
     return true;
 }

@@ -92,10 +92,9 @@ await withCluster(async (cluster) => {
 
   step('the post-mortem is written and published');
   await press('Go to the post-mortem');
-  await sees(page, 'Three parts are missing');
-  await type('Apology', 'We are sorry.');
+  await sees(page, 'Still to write');
   await type('What happened', 'One region lost its storage.');
-  await type('Remedy', 'We run in three regions.');
+  await type('What we are changing', 'We run in three regions.');
   await press('Add action item');
   await type('Title', 'Move the API out of one region');
   await inDialog('Add');
@@ -105,12 +104,11 @@ await withCluster(async (cluster) => {
   await until('the ticked note', async () => (await read()).timeline.some(({ text }) => /went dark|from elsewhere/.test(text)));
   await look(page, 'review');
   await press('Publish');
-  await type('Type 1', '1');
   await inDialog('Publish');
-  await sees(page, 'Published to the company');
+  await sees(page, 'Published internally');
   const postmortem = await read();
   assert.deepEqual([postmortem.apology, postmortem.remedy, postmortem.actions[0].owner, postmortem.edited],
-    ['We are sorry.', 'We run in three regions.', 'blake', undefined]);
+    [undefined, 'We run in three regions.', 'blake', undefined]);
 
   step('an offer of command hides no alert');
   const { incident } = await cluster.call('ricardo', 'IncidentService/DeclareIncident', { title: 'Another' });
@@ -118,6 +116,6 @@ await withCluster(async (cluster) => {
   await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'All requests fail', severity: 'ALERT_SEVERITY_CRITICAL' } });
   await byKeys(page, 'link', 'Dashboard');
   await sees(page, 'offers you command');
-  await page.getByRole('button', { name: 'Acknowledge' }).click({ trial: true });
+  await page.getByRole('button', { name: 'Acknowledge my' }).click({ trial: true });
   await look(page, 'now-paged-and-offered');
 });
