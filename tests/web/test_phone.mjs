@@ -63,9 +63,10 @@ await withCluster(async (cluster) => {
   await sees(page, '2 of 3 regions');
   await page.getByText('· sending').waitFor({ state: 'detached' });
   assert.deepEqual((await notes()).sort(), ['Seen from elsewhere', 'Written while the region went dark']);
-  for (const text of await notes()) await until(text, async () => (await page.locator('.log').getByText(text).count()) === 1);
+  for (const text of await notes()) await until(text, async () => (await page.locator('#timeline').getByText(text).count()) === 1);
 
   step('a promise of a time is found while it is typed, and mended');
+  await page.keyboard.press('Escape'); // leaves the note's field
   await page.keyboard.press('p');
   await type('What customers read', 'Größere Störung: we restore databases. Everything will be back by 05:00. Thank you.');
   await sees(page, 'Promises a time.');
@@ -85,16 +86,15 @@ await withCluster(async (cluster) => {
   await press('Resolve');
   await inDialog('Resolve');
   await sees(page, 'The status page still shows this incident as open');
-  await press('Tell customers');
+  await press('Post status update');
   await press('Post to customers');
   await until('the last post', async () => (await events()).some(({ status }) => status?.kind === 'STATUS_KIND_RESOLVED'));
 
   step('the post-mortem is written and published');
   await press('Go to the post-mortem');
-  await sees(page, 'Three parts are missing');
-  await type('Apology', 'We are sorry.');
+  await sees(page, 'Still to write');
   await type('What happened', 'One region lost its storage.');
-  await type('Remedy', 'We run in three regions.');
+  await type('What we are changing', 'We run in three regions.');
   await press('Add action item');
   await type('Title', 'Move the API out of one region');
   await inDialog('Add');
@@ -104,12 +104,11 @@ await withCluster(async (cluster) => {
   await until('the ticked note', async () => (await read()).timeline.some(({ text }) => /went dark|from elsewhere/.test(text)));
   await look(page, 'review');
   await press('Publish');
-  await type('Type 1', '1');
   await inDialog('Publish');
-  await sees(page, 'Published to the company');
+  await sees(page, 'Published internally');
   const postmortem = await read();
   assert.deepEqual([postmortem.apology, postmortem.remedy, postmortem.actions[0].owner, postmortem.edited],
-    ['We are sorry.', 'We run in three regions.', 'blake', undefined]);
+    [undefined, 'We run in three regions.', 'blake', undefined]);
 
   step('an offer of command hides no alert');
   const { incident } = await cluster.call('ricardo', 'IncidentService/DeclareIncident', { title: 'Another' });
@@ -117,6 +116,6 @@ await withCluster(async (cluster) => {
   await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'All requests fail', severity: 'ALERT_SEVERITY_CRITICAL' } });
   await byKeys(page, 'link', 'Dashboard');
   await sees(page, 'offers you command');
-  await page.getByRole('button', { name: 'Acknowledge' }).click({ trial: true });
+  await page.getByRole('button', { name: 'Acknowledge my' }).click({ trial: true });
   await look(page, 'now-paged-and-offered');
 });

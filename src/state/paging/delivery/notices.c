@@ -82,7 +82,8 @@ static const char *names(struct wf_op *op, const Wf__Shift *s, const char *betwe
     return text;
 }
 
-void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text)
+static void tell_user(struct wf_op *op, const char *user, Wf__PageKind kind, const char *about,
+                      const char *text)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
     size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0;
@@ -90,8 +91,19 @@ void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, cons
     while (i < n && (all[i]->no_updates || wf_channel_of(all[i]->channel)->spoken))
         i++;
     if (i < n)
-        wf_outbox_notice(op, all[i], kind, "", text);
+        wf_outbox_notice(op, all[i], kind, about, text);
     op->work++;
+}
+
+void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text)
+{
+    tell_user(op, user, kind, "", text);
+}
+
+void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *schedule,
+                               const char *text)
+{
+    tell_user(op, user, WF__PAGE_KIND__ON_CALL, schedule, text);
 }
 
 void wf_notices_warn(struct wf_op *op, const char *user, const char *text)
@@ -102,6 +114,31 @@ void wf_notices_warn(struct wf_op *op, const char *user, const char *text)
     for (size_t i = 0; i < n; i++)
         if (!wf_channel_of(all[i]->channel)->spoken || ++calls == n)
             wf_outbox_notice(op, all[i], WF__PAGE_KIND__REMINDER, "", text);
+}
+
+static bool takes_assignments(const Wf__Contact *c)
+{
+    const struct wf_channel_info *channel = wf_channel_of(c->channel);
+
+    return !c->no_updates && !channel->spoken &&
+           (!channel->reply_codes || wf_contacts_have_rule(&c, 1, WF__URGENCY__LOW));
+}
+
+void wf_notices_assigned(struct wf_op *op, const char *user, const char *what)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    const Wf__Contact *to = NULL;
+
+    if (!wf_has_schema(op, WF_SCHEMA_4) || strcmp(user, op->actor->name) == 0)
+        return;
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all);
+    for (size_t i = 0; i < n && !to; i++)
+        to = wf_channel_of(all[i]->channel)->quiet ? all[i] : NULL;
+    for (size_t i = 0; i < n && !to; i++)
+        to = takes_assignments(all[i]) ? all[i] : NULL;
+    if (to)
+        wf_outbox_notice(op, to, WF__PAGE_KIND__REMINDER, "",
+                         wf_arena_printf(op->arena, "%s assigned you %s", op->actor->name, what));
 }
 
 static void tell(struct wf_op *op, const Wf__Shift *people, const char *text)
