@@ -17,7 +17,7 @@ struct page {
 
 static void put(struct page *p, const char *before, const char *text, size_t max, const char *after)
 {
-    wf_frame_put(p->out, before, text, max, after);
+    wf_standalone_put(p->out, before, text, max, after);
 }
 
 // The first button is the blue one.
@@ -56,14 +56,14 @@ static void put_notices(struct page *p)
     const struct wf_login_view *v = p->v;
 
     if (v->notice) {
-        wf_frame_notice(p->out, "fire", WF_ICON_INFO);
+        wf_standalone_notice(p->out, "fire", WF_ICON_INFO);
         put(p, "", v->notice, NOTICE, WF_NOTICE_END);
     } else if (!v->session && !v->link && (v->cause != WF_LOGIN_NO_CAUSE || v->next[1] != '\0')) {
-        wf_frame_notice(p->out, "you", WF_ICON_INFO);
+        wf_standalone_notice(p->out, "you", WF_ICON_INFO);
         wf_buf_printf(p->out, "%s" WF_NOTICE_END, causes[v->cause]);
     }
     if (v->no_quorum) {
-        wf_frame_notice(p->out, "warn", WF_ICON_INFO);
+        wf_standalone_notice(p->out, "warn", WF_ICON_INFO);
         wf_buf_puts(p->out,
                     "<b>No quorum at this server.</b> A new login needs one, so try another "
                     "server. A browser that is logged in, or has a certificate, can still "
@@ -91,7 +91,7 @@ static void put_buttons(struct page *p)
     if (v->oidc) {
         wf_buf_printf(p->out, "<a class=\"%s\"", look(p));
         put_href(p, "/login/oidc");
-        wf_frame_icon(p->out, WF_ICON_KEY);
+        wf_standalone_icon(p->out, WF_ICON_KEY);
         put(p, "<span>Continue with <bdi>",
             *v->oidc->display_name ? v->oidc->display_name : "single sign-on", NAME,
             "</bdi></span></a>\n");
@@ -113,7 +113,7 @@ static void put_email(struct page *p)
                   "type=\"email\" autocomplete=\"email\" placeholder=\"you@example.com\" required>"
                   "</label>\n<button class=\"%s\">",
                   look(p));
-    wf_frame_icon(p->out, WF_ICON_MAIL);
+    wf_standalone_icon(p->out, WF_ICON_MAIL);
     wf_buf_puts(p->out, "Email me a login link</button></form>\n");
 }
 
@@ -169,7 +169,7 @@ void wf_login_page(struct wf_buf *out, const struct wf_login_view *v)
 {
     struct page p = {out, v, false};
 
-    wf_frame_begin_centred(out, "Log in", "Log in to Watchfire", "On-call and incidents");
+    wf_standalone_begin_centred(out, "Log in", "Log in to Watchfire", "On-call and incidents");
     wf_buf_printf(out, "<div class=\"card stack%s\">", v->emailed ? " empty" : "");
     if (v->emailed)
         put_confirmation(&p);
@@ -179,5 +179,5 @@ void wf_login_page(struct wf_buf *out, const struct wf_login_view *v)
     if (!v->link)
         wf_buf_puts(out, "<small>Being paged? You can acknowledge from the link in your "
                          "notification, without logging in.</small>\n");
-    wf_frame_end(out);
+    wf_standalone_end(out);
 }

@@ -96,7 +96,7 @@ static size_t room(const struct page *p, size_t bytes)
 
 static void put(struct page *p, const char *before, const char *text, size_t max, const char *after)
 {
-    wf_frame_put(p->out, before, text ? text : "", room(p, max), after);
+    wf_standalone_put(p->out, before, text ? text : "", room(p, max), after);
 }
 
 static void put_time(struct page *p, const char *before, const Google__Protobuf__Timestamp *at)
@@ -107,7 +107,7 @@ static void put_time(struct page *p, const char *before, const Google__Protobuf_
 static void put_badge(struct page *p, const char *tone, enum wf_icon icon, const char *text)
 {
     wf_buf_printf(p->out, "<span class=\"badge %s\">", tone);
-    wf_frame_icon(p->out, icon);
+    wf_standalone_icon(p->out, icon);
     wf_buf_printf(p->out, "%s</span>", text);
 }
 
@@ -134,7 +134,7 @@ static void put_response(struct page *p)
     const Google__Protobuf__Timestamp *at = p->resolved      ? a->resolved_at
                                             : mine && p->you ? p->you->answered_at
                                                              : a->acknowledged_at;
-    wf_frame_notice(p->out, "ok", WF_ICON_CHECK);
+    wf_standalone_notice(p->out, "ok", WF_ICON_CHECK);
     if (mine)
         wf_buf_puts(p->out, p->resolved ? "<b>You resolved this" : "<b>You acknowledged");
     else
@@ -157,13 +157,13 @@ static void put_own_response(struct page *p)
     bool declined = answer == WF__ANSWER__ESCALATE;
 
     if (p->resolved) {
-        wf_frame_notice(p->out, "ok", WF_ICON_CHECK);
+        wf_standalone_notice(p->out, "ok", WF_ICON_CHECK);
         wf_buf_printf(p->out, "<b>%s</b> You need not respond." WF_NOTICE_END, ends[p->task]);
         return;
     }
     if (answer == WF__ANSWER__UNSPECIFIED)
         return;
-    wf_frame_notice(p->out, declined ? "" : "ok", declined ? WF_ICON_INFO : WF_ICON_CHECK);
+    wf_standalone_notice(p->out, declined ? "" : "ok", declined ? WF_ICON_INFO : WF_ICON_CHECK);
     put_time(p,
              declined                       ? "<b>You declined at "
              : answer == WF__ANSWER__SNOOZE ? "<b>You chose Later at "
@@ -177,8 +177,8 @@ static void put_own_response(struct page *p)
 static void put_notices(struct page *p)
 {
     if (p->v->notice && *p->v->notice) {
-        wf_frame_notice(p->out, p->v->warning ? "warn" : "you", WF_ICON_INFO);
-        wf_frame_put(p->out, "", p->v->notice, LINE, WF_NOTICE_END);
+        wf_standalone_notice(p->out, p->v->warning ? "warn" : "you", WF_ICON_INFO);
+        wf_standalone_put(p->out, "", p->v->notice, LINE, WF_NOTICE_END);
     }
     if (p->task != ALERTS)
         put_own_response(p);
@@ -345,11 +345,11 @@ static void put_health(struct page *p)
     wf_buf_puts(p->out, "<dl class=\"card body facts\">");
     for (size_t i = 0; i < p->b->n_health && p->out->len < end; i++) {
         const Wf__VitalReading *r = p->b->health[i];
-        wf_frame_put(p->out, "<dt>", r->display_name, WORD, "");
+        wf_standalone_put(p->out, "<dt>", r->display_name, WORD, "");
         wf_buf_printf(p->out, "<dd class=\"%s\">", levels[r->level][0]);
         if (r->level != WF__VITAL_LEVEL__UNKNOWN) {
-            wf_frame_put(p->out, "", r->value, WORD, *r->unit ? " " : "");
-            wf_frame_put(p->out, "", r->unit, WORD, ", ");
+            wf_standalone_put(p->out, "", r->value, WORD, *r->unit ? " " : "");
+            wf_standalone_put(p->out, "", r->unit, WORD, ", ");
         }
         wf_buf_puts(p->out, levels[r->level][1]);
     }
@@ -447,7 +447,7 @@ static void open_console_link(struct page *p, const char *classes)
     wf_buf_printf(p->out, "<a class=\"button %s\" href=\"", classes);
     wf_markup_text(p->out, p->v->console ? p->v->console : "", LINE);
     if (p->many)
-        wf_frame_put(p->out, "/alerts?assignee=", p->page->user, WF_USER_NAME_MAX, "\">");
+        wf_standalone_put(p->out, "/alerts?assignee=", p->page->user, WF_USER_NAME_MAX, "\">");
     else if (!*p->alert->service && *p->alert->incident_id)
         put(p, "/i/", p->alert->incident_id, NAME, "\">");
     else
@@ -489,8 +489,8 @@ static void put_actions(struct page *p)
     wf_buf_puts(p->out, "<div class=\"actions\">");
     // Self-monitoring names a runbook that each node serves.
     if (g_regex_match_simple("^docs/runbooks/[a-zA-Z-]{1,100}\\.md$", s->runbook_text, 0, 0))
-        wf_frame_put(p->out, "<a class=\"button compact\" href=\"/", s->runbook_text, LINE,
-                     "\">Runbook</a>\n");
+        wf_standalone_put(p->out, "<a class=\"button compact\" href=\"/", s->runbook_text, LINE,
+                          "\">Runbook</a>\n");
     else
         put_link(p, wf_text_or(s->runbook_url, d->service ? d->service->runbook_url : ""),
                  2 * ADDRESS, "Runbook");
@@ -502,7 +502,7 @@ static void put_actions(struct page *p)
     if (p->task != DUTY || !can_respond(p)) {
         open_console_link(p, "compact plain end");
         wf_buf_puts(p->out, "Open in console");
-        wf_frame_icon(p->out, WF_ICON_OUT);
+        wf_standalone_icon(p->out, WF_ICON_OUT);
         wf_buf_puts(p->out, "</a>");
     }
     wf_buf_puts(p->out, "</div>\n");
@@ -541,7 +541,7 @@ static void put_duty_buttons(struct page *p)
     const Google__Protobuf__Timestamp *deadline = deadline_of(p);
 
     if (deadline) {
-        wf_frame_notice(p->out, "you", WF_ICON_CLOCK);
+        wf_standalone_notice(p->out, "you", WF_ICON_CLOCK);
         wf_reader_time_and_distance(p->out,
                                     kind == WF__ALERT_KIND__HANDOFF ? "The offer expires at "
                                                                     : "The takeover happens at ",
@@ -567,7 +567,7 @@ static void put_escalation(struct page *p)
                       b->n_uncovered, b->more_uncovered ? "+" : "", b->n_uncovered > 1 ? "s" : "");
     if (!p->alert->escalates_at)
         return;
-    wf_frame_notice(p->out, "fire", WF_ICON_CLOCK);
+    wf_standalone_notice(p->out, "fire", WF_ICON_CLOCK);
     put(p, b->next ? "Escalates to " : "Escalates", b->next, NAME, "");
     wf_reader_time_and_distance(p->out, " at ", &p->v->clock,
                                 wf_timestamp_ms(p->alert->escalates_at));
@@ -582,7 +582,7 @@ static void put_escalate(struct page *p, bool plain)
         return;
     open_button(p, "escalate", plain ? "plain" : "");
     if (!plain)
-        wf_frame_icon(p->out, WF_ICON_UP);
+        wf_standalone_icon(p->out, WF_ICON_UP);
     put(p, next ? "Escalate to " : "Escalate", next, NAME, p->many ? " all" : "");
     wf_buf_puts(p->out, plain ? " now</button>" : "</button>");
 }
@@ -599,7 +599,7 @@ static void put_buttons(struct page *p)
         put_escalation(p);
     if (asks) {
         open_button(p, "ack", "go huge");
-        wf_frame_icon(p->out, WF_ICON_CHECK);
+        wf_standalone_icon(p->out, WF_ICON_CHECK);
         wf_buf_printf(p->out, "%s</button>\n",
                       p->task == REQUEST ? "Accept"
                       : p->many          ? "Acknowledge all"
@@ -613,7 +613,7 @@ static void put_buttons(struct page *p)
         put_escalate(p, asks && !taken);
         if (taken && is_unused(p, "resolve")) {
             open_button(p, "resolve", "");
-            wf_frame_icon(p->out, WF_ICON_CHECK);
+            wf_standalone_icon(p->out, WF_ICON_CHECK);
             wf_buf_puts(p->out, p->many ? "Resolve all</button>" : "Resolve</button>");
         }
     }
@@ -622,8 +622,8 @@ static void put_buttons(struct page *p)
 
 static void put_page(struct page *p)
 {
-    wf_frame_begin_link(p->out, wf_alert_title(p->alert), p->v->tapped ? "solo tapped" : "solo",
-                        p->b->reader, false);
+    wf_standalone_begin_link(p->out, wf_alert_title(p->alert),
+                             p->v->tapped ? "solo tapped" : "solo", p->b->reader, false);
     put_notices(p);
     put_heading(p);
     put_facts(p);
@@ -638,7 +638,7 @@ static void put_page(struct page *p)
     else if (can_respond(p))
         put_buttons(p);
     wf_buf_puts(p->out, "</form>\n");
-    wf_frame_end(p->out);
+    wf_standalone_end(p->out);
 }
 
 void wf_link_page(struct wf_buf *out, const struct wf_link_view *v)

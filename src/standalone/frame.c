@@ -24,15 +24,15 @@ static const char logo[] =
 static const char style[] = WF_CSS_BASE WF_CSS_STANDALONE;
 static const char prose_style[] = WF_CSS_PROSE;
 
-void wf_frame_put(struct wf_buf *out, const char *before, const char *text, size_t max,
-                  const char *after)
+void wf_standalone_put(struct wf_buf *out, const char *before, const char *text, size_t max,
+                       const char *after)
 {
     wf_buf_puts(out, before);
     wf_markup_text(out, text, max);
     wf_buf_puts(out, after);
 }
 
-void wf_frame_icon(struct wf_buf *out, enum wf_icon icon)
+void wf_standalone_icon(struct wf_buf *out, enum wf_icon icon)
 {
     static const char *const paths[] = {
         [WF_ICON_BELL] = "M2.5 11.5h11L12 9V6a4 4 0 00-8 0v3zM6.5 14h3",
@@ -51,17 +51,17 @@ void wf_frame_icon(struct wf_buf *out, enum wf_icon icon)
         paths[icon]);
 }
 
-void wf_frame_notice(struct wf_buf *out, const char *tone, enum wf_icon icon)
+void wf_standalone_notice(struct wf_buf *out, const char *tone, enum wf_icon icon)
 {
     wf_buf_printf(out, "<div class=\"notice %s\" role=\"status\">", tone);
-    wf_frame_icon(out, icon);
+    wf_standalone_icon(out, icon);
     wf_buf_puts(out, "<p>");
 }
 
 // The inline icon keeps the browser from asking for /favicon.ico.
 static void put_head(struct wf_buf *out, const char *title, bool prose)
 {
-    wf_frame_put(
+    wf_standalone_put(
         out,
         "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\">"
         "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1,"
@@ -74,45 +74,45 @@ static void put_head(struct wf_buf *out, const char *title, bool prose)
         wf_buf_printf(out, "<style>%s</style>\n", prose_style);
 }
 
-void wf_frame_begin_link(struct wf_buf *out, const char *title, const char *classes,
-                         const char *reader, bool prose)
+void wf_standalone_begin_link(struct wf_buf *out, const char *title, const char *classes,
+                              const char *reader, bool prose)
 {
     put_head(out, title, prose);
     wf_buf_printf(out,
                   "<body class=\"%s\"><header class=\"row\"><b class=\"brand\">%sWatchfire</b>",
                   classes, logo);
     if (reader)
-        wf_frame_put(out, "<small class=\"end\">For <bdi>", reader, READER, "</bdi></small>");
+        wf_standalone_put(out, "<small class=\"end\">For <bdi>", reader, READER, "</bdi></small>");
     wf_buf_puts(out, "</header><main>\n");
 }
 
-void wf_frame_begin_centred(struct wf_buf *out, const char *title, const char *heading,
-                            const char *subheading)
+void wf_standalone_begin_centred(struct wf_buf *out, const char *title, const char *heading,
+                                 const char *subheading)
 {
     put_head(out, title, false);
     wf_buf_printf(out, "<body><main class=\"login stack\"><header>%s", logo);
-    wf_frame_put(out, "<h1>", heading, TITLE, "</h1>");
+    wf_standalone_put(out, "<h1>", heading, TITLE, "</h1>");
     if (subheading)
-        wf_frame_put(out, "<p class=\"dim\">", subheading, TITLE, "</p>");
+        wf_standalone_put(out, "<p class=\"dim\">", subheading, TITLE, "</p>");
     wf_buf_puts(out, "</header>\n");
 }
 
-void wf_frame_end(struct wf_buf *out)
+void wf_standalone_end(struct wf_buf *out)
 {
     wf_buf_puts(out, "</main></body></html>\n");
 }
 
-void wf_frame_message(struct wf_buf *out, const char *heading, const char *text, const char *url,
-                      const char *button)
+void wf_standalone_message(struct wf_buf *out, const char *heading, const char *text,
+                           const char *url, const char *button)
 {
-    wf_frame_begin_centred(out, heading, heading, NULL);
-    wf_frame_put(out, "<div class=\"card stack empty\"><p>", text, TEXT, "</p>\n");
+    wf_standalone_begin_centred(out, heading, heading, NULL);
+    wf_standalone_put(out, "<div class=\"card stack empty\"><p>", text, TEXT, "</p>\n");
     if (url) {
-        wf_frame_put(out, "<a class=\"button go\" href=\"", url, SIZE_MAX, "\">");
-        wf_frame_put(out, "", button, TITLE, "</a>\n");
+        wf_standalone_put(out, "<a class=\"button go\" href=\"", url, SIZE_MAX, "\">");
+        wf_standalone_put(out, "", button, TITLE, "</a>\n");
     }
     wf_buf_puts(out, "</div>\n");
-    wf_frame_end(out);
+    wf_standalone_end(out);
 }
 
 static void put_source(struct wf_buf *out, const char *css)
@@ -125,7 +125,7 @@ static void put_source(struct wf_buf *out, const char *css)
 }
 
 // After a redirect from the console, Chromium may load the console's icon under this policy.
-void wf_frame_policy(struct wf_buf *out)
+void wf_standalone_policy(struct wf_buf *out)
 {
     wf_buf_puts(out, "default-src 'none'; style-src");
     put_source(out, style);

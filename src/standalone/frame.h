@@ -21,27 +21,27 @@ enum wf_icon {
 
 // The first bytes of a page behind a link, up to the inside of <main>. classes are the body's: "solo",
 // and others. The header names the reader, unless that is NULL. prose adds the styles for Markdown.
-void wf_frame_begin_link(struct wf_buf *out, const char *title, const char *classes,
-                         const char *reader, bool prose);
+void wf_standalone_begin_link(struct wf_buf *out, const char *title, const char *classes,
+                              const char *reader, bool prose);
 // The first bytes of a centred page, up to the end of its logo and heading. subheading may be NULL.
-void wf_frame_begin_centred(struct wf_buf *out, const char *title, const char *heading,
-                            const char *subheading);
+void wf_standalone_begin_centred(struct wf_buf *out, const char *title, const char *heading,
+                                 const char *subheading);
 // Ends either kind of page.
-void wf_frame_end(struct wf_buf *out);
+void wf_standalone_end(struct wf_buf *out);
 
 // Appends a whole page that only says something. url may be NULL; otherwise a button leads there.
-void wf_frame_message(struct wf_buf *out, const char *heading, const char *text, const char *url,
-                      const char *button);
+void wf_standalone_message(struct wf_buf *out, const char *heading, const char *text,
+                           const char *url, const char *button);
 
 // Appends the Content-Security-Policy of all these pages.
-void wf_frame_policy(struct wf_buf *out);
+void wf_standalone_policy(struct wf_buf *out);
 
 // Appends markup, then text that is escaped and cut to max bytes, then markup again.
-void wf_frame_put(struct wf_buf *out, const char *before, const char *text, size_t max,
-                  const char *after);
-void wf_frame_icon(struct wf_buf *out, enum wf_icon icon);
+void wf_standalone_put(struct wf_buf *out, const char *before, const char *text, size_t max,
+                       const char *after);
+void wf_standalone_icon(struct wf_buf *out, enum wf_icon icon);
 // Opens a notice and its paragraph. tone is "ok", "warn", "fire", "you" or "".
-void wf_frame_notice(struct wf_buf *out, const char *tone, enum wf_icon icon);
+void wf_standalone_notice(struct wf_buf *out, const char *tone, enum wf_icon icon);
 #define WF_NOTICE_END "</p></div>\n"
 
 #endif

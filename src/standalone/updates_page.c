@@ -28,8 +28,8 @@ static void put_heading(struct wf_buf *out, const Wf__Incident *inc)
                   : severe ? "fire"
                            : "warn",
                   state);
-    wf_frame_put(out, "<small>", inc->id, SIZE_MAX, "</small></div>\n");
-    wf_frame_put(out, "<h1 class=\"large\">", inc->title, SIZE_MAX, "</h1>\n");
+    wf_standalone_put(out, "<small>", inc->id, SIZE_MAX, "</small></div>\n");
+    wf_standalone_put(out, "<h1 class=\"large\">", inc->title, SIZE_MAX, "</h1>\n");
 }
 
 static void put_facts(struct wf_buf *out, const struct wf_incident_updates *u,
@@ -38,8 +38,8 @@ static void put_facts(struct wf_buf *out, const struct wf_incident_updates *u,
     const Wf__Incident *inc = u->incident;
     wf_unix_ms next = wf_timestamp_ms(inc->next_sitrep_due_at);
 
-    wf_frame_put(out, "<dl class=\"card body facts\"><dt>Commander<dd>",
-                 wf_text_or(u->commander, "Nobody"), SIZE_MAX, "");
+    wf_standalone_put(out, "<dl class=\"card body facts\"><dt>Commander<dd>",
+                      wf_text_or(u->commander, "Nobody"), SIZE_MAX, "");
     wf_reader_time_and_distance(out, "<dt>Declared<dd>", clock, wf_timestamp_ms(inc->declared_at));
     if (inc->resolved_at)
         wf_reader_time_and_distance(out, *inc->duplicate_of ? "<dt>Merged<dd>" : "<dt>Resolved<dd>",
@@ -56,11 +56,11 @@ static void put_postmortem(struct wf_buf *out, const Wf__Event *e)
 {
     if (e->what_case != WF__EVENT__WHAT_POSTMORTEM)
         return;
-    wf_frame_notice(out, "you", WF_ICON_INFO);
+    wf_standalone_notice(out, "you", WF_ICON_INFO);
     wf_buf_puts(out, "<b>The post-mortem is published.</b>");
     if (wf_is_web_url(e->postmortem->url))
-        wf_frame_put(out, " <a rel=\"noreferrer\" href=\"", e->postmortem->url, SIZE_MAX,
-                     "\">Read the public version</a>");
+        wf_standalone_put(out, " <a rel=\"noreferrer\" href=\"", e->postmortem->url, SIZE_MAX,
+                          "\">Read the public version</a>");
     wf_buf_puts(out, WF_NOTICE_END);
 }
 
@@ -88,17 +88,17 @@ void wf_updates_page(struct wf_buf *out, const struct wf_incident_updates *u,
 {
     const Wf__Incident *inc = u->incident;
 
-    wf_frame_begin_link(out, inc->title, "solo wide", NULL, true);
+    wf_standalone_begin_link(out, inc->title, "solo wide", NULL, true);
     if (stale) {
-        wf_frame_notice(out, "warn", WF_ICON_INFO);
+        wf_standalone_notice(out, "warn", WF_ICON_INFO);
         wf_buf_puts(out, "<b>This page may be out of date.</b> Reload it in a few minutes.");
         wf_buf_puts(out, WF_NOTICE_END);
     }
     put_heading(out, inc);
     if (inc->resolved_at && *inc->duplicate_of) {
-        wf_frame_notice(out, "you", WF_ICON_INFO);
-        wf_frame_put(out, "The response continues as ", inc->duplicate_of, SIZE_MAX,
-                     "." WF_NOTICE_END);
+        wf_standalone_notice(out, "you", WF_ICON_INFO);
+        wf_standalone_put(out, "The response continues as ", inc->duplicate_of, SIZE_MAX,
+                          "." WF_NOTICE_END);
     }
     put_postmortem(out, u->event);
     put_facts(out, u, clock);
@@ -112,5 +112,5 @@ void wf_updates_page(struct wf_buf *out, const struct wf_incident_updates *u,
     wf_reader_time(out, "<small>Anybody with this link can read this page, until ", clock,
                    expires_at);
     wf_buf_puts(out, ". Reload it to see new sitreps.</small>\n");
-    wf_frame_end(out);
+    wf_standalone_end(out);
 }

@@ -143,9 +143,9 @@ static const char *console_url(struct wf_visit *v)
 static int put_message(struct wf_visit *v, int status, const char *heading, const char *text)
 {
     const char *console = console_url(v);
-    wf_frame_message(&v->api->scratch, heading, text,
-                     wf_arena_printf(v->arena, "%s/alerts", console ? console : ""),
-                     "Open the console");
+    wf_standalone_message(&v->api->scratch, heading, text,
+                          wf_arena_printf(v->arena, "%s/alerts", console ? console : ""),
+                          "Open the console");
     return status;
 }
 
@@ -156,15 +156,16 @@ static int put_failure(struct wf_visit *v, const struct wf_err *err)
                            "Use the link in a newer notification, or the console.");
     // Whoever has no valid link is not told where the console is.
     if (err->code == WF_NOT_FOUND) {
-        wf_frame_message(&v->api->scratch, "This link is not known",
-                         "A part of it may be missing. Open it from the message again.", NULL,
-                         NULL);
+        wf_standalone_message(&v->api->scratch, "This link is not known",
+                              "A part of it may be missing. Open it from the message again.", NULL,
+                              NULL);
         return 404;
     }
-    wf_frame_message(&v->api->scratch, "Try again",
-                     "This server cannot check the link yet. Reload the page in a few seconds, or "
-                     "use the console.",
-                     NULL, NULL);
+    wf_standalone_message(
+        &v->api->scratch, "Try again",
+        "This server cannot check the link yet. Reload the page in a few seconds, or "
+        "use the console.",
+        NULL, NULL);
     return 503;
 }
 

@@ -37,7 +37,7 @@ void wf_on_console_elsewhere(void *api, struct wf_request *r, const char *const 
                         origin);
     struct wf_buf *out = &((struct wf_api *)api)->scratch;
     wf_buf_reset(out);
-    wf_frame_message(out, "Watchfire", text, url, "Open the console");
+    wf_standalone_message(out, "Watchfire", text, url, "Open the console");
     wf_standalone_reply(api, r, 200, "no-referrer");
 }
 

@@ -7,7 +7,7 @@
 void wf_standalone_reply(struct wf_api *api, struct wf_request *r, int status, const char *referrer)
 {
     WF_SCOPED_BUF(policy, 512);
-    wf_frame_policy(&policy);
+    wf_standalone_policy(&policy);
     const char *text = wf_buf_cstr(&policy);
 
     wf_request_set_header(r, "content-security-policy", text ? text : "default-src 'none'");

@@ -112,7 +112,7 @@ static int put_failure(struct wf_buf *out, int rc)
 
     while (pages[i].code != rc && pages[i].code != WF_UNAVAILABLE)
         i++;
-    wf_frame_message(out, pages[i].heading, pages[i].text, NULL, NULL);
+    wf_standalone_message(out, pages[i].heading, pages[i].text, NULL, NULL);
     return pages[i].status;
 }
 
