@@ -28,7 +28,19 @@ await withServer(async (server) => {
 
   step('an update in Markdown stands above components with different states');
   const id = await cli('incident', 'declare', 'Internal', '--severity', 'sev1', '--group', 'Card payments', '-q');
-  await cli('status', 'post', id, 'issue', '--degraded', 'Checkout', 'Pay by **bank transfer**.');
+  await page.goto(`/incidents/${id}`);
+  await page.getByRole('button', { name: /^Status update/ }).click();
+  await page.getByRole('checkbox', { name: 'Checkout' }).check();
+  await page.getByLabel('State of Checkout').selectOption('Degraded performance');
+  await page.getByLabel('Kind').selectOption('Identified');
+  await page.getByLabel('What customers read').fill('Pay by **bank transfer**.');
+  await look(page, 'site-post');
+  await page.getByRole('button', { name: 'Preview' }).click();
+  await page.frameLocator('iframe').locator('strong', { hasText: 'bank transfer' }).waitFor();
+  await page.frameLocator('iframe').getByText('Degraded performance').waitFor();
+  await look(page, 'site-preview');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Post to customers' }).click();
   await shows('/', 'Pay by bank transfer.');
   assert.deepEqual(await customer.locator('.component > .state').allInnerTexts(), [
     'Partial outage',

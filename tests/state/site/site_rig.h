@@ -24,7 +24,7 @@
 static struct wf_site_facts facts;
 
 // Asserts the stories, newest first: "2 level 4 'Title' Prod: Identified Investigating | 1 ...".
-static void shown(const char *wanted)
+static inline void shown(const char *wanted)
 {
     WF_SCOPED_BUF(b, 4096);
 
@@ -44,7 +44,7 @@ static void shown(const char *wanted)
 
 #define AUTO ",'auto_post':['service=web'],'auto_groups':['Prod']"
 
-static void open_to_subscribers(void)
+static inline void open_to_subscribers(void)
 {
     ok("ada", "create_provider",
        "'provider':{'name':'mail','channel':'CHANNEL_EMAIL','url':'smtp://"

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/version.h"
 #include "site_rig.h"
 
 static void only_an_admin_switches_the_one_site_on(void **state)
@@ -25,42 +24,6 @@ static void only_an_admin_switches_the_one_site_on(void **state)
     assert_int_not_equal(wf_state_site_version(rig.w.r), 0);
     assert_int_equal(ask("ada", "create_site", "'site':{'name':'t','url':'https://t'}"),
                      WF_ALREADY_EXISTS);
-}
-
-static int set_site(const char *field, const char *value)
-{
-    return ask("ada", "update_site", "'site':{'name':'s','%s':'%s'},'update_mask':'%s'", field,
-               value, strcmp(field, "url") == 0 ? "url" : "supportUrl");
-}
-
-static void only_the_local_preview_has_a_plain_http_url(void **state)
-{
-    (void)state;
-    SITE("");
-    assert_int_equal(set_site("url", "http://status.localhost:8411"), WF_OK);
-    assert_int_equal(set_site("url", "http://status.localhost.example.net"), WF_INVALID_ARGUMENT);
-    assert_int_equal(set_site("url", "http://status.localhost:1@example.net"), WF_INVALID_ARGUMENT);
-}
-
-static void before_the_upgrade_the_url_is_https(void **state)
-{
-    (void)state;
-    world_schema = 3;
-    rig_open(NULL);
-    world_schema = WF_SCHEMA_VERSION;
-    SITE("");
-    assert_int_equal(set_site("url", "http://status.localhost:8411"), WF_INVALID_ARGUMENT);
-    rig_close(NULL);
-}
-
-static void the_support_link_is_a_web_or_email_address(void **state)
-{
-    (void)state;
-    SITE("");
-    assert_int_equal(set_site("support_url", "https://example.net/help?a=b"), WF_OK);
-    assert_int_equal(set_site("support_url", "mailto:help@example.net"), WF_OK);
-    assert_int_equal(set_site("support_url", "javascript:void(0)"), WF_INVALID_ARGUMENT);
-    assert_int_equal(set_site("support_url", "https://"), WF_INVALID_ARGUMENT);
 }
 
 static void the_site_has_only_what_was_posted(void **state)
@@ -767,9 +730,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(only_an_admin_switches_the_one_site_on),
-        PAGING_TEST(only_the_local_preview_has_a_plain_http_url),
-        cmocka_unit_test(before_the_upgrade_the_url_is_https),
-        PAGING_TEST(the_support_link_is_a_web_or_email_address),
         PAGING_TEST(the_site_has_only_what_was_posted),
         PAGING_TEST(a_duplicate_does_not_stay_open),
         PAGING_TEST(a_duplicate_takes_no_post),
