@@ -5,7 +5,7 @@ import { PHONE, look, step, withServer } from './harness.mjs';
 import { mailbox } from './mailbox.mjs';
 import { assertPlain } from './plain_text.mjs';
 
-const IDS = ['checkout-api', 'platform-24-7', 'all-staff', 'mail-relay', 'dana', 'blake', 'ricardo'];
+const IDS = ['checkout-api', 'platform-24-7', 'all-staff', 'mail-relay', 'dana', 'blake', 'priya', 'ricardo'];
 const inDays = (n, time = '12:00') => `${new Date(Date.now() + n * 86_400_000).toISOString().slice(0, 10)}T${time}`;
 
 async function test(server) {
@@ -43,6 +43,7 @@ async function test(server) {
   for (const [name, displayName, timeZone] of [
     ['dana', 'Dana Nováková', 'Asia/Tokyo'],
     ['blake', 'Blake Turner', 'Asia/Kolkata'],
+    ['priya', 'Priya Nair', 'Asia/Kolkata'],
   ]) {
     await server.addUser(name, 'commander', displayName);
     await call('UserService/UpdateUser', { user: { name, timeZone }, updateMask: 'timeZone' });
@@ -150,8 +151,8 @@ async function test(server) {
     /^https:\/\/status.example.org\/incidents\//,
     /Unsubscribe: /,
   );
-  await call('AlertService/CallPeople', { incidentId, targets: ['blake'], why: 'We need the gateway team' }, 'dana');
-  await arrives('request', 'blake', /^Please join INC-1: We need/, /\/a\//, /requested by Dana Nováková/);
+  await call('AlertService/CallPeople', { incidentId, targets: ['priya'], why: 'We need the gateway team' }, 'dana');
+  await arrives('request', 'priya', /^Please join INC-1: We need/, /\/a\//, /requested by Dana Nováková/);
 
   step('a handoff is no critical alert');
   await call('IncidentService/OfferRole', { incidentId, role: 'INCIDENT_ROLE_COMMANDER', to: 'blake' }, 'dana');
@@ -169,6 +170,28 @@ async function test(server) {
     ['Handoff', 'Responder request'],
   );
   assert.match(alerts[0].signal.summary, /watchfire ic accept/); // as released
+
+  step('the post-mortem');
+  await call('IncidentService/ChangeIncidentState', { incidentId, to: 'INCIDENT_STATE_RESOLVED' }, 'dana');
+  await arrives('incident-resolved', 'staff', /^SEV2 resolved: Card/, /\/u\//, /State: Resolved/);
+  const parts = {
+    whatHappened: '## Root cause\nOur **only gateway** was overloaded.',
+    remedy: '- Add a second gateway\n- Alert on its latency',
+    apology: 'We are sorry that you could not pay by card.',
+    publicWhatHappened: 'Our payment gateway was overloaded for 40 minutes.',
+    publicRemedy: 'We are adding a **second gateway**.',
+  };
+  await call('PostmortemService/UpdatePostmortem', { postmortem: { incidentId, ...parts }, updateMask: Object.keys(parts).join() }, 'dana');
+  const action = { title: 'Order a second gateway', owner: 'blake', dueAt: period.endsAt };
+  await call('PostmortemService/AddAction', { incidentId, action }, 'dana');
+  await arrives('action', 'blake', /^Action item for you: Order/, /\/i\/INC-1\/review$/, /Due: \d+ \w{3}/);
+  await call('PostmortemService/PublishPostmortem', { incidentId, version: 'POSTMORTEM_VERSION_INTERNAL' }, 'dana');
+  await arrives('postmortem', 'staff', /^Post-mortem: Card/, /\/i\/INC-1\/review$/, /only gateway/, /do not forward/);
+  await call('PostmortemService/PublishPostmortem', { incidentId, version: 'POSTMORTEM_VERSION_PUBLIC' }, 'dana');
+  for (const to of ['staff', 'ann']) {
+    const { text } = await arrives(`public-postmortem-${to}`, to, /post-mortem: Card/i, /^https:\/\/status\./, /We are sorry/);
+    assert.doesNotMatch(text, /only gateway/);
+  }
   assert.deepEqual(fetched, []);
 }
 

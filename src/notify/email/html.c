@@ -247,7 +247,8 @@ const char *wf_email_html(struct wf_arena *a, const struct wf_email *e)
             "<meta name=\"color-scheme\" content=\"light dark\">");
     wrap(&h, "<title>", wf_email_subject(a, e), "</title>");
     put(&h, style);
-    put(&h, "</head>\n<body class=\"canvas\" style=\"margin:0;background:{wash}\">");
+    put(&h,
+        "</head>\n<body class=\"canvas\" style=\"margin:0;background:{wash}\"><div role=\"main\">");
     wrap(&h, "<div style=\"display:none\">", e->lead, "</div>"); // the inbox's preview
     put(&h, TABLE "class=\"canvas\" style=\"background:{wash}\"><tr>"
                   "<td align=\"center\" style=\"padding:16px\">" TABLE "style=\"text-align:left;");
@@ -258,6 +259,6 @@ const char *wf_email_html(struct wf_arena *a, const struct wf_email *e)
     put(&h, "<tr>" DIM "padding:12px 2px 4px;font-size:12px;line-height:18px\">");
     wrap(&h, "", wf_email_footer(a, e), "");
     put_link(&h, e->footer, "class=\"dim\" style=\"color:{ink-2};text-decoration:underline\"");
-    put(&h, "</td></tr></table></td></tr></table></body></html>\n");
+    put(&h, "</td></tr></table></td></tr></table></div></body></html>\n");
     return out.failed ? "" : wf_arena_copy(a, out.data, out.len);
 }
