@@ -37,10 +37,10 @@ async function derivedIds({ page, call, field, press, setId, submit, errorAt }) 
   await field('Name').fill('Платежи');
   await sees(page, 'This name is already in use');
   await look(page, 'form-id');
-  await setId(' platezhi ');
+  await setId(' zurich-strasse ');
   await field('Name').fill('Payments');
   await press('Create team');
-  await errorAt('ID', 'already exists');
+  await errorAt('ID', 'Zürich Straße already has this ID');
   await look(page, 'form-id-taken');
   await setId('pay');
   await submit('Create team', '/teams/pay');
@@ -71,7 +71,7 @@ async function liveNames({ page, call }) {
   await sees(page, 'On call in Platform →');
   await page.getByRole('searchbox').fill('no such name');
   await sees(page, 'No matching');
-  await goTo(page, '/policies/main/edit');
+  await goTo(page, '/policies/main');
   await sees(page, 'Used by Checkout');
   assert.deepEqual(await page.getByLabel('Escalate after: unit').first().locator('option').allInnerTexts(), [
     'seconds',

@@ -14,10 +14,11 @@ static uint64_t previous_removal(struct wf_state_audience *s, const char *user)
         s->schema = wf_schema_version(s->db);
     if (s->schema < WF_SCHEMA_3) // which has the index
         return 0;
-    // The latest removal of a former user's name is their own.
+    // The latest removal of a former user's name is their own. An offboarding also records its transfers.
     return (uint64_t)wf_db_int(s->db, 0,
                                "SELECT seq FROM audit WHERE target = ?1 AND code = 0"
                                " AND method = '/watchfire.v1.AccessService/RevokeRole'"
+                               " AND instr(message, ' and revoked their tokens')"
                                " ORDER BY id DESC LIMIT 1"
                                " OFFSET NOT EXISTS (SELECT 1 FROM users WHERE name = ?1)",
                                "s", user);

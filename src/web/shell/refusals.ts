@@ -9,6 +9,7 @@ const KINDS = 'service|team|schedule|policy|route|probe|heartbeat|provider|silen
 
 const PHRASES: [RegExp, string][] = [
   [/^\S+ is the last admin: .*/, 'Watchfire needs at least one admin. Make someone else an admin first'],
+  [/already exists: update it, or choose another name$/, 'already has this ID. Choose another ID'],
   [/first: watchfire contact delete \S+$/, 'delete it first'],
   [/add the contact again after: watchfire .*/, 'delete the contact method, and add it again'],
   [/ \(watchfire [^)]*\)/g, ''],

@@ -42,6 +42,7 @@ static void names_follow_their_resources(void **state)
     assert_string_equal(name_of("service/web"), "Web shop");
     intake("TRIGGER", "a");
     assert_int_equal(described("ALT-1 triggered on Web shop"), 1);
+    assert_int_equal(recorded("its policy has no steps"), 1);
     ok("ada", "rename_service", "'name':'web','new_name':'shop'");
     assert_string_equal(name_of("service/web"), "Web shop");
     assert_string_equal(name_of("service/shop"), "Web shop");
@@ -71,8 +72,9 @@ static void an_integration_is_named_as_an_actor_too(void **state)
 static void a_former_user_keeps_their_name_until_they_are_erased(void **state)
 {
     (void)state;
-    ok("ada", "revoke_role", "'name':'chris'");
+    ok("ada", "revoke_role", "'name':'chris','successor':'ada'");
     assert_string_equal(name_of("user/chris"), "Chris Stolt");
+    assert_int_equal(described("the resources of Chris Stolt"), 1);
     assert_int_equal(described("removed Chris Stolt and"), 1);
     ok("ada", "erase_user", "'name':'chris'");
     assert_string_equal(name_of("user/chris"), "chris");
