@@ -6,6 +6,7 @@ import { ScheduleService, type OnCall, type Shift } from '$proto/schedule_pb';
 import { client } from '../../api/client';
 import { clock, DAY, duration, fromField, isoDate, localDate, moment, startOfDay, timeOfDay, wire } from '../../api/time';
 import { changes, changesRoles, isolate } from '../../api/words';
+import { resourceName } from '../../shell/names.svelte';
 import { nameOf, people } from '../../shell/who.svelte';
 
 export const schedules = client(ScheduleService);
@@ -14,7 +15,7 @@ export const DAYS = 14;
 // Who loses their access loses their shifts.
 export const concernsShifts = (event: Event) => changesRoles(event) || changes('schedule', 'override', 'contact', 'provider')(event);
 
-export const titleOf = (o: Pick<OnCall, 'displayName' | 'schedule'>) => o.displayName || o.schedule;
+export const titleOf = (o: Pick<OnCall, 'displayName' | 'schedule'>) => o.displayName || resourceName('schedule', o.schedule);
 
 // "24 h", "7 d", "11 h 15": most shifts are round.
 export const lasting = (ms: number) => duration(ms).replace(/ (00|0 h)$/, '').replaceAll(' ', '\u00a0');

@@ -5,6 +5,7 @@
   import { age, localDate, moment, now } from '../../api/time';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import Name from '../../parts/Name.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { channelIcon, channelName } from '../me/channels';
   import { isPerson, roleName, statuses, statusOf } from './accounts';
@@ -70,7 +71,7 @@
   {#if shift}
     <td class="full" data-label="On call:">
       {#if shift.users.includes(name)}<b>Now</b>{:else}{localDate(moment(shift.nextAt))}{/if}
-      <a class="dim" href="/oncall/{shift.schedule}">· {shift.displayName || shift.schedule}</a>
+      <a class="dim" href="/oncall/{shift.schedule}">· <Name kind="schedule" id={shift.schedule} /></a>
     </td>
   {:else}<td class="dim wide">Not now</td>{/if}
   <td class="dim wide optional">{account.lastNotifiedAt ? age($now - moment(account.lastNotifiedAt)) : 'Never'}</td>
