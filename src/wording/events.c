@@ -185,6 +185,8 @@ static const struct wf_phrase *const by_kind[] = {
        {"@ added task *", "{actor} added task {number}: {title}<, for {owner:user}>"},
        {"@ left task *", "{actor} unassigned task {number}: {title}"},
        {"@ gave task *", "{actor} assigned task {number} to {owner:user}: {title}"}),
+    ON(ACTION, {"@ $ action $ (*, by $): *",
+                "{actor} {1} action {number} ({owner:user}, by {4}): {title}"}),
     ON(CORRECTION, {NULL, "{actor} corrected event {seq}: {text}"}),
     ON(PROMPT, {NULL, "{?later}{actor} postponed \"{question}\"<: {answer}>"},
        {NULL, "{actor} answered \"{question}\"<: {answer}>"}),

@@ -259,6 +259,21 @@ static const char *field_text(const struct writer *w, struct slice path,
     return "true";
 }
 
+// The subject is the resource as it was at the event, so a deleted resource keeps its name.
+static bool put_resource(struct writer *w)
+{
+    const ProtobufCMessage *subject = w->in->subject;
+    const char *shown = subject ? wf_field_text(subject, "display_name") : "";
+    const char *id = subject ? wf_field_text(subject, "name") : "";
+    if (*shown || !*id) {
+        wf_buf_puts(w->out, shown);
+        return *shown;
+    }
+    const ProtobufCFieldDescriptor *kind = protobuf_c_message_descriptor_get_field(
+        &wf__config_changed__descriptor, w->in->event->config->thing_case);
+    return put_name(w, kind->name, slice_of(id), false);
+}
+
 // Writes what is between { and }. False if the value is empty, or the condition does not hold.
 static bool put_value(struct writer *w, struct slice name, const struct slice *captures)
 {
@@ -273,7 +288,7 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
     if (equals(name, "actor"))
         return put_actor(w, captures[0]);
     if (equals(name, "resource"))
-        name = slice_of(*field_text(w, slice_of("display_name"), buffer) ? "display_name" : "name");
+        return put_resource(w);
     bool captured = *name.p >= '1' && *name.p < '0' + CAPTURES;
     struct slice value = captured ? captures[*name.p - '0'] : slice_of(field_text(w, name, buffer));
     if (value.n == 0)

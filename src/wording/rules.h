@@ -17,7 +17,7 @@
 //                    vital, provider, integration, stakeholder, webhook, checklist, silence,
 //                    maintenance and site
 //     {1:service!}   the same, but empty if the resource is gone or has no display name
-//     {resource}     the subject's display name, or else its ID
+//     {resource}     in a ConfigChanged: the resource's display name then, or else now
 //     {1:where}      "schedule ops" as "schedule Operations"; see wf_resource_phrase_lists
 //     {?closed}      only a condition: the field is set. {?to=MAJOR}: it has that value
 //     <: {reason}>   a part that is left out if one of its values is empty

@@ -12,7 +12,7 @@ const IDS = ['router', 'postgres', 'logplex', 'pipelines', 'bamboo', 'aspen', 'r
 // Gives each resource a display name that differs from its ID.
 async function nameAll(server) {
   for (const [type, list] of [['User'], ['Team'], ['Schedule'], ['Policy', 'Policies'], ['Service'], ['Probe']]) {
-    const plural = list ?? `${type}s`, items = (await server.call('ricardo', `${type}Service/List${plural}`))[plural.toLowerCase()];
+    const plural = list ?? `${type}s`, items = (await server.call('ricardo', `${type}Service/List${plural}`))[plural.toLowerCase()] ?? [];
     for (const { name } of items.filter((item) => (item.displayName || item.name) === item.name))
       await server.call('ricardo', `${type}Service/Update${type}`, { [type.toLowerCase()]: { name, displayName: name[0].toUpperCase() + name.slice(1) } });
   }
@@ -40,6 +40,7 @@ await withServer(async (server) => {
   step('every screen is served, shows names, passes axe and fits a small phone');
   await server.addUser('blake', 'commander', 'Blake');
   await server.addUser('chris', 'responder', 'Chris Stolt');
+  await nameAll(server); // an announcement keeps the name that a person had then
   const examples = await populate(server, (await receiver()).url);
   await nameAll(server);
   for (const path of examplePaths(examples)) {

@@ -123,6 +123,11 @@ static void resources_are_shown_by_their_display_names(void **state)
         {"'text':'ALT-1 to ada by SMS: vm sends through "
          "p-1','pager':{'action':8,'node':'vm','provider':'p-1'}",
          "ALT-1 to Ada King by SMS: sending through [provider] (from server vm)"},
+        {ADA "'text':'Ada made the team t-1','config':{'action':1,'team':{'name':'t-1'}}",
+         "Ada King created the team [team]"},
+        {ADA "'text':'ada added action 2 (ada, by 2027-01-30): "
+             "T','action':{'number':2,'owner':'ada','title':'T'}",
+         "Ada King added action 2 (Ada King, by 2027-01-30): T"},
         {"'text':'Probe p-1 is down','probe':{'probe':'p-1'}", "Probe [probe] is down"},
         {ADA "'note':{'text':'ALT-3 of s-1 belongs to this: 5xx'}",
          "Ada King attached ALT-3 on [service]: 5xx"},
