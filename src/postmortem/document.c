@@ -229,6 +229,8 @@ static void section(const struct writer *w, const struct wf_postmortem_text *t, 
         put(&prose, w->f->paragraph, *s->markdown ? s->markdown : "(not written yet)");
 }
 
+#define ALL "@all: " // begins an announcement
+
 // People write Markdown, but alerts do not.
 static void timeline_text(const struct writer *w, const Wf__TimelineLine *l)
 {
@@ -239,7 +241,8 @@ static void timeline_text(const struct writer *w, const Wf__TimelineLine *l)
         put(w, w->f->cell, s);
     } else if (w->f == &html) {
         wf_buf_puts(w->out, "<td>");
-        put_rendered(w, *l->note ? l->note : s);
+        put_rendered(w, *l->note ? l->note
+                                 : s + (strncmp(s, ALL, strlen(ALL)) == 0 ? strlen(ALL) : 0));
         wf_buf_puts(w->out, "</td>");
     } else {
         wf_markdown_plain(&plain, s);
@@ -273,7 +276,9 @@ static void actions(const struct writer *w, const Wf__Postmortem *p)
 {
     struct writer cells = keeping_markdown(w, "|");
 
-    begin_table(w, "Actions", (const char *const[]){"State", "Owner", "By", "Action", NULL});
+    begin_table(
+        w, w->f == &html ? "Action items" : "Actions",
+        (const char *const[]){"State", "Owner", w->f == &html ? "Due" : "By", "Action", NULL});
     for (size_t i = 0; i < p->n_actions; i++) {
         const Wf__Action *x = p->actions[i];
         struct local_time due = local(w, x->due_at);

@@ -46,7 +46,6 @@
 </section>
 
 <style>
-  h2 { font-size: 1.25em; letter-spacing: -.014em; }
   li { padding-block: .625rem; border-top: 1px solid var(--line); }
   li:last-child { padding-bottom: 0; }
   li .grow { flex-basis: 14rem; }

@@ -24,6 +24,7 @@
   const affected = $derived(
     incident.services.map((id) => resourceName('service', id)).join(', ') || incident.componentGroups.join(', '),
   );
+  const withoutAll = (text: string) => text.replace(/^@all: (.*)/, (_, said: string) => said.replace(' -> ', ' → '));
   const dayBefore = (i: number) => isoDate(i ? moment(postmortem.timeline[i - 1].at) : declared);
 </script>
 
@@ -70,10 +71,9 @@
             <li>
               <time class="dim">{timeOfDay(at)}</time>
               {#if line.alertId && !line.note}<bdi>{line.description}</bdi>
-              {:else}<Markdown text={line.note || line.description} />{/if}
-              <small>
-                <bdi>{line.actorName}</bdi>{line.note ? `${line.actorName && ', '}note on ${line.alertId}` : ''}
-              </small>
+              {:else}<Markdown text={line.note || withoutAll(line.description)} />{/if}
+              {#if line.note}<small><bdi>{line.actorName}</bdi> on {line.alertId}</small>
+              {:else if !line.description.startsWith(line.actorName)}<small><bdi>{line.actorName}</bdi></small>{/if}
             </li>
           {/each}
         </ol>
@@ -92,7 +92,7 @@
     padding: 2.5rem 4.5rem 3rem;
     font-size: 1rem;
   }
-  h2 {
+  article :global(:where(section, .row) > h2) {
     font-size: 1.25em;
     letter-spacing: -0.014em;
   }

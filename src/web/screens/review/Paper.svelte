@@ -40,6 +40,8 @@
   const published = $derived(isPublic ? postmortem.onStatusSite : postmortem.state === PostmortemState.PUBLISHED);
   const publishedAt = $derived((isPublic && postmortem.publicPublishedAt) || postmortem.publishedAt);
   const changed = $derived(published && (status.tone === 'warn' || unsaved));
+  // The CLI and 0.2.0 can write one text for both versions.
+  const shared = $derived(!postmortem.separateVersions && !!(postmortem.whatHappened || postmortem.remedy));
   const publishable = $derived(decides && !missing.length && !isOpen(incident) && (!published || changed));
 
   // The editor opens by itself for the owner of an unfinished draft, and for text that this browser has kept.
@@ -67,7 +69,7 @@
   });
 
   // Shared text is no public version until it is on the status page.
-  const exportable = $derived(!isPublic || (written && (postmortem.separateVersions || published)));
+  const exportable = $derived(!isPublic || (written && (!shared || published)));
   const only = $derived(`--only ${isPublic ? 'public' : 'internal'}`);
   const more = $derived([
     exportable && { label: 'Export as Markdown', cli: `postmortem export ${n} ${only}`, run: save(DocumentFormat.MARKDOWN, 'md', 'text/markdown') },
@@ -118,8 +120,9 @@
         <b>Skipped:</b> <bdi>{postmortem.waivedBecause}</bdi>
       {:else}
         <b>{missing.length ? 'Draft.' : 'Ready to publish.'}</b>
-        {isPublic ? 'Customers see this version once it is published.' : 'Customers never see this version.'}
+        {isPublic ? 'Customers see this version once it is published.' : shared ? '' : 'This version never goes to the status page.'}
       {/if}
+      {#if shared && !isPublic && postmortem.onStatusSite}The status page has the same text, but edits here stay internal.{/if}
       {#if missing.length && (published || due || isPublic)}Still to write: {missing.map(({ label }) => `“${label}”`).join(', ')}.
       {:else if isOpen(incident)}The incident is open again. Resolve it before you publish.
       {:else if !decides && me.responds && (due || changed || (isPublic && !published))}The owner, the commander or an admin can publish it.{/if}

@@ -63,15 +63,6 @@
         {/if}
       </p>
     {/if}
-    {#if copied}
-      <div class="notice warn"><p>Some of this text is the same as in the internal version.</p></div>
-    {/if}
-    <div class="boxed body stack">
-      <h2 class="headline"><bdi>{storedText(shown, publicTitle) || defaultTitle}</bdi></h2>
-      {#each [apology, publicWhatHappened, publicRemedy] as part (part.field)}
-        <Section {part} text={storedText(shown, part)} />
-      {/each}
-    </div>
   {:else}
     <p>Publishing tells your colleagues that the post-mortem is finished. Nothing goes to the status page.</p>
   {/if}
@@ -83,6 +74,17 @@
       Send the {isPublic ? 'public' : 'internal'} text to stakeholders
     </label>
     {#if notify}<Recipients incidentId={shown.incidentId} sitrep />{/if}
+  {/if}
+  {#if isPublic}
+    {#if copied}
+      <div class="notice warn"><p>Some of this text is the same as in the internal version.</p></div>
+    {/if}
+    <div class="boxed body stack">
+      <h2 class="headline"><bdi>{storedText(shown, publicTitle) || defaultTitle}</bdi></h2>
+      {#each [apology, publicWhatHappened, publicRemedy] as part (part.field)}
+        <Section {part} text={storedText(shown, part)} />
+      {/each}
+    </div>
   {/if}
 </Dialog>
 

@@ -13,10 +13,6 @@
 </section>
 
 <style>
-  h2 {
-    font-size: 1.25em;
-    letter-spacing: -0.014em;
-  }
   section :global(h3) {
     font-size: 1.0625em;
   }
