@@ -73,9 +73,12 @@ void wf_describe_audit_entry(struct wf_audience *to, Wf__AuditEntry *entry, cons
     entry->description = rest ? join(to, e->description, rest) : entry->message;
 }
 
-// An announcement has a fixed form, and a note speaks for itself. A line may end with a correction.
+// An announcement has a fixed form, and a note speaks for itself, except the note that records an
+// attached alert. A line may end with a correction.
 void wf_describe_timeline_line(struct wf_audience *to, Wf__TimelineLine *line, const Wf__Event *e)
 {
     const char *rest = e && *e->text && !*e->announcement ? after(line->text, e->text) : NULL;
+    if (e && e->what_case == WF__EVENT__WHAT_NOTE && after(e->short_description, "attached ALT-"))
+        rest = after(line->text, e->note->text);
     line->description = rest ? join(to, e->description, rest) : line->text;
 }

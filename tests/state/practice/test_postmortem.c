@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "state/descriptions.h"
 #include "state/site/stories.h"
 
 #define ONE   "'incident_id':'INC-1'"
@@ -266,6 +267,22 @@ static void its_timeline_is_picked_from_its_own_events(void **state)
     assert_string_equal(p->timeline[1]->text, "the disk (Corrected: the switch)");
 }
 
+static void a_picked_attachment_names_the_service(void **state)
+{
+    Wf__GetPostmortemRequest q = WF__GET_POSTMORTEM_REQUEST__INIT;
+
+    (void)state;
+    ok("ada", "update_service", "'service':{'name':'web','display_name':'Shop'}");
+    resolved();
+    assert_int_equal(note(&rig.w, "sam", "ALT-3 of web belongs to this: 5xx"), WF_OK);
+    ok("sam", "update_postmortem", "'postmortem':{" ONE ",'timeline_seqs':[%u]}",
+       (unsigned)newest_event(&rig.w)->seq);
+    q.incident_id = INC;
+    Wf__GetPostmortemResponse *r = query(&rig.w, &q.base);
+    wf_state_describe(rig.w.r, NULL, &r->base, (struct wf_time_zone){0});
+    assert_non_null(strstr(r->postmortem->timeline[0]->description, "attached ALT-3 on Shop: 5xx"));
+}
+
 static void none_is_owed_when_waived_or_for_a_duplicate(void **state)
 {
     (void)state;
@@ -424,6 +441,7 @@ int main(void)
                                         rig_close),
         PAGING_TEST(an_assignment_notifies_its_owner_without_waking_them),
         PAGING_TEST(its_timeline_is_picked_from_its_own_events),
+        PAGING_TEST(a_picked_attachment_names_the_service),
         PAGING_TEST(none_is_owed_when_waived_or_for_a_duplicate),
         PAGING_TEST(an_action_is_tracked_to_done),
         PAGING_TEST(actions_are_listed_by_date_and_limited),
