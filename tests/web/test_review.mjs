@@ -157,7 +157,8 @@ await withServer(async (server) => {
   await page.getByRole('combobox', { name: 'Team' }).selectOption('data');
   await until(
     'only the alert of that team',
-    async () => (await region('Noisiest alerts').getByRole('link').allInnerTexts()).join() === 'Disk 80% full on db-1',
+    async () =>
+      (await region('Noisiest alerts').locator('[data-row]').allInnerTexts()).join() === 'Disk 80% full on db-1',
   );
 
   step('the dashboard pages a person manually');
