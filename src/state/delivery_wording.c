@@ -53,8 +53,9 @@ static const char *next_step(const struct context *c, const Wf__Alert *m)
 
     if (!m->escalates_at || m->state != WF__ALERT_STATE__TRIGGERED)
         return "";
-    wf_steps_preview(c->db, c->a, m, c->page->user, wf_timestamp_ms(m->escalates_at), &next);
-    if (next.n == 0)
+    // A step that is due by its time skips nobody, so it may be the reader's again.
+    wf_steps_preview(c->db, c->a, m, NULL, wf_timestamp_ms(m->escalates_at), &next);
+    if (next.n == 0 || (next.n == 1 && strcmp(next.user[0], c->page->user) == 0))
         return "";
     return wf_arena_printf(c->a, "Escalates to %s%s at %s.", name_of(c, "user", next.user[0]),
                            next.n > 1 ? wf_arena_printf(c->a, " and %zu more", next.n - 1) : "",

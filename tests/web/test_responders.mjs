@@ -52,7 +52,7 @@ await withServer(async (server) => {
   await sees(page, 'Blake Turner will be asked to join.');
   assert.equal(await page.getByRole('dialog').getByLabel('Severity').inputValue(), '2');
   await click(/^Declare$/);
-  await responder(/Blake Turner\s*Paged\s*By Webhook at \d\d:\d\d/);
+  await responder('Blake Turner');
   await page.locator('#timeline strong').getByText('deploy 4812').waitFor();
   await inTimeline('ALT-1 triggered on Checkout');
 
@@ -67,7 +67,7 @@ await withServer(async (server) => {
   await look(page, 'responders-picker');
   await click('Risk and fraud', 'option');
   await click('Page responders');
-  await responder(/Chris O'Connor\s*Paged/);
+  await responder(/Chris O'Connor\s*Paged\s*By Webhook at \d\d:\d\d/);
   await responder(/Yuki Mori\s*Not notified yet\s*Notification rules wait until/);
   await inTimeline("Dana Novak added Chris O'Connor and Yuki Mori as responders");
   await call('chris', 'AlertService/AcknowledgeAlert', { alertId: 'ALT-3' });
@@ -93,12 +93,13 @@ await withServer(async (server) => {
     beingDone: 'Moving traffic to the second gateway. Rolling back the last deploy did not help.',
     who: 'Dana and Blake on the gateway, Chris on customer communications.',
   });
-  const promised = new Date(Date.now() + 20 * 60_000).toISOString().slice(11, 16);
-  await call('dana', 'StatusService/PostStatus', {
-    incidentId,
-    kind: 'STATUS_KIND_ISSUE',
-    body: `Some card payments in Europe are failing. **Bank transfers** still work. Next update by ${promised} UTC.`,
-  });
+  await click(/^Status update/);
+  await page
+    .getByRole('textbox', { name: 'What customers read' })
+    .fill('Some card payments in Europe are failing. **Bank transfers** still work.');
+  await page.getByLabel('Next update').selectOption('Next update in 15 min');
+  await look(page, 'incident-post');
+  await click('Post to customers');
   await sees(page, 'Promised by');
   await page.locator('.sitrep strong').waitFor();
   await page.getByRole('img', { name: 'Last hour: 81.4' }).waitFor();
@@ -125,7 +126,7 @@ await withServer(async (server) => {
   await page.locator('main').getByRole('link', { name: 'Gateway is slow' }).waitFor();
   await look(page, 'incident-alerts');
   await page.setViewportSize(PHONE);
-  await click('People 1 not notified', 'link');
+  await click(/^People \d not notified/, 'link');
   await responder('Yuki Mori');
   await look(page, 'incident-people');
 

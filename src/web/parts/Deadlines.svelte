@@ -27,7 +27,7 @@
   'Next status update',
   told && moment(status?.nextUpdateAt),
   'Promised by ',
-  told ? `Not promised · last ${age($now - told)}` : 'None posted yet',
+  told ? `None promised · posted ${age($now - told)}` : 'None posted yet',
 )}
 
 <style>

@@ -23,7 +23,7 @@
       const joined = i > 0 && x - points[i - 1][0] <= GAP_MINUTES;
       return `${joined ? 'L' : 'M'}${x},${14 - (24 * (value - (low + high) / 2)) / range}h0`;
     });
-    return { path: path.join(''), label: `Last hour: ${low === high ? low : `between ${low} and ${high}`}` };
+    return { path: path.join(''), last: `M${path.at(-1)!.slice(1)}`, label: `Last hour: ${low === high ? low : `between ${low} and ${high}`}` };
   }
 </script>
 
@@ -37,11 +37,12 @@
           <b>{value ? `${value}${unit === '%' ? '' : ' '}${unit}` : 'No data'}</b>
         </div>
         {#if lastHour.length}
-          {const { path, label } = $derived(chart(lastHour))}
+          {const { path, last, label } = $derived(chart(lastHour))}
           <svg class={tone} viewBox="0 0 59 28" preserveAspectRatio="none" role="img">
             <title>{label}</title>
             <path class="axis" d="M0,28H59" />
             <path d={path} />
+            <path class="last" d={last} />
           </svg>
         {/if}
         <div class="level">
@@ -77,10 +78,13 @@
   path {
     fill: none;
     stroke: currentColor;
-    stroke-width: 2;
+    stroke-width: 1.5;
     stroke-linecap: round;
     stroke-linejoin: round;
     vector-effect: non-scaling-stroke;
+  }
+  .last {
+    stroke-width: 5;
   }
   .axis {
     stroke: var(--line);

@@ -138,6 +138,19 @@ static bool preview_step(struct wf_db *db, struct wf_arena *a, const Wf__Alert *
     return true;
 }
 
+// An urgent alert that would page nobody returns to the policy (state/paging/alerts/deserted.h).
+static void preview_deserted(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
+                             const Wf__Policy *policy, const char *user, wf_unix_ms at,
+                             struct wf_chosen *c)
+{
+    for (size_t i = 0; i < m->n_people; i++)
+        if (strcmp(m->people[i]->user, user) != 0 &&
+            (wf_person_reached(m->people[i]) || m->people[i]->answer == WF__ANSWER__ESCALATE))
+            return;
+    for (size_t i = 0; i < policy->n_steps && c->n == 0; i++)
+        preview_step(db, a, m, policy, i, user, at, c);
+}
+
 void wf_steps_preview(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m, const char *user,
                       wf_unix_ms at, struct wf_chosen *c)
 {
@@ -166,4 +179,6 @@ void wf_steps_preview(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m, 
     const char *owner = wf_owner_person(db, a, &service->base);
     wf_choose(a, c, &owner, *owner != '\0', "the service's owner");
     keep_reachable(db, a, m, user, c);
+    if (c->n == 0 && user && m->urgency == WF__URGENCY__HIGH)
+        preview_deserted(db, a, m, policy, user, at, c);
 }

@@ -134,3 +134,14 @@
     </div>
   {/each}
 </Dialog>
+
+<style>
+  /* A phone's dialog is at the bottom of the screen, where a floating list would not fit. */
+  @media (max-width: 47.99rem) {
+    .field :global(.tokens > .popup) {
+      position: static;
+      flex-basis: 100%;
+      box-shadow: none;
+    }
+  }
+</style>

@@ -70,7 +70,7 @@
     const promised = told && moment(status?.nextUpdateAt);
     if (promised && (comms === me.name ? promised - $now < SOON : leads && promised < $now))
       yield { ...post('Customers need an update'), detail: `Promised by ${wallClock(promised)}.`, overdue: promised < $now };
-    else if (comms === me.name && (told ? $now - told > SILENCE : sure))
+    else if (comms === me.name && !promised && (told ? $now - told > SILENCE : sure))
       yield post(told ? `Customers have heard nothing for ${duration($now - told)}` : 'Customers have not been told');
     if (prompt && prompt.kind < PromptKind.SITREP_DUE) yield { name: 'loop', text: prompt.text, verb: 'Answer', run: () => answer(prompt), prompt };
   }

@@ -165,8 +165,13 @@
       width: var(--touch);
     }
     dl {
-      gap: var(--s2);
+      gap: var(--s1) var(--s2);
       font-size: var(--small);
+    }
+    /* The deadlines have a line of their own. */
+    dl::after {
+      content: '';
+      flex-basis: 100%;
     }
     .lead dt {
       position: absolute;
@@ -175,15 +180,15 @@
     .lead :global(dd > .badge:not(.you)) {
       min-height: 2rem;
     }
-    .commander {
-      flex: 1 1 40%;
+    .lead:has(+ .commander) {
+      margin-right: auto;
     }
     .commander dd {
-      justify-content: end;
       min-height: 2rem;
     }
     dl > :global(.deadline) {
       flex: 1 1 36%;
+      order: 1;
     }
     dl > :global(.deadline + .deadline) {
       flex-basis: 56%;

@@ -8,7 +8,7 @@
   import { pieces, rewrite } from '../../api/draft';
   import { isOpen } from '../../api/incident';
   import { sendNote } from '../../api/outbox';
-  import { MINUTE, clock, utc } from '../../api/time';
+  import { MINUTE, now, utc, wire } from '../../api/time';
   import { draft } from '../../parts/draft.svelte';
   import Problem from '../../parts/Problem.svelte';
   import Questions from '../../parts/Questions.svelte';
@@ -21,25 +21,28 @@
   const status = client(StatusService), sending = new Sending(), looking = new Sending();
   const { INVESTIGATING, ISSUE, UPDATE, RESOLVED } = StatusKind;
   const kinds = $derived(isOpen(incident) ? [INVESTIGATING, ISSUE, UPDATE] : [RESOLVED, UPDATE]);
-  const nextUpdate = Math.ceil(clock() / (15 * MINUTE) + 2) * 15 * MINUTE;
-  const promise = `Next update by ${utc(nextUpdate)} UTC.`;
 
   function template() {
     const what = incident.componentGroups.length ? new Intl.ListFormat('en').format(incident.componentGroups) : 'our service';
     if (!isOpen(incident)) return last?.kind === RESOLVED ? { kind: UPDATE, body: '' } : { kind: RESOLVED, body: 'This incident is resolved. We are sorry for the trouble.' };
     if (last) return { kind: UPDATE, body: '' };
-    if (incident.state === IncidentState.INVESTIGATING) return { kind: INVESTIGATING, body: `We are investigating possible problems with ${what}. ${promise}` };
-    return { kind: ISSUE, body: `There are problems with ${what}. Our engineers are working on them. ${promise}` };
+    if (incident.state === IncidentState.INVESTIGATING) return { kind: INVESTIGATING, body: `We are investigating possible problems with ${what}.` };
+    return { kind: ISSUE, body: `There are problems with ${what}. Our engineers are working on them.` };
   }
   // A group that an earlier post has called healthy stays so.
   const componentGroups = untrack(() => (last && last.kind !== RESOLVED ? last : incident).componentGroups);
-  const { fields, drop } = untrack(() => draft(`post ${incident.id} ${isOpen(incident)}`, { title: '', componentGroups, ...template() }));
+  const { fields, drop } = untrack(() => draft(`post ${incident.id} ${isOpen(incident)}`, { title: '', componentGroups, minutes: 30, ...template() }));
+  // The promised time is a multiple of five minutes. 0: nothing is promised.
+  const nextUpdate = $derived(isOpen(incident) && fields.minutes ? Math.ceil(($now / MINUTE + fields.minutes) / 5) * 5 * MINUTE : 0);
+  const promise = $derived(nextUpdate ? `Next update by ${utc(nextUpdate)} UTC.` : 'We will post an update when we know more.');
+  const content = ({ title, kind, body, componentGroups } = fields) =>
+    ({ title, kind, body, componentGroups, states, nextUpdateAt: nextUpdate ? wire(nextUpdate) : undefined });
 
-  const advice: Record<number, [string, string]> = {
+  const advice: Record<number, [string, string]> = $derived({
     [DraftFindingKind.ETA]: ['Promises a time.', promise],
     [DraftFindingKind.PRESUMED_CAUSE]: ['Presumes the cause.', 'We are still looking into what happened.'],
     [DraftFindingKind.BLAME]: ['Shifts blame.', 'We are working to restore our service.'],
-  };
+  });
   let checked = $state.raw<{ body: string; findings: DraftFinding[] }>({ body: '', findings: [] });
   // A finding stays while what stands before it is the same, so that nothing flickers under the hand.
   const findings = $derived(checked.findings.filter((one) => fields.body.startsWith(pieces(checked.body, [one]).slice(0, 2).join(''))));
@@ -64,7 +67,7 @@
   });
 
   async function post(overrideFindings: boolean) {
-    await status.postStatus({ ...asCommander(incident), ...fields, states, overrideFindings });
+    await status.postStatus({ ...asCommander(incident), ...content(), overrideFindings });
     drop();
   }
 
@@ -83,7 +86,7 @@
 
   let previewing = $state.raw<[typeof import('./Preview.svelte'), PreviewStatusPostResponse]>();
   const preview = () => looking.run(async () =>
-    (previewing = await Promise.all([import('./Preview.svelte'), status.previewStatusPost({ incidentId: incident.id, ...fields, states })])));
+    (previewing = await Promise.all([import('./Preview.svelte'), status.previewStatusPost({ incidentId: incident.id, ...content() })])));
 
   async function improve() {
     fields.body = better!.text;
@@ -123,6 +126,17 @@
       </p>
     {/if}
   </div>
+  <div class="actions">
+    <select aria-label="Kind" bind:value={fields.kind}>
+      {#each kinds as kind (kind)}<option value={kind}>{postKinds[kind]}</option>{/each}
+    </select>
+    {#if isOpen(incident)}
+      <select aria-label="Next update" bind:value={fields.minutes}>
+        {#each [15, 30, 60, 240] as minutes (minutes)}<option value={minutes}>Next update in {minutes < 120 ? `${minutes} min` : '4 hours'}</option>{/each}
+        <option value={0}>Promise no next update</option>
+      </select>
+    {/if}
+  </div>
   {#await import('./Audience.svelte') then { default: Audience }}
     <Audience drill={incident.drill} oncomponents={(names) => (components = names)} />
   {:catch}
@@ -130,11 +144,6 @@
   {/await}
   <Problem text={(asked && unnamed && !noComponent ? 'Select the affected components.' : '') || sending.error || looking.error} />
   <footer class="actions">
-    <label><span class="off">Kind</span>
-      <select bind:value={fields.kind}>
-        {#each kinds as kind (kind)}<option value={kind}>{postKinds[kind]}</option>{/each}
-      </select>
-    </label>
     <button type="button" class="plain" onclick={preview}>Preview</button>
     <button type="button" class="plain" onclick={close}>Keep as draft</button>
     {#if finding}
@@ -160,6 +169,7 @@
   .marked > div { border: 1px solid transparent; color: transparent; }
   textarea { background: none; resize: none; }
   mark { background: none; color: inherit; text-decoration: underline 2px var(--fire); text-underline-offset: .2em; }
+  footer { justify-content: end; }
   .finding { color: var(--ink); }
   .finding > span { flex-basis: 70%; }
 </style>
