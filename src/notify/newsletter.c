@@ -34,6 +34,7 @@ static void add_postmortem(struct wf_arena *a, struct wf_email *e, const Wf__Bul
 {
     struct wf_postmortem_text text = wf_postmortem_of_bulletin(a, b);
 
+    e->tone = WF_TONE_INFO;
     e->heading = text.title;
     e->button.text = "Read it on the status page";
     for (size_t i = 0; i < text.n_sections; i++)

@@ -124,15 +124,19 @@ static void link_alert(const struct context *c, const Wf__Alert *m)
 }
 
 // Only an email has room for these.
-static void add_alert_facts(const struct context *c, const Wf__Alert *m)
+static void add_alert_facts(const struct context *c, const Wf__Alert *m, const char *stored)
 {
     const Wf__Incident *inc =
         *m->incident_id ? wf_incident_read(c->db, c->a, wf_incident_number(m->incident_id), false)
                         : NULL;
     bool pages = c->page->kind == WF__PAGE_KIND__ALERT;
+    // Without the summary, which is the heading.
+    const char *update = wf_phrase_apply(c->to, "*: *", "{1:update}.", stored);
 
     if (pages)
         c->n->lead = inc && wf_alert_is_incident_duty(m) ? deadline(c, m, inc) : next_step(c, m);
+    else if (update)
+        c->n->lead = update;
     wf_notice_add(c->a, c->n, "Service", name_of(c, "service", m->service));
     if (inc)
         wf_notice_add(c->a, c->n, "Incident", wf_arena_printf(c->a, "%s: %s", inc->id, inc->title));
@@ -236,7 +240,7 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
     if (d->alert) {
         link_alert(&c, d->alert);
         if (email)
-            add_alert_facts(&c, d->alert);
+            add_alert_facts(&c, d->alert, d->stored_text);
         if (d->page->post && d->page->post->card)
             name_people(&c, d->alert);
     } else if ((kind != WF__PAGE_KIND__ON_CALL && kind != WF__PAGE_KIND__CHAT) ||

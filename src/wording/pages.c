@@ -8,10 +8,11 @@
 
 static const struct wf_phrase reason[] = {{"*", "{1:reason}"}, {0}};
 
-static const struct wf_phrase updates[] = {{"$ alerts were acknowledged or resolved. *",
-                                            "{1} alerts were acknowledged or resolved. {2:update}"},
-                                           {"*", "{1:update}"},
-                                           {0}};
+// A person's update ends with the alert's summary.
+static const struct wf_phrase updates[] = {
+    {"*: *", "{1:update}: {2:summary}"}, {"*", "{1:update}"}, {0}};
+
+static const struct wf_phrase thread_replies[] = {{"*", "{1:update}"}, {0}};
 
 // Also the refusals that a phone, a chat or the link page shows.
 static const struct wf_phrase replies[] = {
@@ -143,7 +144,7 @@ static const struct wf_phrase *phrases_of(const Wf__Page *page)
     case WF__PAGE_KIND__UPDATE:
         return updates;
     case WF__PAGE_KIND__CHAT:
-        return page->alert != 0 ? updates : notices;
+        return page->alert != 0 ? thread_replies : notices;
     case WF__PAGE_KIND__REPLY:
         return replies;
     case WF__PAGE_KIND__REMINDER:

@@ -103,6 +103,8 @@ static const struct wf_phrase causes[] = {
 
 // News about an alert, for a person or in a chat thread.
 static const struct wf_phrase updates[] = {
+    {"$ alerts were acknowledged or resolved. *",
+     "{1} alerts were acknowledged or resolved. {2:update}"},
     {"ALT-$ is over (*)", "ALT-{1} is resolved ({2:cause})"},
     {"ALT-$ comes to nobody", "ALT-{1} now pages nobody"},
     {"ALT-$ comes to *", "ALT-{1} now pages {2:people}"},

@@ -204,6 +204,18 @@ static void notices_have_no_command_and_no_id(void **state)
     }
 }
 
+static void an_update_rewords_its_sentence_and_the_summary(void **state)
+{
+    (void)state;
+    assert_string_equal(
+        worded(WF__PAGE_KIND__UPDATE,
+               "2 alerts were acknowledged or resolved. Its source resolved ALT-1: db: down"),
+        "2 alerts were acknowledged or resolved. The integration resolved ALT-1: db: down");
+    assert_string_equal(worded(WF__PAGE_KIND__UPDATE,
+                               "Dana resolved ALT-1: A sitrep is due: watchfire sitrep post INC-1"),
+                        "Dana resolved ALT-1: A sitrep is due for INC-1");
+}
+
 static void times_are_in_the_readers_zone(void **state)
 {
     static const char swap[] =
@@ -266,6 +278,7 @@ int main(void)
         TEST(watchfires_own_alerts_say_what_they_are),
         TEST(self_monitoring_has_no_command_and_no_id),
         TEST(notices_have_no_command_and_no_id),
+        TEST(an_update_rewords_its_sentence_and_the_summary),
         TEST(times_are_in_the_readers_zone),
         TEST(replies_have_no_command_and_no_id),
     };

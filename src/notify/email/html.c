@@ -149,7 +149,7 @@ static void put_facts(const struct html *h)
     put(h, "<tr><td style=\"padding:16px 24px 0\">" TABLE ">\n");
     for (size_t i = 0; i < WF_EMAIL_FACTS && h->e->facts[i].name; i++) {
         const struct wf_email_fact *f = &h->e->facts[i];
-        wrap(h, "<tr>" DIM ROW ";width:104px\">", f->name, "</td>" INK ROW "\">");
+        wrap(h, "<tr>" DIM ROW ";padding-right:8px;width:104px\">", f->name, "</td>" INK ROW "\">");
         if (wf_is_web_url(f->value))
             put_link(h, (struct wf_email_link){f->value, f->value},
                      "class=\"link\" style=\"color:{you};word-break:break-all\"");
@@ -172,7 +172,7 @@ static void put_aligned(const struct html *h, const char *text)
                  ? "<div class=\"well\" style=\"" MONO "margin:0 0 10px;padding:8px 10px;"
                    "border-radius:6px;background:{wash};font-size:12px;line-height:17px;"
                    "white-space:pre;overflow-x:auto\">"
-                 : "<div style=\"margin:0 0 10px;white-space:pre-line\">",
+                 : "<div style=\"margin:0 0 10px\">",
              paragraph, "</div>");
         p += n;
     }

@@ -151,7 +151,8 @@ static void add_alert(const struct wf_letter *l, struct wf_email *e)
         add_page(l, e);
         return;
     }
-    e->lead = p->text;
+    e->lead = wf_text_or(e->lead, p->text);
+    e->badges[1] = m->kind_label;
     e->why = "You were paged for this alert.";
     if (p->reminder)
         choose_buttons(l, e);

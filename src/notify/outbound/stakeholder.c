@@ -88,7 +88,9 @@ static void add_incident(struct update *u, const Wf__Incident *inc, const Wf__Ev
     e->badges[0] = severity_name(inc);
     e->badges[1] = resolved && *inc->duplicate_of ? "Merged" : state_name(inc->state);
     e->heading = inc->title;
-    e->lead = event->description;
+    e->lead = event->what_case == WF__EVENT__WHAT_DECLARED && *job->actor
+                  ? wf_arena_printf(a, "%s declared this incident.", job->actor)
+                  : event->description;
     wf_email_fact(e, "Incident", inc->id);
     wf_email_fact(e, "State", e->badges[1]);
     wf_email_fact(e, "Commander", job->commander ? job->commander : inc->commander);

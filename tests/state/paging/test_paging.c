@@ -420,8 +420,8 @@ static void b26_who_was_woken_hears_the_end(void **state)
     got("0 sam SMS ALT-1");
     got("0 tia SMS ALT-1");
     got("0 tia SMS sam acknowledged ALT-1: down");
-    got("10 sam SMS Its source resolved ALT-1: down");
-    got("180 tia SMS Its source resolved ALT-1: down");
+    got("10 sam SMS The integration resolved ALT-1: down");
+    got("180 tia SMS The integration resolved ALT-1: down");
     fire("b");
     got("1000 sam SMS ALT-2");
     got("1000 tia SMS ALT-2");

@@ -170,10 +170,10 @@ static void b31_a_change_of_who_is_on_call_is_announced_once(void **state)
     ok("sam", "create_override", "'override':{'schedule':'ops','user':'tia','ends_at':'%s'}",
        at(3600));
     until(3700);
-    got("200 #ops On call in ops now: sam, tia");
+    got("200 #ops On call in Ops now: sam, tia");
     got("200 S1 group: Us,Ut");
-    got("3600 sam SLACK On call in ops now: tia. No longer: sam");
-    got("3600 #ops On call in ops now: tia. No longer: sam");
+    got("3600 sam SLACK On call in Ops now: tia. No longer: sam");
+    got("3600 #ops On call in Ops now: tia. No longer: sam");
     got("3600 S1 group: Ut");
     stall_until(11000); // sam's next turn is over
     ok("sam", "delete_schedule", "'name':'ops'");

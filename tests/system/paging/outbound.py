@@ -84,7 +84,7 @@ def stakeholders():
     c.call("IncidentService/PostSitrep", incidentId="INC-2", whatIsBroken="Payments", impact="Europe",
            beingDone="Rollback", who="Ada")
     wf("incident resolve 2 -y -q")
-    for title, text in [("Declared", PUBLIC + "/i/INC-2/brief"), ("Sitrep 1", "Impact: Europe"),
+    for title, text in [("Declared", PUBLIC + "/u/"), ("Sitrep 1", "Impact: Europe"),
                         ("Resolved", "State: Resolved")]:
         mail, post = c.take("staff@example.org"), c.take("#company")
         print(mail.text)
