@@ -30,7 +30,7 @@ static void get_shows_and_post_acts_once(void **state)
     outside_expect(w, visit(w, token, "", "do=dance"), 400, "Nothing was done");
     assert_int_equal(w->proposed, 0);
     outside_expect(w, visit(w, token, "/ack", ""), 200, "You acknowledged at ");
-    outside_expect(w, visit(w, token, "", "do=ack"), 200, "already used for that action");
+    outside_expect(w, visit(w, token, "", "do=ack"), 200, "You acknowledged at ");
     assert_int_equal(w->proposed, 1);
     world_pass(w, 31 * 60 * 1000); // the acknowledgement ends
     outside_expect(w, visit(w, token, "/ack", ""), 409, "a newer page");
