@@ -141,7 +141,10 @@ static void put_token(struct page *p)
 // The same for every address, whether or not it has an account.
 static void put_confirmation(struct page *p)
 {
-    put(p, "<h2>Check your email</h2><p class=\"dim\">If <bdi>", p->v->emailed, NOTICE, "</bdi>");
+    wf_buf_puts(p->out, "<span class=\"tile ok\">");
+    wf_standalone_icon(p->out, WF_ICON_MAIL);
+    put(p, "</span><h2>Check your email</h2><p class=\"dim\">If <bdi>", p->v->emailed, NOTICE,
+        "</bdi>");
     wf_buf_printf(p->out,
                   " has an account, a login link is on its way. It works once, for %d minutes. If "
                   "nothing arrives, ask an admin for an invitation.</p>\n<a class=\"link\"",

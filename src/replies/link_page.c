@@ -166,7 +166,7 @@ static void put_own_response(struct page *p)
     wf_standalone_notice(p->out, declined ? "" : "ok", declined ? WF_ICON_INFO : WF_ICON_CHECK);
     put_time(p,
              declined                       ? "<b>You declined at "
-             : answer == WF__ANSWER__SNOOZE ? "<b>You chose Later at "
+             : answer == WF__ANSWER__SNOOZE ? "<b>You chose to join later, at "
              : p->task == REQUEST           ? "<b>You accepted at "
                                             : "<b>You acknowledged at ",
              p->you->answered_at);
@@ -581,8 +581,6 @@ static void put_escalate(struct page *p, bool plain)
     if (!is_unused(p, "escalate"))
         return;
     open_button(p, "escalate", plain ? "plain" : "");
-    if (!plain)
-        wf_standalone_icon(p->out, WF_ICON_UP);
     put(p, next ? "Escalate to " : "Escalate", next, NAME, p->many ? " all" : "");
     wf_buf_puts(p->out, plain ? " now</button>" : "</button>");
 }
@@ -605,9 +603,12 @@ static void put_buttons(struct page *p)
                       : p->many          ? "Acknowledge all"
                                          : "Acknowledge");
     }
+    if (!asks && p->waiting)
+        wf_buf_puts(p->out, "<small>This link has acknowledged once. To do so again, use a newer "
+                            "notification or the console.</small>");
     wf_buf_puts(p->out, "<div class=\"row\">");
     if (p->task == REQUEST) {
-        put_button(p, "snooze", "", "Later");
+        put_button(p, "snooze", "", "Join later");
         put_button(p, "escalate", "", "Decline");
     } else if (p->task == ALERTS) {
         put_escalate(p, asks && !taken);

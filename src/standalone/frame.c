@@ -43,7 +43,6 @@ void wf_standalone_icon(struct wf_buf *out, enum wf_icon icon)
         [WF_ICON_KEY] = "M5 8a3 3 0 10.01 0zM7.2 8.8l6.3-6.3m-2 2l2 2",
         [WF_ICON_MAIL] = "M1.5 3.5h13v9h-13zM2 5l6 4 6-4",
         [WF_ICON_OUT] = "M5 11l6-6M6 5h5v5",
-        [WF_ICON_UP] = "M8 13V3M4.5 6.5L8 3l3.5 3.5",
     };
     wf_buf_printf(
         out,

@@ -16,7 +16,6 @@ enum wf_icon {
     WF_ICON_KEY,
     WF_ICON_MAIL,
     WF_ICON_OUT,
-    WF_ICON_UP,
 };
 
 // The first bytes of a page behind a link, up to the inside of <main>. classes are the body's: "solo",

@@ -59,6 +59,8 @@ static void buttons_follow_the_alert(void **state)
     assert_true(!shows("Runbook") && shows(">Escalate now<"));
     beside.escalates_to = "Blake Turner";
     assert_true(shows(">Escalate to Blake Turner now<"));
+    page.answers = 1 << WF__ANSWER__ACKNOWLEDGE;
+    assert_true(!shows(">Acknowledge<") && shows("use a newer notification"));
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
     page.answers = 1 << WF__ANSWER__ESCALATE;
     assert_true(!shows(">Acknowledge<") && shows(">Resolve<") && !shows(">Escalate"));
@@ -98,7 +100,7 @@ static void a_call_by_hand_has_its_own_answers(void **state)
     (void)state;
     alert.service = "";
     says.url = "https://meet/?a=\"&b";
-    assert_true(shows(">Accept<") && shows("\"snooze\">Later") && shows("\"escalate\">Decline"));
+    assert_true(shows(">Accept<") && shows("\"snooze\">Join later") && shows("\"escalate\">Decline"));
     assert_true(shows("href=\"https://meet/?a=&quot;&amp;b\""));
     says.url = "javascript:alert(1)";
     assert_false(shows("noreferrer"));

@@ -30,7 +30,7 @@ def links():
 
 
 def post_sitrep(text):
-    c.call("IncidentService/PostSitrep", incidentId="INC-1", whatIsBroken=text, impact="Europe", beingDone="Rollback",
+    c.call("IncidentService/PostSitrep", incidentId=incident, whatIsBroken=text, impact="Europe", beingDone="Rollback",
            who="Ada")
     return links()
 
@@ -42,7 +42,7 @@ with Pager() as c:
     c.provider("slack", "slack")
     cli.ok("stakeholder", "create", "company", "--email", "staff@example.org", "--chat-provider", "slack",
            "--chat-channel", "#company", "--timezone", "Asia/Tokyo")
-    cli.ok("incident", "declare", "Checkout fails", "--severity", "sev1")
+    incident = cli.ok("incident", "declare", "Checkout fails", "--severity", "sev1", "-q").strip()
     first = links()
 
     step("the links in email and chat work at every node, also after a key rotation")
@@ -53,7 +53,7 @@ with Pager() as c:
     check(" JST" in visit(c.nodes[0], first[0])[1], "the page ignores the time zone")
 
     step("redacted text is gone from the page")
-    events = c.call("LogService/ListEvents", incidentId="INC-1")["events"]
+    events = c.call("LogService/ListEvents", incidentId=incident)["events"]
     c.call("RedactionService/RedactText", seq=next(e["seq"] for e in events if "sitrep" in e), reason="a card number")
     for node in c.nodes:
         wait_for("the redaction", lambda: "4111-secret" not in visit(node, first[0])[1])
