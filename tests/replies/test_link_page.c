@@ -122,9 +122,9 @@ static void watchfires_own_pages_look_like_what_they_are(void **state)
     assert_true(shows("href=\"/i/INC-1\">Review handoff<") && shows("\"ack\">Acknowledge"));
     alert.kind = WF__ALERT_KIND__REGION_LOST;
     alert.kind_label = "Region lost";
-    says.runbook_text = "docs/runbooks/region-down.md";
+    says.runbook_text = "docs/runbooks/node-down.md";
     assert_true(shows(">Region lost<") && shows(">Acknowledge<") && !shows("Decline"));
-    assert_true(shows("href=\"/docs/runbooks/region-down.md\">Runbook<"));
+    assert_true(shows("href=\"/docs/runbooks/node-down.md\">Runbook<"));
 }
 
 static void a_large_but_usual_alert_is_shown_whole(void **state)
