@@ -53,8 +53,9 @@ static const char *next_step(const struct context *c, const Wf__Alert *m)
 
     if (!m->escalates_at || m->state != WF__ALERT_STATE__TRIGGERED)
         return "";
-    wf_steps_preview(c->db, c->a, m, c->page->user, wf_timestamp_ms(m->escalates_at), &next);
-    if (next.n == 0)
+    // A step that is due by its time skips nobody, so it may be the reader's again.
+    wf_steps_preview(c->db, c->a, m, NULL, wf_timestamp_ms(m->escalates_at), &next);
+    if (next.n == 0 || (next.n == 1 && strcmp(next.user[0], c->page->user) == 0))
         return "";
     return wf_arena_printf(c->a, "Escalates to %s%s at %s.", name_of(c, "user", next.user[0]),
                            next.n > 1 ? wf_arena_printf(c->a, " and %zu more", next.n - 1) : "",
@@ -123,15 +124,19 @@ static void link_alert(const struct context *c, const Wf__Alert *m)
 }
 
 // Only an email has room for these.
-static void add_alert_facts(const struct context *c, const Wf__Alert *m)
+static void add_alert_facts(const struct context *c, const Wf__Alert *m, const char *stored)
 {
     const Wf__Incident *inc =
         *m->incident_id ? wf_incident_read(c->db, c->a, wf_incident_number(m->incident_id), false)
                         : NULL;
     bool pages = c->page->kind == WF__PAGE_KIND__ALERT;
+    // Without the summary, which is the heading.
+    const char *update = wf_phrase_apply(c->to, "*: *", "{1:update}.", stored);
 
     if (pages)
         c->n->lead = inc && wf_alert_is_incident_duty(m) ? deadline(c, m, inc) : next_step(c, m);
+    else if (update)
+        c->n->lead = update;
     wf_notice_add(c->a, c->n, "Service", name_of(c, "service", m->service));
     if (inc)
         wf_notice_add(c->a, c->n, "Incident", wf_arena_printf(c->a, "%s: %s", inc->id, inc->title));
@@ -235,7 +240,7 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
     if (d->alert) {
         link_alert(&c, d->alert);
         if (email)
-            add_alert_facts(&c, d->alert);
+            add_alert_facts(&c, d->alert, d->stored_text);
         if (d->page->post && d->page->post->card)
             name_people(&c, d->alert);
     } else if ((kind != WF__PAGE_KIND__ON_CALL && kind != WF__PAGE_KIND__CHAT) ||
