@@ -33,6 +33,8 @@ export function lineOf(event: Event): Line {
       return { who, did: `${what.value.version > 1 ? 'amended' : 'posted'} sitrep ${what.value.number}:`, wrote: what.value.whatIsBroken };
     case 'prompt':
       return { who, did: what.value.later ? `postponed “${what.value.question}”` : `answered “${what.value.question}”`, wrote: what.value.answer };
+    case 'updated':
+      return { who, did: done.replace(/^corrected INC-\d+:/, 'changed the') };
     case 'correction':
       return { who, did: 'corrected an earlier line', wrote: what.value.text };
     case 'role':

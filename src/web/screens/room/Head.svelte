@@ -187,11 +187,8 @@
       min-height: 2rem;
     }
     dl > :global(.deadline) {
-      flex: 1 1 36%;
+      flex: auto;
       order: 1;
-    }
-    dl > :global(.deadline + .deadline) {
-      flex-basis: 56%;
     }
   }
 </style>
