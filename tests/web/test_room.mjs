@@ -55,6 +55,7 @@ await withCluster(async (cluster) => {
 
   step('a task is added in one browser and done in the other');
   await blake.keyboard.press('t');
+  await blake.getByRole('dialog').waitFor();
   await blake.keyboard.type('Call the ten largest customers\n');
   await ricardo.getByRole('link', { name: 'Tasks' }).click();
   await ricardo.getByRole('checkbox', { name: 'Done: Call the ten' }).click();

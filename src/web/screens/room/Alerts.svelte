@@ -11,15 +11,15 @@
   import Markdown from '../../parts/Markdown.svelte';
   import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import type { Questionnaire } from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { me } from '../../shell/who.svelte';
   import Status from '../alerts/Status.svelte';
+  import type { Ask } from './command';
 
   interface Props {
     brief: GetBriefResponse;
     incident: Incident;
-    ask: (questions: Questionnaire) => void;
+    ask: Ask;
   }
   const { brief, incident, ask }: Props = $props();
   const api = client(AlertService),
@@ -33,14 +33,14 @@
         alert.id,
         `${alert.id} ${summaryOf(alert)}${alert.incidentId && ` (in ${alert.incidentId})`}`,
       ]);
-    ask({
+    ask(() => ({
       title: 'Attach an alert',
       verb: 'Attach',
       fields: [
         { label: 'Alert', choices: [['', choices.length ? 'Choose an alert' : 'No other alert is open'], ...choices] },
       ],
       submit: (alertId) => api.attachAlert({ alertId, incidentId: incident.id }),
-    });
+    }));
   }
 </script>
 

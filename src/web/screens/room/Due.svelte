@@ -9,11 +9,10 @@
   import { MINUTE, countdown, duration, moment, now, wallClock } from '../../api/time';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import type { Questionnaire } from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { go } from '../../shell/router.svelte';
   import { me } from '../../shell/who.svelte';
-  import { asCommander, changeState, offerRole } from './questions';
+  import { asCommander, type Ask } from './command';
 
   const SOON = 4 * MINUTE, SILENCE = 30 * MINUTE, LATER = 5 * MINUTE;
 
@@ -22,7 +21,7 @@
     status?: StatusPost;
     posts: boolean; // I may tell customers
     write: (what: 'sitrep' | 'post') => void;
-    ask: (questions: Questionnaire) => void;
+    ask: Ask;
   }
   interface Step { name: string; text: string; verb: string; key?: string; detail?: string; overdue?: boolean; run: () => unknown; prompt?: Prompt }
   let { incident, status, posts, write, ask }: Props = $props();
@@ -32,11 +31,11 @@
 
   const reply = ({ kind }: Prompt, answer: string) =>
     incidents.answerPrompt({ ...asCommander(incident), kind, answer, later: !answer }).then(prompts.reload);
-  const answer = (prompt: Prompt) => ask({
+  const answer = (prompt: Prompt) => ask(() => ({
     title: prompt.text, verb: 'Record answer',
     fields: [{ label: 'Answer', choices: [['', 'Choose one'], ['yes', 'Yes'], ['no', 'No']] }, { label: 'What follows from it', optional: true }],
     submit: (word, more) => reply(prompt, more ? `${word}: ${more}` : word),
-  });
+  }));
 
   function later({ name, prompt }: Step) {
     if (prompt) void sending.run(() => reply(prompt, ''));
@@ -49,7 +48,7 @@
     const told = toldAt(incident, status);
     const post = (text: string) => ({ name: 'post', text, verb: 'Post status update', key: 'P', run: () => write('post') });
     const sitrep = (text: string) => ({ name: 'sitrep', text, verb: 'Write sitrep', key: 'S', run: () => write('sitrep') });
-    const decide = (text: string, verb: string, to: IncidentState) => ({ name: verb, text, verb, run: () => ask(changeState(incident, to)) });
+    const decide = (text: string, verb: string, to: IncidentState) => ({ name: verb, text, verb, run: () => ask((q) => q.changeState(incident, to)) });
     if (!isOpen(incident)) {
       if (posts && status && status.kind !== StatusKind.RESOLVED && !incident.duplicateOf) yield post('The status page still shows this incident as open');
       if (!incident.duplicateOf) yield { name: 'review', text: 'What is there to learn?', verb: 'Go to the post-mortem', run: () => go(`${roomOf(incidentId)}/review`) };
@@ -64,7 +63,7 @@
     if (prompt?.kind === PromptKind.SITREP_DUE || (scribes && !leads && incident.nextSitrepDueAt && left < SOON))
       yield { ...sitrep(left < 0 ? `${next} is ${duration(-left)} overdue` : `${next} is due in ${countdown(left)}`), overdue: left < 0, prompt };
     if (prompt?.kind === PromptKind.HAND_OVER)
-      yield { name: 'offer', text: prompt.text, verb: 'Offer command', run: () => ask(offerRole(incident, incident.roles[0])), prompt };
+      yield { name: 'offer', text: prompt.text, verb: 'Offer command', run: () => ask((q) => q.offerRole(incident, incident.roles[0])), prompt };
     if (leads && !sure) yield decide('Is this a real incident?', 'Confirm', IncidentState.CONFIRMED);
     if ((leads || scribes) && sure && !incident.lastSitrep && left >= SOON) yield sitrep('There is no sitrep yet');
     const promised = told && moment(status?.nextUpdateAt);
@@ -97,7 +96,7 @@
   <div class="row calm dim">
     <Icon name="check" class="ok" />
     <span class="grow">Nothing is due.</span>
-    <button class="compact narrow" onclick={() => ask(changeState(incident, IncidentState.RESOLVED))}>Resolve</button>
+    <button class="compact narrow" onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED))}>Resolve</button>
   </div>
 {/if}
 

@@ -9,7 +9,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Groups from '../../parts/Groups.svelte';
   import ComponentStates, { type States } from '../status/ComponentStates.svelte';
-  import { asCommander } from './questions';
+  import { asCommander } from './command';
 
   let { incident, post, onclose }: { incident: Incident; post: StatusPost; onclose: () => void } = $props();
   const api = client(StatusService),

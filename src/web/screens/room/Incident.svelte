@@ -8,10 +8,11 @@
   import Icon from '../../parts/Icon.svelte';
   import { lineOf, sentence } from '../../parts/line';
   import Problem from '../../parts/Problem.svelte';
-  import Questions, { type Questionnaire } from '../../parts/Questions.svelte';
+  import type { Questionnaire } from '../../parts/Questions.svelte';
   import { offer, type Action } from '../../shell/actions.svelte';
   import { go, param } from '../../shell/router.svelte';
   import { me } from '../../shell/who.svelte';
+  import { edges, others, type Question } from './command';
   import Composer from './Composer.svelte';
   import Details from './Details.svelte';
   import Dock from './Dock.svelte';
@@ -20,7 +21,6 @@
   import LatestSitrep from './LatestSitrep.svelte';
   import Log from './Log.svelte';
   import Menu from './Menu.svelte';
-  import * as q from './questions';
   import Responders from './Responders.svelte';
   import { rosterOf } from './roster';
   import { Unread } from './unread.svelte';
@@ -34,7 +34,8 @@
   const NOT_LOADED = 'This could not be loaded. Check your connection and reload.';
 
   let width = $state(innerWidth),
-    asked = $state.raw<Questionnaire>(),
+    asked = $state.raw<[typeof import('./questions').Questions, Questionnaire]>(),
+    loadFailed = $state(false),
     adding = $state(false),
     writing = $state<'sitrep' | 'post'>(),
     work = $state<HTMLElement>();
@@ -53,7 +54,11 @@
   const posts = $derived(leads || (me.responds && holds(incident, me.name, IncidentRole.COMMUNICATIONS)));
   const own = $derived(incident.roles.find(({ holder }) => holder === me.name));
 
-  const ask = (questions: Questionnaire) => (asked = questions);
+  async function ask(question: Question) {
+    const loaded = await import('./questions').catch(() => undefined);
+    loadFailed = !loaded;
+    asked = loaded && [loaded.Questions, question(loaded)];
+  }
   const add = () => (adding = true);
   const write = (what: typeof writing) => (writing = what);
 
@@ -68,34 +73,29 @@
     document.getElementById('note')?.focus();
   }
 
-  const asks = (
-    label: string,
-    cli: string,
-    questions: (incident: Incident) => Questionnaire,
-    key?: string,
-  ): Action => ({
+  const asks = (label: string, cli: string, question: Question, key?: string): Action => ({
     label,
     cli,
     key,
-    run: () => ask(questions(incident)),
+    run: () => ask(question),
   });
   const some = (...actions: (Action | false | undefined)[]) => actions.filter((action) => !!action);
   const forState = $derived(
-    ((isOpen(incident) ? leads : me.commands) ? q.edges[incident.state] : []).map(([to, label, verb]) =>
-      asks(label, `incident ${verb} ${n}`, () => q.changeState(incident, to)),
+    ((isOpen(incident) ? leads : me.commands) ? edges[incident.state] : []).map(([to, label, verb]) =>
+      asks(label, `incident ${verb} ${n}`, (q) => q.changeState(incident, to)),
     ),
   );
   const forSeverity = $derived(
     (leads ? severities : [])
       .filter(([severity]) => +severity !== incident.severity)
-      .map(([severity, label]) => ({ label, run: () => ask(q.changeSeverity(incident, +severity)) })),
+      .map(([severity, label]) => ({ label, run: () => ask((q) => q.changeSeverity(incident, +severity)) })),
   );
   const forRoles = $derived(
     some(
       works &&
         (leads || own) &&
-        asks('Offer a role', `role offer ${n} ROLE NAME`, () => q.offerRole(incident, leads ? undefined : own), 'o'),
-      works && asks('Take over', `role claim ${n} ROLE`, q.claimRole),
+        asks('Offer a role', `role offer ${n} ROLE NAME`, (q) => q.offerRole(incident, leads ? undefined : own), 'o'),
+      works && asks('Take over', `role claim ${n} ROLE`, (q) => q.claimRole(incident)),
     ),
   );
   const forWriting = $derived(
@@ -106,10 +106,10 @@
   );
   const forIncident = $derived(
     some(
-      me.responds && asks('Add a link', `link add ${n} URL`, q.addLink),
-      me.responds && asks('Record impact', `impact set ${n}`, q.setImpact),
-      leads && asks('Edit incident', `incident update ${n}`, q.edit),
-      leads && works && q.others(incident).length > 0 && asks('Merge', `incident merge ${n} INTO`, q.merge),
+      me.responds && asks('Add a link', `link add ${n} URL`, (q) => q.addLink(incident)),
+      me.responds && asks('Record impact', `impact set ${n}`, (q) => q.setImpact(incident)),
+      leads && asks('Edit incident', `incident update ${n}`, (q) => q.edit(incident)),
+      leads && works && others(incident).length > 0 && asks('Merge', `incident merge ${n} INTO`, (q) => q.merge(incident)),
       { label: 'Read the brief', key: 'b', cli: `brief ${n}`, run: () => go(`${roomOf(n)}/brief`) },
     ),
   );
@@ -119,8 +119,8 @@
     ...forState,
     ...forRoles,
     works && { label: 'Add responders', cli: `page WHO WHY --incident ${n}`, run: add },
-    me.responds && asks('Add a task', `task add ${n} TITLE`, q.addTask, 't'),
-    me.responds && asks('Add a vendor ticket', `vendor set ${n} VENDOR TICKET STATE`, q.addTicket),
+    me.responds && asks('Add a task', `task add ${n} TITLE`, (q) => q.addTask(incident), 't'),
+    me.responds && asks('Add a vendor ticket', `vendor set ${n} VENDOR TICKET STATE`, (q) => q.addTicket(incident)),
     ...forIncident,
   ]);
 
@@ -186,7 +186,7 @@
     {/if}
     {#if !isOpen(incident)}<a class="button" href="{roomOf(n)}/review"><Icon name="doc" />Post-mortem</a>
     {:else if leads}
-      <button class="wide" onclick={() => ask(q.changeState(incident, IncidentState.RESOLVED))}>
+      <button class="wide" onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED))}>
         <Icon name="check" />Resolve
       </button>
     {/if}
@@ -194,6 +194,7 @@
   </Head>
   <div class={{ beside: wide }}>
     <div class="page" tabindex="-1" bind:this={work}>
+      {#if loadFailed}<Problem text={NOT_LOADED} />{/if}
       {#if writing}<Dock {brief} {incident} {writing} {close} />
       {:else if me.responds}<Due {incident} status={brief.status} {posts} {write} {ask} />{/if}
       {#if brief.sitrep}<LatestSitrep sitrep={brief.sitrep} short />{/if}
@@ -239,7 +240,10 @@
     {#if wide}<div class="rail">{@render responders()}{@render health()}{@render details()}</div>{/if}
   </div>
   <p class="off" aria-live="polite">{events.length ? sentence(lineOf(events.at(-1)!)) : ''}</p>
-  {#if asked}{#key asked}<Questions ask={asked} onclose={() => (asked = undefined)} />{/key}{/if}
+  {#if asked}
+    {const [Questions, questionnaire] = $derived(asked)}
+    {#key asked}<Questions ask={questionnaire} onclose={() => (asked = undefined)} />{/key}
+  {/if}
   {#if adding}
     {#await import('./AddResponders.svelte') then { default: AddResponders }}
       <AddResponders {incident} {roster} onclose={() => (adding = false)} />

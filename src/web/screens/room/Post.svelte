@@ -15,7 +15,7 @@
   import { Sending } from '../../parts/sending.svelte';
   import ComponentStates, { type States } from '../status/ComponentStates.svelte';
   import { postKinds } from './feed';
-  import { asCommander } from './questions';
+  import { asCommander } from './command';
 
   let { incident, last, close }: { incident: Incident; last?: StatusPost; close: () => void } = $props();
   const status = client(StatusService), sending = new Sending(), looking = new Sending();

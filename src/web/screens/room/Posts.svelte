@@ -10,15 +10,14 @@
   import Icon from '../../parts/Icon.svelte';
   import Markdown from '../../parts/Markdown.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import type { Questionnaire } from '../../parts/Questions.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import EditPost from './EditPost.svelte';
   import { postKinds } from './feed';
-  import { asCommander, setImpact } from './questions';
+  import { asCommander, type Ask } from './command';
 
   interface Props {
     incident: Incident;
-    ask: (questions: Questionnaire) => void;
+    ask: Ask;
     onpost?: () => void; // given if the reader may post, and so edit and withdraw
   }
   const { incident, ask, onpost }: Props = $props();
@@ -74,7 +73,7 @@
 <section class="card">
   <header>
     <h2>Impact</h2>
-    {#if me.responds}<button class="compact end" onclick={() => ask(setImpact(incident))}>Record impact</button>{/if}
+    {#if me.responds}<button class="compact end" onclick={() => ask((q) => q.setImpact(incident))}>Record impact</button>{/if}
   </header>
   <dl class="body facts">
     <dt>Customers affected</dt>

@@ -9,7 +9,7 @@
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { nameOf } from '../../shell/who.svelte';
-  import { asCommander } from './questions';
+  import { asCommander } from './command';
   import { parts } from './SitrepParts.svelte';
 
   let { incident, last, close }: { incident: Incident; last?: Sitrep; close: () => void } = $props();

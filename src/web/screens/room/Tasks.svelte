@@ -7,16 +7,15 @@
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import type { Questionnaire } from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { nameOf } from '../../shell/who.svelte';
-  import { addTask, addTicket, assignTask, updateTicket } from './questions';
+  import type { Ask } from './command';
 
   interface Props {
     brief: GetBriefResponse;
     incident: Incident;
     events: Event[]; // they have the tasks that are done
-    ask?: (questions: Questionnaire) => void;
+    ask?: Ask;
   }
   const { brief, incident, events, ask }: Props = $props();
   const sending = new Sending();
@@ -46,7 +45,7 @@
   <header>
     <h2>Tasks</h2>
     <span class="count">{brief.tasks.length} open</span>
-    {#if ask}<button class="compact end" onclick={() => ask(addTask(incident))}>
+    {#if ask}<button class="compact end" onclick={() => ask((q) => q.addTask(incident))}>
         <Icon name="plus" />Add task
       </button>{/if}
   </header>
@@ -68,7 +67,7 @@
           <button
             class={['compact', task.owner ? 'plain' : 'add']}
             title="Assign this task"
-            onclick={() => ask(assignTask(incident, task))}
+            onclick={() => ask((q) => q.assignTask(incident, task))}
           >
             {#if task.owner}{@render owner(task.owner)}{:else}Assign{/if}
           </button>
@@ -84,7 +83,7 @@
   <header>
     <h2>Vendor tickets</h2>
     <span class="count">{brief.vendorTickets.length}</span>
-    {#if ask}<button class="compact end" onclick={() => ask(addTicket(incident))}>
+    {#if ask}<button class="compact end" onclick={() => ask((q) => q.addTicket(incident))}>
         <Icon name="plus" />Add ticket
       </button>{/if}
   </header>
@@ -107,7 +106,7 @@
         {#if ask}<button
             class="compact"
             aria-label="Update: {ticket.ticket}"
-            onclick={() => ask(updateTicket(incident, ticket))}
+            onclick={() => ask((q) => q.updateTicket(incident, ticket))}
           >
             Update
           </button>{/if}

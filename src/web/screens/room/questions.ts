@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// The room's small dialogs: what each asks, and the call that it makes.
+// The room's small dialogs: what each asks, and the call that it makes. They are loaded when the first one opens.
 import { ActorKind, Role } from '$proto/common_pb';
 import { IncidentRole, IncidentState, type Incident, type RoleAssignment, type Task, type VendorTicket } from '$proto/incident_pb';
-import { incidents, overview } from '../../api/cluster';
+import { incidents } from '../../api/cluster';
 import { numberOf, roleInWords, roomOf, severities } from '../../api/incident';
 import { lines } from '../../api/words';
 import { typeNumber, type Field, type Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
 import { me, nameOf, people } from '../../shell/who.svelte';
+import { asCommander, edges, others } from './command';
+
+export { default as Questions } from '../../parts/Questions.svelte';
 
 type Choices = NonNullable<Field['choices']>;
 
@@ -17,19 +20,6 @@ export const responders = (): Choices => people()
   .filter(({ kind, role }) => kind === ActorKind.USER && role >= Role.RESPONDER && role <= Role.ADMIN)
   .map(({ name }): [string, string] => [name, nameOf(name)]).sort((a, b) => a[1].localeCompare(b[1]));
 
-// The command's epoch goes with what the commander does, so that the cluster refuses it after a hand-off.
-export const asCommander = ({ id, commander, commandEpoch }: Incident) => ({ incidentId: id, commandEpoch: commander === me.name ? commandEpoch : 0n });
-
-// The ways out of each state: where to, the button, the verb of the command line.
-const { INVESTIGATING, CONFIRMED, MAJOR, RESOLVED } = IncidentState;
-export const edges: [IncidentState, string, string][][] = [
-  [],
-  [[CONFIRMED, 'Confirm', 'confirm'], [MAJOR, 'Escalate to major', 'major'], [RESOLVED, 'Resolve', 'resolve']],
-  [[MAJOR, 'Escalate to major', 'major'], [RESOLVED, 'Resolve', 'resolve'], [INVESTIGATING, 'Unconfirm', 'unconfirm']],
-  [[RESOLVED, 'Resolve', 'resolve'], [CONFIRMED, 'Downgrade', 'downgrade']],
-  [[INVESTIGATING, 'Reopen', 'reopen']],
-];
-
 async function resolveAlerts(ids: string[]) {
   await (await import('../alerts/bulk')).resolveAll(ids);
 }
@@ -37,9 +27,9 @@ async function resolveAlerts(ids: string[]) {
 export function changeState(incident: Incident, to: IncidentState): Questionnaire {
   const [, verb] = edges[incident.state].find(([state]) => state === to)!;
   let alerts: string[] = [], changed = false; // after a failure, only the rest is repeated
-  const onalerts = to === RESOLVED ? (ids: string[]) => void (alerts = ids) : undefined;
+  const onalerts = to === IncidentState.RESOLVED ? (ids: string[]) => void (alerts = ids) : undefined;
   return {
-    title: `${incident.id}: ${verb}`, verb, text: incident.state === RESOLVED ? 'You become the incident commander.' : undefined,
+    title: `${incident.id}: ${verb}`, verb, text: incident.state === IncidentState.RESOLVED ? 'You become the incident commander.' : undefined,
     fields: [{ label: 'Reason', optional: true }],
     extra: { load: () => import('./StateChange.svelte'), props: () => ({ incident, onalerts }) },
     async submit(reason) {
@@ -120,8 +110,6 @@ export function edit(incident: Incident): Questionnaire {
       updateMask: { paths: ['title', 'component_groups', 'call_url', 'services'] } }),
   };
 }
-
-export const others = ({ id }: Incident) => (overview.value.data?.open ?? []).map(({ incident }) => incident!).filter((other) => other.id !== id);
 
 export const merge = (incident: Incident): Questionnaire => ({
   title: `Merge ${incident.id}`, text: 'This incident is closed as a duplicate, and the response continues in the other incident.', verb: 'Merge',
