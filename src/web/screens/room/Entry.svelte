@@ -78,7 +78,9 @@
       link: 'out',
     };
     const icon = icons[what.case!] ?? 'circle';
-    return all ? { lead: wrote!, icon, did: did ? `· ${who}: ${did}` : wrote!.endsWith(who) ? '' : `· ${who}` } : { lead: who, icon, did, wrote };
+    return all
+      ? { lead: wrote!, icon, did: did ? `· ${who}: ${did}` : wrote!.endsWith(who) ? '' : `· ${who}` }
+      : { lead: who, icon, did, wrote };
   }
 
   const view = $derived(isEvent(row) ? ofEvent(row) : ofAlert(row));

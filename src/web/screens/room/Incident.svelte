@@ -109,7 +109,10 @@
       me.responds && asks('Add a link', `link add ${n} URL`, (q) => q.addLink(incident)),
       me.responds && asks('Record impact', `impact set ${n}`, (q) => q.setImpact(incident)),
       leads && asks('Edit incident', `incident update ${n}`, (q) => q.edit(incident)),
-      leads && works && others(incident).length > 0 && asks('Merge', `incident merge ${n} INTO`, (q) => q.merge(incident)),
+      leads &&
+        works &&
+        others(incident).length > 0 &&
+        asks('Merge', `incident merge ${n} INTO`, (q) => q.merge(incident)),
       { label: 'Read the brief', key: 'b', cli: `brief ${n}`, run: () => go(`${roomOf(n)}/brief`) },
     ),
   );

@@ -73,7 +73,9 @@
 <section class="card">
   <header>
     <h2>Impact</h2>
-    {#if me.responds}<button class="compact end" onclick={() => ask((q) => q.setImpact(incident))}>Record impact</button>{/if}
+    {#if me.responds}<button class="compact end" onclick={() => ask((q) => q.setImpact(incident))}>
+        Record impact
+      </button>{/if}
   </header>
   <dl class="body facts">
     <dt>Customers affected</dt>

@@ -10,17 +10,32 @@ export type Question = (questions: typeof import('./questions')) => Questionnair
 export type Ask = (question: Question) => unknown;
 
 // The command's epoch goes with what the commander does, so that the cluster refuses it after a hand-off.
-export const asCommander = ({ id, commander, commandEpoch }: Incident) => ({ incidentId: id, commandEpoch: commander === me.name ? commandEpoch : 0n });
+export const asCommander = ({ id, commander, commandEpoch }: Incident) => ({
+  incidentId: id,
+  commandEpoch: commander === me.name ? commandEpoch : 0n,
+});
 
 // The ways out of each state: where to, the button, the verb of the command line.
 const { INVESTIGATING, CONFIRMED, MAJOR, RESOLVED } = IncidentState;
 export const edges: [IncidentState, string, string][][] = [
   [],
-  [[CONFIRMED, 'Confirm', 'confirm'], [MAJOR, 'Escalate to major', 'major'], [RESOLVED, 'Resolve', 'resolve']],
-  [[MAJOR, 'Escalate to major', 'major'], [RESOLVED, 'Resolve', 'resolve'], [INVESTIGATING, 'Unconfirm', 'unconfirm']],
-  [[RESOLVED, 'Resolve', 'resolve'], [CONFIRMED, 'Downgrade', 'downgrade']],
+  [
+    [CONFIRMED, 'Confirm', 'confirm'],
+    [MAJOR, 'Escalate to major', 'major'],
+    [RESOLVED, 'Resolve', 'resolve'],
+  ],
+  [
+    [MAJOR, 'Escalate to major', 'major'],
+    [RESOLVED, 'Resolve', 'resolve'],
+    [INVESTIGATING, 'Unconfirm', 'unconfirm'],
+  ],
+  [
+    [RESOLVED, 'Resolve', 'resolve'],
+    [CONFIRMED, 'Downgrade', 'downgrade'],
+  ],
   [[INVESTIGATING, 'Reopen', 'reopen']],
 ];
 
 // The incidents into which this one can be merged.
-export const others = ({ id }: Incident) => (overview.value.data?.open ?? []).map(({ incident }) => incident!).filter((other) => other.id !== id);
+export const others = ({ id }: Incident) =>
+  (overview.value.data?.open ?? []).map(({ incident }) => incident!).filter((other) => other.id !== id);
