@@ -5,7 +5,7 @@ import http from 'node:http';
 import { formSteps } from './forms.mjs';
 import { goTo, look, sees, step, until, withServer } from './harness.mjs';
 
-async function provider({ page, field, press, submit, errorAt }) {
+async function provider({ page, press, submit, errorAt }) {
   const ntfy = http
     .createServer((request, response) => {
       response.statusCode = { 'Bearer tk_secret': 200, 'Bearer tk_wrong': 401 }[request.headers.authorization] ?? 403;
