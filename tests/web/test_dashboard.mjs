@@ -67,27 +67,33 @@ async function findings(admin, dana, viewer) {
   assert.deepEqual(await actions(region(viewer, 'Paging readiness')), []);
 
   step('only admins see findings about the servers');
-  await sees(rows(admin), /· Cluster/);
+  await sees(rows(admin), 'Prepare for the loss of a region');
   assert.deepEqual([await rows(dana).count(), await rows(viewer).count()], [2, 2]);
   await look(admin, 'dashboard-admin');
 }
 
 async function duties(server, dana) {
-  step('a handoff is no triggered alert, and leads to its incident');
+  step('a handoff is no triggered alert');
   const { incident } = await server.call('blake', 'IncidentService/DeclareIncident', { title: 'Card payments fail' });
   await server.call('blake', 'IncidentService/OfferRole', {
     incidentId: incident.id,
     role: 'INCIDENT_ROLE_COMMANDER',
     to: 'dana',
   });
-  const handoff = region(dana, 'Handoff');
-  assert.equal(await handoff.getByRole('link', { name: 'Review handoff' }).getAttribute('href'), '/i/1');
+  await sees(region(dana, 'Handoff'), 'Blake Turner offers you command');
+  await dana.getByRole('link', { name: 'Alerts 1 triggered' }).waitFor();
   await sees(dana, 'No triggered alerts');
-  await look(dana, 'dashboard-handoff');
-  assert.doesNotMatch(await handoff.innerText(), /Critical/);
   await assertPlain(dana, IDS);
-  await handoff.getByRole('button', { name: 'Acknowledge' }).click();
-  await handoff.waitFor({ state: 'detached' });
+  await dana.getByRole('button', { name: 'Decline' }).click();
+
+  step('another duty has a card that leads to its incident');
+  await server.call('blake', 'IncidentService/DeclareIncident', { title: 'Search is slow', firstResponder: 'dana' });
+  const duty = region(dana, 'New incident');
+  assert.equal(await duty.getByRole('link', { name: 'Open incident' }).getAttribute('href'), '/i/2');
+  await look(dana, 'dashboard-duty');
+  await assertPlain(dana, IDS);
+  await duty.getByRole('button', { name: 'Acknowledge' }).click();
+  await duty.waitFor({ state: 'detached' });
 }
 
 async function services(server, dana) {
@@ -108,10 +114,11 @@ async function services(server, dana) {
   await trigger('Checkout is slow');
   await server.call('dana', 'AlertService/AcknowledgeAlert', { alertId: alert.id });
   await until('both alerts', async () => /1 triggered\s*1 acknowledged/.test(await first.innerText()));
+  await assertPlain(dana, IDS);
   await look(dana, 'services');
   await dana.getByRole('link', { name: 'Checkout', exact: true }).click();
   await sees(dana, 'On call in Platform primary');
-  await look(dana, 'service');
+  await assertPlain(dana, IDS);
 }
 
 await withServer(async (server) => {

@@ -90,7 +90,7 @@ await withServer(async (server) => {
   await until('the invitation', () => JSON.stringify(mail.emails).includes('Maria Keller invited you'));
   await goTo(page, '/me');
   await button(page.getByRole('main'), 'Log out').click();
-  await page.getByLabel(/email/i).fill('maria@example.org');
+  await page.getByLabel('Work email').fill('maria@example.org');
   await button(page, 'Email me a login link').click();
   await followLink(page, await mail.take('maria@example.org'));
   assert.equal((await callAs(page, 'AccessService/WhoAmI')).actor.role, 'ROLE_ADMIN');

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { AlertKind, AlertState, BulkAction, type Alert } from '$proto/alert_pb';
   import { ServiceService } from '$proto/service_pb';
-  import { awaited, firstUnnotified, isNotified, notNotifiedText, waitingFor, waitsFor } from '../../api/alert';
+  import { awaited, firstUnnotified, isDuty, isNotified, isRequest, notNotifiedText, waitingFor, waitsFor } from '../../api/alert';
   import { client } from '../../api/client';
   import { numberOf, roomOf } from '../../api/incident';
   import { query } from '../../api/live';
@@ -20,20 +20,17 @@
   import Severity from '../alerts/Severity.svelte';
 
   const ROWS = 6;
-  // These page like alerts, but are settled on the incident's screen. Each has its button's label.
+  // The duties that get a card, with its button's label. A handoff or takeover has the banner above every screen.
   const DUTIES: Partial<Record<AlertKind, string>> = {
-    [AlertKind.HANDOFF]: 'Review handoff',
-    [AlertKind.TAKEOVER]: 'Review takeover',
     [AlertKind.COMMANDER_ASSIGNED]: 'Open incident',
     [AlertKind.SITREP_DUE]: 'Post sitrep',
   };
-  const isAlert = ({ kind }: Alert) => !DUTIES[kind];
-  const isRequest = ({ kind }: Alert) => kind === AlertKind.RESPONDER_REQUEST || kind === AlertKind.COMMANDER_REQUEST;
+  const isAlert = (alert: Alert) => !isDuty(alert);
   // The viewer's own alerts are added below, so the filter never hides them.
   const triggered = $derived(myTeams.on ? triggeredIn(myTeams.filter) : triggeredAlerts);
   const counts = $derived($triggered.data?.counts);
   const waiting = $derived(me.responds ? waitingFor($myAlerts.data, me.name) : []);
-  const duties = $derived(waiting.filter((alert) => !isAlert(alert)));
+  const duties = $derived(waiting.filter(({ kind }) => DUTIES[kind]));
   const mine = $derived(waiting.filter(isAlert));
   const loaded = $derived([
     ...new Map([...waiting, ...($triggered.data?.alerts ?? [])].map((alert) => [alert.id, alert])).values(),

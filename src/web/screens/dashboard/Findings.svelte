@@ -63,7 +63,6 @@
             {/if}
             {#if group && open[key]}
               <div class="effects" data-technical>
-                {#if group.finding?.code === 'OWNERS_UNREACHABLE'}<small>{capitalise(group.summary)}</small>{/if}
                 {#each group.effects as effect (effect)}<small>{capitalise(effect)}</small>{/each}
                 <p>
                   <b>Next step:</b>

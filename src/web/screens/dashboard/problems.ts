@@ -43,6 +43,15 @@ const TITLES: Record<string, string | undefined> = {
   BUTTONS_FAILING: 'Buttons do not work in',
 };
 
+// What a new server lacks. The doctor's sentence then follows as the reason.
+const SERVER_TITLES: Record<string, string | undefined> = {
+  VOTER_PLACEMENT: 'Prepare for the loss of a region',
+  BACKUPS_UNSAFE: 'Secure your backups',
+  PUBLIC_URL_UNUSABLE: 'Set a public URL',
+  NO_OUTSIDE_HEARTBEAT: 'Add an external heartbeat',
+  OWNERS_UNREACHABLE: 'Nobody would be paged about Watchfire itself',
+};
+
 const PATHS: Record<string, string | undefined> = {
   provider: '/providers',
   service: '/services',
@@ -171,16 +180,17 @@ export const serverRows = (groups: DoctorGroup[]) =>
     .sort((a, b) => +!!a.startsAt - +!!b.startsAt)
     .map((group): Row => {
       const { code } = group.finding!,
-        operators = code === 'OWNERS_UNREACHABLE';
+        title = SERVER_TITLES[code],
+        summary = capitalise(group.summary);
       return {
         key: group.cause,
         urgent: isCritical(group),
         icon: 'warning',
-        title: () => (operators ? 'Nobody would be paged about Watchfire itself' : capitalise(group.summary)),
-        note: () => joined(isCritical(group) ? 'Critical' : 'Warning', 'Cluster', from(group)),
+        title: () => title ?? summary,
+        note: () => joined(isCritical(group) ? 'Critical' : 'Warning', from(group), title && summary),
         actions: me.admin
           ? offered(
-              operators && ['Open setup', '/setup'],
+              code === 'OWNERS_UNREACHABLE' && ['Open setup', '/setup'],
               fixedInSettings.test(code) && ['Change settings', '/cluster/settings'],
               fixedInKeys.test(code) && ['Manage the CA', '/cluster/keys'],
             )
