@@ -2,7 +2,16 @@
 <script lang="ts">
   import { AlertKind, AlertState, BulkAction, type Alert } from '$proto/alert_pb';
   import { ServiceService } from '$proto/service_pb';
-  import { awaited, firstUnnotified, isDuty, isNotified, isRequest, notNotifiedText, waitingFor, waitsFor } from '../../api/alert';
+  import {
+    awaited,
+    firstUnnotified,
+    isDuty,
+    isNotified,
+    isRequest,
+    notNotifiedText,
+    waitingFor,
+    waitsFor,
+  } from '../../api/alert';
   import { client } from '../../api/client';
   import { numberOf, roomOf } from '../../api/incident';
   import { query } from '../../api/live';

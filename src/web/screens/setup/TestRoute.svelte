@@ -19,7 +19,6 @@
     signal: MessageInitShape<typeof SignalSchema>;
     reachable: boolean;
   }
-  // eslint-disable-next-line no-useless-assignment -- the parent reads it
   let { service, signal, reachable = $bindable() }: Props = $props();
   const answer = query(
     () => client(AlertService).simulateAlert({ service: service.name, signal }),
