@@ -72,7 +72,7 @@ await withServer(async (server) => {
     page.getByLabel(label).setInputFiles({ name: 'file.json', mimeType: 'text/plain', buffer: Buffer.from(text) });
   async function preview(text, keys = JSON.stringify({ Prometheus: KEY })) {
     await choose('Dump of Opsgenie', text);
-    await choose('Integration keys', keys);
+    await choose('Integration keys (optional)', keys);
     await page.getByRole('button', { name: 'Preview import' }).click();
   }
 

@@ -128,7 +128,7 @@ static void failures_are_listed_with_their_alerts(void **state)
     until(320);
     set("'paused':true");
     until(400);
-    set("'paused':false");
+    ok("sam", "update_probe", "'probe':{'name':'shop'},'update_mask':'paused'");
     verdict_at(410, "UNKNOWN", "SILENT");
     verdict_at(420, "UP", "PASSES");
     assert_string_equal(failures(200, 0, 0), "410-420 other syd ALT-4; 300-320 down syd ALT-3; ");

@@ -133,6 +133,7 @@ static void an_acknowledged_alert_shows_the_silence_that_matches_it(void **state
     until(1801);
     assert_int_equal(alert(4)->state, WF__ALERT_STATE__SILENCED);
     assert_null(alert(4)->silence);
+    recorded("cannot reach ada"); // the other alerts have passed their last step
 }
 
 static void bulk(const char *action, const char *more, size_t updated, const char *failure)
