@@ -26,7 +26,7 @@
     (event) => changes('team')(event) || changesRoles(event),
   );
   const open = query(
-    () => alerts.listAlerts({ teams: [name], open: true, problemsFirst: true, pageSize: ROWS }),
+    () => alerts.listAlerts({ teams: [name], open: true, problemsFirst: true, foldMerged: true, pageSize: ROWS }),
     (event) => concernsAlerts(event) || changes('service')(event),
     ALONE_MS,
   );
