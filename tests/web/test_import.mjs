@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // An admin previews and applies an Opsgenie dump in the browser. Nothing that exists is changed.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { look, sees, step, withServer } from './harness.mjs';
 import { DAY } from './setups.mjs';
@@ -137,6 +138,16 @@ await withServer(async (server) => {
   await call('ServiceService/UpdateService', { service: { name: 'payments', shadow: false }, updateMask: 'shadow' });
   await preview(dump);
   await sees(review, 'Everything in this dump is already here');
+
+  step('the other pagers can be previewed too');
+  for (const pager of ['PagerDuty', 'Grafana OnCall']) {
+    const sample = new URL(`../fuzz/corpus/setup/${pager.toLowerCase().replace(' ', '_')}`, import.meta.url);
+    await page.getByRole('radio', { name: pager }).check();
+    await choose(`Dump of ${pager}`, fs.readFileSync(sample));
+    await page.getByRole('button', { name: 'Preview import' }).click();
+    await review.locator('.go, .problem').waitFor();
+    assert.deepEqual(await review.locator('.problem').allInnerTexts(), []);
+  }
 
   step('the server limits what it unpacks, and answers only admins');
   await server.addUser('rita', 'responder');

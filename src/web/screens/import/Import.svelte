@@ -40,6 +40,11 @@
     );
   }
 
+  function reveal(section: HTMLElement) {
+    section.focus({ preventScroll: true });
+    section.scrollIntoView();
+  }
+
   async function run() {
     await importing.run(async () => {
       done = 0;
@@ -50,10 +55,7 @@
 </script>
 
 <main class="page">
-  <PageHead
-    title="Import from another pager"
-    text="Bring over people, schedules, escalation policies and services. Imported services start in shadow mode, so they page nobody."
-  >
+  <PageHead title="Import from another pager" text="Imported services start in shadow mode, so they page nobody.">
     <a class="button" href="/docs/guides/migration.md" target="_blank">Migration guide<Icon name="out" /></a>
   </PageHead>
   {#if !importing.busy}<Confirmations />{/if}
@@ -73,8 +75,8 @@
             needs curl and jq, and only reads. Watchfire never sees your API key.
           </p>
           <Snippet
-            title="Paste the API key when the first line waits for it"
-            text={`umask 077; read -rs API_KEY; export API_KEY\nbash dump-pager.sh ${pager} > dump.jsonl`}
+            title="Run this, then paste the API key and press Enter"
+            text={`umask 077; read -rs API_KEY; export API_KEY; bash dump-pager.sh ${pager} > dump.jsonl`}
           />
         </div>
       </section>
@@ -109,9 +111,9 @@
     </fieldset>
   </form>
 
-  <div class="stack" aria-live="polite">
+  <div class="stack">
     {#if previewed}
-      <section class="card" aria-label="Preview">
+      <section class="card" aria-label="Preview" tabindex="-1" {@attach reveal}>
         <header>
           <span class="number now">3</span>
           <h2>Review and import</h2>
@@ -134,7 +136,7 @@
         </footer>
       </section>
     {:else if failures}
-      <section class="card" aria-label="Result">
+      <section class="card" aria-label="Result" tabindex="-1" {@attach reveal}>
         <header>
           <span class="number ok"><Icon name="check" /></span>
           <h2>The import is complete</h2>
@@ -161,6 +163,10 @@
 <style>
   .page {
     max-width: 56rem;
+  }
+  section {
+    scroll-margin-top: 4rem;
+    outline: 0;
   }
   input {
     padding: 0.375rem;

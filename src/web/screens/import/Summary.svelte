@@ -1,7 +1,7 @@
 <!-- What an import would create, keep and leave out. -->
 <script lang="ts">
   import type { ImportedResource } from '$proto/config_pb';
-  import { count } from '../../api/words';
+  import { capitalise, count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import type { Preview } from './importer';
 
@@ -24,6 +24,12 @@
   const titleOf = (kind: string, name: string) =>
     titles.get(`${kind === 'override' ? 'schedule' : kind}/${name}`) || name;
 
+  // Remarks begin with their subjects: "user ann, user bob: ...".
+  const withNames = (remark: string) =>
+    capitalise(
+      remark.replace(/(?<=^|, )(\w+) ([\w.-]+)(?=[:,])/g, (_, kind, name) => `${kind} ${titleOf(kind, name)}`),
+    );
+
   function namesOf(some: ImportedResource[]) {
     const names = [...new Set(some.map(({ kind, name }) => titleOf(kind, name)))];
     const more = names.length - NAMES_SHOWN;
@@ -35,9 +41,8 @@
   <div class={['notice', agreeing === compared ? 'ok' : 'warn']}>
     <Icon name={agreeing === compared ? 'check' : 'warning'} />
     <p>
-      {agreeing} of {count(compared, 'schedule')}
-      {agreeing === 1 ? 'has' : 'have'} the same people on call as in your old pager.
-      {#if agreeing < compared}The notes below say where the others differ.{/if}
+      Schedules with the same people on call as in your old pager: {agreeing} of {compared}.
+      {#if agreeing < compared}The notes below explain why.{/if}
     </p>
   </div>
 {/if}
@@ -84,7 +89,7 @@
     <b class="grow">Not carried over, or different <span class="count">{remarks.length}</span></b><Icon name="down" />
   </summary>
   <ul class="body remarks" data-technical>
-    {#each remarks as remark, i (i)}<li><bdi>{remark}</bdi></li>{/each}
+    {#each remarks as remark, i (i)}<li><bdi>{withNames(remark)}</bdi></li>{/each}
   </ul>
 </details>
 
