@@ -181,7 +181,11 @@ async function test(server) {
     publicWhatHappened: 'Our payment gateway was overloaded for 40 minutes.',
     publicRemedy: 'We are adding a **second gateway**.',
   };
-  await call('PostmortemService/UpdatePostmortem', { postmortem: { incidentId, ...parts }, updateMask: Object.keys(parts).join() }, 'dana');
+  await call(
+    'PostmortemService/UpdatePostmortem',
+    { postmortem: { incidentId, ...parts }, updateMask: Object.keys(parts).join() },
+    'dana',
+  );
   const action = { title: 'Order a second gateway', owner: 'blake', dueAt: period.endsAt };
   await call('PostmortemService/AddAction', { incidentId, action }, 'dana');
   await arrives('action', 'blake', /^Action item for you: Order/, /\/i\/INC-1\/review$/, /Due: \d+ \w{3}/);
@@ -189,7 +193,13 @@ async function test(server) {
   await arrives('postmortem', 'staff', /^Post-mortem: Card/, /\/i\/INC-1\/review$/, /only gateway/, /do not forward/);
   await call('PostmortemService/PublishPostmortem', { incidentId, version: 'POSTMORTEM_VERSION_PUBLIC' }, 'dana');
   for (const to of ['staff', 'ann']) {
-    const { text } = await arrives(`public-postmortem-${to}`, to, /post-mortem: Card/i, /^https:\/\/status\./, /We are sorry/);
+    const { text } = await arrives(
+      `public-postmortem-${to}`,
+      to,
+      /post-mortem: Card/i,
+      /^https:\/\/status\./,
+      /We are sorry/,
+    );
     assert.doesNotMatch(text, /only gateway/);
   }
   assert.deepEqual(fetched, []);

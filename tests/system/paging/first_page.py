@@ -160,7 +160,7 @@ with InitCluster() as c:
     sh("watchfire alert reassign $alert cyd", shows="cyd +(no response|not notified yet)")
     sh("watchfire alert merge 4 $alert", shows="ALT-4 is merged into")
     sh("watchfire alert ic $alert", shows="dan +(no response|not notified yet)")
-    message("dan-topic.*root needs a commander")
+    message("dan-topic.*root needs an incident commander")
     sh("inc=$(watchfire alert declare $alert Nothing works --call https://meet/1 -q)")
     sh("watchfire incident alert $inc website", shows="Nothing works")
     sh("watchfire alert attach 3 $inc")
