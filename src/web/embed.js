@@ -24,13 +24,7 @@ function literal(bytes) {
 
 const folder = process.argv[2];
 console.log('#include "api/http/console.h"\nconst struct wf_console_file wf_console_files[] = {');
-const bundle = [
-  'index.html',
-  'worker.js',
-  ...readdirSync(`${folder}/assets`)
-    .sort()
-    .map((name) => `assets/${name}`),
-];
+const bundle = ['index.html', 'worker.js', ...readdirSync(`${folder}/assets`).sort().map((name) => `assets/${name}`)];
 const root = process.argv[3] ?? '../..';
 for (const [path, bytes] of [...bundle.map((path) => [path, readFileSync(`${folder}/${path}`)]), ...manual(root)]) {
   const type = types[extname(path)];

@@ -1,14 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What all screens say alike about an alert.
-import {
-  AlertKind,
-  AlertState,
-  Answer,
-  NotNotifiedReason,
-  type Alert,
-  type NotNotified,
-  type PagedPerson,
-} from '$proto/alert_pb';
+import { AlertKind, AlertState, Answer, NotNotifiedReason, type Alert, type NotNotified, type PagedPerson } from '$proto/alert_pb';
 import { Channel } from '$proto/contact_pb';
 import { moment, wallClock } from './time';
 
@@ -17,17 +9,13 @@ export const ALONE_MS = 10_000;
 
 // True for a handoff, a takeover, a new incident and a due sitrep. Their work is done on the incident's screen.
 export const isDuty = ({ kind }: Alert) => kind >= AlertKind.HANDOFF && kind <= AlertKind.SITREP_DUE;
-export const isRequest = ({ kind }: Alert) =>
-  kind === AlertKind.RESPONDER_REQUEST || kind === AlertKind.COMMANDER_REQUEST;
+export const isRequest = ({ kind }: Alert) => kind === AlertKind.RESPONDER_REQUEST || kind === AlertKind.COMMANDER_REQUEST;
 
 // The people whose answer it wants now. Who has acknowledged is asked again when that has run out.
 export const awaited = ({ state, shadow, mergedInto, people }: Alert) =>
-  shadow || mergedInto || state === AlertState.RESOLVED || state === AlertState.SILENCED
-    ? []
-    : people.filter(
-        ({ answer, needed, relieved }) =>
-          !relieved && (needed ? !answer : state === AlertState.TRIGGERED && answer !== Answer.ESCALATE),
-      );
+  shadow || mergedInto || state === AlertState.RESOLVED || state === AlertState.SILENCED ? []
+  : people.filter(({ answer, needed, relieved }) =>
+    !relieved && (needed ? !answer : state === AlertState.TRIGGERED && answer !== Answer.ESCALATE));
 
 export const waitsFor = (alert: Alert, user: string) => awaited(alert).some((person) => person.user === user);
 
@@ -37,7 +25,7 @@ export const isNotified = ({ notNotified }: PagedPerson) => !notNotified || notN
 // The person who is still to get a message, while none of the awaited people has had one. `user` comes first.
 export function firstUnnotified(alert: Alert, user: string) {
   const people = awaited(alert).filter(({ unreachable }) => !unreachable);
-  return people.some(isNotified) ? undefined : (people.find((person) => person.user === user) ?? people.at(-1));
+  return people.some(isNotified) ? undefined : people.find((person) => person.user === user) ?? people.at(-1);
 }
 
 // "SMS rate limit until 08:57"
@@ -55,7 +43,4 @@ export const notNotifiedText = (person?: PagedPerson) =>
 
 // The worst first, then the oldest. Drills come last.
 export const waitingFor = (alerts: Alert[] = [], user: string) =>
-  alerts
-    .filter((alert) => waitsFor(alert, user))
-    .reverse()
-    .sort((a, b) => +a.drill - +b.drill || a.signal!.severity - b.signal!.severity);
+  alerts.filter((alert) => waitsFor(alert, user)).reverse().sort((a, b) => +a.drill - +b.drill || a.signal!.severity - b.signal!.severity);

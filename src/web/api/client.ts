@@ -20,13 +20,8 @@ export const reasonOf = (error: unknown) => ConnectError.from(error).findDetails
 // True if the call may succeed when it is repeated. The browser's own network errors are Unknown.
 export function passing(error: unknown) {
   const { code } = ConnectError.from(error);
-  return (
-    code === Code.Unavailable ||
-    code === Code.DeadlineExceeded ||
-    code === Code.Unknown ||
-    code === Code.Canceled ||
-    reasonOf(error) === 'UNKNOWN_OUTCOME'
-  );
+  return code === Code.Unavailable || code === Code.DeadlineExceeded || code === Code.Unknown ||
+    code === Code.Canceled || reasonOf(error) === 'UNKNOWN_OUTCOME';
 }
 
 // An error as a sentence for people.
@@ -38,10 +33,8 @@ export function explain(error: unknown) {
 
 // Control characters, and those that turn the direction of what follows, are shown by their numbers.
 export const visible = (text: string) =>
-  text.replace(
-    /[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g,
-    (c) => `<U+${c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`,
-  );
+  text.replace(/[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g,
+    (c) => `<U+${c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`);
 
 // Does so for all texts of an answer, so that no screen can forget it.
 export function defuse<T extends object>(message: T): T {
@@ -107,10 +100,7 @@ const transport = createConnectTransport({ baseUrl: '/', useBinaryFormat: true, 
 export const client = <S extends DescService>(service: S) => createClient(service, transport);
 
 // All pages of a list: `all((pageToken) => users.listUsers({ pageToken }), (page) => page.users)`.
-export async function all<P extends { nextPageToken: string }, T>(
-  ask: (token: string) => Promise<P>,
-  items: (page: P) => T[],
-) {
+export async function all<P extends { nextPageToken: string }, T>(ask: (token: string) => Promise<P>, items: (page: P) => T[]) {
   const found: T[] = [];
   let token = '';
   do {

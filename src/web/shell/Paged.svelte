@@ -16,49 +16,20 @@
     {const urgent = $derived(first.urgency === Urgency.HIGH && !first.drill && !isDuty(first) && !isRequest(first))}
     <a class={{ urgent, due: first.kind === AlertKind.SITREP_DUE }} href="/alerts/{numberOf(first.id)}">
       {#if first.kindLabel && !waiting[1]}<b>{first.kindLabel}:</b>
-      {:else}<b>
-          {first.kindLabel || first.id}{waiting[1] ? ` and ${waiting.length - 1} more are` : ' is'} paging you:
-        </b>{/if}
+      {:else}<b>{first.kindLabel || first.id}{waiting[1] ? ` and ${waiting.length - 1} more are` : ' is'} paging you:</b>{/if}
       <bdi class="two">{summaryOf(first)}</bdi>
     </a>
   {/if}
 </aside>
 
 <style>
-  aside {
-    position: sticky;
-    top: 0;
-    z-index: 2;
-  }
-  a {
-    display: flex;
-    align-items: center;
-    gap: 0 0.375rem;
-    min-height: var(--touch);
-    padding: 0.375rem var(--gutter);
-    outline-offset: -4px;
-    outline-color: currentColor;
-    background: var(--you-fill);
-    color: var(--on-fill);
-  }
-  .urgent {
-    background: var(--fire-fill);
-  }
-  .due {
-    box-shadow: inset 0 -1px var(--warn);
-    background: var(--warn-wash);
-    color: var(--warn);
-  }
-  b {
-    flex: none;
-  }
+  aside { position: sticky; top: 0; z-index: 2; }
+  a { display: flex; align-items: center; gap: 0 .375rem; min-height: var(--touch); padding: .375rem var(--gutter); outline-offset: -4px; outline-color: currentColor; background: var(--you-fill); color: var(--on-fill); }
+  .urgent { background: var(--fire-fill); }
+  .due { box-shadow: inset 0 -1px var(--warn); background: var(--warn-wash); color: var(--warn); }
+  b { flex: none; }
   @media (max-width: 47.99rem) {
-    a {
-      display: grid;
-      line-height: 1.3;
-    }
-    b {
-      font-size: var(--tiny);
-    }
+    a { display: grid; line-height: 1.3; }
+    b { font-size: var(--tiny); }
   }
 </style>

@@ -9,11 +9,8 @@
   const { policy, at = 0, nextAt = 0 }: { policy: Policy; at?: number; nextAt?: number } = $props();
 
   const targets = (s: PolicyStep) => [
-    ...s.schedules.map((name) => `On call in ${resourceName('schedule', name)}`),
-    ...s.teams.map((name) => `Team ${resourceName('team', name)}`),
-    ...s.managersOf.map((name) => `Owner of team ${resourceName('team', name)}`),
-    ...(s.commanders ? ['The commander on call'] : []),
-    ...s.users.map(nameOf),
+    ...s.schedules.map((name) => `On call in ${resourceName('schedule', name)}`), ...s.teams.map((name) => `Team ${resourceName('team', name)}`),
+    ...s.managersOf.map((name) => `Owner of team ${resourceName('team', name)}`), ...(s.commanders ? ['The commander on call'] : []), ...s.users.map(nameOf),
   ];
   const after = (i: number) => policy.steps.slice(0, i).reduce((ms, s) => ms + (span(s.wait) || 5 * MINUTE), 0);
 </script>
@@ -23,11 +20,7 @@
     <li class={{ dim: at > 0 && i + 1 !== at }} aria-current={i + 1 === at ? 'step' : undefined}>
       <span class={['number', { now: i + 1 === at }]}>{i + 1}</span>
       <p class="grow">
-        {#each targets(step) as target, k (k)}{k > 0 ? ', ' : ''}<bdi>{target}</bdi>{/each}{step.roundRobin
-          ? ', round robin'
-          : step.everybody
-            ? ', all must acknowledge'
-            : ''}
+        {#each targets(step) as target, k (k)}{k > 0 ? ', ' : ''}<bdi>{target}</bdi>{/each}{step.roundRobin ? ', round robin' : step.everybody ? ', all must acknowledge' : ''}
       </p>
       <span class="dim num">
         {#if i + 1 === at}Current step
@@ -41,13 +34,6 @@
 </ol>
 
 <style>
-  li {
-    display: flex;
-    align-items: center;
-    gap: 0.5rem;
-    font-size: var(--small);
-  }
-  .next {
-    color: var(--ink);
-  }
+  li { display: flex; align-items: center; gap: .5rem; font-size: var(--small); }
+  .next { color: var(--ink); }
 </style>

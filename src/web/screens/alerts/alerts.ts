@@ -15,15 +15,7 @@ export const alerts = client(AlertService);
 export const concernsAlerts = ({ what }: Event) => what.case === 'pager';
 
 export const SEVERITIES = ['Critical', 'Error', 'Warning', 'Info'];
-export const DURATIONS = {
-  '15 minutes': 15 * MINUTE,
-  '1 hour': HOUR,
-  '4 hours': 4 * HOUR,
-  '8 hours': 8 * HOUR,
-  '1 day': DAY,
-  '3 days': 3 * DAY,
-  '1 week': 7 * DAY,
-};
+export const DURATIONS = { '15 minutes': 15 * MINUTE, '1 hour': HOUR, '4 hours': 4 * HOUR, '8 hours': 8 * HOUR, '1 day': DAY, '3 days': 3 * DAY, '1 week': 7 * DAY };
 
 export { summaryOf } from '../../api/triggered';
 
@@ -32,26 +24,17 @@ export const waitsForMe = (alert: Alert) => waitsFor(alert, me.name);
 const who = (user: string, you = 'you') => (user === me.name ? you : isolate(nameOf(user)));
 
 // Who has been paged, and may still answer.
-export const askedOf = (alert: Alert) =>
-  awaited(alert)
-    .filter((p) => !p.unreachable)
-    .map((p) => p.user);
+export const askedOf = (alert: Alert) => awaited(alert).filter((p) => !p.unreachable).map((p) => p.user);
 
 // True while it is urgent and real, and nobody has it.
 export const burns = (alert: Alert) =>
-  alert.state === AlertState.TRIGGERED &&
-  alert.urgency === Urgency.HIGH &&
-  !alert.drill &&
-  !alert.shadow &&
-  !alert.mergedInto &&
-  !isDuty(alert);
+  alert.state === AlertState.TRIGGERED && alert.urgency === Urgency.HIGH && !alert.drill && !alert.shadow && !alert.mergedInto && !isDuty(alert);
 
 // Who has acknowledged the alert or is being paged; empty for nobody.
 export function assigneeOf(alert: Alert, you = 'You') {
   const owner = alert.acknowledgedBy || alert.resolvedBy;
   if (owner && !waitsForMe(alert)) return who(owner, you);
-  const asked = askedOf(alert),
-    first = waitsForMe(alert) ? me.name : asked.at(-1);
+  const asked = askedOf(alert), first = waitsForMe(alert) ? me.name : asked.at(-1);
   const others = asked.filter((user) => user !== first).length;
   return first ? `${who(first, you)}${others ? ` and ${others} more` : ''}` : '';
 }
@@ -59,16 +42,11 @@ export function assigneeOf(alert: Alert, you = 'You') {
 // "the silence Database upgrade"
 function causeOf({ kind, name, alertId, cause }: Hold) {
   const title = isolate(resourceName(kind === HoldKind.SILENCE ? 'silence' : 'service', name));
-  return kind === HoldKind.INCIDENT
-    ? name
-    : kind === HoldKind.GROUP
-      ? `${alertId} of its group`
-      : cause.slice(0, -name.length) + title;
+  return kind === HoldKind.INCIDENT ? name : kind === HoldKind.GROUP ? `${alertId} of its group` : cause.slice(0, -name.length) + title;
 }
 
 // True if a silence will suppress the alert when its acknowledgement expires.
-const staysSilent = ({ silence, ackHold, ackEndsAt }: Alert) =>
-  !!silence && moment(silence.endsAt) > moment(ackHold?.endsAt ?? ackEndsAt);
+const staysSilent = ({ silence, ackHold, ackEndsAt }: Alert) => !!silence && moment(silence.endsAt) > moment(ackHold?.endsAt ?? ackEndsAt);
 
 // What happens next, in a few words; may be empty.
 export function nextEvent(alert: Alert, now: number) {
@@ -84,23 +62,17 @@ export function nextEvent(alert: Alert, now: number) {
   return alert.urgency === Urgency.LOW ? 'Low urgency' : '';
 }
 
-const suppressedBy = (hold: Hold) =>
-  `Suppressed by ${causeOf(hold)}${hold.endsAt ? ` until ${stamp(moment(hold.endsAt))}` : ''}`;
+const suppressedBy = (hold: Hold) => `Suppressed by ${causeOf(hold)}${hold.endsAt ? ` until ${stamp(moment(hold.endsAt))}` : ''}`;
 
 // The alert's state as a sentence.
 export function standing(alert: Alert, now: number) {
-  const { state, hold, silence } = alert,
-    next = nextEvent(alert, now),
-    assignee = assigneeOf(alert, 'you');
+  const { state, hold, silence } = alert, next = nextEvent(alert, now), assignee = assigneeOf(alert, 'you');
   if (state === AlertState.RESOLVED)
     return `Resolved by ${who(alert.resolvedBy)}, ${stamp(moment(alert.resolvedAt))}${alert.noAction ? '. No action was needed' : ''}`;
   if (alert.mergedInto) return next;
   if (state === AlertState.SILENCED) return hold ? suppressedBy(hold) : 'Suppressed';
   if (alert.shadow) return 'Shadow mode: nobody is paged';
   const assigned = assignee ? `Assigned to ${assignee}` : 'Nobody could be paged';
-  const parts =
-    state === AlertState.ACKNOWLEDGED
-      ? [`Acknowledged by ${who(alert.acknowledgedBy)}`]
-      : [assigned, notNotifiedText(firstUnnotified(alert, me.name))];
+  const parts = state === AlertState.ACKNOWLEDGED ? [`Acknowledged by ${who(alert.acknowledgedBy)}`] : [assigned, notNotifiedText(firstUnnotified(alert, me.name))];
   return [...parts, silence && suppressedBy(silence), !staysSilent(alert) && next].filter(Boolean).join('. ');
 }

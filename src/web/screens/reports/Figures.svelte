@@ -17,16 +17,15 @@
   const ROWS = 10,
     STEP = 200;
   let limit = $state(ROWS);
-  const columns: [label: string, figure: string, value: (row: PagerFigures) => string | number | undefined][] =
-    $derived([
-      ['Pages', 'pages', (row) => row.pages],
-      ['Off-hours', 'after_hours', (row) => row.afterHours],
-      ['At night', 'sleeping_hours', (row) => row.sleepingHours],
-      ['No action', 'no_action', (row) => row.noAction],
-      ['MTTA', 'acknowledged', (row) => row.timeToAcknowledge && duration(span(row.timeToAcknowledge))],
-      ['MTTR', 'resolved', (row) => row.timeToResolve && duration(span(row.timeToResolve))],
-      [daily ? 'Quiet days' : 'Quiet weeks', '', (row) => row.quietWeeks],
-    ]);
+  const columns: [label: string, figure: string, value: (row: PagerFigures) => string | number | undefined][] = $derived([
+    ['Pages', 'pages', (row) => row.pages],
+    ['Off-hours', 'after_hours', (row) => row.afterHours],
+    ['At night', 'sleeping_hours', (row) => row.sleepingHours],
+    ['No action', 'no_action', (row) => row.noAction],
+    ['MTTA', 'acknowledged', (row) => row.timeToAcknowledge && duration(span(row.timeToAcknowledge))],
+    ['MTTR', 'resolved', (row) => row.timeToResolve && duration(span(row.timeToResolve))],
+    [daily ? 'Quiet days' : 'Quiet weeks', '', (row) => row.quietWeeks],
+  ]);
 </script>
 
 {#if rows.length}
