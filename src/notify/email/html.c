@@ -149,7 +149,7 @@ static void put_facts(const struct html *h)
     put(h, "<tr><td style=\"padding:16px 24px 0\">" TABLE ">\n");
     for (size_t i = 0; i < WF_EMAIL_FACTS && h->e->facts[i].name; i++) {
         const struct wf_email_fact *f = &h->e->facts[i];
-        wrap(h, "<tr>" DIM ROW ";width:104px\">", f->name, "</td>" INK ROW "\">");
+        wrap(h, "<tr>" DIM ROW ";padding-right:8px;width:104px\">", f->name, "</td>" INK ROW "\">");
         if (wf_is_web_url(f->value))
             put_link(h, (struct wf_email_link){f->value, f->value},
                      "class=\"link\" style=\"color:{you};word-break:break-all\"");
@@ -172,7 +172,7 @@ static void put_aligned(const struct html *h, const char *text)
                  ? "<div class=\"well\" style=\"" MONO "margin:0 0 10px;padding:8px 10px;"
                    "border-radius:6px;background:{wash};font-size:12px;line-height:17px;"
                    "white-space:pre;overflow-x:auto\">"
-                 : "<div style=\"margin:0 0 10px;white-space:pre-line\">",
+                 : "<div style=\"margin:0 0 10px\">",
              paragraph, "</div>");
         p += n;
     }
@@ -247,7 +247,8 @@ const char *wf_email_html(struct wf_arena *a, const struct wf_email *e)
             "<meta name=\"color-scheme\" content=\"light dark\">");
     wrap(&h, "<title>", wf_email_subject(a, e), "</title>");
     put(&h, style);
-    put(&h, "</head>\n<body class=\"canvas\" style=\"margin:0;background:{wash}\">");
+    put(&h,
+        "</head>\n<body class=\"canvas\" style=\"margin:0;background:{wash}\"><div role=\"main\">");
     wrap(&h, "<div style=\"display:none\">", e->lead, "</div>"); // the inbox's preview
     put(&h, TABLE "class=\"canvas\" style=\"background:{wash}\"><tr>"
                   "<td align=\"center\" style=\"padding:16px\">" TABLE "style=\"text-align:left;");
@@ -258,6 +259,6 @@ const char *wf_email_html(struct wf_arena *a, const struct wf_email *e)
     put(&h, "<tr>" DIM "padding:12px 2px 4px;font-size:12px;line-height:18px\">");
     wrap(&h, "", wf_email_footer(a, e), "");
     put_link(&h, e->footer, "class=\"dim\" style=\"color:{ink-2};text-decoration:underline\"");
-    put(&h, "</td></tr></table></td></tr></table></body></html>\n");
+    put(&h, "</td></tr></table></td></tr></table></div></body></html>\n");
     return out.failed ? "" : wf_arena_copy(a, out.data, out.len);
 }
