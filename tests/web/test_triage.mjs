@@ -57,7 +57,7 @@ await withServer(async (server) => {
   step("a page's link leads to the console");
   await page.goto(new URL((await phone.take('alert')).link).pathname);
   await look(page, 'link-page');
-  await page.getByRole('link', { name: 'Open in the console' }).click();
+  await page.getByRole('link', { name: 'Open in console' }).click();
   await page.locator('.tabbar').waitFor();
   assert.match(page.url(), /\/alerts/);
 
