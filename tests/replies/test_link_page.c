@@ -59,6 +59,8 @@ static void buttons_follow_the_alert(void **state)
     assert_true(!shows("Runbook") && shows(">Escalate now<"));
     beside.escalates_to = "Blake Turner";
     assert_true(shows(">Escalate to Blake Turner now<"));
+    page.answers = 1 << WF__ANSWER__ACKNOWLEDGE;
+    assert_true(!shows(">Acknowledge<") && shows("use a newer notification"));
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
     page.answers = 1 << WF__ANSWER__ESCALATE;
     assert_true(!shows(">Acknowledge<") && shows(">Resolve<") && !shows(">Escalate"));
@@ -98,7 +100,7 @@ static void a_call_by_hand_has_its_own_answers(void **state)
     (void)state;
     alert.service = "";
     says.url = "https://meet/?a=\"&b";
-    assert_true(shows(">Accept<") && shows("\"snooze\">Later") && shows("\"escalate\">Decline"));
+    assert_true(shows(">Accept<") && shows("\"snooze\">Join later") && shows("\"escalate\">Decline"));
     assert_true(shows("href=\"https://meet/?a=&quot;&amp;b\""));
     says.url = "javascript:alert(1)";
     assert_false(shows("noreferrer"));
@@ -120,9 +122,9 @@ static void watchfires_own_pages_look_like_what_they_are(void **state)
     assert_true(shows("href=\"/i/INC-1\">Review handoff<") && shows("\"ack\">Acknowledge"));
     alert.kind = WF__ALERT_KIND__REGION_LOST;
     alert.kind_label = "Region lost";
-    says.runbook_text = "docs/runbooks/region-down.md";
+    says.runbook_text = "docs/runbooks/node-down.md";
     assert_true(shows(">Region lost<") && shows(">Acknowledge<") && !shows("Decline"));
-    assert_true(shows("href=\"/docs/runbooks/region-down.md\">Runbook<"));
+    assert_true(shows("href=\"/docs/runbooks/node-down.md\">Runbook<"));
 }
 
 static void a_large_but_usual_alert_is_shown_whole(void **state)
