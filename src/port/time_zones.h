@@ -3,6 +3,7 @@
 #ifndef WF_PORT_TIME_ZONES_H
 #define WF_PORT_TIME_ZONES_H
 
+#include <glib.h>
 #include <stdbool.h>
 
 #include "base/clock.h"
@@ -10,7 +11,7 @@
 enum { WF_ZONE_LOOKUP_SIZE = 16 };
 
 // Keeps a zone in memory until g_time_zone_unref(), which makes reading it again quick. NULL if there is none.
-struct _GTimeZone *wf_zone_hold(const char *name);
+GTimeZone *wf_zone_hold(const char *name);
 
 // Finds the UTC offset and its abbreviation at a time. False if there is no such zone.
 bool wf_zone_lookup(const char *name, wf_unix_ms at, int64_t *offset_ms,

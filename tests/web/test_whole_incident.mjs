@@ -18,7 +18,11 @@ const SETUP = {
     },
   ],
   policies: [
-    { name: 'pay-policy', display_name: 'Payments', steps: [{ schedules: ['pay-24-7'], wait: '1h' }, { users: ['b.turner'] }] },
+    {
+      name: 'pay-policy',
+      display_name: 'Payments',
+      steps: [{ schedules: ['pay-24-7'], wait: '1h' }, { users: ['b.turner'] }],
+    },
   ],
   services: [{ name: 'checkout-api', display_name: 'Checkout', team: 'pay-team', policy: 'pay-policy' }],
 };
@@ -77,7 +81,11 @@ await withServer(async (server) => {
   await dana('AlertService/AddAlertNote', { alertId: 'ALT-1', text: 'Rolled back **deploy 4812**' });
 
   step('the incident gets a responder, a note, a sitrep and a status update');
-  await dana('IncidentService/DeclareIncident', { alertId: 'ALT-1', severity: 'SEVERITY_SEV2', componentGroups: ['Shop'] });
+  await dana('IncidentService/DeclareIncident', {
+    alertId: 'ALT-1',
+    severity: 'SEVERITY_SEV2',
+    componentGroups: ['Shop'],
+  });
   await dana('AlertService/CallPeople', { incidentId, targets: ['b.turner'], why: 'Please look at the gateway' });
   await follow(await emailTo(addressOf('b.turner'), /\/a\//), '/a/', 'request', 'Please look at the gateway');
   await reader.getByRole('button', { name: 'Accept', exact: true }).click();

@@ -49,7 +49,7 @@ int wf_state_update_link(struct wf_state_reader *r, uint64_t holder, uint64_t se
     if (out->event)
         out->incident =
             wf_incident_read(r->db, a, wf_incident_number(out->event->incident_id), false);
-    if (!out->incident || out->incident->drill)
+    if (!out->stakeholder || !out->incident || out->incident->drill)
         return wf_reader_end(r, begun, wf_fail(err, WF_NOT_FOUND, "no update has this link"), err);
     *ended = wf_update_link_holder(r->db, a, out->stakeholder, seq) != holder;
     return wf_reader_end(r, begun, WF_OK, err);
