@@ -1,5 +1,6 @@
 <!-- Triggered alerts first, then incidents, risks to paging, and who is on call. -->
 <script lang="ts">
+  import type { DoctorFinding } from '$proto/doctor_pb';
   import { overview } from '../api/cluster';
   import { link } from '../api/link';
   import { myShift } from '../api/shift';
@@ -11,10 +12,11 @@
   import MyTeams from '../parts/MyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
+  import { myTeams } from '../shell/teams.svelte';
   import { me } from '../shell/who.svelte';
   import Alerts from './dashboard/Alerts.svelte';
   import DeclareButton from './dashboard/DeclareButton.svelte';
-  import { findings, needsSetup } from './dashboard/findings';
+  import { findings, needsSetup, subjectsOf } from './dashboard/findings';
   import Findings from './dashboard/Findings.svelte';
   import FollowUps from './dashboard/FollowUps.svelte';
   import OnCallNow from './dashboard/OnCallNow.svelte';
@@ -23,6 +25,10 @@
   let paging = $state(false);
   // Only triggered alerts come before the people who cannot be paged.
   const burning = $derived(!!$triggeredAlerts.data?.counts?.triggered);
+  // "My teams" hides other teams' schedules and escalation policies, unless the finding is about the viewer.
+  const subjects = $derived(myTeams.on ? subjectsOf(myTeams.filter) : undefined);
+  const hide = ({ subject, user }: DoctorFinding) =>
+    !!$subjects?.data && /^(schedule|policy) /.test(subject) && user !== me.name && !$subjects.data.includes(subject);
   const duty = $derived.by(() => {
     if (!$myShift.data) return '';
     const start = moment($myShift.data.startsAt);
@@ -30,7 +36,7 @@
   });
 </script>
 
-{#snippet unreachablePeople()}<Findings title="People who cannot be paged" show="people" />{/snippet}
+{#snippet unreachablePeople()}<Findings title="People who cannot be paged" show="people" {hide} />{/snippet}
 
 <main class="page">
   <PageHead title="Dashboard" text="{localDate($now)}, {local($now)}{duty}">
@@ -68,7 +74,7 @@
           <div class="body"><Health readings={$overview.data.health} /></div>
         </section>
       {/if}
-      <Findings title="Paging readiness" show="others" />
+      <Findings title="Paging readiness" show="others" {hide} />
     </div>
     <div class="stack">
       <OnCallNow />

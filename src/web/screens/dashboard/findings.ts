@@ -7,6 +7,7 @@ import {
   type DoctorFinding,
   type DoctorGroup,
 } from '$proto/doctor_pb';
+import { ScheduleService } from '$proto/schedule_pb';
 import { all, client, editedSince } from '../../api/client';
 import { query } from '../../api/live';
 import { MINUTE, moment } from '../../api/time';
@@ -70,3 +71,15 @@ export const findings = query(
   MINUTE,
   () => PAGE_ROWS * (later?.pages.length ?? 0),
 );
+
+// The subjects of the findings about these teams' schedules and escalation policies.
+export const subjectsOf = (teams: string[]) =>
+  query(
+    () =>
+      all(
+        (pageToken) => client(ScheduleService).listRisks({ teams, pageToken }),
+        (page) => page.risks.map(({ where }) => where),
+      ),
+    ({ what }) => what.case === 'config' || what.case === 'access',
+    MINUTE,
+  );
