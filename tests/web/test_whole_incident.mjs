@@ -89,6 +89,7 @@ await withServer(async (server) => {
   await dana('AlertService/CallPeople', { incidentId, targets: ['b.turner'], why: 'Please look at the gateway' });
   await follow(await emailTo(addressOf('b.turner'), /\/a\//), '/a/', 'request', 'Please look at the gateway');
   await reader.getByRole('button', { name: 'Accept', exact: true }).click();
+  await sees(reader, /accepted/i);
   await blake('IncidentService/AddNote', { incidentId, text: 'The **card gateway** returns `504`' });
   await dana('IncidentService/PostSitrep', {
     incidentId,

@@ -10,6 +10,7 @@
     ['ok', 'check', 'Good'],
     ['warn', 'warning', 'Warning'],
     ['fire', 'triangle', 'Bad'],
+    unknown,
   ] as const;
   const GAP_MINUTES = 10; // a longer time without a number interrupts the line
 

@@ -3,7 +3,7 @@
 import { ActorKind, Role } from '$proto/common_pb';
 import { IncidentRole, IncidentState, type Incident, type RoleAssignment, type Task, type VendorTicket } from '$proto/incident_pb';
 import { incidents } from '../../api/cluster';
-import { numberOf, roleInWords, roomOf, severities } from '../../api/incident';
+import { numberOf, roleInWords, roomOf } from '../../api/incident';
 import { lines } from '../../api/words';
 import { typeNumber, type Field, type Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';

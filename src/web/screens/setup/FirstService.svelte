@@ -41,7 +41,7 @@
   const form = new Form<Service>({
     schema: ServiceSchema,
     draft: 'setup/service',
-    fields: [nameField, { ...idField, kinds: ['service', 'policy'] }, teamOwnerField],
+    fields: [nameField, { ...idField, kinds: ['service' as const, 'policy' as const] }, teamOwnerField],
     initial: { ownerTeam: defaultTeam() },
     save,
   });
