@@ -51,19 +51,6 @@ static void put_facts(struct wf_buf *out, const struct wf_incident_updates *u,
     wf_buf_puts(out, "</dl>\n");
 }
 
-// Only the link of the post-mortem's own update mentions it, and never with its text.
-static void put_postmortem(struct wf_buf *out, const Wf__Event *e)
-{
-    if (e->what_case != WF__EVENT__WHAT_POSTMORTEM)
-        return;
-    wf_standalone_notice(out, "you", WF_ICON_INFO);
-    wf_buf_puts(out, "<b>The post-mortem is published.</b>");
-    if (wf_is_web_url(e->postmortem->url))
-        wf_standalone_put(out, " <a rel=\"noreferrer\" href=\"", e->postmortem->url, SIZE_MAX,
-                          "\">Read the public version</a>");
-    wf_buf_puts(out, WF_NOTICE_END);
-}
-
 static void put_sitrep(struct wf_buf *out, const Wf__Sitrep *s, const struct wf_reader_clock *clock)
 {
     const char *const sections[][2] = {{"What is broken", s->what_is_broken},
@@ -100,7 +87,6 @@ void wf_updates_page(struct wf_buf *out, const struct wf_incident_updates *u,
         wf_standalone_put(out, "The response continues as ", inc->duplicate_of, SIZE_MAX,
                           "." WF_NOTICE_END);
     }
-    put_postmortem(out, u->event);
     put_facts(out, u, clock);
     for (size_t i = 0; i < u->n_sitreps; i++)
         put_sitrep(out, u->sitreps[i], clock);

@@ -162,4 +162,8 @@ await withServer(async (server) => {
     denied.map(({ message }) => message),
     ['this cluster does not know the token'],
   );
+  await page.request.post('/watchfire.v1.AccessService/GrantRole', { data: {}, headers: { origin: server.url } });
+  await until('the refused change', async () =>
+    JSON.stringify(await call('AccessService/ListAuditEntries', { refusalsOnly: true })).includes('GrantRole'),
+  );
 });

@@ -174,10 +174,14 @@ static bool needs_login(const struct wf_request *r, const struct wf_err *why)
 void wf_refused_call(struct wf_api *api, const struct wf_principal *who, struct wf_call *call,
                      const char *target, const struct wf_err *why)
 {
-    if (needs_login(wf_call_http(call), why))
+    const struct wf_method *method = wf_call_method(call);
+
+    // Open tabs keep reading after their session ends. An attempt to change something is always audited.
+    if ((method->no_side_effects || method->server_streaming) &&
+        needs_login(wf_call_http(call), why))
         note(api, who, "console", "", why, false);
     else
-        note(api, who, wf_call_method(call)->path, target, why, true);
+        note(api, who, method->path, target, why, true);
 }
 
 void wf_note_token_use(struct wf_api *api, const struct wf_principal *who)

@@ -115,7 +115,8 @@ static void add_postmortem(struct update *u, const Wf__Incident *inc,
     struct wf_email *e = &u->email;
 
     u->headline = public ? "Public post-mortem" : "Post-mortem";
-    e->heading = wf_text_or(text.title, inc->title);
+    // The public version may be forwarded, and the incident's own title is internal.
+    e->heading = public ? wf_text_or(c->postmortem->public_title, inc->id) : inc->title;
     e->subject = wf_arena_printf(a, "%s: %s", u->headline, e->heading);
     e->badges[0] = "Post-mortem";
     e->badges[1] = public ? "Public" : "Internal";

@@ -156,17 +156,25 @@ static Wf__Postmortem with_only(Wf__Postmortem p, uint32_t parts)
 }
 
 // From now on, what_happened and remedy are internal. Returns SEPARATE if they were shared before.
-static uint32_t separate_versions(Wf__Postmortem *p)
+// The public version starts as the text that customers have read, without the edits since then.
+static uint32_t separate_versions(struct wf_op *op, Wf__Postmortem *p)
 {
+    const Wf__Postmortem *published = p;
+
     if (p->separate_versions)
         return 0;
     p->separate_versions = true;
-    if (p->on_status_site) {
-        p->public_what_happened = p->what_happened;
-        p->public_remedy = p->remedy;
-        p->public_published_at = p->published_at;
-        p->public_edited = p->edited;
+    if (!p->on_status_site)
+        return SEPARATE;
+    if (p->edited) {
+        const Wf__Event *e = wf_event_read(&op->s->db, op->arena, p->published_seq);
+        published =
+            e && e->what_case == WF__EVENT__WHAT_POSTMORTEM ? e->postmortem->postmortem : NULL;
     }
+    p->public_what_happened = published ? published->what_happened : "";
+    p->public_remedy = published ? published->remedy : "";
+    p->public_published_at = p->published_at;
+    p->public_edited = !published || strcmp(published->apology, p->apology) != 0;
     return SEPARATE;
 }
 
@@ -260,7 +268,7 @@ static uint32_t take_fields(struct wf_op *op, Wf__Postmortem *p,
 
     if (given->separate_versions || *given->public_title || *given->public_what_happened ||
         *given->public_remedy)
-        changed = separate_versions(p);
+        changed = separate_versions(op, p);
     changed |= wf_update(op, &p->base, &given->base, r->update_mask, fields);
     op->within = "postmortem.";
     if ((changed & OWNER) && wf_need_line(op, "owner", p->owner, 1, WF_USER_NAME_MAX))
@@ -473,7 +481,7 @@ void wf_postmortem_publish(struct wf_op *op, const Wf__PublishPostmortemRequest 
     // A script for 0.2.0 can make none of these requests, so it keeps its shared text.
     if (r->version != WF__POSTMORTEM_VERSION__UNSPECIFIED || r->withdraw ||
         (wf_has_schema(op, WF_SCHEMA_4) && !takes_off && !what.public && is_blank(p->apology)))
-        separate_versions(p);
+        separate_versions(op, p);
     if (takes_off ? take_off(op, p) : publish(op, p, what))
         WF_ANSWER(op, Wf__PublishPostmortemResponse, wf__publish_postmortem_response__init)
             ->postmortem = p;

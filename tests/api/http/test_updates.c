@@ -236,28 +236,6 @@ static void a_signed_link_to_a_drill_shows_nothing(void **state)
     wf_arena_free(&a);
 }
 
-static void a_postmortem_is_announced_without_its_text(void **state)
-{
-    Wf__Postmortem postmortem = WF__POSTMORTEM__INIT;
-    Wf__PostmortemChanged change = WF__POSTMORTEM_CHANGED__INIT;
-    Wf__Incident incident = WF__INCIDENT__INIT;
-    Wf__Event e = WF__EVENT__INIT;
-    WF_SCOPED_BUF(out, SIZE_MAX / 2);
-
-    (void)state;
-    postmortem.what_happened = "confidential";
-    change.postmortem = &postmortem;
-    change.url = "https://status.example.com/incidents/1";
-    e.what_case = WF__EVENT__WHAT_POSTMORTEM;
-    e.postmortem = &change;
-    wf_updates_page(
-        &out, &(struct wf_incident_updates){.event = &e, .incident = &incident, .commander = ""},
-        &(struct wf_reader_clock){0}, 0, false);
-    assert_has(wf_buf_text(&out),
-               "https://status.example.com/incidents/1\">Read the public version");
-    assert_null(strstr(wf_buf_text(&out), "confidential"));
-}
-
 static void a_time_zone_must_exist(void **state)
 {
     int status = 0;
@@ -286,7 +264,6 @@ int main(void)
         TEST(a_node_without_a_quorum_serves_the_page_with_a_warning),
         TEST(wrong_links_and_floods_are_limited),
         TEST(a_signed_link_to_a_drill_shows_nothing),
-        TEST(a_postmortem_is_announced_without_its_text),
         TEST(a_time_zone_must_exist),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

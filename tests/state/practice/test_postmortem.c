@@ -221,6 +221,19 @@ static void shared_text_on_the_status_page_becomes_the_public_version(void **sta
     assert_int_equal(bulletins_with("Bob"), 0);
 }
 
+static void unpublished_edits_do_not_become_the_public_version(void **state)
+{
+    (void)state;
+    resolved();
+    WRITE(PARTS);
+    ok("ricardo", "publish_postmortem", BOTH);
+    WRITE(SECRETS);
+    WRITE("'separate_versions':true");
+    assert_string_equal(postmortem(INC)->public_what_happened, "A region went.");
+    ok("ricardo", "publish_postmortem", BOTH);
+    assert_int_equal(bulletins_with("Bob"), 0);
+}
+
 static int open_at_schema_3(void **state)
 {
     int newest = world_schema;
@@ -437,6 +450,7 @@ int main(void)
         PAGING_TEST(no_request_publishes_internal_text),
         PAGING_TEST(each_version_is_published_on_its_own),
         PAGING_TEST(shared_text_on_the_status_page_becomes_the_public_version),
+        PAGING_TEST(unpublished_edits_do_not_become_the_public_version),
         cmocka_unit_test_setup_teardown(until_the_migration_the_old_rules_apply, open_at_schema_3,
                                         rig_close),
         PAGING_TEST(an_assignment_notifies_its_owner_without_waking_them),

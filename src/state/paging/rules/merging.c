@@ -32,6 +32,8 @@ static const char *obstacle(struct wf_op *op, const Wf__Alert *m, const Wf__Aler
         return "is the same alert";
     if (other->merged_into[0] != '\0')
         return wf_arena_printf(op->arena, "is a part of %s", other->merged_into);
+    if (other->signal->test && !m->signal->test)
+        return "is a test";
     return other->urgency > m->urgency ? "has low urgency" : muted(op, m, other);
 }
 

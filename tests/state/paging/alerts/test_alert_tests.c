@@ -58,6 +58,15 @@ static void a_test_takes_no_real_alert_with_it(void **state)
     assert_int_equal(alert(2)->state, WF__ALERT_STATE__ACKNOWLEDGED);
 }
 
+static void a_real_alert_cannot_be_merged_into_a_test(void **state)
+{
+    (void)state;
+    send_test();
+    ok("ada", "trigger_alert", "'service':'web','signal':{'summary':'Real'}");
+    ask("sam", "merge_alert", "'alert_id':'ALT-2','into':'ALT-1'");
+    refused(&rig.w, "CANNOT_MERGE", "into");
+}
+
 static void an_undeliverable_test_wakes_no_operator(void **state)
 {
     (void)state;
@@ -76,6 +85,7 @@ int main(void)
         PAGING_TEST(a_response_to_the_page_shows_its_arrival_and_ends_the_test),
         PAGING_TEST(an_acknowledgement_in_the_console_shows_no_arrival),
         PAGING_TEST(a_test_takes_no_real_alert_with_it),
+        PAGING_TEST(a_real_alert_cannot_be_merged_into_a_test),
         PAGING_TEST(an_undeliverable_test_wakes_no_operator),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
