@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Vitals: a kind of thing (state/core/things.h). The state keeps the newest pushed number of each, and no
-// event of it. What a number means is worked out when somebody asks (decision 0090).
+// Vitals: a kind of thing (state/core/things.h). The state keeps the last hour of pushed numbers, and no
+// event of them. What a number means is worked out when somebody asks (decision 0090).
 #ifndef WF_STATE_VITAL_H
 #define WF_STATE_VITAL_H
 
