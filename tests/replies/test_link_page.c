@@ -100,7 +100,8 @@ static void a_call_by_hand_has_its_own_answers(void **state)
     (void)state;
     alert.service = "";
     says.url = "https://meet/?a=\"&b";
-    assert_true(shows(">Accept<") && shows("\"snooze\">Join later") && shows("\"escalate\">Decline"));
+    assert_true(shows(">Accept<") && shows("\"snooze\">Join later") &&
+                shows("\"escalate\">Decline"));
     assert_true(shows("href=\"https://meet/?a=&quot;&amp;b\""));
     says.url = "javascript:alert(1)";
     assert_false(shows("noreferrer"));

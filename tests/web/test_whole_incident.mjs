@@ -121,7 +121,7 @@ await withServer(async (server) => {
     await assertPlain(page, IDS);
     await look(page, `whole${path.replace(/\W+/g, '-')}`);
   }
-  await check('/', 'take command');
+  await check('/', 'offers you');
   await check('/alerts', 'Card payments time out');
   await check('/alerts/1', 'deploy 4812');
   await check('/incidents', 'Card payments time out');

@@ -53,7 +53,8 @@ void wf_render_markdown(struct wf_api *api, struct wf_call *call, const struct w
         return;
     }
     if (request->top_heading > HEADING_MAX) {
-        wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE, "top_heading must be 1 to 6");
+        wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+                       "top_heading must be 1 to 6");
         return;
     }
     struct wf_pool_call *c = calloc(1, sizeof *c);

@@ -18,7 +18,7 @@ enum { EVENTS_MAX = 100000 };
 enum { FOLLOWING_MAX = 8 };
 
 // A change of the probe's verdict. A pause counts as UP.
-struct change {
+struct verdict_change {
     int64_t seq; // 0: none
     wf_unix_ms at;
     const Wf__ProbeCondition *condition; // NULL for a pause
@@ -31,11 +31,11 @@ struct reading {
     Wf__ListProbeFailuresResponse *answer;
     struct wf_page page;
     struct wf_arena scratch;
-    struct change later;       // the change after the one that is being read
-    Wf__ProbeFailure *failure; // whose beginning is still to be found, or NULL
+    struct verdict_change later; // the change after the one that is being read
+    Wf__ProbeFailure *failure;   // whose beginning is still to be found, or NULL
 };
 
-static Wf__ProbeVerdict verdict_of(const struct change *c)
+static Wf__ProbeVerdict verdict_of(const struct verdict_change *c)
 {
     if (!c->condition)
         return WF__PROBE_VERDICT__UP;
@@ -48,7 +48,8 @@ static bool is_outage(Wf__ProbeVerdict v)
 }
 
 // Returns the probe's alert that the change triggered or resolved, or NULL.
-static const char *alert_after(struct reading *g, const struct change *c, Wf__PagerAction action)
+static const char *alert_after(struct reading *g, const struct verdict_change *c,
+                               Wf__PagerAction action)
 {
     struct wf_db *db = g->r->db;
     const char *key = wf_arena_printf(&g->scratch, "probe/%s", g->probe->name);
@@ -89,9 +90,12 @@ static bool finish(struct reading *g)
     Wf__ProbeFailure *f = g->failure;
 
     g->failure = NULL;
-    if (!f || (g->q->ends_at && wf_timestamp_ms(f->starts_at) >= wf_timestamp_ms(g->q->ends_at)))
+    if (!f)
         return true;
-    if (!wf_page_take(&g->page, &f->base, 0))
+    wf_unix_ms start = wf_timestamp_ms(f->starts_at);
+    if (start >= g->page.below || (g->q->ends_at && start >= wf_timestamp_ms(g->q->ends_at)))
+        return true;
+    if (!wf_page_take(&g->page, &f->base, start))
         return false;
     g->answer->failures[g->answer->n_failures++] = f;
     return true;
@@ -112,7 +116,7 @@ static Wf__ProbeFailure *new_failure(struct reading *g, Wf__ProbeVerdict verdict
 }
 
 // Takes the next older change. False if no older change is needed.
-static bool take(struct reading *g, const struct change *c)
+static bool take(struct reading *g, const struct verdict_change *c)
 {
     Wf__ProbeVerdict verdict = verdict_of(c);
     Wf__ProbeFailure *f = g->failure;
@@ -131,12 +135,12 @@ static bool take(struct reading *g, const struct change *c)
         f->starts_at = wf_arena_time(&g->r->arena, c->at);
         add_votes(&g->r->arena, f, c->condition);
     }
-    g->later = (struct change){.seq = c->seq, .at = c->at};
+    g->later = (struct verdict_change){.seq = c->seq, .at = c->at};
     return true;
 }
 
 // True if the row's event is a verdict or a pause of the probe.
-static bool read_change(struct reading *g, sqlite3_stmt *row, struct change *out)
+static bool read_change(struct reading *g, sqlite3_stmt *row, struct verdict_change *out)
 {
     int kind = sqlite3_column_int(row, 3);
     const char *name = g->probe->name;
@@ -148,7 +152,8 @@ static bool read_change(struct reading *g, sqlite3_stmt *row, struct change *out
         return false;
     wf_arena_reset(&g->scratch);
     const Wf__Event *e = wf_row_doc(g->r->db, &g->scratch, &wf__event__descriptor, row);
-    *out = (struct change){.seq = sqlite3_column_int64(row, 1), .at = sqlite3_column_int64(row, 2)};
+    *out = (struct verdict_change){.seq = sqlite3_column_int64(row, 1),
+                                   .at = sqlite3_column_int64(row, 2)};
     if (e && e->what_case == WF__EVENT__WHAT_PROBE) {
         out->condition = e->probe->condition;
         return out->condition && strcmp(e->probe->probe, name) == 0;
@@ -175,7 +180,7 @@ static void read_events(struct reading *g)
                                     "SELECT canonical, seq, at, kind FROM events"
                                     " WHERE incident = 0 AND seq > ? ORDER BY seq DESC LIMIT ?",
                                     "ii", created, (int64_t)EVENTS_MAX);
-    struct change change;
+    struct verdict_change change;
     int examined = 0;
     bool more = true;
 
@@ -185,7 +190,8 @@ static void read_events(struct reading *g)
                 take(g, &change) && (g->failure || change.at >= wf_timestamp_ms(g->q->starts_at));
     wf_db_done(row);
     finish(g);
-    g->answer->incomplete = g->page.more || (more && examined == EVENTS_MAX);
+    g->answer->incomplete = more && examined == EVENTS_MAX;
+    g->answer->next_page_token = wf_page_next(&g->page, &g->r->arena);
 }
 
 int wf_query_probe_failures(struct wf_state_reader *r, const Wf__ListProbeFailuresRequest *q,
@@ -194,10 +200,7 @@ int wf_query_probe_failures(struct wf_state_reader *r, const Wf__ListProbeFailur
     struct reading g = {.r = r, .q = q};
     ProtobufCMessage *probe;
 
-    if (q->limit > WF_PAGE_SIZE_MAX)
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
-                              "limit: %u, but must be 1 to %d", q->limit, WF_PAGE_SIZE_MAX);
-    int rc = wf_page_begin(&g.page, q->limit, "", err);
+    int rc = wf_page_begin(&g.page, q->page_size, q->page_token, err);
     if (rc == WF_OK)
         rc = wf_thing_get(r, &wf_kind_probe, q->name, &probe, err);
     if (rc != WF_OK)

@@ -80,9 +80,10 @@ static void the_last_vantage_pages_and_a_pause_ends_that(void **state)
 }
 
 // "START-END VERDICT REGIONS ALERT" for each failure. Times are seconds, and 0 is no limit.
+// After a result that ends with "more", it reads the next page.
 static const char *failures(int64_t from, int64_t to, uint32_t limit)
 {
-    static char text[400];
+    static char text[400], token[32];
     Wf__ListProbeFailuresRequest q = WF__LIST_PROBE_FAILURES_REQUEST__INIT;
     Google__Protobuf__Timestamp starts, ends;
     int len = 0;
@@ -90,7 +91,8 @@ static const char *failures(int64_t from, int64_t to, uint32_t limit)
     wf_timestamp_init(&starts, rig.began + from * 1000);
     wf_timestamp_init(&ends, rig.began + to * 1000);
     q.name = "shop";
-    q.limit = limit;
+    q.page_size = limit;
+    q.page_token = token;
     q.starts_at = from ? &starts : NULL;
     q.ends_at = to ? &ends : NULL;
     const Wf__ListProbeFailuresResponse *r = (void *)query(&rig.w, &q.base);
@@ -102,7 +104,8 @@ static const char *failures(int64_t from, int64_t to, uint32_t limit)
                         f->verdict == WF__PROBE_VERDICT__DOWN ? "down" : "other",
                         f->n_votes == 1 ? f->votes[0]->region : "?", f->alert_id);
     }
-    snprintf(text + len, sizeof text - (size_t)len, "%s", r->incomplete ? "more" : "");
+    snprintf(token, sizeof token, "%s", r->next_page_token);
+    snprintf(text + len, sizeof text - (size_t)len, "%s", *token ? "more" : "");
     return text;
 }
 
@@ -136,6 +139,7 @@ static void failures_are_listed_with_their_alerts(void **state)
     assert_string_equal(failures(200, 300, 0), "");
     assert_string_equal(failures(421, 0, 0), "");
     assert_string_equal(failures(0, 0, 1), "410-420 other syd ALT-4; more");
+    assert_string_equal(failures(0, 0, 0), "300-320 down syd ALT-3; 100-190 down syd ALT-1; ");
     ok("sam", "delete_probe", "'name':'shop'");
     ok("sam", "create_probe", "'probe':{'name':'shop','url':'https://shop/'}");
     assert_string_equal(failures(0, 0, 0), "");

@@ -44,12 +44,13 @@
       return { why: voteError(probe, same[0]) || 'No result', regions: same.map(({ region }) => region).join(', ') };
     });
   }
+  const partial = $derived(response.incomplete || response.nextPageToken !== '');
 </script>
 
 <section class="card" id="failures" tabindex="-1" aria-label="Failures">
   <header>
     <h2>Failures</h2>
-    {#if listed.length}<span class="count">{listed.length}{response.incomplete ? '+' : ''}</span>{/if}
+    {#if listed.length}<span class="count">{listed.length}{partial ? '+' : ''}</span>{/if}
     {#if column}
       <div class="filters end">
         <button class="set compact" title="Show the whole period" onclick={onclear}>
@@ -101,9 +102,9 @@
       No failure {column ? 'at that time' : 'in this period'}. A region fails after two failed checks in a row.
     </p>
   {/if}
-  {#if response.incomplete || (!expanded && listed.length > SHOWN)}
+  {#if partial || (!expanded && listed.length > SHOWN)}
     <footer>
-      {#if response.incomplete}Older failures may be missing. Choose a shorter period.{/if}
+      {#if partial}Older failures may be missing. Choose a shorter period.{/if}
       {#if !expanded && listed.length > SHOWN}
         <button class="compact" onclick={() => (expanded = true)}>Show all {count(listed.length, 'failure')}</button>
       {/if}

@@ -31,7 +31,7 @@
           name,
           startsAt: wire(startsAt),
           endsAt: wire(endsAt),
-          limit: FAILURES_MAX,
+          pageSize: FAILURES_MAX,
         }),
       (event) => event.what.case === 'probe' || changes('probe')(event),
       MINUTE,
