@@ -81,11 +81,11 @@ await withCluster(async (cluster) => {
   assert.equal((await cluster.call('blake', 'IncidentService/GetOverview')).stillPublic, undefined);
 
   step('a page shows in the room, and in the title of its tab');
-  await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'The database is on fire' } });
-  await sees(page, 'ALT-2 is paging you');
+  const { alert } = await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'The database is on fire' } });
+  await sees(page, `${alert.id} is paging you`);
   assert.equal(await page.title(), '1 for you · Resolved · INC-1 · Watchfire');
   await look(page, 'room-paged');
-  await click('ALT-2 is paging you', 'link');
+  await click(`${alert.id} is paging you`, 'link');
   await click('Acknowledge');
   await sees(page, 'Acknowledged by you');
 });

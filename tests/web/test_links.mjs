@@ -6,7 +6,7 @@ import { LINK_PAGE_BYTES, addHook, takeLink, weigh } from './links.mjs';
 import { mailbox } from './mailbox.mjs';
 import { assertPlain } from './plain_text.mjs';
 
-const IDS = ['dana', 'blake', 'ricardo', 'checkout-api', 'platform-primary', 'company-wide'];
+const IDS = ['dana', 'blake', 'priya', 'ricardo', 'checkout-api', 'platform-primary', 'company-wide'];
 
 await withServer(async (server) => {
   const call = (method, request) => server.call('ricardo', method, request);
@@ -16,6 +16,7 @@ await withServer(async (server) => {
   await cli('user', 'set', 'ricardo', 'admin', '--display', 'Ricardo Silva');
   await server.addUser('dana', 'commander', 'Dana Novak');
   await server.addUser('blake', 'commander', 'Blake Turner');
+  await server.addUser('priya', 'responder', 'Priya Shah');
   await call('UserService/UpdateUser', { user: { name: 'dana', timeZone: 'Asia/Tokyo' } });
   await server.apply({
     providers: [{ name: 'hook', channel: 'webhook', url: hook.url }],
@@ -33,7 +34,8 @@ await withServer(async (server) => {
     ],
   });
   await call('ProviderService/CreateProvider', { provider: mail.provider });
-  for (const user of ['dana', 'blake']) await addHook(server, hook, user);
+  // Each person is paged once, because a second page to the same address waits for the bundling window.
+  for (const user of ['dana', 'blake', 'priya']) await addHook(server, hook, user);
   const page = await server.stranger({ viewport: PHONE });
   const button = (name) => page.getByRole('button', { name });
   const alert = async () => (await call('AlertService/GetAlert', { alertId: 'ALT-1' })).alert;
@@ -95,8 +97,8 @@ await withServer(async (server) => {
     stakeholder: { name: 'company-wide', displayName: 'Company', emails: ['staff@example.org'] },
   });
   await cli('incident', 'declare', 'Card payments fail in Europe', '--severity', 'sev1');
-  await call('AlertService/CallPeople', { targets: ['dana'], why: 'We need a database expert', incidentId: 'INC-1' });
-  await page.goto(await takeLink(hook, 'dana', 'database expert'));
+  await call('AlertService/CallPeople', { targets: ['priya'], why: 'We need a database expert', incidentId: 'INC-1' });
+  await page.goto(await takeLink(hook, 'priya', 'database expert'));
   await sees(page, 'Responder request');
   await check('link-request');
   await button('Accept').click();

@@ -6,7 +6,8 @@ import { look, sees, step, until, visitor, withServer } from './harness.mjs';
 import { mailbox } from './mailbox.mjs';
 import { assertPlain, problemsIn } from './plain_text.mjs';
 
-const PEOPLE = { 'd.novak': 'Dana Novak', 'b.turner': 'Blake Turner' };
+// Each person is paged once, because a second page to the same address waits for the bundling window.
+const PEOPLE = { 'd.novak': 'Dana Novak', 'b.turner': 'Blake Turner', 'p.shah': 'Priya Shah' };
 const SETUP = {
   teams: [{ name: 'pay-team', display_name: 'Payments', members: Object.keys(PEOPLE) }],
   schedules: [
@@ -86,8 +87,8 @@ await withServer(async (server) => {
     severity: 'SEVERITY_SEV2',
     componentGroups: ['Shop'],
   });
-  await dana('AlertService/CallPeople', { incidentId, targets: ['b.turner'], why: 'Please look at the gateway' });
-  await follow(await emailTo(addressOf('b.turner'), /\/a\//), '/a/', 'request', 'Please look at the gateway');
+  await dana('AlertService/CallPeople', { incidentId, targets: ['p.shah'], why: 'Please look at the gateway' });
+  await follow(await emailTo(addressOf('p.shah'), /\/a\//), '/a/', 'request', 'Please look at the gateway');
   await reader.getByRole('button', { name: 'Accept', exact: true }).click();
   await sees(reader, /accepted/i);
   await blake('IncidentService/AddNote', { incidentId, text: 'The **card gateway** returns `504`' });
