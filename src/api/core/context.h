@@ -30,6 +30,7 @@ struct wf_api {
     int64_t mailed;                   // the round in which it has looked last
     struct wf_fetches *fetches;       // fetches.c; NULL until the first one
     struct wf_telegram_bot *bots;     // telegram_poller.c; NULL until the first one
+    struct wf_slack_apps *slack;      // slack_apps.c; NULL until the first one
     struct wf_rounds *rounds;         // doctor/rounds.c; NULL unless this worker runs the checks
     unsigned provider_tests;          // under way; provider_test.c
     struct wf_turns *turns;           // turns.c

@@ -38,6 +38,7 @@
     GROUP(outbox, WF_OUTBOX_METRICS, "Pages that this node sends") \
     GROUP(outcome, WF_OUTCOME_METRICS, "") \
     GROUP(sounder, WF_SOUNDER_METRICS, "") \
+    GROUP(slack, WF_SLACK_METRICS, "") \
     GROUP(pulse, WF_PULSE_METRICS, "") \
     GROUP(gasp, WF_GASP_METRICS, "Without a quorum") \
     GROUP(certificate, WF_CERTIFICATE_METRICS, "The node's certificate") \
@@ -192,6 +193,10 @@
 #define WF_SOUNDER_METRICS(X) \
     X(counter, probes, "watchfire_provider_probes", "", "Provider health checks") \
     X(counter, failures, "watchfire_provider_probe_failures", "", "Provider health checks that failed")
+#define WF_SLACK_METRICS(X) \
+    X(gauge, connections, "watchfire_slack_connections", "", "Open Socket Mode connections to Slack") \
+    X(counter, failures, "watchfire_slack_connection_failures", "", "Socket Mode connections that failed or could not be opened") \
+    X(counter, requests, "watchfire_slack_requests", "", "Commands and interactions received by Socket Mode")
 #define WF_PULSE_METRICS(X) \
     X(counter, sent, "watchfire_outside_heartbeats", "", "Heartbeats accepted by pager.heartbeat_url") \
     X(counter, failures, "watchfire_outside_heartbeat_failures", "", "Heartbeats to pager.heartbeat_url that failed") \

@@ -1,0 +1,504 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A Slack workspace with one app: the Web API, Socket Mode, response URLs, and people who type and press.
+
+It follows docs.slack.dev, and system.slack_mock checks it with Slack's own client. Nodes reach it through its proxy,
+which knows who connects and can drop their traffic. Trigger IDs work once, but do not expire after three seconds."""
+import asyncio
+import base64
+import contextlib
+import hmac
+import itertools
+import json
+import re
+import threading
+import time
+import types
+import urllib.parse
+import uuid
+
+from aiohttp import WSMsgType, web
+
+from . import block_kit
+
+BOT_TOKEN, APP_TOKEN, SIGNING_SECRET = "xoxb-mock-bot", "xapp-1-mock-app", "mock-signing-secret"
+BOT, TEAM, APP = "U0BOT", "T0MOCK", "A0MOCK"
+MOST_CONNECTIONS = 10
+SCOPES = {"chat.postMessage": "chat:write", "chat.update": "chat:write", "chat.postEphemeral": "chat:write",
+          "conversations.join": "channels:join", "pins.add": "pins:write", "usergroups.users.update": "usergroups:write"}
+
+
+class ApiError(Exception):
+    pass
+
+
+def _wait(what, condition, seconds=60):
+    end = time.monotonic() + seconds
+    while not (result := condition()):
+        assert time.monotonic() < end, "waited %d s for %s" % (seconds, what() if callable(what) else what)
+        time.sleep(0.02)
+    return result
+
+
+class Message:
+    """fields has the arguments of the post, as later edits have changed them."""
+
+    def __init__(self, channel, ts, user, fields):
+        self.channel, self.ts, self.user, self.fields, self.thread = channel, ts, user, fields, fields.get("thread_ts")
+
+    @property
+    def content(self):
+        return block_kit.text_of(self.fields)
+
+    @property
+    def buttons(self):
+        return {o["text"] if isinstance(o["text"], str) else o["text"]["text"]: o
+                for o in block_kit.objects(self.fields) if o.get("type") == "button"}
+
+    def as_json(self):
+        shown = {key: value for key, value in self.fields.items() if key in ("text", "blocks", "attachments", "thread_ts")}
+        return dict(shown, type="message", user=self.user, ts=self.ts)
+
+    def __repr__(self):
+        return "<%s in %s: %r>" % (self.ts, self.channel.name, self.content)
+
+
+class Reply:
+    """What the app does about one interaction. node has received it; payload came with the acknowledgement."""
+
+    def __init__(self, user):
+        self.user, self.trigger = user, "1.2." + uuid.uuid4().hex
+        self.node = self.payload = self.opened = None
+        self.acknowledged, self.responses = False, []
+
+    @property
+    def response(self):
+        """Waits for a message to the person."""
+        return _wait("a response", lambda: self.responses)[0]
+
+    @property
+    def text(self):
+        return block_kit.text_of(self.response)
+
+    @property
+    def view(self):
+        return _wait(lambda: "a form; the responses are %s" % self.responses, lambda: self.opened)
+
+    @property
+    def errors(self):
+        return (self.payload or {}).get("errors", {})
+
+
+class Slack:
+    """tls is a server's SSLContext; without it the mock speaks plain HTTP. The proxy hands connections that are not for
+    the mock to the proxy at the loopback port next_proxy, or refuses them.
+
+    post_signed(path, body, headers) -> (status, text) replaces Socket Mode if it is set. cut_off has the names of nodes
+    whose traffic the proxy drops. problems lists the rules of Slack that the app has broken."""
+
+    def __init__(self, tls=None, next_proxy=None):
+        self.channels, self.users, self.groups, self.views = {}, {BOT}, {}, {}
+        self.calls, self.problems, self.connections, self.cut_off = [], [], [], set()
+        self.manifest = self.post_signed = None
+        self._next_proxy, self._faults, self._tickets, self._nodes = next_proxy, {}, set(), {}
+        self._replies, self._envelopes, self._numbers = {}, {}, itertools.count(1)
+        self._loop = asyncio.new_event_loop()
+        threading.Thread(target=self._loop.run_forever, daemon=True).start()
+        self._run(self._listen(tls))
+        self.url = "%s://127.0.0.1:%d" % ("https" if tls else "http", self.port)
+        self.add_channel("pages")
+
+    def _run(self, coroutine):
+        return asyncio.run_coroutine_threadsafe(coroutine, self._loop).result(60)
+
+    async def _listen(self, tls):
+        app = web.Application()
+        app.add_routes([web.post("/api/{method}", self._on_call), web.post("/respond/{trigger}", self._on_response),
+                        web.get("/link/", self._on_socket)])
+        runner = web.AppRunner(app, access_log=None)
+        await runner.setup()
+        await web.TCPSite(runner, "127.0.0.1", 0, ssl_context=tls).start()
+        self.port = runner.addresses[0][1]
+        self._proxy = await asyncio.start_server(self._on_tunnel, "127.0.0.1", 0)
+        self._tunnels = set()
+
+    # --- the proxy ---
+
+    def environment(self, node):
+        port = self._proxy.sockets[0].getsockname()[1]
+        return ["env", "no_proxy=", "NO_PROXY=", "https_proxy=http://%s:x@127.0.0.1:%d" % (node, port)]
+
+    async def _on_tunnel(self, reader, writer):
+        self._tunnels.add(asyncio.current_task())
+        with contextlib.suppress(OSError, asyncio.IncompleteReadError), contextlib.closing(writer):
+            head = await reader.readuntil(b"\r\n\r\n")
+            node = base64.b64decode(re.search(rb"Proxy-Authorization: Basic (\S+)", head)[1]).decode().split(":")[0]
+            ours = head.split()[1] == b"127.0.0.1:%d" % self.port
+            if not ours and not self._next_proxy:
+                return writer.write(b"HTTP/1.1 403 Forbidden\r\n\r\n")
+            far_reader, far_writer = await asyncio.open_connection("127.0.0.1", self.port if ours else self._next_proxy)
+            self._nodes[far_writer.get_extra_info("sockname")[1]] = node
+            if not ours:
+                far_writer.write(head)
+            elif node not in self.cut_off:
+                writer.write(b"HTTP/1.1 200 OK\r\n\r\n")
+            await asyncio.gather(self._copy(node, reader, far_writer), self._copy(node, far_reader, writer))
+        self._tunnels.discard(asyncio.current_task())
+
+    async def _copy(self, node, reader, writer):
+        with contextlib.suppress(OSError), contextlib.closing(writer):
+            while data := await reader.read(65536):
+                if node not in self.cut_off:
+                    writer.write(data)
+
+    # --- the workspace ---
+
+    def add_channel(self, name, private=False, members=(BOT,), prefix="C"):
+        channel = types.SimpleNamespace(id="%s0%07d" % (prefix, next(self._numbers)), name=name, private=private, topic="",
+                                        archived=False, members=set(members), messages=[], pins=[])
+        self.channels[channel.id] = channel
+        return channel
+
+    def add_user(self, member):
+        self.users.add(member)
+        self.add_channel(member, private=True, members=(BOT, member), prefix="D")
+        return member
+
+    def _find(self, where):
+        return next((c for c in list(self.channels.values()) if where.lstrip("#") in (c.id, c.name)), None)
+
+    def channel(self, where):
+        """Waits for a channel with that name or ID. A member's ID stands for the direct messages."""
+        return _wait(lambda: "the channel %s among %s" % (where, [c.name for c in self.channels.values()]),
+                     lambda: self._find(where))
+
+    def message(self, where, pattern="", button=None):
+        """Waits for a message whose text matches, and returns the newest."""
+        messages = self.channel(where).messages
+        return _wait(lambda: "%r with the button %s among %s" % (pattern, button, messages), lambda: [
+            m for m in messages if re.search(pattern, m.content) and (not button or button in m.buttons)])[-1]
+
+    def say(self, user, where, text):
+        return self._post(self.channel(where), user, dict(text=text))
+
+    def _post(self, channel, user, fields):
+        message = Message(channel, "%d.%06d" % (time.time(), next(self._numbers)), user, fields)
+        channel.messages.append(message)
+        return message
+
+    # --- the Web API ---
+
+    def fail(self, method, error, times=1):
+        """The next calls of the method get that error code. times=0 ends the failures."""
+        self._faults[method] = [error] * times
+
+    async def _on_call(self, request):
+        method = request.match_info["method"]
+        if request.content_type == "application/json":
+            arguments = await request.json()
+        else:
+            arguments = {key: json.loads(value) if key in ("blocks", "attachments", "view", "is_private", "force") else value
+                         for key, value in (await request.post()).items()}
+        self.calls.append((method, arguments))
+        try:
+            handler = getattr(self, "api_" + method.replace(".", "_"), None)
+            self._admit(method, handler, request.headers.get("Authorization", "").removeprefix("Bearer "))
+            return web.json_response(dict(handler(arguments), ok=True))
+        except KeyError as missing:
+            self.problems.append("%s lacks %s" % (method, missing))
+            return web.json_response(dict(ok=False, error="invalid_arguments"))
+        except ApiError as error:
+            limited = str(error) == "ratelimited"
+            return web.json_response(dict(ok=False, error=str(error)), status=429 if limited else 200,
+                                     headers={"Retry-After": "1"} if limited else {})
+
+    def _admit(self, method, handler, token):
+        if not handler:
+            self.problems.append("the mock has no method " + method)
+            raise ApiError("unknown_method")
+        if token not in (BOT_TOKEN, APP_TOKEN):
+            raise ApiError("invalid_auth" if token else "not_authed")
+        if (token == APP_TOKEN) != (method == "apps.connections.open"):
+            raise ApiError("not_allowed_token_type")
+        if method in SCOPES:
+            self._need_scope(SCOPES[method])
+        if self._faults.get(method):
+            raise ApiError(self._faults[method].pop())
+
+    def _has_scope(self, scope):
+        return not self.manifest or scope in self.manifest["oauth_config"]["scopes"]["bot"]
+
+    def _need_scope(self, scope):
+        if not self._has_scope(scope):
+            self.problems.append("the manifest lacks the scope " + scope)
+            raise ApiError("missing_scope")
+
+    def _check_blocks(self, value, error):
+        for part in [value] + value.get("attachments", []):
+            found = list(block_kit.violations(part if part.get("type") == "modal" else dict(blocks=part.get("blocks", []))))
+            self.problems += found
+            if found:
+                raise ApiError(error)
+
+    def _joined(self, where, by_name=False, posting=False):
+        channel = self._find(where) if by_name else self.channels.get(where)
+        if not channel or (channel.private and BOT not in channel.members):
+            raise ApiError("channel_not_found")
+        if channel.archived:
+            raise ApiError("is_archived")
+        if BOT not in channel.members and not (posting and self._has_scope("chat:write.public")):
+            raise ApiError("not_in_channel")
+        return channel
+
+    def _managed(self, where):
+        channel = self._joined(where)
+        self._need_scope("groups:write" if channel.private else "channels:manage")
+        return channel
+
+    def _message_at(self, where, ts):
+        message = next((m for m in self._joined(where, posting=True).messages if m.ts == ts), None)
+        if not message:
+            raise ApiError("message_not_found")
+        return message
+
+    @staticmethod
+    def _described(channel):
+        return dict(channel=dict(id=channel.id, name=channel.name, is_channel=True, is_private=channel.private, creator=BOT))
+
+    def api_auth_test(self, a):
+        return dict(url="https://mock.example.org/", team="Mock", user="watchfire", team_id=TEAM, user_id=BOT)
+
+    def api_chat_postMessage(self, a):
+        self._check_blocks(a, "invalid_blocks")
+        if not (a.get("text") or a.get("blocks") or a.get("attachments")):
+            raise ApiError("no_text")
+        message = self._post(self._joined(a["channel"], by_name=True, posting=True), BOT, a)
+        return dict(channel=message.channel.id, ts=message.ts, message=message.as_json())
+
+    def api_chat_update(self, a):
+        """Attachments stay unless they are replaced. New text without blocks removes the blocks."""
+        self._check_blocks(a, "invalid_blocks")
+        message = self._message_at(a["channel"], a["ts"])
+        message.fields = {**{k: v for k, v in message.fields.items() if k != "blocks" or "text" not in a}, **a}
+        return dict(channel=message.channel.id, ts=message.ts, text=a.get("text", ""))
+
+    def api_chat_postEphemeral(self, a):
+        self._check_blocks(a, "invalid_blocks")
+        self._joined(a["channel"], by_name=True, posting=True)
+        for reply in [r for r in self._replies.values() if r.user == a["user"]][-1:]:
+            reply.responses.append(a)
+        return dict(message_ts="%d.%06d" % (time.time(), next(self._numbers)))
+
+    def api_chat_getPermalink(self, a):
+        message = self._message_at(a["channel"], a["message_ts"])
+        return dict(channel=a["channel"],
+                    permalink="https://mock.example.org/archives/%s/p%s" % (a["channel"], message.ts.replace(".", "")))
+
+    def _show(self, view, view_id):
+        self._check_blocks(view, "invalid_arguments")
+        for block in view["blocks"]:
+            block.setdefault("block_id", uuid.uuid4().hex[:5])
+            block.get("element", {}).setdefault("action_id", uuid.uuid4().hex[:5])
+        shown = self.views.setdefault(view_id, {})
+        shown.clear()
+        shown.update({"private_metadata": "", "callback_id": "", **view}, id=view_id, team_id=TEAM, hash=uuid.uuid4().hex)
+        return shown
+
+    def api_views_open(self, a):
+        reply = self._replies.get(a["trigger_id"])
+        if not reply or reply.opened:
+            raise ApiError("exchanged_trigger_id" if reply else "invalid_trigger_id")
+        reply.opened = self._show(a["view"], "V0%07d" % next(self._numbers))
+        return dict(view=reply.opened)
+
+    def api_views_update(self, a):
+        if a["view_id"] not in self.views:
+            raise ApiError("not_found")
+        return dict(view=self._show(a["view"], a["view_id"]))
+
+    def api_conversations_create(self, a):
+        name, private = a["name"], bool(a.get("is_private"))
+        self._need_scope("groups:write" if private else "channels:manage")
+        if not re.fullmatch(r"[a-z0-9_-]{1,80}", name):
+            raise ApiError("invalid_name_maxlength" if len(name) > 80 else "invalid_name_specials")
+        if self._find(name):
+            raise ApiError("name_taken")
+        return self._described(self.add_channel(name, private))
+
+    def api_conversations_invite(self, a):
+        """One user who cannot be invited fails the whole call, unless it has force."""
+        channel = self._managed(a["channel"])
+        errors = {user: "cant_invite_self" if user == BOT else "user_not_found" if user not in self.users else
+                  "already_in_channel" if user in channel.members else None for user in a["users"].split(",")}
+        if all(errors.values()) or (any(errors.values()) and not a.get("force")):
+            raise ApiError(next(filter(None, errors.values())) if a["users"] else "no_user")
+        channel.members |= {user for user, error in errors.items() if not error}
+        return self._described(channel)
+
+    def api_conversations_join(self, a):
+        channel = self.channels.get(a["channel"])
+        if not channel or channel.private:
+            raise ApiError("channel_not_found")
+        channel.members.add(BOT)
+        return self._described(channel)
+
+    def api_conversations_setTopic(self, a):
+        channel = self._managed(a["channel"])
+        if len(a["topic"]) > 250:
+            raise ApiError("too_long")
+        channel.topic = a["topic"]
+        return self._described(channel)
+
+    def api_conversations_archive(self, a):
+        self._managed(a["channel"]).archived = True
+        return {}
+
+    def api_pins_add(self, a):
+        message = self._message_at(self._joined(a["channel"]).id, a["timestamp"])
+        if message in message.channel.pins:
+            raise ApiError("already_pinned")
+        message.channel.pins.append(message)
+        return {}
+
+    def api_usergroups_users_update(self, a):
+        self.groups[a["usergroup"]] = a["users"].split(",")
+        return dict(usergroup=dict(id=a["usergroup"], users=self.groups[a["usergroup"]]))
+
+    async def _on_response(self, request):
+        reply, message = self._replies[request.match_info["trigger"]], await request.json()
+        try:
+            self._check_blocks(message, "invalid_blocks")
+        except ApiError as error:
+            return web.Response(status=400, text=str(error))
+        reply.responses.append(message)
+        return web.json_response(dict(ok=True))
+
+    # --- Socket Mode ---
+
+    def api_apps_connections_open(self, a):
+        ticket = str(uuid.uuid4())
+        self._tickets.add(ticket)
+        return dict(url="%s/link/?ticket=%s&app_id=%s" % (self.url.replace("http", "ws", 1), ticket, APP))
+
+    async def _on_socket(self, request):
+        if request.query.get("ticket") not in self._tickets:
+            raise web.HTTPUnauthorized()
+        self._tickets.remove(request.query["ticket"])
+        socket = web.WebSocketResponse(compress=False, timeout=1)
+        connection = types.SimpleNamespace(
+            socket=socket, node=self._nodes.get(request.transport.get_extra_info("peername")[1]), transport=request.transport)
+        await socket.prepare(request)
+        if len(self.connections) >= MOST_CONNECTIONS:
+            await socket.send_json(dict(type="disconnect", reason="too_many_websockets"))
+            return socket
+        await socket.send_json(dict(type="hello", num_connections=len(self.connections) + 1, connection_info=dict(app_id=APP),
+                                    debug_info=dict(host="mock", build_number=1, approximate_connection_time=18060)))
+        self.connections.append(connection)
+        try:
+            async for frame in socket:
+                self._on_acknowledgement(json.loads(frame.data) if frame.type == WSMsgType.TEXT else {})
+        finally:
+            self.connections.remove(connection)
+        return socket
+
+    def _on_acknowledgement(self, message):
+        reply, kind = self._envelopes.get(message.get("envelope_id"), (None, None))
+        if not reply or reply.acknowledged:
+            return self.problems.append("an acknowledgement of no open envelope: %s" % message)
+        self._acknowledge(reply, kind, message.get("payload"))
+
+    def _acknowledge(self, reply, kind, payload):
+        """Slack ignores the payload for Block Kit buttons and shortcuts."""
+        with contextlib.suppress(ApiError):
+            if payload and kind in ("slash_commands", "interactive_message"):
+                self._check_blocks(payload, "invalid_blocks")
+                reply.responses.append(payload)
+            if payload and kind == "view_submission" and "view" in payload:
+                reply.opened = self._show(payload["view"], "V0%07d" % next(self._numbers))
+                reply.responses.append(payload["view"])
+        reply.payload, reply.acknowledged = payload, True
+
+    def connected(self):
+        """Returns the name of the node of each open connection, sorted."""
+        return sorted(connection.node for connection in list(self.connections))
+
+    def send(self, connection, message):
+        """Sends a JSON value, or any text."""
+        self._run(connection.socket.send_str(message if isinstance(message, str) else json.dumps(message)))
+
+    def disconnect(self, connection, reason):
+        """Announces the end of a connection: "warning" comes ten seconds before, the other reasons at the end."""
+        self.send(connection, dict(type="disconnect", reason=reason, debug_info=dict(host="mock")))
+        if reason != "warning":
+            self._run(connection.socket.close())
+
+    def reset(self, connection):
+        self._loop.call_soon_threadsafe(connection.transport.abort)
+
+    # --- people ---
+
+    def _deliver(self, reply, payload, via):
+        """via is a connection or a node's name. By default, the connections take turns."""
+        self._replies[reply.trigger] = reply
+        kind = payload.get("type", "slash_commands")
+        payload = dict(payload, token="deprecated", api_app_id=APP, trigger_id=reply.trigger)
+        if kind not in ("view_submission", "shortcut"):
+            payload["response_url"] = "%s/respond/%s" % (self.url, reply.trigger)
+        if self.post_signed:
+            return self._deliver_by_http(reply, kind, payload)
+        assert kind != "interactive_message", "Socket Mode does not deliver the buttons of legacy attachments"
+        if not isinstance(via, types.SimpleNamespace):
+            choice = _wait("a connection", lambda: [c for c in self.connections if via in (None, c.node)])
+            via = choice[len(self._envelopes) % len(choice)]
+        envelope = dict(envelope_id=str(uuid.uuid4()), type=kind if kind == "slash_commands" else "interactive", payload=payload,
+                        accepts_response_payload=kind in ("slash_commands", "view_submission"))
+        self._envelopes[envelope["envelope_id"]], reply.node = (reply, kind), via.node
+        self.send(via, envelope)
+        _wait("the acknowledgement of %s by %s" % (kind, via.node), lambda: reply.acknowledged)
+        return reply
+
+    def _deliver_by_http(self, reply, kind, payload):
+        body = urllib.parse.urlencode(payload if kind == "slash_commands" else dict(payload=json.dumps(payload)))
+        now = str(int(time.time()))
+        mac = hmac.new(SIGNING_SECRET.encode(), ("v0:%s:%s" % (now, body)).encode(), "sha256").hexdigest()
+        status, text = self.post_signed("/chat/command/slack" if kind == "slash_commands" else "/chat/button", body, {
+            "Content-Type": "application/x-www-form-urlencoded", "X-Slack-Request-Timestamp": now, "X-Slack-Signature": "v0=" + mac})
+        assert status == 200, "Slack shows an error for HTTP %d: %s" % (status, text)
+        self._acknowledge(reply, kind, json.loads(text) if text.strip() else None)
+        return reply
+
+    @staticmethod
+    def _interaction(kind, user, message=None, **more):
+        payload = dict(more, type=kind, team=dict(id=TEAM, domain="mock"), user=dict(id=user, username=user.lower(), team_id=TEAM))
+        if message:
+            name = "directmessage" if message.channel.id[0] == "D" else message.channel.name
+            payload.update(channel=dict(id=message.channel.id, name=name), message=message.as_json())
+        return payload
+
+    def command(self, user, text, where="#pages", via=None):
+        channel = self.channel(where)
+        return self._deliver(Reply(user), dict(
+            team_id=TEAM, team_domain="mock", channel_id=channel.id, user_id=user, user_name=user.lower(), command="/watchfire",
+            channel_name="directmessage" if channel.id[0] == "D" else channel.name, text=text), via)
+
+    def press(self, user, message, label, via=None):
+        assert label in message.buttons, "no button %s among %s of %s" % (label, list(message.buttons), message)
+        button = message.buttons[label]
+        if isinstance(button["text"], str):
+            return self._deliver(Reply(user), self._interaction("interactive_message", user, message, actions=[button]), via)
+        block = next(o for o in block_kit.objects(message.fields) if button in o.get("elements", [o.get("accessory")]))
+        action = dict(button, block_id=block.get("block_id", "auto"), action_ts="%.6f" % time.time())
+        container = dict(type="message", message_ts=message.ts, channel_id=message.channel.id, is_ephemeral=False)
+        return self._deliver(Reply(user), self._interaction("block_actions", user, message, actions=[action], container=container), via)
+
+    def shortcut(self, user, callback_id, message=None, via=None):
+        wanted = dict(callback_id=callback_id, type="message" if message else "global")
+        assert not self.manifest or any(wanted.items() <= s.items() for s in self.manifest["features"]["shortcuts"]), \
+            "the manifest lacks the shortcut %s" % wanted
+        more = dict(message_ts=message.ts) if message else {}
+        return self._deliver(Reply(user), self._interaction(
+            "message_action" if message else "shortcut", user, message, callback_id=callback_id, action_ts="%.6f" % time.time(), **more), via)
+
+    def submit(self, user, view, entries, via=None):
+        """entries are keyed by label or block_id. Options are given by their text or value."""
+        filled = dict(view, state=dict(values=block_kit.fill(view, entries)))
+        return self._deliver(Reply(user), self._interaction("view_submission", user, view=filled, response_urls=[]), via)

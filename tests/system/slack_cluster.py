@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Three nodes and the Slack workspace of harness/slack.py. The other providers are those of harness/providers.py."""
+import http.client
+import json
+import pathlib
+import re
+import shlex
+import ssl
+import subprocess
+
+from lib import RESPONDER, InitCluster, check, wait_for, watchfire
+from harness.slack import APP_TOKEN, BOT_TOKEN, SIGNING_SECRET, Slack
+from paging.providers import PUBLIC, Pager
+
+
+class SlackCluster(Pager):
+    """With Socket Mode, the cluster has no public hostname. Otherwise Slack sends signed requests to the leader."""
+
+    def __init__(self, socket_mode=True, probe_seconds=600):
+        super().__init__("  provider_probe_seconds: %d\n  last_gasp_seconds: 6\n" % probe_seconds)
+        self.slack = Slack(self.world.tls, self.world.proxy.server_port)
+        self.slack.post_signed = None if socket_mode else self.post_from_slack
+        for node in self.nodes if socket_mode else []:
+            config = pathlib.Path(node.config)
+            config.write_text(config.read_text().replace('  public_url: "%s"\n' % PUBLIC, ""))
+
+    def __exit__(self, kind, *rest):
+        super().__exit__(kind, *rest)
+        if self.slack.problems:
+            print("Slack would refuse: %s" % self.slack.problems)
+        check(kind or not self.slack.problems, "the app breaks Slack's rules")
+
+    def start_node(self, node, prefix=()):
+        InitCluster.start_node(self, node, self.slack.environment(node.name))
+
+    def post_from_slack(self, path, body, headers):
+        connection = http.client.HTTPSConnection(self.leader().admin, context=ssl.create_default_context(cafile=self.ca), timeout=60)
+        connection.request("POST", path, body, headers)
+        answer = connection.getresponse()
+        return answer.status, answer.read().decode()
+
+    def wf(self, line, given="", user="root"):
+        out = subprocess.check_output([watchfire.binary("watchfire"), "--config", "%s/users/%s/config.yaml" % (self.made, user),
+                                       "--timeout", "60"] + shlex.split(line), input=given.encode()).decode()
+        print("$ watchfire %s\n%s" % (line, out), end="", flush=True)
+        return out
+
+    def connect_slack(self, **fields):
+        """Installs the app from Watchfire's manifest, and creates the provider "slack" with these fields."""
+        kind = next(kind for kind in self.call("ProviderService/ListProviderKinds")["kinds"] if kind["id"] == "slack")
+        self.slack.manifest = json.loads(kind.get("appManifest", "null"))
+        self.call("ProviderService/CreateProvider", provider=dict(fields, name="slack", channel="CHANNEL_SLACK", url=self.slack.url))
+        self.wf("provider secret slack", "%s %s\n" % (BOT_TOKEN, SIGNING_SECRET if self.slack.post_signed else APP_TOKEN))
+        if not self.slack.post_signed:
+            self.wait_for_connections(self.nodes)
+
+    def wait_for_connections(self, nodes):
+        names = sorted(node.name for node in nodes)
+        wait_for("one connection from each of %s" % names, lambda: self.slack.connected() == names, 90)
+
+    def responder(self, user, display_name=None, role=RESPONDER):
+        """Creates a user whom Slack pages at once, and returns the member ID."""
+        member = self.slack.add_user("U0" + user.upper())
+        self.grant_role(user, role)
+        if display_name:
+            self.wf("user set %s --display-name %s" % (user, shlex.quote(display_name)))
+        contact = self.call("ContactService/CreateContact", contact=dict(
+            user=user, channel="CHANNEL_SLACK", address=member, rules=[dict(urgency="URGENCY_HIGH")]))["contact"]
+        code = re.search(r"\b\d{6}\b", self.slack.message(member, r"\b\d{6}\b").content)[0]
+        self.call("ContactService/VerifyContact", contactId=contact["id"], code=code)
+        return member
