@@ -16,6 +16,10 @@
 #define WF_HOLIDAYS_MAX 400
 // Schedules in which one time-off request asks for cover. Each notifies up to 65 people.
 #define WF_TIME_OFF_SCHEDULES_MAX 64
+// One user's upcoming periods of time off: every weekend for years. As many past periods are kept.
+#define WF_TIME_OFF_MAX 200
+// Conflicts in the response to a change, which is stored for retries.
+#define WF_CONFLICTS_SHOWN 20
 // Units of a turn: a year of days.
 #define WF_TURN_MAX 366
 // Hand-overs of all layers in that time: hours by turns have 9600. They fit in a command.

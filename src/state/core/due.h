@@ -21,6 +21,7 @@ enum wf_due {
     WF_DUE_ACCESS = 2,     // an incident's claims are looked at, since somebody has lost access
     WF_DUE_SHIFTS = 3,     // a schedule's shifts are to reach a day further
     WF_DUE_ROSTER = 4,     // somebody in a schedule has got or lost access
+    WF_DUE_COVER = 1580,   // a schedule's new shifts may lie in somebody's time off
     WF_DUE_HEARTBEAT = 5,  // a heartbeat is missing
     WF_DUE_CODE = 6,       // a contact was not verified in time
     WF_DUE_ANSWER = 7,     // more alerts of a page get its answer

@@ -12,6 +12,7 @@
 struct wf_alert;
 struct wf_chosen;
 struct wf_kind;
+struct wf_shift_changes;
 
 struct wf_hooks {
     // The handler of each kind of timer, indexed by enum wf_due (state/core/due.h).
@@ -29,6 +30,10 @@ struct wf_hooks {
 
     // state/incident/roles.h, for access
     void (*roles_access_changed)(struct wf_op *op);
+
+    // state/paging/rules/conflicts.h, for shift_report
+    void (*conflicts_report)(struct wf_op *op, const struct wf_shift_changes *changes,
+                             Wf__ShiftReport *report);
 
     // state/paging/rules/memo.h, for near
     const Wf__Service *(*memo_service)(struct wf_op *op, const char *name);
@@ -82,6 +87,7 @@ struct wf_hooks {
 
     // state/paging/delivery/shift_notices.h, for overrides, shift_report
     void (*notify_cover)(struct wf_op *op, int event, Wf__Override *const *list, size_t n);
+    void (*notify_time_off_conflict)(struct wf_op *op, const Wf__Override *shifts, bool requested);
     void (*notify_shift_changes)(struct wf_op *op, const Wf__ShiftReport *report);
 
     // state/paging/rules/clocks.h, for schedule

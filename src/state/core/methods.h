@@ -214,6 +214,10 @@
     WRITE(Schedule, AcceptShift, RESPONDER, ACCEPT_SHIFT, accept_shift, wf_shift_accept) \
     WRITE(Schedule, DeclineShift, RESPONDER, DECLINE_SHIFT, decline_shift, wf_shift_decline) \
     WRITE(Schedule, RequestTimeOff, RESPONDER, REQUEST_TIME_OFF, request_time_off, wf_time_off_request) \
+    WRITE(Availability, DeleteTimeOff, RESPONDER, DELETE_TIME_OFF, delete_time_off, wf_time_off_delete) \
+    LOOK(Availability, ListTimeOff, VIEWER, wf_list_time_off) \
+    LOOK(Availability, ListConflicts, VIEWER, wf_list_conflicts) \
+    LOOK(Availability, ListCoverCandidates, VIEWER, wf_list_cover_candidates) \
     LOOK(Schedule, ListUserShifts, VIEWER, wf_list_user_shifts) \
     LOOK(Schedule, ListCoverRequests, VIEWER, wf_list_cover_requests) \
     LOOK(Policy, PreviewPolicy, VIEWER, wf_read_as_of_now) \

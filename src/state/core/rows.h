@@ -92,6 +92,8 @@ enum wf_pager_mark {
     WF_MARK_COMPACTION = 810, // see state/core/compaction_marks.h
     WF_MARK_REVISED = 811,    // when a story with an edited or withdrawn post began; of: that time
 
+    WF_MARK_COVER = 1580, // see state/oncall/time_off_cover.c
+
     WF_MARK_RESTRICTED = 1260, // 1 for a restricted team
 
     WF_MARK_VITAL_MINUTE = 1300, // see state/probes/vital.c
