@@ -14,6 +14,18 @@
 #define WF_HOURS_MAX     8
 // Holidays of a service or route: more than twenty years of public holidays.
 #define WF_HOLIDAYS_MAX 400
+// Holidays of a calendar: forty years of public holidays. Their bytes fit in a command.
+#define WF_CALENDAR_HOLIDAYS_MAX   600
+#define WF_CALENDAR_HOLIDAYS_BYTES 40000
+// Days of one holiday: a company may close for the summer.
+#define WF_HOLIDAY_DAYS_MAX 92
+// Teams of a holiday calendar, and calendars of a team. An alert may read all calendars of its team.
+#define WF_CALENDAR_TEAMS_MAX 200
+#define WF_TEAM_CALENDARS_MAX 8
+// A file of holidays. Public calendars have up to 150 kB, and its base64 fits in a request.
+#define WF_HOLIDAY_FILE_MAX (512 * 1024)
+// Days before a calendar's last year ends from which `doctor` warns.
+#define WF_HOLIDAYS_DAYS_LOW 60
 // Schedules in which one time-off request asks for cover. Each notifies up to 65 people.
 #define WF_TIME_OFF_SCHEDULES_MAX 64
 // Units of a turn: a year of days.

@@ -26,6 +26,7 @@
 // clang-format off
 #define WF_PLAIN_KINDS(KIND, ...) \
     KIND(Team, Teams, team, TEAM, RESPONDER, __VA_ARGS__) \
+    KIND(HolidayCalendar, HolidayCalendars, holiday_calendar, HOLIDAY_CALENDAR, RESPONDER, __VA_ARGS__) \
     KIND(Policy, Policies, policy, POLICY, RESPONDER, __VA_ARGS__) \
     KIND(Service, Services, service, SERVICE, RESPONDER, __VA_ARGS__) \
     KIND(Checklist, Checklists, checklist, CHECKLIST, ADMIN, __VA_ARGS__) \
@@ -189,6 +190,10 @@
     LOOK(Report, GetPagerReport, VIEWER, wf_get_report) \
     LOOK(Report, ListReportAlerts, VIEWER, wf_get_report) \
     LOOK(Report, GetShadowReport, VIEWER, wf_get_report) \
+    LOOK(Report, GetOnCallHours, VIEWER, wf_get_report) \
+    LOOK(Report, ListInterruptions, VIEWER, wf_get_report) \
+    READ(HolidayCalendar, ListHolidays, VIEWER, NULL) \
+    LOOK(HolidayCalendar, ParseHolidays, RESPONDER, wf_parse_holidays) \
     READ(Report, GetRetention, VIEWER, NULL) \
     WRITE(Report, SetRetention, ADMIN, SET_RETENTION, set_retention, wf_retention_set) \
     WRITE(Report, SetEventArchive, ADMIN, SET_EVENT_ARCHIVE, set_event_archive, wf_archiving_set) \

@@ -94,6 +94,9 @@ enum wf_pager_mark {
 
     WF_MARK_RESTRICTED = 1260, // 1 for a restricted team
 
+    WF_MARK_HOLIDAYS = 1620, // see state/oncall/holidays.c
+    WF_MARK_UPGRADED = 1621, // when the cluster migrated to schema 4
+
     WF_MARK_VITAL_MINUTE = 1300, // see state/probes/vital.c
     WF_MARK_LINKS_ENDED = 1340,  // by a stakeholder's grant ID: see state/outbound/update_link.h
 };
