@@ -32,6 +32,7 @@
     KIND(Heartbeat, Heartbeats, heartbeat, HEARTBEAT, RESPONDER, __VA_ARGS__) \
     KIND(Silence, Silences, silence, SILENCE, RESPONDER, __VA_ARGS__) \
     KIND(Route, Routes, route, ROUTE, RESPONDER, __VA_ARGS__) \
+    KIND(Runbook, Runbooks, runbook, RUNBOOK, RESPONDER, __VA_ARGS__) \
     KIND(Vital, Vitals, vital, VITAL, RESPONDER, __VA_ARGS__) \
     KIND(Site, Sites, site, SITE, ADMIN, __VA_ARGS__) \
     KIND(Stakeholder, Stakeholders, stakeholder, STAKEHOLDER, RESPONDER, __VA_ARGS__) \
@@ -232,6 +233,10 @@
     WRITE(Service, SetCheck, RESPONDER, SET_CHECK, set_check, wf_lifecycle_set_check) \
     READ(Service, GetReadiness, VIEWER, NULL) \
     READ(Service, GetBoard, VIEWER, NULL) \
+    READ(Runbook, ListRunbookVersions, VIEWER, NULL) \
+    READ(Runbook, GetAlertRunbook, VIEWER, NULL) \
+    WRITE(Change, ReportChange, RESPONDER, REPORT_CHANGE, report_change, wf_change_report) \
+    READ(Change, ListChanges, VIEWER, NULL) \
     LOOK(Service, GetServiceActivity, VIEWER, wf_read_as_of_now) \
     MAKE(Service, CreateRoutingKey, RESPONDER, CREATE_ROUTING_KEY, create_routing_key, wf_routing_key_create, wf_create_routing_key) \
     WRITE(Service, DeleteRoutingKey, RESPONDER, DELETE_ROUTING_KEY, delete_routing_key, wf_routing_key_delete) \

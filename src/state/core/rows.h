@@ -93,6 +93,7 @@ enum wf_pager_mark {
     WF_MARK_REVISED = 811,    // when a story with an edited or withdrawn post began; of: that time
 
     WF_MARK_RESTRICTED = 1260, // 1 for a restricted team
+    WF_MARK_RUNBOOK = 1500,    // the event of one of its versions; of: that number
 
     WF_MARK_VITAL_MINUTE = 1300, // see state/probes/vital.c
     WF_MARK_LINKS_ENDED = 1340,  // by a stakeholder's grant ID: see state/outbound/update_link.h
