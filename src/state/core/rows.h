@@ -55,6 +55,7 @@ enum wf_pager_mark {
     WF_MARK_POSTING = 40,    // the page that is on its way to a chat channel
     WF_MARK_INCIDENT = 41,   // the incident that has a chat channel, or had it last
     WF_MARK_SHIFTS = 42,     // how often a schedule's shifts were worked out
+    WF_MARK_SHIFT_REMINDERS = 1600, // 1 once any user has asked for reminders of shifts
     WF_MARK_FORMER = 68,     // 1 for a service's former name; of: its current name
     WF_MARK_AUTO_POST = 75,  // an alert that counts for the automatic post; of: its id
     WF_MARK_PUBLISHED = 76,  // when the status site was last copied; "failure": why not since
