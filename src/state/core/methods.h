@@ -26,12 +26,14 @@
 // clang-format off
 #define WF_PLAIN_KINDS(KIND, ...) \
     KIND(Team, Teams, team, TEAM, RESPONDER, __VA_ARGS__) \
+    KIND(HolidayCalendar, HolidayCalendars, holiday_calendar, HOLIDAY_CALENDAR, RESPONDER, __VA_ARGS__) \
     KIND(Policy, Policies, policy, POLICY, RESPONDER, __VA_ARGS__) \
     KIND(Service, Services, service, SERVICE, RESPONDER, __VA_ARGS__) \
     KIND(Checklist, Checklists, checklist, CHECKLIST, ADMIN, __VA_ARGS__) \
     KIND(Heartbeat, Heartbeats, heartbeat, HEARTBEAT, RESPONDER, __VA_ARGS__) \
     KIND(Silence, Silences, silence, SILENCE, RESPONDER, __VA_ARGS__) \
     KIND(Route, Routes, route, ROUTE, RESPONDER, __VA_ARGS__) \
+    KIND(Runbook, Runbooks, runbook, RUNBOOK, RESPONDER, __VA_ARGS__) \
     KIND(Vital, Vitals, vital, VITAL, RESPONDER, __VA_ARGS__) \
     KIND(Site, Sites, site, SITE, ADMIN, __VA_ARGS__) \
     KIND(Stakeholder, Stakeholders, stakeholder, STAKEHOLDER, RESPONDER, __VA_ARGS__) \
@@ -189,6 +191,10 @@
     LOOK(Report, GetPagerReport, VIEWER, wf_get_report) \
     LOOK(Report, ListReportAlerts, VIEWER, wf_get_report) \
     LOOK(Report, GetShadowReport, VIEWER, wf_get_report) \
+    LOOK(Report, GetOnCallHours, VIEWER, wf_get_report) \
+    LOOK(Report, ListInterruptions, VIEWER, wf_get_report) \
+    READ(HolidayCalendar, ListHolidays, VIEWER, NULL) \
+    LOOK(HolidayCalendar, ParseHolidays, RESPONDER, wf_parse_holidays) \
     READ(Report, GetRetention, VIEWER, NULL) \
     WRITE(Report, SetRetention, ADMIN, SET_RETENTION, set_retention, wf_retention_set) \
     WRITE(Report, SetEventArchive, ADMIN, SET_EVENT_ARCHIVE, set_event_archive, wf_archiving_set) \
@@ -232,6 +238,10 @@
     WRITE(Service, SetCheck, RESPONDER, SET_CHECK, set_check, wf_lifecycle_set_check) \
     READ(Service, GetReadiness, VIEWER, NULL) \
     READ(Service, GetBoard, VIEWER, NULL) \
+    READ(Runbook, ListRunbookVersions, VIEWER, NULL) \
+    READ(Runbook, GetAlertRunbook, VIEWER, NULL) \
+    WRITE(Change, ReportChange, RESPONDER, REPORT_CHANGE, report_change, wf_change_report) \
+    READ(Change, ListChanges, VIEWER, NULL) \
     LOOK(Service, GetServiceActivity, VIEWER, wf_read_as_of_now) \
     MAKE(Service, CreateRoutingKey, RESPONDER, CREATE_ROUTING_KEY, create_routing_key, wf_routing_key_create, wf_create_routing_key) \
     WRITE(Service, DeleteRoutingKey, RESPONDER, DELETE_ROUTING_KEY, delete_routing_key, wf_routing_key_delete) \
