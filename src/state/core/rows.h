@@ -55,6 +55,7 @@ enum wf_pager_mark {
     WF_MARK_POSTING = 40,    // the page that is on its way to a chat channel
     WF_MARK_INCIDENT = 41,   // the incident that has a chat channel, or had it last
     WF_MARK_SHIFTS = 42,     // how often a schedule's shifts were worked out
+    WF_MARK_SHIFT_REMINDERS = 1600, // 1 once any user has asked for reminders of shifts
     WF_MARK_FORMER = 68,     // 1 for a service's former name; of: its current name
     WF_MARK_AUTO_POST = 75,  // an alert that counts for the automatic post; of: its id
     WF_MARK_PUBLISHED = 76,  // when the status site was last copied; "failure": why not since
@@ -92,7 +93,13 @@ enum wf_pager_mark {
     WF_MARK_COMPACTION = 810, // see state/core/compaction_marks.h
     WF_MARK_REVISED = 811,    // when a story with an edited or withdrawn post began; of: that time
 
+    WF_MARK_COVER = 1580, // see state/oncall/time_off_cover.c
+
     WF_MARK_RESTRICTED = 1260, // 1 for a restricted team
+    WF_MARK_RUNBOOK = 1500,    // the event of one of its versions; of: that number
+
+    WF_MARK_HOLIDAYS = 1620, // see state/oncall/holidays.c
+    WF_MARK_UPGRADED = 1621, // when the cluster migrated to schema 4
 
     WF_MARK_VITAL_MINUTE = 1300, // see state/probes/vital.c
     WF_MARK_LINKS_ENDED = 1340,  // by a stakeholder's grant ID: see state/outbound/update_link.h
