@@ -21,6 +21,7 @@ enum wf_due {
     WF_DUE_ACCESS = 2,     // an incident's claims are looked at, since somebody has lost access
     WF_DUE_SHIFTS = 3,     // a schedule's shifts are to reach a day further
     WF_DUE_ROSTER = 4,     // somebody in a schedule has got or lost access
+    WF_DUE_COVER = 1580,   // a schedule's new shifts may lie in somebody's time off
     WF_DUE_HEARTBEAT = 5,  // a heartbeat is missing
     WF_DUE_CODE = 6,       // a contact was not verified in time
     WF_DUE_ANSWER = 7,     // more alerts of a page get its answer
@@ -43,6 +44,7 @@ enum wf_due {
     WF_DUE_UNREACHED = 33, // pages of an alert fail, or a contact is gone
     WF_DUE_DESERTED = 34,  // a service has urgent alerts that reach nobody
     WF_DUE_ON_CALL = 40,   // who is on call in a schedule may have changed
+    WF_DUE_SHIFT_REMINDER = 1600, // somebody in a schedule is to be reminded of a shift
     WF_DUE_SYNTHETIC = 41, // a provider is tested
     WF_DUE_TEST = 42,      // a contact gets the test that its owner asked for
     WF_DUE_CHAT = 43,      // a chat channel may get its next message
