@@ -9,6 +9,8 @@
 #include "base/text/weekly.h"
 #include "base/text/zone_name.h"
 #include "pager/delivery/contact.h"
+#include "pager/time/dates.h"
+#include "pager/time/monthly.h"
 #include "pager/time/zone.h"
 #include "proto/names.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -64,6 +66,15 @@ static void normalize_handoff(const char **value, bool is_utc, struct wf_arena *
     replace(value, text, arena);
 }
 
+// "2027/3/26" becomes "2027-03-26".
+static void normalize_date(const char **value, struct wf_arena *arena)
+{
+    char text[WF_RFC3339_SIZE];
+    struct wf_datetime t;
+    if (wf_parse_datetime(*value, &t) && !t.has_offset && t.local_ms % DAY == 0)
+        replace(value, wf_date_format(t.local_ms / DAY, text), arena);
+}
+
 static void normalize_phone(const char **value, Wf__Channel channel, struct wf_arena *arena)
 {
     char number[WF_VALUE_SIZE];
@@ -111,6 +122,9 @@ static void normalize_string(const char *field, const char **value, struct wf_ar
         return;
     if (strcmp(field, "time_zone") == 0) {
         replace(value, wf_zone_name(*value), arena);
+    } else if (strcmp(field, "monthly") == 0) {
+        char rule[WF_VALUE_SIZE];
+        replace(value, wf_monthly_normalize(*value, rule) ? rule : NULL, arena);
     } else if (is_reference(field) && !wf_name_ok(*value)) {
         const char *name = tidy_copy(*value, arena);
         if (name && wf_name_ok(name))
@@ -132,6 +146,9 @@ static void normalize_by_type(ProtobufCMessage *m, struct wf_arena *arena)
         const char *zone = wf_zone_name(s->time_zone);
         for (size_t i = 0; zone && strcmp(zone, "UTC") == 0 && i < s->n_layers; i++)
             normalize_handoff(&s->layers[i]->first_handover, true, arena);
+    } else if (m->descriptor == &wf__holiday__descriptor) {
+        normalize_date(&((Wf__Holiday *)m)->date, arena);
+        normalize_date(&((Wf__Holiday *)m)->last_date, arena);
     } else if (m->descriptor == &wf__contact__descriptor) {
         normalize_contact((Wf__Contact *)m, arena);
     } else if (m->descriptor == &wf__provider__descriptor) {

@@ -46,10 +46,19 @@ bool wf_holiday_is_valid(const char *date)
     return wf_local_parse(text, &ms) == WF_OK;
 }
 
+int64_t wf_holidays_first_day(wf_unix_ms at)
+{
+    _Static_assert(WF_HOLIDAYS_WINDOW > DAYS_BEFORE + 4 * DAYS_AHEAD + 2, "in any time zone");
+    return at / DAY - DAYS_BEFORE - 1;
+}
+
 static bool is_holiday(struct wf_holidays holidays, int64_t day)
 {
     char date[WF_RFC3339_SIZE];
 
+    if (day >= holidays.first_day && day < holidays.first_day + WF_HOLIDAYS_WINDOW &&
+        holidays.days >> (day - holidays.first_day) & 1)
+        return true;
     if (holidays.n == 0)
         return false;
     wf_rfc3339(day * DAY, date);
@@ -70,7 +79,8 @@ bool wf_hours_within(Wf__Hours *const *hours, size_t n, const struct wf_zone *zo
 bool wf_hours_within_except(Wf__Hours *const *hours, size_t n, struct wf_holidays holidays,
                             const struct wf_zone *zone, wf_unix_ms at, wf_unix_ms *until)
 {
-    int64_t ahead = holidays.n > 0 ? 4 * DAYS_AHEAD : DAYS_AHEAD; // a company may close for weeks
+    // A company may close for weeks.
+    int64_t ahead = holidays.n > 0 || holidays.days ? 4 * DAYS_AHEAD : DAYS_AHEAD;
     int64_t starts[WF_HOURS_MAX], ends[WF_HOURS_MAX], today = wf_zone_shows(zone, at) / DAY;
     wf_unix_ms end = at, next = at + (ahead - 1) * DAY;
 

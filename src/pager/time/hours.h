@@ -19,11 +19,16 @@ bool wf_hours_on_day(const Wf__Hours *h, int64_t day);
 bool wf_hours_within(Wf__Hours *const *hours, size_t n, const struct wf_zone *zone, wf_unix_ms at,
                      wf_unix_ms *until);
 
-// Dates such as "2027-03-26", or "12-25" for every year.
+// The days on which no hours begin.
 struct wf_holidays {
-    const char *const *dates;
+    const char *const *dates; // such as "2027-03-26", or "12-25" for every year
     size_t n;
+    int64_t first_day; // from wf_holidays_first_day()
+    uint64_t days;     // further days: bit n is first_day + n, for n < WF_HOLIDAYS_WINDOW
 };
+enum { WF_HOLIDAYS_WINDOW = 44 };
+// Returns the first of the days that wf_hours_within_except() looks at for that time.
+int64_t wf_holidays_first_day(wf_unix_ms at);
 bool wf_holiday_is_valid(const char *date);
 
 // Like wf_hours_within(), but no hours begin on a holiday.
