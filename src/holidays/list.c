@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+// A list with one holiday per line, typed or saved from a spreadsheet. A line has a date, perhaps a last
+// date, and a name, in any order.
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text/value.h"
+#include "holidays/found.h"
+
+enum { LINE_BYTES_MAX = 2000, DATE_SIZE = 16, LINES_MAX = 5000 };
+enum { YEAR_FIRST = 1, DAY_FIRST = 5, NAMED_DAY_FIRST = 8, NAMED_MONTH_FIRST = 11, AMBIGUOUS = 14 };
+enum { YEARLY = 15 }; // these are the first groups of the alternatives in the pattern
+
+#define MONTH "(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}\\.?"
+// A spreadsheet may add midnight to a date.
+static const char pattern[] = "(?<![0-9A-Za-z])(?:"
+                              "(\\d{4})([-/.]?)(\\d\\d|(?<!\\d)\\d)\\2(\\d\\d|(?<!\\d)\\d)"
+                              "|(\\d\\d?)\\. ?(\\d\\d?)\\. ?(\\d{4})"
+                              "|(\\d\\d?)(?:st|nd|rd|th)?[ -]" MONTH ",?[ -](\\d{4})"
+                              "|" MONTH " (\\d\\d?)(?:st|nd|rd|th)?,? (\\d{4})"
+                              "|(\\d\\d?[-/.]\\d\\d?[-/.]\\d{2,4}|\\d\\d?/\\d\\d?)"
+                              "|(\\d\\d-\\d\\d)"
+                              ")(?:[T ]0?0:00(?::00(?:\\.0+)?)?Z?)?(?![0-9A-Za-z])";
+
+struct line {
+    char dates[2][DATE_SIZE];
+    int n_dates;
+    GString *rest; // with a tab in place of each date
+};
+
+static bool has_group(const GMatchInfo *m, int group)
+{
+    int start = -1;
+
+    return g_match_info_fetch_pos(m, group, &start, NULL) && start >= 0;
+}
+
+// The group has digits, or the first three letters of a month.
+static int number_in(const GMatchInfo *m, int group)
+{
+    static const char months[] = "jan feb mar apr may jun jul aug sep oct nov dec";
+    g_autofree char *text = g_match_info_fetch(m, group);
+    const char *month = g_ascii_isdigit(*text) ? NULL : strcasestr(months, text);
+
+    return month ? (int)(month - months) / 4 + 1 : (int)g_ascii_strtoll(text, NULL, 10);
+}
+
+static void write_date(const GMatchInfo *m, char out[DATE_SIZE])
+{
+    static const struct {
+        int first, year, month, day; // groups
+    } forms[] = {{YEAR_FIRST, 1, 3, 4},
+                 {DAY_FIRST, 7, 6, 5},
+                 {NAMED_DAY_FIRST, 10, 9, 8},
+                 {NAMED_MONTH_FIRST, 13, 11, 12}};
+
+    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++)
+        if (has_group(m, forms[i].first)) {
+            snprintf(out, DATE_SIZE, "%04d-%02d-%02d", number_in(m, forms[i].year),
+                     number_in(m, forms[i].month), number_in(m, forms[i].day));
+            return;
+        }
+    g_autofree char *yearly = g_match_info_fetch(m, YEARLY);
+    snprintf(out, DATE_SIZE, "%s", yearly);
+}
+
+// "9/11" and "24-26" are part of a name if the line has a date already.
+static bool is_in_name(const struct line *l, const GMatchInfo *m, int length)
+{
+    return l->n_dates > 0 && length <= (int)strlen("12-25") &&
+           (has_group(m, AMBIGUOUS) || strlen(l->dates[0]) > strlen("12-25")) &&
+           l->rest->str[strspn(l->rest->str, " \t,;.-\"")] != '\0';
+}
+
+static int find_dates(struct wf_found *f, const GRegex *regex, const char *text, unsigned number,
+                      struct line *l)
+{
+    g_autoptr(GMatchInfo) m = NULL;
+    int copied = 0, start, end;
+
+    for (g_regex_match(regex, text, 0, &m); g_match_info_matches(m); g_match_info_next(m, NULL)) {
+        g_match_info_fetch_pos(m, 0, &start, &end);
+        g_string_append_len(l->rest, text + copied, start - copied);
+        copied = start;
+        if (is_in_name(l, m, end - start))
+            continue;
+        if (has_group(m, AMBIGUOUS))
+            return WF_FOUND_FAIL(f,
+                                 "line %u: %.*s does not show which number is the month: write "
+                                 "dates like 2027-03-26, or 12-25 for every year",
+                                 number, end - start, text + start);
+        if (l->n_dates == 2)
+            return WF_FOUND_FAIL(
+                f, "line %u has more than two dates: put each holiday on a line of its own",
+                number);
+        write_date(m, l->dates[l->n_dates++]);
+        g_string_append_c(l->rest, '\t');
+        copied = end;
+    }
+    g_string_append(l->rest, text + copied);
+    return WF_OK;
+}
+
+// Removes the next cell from *rest, and returns it without its quotes.
+static char *next_cell(char **rest, const char *separators)
+{
+    char *cell = *rest + strspn(*rest, " "), *to = cell, *p = cell;
+    bool quoted = *p == '"';
+
+    for (p += quoted; *p && (quoted || !strchr(separators, *p)); p++) {
+        if (quoted && *p == '"' && *++p != '"') {
+            quoted = false;
+            p--;
+        } else {
+            *to++ = *p;
+        }
+    }
+    *rest = *p ? p + 1 : NULL;
+    *to = '\0';
+    return cell;
+}
+
+// The name is the first cell that is more than a weekday, a number, or what joins two dates. A comma
+// that a space follows is punctuation, except next to a date.
+static const char *name_in(struct wf_found *f, char *rest)
+{
+    char folded[WF_VALUE_SIZE];
+    int weekday;
+
+    for (char *p = rest; *p; p++)
+        if (*p == ',' && p[1] == ' ' && p > rest && !strchr("\t\"", p[-1]) && p[2] != '\t')
+            *p = '\1';
+    while (rest) {
+        char *cell = g_strdelimit(next_cell(&rest, "\t,;|"), "\1", ',');
+        cell = g_strstrip(cell);
+        cell += strspn(cell, "-:,. \t");
+        for (const char *dash = "\xe2\x80\x93"; g_str_has_prefix(cell, dash);)
+            cell += strlen(dash);
+        if (!wf_value_fold(cell, folded) ||
+            (folded[strspn(folded, "0123456789-:/(). ")] && strcmp(folded, "to") != 0 &&
+             !wf_parse_weekday(g_strdelimit(folded, ",", '\0'), &weekday)))
+            return wf_found_name(f, cell);
+    }
+    return "";
+}
+
+static int read_line(struct wf_found *f, const GRegex *regex, const char *text, unsigned number,
+                     bool *has_header)
+{
+    g_autoptr(GString) rest = g_string_new("");
+    struct line l = {.rest = rest};
+
+    if (*text == '#' || !text[strspn(text, " \t,;\"")])
+        return WF_OK;
+    if (strlen(text) > LINE_BYTES_MAX || f->holidays->len >= LINES_MAX)
+        return WF_FOUND_FAIL(f, "line %u: a list has at most %d dates, and %d bytes in a line",
+                             number, LINES_MAX, LINE_BYTES_MAX);
+    if (find_dates(f, regex, text, number, &l) != WF_OK)
+        return WF_INVALID_ARGUMENT;
+    if (l.n_dates == 0 && f->holidays->len > 0)
+        return WF_FOUND_FAIL(f,
+                             "line %u has no date: write it like \"2027-03-26 Good Friday\", or "
+                             "remove it",
+                             number);
+    if (l.n_dates == 0) { // a title or a header, unless it was meant to have a date
+        *has_header = true;
+        if (strpbrk(text, "0123456789") && f->out->n_warnings < 3)
+            wf_found_warn(f, "Line %u has no date, and was left out: %s", number,
+                          wf_found_name(f, text));
+        return WF_OK;
+    }
+    if (l.n_dates == 2 && !*has_header && !rest->str[strspn(rest->str, " \t,;")])
+        return WF_FOUND_FAIL(f,
+                             "line %u has two dates: put each on a line of its own, or write "
+                             "%s..%s for all days between them",
+                             number, l.dates[0], l.dates[1]);
+    const char *fault = wf_found_add(f, l.dates[0], l.dates[l.n_dates - 1], name_in(f, rest->str));
+    return fault ? WF_FOUND_FAIL(f, "line %u: %s %s", number, l.dates[0], fault) : WF_OK;
+}
+
+int wf_found_in_list(struct wf_found *f, char *text)
+{
+    g_autoptr(GRegex) regex = g_regex_new(pattern, G_REGEX_CASELESS | G_REGEX_RAW, 0, NULL);
+    bool has_header = false;
+    int rc = WF_OK;
+
+    for (unsigned number = 1; text && rc == WF_OK; number++) {
+        char *line = strsep(&text, "\n");
+        wf_value_tidy(line);
+        rc = read_line(f, regex, line, number, &has_header);
+    }
+    if (rc == WF_OK && f->holidays->len == 0)
+        return WF_FOUND_FAIL(f, "no dates were found: use an iCalendar (.ics) file, or lines like "
+                                "\"2027-03-26 Good Friday\"");
+    return rc;
+}
