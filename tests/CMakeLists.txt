@@ -61,7 +61,7 @@ function(wf_tests folder)
     set(labels unit)
     file(STRINGS ${source} starts_threads REGEX "pthread_create" LIMIT_COUNT 1)
     file(STRINGS ${source} forks REGEX "run_at_terminal" LIMIT_COUNT 1)
-    if(NOT forks AND (starts_threads OR NOT folder MATCHES "^(base|proto|pager|wording|markdown|vfs|state|intake|replies|login|postmortem|site|code|chaos)$"))
+    if(NOT forks AND (starts_threads OR NOT folder MATCHES "^(base|proto|pager|wording|markdown|vfs|state|intake|replies|login|holidays|postmortem|site|code|chaos)$"))
       list(APPEND labels threads)
       add_dependencies(tests_threads ${target})
     endif()
@@ -69,7 +69,7 @@ function(wf_tests folder)
   endforeach()
 endfunction()
 
-foreach(folder base proto pager wording markdown vfs state replication tls http port notify acme pki gasp probe gossip rpc intake replies login postmortem site api client code cli daemon chaos)
+foreach(folder base proto pager wording markdown vfs state replication tls http port notify acme pki gasp probe gossip rpc intake replies login holidays postmortem site api client code cli daemon chaos)
   if(folder STREQUAL "rpc") # a service of every kind of call
     add_subdirectory(rpc/proto)
     wf_tests(rpc wf_test_service)
@@ -146,6 +146,10 @@ add_executable(bench_apply bench/apply.c)
 target_link_libraries(bench_apply PRIVATE wf_state)
 add_executable(bench_alerts bench/alerts.c)
 target_link_libraries(bench_alerts PRIVATE wf_state wf_rpc)
+
+# A year's on-call hours: tests/bench/hours.c, built and not run here.
+add_executable(bench_hours bench/hours.c)
+target_link_libraries(bench_hours PRIVATE wf_api PkgConfig::GLIB)
 
 # A node's disk use after a year of alerts, for tests/bench/year.sh.
 add_executable(bench_year bench/year/main.c bench/year/load.c bench/year/node.c)

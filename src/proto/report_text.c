@@ -294,3 +294,50 @@ void wf_report_csv(struct wf_buf *out, const Wf__GetPagerReportResponse *report)
         for (size_t i = 0; i < g->n; i++)
             put_record(out, report, g->word, g->rows[i]);
 }
+
+// True if a spreadsheet would evaluate the cell, or read it as a number or date and lose its spelling.
+static bool needs_apostrophe(const char *text)
+{
+    return strspn(text + strspn(text, " \""), "=+-@") > 0 ||
+           (*text && !text[strspn(text, "0123456789.,:/-eE")] && strpbrk(text, "0123456789"));
+}
+
+// Any one-line text. Where the separator is a semicolon, a spreadsheet begins a cell after each.
+static void put_cell(struct wf_buf *out, const char *text)
+{
+    bool quoted = strpbrk(text, ",;\"") != NULL;
+    wf_buf_puts(out, quoted ? "\"" : "");
+    for (const char *p = text; *p; p++) {
+        if ((p == text || p[-1] == ';') && needs_apostrophe(p))
+            wf_buf_putc(out, '\'');
+        wf_buf_printf(out, "%c%s", *p, *p == '"' ? "\"" : "");
+    }
+    wf_buf_puts(out, quoted ? "\"," : ",");
+}
+
+void wf_put_hours(struct wf_buf *out, const Google__Protobuf__Duration *d)
+{
+    int64_t hundredths = (wf_duration_ms(d) + 18000) / 36000;
+    wf_buf_printf(out, "%" PRId64 ".%02" PRId64, hundredths / 100, hundredths % 100);
+}
+
+void wf_hours_csv(struct wf_buf *out, const Wf__GetOnCallHoursResponse *report)
+{
+    wf_buf_puts(out, "user,name,time_zone,start_date,end_date,weekday_hours,night_hours,"
+                     "weekend_hours,holiday_hours,total_hours,interruptions,wake_ups\n");
+    for (size_t i = 0; i < report->n_people; i++) {
+        const Wf__PersonHours *p = report->people[i];
+        const Google__Protobuf__Duration *hours[] = {p->weekday, p->night, p->weekend, p->holiday,
+                                                     p->total};
+        put_cell(out, p->user);
+        put_cell(out, p->display_name);
+        for (size_t k = 0; k < p->n_time_zones; k++)
+            wf_buf_printf(out, "%s%s", k > 0 ? " " : "", p->time_zones[k]);
+        wf_buf_printf(out, ",%s,%s,", report->start_date, report->end_date);
+        for (size_t k = 0; k < sizeof hours / sizeof *hours; k++) {
+            wf_put_hours(out, hours[k]);
+            wf_buf_putc(out, ',');
+        }
+        wf_buf_printf(out, "%u,%u\n", p->interruptions, p->wake_ups);
+    }
+}

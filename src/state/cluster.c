@@ -16,6 +16,7 @@
 #include "state/core/due.h"
 #include "state/core/events.h"
 #include "state/core/refuse.h"
+#include "state/core/rows.h"
 #include "state/core/schema.h"
 #include "state/incident/incident.h"
 #include "state/oncall/shifts.h"
@@ -67,6 +68,7 @@ static bool raise_schema(struct wf_op *op, uint32_t schema)
 
 void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
 {
+    bool upgrades = op->s->schema < WF_SCHEMA_4;
     char schema[16];
 
     snprintf(schema, sizeof schema, "%u", c->schema);
@@ -77,6 +79,8 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
         wf_cluster_event(
             op, WF__CLUSTER_ACTION__MIGRATED, "", schema,
             wf_arena_printf(op->arena, "The state went on to schema version %s", schema));
+    if (upgrades && wf_has_schema(op, WF_SCHEMA_4))
+        wf_mark_set(&op->s->db, WF_MARK_UPGRADED, "", "", op->time);
 }
 
 void wf_cluster_genesis(struct wf_op *op, const Wf__GenesisCommand *c)

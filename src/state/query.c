@@ -28,6 +28,7 @@
 #include "state/members/settings.h"
 #include "state/members/stand_ins.h"
 #include "state/oncall/calendars.h"
+#include "state/oncall/holidays.h"
 #include "state/oncall/shifts.h"
 #include "state/oncall/user_shifts.h"
 #include "state/paging/alerts/alerts.h"
@@ -479,6 +480,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_routing_key_request, wf_query_routing_key, Wf__GetRoutingKeyRequest)                     \
     X(list_dependents_request, wf_query_dependents_and_keys, Wf__ListDependentsRequest)            \
     X(get_display_names_request, wf_query_display_names, Wf__GetDisplayNamesRequest)               \
+    X(list_holidays_request, wf_query_holidays, Wf__ListHolidaysRequest)                           \
     X(get_readiness_request, wf_query_readiness, Wf__GetReadinessRequest)                          \
     X(get_board_request, wf_query_board, Wf__GetBoardRequest)                                      \
     X(get_service_activity_request, wf_query_service_activity, Wf__GetServiceActivityRequest)      \

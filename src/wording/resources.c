@@ -3,24 +3,26 @@
 #include "wording/rules.h"
 
 // A kind and an ID, as in Risk.where.
-static const struct wf_phrase where[] = {{"the *", "the {1:where}"},
-                                         {"service $", "service {1:service}"},
-                                         {"team $", "team {1:team}"},
-                                         {"schedule $", "schedule {1:schedule}"},
-                                         {"policy $", "policy {1:policy}"},
-                                         {"route $", "route {1:route}"},
-                                         {"probe $", "probe {1:probe}"},
-                                         {"heartbeat $", "heartbeat {1:heartbeat}"},
-                                         {"vital $", "health metric {1:vital}"},
-                                         {"provider $", "provider {1:provider}"},
-                                         {"stakeholder $", "stakeholder {1:stakeholder}"},
-                                         {"webhook $", "webhook {1:webhook}"},
-                                         {"checklist $", "checklist {1:checklist}"},
-                                         {"silence $", "silence {1:silence}"},
-                                         {"maintenance $", "maintenance {1:maintenance}"},
-                                         {"site $", "status page {1:site}"},
-                                         {"user $", "user {1:user}"},
-                                         {0}};
+static const struct wf_phrase where[] = {
+    {"the *", "the {1:where}"},
+    {"service $", "service {1:service}"},
+    {"team $", "team {1:team}"},
+    {"schedule $", "schedule {1:schedule}"},
+    {"holiday_calendar $", "holiday calendar {1:holiday_calendar}"},
+    {"policy $", "policy {1:policy}"},
+    {"route $", "route {1:route}"},
+    {"probe $", "probe {1:probe}"},
+    {"heartbeat $", "heartbeat {1:heartbeat}"},
+    {"vital $", "health metric {1:vital}"},
+    {"provider $", "provider {1:provider}"},
+    {"stakeholder $", "stakeholder {1:stakeholder}"},
+    {"webhook $", "webhook {1:webhook}"},
+    {"checklist $", "checklist {1:checklist}"},
+    {"silence $", "silence {1:silence}"},
+    {"maintenance $", "maintenance {1:maintenance}"},
+    {"site $", "status page {1:site}"},
+    {"user $", "user {1:user}"},
+    {0}};
 
 // "probe web, heartbeat backup and 3 more"
 static const struct wf_phrase resources[] = {
@@ -34,8 +36,11 @@ static const struct wf_phrase resources[] = {
 static const struct wf_phrase services[] = {
     {"$, *", "{1:service}, {2:services}"}, {"$", "{1:service}"}, {0}};
 
-static const struct wf_phrase nouns[] = {
-    {"policy", "escalation policy"}, {"site", "status page"}, {"vital", "health metric"}, {0}};
+static const struct wf_phrase nouns[] = {{"policy", "escalation policy"},
+                                         {"holiday_calendar", "holiday calendar"},
+                                         {"site", "status page"},
+                                         {"vital", "health metric"},
+                                         {0}};
 
 // An integration key's ID.
 static const struct wf_phrase keys[] = {

@@ -63,6 +63,8 @@ def loads(bench):
         "event_list": call("LogService/ListEvents", pageSize=1000),
         "event_search": call("LogService/SearchEvents", query="job*", pageSize=1000),
         "report": call("ReportService/GetPagerReport", weeks=52),
+        "hours": call("ReportService/GetOnCallHours", startDate=time.strftime("%Y-01-01"),
+                      endDate=time.strftime("%Y-12-31")),
         "doctor": call("DoctorService/Diagnose"),
         "gzip_body": compressed("/hooks/alertmanager", b'{"a":"' + b'" ' * 1990000),
         "charset_body": compressed("/hooks/alertmanager", b"\x82" * 4000000, 413,

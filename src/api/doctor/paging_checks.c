@@ -6,6 +6,7 @@
 #include "pager/cluster_settings.h"
 #include "pager/finding_groups.h"
 #include "pager/silenced_text.h"
+#include "pager/time/dates.h"
 #include "proto/time.h"
 #include "state/descriptions.h"
 #include "state/members/paths.h"
@@ -265,7 +266,7 @@ static int check_silenced_services(struct wf_diagnosis *d, const Wf__Silence *s,
         d, s->starts_at, s->ends_at, "SERVICE_SILENCED", found.any_name,
         WF_DOCTOR_TEXT(d, "silence %s", s->name),
         WF_DOCTOR_TEXT(d, "it suppresses every %salert of %s%s", s->n_matchers ? "critical " : "",
-                       services, s->n_hours ? " during its hours" : ""),
+                       services, s->n_hours || *s->monthly ? " during its hours" : ""),
         WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire silence delete %s`", s->name));
     return WF_OK;
 }
@@ -290,6 +291,31 @@ int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct 
             rc = check_silenced_services(d, s, &work, err);
         if (rc != WF_OK)
             return rc;
+    }
+    *token = r->next_page_token;
+    return WF_OK;
+}
+
+int wf_doctor_check_holidays(struct wf_diagnosis *d, const char **token, struct wf_err *err)
+{
+    Wf__ListHolidayCalendarsRequest request = WF__LIST_HOLIDAY_CALENDARS_REQUEST__INIT;
+    request.page_size = WF_PAGE_SIZE_MAX;
+    request.page_token = *token;
+    const Wf__ListHolidayCalendarsResponse *r = query(d, &request.base, err);
+    if (!r)
+        return (int)err->code;
+    int needed = wf_date_year(d->now / WF_DAY_MS + WF_HOLIDAYS_DAYS_LOW);
+    for (size_t i = 0; i < r->n_holiday_calendars; i++) {
+        const Wf__HolidayCalendar *c = r->holiday_calendars[i];
+        int last = (int)c->condition->last_year;
+        if (c->n_teams > 0 && last != 0 && last < needed)
+            wf_doctor_add(
+                d, WF__DOCTOR_CHECK__SCHEDULES, "HOLIDAYS_END", false,
+                WF_DOCTOR_TEXT(d, "holiday_calendar %s", c->name),
+                WF_DOCTOR_TEXT(d, "its dates end with %d, so later holidays count as working days",
+                               last),
+                WF_DOCTOR_TEXT(d, "run `watchfire holidays import %s FILE` with the next years",
+                               c->name));
     }
     *token = r->next_page_token;
     return WF_OK;

@@ -145,6 +145,7 @@ static const struct wf_http_route rows[] = {
     CONSOLE("/actions"),
     CONSOLE("/people"),
     CONSOLE("/teams"),
+    CONSOLE("/holidays"),
     CONSOLE("/policies"),
     CONSOLE("/integrations"),
     CONSOLE("/providers"),

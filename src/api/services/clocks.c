@@ -34,6 +34,7 @@ Wf__ZoneClock *wf_clock_for(struct wf_api *api, const ProtobufCMessage *request,
     thing = thing ? thing : wf_field_message(request, "heartbeat");
     thing = thing ? thing : wf_field_message(request, "service");
     thing = thing ? thing : wf_field_message(request, "route");
+    thing = thing ? thing : wf_field_message(request, "maintenance");
     thing = thing ? thing : wf_field_message(request, "schedule");
     thing = thing ? thing : wf_field_message(request, "stakeholder");
     return thing ? wf_clock_read(wf_field_text(thing, "time_zone"), wf_api_time(api), c) : NULL;

@@ -14,6 +14,7 @@
 #include "state/auth/leaving.h"
 #include "state/auth/login_email.h"
 #include "state/auth/tokens.h"
+#include "state/auth/users.h"
 #include "state/core/audit.h"
 #include "state/core/events.h"
 #include "state/core/hooks.h"
@@ -337,6 +338,7 @@ bool wf_need_removable(struct wf_op *op, const char *name)
 static void close_account(struct wf_op *op, const char *name)
 {
     wf_identifiers_keep_profile(op, name);
+    wf_user_keep_zone(op, name, "");
     wf_login_email_store(op, name, "");
     wf_db_run(&op->s->db, "DELETE FROM proposed_contacts WHERE user = ?", "s", name);
     wf_db_run(&op->s->db, "INSERT OR IGNORE INTO removed_users(name) VALUES(?)", "s", name);

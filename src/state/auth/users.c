@@ -28,6 +28,15 @@ static Wf__User *load(struct wf_op *op, const char *name)
     return wf_fits(op) ? u : NULL;
 }
 
+void wf_user_keep_zone(struct wf_op *op, const char *user, const char *next)
+{
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        wf_db_run(&op->s->db,
+                  "INSERT OR IGNORE INTO past_settings SELECT ?, name, ?, time_zone, '', ''"
+                  " FROM users WHERE name = ? AND time_zone <> ?",
+                  "iiss", (int64_t)WF__CONFIG_CHANGED__THING_USER, op->time, user, next);
+}
+
 static void put(struct wf_op *op, Wf__User *u)
 {
     Wf__User defaults = WF__USER__INIT;
@@ -38,6 +47,7 @@ static void put(struct wf_op *op, Wf__User *u)
     wf_thing_event(
         op, WF__CONFIG_ACTION__UPDATED, &u->base,
         wf_arena_printf(op->arena, "%s changed the profile of %s", op->display, u->name));
+    wf_user_keep_zone(op, u->name, u->time_zone);
     wf_db_run(&op->s->db,
               "UPDATE users SET display_name = ?, time_zone = ?, no_reports = ?, revision = ?,"
               " updated_at = ?, defaults = coalesce(?, x'') WHERE name = ?",

@@ -378,6 +378,17 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE group_teams(team TEXT NOT NULL, name TEXT NOT NULL, PRIMARY KEY(team, name))"
         " STRICT, WITHOUT ROWID",
         "CREATE INDEX group_teams_named ON group_teams(name)",
+        // state/oncall/past.h. kind: as in things.
+        "CREATE TABLE past_shifts(ends_at INTEGER NOT NULL, schedule TEXT NOT NULL,"
+        " starts_at INTEGER NOT NULL, doc BLOB NOT NULL, PRIMARY KEY(ends_at, schedule, starts_at))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE TABLE past_settings(kind INTEGER NOT NULL, name TEXT NOT NULL,"
+        " until INTEGER NOT NULL, time_zone TEXT NOT NULL, team TEXT NOT NULL,"
+        " display_name TEXT NOT NULL, PRIMARY KEY(kind, name, until)) STRICT, WITHOUT ROWID",
+        // state/paging/delivery/notified.h. alert: the page's worst.
+        "CREATE TABLE urgent_pages(at INTEGER NOT NULL, user TEXT NOT NULL, alert INTEGER NOT NULL,"
+        " alerts INTEGER NOT NULL, channel INTEGER NOT NULL, PRIMARY KEY(at, user))"
+        " STRICT, WITHOUT ROWID",
         // enum wf_reach in state/auth/identifiers.h
         "ALTER TABLE identifiers ADD reach INTEGER NOT NULL DEFAULT 2",
         // state/members/ca.h

@@ -16,6 +16,7 @@
 #include "state/core/things.h"
 #include "state/core/update.h"
 #include "state/oncall/calendars.h"
+#include "state/oncall/past.h"
 #include "state/oncall/shifts.h"
 
 static const wf_unix_ms DAY = 86400000;
@@ -181,6 +182,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
 
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
+    wf_past_keep_schedule(op, before, after);
     op->s->hooks->notices_changed(op, before, after);
     if (after && wf_has_schema(op, WF_SCHEMA_3)) // for local times in notifications
         op->s->hooks->clock_keep(op, ((const Wf__Schedule *)after)->time_zone);

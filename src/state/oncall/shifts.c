@@ -16,6 +16,7 @@
 #include "state/core/things.h"
 #include "state/oncall/calendars.h"
 #include "state/oncall/overrides.h"
+#include "state/oncall/past.h"
 #include "state/oncall/schedule.h"
 
 enum { ROW = 128, SAID = 3 }; // shifts in a row; schedules that a sentence names
@@ -391,6 +392,7 @@ void wf_shifts_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
     wf__schedule_plan__pack(plan, doc);
     wf_db_run(&op->s->db, "INSERT OR REPLACE INTO plans VALUES(?, ?, 0, ?)", "sib", s->name,
               (wf_unix_ms)plan->ends * WF_MINUTE_MS, doc, len);
+    wf_past_keep_shifts(op, s->name, op->time - WF_SHIFTS_DAYS * 86400000ll);
     // Rows that end too long ago: those before the one that has that time.
     wf_db_run(&op->s->db,
               "DELETE FROM shifts WHERE schedule = ?1 AND starts_at <"
@@ -483,6 +485,7 @@ void wf_shifts_drop(struct wf_op *op, const char *schedule)
     struct wf_db *db = &op->s->db;
 
     wf_db_run(db, "DELETE FROM plans WHERE schedule = ?", "s", schedule);
+    wf_past_keep_shifts(op, schedule, op->time);
     wf_db_run(db, "DELETE FROM shifts WHERE schedule = ?", "s", schedule);
     wf_db_run(db, "DELETE FROM overrides WHERE schedule = ?", "s", schedule);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who is on call when: the one thing that everybody reads. It follows from a schedule's plan, its
 // overrides, and who has access, and is worked out again whenever one of them changes, from then on.
-// What has been stays as it was, for WF_SHIFTS_DAYS.
+// What has been stays as it was, for WF_SHIFTS_DAYS. After that, only reports read it (state/oncall/past.h).
 //
 // Looking up a moment reads one row, and needs no time zone.
 #ifndef WF_STATE_SHIFTS_H

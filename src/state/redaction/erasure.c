@@ -282,6 +282,9 @@ void wf_user_erase(struct wf_op *op, const Wf__EraseUserCommand *c)
         return;
     if (wf_has_schema(op, WF_SCHEMA_4))
         wf_db_run(b.db, "UPDATE removed_users SET display_name = '' WHERE name = ?", "s", c->name);
+    if (wf_has_schema(op, WF_SCHEMA_4)) // their former time zones
+        wf_db_run(b.db, "DELETE FROM past_settings WHERE kind = ? AND name = ?", "is",
+                  (int64_t)WF__CONFIG_CHANGED__THING_USER, c->name);
     wf_redaction_start(&b);
     WF_ANSWER(op, Wf__EraseUserResponse, wf__erase_user_response__init)->job = b.job;
 }

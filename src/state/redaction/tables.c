@@ -100,6 +100,8 @@ static const struct column columns[] = {
     {BY1("deleted_keys", "doc", "id", OF_NOTHING, "'key-' || number"), &wf__routing_key__descriptor,
      .since = WF_SCHEMA_4},
     {BY1("removed_users", "display_name", "name", OF_USER("name"), "'former user ' || name"), .since = WF_SCHEMA_4},
+    {BY3("past_settings", "display_name", "kind, name, until", OF_NOTHING, "'deleted schedule ' || name"),
+     .since = WF_SCHEMA_4},
     {BY1("oidc", "doc", "id", OF_NOTHING, "'single sign-on'"), .treatment = REPORT, .since = WF_SCHEMA_4},
 };
 _Static_assert(WF_MARK_PUBLISHED == 76, "the statement above has this number");
@@ -124,6 +126,7 @@ static const struct wf_text_columns other_columns[] = {
     {"drills", "doc", .type = &wf__drill__descriptor},
     {"member_certificates", "doc", .type = &wf__member_certificate__descriptor},
     {"noticed", "doc", .type = &wf__shift__descriptor},
+    {"past_shifts", "doc", .type = &wf__shift_row__descriptor},
     {"plans", "doc", .type = &wf__schedule_plan__descriptor},
     {"probe_credentials", "doc", .type = &wf__set_probe_credentials_command__descriptor},
     {"redaction_jobs", "doc", .type = &wf__redaction_job__descriptor},
@@ -177,6 +180,9 @@ static const struct wf_text_columns other_columns[] = {
     {"overrides", .columns = "schedule user"},
     {"paged", .columns = "user"},
     {"pages", .columns = "subject"},
+    {"past_settings", .columns = "name time_zone team"},
+    {"past_shifts", .columns = "schedule"},
+    {"urgent_pages", .columns = "user"},
     {"plans", .columns = "schedule"},
     {"probe_credentials", .columns = "name"},
     {"probes", .columns = "name"},

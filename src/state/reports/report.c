@@ -14,6 +14,7 @@
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/reports/noise.h"
+#include "state/reports/payroll.h"
 #include "state/reports/report_alerts.h"
 #include "state/reports/tally.h"
 
@@ -274,8 +275,10 @@ int wf_report_make(struct wf_tally *t, const char *user, const ProtobufCMessage 
 {
     const void *ends_at = wf_field_message(request, "ends_at"), *q = request;
     wf_unix_ms applied = wf_db_int(t->r->db, 0, "SELECT time FROM meta", "");
-    int rc = choose(t, request, err);
 
+    if (wf_payroll_answers(request))
+        return wf_payroll_report(t, request, MAX(applied, t->ask->now), response, err);
+    int rc = choose(t, request, err);
     if (rc != WF_OK)
         return rc;
     t->until = (applied > t->ask->now ? applied : t->ask->now) + 1;

@@ -12,6 +12,7 @@
 #include "state/core/event_store.h"
 #include "state/core/rows.h"
 #include "state/core/schema.h"
+#include "state/oncall/holidays.h"
 #include "state/paging/alerts/ledger.h"
 
 enum { WORK_DAYS = 5, WORK_FROM = 9, WORK_UNTIL = 18, SLEEP_FROM = 22, SLEEP_UNTIL = 7 };
@@ -189,7 +190,7 @@ const char *wf_tally_date(struct wf_tally *t, wf_local_ms at, size_t len)
 // --- counting -----------------------------------------------------------------------------------
 
 static void add_pages(Wf__PagerFigures *m, const Wf__NotificationCount *c, unsigned week,
-                      wf_local_ms local)
+                      wf_local_ms local, bool holiday)
 {
     int64_t hours = (local - wf_tally_monday(local)) / 3600000, hour = hours % 24;
 
@@ -201,7 +202,7 @@ static void add_pages(Wf__PagerFigures *m, const Wf__NotificationCount *c, unsig
     m->pages += c->alerts;
     if (m->weekly_pages)
         m->weekly_pages[week] += c->alerts;
-    if (hours / 24 >= WORK_DAYS || hour < WORK_FROM || hour >= WORK_UNTIL)
+    if (holiday || hours / 24 >= WORK_DAYS || hour < WORK_FROM || hour >= WORK_UNTIL)
         m->after_hours += c->alerts;
     if (hour >= SLEEP_FROM || hour < SLEEP_UNTIL)
         m->sleeping_hours += c->alerts;
@@ -277,6 +278,16 @@ static void show_part(struct wf_tally *t, const Wf__Event *e, struct wf_tally_ro
                                           .figures = figures});
 }
 
+static bool is_holiday(struct wf_tally *t, struct wf_tally_row *team, wf_local_ms local)
+{
+    if (team && !team->holidays) {
+        team->holidays = wf_arena_alloc(&t->r->arena, sizeof *team->holidays);
+        *team->holidays = wf_team_holidays(t->r->db, team->m.name, t->from / WF_DAY_MS - 1,
+                                           t->until / WF_DAY_MS + 1);
+    }
+    return team && wf_day_set_has(team->holidays, local / WF_DAY_MS);
+}
+
 // e is NULL for a message that has not left.
 static void count_pages(struct wf_tally *t, const Wf__Event *e, const Wf__NotificationCount *c,
                         const char *user, wf_unix_ms at)
@@ -288,12 +299,13 @@ static void count_pages(struct wf_tally *t, const Wf__Event *e, const Wf__Notifi
         return;
     unsigned week = find_rows(t, c->service, user, at, rows);
     wf_local_ms local = rows[PERSON] ? wf_zone_shows(rows[PERSON]->zone, at) : at;
+    bool holiday = is_holiday(t, rows[TEAM], local);
     for (int k = 0; k < PLACES; k++)
         if (rows[k])
-            add_pages(&rows[k]->m, c, week, local);
+            add_pages(&rows[k]->m, c, week, local, holiday);
     if (!t->counted || !e)
         return;
-    add_pages(&part, c, week, local);
+    add_pages(&part, c, week, local, holiday);
     show_part(t, e, rows, &part);
 }
 

@@ -4,10 +4,9 @@
 #ifndef WF_STATE_TALLY_H
 #define WF_STATE_TALLY_H
 
+#include "pager/time/dates.h"
 #include "state/core/reader.h"
 #include "state/reports/report.h"
-
-#define WF_DAY_MS (24LL * 3600 * 1000)
 
 struct wf_tally_row {
     Wf__PagerFigures m;
@@ -17,6 +16,7 @@ struct wf_tally_row {
     struct wf_tally_row *team;        // of a service, or NULL
     struct wf_tally_row *renamed;     // of a former name: its service
     struct wf_zone *zone;             // of a person, once it is needed
+    struct wf_day_set *holidays;      // of a team, once they are needed
     bool chosen;                      // it is listed, and a service's events count
 };
 

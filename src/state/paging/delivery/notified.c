@@ -89,6 +89,19 @@ static void split_record(struct wf_op *op, Wf__PagerRecord *r)
     }
 }
 
+static void keep_urgent(struct wf_op *op, const Wf__Page *p, const Wf__PagerRecord *r)
+{
+    int64_t urgent = 0;
+
+    for (size_t i = 0; i < r->n_notifications; i++)
+        urgent += r->notifications[i]->low_urgency ? 0 : r->notifications[i]->alerts;
+    if (urgent > 0)
+        wf_db_run(&op->s->db,
+                  "INSERT INTO urgent_pages VALUES(?, ?, ?, ?, ?)"
+                  " ON CONFLICT DO UPDATE SET alerts = alerts + excluded.alerts",
+                  "isiii", wf_when(op), p->user, (int64_t)p->alert, urgent, (int64_t)p->channel);
+}
+
 void wf_notified_sent(struct wf_op *op, const Wf__Page *p, Wf__PagerRecord *r)
 {
     struct wf_db *db = &op->s->db;
@@ -106,6 +119,7 @@ void wf_notified_sent(struct wf_op *op, const Wf__Page *p, Wf__PagerRecord *r)
     r->page = p->number;
     r->notifications = wf_arena_calloc(op->arena, alerts, sizeof(void *));
     r->n_notifications = count_notifications(op, page, alerts, r->notifications);
+    keep_urgent(op, p, r);
     wf_db_run(db,
               "UPDATE paged SET step = NULL, due_at = 0,"
               " notified_at = iif(notified_at > 0, notified_at, ?) WHERE user = ?"

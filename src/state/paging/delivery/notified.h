@@ -7,6 +7,7 @@
 // - A page copies `step` to `told`, because its outcome may arrive after the alert is resolved.
 // - The first page that is accepted counts. Its rows in `told` get `due_at`, and its event gets
 //   PagerRecord.notifications.
+// - If it has urgent alerts, it also gets a row in `urgent_pages`, which retention does not delete.
 #ifndef WF_STATE_NOTIFIED_H
 #define WF_STATE_NOTIFIED_H
 

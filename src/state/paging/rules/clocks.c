@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "pager/time/hours.h"
+#include "pager/time/monthly.h"
 #include "pager/time/plan.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
@@ -71,6 +72,37 @@ void wf_need_holidays(struct wf_op *op, const char *const *dates, size_t n, size
     else if (n > 0 && n_hours == 0)
         wf_refuse_field(op, WF_WHY_BAD_RULE, "holidays", 0,
                         "holidays have no effect without hours: add hours or remove the holidays");
+}
+
+void wf_need_team_holidays(struct wf_op *op, size_t n_hours, const char *team)
+{
+    if (n_hours == 0)
+        wf_refuse_field(op, WF_WHY_BAD_RULE, "team_holidays", 0,
+                        "the team's holidays have no effect without hours: add hours, or turn "
+                        "them off");
+    else if (!*team)
+        wf_refuse_field(op, WF_WHY_BAD_RULE, "team_holidays", 0,
+                        "there is no team whose holidays could apply: choose a team, or turn "
+                        "them off");
+}
+
+void wf_need_monthly(struct wf_op *op, const char *monthly, Wf__Hours *const *hours, size_t n,
+                     const char *time_zone)
+{
+    struct wf_monthly rule;
+    size_t weekdays = 0;
+
+    for (size_t i = 0; i < n; i++)
+        weekdays += hours[i]->n_weekdays;
+    if (!wf_monthly_parse(monthly, &rule))
+        wf_refuse_field(op, WF_WHY_BAD_RULE, "monthly", 0,
+                        "\"%s\" is not a day of the month: write " WF_MONTHLY_EXAMPLES,
+                        wf_arena_cut(op->arena, monthly, WF_USER_NAME_MAX));
+    if (weekdays > 0)
+        wf_refuse_field(op, WF_WHY_BAD_RULE, "hours", 0,
+                        "monthly hours have no weekdays: give only the times, like 22:00-02:00");
+    if (n == 0) // wf_need_hours() requires it otherwise
+        wf_need_text(op, "time_zone", time_zone, 1, SIZE_MAX);
 }
 
 static void keep(struct wf_op *op, const Wf__ZoneClock *c, const char *name)

@@ -15,6 +15,13 @@ void wf_need_hours(struct wf_op *op, const char *field, Wf__Hours *const *hours,
 // Checks the field "holidays" of a resource with n_hours hours.
 void wf_need_holidays(struct wf_op *op, const char *const *dates, size_t n, size_t n_hours);
 
+// Checks the field "team_holidays", which is set, of a resource with n_hours hours and that team.
+void wf_need_team_holidays(struct wf_op *op, size_t n_hours, const char *team);
+
+// Checks the field "monthly", which is set, and what it requires of the hours and the time zone.
+void wf_need_monthly(struct wf_op *op, const char *monthly, Wf__Hours *const *hours, size_t n,
+                     const char *time_zone);
+
 // Keeps the clock that came with the command, if it is this zone's.
 void wf_clock_keep(struct wf_op *op, const char *time_zone);
 void wf_clock_renew(struct wf_op *op, const Wf__ZoneClock *c);

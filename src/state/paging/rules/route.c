@@ -10,6 +10,7 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/oncall/holidays.h"
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
@@ -33,6 +34,12 @@ static void check_detail_matchers(struct wf_op *op, Wf__Route *r)
     op->within = within;
 }
 
+// The team whose holidays the route can follow.
+static const char *team_of(const Wf__Route *r, const Wf__Service *service)
+{
+    return *r->owner_team ? r->owner_team : service->team;
+}
+
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     Wf__Route *r = (Wf__Route *)thing;
@@ -46,6 +53,11 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     check_detail_matchers(op, r);
     wf_need_hours(op, "hours", r->hours, r->n_hours, r->time_zone);
     wf_need_holidays(op, r->holidays, r->n_holidays, r->n_hours);
+    if (r->team_holidays) {
+        const Wf__Service *s =
+            (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_service, r->service);
+        wf_need_team_holidays(op, r->n_hours, s ? team_of(r, s) : r->owner_team);
+    }
     if (r->outside_hours && r->n_hours == 0)
         wf_refuse_field(op, WF_WHY_REQUIRED, "hours", 0, "outside_hours requires hours");
     if (*r->policy && *r->to_label)
@@ -188,9 +200,10 @@ static enum wf_match test_route(struct wf_case *c, const Wf__Route *r)
         return match;
     if (c->time_in_doubt || !wf_clock_find(c->db, c->arena, r->time_zone, &zone))
         return WF_MATCH_UNKNOWN;
-    bool within = wf_hours_within_except(r->hours, r->n_hours,
-                                         (struct wf_holidays){r->holidays, r->n_holidays}, &zone,
-                                         c->at, &until);
+    struct wf_holidays holidays = {.dates = r->holidays, .n = r->n_holidays};
+    if (r->team_holidays)
+        wf_team_holidays_add(c->db, team_of(r, c->service), c->at, &holidays);
+    bool within = wf_hours_within_except(r->hours, r->n_hours, holidays, &zone, c->at, &until);
     return within == !r->outside_hours ? match : WF_MATCH_NO;
 }
 

@@ -10,6 +10,7 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/oncall/holidays.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/ingest/deleted_keys.h"
@@ -61,6 +62,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_duration(op, "idle_timeout", s->idle_timeout, IDLE_MIN_S, IDLE_MIN_S, IDLE_MAX_S, &ms);
     wf_need_hours(op, "support_hours", s->support_hours, s->n_support_hours, s->time_zone);
     wf_need_holidays(op, s->holidays, s->n_holidays, s->n_support_hours);
+    if (s->team_holidays)
+        wf_need_team_holidays(op, s->n_support_hours, s->team);
     wf_need_duration(op, "wait_before_paging", s->wait_before_paging, 1, 1, WAIT_MAX_S, &ms);
     wf_leaders_check(op, s);
     if (s->maintenance_starts_at &&
@@ -169,9 +172,12 @@ Wf__Urgency wf_service_urgency(struct wf_db *db, struct wf_arena *a, const Wf__S
     if (signal->ticket || (s->urgent_from && signal->severity > s->urgent_from))
         return WF__URGENCY__LOW;
     if (s->n_support_hours == 0 || signal->severity <= s->always_urgent_from ||
-        !wf_clock_find(db, a, s->time_zone, &zone) ||
-        wf_hours_within_except(s->support_hours, s->n_support_hours,
-                               (struct wf_holidays){s->holidays, s->n_holidays}, &zone, at, &until))
+        !wf_clock_find(db, a, s->time_zone, &zone))
+        return WF__URGENCY__HIGH;
+    struct wf_holidays holidays = {.dates = s->holidays, .n = s->n_holidays};
+    if (s->team_holidays)
+        wf_team_holidays_add(db, s->team, at, &holidays);
+    if (wf_hours_within_except(s->support_hours, s->n_support_hours, holidays, &zone, at, &until))
         return WF__URGENCY__HIGH;
     *rises = until;
     return WF__URGENCY__LOW;

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/time/hours.h"
+#include "pager/time/monthly.h"
 #include "pager/match/labels.h"
 #include "pager/match/matcher.h"
 #include "pager/match/matcher_syntax.h"
@@ -99,7 +99,10 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
 
     wf_need_text(op, "comment", s->comment, 0, WF_SUMMARY_MAX);
     wf_need_hours(op, "hours", s->hours, s->n_hours, s->time_zone);
-    if (!s->ends_at && (s->n_hours == 0 || (wf_fits(op) && wf_hours_endless(s->hours, s->n_hours))))
+    if (*s->monthly)
+        wf_need_monthly(op, s->monthly, s->hours, s->n_hours, s->time_zone);
+    else if (!s->ends_at &&
+             (s->n_hours == 0 || (wf_fits(op) && wf_hours_endless(s->hours, s->n_hours))))
         wf_refuse_field(op, WF_WHY_REQUIRED, "ends_at", 0,
                         "a silence needs an end, or hours that leave a gap in the week");
     if (s->ends_at && (end_of(s) <= wf_timestamp_ms(s->starts_at) ||
@@ -181,8 +184,12 @@ static bool counts(struct wf_db *db, struct wf_arena *a, const Wf__Silence *s, w
     *until = at < starts ? starts : INT64_MAX;
     if (at < starts || at >= end_of(s))
         return false;
-    bool within = s->n_hours == 0 || (wf_clock_find(db, a, s->time_zone, &zone) &&
-                                      wf_hours_within(s->hours, s->n_hours, &zone, at, until));
+    struct wf_monthly rule;
+    bool monthly = wf_monthly_parse(s->monthly, &rule);
+    bool within = (s->n_hours == 0 && !monthly) ||
+                  (wf_clock_find(db, a, s->time_zone, &zone) &&
+                   (monthly ? wf_monthly_within(rule, s->hours, s->n_hours, &zone, at, until)
+                            : wf_hours_within(s->hours, s->n_hours, &zone, at, until)));
     *until = *until < end_of(s) ? *until : end_of(s);
     return within;
 }
@@ -234,7 +241,7 @@ Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq)
                                      WF_EVERY_RECIPIENT, &c->steps) != WF_MATCH_YES ||
             wf_silence_skips(c->db, c->arena, s, c->service))
             continue;
-        c->steps -= (int64_t)s->n_hours * 4 * WF_ROW_STEPS;
+        c->steps -= (int64_t)(s->n_hours + (*s->monthly != 0)) * 4 * WF_ROW_STEPS;
         if (counts(c->db, c->arena, s, c->at, &until)) {
             wf_db_done(q);
             return wf_hold_new(c, WF__HOLD_KIND__SILENCE, s->name, 0, until);
