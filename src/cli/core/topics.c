@@ -36,7 +36,8 @@ const struct wf_cli_group wf_cli_groups[] = {
                   "resolve 42", "alerts"},
         {"ack", "42", "acknowledge"},
         {"page", "ada 'Need help with the database'", NULL},
-        {"silence", "create deploy --service web --until 30m", "silences"},
+        {"silence", "create deploy --service web --until 30m\n"
+                    "create patches --service web --monthly 'second tuesday' --hours 22:00-02:00 --timezone UTC", "silences"},
     ),
     GROUP("On call",
         {"oncall", "\n"
@@ -49,6 +50,10 @@ const struct wf_cli_group wf_cli_groups[] = {
                    "take ops --until 18:00", "on-call"},
         {"schedule", "create ops --timezone Europe/Prague --user ada,bo --every week --start 2027-01-04T09:00\n"
                      "shifts ops", "rotation schedules"},
+        {"holidays", "create germany germany.ics --team platform\n"
+                     "import germany germany-2028.ics\n"
+                     "add germany 2027-12-24..2027-12-31 --name 'Winter break'\n"
+                     "days --team platform", "holiday"},
         {"policy", "create web --step 'schedule:ops 5m' --step ada\n"
                    "preview web --at 03:00", "escalation policies"},
         {"simulate", "--service web --at 03:00", NULL},
@@ -110,7 +115,9 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"postmortem", "show 42\n"
                        "export 42", "post-mortem"},
         {"action", "add 42 'Add a disk alert' --owner ada --by 14d", NULL},
-        {"report", "pager --weeks 4", NULL},
+        {"report", "pager --weeks 4\n"
+                   "hours --month 2026-12 --team platform --csv\n"
+                   "interruptions ada --month 2026-12 --wake-ups", NULL},
         {"drill", "start outage-2012 --speed 10", NULL},
         {"log", "show --since 2h\n"
                 "redact 412 --reason 'pasted password'\nredact ALT-7 --text -\nredactions\n"

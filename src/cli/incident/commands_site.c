@@ -31,13 +31,20 @@
         FLAG("webhooks", 0, "site.webhooks", BOOL, "anybody may subscribe a webhook")
 #define MAINTENANCE_FLAGS                                                                          \
     CLEARABLE_FLAG("group", "maintenance.groups", LIST, "none", "an affected component"),          \
+        CLEARABLE_FLAG("from", "maintenance.starts_at", WHEN, "none",                              \
+                       "when it begins: 18:00, 2h, 2026-12-24T18:00; required unless --monthly"),  \
+        CLEARABLE_FLAG("until", "maintenance.ends_at", WHEN, "never",                              \
+                       "when it ends; required unless --monthly"),                                 \
+        CLEARABLE_FLAG("monthly", "maintenance.monthly", STRING, "none",                           \
+                       "repeat on this day of each month: \"second tuesday\", \"day 15\""),        \
+        CLEARABLE_FLAG("hours", "maintenance.hours", FORM, "none",                                 \
+                       "with --monthly, the time of day: 22:00-02:00 (all day)"),                  \
+        FLAG("timezone", 'z', "maintenance.time_zone", STRING,                                     \
+             "time zone of the monthly window: \"Europe/Prague\""),                                \
         PERSON_OWNER_FLAGS("maintenance")
 #define MAINTENANCE_FACTS(F)                                                                       \
     F("title", 't', "maintenance.display_name", STRING, "its heading for customers"),              \
-        F("text", 0, "maintenance.body", STRING, "what customers read, in Markdown"),              \
-        F("from", 0, "maintenance.starts_at", WHEN,                                                \
-          "when it begins: 18:00, 2h, 2026-12-24T18:00"),                                          \
-        F("until", 0, "maintenance.ends_at", WHEN, "when it ends")
+        F("text", 0, "maintenance.body", STRING, "what customers read, in Markdown")
 
 static const struct wf_cli_command commands[] = {
     {.noun = "site",
@@ -127,7 +134,7 @@ static const struct wf_cli_command commands[] = {
                       MAINTENANCE_FACTS(NEED_FLAG), MAINTENANCE_FLAGS),
      .view = "maintenance",
      .id = "maintenance.name",
-     .done = "{maintenance.name} is announced; alerts still page during it",
+     .done = "{maintenance.name} is scheduled; alerts still page during it",
      .next = "watchfire silence create --help"},
     {.noun = "maintenance",
      .verb = "update",
@@ -194,8 +201,16 @@ const struct wf_cli_part wf_cli_site = {
          COLUMNS(TEXT("NAME", "name"), NUMBER("SUBSCRIBERS", "subscribers"),
                  NUMBER("OPEN POSTS", "open_posts"))},
         {&wf__maintenance__descriptor,
-         COLUMNS(TEXT("NAME", "name"), UTC("FROM", "starts_at"), UTC("UNTIL", "ends_at"),
-                 TEXT("TITLE", "display_name"))},
+         COLUMNS(TEXT("NAME", "name"),
+                 {.header = "FROM",
+                  .path = "condition.starts_at",
+                  .otherwise = {"starts_at"},
+                  .time = WF_TIME_UTC},
+                 {.header = "UNTIL",
+                  .path = "condition.ends_at",
+                  .otherwise = {"ends_at"},
+                  .time = WF_TIME_UTC},
+                 TEXT("MONTHLY", "monthly"), TEXT("TITLE", "display_name"))},
         {&wf__subscriber__descriptor,
          COLUMNS(TEXT("ID", "id"), TEXT("ADDRESS", "address"), TEXT("CONFIRMED", "confirmed"),
                  AGO("FAILING", "failing_since"), TEXT("GROUPS", "groups"))})};

@@ -6,6 +6,7 @@
 #include "cli/core/cli.h"
 #include "cli/core/command_params.h"
 #include "cli/core/team_flags.h"
+#include "cli/paging/runs.h"
 #include "proto/report_text.h"
 
 #define REPORT_CALL(m) .service = &wf__report_service__descriptor, .method = m
@@ -14,6 +15,16 @@
          "only the services of this user, or of teams that they own"),                             \
         FLAG("manager", 'm', "manager", STRING, "the same as --owner"),                            \
         FLAG("until", 0, "ends_at", WHEN, "end of the period: 2026-12-21T00:00 (now)")
+#define HOURS_FLAGS                                                                                \
+    FLAG("month", 0, NULL, STRING, "the month: 2026-12 (last month)"),                             \
+        FLAG("start", 0, "start_date", STRING, "the first day, instead of --month: 2026-12-01"),   \
+        FLAG("end", 0, "end_date", STRING, "the last day (the end of that month)"),                \
+        TEAM_FILTER_FLAGS,                                                                         \
+        FLAG("schedule", 0, "schedules", LIST, "only this schedule; may be repeated"),             \
+        FLAG("night", 0, NULL, STRING, "the hours of the night (22:00-07:00)"),                    \
+        FLAG("weekend", 0, NULL, STRING, "the days of the weekend (sat,sun)"),                     \
+        FLAG("timezone", 0, "rules.time_zone", STRING,                                             \
+             "one time zone for everybody (each person's own)")
 
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
@@ -146,6 +157,23 @@ static const struct wf_cli_command commands[] = {
      .id = "alerts.alert_id",
      .run = run_alerts},
     {.noun = "report",
+     .verb = "hours",
+     .summary = "Show each person's on-call hours, for payroll",
+     REPORT_CALL("GetOnCallHours"),
+     .params = PARAMS(HOURS_FLAGS, FLAG("user", 0, "user", STRING, "only this person"),
+                      FLAG("csv", 0, "csv", BOOL, "print CSV"), STALE_FLAG),
+     .id = "people.user",
+     .run = wf_cli_run_hours},
+    {.noun = "report",
+     .verb = "interruptions",
+     .summary = "List when a person was interrupted or woken",
+     REPORT_CALL("ListInterruptions"),
+     .params = PARAMS(ARG("USER", "user", STRING, "the person"), HOURS_FLAGS,
+                      FLAG("wake-ups", 0, "wake_ups", BOOL, "only those at night"), PAGE_FLAGS),
+     .view = "interruptions",
+     .id = "interruptions.alert_id",
+     .run = wf_cli_run_hours},
+    {.noun = "report",
      .verb = "shadow",
      .summary = "Whom the services in shadow mode would have paged, and when",
      REPORT_CALL("GetShadowReport"),
@@ -191,7 +219,7 @@ static const struct wf_cli_command commands[] = {
 };
 
 const struct wf_cli_part wf_cli_report = {
-    .nouns = NOUNS({"report", NULL, "Weekly paging reports and shadow mode reports"},
+    .nouns = NOUNS({"report", NULL, "Reports of pages, on-call hours and shadow mode"},
                    {"retention", NULL, "How long resolved alerts are kept"}),
     .commands = commands,
     .tables = TABLES(
@@ -201,5 +229,11 @@ const struct wf_cli_part wf_cli_report = {
         {&wf__report_alert__descriptor,
          COLUMNS(UTC("WHEN", "at"), TEXT("ALERT", "alert_id"), TEXT("SERVICE", "service"),
                  TEXT("WHO", "user"), TEXT("TOOK", "took"), TEXT("SUMMARY", "summary"))},
+        {&wf__person_hours__descriptor, COLUMNS(TEXT("USER", "user"), TEXT("TOTAL", "total"))},
+        {&wf__hours_schedule__descriptor, COLUMNS(TEXT("NAME", "name"), TEXT("TEAM", "team"))},
+        {&wf__interruption__descriptor,
+         COLUMNS(TEXT("LOCAL TIME", "local_time"), TEXT("WAKE-UP", "wake_up"),
+                 TEXT("ALERT", "alert_id"), NUMBER("ALERTS", "alerts"), TEXT("BY", "channel"),
+                 TEXT("ACKED IN", "acknowledged_in"), TEXT("SUMMARY", "summary"))},
         {&wf__shadow_step__descriptor,
          COLUMNS(UTC("WHEN", "at"), TEXT("ALERT", "alert_id"), TEXT("WHO", "users"))})};

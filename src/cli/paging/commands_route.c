@@ -22,6 +22,8 @@
         OFF_FLAG("no-outside-hours", "route.outside_hours", "match within the hours"),             \
         CLEARABLE_FLAG("holiday", "route.holidays", LIST, "none",                                  \
                        "dates without these hours: 2027-03-26, or 12-25 every year (none)"),       \
+        CLEARABLE_FLAG("team-holidays", "route.team_holidays", BOOL, "false",                      \
+                       "also no hours on its team's holidays; --team-holidays=false undoes it"),   \
         FLAG("position", 0, "route.position", NUMBER,                                              \
              "routes with a lower number are tried first (0)"),                                    \
         OWNER_FLAGS("route"), FLAG("display", 'd', "route.display_name", STRING, "display name")

@@ -36,6 +36,9 @@ static int delete_service(struct wf_cli *cli)
                        "this severity and above is urgent at all hours (none)"),                   \
         CLEARABLE_FLAG("holiday", "service.holidays", LIST, "none",                                \
                        "dates without support hours: 2027-03-26, or 12-25 every year (none)"),     \
+        CLEARABLE_FLAG(                                                                            \
+            "team-holidays", "service.team_holidays", BOOL, "false",                               \
+            "no support hours on its team's holidays; --team-holidays=false undoes it"),           \
         CLEARABLE_FLAG("wait-before-paging", "service.wait_before_paging", MINUTES, "none",        \
                        "page only if the alert is still open after this time (none)"),             \
         CLEARABLE_FLAG("depends-on", "service.depends_on", LIST, "none",                           \

@@ -16,6 +16,8 @@
         FLAG("from", 0, "silence.starts_at", WHEN, "from then on (now)"),                          \
         CLEARABLE_FLAG("hours", "silence.hours", FORM, "always",                                   \
                        "each week: \"sat,sun 02:00-04:00\"; may be repeated"),                     \
+        CLEARABLE_FLAG("monthly", "silence.monthly", STRING, "none",                               \
+                       "only on this day of each month: \"second tuesday\", \"day 15\""),          \
         FLAG("zone", 'z', "silence.time_zone", STRING,                                             \
              "time zone of the hours: \"Europe/Prague\""),                                         \
         FLAG("comment", 0, "silence.comment", STRING, "why"), PERSON_OWNER_FLAGS("silence"),       \
@@ -82,5 +84,5 @@ const struct wf_cli_part wf_cli_silence = {
                   .path = "hours",
                   .otherwise = {"starts_at"},
                   .time = WF_TIME_RELATIVE},
-                 AGO("ENDS", "ends_at"), TEXT("SKIPS", "condition.skipped.services"),
-                 TEXT("MATCHERS", "matchers"))})};
+                 TEXT("MONTHLY", "monthly"), AGO("ENDS", "ends_at"),
+                 TEXT("SKIPS", "condition.skipped.services"), TEXT("MATCHERS", "matchers"))})};
