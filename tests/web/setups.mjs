@@ -43,6 +43,7 @@ export async function populate(server, url) {
   await server.apply(usual(url));
   await cli('site', 'create', 'status', 'https://status.example.org', '--group', 'Production');
   await cli('maintenance', 'create', 'db', '--title', 'Database upgrade', '--group', 'Production', '--text', 'Writes may be slow.', '--from', at(3), '--until', at(4));
+  await server.call('ricardo', 'HolidayCalendarService/CreateHolidayCalendar', { holidayCalendar: { name: 'company-days', displayName: 'Company days', teams: ['runtime'], holidays: [{ date: '12-25', name: 'Christmas Day' }] } });
   await cli('heartbeat', 'create', 'backup', '--service', 'postgres', '--every', '1d');
   await cli('checklist', 'create', 'sunset', '--point', 'data: Its data is archived');
   await cli('webhook', 'create', 'tickets', url, '--event', 'alert.triggered');
@@ -59,7 +60,7 @@ export async function populate(server, url) {
   await cli('drill', 'start', 'outage-2012');
   return {
     '/alerts': '1', '/i': '1', '/incidents': 'INC-2', '/drills': 'INC-3', '/oncall': 'runtime', '/policies': 'runtime', '/services': 'logplex', '/integrations': key.id,
-    '/providers': 'push', '/routes': 'databases', '/silences': 'staging', '/maintenance': 'db', '/checklists': 'sunset', '/teams': 'runtime', '/people': 'blake',
+    '/providers': 'push', '/routes': 'databases', '/silences': 'staging', '/maintenance': 'db', '/checklists': 'sunset', '/holidays': 'company-days', '/teams': 'runtime', '/people': 'blake',
     '/probes': 'drains', '/heartbeats': 'backup', '/health-metrics': 'deploys', '/webhooks': 'tickets', '/stakeholders': 'company',
   };
 }

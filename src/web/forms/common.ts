@@ -69,3 +69,10 @@ export const holidaysField = {
   label: 'Holidays',
   hint: 'Days on which the hours do not apply: 2027-03-26, or 12-25 for every year.',
 } as const;
+
+export const teamHolidaysField = {
+  kind: 'toggle',
+  key: 'teamHolidays',
+  label: 'Skip the team’s holidays',
+  hint: 'The hours do not apply on the days in its team’s holiday calendars either.',
+} as const;

@@ -80,6 +80,7 @@ export const pathOf = <M extends Named>(resource: Resource<M>, item: M) =>
 export const kindPaths: Record<Kind, string> = {
   checklist: '/checklists',
   heartbeat: '/heartbeats',
+  holiday_calendar: '/holidays',
   incident: '/incidents',
   integration: '/integrations',
   maintenance: '/maintenance',

@@ -2,7 +2,8 @@
 import { Role } from '$proto/common_pb';
 import { MaintenanceSchema, MaintenanceService, type Maintenance } from '$proto/maintenance_pb';
 import { MINUTE } from '../api/time';
-import { nameFields, ownerField } from '../forms/common';
+import { nameFields, ownerField, timeZoneField } from '../forms/common';
+import { isMonthly, monthlyFields } from '../forms/monthly';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
 import { me, people } from '../shell/who.svelte';
@@ -10,6 +11,7 @@ import { components } from './components';
 import { activeFirst, periodColumns } from './period';
 
 const [title, id] = nameFields('Database upgrade', 'Title');
+const isSingle = (maintenance: Maintenance) => !isMonthly(maintenance);
 
 export default screen<Maintenance>({
   schema: MaintenanceSchema,
@@ -43,8 +45,12 @@ export default screen<Maintenance>({
       hint: 'The title and the message are public.',
     },
     { kind: 'reference', key: 'groups', label: 'Affected components', to: components, many: true },
-    { kind: 'time', key: 'startsAt', label: 'Starts', required: true, half: true },
-    { kind: 'time', key: 'endsAt', label: 'Ends', required: true, half: true },
+    ...monthlyFields,
+    { ...timeZoneField, required: true, when: isMonthly, hint: 'Each window is announced a week ahead.' },
+    { kind: 'time', key: 'startsAt', label: 'Starts', required: true, half: true, when: isSingle },
+    { kind: 'time', key: 'endsAt', label: 'Ends', required: true, half: true, when: isSingle },
+    { kind: 'time', key: 'startsAt', label: 'Not before', half: true, when: isMonthly },
+    { kind: 'time', key: 'endsAt', label: 'Repeat until', half: true, when: isMonthly },
     ownerField,
   ],
 });

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { RouteSchema, RouteService, type Route } from '$proto/route_pb';
-import { holidaysField, hoursFields, nameFields } from '../forms/common';
+import { holidaysField, hoursFields, nameFields, teamHolidaysField } from '../forms/common';
 import { teamOwnerField } from '../forms/owner';
 import { crud, linkTo } from '../forms/resource';
 import { screen } from '../forms/screen';
@@ -49,6 +49,7 @@ export default screen<Route>({
     },
     ...hoursFields('hours', 'Hours', 'Without time windows, the route always applies.'),
     { ...holidaysField, when: timed },
+    { ...teamHolidaysField, when: timed },
     { kind: 'toggle', key: 'outsideHours', label: 'Apply outside these hours instead', when: timed },
     {
       kind: 'section',

@@ -3,6 +3,7 @@ import { SilenceSchema, SilenceService, type Silence } from '$proto/silence_pb';
 import { clock, DAY, HOUR, MINUTE, wire } from '../api/time';
 import { changes } from '../api/words';
 import { hoursFields, nameFields, ownerField } from '../forms/common';
+import { isMonthly, monthlyFields } from '../forms/monthly';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
 import { services } from '../forms/sources';
@@ -11,6 +12,12 @@ import { skipsText } from '../screens/services/SkippedServices.svelte';
 import { resourceName } from '../shell/names.svelte';
 import { nameOf } from '../shell/who.svelte';
 import { activeFirst, periodColumns } from './period';
+
+const [weekly, timeZone] = hoursFields(
+  'hours',
+  'Repeat weekly',
+  'Limits the silence to these hours. The end can then be empty.',
+);
 
 export default screen<Silence>({
   schema: SilenceSchema,
@@ -48,7 +55,9 @@ export default screen<Silence>({
       half: true,
       presets: { 'In 1 h': HOUR, 'In 8 h': 8 * HOUR, 'In 1 day': DAY, 'In 1 week': 7 * DAY },
     },
-    ...hoursFields('hours', 'Repeat weekly', 'Limits the silence to these hours. The end can then be empty.'),
+    { ...weekly, when: (silence) => !isMonthly(silence) },
+    ...monthlyFields,
+    { ...timeZone, when: (silence) => isMonthly(silence) || timeZone.when(silence) },
     { kind: 'text', key: 'comment', label: 'Comment' },
     ownerField,
   ],

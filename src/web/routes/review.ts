@@ -25,6 +25,19 @@ export default [
     order: 2,
   },
   { path: '/i/*/review', load: () => import('../screens/Review.svelte'), section: 'incidents' },
-  { path: '/reports', load: () => import('../screens/Reports.svelte'), section: 'reports', title: 'Reports', key: 'r' },
+  {
+    path: '/reports',
+    load: () => import('../screens/Reports.svelte'),
+    section: 'reports',
+    title: 'Alerts and pages',
+    order: 0,
+    key: 'r',
+  },
+  {
+    path: '/reports/hours',
+    load: () => import('../screens/hours/Hours.svelte'),
+    section: 'reports',
+    title: 'On-call hours',
+  },
   { path: '/reports/alerts', load: () => import('../screens/reports/ReportAlerts.svelte'), section: 'reports' },
 ] satisfies Screen[];

@@ -35,6 +35,7 @@ const resources: Screen[] = [
     order: 60,
   },
   { path: '/teams', load: () => import('../resources/teams'), section: 'people', title: 'Teams', order: 10 },
+  { path: '/holidays', load: () => import('../resources/holidays'), section: 'people', title: 'Holidays', order: 20 },
   {
     path: '/providers',
     load: () => import('../resources/providers'),

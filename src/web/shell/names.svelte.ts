@@ -9,6 +9,7 @@ export type Kind =
   | 'incident'
   | 'checklist'
   | 'heartbeat'
+  | 'holiday_calendar'
   | 'integration'
   | 'maintenance'
   | 'policy'

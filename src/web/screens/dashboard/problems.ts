@@ -31,6 +31,7 @@ const UNREACHABLE: Record<string, string | undefined> = {
 const TITLES: Record<string, string | undefined> = {
   GAP: 'Nobody is on call in',
   SHIFTS_END: 'Shifts run out in',
+  HOLIDAYS_END: 'Holidays run out in',
   NO_STEPS: 'No escalation steps in',
   EMPTY_STEP: 'A step pages nobody in',
   NO_POLICY: 'No escalation policy for',
@@ -59,6 +60,7 @@ const PATHS: Record<string, string | undefined> = {
   route: '/routes',
   policy: '/policies',
   schedule: '/oncall',
+  holiday_calendar: '/holidays',
 };
 const NAMES_SHOWN = 3; // more findings with one code share a row
 
@@ -89,7 +91,8 @@ function open({ code, subject, user }: DoctorFinding, many = false): Action | un
     path = PATHS[kind];
   if (!path || !(kind === 'provider' ? me.admin : me.responds)) return;
   if (many) return ['Review', path];
-  const label = code === 'GAP' ? 'Fill gap' : user && kind === 'schedule' ? 'Create override' : `Open ${kind}`;
+  const label =
+    code === 'GAP' ? 'Fill gap' : user && kind === 'schedule' ? 'Create override' : `Open ${kind.replace('_', ' ')}`;
   return [label, `${path}/${name}`];
 }
 

@@ -32,7 +32,7 @@
     'provider secret': ['provider'],
     'removed subscription': ['stakeholder'],
     'removed membership': ['team'],
-    'removed ownership': ['service', 'schedule', 'policy', 'route', 'probe', 'heartbeat'],
+    'removed ownership': ['service', 'schedule', 'policy', 'route', 'probe', 'heartbeat', 'holiday_calendar'],
   };
   const NAMELESS = ['override', 'token', 'calendar feed'];
 
@@ -88,7 +88,7 @@
               <b>
                 {kind === 'policy'
                   ? count(total, 'escalation policy', 'escalation policies')
-                  : count(total, kind === 'vital' ? 'health metric' : kind)}
+                  : count(total, kind === 'vital' ? 'health metric' : kind.replace('_', ' '))}
               </b>
               {#if !NAMELESS.includes(kind)}<small>
                   {names.map((item) => nameIn(kind, item)).join(', ')}{total > names.length

@@ -20,7 +20,7 @@ function weeks(n: number) {
 }
 
 // The month that is `offset` months after that of the date.
-function month(date: string, offset: number) {
+export function month(date: string, offset: number) {
   const first = (months: number) =>
     new Date(Date.UTC(+date.slice(0, 4), +date.slice(5, 7) - 1 + months)).toISOString().slice(0, 10);
   return days(first(offset), addDays(first(offset + 1), -1));

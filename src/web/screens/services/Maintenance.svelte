@@ -37,4 +37,8 @@
       <span>Ends</span><input type="datetime-local" required min={starts || toField(clock())} bind:value={ends} />
     </label>
   </div>
+  <p class="dim">
+    For a window every week or month,
+    <a class="link" href="/silences/new?service={name}">create a recurring silence</a>.
+  </p>
 </Dialog>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The service form.
 import { Stage, type Service } from '$proto/service_pb';
-import { holidaysField, hoursFields, nameFields } from '../../forms/common';
+import { holidaysField, hoursFields, nameFields, teamHolidaysField } from '../../forms/common';
 import type { Field } from '../../forms/fields';
 import { teamOwnerField } from '../../forms/owner';
 import { policies, services, teams } from '../../forms/sources';
@@ -48,6 +48,7 @@ export const serviceFields: Field<Service>[] = [
         'Outside these hours, alerts have low urgency until the hours start.',
       ),
       { ...holidaysField, when: hasHours },
+      { ...teamHolidaysField, when: hasHours },
       {
         kind: 'choice',
         key: 'alwaysUrgentFrom',

@@ -16,6 +16,7 @@
   import { myName, nameOf } from '../../shell/who.svelte';
   import { alerts, concernsAlerts } from '../alerts/alerts';
   import Table from '../alerts/Table.svelte';
+  import Upcoming from '../holidays/Upcoming.svelte';
   import { concernsShifts, schedulePath, schedules, titleOf } from '../oncall/shifts';
   import Resources from './Resources.svelte';
 
@@ -86,6 +87,7 @@
           {#if $onCall.data?.nextPageToken}<footer>Showing the first {ROWS}</footer>{/if}
         </section>
         <Resources team={name} />
+        <Upcoming team={name} />
       </div>
       <section class="card" aria-label="Members">
         <header><h2>Members</h2></header>

@@ -1,0 +1,64 @@
+<!-- Chooses how the report divides hours. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { timeZoneField } from '../../forms/common';
+  import { WEEKDAYS } from '../../forms/conflicts';
+  import Dialog from '../../parts/Dialog.svelte';
+  import { readHours, saveRules, type Selection } from './hours';
+
+  const { rules, onclose }: { rules?: Selection['rules']; onclose: () => void } = $props();
+  const id = $props.id();
+  const start = untrack(() => rules) ?? { nightStarts: '22:00', nightEnds: '07:00', weekend: [6, 7], timeZone: '' };
+  let nightStarts = $state(start.nightStarts),
+    nightEnds = $state(start.nightEnds),
+    weekend = $state([...start.weekend]),
+    timeZone = $state(start.timeZone);
+
+  // The server checks the rules, on a day that has no shifts.
+  async function submit() {
+    const chosen = { nightStarts, nightEnds, weekend: [...weekend], timeZone: timeZone.trim() };
+    await readHours({ startDate: '2000-01-01', endDate: '2000-01-01', teams: [], schedules: [], rules: chosen });
+    saveRules(chosen);
+  }
+</script>
+
+<Dialog title="Rules for on-call hours" verb="Apply rules" {submit} {onclose}>
+  <p class="dim">They apply to this report and its CSV. The link includes them, and this browser remembers them.</p>
+  <div class="fields">
+    <label class="field"><span>Night starts</span><input type="time" required bind:value={nightStarts} /></label>
+    <label class="field"><span>Night ends</span><input type="time" required bind:value={nightEnds} /></label>
+  </div>
+  <fieldset class="field">
+    <legend>Weekend</legend>
+    <div class="segments days">
+      {#each WEEKDAYS as day, i (day)}
+        <label>
+          <input
+            type="checkbox"
+            value={i + 1}
+            disabled={weekend.length === 1 && weekend[0] === i + 1}
+            bind:group={weekend}
+          />{day}
+        </label>
+      {/each}
+    </div>
+  </fieldset>
+  <label class="field">
+    <span>One time zone for everybody</span>
+    <input list={id} placeholder="Each person’s own" autocapitalize="off" bind:value={timeZone} />
+  </label>
+  <datalist {id}>
+    {#each timeZoneField.suggest() as name (name)}<option value={name}></option>{/each}
+  </datalist>
+</Dialog>
+
+<style>
+  .segments {
+    gap: 2px;
+  }
+  .segments label:has(:checked) {
+    background: var(--you-fill);
+    box-shadow: none;
+    color: var(--on-fill);
+  }
+</style>
