@@ -50,6 +50,7 @@
 #include "state/oncall/calendars.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
+#include "state/oncall/time_off.h"
 #include "state/outbound/queue.h"
 #include "state/outbound/stakeholder.h"
 #include "state/outbound/webhook.h"
@@ -68,6 +69,7 @@
 #include "state/paging/ingest/key_settings.h"
 #include "state/paging/ingest/routing_keys.h"
 #include "state/paging/rules/clocks.h"
+#include "state/paging/rules/conflicts.h"
 #include "state/paging/rules/lifecycle.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/merging.h"
@@ -175,6 +177,7 @@ static void run(struct wf_op *op, const struct rule *rule)
     }
     if (op->response && wf_fits(op)) {
         wf_risks_answer(op);
+        wf_conflicts_answer(op);
         wf_silenced_answer(op);
     }
     wf_near_tell(op);

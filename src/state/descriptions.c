@@ -84,6 +84,8 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
         contact->last_result_description = wf_describe_delivery(w->to, contact->last_result);
     else if (type == &wf__risk__descriptor)
         wf_describe_risk(w->to, (Wf__Risk *)m);
+    else if (type == &wf__conflict__descriptor)
+        wf_describe_conflict(w->to, (Wf__Conflict *)m);
     else if (type == &wf__doctor_finding__descriptor)
         wf_describe_finding(w->to, (Wf__DoctorFinding *)m);
     else if (type == &wf__grant__descriptor)

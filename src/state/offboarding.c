@@ -18,6 +18,7 @@
 #include "state/incident/tasks.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/shifts.h"
+#include "state/oncall/time_off.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/rules/restriction.h"
 #include "state/practice/actions.h"
@@ -385,6 +386,7 @@ static void remove_user(struct handover *h, const Wf__RevokeRoleRequest *r)
 {
     Wf__RevokeRoleResponse *answer = wf_role_revoke(h->op, r);
 
+    wf_time_off_drop_user(h->op, r->name);
     answer->transfers = h->report.transfers;
     answer->n_transfers = h->report.n_transfers;
     for (size_t i = 0; i < answer->n_left; i++)

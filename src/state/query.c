@@ -29,6 +29,7 @@
 #include "state/members/stand_ins.h"
 #include "state/oncall/calendars.h"
 #include "state/oncall/shifts.h"
+#include "state/oncall/time_off.h"
 #include "state/oncall/user_shifts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/ledger.h"
@@ -37,6 +38,7 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/ingest/key_settings.h"
 #include "state/paging/ingest/routing_keys.h"
+#include "state/paging/rules/conflicts.h"
 #include "state/paging/rules/lifecycle.h"
 #include "state/paging/rules/policy.h"
 #include "state/paging/rules/risks.h"
@@ -484,7 +486,11 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_service_activity_request, wf_query_service_activity, Wf__GetServiceActivityRequest)      \
     X(list_risks_request, wf_query_risks, Wf__ListRisksRequest)                                    \
     X(list_user_shifts_request, wf_query_user_shifts, Wf__ListUserShiftsRequest)                   \
-    X(list_cover_requests_request, wf_query_cover_requests, Wf__ListCoverRequestsRequest)          \
+    X(list_cover_requests_request, wf_query_cover_requests_and_conflicts,                          \
+      Wf__ListCoverRequestsRequest)                                                                \
+    X(list_time_off_request, wf_query_time_off, Wf__ListTimeOffRequest)                            \
+    X(list_conflicts_request, wf_query_conflicts, Wf__ListConflictsRequest)                        \
+    X(list_cover_candidates_request, wf_query_cover_candidates, Wf__ListCoverCandidatesRequest)    \
     X(preview_policy_request, wf_query_policy_preview, Wf__PreviewPolicyRequest)                   \
     X(get_on_call_request, wf_query_on_call, Wf__GetOnCallRequest)                                 \
     X(get_shifts_request, wf_query_shifts, Wf__GetShiftsRequest)

@@ -12,6 +12,7 @@
 #include "state/oncall/calendars.h"
 #include "state/oncall/schedule.h"
 #include "state/oncall/shifts.h"
+#include "state/oncall/time_off_cover.h"
 #include "state/outbound/fan_out.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/answers.h"
@@ -35,6 +36,7 @@
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/heartbeat.h"
 #include "state/paging/ingest/lease.h"
+#include "state/paging/rules/conflicts.h"
 #include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
@@ -63,6 +65,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ACCESS] = wf_roles_without_access,
     [WF_DUE_SHIFTS] = wf_schedule_fall_due,
     [WF_DUE_ROSTER] = wf_shifts_refresh,
+    [WF_DUE_COVER] = wf_cover_fall_due,
     [WF_DUE_HEARTBEAT] = wf_heartbeat_fall_due,
     [WF_DUE_CODE] = wf_contact_fall_due,
     [WF_DUE_ANSWER] = wf_answer_fall_due,
@@ -121,6 +124,7 @@ const struct wf_hooks wf_state_hooks = {
     .roles_access_changed = wf_roles_access_changed,
     .memo_service = wf_memo_service,
     .risks_alarm = wf_risks_alarm,
+    .conflicts_report = wf_conflicts_report,
     .risks_of_override = wf_risks_of_override,
     .alerts_look = wf_alerts_look,
     .alerts_look_for = wf_alerts_look_for,
@@ -145,6 +149,7 @@ const struct wf_hooks wf_state_hooks = {
     .notices_look = wf_notices_look,
     .notices_warn = wf_notices_warn,
     .notify_cover = wf_notify_cover,
+    .notify_time_off_conflict = wf_notify_time_off_conflict,
     .notify_shift_changes = wf_notify_shift_changes,
     .clock_keep = wf_clock_keep,
     .alone_settles = wf_alone_settles,

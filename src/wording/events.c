@@ -125,12 +125,22 @@ static const struct wf_phrase override[] = {
      "{?/config.action=DELETED}{actor} cancelled the override< for {user:user}> " PERIOD},
     {"@ offered $ their hours in *", "{actor} requested cover< from {user:user}> " PERIOD},
     {"@ requested cover in *", "{actor} requested cover " PERIOD},
+    {"* requested cover for $ in *", "Cover was requested for {instead_of:user} " PERIOD},
+    {"$ still needs cover in *", "{instead_of:user} still needs cover " PERIOD},
+    {"@ $ the cover request ovr-*", "{actor} {1} the cover request of {instead_of:user} " PERIOD},
+    {"The cover request $ was closed: its shift has moved",
+     "The cover request of {instead_of:user} " PERIOD " was closed, because the shift has moved"},
     {"The cover request $ was closed, because $ replaces it",
      "The cover request of {instead_of:user} " PERIOD
      " was closed, because an override replaces it"},
     {"@ declined ovr-*", "{actor} declined the cover request of {instead_of:user} " PERIOD},
     {"@ $ the override $ in $, because $ leaves",
      "{actor} {1} the override " PERIOD ", because {4:user} leaves"},
+    {0}};
+
+static const struct wf_phrase time_off[] = {
+    {"@ $ time off for $ from $ until $",
+     "{actor} {1} time off for {user:user} from {starts_at:time} until {ends_at:time}"},
     {0}};
 
 static const struct wf_phrase cluster[] = {
@@ -231,6 +241,7 @@ const struct wf_phrase *wf_event_phrases(const Wf__Event *e, const ProtobufCMess
         *subject = oneof_message(*subject, e->config->thing_case);
         return e->config->thing_case == WF__CONFIG_CHANGED__THING_CONTACT    ? contact
                : e->config->thing_case == WF__CONFIG_CHANGED__THING_OVERRIDE ? override
+               : e->config->thing_case == WF__CONFIG_CHANGED__THING_TIME_OFF ? time_off
                                                                              : config;
     default:
         return e->what_case < sizeof by_kind / sizeof by_kind[0] ? by_kind[e->what_case] : NULL;

@@ -36,6 +36,21 @@ void wf_describe_risk(struct wf_audience *to, Wf__Risk *risk)
     risk->description = text ? text : risk->text;
 }
 
+void wf_describe_conflict(struct wf_audience *to, Wf__Conflict *conflict)
+{
+    static const struct wf_phrase phrases[] = {
+        {NULL,
+         "{?kind=TIME_OFF}{user:user} is on call in {schedule:schedule} during their time off"},
+        {NULL, "{?kind=OWN_BACKUP}{user:user} is their own backup: on call in both "
+               "{other_schedule:schedule} and {schedule:schedule}"},
+        {NULL, "{?kind=OWN_BACKUP}{user:user} is their own backup: on call in {schedule:schedule}, "
+               "and also paged directly< by {policy:policy}>"},
+        {NULL, "{user:user} is on call in {schedule:schedule}, but cannot be paged"},
+        {0}};
+    const char *text = describe(to, phrases, &conflict->base, "");
+    conflict->description = text ? text : "";
+}
+
 void wf_describe_finding(struct wf_audience *to, Wf__DoctorFinding *finding)
 {
     static const struct wf_phrase phrases[] = {

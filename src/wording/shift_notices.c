@@ -30,6 +30,8 @@ static const struct head {
      "{1} cancelled a {2} request", "{3}", "Open the schedule"},
     {"* $ an override (*) in *", "Override", "Override {2} in {4}", "", "{1} {2} an override ({3})",
      "{4}", "Open the schedule"},
+    {"* found shifts during your time off in *", "Conflict", "On call during your time off", "",
+     "You are on call during your time off", "{2}", "Open the schedule"},
     {"* gave you new shifts in *", "Shifts", "New shifts in {2}", "", "{1} gave you new shifts",
      "{2}", "Open the schedule"},
     {"* removed shifts of yours in *", "Shifts", "Fewer shifts in {2}", "",
@@ -144,6 +146,8 @@ const char *wf_describe_shift_notice(struct wf_audience *to, const Wf__Page *pag
         n->lead = wf_arena_printf(a, "“%s”", reason + strlen(" Reason: "));
     else if (strstr(m.rest, "The shift is still yours."))
         n->lead = "The shift is still yours.";
+    else if (strcmp(h->label, "Conflict") == 0)
+        n->lead = m.rest + strspn(m.rest, " ");
     if (wf_phrase_apply(to, "* asks someone to *", "{1}", m.head))
         n->why = "Everybody in the schedule was asked. The first to accept takes the shift.";
     wf_notice_add(a, n, "Schedule", part(to, h, h->schedule, &m));

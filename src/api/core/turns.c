@@ -62,6 +62,7 @@ static unsigned few_at_work(const struct wf_method *m)
         {"AlertService/TriggerAlert", WF_FIRINGS_AT_WORK},
         {"VitalService/PushVital", 0},
         {"ScheduleService/", WF_SHIFT_CHANGES_AT_WORK},
+        {"AvailabilityService/", WF_SHIFT_CHANGES_AT_WORK},
         {"ConfigService/", WF_SHIFT_CHANGES_AT_WORK},
         {"AlertService/CallPeople", WF_SHIFT_CHANGES_AT_WORK}, // reads the shifts of many policies
         {"AlertService/ReassignAlert", WF_SHIFT_CHANGES_AT_WORK},

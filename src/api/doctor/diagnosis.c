@@ -14,11 +14,9 @@
 static const struct {
     const char *prefix;
     int (*check)(struct wf_diagnosis *d, const char **token, struct wf_err *err);
-} lists[] = {{"providers:", wf_doctor_check_providers},
-             {"owners:", wf_doctor_check_owners},
-             {"services:", wf_doctor_check_services},
-             {"silences:", wf_doctor_check_silences},
-             {"risks:", wf_doctor_check_risks}};
+} lists[] = {{"providers:", wf_doctor_check_providers}, {"owners:", wf_doctor_check_owners},
+             {"services:", wf_doctor_check_services},   {"silences:", wf_doctor_check_silences},
+             {"conflicts:", wf_doctor_check_conflicts}, {"risks:", wf_doctor_check_risks}};
 enum { LISTS = sizeof lists / sizeof *lists };
 
 // A call that waits for the node's status.

@@ -295,6 +295,54 @@ int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct 
     return WF_OK;
 }
 
+static bool same_conflict(const Wf__Conflict *a, const Wf__Conflict *b)
+{
+    return a->kind == b->kind && strcmp(a->user, b->user) == 0 &&
+           strcmp(a->schedule, b->schedule) == 0;
+}
+
+static void add_conflict(struct wf_diagnosis *d, const Wf__Conflict *c)
+{
+    bool away = c->kind == WF__CONFLICT_KIND__TIME_OFF;
+    wf_unix_ms from = wf_timestamp_ms(c->starts_at);
+    char starts[WF_RFC3339_SIZE], ends[WF_RFC3339_SIZE];
+    const char *fix = WF_DOCTOR_TEXT(
+        d, "%srun `watchfire oncall override %s USER --instead-of %s --from %s --until %s`",
+        c->cover_requested ? "get someone to accept the pending cover request, or " : "",
+        c->schedule, c->user, wf_rfc3339(from / 1000 * 1000, starts),
+        wf_rfc3339(wf_timestamp_ms(c->ends_at) / 1000 * 1000, ends));
+    Wf__DoctorFinding *f =
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SCHEDULES, away ? "TIME_OFF" : "OWN_BACKUP",
+                      away && from < d->now + WF_DOCTOR_HORIZON_MS,
+                      WF_DOCTOR_TEXT(d, "schedule %s", c->schedule), c->description, fix);
+    f->description = f->problem;
+    f->user = wf_arena_text(&d->arena, c->user);
+    if (from > d->now)
+        f->starts_at = wf_arena_time(&d->arena, from);
+}
+
+// Reports a user's first conflict of each kind in a schedule. The risks have those who cannot be paged.
+int wf_doctor_check_conflicts(struct wf_diagnosis *d, const char **token, struct wf_err *err)
+{
+    Wf__ListConflictsRequest request = WF__LIST_CONFLICTS_REQUEST__INIT;
+    request.page_size = WF_PAGE_SIZE_MAX;
+    request.page_token = *token;
+    request.starts_at = wf_arena_time(&d->arena, d->now);
+    request.ends_at = wf_arena_time(&d->arena, d->now + 28 * INT64_C(86400000));
+    const Wf__ListConflictsResponse *r = query(d, &request.base, err);
+    if (!r)
+        return (int)err->code;
+    for (size_t i = 0; i < r->n_conflicts; i++) {
+        size_t first = 0;
+        while (!same_conflict(r->conflicts[first], r->conflicts[i]))
+            first++;
+        if (first == i && r->conflicts[i]->kind != WF__CONFLICT_KIND__UNREACHABLE)
+            add_conflict(d, r->conflicts[i]);
+    }
+    *token = r->next_page_token;
+    return WF_OK;
+}
+
 static const char *fix_for(struct wf_diagnosis *d, const Wf__Risk *r)
 {
     int kind_length = (int)strcspn(r->where, " "); // "schedule ops"

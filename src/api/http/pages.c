@@ -146,6 +146,7 @@ static const struct wf_http_route rows[] = {
     CONSOLE("/people"),
     CONSOLE("/teams"),
     CONSOLE("/policies"),
+    CONSOLE("/time-off"),
     CONSOLE("/integrations"),
     CONSOLE("/providers"),
     CONSOLE("/routes"),

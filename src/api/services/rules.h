@@ -123,6 +123,12 @@ void wf_list_user_shifts(struct wf_api *api, struct wf_call *call, const struct 
                          const Wf__ReadInfo *info);
 void wf_list_cover_requests(struct wf_api *api, struct wf_call *call,
                             const struct wf_principal *who, const Wf__ReadInfo *info);
+void wf_list_time_off(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                      const Wf__ReadInfo *info);
+void wf_list_conflicts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info);
+void wf_list_cover_candidates(struct wf_api *api, struct wf_call *call,
+                              const struct wf_principal *who, const Wf__ReadInfo *info);
 void wf_get_shifts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info);
 // pager.c

@@ -386,6 +386,52 @@ void wf_list_cover_requests(struct wf_api *api, struct wf_call *call,
     wf_read_answer(api, call, &q.base, info);
 }
 
+void wf_list_time_off(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                      const Wf__ReadInfo *info)
+{
+    Wf__ListTimeOffRequest q = *(const Wf__ListTimeOffRequest *)wf_call_request(call);
+    Google__Protobuf__Timestamp now;
+    (void)who;
+    wf_timestamp_init(&now, now_of(api));
+    q.starts_at = q.starts_at ? q.starts_at : &now;
+    wf_read_answer(api, call, &q.base, info);
+}
+
+// Cuts the past off a period, which may leave it empty, and gives it a default length. The new times are in `times`.
+static void keep_future(struct wf_api *api, Google__Protobuf__Timestamp **starts,
+                        Google__Protobuf__Timestamp **ends, wf_unix_ms length,
+                        Google__Protobuf__Timestamp times[2])
+{
+    wf_unix_ms now = now_of(api), given = wf_timestamp_ms(*starts),
+               from = given > now ? given : now;
+    wf_unix_ms until = *ends ? wf_timestamp_ms(*ends) : from + length;
+    wf_timestamp_init(&times[0], from);
+    wf_timestamp_init(&times[1], until < from && until >= given ? from : until);
+    *starts = &times[0];
+    *ends = &times[1];
+}
+
+void wf_list_conflicts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info)
+{
+    Wf__ListConflictsRequest q = *(const Wf__ListConflictsRequest *)wf_call_request(call);
+    Google__Protobuf__Timestamp times[2];
+    (void)who;
+    keep_future(api, &q.starts_at, &q.ends_at, 28 * DAY, times);
+    wf_read_answer(api, call, &q.base, info);
+}
+
+void wf_list_cover_candidates(struct wf_api *api, struct wf_call *call,
+                              const struct wf_principal *who, const Wf__ReadInfo *info)
+{
+    Wf__ListCoverCandidatesRequest q =
+        *(const Wf__ListCoverCandidatesRequest *)wf_call_request(call);
+    Google__Protobuf__Timestamp times[2];
+    (void)who;
+    keep_future(api, &q.starts_at, &q.ends_at, DAY, times);
+    wf_read_answer(api, call, &q.base, info);
+}
+
 void wf_get_shifts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info)
 {

@@ -380,6 +380,11 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX group_teams_named ON group_teams(name)",
         // enum wf_reach in state/auth/identifiers.h
         "ALTER TABLE identifiers ADD reach INTEGER NOT NULL DEFAULT 2",
+        // state/oncall/time_off.h. id: the event that created it.
+        "CREATE TABLE time_off(id INTEGER PRIMARY KEY, user TEXT NOT NULL,"
+        " starts_at INTEGER NOT NULL, ends_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX time_off_of ON time_off(user, ends_at)",
+        "CREATE INDEX time_off_ends ON time_off(ends_at)",
         // state/members/ca.h
         "CREATE TABLE cluster_cas(id INTEGER PRIMARY KEY, retired INTEGER NOT NULL,"
         " certificate TEXT NOT NULL, fingerprint TEXT NOT NULL, expires_at INTEGER NOT NULL,"

@@ -16,8 +16,10 @@
 #include "state/core/ownership.h"
 #include "state/core/refuse.h"
 #include "state/core/things.h"
+#include "state/oncall/cover_parts.h"
+#include "state/oncall/override_rules.h"
 #include "state/oncall/restricted_shifts.h"
-#include "state/oncall/shifts.h"
+#include "state/oncall/time_off_cover.h"
 #include "state/oncall/user_shifts.h"
 
 // --- the table ----------------------------------------------------------------------------------
@@ -62,15 +64,16 @@ size_t wf_overrides_between(struct wf_db *db, struct wf_arena *a, const char *sc
     return n;
 }
 
-// Put it on record and into the table. Its number is that of the event that made it.
-static void put(struct wf_op *op, Wf__Override *o, const char *sentence)
+void wf_override_put(struct wf_op *op, Wf__Override *o, const char *sentence)
 {
     int action = o->id[0] != '\0' ? WF__CONFIG_ACTION__UPDATED : WF__CONFIG_ACTION__CREATED;
 
     if (o->id[0] == '\0') {
         o->id = wf_arena_printf(op->arena, "ovr-%" PRIu64, op->s->meta.last_seq + 1);
-        o->made_by = op->actor->name;
+        o->made_by = *o->made_by ? o->made_by : op->actor->name;
     }
+    if (!o->offered && wf_is(op, o->user))
+        wf_cover_volunteered(op, o);
     wf_thing_event(op, action, &o->base, sentence);
     size_t len = wf__override__get_packed_size(o);
     uint8_t *doc = wf_arena_alloc(op->arena, len);
@@ -85,7 +88,7 @@ static void put(struct wf_op *op, Wf__Override *o, const char *sentence)
               "sii", o->schedule, op->time, (int64_t)WF_OVERRIDES_KEPT);
 }
 
-static Wf__Override *find(struct wf_op *op, const char *id)
+Wf__Override *wf_need_override(struct wf_op *op, const char *id)
 {
     struct wf_db *db = &op->s->db;
     Wf__Override *o = NULL;
@@ -106,17 +109,15 @@ static Wf__Override *find(struct wf_op *op, const char *id)
 
 // --- checks -------------------------------------------------------------------------------------
 
-// To the second: people read it.
-static const char *utc(struct wf_op *op, const Google__Protobuf__Timestamp *t)
+const char *wf_override_time(struct wf_op *op, const Google__Protobuf__Timestamp *t)
 {
     char text[WF_RFC3339_SIZE];
 
     return wf_arena_text(op->arena, wf_rfc3339(wf_timestamp_ms(t) / 1000 * 1000, text));
 }
 
-// Hours that are still to come, and for which the schedule's shifts are known.
-static bool need_hours(struct wf_op *op, const char *schedule, Google__Protobuf__Timestamp **starts,
-                       const Google__Protobuf__Timestamp *ends)
+bool wf_need_hours(struct wf_op *op, const char *schedule, Google__Protobuf__Timestamp **starts,
+                   const Google__Protobuf__Timestamp *ends)
 {
     wf_unix_ms last = wf_db_int(&op->s->db, op->time,
                                 "SELECT ends_at FROM plans WHERE schedule = ?", "s", schedule);
@@ -145,10 +146,9 @@ static bool is_on_call(struct wf_op *op, const char *schedule, const char *user,
     return wf_shifts_find(&op->s->db, op->arena, schedule, &q, &list) == 0;
 }
 
-// True if that user is on call at some time between.
-static bool has_hours(struct wf_op *op, const char *schedule, const char *user,
-                      const Google__Protobuf__Timestamp *starts,
-                      const Google__Protobuf__Timestamp *ends)
+bool wf_has_hours(struct wf_op *op, const char *schedule, const char *user,
+                  const Google__Protobuf__Timestamp *starts,
+                  const Google__Protobuf__Timestamp *ends)
 {
     const struct wf_shifts_asked q = {MAX(op->time, wf_timestamp_ms(starts)), wf_timestamp_ms(ends),
                                       1, WF_SHIFTS_WITH, user};
@@ -185,7 +185,8 @@ static bool need_free_hours(struct wf_op *op, const Wf__Override *o)
                 "first: watchfire oncall cancel %s",
                 list[i]->id, list[i]->user[0] != '\0' ? list[i]->user : "nobody",
                 list[i]->instead_of[0] != '\0' ? " instead of " : "", list[i]->instead_of,
-                utc(op, list[i]->starts_at), utc(op, list[i]->ends_at), list[i]->id);
+                wf_override_time(op, list[i]->starts_at), wf_override_time(op, list[i]->ends_at),
+                list[i]->id);
     return true;
 }
 
@@ -194,9 +195,8 @@ static int overrides_max(const struct wf_op *op)
     return wf_raised_limit(op, WF_OVERRIDES_V2_MAX, WF_OVERRIDES_MAX);
 }
 
-// Checks that the schedule's roster has room for a user, and for the partner of a swap. Either may be "".
-static bool need_roster_room(struct wf_op *op, const char *schedule, const char *user,
-                             const char *partner)
+bool wf_need_roster_room(struct wf_op *op, const char *schedule, const char *user,
+                         const char *partner)
 {
     if (!wf_has_schema(op, WF_SCHEMA_3)) // the limit on overrides is enough
         return true;
@@ -232,7 +232,7 @@ static bool need_own_room(struct wf_op *op, const char *schedule, size_t more)
                         op->display, own, schedule);
 }
 
-static bool need_override_room(struct wf_op *op, const char *schedule, size_t more)
+bool wf_need_override_room(struct wf_op *op, const char *schedule, size_t more)
 {
     int64_t n = wf_db_int(&op->s->db, 0,
                           "SELECT count(*) FROM overrides WHERE schedule = ? AND ends_at > ?", "si",
@@ -274,7 +274,7 @@ static bool need_say(struct wf_op *op, const char *schedule, bool own)
 
 // --- overrides ----------------------------------------------------------------------------------
 
-static const char *say(struct wf_op *op, const Wf__Override *o)
+const char *wf_override_sentence(struct wf_op *op, const Wf__Override *o)
 {
     const char *what =
         o->user[0] == '\0' ? wf_arena_printf(op->arena, "took %s off call", o->instead_of)
@@ -283,7 +283,8 @@ static const char *say(struct wf_op *op, const Wf__Override *o)
             : wf_arena_printf(op->arena, "put %s on call instead of %s", o->user, o->instead_of);
 
     return wf_arena_printf(op->arena, "%s %s in %s from %s until %s", op->display, what,
-                           o->schedule, utc(op, o->starts_at), utc(op, o->ends_at));
+                           o->schedule, wf_override_time(op, o->starts_at),
+                           wf_override_time(op, o->ends_at));
 }
 
 static size_t gaps_of(struct wf_op *op, const Wf__Override *o, Wf__Shift ***out)
@@ -309,15 +310,14 @@ static void check_people(struct wf_op *op, const Wf__Override *o)
         wf_refuse_field(op, WF_WHY_TWICE, "instead_of", 0, "%s cannot replace themselves", o->user);
 }
 
-static void drop(struct wf_op *op, Wf__Override *o, const char *sentence)
+void wf_override_drop(struct wf_op *op, Wf__Override *o, const char *sentence)
 {
     wf_db_run(&op->s->db, "DELETE FROM overrides WHERE id = ?", "i",
               (int64_t)wf_id_number("ovr-", o->id));
     wf_thing_event(op, WF__CONFIG_ACTION__DELETED, &o->base, sentence);
 }
 
-// Deletes the cover requests for which a new override leaves no hours. Call after the refresh.
-static void close_covered_requests(struct wf_op *op, const Wf__Override *cover)
+void wf_close_covered_requests(struct wf_op *op, const Wf__Override *cover)
 {
     Wf__Override **list;
 
@@ -332,11 +332,12 @@ static void close_covered_requests(struct wf_op *op, const Wf__Override *cover)
             continue;
         op->work++;
         wf_shifts_catch_up(op, o->schedule);
-        if (!has_hours(op, o->schedule, o->instead_of, o->starts_at, o->ends_at))
-            drop(op, o,
-                 wf_arena_printf(op->arena,
-                                 "The cover request %s was closed, because %s replaces it", o->id,
-                                 cover->id));
+        if (!wf_has_hours(op, o->schedule, o->instead_of, o->starts_at, o->ends_at))
+            wf_override_drop(
+                op, o,
+                wf_arena_printf(op->arena,
+                                "The cover request %s was closed, because %s replaces it", o->id,
+                                cover->id));
     }
 }
 
@@ -356,13 +357,14 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
         return;
     wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
     check_people(op, o);
-    need_hours(op, o->schedule, &o->starts_at, o->ends_at);
+    wf_need_hours(op, o->schedule, &o->starts_at, o->ends_at);
     if (!wf_fits(op) || !wf_need_open_schedule(op, o->schedule) || !need_free_hours(op, o) ||
-        !need_override_room(op, o->schedule, 1) || !need_roster_room(op, o->schedule, o->user, ""))
+        !wf_need_override_room(op, o->schedule, 1) ||
+        !wf_need_roster_room(op, o->schedule, o->user, ""))
         return;
-    put(op, o, say(op, o));
+    wf_override_put(op, o, wf_override_sentence(op, o));
     wf_shifts_refresh(op, o->schedule);
-    close_covered_requests(op, o);
+    wf_close_covered_requests(op, o);
     if (op->bulk)
         return;
     op->s->hooks->notify_cover(op, WF_COVER_ASSIGNED, &o, 1);
@@ -383,14 +385,14 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
 
 void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
 {
-    Wf__Override *o = find(op, r->id);
+    Wf__Override *o = wf_need_override(op, r->id);
 
     if (!o || !need_say(op, o->schedule, wf_is(op, o->made_by) || wf_is(op, o->user)))
         return;
-    drop(op, o,
-         wf_arena_printf(op->arena, "%s took back %s: %s%s%s in %s", op->display, o->id, o->user,
-                         o->instead_of[0] != '\0' ? " instead of " : "", o->instead_of,
-                         o->schedule));
+    wf_override_drop(op, o,
+                     wf_arena_printf(op->arena, "%s took back %s: %s%s%s in %s", op->display, o->id,
+                                     o->user, o->instead_of[0] != '\0' ? " instead of " : "",
+                                     o->instead_of, o->schedule));
     wf_shifts_refresh(op, o->schedule);
     op->s->hooks->notify_cover(
         op, o->offered && wf_is(op, o->user) ? WF_COVER_DECLINED : WF_COVER_CANCELLED, &o, 1);
@@ -405,10 +407,10 @@ void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
 
 static bool need_own_hours(struct wf_op *op, const Wf__Override *o)
 {
-    return has_hours(op, o->schedule, o->instead_of, o->starts_at, o->ends_at) ||
+    return wf_has_hours(op, o->schedule, o->instead_of, o->starts_at, o->ends_at) ||
            wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_ON_CALL,
                      "%s is not on call in %s from %s until %s", o->instead_of, o->schedule,
-                     utc(op, o->starts_at), utc(op, o->ends_at));
+                     wf_override_time(op, o->starts_at), wf_override_time(op, o->ends_at));
 }
 
 // True if an earlier request asks the same people for all of o's hours, on the same terms.
@@ -457,19 +459,21 @@ void wf_shift_offer(struct wf_op *op, const Wf__OfferShiftRequest *r)
         return;
     wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
     check_people(op, o);
-    need_hours(op, o->schedule, &o->starts_at, o->ends_at);
+    wf_need_hours(op, o->schedule, &o->starts_at, o->ends_at);
     if (o->in_return) {
         op->within = "in_return.";
-        need_hours(op, o->schedule, &o->in_return->starts_at, o->in_return->ends_at);
+        wf_need_hours(op, o->schedule, &o->in_return->starts_at, o->in_return->ends_at);
         op->within = "";
     }
     if (!wf_fits(op) || !need_own_hours(op, o) || !need_new_request(op, o) ||
-        !need_override_room(op, o->schedule, 1) || !need_roster_room(op, o->schedule, o->user, ""))
+        !wf_need_override_room(op, o->schedule, 1) ||
+        !wf_need_roster_room(op, o->schedule, o->user, ""))
         return;
-    put(op, o,
-        wf_arena_printf(op->arena, "%s offered %s their hours in %s from %s until %s", op->display,
-                        o->user[0] != '\0' ? o->user : "everybody", o->schedule,
-                        utc(op, o->starts_at), utc(op, o->ends_at)));
+    wf_override_put(op, o,
+                    wf_arena_printf(op->arena, "%s offered %s their hours in %s from %s until %s",
+                                    op->display, o->user[0] != '\0' ? o->user : "everybody",
+                                    o->schedule, wf_override_time(op, o->starts_at),
+                                    wf_override_time(op, o->ends_at)));
     op->s->hooks->notify_cover(op, WF_COVER_REQUESTED, &o, 1);
     Wf__OfferShiftResponse *answer =
         WF_NEW(op->arena, Wf__OfferShiftResponse, wf__offer_shift_response__init);
@@ -494,7 +498,11 @@ static Wf__Override *in_return(struct wf_op *op, const Wf__Override *o)
 
 void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
 {
-    Wf__Override *o = find(op, r->id);
+    if (wf_is_time_off_id(op, r->id) || r->starts_at || r->ends_at || *r->schedule) {
+        wf_cover_accept_parts(op, r);
+        return;
+    }
+    Wf__Override *o = wf_need_override(op, r->id);
 
     if (!o)
         return;
@@ -508,23 +516,23 @@ void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
     o->offered = false;
     Wf__Override *back = in_return(op, o);
     check_people(op, o);
-    need_hours(op, o->schedule, &o->starts_at, o->ends_at);
+    wf_need_hours(op, o->schedule, &o->starts_at, o->ends_at);
     if (back)
-        need_hours(op, o->schedule, &back->starts_at, back->ends_at);
+        wf_need_hours(op, o->schedule, &back->starts_at, back->ends_at);
     // A request that is partly covered can be accepted. It takes only the hours that are left.
     if (!wf_fits(op) || !need_own_hours(op, o) ||
         (!wf_has_schema(op, WF_SCHEMA_4) && !need_free_hours(op, o)) ||
-        !need_roster_room(op, o->schedule, o->user, back ? back->user : "") ||
+        !wf_need_roster_room(op, o->schedule, o->user, back ? back->user : "") ||
         (back && (!need_own_hours(op, back) || !need_free_hours(op, back) ||
-                  !need_override_room(op, o->schedule, 1))))
+                  !wf_need_override_room(op, o->schedule, 1))))
         return;
-    put(op, o, say(op, o));
+    wf_override_put(op, o, wf_override_sentence(op, o));
     if (back)
-        put(op, back, say(op, back));
+        wf_override_put(op, back, wf_override_sentence(op, back));
     wf_shifts_refresh(op, o->schedule);
-    close_covered_requests(op, o);
+    wf_close_covered_requests(op, o);
     if (back)
-        close_covered_requests(op, back);
+        wf_close_covered_requests(op, back);
     op->s->hooks->notify_cover(op, WF_COVER_ACCEPTED, &o, 1);
     Wf__AcceptShiftResponse *answer =
         WF_NEW(op->arena, Wf__AcceptShiftResponse, wf__accept_shift_response__init);
@@ -533,151 +541,44 @@ void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
     op->response = &answer->base;
 }
 
-void wf_shift_decline(struct wf_op *op, const Wf__DeclineShiftRequest *r)
+static void decline(struct wf_op *op, Wf__Override *o)
 {
-    Wf__Override *o = find(op, r->id);
-
-    if (!o)
-        return;
-    if (!o->offered || wf_is(op, o->instead_of) || (*o->user && !wf_is(op, o->user))) {
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER,
-                  "%s is not a pending request to you, so you cannot decline it", o->id);
-        return;
-    }
-    Wf__DeclineShiftResponse *response =
-        WF_NEW(op->arena, Wf__DeclineShiftResponse, wf__decline_shift_response__init);
-    response->override = o;
-    op->response = &response->base;
-    if (wf_cover_declined_by(o, op->actor->name))
-        return;
     const char *sentence = wf_arena_printf(op->arena, "%s declined %s, the request of %s in %s",
                                            op->display, o->id, o->instead_of, o->schedule);
+
     if (*o->user) {
-        drop(op, o, sentence);
-    } else {
-        if (o->n_declined_by == WF_LIST_MAX) {
-            o->declined_by++;
-            o->n_declined_by--;
-        }
-        o->declined_by = wf_arena_grow(op->arena, o->declined_by, o->n_declined_by++,
-                                       wf_arena_text(op->arena, op->actor->name));
-        put(op, o, sentence);
+        wf_override_drop(op, o, sentence);
+        return;
     }
-    op->s->hooks->notify_cover(op, WF_COVER_DECLINED, &o, 1);
+    if (o->n_declined_by == WF_LIST_MAX) {
+        o->declined_by++;
+        o->n_declined_by--;
+    }
+    o->declined_by = wf_arena_grow(op->arena, o->declined_by, o->n_declined_by++,
+                                   wf_arena_text(op->arena, op->actor->name));
+    wf_override_put(op, o, sentence);
 }
 
-// --- time off -----------------------------------------------------------------------------------
-
-enum { SEPARATE_REQUESTS = 8 }; // more shifts of one schedule share one request
-
-// The periods of one schedule for which the caller needs cover.
-struct uncovered {
-    const char *schedule;
-    size_t n;
-    wf_unix_ms from[SEPARATE_REQUESTS], until[SEPARATE_REQUESTS];
-};
-
-static bool is_requested(struct wf_op *op, Wf__Override *const *list, size_t n, wf_unix_ms from,
-                         wf_unix_ms until)
+void wf_shift_decline(struct wf_op *op, const Wf__DeclineShiftRequest *r)
 {
-    for (size_t i = 0; i < n; i++)
-        if (list[i]->offered && wf_is(op, list[i]->instead_of) &&
-            wf_timestamp_ms(list[i]->starts_at) <= from &&
-            until <= wf_timestamp_ms(list[i]->ends_at))
-            return true;
-    return false;
-}
+    Wf__Override *o = NULL, **list = &o;
+    size_t n = 1, declined = 0;
 
-static struct uncovered find_uncovered(struct wf_op *op, const char *schedule, wf_unix_ms from,
-                                       wf_unix_ms until)
-{
-    struct wf_arena_mark mark = wf_arena_here(op->arena);
-    const struct wf_shifts_asked q = {from, until, WF_SHIFTS_SHOWN_MAX, WF_SHIFTS_WITH,
-                                      op->actor->name};
-    struct uncovered u = {.schedule = schedule};
-    Wf__Override **overrides;
-    Wf__Shift **shifts;
-    bool truncated, shared = false;
-    size_t n = wf_user_shifts(&op->s->db, op->arena, schedule, &q, &shifts, &truncated);
-    size_t n_overrides =
-        wf_overrides_between(&op->s->db, op->arena, schedule, from, until, &overrides);
-
-    for (size_t i = 0; i < n; i++) {
-        wf_unix_ms starts = MAX(from, wf_timestamp_ms(shifts[i]->starts_at));
-        wf_unix_ms ends =
-            truncated && i + 1 == n ? until : MIN(until, wf_timestamp_ms(shifts[i]->ends_at));
-        if (is_requested(op, overrides, n_overrides, starts, ends))
-            continue;
-        shared = shared || u.n == SEPARATE_REQUESTS;
-        if (shared)
-            u.n = 1;
-        else
-            u.from[u.n++] = starts;
-        u.until[u.n - 1] = ends;
-    }
-    op->shifts += n;
-    wf_arena_back(op->arena, mark);
-    return u;
-}
-
-static void request_cover(struct wf_op *op, const Wf__RequestTimeOffRequest *r,
-                          const struct uncovered *u, Wf__Override **out)
-{
-    for (size_t i = 0; i < u->n; i++) {
-        Wf__Override *o = out[i] = WF_NEW(op->arena, Wf__Override, wf__override__init);
-        o->schedule = u->schedule;
-        o->starts_at = wf_arena_time(op->arena, u->from[i]);
-        o->ends_at = wf_arena_time(op->arena, u->until[i]);
-        o->user = r->to;
-        o->instead_of = op->actor->name;
-        o->reason = r->reason;
-        o->offered = true;
-        put(op, o,
-            wf_arena_printf(op->arena, "%s requested cover in %s from %s until %s", op->display,
-                            o->schedule, utc(op, o->starts_at), utc(op, o->ends_at)));
-    }
-    op->s->hooks->notify_cover(op, WF_COVER_REQUESTED, out, u->n);
-}
-
-void wf_time_off_request(struct wf_op *op, const Wf__RequestTimeOffRequest *r)
-{
-    struct uncovered found[WF_TIME_OFF_SCHEDULES_MAX];
-    Google__Protobuf__Timestamp *starts = r->starts_at;
-    const char **schedules;
-    size_t n = 0, n_schedules = wf_shifts_schedules_of(op, op->actor->name, &schedules);
-
-    wf_need_line(op, "reason", r->reason, 0, WF_TITLE_MAX);
-    if (*r->to && wf_need_recipient(op, "to", r->to, WF__INCIDENT_ROLE__UNSPECIFIED) &&
-        wf_is(op, r->to))
-        wf_refuse_field(op, WF_WHY_TWICE, "to", 0,
-                        "you cannot cover for yourself: choose someone else");
-    if (wf_timestamp_ms(r->ends_at) <= MAX(op->time, wf_timestamp_ms(starts)))
-        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "ends_at", 0,
-                        "the absence must end in the future, and after it starts");
-    for (size_t i = 0;
-         i < n_schedules && wf_fits(op) && need_hours(op, schedules[i], &starts, r->ends_at); i++) {
-        struct uncovered u =
-            find_uncovered(op, schedules[i], wf_timestamp_ms(starts), wf_timestamp_ms(r->ends_at));
-        if (u.n > 0 && n == WF_TIME_OFF_SCHEDULES_MAX)
-            wf_refuse_field(op, WF_WHY_TOO_MANY, "ends_at", WF_TIME_OFF_SCHEDULES_MAX,
-                            "you have shifts in more than %d schedules in this period: request "
-                            "cover per schedule",
-                            WF_TIME_OFF_SCHEDULES_MAX);
-        else if (u.n > 0 && need_override_room(op, u.schedule, u.n) &&
-                 need_roster_room(op, u.schedule, r->to, ""))
-            found[n++] = u;
-    }
+    if (wf_is_time_off_id(op, r->id))
+        n = wf_need_time_off_requests(op, r->id, r->schedule, &list);
+    else if (!(o = wf_need_override(op, r->id)))
+        return;
+    else if (!o->offered || wf_is(op, o->instead_of) || (*o->user && !wf_is(op, o->user)))
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER,
+                  "%s is not a pending request to you, so you cannot decline it", o->id);
     if (!wf_fits(op))
         return;
-    Wf__RequestTimeOffResponse *response =
-        WF_NEW(op->arena, Wf__RequestTimeOffResponse, wf__request_time_off_response__init);
-    response->requests =
-        wf_arena_calloc(op->arena, n * SEPARATE_REQUESTS + 1, sizeof *response->requests);
-    for (size_t i = 0; i < n; i++) {
-        request_cover(op, r, &found[i], response->requests + response->n_requests);
-        response->n_requests += found[i].n;
-    }
-    op->response = &response->base;
+    WF_ANSWER(op, Wf__DeclineShiftResponse, wf__decline_shift_response__init)->override = list[0];
+    for (size_t i = 0; i < n; i++)
+        if (!wf_cover_declined_by(list[i], op->actor->name))
+            decline(op, list[declined++] = list[i]);
+    if (declined > 0)
+        op->s->hooks->notify_cover(op, WF_COVER_DECLINED, list, declined);
 }
 
 // --- the pager ----------------------------------------------------------------------------------
@@ -736,7 +637,7 @@ static Wf__Override *take_from(struct wf_op *op, const char *schedule, const cha
     o->user = op->actor->name;
     o->instead_of = user;
     o->taken = true;
-    put(op, o, say(op, o));
+    wf_override_put(op, o, wf_override_sentence(op, o));
     return o;
 }
 
@@ -754,7 +655,7 @@ void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r)
         return;
     if (!until && wf_shifts_find(db, op->arena, schedule, &q, &list) > 0)
         until = list[0]->ends_at;
-    if (!need_hours(op, schedule, &now, until))
+    if (!wf_need_hours(op, schedule, &now, until))
         return;
     q.until = wf_timestamp_ms(until);
     q.max = WF_HANDOVERS_MAX;
@@ -765,15 +666,15 @@ void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r)
                   op->display, schedule);
         return;
     }
-    if (!need_override_room(op, schedule, 1) ||
-        !need_roster_room(op, schedule, op->actor->name, ""))
+    if (!wf_need_override_room(op, schedule, 1) ||
+        !wf_need_roster_room(op, schedule, op->actor->name, ""))
         return;
     Wf__TakePagerResponse *answer =
         WF_NEW(op->arena, Wf__TakePagerResponse, wf__take_pager_response__init);
     Wf__Override *o = take_from(op, schedule, k == 1 ? from[0] : "", until);
     answer->overrides = wf_arena_grow(op->arena, NULL, answer->n_overrides++, o);
     wf_shifts_refresh(op, schedule);
-    close_covered_requests(op, o);
+    wf_close_covered_requests(op, o);
     for (size_t i = 0; i < k; i++) {
         Wf__Override replaced = *o, *one = &replaced;
         replaced.instead_of = from[i];

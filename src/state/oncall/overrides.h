@@ -22,7 +22,6 @@ void wf_shift_offer(struct wf_op *op, const Wf__OfferShiftRequest *r);
 void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r);
 void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r);
 void wf_shift_decline(struct wf_op *op, const Wf__DeclineShiftRequest *r);
-void wf_time_off_request(struct wf_op *op, const Wf__RequestTimeOffRequest *r);
 
 // What the affected people are notified of.
 enum wf_cover_event {

@@ -3,7 +3,6 @@
 
 #include <string.h>
 #include <sys/param.h>
-#include <sys/queue.h>
 
 #include "proto/fields.h"
 #include "proto/names.h"
@@ -12,7 +11,8 @@
 #include "state/core/hooks.h"
 #include "state/core/methods.h"
 #include "state/core/rows.h"
-#include "state/oncall/shifts.h"
+#include "state/oncall/cover_parts.h"
+#include "state/oncall/time_off.h"
 
 enum {
     CHANGES_SHOWN = 10,
@@ -23,15 +23,9 @@ enum {
     WORK_MAX = 4 * WF_HANDOVERS_MAX,
 };
 
-struct watched {
-    const char *schedule;
-    const struct wf_coverage *before; // NULL: over the work limit
-    STAILQ_ENTRY(watched) link;
-};
-
 struct wf_impacts {
     struct wf_arena arena; // a change set rewinds the command's arena after each part
-    STAILQ_HEAD(, watched) watched;
+    struct wf_shift_changes changes;
     size_t work;
 };
 
@@ -43,7 +37,9 @@ static void start(struct wf_op *op)
         return;
     op->impacts = wf_arena_calloc(op->arena, 1, sizeof *op->impacts);
     wf_arena_init_sure(&op->impacts->arena);
-    STAILQ_INIT(&op->impacts->watched);
+    STAILQ_INIT(&op->impacts->changes.schedules);
+    STAILQ_INIT(&op->impacts->changes.policies);
+    op->impacts->changes.period.from = INT64_MAX;
 }
 
 static const struct wf_coverage *evaluate(struct wf_op *op, const char *schedule)
@@ -57,18 +53,18 @@ static const struct wf_coverage *evaluate(struct wf_op *op, const char *schedule
 
 static void watch(struct wf_op *op, const char *schedule)
 {
-    struct watched *w;
+    struct wf_watched *w;
 
     start(op);
     if (!schedule)
         return;
-    STAILQ_FOREACH(w, &op->impacts->watched, link)
-    if (strcmp(w->schedule, schedule) == 0)
+    STAILQ_FOREACH(w, &op->impacts->changes.schedules, link)
+    if (strcmp(w->name, schedule) == 0)
         return;
-    w = wf_arena_alloc(&op->impacts->arena, sizeof *w);
-    w->schedule = wf_arena_text(&op->impacts->arena, schedule);
+    w = wf_arena_calloc(&op->impacts->arena, 1, sizeof *w);
+    w->name = wf_arena_text(&op->impacts->arena, schedule);
     w->before = evaluate(op, schedule);
-    STAILQ_INSERT_TAIL(&op->impacts->watched, w, link);
+    STAILQ_INSERT_TAIL(&op->impacts->changes.schedules, w, link);
 }
 
 // eligible: the user can be on call after the request.
@@ -83,6 +79,44 @@ static void watch_user(struct wf_op *op, const char *user, bool eligible)
         watch(op, schedules[i]);
 }
 
+static void watch_policy(struct wf_op *op, const char *policy)
+{
+    struct wf_watched *w = wf_arena_calloc(&op->impacts->arena, 1, sizeof *w);
+
+    w->name = wf_arena_text(&op->impacts->arena, policy);
+    STAILQ_INSERT_TAIL(&op->impacts->changes.policies, w, link);
+}
+
+// Only a change set has a report for policies. Their own responses have the field "conflicts".
+static void watch_steps(struct wf_op *op, const Wf__Policy *p,
+                        const Google__Protobuf__FieldMask *mask)
+{
+    bool changed = !mask;
+
+    for (size_t i = 0; mask && i < mask->n_paths; i++)
+        changed = changed || strcmp(mask->paths[i], "steps") == 0;
+    if (op->impacts && p && changed)
+        watch_policy(op, p->name);
+}
+
+// Watches the policies in which a successor replaces the user: by name, or in one of the user's teams.
+static void watch_succession(struct wf_op *op, const Wf__RevokeRoleRequest *r)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!*r->successor || !wf_has_schema(op, WF_SCHEMA_4))
+        return;
+    sqlite3_stmt *q = wf_db_query(
+        db,
+        "SELECT thing FROM named WHERE user = ?1 AND kind = ?2 UNION SELECT p.thing FROM named t"
+        " CROSS JOIN named p ON p.user = 'team/' || t.thing AND p.kind = ?2"
+        " WHERE t.user = ?1 AND t.kind = ?3 ORDER BY 1",
+        "sii", r->name, (int64_t)WF__CONFIG_CHANGED__THING_POLICY,
+        (int64_t)WF__CONFIG_CHANGED__THING_TEAM);
+    while (wf_db_next(db, q))
+        watch_policy(op, wf_db_text(q, 0));
+}
+
 static const char *schedule_of_override(struct wf_op *op, const char *id)
 {
     struct wf_db *db = &op->s->db;
@@ -90,6 +124,19 @@ static const char *schedule_of_override(struct wf_op *op, const char *id)
     return wf_rows_text(db, op->arena,
                         wf_db_query(db, "SELECT schedule FROM overrides WHERE id = ?", "i",
                                     (int64_t)wf_id_number("ovr-", id)));
+}
+
+static void watch_accepted(struct wf_op *op, const Wf__AcceptShiftRequest *r)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Override **requests = NULL;
+
+    watch(op, schedule_of_override(op, r->id));
+    if (!wf_is_time_off_id(op, r->id))
+        return;
+    const Wf__TimeOff *t = wf_time_off_find(db, op->arena, r->id);
+    for (size_t i = 0, n = t ? wf_time_off_requests(op, t, &requests) : 0; i < n; i++)
+        watch(op, requests[i]->schedule);
 }
 
 // TakePager needs no schedule name if there is only one schedule.
@@ -129,7 +176,7 @@ void wf_shift_report_prepare(struct wf_op *op)
         watch(op, schedule_of_override(op, c->delete_override->id));
         break;
     case WF__COMMAND__REQUEST_ACCEPT_SHIFT:
-        watch(op, schedule_of_override(op, c->accept_shift->id));
+        watch_accepted(op, c->accept_shift);
         break;
     case WF__COMMAND__REQUEST_TAKE_PAGER:
         watch(op, *c->take_pager->schedule ? c->take_pager->schedule : first_schedule(op));
@@ -141,6 +188,13 @@ void wf_shift_report_prepare(struct wf_op *op)
         break;
     case WF__COMMAND__REQUEST_REVOKE_ROLE:
         watch_user(op, c->revoke_role->name, false);
+        watch_succession(op, c->revoke_role);
+        break;
+    case WF__COMMAND__REQUEST_CREATE_POLICY:
+        watch_steps(op, c->create_policy->policy, NULL);
+        break;
+    case WF__COMMAND__REQUEST_UPDATE_POLICY:
+        watch_steps(op, c->update_policy->policy, c->update_policy->update_mask);
         break;
     default:
         break;
@@ -234,8 +288,10 @@ static bool count_period(struct wf_arena *a, Wf__ScheduleImpact *m, struct side 
     return differs;
 }
 
+// Widens *differing to the periods in which other people are on call.
 static void compare_shifts(struct wf_arena *a, Wf__ScheduleImpact *m,
-                           const struct wf_coverage *before, const struct wf_coverage *after)
+                           const struct wf_coverage *before, const struct wf_coverage *after,
+                           struct wf_period *differing)
 {
     struct side sides[2] = {{.c = before}, {.c = after}};
     wf_unix_ms end = wf_timestamp_ms(m->compared->ends_at);
@@ -245,8 +301,10 @@ static void compare_shifts(struct wf_arena *a, Wf__ScheduleImpact *m,
         until = end;
         seek(&sides[0], at, &until);
         seek(&sides[1], at, &until);
-        if (!count_period(a, m, sides, at, until) || !before->exists ||
-            m->change_count++ >= CHANGES_SHOWN)
+        if (!count_period(a, m, sides, at, until))
+            continue;
+        *differing = (struct wf_period){MIN(differing->from, at), MAX(differing->until, until)};
+        if (!before->exists || m->change_count++ >= CHANGES_SHOWN)
             continue;
         Wf__ShiftChange *c = WF_NEW(a, Wf__ShiftChange, wf__shift_change__init);
         c->starts_at = wf_arena_time(a, at);
@@ -280,7 +338,7 @@ static void compare_overrides(struct wf_arena *a, Wf__ScheduleImpact *m,
 }
 
 // Returns NULL if there is nothing to report.
-static Wf__ScheduleImpact *compare(struct wf_op *op, const struct watched *w,
+static Wf__ScheduleImpact *compare(struct wf_op *op, struct wf_watched *w,
                                    const struct wf_coverage *after)
 {
     struct wf_arena *a = &op->impacts->arena;
@@ -288,11 +346,13 @@ static Wf__ScheduleImpact *compare(struct wf_op *op, const struct watched *w,
 
     if (!w->before->exists && !after->exists)
         return NULL;
-    m->schedule = w->schedule;
+    m->schedule = w->name;
     m->compared = WF_NEW(a, Wf__TimeSpan, wf__time_span__init);
     m->compared->starts_at = wf_arena_time(a, op->time);
     m->compared->ends_at = wf_arena_time(a, MIN(w->before->ends, after->ends));
-    compare_shifts(a, m, w->before, after);
+    compare_shifts(a, m, w->before, after, &op->impacts->changes.period);
+    w->after = after;
+    w->differs = m->n_users > 0;
     compare_overrides(a, m, w->before, after);
     m->n_never_on_call = list_users(a, after, after->never_on_call, &m->never_on_call);
     return m->n_users + m->n_overrides + m->n_never_on_call > 0 ? m : NULL;
@@ -302,23 +362,25 @@ static Wf__ShiftReport *build_report(struct wf_op *op)
 {
     struct wf_arena *a = &op->impacts->arena;
     Wf__ShiftReport *r = WF_NEW(a, Wf__ShiftReport, wf__shift_report__init);
-    const struct watched *w;
+    struct wf_watched *w;
     size_t bytes = 0;
 
     op->impacts->work = 0;
     r->omitted_schedules = wf_arena_calloc(a, OMITTED_SHOWN, sizeof *r->omitted_schedules);
-    STAILQ_FOREACH(w, &op->impacts->watched, link)
+    STAILQ_FOREACH(w, &op->impacts->changes.schedules, link)
     {
         const struct wf_coverage *after =
-            w->before && bytes < BYTES_MAX ? evaluate(op, w->schedule) : NULL;
+            w->before && bytes < BYTES_MAX ? evaluate(op, w->name) : NULL;
         Wf__ScheduleImpact *m = after ? compare(op, w, after) : NULL;
         if (!after && r->omitted_count++ < OMITTED_SHOWN)
-            r->omitted_schedules[r->n_omitted_schedules++] = w->schedule;
+            r->omitted_schedules[r->n_omitted_schedules++] = w->name;
         if (!m)
             continue;
         bytes += wf__schedule_impact__get_packed_size(m);
         r->schedules = wf_arena_grow(a, r->schedules, r->n_schedules++, m);
     }
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        op->s->hooks->conflicts_report(op, &op->impacts->changes, r);
     return wf_arena_clone(op->arena, &r->base);
 }
 

@@ -4,7 +4,23 @@
 #ifndef WF_STATE_SHIFT_REPORT_H
 #define WF_STATE_SHIFT_REPORT_H
 
-#include "state/core/machine.h"
+#include <sys/queue.h>
+
+#include "state/oncall/coverage.h"
+
+// A schedule or escalation policy that a command may change.
+struct wf_watched {
+    const char *name;
+    const struct wf_coverage *before, *after; // of a schedule; NULL: over the work limit
+    bool differs;                             // other people are on call at some time
+    STAILQ_ENTRY(wf_watched) link;
+};
+
+// What a command has changed, for the search for conflicts.
+struct wf_shift_changes {
+    STAILQ_HEAD(, wf_watched) schedules, policies;
+    struct wf_period period; // contains all differences of the schedules
+};
 
 // Call before the rule of a command, and before the rule of each part of a change set. Records the
 // current shifts of the schedules that op->cmd can affect.

@@ -17,6 +17,7 @@
 #include "state/oncall/calendars.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
+#include "state/oncall/time_off_cover.h"
 
 enum { ROW = 128, SAID = 3 }; // shifts in a row; schedules that a sentence names
 
@@ -381,6 +382,7 @@ static void refresh(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
     wf_timeline_free(&t);
     op->s->hooks->notices_look(op, s);
     wf_calendars_revise(op, s->name);
+    wf_cover_watch(op, s->name);
 }
 
 void wf_shifts_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan)
@@ -485,6 +487,7 @@ void wf_shifts_drop(struct wf_op *op, const char *schedule)
     wf_db_run(db, "DELETE FROM plans WHERE schedule = ?", "s", schedule);
     wf_db_run(db, "DELETE FROM shifts WHERE schedule = ?", "s", schedule);
     wf_db_run(db, "DELETE FROM overrides WHERE schedule = ?", "s", schedule);
+    wf_cover_watch(op, schedule);
 }
 
 // --- evaluating without storing -----------------------------------------------------------------

@@ -11,6 +11,7 @@
 #include "state/core/reader.h"
 #include "state/core/things.h"
 #include "state/oncall/overrides.h"
+#include "state/oncall/time_off.h"
 
 enum { SHOWN = WF_SHIFTS_SHOWN_MAX };
 
@@ -71,15 +72,23 @@ struct scope {
     size_t n;
 };
 
+int wf_need_known_user(struct wf_state_reader *r, const char *user, struct wf_err *err)
+{
+    if (wf_user_read(r->db, &r->arena, user))
+        return WF_OK;
+    return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER, "user \"%s\" does not exist",
+                          wf_arena_cut(&r->arena, user, WF_USER_NAME_MAX));
+}
+
 // The named schedule, or else the user's schedules.
 static int find_scope(struct wf_state_reader *r, const char *user, const char *schedule,
                       wf_unix_ms at, struct scope *out, struct wf_err *err)
 {
     ProtobufCMessage *found;
+    int rc = wf_need_known_user(r, user, err);
 
-    if (!wf_user_read(r->db, &r->arena, user))
-        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER, "user \"%s\" does not exist",
-                              wf_arena_cut(&r->arena, user, WF_USER_NAME_MAX));
+    if (rc != WF_OK)
+        return rc;
     if (!*schedule) {
         out->n = wf_schedules_of_user(r->db, &r->arena, user, at, &out->schedules);
         return WF_OK;
@@ -222,8 +231,12 @@ int wf_query_cover_requests(struct wf_state_reader *r, const Wf__ListCoverReques
         n = MIN(n, cursor.page.size + 1);
     }
     response->requests = all;
-    for (size_t i = 0; i < n && wf_page_take(&cursor.page, &all[i]->base, 0); i++)
+    for (size_t i = 0; i < n; i++) {
+        all[i]->time_off = wf_time_off_of(r->db, a, all[i]);
+        if (!wf_page_take(&cursor.page, &all[i]->base, 0))
+            break;
         response->n_requests++;
+    }
     if (cursor.page.more) {
         const Wf__Override *last = all[response->n_requests - 1];
         response->next_page_token = token_of(a, wf_timestamp_ms(last->starts_at), last->id);

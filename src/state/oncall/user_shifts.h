@@ -12,6 +12,9 @@ size_t wf_user_shifts(struct wf_db *db, struct wf_arena *a, const char *schedule
 
 bool wf_cover_declined_by(const Wf__Override *request, const char *user);
 
+// For a read: NOT_FOUND if there is no such user.
+int wf_need_known_user(struct wf_state_reader *r, const char *user, struct wf_err *err);
+
 // The API handler has filled in the requests' default user and times.
 int wf_query_user_shifts(struct wf_state_reader *r, const Wf__ListUserShiftsRequest *q,
                          ProtobufCMessage **out, struct wf_err *err);

@@ -100,6 +100,7 @@ static const struct column columns[] = {
     {BY1("deleted_keys", "doc", "id", OF_NOTHING, "'key-' || number"), &wf__routing_key__descriptor,
      .since = WF_SCHEMA_4},
     {BY1("removed_users", "display_name", "name", OF_USER("name"), "'former user ' || name"), .since = WF_SCHEMA_4},
+    {BY1("time_off", "doc", "id", "0, 0, id, ''", "'off-' || id"), &wf__time_off__descriptor, .since = WF_SCHEMA_4},
     {BY1("oidc", "doc", "id", OF_NOTHING, "'single sign-on'"), .treatment = REPORT, .since = WF_SCHEMA_4},
 };
 _Static_assert(WF_MARK_PUBLISHED == 76, "the statement above has this number");
@@ -202,6 +203,7 @@ static const struct wf_text_columns other_columns[] = {
     {"subscribers", .columns = "key"},
     {"tasks", .columns = "owner added_by"},
     {"things", .columns = "name made_by"},
+    {"time_off", .columns = "user"},
     {"tokens", .columns = "secret_hash owner scopes created_by"},
     {"told", .columns = "owner"},
     {"users", .columns = "name time_zone"},

@@ -65,7 +65,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"NotificationCount", .names = "service"},
     {"OutboundResult", .prose = "detail", .names = "event recipient"},
     {"OutboundStatus", .unstored = "secret_headers"},
-    {"Override", .prose = "reason", .names = "id schedule user instead_of made_by declined_by"},
+    {"Override", .prose = "reason", .names = "id schedule user instead_of made_by declined_by", .unstored = "time_off"},
     // erasure.c clears login_email.
     {"Page", .prose = "text", .names = "key user login_email encrypted_url provider schedule"},
     {"PagedPerson", .prose = "why", .names = "user", .unstored = "why_description"},
@@ -148,6 +148,7 @@ const struct wf_message_texts wf_message_texts[] = {
      .prose = "display_name",
      .settings = "chat_channel",
      .names = "name manager members synced_members"},
+    {"TimeOff", .prose = "reason", .names = "id user"},
     {"TimelineLine",
      .prose = "text",
      .names = "actor",

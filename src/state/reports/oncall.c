@@ -14,6 +14,7 @@
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
 #include "state/oncall/shifts.h"
+#include "state/paging/rules/conflicts.h"
 #include "state/paging/rules/policy.h"
 #include "state/paging/rules/risks.h"
 
@@ -81,6 +82,8 @@ static void look_ahead(struct wf_state_reader *r, Wf__OnCall *o, const char *use
     o->n_own = wf_shifts_find(r->db, &r->arena, o->schedule, &q, &o->own);
     q.which = WF_SHIFTS_GAPS;
     o->n_gaps = wf_shifts_find(r->db, &r->arena, o->schedule, &q, &o->gaps);
+    o->n_paging_gaps = wf_paging_gaps(r->db, &r->arena, o->schedule,
+                                      (struct wf_period){q.from, q.until}, q.max, &o->paging_gaps);
     size_t n = wf_overrides_between(r->db, &r->arena, o->schedule, q.from, q.until, &o->offers);
     for (size_t i = 0; i < n; i++) {
         Wf__Override *v = o->offers[i];

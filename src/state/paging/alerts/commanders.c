@@ -21,8 +21,8 @@ enum { FIVE_MINUTES_MS = 5 * 60 * 1000 };
 
 // --- the rotation -------------------------------------------------------------------------------
 
-static size_t schedules(struct wf_db *db, struct wf_arena *a,
-                        const char *out[WF_COMMANDER_SCHEDULES_MAX])
+size_t wf_commander_schedules(struct wf_db *db, struct wf_arena *a,
+                              const char *out[WF_COMMANDER_SCHEDULES_MAX])
 {
     sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM marks WHERE kind = ? ORDER BY name", "i",
                                   (int64_t)WF_MARK_COMMANDERS);
@@ -43,7 +43,8 @@ void wf_commanders_check(struct wf_op *op, const Wf__Schedule *old, const Wf__Sc
     if (op->actor->role != WF__ROLE__ADMIN)
         wf_refuse_at(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW, "commanders", 0,
                      "only an admin can change the commander rotation");
-    else if (s->commanders && schedules(&op->s->db, op->arena, all) == WF_COMMANDER_SCHEDULES_MAX)
+    else if (s->commanders &&
+             wf_commander_schedules(&op->s->db, op->arena, all) == WF_COMMANDER_SCHEDULES_MAX)
         wf_refuse_field(
             op, WF_WHY_TOO_MANY, "commanders", WF_COMMANDER_SCHEDULES_MAX,
             "the commander rotation has reached the limit of %d schedules: remove one first",
@@ -64,7 +65,7 @@ void wf_commanders_at(struct wf_db *db, struct wf_arena *a, wf_unix_ms at, struc
     struct wf_chosen now = {0}; // a gap in one schedule is none if another has somebody
 
     step.schedules = all;
-    step.n_schedules = schedules(db, a, all);
+    step.n_schedules = wf_commander_schedules(db, a, all);
     wf_step_people(db, a, &step, at, &now);
     if (step.n_schedules == 0)
         c->lacks = "there is no commander rotation (watchfire schedule update NAME --commanders)";
@@ -75,7 +76,7 @@ void wf_commanders_all(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c
 {
     const char *all[WF_COMMANDER_SCHEDULES_MAX];
 
-    for (size_t i = 0, n = schedules(db, a, all); i < n; i++) {
+    for (size_t i = 0, n = wf_commander_schedules(db, a, all); i < n; i++) {
         const Wf__Schedule *s = (void *)wf_thing_find(db, a, &wf_kind_schedule, all[i]);
         for (size_t k = 0; s && k < s->n_layers; k++)
             for (size_t u = 0; u < s->layers[k]->n_users; u++)
@@ -242,7 +243,8 @@ void wf_five_minutes_begin(struct wf_op *op, const struct wf_alert *a)
 {
     const char *all[WF_COMMANDER_SCHEDULES_MAX];
 
-    if (a->m->urgency == WF__URGENCY__HIGH && schedules(&op->s->db, op->arena, all) > 0)
+    if (a->m->urgency == WF__URGENCY__HIGH &&
+        wf_commander_schedules(&op->s->db, op->arena, all) > 0)
         wf_due_set(op, WF_DUE_REMINDER, a->m->id, op->time + FIVE_MINUTES_MS);
 }
 

@@ -19,6 +19,10 @@
 void wf_commanders_check(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
 void wf_commanders_changed(struct wf_op *op, const void *before, const void *after);
 
+// Lists the rotation's schedules by name, in the arena.
+size_t wf_commander_schedules(struct wf_db *db, struct wf_arena *a,
+                              const char *out[WF_COMMANDER_SCHEDULES_MAX]);
+
 // Add who is on call in the rotation at that time, or everybody whom its layers name.
 void wf_commanders_at(struct wf_db *db, struct wf_arena *a, wf_unix_ms at, struct wf_chosen *c);
 void wf_commanders_all(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c);

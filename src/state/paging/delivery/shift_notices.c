@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/delivery/shift_notices.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "proto/time.h"
@@ -20,7 +21,14 @@ struct context {
     const Wf__Schedule *schedule;
     const char *title, *zone_name;
     struct wf_zone zone;
+    const char *linked;   // the schedule to which messages link; "" if they concern several
+    GHashTable *notified; // the people and chat channels that have the message; NULL: not tracked
 };
+
+static const char *title_of(const Wf__Schedule *s)
+{
+    return *s->display_name ? s->display_name : s->name;
+}
 
 // False if nothing is to be sent.
 static bool open_context(struct wf_op *op, const char *schedule, struct context *c)
@@ -31,7 +39,11 @@ static bool open_context(struct wf_op *op, const char *schedule, struct context 
         (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, schedule);
     if (!s)
         return false;
-    *c = (struct context){op, s, *s->display_name ? s->display_name : s->name, s->time_zone, {0}};
+    *c = (struct context){.op = op,
+                          .schedule = s,
+                          .title = title_of(s),
+                          .zone_name = s->time_zone,
+                          .linked = s->name};
     if (!wf_clock_find(&op->s->db, op->arena, s->time_zone, &c->zone)) {
         c->zone = (struct wf_zone){.n = 1};
         c->zone_name = "UTC";
@@ -48,26 +60,64 @@ static const char *local_time(const struct context *c, const Google__Protobuf__T
     return wf_arena_printf(c->op->arena, "%.10s %.5s", text, text + strlen("2027-01-04T"));
 }
 
-static void notify(const struct context *c, const char *user, const char *text)
+static bool is_first(const struct context *c, const char *recipient)
 {
-    if (*user && !wf_is(c->op, user))
-        wf_notices_tell_of_shifts(c->op, user, c->schedule->name, text);
+    return !c->notified || g_hash_table_add(c->notified, wf_arena_text(c->op->arena, recipient));
 }
 
-// Notifies the people in the schedule's layers, its manager and its chat channel.
-static void notify_everyone(const struct context *c, const char *text)
+static void notify(const struct context *c, const char *user, const char *text)
+{
+    if (*user && !wf_is(c->op, user) && is_first(c, user))
+        wf_notices_tell_of_shifts(c->op, user, c->linked, text);
+}
+
+// Notifies the people in a schedule's layers, its manager and its chat channel.
+static void notify_everyone(const struct context *c, const Wf__Schedule *s, const char *text)
 {
     struct wf_op *op = c->op;
     struct wf_chosen people = {0};
-    const char *owner = wf_owner_person(&op->s->db, op->arena, &c->schedule->base);
+    const char *owner = wf_owner_person(&op->s->db, op->arena, &s->base);
     Wf__Layer **layers;
 
     wf_choose(op->arena, &people, &owner, 1, "");
-    for (size_t i = 0, n = wf_schedule_layers(op->arena, c->schedule, &layers); i < n; i++)
+    for (size_t i = 0, n = wf_schedule_layers(op->arena, s, &layers); i < n; i++)
         wf_choose(op->arena, &people, layers[i]->users, layers[i]->n_users, "");
     for (size_t i = 0; i < people.n; i++)
         notify(c, people.user[i], text);
-    wf_chat_say(op, c->schedule->chat_channel, text);
+    if (is_first(c, wf_arena_printf(op->arena, "chat %s", s->chat_channel)))
+        wf_chat_say(op, s->chat_channel, text);
+}
+
+// Returns the schedule of list[i] if the one before it is in another schedule; otherwise NULL.
+static const Wf__Schedule *next_schedule(struct wf_op *op, Wf__Override *const *list, size_t i)
+{
+    if (i > 0 && strcmp(list[i]->schedule, list[i - 1]->schedule) == 0)
+        return NULL;
+    return (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, list[i]->schedule);
+}
+
+// "in Primary and Secondary, 2027-01-04 09:00 to 2027-01-18 09:00 (Europe/Prague)."
+static const char *describe_period(struct context *c, Wf__Override *const *list, size_t n)
+{
+    struct wf_op *op = c->op;
+    const Google__Protobuf__Timestamp *starts = list[0]->starts_at, *ends = list[0]->ends_at;
+    const char *second = "";
+    size_t others = 0;
+
+    for (size_t i = 1; i < n; i++) {
+        const Wf__Schedule *s = next_schedule(op, list, i);
+        if (wf_timestamp_ms(list[i]->starts_at) < wf_timestamp_ms(starts))
+            starts = list[i]->starts_at;
+        if (wf_timestamp_ms(list[i]->ends_at) > wf_timestamp_ms(ends))
+            ends = list[i]->ends_at;
+        if (!s)
+            continue;
+        c->linked = "";
+        second = ++others == 1 ? wf_arena_printf(op->arena, " and %s", title_of(s))
+                               : wf_arena_printf(op->arena, " and %zu other schedules", others);
+    }
+    return wf_arena_printf(op->arena, "in %s%s, %s to %s (%s).", c->title, second,
+                           local_time(c, starts), local_time(c, ends), c->zone_name);
 }
 
 static const char *describe_override(struct wf_op *op, const Wf__Override *o)
@@ -112,9 +162,14 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
     if (!o->offered && event != WF_COVER_ACCEPTED && c.schedule->notices &&
         wf_timestamp_ms(o->starts_at) <= op->time)
         return; // the handoff notification says it
-    const char *text = wf_arena_printf(
-        op->arena, "%s %s in %s, %s to %s (%s).", op->display, describe(op, event, o, n), c.title,
-        local_time(&c, o->starts_at), local_time(&c, list[n - 1]->ends_at), c.zone_name);
+    g_autoptr(GHashTable) notified = g_hash_table_new(g_str_hash, g_str_equal);
+    bool on_behalf = event == WF_COVER_REQUESTED && !wf_is(op, o->instead_of);
+    const char *text = wf_arena_printf(op->arena, "%s %s %s",
+                                       on_behalf ? wf_display_name(op, o->instead_of) : op->display,
+                                       describe(op, event, o, n), describe_period(&c, list, n));
+    c.notified = notified;
+    if (on_behalf) // the request is not sent to the person who needs the cover
+        is_first(&c, o->instead_of);
     if (o->in_return && (event == WF_COVER_REQUESTED || event == WF_COVER_ACCEPTED))
         text = wf_arena_printf(op->arena, "%s In return, %s take %s to %s.", text,
                                event == WF_COVER_ACCEPTED ? "you" : "they",
@@ -125,10 +180,30 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
     if (event == WF_COVER_REQUESTED)
         text = wf_arena_printf(op->arena, "%s Accept or decline under On-call in the console.%s%s",
                                text, *o->reason ? " Reason: " : "", o->reason);
-    if (event == WF_COVER_REQUESTED && !*o->user)
-        notify_everyone(&c, text);
-    notify(&c, o->user, text);
+    for (size_t i = 0; i < n; i++) {
+        const Wf__Schedule *s =
+            event == WF_COVER_REQUESTED && !*o->user ? next_schedule(op, list, i) : NULL;
+        if (s)
+            notify_everyone(&c, s, text);
+        notify(&c, list[i]->user, text);
+    }
     notify(&c, o->instead_of, text);
+}
+
+void wf_notify_time_off_conflict(struct wf_op *op, const Wf__Override *shifts, bool requested)
+{
+    struct context c;
+
+    if (open_context(op, shifts->schedule, &c))
+        notify(&c, shifts->instead_of,
+               wf_arena_printf(
+                   op->arena,
+                   "Watchfire found shifts during your time off in %s, %s to %s (%s). %s", c.title,
+                   local_time(&c, shifts->starts_at), local_time(&c, shifts->ends_at), c.zone_name,
+                   requested ? "It has requested cover. You stay on call until someone "
+                               "accepts."
+                             : "The schedule has too many overrides, so request cover "
+                               "yourself."));
 }
 
 void wf_notify_shift_changes(struct wf_op *op, const Wf__ShiftReport *report)

@@ -6,9 +6,12 @@
 
 #include "state/core/machine.h"
 
-// Sends one message per recipient about n >= 1 overrides or requests of one schedule, ordered by
-// start. event is an enum wf_cover_event (state/oncall/overrides.h).
+// Sends one message per recipient about n >= 1 overrides or requests of one user, ordered by
+// schedule. event is an enum wf_cover_event (state/oncall/overrides.h).
 void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, size_t n);
+
+// Tells shifts->instead_of that a change has given them shifts during their time off, between these times.
+void wf_notify_time_off_conflict(struct wf_op *op, const Wf__Override *shifts, bool requested);
 
 // Notifies each user who gains or loses on-call time.
 void wf_notify_shift_changes(struct wf_op *op, const Wf__ShiftReport *report);

@@ -14,6 +14,7 @@
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/rules/conflicts.h"
 #include "state/paging/rules/holds.h"
 #include "state/paging/rules/risks.h"
 #include "state/paging/rules/service.h"
@@ -255,6 +256,12 @@ int wf_query_policy_preview(struct wf_state_reader *r, const Wf__PreviewPolicyRe
         response->steps[i] = preview_step(r, steps[i], wf_timestamp_ms(q->at), &after);
         response->steps[i]->step = i + 1;
     }
+    Wf__Policy shown = WF__POLICY__INIT;
+    shown.name = saved ? q->name : "";
+    shown.steps = steps;
+    shown.n_steps = response->n_steps;
+    response->n_conflicts = wf_conflicts_of_policy(r->db, &r->arena, &shown, wf_timestamp_ms(q->at),
+                                                   &response->conflicts);
     response->services = wf_reader_rows(r, SERVICES_SHOWN);
     sqlite3_stmt *names = wf_db_query(
         r->db,

@@ -128,11 +128,10 @@ static void of_hours(struct survey *s, const char *schedule, wf_unix_ms from, wf
     of_shifts(s, shifts, n);
 }
 
-// True if only providers name the schedule. It times their tests, and has gaps on purpose.
-static bool only_tests(struct survey *s, const char *schedule)
+bool wf_schedule_only_tests(struct wf_db *db, const char *schedule)
 {
-    return wf_db_int(s->db, 0, "SELECT min(kind = ?) FROM named WHERE user = 'schedule/' || ?",
-                     "is", (int64_t)WF__CONFIG_CHANGED__THING_PROVIDER, schedule);
+    return wf_db_int(db, 0, "SELECT min(kind = ?) FROM named WHERE user = 'schedule/' || ?", "is",
+                     (int64_t)WF__CONFIG_CHANGED__THING_PROVIDER, schedule);
 }
 
 static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
@@ -143,7 +142,7 @@ static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
         wf_db_int(s->db, 0, "SELECT ends_at FROM plans WHERE schedule = ?", "s", name);
     Wf__Shift **gaps;
 
-    if (only_tests(s, name))
+    if (wf_schedule_only_tests(s->db, name))
         return;
     if (wf_shifts_find(s->db, s->a, name, &q, &gaps) > 0)
         add(s, WF__RISK_KIND__GAP, "", gaps[0]->starts_at, "nobody is on call");
@@ -336,7 +335,7 @@ static const char *schedule_paging(struct survey *s, const char *user, wf_unix_m
         struct wf_arena_mark mark = wf_arena_here(s->a);
         bool on_call = wf_shifts_find(s->db, s->a, schedules[i], &q, &shifts) > 0;
         wf_arena_back(s->a, mark);
-        if (on_call && !only_tests(s, schedules[i]))
+        if (on_call && !wf_schedule_only_tests(s->db, schedules[i]))
             return wf_arena_printf(s->a, "schedule %s", schedules[i]);
     }
     return NULL;

@@ -26,6 +26,9 @@ void wf_risks_alarm(struct wf_op *op, const char *schedule, const char *sentence
 int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, ProtobufCMessage **out,
                    struct wf_err *err);
 
+// True if only providers name the schedule. It times their tests, and has gaps on purpose.
+bool wf_schedule_only_tests(struct wf_db *db, const char *schedule);
+
 // True if the user has no contact method for urgent pages, or no provider sends to any of them.
 bool wf_user_unreachable(struct wf_db *db, struct wf_arena *a, const char *user);
 

@@ -111,6 +111,7 @@ static const struct {
     {"marks",
      "CASE WHEN kind IN (31, 32, 33) THEN n IN (" OPEN ") WHEN kind = 21 THEN fits(?1, name)"
      " ELSE kind NOT IN (78, 80) END"},
+    {"time_off", "ends_at > (SELECT time FROM meta)"},
     {"told", "alert IN (" OPEN ")"},
     {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
     {"early_answers", "id IN (" NEWEST("early_answers") ")"},
