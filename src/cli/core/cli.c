@@ -22,6 +22,7 @@
 #include "cli/core/orphans.h"
 #include "cli/core/request.h"
 #include "cli/core/risks.h"
+#include "cli/core/shift_report.h"
 #include "cli/core/team_flags.h"
 #include "cli/core/text.h"
 #include "cli/core/wrap.h"
@@ -431,6 +432,7 @@ int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_sho
     code = show(cli, response);
     wf_cli_tell_of_orphans(cli, response);
     wf_cli_warn_of_risks(cli, response);
+    wf_cli_warn_of_conflicts(cli, response);
     wf_cli_warn_of_silenced(cli, response);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;

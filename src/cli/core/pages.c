@@ -54,7 +54,10 @@ static int call_pages(struct wf_cli *cli, const char *method, ProtobufCMessage *
     int code;
     do {
         code = wf_cli_call_unless(cli, method, request, &page, WF_WHY_NONE);
-        if (code == WF_CLI_EXIT_OK && *response && !append(*response, page, list)) {
+        if (code == WF_CLI_EXIT_OK && *response &&
+            (!append(*response, page, list) ||
+             (page->descriptor == &wf__list_conflicts_response__descriptor &&
+              !append(*response, page, "incomplete_schedules")))) {
             struct wf_err err;
             wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
             code = wf_cli_report_local(cli, &err);

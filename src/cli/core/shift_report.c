@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/core/shift_report.h"
 
+#include <string.h>
+
 #include "base/limits.h"
 #include "cli/core/cli.h"
 #include "cli/core/text.h"
@@ -112,6 +114,79 @@ static void print_schedule(struct output *o, const Wf__ScheduleImpact *s)
     end_line(o, "Warning: ");
 }
 
+static bool is_unreachable(const Wf__Conflict *c)
+{
+    return c->kind == WF__CONFLICT_KIND__UNREACHABLE;
+}
+
+// One line for all who cannot be paged, since a new team has many.
+static void print_unreachable(struct output *o, Wf__Conflict *const *list, size_t n)
+{
+    size_t people = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        size_t first = 0;
+        while (first < i &&
+               !(is_unreachable(list[first]) && strcmp(list[first]->user, list[i]->user) == 0))
+            first++;
+        if (is_unreachable(list[i]) && first == i)
+            wf_buf_printf(o->line, "%s%s", people++ > 0 ? ", " : "", list[i]->user);
+    }
+    if (people == 0)
+        return;
+    wf_buf_puts(o->line, " would be on call, but cannot be paged");
+    end_line(o, "Warning: ");
+}
+
+// in_risks: the response's risks name those who cannot be paged.
+static void print_conflicts(struct output *o, Wf__Conflict *const *list, size_t n, bool in_risks)
+{
+    size_t found = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        const Wf__Conflict *c = list[i];
+        if (is_unreachable(c) || found++ >= CHANGES_SHOWN)
+            continue;
+        if (*c->request)
+            wf_buf_printf(o->line, "if %s is accepted, ", c->request);
+        wf_buf_puts(o->line, c->description);
+        put_time(o, ", from ", c->starts_at);
+        put_time(o, " to ", c->ends_at);
+        end_line(o, "Warning: ");
+    }
+    if (found > CHANGES_SHOWN) {
+        wf_buf_printf(o->line, "there are %s%zu more conflicts",
+                      n == WF_CONFLICTS_SHOWN ? "at least " : "", found - CHANGES_SHOWN);
+        end_line(o, "Warning: ");
+    }
+    if (!in_risks)
+        print_unreachable(o, list, n);
+}
+
+static bool has_risks(const ProtobufCMessage *response)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "risks");
+
+    return f && wf_field_is_set(f, response);
+}
+
+void wf_cli_warn_of_conflicts(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "conflicts");
+    WF_SCOPED_BUF(line, WF_COMMAND_MAX);
+    struct output o = {cli->err, cli->width_err, &line};
+
+    if (!f || f->descriptor != &wf__conflict__descriptor || cli->quiet ||
+        cli->printer.format != WF_PRINT_HUMAN)
+        return;
+    fflush(cli->out);
+    print_conflicts(&o, *(Wf__Conflict *const *const *)((const char *)response + f->offset),
+                    *(const size_t *)((const char *)response + f->quantifier_offset),
+                    has_risks(response));
+}
+
 bool wf_cli_is_dry_run(const struct wf_cli *cli)
 {
     return wf_cli_args_get(&cli->args, "dry-run") != NULL;
@@ -131,6 +206,11 @@ void wf_cli_print_shift_report(struct wf_cli *cli, const ProtobufCMessage *respo
     for (size_t i = 0; i < r->n_schedules; i++)
         if (r->schedules[i]->compared)
             print_schedule(&o, r->schedules[i]);
+    print_conflicts(&o, r->conflicts, r->n_conflicts, has_risks(response));
+    if (r->conflicts_incomplete && r->omitted_count == 0) {
+        wf_buf_puts(&line, "the change is too large to check for all conflicts");
+        end_line(&o, "Warning: ");
+    }
     if (r->omitted_count > 0) {
         wf_buf_printf(
             &line, "the report is too large to include %u more schedules whose shifts may change",

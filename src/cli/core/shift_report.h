@@ -12,6 +12,9 @@ bool wf_cli_is_dry_run(const struct wf_cli *cli);
 // Prints nothing with --quiet, --json or --yaml.
 void wf_cli_print_shift_report(struct wf_cli *cli, const ProtobufCMessage *response);
 
+// Warns a person, on err, of the field "conflicts" of a response. It need not have any.
+void wf_cli_warn_of_conflicts(struct wf_cli *cli, const ProtobufCMessage *response);
+
 // wf_cli_show() followed by the report. A dry run says that nothing was changed instead.
 int wf_cli_show_with_shift_report(struct wf_cli *cli, const ProtobufCMessage *response);
 

@@ -45,6 +45,8 @@ const struct wf_cli_group wf_cli_groups[] = {
                    "shifts --for ada\n"
                    "requests\n"
                    "accept ovr-17\n"
+                   "accept off-16 --until 2027-08-09\n"
+                   "conflicts\n"
                    "decline ovr-17\n"
                    "take ops --until 18:00", "on-call"},
         {"schedule", "create ops --timezone Europe/Prague --user ada,bo --every week --start 2027-01-04T09:00\n"

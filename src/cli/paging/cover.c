@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// `oncall swap` and `oncall away`.
+// The `oncall` commands for cover, swaps, time off and conflicts.
 #include "cli/core/cli.h"
 #include "cli/core/shift_report.h"
+#include "cli/core/wrap.h"
 #include "cli/paging/runs.h"
 #include "proto/time.h"
 #include "watchfire/v1/schedule.pb-c.h"
@@ -51,6 +52,44 @@ static int find_shift(struct wf_cli *cli, const char *schedule, const char *user
     return WF_CLI_EXIT_OK;
 }
 
+static bool for_humans(const struct wf_cli *cli)
+{
+    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
+}
+
+static int show_request(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    if (!for_humans(cli) || !wf_cli_is_dry_run(cli))
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli,
+                "Dry run: nothing was requested for {override.starts_at} to {override.ends_at}.",
+                response);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_request_cover(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_request);
+}
+
+static int show_accepted(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__AcceptShiftResponse *r = (const void *)response;
+
+    if (r->n_overrides < 2 || !for_humans(cli) || wf_cli_is_dry_run(cli))
+        return wf_cli_show_with_shift_report(cli, response);
+    for (size_t i = 0; i < r->n_overrides; i++)
+        wf_cli_line(cli, "{user} is on call in {schedule} from {starts_at} until {ends_at}",
+                    &r->overrides[i]->base);
+    wf_cli_print_shift_report(cli, response);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_accept_cover(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_accepted);
+}
+
 int wf_cli_run_swap(struct wf_cli *cli)
 {
     ProtobufCMessage *request, *my_shifts = NULL, *their_shifts = NULL, *response = NULL;
@@ -71,7 +110,9 @@ int wf_cli_run_swap(struct wf_cli *cli)
     if (code == WF_CLI_EXIT_OK)
         code = wf_cli_call(cli, &swap.base, &response);
     if (code == WF_CLI_EXIT_OK)
-        code = wf_cli_show(cli, response);
+        code = show_request(cli, response);
+    if (code == WF_CLI_EXIT_OK)
+        wf_cli_warn_of_conflicts(cli, response);
     protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(my_shifts, NULL);
     protobuf_c_message_free_unpacked(their_shifts, NULL);
@@ -81,17 +122,67 @@ int wf_cli_run_swap(struct wf_cli *cli)
 
 static int show_time_off(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    const Wf__RequestTimeOffResponse *r = (const void *)response;
+    bool dry_run = wf_cli_is_dry_run(cli);
+
+    if (!for_humans(cli))
         return wf_cli_show(cli, response);
-    if (((const Wf__RequestTimeOffResponse *)response)->n_requests == 0) {
-        fputs("You have no shifts in that period that still need a cover request.\n", cli->out);
+    if (!r->time_off)
+        wf_cli_say(cli, "Warning: ",
+                   "this time off is not stored: the cluster's upgrade is unfinished, or you have "
+                   "200 upcoming periods");
+    else if (!dry_run)
+        wf_cli_line(cli, "Saved time off {id} for {user}, from {starts_at} until {ends_at}.",
+                    &r->time_off->base);
+    if (r->n_requests == 0) {
+        fputs("There are no shifts in that period that still need a cover request.\n", cli->out);
         return WF_CLI_EXIT_OK;
     }
-    fputs(wf_cli_is_dry_run(cli)
-              ? "Dry run: these shifts need cover.\n"
-              : "Requested cover. Each shift is yours until someone accepts it.\n",
+    fputs(dry_run ? "Dry run: these shifts need cover.\n"
+                  : "Requested cover. No shift changes until someone accepts it.\n",
           cli->out);
     return wf_cli_show(cli, response);
+}
+
+static int show_deleted(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__DeleteTimeOffResponse *r = (const void *)response;
+    int code = wf_cli_show(cli, response);
+
+    if (for_humans(cli) && r->cancelled_requests > 0)
+        fprintf(cli->out, "Cancelled %u pending cover request%s.\n", r->cancelled_requests,
+                r->cancelled_requests > 1 ? "s" : "");
+    if (for_humans(cli) && r->remaining_overrides > 0)
+        fputs("Cover that was accepted stays. To undo it: watchfire oncall cancel OVERRIDE\n",
+              cli->out);
+    return code;
+}
+
+int wf_cli_run_cancel_time_off(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_deleted);
+}
+
+int wf_cli_run_conflicts(struct wf_cli *cli)
+{
+    ProtobufCMessage *request, *response = NULL;
+    int code = wf_cli_request(cli, &request);
+
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    code = wf_cli_call_pages(cli, "/watchfire.v1.AvailabilityService/ListConflicts", request,
+                             "conflicts", &response);
+    if (code == WF_CLI_EXIT_OK) {
+        Wf__ListConflictsResponse all = *(Wf__ListConflictsResponse *)response;
+        all.next_page_token = "";
+        code = wf_cli_show(cli, &all.base);
+        for (size_t i = 0; for_humans(cli) && i < all.n_incomplete_schedules; i++)
+            wf_cli_put_clean(cli->err, "Warning: choose a shorter period to see all conflicts of ",
+                             all.incomplete_schedules[i], 0);
+    }
+    protobuf_c_message_free_unpacked(request, NULL);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
 }
 
 int wf_cli_run_time_off(struct wf_cli *cli)
