@@ -73,25 +73,28 @@ await withServer(async (server) => {
   assert.equal(await onCall(13), 'blake');
 
   step('Ana is away in half a year: both of her shifts are found');
-  await press(ana, 'Time off');
+  await press(ana, 'Add time off');
   await ana.getByLabel('First day away').fill(day(175));
   await ana.getByLabel('Last day away').fill(day(196));
   await ana.getByLabel('Reason').fill('Holiday in Peru');
-  await look(ana, 'time-off');
-  await press(ana, 'Send 2 requests');
+  await sees(ana, 'Saving requests cover for 2 shifts');
+  await press(ana, 'Save time off');
   await notified('blake', 'Ana Lima asks someone to cover 2 shifts in Platform');
   await sees(blake, 'Holiday in Peru');
   await look(blake, 'oncall');
 
-  step('Blake declines one shift and accepts the other; Ricardo takes the rest');
-  const requests = region(blake, 'Cover requests').getByRole('listitem');
-  await press(requests.nth(1), 'Decline');
+  step('Blake accepts one shift and declines the other; Ricardo takes it, although he cannot be paged');
+  await press(blake, 'Accept part');
+  await blake.getByRole('combobox', { name: 'Shifts' }).selectOption({ index: 1 });
+  await press(blake.getByRole('dialog'), 'Accept');
+  await notified('ana', 'Blake Turner accepted your cover request');
+  await sees(region(blake, 'Cover requests'), /to cover\s+Platform/);
+  await press(blake, 'Decline');
   await notified('ana', 'Blake Turner declined your cover request');
   await sees(ana, 'Declined by');
-  await press(requests.first(), 'Accept');
-  await notified('ana', 'Blake Turner accepted your cover request');
-  await region(admin, 'Cover requests').getByRole('listitem').nth(1).waitFor({ state: 'detached' });
   await press(admin, 'Accept');
+  await sees(admin, 'You would be on call, but cannot be paged');
+  await press(admin, 'Accept anyway');
   await notified('ana', 'ricardo accepted');
   assert.deepEqual(await Promise.all([174, 175, 196, 197].map(onCall)), ['ana', 'blake', 'ricardo', 'ana']);
 

@@ -23,6 +23,13 @@ export default [
   },
   { path: '/oncall/*/edit', load: editor, section: 'oncall' },
   { path: '/oncall/*', load: () => import('../screens/Schedule.svelte'), section: 'oncall' },
+  {
+    path: '/time-off',
+    load: () => import('../screens/oncall/TimeOffList.svelte'),
+    section: 'oncall',
+    title: 'Time off',
+    order: 15,
+  },
   { path: '/policies', load: policies, section: 'oncall', title: 'Escalation policies', order: 10 },
   { path: '/policies/*', load: policies, section: 'oncall' },
 ] satisfies Screen[];

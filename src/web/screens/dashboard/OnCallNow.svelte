@@ -33,7 +33,10 @@
     );
   const onCall = $derived(follow(myTeams.filter));
   const cover = query(
-    async () => (await schedules.listCoverRequests({ user: await myName() })).requests,
+    async () =>
+      (await schedules.listCoverRequests({ user: await myName() })).requests.filter(
+        ({ timeOff }, i, all) => !timeOff || all.findIndex((other) => other.timeOff === timeOff) === i,
+      ),
     changed,
     MINUTE,
   );
@@ -85,7 +88,7 @@
       <span class="count">{$cover.data.length}</span><a class="see" href="/oncall">Review<Icon name="right" /></a>
     </header>
     <ul class="list">
-      {#each $cover.data.slice(0, ROWS) as { id, insteadOf, inReturn, schedule, startsAt, endsAt } (id)}
+      {#each $cover.data.slice(0, ROWS) as { id, insteadOf, inReturn, schedule, startsAt, endsAt, timeOff } (id)}
         <li>
           <Avatar user={insteadOf} />
           <a class="grow" href="/oncall">
@@ -93,7 +96,9 @@
               <bdi>{insteadOf === me.name ? 'You' : nameOf(insteadOf)}</bdi> requested {inReturn ? 'a swap' : 'cover'}
             </b>
             <small>
-              <Name kind="schedule" id={schedule} /> · {wallClock(moment(startsAt))} to {wallClock(moment(endsAt))}
+              <Name kind="schedule" id={schedule} /> · {timeOff ? 'Time off, from ' : ''}{wallClock(
+                moment(startsAt),
+              )}{timeOff ? '' : ` to ${wallClock(moment(endsAt))}`}
             </small>
           </a>
         </li>

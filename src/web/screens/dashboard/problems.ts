@@ -150,6 +150,7 @@ function resourceRow(list: DoctorFinding[]): Row {
       joined(
         urgent ? 'Critical' : 'Warning',
         from(first),
+        first.user && list.length > 1 && `${list.length - 1} more`,
         list.length === 1 && /FAILING|MATCHER/.test(code) && capitalise(problem),
       ),
     actions: offered(

@@ -3,14 +3,18 @@
   import Choose from '../../parts/Choose.svelte';
   import Unreachable from '../../parts/Unreachable.svelte';
   import { me } from '../../shell/who.svelte';
-  import { names, responders } from './shifts';
+  import { Candidates, type Hours } from './checks.svelte';
+  import Free from './Free.svelte';
+  import { names } from './shifts';
 
-  let { to = $bindable(), reason = $bindable() }: { to: string; reason: string } = $props();
+  // With hours, the list says who is free.
+  let { to = $bindable(), hours, absent = me.name }: { to: string; hours?: Hours; absent?: string } = $props();
+  const candidates = new Candidates(() => hours);
 </script>
 
-<Choose label="Ask" choices={[['', 'Everyone in the schedule'], ...responders(me.name)]} bind:value={to} />
-<label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
+<Choose label="Ask" choices={[['', 'Everyone in the schedule'], ...candidates.choices(absent)]} bind:value={to} />
+<Free users={candidates.free} onchoose={(user) => (to = user)} />
 <p class="dim">
-  This notifies {to ? names([to]) : "the schedule's members, owner and chat channel"}<Unreachable user={to} />. You stay
-  on call until someone accepts.
+  This notifies {to ? names([to]) : "the schedule's members, owner and chat channel"}<Unreachable user={to} />.
+  {absent === me.name ? 'You stay' : `${names([absent])} stays`} on call until someone accepts.
 </p>

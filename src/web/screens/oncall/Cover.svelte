@@ -1,29 +1,43 @@
 <!-- Requests cover for a shift, or a part of it. -->
 <script lang="ts">
-  import type { UserShift } from '$proto/schedule_pb';
+  import { untrack } from 'svelte';
   import { clock, fromField, moment, toField, wire } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
+  import { resourceName } from '../../shell/names.svelte';
+  import { me } from '../../shell/who.svelte';
   import Ask from './Ask.svelte';
-  import { schedules, titleOf } from './shifts';
+  import { DryRun } from './checks.svelte';
+  import Conflicts from './Conflicts.svelte';
+  import { schedules, type Span } from './shifts';
 
-  let { shift, onclose }: { shift: UserShift; onclose: () => void } = $props();
+  const { shift, onclose }: { shift: Span & { schedule: string }; onclose: () => void } = $props();
+  const { schedule, startsAt, endsAt } = untrack(() => shift);
   let to = $state(''),
-    reason = $state('');
-  let from = $derived(toField(Math.max(moment(shift.startsAt), clock()))),
-    until = $derived(toField(moment(shift.endsAt)));
+    reason = $state(''),
+    from = $state(toField(Math.max(moment(startsAt), clock()))),
+    until = $state(toField(moment(endsAt)));
+  const hours = $derived({ schedule, from: fromField(from), until: fromField(until), insteadOf: me.name });
+  const request = $derived(
+    hours.from < hours.until ? { schedule, to, startsAt: wire(hours.from), endsAt: wire(hours.until) } : undefined,
+  );
+  const check = new DryRun(
+    () => (to && request ? { ...request, dryRun: true } : undefined),
+    schedules.offerShift,
+    (response) => response,
+  );
 
-  const submit = () =>
-    schedules.offerShift({
-      schedule: shift.schedule,
-      to,
-      reason,
-      startsAt: wire(fromField(from)),
-      endsAt: wire(fromField(until)),
-    });
+  async function submit() {
+    await check.confirm();
+    await schedules.offerShift({ schedule, ...request, reason });
+  }
 </script>
 
-<Dialog title="Request cover for {titleOf(shift)}" verb="Send request" {submit} {onclose}>
-  <label>From <input type="datetime-local" required bind:value={from} /></label>
-  <label>Until <input type="datetime-local" required min={from} bind:value={until} /></label>
-  <Ask bind:to bind:reason />
+<Dialog title="Request cover for {resourceName('schedule', schedule)}" verb="Send request" {submit} {onclose}>
+  <div class="fields">
+    <label>From <input type="datetime-local" required bind:value={from} /></label>
+    <label>Until <input type="datetime-local" required min={from} bind:value={until} /></label>
+  </div>
+  <label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
+  <Ask bind:to {hours} />
+  <Conflicts of={check.result} />
 </Dialog>

@@ -2,11 +2,10 @@
 <script lang="ts">
   import type { Override, UserShift } from '$proto/schedule_pb';
   import { clock, moment } from '../../api/time';
+  import Problem from '../../parts/Problem.svelte';
   import { offer } from '../../shell/actions.svelte';
   import { me } from '../../shell/who.svelte';
-  import Cover from './Cover.svelte';
   import { lasting, overlaps, periodOf, titleOf } from './shifts';
-  import Swap from './Swap.svelte';
 
   let { shifts, requests }: { shifts: UserShift[]; requests: Override[] } = $props();
   let limit = $state(5);
@@ -51,8 +50,13 @@
       </footer>{/if}
   </section>
 {/if}
-{#if covering}<Cover shift={covering} onclose={() => (covering = undefined)} />{/if}
-{#if swapping}<Swap shift={swapping} onclose={() => (swapping = undefined)} />{/if}
+{#if covering || swapping}
+  {#await covering ? import('./Cover.svelte') : import('./Swap.svelte') then { default: Request }}
+    <Request shift={(covering ?? swapping)!} onclose={() => (covering = swapping = undefined)} />
+  {:catch}
+    <Problem text="The dialog could not be loaded. Check your connection and reload." />
+  {/await}
+{/if}
 
 <style>
   .grow {

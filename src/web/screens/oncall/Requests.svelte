@@ -1,10 +1,11 @@
 <!-- Pending cover and swap requests, with the actions that the viewer may take. -->
 <script lang="ts">
-  import type { Override } from '$proto/schedule_pb';
+  import type { AcceptShiftResponse, Override } from '$proto/schedule_pb';
   import Avatar from '../../parts/Avatar.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { me } from '../../shell/who.svelte';
+  import { addressOf, groupRequests } from './requests';
   import { names, periodOf, schedules } from './shifts';
 
   let {
@@ -12,31 +13,53 @@
     titleOf,
     manages = false,
   }: { requests: Override[]; titleOf: (schedule: string) => string; manages?: boolean } = $props();
+  const SHOWN = 4;
   const sending = new Sending();
+  const groups = $derived(groupRequests(requests));
   const who = (user: string) => (user === me.name ? 'you' : user ? names([user]) : 'everyone');
+  let accepting = $state.raw<{ requests: Override[]; checked?: AcceptShiftResponse }>();
+
+  // A conflict is shown first. The dry run fails during an upgrade, which must not prevent accepting.
+  async function accept(group: Override[]) {
+    const checked = await schedules.acceptShift({ ...addressOf(group), dryRun: true }).catch(() => undefined);
+    if (checked?.shiftReport?.conflicts.length) accepting = { requests: group, checked };
+    else await schedules.acceptShift(addressOf(group));
+  }
+
+  async function cancel(group: Override[]) {
+    for (const { id } of group) await schedules.deleteOverride({ id });
+  }
 </script>
 
 <Problem text={sending.error} />
-{#if requests.length}
+{#if groups.length}
   <section class="card" aria-label="Cover requests">
     <header>
       <h2>Cover requests</h2>
-      <span class="count">{requests.length}</span>
+      <span class="count">{groups.length}</span>
     </header>
     <ul class="list">
-      {#each requests as request (request.id)}
-        {const { id, user, insteadOf, inReturn, reason, declinedBy } = $derived(request)}
+      {#each groups as group (group[0].id)}
+        {const { user, insteadOf, inReturn, reason, schedule } = $derived(group[0])}
         {const mine = $derived(insteadOf === me.name)}
+        {const many = $derived(group.length > 1)}
+        {const declinedBy = $derived(
+          group[0].declinedBy.filter((one) => group.every((part) => part.declinedBy.includes(one))),
+        )}
         <li class="wrap">
           <Avatar user={insteadOf} />
           <div class="grow">
             <b>
               {mine ? 'You' : names([insteadOf])} asked {who(user)} to {inReturn ? 'swap in' : 'cover'}
-              <bdi>{titleOf(request.schedule)}</bdi>
+              {#if many}{group.length} shifts during time off{:else}<bdi>{titleOf(schedule)}</bdi>{/if}
             </b>
-            <small>
-              {periodOf(request)}{#if reason}&nbsp;· <bdi>{reason}</bdi>{/if}
-            </small>
+            {#each group.slice(0, SHOWN) as part (part.id)}
+              <small>
+                {#if many}<bdi>{titleOf(part.schedule)}</bdi>&nbsp;·&#32;{/if}{periodOf(part)}
+              </small>
+            {/each}
+            {#if group.length > SHOWN}<small>and {group.length - SHOWN} more</small>{/if}
+            {#if reason}<small>“<bdi>{reason}</bdi>”</small>{/if}
             {#if inReturn}<small>
                 In return, {mine ? 'you take' : `${names([insteadOf])} takes`}
                 {periodOf(inReturn)}
@@ -44,28 +67,36 @@
             {#if declinedBy.length}<small class="warn">Declined by {declinedBy.map(who).join(', ')}</small>{/if}
           </div>
           {#if me.responds}
-            <div class="row">
+            <div class="row wrap">
               {#if !mine && (!user || user === me.name)}
-                <button class="compact" onclick={() => sending.run(() => schedules.acceptShift({ id }))}>Accept</button>
-                {#if !declinedBy.includes(me.name)}<button
-                    class="compact"
-                    onclick={() => sending.run(() => schedules.declineShift({ id }))}
-                  >
+                <button class="compact" onclick={() => sending.run(() => accept(group))}>
+                  {many ? 'Accept all' : 'Accept'}
+                </button>
+                {#if !inReturn}
+                  <button class="compact" onclick={() => (accepting = { requests: group })}>Accept part</button>
+                {/if}
+                {#if !declinedBy.includes(me.name)}
+                  <button class="compact" onclick={() => sending.run(() => schedules.declineShift(addressOf(group)))}>
                     Decline
-                  </button>{/if}
+                  </button>
+                {/if}
               {/if}
-              {#if mine || manages}<button
-                  class="compact plain"
-                  onclick={() => sending.run(() => schedules.deleteOverride({ id }))}
-                >
-                  Cancel request
-                </button>{/if}
+              {#if mine || manages}
+                <button class="compact plain" onclick={() => sending.run(() => cancel(group))}>Cancel request</button>
+              {/if}
             </div>
           {/if}
         </li>
       {/each}
     </ul>
   </section>
+{/if}
+{#if accepting}
+  {#await import('./Accept.svelte') then { default: Accept }}
+    <Accept {...accepting} onclose={() => (accepting = undefined)} />
+  {:catch}
+    <Problem text="The dialog could not be loaded. Check your connection and reload." />
+  {/await}
 {/if}
 
 <style>

@@ -5,6 +5,7 @@
   import { count } from '../../api/words';
   import type { Form } from '../../forms/form.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import Conflicts from './Conflicts.svelte';
   import Impact from './Impact.svelte';
   import Month from './Month.svelte';
   import { Preview } from './preview.svelte';
@@ -48,6 +49,7 @@
       <Icon name="warning" />
       <p>No preview yet: {edited.error || saved.error}</p>
     </div>{/if}
+  <Conflicts of={edited.result?.shiftReport} pageable asksForCover />
   <Month bind:month turns={showSaved ? before : after} {before} note="Live preview · ">
     {#if !form.creating}
       <div class="segments" role="radiogroup" aria-label="Version">

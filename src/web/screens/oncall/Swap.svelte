@@ -1,16 +1,19 @@
 <!-- Asks a colleague to swap one of their shifts for one of the viewer's. -->
 <script lang="ts">
-  import type { UserShift } from '$proto/schedule_pb';
   import { clock, DAY, moment, wire } from '../../api/time';
   import Choose from '../../parts/Choose.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import Unreachable from '../../parts/Unreachable.svelte';
+  import { resourceName } from '../../shell/names.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
+  import { Candidates, DryRun } from './checks.svelte';
+  import Conflicts from './Conflicts.svelte';
+  import Free from './Free.svelte';
   import { Preview } from './preview.svelte';
-  import { overlaps, periodOf, responders, schedules, titleOf } from './shifts';
+  import { overlaps, periodOf, schedules, type Span } from './shifts';
 
-  let { shift, onclose }: { shift: UserShift; onclose: () => void } = $props();
+  let { shift, onclose }: { shift: Span & { schedule: string }; onclose: () => void } = $props();
   let to = $state(''),
     reason = $state('');
   const found = new Preview(
@@ -28,20 +31,35 @@
   );
   let chosen = $derived(theirs?.find((one) => moment(one.startsAt) > moment(shift.startsAt)) ?? theirs?.at(-1));
 
-  const submit = () =>
-    schedules.offerShift({
-      schedule: shift.schedule,
-      to,
-      reason,
-      startsAt: shift.startsAt,
-      endsAt: shift.endsAt,
-      inReturn: { startsAt: chosen?.startsAt, endsAt: chosen?.endsAt },
-    });
+  const candidates = new Candidates(() => ({
+    schedule: shift.schedule,
+    from: moment(shift.startsAt),
+    until: moment(shift.endsAt),
+    insteadOf: me.name,
+  }));
+  const request = $derived({
+    schedule: shift.schedule,
+    to,
+    startsAt: shift.startsAt,
+    endsAt: shift.endsAt,
+    inReturn: { startsAt: chosen?.startsAt, endsAt: chosen?.endsAt },
+  });
+  const check = new DryRun(
+    () => chosen && { ...request, dryRun: true },
+    schedules.offerShift,
+    (response) => response,
+  );
+
+  async function submit() {
+    await check.confirm();
+    await schedules.offerShift({ ...request, reason });
+  }
 </script>
 
-<Dialog title="Swap a shift in {titleOf(shift)}" verb="Send request" {submit} {onclose}>
+<Dialog title="Swap a shift in {resourceName('schedule', shift.schedule)}" verb="Send request" {submit} {onclose}>
   <p>Your shift: <b>{periodOf(shift)}</b></p>
-  <Choose label="Swap with" choices={responders(me.name)} required bind:value={to} />
+  <Choose label="Swap with" choices={candidates.choices(me.name)} required bind:value={to} />
+  <Free users={candidates.free} onchoose={(user) => (to = user)} />
   <label>
     Shift that you take in return
     <select required bind:value={chosen}>
@@ -52,6 +70,7 @@
       <bdi>{nameOf(to)}</bdi> has no shifts in this schedule. Choose someone else, or request cover.
     </p>{/if}
   <Problem text={found.error} />
+  <Conflicts of={check.result} />
   <label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
   {#if to}<p class="dim">
       This notifies <bdi>{nameOf(to)}</bdi><Unreachable user={to} />. Nothing changes until they accept.

@@ -6,6 +6,8 @@
   import Crew from '../../parts/Crew.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import When from '../../parts/When.svelte';
+  import { DryRun } from './checks.svelte';
+  import Conflicts from './Conflicts.svelte';
   import { schedules, titleOf } from './shifts';
 
   let { among, onclose }: { among: OnCall[]; onclose: () => void } = $props();
@@ -15,7 +17,13 @@
   // A shift may last for months.
   let until = $derived(toField(ends && ends < clock() + 7 * DAY ? ends : clock() + DAY));
 
-  const submit = () => schedules.takePager({ schedule: on.schedule, endsAt: wire(fromField(until)) });
+  const request = $derived(on && fromField(until) ? { schedule: on.schedule, endsAt: wire(fromField(until)) } : undefined);
+  const check = new DryRun(() => request && { ...request, dryRun: true }, schedules.takePager, (response) => response.shiftReport);
+
+  async function submit() {
+    await check.confirm();
+    await schedules.takePager({ ...request });
+  }
 </script>
 
 {#if on}
@@ -25,5 +33,6 @@
     {/if}
     <p>On call now: <Crew users={on.users} />{#if on.until}, until <When at={on.until} />{/if}</p>
     <label>You are on call from now until <input type="datetime-local" required bind:value={until} /></label>
+    <Conflicts of={check.result?.shiftReport} />
   </Dialog>
 {/if}

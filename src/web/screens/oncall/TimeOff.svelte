@@ -1,53 +1,89 @@
-<!-- Finds the viewer's shifts during an absence, and requests cover for all of them. -->
+<!-- Adds or changes time off, and requests cover for the shifts in it. -->
 <script lang="ts">
-  import { clock, fromField, isoDate, startOfDay, wire } from '../../api/time';
+  import { untrack } from 'svelte';
+  import type { TimeOff } from '$proto/availability_pb';
+  import { clock, fromField, isoDate, moment, startOfDay, wire } from '../../api/time';
   import { count } from '../../api/words';
+  import Choose from '../../parts/Choose.svelte';
   import Dialog from '../../parts/Dialog.svelte';
+  import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import { me } from '../../shell/who.svelte';
   import Ask from './Ask.svelte';
-  import { Preview } from './preview.svelte';
-  import { periodOf, schedules } from './shifts';
+  import { DryRun } from './checks.svelte';
+  import Conflicts from './Conflicts.svelte';
+  import { periodOf, responders, schedules } from './shifts';
 
-  let { titleOf, onclose }: { titleOf: (schedule: string) => string; onclose: () => void } = $props();
-  let first = $state(''),
-    last = $state(''),
+  const { editing, onclose }: { editing?: TimeOff; onclose: () => void } = $props();
+  const old = untrack(() => editing),
+    oldFirst = old ? isoDate(moment(old.startsAt)) : '',
+    oldLast = old ? isoDate(moment(old.endsAt) - 1) : '';
+  let user = $state(old?.user ?? me.name),
+    first = $state(oldFirst),
+    last = $state(oldLast),
     to = $state(''),
-    reason = $state('');
+    reason = $state(old?.reason ?? '');
+  // A day that stays keeps its time, which the CLI may have set.
   const absence = $derived(
     fromField(first) && fromField(last)
-      ? { startsAt: wire(fromField(first)), endsAt: wire(startOfDay(fromField(last), 1)) }
+      ? {
+          id: old?.id,
+          user: user === me.name ? '' : user,
+          to,
+          startsAt: first === oldFirst ? old?.startsAt : wire(fromField(first)),
+          endsAt: last === oldLast ? old?.endsAt : wire(startOfDay(fromField(last), 1)),
+        }
       : undefined,
   );
-  const found = new Preview(
-    () => absence,
-    (span, options) => schedules.requestTimeOff({ ...span, dryRun: true }, options),
+  const check = new DryRun(
+    () => absence && { ...absence, dryRun: true },
+    schedules.requestTimeOff,
+    (response) => response,
   );
-  const requests = $derived(found.result?.requests);
-  const verb = $derived(
-    !requests ? 'Send requests' : requests.length ? `Send ${count(requests.length, 'request')}` : undefined,
-  );
+  const requests = $derived(check.result?.requests);
+
+  async function submit() {
+    if (to) await check.confirm();
+    await schedules.requestTimeOff({ ...absence, reason });
+  }
 </script>
 
-<Dialog title="Time off" {verb} submit={() => schedules.requestTimeOff({ ...absence, to, reason })} {onclose}>
+<Dialog title={old ? 'Edit time off' : 'Add time off'} verb="Save time off" {submit} {onclose}>
+  {#if me.admin && !old}
+    <Choose label="Person" choices={responders()} bind:value={() => user, (name) => ([user, to] = [name, ''])} />
+  {/if}
   <div class="fields">
-    <label>First day away <input type="date" required min={isoDate(clock())} bind:value={first} /></label>
+    <label>
+      First day away
+      <input type="date" required min={old ? undefined : isoDate(clock())} bind:value={first} />
+    </label>
     <label>Last day away <input type="date" required min={first} bind:value={last} /></label>
   </div>
-  <div role="status">
+  <label>Reason (optional, visible to everyone) <input maxlength="200" dir="auto" bind:value={reason} /></label>
+  <div role="status" class="field">
     {#if requests?.length}
+      <span>Saving requests cover for {count(requests.length, 'shift')}</span>
       <ul class="list boxed" aria-label="Shifts that need cover">
-        {#each requests as request (request.id)}<li>
-            <div><b><bdi>{titleOf(request.schedule)}</bdi></b><small>{periodOf(request)}</small></div>
-          </li>{/each}
+        {#each requests as request (request.id)}
+          <li>
+            <div><b><Name kind="schedule" id={request.schedule} /></b><small>{periodOf(request)}</small></div>
+          </li>
+        {/each}
       </ul>
-    {:else if !found.error}
+    {:else if !check.error}
       <p class="dim">
         {requests
-          ? 'You have no shifts on these days that still need a cover request.'
-          : 'Choose the days to find your shifts in all schedules.'}
+          ? 'No shifts on these days need a new cover request. If a later change adds some, Watchfire requests cover.'
+          : 'Choose the days to find the shifts in all schedules.'}
       </p>
     {/if}
   </div>
-  <Problem text={found.error} />
-  {#if requests?.length}<Ask bind:to bind:reason />{/if}
+  <Problem text={check.error} />
+  {#if requests?.length || to}<Ask bind:to absent={user} />{/if}
+  <Conflicts of={check.result} />
+  {#if check.result && !check.result.timeOff.length}
+    <p class="warn">
+      Cover is requested, but these days cannot be stored: an upgrade is unfinished, or there are 200 upcoming periods.
+    </p>
+  {/if}
 </Dialog>

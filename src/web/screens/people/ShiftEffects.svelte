@@ -5,10 +5,12 @@
   import Icon from '../../parts/Icon.svelte';
   import Name from '../../parts/Name.svelte';
   import { nameOf } from '../../shell/who.svelte';
+  import Conflicts from '../oncall/Conflicts.svelte';
 
   const { report }: { report?: ShiftReport } = $props();
 </script>
 
+<Conflicts of={report} asksForCover />
 {#each report?.schedules ?? [] as { schedule, changes, users } (schedule)}
   {const gap = $derived(changes.find(({ after }) => !after.length))}
   {const next = $derived(users.find(({ gained }) => gained))}

@@ -8,6 +8,7 @@
   import Avatar from '../../parts/Avatar.svelte';
   import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import Conflicts from '../oncall/Conflicts.svelte';
   import { Preview } from '../oncall/preview.svelte';
   import Risks from '../oncall/Risks.svelte';
   import { lasting, names } from '../oncall/shifts';
@@ -75,6 +76,7 @@
   </footer>
 </section>
 <Problem text={edited.error || saved.error} />
+<Conflicts of={edited.result} />
 <Risks users={after.flatMap(({ unreachable }) => unreachable)} />
 {#if saved.result && !edited.error && form.change.updateMask.paths.includes('steps')}
   <section class="card" aria-label="What changes for whom">

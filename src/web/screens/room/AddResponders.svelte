@@ -2,10 +2,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { AlertService } from '$proto/alert_pb';
+  import { AvailabilityService, type TimeOff } from '$proto/availability_pb';
   import type { Incident } from '$proto/incident_pb';
   import { ScheduleService } from '$proto/schedule_pb';
-  import { client } from '../../api/client';
-  import { clock } from '../../api/time';
+  import { all, client } from '../../api/client';
+  import { clock, localDate, MINUTE, moment, startOfDay, wallClock, wire } from '../../api/time';
   import { matches } from '../../forms/pages';
   import Picker from '../../forms/Picker.svelte';
   import { schedules, services, teams, type Option, type Source } from '../../forms/sources';
@@ -37,6 +38,22 @@
     .getOnCall({ pageSize: 1000 })
     .then((response) => response.onCall)
     .catch(() => []);
+  let away = $state.raw<TimeOff[]>([]);
+  const timeOff = all(
+    (pageToken) =>
+      client(AvailabilityService).listTimeOff({ endsAt: wire(clock() + MINUTE), pageToken, pageSize: 1000 }),
+    (page) => page.timeOff,
+  ).then(
+    (list) => (away = list),
+    () => {}, // paging must work without this
+  );
+
+  // "until Fri 8 January", which is the last day away. Undefined if the person has no time off now.
+  function awayUntil(user: string) {
+    const end = moment(away.find((one) => one.user === user)?.endsAt);
+    return end ? `until ${end === startOfDay(end) ? localDate(end - 1) : wallClock(end)}` : undefined;
+  }
+
   const zones = $derived(new Map(people().map(({ name, timeZone }) => [name, timeZone])));
 
   // Undefined if the person has no time zone, or the browser does not know it.
@@ -57,7 +74,12 @@
   function aboutPerson(user: string, onDuty: boolean) {
     const time = localTime(user),
       status = roster.find((one) => one.user === user)?.status;
-    return [status, onDuty && 'On call', time && `${time.night ? 'Night, ' : ''}${time.text}`]
+    return [
+      status,
+      awayUntil(user) && `Time off ${awayUntil(user)}`,
+      onDuty && 'On call',
+      time && `${time.night ? 'Night, ' : ''}${time.text}`,
+    ]
       .filter(Boolean)
       .join(' · ');
   }
@@ -65,7 +87,7 @@
   async function page(token: string, search = '') {
     if (token) return { items: [], next: '' }; // the rest is found by typing more
     const [duty, ...pages] = await Promise.all([
-      onCall,
+      timeOff.then(() => onCall),
       teams.page('', search),
       schedules.page('', search),
       services.page('', search),
@@ -125,11 +147,14 @@
   <label>Message <input required dir="auto" bind:value={why} /></label>
   {#each chosenPeople as user (user)}
     {const time = $derived(localTime(user))}
-    <div class={['notice', { warn: time?.night }]}>
-      <Icon name={time?.night ? 'clock' : 'send'} />
+    {const until = $derived(awayUntil(user))}
+    <div class={['notice', { warn: until ?? time?.night }]}>
+      <Icon name={until ? 'calendar' : time?.night ? 'clock' : 'send'} />
       <p>
         <b><bdi>{nameOf(user)}</bdi></b><Unreachable {user} />
-        {time?.night ? `may be asleep: it is ${time.text}.` : 'is paged by their rules for urgent alerts.'}
+        {#if until}has time off {until}, and is paged anyway.
+        {:else if time?.night}may be asleep: it is {time.text}.
+        {:else}is paged by their rules for urgent alerts.{/if}
       </p>
     </div>
   {/each}

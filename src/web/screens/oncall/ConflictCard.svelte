@@ -1,0 +1,66 @@
+<!-- The conflicts in saved schedules, each with the action that resolves it. -->
+<script lang="ts">
+  import { ConflictKind, type Conflict } from '$proto/availability_pb';
+  import { moment } from '../../api/time';
+  import { count } from '../../api/words';
+  import Avatar from '../../parts/Avatar.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import Problem from '../../parts/Problem.svelte';
+  import { me } from '../../shell/who.svelte';
+  import { conflictNote, conflictTitle } from './availability';
+
+  const { conflicts, note }: { conflicts: Conflict[]; note?: string } = $props();
+  let limit = $state(3),
+    chosen = $state.raw<Conflict>();
+  const sorted = $derived(conflicts.toSorted((a, b) => moment(a.startsAt) - moment(b.startsAt)));
+  const onclose = () => (chosen = undefined);
+</script>
+
+{#if conflicts.length}
+  <section class="card burning" aria-label="Conflicts">
+    <header>
+      <h2 class="fire row grow"><Icon name="warning" />{count(conflicts.length, 'conflict')}</h2>
+      {#if note}<small>{note}</small>{/if}
+    </header>
+    <ul class="list">
+      {#each sorted.slice(0, limit) as conflict, i (i)}
+        {const own = $derived(conflict.user === me.name)}
+        <li class="wrap">
+          <Avatar user={conflict.user} />
+          <div class="grow"><b>{conflictTitle(conflict)}</b><small>{conflictNote(conflict)}</small></div>
+          {#if own && conflict.kind === ConflictKind.UNREACHABLE}
+            <a class="button compact" href="/me?add=1">Add contact method</a>
+          {:else if me.responds && !(own && conflict.coverRequested)}
+            <button class="compact" onclick={() => (chosen = conflict)}>{own ? 'Request cover' : 'Override'}</button>
+          {/if}
+        </li>
+      {/each}
+    </ul>
+    {#if conflicts.length > limit}
+      <footer><button class="compact" onclick={() => (limit += 50)}>Show more</button></footer>
+    {/if}
+  </section>
+{/if}
+
+{#snippet failed()}<Problem text="The dialog could not be loaded. Check your connection and reload." />{/snippet}
+{#if chosen?.user === me.name}
+  {#await import('./Cover.svelte') then { default: Cover }}
+    <Cover shift={chosen} {onclose} />
+  {:catch}{@render failed()}{/await}
+{:else if chosen}
+  {#await import('./OverrideDialog.svelte') then { default: OverrideDialog }}
+    <OverrideDialog
+      schedule={chosen.schedule}
+      from={moment(chosen.startsAt)}
+      until={moment(chosen.endsAt)}
+      user={chosen.user}
+      {onclose}
+    />
+  {:catch}{@render failed()}{/await}
+{/if}
+
+<style>
+  li .grow {
+    flex-basis: 14rem;
+  }
+</style>

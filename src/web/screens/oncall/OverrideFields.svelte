@@ -1,0 +1,28 @@
+<!-- The fields of an override, for a grid. -->
+<script lang="ts">
+  import Choose from '../../parts/Choose.svelte';
+  import { me, nameOf } from '../../shell/who.svelte';
+  import type { OverrideDraft } from './override.svelte';
+  import { responders } from './shifts';
+
+  // Those who do not manage the schedule can only put themselves on call.
+  const { draft, manages }: { draft: OverrideDraft; manages: boolean } = $props();
+  const form = $derived(draft.form);
+</script>
+
+<Choose
+  label="On call"
+  choices={manages ? [...draft.candidates.choices(), ['', 'Nobody']] : [[me.name, nameOf(me.name)]]}
+  focus
+  bind:value={form.user}
+/>
+<Choose label="Instead of" choices={[['', 'Nobody: in addition'], ...responders()]} bind:value={form.insteadOf} />
+<label>From <input type="datetime-local" required bind:value={form.from} /></label>
+<label>Until <input type="datetime-local" required bind:value={form.until} /></label>
+<label class="reason">Reason <input maxlength="200" dir="auto" bind:value={form.reason} /></label>
+
+<style>
+  .reason {
+    grid-column: 1 / -1;
+  }
+</style>

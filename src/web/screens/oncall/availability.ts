@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// Time off and conflicts, worded for the viewer.
+import { fromBinary } from '@bufbuild/protobuf';
+import { AvailabilityService, ConflictKind, ConflictSchema, type Conflict, type TimeOff } from '$proto/availability_pb';
+import type { Event } from '$proto/log_pb';
+import { client } from '../../api/client';
+import { clock, isoDate, localDate, moment, startOfDay } from '../../api/time';
+import { changes, isolate } from '../../api/words';
+import { resourceName } from '../../shell/names.svelte';
+import { me } from '../../shell/who.svelte';
+import { concernsShifts, names, periodOf } from './shifts';
+
+export const availability = client(AvailabilityService);
+
+export const concernsConflicts = (event: Event) => concernsShifts(event) || changes('timeOff', 'policy', 'team')(event);
+
+// The responses of other services have their conflicts as bytes: see slim.js.
+export const conflictsIn = (message?: { conflicts: Uint8Array[] }) =>
+  message?.conflicts.map((bytes) => fromBinary(ConflictSchema, bytes)) ?? [];
+
+export const conflictKey = ({ kind, user, schedule, otherSchedule, endsAt }: Conflict) =>
+  [kind, user, schedule, otherSchedule, moment(endsAt)].join(' ');
+
+const scheduleTitle = (name: string) => isolate(resourceName('schedule', name));
+
+// `unsaved`: the conflict would follow from a change that is not made yet.
+export function conflictTitle({ kind, user }: Conflict, unsaved = false) {
+  const own = user === me.name,
+    their = own ? 'your' : 'their';
+  const subject = `${own ? 'You' : names([user])} ${unsaved ? 'would be' : own ? 'are' : 'is'}`;
+  if (kind === ConflictKind.TIME_OFF) return `${subject} on call during ${their} time off`;
+  return kind === ConflictKind.OWN_BACKUP
+    ? `${subject} ${their} own backup`
+    : `${subject} on call, but cannot be paged`;
+}
+
+export function conflictNote(conflict: Conflict) {
+  const { kind, schedule, otherSchedule, policy, coverRequested, gap } = conflict;
+  const direct = kind === ConflictKind.OWN_BACKUP && !otherSchedule;
+  return [
+    [otherSchedule, schedule].filter(Boolean).map(scheduleTitle).join(' and '),
+    periodOf(conflict),
+    direct && `Also paged directly${policy && ` by ${isolate(resourceName('policy', policy))}`}`,
+    coverRequested && 'Cover requested',
+    gap && 'Counts as a gap',
+  ]
+    .filter(Boolean)
+    .join(' · ');
+}
+
+// "15 to 22 Jan", with the last day away. Time off that does not end at midnight is shown with its times.
+export function daysOf(timeOff: Pick<TimeOff, 'startsAt' | 'endsAt'>) {
+  const from = moment(timeOff.startsAt),
+    until = moment(timeOff.endsAt);
+  if (until !== startOfDay(until)) return periodOf(timeOff);
+  const [first, last] = [from, until - 1].map((ms) => localDate(ms).replace(/^\S+ (\d+ \w{3})\w*$/, '$1'));
+  const [start, end] = [from, until - 1].map(isoDate);
+  const year = end.slice(0, 4) === isoDate(clock()).slice(0, 4) ? '' : ` ${end.slice(0, 4)}`;
+  if (start === end) return last + year;
+  return `${start.slice(0, 7) === end.slice(0, 7) ? first.split(' ')[0] : first} to ${last}${year}`;
+}
