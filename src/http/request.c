@@ -269,6 +269,23 @@ void *wf_request_new(struct wf_requests *all, struct wf_exchange *ex,
     return r;
 }
 
+struct wf_request *wf_request_detached(struct wf_bytes body)
+{
+    static const struct wf_request_kind nothing;
+    struct wf_request *r = calloc(1, sizeof *r);
+    if (!r)
+        return NULL;
+    wf_arena_init(&r->arena, WF_CALL_MEMORY_MAX);
+    wf_buf_init(&r->body, body.len + 1);
+    r->refs = 1;
+    r->kind = &nothing;
+    r->whole = r->over = true;
+    if (body.len == 0 || wf_buf_append(&r->body, body.data, body.len) == WF_OK)
+        return r;
+    wf_request_unref(r);
+    return NULL;
+}
+
 int wf_request_open(struct wf_request *r, size_t body_max, wf_mono_ns due, struct wf_err *err)
 {
     const char *length = r->kind->part ? NULL : wf_request_header(r, "content-length");

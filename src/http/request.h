@@ -79,6 +79,9 @@ struct wf_budget *wf_requests_bytes(struct wf_requests *all);
 // NULL if out of memory: the exchange is then as it was.
 void *wf_request_new(struct wf_requests *all, struct wf_exchange *ex,
                      const struct wf_request_kind *kind, size_t size);
+// Makes a request with a copy of that body, for work that no HTTP client waits for. It is over from
+// the start, and the caller has its only reference. NULL if out of memory.
+struct wf_request *wf_request_detached(struct wf_bytes body);
 // Begins to receive a body of at most body_max bytes. The answer is due at that time; UINT64_MAX: no
 // limit. An error is the answer.
 int wf_request_open(struct wf_request *r, size_t body_max, wf_mono_ns due, struct wf_err *err);

@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/chat_commands.h"
 
-#include <inttypes.h>
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "proto/names.h"
 #include "proto/time.h"
-#include "state/apply.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/principal.h"
-#include "state/core/allowance.h"
+#include "state/chat_incident.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
@@ -25,128 +21,40 @@
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/incident_channel.h"
 #include "state/paging/ingest/late.h"
 #include "state/practice/loop.h"
 
-#define BLANKS " \t\r\n"
-enum { SHOWN = 10, PART_SHOWN = 700, REPLY_MAX = 3500 }; // Slack splits what is longer than 4000
-
-struct typed {
-    struct wf_op *op;
-    Wf__Command *cmd; // the user's, which op->cmd points to
-    char *rest;       // of the text
-    uint64_t channel; // the incident that has the channel, or had it last; 0: none
-    const char *reply;
-};
-
-__attribute__((format(printf, 2, 3))) static void say(struct typed *t, const char *fmt, ...)
-{
-    char line[1024];
-    va_list ap;
-
-    va_start(ap, fmt);
-    vsnprintf(line, sizeof line, fmt, ap);
-    va_end(ap);
-    if (strlen(t->reply) < REPLY_MAX)
-        t->reply = wf_arena_printf(t->op->arena, "%s%s%s", t->reply, *t->reply ? "\n" : "",
-                                   wf_arena_cut(t->op->arena, line, sizeof line));
-}
-
-// Takes the next word; "" at the end.
-static char *word(struct typed *t)
-{
-    char *w = t->rest + strspn(t->rest, BLANKS), *end = w + strcspn(w, BLANKS);
-
-    t->rest = end + strspn(end, BLANKS);
-    *end = '\0';
-    return w;
-}
-
-// Carries a request out as the user's. Returns its response, or NULL after refusing.
-static const void *ask(struct typed *t, Wf__Command__RequestCase which, const void *request)
-{
-    const ProtobufCMessage *m = request;
-
-    t->cmd->request_case = which;
-    t->cmd->add_note = wf_arena_clone(t->op->arena, m); // any member of the oneof
-    if (wf_need_allowance(t->op))
-        wf_apply_part(t->op);
-    return wf_fits(t->op) ? t->op->response : NULL;
-}
-
-// --- which incident -----------------------------------------------------------------------------
-
-static const Wf__Incident *incident_at(struct typed *t, uint64_t number)
-{
-    return wf_incident_read(&t->op->s->db, t->op->arena, number, false);
-}
-
-static bool names_incident(const struct typed *t)
-{
-    return strncasecmp(t->rest, "INC-", 4) == 0;
-}
-
-// Returns the open incident that has the channel, or NULL.
-static const Wf__Incident *incident_here(struct typed *t)
-{
-    const Wf__Incident *inc = incident_at(t, t->channel);
-
-    return inc && !inc->resolved_at ? inc : NULL;
-}
-
-// Returns the incident that is meant, or NULL after refusing.
-static const Wf__Incident *need_incident(struct typed *t)
-{
-    struct wf_op *op = t->op;
-    const Wf__Incident *inc;
-    int64_t open[2];
-
-    if (names_incident(t))
-        return incident_at(t,
-                           wf_need_incident(op, wf_arena_printf(op->arena, "INC-%s", word(t) + 4)));
-    if ((inc = incident_here(t)))
-        return inc;
-    size_t n = wf_rows_numbers(&op->s->db,
-                               wf_db_query(&op->s->db,
-                                           "SELECT id FROM incidents WHERE state <> 4"
-                                           " AND id NOT IN (SELECT incident FROM drills)",
-                                           ""),
-                               open, 2);
-    if (n == 1)
-        return incident_at(t, (uint64_t)open[0]);
-    wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "%s: name one behind the verb, like INC-42",
-              n == 0 ? "no real incident is open" : "several incidents are open");
-    return NULL;
-}
+enum { SHOWN = 10, PART_SHOWN = 700 };
 
 // --- reading ------------------------------------------------------------------------------------
 
-static void say_incident(struct typed *t, const Wf__Incident *inc)
+static void say_incident(struct wf_typed *t, const Wf__Incident *inc)
 {
-    say(t, "%s %s %s: %s. IC is %s", inc->id,
+    wf_typed_say(t, "%s %s %s: %s. IC is %s", inc->id,
         wf_enum_name(&wf__incident_state__descriptor, (int)inc->state),
         wf_enum_name(&wf__severity__descriptor, (int)inc->severity), inc->title,
         wf_display_name(t->op, inc->commander));
 }
 
-static void say_alert(struct typed *t, const Wf__Alert *m)
+static void say_alert(struct wf_typed *t, const Wf__Alert *m)
 {
-    say(t, "%s %s, %s%s: %s", m->id, *m->service ? m->service : "call",
+    wf_typed_say(t, "%s %s, %s%s: %s", m->id, *m->service ? m->service : "call",
         *m->acknowledged_by ? "acknowledged by "
         : m->hold           ? "held back"
                             : "NOT acknowledged",
         m->acknowledged_by, wf_arena_cut(t->op->arena, m->signal->summary, 120));
 }
 
-static void status(struct typed *t)
+static void status(struct wf_typed *t)
 {
     struct wf_db *db = &t->op->s->db;
     int64_t all[SHOWN + 1];
     const Wf__Incident *inc;
     const Wf__Alert *m;
 
-    if (names_incident(t)) {
-        if ((inc = need_incident(t)))
+    if (wf_typed_names_incident(t)) {
+        if ((inc = wf_typed_incident(t)))
             say_incident(t, inc);
         return;
     }
@@ -154,20 +62,20 @@ static void status(struct typed *t)
         db, wf_db_query(db, "SELECT id FROM incidents WHERE state <> 4 ORDER BY id DESC", ""), all,
         SHOWN + 1);
     for (size_t i = 0; i < n && i < SHOWN; i++)
-        if ((inc = incident_at(t, (uint64_t)all[i])))
+        if ((inc = wf_incident_read(db, t->op->arena, (uint64_t)all[i], false)))
             say_incident(t, inc);
     if (n == 0 || n > SHOWN)
-        say(t, "%s", n == 0 ? "No incident is open." : "More are open: watchfire incident list");
+        wf_typed_say(t, "%s", n == 0 ? "No incident is open." : "More are open: watchfire incident list");
     n = wf_rows_numbers(db, wf_db_query(db, "SELECT id FROM open_alerts ORDER BY id DESC", ""), all,
                         SHOWN + 1);
     for (size_t i = 0; i < n && i < SHOWN; i++)
         if ((m = wf_alert_read(db, t->op->arena, all[i])))
             say_alert(t, m);
     if (n == 0 || n > SHOWN)
-        say(t, "%s", n == 0 ? "No alert is open." : "More are open: watchfire alert list --open");
+        wf_typed_say(t, "%s", n == 0 ? "No alert is open." : "More are open: watchfire alert list --open");
 }
 
-static void say_on_call(struct typed *t, const char *schedule)
+static void say_on_call(struct wf_typed *t, const char *schedule)
 {
     struct wf_op *op = t->op;
     const struct wf_shifts_asked now = {.from = op->time, .until = op->time + 1, .max = 1};
@@ -177,25 +85,25 @@ static void say_on_call(struct typed *t, const char *schedule)
     if (wf_shifts_find(&op->s->db, op->arena, schedule, &now, &shifts) > 0)
         for (size_t i = 0; i < shifts[0]->n_users; i++)
             names = wf_arena_printf(op->arena, "%s%s%s", names, i ? ", " : "", shifts[0]->users[i]);
-    say(t, "On call in %s: %s", schedule, *names ? names : "NOBODY");
+    wf_typed_say(t, "On call in %s: %s", schedule, *names ? names : "NOBODY");
 }
 
-static void say_roles(struct typed *t, const Wf__Incident *inc)
+static void say_roles(struct wf_typed *t, const Wf__Incident *inc)
 {
-    say(t, "%s: %s", inc->id, inc->title);
+    wf_typed_say(t, "%s: %s", inc->id, inc->title);
     for (size_t i = 0; i < inc->n_roles; i++)
         if (inc->roles[i]->holder[0] != '\0')
-            say(t, "%s: %s",
+            wf_typed_say(t, "%s: %s",
                 wf_role_label(t->op->arena, (int)inc->roles[i]->role, inc->roles[i]->group),
                 wf_display_name(t->op, inc->roles[i]->holder));
 }
 
-static void who(struct typed *t)
+static void who(struct wf_typed *t)
 {
     struct wf_op *op = t->op;
-    bool named = names_incident(t);
-    const Wf__Incident *inc = named ? need_incident(t) : incident_here(t);
-    const char *schedule = word(t);
+    bool named = wf_typed_names_incident(t);
+    const Wf__Incident *inc = named ? wf_typed_incident(t) : wf_typed_incident_here(t);
+    const char *schedule = wf_typed_word(t);
 
     if (!named && *schedule) {
         if (wf_need_thing(op, &wf_kind_schedule, "text", schedule))
@@ -214,35 +122,35 @@ static void who(struct typed *t)
         if (i < 2 * SHOWN)
             say_on_call(t, schedule);
         else
-            say(t, "There are more schedules: who SCHEDULE");
+            wf_typed_say(t, "There are more schedules: who SCHEDULE");
     }
-    if (!*t->reply)
-        say(t, "There is no schedule.");
+    if (!*t->reply->text)
+        wf_typed_say(t, "There is no schedule.");
 }
 
-static void loop(struct typed *t)
+static void loop(struct wf_typed *t)
 {
-    const Wf__Incident *inc = need_incident(t);
+    const Wf__Incident *inc = wf_typed_incident(t);
 
     if (!inc)
         return;
     struct wf_prompts p = wf_loop_prompts(t->op->arena, inc, t->op->time);
     say_incident(t, inc);
     if (p.now)
-        say(t, "Asked now: %s", p.now->text);
+        wf_typed_say(t, "Asked now: %s", p.now->text);
     else
-        say(t, "Nothing is asked now.%s%s", p.next ? " Next: " : "", p.next ? p.next->text : "");
+        wf_typed_say(t, "Nothing is asked now.%s%s", p.next ? " Next: " : "", p.next ? p.next->text : "");
 }
 
 // --- writing ------------------------------------------------------------------------------------
 
-static void page(struct typed *t)
+static void page(struct wf_typed *t)
 {
     Wf__CallPeopleRequest r = WF__CALL_PEOPLE_REQUEST__INIT;
     const char *targets[WF_TARGETS_MAX + 1];
-    bool named = names_incident(t);
-    const Wf__Incident *inc = named ? need_incident(t) : incident_here(t);
-    char *list = word(t);
+    bool named = wf_typed_names_incident(t);
+    const Wf__Incident *inc = named ? wf_typed_incident(t) : wf_typed_incident_here(t);
+    char *list = wf_typed_word(t);
 
     if (named && !inc)
         return;
@@ -252,22 +160,22 @@ static void page(struct typed *t)
         return;
     }
     for (char *one; r.n_targets <= WF_TARGETS_MAX && (one = strsep(&list, ","));)
-        targets[r.n_targets++] = one + (*one == '@');
+        targets[r.n_targets++] = wf_typed_user(t, one);
     r.targets = targets;
-    r.why = t->rest;
+    r.why = wf_typed_prose(t, t->rest);
     r.incident_id = inc ? inc->id : "";
-    const Wf__CallPeopleResponse *done = ask(t, WF__COMMAND__REQUEST_CALL_PEOPLE, &r);
+    const Wf__CallPeopleResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_CALL_PEOPLE, &r);
     if (!done)
         return;
-    say(t, "%s%s%s: %s", done->alert->id, inc ? " calls to " : "", r.incident_id,
+    wf_typed_say(t, "%s%s%s: %s", done->alert->id, inc ? " calls to " : "", r.incident_id,
         done->alert->signal->summary);
     for (size_t i = 0; i < done->alert->n_people; i++)
-        say(t, "%s %s", done->alert->people[i]->user,
+        wf_typed_say(t, "%s %s", done->alert->people[i]->user,
             done->alert->people[i]->unreachable ? "CANNOT be reached" : "is paged");
 }
 
 // Returns the id of the only alert that pages the user now, or NULL after refusing.
-static const char *only_alert(struct typed *t)
+static const char *only_alert(struct wf_typed *t)
 {
     struct wf_op *op = t->op;
     struct wf_db *db = &op->s->db;
@@ -295,16 +203,16 @@ static const char *only_alert(struct typed *t)
     return NULL;
 }
 
-static void ack(struct typed *t)
+static void ack(struct wf_typed *t)
 {
     Wf__AcknowledgeAlertRequest r = WF__ACKNOWLEDGE_ALERT_REQUEST__INIT;
-    const char *id = word(t);
+    const char *id = wf_typed_word(t);
     const Wf__AcknowledgeAlertResponse *done;
 
     r.alert_id =
         *id ? wf_arena_printf(t->op->arena, "ALT-%s", id + (strncasecmp(id, "ALT-", 4) ? 0 : 4))
             : only_alert(t);
-    if (r.alert_id && (done = ask(t, WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT, &r)))
+    if (r.alert_id && (done = wf_typed_ask(t, WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT, &r)))
         say_alert(t, done->alert);
 }
 
@@ -317,51 +225,62 @@ static bool split(char *text, const char *parts[4])
         char *at = text;
         size_t len = strlen(names[i]);
         while (*at &&
-               (strncasecmp(at, names[i], len) != 0 || (at > text && !strchr(BLANKS, at[-1]))))
+               (strncasecmp(at, names[i], len) != 0 || (at > text && !strchr(WF_BLANKS, at[-1]))))
             at++;
         if (!*at || (i == 0 && at > text))
             return false;
         char *end = at;
-        while (end > text && strchr(BLANKS, end[-1]))
+        while (end > text && strchr(WF_BLANKS, end[-1]))
             end--;
         *end = '\0';
-        parts[i] = text = at + len + strspn(at + len, BLANKS);
+        parts[i] = text = at + len + strspn(at + len, WF_BLANKS);
     }
     return true;
 }
 
-static void say_sitrep(struct typed *t, const Wf__Incident *inc, const Wf__Sitrep *s)
+static void say_sitrep(struct wf_typed *t, const Wf__Incident *inc, const Wf__Sitrep *s)
 {
     static const char *const labels[] = {"What is broken", "Impact", "Being done", "Who"};
     const char *const parts[] = {s->what_is_broken, s->impact, s->being_done, s->who};
     char at[WF_RFC3339_SIZE];
 
-    say(t, "Sitrep %u of %s, %.5s UTC: %s", s->number, inc->id,
-        wf_rfc3339(wf_timestamp_ms(s->posted_at), at) + strlen("2012-06-30T"), inc->title);
+    wf_rfc3339(wf_timestamp_ms(s->posted_at), at);
+    if (wf_has_schema(t->op, WF_SCHEMA_4)) // the front shows it in the reader's time zone
+        wf_typed_say(t, "Sitrep %u of %s, %s: %s", s->number, inc->id, at, inc->title);
+    else
+        wf_typed_say(t, "Sitrep %u of %s, %.5s UTC: %s", s->number, inc->id,
+                     at + strlen("2012-06-30T"), inc->title);
     for (int i = 0; i < 4; i++)
-        say(t, "%s: %s%s", labels[i], wf_arena_cut(t->op->arena, parts[i], PART_SHOWN),
+        wf_typed_say(t, "%s: %s%s", labels[i], wf_arena_cut(t->op->arena, parts[i], PART_SHOWN),
             strlen(parts[i]) > PART_SHOWN ? "…" : "");
 }
 
-static void sitrep(struct typed *t)
+static void sitrep(struct wf_typed *t)
 {
     Wf__PostSitrepRequest r = WF__POST_SITREP_REQUEST__INIT;
-    const Wf__Incident *inc = need_incident(t);
+    const Wf__Incident *inc = wf_typed_incident(t);
     const Wf__PostSitrepResponse *done;
-    const char *parts[4];
+    const char *parts[4] = {wf_typed_value(t, "broken"), wf_typed_value(t, "impact"),
+                            wf_typed_value(t, "doing"), wf_typed_value(t, "who")};
+    bool typed = !t->command->from_form;
 
     if (!inc)
         return;
-    if (!*t->rest) {
+    t->rest = wf_typed_prose(t, t->rest);
+    if (wf_has_schema(t->op, WF_SCHEMA_4) && strcasecmp(t->rest, "new") == 0) {
+        wf_verb_sitrep_form(t, inc);
+        return;
+    }
+    if (typed && !*t->rest) {
         const Wf__Sitrep *s =
             wf_sitrep_read(&t->op->s->db, t->op->arena, wf_incident_number(inc->id), 0);
         if (s)
             say_sitrep(t, inc, s);
         else
-            say(t, "%s has no sitrep yet: %s", inc->id, inc->title);
+            wf_typed_say(t, "%s has no sitrep yet: %s", inc->id, inc->title);
         return;
     }
-    if (!split(t->rest, parts)) {
+    if (typed && !split(t->rest, parts)) {
         wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
                   "a sitrep has four parts: sitrep broken: ... impact: ... doing: ... who: ...");
         return;
@@ -371,32 +290,32 @@ static void sitrep(struct typed *t)
     r.impact = parts[1];
     r.being_done = parts[2];
     r.who = parts[3];
-    if ((done = ask(t, WF__COMMAND__REQUEST_POST_SITREP, &r)))
+    if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_POST_SITREP, &r)))
         say_sitrep(t, inc, done->sitrep);
 }
 
-static void answer_prompt(struct typed *t, bool later)
+static void answer_prompt(struct wf_typed *t, bool later)
 {
     Wf__AnswerPromptRequest r = WF__ANSWER_PROMPT_REQUEST__INIT;
-    const Wf__Incident *inc = need_incident(t);
+    const Wf__Incident *inc = wf_typed_incident(t);
     const Wf__AnswerPromptResponse *done;
 
     if (!inc)
         return;
     r.incident_id = inc->id;
-    r.answer = t->rest;
+    r.answer = wf_typed_prose(t, t->rest);
     r.later = later;
-    if ((done = ask(t, WF__COMMAND__REQUEST_ANSWER_PROMPT, &r)))
-        say(t, "%s%s in %s: %s", inc->drill ? WF_DRILL_MARK : "", later ? "Put off" : "Answered",
+    if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_ANSWER_PROMPT, &r)))
+        wf_typed_say(t, "%s%s in %s: %s", inc->drill ? WF_DRILL_MARK : "", later ? "Put off" : "Answered",
             inc->id, done->answered->question);
 }
 
-static void answer(struct typed *t)
+static void answer(struct wf_typed *t)
 {
     answer_prompt(t, false);
 }
 
-static void later(struct typed *t)
+static void later(struct wf_typed *t)
 {
     answer_prompt(t, true);
 }
@@ -405,7 +324,7 @@ static void later(struct typed *t)
 
 static const struct verb {
     const char *name, *help;
-    void (*run)(struct typed *t);
+    void (*run)(struct wf_typed *t);
 } verbs[] = {
     {"status", "[INC-42]: what is open", status},
     {"who", "[SCHEDULE or INC-42]: who is on call, and who has which role", who},
@@ -418,25 +337,56 @@ static const struct verb {
     {"later", "[INC-42]: put it off", later},
 };
 
-static void carry_out(struct typed *t)
-{
-    enum { N = sizeof verbs / sizeof *verbs };
-    const char *verb = word(t);
+// From schema 4 on. A verb without help is explained in the line before.
+static const struct verb incident_verbs[] = {
+    {"declare", "[ALT-42] [sev2] [TITLE]: declare an incident, and command it", wf_verb_declare},
+    {"brief", "[INC-42]: everything that a newcomer needs", wf_verb_brief},
+    {"note", "[INC-42] [TEXT]: add to the timeline", wf_verb_note},
+    {"severity", "[INC-42] sev1: change the severity", wf_verb_severity},
+    {"confirm", "| major | unconfirm | reopen [INC-42] [REASON]: change the state", wf_verb_confirm},
+    {"major", NULL, wf_verb_major},
+    {"unconfirm", NULL, wf_verb_unconfirm},
+    {"reopen", NULL, wf_verb_reopen},
+    {"offer", "[INC-42] [ROLE @NAME]: offer ic, ops, ops/GROUP, comms, scribe or liaison", wf_verb_offer},
+    {"accept", "| decline [INC-42] [ROLE]: respond to an offer", wf_verb_accept},
+    {"decline", NULL, wf_verb_decline},
+    {"ic", NULL, wf_verb_ic},
+    {"take", "[INC-42] ROLE [REASON]: take a vacant role, or take over", wf_verb_take},
+    {"task", "[INC-42] [[@NAME] TITLE, or done 3]: list, add or close tasks", wf_verb_task},
+    {"update", "[INC-42] [investigating|identified|progress|resolved [next 30m]: TEXT]: tell customers",
+     wf_verb_update},
+    {"resolve", "[INC-42 or ALT-42] [REASON]: resolve the incident, or an alert", wf_verb_resolve},
+};
 
-    for (size_t i = 0; i < N; i++) {
-        if (strcasecmp(verb, verbs[i].name) == 0) {
-            verbs[i].run(t);
+static const struct verb *verb_at(const struct wf_typed *t, size_t i)
+{
+    enum { N = sizeof verbs / sizeof *verbs, MORE = sizeof incident_verbs / sizeof *incident_verbs };
+
+    if (i < N)
+        return &verbs[i];
+    return i < N + MORE && wf_has_schema(t->op, WF_SCHEMA_4) ? &incident_verbs[i - N] : NULL;
+}
+
+static void carry_out(struct wf_typed *t)
+{
+    const char *verb = wf_typed_word(t);
+    const struct verb *v;
+
+    for (size_t i = 0; (v = verb_at(t, i)); i++) {
+        if (strcasecmp(verb, v->name) == 0) {
+            v->run(t);
             return;
         }
     }
     if (*verb && strcasecmp(verb, "help") != 0)
-        say(t, "Nothing was done: there is no \"%s\".", wf_arena_cut(t->op->arena, verb, 40));
-    for (size_t i = 0; i < N; i++)
-        say(t, "%s %s", verbs[i].name, verbs[i].help);
+        wf_typed_say(t, "Nothing was done: there is no \"%s\".", wf_arena_cut(t->op->arena, verb, 40));
+    for (size_t i = 0; (v = verb_at(t, i)); i++)
+        if (v->help)
+            wf_typed_say(t, "%s %s", v->name, v->help);
 }
 
 // Makes the command at hand the user's. False after refusing.
-static bool become(struct typed *t, const Wf__Contact *contact)
+static bool become(struct wf_typed *t, const Wf__Contact *contact)
 {
     struct wf_op *op = t->op;
 
@@ -458,10 +408,26 @@ static bool become(struct typed *t, const Wf__Contact *contact)
     return wf_need_role(op, WF__ROLE__VIEWER);
 }
 
+// A form that was not accepted stays open, and may be submitted again as it is.
+static void obey_once(struct wf_typed *t, const Wf__Contact *contact)
+{
+    const Wf__ChatCommand *c = t->command;
+    int64_t number = wf_contact_number(contact->id);
+
+    if (wf_answer_came_before(t->op, number, c->id))
+        wf_typed_say(t, "%s",
+                     c->from_form ? "You have already submitted this form."
+                                  : "Nothing was done: this command has had its answer");
+    else if (become(t, contact))
+        carry_out(t);
+    if (c->from_form && (!wf_fits(t->op) || t->reply->rejected))
+        wf_db_run(&t->op->s->db, "DELETE FROM replies WHERE contact = ? AND id = ?", "is", number, c->id);
+}
+
 void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
 {
     const Wf__Provider *p = (void *)wf_need_thing(op, &wf_kind_provider, "provider", c->provider);
-    struct typed t = {.op = op, .reply = ""};
+    struct wf_typed t = {.op = op, .command = c, .reply = WF_NEW(op->arena, Wf__AnswerResult, wf__answer_result__init)};
 
     if (!p || !wf_need_in_time(op) || !wf_need_line(op, "id", c->id, 1, WF_ACCOUNT_MAX) ||
         !wf_need_text(op, "text", c->text, 0, WF_BODY_MAX))
@@ -482,12 +448,14 @@ void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
     if (!wf_need_trusted_provider(op, p->name, op->time) || !wf_need_trusted_contact(op, contact))
         return;
     t.rest = wf_arena_text(op->arena, c->text);
-    t.channel = wf_chat_incident(op, p->channel, c->channel_id, c->channel_name);
-    if (wf_answer_came_before(op, wf_contact_number(contact->id), c->id))
-        say(&t, "Nothing was done: this command has had its answer");
-    else if (become(&t, contact))
-        carry_out(&t);
+    t.chat = p->channel;
+    if (t.chat == WF__CHANNEL__SLACK && wf_has_schema(op, WF_SCHEMA_4))
+        t.channel = wf_incident_of_channel(&op->s->db, c->channel_id);
+    t.own_channel = t.channel != 0;
+    if (!t.own_channel)
+        t.channel = wf_chat_incident(op, p->channel, c->channel_id, c->channel_name);
+    obey_once(&t, contact);
     op->contact = NULL;
     if (wf_fits(op))
-        WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = t.reply;
+        op->response = &t.reply->base;
 }

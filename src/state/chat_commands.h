@@ -3,9 +3,10 @@
 //
 // - A command counts for whoever has the account as a verified contact at this index. From there on
 //   it is that user's request, with their rights and under their name.
-// - Each request of the chat counts once, also one that was refused.
-// - It is about the incident that it names, else about the open one that has the channel, else about
-//   the only open one that is no drill.
+// - Each request of the chat counts once, also one that was refused. Only a form can be submitted again
+//   after a refusal. Buttons and forms are commands, too.
+// - It is about the incident that it names, else about the one for which the channel was created, else
+//   about the open one that has the channel, else about the only open one that is no drill.
 #ifndef WF_STATE_CHAT_COMMANDS_H
 #define WF_STATE_CHAT_COMMANDS_H
 

@@ -254,9 +254,11 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
 }
 
 const char *wf_state_word_chat_reply(struct wf_state_reader *r, struct wf_arena *a,
-                                     const char *text)
+                                     struct wf_time_zone zone, const char *text)
 {
     struct wf_state_audience audience;
+    struct wf_audience *to = wf_state_audience_init(&audience, r->db, a);
 
-    return wf_describe_chat_reply(wf_state_audience_init(&audience, r->db, a), text);
+    to->zone = zone;
+    return wf_describe_chat_reply(to, wf_describe_reply(to, text));
 }

@@ -13,8 +13,9 @@
 const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__Delivery *d,
                                            struct wf_time_zone zone, wf_unix_ms now);
 
-// Puts display names into the reply to a chat command. The result is in the arena.
+// Puts display names, and times in that zone, into the reply to a chat command or its refusal. The
+// result is in the arena.
 const char *wf_state_word_chat_reply(struct wf_state_reader *r, struct wf_arena *a,
-                                     const char *text);
+                                     struct wf_time_zone zone, const char *text);
 
 #endif

@@ -10,6 +10,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/users.h"
+#include "state/chat_brief.h"
 #include "state/core/audience.h"
 #include "state/core/due.h"
 #include "state/core/reader.h"
@@ -81,6 +82,7 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     struct wf_audience *to = wf_state_audience_init(&audience, db, a);
     if (d->alert)
         wf_describe_alert(to, d->alert);
+    wf_chat_complete(db, a, d);
     d->stored_text = p->text;
     p->text = wf_describe_page(to, p);
     return d;

@@ -39,6 +39,15 @@ static const struct wf_phrase replies[] = {
      "this provider is suspended, because the credential that set it up was revoked. Use the "
      "console"},
     {"* is already $ by key-$", "{1} is already {2} by its integration"},
+    {"* is offered to * until $: wait for the answer or withdraw that offer",
+     "the {1:duty} role is offered to {2} until {3:time}. Wait for the response, or withdraw the "
+     "offer in the console"},
+    {"the offer of * of INC-$ to you expired at $: *",
+     "the offer of the {1:duty} role of INC-{2} expired at {3:time}: {4}"},
+    {"* claims * of INC-$ already, valid at $",
+     "{1} is already taking over the {2:duty} role of INC-{3}, at {4:time}"},
+    {"only the communications lead or the commander can post status updates: ask $",
+     "only the communications lead or the commander can post status updates: ask {1:user}"},
     {"*: an admin * with watchfire user set", "{1}: ask an admin"},
     {"*: see watchfire *", "{1}"},
     {"*: watchfire brief $", "{1}"},
@@ -51,6 +60,7 @@ static const struct wf_phrase chat_lines[] = {
     {"ALT-$ $, acknowledged by $: *", "ALT-{1} {2:service}, acknowledged by {3:user}: {4:summary}"},
     {"ALT-$ $, held back: *", "ALT-{1} {2:service}, suppressed: {3:summary}"},
     {"ALT-$ $, NOT acknowledged: *", "ALT-{1} {2:service}, NOT acknowledged: {3:summary}"},
+    {"Sitrep $ of INC-$, $: *", "Sitrep {1} of INC-{2}, {3:time}: {4}"},
     {"On call in $: *", "On call in {1:schedule}: {2:names}"},
     {"$ is paged", "{1:user} is paged"},
     {"$ CANNOT be reached", "{1:user} CANNOT be reached"},

@@ -89,10 +89,7 @@ static void call_back(const struct wf_intake *in)
 static void press(const struct wf_intake *in)
 {
     const char *body = wf_arena_copy(in->arena, in->body.data, in->body.len);
-    struct wf_button b;
-    if (wf_button_read(&b, in->arena, body, NULL) == WF_OK)
-        WF_ASSERT(is_text(b.member) &&
-                  !wf_button_signed(in->arena, body, "secret", in->query, in->authorization, 0));
+    WF_ASSERT(!wf_button_signed(in->arena, body, "secret", in->query, in->authorization, 0));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

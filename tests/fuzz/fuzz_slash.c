@@ -17,7 +17,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static void check_answer(Wf__Channel chat, const char *text)
 {
     WF_SCOPED_BUF(out, SIZE_MAX / 2);
-    wf_slash_answer(&out, chat, text);
+    wf_slash_answer(&out, chat, text, false, NULL);
     json_t *j = json_loadb((const char *)out.data, out.len, 0, NULL);
     const char *shown = json_string_value(json_object_get(j, "text"));
     WF_ASSERT(shown && strchr(shown + 3, '`') == shown + strlen(shown) - 3);

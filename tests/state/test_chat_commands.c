@@ -62,7 +62,7 @@ static void status_and_who_say_how_things_stand(void **state)
     refused(&rig.w, "UNKNOWN_NAME", "dev");
     type("sam", "status INC-9");
     refused(&rig.w, "UNKNOWN_INCIDENT", "INC-9");
-    assert_non_null(strstr(reply("sam", "resolve 1"), "there is no \"resolve\".\nstatus "));
+    assert_non_null(strstr(reply("sam", "reboot 1"), "there is no \"reboot\".\nstatus "));
 }
 
 static void ack_and_page_are_done_in_the_callers_name(void **state)

@@ -23,7 +23,7 @@ struct fetch {
     struct wf_visit_queue waiting;
 };
 
-enum pool { ALERTS, STRANGERS, USERS, POOLS };
+enum pool { ALERTS, STRANGERS, USERS, CHATS, POOLS };
 
 struct wf_fetches {
     struct wf_courier *courier;
@@ -132,6 +132,11 @@ struct wf_fetched wf_fetch_for_login(struct wf_visit *v, uint64_t user, const st
                                      unsigned good_s)
 {
     return fetch(v, user ? USERS : STRANGERS, user ? user : v->http->holdings->address, d, good_s);
+}
+
+struct wf_fetched wf_fetch_for_chat(struct wf_visit *v, const struct wf_dispatch *d)
+{
+    return fetch(v, CHATS, v->sender, d, FAILED_S);
 }
 
 void wf_fetches_close(struct wf_api *api)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Requests that a visit needs before it can be judged, and their answers for a while. Only for
-// addresses that a protocol has checked: of a sender with a routing key (decision 0075), or of the
-// OpenID Connect provider. Front thread.
+// addresses that a protocol has checked: of a sender with a routing key (decision 0075), of the
+// OpenID Connect provider, or of a chat provider. Front thread.
 #ifndef WF_API_FETCHES_H
 #define WF_API_FETCHES_H
 
@@ -23,6 +23,9 @@ struct wf_fetched {
 // addresses share. So have the browsers of known users; user is 0 for a stranger.
 struct wf_fetched wf_fetch_for_login(struct wf_visit *v, uint64_t user, const struct wf_dispatch *d,
                                      unsigned good_s);
+
+// The same for a request to the chat service that has sent the visit. Its answer counts for seconds.
+struct wf_fetched wf_fetch_for_chat(struct wf_visit *v, const struct wf_dispatch *d);
 
 // Returns the API worker's transport, which wf_fetches_close() closes. NULL: out of memory.
 struct wf_courier *wf_api_courier(struct wf_api *api);

@@ -483,6 +483,19 @@ static bool copy_head(struct wf_request *r, struct wf_visit_head *head)
     return true;
 }
 
+static void start(struct wf_visit *v, struct wf_api *api, struct wf_request *r,
+                  const struct wf_visit_kind *kind)
+{
+    v->api = api;
+    v->http = wf_request_ref(r);
+    v->arena = &api->visits->arena;
+    v->kind = kind;
+    v->date = wf_api_date(api, r);
+    wf_buf_init(&v->output, WF_RESPONSE_BYTES_MAX / 2);
+    STAILQ_INIT(&v->steps);
+    begin(v);
+}
+
 void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *parts,
                   const struct wf_visit_kind *kind)
 {
@@ -492,16 +505,21 @@ void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *p
         wf_request_reply_error(r, 503, "the node is out of memory: try again");
         return;
     }
-    v->api = api;
-    v->http = wf_request_ref(r);
     v->parts = parts;
     v->address = r->holdings->address;
-    v->arena = &api->visits->arena;
-    v->kind = kind;
-    v->date = wf_api_date(api, r);
-    wf_buf_init(&v->output, WF_RESPONSE_BYTES_MAX / 2);
-    STAILQ_INIT(&v->steps);
-    begin(v);
+    start(v, api, r, kind);
+}
+
+bool wf_visit_run_detached(struct wf_api *api, struct wf_request *r, void *kept,
+                           const struct wf_visit_kind *kind)
+{
+    struct wf_visit *v = calloc(1, sizeof *v);
+    WF_ASSERT(kind->outlives_sender);
+    if (!v)
+        return false;
+    v->kept = kept;
+    start(v, api, r, kind);
+    return true;
 }
 
 // --- catching up ---

@@ -95,6 +95,10 @@ bool wf_visits_reserve(struct wf_visits *all, enum wf_reserve of, uint64_t sende
 // Takes a whole request of a route over.
 void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *parts,
                   const struct wf_visit_kind *kind);
+// The same for a request of wf_request_detached(). The kind must have outlives_sender, and its end()
+// is called exactly once. False if memory runs out: nothing is called then.
+bool wf_visit_run_detached(struct wf_api *api, struct wf_request *r, void *kept,
+                           const struct wf_visit_kind *kind);
 
 // For begin(): the commands rest on that provider's word. sealed is the secret that has signed, or
 // empty if the proof was another.

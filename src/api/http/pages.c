@@ -2,6 +2,7 @@
 // All that is no call: pages for browsers, load balancers and Prometheus, and what outsiders use.
 #include <stdio.h>
 
+#include "api/chat/requests.h"
 #include "api/core/authorize.h"
 #include "api/core/context.h"
 #include "api/core/refusals.h"
@@ -10,7 +11,6 @@
 #include "api/http/alertmanager.h"
 #include "api/http/calendar.h"
 #include "api/http/callbacks.h"
-#include "api/http/chat.h"
 #include "api/http/console.h"
 #include "api/http/intake.h"
 #include "api/http/link.h"

@@ -28,6 +28,10 @@
                        "the chat channel for every page and announcement, or none"),               \
         CLEARABLE_FLAG("incident-chat", "provider.incident_channels", LIST, "none",                \
                        "a pool of chat channels, one for each open incident; or none"),            \
+        FLAG("create-incident-channels", 0, "provider.create_incident_channels", BOOL,             \
+             "slack: create a channel for each incident; --incident-chat is the fallback"),        \
+        CLEARABLE_FLAG("incident-channel-prefix", "provider.incident_channel_prefix", STRING,      \
+                       "default", "slack: how the names of those channels begin (inc)"),           \
         CLEARABLE_FLAG("test-schedule", "provider.test_schedule", STRING, "none",                  \
                        "send a test page to whoever starts a shift in this schedule; or none"),    \
         CLEARABLE_FLAG("test-service", "provider.test_service", STRING, "none",                    \
@@ -119,6 +123,8 @@ static const struct wf_cli_command commands[] = {
          PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name"),
                 OFF_FLAG("two-way", "provider.one_way", "the provider forwards replies"),
                 OFF_FLAG("probed", "provider.unprobed", "enable provider health checks"),
+                OFF_FLAG("no-create-incident-channels", "provider.create_incident_channels",
+                         "slack: stop creating a channel for each incident"),
                 OFF_FLAG("receipts", "provider.no_receipts", "sms: wait for delivery receipts"),
                 OFF_FLAG("tls", "provider.no_tls", "email: require TLS"), PROVIDER_FLAGS),
      .view = "provider",

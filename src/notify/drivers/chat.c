@@ -2,6 +2,7 @@
 // Slack and Mattermost. An alert's text must mention nobody, and hide no link behind other words.
 #include <string.h>
 
+#include "notify/chat_card.h"
 #include "notify/chat_message.h"
 #include "pager/alert_kind.h"
 #include "pager/match/signal.h"
@@ -13,51 +14,92 @@ static bool is_slack(const struct wf_letter *l)
     return l->delivery->page->channel == WF__CHANNEL__SLACK;
 }
 
-static const char *escape(const struct wf_letter *l, const char *s)
+static Wf__ChatAction action_of(const struct wf_letter *l)
 {
-    return is_slack(l) ? wf_letter_xml(l, s) : wf_chat_markdown(l, s, "‹");
+    const Wf__ChatPost *post = l->delivery->page->post;
+    return post ? post->action : WF__CHAT_ACTION__UNSPECIFIED;
 }
 
 // A card has the rest in its attachment.
 static const char *text_of(const struct wf_letter *l)
 {
+    const Wf__Delivery *d = l->delivery;
+    if (action_of(l) == WF__CHAT_ACTION__LINK_CHANNEL)
+        return wf_arena_printf(l->arena, "<#%s> %s", d->incident_channel, d->page->text);
+    if (action_of(l)) // a brief is edited, so it is no repeat
+        return wf_card_escape(l, action_of(l) == WF__CHAT_ACTION__BRIEF ? d->page->text
+                                                                        : l->words.title);
     const char *all = !wf_chat_is_announcement(l) ? "" : is_slack(l) ? "<!channel>: " : "@all: ";
-    const char *s = l->delivery->page->post ? wf_chat_title(l) : wf_letter_text(l);
-    return wf_arena_printf(l->arena, "%s%s", all, escape(l, s));
+    const char *s = d->page->post ? wf_chat_title(l) : wf_letter_text(l);
+    return wf_arena_printf(l->arena, "%s%s", all, wf_card_escape(l, s));
 }
 
-// replies/button.h reads what comes back.
+// Nodes of 0.2.0 read no Block Kit buttons, but Socket Mode delivers no others.
+static bool needs_legacy_buttons(const struct wf_letter *l)
+{
+    return is_slack(l) && l->delivery->legacy_buttons && !strstr(l->secret, " xapp-");
+}
+
+// replies/chat_input.h reads what comes back.
 static json_t *button(const struct wf_letter *l, const char *word, const char *label)
 {
-    if (is_slack(l))
+    if (needs_legacy_buttons(l))
         return json_pack("{ss ss ss ss}", "type", "button", "name", word, "text", label, "value",
                          l->token);
+    if (is_slack(l))
+        return wf_slack_button(word, label, l->token);
     return json_pack("{ss ss ss s{ss+ s{ss ss}}}", "type", "button", "id", word, "name", label,
                      "integration", "url", l->public_url, "/chat/button", "context", "name", word,
                      "value", l->token);
 }
 
-// Returns the coloured part of a card, or NULL. heard: we could believe its buttons.
-static json_t *attachments(const struct wf_letter *l, bool heard)
+// Returns the buttons of an alert's card, or of a page in a direct message. heard: we could believe them.
+static json_t *alert_actions(const struct wf_letter *l, bool heard)
 {
-    if (!wf_message_is_card(l->delivery))
-        return NULL;
-    const Wf__Alert *a = l->delivery->alert;
-    bool over = a->state == WF__ALERT_STATE__RESOLVED, call = !*a->service;
-    bool taken = a->state == WF__ALERT_STATE__ACKNOWLEDGED;
-    json_t *actions = json_array();
-    heard = heard && l->token && !l->provider->one_way && !over;
-    if (heard && (call || !taken))
+    const Wf__Delivery *d = l->delivery;
+    const Wf__Alert *a = d->alert;
+    bool card = wf_message_is_card(d), call = !*a->service;
+    bool direct = is_slack(l) && !needs_legacy_buttons(l) && (*d->address == 'U' || *d->address == 'W');
+    json_t *actions = wf_card_actions(l, d->card);
+    if (!heard || !l->token || l->provider->one_way || a->state == WF__ALERT_STATE__RESOLVED ||
+        !(card || direct))
+        return actions;
+    if (!card || call || a->state != WF__ALERT_STATE__ACKNOWLEDGED)
         json_array_append_new(actions,
                               button(l, "ack", wf_alert_is_request(a) ? "Accept" : "Acknowledge"));
-    if (heard && !call)
+    if (!call && d->page->alerts <= 1)
         json_array_append_new(actions, button(l, "resolve", "Resolve"));
-    return json_pack("[{ss ss ss ss so}]", "color",
-                     over                                     ? "#2e8540"
-                     : a->state != WF__ALERT_STATE__TRIGGERED ? "#e6a100"
-                                                              : "#d0312d",
-                     "fallback", a->id, "callback_id", "alert", "text", escape(l, l->words.text),
-                     "actions", actions);
+    return actions;
+}
+
+// Returns the coloured part of a message, or NULL.
+static json_t *attachments(const struct wf_letter *l, bool heard)
+{
+    const Wf__Delivery *d = l->delivery;
+    const Wf__Alert *a = d->alert;
+    bool card = wf_message_is_card(d);
+    if (action_of(l) && d->card)
+        return wf_card_attachments(l, d->card, (struct wf_time_zone){0});
+    if (!card && !l->words.button)
+        return NULL;
+    json_t *content =
+        card ? json_pack("{ss ss}", "fallback", a->id, "text", wf_card_escape(l, l->words.text))
+             : NULL;
+    json_t *actions = alert_actions(l, heard);
+    if (card && needs_legacy_buttons(l)) {
+        json_object_set_new(content, "callback_id", json_string("alert"));
+        json_object_set_new(content, "actions", actions);
+        actions = NULL;
+    }
+    json_t *all = wf_chat_attachments(l,
+                                      a->state == WF__ALERT_STATE__RESOLVED    ? WF__CHAT_TONE__HEALTHY
+                                      : a->state != WF__ALERT_STATE__TRIGGERED ? WF__CHAT_TONE__AT_RISK
+                                                                               : WF__CHAT_TONE__URGENT,
+                                      content, actions);
+    if (json_array_size(all) > 0)
+        return all;
+    json_decref(all);
+    return NULL;
 }
 
 // Returns the id of the message that the page edits or answers, or NULL.
@@ -67,38 +109,61 @@ static char *earlier(const struct wf_letter *l)
     return post && *post->message ? wf_arena_text(l->arena, post->message) : NULL;
 }
 
-// A secret's second word is the signing secret. A message's id is "CHANNEL TS".
+// Returns the arguments of a call that posts no message, and sets its method. NULL for a message.
+static json_t *slack_chore(const struct wf_letter *l, const char *channel, const char *ts,
+                           const char **method)
+{
+    const Wf__Delivery *d = l->delivery;
+    if (d->page->post && d->page->post->group) {
+        *method = "/api/usergroups.users.update";
+        return json_pack("{ss ss}", "usergroup", channel, "users", d->members);
+    }
+    switch (action_of(l)) {
+    case WF__CHAT_ACTION__CREATE_CHANNEL:
+        *method = "/api/conversations.create";
+        return json_pack("{ss}", "name", d->incident_channel);
+    case WF__CHAT_ACTION__INVITE:
+        *method = "/api/conversations.invite";
+        return json_pack("{ss ss sb}", "channel", channel, "users", d->members, "force", true);
+    case WF__CHAT_ACTION__PIN:
+        *method = "/api/pins.add";
+        return json_pack("{ss ss*}", "channel", channel, "timestamp", ts);
+    default:
+        return NULL;
+    }
+}
+
+// A secret's further words make buttons work. A message's id is "CHANNEL TS".
 static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
     const Wf__Delivery *d = l->delivery;
     const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
     bool hook = wf_is_web_url(secret), group = d->page->post && d->page->post->group;
     char *ts = hook ? NULL : earlier(l);
-    const char *channel = ts ? strsep(&ts, " ") : d->address;
-    bool edits = ts && d->page->post->card;
+    const char *channel = ts ? strsep(&ts, " ") : d->address, *method = NULL;
+    bool edits = ts && (d->page->post->card || action_of(l) == WF__CHAT_ACTION__BRIEF);
     if (!wf_provider_has(secret, "secret", f))
         return;
-    e->url = secret;
-    if (!hook) {
-        e->url = wf_letter_url(l, slack_url,
-                               group   ? "/api/usergroups.users.update"
-                               : edits ? "/api/chat.update"
-                                       : "/api/chat.postMessage");
-        wf_dispatch_header(l, e, "Authorization: Bearer", secret);
-    }
-    if (group && (hook || !*d->members))
+    json_t *arguments = slack_chore(l, channel, ts, &method);
+    if ((method && hook) || (group && !*d->members)) {
         wf_fate_set(f, WF__OUTCOME__REFUSED, "%s",
-                    hook ? "a group needs a bot token" : "nobody on call has a contact in Slack");
-    else if (group)
-        wf_dispatch_json(l, e, json_pack("{ss ss}", "usergroup", channel, "users", d->members), f);
-    else
-        wf_dispatch_json(l, e,
-                         json_pack("{ss ss ss sb sb sb ss* so*}", "channel", channel, "text",
-                                   text_of(l), "parse", "none", "mrkdwn", *text_of(l) == '<',
-                                   "unfurl_links", false, "unfurl_media", false,
-                                   edits ? "ts" : "thread_ts", ts, "attachments",
-                                   attachments(l, strchr(l->secret, ' ') != NULL)),
-                         f);
+                    !hook   ? "nobody on call has a contact in Slack"
+                    : group ? "a group needs a bot token"
+                            : "creating channels needs a bot token");
+        json_decref(arguments);
+        return;
+    }
+    if (!method) {
+        method = edits ? "/api/chat.update" : "/api/chat.postMessage";
+        arguments = json_pack("{ss ss ss sb sb sb ss* so*}", "channel", channel, "text", text_of(l),
+                              "parse", "none", "mrkdwn", *text_of(l) == '<', "unfurl_links", false,
+                              "unfurl_media", false, edits ? "ts" : "thread_ts", ts, "attachments",
+                              attachments(l, strchr(l->secret, ' ') != NULL));
+    }
+    e->url = hook ? secret : wf_letter_url(l, slack_url, method);
+    if (!hook)
+        wf_dispatch_header(l, e, "Authorization: Bearer", secret);
+    wf_dispatch_json(l, e, arguments, f);
 }
 
 // A secret's second word is the token of its slash command.
@@ -150,7 +215,11 @@ static bool is_error_code(const char *s)
 // A hook says "ok". Slack's API says HTTP 200 to nearly everything, and the truth in JSON.
 static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
 {
-    static const char *const limited[] = {"ratelimited", "rate_limited", NULL};
+    // The next attempt to create a channel has another name.
+    static const char *const limited[] = {"ratelimited", "rate_limited", "name_taken", NULL};
+    static const char *const needless[] = {"already_in_channel", "already_pinned", NULL};
+    static const char *const personal[] = {"user_not_found", "cant_invite", "no_user",
+                                           "user_is_restricted", NULL};
     static const char *const passing[] = {"internal_error",      "fatal_error",
                                           "service_unavailable", "request_timeout",
                                           "team_added_to_org",   NULL};
@@ -162,7 +231,11 @@ static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
     const char *error = wf_provider_text(j, "error");
     const char *post = id_in(j, "id"), *channel = id_in(j, "channel"), *ts = id_in(j, "ts");
     f->node_specific = strcmp(error, "accesslimited") == 0; // the workspace has an IP allowlist
-    if (wf_provider_word(error, limited))
+    f->recipient_specific = wf_provider_word(error, personal) != NULL;
+    const char *created = id_in(json_object_get(j, "channel"), "id");
+    if (wf_provider_word(error, needless))
+        f->outcome = WF__OUTCOME__SENT;
+    else if (wf_provider_word(error, limited))
         wf_fate_set(f, WF__OUTCOME__BUSY, "the provider says %s", error);
     else if (wf_provider_word(error, passing))
         wf_fate_set(f, WF__OUTCOME__UNKNOWN, "the provider says %s", error);
@@ -175,6 +248,8 @@ static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
         wf_fate_doubt(f);
     else if (channel && ts)
         snprintf(f->message, sizeof f->message, "%s %s", channel, ts);
+    else if (created)
+        snprintf(f->message, sizeof f->message, "%s", created);
     json_decref(j);
 }
 

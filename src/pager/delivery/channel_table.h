@@ -36,7 +36,8 @@
     X(SLACK, slack, .valid = is_name, .address = "member ID or channel", .example = "U012AB3CD, or #ops", \
       .label = "Slack", .address_label = "Member ID", \
       .hint = "Open your Slack profile and choose Copy member ID.", \
-      .optional = "url chat_channel incident_channels", .secret = "bot token or webhook URL", \
+      .optional = "url chat_channel incident_channels create_incident_channels incident_channel_prefix", \
+      .secret = "bot token or webhook URL", \
       .chat = true, .chat_prefix = "slack:") \
     X(MATTERMOST, mattermost, .valid = is_name, .address = "@name or channel", \
       .label = "Mattermost", .address_label = "Username", \

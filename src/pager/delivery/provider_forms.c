@@ -32,6 +32,8 @@ static const struct input usual[] = {
     {"messaging_profile_id", "Messaging profile ID", "", "Required to send from a name instead of a number.", ADVANCED},
     {"program", "Script", "", "A file name in each node's pager.programs directory.", SHOWN},
     {"chat_channel", "Channel for all alerts", "#ops", "Receives every alert and incident announcement.", SHOWN},
+    {"create_incident_channels", "Create a channel for each incident", "", "Responders are invited, and the brief is pinned. If Slack refuses, the incident gets one of the incident channels.", SHOWN},
+    {"incident_channel_prefix", "Prefix of created channels", "inc", "As in #inc-42-checkout-fails.", ADVANCED},
     {"incident_channels", "Incident channels", "", "Each open incident gets one of these channels.", ADVANCED},
     {"api_key", "API key SID", "SK0123abcd", "With an API key, enter its secret, a space and the auth token as the secret.", ADVANCED},
     {"language", "Language", "de-DE", "Leave empty to choose by the alert's text.", ADVANCED},

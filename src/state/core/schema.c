@@ -386,6 +386,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " sealed_key BLOB, cross_certificate TEXT NOT NULL, chains INTEGER NOT NULL) STRICT",
         "CREATE TABLE member_certificates(node TEXT NOT NULL PRIMARY KEY, serial TEXT NOT NULL,"
         " pending_days INTEGER NOT NULL, doc BLOB) STRICT, WITHOUT ROWID",
+        // state/paging/delivery/incident_channel.h
+        "CREATE TABLE chat_incidents(incident INTEGER PRIMARY KEY, channel TEXT NOT NULL,"
+        " provider TEXT NOT NULL, brief TEXT NOT NULL) STRICT",
+        "CREATE INDEX chat_incidents_at ON chat_incidents(channel)",
         // state/paging/delivery/overrun.h
         "ALTER TABLE waiting ADD ends_at INTEGER NOT NULL DEFAULT 1",
         "CREATE INDEX waiting_ends ON waiting(contact, ends_at) WHERE kind = 1 AND ends_at <> 0",

@@ -93,6 +93,15 @@ ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const stru
                                    number_of(k), name));
 }
 
+const char *wf_thing_after(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
+                           const char *after)
+{
+    return wf_rows_text(
+        db, a,
+        wf_db_query(db, "SELECT name FROM things WHERE kind = ? AND name > ? ORDER BY name", "is",
+                    number_of(k), after));
+}
+
 uint64_t wf_thing_revision(struct wf_db *db, const struct wf_kind *k, const char *name)
 {
     return (uint64_t)wf_db_int(db, 0, "SELECT revision FROM things WHERE kind = ? AND name = ?",

@@ -58,7 +58,10 @@ bool wf_thing_field_changes(const char *name);
 // Finds a thing by its name; NULL: there is none. In the arena.
 ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
                                 const char *name);
-// The same for a request's field that names it; refuses with UNKNOWN_NAME if there is none.
+// Returns the first name of the kind behind after, in the arena; NULL: there is none.
+const char *wf_thing_after(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
+                           const char *after);
+// Like wf_thing_find(), for a request's field that names it; refuses with UNKNOWN_NAME if there is none.
 ProtobufCMessage *wf_need_thing(struct wf_op *op, const struct wf_kind *k, const char *field,
                                 const char *name);
 // The same for a thing that the caller may change; refuses with NOT_MANAGER, too.

@@ -121,6 +121,7 @@ static void run_batch(struct wf_sweep_batch *b)
     } else {
         b->job->finished_at = wf_arena_time(op->arena, op->time);
         wf_compaction_request(op);
+        wf_chat_refresh_briefs(op, wf_incident_number(b->job->target));
     }
     if (b->rewrite.n > 0 || b->job->finished_at)
         record_progress(b);

@@ -138,6 +138,7 @@ static const struct wf_text_columns other_columns[] = {
     {"audit", .columns = "actor method node"},
     {"calendars", .columns = "secret_hash owner schedule"},
     {"chat_cards", .columns = "room shows provider message"},
+    {"chat_incidents", .columns = "channel provider brief"},
     {"chat_queue", .columns = "room"},
     {"clocks", .columns = "name version"},
     {"cluster_cas", .columns = "certificate fingerprint sealed_key cross_certificate"},

@@ -155,6 +155,7 @@ static void the_incidents_channel_is_told_each_prompt_once(void **state)
     said("0 #a New: ");
     said("1 #a @all: IC");
     said("300 #a To Ricardo: Does a group need support? (/watchfire answer INC-1 TEXT");
+    said("400 #a Ricardo corrected INC-1: title: Still down");
     said("1300 #a To Ricardo: Does anybody need a break");
     said("3360 #a To Ricardo: Sitrep 1 is due in 4 min");
 }

@@ -57,6 +57,12 @@ def attachment(m):
     return m.fields.get("props", m.fields)["attachments"][0]
 
 
+def buttons_of(m):
+    """Slack's are blocks in an attachment of their own."""
+    last = m.fields.get("props", m.fields)["attachments"][-1]
+    return last["blocks"][0]["elements"] if "blocks" in last else last.get("actions", [])
+
+
 def behaviour_27():
     step("27: one message in each chat, edited in place by its buttons; a page answers in its thread")
     c.provider("slack", "slack")
@@ -74,19 +80,20 @@ def behaviour_27():
     check("<!" not in cards[0].text and "@all" not in cards[1].text and "/a/" not in str(cards), str(cards))
     wf("alert escalate " + alert)
     check(all(c.take(m.to).fields["thread"] is m for m in cards), "the page is not in the thread")
-    ack, resolve = attachment(cards[0])["actions"][0], attachment(cards[1])["actions"][1]["integration"]
+    ack, resolve = buttons_of(cards[0])[0], buttons_of(cards[1])[1]["integration"]
     check(press_in_slack(ack, secret="")[0] == press_in_slack(ack, age=600)[0] == 403, "a wrong signature counts")
-    for context in ack, dict(name="ack", value=resolve["context"]["value"][:-4] + "AAAA"):
+    for context in dict(name="ack", value=ack["value"]), dict(name="ack", value=resolve["context"]["value"][:-4] + "AAAA"):
         check(outsider(resolve["url"], json.dumps(dict(context=context, user_name="ada")))[0] == 403, "a wrong token counts")
     check(outsider("/a/" + ack["value"])[0] == 410, "a button's token is a link")
     colours = {attachment(cards[0])["color"]}
-    for press, word, buttons in ((lambda: press_in_slack(ack), "Acknowledged", 1),
+    legacy = dict(name="ack", value=ack["value"])  # as in a message of 0.2.0
+    for press, word, buttons in ((lambda: press_in_slack(legacy), "Acknowledged", 1),
                                  (lambda: outsider(resolve["url"], json.dumps(dict(resolve, user_name="ada"))), "Resolved", 0)):
         check(json.loads(press()[1])["text"] == "%s is %s" % (alert, word.lower()), word)
         for card in cards:
             m = c.take(card.to)
             check(m.fields["edits"] is card and word + " by: ada" in attachment(m)["text"] and
-                  len(attachment(m)["actions"]) == buttons, str(m))
+                  len(buttons_of(m)) == buttons, str(m))
             colours.add(attachment(m)["color"])
     check(len(colours) == 3, str(colours))
 

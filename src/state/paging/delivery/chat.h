@@ -5,6 +5,9 @@
 //   when the alert changes, and later pages answer in its thread.
 // - Each channel has a queue, and one page on its way (state/paging/delivery/outbox.h). What does not fit into the
 //   queue is counted, and the channel is told the number.
+// - From schema 4 on, an incident's own channel in Slack or Mattermost also shows its sitreps, status
+//   updates and tasks. A channel that Slack creates for it has a pinned brief, and its responders are
+//   invited. Messages wait until it exists, and go to a prepared channel if Slack refuses.
 // - Only wf_chat_fall_due() appends events, so no page to a person waits for a chat.
 #ifndef WF_STATE_CHAT_H
 #define WF_STATE_CHAT_H
@@ -23,6 +26,8 @@ void wf_chat_paged(struct wf_op *op, const struct wf_alert *a, const struct wf_c
 void wf_chat_follow(struct wf_op *op, const struct wf_alert *a);
 // An incident has a new event.
 void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e);
+// After a redaction: edits the pinned briefs of that incident (0: none), and of the newest open ones.
+void wf_chat_refresh_briefs(struct wf_op *op, uint64_t incident);
 // Says a line in a channel that is written as a team's. "": in none.
 void wf_chat_say(struct wf_op *op, const char *channel, const char *text);
 // Says it there, and in the channels for everything.
@@ -38,6 +43,8 @@ void wf_chat_group(struct wf_op *op, const char *group, const char *users);
 
 // Makes a channel's next page.
 void wf_chat_fall_due(struct wf_op *op, const char *room);
+// True if that page gets no attempt after this pause: a channel's messages wait behind it.
+bool wf_chat_gives_up(const Wf__Page *p, int64_t pause_ms);
 // That page is over. message is the id that the provider has given it, or "".
 void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, const char *message);
 

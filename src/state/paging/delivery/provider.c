@@ -16,6 +16,7 @@
 #include "state/core/things.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/condition.h"
+#include "state/paging/delivery/incident_channel.h"
 #include "state/paging/delivery/soundings.h"
 #include "state/paging/delivery/waiting.h"
 
@@ -50,6 +51,7 @@ static void check_chat(struct wf_op *op, const Wf__Provider *p)
         (p->chat_channel[0] != '\0' || p->n_incident_channels > 0))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "channel", 0,
                         "only providers for chat services have chat channels");
+    wf_incident_channel_check(op, p);
 }
 
 // True if pages and the secret go to another place than before. Whoever has it can answer them.

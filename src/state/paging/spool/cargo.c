@@ -128,6 +128,7 @@ static const struct {
     {"alert_notes", "0"},
     {"audit", "0"},
     {"bulletins", "0"},
+    {"chat_incidents", "0"},
     {"chat_queue", "0"},
     {"cluster_cas", "0"},
     {"member_certificates", "0"},

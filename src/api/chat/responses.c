@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/chat/responses.h"
+
+#include <openssl/crypto.h>
+#include <string.h>
+#include <strings.h>
+
+#include "api/chat/slack_calls.h"
+#include "api/core/zones.h"
+#include "api/services/vitals.h"
+#include "markdown/markdown.h"
+#include "notify/chat_card.h"
+#include "port/settings.h"
+#include "proto/names.h"
+#include "replies/slack_form.h"
+#include "replies/slash.h"
+#include "state/chat_brief.h"
+#include "state/delivery_wording.h"
+#include "state/paging.h"
+
+// What there is to say about one command.
+struct answer {
+    struct wf_visit *v;
+    struct wf_chat_input in;
+    Wf__Channel chat;
+    struct wf_time_zone zone;
+    const struct wf_letter *letter; // NULL: the provider is gone
+    const char *text;
+    const Wf__ChatCard *card;
+    const Wf__ChatForm *form;
+    bool failed;
+};
+
+bool wf_chat_letter(struct wf_visit *v, const char *provider, struct wf_letter *l)
+{
+    const struct wf_settings *settings = wf_settings_now();
+    char *secret = wf_arena_alloc(v->arena, WF_SECRET_MAX + 1);
+    const Wf__Provider *p = NULL;
+    struct wf_bytes sealed;
+    struct wf_err err;
+    if (wf_state_provider(v->api->reader, provider, &p, &sealed, &err) != WF_OK ||
+        wf_pager_key_unseal(v->api->o.pager_key, provider, sealed, secret, &err) != WF_OK)
+        return false;
+    *l = (struct wf_letter){.arena = v->arena,
+                            .provider = wf_arena_clone(v->arena, &p->base),
+                            .secret = secret,
+                            .public_url = settings->public_url,
+                            .console_url = settings->console_url};
+    return true;
+}
+
+void wf_chat_letter_wipe(struct wf_letter *l)
+{
+    OPENSSL_cleanse((char *)(uintptr_t)l->secret, WF_SECRET_MAX + 1);
+}
+
+static bool read_input(struct wf_visit *v, Wf__Channel chat, struct wf_chat_input *in)
+{
+    const char *body = wf_buf_cstr(&v->http->body);
+    return wf_chat_input_read(in, v->arena, chat, body ? body : "", NULL) == WF_OK;
+}
+
+bool wf_chat_respond_to_press(struct wf_visit *v, const char *provider)
+{
+    struct wf_chat_input in;
+    struct wf_letter l;
+    if (!read_input(v, WF__CHANNEL__SLACK, &in) || !in.ignores_response ||
+        !wf_chat_letter(v, provider, &l))
+        return false;
+    wf_slack_respond(v->api, &l, in.response_url, wf_buf_text(&v->api->scratch));
+    wf_chat_letter_wipe(&l);
+    return true;
+}
+
+// --- the text ---
+
+// Below its first line, a sitrep is Markdown.
+static const char *without_markdown(struct wf_visit *v, const char *text)
+{
+    const char *body = strncmp(text, "Sitrep ", strlen("Sitrep ")) == 0 ? strchr(text, '\n') : NULL;
+    WF_SCOPED_BUF(plain, WF_MARKDOWN_OUTPUT_MAX(strlen(text)));
+    if (!body)
+        return text;
+    wf_markdown_plain(&plain, body + 1);
+    return plain.failed ? text
+                        : wf_arena_printf(v->arena, "%.*s\n%s", (int)(body - text), text,
+                                          wf_buf_text(&plain));
+}
+
+// The state does not know the product's health: that is worked out here, when somebody asks.
+static const char *with_health(struct wf_visit *v, const char *text)
+{
+    Wf__VitalReading *all[WF_VITALS_MAX];
+    struct wf_err err;
+    size_t n;
+    if (wf_vitals_read(v->api, v->arena, all, &n, &err) != WF_OK)
+        return text;
+    while (n-- > 0)
+        text = wf_arena_printf(v->arena, "%s is %s: %s%s%s\n%s", all[n]->display_name,
+                               wf_enum_name(&wf__vital_level__descriptor, (int)all[n]->level),
+                               *all[n]->value ? all[n]->value : all[n]->why,
+                               *all[n]->value && *all[n]->unit ? " " : "",
+                               *all[n]->value ? all[n]->unit : "", text);
+    return text;
+}
+
+static const char *worded(const struct answer *a, const char *text)
+{
+    return wf_state_word_chat_reply(a->v->api->reader, a->v->arena, a->zone, text);
+}
+
+static void read_failure(struct answer *a, const struct wf_err *err)
+{
+    a->failed = true;
+    a->text = err->code == WF_UNAVAILABLE
+                  ? "The cluster does not answer, so this may or may not be done. An alert's "
+                    "buttons, and the link in its page, work without a quorum."
+                  : wf_arena_printf(a->v->arena, "Nothing was done: %s", worded(a, err->msg));
+}
+
+static void read_result(struct answer *a)
+{
+    struct wf_visit *v = a->v;
+    const char *typed = a->in.command.text;
+    const Wf__AnswerResult *r =
+        wf_arena_unpack(v->arena, &wf__answer_result__descriptor, v->response.len, v->response.data);
+    if (!r)
+        return;
+    a->text = without_markdown(v, worded(a, r->text));
+    if (strncasecmp(typed + strspn(typed, " "), "status", strlen("status")) == 0)
+        a->text = with_health(v, a->text);
+    a->card = r->brief ? wf_state_chat_brief(v->api->reader, v->arena, r->brief, a->chat) : r->card;
+    a->form = r->form;
+    a->failed = r->rejected;
+}
+
+// --- the ways out ---
+
+static void write_message(const struct answer *a, struct wf_buf *out, const char *text)
+{
+    json_t *attachments =
+        a->card && a->letter ? wf_card_attachments(a->letter, a->card, a->zone) : NULL;
+    wf_slash_answer(out, a->chat, text, a->in.source != WF_CHAT_TYPED, attachments);
+    json_decref(attachments);
+}
+
+// An empty response closes the form. Only a new incident is worth another click.
+static void answer_submission(const struct answer *a, struct wf_buf *out)
+{
+    struct wf_arena *arena = a->v->arena;
+    const char *form = a->in.command.text;
+    json_t *response = NULL;
+    if (a->failed)
+        response = wf_slack_form_error(arena, form, a->text);
+    else if (strcmp(form, "declare") == 0)
+        response = json_pack("{ss so}", "response_action", "update", "view",
+                             wf_slack_notice(arena, a->text));
+    if (response)
+        wf_chat_put_json(out, response);
+    json_decref(response);
+}
+
+// A shortcut outside a channel has no response_url, so only a modal can tell its user anything.
+static void open_view(const struct answer *a)
+{
+    struct wf_arena *arena = a->v->arena;
+    WF_SCOPED_BUF(fallback, WF_BUTTON_BYTES_MAX);
+    write_message(a, &fallback,
+                  a->form ? wf_arena_printf(arena, "Slack did not open the form. %s", a->text)
+                          : a->text);
+    wf_slack_open_view(a->v->api, a->letter, a->in.trigger,
+                       a->form ? wf_slack_form(arena, a->form) : wf_slack_notice(arena, a->text),
+                       a->in.response_url, wf_buf_text(&fallback));
+}
+
+static void deliver(const struct answer *a)
+{
+    struct wf_buf *out = &a->v->api->scratch;
+    if (a->in.source == WF_CHAT_FORM) {
+        answer_submission(a, out);
+    } else if (a->letter && (a->form || a->in.source == WF_CHAT_SHORTCUT)) {
+        open_view(a);
+    } else {
+        write_message(a, out, a->text);
+        if (a->letter && a->in.ignores_response) {
+            wf_slack_respond(a->v->api, a->letter, a->in.response_url, wf_buf_text(out));
+            wf_buf_reset(out);
+        }
+    }
+}
+
+void wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
+                     const struct wf_err *err)
+{
+    struct answer a = {.v = v, .chat = chat, .text = "Done."};
+    struct wf_letter letter;
+    if (!read_input(v, chat, &a.in))
+        a.in.source = WF_CHAT_TYPED;
+    const char *zone = wf_state_chat_zone(v->api->reader, v->arena, chat, a.in.command.member);
+    if (zone)
+        a.zone = wf_zone_named(zone);
+    if (err)
+        read_failure(&a, err);
+    else
+        read_result(&a);
+    a.letter = wf_chat_letter(v, provider, &letter) ? &letter : NULL;
+    deliver(&a);
+    if (a.letter)
+        wf_chat_letter_wipe(&letter);
+}

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Requests to Slack with which an API worker answers a person. They are not retried, because the
+// person can ask again. Front thread.
+#ifndef WF_API_CHAT_SLACK_CALLS_H
+#define WF_API_CHAT_SLACK_CALLS_H
+
+#include <jansson.h>
+
+#include "api/core/context.h"
+#include "notify/provider.h"
+
+// Posts a JSON message to a payload's response_url. Does nothing unless the URL is Slack's, or on the
+// server of the letter's provider.
+void wf_slack_respond(struct wf_api *api, const struct wf_letter *l, const char *response_url,
+                      const char *message);
+
+// Opens a modal, and frees the view, which may be NULL. If that fails, responds with the fallback.
+void wf_slack_open_view(struct wf_api *api, const struct wf_letter *l, const char *trigger,
+                        json_t *view, const char *response_url, const char *fallback);
+
+#endif

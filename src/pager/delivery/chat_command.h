@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// The parts of a ChatCommand that both the API worker and the state machine read: named values, and
+// mentions of people. Pure functions, any thread; the arena must be one that does not fail.
+//
+// A mention is "<@MEMBER>" or "<@MEMBER|label>", where MEMBER is the address of a contact method.
+#ifndef WF_PAGER_CHAT_COMMAND_H
+#define WF_PAGER_CHAT_COMMAND_H
+
+#include "base/arena.h"
+#include "watchfire/internal/v1/chat.pb-c.h"
+
+enum {
+    WF_CHAT_CHOICES_MAX = 100, // Slack's limit for a menu
+    WF_CHAT_BUTTON_MAX = 2000, // and for a button's command
+    WF_CHAT_FIELD_MAX = 3000,  // and for a form's text field
+};
+
+// Returns the first value with that name, or "".
+const char *wf_chat_value(Wf__ChatValue *const *values, size_t n, const char *name);
+// Appends a value, unless it is empty. The strings are borrowed.
+void wf_chat_value_add(struct wf_arena *a, Wf__ChatValue ***values, size_t *n, const char *name,
+                       const char *value);
+
+// Returns the member if the whole word is a mention, and otherwise NULL.
+const char *wf_mention_member(struct wf_arena *a, const char *word);
+
+// Returns the member's name, or NULL if the member is unknown.
+typedef const char *wf_member_name(void *ctx, const char *member);
+// Replaces each mention with the member's name, or else with its label. name_of may be NULL.
+char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_member_name *name_of, void *ctx);
+
+#endif

@@ -1,0 +1,354 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/chat_brief.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "pager/delivery/chat_command.h"
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/auth/users.h"
+#include "state/core/audience.h"
+#include "state/core/events.h"
+#include "state/core/reader.h"
+#include "state/core/rows.h"
+#include "state/core/schema.h"
+#include "state/customers/summary.h"
+#include "state/incident/incident.h"
+#include "state/incident/roles.h"
+#include "state/incident/sitrep.h"
+#include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/incident_channel.h"
+#include "state/paging/triage/service_changes.h"
+#include "state/site/status.h"
+
+enum { TASKS_SHOWN = 5, SERVICES_SHOWN = 10, GROUPS_SHOWN = 12 };
+
+struct draft {
+    struct wf_db *db;
+    struct wf_arena *a;
+    const Wf__Incident *inc;
+    Wf__ChatCard *card;
+};
+
+const char *wf_chat_role_title(struct wf_arena *a, Wf__IncidentRole role, const char *group)
+{
+    static const char *const titles[] = {"",       "Incident commander", "Operations", "Communications",
+                                         "Scribe", "Liaison"};
+
+    return *group ? wf_arena_printf(a, "%s (%s)", titles[role], group) : titles[role];
+}
+
+const char *wf_chat_role_word(struct wf_arena *a, Wf__IncidentRole role, const char *group)
+{
+    static const char *const words[] = {"", "ic", "ops", "comms", "scribe", "liaison"};
+
+    return *group ? wf_arena_printf(a, "%s/%s", words[role], group) : words[role];
+}
+
+Wf__ChatButton *wf_chat_button(struct wf_arena *a, Wf__ChatCard *card, const char *label,
+                               const char *command, ...)
+{
+    Wf__ChatButton *b = WF_NEW(a, Wf__ChatButton, wf__chat_button__init);
+    char text[WF_CHAT_BUTTON_MAX + sizeof(uint64_t)]; // room for a whole last character
+    va_list ap;
+
+    va_start(ap, command);
+    vsnprintf(text, sizeof text, command, ap);
+    va_end(ap);
+    b->label = label;
+    b->command = wf_arena_cut(a, text, WF_CHAT_BUTTON_MAX);
+    card->buttons = wf_arena_grow(a, card->buttons, card->n_buttons++, b);
+    return b;
+}
+
+static const char *person(const struct draft *d, const char *user)
+{
+    return wf_display_name_of(d->db, d->a, "user", user);
+}
+
+char *wf_chat_tasks(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc, size_t max)
+{
+    char *lines = wf_arena_text(a, "");
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT number, title, owner FROM tasks INDEXED BY tasks_open"
+                                  " WHERE incident = ? AND closed = 0 ORDER BY number",
+                                  "i", (int64_t)wf_incident_number(inc->id));
+
+    for (size_t n = 0; n <= max && wf_db_next(db, q); n++) {
+        const char *owner = wf_db_text(q, 2);
+        lines = n == max ? wf_arena_printf(a, "%s\nand more", lines)
+                         : wf_arena_printf(a, "%s%s%lld: %s (%s)", lines, n > 0 ? "\n" : "",
+                                           sqlite3_column_int64(q, 0), wf_db_text(q, 1),
+                                           *owner ? wf_display_name_of(db, a, "user", owner)
+                                                  : "unassigned");
+    }
+    wf_db_done(q);
+    return lines;
+}
+
+// --- facts --------------------------------------------------------------------------------------
+
+// Does nothing without a value and a time.
+static void add(struct draft *d, const char *name, const char *value,
+                const Google__Protobuf__Timestamp *at)
+{
+    if (!*value && !at)
+        return;
+    Wf__ChatFact *fact = WF_NEW(d->a, Wf__ChatFact, wf__chat_fact__init);
+    fact->name = name;
+    fact->value = value;
+    fact->at_ms = wf_timestamp_ms(at);
+    d->card->facts = wf_arena_grow(d->a, d->card->facts, d->card->n_facts++, fact);
+}
+
+static void add_markdown(struct draft *d, const char *name, const char *value)
+{
+    add(d, name, value, NULL);
+    if (*value)
+        d->card->facts[d->card->n_facts - 1]->markdown = true;
+}
+
+static void add_sitrep(struct draft *d, const Wf__Sitrep *s)
+{
+    add_markdown(d, "What is broken", s->what_is_broken);
+    add_markdown(d, "Impact", s->impact);
+    add_markdown(d, "What is being done", s->being_done);
+    add_markdown(d, "Who is working on it", s->who);
+}
+
+static const char *kind_of(const Wf__StatusPost *post)
+{
+    return post->kind == WF__STATUS_KIND__INVESTIGATING ? "Investigating"
+           : post->kind == WF__STATUS_KIND__ISSUE       ? "Identified"
+           : post->kind == WF__STATUS_KIND__RESOLVED    ? "Resolved"
+                                                        : "Update";
+}
+
+static void add_roles(struct draft *d)
+{
+    for (size_t i = 0; i < d->inc->n_roles && i < GROUPS_SHOWN; i++) {
+        const Wf__RoleAssignment *r = d->inc->roles[i];
+        const char *holder = *r->holder ? person(d, r->holder) : "";
+        if (r->offer)
+            holder = wf_arena_printf(d->a, "%s%sffered to %s", holder, *holder ? "; o" : "O",
+                                     person(d, r->offer->to));
+        add(d, wf_chat_role_title(d->a, r->role, r->group), holder, NULL);
+    }
+}
+
+static void add_services(struct draft *d)
+{
+    const char *names = "";
+    Wf__ServiceChange **changes;
+
+    for (size_t i = 0; i < d->inc->n_services && i <= SERVICES_SHOWN; i++)
+        names = wf_arena_printf(d->a, "%s%s%s", names, i > 0 ? ", " : "",
+                                i == SERVICES_SHOWN
+                                    ? "…"
+                                    : wf_display_name_of(d->db, d->a, "service", d->inc->services[i]));
+    add(d, "Services", names, NULL);
+    if (wf_changes_of_incident(d->db, d->a, wf_incident_number(d->inc->id), &changes) > 0)
+        add(d, "Last deploy",
+            wf_arena_printf(d->a, "%s: %s%s%s", changes[0]->service_name, changes[0]->summary,
+                            *changes[0]->author_name ? ", by " : "", changes[0]->author_name),
+            changes[0]->at);
+}
+
+static void add_customers(struct draft *d)
+{
+    const Wf__StatusPost *post = wf_status_newest(d->db, d->a, wf_incident_number(d->inc->id));
+    const Wf__CustomerSummary *c = wf_customer_summary(d->db, d->a, d->inc);
+
+    add(d, "Status page", post ? kind_of(post) : "Nothing posted", post ? post->posted_at : NULL);
+    if (!c)
+        return;
+    add(d, "Next status update by", "", c->update_due_at);
+    add(d, "Key customers not yet contacted", c->waiting_names, NULL);
+    if (c->tickets > 0)
+        add(d, "Support tickets", wf_arena_printf(d->a, "%u", c->tickets), NULL);
+}
+
+// --- buttons ------------------------------------------------------------------------------------
+
+// Mattermost has neither forms nor confirmations, and cannot answer a button with a menu.
+static void add_brief_buttons(struct draft *d)
+{
+    const char *id = d->inc->id;
+
+    wf_chat_button(d->a, d->card, "Add note", "note %s", id);
+    if (!d->inc->resolved_at)
+        wf_chat_button(d->a, d->card, "Post sitrep", "sitrep %s new", id);
+    wf_chat_button(d->a, d->card, "Update status page", "update %s", id);
+    if (d->inc->resolved_at)
+        return;
+    wf_chat_button(d->a, d->card, "Offer a role", "offer %s", id);
+    wf_chat_button(d->a, d->card, "Resolve incident", "resolve %s", id)->confirmation =
+        wf_arena_printf(d->a, "Everybody is told that %s is resolved.", id);
+}
+
+static void add_offer_buttons(struct draft *d, const Wf__RoleAssignment *r)
+{
+    const char *role = wf_chat_role_word(d->a, r->role, r->group);
+
+    wf_chat_button(d->a, d->card, "Accept role", "accept %s %s", d->inc->id, role)->primary = true;
+    wf_chat_button(d->a, d->card, "Decline", "decline %s %s", d->inc->id, role);
+}
+
+// --- cards --------------------------------------------------------------------------------------
+
+static struct draft begin(struct wf_db *db, struct wf_arena *a, uint64_t incident)
+{
+    return (struct draft){db, a, wf_incident_read(db, a, incident, false),
+                          WF_NEW(a, Wf__ChatCard, wf__chat_card__init)};
+}
+
+static void write_brief(struct draft *d, Wf__Channel chat)
+{
+    static const char *const states[] = {"", "Investigating", "Confirmed", "Major incident", "Resolved"};
+    const Wf__Incident *inc = d->inc;
+    const Wf__Sitrep *s = wf_sitrep_read(d->db, d->a, wf_incident_number(inc->id), 0);
+
+    d->card->path = wf_arena_printf(d->a, "/i/%s", inc->id);
+    d->card->tone = inc->resolved_at                                  ? WF__CHAT_TONE__HEALTHY
+                    : inc->state == WF__INCIDENT_STATE__INVESTIGATING ? WF__CHAT_TONE__AT_RISK
+                                                                      : WF__CHAT_TONE__URGENT;
+    add(d, "State",
+        *inc->duplicate_of ? wf_arena_printf(d->a, "Merged into %s", inc->duplicate_of)
+                           : states[inc->state],
+        inc->resolved_at);
+    add(d, "Severity", wf_enum_name(&wf__severity__descriptor, (int)inc->severity), NULL);
+    add_roles(d);
+    add(d, "Declared", "", inc->declared_at);
+    add_services(d);
+    add(d, "Call", inc->call_url, NULL);
+    add_customers(d);
+    add(d, "Next sitrep by", "", inc->next_sitrep_due_at);
+    if (s) {
+        add(d, wf_arena_printf(d->a, "Sitrep %u", s->number), "", s->posted_at);
+        add_sitrep(d, s);
+    }
+    add(d, "Open tasks", wf_chat_tasks(d->db, d->a, inc, TASKS_SHOWN), NULL);
+    if (chat == WF__CHANNEL__SLACK)
+        add_brief_buttons(d);
+}
+
+// Returns the line above the card.
+static const char *write_event(struct draft *d, Wf__Event *e)
+{
+    struct wf_state_audience audience;
+    const char *id = d->inc->id, *by = person(d, e->actor ? e->actor->name : "");
+
+    if (e->what_case == WF__EVENT__WHAT_SITREP) {
+        add_sitrep(d, e->sitrep);
+        return wf_arena_printf(d->a, "%s %s sitrep %u of %s", by,
+                               e->sitrep->version > 1 ? "amended" : "posted", e->sitrep->number, id);
+    }
+    if (e->what_case == WF__EVENT__WHAT_STATUS) {
+        add_markdown(d, kind_of(e->status), e->status->body);
+        add(d, "Next update by", "", e->status->next_update_at);
+        add(d, "Status page", e->status->url, NULL);
+        return wf_arena_printf(d->a, "%s posted status update %u of %s", by, e->status->number, id);
+    }
+    if (e->what_case == WF__EVENT__WHAT_ROLE && e->role->action == WF__ROLE_ACTION__OFFERED)
+        add_offer_buttons(d, e->role->role);
+    wf_describe_event(wf_state_audience_init(&audience, d->db, d->a), e);
+    return strstr(e->description, id) ? e->description
+                                      : wf_arena_printf(d->a, "%s (%s)", e->description, id);
+}
+
+// The alert pages the person to whom a role is offered. Its summary names the role.
+static void write_handoff(struct draft *d, const Wf__Alert *m)
+{
+    const char *user = m->n_people > 0 ? m->people[0]->user : "";
+
+    for (size_t i = 0; i < d->inc->n_roles && d->card->n_buttons == 0; i++) {
+        const Wf__RoleAssignment *r = d->inc->roles[i];
+        const char *passage =
+            wf_arena_printf(d->a, " offers you %s. ", wf_role_label(d->a, (int)r->role, r->group));
+        if (r->offer && strcmp(r->offer->to, user) == 0 && strstr(m->signal->summary, passage))
+            add_offer_buttons(d, r);
+    }
+}
+
+// Returns the page's text.
+static const char *complete_action(struct draft *d, Wf__Delivery *delivery)
+{
+    const Wf__Page *p = delivery->page;
+    struct wf_incident_channel channel;
+    Wf__Event *e;
+
+    switch (p->post->action) {
+    case WF__CHAT_ACTION__CREATE_CHANNEL:
+        if (delivery->provider)
+            delivery->incident_channel =
+                wf_incident_channel_name(d->a, delivery->provider, d->inc, p->n_attempts);
+        return p->text;
+    case WF__CHAT_ACTION__INVITE:
+        delivery->members = wf_chat_members(d->db, d->a, p->text);
+        return p->text;
+    case WF__CHAT_ACTION__LINK_CHANNEL:
+        if (wf_incident_channel_read(d->db, d->a, p->post->incident, &channel))
+            delivery->incident_channel = channel.id;
+        return wf_arena_printf(d->a, "is the channel of %s%s.", d->inc->drill ? WF_DRILL_MARK : "",
+                               d->inc->id);
+    case WF__CHAT_ACTION__BRIEF:
+        write_brief(d, p->channel);
+        return wf_arena_printf(d->a, "%s: %s", d->inc->id, d->inc->title);
+    case WF__CHAT_ACTION__EVENT:
+        e = wf_event_read(d->db, d->a, p->post->event);
+        const char *line = e ? write_event(d, e) : d->inc->id;
+        return d->inc->drill ? wf_drill_marked(d->a, line) : line;
+    default:
+        return p->text;
+    }
+}
+
+void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delivery)
+{
+    const Wf__ChatPost *post = delivery->page->post;
+    const Wf__Alert *m = delivery->alert;
+    bool acts = post && post->action;
+
+    if (!wf_is_chat(delivery->page->channel) || (!acts && !m))
+        return;
+    delivery->legacy_buttons = wf_schema_version(db) < WF_SCHEMA_4;
+    if (delivery->legacy_buttons || (!acts && (m->kind != WF__ALERT_KIND__HANDOFF || m->resolved_at)))
+        return;
+    struct draft d = begin(db, a, acts ? post->incident : wf_incident_number(m->incident_id));
+    if (!d.inc)
+        return;
+    if (acts)
+        delivery->page->text = complete_action(&d, delivery);
+    else
+        write_handoff(&d, m);
+    if (d.card->n_facts > 0 || d.card->n_buttons > 0)
+        delivery->card = d.card;
+}
+
+const Wf__ChatCard *wf_state_chat_brief(struct wf_state_reader *r, struct wf_arena *a,
+                                        uint64_t incident, Wf__Channel chat)
+{
+    bool begun = wf_reader_begin(r);
+    struct draft d = begin(r->db, a, incident);
+    struct wf_err err;
+
+    if (d.inc)
+        write_brief(&d, chat);
+    return wf_reader_end(r, begun, WF_OK, &err) == WF_OK && d.inc ? d.card : NULL;
+}
+
+const char *wf_state_chat_zone(struct wf_state_reader *r, struct wf_arena *a, Wf__Channel chat,
+                               const char *member)
+{
+    struct wf_err err;
+    const char *user = wf_rows_text(
+        r->db, a,
+        wf_db_query(r->db,
+                    "SELECT user FROM contacts WHERE address = ? AND channel = ? AND code = 0 ORDER BY id",
+                    "si", member, (int64_t)chat));
+    const char *zone = user ? wf_user_zone(r->db, a, user) : NULL;
+
+    return wf_reader_finish(r, WF_OK, &err) == WF_OK ? zone : NULL;
+}

@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: Apache-2.0
+// An incident that is run from a chat, and the channel that Slack creates for it.
+#include "paging_rig.h"
+
+#include <string.h>
+
+#include "state/core/machine.h"
+
+#define CREATES ",'create_incident_channels':true"
+#define UPDATE(kind, body)                                                                         \
+    ",'values':[{'name':'kind','value':'" kind "'},{'name':'body','value':'" body "'}]"
+
+static const char *const *script; // Slack's next outcomes; the last one repeats
+
+static const char *outcome(const char *node, const char *provider)
+{
+    (void)node;
+    if (strcmp(provider, "slack") != 0)
+        return "SENT";
+    return script[1] ? *script++ : *script;
+}
+
+static void slack(const char *more)
+{
+    static const char *const sent[] = {"SENT", NULL};
+
+    script = sent;
+    rig.outcome = outcome;
+    ok("ada", "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'%s}", more);
+    contact("sam", "SLACK", AFTER(3000));
+    contact("ricardo", "SLACK", AFTER(3000));
+}
+
+// A member's ID is "U" and the first letter of their name. more: further fields of the command.
+static int send(const char *user, const char *text, const char *more)
+{
+    static unsigned id;
+
+    return ask(NULL, "chat", "'provider':'slack','member':'U%c','id':'%u','text':'%s'%s", *user, ++id,
+               text, more);
+}
+
+static const char *reply_to(const char *user, const char *text, const char *more)
+{
+    if (send(user, text, more) != WF_OK)
+        fail_msg("%s", rig.w.result->messages[0]);
+    return answered();
+}
+
+#define type(user, text)  send(user, text, "")
+#define reply(user, text) reply_to(user, text, "")
+
+static void an_incident_goes_from_its_declaration_to_its_end(void **state)
+{
+    (void)state;
+    slack("");
+    assert_string_equal(reply("ricardo", "declare SEV2 The API is down "),
+                        "INC-1 is declared as SEV2: The API is down. You are its commander.");
+    reply("sam", "note ask <@Ur|r> and <@Ux|xavier>");
+    assert_string_equal(newest_event(&rig.w)->note->text, "ask Ricardo and @xavier");
+    assert_string_equal(newest_event(&rig.w)->actor->name, "sam");
+    reply("ricardo", "severity 1");
+    reply("ricardo", "major everybody is affected");
+    assert_int_equal(incident(&rig.w, INC)->severity, WF__SEVERITY__SEV1);
+    assert_int_equal(incident(&rig.w, INC)->state, WF__INCIDENT_STATE__MAJOR);
+    assert_string_equal(reply("sam", "task <@Ur> Restart it"),
+                        "Task 1 of INC-1 is added for Ricardo: Restart it");
+    assert_string_equal(reply("sam", "task"), "Open tasks of INC-1:\n1: Restart it (Ricardo)");
+    reply("sam", "task done 1");
+    assert_string_equal(reply("sam", "task"), "INC-1 has no open tasks.");
+    assert_non_null(strstr(reply("ricardo", "resolve"), "Do you mean INC-1"));
+    type("ricardo", "resolve 1");
+    refused(&rig.w, "REQUIRED", "resolve ALT-42");
+    assert_null(incident(&rig.w, INC)->resolved_at);
+    assert_string_equal(reply("ricardo", "resolve inc-1"), "INC-1 is resolved.");
+    reply("sam", "reopen INC-1");
+    assert_string_equal(incident(&rig.w, INC)->commander, "sam");
+}
+
+static void roles_are_offered_and_accepted(void **state)
+{
+    (void)state;
+    slack("");
+    reply("ricardo", "declare Down");
+    type("sam", "accept");
+    refused(&rig.w, "NO_OFFER", "no role of INC-1");
+    type("sam", "offer ic @sam");
+    refused(&rig.w, "NOT_COMMANDER", "");
+    ok("ricardo", "offer_role", "'incident_id':'INC-1','role':2,'group':'data base','to':'sam'");
+    reply("ricardo", "ic offer INC-1 <@Us|s>");
+    type("sam", "accept");
+    refused(&rig.w, "REQUIRED", "several roles");
+    type("ricardo", "accept INC-1 ic");
+    refused(&rig.w, "NO_OFFER", "not to you");
+    assert_string_equal(reply("sam", "decline ops/data base too tired"),
+                        "You have declined the role Operations (data base) of INC-1.");
+    assert_string_equal(newest_event(&rig.w)->role->reason, "too tired");
+    reply("sam", "accept");
+    assert_string_equal(incident(&rig.w, INC)->commander, "sam");
+    assert_string_equal(reply("ricardo", "take comms"),
+                        "You now have the role Communications of INC-1.");
+}
+
+static void each_command_has_its_users_rights(void **state)
+{
+    static const char *const commanders[] = {"major", "severity sev1", "resolve INC-1"};
+    static const char *const responders[] = {"declare",  "declare x", "note",   "note x",
+                                             "task x",   "offer",     "update", "sitrep new",
+                                             "take ops", "resolve ALT-1"};
+    (void)state;
+    slack("");
+    contact("ada", "SLACK", AFTER(3000));
+    reply("ricardo", "declare Down");
+    for (size_t i = 0; i < sizeof commanders / sizeof *commanders; i++) {
+        type("ada", commanders[i]); // an admin
+        refused(&rig.w, "NOT_COMMANDER", "Ricardo commands");
+    }
+    send("sam", "update", UPDATE("progress", "We are working on it."));
+    refused(&rig.w, "NOT_COMMANDER", "communications");
+    assert_int_equal(set_user(&rig.w, "ada", "sam", WF__ACTOR_KIND__USER, WF__ROLE__VIEWER), WF_OK);
+    assert_string_equal(reply("sam", "brief"), "INC-1: Down");
+    for (size_t i = 0; i < sizeof responders / sizeof *responders; i++) {
+        type("sam", responders[i]);
+        refused(&rig.w, "ROLE_TOO_LOW", "");
+    }
+}
+
+static void a_status_update_passes_the_wording_check_and_is_posted_once(void **state)
+{
+#define FINDING ",'findings':[{'kind':1,'text':'by noon','advice':'Do not.'}]"
+    (void)state;
+    slack("");
+    reply("ricardo", "declare Down");
+    assert_non_null(
+        strstr(reply_to("ricardo", "update", UPDATE("identified", "Fixed by noon") FINDING),
+               "Nothing was posted.\n\"by noon\": Do not."));
+    assert_non_null(strstr(reply("ricardo", "update identified: not checked"), "Instead, "));
+    assert_null(strstr(newest_event(&rig.w)->text, "Status post"));
+    for (int i = 0; i < 2; i++)
+        reply_to("ricardo", "update",
+                 ",'values':[{'name':'kind','value':'issue'},{'name':'body','value':'Fixed by noon'},"
+                 "{'name':'anyway','value':'yes'},{'name':'next','value':'2h'}]" FINDING);
+    assert_string_equal(answered(), "This is already posted, as status update 1 of INC-1.");
+    const Wf__StatusPost *post = newest_event(&rig.w)->status;
+    assert_int_equal(post->n_overridden, 1);
+    assert_int_equal(post->next_update_at->seconds - post->posted_at->seconds, 7200);
+}
+
+static int submit(void)
+{
+    return ask(NULL, "chat",
+               "'provider':'slack','member':'Us','id':'view','text':'declare','from_form':true,"
+               "'values':[{'name':'title','value':'Down'},{'name':'services','value':'web'}]");
+}
+
+static void a_form_counts_once_but_can_follow_its_refusal(void **state)
+{
+    (void)state;
+    slack("");
+    assert_int_equal(set_user(&rig.w, "ada", "sam", WF__ACTOR_KIND__USER, WF__ROLE__VIEWER), WF_OK);
+    assert_int_equal(submit(), WF_PERMISSION_DENIED);
+    assert_int_equal(set_user(&rig.w, "ada", "sam", WF__ACTOR_KIND__USER, WF__ROLE__RESPONDER), WF_OK);
+    assert_int_equal(submit(), WF_OK);
+    assert_int_equal(submit(), WF_OK);
+    assert_int_equal(rig.w.s->meta.incidents, 1);
+    assert_string_equal(incident(&rig.w, INC)->services[0], "web");
+}
+
+static void the_verbs_wait_for_the_migration(void **state)
+{
+    world_schema = 3;
+    rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    slack("");
+    assert_non_null(strstr(reply("ricardo", "declare Down"), "there is no \"declare\""));
+    assert_null(strstr(answered(), "brief"));
+    rig_close(state);
+}
+
+// --- a channel for each incident ----------------------------------------------------------------
+
+static void a_created_channel_has_its_responders_and_a_pinned_brief(void **state)
+{
+    static const char *const outcomes[] = {"BUSY", "SENT','message':'C9", "SENT','message':'C9 1.5", NULL};
+    (void)state;
+    slack(CREATES ",'incident_channel_prefix':'sev','incident_channels':['#a']");
+    script = outcomes;
+    reply("ricardo", "declare sev1 The API, in Zürich, is DOWN!");
+    ok("ricardo", "call_people", "'targets':['sam'],'why':'come','incident_id':'INC-1'");
+    until(20);
+    assert_int_equal(recorded("cannot take it now"), 1);
+    got("0 INC-1 create sev-1-the-api-in-is-down");
+    got("2 INC-1 create sev-1-the-api-in-is-down-2");
+    assert_non_null(strstr(next_message()->line, "2 C9 New: Ricardo declared INC-1"));
+    got("3 C9 @all: IC -> Ricardo (INC-1)");
+    got("4 C9 invite Ur,Us");
+    got("5 C9 brief INC-1: The API, in Zürich, is DOWN!");
+    got("6 C9 card ALT-1");
+    got("7 C9 pin C9 1.5");
+
+    reply_to("sam", "task Restart it", ",'channel_id':'C9'");
+    until(30);
+    got("20 C9 sam added task 1: Restart it (INC-1)");
+    assert_non_null(strstr(next_message()->line, "21 C9 brief "));
+
+    reply_to("ricardo", "resolve", ",'channel_id':'C9'");
+    ok("ada", "update_provider",
+       "'provider':{'name':'slack'},'update_mask':'createIncidentChannels,incidentChannels'");
+    reply("ricardo", "declare Another");
+    reply_to("sam", "note late", ",'channel_id':'C9'");
+    assert_string_equal(newest_event(&rig.w)->incident_id, "INC-1");
+}
+
+static void a_prepared_channel_serves_if_slack_refuses(void **state)
+{
+    static const char *const outcomes[] = {"REFUSED','detail':'restricted_action", "SENT", NULL};
+    (void)state;
+    slack(CREATES ",'incident_channels':['#a']");
+    script = outcomes;
+    reply("ricardo", "declare Down");
+    ok("ricardo", "call_people", "'targets':['sam'],'why':'come','incident_id':'INC-1'");
+    until(20);
+    assert_int_equal(recorded("has failed (restricted_action)") + recorded("no provider is left"), 2);
+    got("0 INC-1 create inc-1-down");
+    assert_non_null(strstr(next_message()->line, "0 #a New: "));
+    got("1 #a @all: IC -> Ricardo (INC-1)");
+    got("2 #a Slack did not create a channel for INC-1: restricted_action. Its channel is #a");
+    got("3 #a card ALT-1");
+    assert_string_equal(reply_to("ricardo", "resolve", ",'channel_name':'a'"), "INC-1 is resolved.");
+}
+
+static void a_busy_slack_delays_the_channel_only_by_seconds(void **state)
+{
+    static const char *const outcomes[] = {"BUSY','retry_after_seconds':60,'detail':'limit", "SENT", NULL};
+    (void)state;
+    slack(CREATES ",'incident_channels':['#a']");
+    script = outcomes;
+    reply("ricardo", "declare Down");
+    until(1);
+    assert_int_equal(recorded("cannot take it now") + recorded("no provider is left"), 2);
+    got("0 INC-1 create inc-1-down");
+    assert_non_null(strstr(next_message()->line, "0 #a New: "));
+}
+
+static void only_slack_creates_channels_and_with_a_valid_prefix(void **state)
+{
+    (void)state;
+    ask("ada", "create_provider", "'provider':{'name':'m','channel':'CHANNEL_MATTERMOST'" CREATES "}");
+    refused(&rig.w, "OUT_OF_RANGE", "only Slack");
+    ask("ada", "create_provider",
+        "'provider':{'name':'s','channel':'CHANNEL_SLACK','incident_channel_prefix':'#Inc'}");
+    refused(&rig.w, "OUT_OF_RANGE", "lower-case");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(an_incident_goes_from_its_declaration_to_its_end),
+        PAGING_TEST(roles_are_offered_and_accepted),
+        PAGING_TEST(each_command_has_its_users_rights),
+        PAGING_TEST(a_status_update_passes_the_wording_check_and_is_posted_once),
+        PAGING_TEST(a_form_counts_once_but_can_follow_its_refusal),
+        cmocka_unit_test(the_verbs_wait_for_the_migration),
+        PAGING_TEST(a_created_channel_has_its_responders_and_a_pinned_brief),
+        PAGING_TEST(a_prepared_channel_serves_if_slack_refuses),
+        PAGING_TEST(a_busy_slack_delays_the_channel_only_by_seconds),
+        PAGING_TEST(only_slack_creates_channels_and_with_a_valid_prefix),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
