@@ -19,7 +19,7 @@ what=${1:-build}
 
 libraries=(libc6-dev libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libnghttp2-dev libjansson-dev libcjose-dev
   libcyaml-dev libyaml-dev libzstd-dev libedit-dev libsystemd-dev libglib2.0-dev libcurl4-openssl-dev libcmocka-dev
-  libgmime-3.0-dev libgumbo-dev zlib1g-dev libcmark-gfm-dev libcmark-gfm-extensions-dev)
+  libgmime-3.0-dev libgumbo-dev zlib1g-dev libcmark-gfm-dev libcmark-gfm-extensions-dev libwslay-dev)
 build=(gcc cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev dpkg-dev file
   "${libraries[@]}")
 release=(patchelf umoci)
@@ -30,7 +30,7 @@ run=(curl jq openssl procps ca-certificates tzdata)
 test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-protobuf python3-aiosmtpd
   clang-format nghttp2-client rsync etcd-server etcd-client sqlite3 util-linux strace e2fsprogs iproute2
   nftables libfaketime systemd zsh fish patch chromium firefox-esr haproxy ccache git xz-utils
-  apprise python3-cryptography python3-matrix-nio python3-discord
+  apprise python3-cryptography python3-matrix-nio python3-discord python3-aiohttp
   abigail-tools clang-tidy shellcheck flake8 mypy ansible-core python3-yaml pebble "${release[@]}")
 
 die() { printf '%s\n' "$*" >&2; exit 1; }

@@ -24,7 +24,7 @@ struct wf_letter {
     struct wf_wording words;
     const struct wf_email *email;       // for the email driver; NULL: it is made from the delivery
     const char *console_url;            // or NULL
-    const char *public_url, *token;     // token NULL: the page has no link
+    const char *public_url, *token;     // token NULL: the page has no link or button
     const char *programs;               // the folder, or NULL
     const struct wf_pager_key *key;     // or NULL
     struct wf_push_tokens *push_tokens; // or NULL

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "notify/courier.h"
+#include "notify/socket/slack.h"
 #include "notify/login_email.h"
 #include "notify/reports.h"
 #include "notify/twilio.h"
@@ -235,10 +236,14 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
     if (d->newsletter) {
         l.token = wf_page_token(o->o.key, d->page->news->subscriber, d->newsletter->key, token);
     } else {
-        if (o->o.key && l.public_url)
+        bool socket_mode =
+            d->provider->channel == WF__CHANNEL__SLACK && wf_slack_app_token(secret, NULL);
+        if (o->o.key && (l.public_url || socket_mode))
             l.token = wf_page_token(o->o.key, d->page->number, d->page->key, token);
-        l.words = wf_message_words(
-            l.arena, d, l.token ? wf_arena_printf(l.arena, "%s/a/%s", l.public_url, l.token) : "");
+        l.words = wf_message_words(l.arena, d,
+                                   l.token && l.public_url
+                                       ? wf_arena_printf(l.arena, "%s/a/%s", l.public_url, l.token)
+                                       : "");
         wf_message_add_console_link(l.arena, &l.words, d, l.console_url);
     }
     j->carrier = wf_carrier_for(d->provider); // its vendor may have changed while the page waited

@@ -56,7 +56,7 @@ struct wf_api_options {
     const struct wf_pager_key *pager_key;    // NULL: the node has none
     const char *provider_ca;                 // a file of more CAs for fetches, or NULL
     const char *programs;                    // the directory of exec providers, or NULL
-    bool polls; // fetches Telegram updates; one API worker of a node does
+    bool polls; // polls Telegram and connects to Slack; one API worker of a node does
     const struct wf_enrollment *enrollment; // for joins and renewals; may be NULL
     const struct wf_api_job *jobs;          // ends with a job whose tick is NULL
 };

@@ -59,19 +59,34 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
         .down = !passed};
 }
 
-static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r)
+static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
+                          const Wf__Provider *p)
 {
+    const char *nodes = NULL, *failure = NULL;
     for (size_t i = 0; i < r->n_soundings; i++) {
         const Wf__Sounding *s = r->soundings[i];
-        if (s->state == WF__SOUNDING_STATE__GOOD && *s->failure)
-            wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "BUTTONS_FAILING", false,
-                          WF_DOCTOR_TEXT(d, "provider %s", s->provider),
-                          WF_DOCTOR_TEXT(d, "its %s", s->failure),
-                          WF_DOCTOR_TEXT(d,
-                                         "use a bot that has no webhook and serves nothing else, "
-                                         "or run `watchfire provider update %s --one-way`",
-                                         s->provider));
+        if (s->state != WF__SOUNDING_STATE__GOOD || !*s->failure ||
+            strcmp(s->provider, p->name) != 0)
+            continue;
+        nodes = nodes ? WF_DOCTOR_TEXT(d, "%s, %s", nodes, s->node) : s->node;
+        failure = s->failure;
     }
+    if (!failure)
+        return;
+    const char *fix =
+        p->channel == WF__CHANNEL__SLACK
+            ? WF_DOCTOR_TEXT(d,
+                             "enable Socket Mode in the Slack app, set its app-level token with "
+                             "`watchfire provider secret %s`, and allow WebSocket connections "
+                             "to *.slack.com",
+                             p->name)
+            : WF_DOCTOR_TEXT(d,
+                             "use a bot that has no webhook and serves nothing else, "
+                             "or run `watchfire provider update %s --one-way`",
+                             p->name);
+    wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "BUTTONS_FAILING", false,
+                  WF_DOCTOR_TEXT(d, "provider %s", p->name),
+                  WF_DOCTOR_TEXT(d, "its %s (on %s)", failure, nodes), fix);
 }
 
 int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct wf_err *err)
@@ -106,8 +121,8 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
                                          "check its settings with `watchfire provider show %s`, "
                                          "then send a test with `watchfire contact test CONTACT`",
                                          p->name));
+        check_buttons(d, r, p);
     }
-    check_buttons(d, r);
     d->no_provider = !any;
     if (!any) {
         Wf__DoctorFinding *f =

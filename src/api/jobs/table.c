@@ -4,11 +4,13 @@
 #include "api/doctor/rounds.h"
 #include "api/jobs/mailing.h"
 #include "api/jobs/renewals.h"
+#include "api/jobs/slack_apps.h"
 #include "api/jobs/telegram_poller.h"
 
 const struct wf_api_job wf_api_jobs[] = {
     {.tick = wf_mailing_tick, .stop = wf_mailing_end},
     {.tick = wf_telegram_poller_tick},
+    {.tick = wf_slack_apps_tick, .stop = wf_slack_apps_stop},
     {.tick = wf_rounds_tick, .stop = wf_rounds_stop},
     {.tick = wf_plans_extend},
     {.tick = wf_clocks_renew},

@@ -7,6 +7,7 @@
 
 #include "api/core/fetches.h"
 #include "api/core/spooling.h"
+#include "api/jobs/button_health.h"
 #include "base/telemetry/log.h"
 #include "base/text/words.h"
 #include "notify/courier.h"
@@ -23,7 +24,6 @@ enum {
     PAUSE_MS = 1500,    // between short polls, and after a failure
     REFUSED_MS = 30000, // after a rejected token
     FAILURES_SHOWN = 5, // in a row; a change of leader causes one or two
-    REPORT_MS = 3000,   // between reports of the same problem
     ID_REPLIES_MAX = 5, // per poll: anybody can write to a bot, and pages share its rate limit
     TOAST_MAX = 200,
 };
@@ -34,11 +34,11 @@ struct wf_telegram_bot {
     uint8_t secret_hash[WF_HASH_SIZE]; // update IDs belong to one token
     unsigned busy;                     // a poll, or presses that are not stored yet
     unsigned failures;
-    long long handled;                // the newest update that is not confirmed, or 0
-    bool confirming;                  // the current poll confirms it
-    bool singly;                      // the last batch was too large to read
-    char problem[WF_ACCOUNT_MAX + 1]; // why polls keep failing, or ""
-    uint64_t next_poll, next_report, shared_until, wanted_at; // the loop's time
+    long long handled; // the newest update that is not confirmed, or 0
+    bool confirming;   // the current poll confirms it
+    bool singly;       // the last batch was too large to read
+    struct wf_button_health health;
+    uint64_t next_poll, shared_until, wanted_at; // the loop's time
 };
 
 struct press {
@@ -264,13 +264,13 @@ static void back_off(struct wf_telegram_bot *bot, const struct wf_dispatch_end *
                           : wf_text_or(f.detail, "Telegram's response is invalid");
     wf_log(WF_LOG_WARN, "cannot fetch button presses from Telegram", "provider", bot->provider,
            "why", why, NULL);
-    snprintf(bot->problem, sizeof bot->problem, "buttons do not work: %.160s", why);
+    snprintf(bot->health.problem, sizeof bot->health.problem, "buttons do not work: %.160s", why);
 }
 
 static void forget_failures(struct wf_telegram_bot *bot)
 {
     bot->failures = 0;
-    *bot->problem = '\0';
+    *bot->health.problem = '\0';
 }
 
 static void on_updates(void *ctx, const struct wf_dispatch_end *end)
@@ -330,32 +330,6 @@ static struct wf_telegram_bot *find_bot(struct wf_api *api, const char *name)
     return oldest;
 }
 
-static void on_reported(struct wf_ask *ask)
-{
-    struct wf_api *api = ask->user;
-    api->jobs--;
-    wf_ask_free(ask);
-}
-
-// Adds the bot's problem to this node's health check, or removes it. The check stays GOOD, so that
-// the provider keeps its place in the order of attempts.
-static void report_problem(struct wf_telegram_bot *bot, uint32_t milliseconds)
-{
-    struct wf_api *api = bot->api;
-    Wf__SoundingCommand check = WF__SOUNDING_COMMAND__INIT;
-    struct wf_command c;
-    if (uv_now(api->o.loop) < bot->next_report)
-        return;
-    bot->next_report = uv_now(api->o.loop) + REPORT_MS;
-    check.provider = bot->provider;
-    check.state = WF__SOUNDING_STATE__GOOD;
-    check.failure = bot->problem;
-    check.milliseconds = milliseconds;
-    wf_command_by_node(&c, api->o.node, "", WF__COMMAND__REQUEST_SOUNDING, &check);
-    if (wf_port_ask(api->o.port, wf_ask_command(&c, on_reported, api)) == WF_OK)
-        api->jobs++;
-}
-
 void wf_telegram_poller_tick(struct wf_api *api)
 {
     char name[WF_NAME_MAX + 1] = "";
@@ -381,7 +355,7 @@ void wf_telegram_poller_tick(struct wf_api *api)
             poll_bot(bot);
         else
             forget_failures(bot);
-        if (checked && shown != (*bot->problem != '\0'))
-            report_problem(bot, milliseconds);
+        if (checked && shown != (*bot->health.problem != '\0'))
+            wf_button_health_report(api, &bot->health, name, milliseconds);
     }
 }

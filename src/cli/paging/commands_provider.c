@@ -71,6 +71,25 @@ static int run_test(struct wf_cli *cli)
     return wf_cli_run_shown(cli, show_test);
 }
 
+static int show_manifest(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__ListProviderKindsResponse *r = (const void *)response;
+    for (size_t i = 0; i < r->n_kinds; i++)
+        if (r->kinds[i]->channel == WF__CHANNEL__SLACK) {
+            fputs(r->kinds[i]->app_manifest, cli->out);
+            wf_cli_hint(
+                cli,
+                "paste it at https://api.slack.com/apps, under Create New App > From a manifest",
+                response);
+        }
+    return WF_CLI_EXIT_OK;
+}
+
+static int run_manifest(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_manifest);
+}
+
 static const struct wf_cli_command commands[] = {
     {.noun = "provider",
      .verb = "list",
@@ -149,6 +168,12 @@ static const struct wf_cli_command commands[] = {
      .params = (const struct wf_cli_param[]){{0}},
      .view = "kinds",
      .id = "kinds.id"},
+    {.noun = "provider",
+     .verb = "slack-manifest",
+     .summary = "Print the manifest from which to create a Slack app",
+     PROVIDER_CALL("ListProviderKinds"),
+     .params = (const struct wf_cli_param[]){{0}},
+     .run = run_manifest},
     {.noun = "provider",
      .verb = "disable",
      .summary = "Disable a provider",

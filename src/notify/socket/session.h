@@ -8,7 +8,7 @@
 
 enum {
     WF_WEBSOCKET_NONCE_SIZE = 16,
-    WF_WEBSOCKET_MESSAGE_MAX = 1024 * 1024, // a larger message ends the connection
+    WF_WEBSOCKET_MESSAGE_MAX = 256 * 1024, // a larger message ends the connection
 };
 
 // Receives a whole text message, which is valid UTF-8. It may send, but not free the session.

@@ -4,9 +4,10 @@
 #include <string.h>
 
 #include "pager/delivery/channel.h"
+#include "pager/delivery/slack_manifest.h"
 #include "proto/arena.h"
 
-enum { OWN_FIELDS = 4, SECRETS = 2 };
+enum { OWN_FIELDS = 4, SECRETS = 3 };
 enum prominence { SHOWN, ADVANCED, PREFILLED, REQUIRED };
 
 struct input {
@@ -78,9 +79,10 @@ static const struct form forms[] = {
      .secrets = {SECRET("Application token", "Register an application at pushover.net.")}},
     {"web-push", "Browser push", "Push notifications to the console. No account is needed.", WF__CHANNEL__WEB_PUSH,
      .fields = {{"sender", "Contact email", "ops@example.com", "Push services report problems to this address.", SHOWN}}},
-    {"slack", "Slack", "Create a Slack app with the chat:write scope.", WF__CHANNEL__SLACK,
+    {"slack", "Slack", "Create a Slack app from Watchfire's manifest, and install it in your workspace.", WF__CHANNEL__SLACK,
      .secrets = {SECRET("Bot token or webhook URL", "Only a bot can update its messages."),
-                 OPTIONAL_SECRET("Signing secret", "Buttons and slash commands need it.")}},
+                 OPTIONAL_SECRET("App-level token", "Starts with xapp-. Buttons and commands then work without a public hostname."),
+                 OPTIONAL_SECRET("Signing secret", "Only without an app-level token: Slack then calls your public hostname.")}},
     {"teams", "Microsoft Teams", "Add the workflow \"Send webhook alerts to a channel\" in Teams.",
      WF__CHANNEL__TEAMS, CHAT_WEBHOOK("Workflow URL")},
     {"telegram", "Telegram", "A bot whose buttons work without a public hostname.", WF__CHANNEL__TELEGRAM,
@@ -142,6 +144,7 @@ static Wf__ProviderKind *describe_form(struct wf_arena *a, const struct form *fo
     k->hint = form->hint;
     k->channel = p.channel = form->channel;
     k->vendor = p.vendor = form->vendor;
+    k->app_manifest = form->channel == WF__CHANNEL__SLACK ? wf_slack_manifest : "";
     k->test_without_address = wf_channel_of(form->channel)->per_webhook;
     for (const struct input *in = usual; in < usual + sizeof usual / sizeof *usual; in++)
         if (wf_provider_accepts(&p, in->name))
