@@ -6,11 +6,13 @@ import http from 'node:http';
 import { formSteps } from './forms.mjs';
 import { goTo, look, sees, step, withServer } from './harness.mjs';
 
-let lastRequest = '';
+let lastRequest = '',
+  socketModeLogin = '';
 const mock = http
   .createServer((request, response) => {
-    // Telegram's polls for button presses arrive at any time.
-    if (!request.url.includes('/getUpdates')) lastRequest = `${request.url} ${request.headers.authorization}`;
+    // Telegram's polls for button presses, and Slack's connection attempts, arrive at any time.
+    if (request.url === '/api/apps.connections.open') socketModeLogin = request.headers.authorization;
+    else if (!request.url.includes('/getUpdates')) lastRequest = `${request.url} ${request.headers.authorization}`;
     response.statusCode = 202;
     response.end(JSON.stringify({ ok: true, id: '1', name: 'm', event_id: '$1', call_sid: 'v3:1', data: { id: '1' } }));
   })
@@ -22,6 +24,12 @@ const url = `http://127.0.0.1:${mock.address().port}`;
 const telnyx = { 'Server URL': url, 'From number': '+15550000001', 'API key': 'sesame', 'Public key': 'AAAA' };
 // The kind, its inputs, the test's recipient, and the expected request.
 const kinds = [
+  [
+    'slack',
+    { 'Server URL': url, 'Bot token or webhook URL': 'xoxb-sesame', 'App-level token': 'xapp-sesame' },
+    'U0ADA',
+    /chat.postMessage Bearer xoxb-sesame$/,
+  ],
   ['teams', { 'Workflow URL': `${url}/run?sig=sesame` }, '', /^\/run\?sig=sesame /],
   ['discord', { 'Webhook URL': `${url}/1/sesame` }, '', /^\/1\/sesame\?wait=true /],
   ['google-chat', { 'Webhook URL': `${url}/m?token=sesame` }, '', /^\/m\?token=sesame /],
@@ -55,6 +63,16 @@ await withServer(async (server) => {
     await press('Send test');
     await sees(page, 'accepted the test message');
     assert.match(lastRequest, expected);
-    if (['teams', 'telnyx-voice'].includes(kind)) await look(page, `provider-${kind}`);
+    if (['slack', 'teams', 'telnyx-voice'].includes(kind)) await look(page, `provider-${kind}`);
   }
+
+  step("Slack's form offers the manifest, and its app-level token is used");
+  await goTo(page, '/providers/new?type=slack');
+  const link = new URL(await page.getByRole('link', { name: 'Create app in Slack' }).getAttribute('href'));
+  assert.equal(JSON.parse(link.searchParams.get('manifest_json')).settings.socket_mode_enabled, true);
+  await look(page, 'provider-slack-new');
+  await page.getByText('Show the manifest').click();
+  await sees(page, 'add_to_timeline');
+  while (!socketModeLogin) await once(mock, 'request');
+  assert.equal(socketModeLogin, 'Bearer xapp-sesame');
 });

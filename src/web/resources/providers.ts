@@ -50,12 +50,17 @@ function settings(kind: ProviderKind, advanced: boolean) {
     });
 }
 
+const keepHint = ({ secrets }: ProviderKind) =>
+  secrets.length > 1
+    ? 'The secrets are replaced together. Leave all of them empty to keep them.'
+    : 'Leave empty to keep the stored secret.';
+
 const secretFields = (kind: ProviderKind, saved: boolean) =>
   kind.secrets.map(({ label, hint, example, required }, i): Field<Provider> => ({
     kind: 'secret',
     key: secretKey(kind, i),
     label,
-    hint: saved ? 'Leave empty to keep the stored secret.' : hint,
+    hint: saved ? keepHint(kind) : hint,
     required: required && !saved,
     placeholder: saved ? 'Unchanged' : example,
     when: only(kind),

@@ -8,6 +8,7 @@
   import { Sending } from '../../parts/sending.svelte';
   import { me } from '../../shell/who.svelte';
   import { channelOf, kindOf, providers } from './providers';
+  import SlackApp from './SlackApp.svelte';
 
   const { form }: { form: Form<Provider> } = $props();
   const kind = $derived(kindOf(form.value)),
@@ -68,7 +69,11 @@
 {/if}
 {#if kind?.hint}<section class="card">
     <header><h2>Setting up {kind.label}</h2></header>
-    <p class="body" data-technical>{kind.hint}</p>
+    {#if kind.appManifest}
+      <SlackApp manifest={kind.appManifest} />
+    {:else}
+      <p class="body" data-technical>{kind.hint}</p>
+    {/if}
   </section>{/if}
 
 <style>
