@@ -58,12 +58,10 @@ class SlackCluster(Pager):
         names = sorted(node.name for node in nodes)
         wait_for("one connection from each of %s" % names, lambda: self.slack.connected() == names, 90)
 
-    def responder(self, user, display_name=None, role=RESPONDER):
+    def responder(self, user, display_name="", role=RESPONDER):
         """Creates a user whom Slack pages at once, and returns the member ID."""
         member = self.slack.add_user("U0" + user.upper())
-        self.grant_role(user, role)
-        if display_name:
-            self.wf("user set %s --display-name %s" % (user, shlex.quote(display_name)))
+        self.call("AccessService/GrantRole", name=user, role=role, displayName=display_name)
         contact = self.call("ContactService/CreateContact", contact=dict(
             user=user, channel="CHANNEL_SLACK", address=member, rules=[dict(urgency="URGENCY_HIGH")]))["contact"]
         code = re.search(r"\b\d{6}\b", self.slack.message(member, r"\b\d{6}\b").content)[0]
