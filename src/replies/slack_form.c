@@ -163,6 +163,12 @@ json_t *wf_slack_form_error(struct wf_arena *a, const char *form, const char *te
     char *line = wf_arena_cut(a, text, ERROR_MAX);
     for (char *p = line; (p = strchr(p, '\n'));)
         *p = ' ';
-    return json_pack("{ss s{ss}}", "response_action", "errors", "errors",
-                     layout ? layout->main_field : "text", line);
+    // A refusal of a field begins with its name. Menus may be missing from the view.
+    const char *name = layout ? layout->main_field : "text", *refusal = strstr(line, ": ");
+    for (size_t i = 0; layout && refusal && i < FIELDS && layout->fields[i].name; i++) {
+        const struct field *f = &layout->fields[i];
+        if (f->input <= TEXT && strncmp(refusal + 2, f->name, strlen(f->name)) == 0)
+            name = f->name;
+    }
+    return json_pack("{ss s{ss}}", "response_action", "errors", "errors", name, line);
 }

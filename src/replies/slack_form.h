@@ -14,7 +14,7 @@
 json_t *wf_slack_form(struct wf_arena *a, const Wf__ChatForm *form);
 // Returns a view that only shows a text.
 json_t *wf_slack_notice(struct wf_arena *a, const char *text);
-// Returns the response to a submission that keeps the form open, with an error below its main field.
+// Returns the response to a submission that keeps the form open, with an error below a field.
 json_t *wf_slack_form_error(struct wf_arena *a, const char *form, const char *text);
 
 #endif

@@ -23,7 +23,8 @@ def objects(value):
 
 
 def text_of(value):
-    return "\n".join(o["text"] for o in objects(value) if isinstance(o.get("text"), str))
+    return "\n".join("%(title)s: %(value)s" % o if "short" in o else o["text"]
+                     for o in objects(value) if "short" in o or isinstance(o.get("text"), str))
 
 
 def _length(value):

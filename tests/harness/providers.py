@@ -112,6 +112,9 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         if self.rest == "hooks/" + SECRET:
             self.keep(f["channel"], f["text"])
             return "ok"
+        if self.command == "GET":
+            assert self.headers["Authorization"] == "Bearer " + SECRET
+            return self.world.mattermost[self.rest]
         edits = self.rest.split("/")[3] if self.command == "PUT" else None
         assert self.rest == "api/v4/posts" + ("/%s/patch" % edits if edits else "")
         assert self.headers["Authorization"] == "Bearer " + SECRET
@@ -168,6 +171,7 @@ class World:
         self.tls.load_cert_chain(*authority.issue("provider", hosts=[SNS]))
         self.sns, self.sns_asked = {}, []  # what Amazon has by path, and the paths that nodes have asked for
         self.faults, self.cut_off, self.by_id = {}, set(), {}
+        self.mattermost = {}  # the posts and users that its bot can read, by path
         self.probe_faults = {}  # what probes get, by provider
         self.proxy = http.server.ThreadingHTTPServer(("127.0.0.1", 0), _Handler)
         self.proxy.world = self

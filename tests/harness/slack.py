@@ -490,6 +490,12 @@ class Slack:
         container = dict(type="message", message_ts=message.ts, channel_id=message.channel.id, is_ephemeral=False)
         return self._deliver(Reply(user), self._interaction("block_actions", user, message, actions=[action], container=container), via)
 
+    def choose(self, user, message, placeholder, option, via=None):
+        menu = next(o for o in block_kit.objects(message.fields) if o.get("placeholder", {}).get("text") == placeholder)
+        action = dict(type=menu["type"], action_id=menu["action_id"],
+                      selected_option=next(o for o in menu["options"] if o["text"]["text"] == option))
+        return self._deliver(Reply(user), dict(self._interaction("block_actions", user, message, actions=[action]), message=None), via)
+
     def shortcut(self, user, callback_id, message=None, via=None):
         wanted = dict(callback_id=callback_id, type="message" if message else "global")
         assert not self.manifest or any(wanted.items() <= s.items() for s in self.manifest["features"]["shortcuts"]), \

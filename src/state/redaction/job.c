@@ -7,8 +7,10 @@
 #include "state/core/events.h"
 #include "state/core/page.h"
 #include "state/core/refuse.h"
+#include "state/core/rows.h"
 #include "state/core/schema.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/delivery/chat.h"
 #include "state/redaction/batch.h"
 #include "state/redaction/redaction.h"
 
