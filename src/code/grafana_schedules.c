@@ -8,6 +8,7 @@
 enum { HOUR_S = 3600, DAY_S = 86400, WEEK_S = 7 * DAY_S };
 
 struct recurrence {
+    const char *zone;
     wf_unix_ms start, until;
     int day, minute; // of the start; day 0 is Monday
     int64_t unit_s, interval, duration_s;
@@ -26,17 +27,18 @@ static int weekday_of(const char *text)
 
 // False if layers cannot express it. zone applies to a shift without a time zone.
 static bool read_recurrence(struct wf_importer *im, json_t *v, const char *zone,
-                            const char *schedule_zone, struct recurrence *r)
+                            struct recurrence *r)
 {
     const char *own = wf_dump_text(v, "time_zone");
-    g_autoptr(GTimeZone) tz = g_time_zone_new_identifier(wf_import_zone(im, *own ? own : zone));
-    g_autoptr(GTimeZone) schedule_tz = g_time_zone_new_identifier(schedule_zone);
+    zone = wf_import_zone(im, *own ? own : zone);
+    g_autoptr(GTimeZone) tz = g_time_zone_new_identifier(zone);
     g_autoptr(GDateTime) given = g_date_time_new_from_iso8601(wf_dump_text(v, "start"), tz);
     g_autoptr(GDateTime) until = g_date_time_new_from_iso8601(wf_dump_text(v, "until"), tz);
-    g_autoptr(GDateTime) start = given ? g_date_time_to_timezone(given, schedule_tz) : NULL;
+    g_autoptr(GDateTime) start = given ? g_date_time_to_timezone(given, tz) : NULL;
     if (!start || g_date_time_to_unix(start) < WEEK_S || g_date_time_to_unix(start) > UINT32_MAX)
         return false;
     *r = (struct recurrence){
+        .zone = zone,
         .start = g_date_time_to_unix(start) * 1000,
         .until = until ? CLAMP(g_date_time_to_unix(until), 1, UINT32_MAX) * 1000 : 0,
         .day = g_date_time_get_day_of_week(start) - 1,
@@ -110,7 +112,7 @@ static void read_shift(struct wf_importer *im, struct wf_old_schedule *s, json_t
                               : json_pack("[O?]", wf_dump_at(v, "users"));
     struct recurrence r = {0};
     size_t columns = 0;
-    if (!read_recurrence(im, v, zone, s->m->time_zone, &r)) {
+    if (!read_recurrence(im, v, zone, &r)) {
         wf_import_remark(
             im,
             "the recurrence of \"%s\" is left out: its shifts become overrides, for up to a year",
@@ -124,6 +126,7 @@ static void read_shift(struct wf_importer *im, struct wf_old_schedule *s, json_t
         if (!l)
             return;
         l->m->joins = column > 0 || (joins && s->n_layers > 1);
+        wf_old_layer_zone(s, l, r.zone);
         set_hours(im, l, &r);
         set_rotation(im, l, v, &r, groups, column);
     }

@@ -50,6 +50,11 @@ struct wf_old_layer *wf_old_layer(struct wf_importer *im, struct wf_old_schedule
     return l;
 }
 
+void wf_old_layer_zone(const struct wf_old_schedule *s, struct wf_old_layer *l, const char *zone)
+{
+    l->m->time_zone = strcmp(zone, s->m->time_zone) == 0 ? "" : zone;
+}
+
 void wf_old_turn(struct wf_importer *im, struct wf_old_layer *l, const char *user)
 {
     if (l->m->n_users == WF_LIST_MAX) {
@@ -77,8 +82,6 @@ void wf_old_hours(struct wf_importer *im, struct wf_old_layer *l, int day, int64
 struct moving {
     struct wf_importer *im;
     struct wf_old_schedule *s;
-    GTimeZone *tz;
-    struct wf_zone zone;
     wf_unix_ms until;  // nothing later is looked at
     wf_unix_ms change; // of the set of layers; 0: none
     const char *people[WF_PEOPLE_MAX];
@@ -91,16 +94,21 @@ static int64_t offset_at(GTimeZone *tz, wf_unix_ms t)
                         tz, g_time_zone_find_interval(tz, G_TIME_TYPE_UNIVERSAL, t / 1000));
 }
 
-static void read_zone(struct moving *m)
+static GTimeZone *open_zone(const struct moving *m, const Wf__Layer *l)
 {
-    struct wf_zone *z = &m->zone;
-    m->tz = g_time_zone_new_identifier(m->s->m->time_zone);
+    return g_time_zone_new_identifier(*l->time_zone ? l->time_zone : m->s->m->time_zone);
+}
+
+static void read_zone(const struct moving *m, const Wf__Layer *l, struct wf_zone *z)
+{
+    g_autoptr(GTimeZone) tz = open_zone(m, l);
+    z->n = 0;
     for (wf_unix_ms t = (m->im->now / DAY - 3) * DAY; t < m->until + 3 * DAY; t += DAY) {
-        int64_t offset = offset_at(m->tz, t);
+        int64_t offset = offset_at(tz, t);
         wf_unix_ms from = t;
         if (z->n == WF_ZONE_PARTS_MAX || (z->n > 0 && z->parts[z->n - 1].offset == offset))
             continue;
-        while (z->n > 0 && offset_at(m->tz, from - 15 * MINUTE) == offset)
+        while (z->n > 0 && offset_at(tz, from - 15 * MINUTE) == offset)
             from -= 15 * MINUTE;
         z->parts[z->n].from = from;
         z->parts[z->n++].offset = offset;
@@ -170,9 +178,10 @@ static bool put_turns(struct moving *m, const struct wf_old_layer *l)
                                                      : hours % 24 == 0 ? 24
                                                                        : 1;
     int64_t length = MIN(hours / unit, WF_TURN_MAX), turn = length * unit * HOUR;
+    g_autoptr(GTimeZone) tz = open_zone(m, l->m);
     wf_unix_ms from = MAX(l->starts, im->now);
-    wf_local_ms anchor = l->anchor + offset_at(m->tz, l->anchor);
-    int64_t since = from + offset_at(m->tz, from) - anchor, n = (int64_t)l->m->n_users;
+    wf_local_ms anchor = l->anchor + offset_at(tz, l->anchor);
+    int64_t since = from + offset_at(tz, from) - anchor, n = (int64_t)l->m->n_users;
     int64_t k = since / turn - (since % turn < 0);
     const char **users = wf_arena_calloc(im->a, (size_t)n, sizeof *users);
     char text[WF_RFC3339_SIZE];
@@ -337,9 +346,13 @@ static void work_out(struct moving *m, struct wf_timeline *rules, struct wf_time
 {
     struct wf_timeline turns[G_N_ELEMENTS(m->s->layers)] = {0};
     const struct wf_old_layer *layers = m->s->layers;
-    for (size_t i = 0; i < m->s->n_layers; i++)
-        if (layers[i].m->n_users > 0)
-            wf_rota_turns(layers[i].m, &m->zone, m->im->now, m->until, &turns[i]);
+    for (size_t i = 0; i < m->s->n_layers; i++) {
+        struct wf_zone zone;
+        if (layers[i].m->n_users == 0)
+            continue;
+        read_zone(m, layers[i].m, &zone);
+        wf_rota_turns(layers[i].m, &zone, m->im->now, m->until, &turns[i]);
+    }
     for (wf_unix_ms at = m->im->now, until; at < m->until; at = until) {
         wf_people ruled = 0, all = 0;
         until = at < m->change ? m->change : m->until;
@@ -449,7 +462,6 @@ void wf_old_finish(struct wf_importer *im, struct wf_old_schedule *s)
 {
     struct moving m = {.im = im, .s = s, .until = (im->now / DAY + WF_SHIFTS_DAYS - 2) * DAY};
     struct wf_timeline rules = {0}, wanted = {0};
-    read_zone(&m);
     put_layers(&m);
     work_out(&m, &rules, &wanted);
     wf_unix_ms gap_starts = im->now, gap_ends;
@@ -463,7 +475,6 @@ void wf_old_finish(struct wf_importer *im, struct wf_old_schedule *s)
     im->agreeing += agrees(&m, &wanted) && whole;
     wf_timeline_free(&rules);
     wf_timeline_free(&wanted);
-    g_time_zone_unref(m.tz);
     g_array_unref(s->overrides);
     g_array_unref(s->timeline);
     g_array_unref(s->exceptions);

@@ -151,6 +151,8 @@ void wf_old_begin(struct wf_importer *im, struct wf_old_schedule *s, json_t *v, 
 // Returns NULL for a layer that has ended, or is one too many.
 struct wf_old_layer *wf_old_layer(struct wf_importer *im, struct wf_old_schedule *s, json_t *v,
                                   wf_unix_ms ends);
+// Counts the layer's handoffs and hours in a zone that wf_import_zone() has returned.
+void wf_old_layer_zone(const struct wf_old_schedule *s, struct wf_old_layer *l, const char *zone);
 // Adds a turn. user "": of nobody.
 void wf_old_turn(struct wf_importer *im, struct wf_old_layer *l, const char *user);
 // Lets a layer count for some minutes. day: 0 is Monday, -1 is each day.

@@ -7,6 +7,7 @@
 
 struct event {
     json_t *v;
+    const char *zone;
     wf_unix_ms starts;
     int day, minute;     // of the first shift, local time; day 0 is Monday
     int64_t lasts, unit; // minutes on the clock: of a shift, and of FREQ
@@ -61,14 +62,13 @@ static int64_t local_minutes(GTimeZone *tz, wf_unix_ms t)
     return MAX(t / 1000 + g_time_zone_get_offset(tz, interval), 0) / 60;
 }
 
+// zone applies to an event without a time zone.
 static bool read_times(struct wf_importer *im, struct event *e, const char *zone)
 {
-    g_autoptr(GTimeZone) tz = g_time_zone_new_identifier(zone);
+    const char *own = wf_dump_text(e->v, "start_time.time_zone");
+    e->zone = *own ? wf_import_zone(im, own) : zone;
+    g_autoptr(GTimeZone) tz = g_time_zone_new_identifier(e->zone);
     const char *rule = "", *name = wf_dump_text(e->v, "name");
-    if (*wf_dump_text(e->v, "start_time.time_zone") &&
-        !wf_dump_is(e->v, "start_time.time_zone", zone))
-        wf_import_remark(im, "\"%s\" follows the clock changes of %s instead of %s", name, zone,
-                         wf_dump_text(e->v, "start_time.time_zone"));
     e->starts = wf_dump_time(e->v, "start_time.date_time");
     int64_t local = local_minutes(tz, e->starts);
     e->lasts = local_minutes(tz, wf_dump_time(e->v, "end_time.date_time")) - local;
@@ -113,6 +113,7 @@ static void add_layer(struct wf_importer *im, struct wf_old_schedule *s, const s
     if (!l)
         return;
     l->m->joins = s->n_layers > 1;
+    wf_old_layer_zone(s, l, e->zone);
     l->anchor = e->starts;
     l->starts = MAX(e->starts, wf_dump_time(e->v, "effective_since"));
     for (int d = 0; d < 7 && e->lasts < e->unit; d++)

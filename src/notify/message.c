@@ -143,6 +143,18 @@ static void add(struct wf_arena *a, const char **text, const char *name, const c
         *text = wf_arena_printf(a, "%s%s%s: %s", *text, **text ? "\n" : "", name, line(a, value));
 }
 
+// Each line becomes an item of a list, so that users' text cannot pass for Watchfire's.
+static void add_section(struct wf_arena *a, const char **text, const Wf__NoticeFact *section)
+{
+    enum { SECTION_MAX = 700 }; // four fit in a push notification
+    const char *cut = wf_arena_cut(a, section->value, SECTION_MAX);
+    char *rest = wf_arena_printf(a, "%s%s", cut, strlen(section->value) > SECTION_MAX ? "..." : "");
+    *text = wf_arena_printf(a, "%s%s%s:", *text, **text ? "\n" : "", line(a, section->name));
+    for (char *next; (next = strsep(&rest, "\r\n"));)
+        if (*next)
+            *text = wf_arena_printf(a, "%s\n- %s", *text, line(a, next));
+}
+
 // An alert for all who read a chat channel. It has no link, since that would act in a person's name.
 static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d, const char *link)
 {
@@ -209,6 +221,8 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
     }
     if (d->page->kind == WF__PAGE_KIND__CLUSTER)
         add(a, &w.text, "Runbook", runbook(a, d, link));
+    for (size_t i = 0; d->notice && i < d->notice->n_sections; i++)
+        add_section(a, &w.text, d->notice->sections[i]);
     if (!is_alert(d))
         return wf_message_is_card(d) ? card(a, d, link) : w;
     w.link = link;

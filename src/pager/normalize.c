@@ -129,9 +129,12 @@ static void normalize_by_type(ProtobufCMessage *m, struct wf_arena *arena)
         normalize_handoff(&((Wf__Layer *)m)->first_handover, false, arena);
     } else if (m->descriptor == &wf__schedule__descriptor) {
         Wf__Schedule *s = (Wf__Schedule *)m;
-        const char *zone = wf_zone_name(s->time_zone);
-        for (size_t i = 0; zone && strcmp(zone, "UTC") == 0 && i < s->n_layers; i++)
-            normalize_handoff(&s->layers[i]->first_handover, true, arena);
+        for (size_t i = 0; i < s->n_layers; i++) {
+            Wf__Layer *l = s->layers[i];
+            const char *zone = wf_zone_name(*l->time_zone ? l->time_zone : s->time_zone);
+            if (zone && strcmp(zone, "UTC") == 0)
+                normalize_handoff(&l->first_handover, true, arena);
+        }
     } else if (m->descriptor == &wf__contact__descriptor) {
         normalize_contact((Wf__Contact *)m, arena);
     } else if (m->descriptor == &wf__provider__descriptor) {

@@ -61,6 +61,7 @@
 #include "state/paging/alerts/muster.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/distress.h"
+#include "state/paging/delivery/handoff_notes.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/delivery/soundings.h"

@@ -10,8 +10,8 @@
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/handoff_wording.h"
 #include "state/incident/incident.h"
-#include "state/oncall/shifts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/steps.h"
 #include "state/paging/spool/spooled.h"
@@ -158,63 +158,6 @@ static void name_people(const struct context *c, Wf__Alert *m)
         m->hold->cause = cause;
 }
 
-// --- handoffs of a schedule ---------------------------------------------------------------------
-
-// Returns when the user's turn in the schedule ends; 0 if they are not on call, or for very long.
-static wf_unix_ms turn_end(const struct context *c, const char *schedule, const char *user)
-{
-    enum { DAYS_AHEAD = 35 }; // more than a turn of a month
-    const struct wf_shifts_asked off = {c->now, c->now + DAYS_AHEAD * 86400000LL, 1,
-                                        WF_SHIFTS_WITHOUT, user};
-    Wf__Shift **shifts;
-
-    if (wf_shifts_find(c->db, c->a, schedule, &off, &shifts) == 0)
-        return 0;
-    wf_unix_ms end = wf_timestamp_ms(shifts[0]->starts_at);
-    return end > c->now ? end : 0;
-}
-
-static bool is_listed(const struct context *c, const char *user, const char *names)
-{
-    return strstr(wf_arena_printf(c->a, ", %s,", names), wf_arena_printf(c->a, ", %s,", user)) !=
-           NULL;
-}
-
-// Words "On call in ops now: ada, bob. No longer: cy". False for another text.
-static bool word_handoff(const struct context *c, const char *stored)
-{
-    static const char both[] = "On call in $ now: *. No longer: *";
-    const char *gone = wf_phrase_apply(c->to, both, "{3:names}", stored);
-    const char *format = gone ? both : "On call in $ now: *";
-    const char *id = wf_phrase_apply(c->to, format, "{1}", stored);
-    const char *users = wf_phrase_apply(c->to, format, "{2}", stored);
-    const char *names = wf_phrase_apply(c->to, format, "{2:names}", stored);
-    Wf__Notice *n = c->n;
-
-    if (!id || !users || !names)
-        return false;
-    const Wf__Schedule *s = (void *)wf_thing_find(c->db, c->a, &wf_kind_schedule, id);
-    if (s && c->page->post) // a chat channel has no zone of its own
-        c->to->zone.name = s->time_zone;
-    const char *schedule = name_of(c, "schedule", id);
-    bool own = is_listed(c, c->page->user, users);
-    wf_unix_ms end = s ? turn_end(c, id, own ? c->page->user : users) : 0; // 0 for several users
-    const char *until = end ? wf_describe_time(c->to, end, WF_TIME_FULL) : "";
-
-    c->page->text = wf_arena_printf(c->a, "On call in %s now: %s%s%s%s%s", schedule, names,
-                                    end ? ", until " : "", until, gone ? ". No longer: " : "",
-                                    gone ? gone : "");
-    n->label = "On-call";
-    n->subject = n->heading = wf_arena_printf(
-        c->a, own ? "You are on call for %s" : "Your shift in %s has ended", schedule);
-    n->button = "Open the schedule";
-    n->path = wf_arena_printf(c->a, "/oncall/%s", id);
-    wf_notice_add(c->a, n, "On call", names);
-    wf_notice_add(c->a, n, "Until", until);
-    wf_notice_add(c->a, n, "Before", gone ? gone : "");
-    return true;
-}
-
 const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__Delivery *d,
                                            struct wf_time_zone zone, wf_unix_ms now)
 {
@@ -227,7 +170,6 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
                               .page = d->page,
                               .n = WF_NEW(a, Wf__Notice, wf__notice__init),
                               .now = now};
-    Wf__PageKind kind = d->page->kind;
     bool email = d->page->channel == WF__CHANNEL__EMAIL;
 
     *out = *d;
@@ -243,8 +185,7 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
             add_alert_facts(&c, d->alert, d->stored_text);
         if (d->page->post && d->page->post->card)
             name_people(&c, d->alert);
-    } else if ((kind != WF__PAGE_KIND__ON_CALL && kind != WF__PAGE_KIND__CHAT) ||
-               !word_handoff(&c, d->stored_text)) {
+    } else if (!wf_word_handoff(r->db, c.to, now, d->stored_text, c.page, c.n)) {
         c.page->text = d->stored_text;
         c.page->text = wf_describe_notice(c.to, c.page, c.n);
     }

@@ -42,6 +42,7 @@
 #include "state/paging/rules/risks.h"
 #include "state/paging/triage/alert_notes.h"
 #include "state/paging/triage/alert_search.h"
+#include "state/paging/triage/handoff.h"
 #include "state/paging/triage/service_activity.h"
 #include "state/practice/actions.h"
 #include "state/practice/drill.h"
@@ -54,6 +55,7 @@
 #include "state/reports/brief.h"
 #include "state/reports/overview.h"
 #include "state/reports/retention.h"
+#include "state/reports/team_timeline.h"
 #include "state/site/status.h"
 #include "state/outbound/stakeholder.h"
 #include "state/site/subscribers.h"
@@ -486,6 +488,8 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_user_shifts_request, wf_query_user_shifts, Wf__ListUserShiftsRequest)                   \
     X(list_cover_requests_request, wf_query_cover_requests, Wf__ListCoverRequestsRequest)          \
     X(preview_policy_request, wf_query_policy_preview, Wf__PreviewPolicyRequest)                   \
+    X(get_team_timeline_request, wf_query_team_timeline, Wf__GetTeamTimelineRequest)               \
+    X(get_handoff_request, wf_query_handoff, Wf__GetHandoffRequest)                                \
     X(get_on_call_request, wf_query_on_call, Wf__GetOnCallRequest)                                 \
     X(get_shifts_request, wf_query_shifts, Wf__GetShiftsRequest)
 

@@ -28,6 +28,7 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/shift_notices.h"
+#include "state/paging/delivery/shift_reminders.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/overrun.h"
@@ -70,6 +71,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ALERT] = wf_alert_fall_due,
     [WF_DUE_PAGE] = wf_outbox_fall_due,
     [WF_DUE_ON_CALL] = wf_notices_fall_due,
+    [WF_DUE_SHIFT_REMINDER] = wf_shift_reminders_fall_due,
     [WF_DUE_SYNTHETIC] = wf_synthetic_fall_due,
     [WF_DUE_TEST] = wf_contact_test_due,
     [WF_DUE_CHAT] = wf_chat_fall_due,
@@ -144,6 +146,8 @@ const struct wf_hooks wf_state_hooks = {
     .notices_check = wf_notices_check,
     .notices_look = wf_notices_look,
     .notices_warn = wf_notices_warn,
+    .shift_reminders_check = wf_shift_reminders_check,
+    .shift_reminders_follow = wf_shift_reminders_follow,
     .notify_cover = wf_notify_cover,
     .notify_shift_changes = wf_notify_shift_changes,
     .clock_keep = wf_clock_keep,

@@ -253,6 +253,33 @@ static void steps_after_a_repeat_keep_their_time(void **state)
                "steps: " ANN "repeats: 5");
 }
 
+static void layers_keep_their_time_zones(void **state)
+{
+#define ROTATION(id, zone, level)                                                                  \
+    "{'id':'" id "','name':'" id "','type':'rolling_users','start':'2026-01-05T09:00:00',"         \
+    "'frequency':'daily','duration':28800,'rolling_users':[['a']],'time_zone':'" zone "',"         \
+    "'level':" #level "}"
+    (void)state;
+    const char *text = flat(
+        GO_USERS LINE(
+            "/api/v1/on_call_shifts/", "results",
+            "[" ROTATION("eu", "Europe/Prague", 0) "," ROTATION("us", "America/New_York", 1) "]")
+            LINE("/api/v1/schedules/", "results",
+                 "[{'id':'s','name':'s','type':'calendar','time_zone':'UTC','shifts':['eu','us']}]")
+                LINE("/api/v1/escalation_chains/", "results", "[]"));
+    assert_has(text, "time_zone: Europe/Prague layers:");
+    assert_has(text, "starts: '09:00' ends: '17:00' time_zone: America/New_York");
+    text = flat(PD_USER LINE("/v3/schedules", "schedules", "[{'id':'s'}]") LINE(
+        "/v3/schedules/s", "schedule",
+        "{'id':'s','name':'s','time_zone':'Europe/Prague','rotations':[{'events':[{'name':'us',"
+        "'recurrence':['RRULE:FREQ=DAILY'],"
+        "'start_time':{'date_time':'2026-01-05T14:00:00Z','time_zone':'America/New_York'},"
+        "'end_time':{'date_time':'2026-01-05T22:00:00Z','time_zone':'America/New_York'},"
+        "'assignment_strategy':{'type':'rotating_member_assignment_strategy',"
+        "'members':[{'type':'user_member','user_id':'x'}]}}]}]}"));
+    assert_has(text, "starts: '09:00' ends: '17:00' time_zone: America/New_York");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -265,6 +292,7 @@ int main(void)
         cmocka_unit_test(a_narrowed_rule_is_followed_by_no_suppression),
         cmocka_unit_test(the_phone_replaces_the_app_of_oncall),
         cmocka_unit_test(steps_after_a_repeat_keep_their_time),
+        cmocka_unit_test(layers_keep_their_time_zones),
     };
     struct wf_schema_source source = wf_schema_embedded();
     struct wf_schema *schema;

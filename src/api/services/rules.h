@@ -119,6 +119,8 @@ void wf_update_schedule(struct wf_api *api, struct wf_call *call, const struct w
 // Answers a read whose field "at" is now unless it is given.
 void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                        const Wf__ReadInfo *info);
+void wf_get_team_timeline(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                          const Wf__ReadInfo *info);
 void wf_list_user_shifts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                          const Wf__ReadInfo *info);
 void wf_list_cover_requests(struct wf_api *api, struct wf_call *call,

@@ -49,10 +49,25 @@ static bool can_plan(Wf__Layer *const *layers, size_t n)
 }
 
 struct horizon {
-    const struct wf_zone *zone, *zone_before;
+    const char *zone, *zone_before; // of the schedule
     wf_unix_ms now, from, until;
     const Wf__TemporaryRules *temporary;
 };
+
+// Reads the layer's clock. *clock_before is the one that it had before the change.
+static int read_clocks(const struct horizon *h, const Wf__Layer *layer, const Wf__Layer *before,
+                       struct wf_zone *clock, struct wf_zone *clock_before, struct wf_err *err)
+{
+    const char *name = *layer->time_zone ? layer->time_zone : h->zone;
+    const char *name_before = before && *before->time_zone ? before->time_zone : h->zone_before;
+    int rc = wf_zone_read(name, h->from - DAY, h->until + DAY, clock, err);
+
+    if (rc == WF_OK &&
+        (!before || strcmp(name, name_before) == 0 ||
+         wf_zone_read(name_before, h->now - DAY, h->now + DAY, clock_before, NULL) != WF_OK))
+        *clock_before = *clock;
+    return rc;
+}
 
 // Leave only the hours of temporary rules, or only the others.
 static void clip(const struct horizon *h, bool temporary, struct wf_timeline *t)
@@ -74,11 +89,14 @@ static int plan_layer(struct planned *p, const struct horizon *h, const Wf__Laye
 {
     Wf__PlannedLayer *out = &p->layers[p->m.n_layers];
     struct wf_timeline t = {0};
+    struct wf_zone clock, clock_before;
     Wf__Layer l = *layer;
+    int rc = read_clocks(h, layer, before, &clock, &clock_before, err);
+    if (rc != WF_OK)
+        return rc;
     wf__planned_layer__init(out);
-    l.moved = out->moved =
-        before ? wf_rota_moved(before, h->zone_before, layer, h->zone, h->now) : 0;
-    wf_rota_turns(&l, h->zone, h->from, h->until, &t);
+    l.moved = out->moved = before ? wf_rota_moved(before, &clock_before, layer, &clock, h->now) : 0;
+    wf_rota_turns(&l, &clock, h->from, h->until, &t);
     if (h->temporary)
         clip(h, temporary, &t);
     out->minutes = t.failed ? NULL : malloc(2 * (t.n + 1) * sizeof *out->minutes);
@@ -147,8 +165,7 @@ static int plan(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms no
                 wf_unix_ms until, struct planned *p, struct wf_err *err)
 {
     const Wf__TemporaryRules *t = s->temporary, *was = before ? before->temporary : NULL;
-    struct wf_zone zone, zone_before;
-    struct horizon h = {&zone, &zone, now, from, until, t};
+    struct horizon h = {s->time_zone, (before ? before : s)->time_zone, now, from, until, t};
     wf__schedule_plan__init(&p->m);
     p->m.revision = before ? before->revision : 0;
     p->m.starts = (uint32_t)(from / WF_MINUTE_MS);
@@ -159,11 +176,6 @@ static int plan(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms no
     p->handovers_max =
         wf_plan_handoffs_max(t && t->n_layers > s->n_layers ? t->n_layers : s->n_layers);
     int rc = wf_zones_version(p->time_zones, err);
-    if (rc == WF_OK)
-        rc = wf_zone_read(s->time_zone, from - DAY, until + DAY, &zone, err);
-    if (rc == WF_OK && before && strcmp(before->time_zone, s->time_zone) != 0 &&
-        wf_zone_read(before->time_zone, now - DAY, now + DAY, &zone_before, NULL) == WF_OK)
-        h.zone_before = &zone_before;
     if (rc == WF_OK)
         rc = plan_layers(p, &h, s->layers, s->n_layers, before ? before->layers : NULL,
                          before ? before->n_layers : 0, false, err);
@@ -344,6 +356,7 @@ void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf
     union {
         ProtobufCMessage base;
         Wf__GetOnCallRequest on_call;
+        Wf__GetHandoffRequest handoff;
         Wf__GetPromptRequest prompt;
         Wf__GetServiceActivityRequest activity;
         Wf__ListRisksRequest risks;
@@ -359,6 +372,19 @@ void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf
     wf_timestamp_init(&now, now_of(api));
     if (!wf_field_message(asked, "at"))
         *(Google__Protobuf__Timestamp **)wf_field_at(&q.base, "at") = &now;
+    wf_read_answer(api, call, &q.base, info);
+}
+
+void wf_get_team_timeline(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                          const Wf__ReadInfo *info)
+{
+    Wf__GetTeamTimelineRequest q = *(const Wf__GetTeamTimelineRequest *)wf_call_request(call);
+    Google__Protobuf__Timestamp from, until;
+    (void)who;
+    wf_timestamp_init(&from, now_of(api));
+    q.starts_at = q.starts_at ? q.starts_at : &from;
+    wf_timestamp_init(&until, wf_timestamp_ms(q.starts_at) + 21 * DAY);
+    q.ends_at = q.ends_at ? q.ends_at : &until;
     wf_read_answer(api, call, &q.base, info);
 }
 

@@ -147,7 +147,7 @@ static const struct wf_cli_command commands[] = {
      .next = "watchfire me test"},
     {.noun = "user",
      .verb = "profile",
-     .summary = "Change a user's time zone, notification rules and emailed reports",
+     .summary = "Change a user's time zone, notification rules, reminders and reports",
      USER_CALL("UpdateUser"),
      .params = PARAMS(
          KEY_ARG("NAME", "user.name", STRING, "whose"),
@@ -155,6 +155,8 @@ static const struct wf_cli_command commands[] = {
          CLEARABLE_FLAG("rule", "user.default_rules", FORM, "none",
                         "default notification rules, such as \"sms high\" or \"voice high 5m\"; "
                         "replaces all rules; none clears them"),
+         CLEARABLE_FLAG("remind", "user.shift_reminders", LIST, "never",
+                        "remind them so long before each shift: 1d,1h; or never"),
          FLAG("no-reports", 0, "user.no_reports", BOOL, "do not email reports"),
          OFF_FLAG("reports", "user.no_reports", "email reports on the services they own")),
      .view = "user",

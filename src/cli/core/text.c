@@ -185,7 +185,8 @@ static void put_value(struct wf_buf *out, const ProtobufCFieldDescriptor *f, con
 // True for a duration in something that people configure. It is not rounded.
 static bool is_set_duration(const ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f)
 {
-    return f->descriptor == &google__protobuf__duration__descriptor && wf_text_sub(msg, f) &&
+    return f->descriptor == &google__protobuf__duration__descriptor &&
+           f->label != PROTOBUF_C_LABEL_REPEATED && wf_text_sub(msg, f) &&
            (msg->descriptor == &wf__service__descriptor ||
             msg->descriptor == &wf__heartbeat__descriptor ||
             msg->descriptor == &wf__default_rule__descriptor ||
@@ -210,7 +211,10 @@ void wf_text_field(struct wf_buf *out, const ProtobufCMessage *msg,
     for (size_t i = 0; i < count(msg, f); i++) {
         if (i > 0)
             wf_buf_puts(out, f->descriptor == &wf__policy_step__descriptor ? " > " : ", ");
-        put_value(out, f, items + i * wf_field_width(f), now, form);
+        if (f->descriptor == &google__protobuf__duration__descriptor) // shift reminders
+            wf_cli_form_duration(out, wf_duration_ms(((const void *const *)items)[i]));
+        else
+            put_value(out, f, items + i * wf_field_width(f), now, form);
     }
 }
 

@@ -40,6 +40,8 @@ const struct wf_cli_group wf_cli_groups[] = {
     ),
     GROUP("On call",
         {"oncall", "\n"
+                   "timeline --team platform\n"
+                   "note ops 'The database failover is still pending'\n"
                    "away --from 2027-08-02 --until 2027-08-16\n"
                    "swap ops ada --mine 2027-03-01 --theirs 2027-03-08\n"
                    "shifts --for ada\n"

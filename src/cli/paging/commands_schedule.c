@@ -5,8 +5,10 @@
 #include "cli/core/team_flags.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/schedule.pb-c.h"
+#include "watchfire/v1/shift.pb-c.h"
 
 #define SCHEDULE_CALL(m) .service = &wf__schedule_service__descriptor, .method = m
+#define SHIFT_CALL(m)    .service = &wf__shift_service__descriptor, .method = m
 #define SCHEDULE_ARG     ARG("SCHEDULE", "schedule", STRING, "schedule name")
 #define FROM_FLAG        FLAG("from", 0, "starts_at", WHEN, "start: 18:00, 8h, 2026-12-24T18:00 (now)")
 // One layer, of the schedule or of its temporary rules. TURN is NEED_FLAG for a new one, else FLAG.
@@ -14,7 +16,9 @@
     TURN("every", 0, of ".unit", ENUM, "unit of the shift length"),                                \
         FLAG("turn", 0, of ".length", NUMBER, "shift length in these units (1)"),                  \
         TURN("since", 0, of ".first_handover", STRING,                                             \
-             "first handoff, in the schedule's time zone: 2026-12-07T09:00"),                      \
+             "first handoff, in the layer's time zone: 2026-12-07T09:00"),                         \
+        CLEARABLE_FLAG("layer-timezone", of ".time_zone", STRING, "none",                          \
+                       "the layer's own time zone, or none for the schedule's"),                   \
         FLAG("starts", 0, of ".hours.starts", STRING, "daily start of the layer: 22:00"),          \
         FLAG("ends", 0, of ".hours.ends", STRING, "daily end of the layer: 06:00"),                \
         FLAG("day", 0, of ".hours.weekdays", LIST, "on these days: monday,tuesday"),               \
@@ -181,6 +185,40 @@ static const struct wf_cli_command commands[] = {
      .view = "on_call",
      .id = "on_call.users"},
     {.noun = "oncall",
+     .verb = "timeline",
+     .summary = "Show a team's schedules side by side, with time off and conflicts",
+     SHIFT_CALL("GetTeamTimeline"),
+     .params =
+         PARAMS(OPT_ARG("SCHEDULE", "schedule", STRING, "only this schedule"), TEAM_FILTER_FLAGS,
+                FLAG("for", 0, "user", STRING, "only the schedules of this user"), FROM_FLAG,
+                FLAG("until", 0, "ends_at", WHEN, "end (three weeks later)"), STALE_FLAG),
+     .view = "lanes",
+     .id = "lanes.schedule",
+     .run = wf_cli_run_team_timeline},
+    {.noun = "oncall",
+     .verb = "handoff",
+     .summary = "Show a schedule's open and snoozed alerts, silences and notes",
+     SHIFT_CALL("GetHandoff"),
+     .params = PARAMS(SCHEDULE_ARG, STALE_FLAG),
+     .view = "handoff",
+     .id = "handoff.open_alerts.id",
+     .run = wf_cli_run_handoff},
+    {.noun = "oncall",
+     .verb = "note",
+     .summary = "Leave a note for whoever takes over from you",
+     SHIFT_CALL("SetHandoffNote"),
+     .params = PARAMS(SCHEDULE_ARG, ARG("TEXT", "text", TEXT, "the note; replaces your last note"),
+                      FILE_FLAG),
+     .view = "note",
+     .id = "recipients",
+     .run = wf_cli_run_handoff_note},
+    {.noun = "oncall",
+     .verb = "delete-note",
+     .summary = "Delete your handoff note",
+     SHIFT_CALL("SetHandoffNote"),
+     .params = PARAMS(SCHEDULE_ARG),
+     .done = "You have no handoff note in {SCHEDULE} any more"},
+    {.noun = "oncall",
      .verb = "check",
      .summary = "Check the next four weeks for gaps and unreachable people",
      SCHEDULE_CALL("ListRisks"),
@@ -318,8 +356,8 @@ const struct wf_cli_part wf_cli_schedule = {
                  TEXT("FIRST LAYER", "layers.users"))},
         {&wf__layer__descriptor,
          COLUMNS(TEXT("NAME", "name"), TEXT("USERS", "users"), NUMBER("EVERY", "length"),
-                 TEXT("UNIT", "unit"), TEXT("SINCE", "first_handover"), TEXT("HOURS", "hours"),
-                 TEXT("JOINS", "joins"))},
+                 TEXT("UNIT", "unit"), TEXT("SINCE", "first_handover"),
+                 TEXT("TIME ZONE", "time_zone"), TEXT("HOURS", "hours"), TEXT("JOINS", "joins"))},
         {&wf__hours__descriptor,
          COLUMNS(TEXT("FROM", "starts"), TEXT("UNTIL", "ends"), TEXT("DAYS", "weekdays"))},
         {&wf__shift__descriptor,
@@ -327,6 +365,8 @@ const struct wf_cli_part wf_cli_schedule = {
                  {.header = "ON CALL", .path = "users", .empty = "nobody"})},
         {&wf__user_shift__descriptor,
          COLUMNS(TEXT("SCHEDULE", "schedule"), UTC("FROM", "starts_at"), UTC("UNTIL", "ends_at"))},
+        {&wf__schedule_lane__descriptor,
+         COLUMNS(TEXT("SCHEDULE", "schedule"), TEXT("FIRST", "shifts.users"))},
         {&wf__layer_shifts__descriptor,
          COLUMNS(TEXT("LAYER", "name"), TEXT("FIRST", "shifts.users"))},
         {&wf__risk__descriptor, COLUMNS(TEXT("WHERE", "where"), UTC("FROM", "starts_at"),

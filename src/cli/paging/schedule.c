@@ -111,6 +111,7 @@ static void change_layer(const struct wf_cli_args *args, struct stack *s, const 
     bool all_hours = wf_cli_args_get(args, "hours");
     Wf__Layer kept = *old;
     kept.n_hours = all_hours ? 0 : kept.n_hours;
+    kept.time_zone = wf_cli_args_get(args, "layer-timezone") ? "" : kept.time_zone;
     kept.joins = kept.joins && !wf_cli_args_get(args, "no-joins");
     if (s->changed.n_hours == 1 && kept.n_hours == 1) {
         s->hours = *s->changed.hours[0];

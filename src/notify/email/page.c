@@ -199,6 +199,9 @@ struct wf_email wf_page_email(const struct wf_letter *l)
         wf_email_fact(&e, "Alert", d->alert->id);
     for (size_t i = 0; i < n->n_facts; i++)
         wf_email_fact(&e, n->facts[i]->name, n->facts[i]->value);
+    for (size_t i = 0; i < n->n_sections && i < WF_EMAIL_SECTIONS; i++)
+        e.sections[i] =
+            (struct wf_email_section){n->sections[i]->name, n->sections[i]->value, WF_EMAIL_QUOTED};
     (about_alert ? add_alert : add_notice)(l, &e);
     if (*region) {
         e.badges[2] = "No quorum";

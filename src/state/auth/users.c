@@ -34,6 +34,8 @@ static void put(struct wf_op *op, Wf__User *u)
 
     defaults.default_rules = u->default_rules;
     defaults.n_default_rules = u->n_default_rules;
+    defaults.shift_reminders = u->shift_reminders;
+    defaults.n_shift_reminders = u->n_shift_reminders;
     struct wf_bytes doc = wf_row_pack(op->arena, &defaults.base);
     wf_thing_event(
         op, WF__CONFIG_ACTION__UPDATED, &u->base,
@@ -48,8 +50,8 @@ static void put(struct wf_op *op, Wf__User *u)
 
 void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
 {
-    static const char *const fields[] = {"display_name", "time_zone", "no_reports", "default_rules",
-                                         NULL};
+    static const char *const fields[] = {"display_name",  "time_zone",       "no_reports",
+                                         "default_rules", "shift_reminders", NULL};
     Wf__User *u;
 
     if (!wf_need_message(op, "user", r->user) || !(u = load(op, r->user->name)))
@@ -59,12 +61,24 @@ void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
     wf_need_display_name(op, "display_name", u->name, u->display_name);
     wf_need_line(op, "time_zone", u->time_zone, 0, WF_NAME_MAX);
     op->s->hooks->contacts_check_defaults(op, u);
+    op->s->hooks->shift_reminders_check(op, u);
     if (!wf_fits(op) || !wf_need_revision(op, r->user->revision, u->revision) ||
         !wf_need_change(op, changed != 0, u->name))
         return;
     put(op, u);
     op->s->hooks->contacts_follow_defaults(op, u->name);
+    op->s->hooks->shift_reminders_follow(op, u);
     WF_ANSWER(op, Wf__UpdateUserResponse, wf__update_user_response__init)->user = u;
+}
+
+// The zone of the user's first layer that has its own, or else the schedule's.
+static const char *zone_in_schedule(const Wf__Schedule *s, const char *user)
+{
+    for (size_t i = 0; i < s->n_layers; i++)
+        for (size_t k = 0; *s->layers[i]->time_zone && k < s->layers[i]->n_users; k++)
+            if (strcmp(s->layers[i]->users[k], user) == 0)
+                return s->layers[i]->time_zone;
+    return s->time_zone;
 }
 
 const char *wf_user_zone(struct wf_db *db, struct wf_arena *a, const char *user)
@@ -77,5 +91,5 @@ const char *wf_user_zone(struct wf_db *db, struct wf_arena *a, const char *user)
                     " AND name = (SELECT min(thing) FROM named WHERE user = ?2 AND kind = ?1)",
                     "is", (int64_t)WF__CONFIG_CHANGED__THING_SCHEDULE, user));
 
-    return u && u->time_zone[0] != '\0' ? u->time_zone : s ? s->time_zone : NULL;
+    return u && u->time_zone[0] != '\0' ? u->time_zone : s ? zone_in_schedule(s, user) : NULL;
 }

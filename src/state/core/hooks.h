@@ -90,6 +90,10 @@ struct wf_hooks {
     void (*notify_time_off_conflict)(struct wf_op *op, const Wf__Override *shifts, bool requested);
     void (*notify_shift_changes)(struct wf_op *op, const Wf__ShiftReport *report);
 
+    // state/paging/delivery/shift_reminders.h, for users
+    void (*shift_reminders_check)(struct wf_op *op, const Wf__User *u);
+    void (*shift_reminders_follow)(struct wf_op *op, const Wf__User *u);
+
     // state/paging/rules/clocks.h, for schedule
     void (*clock_keep)(struct wf_op *op, const char *time_zone);
 

@@ -228,6 +228,9 @@
     LOOK(Schedule, ListCoverRequests, VIEWER, wf_list_cover_requests) \
     LOOK(Policy, PreviewPolicy, VIEWER, wf_read_as_of_now) \
     WRITE(Schedule, TakePager, RESPONDER, TAKE_PAGER, take_pager, wf_pager_take) \
+    LOOK(Shift, GetTeamTimeline, VIEWER, wf_get_team_timeline) \
+    LOOK(Shift, GetHandoff, VIEWER, wf_read_as_of_now) \
+    WRITE(Shift, SetHandoffNote, RESPONDER, SET_HANDOFF_NOTE, set_handoff_note, wf_handoff_note_set) \
     WRITE(Probe, CreateProbe, RESPONDER, CREATE_PROBE, create_probe, wf_thing_create) \
     WRITE(Probe, UpdateProbe, RESPONDER, UPDATE_PROBE, update_probe, wf_thing_update) \
     WRITE(Probe, DeleteProbe, RESPONDER, DELETE_PROBE, delete_probe, wf_thing_delete) \

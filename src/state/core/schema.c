@@ -85,7 +85,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX drills_by ON drills(director)",
         "CREATE TABLE cues(incident INTEGER NOT NULL, number INTEGER NOT NULL, doc BLOB NOT NULL,"
         " PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
-        // defaults: a User that has only default_rules.
+        // defaults: a User that has only default_rules and shift_reminders.
         "CREATE TABLE users(name TEXT NOT NULL PRIMARY KEY, kind INTEGER NOT NULL,"
         " role INTEGER NOT NULL, display_name TEXT NOT NULL, revision INTEGER NOT NULL,"
         " updated_at INTEGER NOT NULL, written INTEGER NOT NULL, written_at INTEGER NOT NULL,"
@@ -380,6 +380,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX group_teams_named ON group_teams(name)",
         // enum wf_reach in state/auth/identifiers.h
         "ALTER TABLE identifiers ADD reach INTEGER NOT NULL DEFAULT 2",
+        // state/paging/delivery/handoff_notes.h. during: a moment of the author's shift.
+        "CREATE TABLE handoff_notes(schedule TEXT NOT NULL, author TEXT NOT NULL,"
+        " during INTEGER NOT NULL, written_at INTEGER NOT NULL, sent INTEGER NOT NULL,"
+        " text TEXT NOT NULL, PRIMARY KEY(schedule, author)) STRICT, WITHOUT ROWID",
         // state/members/ca.h
         "CREATE TABLE cluster_cas(id INTEGER PRIMARY KEY, retired INTEGER NOT NULL,"
         " certificate TEXT NOT NULL, fingerprint TEXT NOT NULL, expires_at INTEGER NOT NULL,"

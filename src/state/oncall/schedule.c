@@ -46,6 +46,7 @@ static void check_layer(struct wf_op *op, const Wf__Layer *l)
     if (!wf_rota_has_people(l))
         wf_refuse_field(op, WF_WHY_REQUIRED, "users", 0,
                         "a layer has nobody: add at least one person");
+    wf_need_line(op, "time_zone", l->time_zone, 0, WF_USER_NAME_MAX);
     wf_need_range(op, "length", l->length, 0, WF_TURN_MAX);
     if (l->n_hours > WF_HOURS_MAX)
         wf_refuse_field(op, WF_WHY_TOO_MANY, "hours", WF_HOURS_MAX, "a layer has at most %d hours",

@@ -597,6 +597,14 @@ static bool is_meant(const Wf__Crew *c, const struct wf_shifts_asked *q)
                : i < c->n_users && (q->which == WF_SHIFTS_WITH || c->n_users == 1);
 }
 
+bool wf_shift_has(const Wf__Shift *s, const char *user)
+{
+    for (size_t i = 0; i < s->n_users; i++)
+        if (strcmp(s->users[i], user) == 0)
+            return true;
+    return false;
+}
+
 static Wf__Shift *new_shift(struct wf_arena *a, wf_unix_ms from, wf_unix_ms until,
                             const Wf__Crew *crew)
 {

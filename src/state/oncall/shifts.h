@@ -86,6 +86,8 @@ struct wf_shifts_asked {
 size_t wf_shifts_find(struct wf_db *db, struct wf_arena *a, const char *schedule,
                       const struct wf_shifts_asked *q, Wf__Shift ***out);
 
+bool wf_shift_has(const Wf__Shift *s, const char *user);
+
 // The queries.
 int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
                      ProtobufCMessage **out, struct wf_err *err);

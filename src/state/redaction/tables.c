@@ -99,6 +99,7 @@ static const struct column columns[] = {
      .since = WF_SCHEMA_4},
     {BY1("deleted_keys", "doc", "id", OF_NOTHING, "'key-' || number"), &wf__routing_key__descriptor,
      .since = WF_SCHEMA_4},
+    {BY2("handoff_notes", "text", "schedule, author", COPY, "'handoff note in ' || schedule"), .since = WF_SCHEMA_4},
     {BY1("removed_users", "display_name", "name", OF_USER("name"), "'former user ' || name"), .since = WF_SCHEMA_4},
     {BY1("oidc", "doc", "id", OF_NOTHING, "'single sign-on'"), .treatment = REPORT, .since = WF_SCHEMA_4},
 };
@@ -153,6 +154,7 @@ static const struct wf_text_columns other_columns[] = {
     {"former_makers", .columns = "name id"},
     {"group_teams", .columns = "team name"},
     {"user_groups", .columns = "user name"},
+    {"handoff_notes", .columns = "schedule author"},
     {"identifiers", .columns = "user"},
     {"incidents", .columns = "commander"},
     {"lapsed", .columns = "ops_group recipient"},

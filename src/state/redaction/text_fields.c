@@ -56,7 +56,7 @@ const struct wf_message_texts wf_message_texts[] = {
      .prose = "title call_url",
      .names = "id services component_groups commander duplicate_of"},
     {"Label", .prose = "value more_values", .settings = "name"},
-    {"Layer", .settings = "name", .names = "users first_handover"},
+    {"Layer", .settings = "name", .names = "users first_handover time_zone"},
     {"Link", .prose = "url title", .names = "added_by"},
     {"Maintenance", .prose = "display_name body", .names = "name manager groups"},
     {"MemberCertificate", .names = "node serial problem"},

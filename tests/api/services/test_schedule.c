@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // On-call schedules as JSON, with the time zones of the system. The time is the clock's.
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "api/jobs/renewals.h"
@@ -188,6 +189,41 @@ static void there_are_only_so_many_hand_overs(void **state)
     world_free(w);
 }
 
+static const char *on_call_in_march(struct world *w, int day, const char *time)
+{
+    char now[WF_RFC3339_SIZE], body[128];
+    wf_rfc3339(wf_clock_unix_ms(), now);
+    int year = atoi(now) + (strncmp(now + strlen("2026-"), "03", 2) >= 0);
+    snprintf(body, sizeof body, "{\"at\":\"%d-03-%02dT%s:00Z\"}", year, day, time);
+    const char *text = call(w, "GetOnCall", body, 200);
+    return strstr(text, "\"users\":[\"chris\"]") ? "chris" : "ricardo";
+}
+
+// New York changes its clocks by 14 March, and Prague from 25 March on.
+static void a_layer_follows_its_own_clock(void **state)
+{
+#define AMERICA(zone)                                                                              \
+    "{\"schedule\":{\"name\":\"ops\"," RULES                                                       \
+    "},{\"users\":[\"chris\"],\"unit\":\"TURN_UNIT_DAY\","                                         \
+    "\"firstHandover\":\"2026-01-05T09:00\",\"hours\":[{\"starts\":\"09:00\",\"ends\":\"17:00\"}]" \
+    ","                                                                                            \
+    "\"timeZone\":\"" zone "\"}]}}"
+    (void)state;
+    struct world *w = world_new();
+    world_text(w, "AccessService/GrantRole", NULL,
+               "{\"name\":\"chris\",\"role\":\"ROLE_RESPONDER\"}", NULL);
+    assert_has(call(w, "CreateSchedule", AMERICA("America/Gotham"), 400), "UNKNOWN_TIME_ZONE");
+    call(w, "CreateSchedule", AMERICA("America/New_York"), 200);
+    assert_string_equal(on_call_in_march(w, 5, "13:30"), "ricardo");
+    assert_string_equal(on_call_in_march(w, 5, "14:00"), "chris");
+    assert_string_equal(on_call_in_march(w, 20, "12:59"), "ricardo");
+    assert_string_equal(on_call_in_march(w, 20, "13:00"), "chris");
+    assert_string_equal(on_call_in_march(w, 20, "21:00"), "ricardo");
+    call(w, "UpdateSchedule", AMERICA(""), 200);
+    assert_string_equal(on_call_in_march(w, 20, "08:00"), "chris");
+    world_free(w);
+}
+
 static void the_pager_is_had_at_once(void **state)
 {
     (void)state;
@@ -239,6 +275,7 @@ int main(void)
         cmocka_unit_test(who_is_on_call_stays_on_call),
         cmocka_unit_test(a_layer_keeps_its_turns_when_others_come_and_go),
         cmocka_unit_test(temporary_rules_replace_all),
+        cmocka_unit_test(a_layer_follows_its_own_clock),
         cmocka_unit_test(what_cannot_be_planned),
         cmocka_unit_test(zone_user_and_time_are_refused_at_once),
         cmocka_unit_test(there_are_only_so_many_hand_overs),

@@ -156,6 +156,8 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
 
     if (op->s->alone)
         a->m->no_quorum = op->s->alone->region;
+    if (a->m->state != WF__ALERT_STATE__ACKNOWLEDGED || *a->m->merged_into)
+        a->m->snoozed = false;
     wf_holds_store(op, a);
     struct wf_bytes doc = wf_row_pack(op->arena, &a->m->base);
     wf_db_run(db,

@@ -620,6 +620,7 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
         return;
     if (!m->shadow)
         wf_five_minutes_begin(op, a);
+    m->snoozed = snooze_ms > 0 && wf_has_schema(op, WF_SCHEMA_4);
     m->ack_ends_at = wf_arena_time(
         op->arena, wf_when(op) + (snooze_ms > 0 ? snooze_ms : wf_service_ack_ms(a->service)));
     if (m->urgency == WF__URGENCY__LOW &&

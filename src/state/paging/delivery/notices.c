@@ -13,7 +13,9 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/handoff_notes.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/shift_reminders.h"
 
 static bool announces(const Wf__Schedule *s)
 {
@@ -24,6 +26,12 @@ static bool announces(const Wf__Schedule *s)
 static const char *tested(struct wf_op *op, const Wf__Schedule *s, const char *after)
 {
     return wf_thing_named_by(op, &wf_kind_schedule, s->name, &wf_kind_provider, after);
+}
+
+// True if the schedule's handoffs need a timer.
+static bool watched(struct wf_op *op, const Wf__Schedule *s)
+{
+    return announces(s) || tested(op, s, "") || wf_handoff_notes_exist(op, s->name);
 }
 
 static void forget(struct wf_op *op, const char *schedule)
@@ -44,8 +52,9 @@ void wf_notices_check(struct wf_op *op, const Wf__Schedule *old, const Wf__Sched
 
 void wf_notices_look(struct wf_op *op, const Wf__Schedule *s)
 {
-    if (announces(s) || tested(op, s, ""))
+    if (watched(op, s))
         wf_due_by(op, WF_DUE_ON_CALL, s->name, op->time);
+    wf_shift_reminders_look(op, s->name);
 }
 
 void wf_notices_changed(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s)
@@ -55,6 +64,8 @@ void wf_notices_changed(struct wf_op *op, const Wf__Schedule *old, const Wf__Sch
         forget(op, old->name);
     if (s)
         wf_notices_look(op, s);
+    else if (old)
+        wf_handoff_notes_drop(op, old->name);
 }
 
 // Returns the people of a who are not in b.
@@ -63,13 +74,9 @@ static Wf__Shift without(struct wf_op *op, const Wf__Shift *a, const Wf__Shift *
     Wf__Shift out = WF__SHIFT__INIT;
 
     out.users = wf_arena_calloc(op->arena, a->n_users + 1, sizeof *out.users);
-    for (size_t i = 0; i < a->n_users; i++) {
-        size_t k = 0;
-        while (k < b->n_users && strcmp(a->users[i], b->users[k]) != 0)
-            k++;
-        if (k == b->n_users)
+    for (size_t i = 0; i < a->n_users; i++)
+        if (!wf_shift_has(b, a->users[i]))
             out.users[out.n_users++] = a->users[i];
-    }
     return out;
 }
 
@@ -176,7 +183,7 @@ void wf_notices_fall_due(struct wf_op *op, const char *name)
     const Wf__Schedule *s = (void *)wf_thing_find(db, op->arena, &wf_kind_schedule, name);
     Wf__Shift **shifts;
 
-    if (!s || (!announces(s) && !tested(op, s, ""))) {
+    if (!s || !watched(op, s)) {
         forget(op, name);
         return;
     }
@@ -195,6 +202,7 @@ void wf_notices_fall_due(struct wf_op *op, const char *name)
     wf_due_set(op, WF_DUE_ON_CALL, name, wf_timestamp_ms(now->ends_at));
     if (announces(s) && come.n_users + go.n_users > 0)
         announce(op, s, now, &come, &go);
+    wf_handoff_notes_settle(op, name, s->notices ? &come : NULL);
     // Tests must not end in silence when nobody will ever come. Shifts are looked at each day.
     for (const char *p = ""; (come.n_users > 0 || n < 2) && (p = tested(op, s, p)); op->work++)
         wf_due_by(op, WF_DUE_SYNTHETIC, p, op->time);

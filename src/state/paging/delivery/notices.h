@@ -2,7 +2,8 @@
 // What follows when other people are on call. The rules:
 //
 // - A schedule is looked at when a shift ends, and when its shifts were worked out again; but only
-//   if it has notices, a chat channel or a group, or tests a provider (state/paging/delivery/condition.h).
+//   if it has notices, a chat channel, a group or a handoff note, or tests a provider
+//   (state/paging/delivery/condition.h).
 // - Who is on call is compared with who was at the last look. So a change is announced once,
 //   whatever caused it, and after a stall only the present is.
 // - Who comes or goes is told at their first contact that takes updates and is no phone call.

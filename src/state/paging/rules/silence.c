@@ -196,6 +196,12 @@ bool wf_state_silence_counts(struct wf_state_reader *r, const Wf__Silence *s, wf
     return wf_reader_finish(r, WF_OK, &err) == WF_OK && within;
 }
 
+bool wf_silence_is_active(struct wf_db *db, struct wf_arena *a, const Wf__Silence *s, wf_unix_ms at,
+                          wf_unix_ms *until)
+{
+    return counts(db, a, s, at, until);
+}
+
 // Has open alerts looked at when the silence begins. They know its end themselves.
 void wf_silence_fall_due(struct wf_op *op, const char *name)
 {

@@ -23,6 +23,10 @@ void wf_silence_fill(struct wf_db *db, struct wf_arena *arena, Wf__Alert *m, int
 // worse than the alert, and is then raised to the alert's severity, which never falls.
 bool wf_silence_misses(struct wf_op *op, const struct wf_alert *a, Wf__Signal *repeat);
 
+// True if the silence suppresses alerts at that time. That stays so before *until.
+bool wf_silence_is_active(struct wf_db *db, struct wf_arena *a, const Wf__Silence *s, wf_unix_ms at,
+                          wf_unix_ms *until);
+
 void wf_silence_fall_due(struct wf_op *op, const char *name);
 
 #endif

@@ -134,6 +134,7 @@ static const struct {
     {"corrections", "0"},
     {"cues", "0"},
     {"event_archive", "0"},
+    {"handoff_notes", "0"},
     {"lapsed", "0"},
     {"ledger", "0"},
     {"links", "0"},
