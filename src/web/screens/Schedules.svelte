@@ -1,9 +1,9 @@
-<!-- Who is on call in each schedule, cover requests, and the viewer's shifts. -->
+<!-- All schedules, and who is on call in each. -->
 <script lang="ts">
   import type { OnCall } from '$proto/schedule_pb';
   import { all } from '../api/client';
   import { query } from '../api/live';
-  import { clock, DAY, local, MINUTE, moment, wallClock, wire } from '../api/time';
+  import { clock, local, MINUTE, moment, wallClock } from '../api/time';
   import { count } from '../api/words';
   import Crew from '../parts/Crew.svelte';
   import Empty from '../parts/Empty.svelte';
@@ -13,77 +13,61 @@
   import NoneInMyTeams from '../parts/NoneInMyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import { offer } from '../shell/actions.svelte';
-  import { resourceName } from '../shell/names.svelte';
   import { param } from '../shell/router.svelte';
   import { myTeams } from '../shell/teams.svelte';
   import { me, myName } from '../shell/who.svelte';
-  import MyShifts from './oncall/MyShifts.svelte';
-  import Requests from './oncall/Requests.svelte';
   import Risks from './oncall/Risks.svelte';
   import { concernsShifts, DAYS, names, schedulePath, schedules, titleOf } from './oncall/shifts';
   import Take from './oncall/Take.svelte';
-  import TimeOff from './oncall/TimeOff.svelte';
 
   const follow = (teams: string[]) => query(async () => {
     const aheadFor = await myName();
-    const [rows, { shifts }, { requests }] = await Promise.all([
-      all((pageToken) => schedules.getOnCall({ aheadFor, teams, pageToken, pageSize: 250 }), (page) => page.onCall),
-      schedules.listUserShifts({ endsAt: wire(clock() + 400 * DAY), pageSize: 1000 }),
-      schedules.listCoverRequests({ pageSize: 1000 }),
-    ]);
-    return { rows, shifts, requests };
-  }, concernsShifts, MINUTE / 2, (data) => data.rows.length);
+    return all((pageToken) => schedules.getOnCall({ aheadFor, teams, pageToken, pageSize: 250 }), (page) => page.onCall);
+  }, concernsShifts, MINUTE / 2, (data) => data.length);
   const answer = $derived(follow(myTeams.filter));
 
-  const { rows, shifts, requests } = $derived($answer.data ?? { rows: [], shifts: [], requests: [] });
+  const rows = $derived($answer.data ?? []);
   const held = $derived(rows.filter((on) => on.users.includes(me.name)));
   const others = $derived(rows.filter((on) => !on.users.includes(me.name)));
-  const titleByName = (name: string) => resourceName('schedule', name);
   const summary = $derived(
     held.length > 1 ? `You are on call in ${held.length} schedules.`
     : held.length ? `You are on call in ${titleOf(held[0])} until ${local(moment(held[0].until))}.`
-    : shifts.length && moment(shifts[0].startsAt) <= clock() ? `You are on call in ${titleOf(shifts[0])}.`
-    : shifts.length ? `Your next shift starts ${local(moment(shifts[0].startsAt))}.` : 'You have no upcoming shifts.');
+    : 'A schedule decides who is on call, and when the next person takes over.');
 
   // The viewer's schedules come first, then those with a problem.
   const ROWS = 12, search = param('q');
-  const weight = (on: OnCall) => (on.own.length ? 0 : on.gaps.length || on.unreachable.length ? 1 : 2);
+  const weight = (on: OnCall) => (on.own.length ? 0 : on.pagingGaps.length || on.unreachable.length ? 1 : 2);
   const matching = $derived(rows
     .filter((on) => `${on.schedule} ${on.displayName} ${names(on.users)}`.toLowerCase().includes(search.value.toLowerCase()))
     .sort((a, b) => weight(a) - weight(b)));
-  let limit = $state(ROWS), taking = $state(false), away = $state(false);
-  const mayTake = $derived(me.responds && others.length > 0), mayLeave = $derived(me.responds && rows.length > 0);
+  let limit = $state(ROWS), taking = $state(false);
+  const mayTake = $derived(me.responds && others.length > 0);
 
   offer(() => [
     mayTake && { label: 'Take over a shift', key: 't', cli: 'oncall take', run: () => (taking = true) },
-    mayLeave && { label: 'Request time off', key: 'o', cli: 'oncall away --from DATE --until DATE', run: () => (away = true) },
   ]);
 </script>
 
-{#snippet create(primary: boolean)}
-  {#if me.responds}<a class={['button', { go: primary }]} href="/oncall/new"><Icon name="plus" />Create schedule</a>{/if}
+{#snippet create()}
+  {#if me.responds}<a class="button go" href="/oncall/new"><Icon name="plus" />Create schedule</a>{/if}
 {/snippet}
 
 <main class="page">
   {#if !$answer.data}
-    <Loading title="On-call" error={$answer.error} />
+    <Loading title="Schedules" error={$answer.error} />
   {:else if !rows.length && myTeams.on}
-    <PageHead title="On-call"><MyTeams />{@render create(true)}</PageHead>
-    <Requests {requests} titleOf={titleByName} />
+    <PageHead title="Schedules"><MyTeams />{@render create()}</PageHead>
     <div class="card"><NoneInMyTeams plural="schedules" /></div>
-    <MyShifts {shifts} {requests} />
   {:else if !rows.length}
-    <PageHead title="On-call"><MyTeams /></PageHead>
-    <div class="card"><Empty title="No schedules yet" text="A schedule decides who is on call, and when the next person takes over.">{@render create(true)}</Empty></div>
+    <PageHead title="Schedules"><MyTeams /></PageHead>
+    <div class="card"><Empty title="No schedules yet" text="A schedule decides who is on call, and when the next person takes over.">{@render create()}</Empty></div>
   {:else}
-    <PageHead title="On-call" text={summary}>
+    <PageHead title="Schedules" text={summary}>
       <MyTeams />
-      {@render create(false)}
       {#if mayTake}<button onclick={() => (taking = true)}>Take over</button>{/if}
-      {#if mayLeave}<button class="go" onclick={() => (away = true)}><Icon name="calendar" />Time off</button>{/if}
+      {@render create()}
     </PageHead>
     <Risks users={rows.flatMap((on) => on.unreachable)} />
-    <Requests {requests} titleOf={titleByName} />
     <section class="card">
       <header>
         <h2 class="grow">On call now</h2>
@@ -99,7 +83,7 @@
               <td data-label="Until">{#if on.until}{wallClock(moment(on.until))}{/if}</td>
               <td data-label="Next">{#if on.next.length}<Crew users={on.next} />{:else}<span class="dim">No handoff</span>{/if}</td>
               <td>
-                {#if on.gaps.length}<span class="badge fire">{on.gaps.length < 10 ? count(on.gaps.length, 'gap') : '10+ gaps'}, {moment(on.gaps[0].startsAt) <= clock() ? 'now' : `from ${wallClock(moment(on.gaps[0].startsAt))}`}</span>
+                {#if on.pagingGaps.length}<span class="badge fire">{on.pagingGaps.length < 10 ? count(on.pagingGaps.length, 'gap') : '10+ gaps'}, {moment(on.pagingGaps[0].startsAt) <= clock() ? 'now' : `from ${wallClock(moment(on.pagingGaps[0].startsAt))}`}</span>
                 {:else}<span class="badge">No gaps</span>{/if}
               </td>
             </tr>
@@ -109,9 +93,7 @@
       {#if matching.length > limit}<footer><span class="grow">Showing {limit} of {matching.length}</span><button class="compact" onclick={() => (limit += 100)}>Show more</button></footer>
       {:else if !matching.length}<footer><span class="grow">The search hides {count(rows.length, 'schedule')}.</span><button class="compact" onclick={() => (search.value = '')}>Clear search</button></footer>{/if}
     </section>
-    <MyShifts {shifts} {requests} />
   {/if}
 </main>
 
 {#if taking}<Take among={others} onclose={() => (taking = false)} />{/if}
-{#if away}<TimeOff titleOf={titleByName} onclose={() => (away = false)} />{/if}
