@@ -44,6 +44,7 @@ export const SCREENS = [
   '/services/lifecycle/board',
   '/integrations',
   '/oncall',
+  '/schedules',
   '/oncall/rota7',
   '/policies',
   '/policies/everyone',

@@ -40,7 +40,7 @@ async function checkSearches(page, visit) {
     '/services/lifecycle/board': 'svc999',
     '/policies': 'policy999',
     '/teams': 'team999',
-    '/oncall': 'rota999',
+    '/schedules': 'rota999',
     '/probes': 'probe999',
     '/heartbeats': 'job999',
     '/integrations': 'monitor0',
@@ -76,7 +76,7 @@ async function checkEditors(server, page, visit) {
   await sees(page, /^1 person$/);
   await look(page, 'large-people');
 
-  await visit('/oncall');
+  await visit('/schedules');
   await press('Take over');
   await pick('Schedule', 'rota999');
   await look(page, 'large-take-over');

@@ -73,7 +73,7 @@ await withServer(async (server) => {
   assert.equal(await onCall(13), 'blake');
 
   step('Ana is away in half a year: both of her shifts are found');
-  await press(ana, 'Time off');
+  await press(ana, 'Add time off');
   await ana.getByLabel('First day away').fill(day(175));
   await ana.getByLabel('Last day away').fill(day(196));
   await ana.getByLabel('Reason').fill('Holiday in Peru');
@@ -123,6 +123,7 @@ await withServer(async (server) => {
   await blake.getByRole('link', { name: 'Platform', exact: true }).click();
   await press(blake, 'Fill gap');
   await press(blake, 'Save override');
+  await goTo(ana, '/schedules');
   await press(ana, 'Take over');
   await press(ana.getByRole('dialog'), 'Take over');
   await sees(ana, 'You are on call in Platform');
@@ -130,8 +131,8 @@ await withServer(async (server) => {
 
   step('the month view has a colour per person');
   await press(blake, 'Next month');
-  await blake.getByText('Timeline').click();
-  await region(blake, 'Calendar').getByRole('img', { name: 'Ana Lima' }).first().waitFor();
+  await blake.getByText('Layers', { exact: true }).click();
+  await region(blake, 'Calendar').getByRole('button', { name: 'Ana Lima' }).first().waitFor();
   await look(blake, 'schedule');
   const bars = await blake
     .locator('.shift')
@@ -161,7 +162,8 @@ await withServer(async (server) => {
   step('a viewer gets no write controls');
   const writes = /Create|Edit|Save|Delete|Cancel|Accept|Take over|Time off|Remove|Add/;
   for (const [path, text] of [
-    ['/oncall', 'On call now'],
+    ['/oncall', 'Paged first'],
+    ['/schedules', 'On call now'],
     ['/oncall/platform', 'Overrides'],
     ['/policies/web', 'Paged after'],
     ['/oncall/settings/commanders', 'On call:'],

@@ -64,7 +64,7 @@ await withServer(async (server) => {
   const { alert } = await trigger('router', { summary: LONG, details: 'x'.repeat(2000), url: `https://example.org/${'y'.repeat(300)}` });
   for (let i = 0; i < 25; i++) await trigger(`service-${i}`, { summary: i % 3 ? LONG : 'قاعدة البيانات لا تستجيب (primary)' });
   await page.emulateMedia({ colorScheme: 'dark' });
-  for (const path of ['/', '/services', '/services/lifecycle/board', '/services/service-7', '/oncall', '/oncall/busy', '/alerts', `/alerts/${alert.id.slice(4)}`, '/reports', '/people'])
+  for (const path of ['/', '/services', '/services/lifecycle/board', '/services/service-7', '/oncall', '/schedules', '/oncall/busy', '/alerts', `/alerts/${alert.id.slice(4)}`, '/reports', '/people'])
     await check(path, 'full');
   assert.deepEqual(problems, []);
 });

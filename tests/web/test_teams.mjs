@@ -13,7 +13,7 @@ const gone = (page, text) => page.getByRole('main').getByText(text).first().wait
 async function memberSetsUpService({ dana: page, call, phones }) {
   const { field, pick, press, submit } = formSteps(page);
   await addWebhookContact(page, phones, 'dana');
-  await goTo(page, '/oncall');
+  await goTo(page, '/schedules');
   await link(page, 'Create schedule').click();
   await field('Name').fill('Primary');
   await submit('Create schedule', '/oncall/primary');
@@ -140,7 +140,7 @@ async function myTeamsFilters({ dana: page, call }) {
   await sees(region(page, 'Paging you from other teams'), 'VPN is down');
   await look(page, 'my-teams-alerts');
   for (const [path, own, other] of [
-    ['/oncall', 'Payments primary', 'Helpdesk'],
+    ['/schedules', 'Payments primary', 'Helpdesk'],
     ['/services', 'Checkout', 'wiki'],
     ['/reports', 'Cards are declined', 'Wiki is'],
   ]) {

@@ -135,6 +135,7 @@ static const struct wf_http_route rows[] = {
     {"GET", "/i/*/review", 0, 0, wf_console_page, NULL, PEOPLE},
     CONSOLE("/alerts"),
     CONSOLE("/oncall"),
+    CONSOLE("/schedules"),
     CONSOLE("/services"),
     CONSOLE("/reports"),
     CONSOLE("/me"),

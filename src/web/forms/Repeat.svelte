@@ -3,6 +3,7 @@
   import Icon from '../parts/Icon.svelte';
   import Fields from './Fields.svelte';
   import type { AnyField } from './fields';
+  import Grip from './Grip.svelte';
   import type { Form } from './form.svelte';
   import { getAt, join, setAt } from './values';
 
@@ -13,12 +14,17 @@
     setAt(form.value, path, [...items.slice(0, start), ...added, ...items.slice(start + count)]);
     form.errors = {}; // they refer to positions
   }
+  const move = (from: number, to: number) =>
+    splice(0, items.length, ...items.toSpliced(from, 1).toSpliced(to, 0, items[from]));
 </script>
 
 {#each items as item, i (item)}
   {const name = $derived(`${field.noun} ${i + 1}`)}
-  <div class={['item', { slim: field.compact }]} role="group" aria-label={name}>
-    {#if field.compact}<span class="number">{i + 1}</span>{:else}<b>{name}</b>{/if}
+  <div class={['item', { slim: field.compact }]} role="group" aria-label={name} data-sortable>
+    <div class="head">
+      <Grip {name} index={i} count={items.length} onmove={move} />
+      {#if field.compact}<span class="number">{i + 1}</span>{:else}<b>{name}</b>{/if}
+    </div>
     <div class="inputs"><Fields {form} fields={field.fields} at={join(path, i)} /></div>
     <div class="buttons">
       {#if i > 0}<button
@@ -26,7 +32,7 @@
           class="square plain"
           aria-label="Move up {name}"
           title="Move up"
-          onclick={() => splice(i - 1, 2, item, items[i - 1])}
+          onclick={() => move(i, i - 1)}
         >
           <Icon name="up" />
         </button>{/if}
@@ -55,6 +61,11 @@
     border-radius: 0.5rem;
     background: var(--canvas);
   }
+  .head {
+    display: flex;
+    align-items: center;
+    margin-left: -0.5rem;
+  }
   .inputs {
     grid-area: inputs;
     min-width: 0;
@@ -82,8 +93,8 @@
       gap: var(--s2);
       padding: var(--s2);
     }
-    .number {
-      margin-top: 0.3125rem;
+    .slim .head {
+      margin: 0.1875rem 0 0 -0.375rem;
     }
   }
   b {

@@ -9,9 +9,16 @@ export default [
     path: '/oncall',
     load: () => import('../screens/OnCall.svelte'),
     section: 'oncall',
-    title: 'Schedules',
+    title: 'Timeline',
     order: 0,
     key: 'o',
+  },
+  {
+    path: '/schedules',
+    load: () => import('../screens/Schedules.svelte'),
+    section: 'oncall',
+    title: 'Schedules',
+    order: 5,
   },
   { path: '/oncall/new', load: editor, section: 'oncall' },
   {

@@ -1,6 +1,7 @@
 <!-- One schedule: its calendar, gaps, overrides and load. -->
 <script lang="ts">
   import { RiskKind } from '$proto/common_pb';
+  import { all } from '../api/client';
   import { query } from '../api/live';
   import { clock, DAY, fromField, local, localDate, MINUTE, moment, startOfDay } from '../api/time';
   import { count } from '../api/words';
@@ -14,14 +15,17 @@
   import { param } from '../shell/router.svelte';
   import { mayChange, ownerOf } from '../shell/teams.svelte';
   import { me, myName } from '../shell/who.svelte';
+  import { availability, concernsConflicts } from './oncall/availability';
+  import ConflictCard from './oncall/ConflictCard.svelte';
   import Load from './oncall/Load.svelte';
   import Month from './oncall/Month.svelte';
   import MyShifts from './oncall/MyShifts.svelte';
   import Override from './oncall/Override.svelte';
   import Plan from './oncall/Plan.svelte';
   import Requests from './oncall/Requests.svelte';
-  import Risks from './oncall/Risks.svelte';
-  import { addMonths, concernsShifts, cut, DAYS, gridOf, names, period, periodOf, replaced, schedules, spanOf, thisMonth, titleOf, turnOf, type Turn } from './oncall/shifts';
+  import { addMonths, cut, DAYS, gridOf, names, period, periodOf, replaced, schedules, spanOf, thisMonth, titleOf, type Turn } from './oncall/shifts';
+  import Handoff from './timeline/Handoff.svelte';
+  import { shiftService, turnsOf, type Picked } from './timeline/lanes';
 
   let { name }: { name: string } = $props();
   const wanted = param('month', thisMonth());
@@ -30,18 +34,21 @@
 
   const answer = query(async () => {
     const asked = { schedule: name, ...spanOf(month) };
-    const [{ onCall }, { schedule }, shifts, own, { requests }] = await Promise.all([
+    const longer = { ...asked, endsAt: spanOf(addMonths(month, 1)).endsAt }; // the layers are shown beyond the month
+    const [{ onCall }, { schedule }, shifts, own, { requests }, { lanes }, conflicts] = await Promise.all([
       myName().then((aheadFor) => schedules.getOnCall({ schedule: name, aheadFor })),
       schedules.getSchedule({ name }),
-      schedules.getShifts({ ...asked, endsAt: spanOf(addMonths(month, 1)).endsAt }), // the timeline reaches beyond the month
+      schedules.getShifts(longer),
       schedules.listUserShifts({ ...asked, pageSize: 1000 }),
       schedules.listCoverRequests({ schedule: name }),
+      shiftService.getTeamTimeline(longer),
+      all((pageToken) => availability.listConflicts({ schedule: name, pageToken }), (page) => page.conflicts),
     ]);
-    return { on: onCall[0], schedule: schedule!, shifts, requests, own: own.shifts.filter((shift) => moment(shift.endsAt) > clock()) };
-  }, concernsShifts, MINUTE / 2);
+    return { on: onCall[0], schedule: schedule!, shifts, lane: lanes[0], conflicts, requests, own: own.shifts.filter((shift) => moment(shift.endsAt) > clock()) };
+  }, concernsConflicts, MINUTE / 2);
 
   const data = $derived($answer.data);
-  const turns = $derived(data?.shifts.shifts.map(turnOf) ?? []);
+  const turns = $derived(data?.lane ? turnsOf(data.lane) : []);
   const upcoming = $derived(cut(turns, clock(), Infinity));
   const gaps = $derived(upcoming.filter((turn) => !turn.users.length));
   // The timeline shows short shifts on fewer days, so that their names fit.
@@ -49,7 +56,7 @@
   const manages = $derived(mayChange(data?.schedule));
   const atRisk = (kind: RiskKind) => data?.shifts.risks.filter((risk) => risk.kind === kind && upcoming.some(({ users }) => users.includes(risk.user))).map((risk) => risk.user) ?? [];
 
-  let adding = $state.raw<Turn>(), preview = $state.raw<Turn[]>([]);
+  let adding = $state.raw<Turn>(), preview = $state.raw<Turn[]>([]), picked = $state.raw<Picked>();
   const sending = new Sending();
 
   // Suggests the next shift of someone else, or a day of it.
@@ -76,12 +83,12 @@
     {const { on, shifts, requests } = $derived(data)}
     {const overrides = $derived(shifts.overrides.filter((o) => !o.offered && moment(o.endsAt) > clock()).sort((a, b) => moment(a.startsAt) - moment(b.startsAt)))}
     {const weak = $derived(atRisk(RiskKind.ONE_PROVIDER))}
-    <PageHead title={titleOf(on)} parent={['On-call', '/oncall']}
+    <PageHead title={titleOf(on)} parent={['Schedules', '/schedules']}
       text="{names(on.users)} {on.users.length > 1 ? 'are' : 'is'} on call{on.until && on.next.length ? ` until ${local(moment(on.until))}. Next: ${names(on.next)}` : ''}.{ownerOf(data.schedule) && ` Owner: ${ownerOf(data.schedule)}.`}">
       {#if manages}<a class="button" href="/oncall/{name}/edit">Edit schedule</a>{/if}
       {#if me.responds && !adding}<button class="go" onclick={() => add()}><Icon name="plus" />Create override</button>{/if}
     </PageHead>
-    <Risks users={atRisk(RiskKind.UNREACHABLE)} />
+    <ConflictCard conflicts={data.conflicts} />
     {#if adding}
       <Override schedule={name} {manages} first={adding} onpreview={(some) => (preview = some)} onclose={() => (adding = undefined)} />
     {:else if gaps.length}
@@ -90,7 +97,8 @@
         {#if me.responds}<button class="compact" onclick={() => add(gaps[0])}>Fill gap</button>{/if}
       </div>
     {/if}
-    <Month bind:month={() => month, show} turns={replaced(turns, preview)} />
+    <Handoff schedule={name} />
+    <Month bind:month={() => month, show} turns={replaced(turns, preview)} onpick={(turn, button) => (picked = { lane: data.lane, turn, button })} />
     <Requests {requests} {manages} titleOf={() => titleOf(on)} />
     <MyShifts shifts={data.own} {requests} />
 
@@ -115,7 +123,7 @@
     {/if}
 
     <details class="card fold">
-      <summary><span class="grow"><b>Timeline</b><small>Each shift with the layers and overrides behind it</small></span><Icon name="down" /></summary>
+      <summary><span class="grow"><b>Layers</b><small>Each shift with the layers and overrides behind it</small></span><Icon name="down" /></summary>
       <div class="body"><Plan {shifts} from={firstDay} {length} {preview} /></div>
       <footer>
         <span class="grow">From {localDate(firstDay)}</span>
@@ -129,3 +137,9 @@
     {/if}
   {/if}
 </main>
+
+{#if picked}
+  {#await import('./timeline/ShiftMenu.svelte') then { default: ShiftMenu }}
+    <ShiftMenu {picked} onclose={() => (picked = undefined)} />
+  {/await}
+{/if}

@@ -42,7 +42,7 @@
 <section class="card" aria-label="On call now">
   <header>
     <h2>On call now</h2>
-    <a class="see" href="/oncall">Schedules<Icon name="right" /></a>
+    <a class="see" href="/oncall">Timeline<Icon name="right" /></a>
   </header>
   <Problem text={$onCall.error} />
   {#if $onCall.data}
@@ -73,7 +73,7 @@
       {/each}
     </ul>
     {#if $onCall.data.rows.length > ROWS}<footer>
-        <a class="link" href="/oncall">All {$onCall.data.more ? '' : $onCall.data.rows.length} schedules</a>
+        <a class="link" href="/schedules">All {$onCall.data.more ? '' : $onCall.data.rows.length} schedules</a>
       </footer>{/if}
   {/if}
 </section>

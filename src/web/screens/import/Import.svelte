@@ -144,7 +144,9 @@
         <div class="body stack">
           <Problem text={failures.length ? `Some contact details were refused.\n${failures.join('\n')}` : ''} />
           <ol class="stack tight">
-            <li><p>Check the <a href="/oncall">schedules</a> and <a href="/policies">escalation policies</a>.</p></li>
+            <li>
+              <p>Check the <a href="/schedules">schedules</a> and <a href="/policies">escalation policies</a>.</p>
+            </li>
             <li>
               <p>Set up <a href="/providers">providers</a>, then send the invitations from the top of this page.</p>
             </li>

@@ -4,19 +4,20 @@
   import { clock, fromField, HOUR, isoDate, MINUTE, startOfDay, timeOfDay, zone } from '../../api/time';
   import Icon from '../../parts/Icon.svelte';
   import Person from '../../parts/Person.svelte';
-  import { colourOf, nameOf } from '../../shell/who.svelte';
-  import { addMonths, cut, gridOf, names, period, thisMonth, type Turn } from './shifts';
+  import { nameOf } from '../../shell/who.svelte';
+  import { addMonths, coloursOf, cut, gridOf, names, period, thisMonth, type Turn } from './shifts';
 
   interface Props {
     month: string;
     turns: Turn[];
     before?: Turn[];
     note?: string;
+    onpick?: (turn: Turn, button: HTMLElement) => void; // makes the shifts buttons
     children?: Snippet; // further controls
   }
-  let { month = $bindable(), turns, before = [], note = '', children }: Props = $props();
+  let { month = $bindable(), turns, before = [], note = '', onpick, children }: Props = $props();
   const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
-  const COLOURS = ['p1', 'p2', 'p3', 'p4', 'p5', 'p6', 'p7', 'p8'];
+  const PER_DAY = 6;
   const format = (date: string, options: Intl.DateTimeFormatOptions) =>
     new Date(date).toLocaleDateString('en-GB', { ...options, timeZone: 'UTC' });
 
@@ -27,17 +28,17 @@
       until: startOfDay(grid.from, 7 * i + 7),
     })),
   );
-  const users = $derived([...new Set(cut(turns, grid.from, grid.until).flatMap((turn) => turn.users))].sort());
+  const inGrid = $derived(turns.filter((turn) => turn.until > grid.from && turn.from < grid.until));
+  const colours = $derived(coloursOf(inGrid));
+  // Bars of a few hours have no room for a name, so such shifts are listed under their day.
+  const listed = $derived(inGrid.filter((turn) => turn.until - turn.from < 20 * HOUR).length > inGrid.length / 2 + 2);
+  function turnsOfDay(from: number, until: number) {
+    const touching = inGrid.filter((turn) => turn.until > from && turn.from < until);
+    return touching.filter((turn) => turn.from >= from || touching.length === 1);
+  }
   const inMonth = $derived(cut(turns, fromField(`${month}-01`), fromField(`${addMonths(month, 1)}-01`)));
   const hoursOf = (user: string) =>
     Math.round(inMonth.reduce((ms, turn) => ms + (turn.users.includes(user) ? turn.until - turn.from : 0), 0) / HOUR);
-
-  // People keep their usual colour, unless two of them share it.
-  const colours = $derived.by(() => {
-    const usual = users.map(colourOf),
-      free = COLOURS.filter((colour) => !usual.includes(colour));
-    return usual.map((colour, i) => (usual.indexOf(colour) < i ? (free.shift() ?? colour) : colour));
-  });
 
   const previous = (turn: Turn) =>
     cut(before, Math.max(turn.from, clock() + MINUTE), turn.until).find(
@@ -48,36 +49,40 @@
 {#snippet bar(turn: Turn, from: number, until: number)}
   {const share = (ms: number) => `${(100 * (Math.min(Math.max(ms, from), until) - from)) / (until - from)}%`}
   {const was = $derived(previous(turn))}
-  {const label = $derived(
-    `${names(turn.users)}: ${period(turn.from, turn.until)}${was ? ` (was ${names(was.users)})` : ''}`,
-  )}
-  <div
+  {const change = $derived(was ? `Was ${names(was.users)}` : turn.mark)}
+  {const label = $derived(`${names(turn.users)}: ${period(turn.from, turn.until)}${change ? ` (${change})` : ''}`)}
+  <svelte:element
+    this={onpick ? 'button' : 'div'}
     class="bar"
-    role="img"
+    role={onpick ? 'button' : 'img'}
     aria-label={label}
     title={label}
     style:--from={share(turn.from)}
     style:--until={share(turn.until)}
+    onclick={(event: MouseEvent) => onpick?.(turn, event.currentTarget as HTMLElement)}
   >
     {#each turn.users as user (user)}
-      <div class={['shift', colours[users.indexOf(user)], { changed: was || turn.preview }]}>
+      <span class={['shift', colours.get(user), { changed: change || turn.preview }]}>
         <b><bdi>{nameOf(user)}</bdi></b>
         {#if turn.users.length === 1}
           <span>
-            {was
-              ? `Was ${names(was.users)}`
-              : Math.max(from, turn.from) <= clock() && clock() < Math.min(until, turn.until)
-                ? 'On call now'
-                : turn.from >= from
-                  ? `From ${timeOfDay(turn.from)}`
-                  : ''}
+            {listed
+              ? turn.from >= from
+                ? timeOfDay(turn.from)
+                : ''
+              : (change ??
+                (Math.max(from, turn.from) <= clock() && clock() < Math.min(until, turn.until)
+                  ? 'On call now'
+                  : turn.from >= from
+                    ? `From ${timeOfDay(turn.from)}`
+                    : ''))}
           </span>
         {/if}
-      </div>
+      </span>
     {:else}
-      <div class="shift gap"><b>Gap</b></div>
+      <span class="shift gap"><b>Gap</b></span>
     {/each}
-  </div>
+  </svelte:element>
 {/snippet}
 
 <section class="card" aria-label="Calendar">
@@ -87,9 +92,7 @@
       <small>{note}Times in {zone.value}</small>
     </div>
     {@render children?.()}
-    {#if month !== thisMonth()}<button type="button" class="compact" onclick={() => (month = thisMonth())}>
-        Today
-      </button>{/if}
+    <button type="button" class="compact" onclick={() => (month = thisMonth())}>Today</button>
     <button type="button" class="square" aria-label="Previous month" onclick={() => (month = addMonths(month, -1))}>
       <Icon name="left" />
     </button>
@@ -109,7 +112,16 @@
           {format(date, { day: 'numeric', month: date.endsWith('-01') ? 'short' : undefined })}
         </time>
       {/each}
-      {#if shown.length}
+      {#if listed}
+        {#each WEEKDAYS as day, i (day)}
+          {const [start, end] = $derived([startOfDay(from, i), startOfDay(from, i + 1)])}
+          {const ofDay = $derived(turnsOfDay(start, end))}
+          <div class="listed">
+            {#each ofDay.slice(0, PER_DAY) as turn (turn.from)}{@render bar(turn, start, end)}{/each}
+            {#if ofDay.length > PER_DAY}+{ofDay.length - PER_DAY}{/if}
+          </div>
+        {/each}
+      {:else if shown.length}
         <div class="bars" style:--rows={Math.max(2, ...shown.map((turn) => turn.users.length))}>
           {#each shown as turn (turn.from)}{@render bar(turn, from, until)}{/each}
         </div>
@@ -117,8 +129,8 @@
     </div>
   {/each}
   <footer>
-    {#each users as user, i (user)}
-      <span><i class={colours[i]}></i><Person {user} /> <span class="num">· {hoursOf(user)} h</span></span>
+    {#each colours as [user, colour] (user)}
+      <span><i class={colour}></i><Person {user} /> <span class="num">· {hoursOf(user)} h</span></span>
     {:else}No shifts in this month. Shifts are planned 400 days ahead.{/each}
   </footer>
 </section>
@@ -140,6 +152,41 @@
     width: max(1px, var(--until) - var(--from) - 2px);
     overflow: hidden;
     container-type: inline-size;
+  }
+  button.bar {
+    grid-template-columns: minmax(0, 1fr);
+    place-content: stretch;
+    align-items: stretch;
+    min-height: 0;
+    padding: 0;
+    border: 0;
+    background: none;
+    box-shadow: none;
+    font: inherit;
+    text-align: left;
+  }
+  .listed {
+    display: grid;
+    align-content: start;
+    gap: 2px;
+    padding: 0 3px 0 2px;
+  }
+  .listed .bar {
+    position: static;
+    width: auto;
+  }
+  .listed .shift {
+    flex-direction: row;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0.25rem;
+    min-height: 1.5rem;
+  }
+  .listed .shift b {
+    font-size: inherit;
+  }
+  .listed .shift span {
+    flex: none;
   }
   .week,
   .weekdays {
@@ -223,6 +270,9 @@
     }
     .shift span {
       display: none;
+    }
+    .shift b {
+      text-overflow: clip;
     }
   }
   @container (max-width: 2.25rem) {

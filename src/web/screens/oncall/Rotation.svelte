@@ -1,6 +1,7 @@
 <!-- The people of a layer, in order. A person may appear more than once. -->
 <script lang="ts">
   import type { InputProps } from '../../forms/fields';
+  import Grip from '../../forms/Grip.svelte';
   import Picker from '../../forms/Picker.svelte';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -9,19 +10,25 @@
   import { responderSource } from './responders';
 
   let { value = [], onchange, control }: InputProps<string[]> = $props();
-  const moveUp = (i: number) => onchange(value.toSpliced(i - 1, 2, value[i], value[i - 1]));
+  const move = (from: number, to: number) => onchange(value.toSpliced(from, 1).toSpliced(to, 0, value[from]));
 </script>
 
 {#if value.length}
   <ol class="sortable">
     {#each value as user, i (i)}
       {const name = $derived(nameOf(user) || 'Nobody')}
-      <li>
+      <li data-sortable>
+        <Grip {name} index={i} count={value.length} onmove={move} />
         {#if user}<Avatar {user} mini />{/if}
         <span class="grow">
           {#if user}<Person {user} />{:else}Nobody{/if}
         </span>
-        {#if i > 0}<button type="button" class="square plain" aria-label="Move {name} up" onclick={() => moveUp(i)}>
+        {#if i > 0}<button
+            type="button"
+            class="square plain"
+            aria-label="Move {name} up"
+            onclick={() => move(i, i - 1)}
+          >
             <Icon name="up" />
           </button>{/if}
         <button
@@ -53,12 +60,13 @@
     display: flex;
     align-items: center;
     gap: 0.5rem;
-    padding: 0.1875rem 0.25rem 0.1875rem 0.625rem;
+    padding: 0.1875rem 0.25rem;
+    background: var(--paper);
   }
   @media (max-width: 47.99rem) {
     li {
       gap: 0.125rem;
-      padding: 0 0 0 0.625rem;
+      padding: 0;
     }
   }
 </style>

@@ -43,7 +43,13 @@ const layerFields: Field<Layer>[] = [
     component: LocalTime,
     describe: (time: string = '') => time.replace('T', ' '),
     required: true,
-    hint: "In the schedule's time zone.",
+    hint: "In the layer's time zone.",
+  },
+  {
+    ...timeZoneField,
+    label: 'Layer time zone',
+    placeholder: "The schedule's",
+    hint: 'Its handoffs and active hours follow this clock, also when it changes for summer time.',
   },
   { kind: 'hours', key: 'hours', label: 'Active hours', hint: 'Without hours, the layer is always active.' },
   {
@@ -75,7 +81,12 @@ const fields: Field<Schedule>[] = [
   ...nameFields('Platform primary'),
   { ...timeZoneField, required: true },
   layers,
-  { kind: 'toggle', key: 'notices', label: 'Notify people at each handoff' },
+  {
+    kind: 'toggle',
+    key: 'notices',
+    label: 'Notify people at each handoff',
+    hint: 'The message lists open and snoozed alerts, active silences and the handoff note.',
+  },
   { kind: 'toggle', key: 'commanders', label: 'Part of the commander rotation', when: () => me.admin },
   {
     kind: 'section',

@@ -7,7 +7,7 @@ import { client } from '../../api/client';
 import { clock, DAY, duration, fromField, isoDate, localDate, moment, startOfDay, timeOfDay, wire } from '../../api/time';
 import { changes, changesRoles, isolate } from '../../api/words';
 import { resourceName } from '../../shell/names.svelte';
-import { nameOf, people } from '../../shell/who.svelte';
+import { colourOf, nameOf, people } from '../../shell/who.svelte';
 
 export const schedules = client(ScheduleService);
 export const DAYS = 14;
@@ -27,6 +27,8 @@ export interface Turn {
   until: number;
   users: string[];
   preview?: boolean; // it comes from a dry run
+  mark?: string; // "Override" or "Swapped", unless the rotation gives it
+  insteadOf?: string;
 }
 
 export const turnOf = (s: Pick<Shift, 'startsAt' | 'endsAt' | 'users'>): Turn =>
@@ -48,6 +50,13 @@ export function lanes<T extends Turn>(turns: T[]) {
     else all.push([turn]);
   }
   return all;
+}
+
+// Returns each person's colour class. People keep their usual colour, unless two of them share it.
+export function coloursOf(turns: Turn[]) {
+  const users = [...new Set(turns.flatMap((turn) => turn.users))].sort(), usual = users.map(colourOf);
+  const free = ['p1', 'p2', 'p3', 'p4', 'p5', 'p6', 'p7', 'p8'].filter((colour) => !usual.includes(colour));
+  return new Map(usual.map((colour, i) => [users[i], usual.indexOf(colour) < i ? (free.shift() ?? colour) : colour]));
 }
 
 const dateTime = (ms: number) =>

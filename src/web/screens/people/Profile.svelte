@@ -8,6 +8,7 @@
   import Access from '../me/Access.svelte';
   import Contacts from '../me/Contacts.svelte';
   import Sessions from '../me/Sessions.svelte';
+  import ShiftReminders from '../me/ShiftReminders.svelte';
   import SilentMode from '../me/SilentMode.svelte';
   import { isPaged, isPerson, roleName } from './accounts';
   import EditProfile from './EditProfile.svelte';
@@ -58,6 +59,7 @@
     </section>
     {#if isPaged(account) && me.responds}
       <Contacts user={user.name} />
+      {#if own || me.admin}<ShiftReminders {user} />{/if}
       {#if own}<SilentMode />{/if}
     {/if}
   </div>

@@ -45,6 +45,7 @@
 
 <main class="page">
   <PageHead title={team?.displayName || name} text={facts?.filter(Boolean).join(' · ')} parent={['Teams', '/teams']}>
+    {#if team}<a class="button" href="/oncall?team={name}">On-call timeline</a>{/if}
     {#if team}<a class="button" href="/teams/{name}/edit">{mayChange(team) ? 'Edit team' : 'View settings'}</a>{/if}
   </PageHead>
   <Problem text={$answer.error || $open.error || $onCall.error} />

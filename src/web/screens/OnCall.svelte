@@ -1,0 +1,235 @@
+<!-- A team's timeline, with the viewer's handoffs, cover requests and shifts. -->
+<script lang="ts">
+  import { TeamService } from '$proto/team_pb';
+  import { client } from '../api/client';
+  import { query } from '../api/live';
+  import {
+    clock,
+    DAY,
+    fromField,
+    isoDate,
+    local,
+    MINUTE,
+    moment,
+    startOfDay,
+    wallClock,
+    wire,
+    zone,
+    zoneName,
+  } from '../api/time';
+  import { changes } from '../api/words';
+  import Empty from '../parts/Empty.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import Loading from '../parts/Loading.svelte';
+  import PageHead from '../parts/PageHead.svelte';
+  import Segments from '../parts/Segments.svelte';
+  import { offer } from '../shell/actions.svelte';
+  import { resourceName } from '../shell/names.svelte';
+  import { param, setParams } from '../shell/router.svelte';
+  import { defaultTeam, myTeams, teamsLoaded, teamTitle } from '../shell/teams.svelte';
+  import { me } from '../shell/who.svelte';
+  import { concernsConflicts } from './oncall/availability';
+  import ConflictCard from './oncall/ConflictCard.svelte';
+  import MyShifts from './oncall/MyShifts.svelte';
+  import Requests from './oncall/Requests.svelte';
+  import { concernsShifts, names, schedules, titleOf } from './oncall/shifts';
+  import { ALL, MINE, periodAt, periodTitle, RANGES, readBoard, type Range } from './timeline/board';
+  import { touches, turnsOf, type Picked } from './timeline/lanes';
+
+  const team = param('team'),
+    date = param('from'),
+    rangeParam = param('range');
+  const NAMED_SHIFTS = 42, // in three weeks; more are too narrow for names
+    HANDOFFS = 3;
+  let width = $state(innerWidth);
+  const narrow = $derived(width < 768);
+  const chosenRange = $derived(Object.hasOwn(RANGES, rangeParam.value) ? (rangeParam.value as Range) : undefined);
+  const anchor = () => (/^2\d{3}-\d\d-\d\d$/.test(date.value) && fromField(date.value)) || clock();
+
+  const answer = query(
+    async () => {
+      await teamsLoaded;
+      return readBoard(team.value, defaultTeam(), periodAt(chosenRange ?? 'weeks', anchor()));
+    },
+    (event) => concernsConflicts(event) || changes('holidayCalendar', 'service')(event),
+    MINUTE,
+  );
+  const personal = query(
+    () =>
+      Promise.all([
+        schedules.listUserShifts({ endsAt: wire(clock() + 400 * DAY), pageSize: 1000 }),
+        schedules.listCoverRequests({ pageSize: 1000 }),
+      ]),
+    (event) => concernsShifts(event) || changes('timeOff')(event),
+    MINUTE / 2,
+  );
+  const teams = query(() => client(TeamService).listTeams({ pageSize: 100 }), changes('team'));
+  $effect(() => {
+    void [team.value, date.value, chosenRange, $zone];
+    answer.reload();
+  });
+
+  const board = $derived($answer.data);
+  const shifts = $derived($personal.data?.[0].shifts ?? []),
+    requests = $derived($personal.data?.[1].requests ?? []);
+  const held = $derived(shifts.filter((shift) => moment(shift.startsAt) <= clock()));
+  const range = $derived(
+    chosenRange ?? (narrow || board?.lanes.some((lane) => lane.shifts.length > NAMED_SHIFTS) ? 'week' : 'weeks'),
+  );
+  // A phone lists the days from now on, so its first week must not end on Sunday.
+  const period = $derived.by(() => {
+    if (!board || chosenRange || range === 'weeks') return board?.period ?? periodAt(range, anchor());
+    const from = narrow ? Math.max(board.period.from, startOfDay(anchor())) : board.period.from;
+    return { from, until: startOfDay(from, 7) };
+  });
+  const scope = $derived(team.value || (board?.scope ?? ALL));
+  const teamNames = $derived([
+    ...new Set(
+      [...myTeams.list, ...($teams.data?.teams ?? []), { name: scope }]
+        .map(({ name }) => name)
+        .filter((name) => name[0] !== '@'),
+    ),
+  ]);
+  const title = $derived(scope[0] === '@' ? 'On-call' : `${teamTitle(scope)} on-call`);
+
+  const summary = $derived.by(() => {
+    if (held.length > 1) return `You are on call in ${held.length} schedules.`;
+    if (held.length) return `You are on call in ${titleOf(held[0])} until ${local(moment(held[0].endsAt))}.`;
+    const current = (board && board.lanes.length < 3 ? board.lanes : []).flatMap((lane) =>
+      turnsOf(lane)
+        .filter(({ from, until }) => from <= clock() && clock() < until)
+        .map(
+          ({ users, until }) =>
+            `${names(users)} ${users.length > 1 ? 'are' : 'is'} on call in ${titleOf(lane)} until ${wallClock(until)}.`,
+        ),
+    );
+    if (current.length) return current.join(' ');
+    return shifts.length
+      ? `Your next shift starts ${local(moment(shifts[0].startsAt))}.`
+      : 'You have no upcoming shifts.';
+  });
+
+  const step = (later: boolean) =>
+    setParams({
+      range,
+      from: isoDate(
+        later ? period.until : range === 'weeks' ? startOfDay(period.from, -21) : periodAt(range, period.from).from - 1,
+      ),
+    });
+
+  let picked = $state.raw<Picked>(),
+    dialog = $state<'time off' | 'override'>();
+  const onclose = () => (dialog = undefined);
+  const mayOverride = $derived(me.responds && !!board?.lanes.length);
+
+  offer(() => [
+    me.responds && {
+      label: 'Add time off',
+      key: 'o',
+      cli: 'oncall away --from DATE --until DATE',
+      run: () => (dialog = 'time off'),
+    },
+    mayOverride && { label: 'Create override', run: () => (dialog = 'override') },
+    { label: 'Today', key: 't', cli: 'oncall timeline', run: () => (date.value = '') },
+    { label: 'Earlier', key: '[', run: () => step(false) },
+    { label: 'Later', key: ']', run: () => step(true) },
+  ]);
+</script>
+
+<svelte:window bind:innerWidth={width} />
+
+<main class="page">
+  {#if !board}
+    <Loading title="On-call" error={$answer.error} />
+    {#if $answer.error && team.value}<a class="link" href="/oncall">Show your timeline</a>{/if}
+  {:else}
+    {const empty = $derived(!board.lanes.length && board.scope === ALL)}
+    <PageHead {title} text={empty ? undefined : summary}>
+      {#if !empty}
+        <select aria-label="Team" bind:value={() => scope, (name) => (team.value = name)}>
+          {#each teamNames as name (name)}<option value={name}>{teamTitle(name)}</option>{/each}
+          <option value={MINE}>Your schedules</option>
+          <option value={ALL}>All schedules</option>
+        </select>
+        {#if me.responds}<button onclick={() => (dialog = 'time off')}><Icon name="plus" />Add time off</button>{/if}
+        {#if mayOverride}<button class="wide" onclick={() => (dialog = 'override')}>Create override</button>{/if}
+      {/if}
+    </PageHead>
+    <ConflictCard
+      conflicts={board.conflicts.filter((conflict) => touches(conflict, period))}
+      note={periodTitle(period)}
+    />
+    <Requests {requests} titleOf={(name) => resourceName('schedule', name)} />
+    {#if board.lanes.length}
+      <section class="card" aria-label="Timeline">
+        <header class="wrap">
+          <button class="compact" onclick={() => (date.value = '')}>Today</button>
+          <button class="square" aria-label="Earlier" onclick={() => step(false)}><Icon name="left" /></button>
+          <button class="square" aria-label="Later" onclick={() => step(true)}><Icon name="right" /></button>
+          <h2 class="grow" aria-live="polite">{periodTitle(period)}</h2>
+          <small>{$zone.split('/').at(-1)!.replaceAll('_', ' ')} time ({zoneName(period.from)})</small>
+          <Segments label="Range" choices={RANGES} bind:value={() => range, (value) => (rangeParam.value = value)} />
+        </header>
+        {#await narrow ? import('./timeline/Agenda.svelte') : import('./timeline/Lanes.svelte') then { default: View }}
+          <View {board} {period} onpick={(one) => (picked = one)} />
+        {/await}
+        {#if board.more}
+          <footer>
+            <p>
+              These are the first {board.lanes.length} schedules. Choose a team, or
+              <a href="/schedules">search all schedules</a>.
+            </p>
+          </footer>
+        {/if}
+      </section>
+    {:else}
+      <div class="card">
+        <Empty
+          title={empty ? 'No schedules yet' : 'No schedules here'}
+          text={empty
+            ? 'A schedule decides who is on call, and when the next person takes over.'
+            : board.scope === MINE
+              ? 'You are in no schedule.'
+              : "A team's timeline has the schedules that it owns, and those that page for its services."}
+        >
+          {#if me.responds}<a class="button go" href="/oncall/new"><Icon name="plus" />Create schedule</a>{/if}
+        </Empty>
+      </div>
+    {/if}
+    {#each held.slice(0, HANDOFFS) as { schedule } (schedule)}
+      {#await import('./timeline/Handoff.svelte') then { default: Handoff }}<Handoff {schedule} named />{/await}
+    {/each}
+    <MyShifts {shifts} {requests} />
+  {/if}
+</main>
+
+{#if picked}
+  {#await import('./timeline/ShiftMenu.svelte') then { default: ShiftMenu }}
+    <ShiftMenu {picked} onclose={() => (picked = undefined)} />
+  {/await}
+{:else if dialog === 'time off'}
+  {#await import('./oncall/TimeOff.svelte') then { default: TimeOff }}<TimeOff {onclose} />{/await}
+{:else if dialog && board}
+  {#await import('./timeline/NewOverride.svelte') then { default: NewOverride }}
+    <NewOverride lanes={board.lanes} {onclose} />
+  {/await}
+{/if}
+
+<style>
+  select {
+    max-width: 14rem;
+  }
+  h2 {
+    flex-basis: 9rem;
+    margin-left: 0.25rem;
+  }
+  @media (max-width: 47.99rem) {
+    header small {
+      order: 1;
+      width: 100%;
+    }
+    header :global(.segments) {
+      width: 100%;
+    }
+  }
+</style>
