@@ -64,9 +64,11 @@
     MINUTE / 2,
   );
   const teams = query(() => client(TeamService).listTeams({ pageSize: 100 }), changes('team'));
+  let asked: string | undefined;
   $effect(() => {
-    void [team.value, date.value, chosenRange, $zone];
-    answer.reload();
+    const before = asked;
+    asked = [team.value, date.value, chosenRange, $zone].join();
+    if (before && before !== asked) answer.reload();
   });
 
   const board = $derived($answer.data);

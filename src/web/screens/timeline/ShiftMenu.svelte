@@ -1,9 +1,10 @@
 <!-- What can be done with a shift. It opens beside the shift, or on a phone as a sheet. -->
 <script lang="ts">
   import { ConflictKind } from '$proto/availability_pb';
+  import { timestampFromMs } from '@bufbuild/protobuf/wkt';
   import { untrack } from 'svelte';
   import { query } from '../../api/live';
-  import { clock, DAY, moment, wire } from '../../api/time';
+  import { clock, DAY, moment } from '../../api/time';
   import { isolate } from '../../api/words';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -27,7 +28,7 @@
     // A rotation of one person has a single shift of 400 days.
     until = turn.until - from > 35 * DAY ? from + 7 * DAY : turn.until,
     upcoming = from < until,
-    shift = { schedule, startsAt: wire(from), endsAt: wire(until) };
+    shift = { schedule, startsAt: timestampFromMs(from), endsAt: timestampFromMs(until) };
   const FREE_SHOWN = 4,
     MARGIN = 8;
 
