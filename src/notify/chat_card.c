@@ -54,8 +54,8 @@ static json_t *plain(const char *text)
 
 json_t *wf_slack_button(const char *action_id, const char *label, const char *value)
 {
-    return json_pack("{ss ss so ss}", "type", "button", "action_id", action_id, "text", plain(label),
-                     "value", value);
+    return json_pack("{ss ss so ss}", "type", "button", "action_id", action_id, "text",
+                     plain(label), "value", value);
 }
 
 static json_t *options_of(const struct wf_letter *l, const Wf__ChatCard *card, const char *command)
@@ -64,10 +64,10 @@ static json_t *options_of(const struct wf_letter *l, const Wf__ChatCard *card, c
     for (size_t i = 0; i < card->n_choices; i++) {
         const char *label = wf_arena_cut(l->arena, card->choices[i]->label, LABEL_MAX);
         const char *value = card->choices[i]->value;
-        json_array_append_new(options,
-                              is_slack(l)
-                                  ? json_pack("{so ss++}", "text", plain(label), "value", command, " ", value)
-                                  : json_pack("{ss ss}", "text", label, "value", value));
+        json_array_append_new(options, is_slack(l)
+                                           ? json_pack("{so ss++}", "text", plain(label), "value",
+                                                       command, " ", value)
+                                           : json_pack("{ss ss}", "text", label, "value", value));
     }
     return options;
 }
@@ -103,7 +103,8 @@ static json_t *mattermost_action(const struct wf_letter *l, const Wf__ChatCard *
 json_t *wf_card_actions(const struct wf_letter *l, const Wf__ChatCard *card)
 {
     json_t *actions = json_array();
-    if (!card || l->provider->one_way || !strchr(l->secret, ' ') || (!is_slack(l) && !l->public_url))
+    if (!card || l->provider->one_way || !strchr(l->secret, ' ') ||
+        (!is_slack(l) && !l->public_url))
         return actions;
     for (size_t i = 0; i < card->n_buttons; i++) {
         const char *id = wf_arena_printf(l->arena, "command%zu", i); // Mattermost allows no "-"
@@ -143,8 +144,9 @@ static const char *text_of(const struct wf_letter *l, const Wf__ChatFact *fact)
     if (fact->markdown)
         wf_markdown_plain(&out, fact->value);
     const char *text = fact->markdown && !out.failed ? wf_buf_text(&out) : fact->value;
-    return wf_card_escape(l, wf_arena_printf(l->arena, "%s%s", wf_arena_cut(l->arena, text, VALUE_MAX),
-                                             strlen(text) > VALUE_MAX ? "…" : ""));
+    return wf_card_escape(l,
+                          wf_arena_printf(l->arena, "%s%s", wf_arena_cut(l->arena, text, VALUE_MAX),
+                                          strlen(text) > VALUE_MAX ? "…" : ""));
 }
 
 static const char *time_of(const struct wf_letter *l, wf_unix_ms at, struct wf_time_zone zone)
@@ -176,8 +178,8 @@ json_t *wf_card_attachments(const struct wf_letter *l, const Wf__ChatCard *card,
     }
     if (*card->path && l->console_url)
         json_array_append_new(
-            fields,
-            field("In Watchfire", wf_arena_printf(l->arena, "%s%s", l->console_url, card->path), false));
+            fields, field("In Watchfire",
+                          wf_arena_printf(l->arena, "%s%s", l->console_url, card->path), false));
     if (json_array_size(fields) > 0)
         content = json_pack("{ss sO}", "fallback", "Details", "fields", fields);
     json_decref(fields);

@@ -102,8 +102,8 @@ static json_t *menu(struct wf_arena *a, const Wf__ChatForm *form, const struct f
         struct option o = f->options
                               ? f->options[i]
                               : (struct option){form->choices[i]->value, form->choices[i]->label};
-        json_t *option = json_pack("{so ss}", "text",
-                                   plain(wf_arena_cut(a, o.label, OPTION_TEXT_MAX)), "value", o.value);
+        json_t *option = json_pack(
+            "{so ss}", "text", plain(wf_arena_cut(a, o.label, OPTION_TEXT_MAX)), "value", o.value);
         if (is_chosen(form, f, o.value))
             json_array_append(chosen, option);
         json_array_append_new(options, option);
@@ -113,8 +113,8 @@ static json_t *menu(struct wf_arena *a, const Wf__ChatForm *form, const struct f
                                              : "checkboxes";
     json_t *first = json_array_get(chosen, 0);
     if (json_array_size(options) > 0)
-        element = json_pack("{ss ss sO sO*}", "type", type, "action_id", "value", "options", options,
-                            f->input == ONE ? "initial_option" : "initial_options",
+        element = json_pack("{ss ss sO sO*}", "type", type, "action_id", "value", "options",
+                            options, f->input == ONE ? "initial_option" : "initial_options",
                             f->input == ONE || !first ? first : chosen);
     json_decref(options);
     json_decref(chosen);
@@ -124,8 +124,8 @@ static json_t *menu(struct wf_arena *a, const Wf__ChatForm *form, const struct f
 static json_t *text_box(struct wf_arena *a, const Wf__ChatForm *form, const struct field *f)
 {
     const char *value = wf_chat_value(form->values, form->n_values, f->name);
-    return json_pack("{ss ss sb ss*}", "type", "plain_text_input", "action_id", "value", "multiline",
-                     f->input == TEXT, "initial_value",
+    return json_pack("{ss ss sb ss*}", "type", "plain_text_input", "action_id", "value",
+                     "multiline", f->input == TEXT, "initial_value",
                      *value ? wf_arena_cut(a, value, WF_CHAT_FIELD_MAX) : NULL);
 }
 
@@ -136,15 +136,15 @@ json_t *wf_slack_form(struct wf_arena *a, const Wf__ChatForm *form)
         return NULL;
     json_t *blocks = json_array();
     if (*form->incident_id)
-        json_array_append_new(
-            blocks, section(a, wf_arena_printf(a, "%s: %s", form->incident_id, form->incident_title)));
+        json_array_append_new(blocks, section(a, wf_arena_printf(a, "%s: %s", form->incident_id,
+                                                                 form->incident_title)));
     for (const struct field *f = layout->fields; f < layout->fields + FIELDS && f->name; f++) {
         json_t *element = f->input <= TEXT ? text_box(a, form, f) : menu(a, form, f);
         if (element)
-            json_array_append_new(blocks, json_pack("{ss ss so so sb so*}", "type", "input", "block_id",
-                                                    f->name, "label", plain(f->label), "element",
-                                                    element, "optional", f->optional, "hint",
-                                                    f->hint ? plain(f->hint) : NULL));
+            json_array_append_new(blocks, json_pack("{ss ss so so sb so*}", "type", "input",
+                                                    "block_id", f->name, "label", plain(f->label),
+                                                    "element", element, "optional", f->optional,
+                                                    "hint", f->hint ? plain(f->hint) : NULL));
     }
     return json_pack("{ss ss ss so so so so}", "type", "modal", "callback_id", layout->name,
                      "private_metadata", form->incident_id, "title", plain(layout->title), "submit",

@@ -44,8 +44,8 @@ static const char *without_brackets(struct wf_arena *a, char *markup)
 {
     const char *target = strsep(&markup, "|"), *label = markup ? markup : "";
     if (*target == '@')
-        return wf_arena_printf(a, "<%s%s%.*s>", target, *label ? "|" : "",
-                               (int)strcspn(label, " "), label);
+        return wf_arena_printf(a, "<%s%s%.*s>", target, *label ? "|" : "", (int)strcspn(label, " "),
+                               label);
     if (*target == '#')
         return *label ? wf_arena_printf(a, "#%s", label) : target;
     if (*target == '!')
@@ -79,14 +79,16 @@ int wf_slash_read(Wf__ChatCommand *c, struct wf_arena *a, Wf__Channel chat, cons
 {
     bool slack = chat == WF__CHANNEL__SLACK;
     const char *who = wf_slash_field(a, body, slack ? "user_id" : "user_name");
-    const char *trigger = wf_slash_field(a, body, "trigger_id"); // both chats make one for each command
+    const char *trigger =
+        wf_slash_field(a, body, "trigger_id"); // both chats make one for each command
     if (!*who || !*trigger)
         return wf_fail(err, WF_INVALID_ARGUMENT, "this is no slash command");
     c->id = wf_slash_id(a, trigger);
     c->member = slack ? who : wf_arena_printf(a, "@%s", who);
     c->channel_id = wf_slash_field(a, body, "channel_id");
     c->channel_name = wf_slash_field(a, body, "channel_name");
-    c->text = slack ? wf_slack_text(a, wf_slash_field(a, body, "text")) : wf_slash_field(a, body, "text");
+    c->text =
+        slack ? wf_slack_text(a, wf_slash_field(a, body, "text")) : wf_slash_field(a, body, "text");
     return WF_OK;
 }
 
@@ -114,7 +116,9 @@ void wf_slash_answer(struct wf_buf *out, Wf__Channel chat, const char *text, boo
     bool slack = chat == WF__CHANNEL__SLACK;
     uint32_t c;
     wf_buf_printf(out, "{\"response_type\":\"ephemeral\",%s\"%s\":\"```\\n",
-                  !slack ? "\"skip_slack_parsing\":true," : pressed ? "\"replace_original\":false," : "",
+                  !slack    ? "\"skip_slack_parsing\":true,"
+                  : pressed ? "\"replace_original\":false,"
+                            : "",
                   pressed && !slack ? "ephemeral_text" : "text");
     for (size_t n, left = strlen(text); left > 0; text += n, left -= n) {
         n = wf_utf8_next(text, left, &c);

@@ -34,8 +34,8 @@ struct draft {
 
 const char *wf_chat_role_title(struct wf_arena *a, Wf__IncidentRole role, const char *group)
 {
-    static const char *const titles[] = {"",       "Incident commander", "Operations", "Communications",
-                                         "Scribe", "Liaison"};
+    static const char *const titles[] = {
+        "", "Incident commander", "Operations", "Communications", "Scribe", "Liaison"};
 
     return *group ? wf_arena_printf(a, "%s (%s)", titles[role], group) : titles[role];
 }
@@ -144,10 +144,10 @@ static void add_services(struct draft *d)
     Wf__ServiceChange **changes;
 
     for (size_t i = 0; i < d->inc->n_services && i <= SERVICES_SHOWN; i++)
-        names = wf_arena_printf(d->a, "%s%s%s", names, i > 0 ? ", " : "",
-                                i == SERVICES_SHOWN
-                                    ? "…"
-                                    : wf_display_name_of(d->db, d->a, "service", d->inc->services[i]));
+        names = wf_arena_printf(
+            d->a, "%s%s%s", names, i > 0 ? ", " : "",
+            i == SERVICES_SHOWN ? "…"
+                                : wf_display_name_of(d->db, d->a, "service", d->inc->services[i]));
     add(d, "Services", names, NULL);
     if (wf_changes_of_incident(d->db, d->a, wf_incident_number(d->inc->id), &changes) > 0)
         add(d, "Last deploy",
@@ -206,7 +206,8 @@ static struct draft begin(struct wf_db *db, struct wf_arena *a, uint64_t inciden
 
 static void write_brief(struct draft *d, Wf__Channel chat)
 {
-    static const char *const states[] = {"", "Investigating", "Confirmed", "Major incident", "Resolved"};
+    static const char *const states[] = {"", "Investigating", "Confirmed", "Major incident",
+                                         "Resolved"};
     const Wf__Incident *inc = d->inc;
     const Wf__Sitrep *s = wf_sitrep_read(d->db, d->a, wf_incident_number(inc->id), 0);
 
@@ -243,7 +244,8 @@ static const char *write_event(struct draft *d, Wf__Event *e)
     if (e->what_case == WF__EVENT__WHAT_SITREP) {
         add_sitrep(d, e->sitrep);
         return wf_arena_printf(d->a, "%s %s sitrep %u of %s", by,
-                               e->sitrep->version > 1 ? "amended" : "posted", e->sitrep->number, id);
+                               e->sitrep->version > 1 ? "amended" : "posted", e->sitrep->number,
+                               id);
     }
     if (e->what_case == WF__EVENT__WHAT_STATUS) {
         add_markdown(d, kind_of(e->status), e->status->body);
@@ -314,7 +316,8 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delive
     if (!wf_is_chat(delivery->page->channel) || (!acts && !m))
         return;
     delivery->legacy_buttons = wf_schema_version(db) < WF_SCHEMA_4;
-    if (delivery->legacy_buttons || (!acts && (m->kind != WF__ALERT_KIND__HANDOFF || m->resolved_at)))
+    if (delivery->legacy_buttons ||
+        (!acts && (m->kind != WF__ALERT_KIND__HANDOFF || m->resolved_at)))
         return;
     struct draft d = begin(db, a, acts ? post->incident : wf_incident_number(m->incident_id));
     if (!d.inc)
@@ -345,9 +348,10 @@ const char *wf_state_chat_zone(struct wf_state_reader *r, struct wf_arena *a, Wf
     struct wf_err err;
     const char *user = wf_rows_text(
         r->db, a,
-        wf_db_query(r->db,
-                    "SELECT user FROM contacts WHERE address = ? AND channel = ? AND code = 0 ORDER BY id",
-                    "si", member, (int64_t)chat));
+        wf_db_query(
+            r->db,
+            "SELECT user FROM contacts WHERE address = ? AND channel = ? AND code = 0 ORDER BY id",
+            "si", member, (int64_t)chat));
     const char *zone = user ? wf_user_zone(r->db, a, user) : NULL;
 
     return wf_reader_finish(r, WF_OK, &err) == WF_OK ? zone : NULL;

@@ -32,18 +32,18 @@ enum { SHOWN = 10, PART_SHOWN = 700 };
 static void say_incident(struct wf_typed *t, const Wf__Incident *inc)
 {
     wf_typed_say(t, "%s %s %s: %s. IC is %s", inc->id,
-        wf_enum_name(&wf__incident_state__descriptor, (int)inc->state),
-        wf_enum_name(&wf__severity__descriptor, (int)inc->severity), inc->title,
-        wf_display_name(t->op, inc->commander));
+                 wf_enum_name(&wf__incident_state__descriptor, (int)inc->state),
+                 wf_enum_name(&wf__severity__descriptor, (int)inc->severity), inc->title,
+                 wf_display_name(t->op, inc->commander));
 }
 
 static void say_alert(struct wf_typed *t, const Wf__Alert *m)
 {
     wf_typed_say(t, "%s %s, %s%s: %s", m->id, *m->service ? m->service : "call",
-        *m->acknowledged_by ? "acknowledged by "
-        : m->hold           ? "held back"
-                            : "NOT acknowledged",
-        m->acknowledged_by, wf_arena_cut(t->op->arena, m->signal->summary, 120));
+                 *m->acknowledged_by ? "acknowledged by "
+                 : m->hold           ? "held back"
+                                     : "NOT acknowledged",
+                 m->acknowledged_by, wf_arena_cut(t->op->arena, m->signal->summary, 120));
 }
 
 static void status(struct wf_typed *t)
@@ -65,14 +65,16 @@ static void status(struct wf_typed *t)
         if ((inc = wf_incident_read(db, t->op->arena, (uint64_t)all[i], false)))
             say_incident(t, inc);
     if (n == 0 || n > SHOWN)
-        wf_typed_say(t, "%s", n == 0 ? "No incident is open." : "More are open: watchfire incident list");
+        wf_typed_say(t, "%s",
+                     n == 0 ? "No incident is open." : "More are open: watchfire incident list");
     n = wf_rows_numbers(db, wf_db_query(db, "SELECT id FROM open_alerts ORDER BY id DESC", ""), all,
                         SHOWN + 1);
     for (size_t i = 0; i < n && i < SHOWN; i++)
         if ((m = wf_alert_read(db, t->op->arena, all[i])))
             say_alert(t, m);
     if (n == 0 || n > SHOWN)
-        wf_typed_say(t, "%s", n == 0 ? "No alert is open." : "More are open: watchfire alert list --open");
+        wf_typed_say(t, "%s",
+                     n == 0 ? "No alert is open." : "More are open: watchfire alert list --open");
 }
 
 static void say_on_call(struct wf_typed *t, const char *schedule)
@@ -93,7 +95,8 @@ static void say_roles(struct wf_typed *t, const Wf__Incident *inc)
     wf_typed_say(t, "%s: %s", inc->id, inc->title);
     for (size_t i = 0; i < inc->n_roles; i++)
         if (inc->roles[i]->holder[0] != '\0')
-            wf_typed_say(t, "%s: %s",
+            wf_typed_say(
+                t, "%s: %s",
                 wf_role_label(t->op->arena, (int)inc->roles[i]->role, inc->roles[i]->group),
                 wf_display_name(t->op, inc->roles[i]->holder));
 }
@@ -139,7 +142,8 @@ static void loop(struct wf_typed *t)
     if (p.now)
         wf_typed_say(t, "Asked now: %s", p.now->text);
     else
-        wf_typed_say(t, "Nothing is asked now.%s%s", p.next ? " Next: " : "", p.next ? p.next->text : "");
+        wf_typed_say(t, "Nothing is asked now.%s%s", p.next ? " Next: " : "",
+                     p.next ? p.next->text : "");
 }
 
 // --- writing ------------------------------------------------------------------------------------
@@ -168,10 +172,10 @@ static void page(struct wf_typed *t)
     if (!done)
         return;
     wf_typed_say(t, "%s%s%s: %s", done->alert->id, inc ? " calls to " : "", r.incident_id,
-        done->alert->signal->summary);
+                 done->alert->signal->summary);
     for (size_t i = 0; i < done->alert->n_people; i++)
         wf_typed_say(t, "%s %s", done->alert->people[i]->user,
-            done->alert->people[i]->unreachable ? "CANNOT be reached" : "is paged");
+                     done->alert->people[i]->unreachable ? "CANNOT be reached" : "is paged");
 }
 
 // Returns the id of the only alert that pages the user now, or NULL after refusing.
@@ -252,7 +256,7 @@ static void say_sitrep(struct wf_typed *t, const Wf__Incident *inc, const Wf__Si
                      at + strlen("2012-06-30T"), inc->title);
     for (int i = 0; i < 4; i++)
         wf_typed_say(t, "%s: %s%s", labels[i], wf_arena_cut(t->op->arena, parts[i], PART_SHOWN),
-            strlen(parts[i]) > PART_SHOWN ? "…" : "");
+                     strlen(parts[i]) > PART_SHOWN ? "…" : "");
 }
 
 static void sitrep(struct wf_typed *t)
@@ -306,8 +310,8 @@ static void answer_prompt(struct wf_typed *t, bool later)
     r.answer = wf_typed_prose(t, t->rest);
     r.later = later;
     if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_ANSWER_PROMPT, &r)))
-        wf_typed_say(t, "%s%s in %s: %s", inc->drill ? WF_DRILL_MARK : "", later ? "Put off" : "Answered",
-            inc->id, done->answered->question);
+        wf_typed_say(t, "%s%s in %s: %s", inc->drill ? WF_DRILL_MARK : "",
+                     later ? "Put off" : "Answered", inc->id, done->answered->question);
 }
 
 static void answer(struct wf_typed *t)
@@ -343,24 +347,30 @@ static const struct verb incident_verbs[] = {
     {"brief", "[INC-42]: everything that a newcomer needs", wf_verb_brief},
     {"note", "[INC-42] [TEXT]: add to the timeline", wf_verb_note},
     {"severity", "[INC-42] sev1: change the severity", wf_verb_severity},
-    {"confirm", "| major | unconfirm | reopen [INC-42] [REASON]: change the state", wf_verb_confirm},
+    {"confirm", "| major | unconfirm | reopen [INC-42] [REASON]: change the state",
+     wf_verb_confirm},
     {"major", NULL, wf_verb_major},
     {"unconfirm", NULL, wf_verb_unconfirm},
     {"reopen", NULL, wf_verb_reopen},
-    {"offer", "[INC-42] [ROLE @NAME]: offer ic, ops, ops/GROUP, comms, scribe or liaison", wf_verb_offer},
+    {"offer", "[INC-42] [ROLE @NAME]: offer ic, ops, ops/GROUP, comms, scribe or liaison",
+     wf_verb_offer},
     {"accept", "| decline [INC-42] [ROLE]: respond to an offer", wf_verb_accept},
     {"decline", NULL, wf_verb_decline},
     {"ic", NULL, wf_verb_ic},
     {"take", "[INC-42] ROLE [REASON]: take a vacant role, or take over", wf_verb_take},
     {"task", "[INC-42] [[@NAME] TITLE, or done 3]: list, add or close tasks", wf_verb_task},
-    {"update", "[INC-42] [investigating|identified|progress|resolved [next 30m]: TEXT]: tell customers",
+    {"update",
+     "[INC-42] [investigating|identified|progress|resolved [next 30m]: TEXT]: tell customers",
      wf_verb_update},
     {"resolve", "[INC-42 or ALT-42] [REASON]: resolve the incident, or an alert", wf_verb_resolve},
 };
 
 static const struct verb *verb_at(const struct wf_typed *t, size_t i)
 {
-    enum { N = sizeof verbs / sizeof *verbs, MORE = sizeof incident_verbs / sizeof *incident_verbs };
+    enum {
+        N = sizeof verbs / sizeof *verbs,
+        MORE = sizeof incident_verbs / sizeof *incident_verbs
+    };
 
     if (i < N)
         return &verbs[i];
@@ -379,7 +389,8 @@ static void carry_out(struct wf_typed *t)
         }
     }
     if (*verb && strcasecmp(verb, "help") != 0)
-        wf_typed_say(t, "Nothing was done: there is no \"%s\".", wf_arena_cut(t->op->arena, verb, 40));
+        wf_typed_say(t, "Nothing was done: there is no \"%s\".",
+                     wf_arena_cut(t->op->arena, verb, 40));
     for (size_t i = 0; (v = verb_at(t, i)); i++)
         if (v->help)
             wf_typed_say(t, "%s %s", v->name, v->help);
@@ -421,13 +432,16 @@ static void obey_once(struct wf_typed *t, const Wf__Contact *contact)
     else if (become(t, contact))
         carry_out(t);
     if (c->from_form && (!wf_fits(t->op) || t->reply->rejected))
-        wf_db_run(&t->op->s->db, "DELETE FROM replies WHERE contact = ? AND id = ?", "is", number, c->id);
+        wf_db_run(&t->op->s->db, "DELETE FROM replies WHERE contact = ? AND id = ?", "is", number,
+                  c->id);
 }
 
 void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
 {
     const Wf__Provider *p = (void *)wf_need_thing(op, &wf_kind_provider, "provider", c->provider);
-    struct wf_typed t = {.op = op, .command = c, .reply = WF_NEW(op->arena, Wf__AnswerResult, wf__answer_result__init)};
+    struct wf_typed t = {.op = op,
+                         .command = c,
+                         .reply = WF_NEW(op->arena, Wf__AnswerResult, wf__answer_result__init)};
 
     if (!p || !wf_need_in_time(op) || !wf_need_line(op, "id", c->id, 1, WF_ACCOUNT_MAX) ||
         !wf_need_text(op, "text", c->text, 0, WF_BODY_MAX))

@@ -170,7 +170,8 @@ void wf_verb_note(struct wf_typed *t)
 void wf_verb_sitrep_form(struct wf_typed *t, const Wf__Incident *inc)
 {
     static const char *const names[] = {"broken", "impact", "doing", "who"};
-    const Wf__Sitrep *s = wf_sitrep_read(&t->op->s->db, t->op->arena, wf_incident_number(inc->id), 0);
+    const Wf__Sitrep *s =
+        wf_sitrep_read(&t->op->s->db, t->op->arena, wf_incident_number(inc->id), 0);
 
     if (!wf_typed_form(t, "sitrep", inc,
                        "give all four parts: sitrep broken: ... impact: ... doing: ... who: ...") ||
@@ -229,8 +230,8 @@ void wf_verb_confirm(struct wf_typed *t)
 
 void wf_verb_major(struct wf_typed *t)
 {
-    change_state(t, wf_typed_incident(t), WF__INCIDENT_STATE__UNSPECIFIED, WF__INCIDENT_STATE__MAJOR,
-                 "now a major incident");
+    change_state(t, wf_typed_incident(t), WF__INCIDENT_STATE__UNSPECIFIED,
+                 WF__INCIDENT_STATE__MAJOR, "now a major incident");
 }
 
 void wf_verb_unconfirm(struct wf_typed *t)
@@ -261,10 +262,12 @@ static void remind_of_customers(struct wf_typed *t, const Wf__Incident *inc)
 
     if (!post || post->kind == WF__STATUS_KIND__RESOLVED)
         return;
-    wf_typed_say(t, "The status page still shows it as open. Tell customers with: update %s resolved: TEXT",
-                 inc->id);
+    wf_typed_say(
+        t, "The status page still shows it as open. Tell customers with: update %s resolved: TEXT",
+        inc->id);
     if (t->chat == WF__CHANNEL__SLACK)
-        wf_chat_button(a, wf_typed_card(t), "Update status page", "update %s", inc->id)->primary = true;
+        wf_chat_button(a, wf_typed_card(t), "Update status page", "update %s", inc->id)->primary =
+            true;
 }
 
 // Outside the incident's channel, the user may mean an alert.
@@ -286,8 +289,8 @@ void wf_verb_resolve(struct wf_typed *t)
         t->reply->rejected = true;
         wf_typed_say(t, "Nothing was done yet. Do you mean %s: %s?", inc->id, inc->title);
         wf_typed_say(t, "Name the incident or the alert, as in: resolve %s", inc->id);
-        wf_chat_button(a, wf_typed_card(t), wf_arena_printf(a, "Resolve %s", inc->id), "resolve %s %s",
-                       inc->id, t->rest);
+        wf_chat_button(a, wf_typed_card(t), wf_arena_printf(a, "Resolve %s", inc->id),
+                       "resolve %s %s", inc->id, t->rest);
     } else if (change_state(t, inc, WF__INCIDENT_STATE__UNSPECIFIED, WF__INCIDENT_STATE__RESOLVED,
                             "resolved")) {
         remind_of_customers(t, inc);
@@ -466,8 +469,9 @@ static void post_update(struct wf_typed *t, const Wf__Incident *inc, Wf__PostSta
     if (inc->drill)
         wf_typed_say(t, "This is a drill, so customers do not see it.");
     else
-        wf_typed_say(t, "%s",
-                     wf_text_or(done->post->url, "The status page is off, so customers do not see it."));
+        wf_typed_say(
+            t, "%s",
+            wf_text_or(done->post->url, "The status page is off, so customers do not see it."));
 }
 
 // The text is only ever the value "body", which the front has checked.
@@ -479,7 +483,8 @@ void wf_verb_update(struct wf_typed *t)
 
     if (!inc || !wf_need_role(op, WF__ROLE__RESPONDER))
         return;
-    const Wf__StatusPost *last = wf_status_newest(&op->s->db, op->arena, wf_incident_number(inc->id));
+    const Wf__StatusPost *last =
+        wf_status_newest(&op->s->db, op->arena, wf_incident_number(inc->id));
     r.incident_id = inc->id;
     r.kind = kind_named(wf_typed_value(t, "kind"));
     r.body = wf_typed_value(t, "body");
@@ -495,7 +500,8 @@ void wf_verb_update(struct wf_typed *t)
     // A second press of "Post anyway" has a new ID, and subscribers would be notified twice.
     else if (last && last->kind == r.kind && strcmp(last->body, r.body) == 0 &&
              op->time - wf_timestamp_ms(last->posted_at) < SAME_POST_MS)
-        wf_typed_say(t, "This is already posted, as status update %u of %s.", last->number, inc->id);
+        wf_typed_say(t, "This is already posted, as status update %u of %s.", last->number,
+                     inc->id);
     else if (t->command->n_findings > 0 && !r.override_findings)
         show_findings(t, &r);
     else

@@ -48,8 +48,9 @@ static struct role take_role(struct wf_typed *t, const Wf__Incident *inc)
     if (strncasecmp(word, "ops/", 4) == 0)
         found = (struct role){WF__INCIDENT_ROLE__OPS_LEAD, word + 4};
     else
-        found.role = (Wf__IncidentRole)(place ? place
-                                              : wf_word_among(word, "commander operations communications"));
+        found.role =
+            (Wf__IncidentRole)(place ? place
+                                     : wf_word_among(word, "commander operations communications"));
     if (found.role)
         wf_typed_word(t);
     return found;
@@ -83,19 +84,22 @@ static void show_menus(struct wf_typed *t, const Wf__Incident *inc, struct role 
     struct wf_op *op = t->op;
     Wf__ChatCard *card = wf_typed_card(t);
     sqlite3_stmt *q = wf_db_query(
-        &op->s->db, "SELECT DISTINCT user FROM contacts WHERE channel = ? AND code = 0 ORDER BY user",
-        "i", (int64_t)t->chat);
+        &op->s->db,
+        "SELECT DISTINCT user FROM contacts WHERE channel = ? AND code = 0 ORDER BY user", "i",
+        (int64_t)t->chat);
 
     for (bool room = true; room && wf_db_next(&op->s->db, q);) {
         const char *user = wf_arena_text(op->arena, wf_db_text(q, 0));
         if (wf_may_hold(op, user, WF__INCIDENT_ROLE__SCRIBE))
-            room = wf_typed_choice(t, &card->choices, &card->n_choices, user, wf_display_name(op, user));
+            room = wf_typed_choice(t, &card->choices, &card->n_choices, user,
+                                   wf_display_name(op, user));
     }
     wf_db_done(q);
     for (Wf__IncidentRole r = WF__INCIDENT_ROLE__COMMANDER; r <= WF__INCIDENT_ROLE__LIAISON; r++)
-        if (card->n_choices > 0 && strlen(only.group) <= GROUP_MAX && (!only.role || only.role == r))
-            wf_chat_button(op->arena, card, title_of(t, (struct role){r, only.group}), "offer %s %s",
-                           inc->id, wf_chat_role_word(op->arena, r, only.group))
+        if (card->n_choices > 0 && strlen(only.group) <= GROUP_MAX &&
+            (!only.role || only.role == r))
+            wf_chat_button(op->arena, card, title_of(t, (struct role){r, only.group}),
+                           "offer %s %s", inc->id, wf_chat_role_word(op->arena, r, only.group))
                 ->menu = true;
     wf_typed_say(t, "Choose to whom you offer a role of %s, or type: offer ROLE @NAME", inc->id);
 }
@@ -125,7 +129,8 @@ void wf_verb_offer(struct wf_typed *t)
     r.to = wf_typed_user(t, wf_typed_word(t));
     if (wf_typed_ask(t, WF__COMMAND__REQUEST_OFFER_ROLE, &r))
         wf_typed_say(t, "You have offered %s the role %s of %s. They have %d minutes to accept.",
-                     wf_display_name(t->op, r.to), title_of(t, role), inc->id, WF_OFFER_S_DEFAULT / 60);
+                     wf_display_name(t->op, r.to), title_of(t, role), inc->id,
+                     WF_OFFER_S_DEFAULT / 60);
 }
 
 void wf_verb_accept(struct wf_typed *t)

@@ -63,7 +63,8 @@ Wf__ChatForm *wf_typed_form(struct wf_typed *t, const char *name, const Wf__Inci
 
 void wf_typed_prefill(struct wf_typed *t, const char *name, const char *value)
 {
-    wf_chat_value_add(t->op->arena, &t->reply->form->values, &t->reply->form->n_values, name, value);
+    wf_chat_value_add(t->op->arena, &t->reply->form->values, &t->reply->form->n_values, name,
+                      value);
 }
 
 bool wf_typed_choice(struct wf_typed *t, Wf__ChatChoice ***choices, size_t *n, const char *value,

@@ -63,9 +63,11 @@ static void slacks_markup_becomes_text(void **state)
 {
     (void)state;
     assert_string_equal(
-        wf_slack_text(&arena, "<!here> <#C1|ops> <http://a.example|a.example> <https://b.example|the "
-                              "graph> <https://c.example/?a&amp;b> <@U1|ada> &lt;b&gt; <"),
-        "@here #ops a.example the graph (https://b.example) https://c.example/?a&b <@U1|ada> <b> <");
+        wf_slack_text(&arena,
+                      "<!here> <#C1|ops> <http://a.example|a.example> <https://b.example|the "
+                      "graph> <https://c.example/?a&amp;b> <@U1|ada> &lt;b&gt; <"),
+        "@here #ops a.example the graph (https://b.example) https://c.example/?a&b <@U1|ada> <b> "
+        "<");
 }
 
 static const char *form_id(const char *view, const char *trigger, const char *title)
@@ -93,7 +95,8 @@ static void a_form_that_is_submitted_again_has_the_same_id(void **state)
 static void buttons_are_answers_or_commands(void **state)
 {
     (void)state;
-    assert_int_equal(read_from(WF__CHANNEL__SLACK, "{'actions':[{'name':'ack','value':'T'}]}"), WF_OK);
+    assert_int_equal(read_from(WF__CHANNEL__SLACK, "{'actions':[{'name':'ack','value':'T'}]}"),
+                     WF_OK);
     assert_true(in.source == WF_CHAT_ALERT_BUTTON && !in.ignores_response);
     assert_int_equal(read_from(WF__CHANNEL__SLACK, "{'actions':[{'action_id':'resolve'}]}"), WF_OK);
     assert_true(in.answer == WF__ANSWER__RESOLVE && in.ignores_response);
@@ -103,9 +106,9 @@ static void buttons_are_answers_or_commands(void **state)
                      WF_OK);
     assert_string_equal(in.command.text, "offer INC-1 ic bob");
     assert_string_equal(in.command_in_proof, "offer INC-1 ic");
-    assert_int_equal(
-        read_from(WF__CHANNEL__SLACK, "{'trigger_id':'1','actions':[{'action_id':'x','value':'a'}]}"),
-        WF_INVALID_ARGUMENT);
+    assert_int_equal(read_from(WF__CHANNEL__SLACK,
+                               "{'trigger_id':'1','actions':[{'action_id':'x','value':'a'}]}"),
+                     WF_INVALID_ARGUMENT);
 }
 
 static void a_post_is_quoted_only_in_its_own_channel(void **state)

@@ -48,7 +48,8 @@ static void an_answer_is_text(void **state)
 {
     WF_SCOPED_BUF(out, 1000);
     (void)state;
-    wf_slash_answer(&out, WF__CHANNEL__SLACK, "```<!channel>\n\"\\\033[2J\xe2\x80\xae", false, NULL);
+    wf_slash_answer(&out, WF__CHANNEL__SLACK, "```<!channel>\n\"\\\033[2J\xe2\x80\xae", false,
+                    NULL);
     assert_string_equal(wf_buf_text(&out), "{\"response_type\":\"ephemeral\",\"text\":\"```\\n"
                                            "'''&lt;!channel&gt;\\n\\\"\\\\ [2J \\n```\"}");
 }

@@ -85,11 +85,11 @@ static void describe_post(struct message *m, const Wf__Delivery *d)
                       : post->group    ? "group: "
                                        : "";
     static const char *const actions[] = {"", "create ", "invite ", "brief ", "pin ", "", "link "};
-    const char *what = post->card                                        ? d->alert->id
-                       : *d->members || post->group                      ? d->members
-                       : post->action == WF__CHAT_ACTION__PIN            ? post->message
-                       : *d->incident_channel                            ? d->incident_channel
-                                                                         : d->page->text;
+    const char *what = post->card                             ? d->alert->id
+                       : *d->members || post->group           ? d->members
+                       : post->action == WF__CHAT_ACTION__PIN ? post->message
+                       : *d->incident_channel                 ? d->incident_channel
+                                                              : d->page->text;
 
     snprintf(m->line, sizeof m->line, "%d %s %s%s", (int)((rig.w.now - rig.began) / 1000),
              post->address, post->action ? actions[post->action] : how, what);

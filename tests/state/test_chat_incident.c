@@ -36,8 +36,8 @@ static int send(const char *user, const char *text, const char *more)
 {
     static unsigned id;
 
-    return ask(NULL, "chat", "'provider':'slack','member':'U%c','id':'%u','text':'%s'%s", *user, ++id,
-               text, more);
+    return ask(NULL, "chat", "'provider':'slack','member':'U%c','id':'%u','text':'%s'%s", *user,
+               ++id, text, more);
 }
 
 static const char *reply_to(const char *user, const char *text, const char *more)
@@ -104,8 +104,8 @@ static void roles_are_offered_and_accepted(void **state)
 static void each_command_has_its_users_rights(void **state)
 {
     static const char *const commanders[] = {"major", "severity sev1", "resolve INC-1"};
-    static const char *const responders[] = {"declare",  "declare x", "note",   "note x",
-                                             "task x",   "offer",     "update", "sitrep new",
+    static const char *const responders[] = {"declare",  "declare x",    "note",   "note x",
+                                             "task x",   "offer",        "update", "sitrep new",
                                              "take ops", "resolve ALT-1"};
     (void)state;
     slack("");
@@ -137,9 +137,10 @@ static void a_status_update_passes_the_wording_check_and_is_posted_once(void **s
     assert_non_null(strstr(reply("ricardo", "update identified: not checked"), "Instead, "));
     assert_null(strstr(newest_event(&rig.w)->text, "Status post"));
     for (int i = 0; i < 2; i++)
-        reply_to("ricardo", "update",
-                 ",'values':[{'name':'kind','value':'issue'},{'name':'body','value':'Fixed by noon'},"
-                 "{'name':'anyway','value':'yes'},{'name':'next','value':'2h'}]" FINDING);
+        reply_to(
+            "ricardo", "update",
+            ",'values':[{'name':'kind','value':'issue'},{'name':'body','value':'Fixed by noon'},"
+            "{'name':'anyway','value':'yes'},{'name':'next','value':'2h'}]" FINDING);
     assert_string_equal(answered(), "This is already posted, as status update 1 of INC-1.");
     const Wf__StatusPost *post = newest_event(&rig.w)->status;
     assert_int_equal(post->n_overridden, 1);
@@ -159,7 +160,8 @@ static void a_form_counts_once_but_can_follow_its_refusal(void **state)
     slack("");
     assert_int_equal(set_user(&rig.w, "ada", "sam", WF__ACTOR_KIND__USER, WF__ROLE__VIEWER), WF_OK);
     assert_int_equal(submit(), WF_PERMISSION_DENIED);
-    assert_int_equal(set_user(&rig.w, "ada", "sam", WF__ACTOR_KIND__USER, WF__ROLE__RESPONDER), WF_OK);
+    assert_int_equal(set_user(&rig.w, "ada", "sam", WF__ACTOR_KIND__USER, WF__ROLE__RESPONDER),
+                     WF_OK);
     assert_int_equal(submit(), WF_OK);
     assert_int_equal(submit(), WF_OK);
     assert_int_equal(rig.w.s->meta.incidents, 1);
@@ -181,7 +183,8 @@ static void the_verbs_wait_for_the_migration(void **state)
 
 static void a_created_channel_has_its_responders_and_a_pinned_brief(void **state)
 {
-    static const char *const outcomes[] = {"BUSY", "SENT','message':'C9", "SENT','message':'C9 1.5", NULL};
+    static const char *const outcomes[] = {"BUSY", "SENT','message':'C9", "SENT','message':'C9 1.5",
+                                           NULL};
     (void)state;
     slack(CREATES ",'incident_channel_prefix':'sev','incident_channels':['#a']");
     script = outcomes;
@@ -220,18 +223,21 @@ static void a_prepared_channel_serves_if_slack_refuses(void **state)
     reply("ricardo", "declare Down");
     ok("ricardo", "call_people", "'targets':['sam'],'why':'come','incident_id':'INC-1'");
     until(20);
-    assert_int_equal(recorded("has failed (restricted_action)") + recorded("no provider is left"), 2);
+    assert_int_equal(recorded("has failed (restricted_action)") + recorded("no provider is left"),
+                     2);
     got("0 INC-1 create inc-1-down");
     assert_non_null(strstr(next_message()->line, "0 #a New: "));
     got("1 #a @all: IC -> Ricardo (INC-1)");
     got("2 #a Slack did not create a channel for INC-1: restricted_action. Its channel is #a");
     got("3 #a card ALT-1");
-    assert_string_equal(reply_to("ricardo", "resolve", ",'channel_name':'a'"), "INC-1 is resolved.");
+    assert_string_equal(reply_to("ricardo", "resolve", ",'channel_name':'a'"),
+                        "INC-1 is resolved.");
 }
 
 static void a_busy_slack_delays_the_channel_only_by_seconds(void **state)
 {
-    static const char *const outcomes[] = {"BUSY','retry_after_seconds':60,'detail':'limit", "SENT", NULL};
+    static const char *const outcomes[] = {"BUSY','retry_after_seconds':60,'detail':'limit", "SENT",
+                                           NULL};
     (void)state;
     slack(CREATES ",'incident_channels':['#a']");
     script = outcomes;
@@ -245,7 +251,8 @@ static void a_busy_slack_delays_the_channel_only_by_seconds(void **state)
 static void only_slack_creates_channels_and_with_a_valid_prefix(void **state)
 {
     (void)state;
-    ask("ada", "create_provider", "'provider':{'name':'m','channel':'CHANNEL_MATTERMOST'" CREATES "}");
+    ask("ada", "create_provider",
+        "'provider':{'name':'m','channel':'CHANNEL_MATTERMOST'" CREATES "}");
     refused(&rig.w, "OUT_OF_RANGE", "only Slack");
     ask("ada", "create_provider",
         "'provider':{'name':'s','channel':'CHANNEL_SLACK','incident_channel_prefix':'#Inc'}");

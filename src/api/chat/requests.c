@@ -190,7 +190,7 @@ static void end_button(struct wf_visit *v, const struct wf_err *err)
     // A chat shows the text of a response only if its status is 200.
     bool shown = !err || wf_reason_is(err->reason, WF_WHY_TEAM_RESTRICTED);
     const char *text = forged ? "the button is not known, or not signed"
-                       : err  ? wf_describe_reply(&(struct wf_audience){.arena = v->arena}, err->msg)
+                       : err ? wf_describe_reply(&(struct wf_audience){.arena = v->arena}, err->msg)
                        : v->response.len == 0 ? "This alert is already resolved"
                                               : wf_link_said(v);
     wf_button_answer(&v->api->scratch, text);
@@ -209,8 +209,8 @@ static struct wf_fetched get_from_mattermost(struct wf_visit *v, const struct wf
     wf_dispatch_header(l, &get, "Authorization: Bearer", wf_secret_first(l));
     struct wf_fetched got = wf_fetch_for_chat(v, &get);
     got.body.len = got.status == 200 ? got.body.len : 0;
-    got.body.data = wf_arena_copy(l->arena, got.body.len ? got.body.data : (const uint8_t *)"",
-                                  got.body.len);
+    got.body.data =
+        wf_arena_copy(l->arena, got.body.len ? got.body.data : (const uint8_t *)"", got.body.len);
     return got;
 }
 
@@ -256,7 +256,8 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
     wf_draft_findings(found, wf_chat_value(c->values, c->n_values, "body"));
     c->findings = found->list;
     c->n_findings = found->n;
-    return wf_visit_add(v, WF__COMMAND__REQUEST_CHAT, c, WF_VISITS_AT_WORK / WF_CHANGES_AT_WORK, err);
+    return wf_visit_add(v, WF__COMMAND__REQUEST_CHAT, c, WF_VISITS_AT_WORK / WF_CHANGES_AT_WORK,
+                        err);
 }
 
 // A chat shows nothing of an answer that is not 200.

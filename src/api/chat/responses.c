@@ -122,8 +122,8 @@ static void read_result(struct answer *a)
 {
     struct wf_visit *v = a->v;
     const char *typed = a->in.command.text;
-    const Wf__AnswerResult *r =
-        wf_arena_unpack(v->arena, &wf__answer_result__descriptor, v->response.len, v->response.data);
+    const Wf__AnswerResult *r = wf_arena_unpack(v->arena, &wf__answer_result__descriptor,
+                                                v->response.len, v->response.data);
     if (!r)
         return;
     a->text = without_markdown(v, worded(a, r->text));

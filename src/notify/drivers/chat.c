@@ -59,7 +59,8 @@ static json_t *alert_actions(const struct wf_letter *l, bool heard)
     const Wf__Delivery *d = l->delivery;
     const Wf__Alert *a = d->alert;
     bool card = wf_message_is_card(d), call = !*a->service;
-    bool direct = is_slack(l) && !needs_legacy_buttons(l) && (*d->address == 'U' || *d->address == 'W');
+    bool direct =
+        is_slack(l) && !needs_legacy_buttons(l) && (*d->address == 'U' || *d->address == 'W');
     json_t *actions = wf_card_actions(l, d->card);
     if (!heard || !l->token || l->provider->one_way || a->state == WF__ALERT_STATE__RESOLVED ||
         !(card || direct))
@@ -91,11 +92,12 @@ static json_t *attachments(const struct wf_letter *l, bool heard)
         json_object_set_new(content, "actions", actions);
         actions = NULL;
     }
-    json_t *all = wf_chat_attachments(l,
-                                      a->state == WF__ALERT_STATE__RESOLVED    ? WF__CHAT_TONE__HEALTHY
-                                      : a->state != WF__ALERT_STATE__TRIGGERED ? WF__CHAT_TONE__AT_RISK
-                                                                               : WF__CHAT_TONE__URGENT,
-                                      content, actions);
+    json_t *all =
+        wf_chat_attachments(l,
+                            a->state == WF__ALERT_STATE__RESOLVED    ? WF__CHAT_TONE__HEALTHY
+                            : a->state != WF__ALERT_STATE__TRIGGERED ? WF__CHAT_TONE__AT_RISK
+                                                                     : WF__CHAT_TONE__URGENT,
+                            content, actions);
     if (json_array_size(all) > 0)
         return all;
     json_decref(all);

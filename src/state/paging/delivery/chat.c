@@ -166,7 +166,8 @@ static struct hosts hosts_of(struct wf_op *op, Wf__Channel c)
 
 // Returns the room of the channel that is created for the incident, or NULL. Until Slack has created
 // it, its messages wait in a room that is named after the incident.
-static const char *created_room(struct wf_op *op, uint64_t incident, struct wf_incident_channel *out)
+static const char *created_room(struct wf_op *op, uint64_t incident,
+                                struct wf_incident_channel *out)
 {
     if (incident == 0 || !wf_has_schema(op, WF_SCHEMA_4) ||
         !wf_incident_channel_read(&op->s->db, op->arena, incident, out) ||
@@ -264,8 +265,8 @@ static void put_action(struct wf_op *op, const char *room, Wf__ChatAction action
     if (wf_db_int(db, 0,
                   "SELECT count(*) >= ? OR max(alert = ? AND n = ? AND text = ?) FROM chat_queue"
                   " WHERE room = ? AND kind = ?",
-                  "iiissi", (int64_t)WF_CHAT_LINES_MAX, (int64_t)incident, (int64_t)event, user, room,
-                  kind))
+                  "iiissi", (int64_t)WF_CHAT_LINES_MAX, (int64_t)incident, (int64_t)event, user,
+                  room, kind))
         return;
     wf_db_run(db, "INSERT INTO chat_queue VALUES(NULL, ?, ?, ?, ?, ?)", "siiis", room, kind,
               (int64_t)incident, (int64_t)event, user);
@@ -326,8 +327,9 @@ void wf_chat_refresh_briefs(struct wf_op *op, uint64_t incident)
 static const char *own_room(struct wf_op *op, Wf__Channel c, uint64_t incident)
 {
     struct wf_db *db = &op->s->db;
-    const char *room =
-        c == WF__CHANNEL__SLACK ? created_room(op, incident, &(struct wf_incident_channel){0}) : NULL;
+    const char *room = c == WF__CHANNEL__SLACK
+                           ? created_room(op, incident, &(struct wf_incident_channel){0})
+                           : NULL;
     const Wf__Provider *pool = room ? NULL : hosts_of(op, c).pool;
     const char *channel =
         pool && need_of(db, (int64_t)incident) ? channel_of(op, c, pool, (int64_t)incident) : NULL;
@@ -440,11 +442,11 @@ static void fall_back(struct wf_op *op, const Wf__Page *p, const char *waiting)
     const char *room = own_room(op, WF__CHANNEL__SLACK, incident);
     const Wf__Provider *general = hosts_of(op, WF__CHANNEL__SLACK).general;
     const char *detail = p->n_attempts > 0 ? p->attempts[p->n_attempts - 1]->detail : "";
-    const char *text = wf_arena_printf(
-        op->arena, "%sSlack did not create a channel for %s%s%s%s%s",
-        need_of(db, (int64_t)incident) == 1 ? WF_DRILL_MARK : "", p->post->address,
-        *detail ? ": " : "", detail, room ? ". Its channel is " : "",
-        room ? room + strlen(prefix_of(WF__CHANNEL__SLACK)) : "");
+    const char *text =
+        wf_arena_printf(op->arena, "%sSlack did not create a channel for %s%s%s%s%s",
+                        need_of(db, (int64_t)incident) == 1 ? WF_DRILL_MARK : "", p->post->address,
+                        *detail ? ": " : "", detail, room ? ". Its channel is " : "",
+                        room ? room + strlen(prefix_of(WF__CHANNEL__SLACK)) : "");
     move(op, waiting, room);
     if (general || room)
         offer(op, general ? room_in(op, WF__CHANNEL__SLACK, general->chat_channel) : room, LINE, 0,
@@ -452,7 +454,8 @@ static void fall_back(struct wf_op *op, const Wf__Page *p, const char *waiting)
 }
 
 // An action's page is over. message is the ID that Slack has returned, or "".
-static void follow_action(struct wf_op *op, const Wf__Page *p, const char *room, const char *message)
+static void follow_action(struct wf_op *op, const Wf__Page *p, const char *room,
+                          const char *message)
 {
     uint64_t incident = p->post->incident;
     struct wf_incident_channel own;
@@ -624,15 +627,15 @@ static const char *take_invited(struct wf_op *op, const char *room, const char *
     struct wf_db *db = &op->s->db;
     int64_t kind = (int64_t)ACTION + WF__CHAT_ACTION__INVITE, last = 0;
     sqlite3_stmt *q = wf_db_query(
-        db, "SELECT id, text FROM chat_queue WHERE room = ? AND kind = ? ORDER BY id LIMIT ?", "sii",
-        room, kind, (int64_t)INVITED_AT_ONCE - 1);
+        db, "SELECT id, text FROM chat_queue WHERE room = ? AND kind = ? ORDER BY id LIMIT ?",
+        "sii", room, kind, (int64_t)INVITED_AT_ONCE - 1);
 
     while (wf_db_next(db, q)) {
         last = sqlite3_column_int64(q, 0);
         users = wf_arena_printf(op->arena, "%s %s", users, wf_db_text(q, 1));
     }
-    wf_db_run(db, "DELETE FROM chat_queue WHERE room = ? AND kind = ? AND id <= ?", "sii", room, kind,
-              last);
+    wf_db_run(db, "DELETE FROM chat_queue WHERE room = ? AND kind = ? AND id <= ?", "sii", room,
+              kind, last);
     return users;
 }
 
@@ -647,8 +650,8 @@ static void aim_action(struct wf_op *op, const char *room, Wf__Page *p)
     if (action == WF__CHAT_ACTION__EVENT || action == WF__CHAT_ACTION__LINK_CHANNEL ||
         !wf_incident_channel_read(&op->s->db, op->arena, p->post->incident, &own))
         return;
-    if (wf_db_int(&op->s->db, 0, "SELECT channel FROM providers WHERE name = ?", "s", own.provider) ==
-        WF__CHANNEL__SLACK)
+    if (wf_db_int(&op->s->db, 0, "SELECT channel FROM providers WHERE name = ?", "s",
+                  own.provider) == WF__CHANNEL__SLACK)
         p->provider = own.provider;
     if (action == WF__CHAT_ACTION__BRIEF || action == WF__CHAT_ACTION__PIN)
         p->post->message = own.brief;

@@ -16,8 +16,8 @@ bool wf_incident_channel_read(struct wf_db *db, struct wf_arena *a, uint64_t inc
                               struct wf_incident_channel *out)
 {
     sqlite3_stmt *q =
-        wf_db_query(db, "SELECT channel, provider, brief FROM chat_incidents WHERE incident = ?", "i",
-                    (int64_t)incident);
+        wf_db_query(db, "SELECT channel, provider, brief FROM chat_incidents WHERE incident = ?",
+                    "i", (int64_t)incident);
 
     if (!wf_db_next(db, q))
         return false;
@@ -85,7 +85,8 @@ void wf_incident_channel_check(struct wf_op *op, const Wf__Provider *p)
                         "in incident_channels instead");
     else if (wf_need_line(op, "incident_channel_prefix", prefix, 0, PREFIX_MAX) &&
              prefix[strspn(prefix, NAME_CHARACTERS "-_")])
-        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "incident_channel_prefix", 0,
-                        "incident_channel_prefix may have only lower-case letters, digits, \"-\" and "
-                        "\"_\", such as inc");
+        wf_refuse_field(
+            op, WF_WHY_OUT_OF_RANGE, "incident_channel_prefix", 0,
+            "incident_channel_prefix may have only lower-case letters, digits, \"-\" and "
+            "\"_\", such as inc");
 }

@@ -384,7 +384,8 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
         pass_on(op, p);
     // Only these are worth coming late, or again and again.
     bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER;
-    if (!provider || wf_chat_gives_up(p, pause) || (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
+    if (!provider || wf_chat_gives_up(p, pause) ||
+        (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
         note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");
         finish(op, p, NULL, "");
         tell_alerts(op, p, op->time);
