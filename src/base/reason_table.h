@@ -288,7 +288,7 @@
       "no task of that number", \
       "see the brief") \
     X(UNKNOWN_TICKET, "NOT_FOUND", \
-      "the incident has no such ticket with that vendor", \
+      "the incident has no such support ticket, or no such ticket with that vendor", \
       "add it") \
     X(UNKNOWN_TOKEN, "NOT_FOUND, UNAUTHENTICATED", \
       "no such token; the caller's own, when it is UNAUTHENTICATED", \

@@ -21,11 +21,17 @@ static inline const char *wf_alert_details(const Wf__Alert *m)
     return m->latest ? m->latest->details : m->signal->details;
 }
 
+// True if a sitrep or a status update is late.
+static inline bool wf_alert_is_deadline(const Wf__Alert *m)
+{
+    return m->kind == WF__ALERT_KIND__SITREP_DUE || m->kind == WF__ALERT_KIND__UPDATE_OVERDUE;
+}
+
 // True if the work is done on the incident's screen, and acknowledging only stops the paging.
 static inline bool wf_alert_is_incident_duty(const Wf__Alert *m)
 {
     return m->kind == WF__ALERT_KIND__HANDOFF || m->kind == WF__ALERT_KIND__TAKEOVER ||
-           m->kind == WF__ALERT_KIND__COMMANDER_ASSIGNED || m->kind == WF__ALERT_KIND__SITREP_DUE;
+           m->kind == WF__ALERT_KIND__COMMANDER_ASSIGNED || wf_alert_is_deadline(m);
 }
 
 // True if the recipient accepts or declines.

@@ -195,7 +195,7 @@ static const char *severity_of(const Wf__Alert *a)
 
 static const char *tone_of(const Wf__Alert *a)
 {
-    if (a->kind == WF__ALERT_KIND__SITREP_DUE)
+    if (wf_alert_is_deadline(a))
         return "warn";
     if (wf_alert_is_request(a) || wf_alert_is_incident_duty(a))
         return "you";
@@ -550,10 +550,11 @@ static void put_duty_buttons(struct page *p)
     }
     open_console_link(p, "go huge");
     wf_buf_printf(p->out, "%s</a>",
-                  kind == WF__ALERT_KIND__HANDOFF      ? "Review handoff"
-                  : kind == WF__ALERT_KIND__TAKEOVER   ? "Review takeover"
-                  : kind == WF__ALERT_KIND__SITREP_DUE ? "Post sitrep"
-                                                       : "Open incident");
+                  kind == WF__ALERT_KIND__HANDOFF          ? "Review handoff"
+                  : kind == WF__ALERT_KIND__TAKEOVER       ? "Review takeover"
+                  : kind == WF__ALERT_KIND__SITREP_DUE     ? "Post sitrep"
+                  : kind == WF__ALERT_KIND__UPDATE_OVERDUE ? "Post status update"
+                                                           : "Open incident");
     if (p->waiting)
         put_button(p, "ack", "plain", "Acknowledge, to stop the paging");
 }

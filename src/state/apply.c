@@ -31,6 +31,8 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/customers/affected.h"
+#include "state/customers/tickets.h"
 #include "state/incident/handoff.h"
 #include "state/incident/incident.h"
 #include "state/incident/notes.h"

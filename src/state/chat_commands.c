@@ -226,10 +226,10 @@ static void loop(struct typed *t)
 
     if (!inc)
         return;
-    struct wf_prompts p = wf_loop_prompts(t->op->arena, inc, t->op->time);
+    struct wf_prompts p = wf_loop_prompts(&t->op->s->db, t->op->arena, inc, t->op->time);
     say_incident(t, inc);
     if (p.now)
-        say(t, "Asked now: %s", p.now->text);
+        say(t, "Asked now: %s%s%s", p.now->text, *p.now->detail ? "\n" : "", p.now->detail);
     else
         say(t, "Nothing is asked now.%s%s", p.next ? " Next: " : "", p.next ? p.next->text : "");
 }

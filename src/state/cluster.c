@@ -17,6 +17,7 @@
 #include "state/core/events.h"
 #include "state/core/refuse.h"
 #include "state/core/schema.h"
+#include "state/customers/promise.h"
 #include "state/incident/incident.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/alerts.h"
@@ -60,8 +61,11 @@ static bool raise_schema(struct wf_op *op, uint32_t schema)
                        schema, s->knows);
         return false;
     }
+    bool had_promises = wf_has_schema(op, WF_SCHEMA_4);
     wf_schema_raise(&s->db, (int)schema);
     s->schema = (int)schema;
+    if (!had_promises && wf_has_schema(op, WF_SCHEMA_4))
+        wf_promises_migrated(op);
     return true;
 }
 

@@ -79,6 +79,8 @@ static const char *deadline(const struct context *c, const Wf__Alert *m, const W
     }
     if (m->kind == WF__ALERT_KIND__SITREP_DUE && inc->next_sitrep_due_at)
         return wf_arena_printf(c->a, "It was due at %s.", time_of(c, inc->next_sitrep_due_at));
+    if (m->kind == WF__ALERT_KIND__UPDATE_OVERDUE)
+        return "Customers were promised an update by now. Post one, even if little has changed.";
     return "";
 }
 
@@ -112,10 +114,11 @@ static void link_alert(const struct context *c, const Wf__Alert *m)
         n->button = "Open alerts";
         n->path = "/alerts";
     } else if (wf_alert_is_incident_duty(m) && c->page->kind == WF__PAGE_KIND__ALERT) {
-        n->button = m->kind == WF__ALERT_KIND__HANDOFF      ? "Review handoff"
-                    : m->kind == WF__ALERT_KIND__TAKEOVER   ? "Review takeover"
-                    : m->kind == WF__ALERT_KIND__SITREP_DUE ? "Post sitrep"
-                                                            : "Open the incident";
+        n->button = m->kind == WF__ALERT_KIND__HANDOFF          ? "Review handoff"
+                    : m->kind == WF__ALERT_KIND__TAKEOVER       ? "Review takeover"
+                    : m->kind == WF__ALERT_KIND__SITREP_DUE     ? "Post sitrep"
+                    : m->kind == WF__ALERT_KIND__UPDATE_OVERDUE ? "Post status update"
+                                                                : "Open the incident";
         n->path = wf_arena_printf(c->a, "/i/%s", m->incident_id);
     } else {
         n->button = "Open the alert";

@@ -22,6 +22,8 @@
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/customers/affected.h"
+#include "state/customers/tickets.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
 #include "state/members/key_rotation.h"
@@ -441,6 +443,8 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_status_posts_request, query_status, Wf__ListStatusPostsRequest)                         \
     X(list_subscribers_request, wf_query_subscribers, Wf__ListSubscribersRequest)                  \
     X(get_recipients_request, wf_query_recipients, Wf__GetRecipientsRequest)                       \
+    X(list_affected_customers_request, wf_query_affected, Wf__ListAffectedCustomersRequest)        \
+    X(list_support_tickets_request, wf_query_support_tickets, Wf__ListSupportTicketsRequest)       \
     X(get_overview_request, query_overview, Wf__GetOverviewRequest)                                \
     X(get_command_role_request, query_command_role, Wf__GetCommandRoleRequest)                     \
     X(get_user_request, query_user, Wf__GetUserRequest)                                            \

@@ -7,6 +7,10 @@
 #include "state/core/methods.h"
 #include "state/core/near.h"
 #include "state/core/things.h"
+#include "state/customers/affected.h"
+#include "state/customers/promise.h"
+#include "state/customers/summary.h"
+#include "state/customers/tickets.h"
 #include "state/incident/roles.h"
 #include "state/members/liveness.h"
 #include "state/oncall/calendars.h"
@@ -76,6 +80,9 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_SUMMONS] = wf_summons_fall_due,
     [WF_DUE_REMINDER] = wf_five_minutes_fall_due,
     [WF_DUE_PROMPT] = wf_loop_fall_due,
+    [WF_DUE_PROMISE] = wf_promise_fall_due,
+    [WF_DUE_CUSTOMERS] = wf_affected_fall_due,
+    [WF_DUE_TICKETS] = wf_support_fall_due,
     [WF_DUE_OWED] = wf_postmortem_fall_due,
     [WF_DUE_ACTION] = wf_action_fall_due,
     [WF_DUE_CUE] = wf_drill_fall_due,
@@ -155,6 +162,8 @@ const struct wf_hooks wf_state_hooks = {
     .news_wanted = wf_news_wanted,
     .outbound_event = wf_outbound_event,
     .story_merge = wf_story_merge,
+    .customers_look = wf_customers_look,
+    .support_in_words = wf_support_in_words,
     .drill_acknowledged = wf_drill_acknowledged,
     .drill_choose = wf_drill_choose,
     .drill_mark = wf_drill_mark,

@@ -31,6 +31,8 @@ static const struct own_request {
       "Nobody has accepted the handoff of {incident_id}: choose the next commander"}},
     {WF__ALERT_KIND__SITREP_DUE,
      {"$: A sitrep is due: watchfire sitrep post $", "A sitrep is due for {incident_id}"}},
+    {WF__ALERT_KIND__UPDATE_OVERDUE,
+     {"$: The status update for $ is overdue", "The status update for {incident_id} is overdue"}},
     {WF__ALERT_KIND__COMMANDER_REQUEST,
      {"$: No incident commander comes for $: find one yourself",
       "No incident commander has accepted {2}: find a commander yourself"}},
@@ -54,6 +56,8 @@ static const char *label_of(Wf__AlertKind kind)
         [WF__ALERT_KIND__SELF_MONITORING] = "Self-monitoring",
         [WF__ALERT_KIND__REGION_LOST] = "Region lost",
     };
+    if (kind == WF__ALERT_KIND__UPDATE_OVERDUE)
+        return "Update overdue";
     return labels[kind];
 }
 

@@ -14,6 +14,7 @@ static const struct wf_phrase where[] = {{"the *", "the {1:where}"},
                                          {"vital $", "health metric {1:vital}"},
                                          {"provider $", "provider {1:provider}"},
                                          {"stakeholder $", "stakeholder {1:stakeholder}"},
+                                         {"customer $", "key customer {1:customer}"},
                                          {"webhook $", "webhook {1:webhook}"},
                                          {"checklist $", "checklist {1:checklist}"},
                                          {"silence $", "silence {1:silence}"},
@@ -34,8 +35,11 @@ static const struct wf_phrase resources[] = {
 static const struct wf_phrase services[] = {
     {"$, *", "{1:service}, {2:services}"}, {"$", "{1:service}"}, {0}};
 
-static const struct wf_phrase nouns[] = {
-    {"policy", "escalation policy"}, {"site", "status page"}, {"vital", "health metric"}, {0}};
+static const struct wf_phrase nouns[] = {{"policy", "escalation policy"},
+                                         {"site", "status page"},
+                                         {"vital", "health metric"},
+                                         {"customer", "key customer"},
+                                         {0}};
 
 // An integration key's ID.
 static const struct wf_phrase keys[] = {

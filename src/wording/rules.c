@@ -105,7 +105,7 @@ static const char *kind_of(struct slice filter)
     static const char *const kinds[] = {
         "user",    "service",   "team",    "schedule",    "policy",      "route",
         "probe",   "heartbeat", "vital",   "provider",    "integration", "stakeholder",
-        "webhook", "checklist", "silence", "maintenance", "site"};
+        "webhook", "checklist", "silence", "maintenance", "site",        "customer"};
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         if (equals(filter, kinds[i]))
             return kinds[i];

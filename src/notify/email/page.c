@@ -48,7 +48,7 @@ static enum wf_email_tone tone(const Wf__Alert *m)
 {
     if (m->state == WF__ALERT_STATE__RESOLVED)
         return WF_TONE_GOOD;
-    if (m->kind == WF__ALERT_KIND__SITREP_DUE)
+    if (wf_alert_is_deadline(m))
         return WF_TONE_WARNING;
     if (wf_alert_is_incident_duty(m) || wf_alert_is_request(m))
         return WF_TONE_INFO;
@@ -74,7 +74,7 @@ static const char *alert_subject(const struct wf_letter *l, const char *title)
         label = m->state == WF__ALERT_STATE__TRIGGERED ? "Update" : state(m);
     else if (p->alerts > 1)
         label = wf_arena_printf(a, "%u alerts", p->alerts);
-    else if (m->kind == WF__ALERT_KIND__SITREP_DUE || m->kind == WF__ALERT_KIND__REGION_LOST)
+    else if (wf_alert_is_deadline(m) || m->kind == WF__ALERT_KIND__REGION_LOST)
         return wf_arena_printf(a, "%s%s", mark, title);
     else if (m->kind == WF__ALERT_KIND__RESPONDER_REQUEST)
         label = *m->incident_id ? wf_arena_printf(a, "Please join %s", m->incident_id)

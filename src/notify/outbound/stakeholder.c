@@ -68,6 +68,8 @@ static void add_sitrep(struct update *u, const Wf__Sitrep *s)
     memcpy(u->email.sections, sections, sizeof sections);
     u->email.lead = wf_arena_printf(u->l->arena, "Situation report %u, posted on %s.", s->number,
                                     time_of(u, s->posted_at));
+    if (*s->support_tickets)
+        wf_email_fact(&u->email, "Support tickets", s->support_tickets);
     if (s->next_due_at && s->version == 1)
         wf_email_fact(&u->email, "Next sitrep by", time_of(u, s->next_due_at));
 }

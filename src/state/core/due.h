@@ -45,13 +45,13 @@ enum wf_due {
     WF_DUE_DESERTED = 34,  // a service has urgent alerts that reach nobody
     WF_DUE_ON_CALL = 40,   // who is on call in a schedule may have changed
     WF_DUE_SHIFT_REMINDER = 1600, // somebody in a schedule is to be reminded of a shift
-    WF_DUE_SYNTHETIC = 41, // a provider is tested
-    WF_DUE_TEST = 42,      // a contact gets the test that its owner asked for
-    WF_DUE_CHAT = 43,      // a chat channel may get its next message
-    WF_DUE_SOUNDING = 44,  // a node's word on a provider is too old
-    WF_DUE_STAGED = 50,    // a caller's change sets were not applied in time
-    WF_DUE_OLD = 60,       // old alerts and pages are to be deleted
-    WF_DUE_OVERRUN = 61,   // a rate limit may hold an alert's page past the end of its step
+    WF_DUE_SYNTHETIC = 41,        // a provider is tested
+    WF_DUE_TEST = 42,             // a contact gets the test that its owner asked for
+    WF_DUE_CHAT = 43,             // a chat channel may get its next message
+    WF_DUE_SOUNDING = 44,         // a node's word on a provider is too old
+    WF_DUE_STAGED = 50,           // a caller's change sets were not applied in time
+    WF_DUE_OLD = 60,              // old alerts and pages are to be deleted
+    WF_DUE_OVERRUN = 61,          // a rate limit may hold an alert's page past the end of its step
     WF_DUE_FLAPPING = 64,  // a key's resolved alerts no longer shorten the wait before paging
     WF_DUE_ARCHIVE = 67,   // the events of old alerts are to be archived
     WF_DUE_AUTO_POST = 75, // alerts have been there, or gone, long enough for the status site
@@ -66,6 +66,10 @@ enum wf_due {
     WF_DUE_REDACTION = 90, // a redaction's next batch, or the key of a resolved alert
     WF_DUE_OUTBOUND = 94,  // events are to be queued for webhooks and stakeholders
     WF_DUE_CONTACT = 99,   // a contact may get a page; last, so that it has all that is due with it
+
+    WF_DUE_PROMISE = 1520,   // an incident's promised status update is near, or overdue
+    WF_DUE_CUSTOMERS = 1521, // an incident's key customers are listed, and their owners notified
+    WF_DUE_TICKETS = 1522,   // an incident's support tickets are counted
 };
 
 // A thing of that kind falls due then, and at no other time; 0: never.

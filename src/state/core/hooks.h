@@ -113,6 +113,12 @@ struct wf_hooks {
     // state/site/stories.h, for incident
     void (*story_merge)(struct wf_op *op, const char *duplicate, const char *into);
 
+    // state/customers/summary.h, for incident, status
+    void (*customers_look)(struct wf_op *op, const Wf__Incident *inc);
+
+    // state/customers/tickets.h, for sitrep
+    const char *(*support_in_words)(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc);
+
     // state/practice/drill.h, for alert_requests, escalation, events, incident, sitrep, summons
     void (*drill_acknowledged)(struct wf_op *op, const struct wf_alert *call);
     bool (*drill_choose)(struct wf_op *op, const Wf__Incident *inc, struct wf_chosen *c);

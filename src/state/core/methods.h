@@ -38,6 +38,7 @@
     KIND(Site, Sites, site, SITE, ADMIN, __VA_ARGS__) \
     KIND(Stakeholder, Stakeholders, stakeholder, STAKEHOLDER, RESPONDER, __VA_ARGS__) \
     KIND(Webhook, Webhooks, webhook, WEBHOOK, ADMIN, __VA_ARGS__) \
+    KIND(Customer, Customers, customer, CUSTOMER, RESPONDER, __VA_ARGS__) \
     KIND(Maintenance, Maintenances, maintenance, MAINTENANCE, COMMANDER, __VA_ARGS__) \
     KIND(Provider, Providers, provider, PROVIDER, ADMIN, __VA_ARGS__)
 #define WF_KINDS(KIND, ...) \
@@ -113,6 +114,13 @@
     NODE(PUBLISHED, published, wf_site_published) \
     WRITE(Stakeholder, TestStakeholder, RESPONDER, TEST_STAKEHOLDER, test_stakeholder, wf_stakeholder_test) \
     READ(Stakeholder, GetRecipients, VIEWER, NULL) \
+    READ(Customer, ListAffectedCustomers, VIEWER, NULL) \
+    WRITE(Customer, RecordOutreach, RESPONDER, RECORD_OUTREACH, record_outreach, wf_outreach_record) \
+    WRITE(Support, ReportSupportTicket, RESPONDER, REPORT_SUPPORT_TICKET, report_support_ticket, wf_support_report) \
+    WRITE(Support, MarkSupportTickets, RESPONDER, MARK_SUPPORT_TICKETS, mark_support_tickets, wf_support_mark) \
+    READ(Support, ListSupportTickets, VIEWER, NULL) \
+    LOOK(Support, GetSupportReply, VIEWER, wf_get_support_reply) \
+    NODE(HELPDESK, helpdesk, wf_support_helpdesk) \
     WRITE(Webhook, TestWebhook, ADMIN, TEST_WEBHOOK, test_webhook, wf_webhook_test) \
     MAKE(Webhook, SetWebhookSecret, ADMIN, SET_WEBHOOK_SECRET, set_webhook_secret, wf_webhook_secret_set, wf_set_webhook_secret) \
     LOOK(Settings, GetSettings, VIEWER, wf_get_settings) \

@@ -56,8 +56,8 @@ enum wf_pager_mark {
     WF_MARK_INCIDENT = 41,   // the incident that has a chat channel, or had it last
     WF_MARK_SHIFTS = 42,     // how often a schedule's shifts were worked out
     WF_MARK_SHIFT_REMINDERS = 1600, // 1 once any user has asked for reminders of shifts
-    WF_MARK_FORMER = 68,     // 1 for a service's former name; of: its current name
-    WF_MARK_AUTO_POST = 75,  // an alert that counts for the automatic post; of: its id
+    WF_MARK_FORMER = 68,            // 1 for a service's former name; of: its current name
+    WF_MARK_AUTO_POST = 75,         // an alert that counts for the automatic post; of: its id
     WF_MARK_PUBLISHED = 76,  // when the status site was last copied; "failure": why not since
     WF_MARK_OUTBOUND = 640,  // the last ID of a delivery to a webhook or a stakeholder
     WF_MARK_SUBSCRIBED = 77, // strangers' requests in an hour; of: which "hour", the "last" number
@@ -96,7 +96,13 @@ enum wf_pager_mark {
     WF_MARK_COVER = 1580, // see state/oncall/time_off_cover.c
 
     WF_MARK_RESTRICTED = 1260, // 1 for a restricted team
-    WF_MARK_RUNBOOK = 1500,    // the event of one of its versions; of: that number
+
+    // Of an incident: see state/customers.
+    WF_MARK_PROMISE = 1520,   // the promise of which a user was reminded; name "": the migration
+    WF_MARK_OVERDUE = 1521,   // the promise for which a user was paged; of "": that call
+    WF_MARK_CUSTOMERS = 1522, // since when its key customers should be contacted
+    WF_MARK_TICKETS = 1523,   // counts of its support tickets
+    WF_MARK_RUNBOOK = 1500,   // the event of one of its versions; of: that number
 
     WF_MARK_HOLIDAYS = 1620, // see state/oncall/holidays.c
     WF_MARK_UPGRADED = 1621, // when the cluster migrated to schema 4

@@ -386,6 +386,16 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " sealed_key BLOB, cross_certificate TEXT NOT NULL, chains INTEGER NOT NULL) STRICT",
         "CREATE TABLE member_certificates(node TEXT NOT NULL PRIMARY KEY, serial TEXT NOT NULL,"
         " pending_days INTEGER NOT NULL, doc BLOB) STRICT, WITHOUT ROWID",
+        // state/customers/affected.h
+        "CREATE TABLE affected_customers(incident INTEGER NOT NULL, customer TEXT NOT NULL,"
+        " outreach INTEGER NOT NULL, doc BLOB NOT NULL, PRIMARY KEY(incident, customer))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX affected_customers_waiting ON affected_customers(incident, outreach)",
+        // state/customers/tickets.h
+        "CREATE TABLE support_tickets(id INTEGER PRIMARY KEY, ticket TEXT NOT NULL UNIQUE,"
+        " incident INTEGER NOT NULL, answered INTEGER NOT NULL, at INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX support_tickets_of ON support_tickets(incident, id, answered, at)",
         // state/paging/delivery/overrun.h
         "ALTER TABLE waiting ADD ends_at INTEGER NOT NULL DEFAULT 1",
         "CREATE INDEX waiting_ends ON waiting(contact, ends_at) WHERE kind = 1 AND ends_at <> 0",

@@ -119,6 +119,7 @@ void wf_incident_store(struct wf_op *op, const Wf__Incident *inc)
     wf_due_set(op, WF_DUE_ROLES, inc->id, wf_roles_due(inc));
     op->s->hooks->summons_look(op, inc);
     op->s->hooks->loop_look(op, inc);
+    op->s->hooks->customers_look(op, inc);
 }
 
 bool wf_incident_is_commanded(struct wf_op *op, const Wf__Incident *inc)
@@ -399,6 +400,19 @@ void wf_incident_change_state(struct wf_op *op, const Wf__ChangeIncidentStateReq
 
 // --- duplicates ---------------------------------------------------------------------------------
 
+const Wf__Incident *wf_incident_survivor(struct wf_db *db, struct wf_arena *a,
+                                         const Wf__Incident *inc)
+{
+    enum { MERGES_MAX = 64 };
+    const Wf__Incident *next;
+
+    for (int i = 0; i < MERGES_MAX && *inc->duplicate_of &&
+                    (next = wf_incident_read(db, a, wf_incident_number(inc->duplicate_of), false));
+         i++)
+        inc = next;
+    return inc;
+}
+
 // Returns the open incident into which the duplicate is merged, or NULL after refusing.
 static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const char *into)
 {
@@ -431,6 +445,7 @@ void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
        wf_arena_printf(op->arena, "merged %s into %s", inc->id, other->id), r->reason);
     wf_incident_store(op, inc);
     op->s->hooks->story_merge(op, inc->id, other->id);
+    op->s->hooks->customers_look(op, other);
     wf_note_append(op, wf_incident_number(other->id),
                    wf_arena_printf(op->arena, "%s was the same as this: %s", inc->id, inc->title));
     WF_ANSWER_INCIDENT(op, inc, Wf__MergeIncidentResponse, wf__merge_incident_response__init);

@@ -39,6 +39,10 @@ Wf__Incident *wf_incident_load(struct wf_op *op, const char *id);
 // set.
 Wf__Incident *wf_incident_read(struct wf_db *db, struct wf_arena *a, uint64_t number, bool derived);
 
+// Returns the incident in which a duplicate goes on, or inc itself if it is none.
+const Wf__Incident *wf_incident_survivor(struct wf_db *db, struct wf_arena *a,
+                                         const Wf__Incident *inc);
+
 // Writes the incident to the database.
 void wf_incident_store(struct wf_op *op, const Wf__Incident *inc);
 

@@ -79,6 +79,8 @@ void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r)
         return;
     s->number = ++inc->last_sitrep;
     s->version = 1;
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        s->support_tickets = op->s->hooks->support_in_words(&op->s->db, op->arena, inc);
     s->next_due_at = wf_arena_time(op->arena, op->time + due);
     inc->next_sitrep_due_at = s->next_due_at;
     put(op, inc, s);

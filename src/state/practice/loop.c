@@ -9,6 +9,8 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/update.h"
+#include "state/customers/affected.h"
+#include "state/customers/summary.h"
 #include "state/incident/incident.h"
 #include "state/paging/delivery/chat.h"
 #include "state/practice/rotation.h"
@@ -20,7 +22,8 @@ enum {
     HAND_OVER_AHEAD = 20 * MINUTE,
     CLOCKS_DIFFER = 10000, // a front may show a prompt before the cluster's time has come to it
     QUESTIONS = 6,
-    PROMPTS = 3
+    PROMPTS = 4,
+    CUSTOMERS_QUIET = 3 // intervals after an answer
 };
 
 static const char *const questions[QUESTIONS] = {
@@ -56,7 +59,7 @@ static const char *span(struct wf_arena *a, int64_t ms)
                              : wf_arena_printf(a, "%lld h %lld min", minutes / 60, minutes % 60);
 }
 
-// --- the three prompts --------------------------------------------------------------------------
+// --- the prompts --------------------------------------------------------------------------------
 
 static Wf__Prompt *prompt(struct wf_arena *a, int kind, wf_unix_ms from, const char *text)
 {
@@ -108,17 +111,63 @@ static Wf__Prompt *question(struct wf_arena *a, const Wf__Incident *inc)
     return prompt(a, (int)i + 1, last + interval_of(loop), questions[i]);
 }
 
-struct wf_prompts wf_loop_prompts(struct wf_arena *a, const Wf__Incident *inc, wf_unix_ms at)
+// NULL unless key customers are waiting. Their account owners have one interval to contact them.
+static Wf__Prompt *key_customers(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
+                                 const Wf__CustomerSummary *s)
+{
+    wf_unix_ms since = s && s->waiting > 0 ? wf_affected_since(db, inc) : 0;
+
+    if (since == 0)
+        return NULL;
+    return prompt(a, WF__PROMPT_KIND__KEY_CUSTOMERS,
+                  later_of(since + interval_of(loop_of(inc)), loop_of(inc)->customers_quiet_until),
+                  wf_arena_printf(a, "%u key customer%s not been contacted", s->waiting,
+                                  s->waiting == 1 ? " has" : "s have"));
+}
+
+static void add_detail(struct wf_arena *a, Wf__Prompt *p, const char *sentence)
+{
+    p->detail = wf_arena_printf(a, "%s%s%s", p->detail, *p->detail ? " " : "", sentence);
+}
+
+// Adds what is known about customers to the prompts that it bears on.
+static void explain(struct wf_arena *a, Wf__Prompt *p, const Wf__CustomerSummary *s, wf_unix_ms at)
+{
+    bool informed = p->kind == WF__PROMPT_KIND__CUSTOMERS;
+    wf_unix_ms due = wf_timestamp_ms(s->update_due_at);
+
+    at = later_of(at, p->asked_at);
+    if (informed && due > at)
+        add_detail(a, p, wf_arena_printf(a, "A status update is due in %s.", span(a, due - at)));
+    else if (informed && due != 0)
+        add_detail(a, p, wf_arena_printf(a, "The status update is %s overdue.", span(a, at - due)));
+    if (s->waiting > 0 && (informed || p->kind == WF__PROMPT_KIND__KEY_CUSTOMERS))
+        add_detail(a, p, wf_arena_printf(a, "Still waiting: %s.", s->waiting_names));
+    if (s->tickets > 0 &&
+        (informed || p->kind == WF__PROMPT_KIND__IMPACT || p->kind == WF__PROMPT_KIND__SITREP ||
+         p->kind == WF__PROMPT_KIND__SITREP_DUE))
+        add_detail(a, p,
+                   wf_arena_printf(a, "%u support ticket%s%s%s.", s->tickets,
+                                   s->tickets == 1 ? "" : "s", *s->ticket_trend ? ": " : "",
+                                   s->ticket_trend));
+}
+
+struct wf_prompts wf_loop_prompts(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
+                                  wf_unix_ms at)
 {
     struct wf_prompts found = {NULL, NULL};
 
     if (inc->resolved_at)
         return found;
+    const Wf__CustomerSummary *customers = wf_customer_summary(db, a, inc);
     Wf__Prompt *all[PROMPTS] = {sitrep_due(a, inc, at), hand_over(a, inc, at),
+                                key_customers(db, a, inc, customers),
                                 loop_of(inc)->off ? NULL : question(a, inc)};
     for (int i = 0; i < PROMPTS; i++) {
         if (!all[i])
             continue;
+        if (customers)
+            explain(a, all[i], customers, at);
         wf_unix_ms from = wf_timestamp_ms(all[i]->asked_at);
         if (from <= at && !found.now)
             found.now = all[i];
@@ -141,7 +190,7 @@ int wf_query_prompt(struct wf_state_reader *r, const Wf__GetPromptRequest *q,
     const Wf__Incident *inc = wf_incident_read(r->db, &r->arena, number, false);
     if (!inc)
         return wf_db_fault(r->db, err);
-    struct wf_prompts found = wf_loop_prompts(&r->arena, inc, wf_timestamp_ms(q->at));
+    struct wf_prompts found = wf_loop_prompts(r->db, &r->arena, inc, wf_timestamp_ms(q->at));
     answer->prompt = found.now;
     answer->next = found.next;
     answer->commander = inc->commander;
@@ -167,8 +216,11 @@ static const Wf__Prompt *need_prompt(struct wf_op *op, const Wf__Incident *inc, 
                           : kind == WF__PROMPT_KIND__HAND_OVER ? hand_over(op->arena, inc, op->time)
                                                                : question(op->arena, inc);
 
+    if (kind == WF__PROMPT_KIND__KEY_CUSTOMERS)
+        p = key_customers(&op->s->db, op->arena, inc,
+                          wf_customer_summary(&op->s->db, op->arena, inc));
     if (kind == WF__PROMPT_KIND__UNSPECIFIED) {
-        const Wf__Prompt *stands = wf_loop_prompts(op->arena, inc, op->time).now;
+        const Wf__Prompt *stands = wf_loop_prompts(&op->s->db, op->arena, inc, op->time).now;
         return stands ? stands : p;
     }
     if (p && p->kind == kind &&
@@ -188,6 +240,9 @@ static void move_on(struct wf_op *op, Wf__CommandLoop *loop, Wf__PromptKind kind
         loop->sitrep_quiet_until = wf_arena_time(op->arena, again);
     } else if (kind == WF__PROMPT_KIND__HAND_OVER) {
         loop->hand_over_quiet_until = wf_arena_time(op->arena, later ? again : op->time + HOUR);
+    } else if (kind == WF__PROMPT_KIND__KEY_CUSTOMERS) {
+        loop->customers_quiet_until = wf_arena_time(
+            op->arena, later ? again : op->time + CUSTOMERS_QUIET * interval_of(loop));
     } else {
         loop->answered = later ? loop->answered : kind;
         loop->answered_at = wf_arena_time(op->arena, op->time);
@@ -216,7 +271,7 @@ void wf_loop_answer(struct wf_op *op, const Wf__AnswerPromptRequest *r)
     wf_event_append(op, wf_incident_number(inc->id), e);
     move_on(op, loop_to_change(op, inc), p->kind, r->later);
     wf_incident_store(op, inc);
-    struct wf_prompts found = wf_loop_prompts(op->arena, inc, op->time);
+    struct wf_prompts found = wf_loop_prompts(&op->s->db, op->arena, inc, op->time);
     Wf__AnswerPromptResponse *answer =
         WF_ANSWER(op, Wf__AnswerPromptResponse, wf__answer_prompt_response__init);
     answer->answered = said;
@@ -265,17 +320,18 @@ void wf_loop_fall_due(struct wf_op *op, const char *id)
 
     if (!inc)
         return;
-    struct wf_prompts found = wf_loop_prompts(op->arena, inc, op->time);
+    struct wf_prompts found = wf_loop_prompts(&op->s->db, op->arena, inc, op->time);
     const Wf__Prompt *p = found.now;
     // Tells this prompt from the others.
     int64_t which = p ? wf_timestamp_ms(p->asked_at) * 16 + p->kind : 0;
     if (p && which != wf_mark(db, WF_MARK_PROMPT, id, ""))
         wf_chat_say_in(op, number,
                        wf_arena_printf(op->arena,
-                                       "%sTo %s: %s (/watchfire answer %s TEXT, or /watchfire "
+                                       "%sTo %s: %s%s%s (/watchfire answer %s TEXT, or /watchfire "
                                        "later %s)",
                                        inc->drill ? WF_DRILL_MARK : "",
-                                       wf_display_name(op, inc->commander), p->text, id, id));
+                                       wf_display_name(op, inc->commander), p->text,
+                                       *p->detail ? "\n" : "", p->detail, id, id));
     wf_mark_set(db, WF_MARK_PROMPT, id, "", which);
     if (found.next)
         wf_due_set(op, WF_DUE_PROMPT, id, wf_timestamp_ms(found.next->asked_at));

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The commander's loop. The rules:
 //
-// - One prompt stands at a time: a sitrep that is due, else a turn that is nearly over, else the next
-//   of six questions. It follows from the incident and the time, so asking makes no event.
+// - One prompt stands at a time: a sitrep that is due, else a turn that is nearly over, else key
+//   customers who are waiting, else the next of six questions. It follows from the incident and the
+//   time, so asking makes no event.
 // - A question comes an interval after the last one was answered or put off, and waits for its
 //   answer. The next question may be answered before its time.
 // - What is put off comes again after the interval. So does a sitrep that is not posted. A hand-over
-//   that was answered is asked for again after an hour.
+//   that was answered is asked for again after an hour, and key customers after three intervals.
 // - An incident's chat channel is told each prompt once.
 #ifndef WF_STATE_LOOP_H
 #define WF_STATE_LOOP_H
@@ -17,7 +18,8 @@
 struct wf_prompts {
     Wf__Prompt *now, *next;
 };
-struct wf_prompts wf_loop_prompts(struct wf_arena *a, const Wf__Incident *inc, wf_unix_ms at);
+struct wf_prompts wf_loop_prompts(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
+                                  wf_unix_ms at);
 
 void wf_loop_answer(struct wf_op *op, const Wf__AnswerPromptRequest *r);
 void wf_loop_set(struct wf_op *op, const Wf__SetLoopRequest *r);

@@ -101,6 +101,10 @@ static const struct column columns[] = {
      .since = WF_SCHEMA_4},
     {BY1("removed_users", "display_name", "name", OF_USER("name"), "'former user ' || name"), .since = WF_SCHEMA_4},
     {BY1("oidc", "doc", "id", OF_NOTHING, "'single sign-on'"), .treatment = REPORT, .since = WF_SCHEMA_4},
+    {INCIDENT_PART(BY2, "affected_customers", "doc", ", customer"), &wf__affected_customer__descriptor,
+     .since = WF_SCHEMA_4},
+    {BY1("support_tickets", "doc", "id", OF_INCIDENT("incident"), "'INC-' || incident"), &wf__support_ticket__descriptor,
+     .since = WF_SCHEMA_4},
 };
 _Static_assert(WF_MARK_PUBLISHED == 76, "the statement above has this number");
 
@@ -134,6 +138,7 @@ static const struct wf_text_columns other_columns[] = {
 
     // Names, IDs, hashes and encrypted secrets.
     {"actions", .columns = "owner"},
+    {"affected_customers", .columns = "customer"},
     {"alerts", .columns = "owner"},
     {"audit", .columns = "actor method node"},
     {"calendars", .columns = "secret_hash owner schedule"},
@@ -200,6 +205,7 @@ static const struct wf_text_columns other_columns[] = {
     {"stories", .columns = "owner"},
     {"story_groups", .columns = "name"},
     {"subscribers", .columns = "key"},
+    {"support_tickets", .columns = "ticket"},
     {"tasks", .columns = "owner added_by"},
     {"things", .columns = "name made_by"},
     {"tokens", .columns = "secret_hash owner scopes created_by"},

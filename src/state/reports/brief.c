@@ -3,6 +3,7 @@
 
 #include "base/limits.h"
 #include "state/core/events.h"
+#include "state/customers/summary.h"
 #include "state/incident/notes.h"
 #include "state/paging/alerts/muster.h"
 #include "state/practice/alert_timeline.h"
@@ -76,6 +77,7 @@ static void timeline(struct wf_db *db, struct wf_arena *a, int64_t incident,
 
 void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__GetBriefResponse *b)
 {
+    b->customers = wf_customer_summary(db, a, b->incident);
     tasks(db, a, (int64_t)incident, b);
     tickets(db, a, (int64_t)incident, b);
     links(db, a, (int64_t)incident, b);

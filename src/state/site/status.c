@@ -6,6 +6,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/events.h"
+#include "state/core/hooks.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/incident/incident.h"
@@ -178,6 +179,7 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     e->status = post;
     wf_db_run(&op->s->db, "INSERT INTO status_posts VALUES(?, ?, ?)", "iii", (int64_t)incident,
               (int64_t)post->number, (int64_t)wf_event_append(op, incident, e));
+    op->s->hooks->customers_look(op, inc);
     answer(op, post);
 }
 
@@ -214,6 +216,7 @@ static void record_change(struct wf_op *op, const Wf__Incident *inc, Wf__StatusP
     wf_db_run(&op->s->db, "UPDATE status_posts SET seq = ? WHERE incident = ? AND number = ?",
               "iii", (int64_t)wf_event_append(op, incident, e), (int64_t)incident,
               (int64_t)post->number);
+    op->s->hooks->customers_look(op, inc);
 }
 
 void wf_status_edit(struct wf_op *op, const Wf__EditStatusPostCommand *c)

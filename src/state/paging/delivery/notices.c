@@ -82,7 +82,7 @@ static const char *names(struct wf_op *op, const Wf__Shift *s, const char *betwe
     return text;
 }
 
-static void tell_user(struct wf_op *op, const char *user, Wf__PageKind kind, const char *about,
+static bool tell_user(struct wf_op *op, const char *user, Wf__PageKind kind, const char *about,
                       const char *text)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
@@ -93,11 +93,12 @@ static void tell_user(struct wf_op *op, const char *user, Wf__PageKind kind, con
     if (i < n)
         wf_outbox_notice(op, all[i], kind, about, text);
     op->work++;
+    return i < n;
 }
 
-void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text)
+bool wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text)
 {
-    tell_user(op, user, kind, "", text);
+    return tell_user(op, user, kind, "", text);
 }
 
 void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *schedule,

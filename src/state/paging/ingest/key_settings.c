@@ -13,6 +13,7 @@
 #include "state/core/things.h"
 #include "state/core/update.h"
 #include "state/paging/ingest/deleted_keys.h"
+#include "state/paging/triage/key_access.h"
 
 // The id is not quoted: it may be the secret, given by mistake.
 #define NO_SUCH_KEY "there is no integration key with that id"
@@ -36,12 +37,14 @@ bool wf_need_key_scopes(struct wf_op *op, const char **scopes, size_t n)
     if (!wf_need_all_scopes(op, "an integration key with scopes") ||
         !wf_need_names(op, "scopes", scopes, n))
         return false;
+    bool tickets = wf_has_schema(op, WF_SCHEMA_4);
     for (size_t i = 0; i < n; i++)
-        if (!is_scope(scopes[i]))
-            return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "scopes", 0,
-                                   "unknown scope \"%s\": use alerts:read, alerts:write, "
-                                   "heartbeats:ping or oncall:read",
-                                   scopes[i]);
+        if (!is_scope(scopes[i]) && !(tickets && strcmp(scopes[i], WF_SCOPE_TICKETS) == 0))
+            return wf_refuse_field(
+                op, WF_WHY_OUT_OF_RANGE, "scopes", 0,
+                "unknown scope \"%s\": use alerts:read, alerts:write, "
+                "heartbeats:ping%s",
+                scopes[i], tickets ? ", oncall:read or " WF_SCOPE_TICKETS : " or oncall:read");
     return true;
 }
 

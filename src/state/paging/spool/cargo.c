@@ -89,6 +89,10 @@ _Static_assert(WF_DUE_ALERT == 9 && WF_DUE_LEASE == 21 && WF_DUE_ROLES == 1 && W
                    WF_MARK_LEASE == 21 && WF_MARK_ALERTS == 31 && WF_MARK_CALLS == 32 &&
                    WF_MARK_SUMMONS == 33 && WF_MARK_REVIEW == 78 && WF_MARK_PROMPT == 80,
                "the statements say so");
+_Static_assert(WF_DUE_PROMISE == 1520 && WF_DUE_CUSTOMERS == 1521 && WF_DUE_TICKETS == 1522 &&
+                   WF_MARK_PROMISE == 1520 && WF_MARK_OVERDUE == 1521 &&
+                   WF_MARK_CUSTOMERS == 1522 && WF_MARK_TICKETS == 1523,
+               "likewise");
 
 // Every table, and which of its rows are copied. A table that grows with the cluster's age needs a
 // condition, or "0" if paging and reading alerts work without it.
@@ -106,11 +110,12 @@ static const struct {
     {"quiet", "fits(?1, alert)"},
     {"routed", "fits(?1, alert)"},
     {"waiting", "fits(?1, alert)"},
-    {"due", "CASE WHEN kind IN (9, 21) THEN fits(?1, id) "
-            "ELSE kind NOT IN (1, 2, 30, 31, 80, 81, 82, 83) END"}, // of incidents
+    {"due",
+     "CASE WHEN kind IN (9, 21) THEN fits(?1, id) "
+     "ELSE kind NOT IN (1, 2, 30, 31, 80, 81, 82, 83, 1520, 1521, 1522) END"}, // of incidents
     {"marks",
      "CASE WHEN kind IN (31, 32, 33) THEN n IN (" OPEN ") WHEN kind = 21 THEN fits(?1, name)"
-     " ELSE kind NOT IN (78, 80) END"},
+     " ELSE kind NOT IN (78, 80, 1520, 1521, 1522, 1523) END"},
     {"told", "alert IN (" OPEN ")"},
     {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
     {"early_answers", "id IN (" NEWEST("early_answers") ")"},
@@ -125,6 +130,7 @@ static const struct {
                  " AND bytes < 32768"},
     // Not copied.
     {"actions", "0"},
+    {"affected_customers", "0"},
     {"alert_notes", "0"},
     {"audit", "0"},
     {"bulletins", "0"},
@@ -154,6 +160,7 @@ static const struct {
     {"stories", "0"},
     {"story_groups", "0"},
     {"subscribers", "0"},
+    {"support_tickets", "0"},
     {"tasks", "0"},
     {"vendor_tickets", "0"},
     // Copied whole.

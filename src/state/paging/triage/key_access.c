@@ -47,6 +47,19 @@ bool wf_key_covers_alert(const Wf__RoutingKey *key, const char *scope, const Wf_
            (key && contains(m->routing_key_ids, m->n_routing_key_ids, key->id));
 }
 
+int wf_key_check_tickets(const Wf__RoutingKey *key, bool spent, struct wf_err *err)
+{
+    if (!key || !wf_key_has_scope(key, WF_SCOPE_TICKETS))
+        return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
+                              "this integration key cannot report support tickets: an admin must "
+                              "give it the scope " WF_SCOPE_TICKETS);
+    if (spent)
+        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
+                              "this integration key has used its daily quota: fix the sender, and "
+                              "create a new key or wait for midnight UTC");
+    return WF_OK;
+}
+
 bool wf_key_pings_all(struct wf_op *op)
 {
     const Wf__RoutingKey *key;

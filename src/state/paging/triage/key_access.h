@@ -10,6 +10,7 @@
 #define WF_SCOPE_ALERTS_WRITE "alerts:write"
 #define WF_SCOPE_HEARTBEATS   "heartbeats:ping"
 #define WF_SCOPE_ON_CALL      "oncall:read"
+#define WF_SCOPE_TICKETS      "tickets:write"
 
 // Finds a key by the hash of its secret. Fails with UNKNOWN_KEY, or with ORPHANED and sets *out.
 int wf_key_load(struct wf_db *db, struct wf_arena *a, struct wf_bytes hash,
@@ -20,6 +21,9 @@ bool wf_key_has_scope(const Wf__RoutingKey *key, const char *scope);
 bool wf_key_covers(const Wf__RoutingKey *key, const char *scope, const char *service);
 // Like wf_key_covers(), and also true if a route has moved the key's alert to another service.
 bool wf_key_covers_alert(const Wf__RoutingKey *key, const char *scope, const Wf__Alert *m);
+
+// Checks that the key may report support tickets. spent: it has used its daily quota.
+int wf_key_check_tickets(const Wf__RoutingKey *key, bool spent, struct wf_err *err);
 
 // True if the key of the current IntakeCommand may ping the heartbeats of all services.
 bool wf_key_pings_all(struct wf_op *op);
