@@ -87,6 +87,13 @@ static const char *fresh_key(struct wf_intakes *all, char out[2 * FRESH_BYTES + 
     return wf_hex(all->random + all->random_left, FRESH_BYTES, out);
 }
 
+void wf_intake_note_rejection(struct wf_api *api, struct wf_request *r, uint64_t sender, int status,
+                              const struct wf_err *err)
+{
+    wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, status,
+                       err);
+}
+
 void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r,
                                 const uint8_t hash[WF_HASH_SIZE], const struct wf_err *err)
 {
@@ -95,7 +102,7 @@ void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r,
         api->o.port->board->schema < WF_SCHEMA_4 || !wf_state_key_was_deleted(api->reader, hash))
         return;
     memcpy(&sender, hash, sizeof sender);
-    wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, 0, err);
+    wf_intake_note_rejection(api, r, sender, 0, err);
 }
 
 struct admission {
@@ -368,8 +375,7 @@ static void answer(struct wf_api *api, struct wf_request *r, uint64_t sender, co
         return;
     }
     if (err && sender && err->code != WF_UNAVAILABLE)
-        wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path,
-                           status, err);
+        wf_intake_note_rejection(api, r, sender, status, err);
     if (status == 429 || status >= 500)
         wf_metric_add(api->m.intake_put_off, 1);
     else

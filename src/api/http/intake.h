@@ -11,6 +11,10 @@ struct wf_intakes *wf_intakes_new(void);
 // Records the rejected requests. Call it once a second.
 void wf_intakes_tick(struct wf_api *api);
 
+// Keeps a refusal as the last rejected request of a key. sender is the start of the key's hash.
+void wf_intake_note_rejection(struct wf_api *api, struct wf_request *r, uint64_t sender, int status,
+                              const struct wf_err *err);
+
 // Call it when the lookup of a key has failed with err. Reports the request if the key is a deleted service's.
 void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r,
                                 const uint8_t hash[WF_HASH_SIZE], const struct wf_err *err);

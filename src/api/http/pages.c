@@ -12,6 +12,7 @@
 #include "api/http/callbacks.h"
 #include "api/http/chat.h"
 #include "api/http/console.h"
+#include "api/http/helpdesk.h"
 #include "api/http/intake.h"
 #include "api/http/link.h"
 #include "api/http/login.h"
@@ -24,6 +25,7 @@
 #include "api/http/updates.h"
 #include "api/services/enrollment.h"
 #include "api/services/keyring.h"
+#include "base/limits/customers.h"
 #include "intake/intake.h"
 #include "intake/legacy.h"
 #include "pki/join_token.h"
@@ -161,6 +163,7 @@ static const struct wf_http_route rows[] = {
     CONSOLE("/settings"),
     {"GET", "/worker.js", 0, 0, wf_console_worker, NULL, PEOPLE},
     CONSOLE("/stakeholders"),
+    CONSOLE("/customers"),
     {"GET", "/assets/*", 0, 0, wf_console_asset, NULL, PEOPLE},
     {"GET", "/openapi.json", 0, 0, wf_on_openapi, NULL, PEOPLE},
     {"GET", "/healthz", 0, 0, healthz, NULL, EVERYWHERE},
@@ -207,6 +210,8 @@ static const struct wf_http_route rows[] = {
     {WRITE, "/hooks/grafana/*", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana, EVERYWHERE},
     {WRITE, "/hooks/json", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json, EVERYWHERE},
     {WRITE, "/hooks/json/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json, EVERYWHERE},
+    {WRITE, "/hooks/tickets", 0, WF_TICKET_BODY_MAX, wf_on_helpdesk, NULL, EVERYWHERE},
+    {WRITE, "/hooks/tickets/*", 0, WF_TICKET_BODY_MAX, wf_on_helpdesk, NULL, EVERYWHERE},
     {"POST", "/hooks/sns/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_sns, EVERYWHERE},
     {"POST", "/hooks/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_named, EVERYWHERE},
     {"POST", "/hooks/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_named, EVERYWHERE},

@@ -46,6 +46,9 @@ void wf_get_overview(struct wf_api *api, struct wf_call *call, const struct wf_p
 // markdown.c
 void wf_render_markdown(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                         const Wf__ReadInfo *info);
+// support.c
+void wf_get_support_reply(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                          const Wf__ReadInfo *info);
 // postmortem.c
 void wf_export_postmortem(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                           const Wf__ReadInfo *info);

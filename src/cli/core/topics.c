@@ -74,6 +74,11 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"task", "add 42 'Restart the queue workers'", NULL},
         {"vendor", "set 42 aws 1234567 open", NULL},
         {"impact", "set 42 --customers 120", NULL},
+        {"customer", "create alder --display-name 'Alder Hotels' --owner ada --component API\n"
+                     "affected 42 --waiting\n"
+                     "contacted 42 alder --by called --note 'They use bank transfers meanwhile'", "customers"},
+        {"ticket", "list 42 --unanswered\nreply 42\nadd 42 8812 --subject 'Card declined'\n"
+                   "answered 42 8812,8813\nanswered 42 --all", "tickets helpdesk support"},
     ),
     GROUP("Status page",
         {"status", "post 42 issue 'Checkout is failing. We are investigating.'\n"

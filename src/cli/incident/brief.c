@@ -74,6 +74,8 @@ static void put_sitrep(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
         wf_print_section(&cli->printer, "Impact", s->impact);
         wf_print_section(&cli->printer, "Being done", s->being_done);
         wf_print_section(&cli->printer, "Who", s->who);
+        if (*s->support_tickets)
+            wf_print_section(&cli->printer, "Support tickets", s->support_tickets);
     } else {
         fputs("  none yet\n", cli->out);
     }
@@ -102,6 +104,40 @@ static void put_status(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
                    "  They have NOT been told that it was reopened, {incident.reopened_at}:\n"
                    "  watchfire status post {incident.id} issue TEXT\n",
                    &b->base);
+}
+
+static void put_customers(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
+{
+    const Wf__CustomerSummary *c = b->customers;
+    if (!c)
+        return;
+    if (c->update_due_at) {
+        put_filled(cli,
+                   wf_timestamp_ms(c->update_due_at) < cli->printer.now
+                       ? "  The next was promised by {update_due_at}: it is OVERDUE\n"
+                       : "  The next is promised by {update_due_at}\n",
+                   &c->base);
+        put_filled(cli,
+                   c->update_owner_paged ? "  {update_owner} was paged for it\n"
+                                         : "  {update_owner} is to post it\n",
+                   &c->base);
+    }
+    if (c->key_customers > 0) {
+        wf_print_heading(&cli->printer, "Key customers");
+        fprintf(cli->out, "  %u of %u contacted\n", c->key_customers - c->waiting,
+                c->key_customers);
+    }
+    if (c->waiting > 0)
+        put_filled(cli, "  Still waiting: {waiting_names}\n", &c->base);
+    if (c->tickets > 0) {
+        wf_print_heading(&cli->printer, "Support tickets");
+        put_filled(cli,
+                   *c->ticket_trend ? "  {tickets} ({ticket_trend})\n"
+                   : c->unanswered_tickets > 0
+                       ? "  {tickets}, of which {unanswered_tickets} unanswered\n"
+                       : "  {tickets}\n",
+                   &c->base);
+    }
 }
 
 static bool is_later(const Wf__TimelineLine *x, const Wf__TimelineLine *y)
@@ -142,6 +178,7 @@ static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
     put_list(cli, "Alerts", &b->base, "alerts");
     put_sitrep(cli, b);
     put_status(cli, b);
+    put_customers(cli, b);
     put_list(cli, "Open tasks", &b->base, "tasks");
     put_list(cli, "Vendor tickets", &b->base, "vendor_tickets");
     put_list(cli, "Links", &b->base, "links");

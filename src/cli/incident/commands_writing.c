@@ -239,7 +239,7 @@ const struct wf_cli_part wf_cli_writing = {
         {&wf__status_post__descriptor,
          COLUMNS(NUMBER("#", "number"), TEXT("KIND", "kind"), UTC("POSTED", "posted_at"),
                  TEXT("BY", "posted_by"), TEXT("GROUPS", "component_groups"),
-                 TEXT("TEXT", "body"))},
+                 UTC("NEXT BY", "next_update_at"), TEXT("TEXT", "body"))},
         {&wf__draft_finding__descriptor,
          COLUMNS(TEXT("KIND", "kind"), TEXT("PASSAGE", "text"), TEXT("ADVICE", "advice"))},
         {&wf__link__descriptor,

@@ -27,6 +27,8 @@ static const char *deed_for(const Wf__Prompt *p)
         return "watchfire ic offer {INCIDENT} NAME";
     case WF__PROMPT_KIND__CUSTOMERS:
         return "watchfire status post {INCIDENT} update TEXT";
+    case WF__PROMPT_KIND__KEY_CUSTOMERS:
+        return "watchfire customer affected {INCIDENT} --waiting";
     default:
         return NULL;
     }
@@ -43,6 +45,8 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
                             "At {next.asked_at}: {next.text}"
                           : "{INCIDENT} is resolved: there are no more questions.",
                 response);
+    if (r->prompt && *r->prompt->detail)
+        wf_cli_line(cli, "{prompt.detail}", response);
     wf_print_staleness(&cli->printer, response);
     if (r->prompt && deed_for(r->prompt))
         wf_cli_hint(cli, deed_for(r->prompt), response);
@@ -63,6 +67,8 @@ static int ask(struct wf_cli *cli, const char *incident, const Wf__GetPromptResp
     struct wf_err err;
     fputs("\a\n", cli->out);
     wf_cli_line(cli, "{prompt.text}", &r->base);
+    if (*r->prompt->detail)
+        wf_cli_line(cli, "{prompt.detail}", &r->base);
     fflush(cli->out);
     if (deed_for(r->prompt))
         wf_cli_hint(cli, deed_for(r->prompt), &r->base);

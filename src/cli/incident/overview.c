@@ -28,6 +28,14 @@ static void put_summary(struct wf_cli *cli, const Wf__IncidentSummary *s)
     if (due && wf_timestamp_ms(due) < cli->printer.now)
         wf_cli_line(cli, "  The next sitrep was due {incident.next_sitrep_due_at}: it is OVERDUE",
                     msg);
+    wf_unix_ms promised = s->status ? wf_timestamp_ms(s->status->next_update_at) : 0;
+    if (promised > wf_timestamp_ms(s->incident->reopened_at))
+        wf_cli_line(
+            cli,
+            promised < cli->printer.now
+                ? "  The next status update was promised by {status.next_update_at}: it is OVERDUE"
+                : "  The next status update is promised by {status.next_update_at}",
+            msg);
     fputc('\n', cli->out);
 }
 
