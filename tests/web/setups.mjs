@@ -47,6 +47,7 @@ export async function populate(server, url) {
   await cli('checklist', 'create', 'sunset', '--point', 'data: Its data is archived');
   await cli('webhook', 'create', 'tickets', url, '--event', 'alert.triggered');
   await cli('stakeholder', 'create', 'company', '--email', 'staff@example.org');
+  await cli('customer', 'create', 'alder', '--display', 'Alder Hotels', '--owner', 'blake', '--contact-email', 'ops@alder.example');
   await server.call('ricardo', 'SilenceService/CreateSilence', { silence: { name: 'staging', service: 'router', matchers: ['env=staging'], endsAt: at(1) } });
   await server.call('ricardo', 'VitalService/CreateVital', { vital: { name: 'deploys', displayName: 'Time to deploy', source: 'VITAL_SOURCE_PUSHED', unit: 's', badAbove: '300' } });
   await server.call('ricardo', 'VitalService/PushVital', { name: 'deploys', value: '94' });
@@ -61,6 +62,7 @@ export async function populate(server, url) {
     '/alerts': '1', '/i': '1', '/incidents': 'INC-2', '/drills': 'INC-3', '/oncall': 'runtime', '/policies': 'runtime', '/services': 'logplex', '/integrations': key.id,
     '/providers': 'push', '/routes': 'databases', '/silences': 'staging', '/maintenance': 'db', '/checklists': 'sunset', '/teams': 'runtime', '/people': 'blake',
     '/probes': 'drains', '/heartbeats': 'backup', '/health-metrics': 'deploys', '/webhooks': 'tickets', '/stakeholders': 'company',
+    '/customers': 'alder',
   };
 }
 

@@ -17,7 +17,12 @@ export interface Dependents {
 }
 
 // The kinds whose label does not follow from their name.
-const labels: Record<string, string> = { policy: 'Escalation policy', vital: 'Health metric', site: 'Status page' };
+const labels: Record<string, string> = {
+  policy: 'Escalation policy',
+  vital: 'Health metric',
+  site: 'Status page',
+  customer: 'Key customer',
+};
 
 // The text is a getter, so that the cell shows the display name when it arrives.
 function link({ kind, name }: Dependent): Cell {

@@ -79,6 +79,7 @@ export const pathOf = <M extends Named>(resource: Resource<M>, item: M) =>
 // Where each kind of resource has its screens.
 export const kindPaths: Record<Kind, string> = {
   checklist: '/checklists',
+  customer: '/customers',
   heartbeat: '/heartbeats',
   incident: '/incidents',
   integration: '/integrations',

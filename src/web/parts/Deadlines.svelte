@@ -5,7 +5,12 @@
   import { toldAt } from '../api/incident';
   import { age, countdown, duration, moment, now, wallClock } from '../api/time';
 
-  const { incident, status }: { incident: Incident; status?: StatusPost } = $props();
+  // promised comes from a brief, which also knows the promise of a merged incident.
+  const {
+    incident,
+    status,
+    promised,
+  }: { incident: Incident; status?: StatusPost; promised?: StatusPost['nextUpdateAt'] } = $props();
   const told = $derived(toldAt(incident, status));
 </script>
 
@@ -25,7 +30,7 @@
 {@render deadline('Next sitrep', moment(incident.nextSitrepDueAt), '', 'None due')}
 {@render deadline(
   'Next status update',
-  told && moment(status?.nextUpdateAt),
+  moment(promised) || (told && moment(status?.nextUpdateAt)),
   'Promised by ',
   told ? `None promised · posted ${age($now - told)}` : 'None posted yet',
 )}

@@ -43,6 +43,7 @@ const scopes = [
   { value: 'alerts:write', label: 'Change alerts of all services' },
   { value: 'heartbeats:ping', label: 'Ping and read heartbeats of all services' },
   { value: 'oncall:read', label: 'Read who is on call' },
+  { value: 'tickets:write', label: 'Report support tickets for incidents' },
 ];
 
 export default screen<RoutingKey>({

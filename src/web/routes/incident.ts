@@ -19,6 +19,13 @@ export default [
     order: 35,
   }),
   ...resourceRoutes({
+    path: '/customers',
+    load: () => import('../resources/customers'),
+    section: 'incidents',
+    title: 'Key customers',
+    order: 36,
+  }),
+  ...resourceRoutes({
     path: '/webhooks',
     load: () => import('../resources/webhooks'),
     section: 'settings',

@@ -19,6 +19,7 @@
   import Responders from './room/Responders.svelte';
   import { rosterOf } from './room/roster';
   import Tasks from './room/Tasks.svelte';
+  import { customersOf } from './room/waiting.svelte';
 
   const { name }: { name: string } = $props();
   const LINES = 20;
@@ -39,7 +40,7 @@
 {#if brief?.incident}
   {const { incident, sitrep, status, health } = $derived({ ...brief, incident: brief.incident })}
   <main>
-    <Head {incident} {status} brief>
+    <Head {incident} {status} promised={customersOf(brief).updateDueAt} brief>
       <small role="status">{copying.error ? 'Copy the URL from the address bar.' : copied ? 'Copied.' : ''}</small>
       <a class="button" href={roomOf(id)}>Open incident</a>
       <button class="go" onclick={copy}>Copy link</button>

@@ -2,6 +2,7 @@
 // What the palette finds besides actions: alerts, incidents, and every kind of resource by its name.
 import { AlertService, AlertState } from '$proto/alert_pb';
 import { ChecklistService } from '$proto/checklist_pb';
+import { CustomerService } from '$proto/customer_pb';
 import { HeartbeatService } from '$proto/heartbeat_pb';
 import { IncidentService } from '$proto/incident_pb';
 import { MaintenanceService } from '$proto/maintenance_pb';
@@ -121,6 +122,7 @@ const resources: [Kind, label: string, Source][] = [
   ['silence', 'Silence', source('', client(SilenceService).listSilences, (list) => list.silences)],
   ['maintenance', 'Maintenance', source('', client(MaintenanceService).listMaintenances, (list) => list.maintenances)],
   ['stakeholder', 'Stakeholder', source('', client(StakeholderService).listStakeholders, (list) => list.stakeholders)],
+  ['customer', 'Key customer', searchedSource('', client(CustomerService).listCustomers, (list) => list.customers)],
   ['provider', 'Provider', source('', client(ProviderService).listProviders, (list) => list.providers)],
   ['webhook', 'Outgoing webhook', source('', client(WebhookService).listWebhooks, (list) => list.webhooks)],
   ['checklist', 'Checklist', source('', client(ChecklistService).listChecklists, (list) => list.checklists)],

@@ -8,6 +8,7 @@ import { changesRoles } from '../api/words';
 export type Kind =
   | 'incident'
   | 'checklist'
+  | 'customer'
   | 'heartbeat'
   | 'integration'
   | 'maintenance'

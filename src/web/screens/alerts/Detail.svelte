@@ -62,6 +62,7 @@
     [AlertKind.HANDOFF]: 'Review handoff',
     [AlertKind.TAKEOVER]: 'Review takeover',
     [AlertKind.SITREP_DUE]: 'Post sitrep',
+    [AlertKind.UPDATE_OVERDUE]: 'Post status update',
   };
   // Acknowledging such an alert only stops the paging, so the main button leads to its incident.
   const duty = $derived(alert && isDuty(alert) ? (duties[alert.kind] ?? 'Open incident') : '');

@@ -15,6 +15,7 @@
     [AlertKind.TAKEOVER]: ['you', 'repeat'],
     [AlertKind.COMMANDER_ASSIGNED]: ['you', 'flame'],
     [AlertKind.SITREP_DUE]: ['warn', 'clock'],
+    [AlertKind.UPDATE_OVERDUE]: ['warn', 'clock'],
     [AlertKind.REGION_LOST]: ['fire', 'globe'],
   };
   const severities: Partial<Record<AlertSeverity, Look>> = {

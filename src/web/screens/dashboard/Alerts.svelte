@@ -33,6 +33,7 @@
   const DUTIES: Partial<Record<AlertKind, string>> = {
     [AlertKind.COMMANDER_ASSIGNED]: 'Open incident',
     [AlertKind.SITREP_DUE]: 'Post sitrep',
+    [AlertKind.UPDATE_OVERDUE]: 'Post status update',
   };
   const isAlert = (alert: Alert) => !isDuty(alert);
   // The viewer's own alerts are added below, so the filter never hides them.

@@ -32,7 +32,7 @@
     'provider secret': ['provider'],
     'removed subscription': ['stakeholder'],
     'removed membership': ['team'],
-    'removed ownership': ['service', 'schedule', 'policy', 'route', 'probe', 'heartbeat'],
+    'removed ownership': ['service', 'schedule', 'policy', 'route', 'probe', 'heartbeat', 'customer'],
   };
   const NAMELESS = ['override', 'token', 'calendar feed'];
 

@@ -1,15 +1,18 @@
 <!-- What an incident affects, and its links. -->
 <script lang="ts">
   import type { GetBriefResponse, Incident } from '$proto/incident_pb';
-  import { isOpen, toldAt } from '../../api/incident';
+  import { isOpen, roomOf, toldAt } from '../../api/incident';
   import { link } from '../../api/link';
   import { HOUR, moment, wallClock } from '../../api/time';
   import { count } from '../../api/words';
   import { resourceName } from '../../shell/names.svelte';
   import { postKinds } from './feed';
+  import { contacted, customersOf } from './waiting.svelte';
 
   const { brief, incident }: { brief: GetBriefResponse; incident: Incident } = $props();
   const told = $derived(toldAt(incident, brief.status));
+  const customers = $derived(customersOf(brief));
+  const customersTab = $derived(`${roomOf(incident.id)}?tab=customers`);
   const handoff = $derived(moment(incident.rotation?.nextAt) || moment(incident.roles[0].takenAt) + 8 * HOUR);
 </script>
 
@@ -35,10 +38,22 @@
     {#if told}{@render outside(brief.status!.url, `${postKinds[brief.status!.kind]}, ${wallClock(told)}`)}{:else}Not
       updated{/if}
   </dd>
-  {#if incident.impact}
+  {#if incident.impact?.customersAffected}
     <dt>Impact</dt>
+    <dd>{count(incident.impact.customersAffected, 'customer')}</dd>
+  {/if}
+  {#if customers.keyCustomers}
+    <dt>Key customers</dt>
     <dd>
-      {count(incident.impact.customersAffected, 'customer')}, {count(incident.impact.supportTickets, 'support ticket')}
+      <a href={customersTab}>{contacted(customers)}</a>
+      {#if customers.waiting}<small>Waiting: <bdi>{customers.waitingNames}</bdi></small>{/if}
+    </dd>
+  {/if}
+  {#if customers.tickets}
+    <dt>Support</dt>
+    <dd>
+      <a href={customersTab}>{count(customers.tickets, 'ticket')}</a>
+      {#if customers.ticketTrend}<small>{customers.ticketTrend}</small>{/if}
     </dd>
   {/if}
   {#if incident.callUrl}

@@ -7,24 +7,27 @@
   import { holds, isOpen, roomOf, toldAt } from '../../api/incident';
   import { query } from '../../api/live';
   import { MINUTE, countdown, duration, moment, now, wallClock } from '../../api/time';
+  import { count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { go } from '../../shell/router.svelte';
-  import { me } from '../../shell/who.svelte';
+  import { me, nameOf } from '../../shell/who.svelte';
   import { asCommander, type Ask } from './command';
+  import type { Summary } from './waiting.svelte';
 
-  const SOON = 4 * MINUTE, SILENCE = 30 * MINUTE, LATER = 5 * MINUTE;
+  const SOON = 4 * MINUTE, REMINDED = 5 * MINUTE, SILENCE = 30 * MINUTE, LATER = 5 * MINUTE;
 
   interface Props {
     incident: Incident;
     status?: StatusPost;
+    summary: Summary;
     posts: boolean; // I may tell customers
     write: (what: 'sitrep' | 'post') => void;
     ask: Ask;
   }
   interface Step { name: string; text: string; verb: string; key?: string; detail?: string; overdue?: boolean; run: () => unknown; prompt?: Prompt }
-  let { incident, status, posts, write, ask }: Props = $props();
+  let { incident, status, summary, posts, write, ask }: Props = $props();
   const putOff = $state<Record<string, number>>({});
   const incidentId = untrack(() => incident.id), sending = new Sending();
   const prompts = query(() => incidents.getPrompt({ incidentId }), (event) => event.incidentId === incidentId && event.what.case !== 'note', 15_000);
@@ -32,7 +35,7 @@
   const reply = ({ kind }: Prompt, answer: string) =>
     incidents.answerPrompt({ ...asCommander(incident), kind, answer, later: !answer }).then(prompts.reload);
   const answer = (prompt: Prompt) => ask(() => ({
-    title: prompt.text, verb: 'Record answer',
+    title: prompt.text, text: prompt.detail, verb: 'Record answer',
     fields: [{ label: 'Answer', choices: [['', 'Choose one'], ['yes', 'Yes'], ['no', 'No']] }, { label: 'What follows from it', optional: true }],
     submit: (word, more) => reply(prompt, more ? `${word}: ${more}` : word),
   }));
@@ -48,9 +51,12 @@
     const told = toldAt(incident, status);
     const post = (text: string) => ({ name: 'post', text, verb: 'Post status update', key: 'P', run: () => write('post') });
     const sitrep = (text: string) => ({ name: 'sitrep', text, verb: 'Write sitrep', key: 'S', run: () => write('sitrep') });
+    const customers = (verb: string, text: string) => ({ name: verb, text, verb, run: () => go(`${roomOf(incidentId)}?tab=customers`) });
     const decide = (text: string, verb: string, to: IncidentState) => ({ name: verb, text, verb, run: () => ask((q) => q.changeState(incident, to)) });
     if (!isOpen(incident)) {
       if (posts && status && status.kind !== StatusKind.RESOLVED && !incident.duplicateOf) yield post('The status page still shows this incident as open');
+      if (comms === me.name && summary.unansweredTickets)
+        yield customers('Answer tickets', `${count(summary.unansweredTickets, 'support ticket needs', 'support tickets need')} an answer`);
       if (!incident.duplicateOf) yield { name: 'review', text: 'What is there to learn?', verb: 'Go to the post-mortem', run: () => go(`${roomOf(incidentId)}/review`) };
       return;
     }
@@ -61,17 +67,19 @@
     const next = `Sitrep ${incident.lastSitrep + 1}`, scribes = holds(incident, me.name, IncidentRole.SCRIBE);
     const prompt = leads ? $prompts.data?.prompt : undefined;
     if (prompt?.kind === PromptKind.SITREP_DUE || (scribes && !leads && incident.nextSitrepDueAt && left < SOON))
-      yield { ...sitrep(left < 0 ? `${next} is ${duration(-left)} overdue` : `${next} is due in ${countdown(left)}`), overdue: left < 0, prompt };
+      yield { ...sitrep(left < 0 ? `${next} is ${duration(-left)} overdue` : `${next} is due in ${countdown(left)}`), detail: prompt?.detail, overdue: left < 0, prompt };
     if (prompt?.kind === PromptKind.HAND_OVER)
       yield { name: 'offer', text: prompt.text, verb: 'Offer command', run: () => ask((q) => q.offerRole(incident, incident.roles[0])), prompt };
     if (leads && !sure) yield decide('Is this a real incident?', 'Confirm', IncidentState.CONFIRMED);
     if ((leads || scribes) && sure && !incident.lastSitrep && left >= SOON) yield sitrep('There is no sitrep yet');
-    const promised = told && moment(status?.nextUpdateAt);
-    if (promised && (comms === me.name ? promised - $now < SOON : leads && promised < $now))
-      yield { ...post('Customers need an update'), detail: `Promised by ${wallClock(promised)}.`, overdue: promised < $now };
+    const promised = moment(summary.updateDueAt) || (told && moment(status?.nextUpdateAt)), owner = summary.updateOwner || comms;
+    const paged = summary.updateOwnerPaged ? ` ${owner === me.name ? 'You were' : `${nameOf(owner)} was`} paged.` : '';
+    if (promised && (owner === me.name || comms === me.name ? promised - $now < REMINDED : leads && promised < $now))
+      yield { ...post('Customers need an update'), detail: `Promised by ${wallClock(promised)}.${paged}`, overdue: promised < $now };
     else if (comms === me.name && !promised && (told ? $now - told > SILENCE : sure))
       yield post(told ? `Customers have heard nothing for ${duration($now - told)}` : 'Customers have not been told');
-    if (prompt && prompt.kind < PromptKind.SITREP_DUE) yield { name: 'loop', text: prompt.text, verb: 'Answer', run: () => answer(prompt), prompt };
+    if (prompt?.kind === PromptKind.KEY_CUSTOMERS) yield { ...customers('Contact customers', prompt.text), detail: prompt.detail, prompt };
+    if (prompt && prompt.kind < PromptKind.SITREP_DUE) yield { name: 'loop', text: prompt.text, detail: prompt.detail, verb: 'Answer', run: () => answer(prompt), prompt };
   }
 
   const due = $derived([...steps()].filter(({ name }) => !(putOff[name] > $now)).sort((a, b) => +!a.overdue - +!b.overdue));

@@ -69,11 +69,15 @@
         sitrep: what.value,
       };
     }
+    if (what.case === 'updateOverdue') return { lead: '', icon: 'clock', did };
+    if (what.case === 'customers') return { lead: '', icon: 'user', did };
+    if (what.case === 'tickets') return { lead: did === event.description ? '' : who, icon: 'ticket', did };
     const icons: Record<string, IconName> = {
       role: 'user',
       stateChanged: 'triangle',
       task: 'list',
       vendorTicket: 'ticket',
+      outreach: 'voice',
       note: 'bell',
       link: 'out',
     };

@@ -15,12 +15,13 @@
   interface Props {
     incident: Incident;
     status?: StatusPost;
+    promised?: StatusPost['nextUpdateAt'];
     brief?: boolean;
     severities?: Action[];
     states?: Action[];
     children: Snippet; // the buttons
   }
-  const { incident, status, brief = false, severities = [], states = [], children }: Props = $props();
+  const { incident, status, promised, brief = false, severities = [], states = [], children }: Props = $props();
   const open = $derived(isOpen(incident));
   const lasted = $derived(duration((open ? $now : moment(incident.resolvedAt)) - moment(incident.declaredAt)));
 </script>
@@ -66,7 +67,7 @@
       <dt>Duration</dt>
       <dd>{lasted} <span class="dim">since {local(moment(incident.declaredAt))}</span></dd>
     </div>
-    {#if open}<Deadlines {incident} {status} />{:else}
+    {#if open}<Deadlines {incident} {status} {promised} />{:else}
       <div class="deadline">
         <dt>Resolved</dt>
         <dd>{local(moment(incident.resolvedAt))}</dd>

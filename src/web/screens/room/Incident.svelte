@@ -24,6 +24,7 @@
   import Responders from './Responders.svelte';
   import { rosterOf } from './roster';
   import { Unread } from './unread.svelte';
+  import { customersOf } from './waiting.svelte';
 
   const { brief, incident }: { brief: GetBriefResponse; incident: Incident } = $props();
   const id = untrack(() => incident.id),
@@ -44,6 +45,7 @@
     ['alerts', 'tasks', 'customers', wide || 'people'].includes(tabParam.value) ? tabParam.value : 'timeline',
   );
   const roster = $derived(rosterOf(brief));
+  const summary = $derived(customersOf(brief));
   const unnotified = $derived(roster.filter(({ tone }) => tone === 'fire').length);
   const events = $derived($timeline.events);
   const news = $derived(unread.among(events));
@@ -182,7 +184,7 @@
 {/snippet}
 
 <main>
-  <Head {incident} status={brief.status} severities={forSeverity} states={forState}>
+  <Head {incident} status={brief.status} promised={summary.updateDueAt} severities={forSeverity} states={forState}>
     {#if !wide}{@render invite()}{/if}
     {#if incident.callUrl && isOpen(incident)}
       <a class="button" href={incident.callUrl} target="_blank" rel="noreferrer"><Icon name="video" />Join call</a>
@@ -199,7 +201,7 @@
     <div class="page" tabindex="-1" bind:this={work}>
       {#if loadFailed}<Problem text={NOT_LOADED} />{/if}
       {#if writing}<Dock {brief} {incident} {writing} {close} />
-      {:else if me.responds}<Due {incident} status={brief.status} {posts} {write} {ask} />{/if}
+      {:else if me.responds}<Due {incident} status={brief.status} {summary} {posts} {write} {ask} />{/if}
       {#if brief.sitrep}<LatestSitrep sitrep={brief.sitrep} short />{/if}
       {#if !wide}{@render health()}{/if}
       <nav class="tabs" aria-label="Incident">
@@ -211,7 +213,10 @@
           wide ? 'Tasks and vendors' : 'Tasks',
           brief.tasks.length + brief.vendorTickets.length,
         )}
-        {@render tabLink('customers', 'Customers')}
+        <a class="tab" href="?tab=customers" aria-current={tab === 'customers' ? 'page' : undefined}>
+          Customers
+          {#if summary.waiting}<span class="badge warn wide">{summary.waiting} to contact</span>{/if}
+        </a>
       </nav>
       {#if tab === 'timeline'}
         <div class="stack tight">
@@ -230,10 +235,14 @@
         </div>
       {:else if tab === 'people'}{@render responders()}
       {:else}
-        {#await import('./tabs') then { Alerts, Posts, Tasks }}
+        {#await import('./tabs') then { Alerts, Customers, Posts, Support, Tasks }}
           {#if tab === 'alerts'}<Alerts {brief} {incident} {ask} />
           {:else if tab === 'tasks'}<Tasks {brief} {incident} {events} ask={me.responds ? ask : undefined} />
-          {:else}<Posts {incident} {ask} onpost={posts ? () => write('post') : undefined} />{/if}
+          {:else}
+            <Customers {incident} {summary} {ask} />
+            <Support {incident} {summary} {ask} />
+            <Posts {incident} onpost={posts ? () => write('post') : undefined} />
+          {/if}
         {:catch}
           <Problem text={NOT_LOADED} />
         {/await}

@@ -1,5 +1,5 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- The Customers tab: an incident's status updates, to edit or withdraw, and its impact. -->
+<!-- An incident's status updates, to edit or withdraw. -->
 <script lang="ts">
   import type { Incident } from '$proto/incident_pb';
   import { StatusService, type StatusPost } from '$proto/status_pb';
@@ -10,17 +10,16 @@
   import Icon from '../../parts/Icon.svelte';
   import Markdown from '../../parts/Markdown.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { nameOf } from '../../shell/who.svelte';
   import EditPost from './EditPost.svelte';
   import { postKinds } from './feed';
-  import { asCommander, type Ask } from './command';
+  import { asCommander } from './command';
 
   interface Props {
     incident: Incident;
-    ask: Ask;
     onpost?: () => void; // given if the reader may post, and so edit and withdraw
   }
-  const { incident, ask, onpost }: Props = $props();
+  const { incident, onpost }: Props = $props();
   const api = client(StatusService);
   const list = query(
     () => api.listStatusPosts({ incidentId: incident.id, pageSize: 1000 }),
@@ -46,6 +45,7 @@
             <b>{post.number}. {postKinds[post.kind]}{post.editedAt ? ' (edited)' : ''}</b>
             <small class="grow">
               {wallClock(moment(post.postedAt))} by <bdi>{nameOf(post.postedBy?.name ?? '')}</bdi>
+              {#if post.nextUpdateAt}· Next update by {wallClock(moment(post.nextUpdateAt))}{/if}
             </small>
             {#if onpost}
               <span>
@@ -69,20 +69,6 @@
       {#if $list.data}<li class="dim">Customers have not been told anything.</li>{/if}
     {/each}
   </ul>
-</section>
-<section class="card">
-  <header>
-    <h2>Impact</h2>
-    {#if me.responds}<button class="compact end" onclick={() => ask((q) => q.setImpact(incident))}>
-        Record impact
-      </button>{/if}
-  </header>
-  <dl class="body facts">
-    <dt>Customers affected</dt>
-    <dd>{incident.impact?.customersAffected ?? 'Not recorded'}</dd>
-    <dt>Support tickets</dt>
-    <dd>{incident.impact?.supportTickets ?? 'Not recorded'}</dd>
-  </dl>
 </section>
 {#if editing}<EditPost {incident} post={editing} onclose={() => (editing = undefined)} />{/if}
 {#if withdrawing}

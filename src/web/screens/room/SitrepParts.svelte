@@ -23,6 +23,12 @@
       <dd><Markdown text={sitrep[part]} /></dd>
     </div>
   {/each}
+  {#if sitrep.supportTickets}
+    <div class={{ wide: short }}>
+      <dt>Support tickets</dt>
+      <dd>{sitrep.supportTickets}</dd>
+    </div>
+  {/if}
 </dl>
 
 <style>

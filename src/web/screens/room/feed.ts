@@ -27,7 +27,7 @@ export function topicOf(row: Row): keyof typeof filters | undefined {
   if (what.case === 'note') return attachedAlert(what.value.text) ? 'paging' : 'notes';
   if (what.case === 'correction') return 'notes';
   if (what.case === 'sitrep' || what.case === 'status' || what.case === 'statusChanged') return 'updates';
-  if (what.case === 'pager') return 'paging';
+  if (what.case === 'pager' || what.case === 'updateOverdue') return 'paging';
   if (what.case === 'declared' || announcement) return 'key';
 }
 
