@@ -82,7 +82,12 @@ static const char *const times[] = {
     "before long",
 };
 
-enum { FUTURE = 1, RECOVERY = 2, TALK = 4, PAST = 8 };
+// A deadline for these is no time of recovery.
+static const char other_duties[] = "please|must|need|needs|publish*|postmortem|explain*|write|tell|"
+                                   "know|hear|contact*|email|notify|refund*|credit*|start|starts|"
+                                   "begin|begins|decide";
+
+enum { FUTURE = 1, RECOVERY = 2, TALK = 4, PAST = 8, OTHER_DUTY = 16 };
 
 // What each word of a sentence is about. Found at the first question, because most sentences have no
 // time, and once, because a sentence may have two hundred.
@@ -97,6 +102,7 @@ static void find_topics(struct topics *t, const struct wf_sentence *s)
         t->of[i] = (uint8_t)((wf_word_is(s, future, i) ? FUTURE : 0) |
                              (wf_word_is(s, recovery, i) ? RECOVERY : 0) |
                              (wf_word_is(s, talk, i) ? TALK : 0) |
+                             (wf_word_is(s, other_duties, i) ? OTHER_DUTY : 0) |
                              (wf_word_is(s, "was|were|been|had", i) ? PAST : 0));
     t->known = true;
 }
@@ -120,6 +126,20 @@ static bool is_promise(struct topics *t, const struct wf_sentence *s, int i)
     if ((all & PROMISE) != PROMISE || (own & TALK) != 0)
         return false;
     return (all & (TALK | PAST)) == 0 || (own & PROMISE) == PROMISE;
+}
+
+// True for a deadline, whatever the sentence calls the recovery: "We should have it sorted by Friday",
+// or "Normal service by tomorrow morning". Words i to end-1 are a time. Call is_promise() first.
+static bool is_deadline(const struct topics *t, const struct wf_sentence *s, int i, int end)
+{
+    unsigned own = about(t, s, s->words[i].clause);
+
+    if (!wf_word_is(s, "by", i) || (own & (TALK | PAST | OTHER_DUTY)) != 0)
+        return false;
+    if ((own & FUTURE) != 0)
+        return true;
+    return (about(t, s, -1) & (TALK | OTHER_DUTY)) == 0 &&
+           wf_word_near(s, "tomorrow|tonight|next|eod|eow|cob", end, end - i);
 }
 
 // True for a promise without a verb, as it is written in a hurry: "Back by 5pm".
@@ -155,7 +175,8 @@ static void find_times(struct findings *f, const struct wf_sentence *s)
         }
         for (size_t k = 0; k < sizeof times / sizeof times[0]; k++) {
             int to = wf_words_match(s, times[k], i);
-            if (to > i && (is_promise(&t, s, i) || is_curt_promise(s, i)) &&
+            if (to > i &&
+                (is_promise(&t, s, i) || is_deadline(&t, s, i, to) || is_curt_promise(s, i)) &&
                 !is_other_time(s, i, to)) {
                 add(f, s, FINDING_ETA, i, to);
                 i = to - 1;

@@ -7,7 +7,7 @@
 // improve the check. The check prefers to miss a phrase rather than object to an honest text:
 // people can override findings, and would stop reading them after false alarms. The findings:
 // - ETA: a time of day, a span of time, or words like "shortly", in a sentence about future
-//   recovery. Not: the time of the next update, how long something has lasted, "as soon as".
+//   recovery, or a deadline such as "by tomorrow morning". Not: the time of the next update, how long something has lasted, "as soon as".
 // - Presumed cause: "caused by", "due to", "root cause:", "probably a ... problem" and similar.
 //   Not: an unknown cause, a search for it, or our actions "due to this incident".
 // - Blame: a provider or vendor that failed or for whom we wait, "beyond our control", "human

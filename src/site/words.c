@@ -220,11 +220,25 @@ static int clock_time(const struct wf_sentence *s, int i)
 
 static int day(const struct wf_sentence *s, int i)
 {
-    if (wf_word_is(
-            s, "today|tonight|tomorrow|monday|tuesday|wednesday|thursday|friday|saturday|sunday",
-            i))
+    static const char parts[] = "morning|afternoon|evening|night";
+    static const char days[] = "today|tonight|tomorrow|monday|tuesday|wednesday|thursday|friday|"
+                               "saturday|sunday";
+
+    if (wf_word_is(s, "first", i) && wf_word_is(s, "thing", i + 1))
+        i += 2;
+    else
+        i += wf_word_is(s, "early|late", i);
+    if (wf_word_is(s, "next|this", i) && wf_word_is(s, days, i + 1))
+        i++;
+    if (wf_word_is(s, days, i))
+        return i + 1 + wf_word_is(s, parts, i + 1);
+    if (wf_word_is(s, "eod|eow|cob", i) ||
+        (wf_word_is(s, "by|before|until|till", i - 1) &&
+         wf_word_is(s, "morning|evening|lunchtime|dawn|sunrise", i)))
         return i + 1;
     if (wf_word_is(s, "this|the", i) && wf_word_is(s, "morning|afternoon|evening|weekend", i + 1))
+        return i + 2;
+    if (wf_word_is(s, "next|this", i) && wf_word_is(s, "week|month", i + 1))
         return i + 2;
     i += wf_word_is(s, "the", i);
     if (!wf_word_is(s, "end|close", i) || !wf_word_is(s, "of", i + 1))
