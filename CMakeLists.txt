@@ -129,7 +129,7 @@ target_link_libraries(wf_state PUBLIC PkgConfig::GLIB) # case folding in alert s
 target_link_libraries(wf_state PUBLIC PkgConfig::ZSTD) # the event archive
 wf_module(intake wf_rpc wf_pager PkgConfig::GLIB PkgConfig::ZLIB)
 wf_module(standalone wf_markdown wf_style wf_pager)
-wf_module(replies wf_standalone wf_rpc wf_pager PkgConfig::GLIB)
+wf_module(replies wf_markdown wf_standalone wf_rpc wf_pager PkgConfig::GLIB)
 wf_module(login wf_standalone wf_proto PkgConfig::CJOSE PkgConfig::JANSSON PkgConfig::GLIB)
 wf_module(postmortem wf_markdown wf_style wf_pager)
 wf_module(site wf_markdown wf_style wf_pager PkgConfig::JANSSON)

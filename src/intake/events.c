@@ -2,6 +2,7 @@
 // PagerDuty's Events API v2.
 #include <string.h>
 
+#include "base/text/value.h"
 #include "intake/body.h"
 #include "intake/reading.h"
 
@@ -86,6 +87,17 @@ static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     return rc;
 }
 
+// PagerDuty's change events have no field for the author, so senders put it into the details.
+static void read_author_and_time(struct wf_intake *in, const json_t *payload, Wf__IntakeItem *item)
+{
+    const char *author = WF_INTAKE_FIRST(in, json_object_get(payload, "custom_details"), "author",
+                                         "deployed_by", "user", "actor");
+    struct wf_datetime t;
+    item->note_by = wf_arena_cut(in->arena, author, WF_NAME_MAX);
+    if (wf_parse_datetime(wf_intake_member(in, payload, "timestamp"), &t) && t.has_offset)
+        item->began_ms = t.local_ms - t.offset_ms;
+}
+
 static int change_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
@@ -96,6 +108,7 @@ static int change_of(struct wf_intake *in, json_t *root, struct wf_err *err)
         return wf_fail(err, WF_INVALID_ARGUMENT, "'payload' must be an object");
     read_payload(in, root, &s);
     wf_intake_add(in, WF__INTAKE_ACTION__CHANGE, &s);
+    read_author_and_time(in, json_object_get(root, "payload"), in->items[in->n_items - 1]);
     return WF_OK;
 }
 

@@ -170,6 +170,7 @@ static int subscribe(struct wf_intake *in, const json_t *root, struct wf_err *er
     s.summary =
         wf_arena_printf(in->arena, "subscribed to %s", wf_intake_member(in, root, "TopicArn"));
     wf_intake_add(in, WF__INTAKE_ACTION__CHANGE, &s);
+    in->items[in->n_items - 1]->unlisted = true;
     return WF_OK;
 }
 

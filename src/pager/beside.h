@@ -9,7 +9,9 @@
 #include "base/clock.h"
 #include "base/limits.h"
 #include "watchfire/v1/alert.pb-c.h"
+#include "watchfire/v1/change.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
+#include "watchfire/v1/runbook.pb-c.h"
 #include "watchfire/v1/vital.pb-c.h"
 
 enum { WF_BESIDE_ALERTS = 8, WF_BESIDE_UNCOVERED = 200 };
@@ -19,6 +21,9 @@ struct wf_beside {
     const char *people[WF_PAGED_MAX]; // in the order of the alert's people
     const Wf__Incident *incident;     // the alert's, or NULL
     const char *commander;            // of that incident
+    const Wf__Runbook *runbook;       // the alert's, or NULL. Its service may require a login
+    Wf__ServiceChange **changes;      // around the alert, newest first
+    size_t n_changes;
     Wf__VitalReading *health[WF_VITALS_MAX];
     size_t n_health;
     // Open, and answered with the page.

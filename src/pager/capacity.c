@@ -2,6 +2,7 @@
 #include "pager/capacity.h"
 
 #include "base/limits.h"
+#include "base/limits/runbooks.h"
 
 int wf_capacity_of(Wf__ConfigChanged__ThingCase kind)
 {
@@ -21,6 +22,8 @@ int wf_capacity_of(Wf__ConfigChanged__ThingCase kind)
         return WF_PROBES_MAX;
     case WF__CONFIG_CHANGED__THING_HEARTBEAT:
         return WF_HEARTBEATS_MAX;
+    case WF__CONFIG_CHANGED__THING_RUNBOOK:
+        return WF_RUNBOOKS_MAX;
     case WF__CONFIG_CHANGED__THING_ROUTE:
         return WF_ALL_ROUTES_MAX;
     default:

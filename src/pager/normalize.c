@@ -9,11 +9,13 @@
 #include "base/text/weekly.h"
 #include "base/text/zone_name.h"
 #include "pager/delivery/contact.h"
+#include "pager/runbook_text.h"
 #include "pager/time/zone.h"
 #include "proto/names.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/provider.pb-c.h"
+#include "watchfire/v1/runbook.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"
 
@@ -93,6 +95,15 @@ static void normalize_contact(Wf__Contact *c, struct wf_arena *arena)
         c->address = address;
 }
 
+static void normalize_runbook(Wf__Runbook *r, struct wf_arena *arena)
+{
+    char *body = wf_arena_text(arena, r->body);
+    if (!body)
+        return;
+    wf_runbook_tidy(body);
+    r->body = body;
+}
+
 // True if fields of this name refer to a user or another resource.
 static bool is_reference(const char *field)
 {
@@ -139,6 +150,8 @@ static void normalize_by_type(ProtobufCMessage *m, struct wf_arena *arena)
         // An update need not name the channel, and only a phone provider's sender is a number.
         if (strchr(p->sender, '+'))
             normalize_phone(&p->sender, p->channel ? p->channel : WF__CHANNEL__SMS, arena);
+    } else if (m->descriptor == &wf__runbook__descriptor) {
+        normalize_runbook((Wf__Runbook *)m, arena);
     } else if (m->descriptor == &wf__user__descriptor) {
         normalize_display_name(&((Wf__User *)m)->display_name, arena);
     } else if (m->descriptor == &wf__grant_role_request__descriptor) {

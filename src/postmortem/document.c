@@ -231,13 +231,13 @@ static void section(const struct writer *w, const struct wf_postmortem_text *t, 
 
 #define ALL "@all: " // begins an announcement
 
-// People write Markdown, but alerts do not.
+// People write Markdown, but alerts and changes do not.
 static void timeline_text(const struct writer *w, const Wf__TimelineLine *l)
 {
     const char *s = *l->description ? l->description : l->text;
     WF_SCOPED_BUF(plain, WF_MARKDOWN_OUTPUT_MAX(strlen(s)));
 
-    if (*l->alert_id && !*l->note) {
+    if ((*l->alert_id && !*l->note) || l->alert_action == WF__PAGER_ACTION__CHANGE) {
         put(w, w->f->cell, s);
     } else if (w->f == &html) {
         wf_buf_puts(w->out, "<td>");

@@ -76,6 +76,7 @@
 #include "state/paging/spool/spooled.h"
 #include "state/paging/triage/alert_edit.h"
 #include "state/paging/triage/alert_notes.h"
+#include "state/paging/triage/service_changes.h"
 #include "state/paging/triage/bulk.h"
 #include "state/practice/actions.h"
 #include "state/practice/drill.h"

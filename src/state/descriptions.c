@@ -36,7 +36,7 @@ static void describe_timeline_line(struct walk *w, Wf__TimelineLine *line)
     const Wf__Event *e = described_event(w, line->seq);
 
     wf_describe_timeline_line(w->to, line, e);
-    if (!e || !e->actor || e->actor->role == WF__ROLE__INGEST)
+    if (!e || !e->actor || e->actor->role == WF__ROLE__INGEST || *line->actor_name)
         return;
     w->to->seq = e->seq;
     const char *name = e->actor->kind == WF__ACTOR_KIND__NODE

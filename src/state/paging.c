@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text/utf8.h"
+#include "base/text/words.h"
 #include "pager/alert_kind.h"
 #include "pager/beside.h"
 #include "pager/match/signal.h"
@@ -28,8 +29,10 @@
 #include "state/paging/delivery/provider.h"
 #include "state/paging/ingest/routing_keys.h"
 #include "state/paging/rules/policy.h"
+#include "state/paging/rules/runbook.h"
 #include "state/paging/rules/service.h"
 #include "state/paging/spool/spooled.h"
+#include "state/paging/triage/service_changes.h"
 #include "state/site/news.h"
 #include "wording/alerts.h"
 
@@ -46,6 +49,17 @@ int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *
         each(ctx, (uint64_t)sqlite3_column_int64(q, 0), (uint32_t)sqlite3_column_int64(q, 1),
              sqlite3_column_int64(q, 2) == WF_AWAITS_RECEIPT);
     return wf_reader_finish(r, WF_OK, err);
+}
+
+static void add_guidance(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
+{
+    const Wf__Runbook *runbook = wf_runbook_of_alert(db, a, d->alert);
+    Wf__ServiceChange **changes;
+
+    if (runbook)
+        d->runbook_title = wf_text_or(runbook->display_name, runbook->name);
+    if (wf_changes_of_alert(db, a, d->alert, &changes) > 0)
+        d->last_change = changes[0];
 }
 
 static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page *p)
@@ -70,6 +84,8 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
         *d->alert->signal = wf_signal_current(d->alert);
     if (d->alert)
         d->service = (Wf__Service *)wf_thing_find(db, a, &wf_kind_service, d->alert->service);
+    if (d->service)
+        add_guidance(db, a, d);
     d->commander_callable = d->alert && wf_commander_callable(db, a, d->alert, p->user, 0);
     d->answerable_ms = c && !c->disabled ? wf_outbox_answerable(db, p) : 0;
     if (p->news)
@@ -219,6 +235,8 @@ int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms
 
     *out = (struct wf_beside){.time_zone = wf_user_zone(r->db, &r->arena, d->page->user)};
     find_people(r, d, p, now, out);
+    out->runbook = wf_runbook_of_alert(r->db, &r->arena, d->alert);
+    out->n_changes = wf_changes_of_alert(r->db, &r->arena, d->alert, &out->changes);
     for (size_t i = 0; i < p->n_steps; i++)
         for (size_t k = 0; k < p->steps[i]->n_schedules && !out->pager && left > 0; k++, left--)
             find_turn(r, p->steps[i]->schedules[k], d->page->user, now, out);

@@ -40,9 +40,11 @@
 #include "state/paging/rules/lifecycle.h"
 #include "state/paging/rules/policy.h"
 #include "state/paging/rules/risks.h"
+#include "state/paging/rules/runbook.h"
 #include "state/paging/triage/alert_notes.h"
 #include "state/paging/triage/alert_search.h"
 #include "state/paging/triage/service_activity.h"
+#include "state/paging/triage/service_changes.h"
 #include "state/practice/actions.h"
 #include "state/practice/drill.h"
 #include "state/practice/loop.h"
@@ -480,6 +482,10 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_dependents_request, wf_query_dependents_and_keys, Wf__ListDependentsRequest)            \
     X(get_display_names_request, wf_query_display_names, Wf__GetDisplayNamesRequest)               \
     X(get_readiness_request, wf_query_readiness, Wf__GetReadinessRequest)                          \
+    X(list_runbooks_request, wf_query_runbooks, Wf__ListRunbooksRequest)                           \
+    X(list_runbook_versions_request, wf_query_runbook_versions, Wf__ListRunbookVersionsRequest)    \
+    X(get_alert_runbook_request, wf_query_alert_runbook, Wf__GetAlertRunbookRequest)               \
+    X(list_changes_request, wf_query_changes, Wf__ListChangesRequest)                              \
     X(get_board_request, wf_query_board, Wf__GetBoardRequest)                                      \
     X(get_service_activity_request, wf_query_service_activity, Wf__GetServiceActivityRequest)      \
     X(list_risks_request, wf_query_risks, Wf__ListRisksRequest)                                    \

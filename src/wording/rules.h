@@ -15,7 +15,7 @@
 //     {owner:user}   a value through a filter: user, time, day, lower, or a list in wf_phrase_lists
 //     {1:service}    an ID as its display name. Also team, schedule, policy, route, probe, heartbeat,
 //                    vital, provider, integration, stakeholder, webhook, checklist, silence,
-//                    maintenance and site
+//                    runbook, maintenance and site
 //     {1:service!}   the same, but empty if the resource is gone or has no display name
 //     {resource}     in a ConfigChanged: the resource's display name then, or else now
 //     {1:where}      "schedule ops" as "schedule Operations"; see wf_resource_phrase_lists

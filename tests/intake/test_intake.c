@@ -110,6 +110,10 @@ static void an_event_becomes_a_signal(void **state)
     assert_answer(SEND(wf_events_change, "{'routing_key':'K','payload':{'summary':'v2'}}"), 202,
                   "Change event");
     assert_item(0, CHANGE, "");
+    SEND(wf_events_change, "{'routing_key':'K','payload':{'timestamp':'1970-01-01T01:00:02+01:00',"
+                           "'custom_details':{'deployed_by':'Tomas Berg'}}}");
+    assert_string_equal(in.items[0]->note_by, "Tomas Berg");
+    assert_int_equal(in.items[0]->began_ms, 2000);
 }
 
 static void a_refusal_names_the_field(void **state)

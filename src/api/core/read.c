@@ -336,6 +336,7 @@ static bool stays_on_loop(const ProtobufCMessage *request)
     const ProtobufCMessageDescriptor *d = request->descriptor;
     return d == &wf__get_incident_request__descriptor || d == &wf__get_brief_request__descriptor ||
            d == &wf__get_alert_request__descriptor || d == &wf__get_user_request__descriptor ||
+           d == &wf__get_alert_runbook_request__descriptor ||
            d == &wf__list_vitals_request__descriptor;
 }
 

@@ -87,6 +87,9 @@ bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)
 {
     return api->o.spool && wf_gasp_stranded(api->o.gasp) &&
            (request->descriptor == &wf__get_alert_request__descriptor ||
+            request->descriptor == &wf__get_alert_runbook_request__descriptor ||
+            (request->descriptor == &wf__list_changes_request__descriptor &&
+             *wf_field_text(request, "alert_id")) ||
             (request->descriptor == &wf__list_alerts_request__descriptor &&
              copy_has_page((const void *)request)));
 }

@@ -17,6 +17,7 @@
 #include "base/text/utf8.h"
 #include "http/usual.h"
 #include "pager/match/signal.h"
+#include "pager/runbook_text.h"
 #include "proto/downgrade.h"
 #include "proto/fields.h"
 #include "proto/names.h"
@@ -393,6 +394,17 @@ static int check_key(const struct wf_api *api, const struct wf_write_extra *x, s
                    api->o.node);
 }
 
+// A runbook's own limit is lower, and is the one that its author needs to know.
+static void refuse_oversized(struct wf_api *api, struct wf_call *call)
+{
+    const Wf__Runbook *runbook = (const void *)wf_field_message(wf_call_request(call), "runbook");
+    struct wf_err err;
+    if (!runbook || wf_runbook_check_size(strlen(runbook->body), &err) == WF_OK)
+        wf_fail_reason(&err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                       "the request exceeds the limit of %d bytes", WF_COMMAND_MAX);
+    wf_api_fail(api, call, &err);
+}
+
 void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                    const struct wf_principal *who, const struct wf_write_extra *x)
 {
@@ -411,8 +423,7 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
     struct write *w = malloc(sizeof *w);
     struct wf_ask *ask = w ? build(api, call, rule, who, x, w) : NULL;
     if (ask && ask->command.len > WF_COMMAND_MAX) {
-        wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
-                       "the request exceeds the limit of %d bytes", WF_COMMAND_MAX);
+        refuse_oversized(api, call);
         wf_ask_free(ask);
         free(x->extra);
         free(w);

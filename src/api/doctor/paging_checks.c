@@ -9,6 +9,7 @@
 #include "proto/time.h"
 #include "state/descriptions.h"
 #include "state/members/paths.h"
+#include "state/paging/rules/runbook.h"
 #include "state/probes/silenced.h"
 #include "watchfire/v1/provider.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
@@ -203,6 +204,18 @@ static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
                            s->name));
 }
 
+static int check_runbook(struct wf_diagnosis *d, const Wf__Service *s, struct wf_err *err)
+{
+    bool has = s->stage != WF__STAGE__PRODUCTION || *s->runbook_url;
+    int rc = has ? WF_OK : wf_state_has_runbook(d->api->reader, s->name, &has, err);
+    if (rc == WF_OK && !has)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "NO_RUNBOOK", false,
+                      WF_DOCTOR_TEXT(d, "service %s", s->name),
+                      "it is in production and has no runbook",
+                      "run `watchfire runbook create NAME --service SERVICE --file FILE.md`");
+    return rc;
+}
+
 int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListServicesRequest request = WF__LIST_SERVICES_REQUEST__INIT;
@@ -216,10 +229,13 @@ int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct 
                       "there is no service to receive alerts",
                       "run `watchfire policy create POLICY --step USER`, then `watchfire service "
                       "create NAME --policy POLICY`");
-    for (size_t i = 0; i < r->n_services; i++)
+    int rc = WF_OK;
+    for (size_t i = 0; i < r->n_services && rc == WF_OK; i++) {
         check_service(d, r->services[i]);
+        rc = check_runbook(d, r->services[i], err);
+    }
     *token = r->next_page_token;
-    return WF_OK;
+    return rc;
 }
 
 static int check_silenced_monitors(struct wf_diagnosis *d, const Wf__Silence *s, int64_t *work,

@@ -11,6 +11,9 @@
 #define WF_SERVICE_RUNBOOKS_MAX 50
 // The history of one runbook. The event log keeps older versions.
 #define WF_RUNBOOK_VERSIONS_MAX 50
+// The page behind a link with its runbook, once the alert is acknowledged: six seconds at WF_SLOWEST.
+// That leaves about 12 kB for the runbook. A longer runbook gets a page of its own.
+#define WF_LINK_RUNBOOK_PAGE_MAX 24000
 
 // Changes that are shown from before an alert, and as many from afterwards.
 #define WF_CHANGES_SHOWN 10

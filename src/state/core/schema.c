@@ -363,6 +363,11 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE deleted_keys(id INTEGER PRIMARY KEY, number INTEGER NOT NULL UNIQUE,"
         " secret_hash BLOB NOT NULL UNIQUE, urgent INTEGER NOT NULL, alerted_at INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
+        // state/paging/triage/service_changes.h. seq: its event's. service: the name at that time.
+        "CREATE TABLE service_changes(seq INTEGER PRIMARY KEY, service TEXT NOT NULL,"
+        " at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX service_changes_of ON service_changes(service, at)",
+        "CREATE INDEX service_changes_at ON service_changes(at)",
         // state/members/settings.h. One row. sealed: the S3 secret.
         "CREATE TABLE settings_secrets(id INTEGER PRIMARY KEY, heartbeat_url TEXT NOT NULL,"
         " sealed BLOB NOT NULL) STRICT",

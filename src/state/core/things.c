@@ -334,6 +334,10 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
 
     if (!thing)
         return NULL;
+    if (k->owned_by_service) {
+        const char *service = wf_field_text(thing, "service");
+        return wf_need_own_thing(op, &wf_kind_service, field, service) ? thing : NULL;
+    }
     const char *manager = wf_field_text(thing, "manager");
     if (wf_caller_owns(op, thing) || wf_as_admin(op))
         return thing;

@@ -31,6 +31,8 @@ struct wf_kind {
         bool on_call;               // the users need a role with which they can act
         const struct wf_kind *kind; // of the things; NULL: users
     } names[8];
+    // Whoever may change the service in its field "service" may change it. It has no manager.
+    bool owned_by_service;
     // Refuses what does not fit in the fields that only this kind has. A new thing has revision 0.
     void (*check)(struct wf_op *op, ProtobufCMessage *thing);
     // Refuses to delete a thing. May be NULL.

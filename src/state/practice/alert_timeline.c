@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/limits/reports.h"
+#include "base/limits/runbooks.h"
+#include "base/text/words.h"
 #include "pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/display_names.h"
@@ -12,11 +14,12 @@
 #include "state/core/rows.h"
 #include "state/core/schema.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/triage/service_changes.h"
 
 enum { QUOTE_BYTES = 300, NAMES_SHOWN = 5 }; // a line has at most 1000 bytes
 enum {
     LINES_MAX = WF_TIMELINE_ALERTS_MAX * (1 + WF_TIMELINE_ACKS_MAX) + WF_TIMELINE_NOTES_MAX +
-                WF_TIMELINE_REQUEST_LINES_MAX
+                WF_TIMELINE_REQUEST_LINES_MAX + 2 * WF_CHANGES_SHOWN
 };
 
 struct lines {
@@ -183,6 +186,27 @@ static void add_notes(struct lines *l, const int64_t *alerts, size_t n_alerts)
         add_note(l, seqs[i]);
 }
 
+// --- changes -------------------------------------------------------------------------------------
+
+static void add_changes(struct lines *l, const char *incident_id)
+{
+    Wf__ServiceChange **changes;
+    size_t n = wf_changes_of_incident(l->db, l->a, wf_incident_number(incident_id), &changes);
+
+    for (size_t i = 0; i < n && wf_duration_ms(changes[i]->before) <= WF_CHANGE_TIMELINE_MS; i++) {
+        const Wf__ServiceChange *c = changes[i];
+        Wf__TimelineLine *line = WF_NEW(l->a, Wf__TimelineLine, wf__timeline_line__init);
+        line->seq = c->seq;
+        line->at = c->at;
+        line->actor = c->author;
+        line->actor_name = wf_text_or(c->author_name, c->source);
+        line->text =
+            wf_arena_printf(l->a, "Deploy of %s: %s", c->service_name, quote(l->a, c->summary));
+        line->alert_action = WF__PAGER_ACTION__CHANGE;
+        l->all[l->n++] = line;
+    }
+}
+
 // --- the timeline --------------------------------------------------------------------------------
 
 // Lists the incident's alerts or responder requests, oldest first.
@@ -218,6 +242,7 @@ size_t wf_timeline_of_alerts(struct wf_db *db, struct wf_arena *a, const char *i
                   &(int64_t){WF_TIMELINE_SEARCH_MAX});
     if (n > 0 && wf_schema_version(db) >= WF_SCHEMA_3)
         add_notes(&l, numbers, n);
+    add_changes(&l, incident_id);
     wf_archive_close(&l.archive);
     qsort((void *)l.all, l.n, sizeof(void *), by_time);
     *out = l.all;

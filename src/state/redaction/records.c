@@ -96,7 +96,7 @@ static void edit_field(void *ctx, const struct wf_text_field *f)
         return;
     }
     // A provider may reject a page that has a malformed link.
-    if (wf_text_field_in(f, " Signal.url runbook_url call_url VendorTicket.url "))
+    if (wf_text_field_in(f, " Signal.url runbook_url call_url VendorTicket.url ServiceChange.url "))
         text = "";
     wf_preview_match(b, f->name, *f->value, text);
     *f->value = text;

@@ -84,9 +84,17 @@ static void add_quotation(struct target *t, const Wf__Event *e)
                             wf_db_query(t->db, "SELECT doc FROM alert_notes WHERE seq = ?", "i",
                                         (int64_t)e->seq))
               : NULL;
+    ProtobufCMessage *change =
+        action == WF__PAGER_ACTION__CHANGE && t->schema >= WF_SCHEMA_4
+            ? wf_rows_doc(t->db, t->arena, &wf__service_change__descriptor,
+                          wf_db_query(t->db, "SELECT doc FROM service_changes WHERE seq = ?", "i",
+                                      (int64_t)e->seq))
+            : NULL;
 
     if (note)
         add_message(t, note, wf_arena_printf(t->arena, "notes[%" PRIu64 "]", e->seq));
+    else if (change)
+        add_message(t, change, "change");
     else if (noted || action == WF__PAGER_ACTION__TRIGGERED ||
              action == WF__PAGER_ACTION__UPDATED || action == WF__PAGER_ACTION__CHANGE)
         add(t, wf_arena_printf(t->arena, "events[%" PRIu64 "].summary", e->seq),

@@ -99,6 +99,8 @@ static const struct column columns[] = {
      .since = WF_SCHEMA_4},
     {BY1("deleted_keys", "doc", "id", OF_NOTHING, "'key-' || number"), &wf__routing_key__descriptor,
      .since = WF_SCHEMA_4},
+    {BY1("service_changes", "doc", "seq", "0, 0, seq, ''", "'change of ' || service"),
+     &wf__service_change__descriptor, .since = WF_SCHEMA_4},
     {BY1("removed_users", "display_name", "name", OF_USER("name"), "'former user ' || name"), .since = WF_SCHEMA_4},
     {BY1("oidc", "doc", "id", OF_NOTHING, "'single sign-on'"), .treatment = REPORT, .since = WF_SCHEMA_4},
 };
@@ -191,6 +193,7 @@ static const struct wf_text_columns other_columns[] = {
     {"revoked", .columns = "serial name revoked_by"},
     {"routes", .columns = "service name"},
     {"routing_keys", .columns = "secret_hash service"},
+    {"service_changes", .columns = "service"},
     {"settings_secrets", .columns = "heartbeat_url sealed"},
     {"shifts", .columns = "schedule"},
     {"silences", .columns = "service name"},

@@ -5,6 +5,7 @@
 #include "state/core/events.h"
 #include "state/incident/notes.h"
 #include "state/paging/alerts/muster.h"
+#include "state/paging/triage/service_changes.h"
 #include "state/practice/alert_timeline.h"
 
 enum { TIMELINE_LINES = 20 };
@@ -79,6 +80,7 @@ void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__
     tasks(db, a, (int64_t)incident, b);
     tickets(db, a, (int64_t)incident, b);
     links(db, a, (int64_t)incident, b);
+    b->n_changes = wf_changes_of_incident(db, a, incident, &b->changes);
     wf_muster_brief(db, a, incident, b);
     timeline(db, a, (int64_t)incident, b);
     b->n_alert_timeline = wf_timeline_of_alerts(

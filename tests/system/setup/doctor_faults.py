@@ -402,6 +402,11 @@ def self_monitoring_is_in_maintenance():
     yield from with_self_monitoring_policy("service maintenance watchfire --until 1h", "service resume watchfire")
 
 
+@fault("NO_RUNBOOK", "service db")
+def production_service_has_no_runbook():
+    yield from commands("service create db --policy ops --stage production", "service delete db -y")
+
+
 @fault("NO_POLICY", "service db", critical=True)
 def service_has_no_policy():
     yield from commands("service create db", "service delete db -y")

@@ -33,6 +33,7 @@
 #include "state/paging/spool/early_answers.h"
 #include "state/paging/spool/spooled.h"
 #include "state/paging/triage/alert_notes.h"
+#include "state/paging/triage/service_changes.h"
 #include "state/paging/triage/key_access.h"
 
 enum { DAY_MS = 86400000, ITEM_BYTES = 256 }; // an item counts for its events, however short it is
@@ -304,18 +305,6 @@ static bool need_items(struct wf_op *op, const Wf__Service *to, const Wf__Intake
     return wf_need_alert_room(op, service, more);
 }
 
-static void note_change(struct wf_op *op, const Wf__Actor *by, const char *service,
-                        const Wf__Signal *given)
-{
-    Wf__PagerRecord *r = wf_ledger_record(op, WF__PAGER_ACTION__CHANGE, 0);
-    const Wf__Signal *s = wf_alert_fit(op, given);
-
-    r->service = service;
-    wf_ledger_put(op, by, 0, r,
-                  wf_arena_printf(op->arena, "Change of %s: %s%s%s", service, s->summary,
-                                  s->url[0] != '\0' ? " " : "", s->url));
-}
-
 // The source says that the alert fires.
 static void goes_on(struct wf_op *op, const Wf__Actor *by, int64_t alert,
                     const Wf__IntakeItem *item)
@@ -444,7 +433,7 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
     else if (is_raising_update(op, service->name, item))
         wf_route_signal(op, by, service, s);
     else if (item->action == WF__INTAKE_ACTION__CHANGE)
-        note_change(op, by, service->name, s);
+        wf_change_take_in(op, by, service->name, item);
     else if (item->action == WF__INTAKE_ACTION__PING_STARTED &&
              (h = heartbeat_of(op, service->name, s->key)))
         wf_heartbeat_start(op, h);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/rules/lifecycle.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -14,6 +15,7 @@
 #include "state/incident/incident.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/rules/checklist.h"
+#include "state/paging/rules/computed_points.h"
 
 enum { LAST = WF__STAGE__SUNSET, OPEN_SHOWN = 11, DAY_MS = 86400000 };
 
@@ -27,19 +29,27 @@ static size_t place_of(const Wf__Service *s, const char *point)
     return i;
 }
 
-static bool is_done(const Wf__Service *s, const char *point)
+// Returns point i of the checklist as it stands for the service. It is open if it has no evidence.
+static Wf__ReadinessPoint point_of(struct wf_db *db, struct wf_arena *a, const Wf__Service *s,
+                                   const Wf__Checklist *c, size_t i)
 {
-    size_t i = place_of(s, point);
+    Wf__ReadinessPoint p = WF__READINESS_POINT__INIT;
+    size_t at = place_of(s, c->points[i]->name);
 
-    return i < s->n_checks && s->checks[i]->evidence[0] != '\0';
+    p.point = c->points[i]->name;
+    p.text = c->points[i]->text;
+    p.owner = at < s->n_checks ? s->checks[at]->owner : "";
+    p.evidence = at < s->n_checks ? s->checks[at]->evidence : "";
+    wf_point_compute(db, a, s, c, &p);
+    return p;
 }
 
-static uint32_t open_points(const Wf__Service *s, const Wf__Checklist *c)
+static uint32_t open_points(struct wf_state_reader *r, const Wf__Service *s, const Wf__Checklist *c)
 {
     uint32_t n = 0;
 
     for (size_t i = 0; i < c->n_points; i++)
-        n += !is_done(s, c->points[i]->name);
+        n += !*point_of(r->db, &r->arena, s, c, i).evidence;
     return n;
 }
 
@@ -49,13 +59,22 @@ static void need_ready(struct wf_op *op, const Wf__Service *s)
 {
     const Wf__Checklist *c = wf_checklist_of(&op->s->db, op->arena, (int)s->stage);
     const char *names = "";
+    const char *missing = "";
+    bool typed = false; // a point that takes evidence is open
     unsigned n = 0;
 
-    for (size_t i = 0; i < c->n_points; i++)
-        if (!is_done(s, c->points[i]->name) && n++ < OPEN_SHOWN)
-            names = wf_arena_printf(op->arena, "%s%s%.24s", names, n > 1 ? ", " : "",
-                                    c->points[i]->name);
-    if (n > 0)
+    for (size_t i = 0; i < c->n_points; i++) {
+        Wf__ReadinessPoint p = point_of(&op->s->db, op->arena, s, c, i);
+        if (!*p.evidence && n++ < OPEN_SHOWN)
+            names = wf_arena_printf(op->arena, "%s%s%.24s", names, n > 1 ? ", " : "", p.point);
+        missing = *missing ? missing : p.missing;
+        typed |= !*p.evidence && !p.computed;
+    }
+    if (n > 0 && !typed)
+        wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_CHECKLIST_OPEN, "stage", 0,
+                     "%s is not ready for %s: %c%s", s->name, c->name, g_ascii_tolower(*missing),
+                     missing + 1);
+    else if (n > 0)
         wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_CHECKLIST_OPEN, "stage", 0,
                      "%s is not ready for %s: there is no evidence for %s%s (watchfire service "
                      "checklist %s %s)",
@@ -248,9 +267,9 @@ static Wf__BoardEntry *entry_of(struct wf_state_reader *r, const struct lists *l
     if (s->stage == WF__STAGE__UNSPECIFIED)
         return e;
     e->since = wf_arena_time(&r->arena, wf_mark(r->db, WF_MARK_STAGE, s->name, "since"));
-    e->owed = open_points(s, l->of[s->stage]);
+    e->owed = open_points(r, s, l->of[s->stage]);
     e->next_points = (uint32_t)l->of[s->stage + 1]->n_points;
-    e->next_done = e->next_points - open_points(s, l->of[s->stage + 1]);
+    e->next_done = e->next_points - open_points(r, s, l->of[s->stage + 1]);
     return e;
 }
 
@@ -281,15 +300,11 @@ int wf_query_readiness(struct wf_state_reader *r, const Wf__GetReadinessRequest 
     answer->stage = q->stage ? q->stage : (Wf__Stage)stage_ahead(&l, s);
     const Wf__Checklist *c = l.of[answer->stage];
     answer->entry = entry_of(r, &l, s);
-    answer->open = open_points(s, c);
+    answer->open = open_points(r, s, c);
     answer->points = wf_reader_rows(r, c->n_points + 1);
     for (size_t i = 0; i < c->n_points; i++) {
         Wf__ReadinessPoint *p = WF_NEW(&r->arena, Wf__ReadinessPoint, wf__readiness_point__init);
-        size_t at = place_of(s, c->points[i]->name);
-        p->point = c->points[i]->name;
-        p->text = c->points[i]->text;
-        p->owner = at < s->n_checks ? s->checks[at]->owner : "";
-        p->evidence = at < s->n_checks ? s->checks[at]->evidence : "";
+        *p = point_of(r->db, &r->arena, s, c, i);
         answer->points[answer->n_points++] = p;
     }
     *out = &answer->base;

@@ -2,7 +2,7 @@
 // The life of services (docs/guides/service-lifecycle.md, decision 0103). The rules:
 //
 // - A service's first stage is free to choose: it says what runs already. To enter any other stage,
-//   each point of that stage's checklist needs evidence. A service never leaves the board.
+//   each point of that stage's checklist needs evidence, or is computed (computed_points.h). A service never leaves the board.
 // - Stage and checks are fields of the service. So the rule holds alike for AdvanceService,
 //   UpdateService and a change set.
 // - Whoever may change the service sets its checks. A check's owner sets that one.

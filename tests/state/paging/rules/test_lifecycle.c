@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/version.h"
+
 #define SERVICE(name, more) "'service':{'name':'" name "'," more "}"
 #define AT(stage)           "'stage':'STAGE_" #stage "'"
 #define POINT(name)         "{'name':'" name "','text':'Do " name "'}"
@@ -19,7 +21,9 @@ static void production_needs_all_evidence(void **state)
 {
     char points[11][16];
     (void)state;
-    ok("sam", "create_service", SERVICE("a", AT(PROTOTYPE)));
+    steps(STEP("sam", 60));
+    ok("sam", "create_service",
+       SERVICE("a", "'policy':'p','runbookUrl':'https://w/'," AT(PROTOTYPE)));
     ok("sam", "advance_service", "'name':'a'");
     ask("sam", "advance_service", "'name':'a'");
     refused(&rig.w, "CHECKLIST_OPEN", "not ready for production: there is no evidence for code, ");
@@ -39,6 +43,60 @@ static void production_needs_all_evidence(void **state)
     ok("sam", CHECK("tls", "'evidence':'https://example.org/'"));
     ok("sam", "advance_service", "'name':'a'");
     assert_int_equal(recorded("moved the service a to production"), 1);
+}
+
+#define COMPUTED_ONLY "'points':[" POINT("alerts") "," POINT("docs") "," POINT("board") "]"
+
+static void type_evidence_for_computed_points(void)
+{
+    ok("ada", "create_checklist", "'checklist':{'name':'production'," COMPUTED_ONLY "}");
+    ok("sam", "create_service", SERVICE("a", AT(DEVELOPMENT)));
+    ok("sam", CHECK("alerts", "'evidence':'yes'"));
+    ok("sam", CHECK("docs", "'evidence':'yes'"));
+}
+
+static void three_points_are_computed(void **state)
+{
+    (void)state;
+    type_evidence_for_computed_points();
+    assert_string_equal(readiness("a")->points[2]->evidence, "Its stage is development");
+    assert_true(readiness("a")->points[0]->computed);
+    ask("sam", "advance_service", "'name':'a'");
+    refused(&rig.w, "CHECKLIST_OPEN", "not ready for production: it has no escalation policy");
+    ok("sam", "update_service", SERVICE("a", "'policy':'p','shadow':true"));
+    assert_string_equal(readiness("a")->points[0]->missing, "Its escalation policy has no steps");
+    steps(STEP("sam", 60));
+    assert_non_null(strstr(readiness("a")->points[0]->missing, "shadow mode"));
+    ok("sam", "update_service", SERVICE("a", "'shadow':false") ",'updateMask':'shadow'");
+    ask("sam", "advance_service", "'name':'a'");
+    refused(&rig.w, "CHECKLIST_OPEN", "it has no runbook");
+    ok("sam", "create_runbook", "'runbook':{'name':'r','service':'a','body':'Restart it'}");
+    ok("sam", "advance_service", "'name':'a'");
+    ok("sam", "delete_runbook", "'name':'r'");
+    assert_int_equal(readiness("a")->entry->owed, 1);
+
+    // Another stage means something else by these names.
+    ok("ada", "create_checklist", "'checklist':{'name':'sunset'," COMPUTED_ONLY "}");
+    ask("sam", "advance_service", "'name':'a'," AT(SUNSET));
+    refused(&rig.w, "CHECKLIST_OPEN", "there is no evidence for board (");
+}
+
+static int open_at_schema_3(void **state)
+{
+    world_schema = WF_SCHEMA_3;
+    int rc = rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
+static void before_the_migration_they_take_evidence(void **state)
+{
+    (void)state;
+    type_evidence_for_computed_points();
+    ask("sam", "advance_service", "'name':'a'");
+    refused(&rig.w, "CHECKLIST_OPEN", "there is no evidence for board");
+    ok("sam", CHECK("board", "'evidence':'yes'"));
+    ok("sam", "advance_service", "'name':'a'");
 }
 
 static void no_way_leads_around_a_checklist(void **state)
@@ -61,12 +119,12 @@ static void what_runs_already_owes_its_points(void **state)
     refused(&rig.w, "REQUIRED", "has no stage yet");
     ok("ada", "advance_service", "'name':'web'," AT(PRODUCTION));
     assert_int_equal(readiness("web")->stage, WF__STAGE__PRODUCTION);
-    assert_int_equal(readiness("web")->entry->owed, 11);
+    assert_int_equal(readiness("web")->entry->owed, 10);
     ok("ada", "update_service", SERVICE("web", "'boardGroup':'kernel'"));
     ok("ada", "create_checklist", "'checklist':{'name':'production','points':[" POINT("x") "]}");
     assert_int_equal(readiness("web")->entry->owed, 1);
     ok("ada", "delete_checklist", "'name':'production'");
-    assert_int_equal(readiness("web")->entry->owed, 11);
+    assert_int_equal(readiness("web")->entry->owed, 10);
 }
 
 static void an_owner_sets_their_point_only(void **state)
@@ -76,7 +134,7 @@ static void an_owner_sets_their_point_only(void **state)
     ask("chris", CHECK("tls", "'evidence':'e'"));
     refused(&rig.w, "NOT_MANAGER", "");
     ok("sam", CHECK("tls", "'owner':'chris'"));
-    assert_int_equal(readiness("a")->open, 11);
+    assert_int_equal(readiness("a")->open, 10);
     ok("chris", CHECK("tls", "'evidence':'e'"));
     assert_string_equal(readiness("a")->points[5]->owner, "chris");
     ask("chris", CHECK("logs", "'owner':'chris'"));
@@ -152,6 +210,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(production_needs_all_evidence),
+        PAGING_TEST(three_points_are_computed),
+        cmocka_unit_test_setup_teardown(before_the_migration_they_take_evidence, open_at_schema_3,
+                                        rig_close),
         PAGING_TEST(no_way_leads_around_a_checklist),
         PAGING_TEST(what_runs_already_owes_its_points),
         PAGING_TEST(an_owner_sets_their_point_only),
