@@ -8,6 +8,7 @@
 #include "notify/gsm.h"
 #include "pager/alert_kind.h"
 #include "pager/self_alerts.h"
+#include "proto/time.h"
 
 enum { SPOKEN_MAX = 300 };   // of a title: twenty seconds until the call names its keys
 enum { SMS_TITLE_MIN = 70 }; // id, service, severity, and some words of the summary
@@ -128,7 +129,27 @@ const char *wf_message_runbook(struct wf_arena *a, const Wf__Delivery *d, const 
     if (*s->runbook_text && strcmp(s->runbook_text, wf_self_alert_runbook(s->key)) == 0)
         return own_runbook(a, s->runbook_text, link);
     const char *own = *s->runbook_url ? s->runbook_url : s->runbook_text;
-    return *own ? own : d->service ? d->service->runbook_url : "";
+    const char *outside = *own ? own : d->service ? d->service->runbook_url : "";
+    if (*outside || !*d->runbook_title)
+        return outside;
+    return wf_arena_printf(a, "%s (on the alert's page)", d->runbook_title);
+}
+
+const char *wf_message_last_change(struct wf_arena *a, const Wf__Delivery *d)
+{
+    enum { SUMMARY_SHOWN = 200, MINUTE_MS = 60000, HOUR = 60 };
+    const Wf__ServiceChange *c = d->last_change;
+    if (!c)
+        return "";
+    int minutes = (int)(wf_duration_ms(c->before) / MINUTE_MS);
+    const char *when = !c->before     ? "after the alert"
+                       : minutes == 0 ? "just before the alert"
+                       : minutes < 2 * HOUR
+                           ? wf_arena_printf(a, "%d min before the alert", minutes)
+                           : wf_arena_printf(a, "%d h before the alert", minutes / HOUR);
+    return wf_arena_printf(a, "%s%s%s (%s%s%s)", c->dependency ? c->service_name : "",
+                           c->dependency ? ": " : "", wf_arena_cut(a, c->summary, SUMMARY_SHOWN),
+                           c->author_name, *c->author_name ? ", " : "", when);
 }
 
 static const char *runbook(struct wf_arena *a, const Wf__Delivery *d, const char *link)
@@ -175,6 +196,7 @@ static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d, const c
     add(a, &w.text, "Paged", *people ? people : "nobody");
     if (!by_hand(d) && !is_duty(d))
         add(a, &w.text, "Runbook", runbook(a, d, link));
+    add(a, &w.text, "Last deploy", wf_message_last_change(a, d));
     add(a, &w.text, by_hand(d) || is_duty(d) ? "Join" : "Link", al->signal->url);
     return w;
 }
@@ -218,6 +240,7 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
     add(a, &w.text, by_hand(d) ? "Accept or decline" : "Acknowledge", link_or_console(link));
     if (!by_hand(d) && !is_duty(d))
         add(a, &w.text, "Runbook", runbook(a, d, link));
+    add(a, &w.text, "Last deploy", wf_message_last_change(a, d));
     if (!is_duty(d))
         add(a, &w.text, by_hand(d) ? "From" : "Source", d->alert->signal->source);
     add(a, &w.text, by_hand(d) || is_duty(d) ? "Join" : "Link", d->alert->signal->url);

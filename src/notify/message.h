@@ -25,6 +25,8 @@ void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const
                                  const char *console_url);
 // Returns the runbook of an alert or a CLUSTER page, or "". Watchfire's own are served beside link.
 const char *wf_message_runbook(struct wf_arena *a, const Wf__Delivery *d, const char *link);
+// Returns "4790: Cache tax rates (Tomas Berg, 14 min before the alert)", or "".
+const char *wf_message_last_change(struct wf_arena *a, const Wf__Delivery *d);
 // True if the page shows an alert in a chat channel.
 bool wf_message_is_card(const Wf__Delivery *d);
 // Returns one SMS, with link and reply codes where the country allows them. It is in the GSM

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/runbooks.h"
 #include "base/text/markup.h"
 #include "base/text/words.h"
 #include "pager/alert_kind.h"
@@ -12,6 +13,7 @@
 #include "pager/match/signal.h"
 #include "proto/names.h"
 #include "proto/time.h"
+#include "replies/link_guidance.h"
 #include "standalone/frame.h"
 
 // Bytes of HTML that each part may take. A page that is too large is written again with a smaller
@@ -43,6 +45,7 @@ struct page {
     bool resolved;
     bool waiting; // for the reader's response
     unsigned share;
+    enum wf_runbook_form runbook;
 };
 
 Wf__Answer wf_link_page_answer(const char *word)
@@ -307,6 +310,12 @@ static void put_people(struct page *p)
         wf_buf_printf(p->out, "<p class=\"dim\">and %zu more</p>", more);
 }
 
+// True if somebody has the alert, and now needs to know what to do.
+static bool is_working(const struct page *p)
+{
+    return !p->waiting && !p->resolved;
+}
+
 static void put_facts(struct page *p)
 {
     const Wf__Alert *a = p->alert;
@@ -325,6 +334,8 @@ static void put_facts(struct page *p)
         &p->v->clock, wf_timestamp_ms(a->triggered_at));
     if (p->task == ALERTS)
         put_role(p);
+    if (!is_working(p))
+        wf_link_put_last_change(p->out, p->v, room(p, LINE / 2));
     put_people(p);
     if (*a->signal->runbook_text && !g_str_has_prefix(a->signal->runbook_text, "docs/runbooks/"))
         put(p, "<dt>Runbook<dd>", a->signal->runbook_text, LINE, "");
@@ -493,7 +504,7 @@ static void put_actions(struct page *p)
                           "\">Runbook</a>\n");
     else
         put_link(p, wf_text_or(s->runbook_url, d->service ? d->service->runbook_url : ""),
-                 2 * ADDRESS, "Runbook");
+                 2 * ADDRESS, p->b->runbook ? "External runbook" : "Runbook");
     put_link(p, s->url, ADDRESS, *p->alert->service ? "View source" : "Join the call");
     if (commander && d->commander_callable) {
         open_button(p, WF_LINK_COMMANDER, p->page->reminder ? "compact go" : "compact");
@@ -624,10 +635,17 @@ static void put_buttons(struct page *p)
 static void put_page(struct page *p)
 {
     wf_standalone_begin_link(p->out, wf_alert_title(p->alert),
-                             p->v->tapped ? "solo tapped" : "solo", p->b->reader, false);
+                             p->v->tapped ? "solo tapped" : "solo", p->b->reader,
+                             wf_link_shows_runbook(p->v) && p->runbook != WF_RUNBOOK_LINKED);
     put_notices(p);
     put_heading(p);
-    put_facts(p);
+    if (is_working(p))
+        wf_link_put_changes(p->out, p->v, room(p, LINE / 2));
+    else
+        put_facts(p);
+    wf_link_put_runbook(p->out, p->v, p->runbook);
+    if (is_working(p))
+        put_facts(p);
     put_health(p);
     put_others(p);
     put_uncovered(p);
@@ -640,6 +658,14 @@ static void put_page(struct page *p)
         put_buttons(p);
     wf_buf_puts(p->out, "</form>\n");
     wf_standalone_end(p->out);
+}
+
+// A runbook never shortens the alert, and must not delay the Acknowledge button, which comes after it.
+static bool fits_with_runbook(struct page *p)
+{
+    put_page(p);
+    return !p->out->failed &&
+           p->out->len <= (p->waiting ? WF_LINK_PAGE_MAX : WF_LINK_RUNBOOK_PAGE_MAX);
 }
 
 void wf_link_page(struct wf_buf *out, const struct wf_link_view *v)
@@ -655,17 +681,22 @@ void wf_link_page(struct wf_buf *out, const struct wf_link_view *v)
                      .task = task_of(d),
                      .many = d->page->alerts > 1,
                      .resolved = d->alert->state == WF__ALERT_STATE__RESOLVED,
-                     .share = SHARES + 1};
+                     .share = SHARES};
 
     p.waiting = !p.resolved &&
                 (p.task == ALERTS
                      ? d->alert->state != WF__ALERT_STATE__ACKNOWLEDGED || (p.you && p.you->needed)
                      : !p.you || !p.you->answer);
-    do {
-        p.share--;
-        wf_buf_reset(&html);
-        put_page(&p);
-    } while (p.share > 0 && html.len > WF_LINK_PAGE_MAX);
+    p.runbook = is_working(&p) ? WF_RUNBOOK_OPEN : WF_RUNBOOK_FOLDED;
+    if (!wf_link_shows_runbook(v) || !fits_with_runbook(&p)) {
+        p.runbook = WF_RUNBOOK_LINKED;
+        p.share++;
+        do {
+            p.share--;
+            wf_buf_reset(&html);
+            put_page(&p);
+        } while (p.share > 0 && html.len > WF_LINK_PAGE_MAX);
+    }
     wf_buf_append(out, html.data, html.len);
     out->failed |= html.failed;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page behind the link of a page: HTML for a phone, without scripts, of at most
-// WF_LINK_PAGE_MAX bytes. Pure functions, any thread.
+// WF_LINK_PAGE_MAX bytes, or WF_LINK_RUNBOOK_PAGE_MAX with the runbook of an acknowledged alert. Pure functions, any thread.
 #ifndef WF_INTAKE_LINK_PAGE_H
 #define WF_INTAKE_LINK_PAGE_H
 

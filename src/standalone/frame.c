@@ -39,6 +39,7 @@ void wf_standalone_icon(struct wf_buf *out, enum wf_icon icon)
         [WF_ICON_CHECK] = "M3 8.5l3.2 3L13 4.5",
         [WF_ICON_CLOCK] = "M8 2a6 6 0 10.01 0zM8 5v3l2 1.5",
         [WF_ICON_DIAMOND] = "M8 3l5 5-5 5-5-5z\" fill=\"currentColor",
+        [WF_ICON_DOC] = "M3.5 1.5h6l3 3v10h-9zM6 8h4M6 11h4",
         [WF_ICON_INFO] = "M8 2a6 6 0 10.01 0zM8 7.5V11m0-5.8h0",
         [WF_ICON_KEY] = "M5 8a3 3 0 10.01 0zM7.2 8.8l6.3-6.3m-2 2l2 2",
         [WF_ICON_MAIL] = "M1.5 3.5h13v9h-13zM2 5l6 4 6-4",

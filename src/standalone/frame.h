@@ -12,6 +12,7 @@ enum wf_icon {
     WF_ICON_CHECK,
     WF_ICON_CLOCK,
     WF_ICON_DIAMOND,
+    WF_ICON_DOC,
     WF_ICON_INFO,
     WF_ICON_KEY,
     WF_ICON_MAIL,

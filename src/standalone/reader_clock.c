@@ -51,3 +51,20 @@ void wf_reader_time_and_distance(struct wf_buf *out, const char *before,
                       (int)(minutes < 2 * HOUR ? minutes : minutes / HOUR),
                       minutes < 2 * HOUR ? "min" : "h", ahead ? "" : " ago");
 }
+
+void wf_reader_date(struct wf_buf *out, const char *before, const struct wf_reader_clock *c,
+                    wf_unix_ms at)
+{
+    char abbreviation[WF_ZONE_ABBREVIATION_SIZE];
+    char month[32];
+    int64_t offset = 0;
+    struct tm tm;
+
+    if (c->zone.lookup && c->zone.name)
+        (void)c->zone.lookup(c->zone.name, at, &offset, abbreviation);
+    time_t shown = (at + offset) / 1000;
+    wf_buf_puts(out, before);
+    if (gmtime_r(&shown, &tm) &&
+        strftime(month, sizeof month, minutes_apart(c, at) >= 180 * DAY ? "%b %Y" : "%b", &tm) > 0)
+        wf_buf_printf(out, "%d %s", tm.tm_mday, month);
+}

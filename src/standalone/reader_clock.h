@@ -17,5 +17,8 @@ void wf_reader_time(struct wf_buf *out, const char *before, const struct wf_read
 // The same, followed by ", 4 min ago" or ", in 2 h" if the time is within a day.
 void wf_reader_time_and_distance(struct wf_buf *out, const char *before,
                                  const struct wf_reader_clock *c, wf_unix_ms at);
+// Appends markup and then "12 Dec", with the year if that is long ago.
+void wf_reader_date(struct wf_buf *out, const char *before, const struct wf_reader_clock *c,
+                    wf_unix_ms at);
 
 #endif

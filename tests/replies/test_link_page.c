@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/runbooks.h"
 #include "check.h"
 #include "replies/link_page.h"
 
@@ -139,6 +140,23 @@ static void a_large_but_usual_alert_is_shown_whole(void **state)
     assert_true(shows(details) && shows(">Runbook<") && shows(">View source<"));
 }
 
+static void a_runbook_opens_after_acknowledging_and_is_never_cut(void **state)
+{
+    static char text[WF_LINK_RUNBOOK_PAGE_MAX];
+    Wf__Runbook runbook = WF__RUNBOOK__INIT;
+    (void)state;
+    out.max = WF_LINK_RUNBOOK_PAGE_MAX;
+    beside.runbook = &runbook;
+    runbook.body = "**Roll back**";
+    assert_true(shows("<strong>Roll back") && !shows(" open>"));
+    runbook.body = memset(text, 'r', 8000);
+    assert_true(shows("href=\"?runbook\"") && !shows("rrr") && out.len <= WF_LINK_PAGE_MAX);
+    alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
+    assert_true(shows(text) && shows(" open>"));
+    memset(text, 'r', sizeof text - 1);
+    assert_true(shows("href=\"?runbook\"") && !shows("rrr") && out.len <= WF_LINK_PAGE_MAX);
+}
+
 static void the_worst_alert_is_escaped_and_fits(void **state)
 {
     static char evil[WF_BODY_MAX + 1], url[WF_URL_MAX + 1] = "http://";
@@ -167,6 +185,14 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
         beside.others[beside.n_others++] = (struct wf_covered_alert){&alert, evil};
     while (beside.n_uncovered < WF_BESIDE_UNCOVERED)
         memcpy(beside.uncovered[beside.n_uncovered++].text, evil, 99);
+    Wf__Runbook runbook = WF__RUNBOOK__INIT;
+    Wf__ServiceChange change = WF__SERVICE_CHANGE__INIT, *changes[] = {&change, &change, &change};
+    runbook.display_name = runbook.body = evil;
+    change.summary = change.author_name = change.service_name = change.url = evil;
+    change.dependency = true;
+    beside.runbook = &runbook;
+    beside.changes = changes;
+    beside.n_changes = 3;
     Wf__Incident incident = WF__INCIDENT__INIT;
     Google__Protobuf__Timestamp soon = GOOGLE__PROTOBUF__TIMESTAMP__INIT;
     incident.id = incident.title = incident.commander = evil;
@@ -193,6 +219,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_call_by_hand_has_its_own_answers, make, end),
         cmocka_unit_test_setup_teardown(watchfires_own_pages_look_like_what_they_are, make, end),
         cmocka_unit_test_setup_teardown(a_large_but_usual_alert_is_shown_whole, make, end),
+        cmocka_unit_test_setup_teardown(a_runbook_opens_after_acknowledging_and_is_never_cut, make,
+                                        end),
         cmocka_unit_test_setup_teardown(the_worst_alert_is_escaped_and_fits, make, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

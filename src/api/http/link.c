@@ -10,6 +10,7 @@
 #include "http/url.h"
 #include "port/address.h"
 #include "proto/arena.h"
+#include "replies/link_guidance.h"
 #include "replies/link_page.h"
 #include "standalone/frame.h"
 #include "state/core/methods.h"
@@ -217,7 +218,11 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
     view.delivery = d;
     view.console = console_url(v);
     set_notice(v, err, &view);
-    wf_link_page(&v->api->scratch, &view);
+    if (!acts(v) && v->head.query && strcmp(v->head.query, WF_LINK_RUNBOOK) == 0 &&
+        wf_link_shows_runbook(&view))
+        wf_link_runbook_page(&v->api->scratch, &view);
+    else
+        wf_link_page(&v->api->scratch, &view);
     return status;
 }
 

@@ -155,6 +155,7 @@ static const struct wf_http_route rows[] = {
     CONSOLE("/heartbeats"),
     CONSOLE("/health-metrics"),
     CONSOLE("/checklists"),
+    CONSOLE("/runbooks"),
     CONSOLE("/drills"),
     CONSOLE("/webhooks"),
     CONSOLE("/status-page"),

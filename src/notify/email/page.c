@@ -128,6 +128,7 @@ static void add_page(const struct wf_letter *l, struct wf_email *e)
         e->sender = own ? NULL : m->signal->source;
     } else {
         wf_email_fact(e, "Runbook", runbook(l));
+        wf_email_fact(e, "Last deploy", wf_message_last_change(l->arena, l->delivery));
     }
     wf_email_fact(e, people ? "From" : "Source", own ? "" : m->signal->source);
     wf_email_fact(e, people ? "Join" : "Link", m->signal->url);
