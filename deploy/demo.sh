@@ -295,7 +295,7 @@ on_call() { # PERSON SERVICE: both are new
   code=$(received code "$1" | cut -f 5 | tr -cd 0-9)
   as ricardo contact verify "$contact" "$code" -q
   as ricardo policy create "$2" --step "$1 1h" -q
-  as ricardo service create "$2" --policy "$2" --stage production -q
+  as ricardo service create "$2" --policy "$2" --stage production --runbook "https://wiki.example.org/$2" -q
 } >/dev/null
 
 enqueue() { # ROUTING_KEY KEY SUMMARY: an alert, at fra

@@ -8,6 +8,7 @@
     X(incident) X(vital) X(role) X(writing) X(stakeholder) X(webhook) X(site) X(postmortem) X(drill) \
     X(record) X(autopilot) X(ca) X(doctor) X(debug) X(team) X(schedule) \
     X(alert) X(contact) X(me) X(service) X(key) X(checklist) X(policy) X(silence) X(route) \
+    X(runbook) \
     X(probe) X(heartbeat) X(provider) X(report) X(code) X(dependents) X(session) X(admin) \
     X(redaction) X(settings)
 // clang-format on

@@ -51,6 +51,7 @@ struct wf_setup {
     size_t import_max;            // an import refuses a dump with more resources; 0: no limit
     size_t values, bytes;         // read so far
     struct wf_progress *progress; // that an import advances, or NULL
+    bool body_files;              // runbooks are written as references (code/runbook_files.h)
 };
 
 // The caller frees it. wf_setup_like() makes another empty one, much faster; model outlives it.

@@ -9,6 +9,7 @@
 #include "base/text/value.h"
 #include "base/text/weekly.h"
 #include "base/text/yaml_error.h"
+#include "code/runbook_files.h"
 #include "code/setup.h"
 #include "code/yaml_limits.h"
 #include "pager/normalize.h"
@@ -273,7 +274,19 @@ static const char *fields_of(struct reading *r, const ProtobufCMessageDescriptor
     for (unsigned i = 0; i < d->n_fields; i++)
         if (!wf_setup_is_clusters(r->s, d, &d->fields[i]))
             all = wf_arena_printf(r->a, "%s%s%s", all, *all ? ", " : "", d->fields[i].name);
-    return all;
+    return d == &wf__runbook__descriptor ? wf_arena_printf(r->a, "%s, " WF_BODY_FILE, all) : all;
+}
+
+// Only notes the name: wf_runbook_files_load() reads the file.
+static void read_body_file(struct reading *r, const yaml_node_t *n, bool *seen)
+{
+    if (*seen)
+        fault(r, line_of(n), WF_BODY_FILE " is given twice");
+    else if (is_null(n) || !*text_of(n))
+        fault(r, line_of(n), WF_BODY_FILE " takes the path of a .md file");
+    else
+        note_spot(r, WF_BODY_FILE, n);
+    *seen = true;
 }
 
 // path is "", or ends in a dot. After a fault the message is incomplete.
@@ -292,7 +305,9 @@ static void *read_message(struct reading *r, const ProtobufCMessageDescriptor *d
             break;
         const ProtobufCFieldDescriptor *f =
             protobuf_c_message_descriptor_get_field_by_name(d, text_of(key));
-        if (!f) {
+        if (d == &wf__runbook__descriptor && strcmp(text_of(key), WF_BODY_FILE) == 0) {
+            read_body_file(r, value, &seen[d->n_fields]);
+        } else if (!f) {
             fault(r, line_of(key), "there is no field \"%.60s\", only %s", text_of(key),
                   fields_of(r, d));
         } else if (wf_setup_is_clusters(r->s, d, f) && !wf_setup_is_carried(d, f)) {

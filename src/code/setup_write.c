@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/text/utf8.h"
+#include "code/runbook_files.h"
 #include "code/setup.h"
 #include "proto/fields.h"
 #include "proto/names.h"
@@ -123,12 +124,51 @@ static void put_scalars(GString *out, const ProtobufCFieldDescriptor *f, const c
     g_string_append_c(out, '\n');
 }
 
+// True if a literal block gives exactly this text.
+static bool fits_block(const char *s)
+{
+    size_t n = strlen(s);
+    for (size_t i = 0; i < n;) {
+        uint32_t c;
+        i += wf_utf8_next(s + i, n - i, &c);
+        if ((wf_utf8_is_control(c) && c != '\n' && c != '\t') || c == 0xFEFF || c == 0xFFFE ||
+            c == 0xFFFF)
+            return false;
+    }
+    return n > 0 && !g_ascii_isspace(s[n - 1]);
+}
+
+// A runbook keeps its lines, so that a diff shows those that have changed.
+static void put_body(const struct writing *w, const Wf__Runbook *r, int indent)
+{
+    if (w->s->body_files) {
+        g_autofree char *path = g_strconcat(WF_RUNBOOK_FOLDER "/", r->name, ".md", NULL);
+        g_string_append_printf(w->out, "%*s" WF_BODY_FILE ": ", indent, "");
+        put_text(w->out, path);
+    } else if (fits_block(r->body)) {
+        g_auto(GStrv) lines = g_strsplit(r->body, "\n", -1);
+        g_string_append_printf(w->out, "%*sbody: |%s-", indent, "",
+                               g_ascii_isspace(*r->body) ? "2" : "");
+        for (char **line = lines; *line; line++)
+            g_string_append_printf(w->out, "\n%*s%s", **line ? indent + 2 : 0, "", *line);
+    } else {
+        g_string_append_printf(w->out, "%*sbody: ", indent, "");
+        put_text(w->out, r->body);
+    }
+    g_string_append_c(w->out, '\n');
+}
+
 static void put_field(const struct writing *w, const ProtobufCFieldDescriptor *f, const char *m,
                       int indent)
 {
     const void *at = m + f->offset;
     bool many = f->label == PROTOBUF_C_LABEL_REPEATED;
     size_t n = many ? *(const size_t *)(m + f->quantifier_offset) : 1;
+    if (((const ProtobufCMessage *)m)->descriptor == &wf__runbook__descriptor &&
+        strcmp(f->name, "body") == 0) {
+        put_body(w, (const void *)m, indent);
+        return;
+    }
     g_string_append_printf(w->out, "%*s%s:%s", indent, "", f->name, has_fields(f) ? "\n" : "");
     if (has_fields(f) && many) {
         for (size_t i = 0; i < n; i++)

@@ -11,6 +11,7 @@
 #include "cli/core/wrap.h"
 #include "code/diff_settings.h"
 #include "code/import.h"
+#include "code/runbook_files.h"
 #include "proto/fields.h"
 
 bool wf_cli_is_supported(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section)
@@ -69,6 +70,8 @@ static int write_files(struct wf_cli *cli, const struct wf_setup *s, const char 
 {
     bool force = wf_cli_args_get(&cli->args, "force");
     int rc = wf_file_mkdirs(dir, 0755, err);
+    if (rc == WF_OK && !force)
+        rc = wf_runbook_files_write(s, dir, true, err);
     for (int writes = force; writes < 2; writes++)
         for (const struct wf_section *c = s->sections; rc == WF_OK && c < s->sections + s->n; c++) {
             g_autofree char *file = g_strconcat(c->name, ".yaml", NULL);
@@ -85,7 +88,7 @@ static int write_files(struct wf_cli *cli, const struct wf_setup *s, const char 
             if (rc == WF_OK && !cli->quiet)
                 fprintf(cli->out, "%5u  %s\n", c->items->len, path);
         }
-    return rc;
+    return rc == WF_OK ? wf_runbook_files_write(s, dir, false, err) : rc;
 }
 
 int wf_cli_run_export_setup(struct wf_cli *cli)
@@ -95,6 +98,7 @@ int wf_cli_run_export_setup(struct wf_cli *cli)
     g_autoptr(GString) text = g_string_new("");
     int code = WF_CLI_EXIT_OK;
     struct wf_err err;
+    s->body_files = dir != NULL;
     for (struct wf_section *c = s->sections; code == WF_CLI_EXIT_OK && c < s->sections + s->n;
          c++) {
         c->given = c->list_method && wf_cli_is_supported(cli, s, c);

@@ -2,6 +2,7 @@
 // watchfire apply: reads the files and the cluster, shows the diff, and sends it as a change set.
 #include <errno.h>
 #include <fts.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -14,6 +15,7 @@
 #include "cli/core/text.h"
 #include "cli/core/wrap.h"
 #include "code/diff.h"
+#include "code/runbook_files.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 
@@ -37,10 +39,20 @@ static int read_file(struct wf_cli *cli, struct wf_setup *s, const char *path, s
     return rc;
 }
 
-static int read_folder(struct wf_cli *cli, struct wf_setup *s, char *dir, struct wf_err *err)
+static bool looks_like_runbook(const FTSENT *e)
+{
+    return e->fts_level > 1 && strcmp(e->fts_parent->fts_name, WF_RUNBOOK_FOLDER) == 0 &&
+           g_str_has_suffix(e->fts_name, ".md") &&
+           g_ascii_strcasecmp(e->fts_name, "README.md") != 0;
+}
+
+// Adds the real paths of the files that look like runbooks to markdown.
+static int read_folder(struct wf_cli *cli, struct wf_setup *s, char *dir, GHashTable *markdown,
+                       struct wf_err *err)
 {
     FTS *walk = fts_open((char *[]){dir, NULL}, FTS_LOGICAL | FTS_NOCHDIR, by_name);
     int rc = WF_OK, files = 0;
+    char real[PATH_MAX];
     if (!walk)
         return wf_fail_errno(err, errno, "cannot read %s", dir);
     for (FTSENT *e; rc == WF_OK && (e = fts_read(walk));) {
@@ -53,6 +65,8 @@ static int read_folder(struct wf_cli *cli, struct wf_setup *s, char *dir, struct
         } else if (yaml && e->fts_info != FTS_D && e->fts_info != FTS_DP) {
             rc = read_file(cli, s, e->fts_path, err);
             files++;
+        } else if (looks_like_runbook(e) && realpath(e->fts_path, real)) {
+            g_hash_table_add(markdown, g_strdup(real));
         }
     }
     fts_close(walk);
@@ -65,9 +79,15 @@ static int read_folder(struct wf_cli *cli, struct wf_setup *s, char *dir, struct
 static int read_files(struct wf_cli *cli, struct wf_setup *s)
 {
     struct wf_err err;
-    if (read_folder(cli, s, wf_arena_text(&s->arena, wf_cli_args_get(&cli->args, "DIR")), &err) !=
-        WF_OK)
+    g_autoptr(GHashTable) unused = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    char *dir = wf_arena_text(&s->arena, wf_cli_args_get(&cli->args, "DIR"));
+    if (read_folder(cli, s, dir, unused, &err) != WF_OK)
         return wf_cli_report_local(cli, &err);
+    wf_runbook_files_load(s, unused);
+    g_autoptr(GList) paths = g_hash_table_get_keys(unused);
+    for (const GList *p = paths; p && s->remarks->len == 0; p = p->next)
+        wf_cli_aside(cli, "warning: %s is not applied: no runbook names it as its " WF_BODY_FILE,
+                     (const char *)p->data);
     for (unsigned i = 0; i < s->remarks->len; i++)
         wf_cli_put_clean(cli->err, "", s->remarks->pdata[i], cli->width_err);
     return s->remarks->len > 0 ? WF_CLI_EXIT_USAGE : WF_CLI_EXIT_OK;

@@ -94,6 +94,10 @@ const struct wf_cli_group wf_cli_groups[] = {
                     "secret tickets --header Authorization\nlist\nshow tickets\ntest tickets\n"
                     "disable tickets\nenable tickets\ndelete tickets", "webhooks"},
         {"route", "create databases --service web --match team=db --to db", "routes"},
+        {"runbook", "create db-disk --service db --match alertname=DiskFull --file disk.md\n"
+                    "edit db-disk\nhistory db-disk\nrestore db-disk 412", "runbooks"},
+        {"change", "report web '4812: Retry declined cards' --url https://example.com/4812\n"
+                   "list --alert 42", "changes deploy deploys"},
         {"probe", "add https://example.com --service web\n"
                   "credentials shop --header-file token.txt", "monitor probes"},
         {"heartbeat", "create backup --service db --every 1d\n"

@@ -140,6 +140,7 @@ static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
         wf_cli_put_called(cli, b->called, b->n_called);
     }
     put_list(cli, "Alerts", &b->base, "alerts");
+    put_list(cli, "Recent deploys", &b->base, "changes");
     put_sitrep(cli, b);
     put_status(cli, b);
     put_list(cli, "Open tasks", &b->base, "tasks");

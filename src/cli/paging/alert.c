@@ -8,6 +8,7 @@
 #include "cli/core/table.h"
 #include "cli/core/text.h"
 #include "cli/paging/alert.h"
+#include "cli/paging/runbook.h"
 #include "cli/paging/runs.h"
 #include "cli/paging/triage.h"
 #include "pager/match/signal.h"
@@ -196,6 +197,8 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     put_people(cli, a, 0);
     if (response->descriptor == &wf__get_alert_response__descriptor)
         wf_cli_put_alert_notes(cli, a->id);
+    if (response->descriptor == &wf__get_alert_response__descriptor && *a->service)
+        wf_cli_put_alert_guidance(cli, a->id);
     wf_print_staleness(&cli->printer, response);
     if (cli->args.command->next)
         wf_cli_hint(cli, cli->args.command->next, response);

@@ -23,6 +23,10 @@ static int delete_service(struct wf_cli *cli)
     FLAG("policy", 'p', "service.policy", STRING,                                                  \
          "its escalation policy; without one nobody is paged"),                                    \
         FLAG("runbook", 'r', "service.runbook_url", STRING, "runbook URL"),                        \
+        FLAG("runbooks-need-login", 0, "service.runbooks_need_login", BOOL,                        \
+             "the link in a page does not show its runbooks"),                                     \
+        OFF_FLAG("no-runbooks-need-login", "service.runbooks_need_login",                          \
+                 "the link in a page shows its runbooks"),                                         \
         FLAG("team", 't', "service.team", STRING,                                                  \
              "its team in reports and filters (the team that owns it)"),                           \
         FLAG("urgent-from", 0, "service.urgent_from", ENUM,                                        \

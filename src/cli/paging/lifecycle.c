@@ -25,6 +25,7 @@ static int show_checklist(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetReadinessResponse *r = (const void *)response;
     struct wf_table t;
+    bool typed = false; // an open point takes evidence
     if (!is_for_people(cli))
         return wf_cli_show(cli, response);
     wf_cli_line(cli,
@@ -41,15 +42,20 @@ static int show_checklist(struct wf_cli *cli, const ProtobufCMessage *response)
         const Wf__ReadinessPoint *p = r->points[i];
         wf_table_cell(&t, *p->evidence ? "done" : "OPEN");
         put_cell(cli, &t, "{point}", &p->base);
-        put_cell(cli, &t, "{owner}", &p->base);
-        put_cell(cli, &t, *p->evidence ? "{text}: {evidence}" : "{text}", &p->base);
+        put_cell(cli, &t, p->computed && !*p->owner ? "(computed)" : "{owner}", &p->base);
+        put_cell(cli, &t,
+                 *p->evidence  ? "{text}: {evidence}"
+                 : *p->missing ? "{text}: {missing}"
+                               : "{text}",
+                 &p->base);
+        typed |= !*p->evidence && !p->computed;
     }
     if (r->n_points > 0)
         wf_table_print(&t, cli->out, 0, cli->printer.width, cli->printer.color);
     wf_table_free(&t);
-    if (r->open > 0)
+    if (typed)
         wf_cli_hint(cli, "watchfire service check {SERVICE} POINT --evidence LINK", response);
-    else if (r->stage > r->entry->stage)
+    else if (r->open == 0 && r->stage > r->entry->stage)
         wf_cli_hint(cli, "watchfire service advance {SERVICE} {stage}", response);
     return WF_CLI_EXIT_OK;
 }

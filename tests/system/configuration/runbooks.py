@@ -1,0 +1,108 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Runbooks and deploys from the command line: the examples of the guide, apply and export, history and the doctor."""
+import json
+import os
+import pathlib
+import pty
+import re
+import subprocess
+
+from lib import Cli, Cluster, answer_to, check, step
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+EXAMPLE = (ROOT / "docs/guides/runbooks.md").read_text().split("```yaml\n")[1].split("```")[0]
+CI_SNIPPET = (ROOT / "docs/guides/deploys.md").read_text().split("```sh\n")[1].split("```")[0]
+SERVICE = "policies: [{name: p, steps: [{users: [root]}]}]\nservices: [{name: db, policy: p, stage: %s}]\n"
+USAGE = 2
+
+
+def run(*args, code=0, shows=""):
+    ended, out, err = cli(*args)
+    print((out + err)[-900:])
+    check(ended == code and shows in " ".join((out + err).split()), "it ended with %d, or lacks: %s" % (ended, shows))
+    return out
+
+
+def apply(*flags, **expected):
+    return run("apply", str(files), *flags, **expected)
+
+
+def body():
+    return json.loads(cli.ok("runbook", "show", "db-disk-full", "--json"))["runbook"]["body"]
+
+
+with Cluster(1) as c:
+    c.start()
+    cli, files = Cli(c), pathlib.Path(c.home, "files")
+    markdown = files / "runbooks/db-disk-full.md"
+    markdown.parent.mkdir(parents=True)
+
+    step("the doctor names a production service without a runbook, and the checklist is computed")
+    (files / "services.yaml").write_text(SERVICE % "production")
+    apply("-y")
+    check("NO_RUNBOOK" in cli("doctor", "--json")[1], "the doctor is silent")
+    run("service", "checklist", "db", shows="It has no runbook")
+
+    step("apply reads a .md file, and names the file and the cause if it cannot")
+    (files / "runbooks.yaml").write_text(EXAMPLE)
+    apply("-y", code=USAGE, shows="runbook db-disk-full: cannot read")
+    markdown.write_text("x" * 100000)
+    apply("-y", code=USAGE, shows="db-disk-full.md: the runbook has 100000 bytes, and the limit is 32768")
+    markdown.unlink()
+    markdown.symlink_to(c.admin[1])
+    check("PRIVATE" not in apply("-y", code=USAGE, shows="must be a .md file"), "a key was shown")
+    markdown.unlink()
+    markdown.write_bytes(b"\xef\xbb\xbf# Disk\r\n\r\n1. Run `df`.\r\n")
+    (files / "runbooks/forgotten.md").write_text("Text")
+    apply("-y", shows="forgotten.md is not applied")
+    check(body() == "# Disk\n\n1. Run `df`.", body())
+    apply(shows="Nothing to change")
+    check("NO_RUNBOOK" not in cli("doctor", "--json")[1], "the doctor still complains")
+    run("service", "checklist", "db", shows="It has 1 runbook")
+    markdown.write_text("# Disk\n\n1. Run `df -h`.\n")
+    check(re.search(r"\n +# Disk\n.*\n- +1. Run `df`.\n\+ +1. Run `df -h`.\n", apply("-y")), "the plan has no line diff")
+
+    step("export writes .md files, or one document, and both apply without a change")
+    out = pathlib.Path(c.home, "out")
+    cli.ok("export", str(out))
+    check((out / "runbooks/db-disk-full.md").read_text() == markdown.read_text(), "the text differs")
+    run("apply", str(out), "--prune", shows="Nothing to change")
+    pathlib.Path(c.home, "one.yaml").write_text(cli.ok("export"))
+    run("apply", c.home + "/one.yaml", "--prune", shows="Nothing to change")
+
+    step("edit, history and restore")
+    keys, terminal = pty.openpty()
+    subprocess.run([*cli.argv, "runbook", "edit", "db-disk-full"], check=True, timeout=60, stdin=terminal, stdout=terminal,
+                   stderr=terminal, env=dict(cli.env, VISUAL="sed -i s/Disk/Volume/"))
+    os.close(keys)
+    check(body().startswith("# Volume"), body())
+    run("runbook", "history", "db-disk-full", shows="root")
+    first = cli.ok("runbook", "history", "db-disk-full", "-q").split()[2]
+    run("runbook", "show", "db-disk-full", "--revision", first, shows="1. Run `df`.")
+    run("runbook", "restore", "db-disk-full", "1", code=USAGE, shows="has no revision 1")
+    run("runbook", "restore", "db-disk-full", first, shows="is saved as revision")
+    check(body() == "# Disk\n\n1. Run `df`.", body())
+    run("runbook", "update", "db-disk-full", "--file", str(markdown))
+    run("runbook", "list", "--service", "db", shows="alertname=DiskFull")
+    for size in 40000, 100000:
+        refusal = answer_to(c, c.nodes[0], c.admin, "RunbookService/UpdateRunbook",
+                            runbook=dict(name="db-disk-full", body="x" * size))
+        check("has %d bytes, and the limit is 32768" % size in refusal, refusal)
+
+    step("deploys from the command line and from CI stand beside the alert and the incident")
+    run("change", "db", "4811: Add an index", "--url", "https://ci.example.org/4811", shows="Recorded")
+    key = json.loads(cli.ok("key", "create", "db", "ci", "--json"))["secret"]
+    subprocess.run(["git", "init", "-q", files], check=True)
+    subprocess.run(["git", "-c", "user.name=Tomas Berg", "-c", "user.email=t@example.org", "commit", "-q",
+                    "--allow-empty", "-m", 'Keep "WAL" longer'], cwd=files, check=True)
+    subprocess.run(["sh", "-ec", CI_SNIPPET.replace("https://pager.example.org", "https://" + c.nodes[0].admin)], cwd=files,
+                   check=True, env=dict(os.environ, WATCHFIRE_ROUTING_KEY=key, CURL_CA_BUNDLE=c.ca, NO_PROXY="*",
+                                        PIPELINE_URL="https://ci.example.org/4812"))
+    cli.ok("alert", "trigger", "db", "Disk at 95%", "--label", "alertname=DiskFull")
+    shown = run("alert", "show", "1", shows='Keep "WAL" longer Tomas Berg')
+    check("4811: Add an index" in shown and "1. Run `df -h`." in shown, shown)
+    cli.ok("alert", "declare", "1")
+    run("brief", "1", shows="Recent deploys")
+    cli.ok("incident", "resolve", "1")
+    run("postmortem", "export", "1", shows="Deploy of db: 4811: Add an index")
