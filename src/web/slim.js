@@ -23,6 +23,9 @@ for (const [, file] of files.log.matchAll(IMPORT))
 for (const { kind, name } of typesOf('probe'))
   if (kind === 'enum') files.vital = files.vital.replace(new RegExp(`\\b${name}(?= \\w+ = \\d+;)`, 'g'), 'int32');
 
+// Likewise for an incident's changes, which screens/deploys decodes.
+files.incident = files.incident.replace('repeated ServiceChange', 'repeated bytes');
+
 // Methods that no source names go, then the types and the imports that nothing needs any more.
 const named = new Set(readdirSync(sources, { recursive: true }).filter((path) => /\.(ts|svelte)$/.test(path))
   .flatMap((path) => read(sources, path).match(/[A-Za-z][A-Za-z0-9]*/g) ?? []).map((word) => word.replace(/Schema$/, '')));

@@ -45,6 +45,7 @@ export async function populate(server, url) {
   await cli('maintenance', 'create', 'db', '--title', 'Database upgrade', '--group', 'Production', '--text', 'Writes may be slow.', '--from', at(3), '--until', at(4));
   await cli('heartbeat', 'create', 'backup', '--service', 'postgres', '--every', '1d');
   await cli('checklist', 'create', 'sunset', '--point', 'data: Its data is archived');
+  await cli('runbook', 'create', 'restart', '--service', 'router', '--title', 'Restart', '--text', '1. Drain the node.\n2. **Restart** it.');
   await cli('webhook', 'create', 'tickets', url, '--event', 'alert.triggered');
   await cli('stakeholder', 'create', 'company', '--email', 'staff@example.org');
   await server.call('ricardo', 'SilenceService/CreateSilence', { silence: { name: 'staging', service: 'router', matchers: ['env=staging'], endsAt: at(1) } });
@@ -59,7 +60,7 @@ export async function populate(server, url) {
   await cli('drill', 'start', 'outage-2012');
   return {
     '/alerts': '1', '/i': '1', '/incidents': 'INC-2', '/drills': 'INC-3', '/oncall': 'runtime', '/policies': 'runtime', '/services': 'logplex', '/integrations': key.id,
-    '/providers': 'push', '/routes': 'databases', '/silences': 'staging', '/maintenance': 'db', '/checklists': 'sunset', '/teams': 'runtime', '/people': 'blake',
+    '/providers': 'push', '/routes': 'databases', '/silences': 'staging', '/maintenance': 'db', '/checklists': 'sunset', '/runbooks': 'restart', '/teams': 'runtime', '/people': 'blake',
     '/probes': 'drains', '/heartbeats': 'backup', '/health-metrics': 'deploys', '/webhooks': 'tickets', '/stakeholders': 'company',
   };
 }

@@ -39,13 +39,14 @@ export function roleLine(verb: string, id: string, { role, group }: Post) {
 export const holds = (incident: Incident, user: string, role: IncidentRole) =>
   incident.roles.some((post) => post.role === role && post.holder === user);
 
-// The events of alerts name no incident. A pager event without a service may be about a new responder request.
+// The events of alerts name no incident. A pager event without a service may be about a new responder request,
+// and an event without an alert about a deploy.
 export function briefOf(incidentId: string) {
   const brief: Query<GetBriefResponse> = query(
     () => incidents.getBrief({ incidentId }),
     ({ incidentId: id, what }) =>
       what.case === 'pager'
-        ? !what.value.service || !!brief.value.data?.alerts.some((alert) => alert.id === what.value.alertId)
+        ? !what.value.service || !what.value.alertId || !!brief.value.data?.alerts.some((alert) => alert.id === what.value.alertId)
         : id === incidentId && (what.case !== 'note' || what.value.text.startsWith('ALT-')), // attaching an alert adds such a note
     15_000);
   return brief;

@@ -87,6 +87,7 @@ export const kindPaths: Record<Kind, string> = {
   probe: '/probes',
   provider: '/providers',
   route: '/routes',
+  runbook: '/runbooks',
   schedule: '/oncall',
   service: '/services',
   silence: '/silences',

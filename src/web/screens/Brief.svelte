@@ -11,6 +11,7 @@
   import { Sending } from '../parts/sending.svelte';
   import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
+  import Deploys from './deploys/OfIncident.svelte';
   import Details from './room/Details.svelte';
   import Entry from './room/Entry.svelte';
   import { rowsOf } from './room/feed';
@@ -57,6 +58,7 @@
               <div class="body"><Markdown text={status.body} /></div>
             </section>
           {/if}
+          {#if brief.changes.length}<Deploys {brief} />{/if}
           <section class="card">
             <header>
               <h2>Latest events</h2>

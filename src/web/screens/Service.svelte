@@ -36,7 +36,7 @@
     service.team && service.team !== service.ownerTeam && `For team ${teamTitle(service.team)}`, service.stage && stageName(service.stage)]);
 
   const view = param('view'), ending = new Sending();
-  const tabs = { overview: 'Overview', alerts: 'Alerts', rules: 'Alert rules', dependencies: 'Dependencies', readiness: 'Readiness' };
+  const tabs = { overview: 'Overview', alerts: 'Alerts', runbooks: 'Runbooks', deploys: 'Deploys', rules: 'Alert rules', dependencies: 'Dependencies', readiness: 'Readiness' };
   const tab = $derived(view.value in tabs ? view.value : 'overview');
   const alertColumns: Column<Alert>[] = [
     { label: 'Alert', cell: (alert) => ({ text: summaryOf(alert) ?? '', note: alert.id, href: `/alerts/${alert.id}` }) },
@@ -91,8 +91,10 @@
       {:else if $open.data}<Empty title="No open alerts" text="New alerts of this service appear here." />{/if}
     </section>
   {:else if service}
-    {#await import('./services/tabs') then { Dependencies, Readiness, Rules }}
+    {#await import('./services/tabs') then { Dependencies, Deploys, Readiness, Rules, Runbooks }}
       {#if tab === 'rules'}<Rules service={name} {manages} />
+      {:else if tab === 'runbooks'}<Runbooks {service} {manages} />
+      {:else if tab === 'deploys'}<Deploys service={name} />
       {:else if tab === 'dependencies'}<Dependencies {service} {manages} />
       {:else}<Readiness {name} {manages} />{/if}
     {:catch}

@@ -8,6 +8,7 @@ import { MaintenanceService } from '$proto/maintenance_pb';
 import { ProbeService } from '$proto/probe_pb';
 import { ProviderService } from '$proto/provider_pb';
 import { RouteService } from '$proto/route_pb';
+import { RunbookService } from '$proto/runbook_pb';
 import { ServiceService } from '$proto/service_pb';
 import { SilenceService } from '$proto/silence_pb';
 import { StakeholderService } from '$proto/stakeholder_pb';
@@ -118,6 +119,7 @@ const resources: [Kind, label: string, Source][] = [
     ),
   ],
   ['route', 'Route', searchedSource('', client(RouteService).listRoutes, (list) => list.routes)],
+  ['runbook', 'Runbook', searchedSource('', client(RunbookService).listRunbooks, (list) => list.runbooks)],
   ['silence', 'Silence', source('', client(SilenceService).listSilences, (list) => list.silences)],
   ['maintenance', 'Maintenance', source('', client(MaintenanceService).listMaintenances, (list) => list.maintenances)],
   ['stakeholder', 'Stakeholder', source('', client(StakeholderService).listStakeholders, (list) => list.stakeholders)],

@@ -15,6 +15,7 @@ export type Kind =
   | 'probe'
   | 'provider'
   | 'route'
+  | 'runbook'
   | 'schedule'
   | 'service'
   | 'silence'

@@ -199,6 +199,9 @@
       {#if !alert.noQuorum}<RedactButton alertId={alert.id} />{/if}
     </div>
   </div>
+  {#if hasService}{#await import('./Guidance.svelte') then { default: Guidance }}{#key alert.id}<Guidance
+          {alert}
+        />{/key}{/await}{/if}
   {#if !alert.noQuorum && me.name}<Notes alertId={alert.id} />{/if}
   {#if policy && alert.state !== AlertState.RESOLVED}
     <section class="stack tight">

@@ -34,6 +34,7 @@ const TITLES: Record<string, string | undefined> = {
   NO_STEPS: 'No escalation steps in',
   EMPTY_STEP: 'A step pages nobody in',
   NO_POLICY: 'No escalation policy for',
+  NO_RUNBOOK: 'No runbook for',
   SHADOW_MODE: 'Shadow mode stops pages for',
   IN_MAINTENANCE: 'Maintenance stops pages for',
   SERVICE_SILENCED: 'A whole service is silenced by',

@@ -70,7 +70,7 @@
             {#if isoDate(at) !== dayBefore(i)}<li><b class="day">{localDate(at)}</b></li>{/if}
             <li>
               <time class="dim">{timeOfDay(at)}</time>
-              {#if line.alertId && !line.note}<bdi>{line.description}</bdi>
+              {#if line.alertAction && !line.note}<bdi>{line.description}</bdi>
               {:else}<Markdown text={line.note || withoutAll(line.description)} />{/if}
               {#if line.note}<small><bdi>{line.actorName}</bdi> on {line.alertId}</small>
               {:else if !line.description.startsWith(line.actorName)}<small><bdi>{line.actorName}</bdi></small>{/if}

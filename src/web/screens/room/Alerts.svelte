@@ -14,6 +14,7 @@
   import { Sending } from '../../parts/sending.svelte';
   import { me } from '../../shell/who.svelte';
   import Status from '../alerts/Status.svelte';
+  import Deploys from '../deploys/OfIncident.svelte';
   import type { Ask } from './command';
 
   interface Props {
@@ -80,6 +81,7 @@
     <footer>Acknowledgements do not expire while this incident has a commander.</footer>
   {/if}
 </section>
+{#if !incident.drill}<Deploys {brief} />{/if}
 
 <style>
   .written {

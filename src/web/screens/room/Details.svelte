@@ -41,6 +41,9 @@
       {count(incident.impact.customersAffected, 'customer')}, {count(incident.impact.supportTickets, 'support ticket')}
     </dd>
   {/if}
+  {#if brief.changes.length}
+    {#await import('../deploys/LastDeploy.svelte') then { default: LastDeploy }}<LastDeploy {brief} />{/await}
+  {/if}
   {#if incident.callUrl}
     <dt>Call</dt>
     <dd>{@render outside(incident.callUrl, incident.callUrl)}</dd>

@@ -36,6 +36,8 @@
     description,
   }: TimelineLine): View {
     const lead = actorName || 'An integration';
+    if (alertAction === PagerAction.CHANGE)
+      return { lead, icon: 'deploy', did: description.replace('Deploy of', 'deployed') };
     if (note) return { lead: `${lead}:`, author: actorName && actor, icon: 'bell', wrote: note, alertId };
     const triggered = alertAction === PagerAction.TRIGGERED;
     if (triggered && !responderRequest) return { lead: '', icon: 'bell', did: description, alertId };

@@ -205,7 +205,7 @@
       <nav class="tabs" aria-label="Incident">
         {@render tabLink('timeline', 'Timeline', news.length, 'you', ' new')}
         {#if !wide}{@render tabLink('people', 'People', unnotified, 'fire', ' not notified')}{/if}
-        {@render tabLink('alerts', 'Alerts', brief.alerts.length)}
+        {@render tabLink('alerts', wide ? 'Alerts and deploys' : 'Alerts', brief.alerts.length)}
         {@render tabLink(
           'tasks',
           wide ? 'Tasks and vendors' : 'Tasks',

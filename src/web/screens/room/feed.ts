@@ -22,6 +22,7 @@ export function rowsOf(
 export const filters = { all: 'All', key: 'Key events', notes: 'Notes', updates: 'Updates', paging: 'Paging' };
 
 export function topicOf(row: Row): keyof typeof filters | undefined {
+  if (!isEvent(row) && row.alertAction === PagerAction.CHANGE) return 'key';
   if (!isEvent(row)) return row.alertAction === PagerAction.NOTED ? 'notes' : 'paging';
   const { what, announcement } = row;
   if (what.case === 'note') return attachedAlert(what.value.text) ? 'paging' : 'notes';

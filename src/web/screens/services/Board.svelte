@@ -22,7 +22,7 @@
         (pageToken) => services.getBoard({ pageToken, pageSize: 1000 }),
         (page) => page.entries,
       ),
-    changes('service', 'checklist'),
+    changes('service', 'checklist', 'policy', 'runbook'),
     0,
     ({ length }) => length,
   );

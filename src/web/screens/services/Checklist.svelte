@@ -31,9 +31,15 @@
         <span class={p.evidence ? 'ok' : 'dim'}><Icon name={p.evidence ? 'check' : 'circle'} /><span class="off">{p.evidence ? 'Done:' : 'Open:'}</span></span>
         <p class="grow">
           <b><bdi>{p.text}</bdi></b>
-          {#if p.owner}<small><bdi>{nameOf(p.owner)}</bdi>{#if p.evidence}: <Address text={p.evidence} />{/if}</small>{/if}
+          {#if p.computed}<small>Checked automatically: <Address text={p.evidence || p.missing} /></small>
+          {:else if p.owner}<small><bdi>{nameOf(p.owner)}</bdi>{#if p.evidence}: <Address text={p.evidence} />{/if}</small>{/if}
         </p>
-        {#if manages || (me.responds && p.owner === me.name)}
+        {#if p.computed}
+          {#if manages && !p.evidence && p.point !== 'board'}
+            {const service = $derived(list.entry!.service)}
+            <span><a class="button compact" href={p.point === 'docs' ? `/runbooks/new?service=${service}` : `/services/${service}?view=overview`}>{p.point === 'docs' ? 'Create runbook' : 'Set up paging'}</a></span>
+          {/if}
+        {:else if manages || (me.responds && p.owner === me.name)}
           <span><button class="compact" data-row onclick={() => edit(p)}>{p.evidence ? 'Edit' : 'Add evidence'}<span class="off">: {p.text}</span></button></span>
         {/if}
       </li>

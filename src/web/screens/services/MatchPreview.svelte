@@ -1,7 +1,8 @@
-<!-- The open alerts that an unsaved silence or route matches. -->
+<!-- The open alerts that an unsaved silence, route or runbook matches. -->
 <script lang="ts">
   import { AlertService } from '$proto/alert_pb';
   import type { Route } from '$proto/route_pb';
+  import type { Runbook } from '$proto/runbook_pb';
   import type { Silence } from '$proto/silence_pb';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
@@ -12,8 +13,9 @@
   import SilencedMonitors from './SilencedMonitors.svelte';
   import SkippedServices from './SkippedServices.svelte';
 
-  const { form }: { form: Form<Silence | Route> } = $props();
-  const route = $derived(form.base.$typeName === 'watchfire.v1.Route');
+  const { form }: { form: Form<Silence | Route | Runbook> } = $props();
+  const runbook = $derived(form.base.$typeName === 'watchfire.v1.Runbook');
+  const route = $derived(form.base.$typeName !== 'watchfire.v1.Silence'); // runbooks match as routes do
   // A matcher without a label is still being typed.
   const request = $derived({
     route,
@@ -58,9 +60,11 @@
   {#if $preview.data?.silenced}<div class="body"><SilencedMonitors silenced={$preview.data.silenced} /></div>{/if}
   <p class="body">
     <small>
-      {route
-        ? 'The preview ignores hours and details. The route applies only to new alerts.'
-        : 'Alerts that are still open when the silence ends start paging.'}
+      {runbook
+        ? 'If several runbooks match an alert, the runbook with the most matchers is shown.'
+        : route
+          ? 'The preview ignores hours and details. The route applies only to new alerts.'
+          : 'Alerts that are still open when the silence ends start paging.'}
     </small>
   </p>
 </section>

@@ -21,7 +21,7 @@
         entry.owed && ahead.stage !== entry.stage ? [await services.getReadiness({ name, stage: entry.stage })] : [];
       return { entry, lists: [...own, ahead].filter(({ points }) => points.length) };
     },
-    changes('service', 'checklist'),
+    changes('service', 'checklist', 'policy', 'runbook'),
   );
   const stage = $derived($answer.data?.entry.stage ?? Stage.UNSPECIFIED);
   const due = $derived($answer.data?.lists.find((list) => stage && list.open && list.stage <= stage + 1));

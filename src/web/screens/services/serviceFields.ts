@@ -34,7 +34,13 @@ export const serviceFields: Field<Service>[] = [
     key: 'runbookUrl',
     label: 'Runbook URL',
     type: 'url',
-    hint: 'For alerts without a runbook of their own.',
+    hint: 'For alerts without a runbook of their own. Runbooks on the Runbooks tab also work while your wiki is down.',
+  },
+  {
+    kind: 'toggle',
+    key: 'runbooksNeedLogin',
+    label: 'Require a login to read its runbooks',
+    hint: 'Otherwise, whoever has the link in a page can read that alert’s runbook.',
   },
   {
     kind: 'section',

@@ -3,5 +3,7 @@
 export { default as Dependencies } from './Dependencies.svelte';
 export { default as Readiness } from './Readiness.svelte';
 export { default as Rules } from './Rules.svelte';
+export { default as Runbooks } from '../runbooks/OfService.svelte';
+export { default as Deploys } from '../deploys/OfService.svelte';
 export { default as Maintenance, setMaintenance } from './Maintenance.svelte';
 export { default as Rename } from './Rename.svelte';
