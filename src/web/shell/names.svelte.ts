@@ -16,6 +16,7 @@ export type Kind =
   | 'probe'
   | 'provider'
   | 'route'
+  | 'runbook'
   | 'schedule'
   | 'service'
   | 'silence'

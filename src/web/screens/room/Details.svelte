@@ -56,6 +56,9 @@
       {#if customers.ticketTrend}<small>{customers.ticketTrend}</small>{/if}
     </dd>
   {/if}
+  {#if brief.changes.length}
+    {#await import('../deploys/LastDeploy.svelte') then { default: LastDeploy }}<LastDeploy {brief} />{/await}
+  {/if}
   {#if incident.callUrl}
     <dt>Call</dt>
     <dd>{@render outside(incident.callUrl, incident.callUrl)}</dd>
