@@ -137,10 +137,14 @@ static void loop(struct wf_typed *t)
 
     if (!inc)
         return;
-    struct wf_prompts p = wf_loop_prompts(t->op->arena, inc, t->op->time);
+    struct wf_prompts p = wf_loop_prompts(&t->op->s->db, t->op->arena, inc, t->op->time);
     say_incident(t, inc);
     if (p.now)
+<<<<<<< HEAD
         wf_typed_say(t, "Asked now: %s", p.now->text);
+=======
+        say(t, "Asked now: %s%s%s", p.now->text, *p.now->detail ? "\n" : "", p.now->detail);
+>>>>>>> int
     else
         wf_typed_say(t, "Nothing is asked now.%s%s", p.next ? " Next: " : "",
                      p.next ? p.next->text : "");

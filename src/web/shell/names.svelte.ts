@@ -8,6 +8,7 @@ import { changesRoles } from '../api/words';
 export type Kind =
   | 'incident'
   | 'checklist'
+  | 'customer'
   | 'heartbeat'
   | 'integration'
   | 'maintenance'
@@ -15,6 +16,7 @@ export type Kind =
   | 'probe'
   | 'provider'
   | 'route'
+  | 'runbook'
   | 'schedule'
   | 'service'
   | 'silence'

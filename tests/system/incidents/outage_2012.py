@@ -137,7 +137,7 @@ with SlackCluster() as c:
     slack.message(owner, "Alder Hotels")
     c.wf("customer contacted %s alder --by called" % inc)
     for ticket in "81", "82", "83":
-        send("/hooks/tickets/" + HELPDESK, dict(id=ticket, subject="My app is down", incident=inc))
+        send("/hooks/tickets/" + HELPDESK, dict(ticket_id=ticket, subject="My app is down", incident=inc))
     fill(first_ic, "Post sitrep", dict(broken="The API and customer databases", impact="30 % of the app servers are lost",
                                        doing="Restoring databases from backups", who="Omar"))
     slack.message(room, "30 % of the app servers are lost")

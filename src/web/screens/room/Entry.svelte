@@ -36,6 +36,8 @@
     description,
   }: TimelineLine): View {
     const lead = actorName || 'An integration';
+    if (alertAction === PagerAction.CHANGE)
+      return { lead, icon: 'deploy', did: description.replace('Deploy of', 'deployed') };
     if (note) return { lead: `${lead}:`, author: actorName && actor, icon: 'bell', wrote: note, alertId };
     const triggered = alertAction === PagerAction.TRIGGERED;
     if (triggered && !responderRequest) return { lead: '', icon: 'bell', did: description, alertId };
@@ -69,11 +71,15 @@
         sitrep: what.value,
       };
     }
+    if (what.case === 'updateOverdue') return { lead: '', icon: 'clock', did };
+    if (what.case === 'customers') return { lead: '', icon: 'user', did };
+    if (what.case === 'tickets') return { lead: did === event.description ? '' : who, icon: 'ticket', did };
     const icons: Record<string, IconName> = {
       role: 'user',
       stateChanged: 'triangle',
       task: 'list',
       vendorTicket: 'ticket',
+      outreach: 'voice',
       note: 'bell',
       link: 'out',
     };

@@ -22,12 +22,13 @@ export function rowsOf(
 export const filters = { all: 'All', key: 'Key events', notes: 'Notes', updates: 'Updates', paging: 'Paging' };
 
 export function topicOf(row: Row): keyof typeof filters | undefined {
+  if (!isEvent(row) && row.alertAction === PagerAction.CHANGE) return 'key';
   if (!isEvent(row)) return row.alertAction === PagerAction.NOTED ? 'notes' : 'paging';
   const { what, announcement } = row;
   if (what.case === 'note') return attachedAlert(what.value.text) ? 'paging' : 'notes';
   if (what.case === 'correction') return 'notes';
   if (what.case === 'sitrep' || what.case === 'status' || what.case === 'statusChanged') return 'updates';
-  if (what.case === 'pager') return 'paging';
+  if (what.case === 'pager' || what.case === 'updateOverdue') return 'paging';
   if (what.case === 'declared' || announcement) return 'key';
 }
 
