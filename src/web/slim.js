@@ -25,6 +25,10 @@ for (const { kind, name } of typesOf('probe'))
 
 // Likewise for conflicts and time off in responses. screens/oncall/availability.ts decodes them.
 for (const file of ['schedule', 'policy']) files[file] = files[file].replace(/\b(Conflict|TimeOff)(?= \w+ = \d+;)/g, 'bytes');
+// Likewise for an incident's changes, which screens/deploys decodes.
+files.incident = files.incident.replace('repeated ServiceChange', 'repeated bytes');
+// And for what its customers are waiting for, which screens/room/summary.ts decodes.
+files.incident = files.incident.replace(/\bCustomerSummary(?= \w+ = \d+;)/, 'bytes');
 
 // Methods that no source names go, then the types and the imports that nothing needs any more.
 const named = new Set(readdirSync(sources, { recursive: true }).filter((path) => /\.(ts|svelte)$/.test(path))

@@ -4,9 +4,10 @@
 #include <string.h>
 
 #include "pager/delivery/channel.h"
+#include "pager/delivery/slack_manifest.h"
 #include "proto/arena.h"
 
-enum { OWN_FIELDS = 4, SECRETS = 2 };
+enum { OWN_FIELDS = 4, SECRETS = 3 };
 enum prominence { SHOWN, ADVANCED, PREFILLED, REQUIRED };
 
 struct input {
@@ -32,6 +33,8 @@ static const struct input usual[] = {
     {"messaging_profile_id", "Messaging profile ID", "", "Required to send from a name instead of a number.", ADVANCED},
     {"program", "Script", "", "A file name in each node's pager.programs directory.", SHOWN},
     {"chat_channel", "Channel for all alerts", "#ops", "Receives every alert and incident announcement.", SHOWN},
+    {"create_incident_channels", "Create a channel for each incident", "", "Responders are invited, and the brief is pinned. If Slack refuses, the incident gets one of the incident channels.", SHOWN},
+    {"incident_channel_prefix", "Prefix of created channels", "inc", "As in #inc-42-checkout-fails.", ADVANCED},
     {"incident_channels", "Incident channels", "", "Each open incident gets one of these channels.", ADVANCED},
     {"api_key", "API key SID", "SK0123abcd", "With an API key, enter its secret, a space and the auth token as the secret.", ADVANCED},
     {"language", "Language", "de-DE", "Leave empty to choose by the alert's text.", ADVANCED},
@@ -78,9 +81,10 @@ static const struct form forms[] = {
      .secrets = {SECRET("Application token", "Register an application at pushover.net.")}},
     {"web-push", "Browser push", "Push notifications to the console. No account is needed.", WF__CHANNEL__WEB_PUSH,
      .fields = {{"sender", "Contact email", "ops@example.com", "Push services report problems to this address.", SHOWN}}},
-    {"slack", "Slack", "Create a Slack app with the chat:write scope.", WF__CHANNEL__SLACK,
+    {"slack", "Slack", "Create a Slack app from Watchfire's manifest, and install it in your workspace.", WF__CHANNEL__SLACK,
      .secrets = {SECRET("Bot token or webhook URL", "Only a bot can update its messages."),
-                 OPTIONAL_SECRET("Signing secret", "Buttons and slash commands need it.")}},
+                 OPTIONAL_SECRET("App-level token", "Starts with xapp-. Buttons and commands then work without a public hostname."),
+                 OPTIONAL_SECRET("Signing secret", "Only without an app-level token: Slack then calls your public hostname.")}},
     {"teams", "Microsoft Teams", "Add the workflow \"Send webhook alerts to a channel\" in Teams.",
      WF__CHANNEL__TEAMS, CHAT_WEBHOOK("Workflow URL")},
     {"telegram", "Telegram", "A bot whose buttons work without a public hostname.", WF__CHANNEL__TELEGRAM,
@@ -142,6 +146,7 @@ static Wf__ProviderKind *describe_form(struct wf_arena *a, const struct form *fo
     k->hint = form->hint;
     k->channel = p.channel = form->channel;
     k->vendor = p.vendor = form->vendor;
+    k->app_manifest = form->channel == WF__CHANNEL__SLACK ? wf_slack_manifest : "";
     k->test_without_address = wf_channel_of(form->channel)->per_webhook;
     for (const struct input *in = usual; in < usual + sizeof usual / sizeof *usual; in++)
         if (wf_provider_accepts(&p, in->name))
