@@ -54,6 +54,11 @@ wf_dependency(CMARK libcmark-gfm)
 wf_dependency(ZLIB zlib)
 wf_dependency(ZSTD libzstd)
 wf_dependency(CMOCKA cmocka)
+# Debian ships neither a pkg-config file nor a static library for wslay.
+find_library(WSLAY_LIBRARY wslay)
+if(NOT WSLAY_LIBRARY)
+  wf_missing("wslay is missing")
+endif()
 
 # Where deploy/deps.sh unpacks what later systems have no more.
 set(WF_DEBIAN12 ${PROJECT_SOURCE_DIR}/.build/debian12)
@@ -123,6 +128,7 @@ add_subdirectory(src/http)
 wf_module(rpc wf_http wf_proto PkgConfig::JANSSON m)
 wf_module(port wf_proto PkgConfig::GLIB)
 wf_module(notify wf_markdown wf_style wf_port wf_state wf_tls PkgConfig::CURL PkgConfig::GLIB PkgConfig::JANSSON PkgConfig::UV)
+target_link_libraries(wf_notify PRIVATE ${WSLAY_LIBRARY})
 wf_module(acme wf_notify PkgConfig::CJOSE)
 wf_module(probe wf_notify resolv)
 wf_module(gossip wf_base)
@@ -130,7 +136,7 @@ target_link_libraries(wf_state PUBLIC PkgConfig::GLIB) # case folding in alert s
 target_link_libraries(wf_state PUBLIC PkgConfig::ZSTD) # the event archive
 wf_module(intake wf_rpc wf_pager PkgConfig::GLIB PkgConfig::ZLIB)
 wf_module(standalone wf_markdown wf_style wf_pager)
-wf_module(replies wf_standalone wf_rpc wf_pager PkgConfig::GLIB)
+wf_module(replies wf_markdown wf_standalone wf_rpc wf_pager PkgConfig::GLIB)
 wf_module(login wf_standalone wf_proto PkgConfig::CJOSE PkgConfig::JANSSON PkgConfig::GLIB)
 wf_module(holidays wf_pager PkgConfig::GLIB)
 target_link_libraries(wf_holidays PUBLIC ical) # pkg-config would add two libraries that are not used

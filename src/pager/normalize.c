@@ -9,6 +9,7 @@
 #include "base/text/weekly.h"
 #include "base/text/zone_name.h"
 #include "pager/delivery/contact.h"
+#include "pager/runbook_text.h"
 #include "pager/time/dates.h"
 #include "pager/time/monthly.h"
 #include "pager/time/zone.h"
@@ -16,6 +17,7 @@
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/provider.pb-c.h"
+#include "watchfire/v1/runbook.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"
 
@@ -104,6 +106,15 @@ static void normalize_contact(Wf__Contact *c, struct wf_arena *arena)
         c->address = address;
 }
 
+static void normalize_runbook(Wf__Runbook *r, struct wf_arena *arena)
+{
+    char *body = wf_arena_text(arena, r->body);
+    if (!body)
+        return;
+    wf_runbook_tidy(body);
+    r->body = body;
+}
+
 // True if fields of this name refer to a user or another resource.
 static bool is_reference(const char *field)
 {
@@ -143,9 +154,12 @@ static void normalize_by_type(ProtobufCMessage *m, struct wf_arena *arena)
         normalize_handoff(&((Wf__Layer *)m)->first_handover, false, arena);
     } else if (m->descriptor == &wf__schedule__descriptor) {
         Wf__Schedule *s = (Wf__Schedule *)m;
-        const char *zone = wf_zone_name(s->time_zone);
-        for (size_t i = 0; zone && strcmp(zone, "UTC") == 0 && i < s->n_layers; i++)
-            normalize_handoff(&s->layers[i]->first_handover, true, arena);
+        for (size_t i = 0; i < s->n_layers; i++) {
+            Wf__Layer *l = s->layers[i];
+            const char *zone = wf_zone_name(*l->time_zone ? l->time_zone : s->time_zone);
+            if (zone && strcmp(zone, "UTC") == 0)
+                normalize_handoff(&l->first_handover, true, arena);
+        }
     } else if (m->descriptor == &wf__holiday__descriptor) {
         normalize_date(&((Wf__Holiday *)m)->date, arena);
         normalize_date(&((Wf__Holiday *)m)->last_date, arena);
@@ -156,6 +170,8 @@ static void normalize_by_type(ProtobufCMessage *m, struct wf_arena *arena)
         // An update need not name the channel, and only a phone provider's sender is a number.
         if (strchr(p->sender, '+'))
             normalize_phone(&p->sender, p->channel ? p->channel : WF__CHANNEL__SMS, arena);
+    } else if (m->descriptor == &wf__runbook__descriptor) {
+        normalize_runbook((Wf__Runbook *)m, arena);
     } else if (m->descriptor == &wf__user__descriptor) {
         normalize_display_name(&((Wf__User *)m)->display_name, arena);
     } else if (m->descriptor == &wf__grant_role_request__descriptor) {

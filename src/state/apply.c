@@ -31,6 +31,8 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/customers/affected.h"
+#include "state/customers/tickets.h"
 #include "state/incident/handoff.h"
 #include "state/incident/incident.h"
 #include "state/incident/notes.h"
@@ -50,6 +52,7 @@
 #include "state/oncall/calendars.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
+#include "state/oncall/time_off.h"
 #include "state/outbound/queue.h"
 #include "state/outbound/stakeholder.h"
 #include "state/outbound/webhook.h"
@@ -61,6 +64,7 @@
 #include "state/paging/alerts/muster.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/distress.h"
+#include "state/paging/delivery/handoff_notes.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/delivery/soundings.h"
@@ -68,6 +72,7 @@
 #include "state/paging/ingest/key_settings.h"
 #include "state/paging/ingest/routing_keys.h"
 #include "state/paging/rules/clocks.h"
+#include "state/paging/rules/conflicts.h"
 #include "state/paging/rules/lifecycle.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/merging.h"
@@ -76,6 +81,7 @@
 #include "state/paging/spool/spooled.h"
 #include "state/paging/triage/alert_edit.h"
 #include "state/paging/triage/alert_notes.h"
+#include "state/paging/triage/service_changes.h"
 #include "state/paging/triage/bulk.h"
 #include "state/practice/actions.h"
 #include "state/practice/drill.h"
@@ -175,6 +181,7 @@ static void run(struct wf_op *op, const struct rule *rule)
     }
     if (op->response && wf_fits(op)) {
         wf_risks_answer(op);
+        wf_conflicts_answer(op);
         wf_silenced_answer(op);
     }
     wf_near_tell(op);

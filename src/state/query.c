@@ -22,6 +22,8 @@
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/customers/affected.h"
+#include "state/customers/tickets.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
 #include "state/members/key_rotation.h"
@@ -30,6 +32,7 @@
 #include "state/oncall/calendars.h"
 #include "state/oncall/holidays.h"
 #include "state/oncall/shifts.h"
+#include "state/oncall/time_off.h"
 #include "state/oncall/user_shifts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/ledger.h"
@@ -38,12 +41,16 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/ingest/key_settings.h"
 #include "state/paging/ingest/routing_keys.h"
+#include "state/paging/rules/conflicts.h"
 #include "state/paging/rules/lifecycle.h"
 #include "state/paging/rules/policy.h"
 #include "state/paging/rules/risks.h"
+#include "state/paging/rules/runbook.h"
 #include "state/paging/triage/alert_notes.h"
 #include "state/paging/triage/alert_search.h"
+#include "state/paging/triage/handoff.h"
 #include "state/paging/triage/service_activity.h"
+#include "state/paging/triage/service_changes.h"
 #include "state/practice/actions.h"
 #include "state/practice/drill.h"
 #include "state/practice/loop.h"
@@ -55,6 +62,7 @@
 #include "state/reports/brief.h"
 #include "state/reports/overview.h"
 #include "state/reports/retention.h"
+#include "state/reports/team_timeline.h"
 #include "state/site/status.h"
 #include "state/outbound/stakeholder.h"
 #include "state/site/subscribers.h"
@@ -442,6 +450,8 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_status_posts_request, query_status, Wf__ListStatusPostsRequest)                         \
     X(list_subscribers_request, wf_query_subscribers, Wf__ListSubscribersRequest)                  \
     X(get_recipients_request, wf_query_recipients, Wf__GetRecipientsRequest)                       \
+    X(list_affected_customers_request, wf_query_affected, Wf__ListAffectedCustomersRequest)        \
+    X(list_support_tickets_request, wf_query_support_tickets, Wf__ListSupportTicketsRequest)       \
     X(get_overview_request, query_overview, Wf__GetOverviewRequest)                                \
     X(get_command_role_request, query_command_role, Wf__GetCommandRoleRequest)                     \
     X(get_user_request, query_user, Wf__GetUserRequest)                                            \
@@ -482,12 +492,22 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_display_names_request, wf_query_display_names, Wf__GetDisplayNamesRequest)               \
     X(list_holidays_request, wf_query_holidays, Wf__ListHolidaysRequest)                           \
     X(get_readiness_request, wf_query_readiness, Wf__GetReadinessRequest)                          \
+    X(list_runbooks_request, wf_query_runbooks, Wf__ListRunbooksRequest)                           \
+    X(list_runbook_versions_request, wf_query_runbook_versions, Wf__ListRunbookVersionsRequest)    \
+    X(get_alert_runbook_request, wf_query_alert_runbook, Wf__GetAlertRunbookRequest)               \
+    X(list_changes_request, wf_query_changes, Wf__ListChangesRequest)                              \
     X(get_board_request, wf_query_board, Wf__GetBoardRequest)                                      \
     X(get_service_activity_request, wf_query_service_activity, Wf__GetServiceActivityRequest)      \
     X(list_risks_request, wf_query_risks, Wf__ListRisksRequest)                                    \
     X(list_user_shifts_request, wf_query_user_shifts, Wf__ListUserShiftsRequest)                   \
-    X(list_cover_requests_request, wf_query_cover_requests, Wf__ListCoverRequestsRequest)          \
+    X(list_cover_requests_request, wf_query_cover_requests_and_conflicts,                          \
+      Wf__ListCoverRequestsRequest)                                                                \
+    X(list_time_off_request, wf_query_time_off, Wf__ListTimeOffRequest)                            \
+    X(list_conflicts_request, wf_query_conflicts, Wf__ListConflictsRequest)                        \
+    X(list_cover_candidates_request, wf_query_cover_candidates, Wf__ListCoverCandidatesRequest)    \
     X(preview_policy_request, wf_query_policy_preview, Wf__PreviewPolicyRequest)                   \
+    X(get_team_timeline_request, wf_query_team_timeline, Wf__GetTeamTimelineRequest)               \
+    X(get_handoff_request, wf_query_handoff, Wf__GetHandoffRequest)                                \
     X(get_on_call_request, wf_query_on_call, Wf__GetOnCallRequest)                                 \
     X(get_shifts_request, wf_query_shifts, Wf__GetShiftsRequest)
 

@@ -7,11 +7,16 @@
 #include "state/core/methods.h"
 #include "state/core/near.h"
 #include "state/core/things.h"
+#include "state/customers/affected.h"
+#include "state/customers/promise.h"
+#include "state/customers/summary.h"
+#include "state/customers/tickets.h"
 #include "state/incident/roles.h"
 #include "state/members/liveness.h"
 #include "state/oncall/calendars.h"
 #include "state/oncall/schedule.h"
 #include "state/oncall/shifts.h"
+#include "state/oncall/time_off_cover.h"
 #include "state/outbound/fan_out.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/answers.h"
@@ -28,6 +33,7 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/shift_notices.h"
+#include "state/paging/delivery/shift_reminders.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/overrun.h"
@@ -35,6 +41,7 @@
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/heartbeat.h"
 #include "state/paging/ingest/lease.h"
+#include "state/paging/rules/conflicts.h"
 #include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
@@ -63,6 +70,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ACCESS] = wf_roles_without_access,
     [WF_DUE_SHIFTS] = wf_schedule_fall_due,
     [WF_DUE_ROSTER] = wf_shifts_refresh,
+    [WF_DUE_COVER] = wf_cover_fall_due,
     [WF_DUE_HEARTBEAT] = wf_heartbeat_fall_due,
     [WF_DUE_CODE] = wf_contact_fall_due,
     [WF_DUE_ANSWER] = wf_answer_fall_due,
@@ -70,12 +78,16 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ALERT] = wf_alert_fall_due,
     [WF_DUE_PAGE] = wf_outbox_fall_due,
     [WF_DUE_ON_CALL] = wf_notices_fall_due,
+    [WF_DUE_SHIFT_REMINDER] = wf_shift_reminders_fall_due,
     [WF_DUE_SYNTHETIC] = wf_synthetic_fall_due,
     [WF_DUE_TEST] = wf_contact_test_due,
     [WF_DUE_CHAT] = wf_chat_fall_due,
     [WF_DUE_SUMMONS] = wf_summons_fall_due,
     [WF_DUE_REMINDER] = wf_five_minutes_fall_due,
     [WF_DUE_PROMPT] = wf_loop_fall_due,
+    [WF_DUE_PROMISE] = wf_promise_fall_due,
+    [WF_DUE_CUSTOMERS] = wf_affected_fall_due,
+    [WF_DUE_TICKETS] = wf_support_fall_due,
     [WF_DUE_OWED] = wf_postmortem_fall_due,
     [WF_DUE_ACTION] = wf_action_fall_due,
     [WF_DUE_CUE] = wf_drill_fall_due,
@@ -121,6 +133,7 @@ const struct wf_hooks wf_state_hooks = {
     .roles_access_changed = wf_roles_access_changed,
     .memo_service = wf_memo_service,
     .risks_alarm = wf_risks_alarm,
+    .conflicts_report = wf_conflicts_report,
     .risks_of_override = wf_risks_of_override,
     .alerts_look = wf_alerts_look,
     .alerts_look_for = wf_alerts_look_for,
@@ -144,7 +157,10 @@ const struct wf_hooks wf_state_hooks = {
     .notices_check = wf_notices_check,
     .notices_look = wf_notices_look,
     .notices_warn = wf_notices_warn,
+    .shift_reminders_check = wf_shift_reminders_check,
+    .shift_reminders_follow = wf_shift_reminders_follow,
     .notify_cover = wf_notify_cover,
+    .notify_time_off_conflict = wf_notify_time_off_conflict,
     .notify_shift_changes = wf_notify_shift_changes,
     .clock_keep = wf_clock_keep,
     .alone_settles = wf_alone_settles,
@@ -155,6 +171,8 @@ const struct wf_hooks wf_state_hooks = {
     .news_wanted = wf_news_wanted,
     .outbound_event = wf_outbound_event,
     .story_merge = wf_story_merge,
+    .customers_look = wf_customers_look,
+    .support_in_words = wf_support_in_words,
     .drill_acknowledged = wf_drill_acknowledged,
     .drill_choose = wf_drill_choose,
     .drill_mark = wf_drill_mark,

@@ -49,6 +49,9 @@ void wf_render_markdown(struct wf_api *api, struct wf_call *call, const struct w
 // holidays.c
 void wf_parse_holidays(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                        const Wf__ReadInfo *info);
+// support.c
+void wf_get_support_reply(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                          const Wf__ReadInfo *info);
 // postmortem.c
 void wf_export_postmortem(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                           const Wf__ReadInfo *info);
@@ -122,10 +125,18 @@ void wf_update_schedule(struct wf_api *api, struct wf_call *call, const struct w
 // Answers a read whose field "at" is now unless it is given.
 void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                        const Wf__ReadInfo *info);
+void wf_get_team_timeline(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                          const Wf__ReadInfo *info);
 void wf_list_user_shifts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                          const Wf__ReadInfo *info);
 void wf_list_cover_requests(struct wf_api *api, struct wf_call *call,
                             const struct wf_principal *who, const Wf__ReadInfo *info);
+void wf_list_time_off(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                      const Wf__ReadInfo *info);
+void wf_list_conflicts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info);
+void wf_list_cover_candidates(struct wf_api *api, struct wf_call *call,
+                              const struct wf_principal *who, const Wf__ReadInfo *info);
 void wf_get_shifts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info);
 // pager.c

@@ -28,6 +28,10 @@
                        "the chat channel for every page and announcement, or none"),               \
         CLEARABLE_FLAG("incident-chat", "provider.incident_channels", LIST, "none",                \
                        "a pool of chat channels, one for each open incident; or none"),            \
+        FLAG("create-incident-channels", 0, "provider.create_incident_channels", BOOL,             \
+             "slack: create a channel for each incident; --incident-chat is the fallback"),        \
+        CLEARABLE_FLAG("incident-channel-prefix", "provider.incident_channel_prefix", STRING,      \
+                       "default", "slack: how the names of those channels begin (inc)"),           \
         CLEARABLE_FLAG("test-schedule", "provider.test_schedule", STRING, "none",                  \
                        "send a test page to whoever starts a shift in this schedule; or none"),    \
         CLEARABLE_FLAG("test-service", "provider.test_service", STRING, "none",                    \
@@ -69,6 +73,25 @@ static int show_test(struct wf_cli *cli, const ProtobufCMessage *response)
 static int run_test(struct wf_cli *cli)
 {
     return wf_cli_run_shown(cli, show_test);
+}
+
+static int show_manifest(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__ListProviderKindsResponse *r = (const void *)response;
+    for (size_t i = 0; i < r->n_kinds; i++)
+        if (r->kinds[i]->channel == WF__CHANNEL__SLACK) {
+            fputs(r->kinds[i]->app_manifest, cli->out);
+            wf_cli_hint(
+                cli,
+                "paste it at https://api.slack.com/apps, under Create New App > From a manifest",
+                response);
+        }
+    return WF_CLI_EXIT_OK;
+}
+
+static int run_manifest(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_manifest);
 }
 
 static const struct wf_cli_command commands[] = {
@@ -119,6 +142,8 @@ static const struct wf_cli_command commands[] = {
          PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name"),
                 OFF_FLAG("two-way", "provider.one_way", "the provider forwards replies"),
                 OFF_FLAG("probed", "provider.unprobed", "enable provider health checks"),
+                OFF_FLAG("no-create-incident-channels", "provider.create_incident_channels",
+                         "slack: stop creating a channel for each incident"),
                 OFF_FLAG("receipts", "provider.no_receipts", "sms: wait for delivery receipts"),
                 OFF_FLAG("tls", "provider.no_tls", "email: require TLS"), PROVIDER_FLAGS),
      .view = "provider",
@@ -149,6 +174,12 @@ static const struct wf_cli_command commands[] = {
      .params = (const struct wf_cli_param[]){{0}},
      .view = "kinds",
      .id = "kinds.id"},
+    {.noun = "provider",
+     .verb = "slack-manifest",
+     .summary = "Print the manifest from which to create a Slack app",
+     PROVIDER_CALL("ListProviderKinds"),
+     .params = (const struct wf_cli_param[]){{0}},
+     .run = run_manifest},
     {.noun = "provider",
      .verb = "disable",
      .summary = "Disable a provider",

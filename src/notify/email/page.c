@@ -48,7 +48,7 @@ static enum wf_email_tone tone(const Wf__Alert *m)
 {
     if (m->state == WF__ALERT_STATE__RESOLVED)
         return WF_TONE_GOOD;
-    if (m->kind == WF__ALERT_KIND__SITREP_DUE)
+    if (wf_alert_is_deadline(m))
         return WF_TONE_WARNING;
     if (wf_alert_is_incident_duty(m) || wf_alert_is_request(m))
         return WF_TONE_INFO;
@@ -74,7 +74,7 @@ static const char *alert_subject(const struct wf_letter *l, const char *title)
         label = m->state == WF__ALERT_STATE__TRIGGERED ? "Update" : state(m);
     else if (p->alerts > 1)
         label = wf_arena_printf(a, "%u alerts", p->alerts);
-    else if (m->kind == WF__ALERT_KIND__SITREP_DUE || m->kind == WF__ALERT_KIND__REGION_LOST)
+    else if (wf_alert_is_deadline(m) || m->kind == WF__ALERT_KIND__REGION_LOST)
         return wf_arena_printf(a, "%s%s", mark, title);
     else if (m->kind == WF__ALERT_KIND__RESPONDER_REQUEST)
         label = *m->incident_id ? wf_arena_printf(a, "Please join %s", m->incident_id)
@@ -128,6 +128,7 @@ static void add_page(const struct wf_letter *l, struct wf_email *e)
         e->sender = own ? NULL : m->signal->source;
     } else {
         wf_email_fact(e, "Runbook", runbook(l));
+        wf_email_fact(e, "Last deploy", wf_message_last_change(l->arena, l->delivery));
     }
     wf_email_fact(e, people ? "From" : "Source", own ? "" : m->signal->source);
     wf_email_fact(e, people ? "Join" : "Link", m->signal->url);
@@ -199,6 +200,9 @@ struct wf_email wf_page_email(const struct wf_letter *l)
         wf_email_fact(&e, "Alert", d->alert->id);
     for (size_t i = 0; i < n->n_facts; i++)
         wf_email_fact(&e, n->facts[i]->name, n->facts[i]->value);
+    for (size_t i = 0; i < n->n_sections && i < WF_EMAIL_SECTIONS; i++)
+        e.sections[i] =
+            (struct wf_email_section){n->sections[i]->name, n->sections[i]->value, WF_EMAIL_QUOTED};
     (about_alert ? add_alert : add_notice)(l, &e);
     if (*region) {
         e.badges[2] = "No quorum";

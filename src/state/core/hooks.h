@@ -90,6 +90,10 @@ struct wf_hooks {
     void (*notify_time_off_conflict)(struct wf_op *op, const Wf__Override *shifts, bool requested);
     void (*notify_shift_changes)(struct wf_op *op, const Wf__ShiftReport *report);
 
+    // state/paging/delivery/shift_reminders.h, for users
+    void (*shift_reminders_check)(struct wf_op *op, const Wf__User *u);
+    void (*shift_reminders_follow)(struct wf_op *op, const Wf__User *u);
+
     // state/paging/rules/clocks.h, for schedule
     void (*clock_keep)(struct wf_op *op, const char *time_zone);
 
@@ -112,6 +116,12 @@ struct wf_hooks {
 
     // state/site/stories.h, for incident
     void (*story_merge)(struct wf_op *op, const char *duplicate, const char *into);
+
+    // state/customers/summary.h, for incident, status
+    void (*customers_look)(struct wf_op *op, const Wf__Incident *inc);
+
+    // state/customers/tickets.h, for sitrep
+    const char *(*support_in_words)(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc);
 
     // state/practice/drill.h, for alert_requests, escalation, events, incident, sitrep, summons
     void (*drill_acknowledged)(struct wf_op *op, const struct wf_alert *call);

@@ -85,7 +85,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX drills_by ON drills(director)",
         "CREATE TABLE cues(incident INTEGER NOT NULL, number INTEGER NOT NULL, doc BLOB NOT NULL,"
         " PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
-        // defaults: a User that has only default_rules.
+        // defaults: a User that has only default_rules and shift_reminders.
         "CREATE TABLE users(name TEXT NOT NULL PRIMARY KEY, kind INTEGER NOT NULL,"
         " role INTEGER NOT NULL, display_name TEXT NOT NULL, revision INTEGER NOT NULL,"
         " updated_at INTEGER NOT NULL, written INTEGER NOT NULL, written_at INTEGER NOT NULL,"
@@ -363,6 +363,11 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE deleted_keys(id INTEGER PRIMARY KEY, number INTEGER NOT NULL UNIQUE,"
         " secret_hash BLOB NOT NULL UNIQUE, urgent INTEGER NOT NULL, alerted_at INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
+        // state/paging/triage/service_changes.h. seq: its event's. service: the name at that time.
+        "CREATE TABLE service_changes(seq INTEGER PRIMARY KEY, service TEXT NOT NULL,"
+        " at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX service_changes_of ON service_changes(service, at)",
+        "CREATE INDEX service_changes_at ON service_changes(at)",
         // state/members/settings.h. One row. sealed: the S3 secret.
         "CREATE TABLE settings_secrets(id INTEGER PRIMARY KEY, heartbeat_url TEXT NOT NULL,"
         " sealed BLOB NOT NULL) STRICT",
@@ -391,12 +396,35 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " STRICT, WITHOUT ROWID",
         // enum wf_reach in state/auth/identifiers.h
         "ALTER TABLE identifiers ADD reach INTEGER NOT NULL DEFAULT 2",
+        // state/oncall/time_off.h. id: the event that created it.
+        "CREATE TABLE time_off(id INTEGER PRIMARY KEY, user TEXT NOT NULL,"
+        " starts_at INTEGER NOT NULL, ends_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX time_off_of ON time_off(user, ends_at)",
+        "CREATE INDEX time_off_ends ON time_off(ends_at)",
+        // state/paging/delivery/handoff_notes.h. during: a moment of the author's shift.
+        "CREATE TABLE handoff_notes(schedule TEXT NOT NULL, author TEXT NOT NULL,"
+        " during INTEGER NOT NULL, written_at INTEGER NOT NULL, sent INTEGER NOT NULL,"
+        " text TEXT NOT NULL, PRIMARY KEY(schedule, author)) STRICT, WITHOUT ROWID",
         // state/members/ca.h
         "CREATE TABLE cluster_cas(id INTEGER PRIMARY KEY, retired INTEGER NOT NULL,"
         " certificate TEXT NOT NULL, fingerprint TEXT NOT NULL, expires_at INTEGER NOT NULL,"
         " sealed_key BLOB, cross_certificate TEXT NOT NULL, chains INTEGER NOT NULL) STRICT",
         "CREATE TABLE member_certificates(node TEXT NOT NULL PRIMARY KEY, serial TEXT NOT NULL,"
         " pending_days INTEGER NOT NULL, doc BLOB) STRICT, WITHOUT ROWID",
+        // state/paging/delivery/incident_channel.h
+        "CREATE TABLE chat_incidents(incident INTEGER PRIMARY KEY, channel TEXT NOT NULL,"
+        " provider TEXT NOT NULL, brief TEXT NOT NULL) STRICT",
+        "CREATE INDEX chat_incidents_at ON chat_incidents(channel)",
+        // state/customers/affected.h
+        "CREATE TABLE affected_customers(incident INTEGER NOT NULL, customer TEXT NOT NULL,"
+        " outreach INTEGER NOT NULL, doc BLOB NOT NULL, PRIMARY KEY(incident, customer))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX affected_customers_waiting ON affected_customers(incident, outreach)",
+        // state/customers/tickets.h
+        "CREATE TABLE support_tickets(id INTEGER PRIMARY KEY, ticket TEXT NOT NULL UNIQUE,"
+        " incident INTEGER NOT NULL, answered INTEGER NOT NULL, at INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX support_tickets_of ON support_tickets(incident, id, answered, at)",
         // state/paging/delivery/overrun.h
         "ALTER TABLE waiting ADD ends_at INTEGER NOT NULL DEFAULT 1",
         "CREATE INDEX waiting_ends ON waiting(contact, ends_at) WHERE kind = 1 AND ends_at <> 0",

@@ -93,6 +93,15 @@ ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const stru
                                    number_of(k), name));
 }
 
+const char *wf_thing_after(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
+                           const char *after)
+{
+    return wf_rows_text(
+        db, a,
+        wf_db_query(db, "SELECT name FROM things WHERE kind = ? AND name > ? ORDER BY name", "is",
+                    number_of(k), after));
+}
+
 uint64_t wf_thing_revision(struct wf_db *db, const struct wf_kind *k, const char *name)
 {
     return (uint64_t)wf_db_int(db, 0, "SELECT revision FROM things WHERE kind = ? AND name = ?",
@@ -334,6 +343,10 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
 
     if (!thing)
         return NULL;
+    if (k->owned_by_service) {
+        const char *service = wf_field_text(thing, "service");
+        return wf_need_own_thing(op, &wf_kind_service, field, service) ? thing : NULL;
+    }
     const char *manager = wf_field_text(thing, "manager");
     if (wf_caller_owns(op, thing) || wf_as_admin(op))
         return thing;

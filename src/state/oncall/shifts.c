@@ -18,6 +18,7 @@
 #include "state/oncall/overrides.h"
 #include "state/oncall/past.h"
 #include "state/oncall/schedule.h"
+#include "state/oncall/time_off_cover.h"
 
 enum { ROW = 128, SAID = 3 }; // shifts in a row; schedules that a sentence names
 
@@ -382,6 +383,7 @@ static void refresh(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
     wf_timeline_free(&t);
     op->s->hooks->notices_look(op, s);
     wf_calendars_revise(op, s->name);
+    wf_cover_watch(op, s->name);
 }
 
 void wf_shifts_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan)
@@ -488,6 +490,7 @@ void wf_shifts_drop(struct wf_op *op, const char *schedule)
     wf_past_keep_shifts(op, schedule, op->time);
     wf_db_run(db, "DELETE FROM shifts WHERE schedule = ?", "s", schedule);
     wf_db_run(db, "DELETE FROM overrides WHERE schedule = ?", "s", schedule);
+    wf_cover_watch(op, schedule);
 }
 
 // --- evaluating without storing -----------------------------------------------------------------
@@ -598,6 +601,14 @@ static bool is_meant(const Wf__Crew *c, const struct wf_shifts_asked *q)
     return q->which == WF_SHIFTS_WITHOUT
                ? i == c->n_users
                : i < c->n_users && (q->which == WF_SHIFTS_WITH || c->n_users == 1);
+}
+
+bool wf_shift_has(const Wf__Shift *s, const char *user)
+{
+    for (size_t i = 0; i < s->n_users; i++)
+        if (strcmp(s->users[i], user) == 0)
+            return true;
+    return false;
 }
 
 static Wf__Shift *new_shift(struct wf_arena *a, wf_unix_ms from, wf_unix_ms until,

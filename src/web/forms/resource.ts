@@ -79,6 +79,7 @@ export const pathOf = <M extends Named>(resource: Resource<M>, item: M) =>
 // Where each kind of resource has its screens.
 export const kindPaths: Record<Kind, string> = {
   checklist: '/checklists',
+  customer: '/customers',
   heartbeat: '/heartbeats',
   holiday_calendar: '/holidays',
   incident: '/incidents',
@@ -88,6 +89,7 @@ export const kindPaths: Record<Kind, string> = {
   probe: '/probes',
   provider: '/providers',
   route: '/routes',
+  runbook: '/runbooks',
   schedule: '/oncall',
   service: '/services',
   silence: '/silences',

@@ -9,9 +9,16 @@ export default [
     path: '/oncall',
     load: () => import('../screens/OnCall.svelte'),
     section: 'oncall',
-    title: 'Schedules',
+    title: 'Timeline',
     order: 0,
     key: 'o',
+  },
+  {
+    path: '/schedules',
+    load: () => import('../screens/Schedules.svelte'),
+    section: 'oncall',
+    title: 'Schedules',
+    order: 5,
   },
   { path: '/oncall/new', load: editor, section: 'oncall' },
   {
@@ -23,6 +30,13 @@ export default [
   },
   { path: '/oncall/*/edit', load: editor, section: 'oncall' },
   { path: '/oncall/*', load: () => import('../screens/Schedule.svelte'), section: 'oncall' },
+  {
+    path: '/time-off',
+    load: () => import('../screens/oncall/TimeOffList.svelte'),
+    section: 'oncall',
+    title: 'Time off',
+    order: 15,
+  },
   { path: '/policies', load: policies, section: 'oncall', title: 'Escalation policies', order: 10 },
   { path: '/policies/*', load: policies, section: 'oncall' },
 ] satisfies Screen[];

@@ -8,6 +8,7 @@ import { changesRoles } from '../api/words';
 export type Kind =
   | 'incident'
   | 'checklist'
+  | 'customer'
   | 'heartbeat'
   | 'holiday_calendar'
   | 'integration'
@@ -16,6 +17,7 @@ export type Kind =
   | 'probe'
   | 'provider'
   | 'route'
+  | 'runbook'
   | 'schedule'
   | 'service'
   | 'silence'

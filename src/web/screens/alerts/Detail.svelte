@@ -62,6 +62,7 @@
     [AlertKind.HANDOFF]: 'Review handoff',
     [AlertKind.TAKEOVER]: 'Review takeover',
     [AlertKind.SITREP_DUE]: 'Post sitrep',
+    [AlertKind.UPDATE_OVERDUE]: 'Post status update',
   };
   // Acknowledging such an alert only stops the paging, so the main button leads to its incident.
   const duty = $derived(alert && isDuty(alert) ? (duties[alert.kind] ?? 'Open incident') : '');
@@ -199,6 +200,9 @@
       {#if !alert.noQuorum}<RedactButton alertId={alert.id} />{/if}
     </div>
   </div>
+  {#if hasService}{#await import('./Guidance.svelte') then { default: Guidance }}{#key alert.id}<Guidance
+          {alert}
+        />{/key}{/await}{/if}
   {#if !alert.noQuorum && me.name}<Notes alertId={alert.id} />{/if}
   {#if policy && alert.state !== AlertState.RESOLVED}
     <section class="stack tight">

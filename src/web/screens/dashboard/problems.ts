@@ -35,6 +35,7 @@ const TITLES: Record<string, string | undefined> = {
   NO_STEPS: 'No escalation steps in',
   EMPTY_STEP: 'A step pages nobody in',
   NO_POLICY: 'No escalation policy for',
+  NO_RUNBOOK: 'No runbook for',
   SHADOW_MODE: 'Shadow mode stops pages for',
   IN_MAINTENANCE: 'Maintenance stops pages for',
   SERVICE_SILENCED: 'A whole service is silenced by',
@@ -153,6 +154,7 @@ function resourceRow(list: DoctorFinding[]): Row {
       joined(
         urgent ? 'Critical' : 'Warning',
         from(first),
+        first.user && list.length > 1 && `${list.length - 1} more`,
         list.length === 1 && /FAILING|MATCHER/.test(code) && capitalise(problem),
       ),
     actions: offered(
