@@ -52,7 +52,7 @@ with InitCluster() as cluster:
     cli.ok("service", "update", "web", "--policy", "p0")
     contact = cli.ok("contact", "add", "exec", "root", "-q").strip()
     cli.ok("contact", "verify", contact,
-           wait_for("the code", lambda: re.search(contact + r" (\d{6})", messages.read_text()), 60)[1])
+           wait_for("the code", lambda: re.search(r"code is (\d{6})", messages.read_text()), 60)[1])
     expect_critical()
     check("would reach someone" in cli.ok("doctor") and cli("doctor", "--strict")[0] == 8, "wrong verdict")
 

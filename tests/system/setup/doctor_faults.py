@@ -417,7 +417,7 @@ with Deployment() as c:
         cli.ok("provider", "create", name, "exec", "--program", "phone")
     contact = cli.ok("contact", "add", "exec", "root", "-q").strip()
     cli.ok("contact", "verify", contact,
-           wait_for("the code", lambda: re.search(contact + r" (\d{6})", c.messages.read_text()), 60)[1])
+           wait_for("the code", lambda: re.search(r"code is (\d{6})", c.messages.read_text()), 60)[1])
     cli.ok("policy", "create", "ops", "--step", "root")
     cli.ok("service", "create", "web", "--policy", "ops")
 
