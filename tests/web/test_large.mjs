@@ -105,6 +105,7 @@ await withServer(async (server) => {
   const page = await server.open('ricardo', '/me'),
     visit = visitor(page),
     calls = recordCalls(page);
+  await visit('/me', { reload: true }); // so that its calls do not count for the first screen
   for (const path of SCREENS) {
     calls.length = 0;
     await visit(path);
