@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { AlertService } from '$proto/alert_pb';
+  import { RiskKind } from '$proto/common_pb';
   import type { Incident } from '$proto/incident_pb';
   import { ScheduleService } from '$proto/schedule_pb';
   import { client } from '../../api/client';
@@ -11,8 +12,8 @@
   import { schedules, services, teams, type Option, type Source } from '../../forms/sources';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import Unreachable from '../../parts/Unreachable.svelte';
   import { me, nameOf, people } from '../../shell/who.svelte';
+  import { accounts } from '../people/accounts';
   import { responders } from './questions';
   import type { Responder } from './roster';
 
@@ -102,6 +103,14 @@
   }
 
   const chosenPeople = $derived(values.filter((value) => value[0] === '@').map((value) => value.slice(1)));
+  const unreachable = $state<Record<string, boolean>>({});
+  $effect(() => {
+    for (const user of chosenPeople)
+      accounts.listAccounts({ user, hideAddresses: true }).then(
+        (response) => (unreachable[user] = response.accounts.at(0)?.risk === RiskKind.UNREACHABLE),
+        () => {}, // paging must work without this
+      );
+  });
   const verb = $derived(
     values.length === 1 && chosenPeople.length ? `Page ${nameOf(chosenPeople[0]).split(' ')[0]}` : 'Page responders',
   );
@@ -125,11 +134,13 @@
   <label>Message <input required dir="auto" bind:value={why} /></label>
   {#each chosenPeople as user (user)}
     {const time = $derived(localTime(user))}
-    <div class={['notice', { warn: time?.night }]}>
-      <Icon name={time?.night ? 'clock' : 'send'} />
+    <div class={['notice', { warn: unreachable[user] || time?.night }]}>
+      <Icon name={unreachable[user] ? 'mute' : time?.night ? 'clock' : 'send'} />
       <p>
-        <b><bdi>{nameOf(user)}</bdi></b><Unreachable {user} />
-        {time?.night ? `may be asleep: it is ${time.text}.` : 'is paged by their rules for urgent alerts.'}
+        <b><bdi>{nameOf(user)}</bdi></b>
+        {#if unreachable[user]}cannot be paged: they have no working contact method for urgent alerts.
+        {:else if time?.night}may be asleep: it is {time.text}.
+        {:else}is paged by their rules for urgent alerts.{/if}
       </p>
     </div>
   {/each}
