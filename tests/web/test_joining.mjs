@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // People join and log in again with only a browser and their email.
 import assert from 'node:assert/strict';
-import { PHONE, goTo, look, receiver, require, sees, step, withServer } from './harness.mjs';
+import { PHONE, goTo, look, receiver, require, sees, step, until, withServer } from './harness.mjs';
 import { mailbox } from './mailbox.mjs';
 import { addWebhookContact, button, callAs, followLink, submit } from './people.mjs';
 
@@ -75,7 +75,12 @@ await withServer(async (server) => {
   await callAs(admin, 'SessionService/LogOut');
 
   step('Noor adds and tests a contact method on her phone');
-  const phone = await followLink(await server.stranger({ viewport: PHONE }), await mail.take('noor@example.org'));
+  const inNewYork = await server.stranger({ viewport: PHONE, timezoneId: 'America/New_York' });
+  const phone = await followLink(inNewYork, await mail.take('noor@example.org'));
+  await until('her time zone', async () => {
+    const { accounts } = await server.call('ricardo', 'AccountService/ListAccounts', { user: 'noor' });
+    return accounts[0].user.timeZone === 'America/New_York';
+  });
   await addWebhookContact(phone, hook, 'noor-pager');
   await button(phone, 'Send me a test page').click();
   await hook.take('test');

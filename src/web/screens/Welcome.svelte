@@ -1,5 +1,6 @@
 <!-- Where an invitation leads: add or confirm a contact method, then test it. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { returnPath } from '../forms/resource';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
@@ -8,7 +9,7 @@
   import Contacts from './me/Contacts.svelte';
   import PhoneLogin from './me/PhoneLogin.svelte';
   import SilentMode from './me/SilentMode.svelte';
-  import { accountOf, isPaged } from './people/accounts';
+  import { accountOf, adoptTimeZone, isPaged } from './people/accounts';
   import EditProfile from './people/EditProfile.svelte';
 
   const account = accountOf(),
@@ -16,6 +17,10 @@
   const verified = $derived($account.data?.contacts.some((contact) => contact.verified && !contact.disabled));
   let tested = $state(false),
     editing = $state(false);
+  const paged = $derived(!!$account.data && isPaged($account.data));
+  $effect(() => {
+    if (paged) void adoptTimeZone(untrack(() => $account.data!.user!));
+  });
   const test = async () => (tested = (await sending.run(() => contacts.testContact({}))) || tested);
 </script>
 
@@ -29,7 +34,7 @@
       {#if email}Your login email address is {email}.{/if}
       <button class="link" onclick={() => (editing = true)}>Edit profile</button>
     </p>
-    {#if isPaged($account.data)}
+    {#if paged}
       <h2 class="row"><span class={['number', verified ? 'ok' : 'now']}>1</span>Choose how you are paged</h2>
       <Contacts />
       <h2 class="row"><span class={['number', { now: verified }]}>2</span>Check that a page reaches you</h2>

@@ -4,6 +4,7 @@ import { AccountService, type Account } from '$proto/account_pb';
 import { ActorKind, RiskKind, Role } from '$proto/common_pb';
 import { Channel } from '$proto/contact_pb';
 import type { Event } from '$proto/log_pb';
+import { UserService, type User } from '$proto/user_pb';
 import { client } from '../../api/client';
 import { query } from '../../api/live';
 import { changes, word } from '../../api/words';
@@ -19,6 +20,14 @@ export const accountOf = (user?: string) =>
     async () => (await accounts.listAccounts({ user: user ?? (await myName()) })).accounts.at(0) ?? null,
     changesAccounts,
   );
+
+// Gives a user without a time zone the browser's, for the times in messages. A server may not know its name.
+export async function adoptTimeZone({ name, timeZone }: User) {
+  if (!timeZone)
+    await client(UserService)
+      .updateUser({ user: { name, timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone } })
+      .catch(() => undefined);
+}
 
 export const roleName = (role: Role) => word(Role[role]);
 export const roles = [

@@ -8,19 +8,15 @@
   import Fields from '../../forms/Fields.svelte';
   import { FieldError, Form } from '../../forms/form.svelte';
   import FormFrame from '../../forms/FormFrame.svelte';
-  import { accounts } from '../people/accounts';
+  import { accounts, adoptTimeZone } from '../people/accounts';
 
   const { account, skip }: { account: Account; skip: Snippet } = $props();
   const users = client(UserService);
 
   async function save({ user, email }: Account) {
-    const { name, displayName, timeZone } = account.user!;
+    const { name, displayName } = account.user!;
     if (user!.displayName !== displayName) await users.updateUser({ user: { name, displayName: user!.displayName } });
-    // For the times in emails. A server may not know the browser's name for the zone.
-    if (!timeZone)
-      await users
-        .updateUser({ user: { name, timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone } })
-        .catch(() => undefined);
+    await adoptTimeZone(account.user!);
     await accounts.setLoginEmail({ email }).catch((error) => {
       // Otherwise whoever holds a temporary credential could make their admin access permanent.
       if (reasonOf(error) !== 'ROLE_TOO_LOW') throw error;
