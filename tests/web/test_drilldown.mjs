@@ -105,7 +105,10 @@ async function alerts(page, server, call) {
   await server.cli('dnovak', 'incident', 'declare', 'Payments are down');
   await server.cli('dnovak', 'ic', 'offer', '1', 'ricardo');
   await goTo(page, '/reports');
-  await page.getByRole('link', { name: /^Handoff: Dana Novak asks .* to take command of INC-1/ }).click();
+  await sees(page, 'Dana Novak offers you command of INC-1');
+  assert.equal(await page.getByText('to take command').count(), 0, 'a second banner');
+  await goTo(page, '/alerts');
+  await page.getByRole('link', { name: /Dana Novak asks .* to take command of INC-1/ }).click();
   assert.equal(await page.getByRole('link', { name: 'Review handoff' }).getAttribute('href'), '/i/1');
   assert.equal(
     await page

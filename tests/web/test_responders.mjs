@@ -22,6 +22,7 @@ await withServer(async (server) => {
     const [code] = /\b\d{6}\b/.exec((await hook.take('code')).text);
     await call(user, 'ContactService/VerifyContact', { contactId: contact.id, code });
   }
+  await server.addUser('sam', 'responder', 'Sam Lee'); // without a contact method
   await server.apply({
     teams: [{ name: 'fraud', display_name: 'Risk and fraud', manager: 'ricardo', members: ['yuki'] }],
     policies: [{ name: 'shop', steps: [{ users: ['dana'] }, { users: ['dana'] }, { users: ['blake'] }] }],
@@ -59,6 +60,11 @@ await withServer(async (server) => {
   step('responders are found by name, and are "Paged" only when a message has left');
   await click('Add responders');
   const picker = page.getByRole('combobox');
+  await picker.fill('Sam Lee');
+  await picker.press('Enter');
+  await sees(page, 'Sam Lee cannot be paged');
+  await click('Cancel');
+  await click('Add responders');
   await picker.fill("Chris O'Connor");
   await picker.press('Enter');
   await page.getByRole('button', { name: 'Page Chris' }).waitFor();
@@ -129,6 +135,13 @@ await withServer(async (server) => {
   await click(/^People \d not notified/, 'link');
   await responder('Yuki Mori');
   await look(page, 'incident-people');
+
+  step('on a phone the deadlines stay in view, and the menu resolves');
+  await page.getByRole('heading', { name: 'Details' }).scrollIntoViewIfNeeded();
+  assert.ok(await page.evaluate(() => scrollY > 200));
+  for (const deadline of await overdue.all()) assert.ok((await deadline.boundingBox()).y >= 0);
+  await click('More actions');
+  await page.locator('[popover]:popover-open').getByRole('button', { name: 'Resolve' }).waitFor();
 
   step('the addresses with the full number work too');
   await call('dana', 'IncidentService/ChangeIncidentState', { incidentId, to: 'INCIDENT_STATE_RESOLVED' });

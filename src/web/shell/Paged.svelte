@@ -7,7 +7,8 @@
   import { myAlerts, summaryOf } from '../api/triggered';
   import { me } from './who.svelte';
 
-  const waiting = $derived(waitingFor($myAlerts.data, me.name));
+  // A handoff has its own banner: Offer.svelte.
+  const waiting = $derived(waitingFor($myAlerts.data, me.name).filter(({ kind }) => kind !== AlertKind.HANDOFF));
   const first = $derived(waiting.at(0));
 </script>
 

@@ -142,17 +142,39 @@
     }
   }
   @media (max-width: 47.99rem) {
+    /* Its parts belong to the whole screen, so that the facts and deadlines can stay in view alone. */
     header {
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--s3);
-      padding-top: var(--s3);
+      display: contents;
+    }
+    header > * {
+      order: -2;
+      padding: var(--s3) var(--gutter) 0;
+      background: var(--paper);
+    }
+    header > dl {
+      position: sticky;
+      top: 0;
+      z-index: 1;
+      padding-block: var(--s2);
+    }
+    :global(.paged:has(a) ~ main) > header > dl {
+      top: 3rem;
+    }
+    .drill > dl {
+      outline: 2px dashed var(--edge);
+      outline-offset: -3px;
+    }
+    :global(html):has(header) {
+      scroll-padding-top: 7rem;
     }
     h1 {
       font-size: var(--head);
     }
     .actions {
-      order: 1;
+      order: -1;
       gap: 0.375rem;
+      padding-block: var(--s1) var(--s4);
+      border-bottom: 1px solid var(--line);
     }
     .actions > :global(:is(button, .button)) {
       padding-inline: var(--s2);

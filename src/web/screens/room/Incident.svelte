@@ -193,7 +193,9 @@
         <Icon name="check" />Resolve
       </button>
     {/if}
-    <Menu label="More actions" actions={[...forWriting, ...forRoles, ...forIncident]}><Icon name="more" /></Menu>
+    <Menu label="More actions" actions={[...forWriting, ...forRoles, ...(wide ? [] : forState), ...forIncident]}>
+      <Icon name="more" />
+    </Menu>
   </Head>
   <div class={{ beside: wide }}>
     <div class="page" tabindex="-1" bind:this={work}>
