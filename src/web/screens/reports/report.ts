@@ -69,7 +69,7 @@ async function incidentsIn({ from, until }: Period) {
     found.push(...page.incidents);
     pageToken = page.nextPageToken;
   } while (pageToken && moment(found.at(-1)?.declaredAt) >= from);
-  return found.filter(({ declaredAt }) => from <= moment(declaredAt) && moment(declaredAt) < until);
+  return found.filter(({ declaredAt, drill }) => !drill && from <= moment(declaredAt) && moment(declaredAt) < until);
 }
 
 export const readReport = async (period: Period, scope: Scope) => ({
