@@ -14,6 +14,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(WF_SANITIZE "" CACHE STRING "Sanitizers, as given to -fsanitize=")
 option(WF_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(WF_COVERAGE "Instrument for coverage" OFF)
+option(WF_STATIC_ICAL "Link libical, ICU and libstdc++ statically, as releases do" OFF)
 
 # With relative paths, checkouts in different folders share one cache.
 find_program(CCACHE ccache)
@@ -139,7 +140,11 @@ wf_module(standalone wf_markdown wf_style wf_pager)
 wf_module(replies wf_markdown wf_standalone wf_rpc wf_pager PkgConfig::GLIB)
 wf_module(login wf_standalone wf_proto PkgConfig::CJOSE PkgConfig::JANSSON PkgConfig::GLIB)
 wf_module(holidays wf_pager PkgConfig::GLIB)
-target_link_libraries(wf_holidays PUBLIC ical) # pkg-config would add two libraries that are not used
+if(WF_STATIC_ICAL) # libical needs ICU, and with it libstdc++, whose shared library needs glibc 2.36
+  target_link_libraries(wf_holidays PUBLIC -l:libical.a -l:libicui18n.a -l:libicuuc.a -l:libicudata.a -l:libstdc++.a m)
+else()
+  target_link_libraries(wf_holidays PUBLIC ical) # pkg-config would add two libraries that are not used
+endif()
 wf_module(postmortem wf_markdown wf_style wf_pager)
 wf_module(site wf_markdown wf_style wf_pager PkgConfig::JANSSON)
 wf_module(gasp wf_notify)

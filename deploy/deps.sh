@@ -22,8 +22,8 @@ libraries=(libc6-dev libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libn
   libical-dev libgmime-3.0-dev libgumbo-dev zlib1g-dev libcmark-gfm-dev libcmark-gfm-extensions-dev libwslay-dev)
 build=(gcc cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev dpkg-dev file
   "${libraries[@]}")
-release=(patchelf umoci)
-cross=(gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user)
+release=(patchelf umoci g++)
+cross=(g++-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user)
 debian12=(libraft-dev grpc-proto node-llhttp)
 later=(libllhttp-dev debian-archive-keyring)
 run=(curl jq openssl procps ca-certificates tzdata)

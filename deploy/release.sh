@@ -32,7 +32,7 @@ compile() { # ARCHITECTURE
   esac
   say "compiling for $1"
   logged cmake -S "$root" -B "$build" -G Ninja -DBUILD_TESTING=OFF -DCMAKE_BUILD_TYPE=Release \
-    '-DCMAKE_C_FLAGS_RELEASE=-O2 -DNDEBUG' "${options[@]}"
+    '-DCMAKE_C_FLAGS_RELEASE=-O2 -DNDEBUG' -DWF_STATIC_ICAL=ON "${options[@]}"
   cmake --build "$build" --target product
   builds+=("$build")
 }
@@ -51,10 +51,11 @@ add_license() { # TREE PACKAGE
 }
 
 # Copies all libraries that FILE loads, except glibc, which must match the host's NSS and iconv modules.
+# It also leaves libgcc_s to the host: glibc loads that anyway, and Debian's needs glibc 2.35.
 bundle_libraries() { # TREE FILE
   local name path
   for name in $(patchelf --print-needed "$2"); do
-    if [ -e "$1/lib/$name" ] || grep -qF "/$name" "$work/glibc"; then continue; fi
+    if [ -e "$1/lib/$name" ] || [ "$name" = libgcc_s.so.1 ] || grep -qF "/$name" "$work/glibc"; then continue; fi
     path=$(packaged_path "/lib/$triplet/$name")
     install -D -m 644 "$sysroot$path" "$1/lib/$name"
     echo "$path" >>"$work/bundled"
