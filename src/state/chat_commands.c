@@ -140,11 +140,8 @@ static void loop(struct wf_typed *t)
     struct wf_prompts p = wf_loop_prompts(&t->op->s->db, t->op->arena, inc, t->op->time);
     say_incident(t, inc);
     if (p.now)
-<<<<<<< HEAD
-        wf_typed_say(t, "Asked now: %s", p.now->text);
-=======
-        say(t, "Asked now: %s%s%s", p.now->text, *p.now->detail ? "\n" : "", p.now->detail);
->>>>>>> int
+        wf_typed_say(t, "Asked now: %s%s%s", p.now->text, *p.now->detail ? "\n" : "",
+                     p.now->detail);
     else
         wf_typed_say(t, "Nothing is asked now.%s%s", p.next ? " Next: " : "",
                      p.next ? p.next->text : "");
