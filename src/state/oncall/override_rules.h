@@ -18,8 +18,9 @@ const char *wf_override_sentence(struct wf_op *op, const Wf__Override *o);
 
 // Checks that the hours are in the future, and that the schedule's shifts are known for them. Moves *starts to now if
 // it is earlier.
-bool wf_need_hours(struct wf_op *op, const char *schedule, Google__Protobuf__Timestamp **starts,
-                   const Google__Protobuf__Timestamp *ends);
+bool wf_need_shift_period(struct wf_op *op, const char *schedule,
+                          Google__Protobuf__Timestamp **starts,
+                          const Google__Protobuf__Timestamp *ends);
 // Checks that the schedule has room for more overrides of the caller.
 bool wf_need_override_room(struct wf_op *op, const char *schedule, size_t more);
 // Checks that the schedule's roster has room for a user, and for the partner of a swap. Either may be "".

@@ -116,8 +116,9 @@ const char *wf_override_time(struct wf_op *op, const Google__Protobuf__Timestamp
     return wf_arena_text(op->arena, wf_rfc3339(wf_timestamp_ms(t) / 1000 * 1000, text));
 }
 
-bool wf_need_hours(struct wf_op *op, const char *schedule, Google__Protobuf__Timestamp **starts,
-                   const Google__Protobuf__Timestamp *ends)
+bool wf_need_shift_period(struct wf_op *op, const char *schedule,
+                          Google__Protobuf__Timestamp **starts,
+                          const Google__Protobuf__Timestamp *ends)
 {
     wf_unix_ms last = wf_db_int(&op->s->db, op->time,
                                 "SELECT ends_at FROM plans WHERE schedule = ?", "s", schedule);
@@ -357,7 +358,7 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
         return;
     wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
     check_people(op, o);
-    wf_need_hours(op, o->schedule, &o->starts_at, o->ends_at);
+    wf_need_shift_period(op, o->schedule, &o->starts_at, o->ends_at);
     if (!wf_fits(op) || !wf_need_open_schedule(op, o->schedule) || !need_free_hours(op, o) ||
         !wf_need_override_room(op, o->schedule, 1) ||
         !wf_need_roster_room(op, o->schedule, o->user, ""))
@@ -459,10 +460,10 @@ void wf_shift_offer(struct wf_op *op, const Wf__OfferShiftRequest *r)
         return;
     wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
     check_people(op, o);
-    wf_need_hours(op, o->schedule, &o->starts_at, o->ends_at);
+    wf_need_shift_period(op, o->schedule, &o->starts_at, o->ends_at);
     if (o->in_return) {
         op->within = "in_return.";
-        wf_need_hours(op, o->schedule, &o->in_return->starts_at, o->in_return->ends_at);
+        wf_need_shift_period(op, o->schedule, &o->in_return->starts_at, o->in_return->ends_at);
         op->within = "";
     }
     if (!wf_fits(op) || !need_own_hours(op, o) || !need_new_request(op, o) ||
@@ -516,9 +517,9 @@ void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
     o->offered = false;
     Wf__Override *back = in_return(op, o);
     check_people(op, o);
-    wf_need_hours(op, o->schedule, &o->starts_at, o->ends_at);
+    wf_need_shift_period(op, o->schedule, &o->starts_at, o->ends_at);
     if (back)
-        wf_need_hours(op, o->schedule, &back->starts_at, back->ends_at);
+        wf_need_shift_period(op, o->schedule, &back->starts_at, back->ends_at);
     // A request that is partly covered can be accepted. It takes only the hours that are left.
     if (!wf_fits(op) || !need_own_hours(op, o) ||
         (!wf_has_schema(op, WF_SCHEMA_4) && !need_free_hours(op, o)) ||
@@ -655,7 +656,7 @@ void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r)
         return;
     if (!until && wf_shifts_find(db, op->arena, schedule, &q, &list) > 0)
         until = list[0]->ends_at;
-    if (!wf_need_hours(op, schedule, &now, until))
+    if (!wf_need_shift_period(op, schedule, &now, until))
         return;
     q.until = wf_timestamp_ms(until);
     q.max = WF_HANDOVERS_MAX;

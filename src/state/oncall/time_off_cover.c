@@ -143,8 +143,8 @@ const struct wf_cover_plan *wf_need_cover_plan(struct wf_op *op, const struct wf
     size_t n = wf_shifts_schedules_of(op, absence->user, &schedules);
 
     plan->absence = absence;
-    for (size_t i = 0; i < n && wf_fits(op) && wf_need_hours(op, schedules[i], &starts, ends);
-         i++) {
+    for (size_t i = 0;
+         i < n && wf_fits(op) && wf_need_shift_period(op, schedules[i], &starts, ends); i++) {
         struct uncovered u = find_uncovered(op, schedules[i], absence);
         if (u.n > 0 && plan->n == WF_TIME_OFF_SCHEDULES_MAX)
             wf_refuse_field(op, WF_WHY_TOO_MANY, "ends_at", WF_TIME_OFF_SCHEDULES_MAX,
