@@ -95,6 +95,8 @@ static void answers_are_judged_and_not_quoted(void **state)
         ROW(SLACK, 200, "{\"ok\":true}", SENT),
         ROW(SLACK, 200, "{\"ok\":false,\"error\":\"ada\"}", REFUSED),
         ROW(SLACK, 200, "{\"ok\":false,\"error\":\"rate_limited\"}", BUSY),
+        ROW(SLACK, 200, "{\"ok\":false,\"error\":\"name_taken\"}", BUSY),
+        ROW(SLACK, 200, "{\"ok\":false,\"error\":\"already_in_channel\"}", SENT),
         ROW(PUSHOVER, 200,
             "{\"status\":1,\"receipt\":\"r\",\"info\":\"no active devices to send to\"}", REFUSED),
         ROW(MATTERMOST, 200, "<html>", UNKNOWN),
@@ -144,6 +146,31 @@ static void a_card_says_why_its_alert_pages_no_more(void **state)
     assert_true(!compose() && strstr(e.body, "Suppressed by: sil-3"));
     s.alert.merged_into = "ALT-2";
     assert_true(!compose() && strstr(e.body, "Merged into: ALT-2"));
+}
+
+static const char *slack_card(const char *secret, bool legacy)
+{
+    static Wf__ChatPost post = WF__CHAT_POST__INIT;
+    struct wf_fate f = {0};
+    sample_init(&s, WF__CHANNEL__SLACK);
+    post.card = true;
+    s.page.kind = WF__PAGE_KIND__CHAT;
+    s.page.post = &post;
+    s.d.legacy_buttons = legacy;
+    struct wf_letter l = sample_letter(&s, &a);
+    l.secret = secret;
+    e = (struct wf_dispatch){0};
+    wf_carrier_of(WF__CHANNEL__SLACK)->send(&l, &e, &f);
+    return e.body;
+}
+
+static void during_an_upgrade_old_nodes_can_read_slacks_buttons(void **state)
+{
+    (void)state;
+    assert_non_null(strstr(slack_card("xoxb-1 signing", true), "\"name\":\"ack\""));
+    assert_non_null(strstr(slack_card("xoxb-1 xapp-1", true), "\"action_id\":\"ack\""));
+    assert_non_null(strstr(slack_card("xoxb-1 signing", false), "\"action_id\":\"ack\""));
+    assert_null(strstr(slack_card("xoxb-1", false), "\"ack\""));
 }
 
 static struct wf_fate judge(Wf__Channel channel, int status, const char *text)
@@ -230,6 +257,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(a_card_says_why_its_alert_pages_no_more, begin, end),
+        cmocka_unit_test_setup_teardown(during_an_upgrade_old_nodes_can_read_slacks_buttons, begin, end),
         cmocka_unit_test_setup_teardown(an_incidents_mails_are_one_thread, begin, end),
         cmocka_unit_test_setup_teardown(texts_stay_texts, begin, end),
         cmocka_unit_test_setup_teardown(names_stay_names, begin, end),

@@ -6,9 +6,9 @@ import re
 import urllib.parse
 import uuid
 
+from lib import check, step, wait_for
 from harness.providers import SECRET
 from harness.slack import Message
-from lib import check, step, wait_for
 from paging.providers import PUBLIC
 from slack_cluster import SlackCluster
 
