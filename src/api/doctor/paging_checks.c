@@ -9,6 +9,7 @@
 #include "proto/time.h"
 #include "state/descriptions.h"
 #include "state/members/paths.h"
+#include "state/paging/rules/runbook.h"
 #include "state/probes/silenced.h"
 #include "watchfire/v1/provider.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
@@ -59,19 +60,34 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
         .down = !passed};
 }
 
-static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r)
+static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
+                          const Wf__Provider *p)
 {
+    const char *nodes = NULL, *failure = NULL;
     for (size_t i = 0; i < r->n_soundings; i++) {
         const Wf__Sounding *s = r->soundings[i];
-        if (s->state == WF__SOUNDING_STATE__GOOD && *s->failure)
-            wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "BUTTONS_FAILING", false,
-                          WF_DOCTOR_TEXT(d, "provider %s", s->provider),
-                          WF_DOCTOR_TEXT(d, "its %s", s->failure),
-                          WF_DOCTOR_TEXT(d,
-                                         "use a bot that has no webhook and serves nothing else, "
-                                         "or run `watchfire provider update %s --one-way`",
-                                         s->provider));
+        if (s->state != WF__SOUNDING_STATE__GOOD || !*s->failure ||
+            strcmp(s->provider, p->name) != 0)
+            continue;
+        nodes = nodes ? WF_DOCTOR_TEXT(d, "%s, %s", nodes, s->node) : s->node;
+        failure = s->failure;
     }
+    if (!failure)
+        return;
+    const char *fix =
+        p->channel == WF__CHANNEL__SLACK
+            ? WF_DOCTOR_TEXT(d,
+                             "enable Socket Mode in the Slack app, set its app-level token with "
+                             "`watchfire provider secret %s`, and allow WebSocket connections "
+                             "to *.slack.com",
+                             p->name)
+            : WF_DOCTOR_TEXT(d,
+                             "use a bot that has no webhook and serves nothing else, "
+                             "or run `watchfire provider update %s --one-way`",
+                             p->name);
+    wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "BUTTONS_FAILING", false,
+                  WF_DOCTOR_TEXT(d, "provider %s", p->name),
+                  WF_DOCTOR_TEXT(d, "its %s (on %s)", failure, nodes), fix);
 }
 
 int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct wf_err *err)
@@ -106,8 +122,8 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
                                          "check its settings with `watchfire provider show %s`, "
                                          "then send a test with `watchfire contact test CONTACT`",
                                          p->name));
+        check_buttons(d, r, p);
     }
-    check_buttons(d, r);
     d->no_provider = !any;
     if (!any) {
         Wf__DoctorFinding *f =
@@ -203,6 +219,18 @@ static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
                            s->name));
 }
 
+static int check_runbook(struct wf_diagnosis *d, const Wf__Service *s, struct wf_err *err)
+{
+    bool has = s->stage != WF__STAGE__PRODUCTION || *s->runbook_url;
+    int rc = has ? WF_OK : wf_state_has_runbook(d->api->reader, s->name, &has, err);
+    if (rc == WF_OK && !has)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "NO_RUNBOOK", false,
+                      WF_DOCTOR_TEXT(d, "service %s", s->name),
+                      "it is in production and has no runbook",
+                      "run `watchfire runbook create NAME --service SERVICE --file FILE.md`");
+    return rc;
+}
+
 int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListServicesRequest request = WF__LIST_SERVICES_REQUEST__INIT;
@@ -216,10 +244,13 @@ int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct 
                       "there is no service to receive alerts",
                       "run `watchfire policy create POLICY --step USER`, then `watchfire service "
                       "create NAME --policy POLICY`");
-    for (size_t i = 0; i < r->n_services; i++)
+    int rc = WF_OK;
+    for (size_t i = 0; i < r->n_services && rc == WF_OK; i++) {
         check_service(d, r->services[i]);
+        rc = check_runbook(d, r->services[i], err);
+    }
     *token = r->next_page_token;
-    return WF_OK;
+    return rc;
 }
 
 static int check_silenced_monitors(struct wf_diagnosis *d, const Wf__Silence *s, int64_t *work,

@@ -40,6 +40,8 @@ const struct wf_cli_group wf_cli_groups[] = {
     ),
     GROUP("On call",
         {"oncall", "\n"
+                   "timeline --team platform\n"
+                   "note ops 'The database failover is still pending'\n"
                    "away --from 2027-08-02 --until 2027-08-16\n"
                    "swap ops ada --mine 2027-03-01 --theirs 2027-03-08\n"
                    "shifts --for ada\n"
@@ -74,6 +76,11 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"task", "add 42 'Restart the queue workers'", NULL},
         {"vendor", "set 42 aws 1234567 open", NULL},
         {"impact", "set 42 --customers 120", NULL},
+        {"customer", "create alder --display-name 'Alder Hotels' --owner ada --component API\n"
+                     "affected 42 --waiting\n"
+                     "contacted 42 alder --by called --note 'They use bank transfers meanwhile'", "customers"},
+        {"ticket", "list 42 --unanswered\nreply 42\nadd 42 8812 --subject 'Card declined'\n"
+                   "answered 42 8812,8813\nanswered 42 --all", "tickets helpdesk support"},
     ),
     GROUP("Status page",
         {"status", "post 42 issue 'Checkout is failing. We are investigating.'\n"
@@ -94,6 +101,10 @@ const struct wf_cli_group wf_cli_groups[] = {
                     "secret tickets --header Authorization\nlist\nshow tickets\ntest tickets\n"
                     "disable tickets\nenable tickets\ndelete tickets", "webhooks"},
         {"route", "create databases --service web --match team=db --to db", "routes"},
+        {"runbook", "create db-disk --service db --match alertname=DiskFull --file disk.md\n"
+                    "edit db-disk\nhistory db-disk\nrestore db-disk 412", "runbooks"},
+        {"change", "report web '4812: Retry declined cards' --url https://example.com/4812\n"
+                   "list --alert 42", "changes deploy deploys"},
         {"probe", "add https://example.com --service web\n"
                   "credentials shop --header-file token.txt", "monitor probes"},
         {"heartbeat", "create backup --service db --every 1d\n"

@@ -12,6 +12,7 @@
 struct wf_alert;
 struct wf_chosen;
 struct wf_kind;
+struct wf_shift_changes;
 
 struct wf_hooks {
     // The handler of each kind of timer, indexed by enum wf_due (state/core/due.h).
@@ -29,6 +30,10 @@ struct wf_hooks {
 
     // state/incident/roles.h, for access
     void (*roles_access_changed)(struct wf_op *op);
+
+    // state/paging/rules/conflicts.h, for shift_report
+    void (*conflicts_report)(struct wf_op *op, const struct wf_shift_changes *changes,
+                             Wf__ShiftReport *report);
 
     // state/paging/rules/memo.h, for near
     const Wf__Service *(*memo_service)(struct wf_op *op, const char *name);
@@ -82,7 +87,12 @@ struct wf_hooks {
 
     // state/paging/delivery/shift_notices.h, for overrides, shift_report
     void (*notify_cover)(struct wf_op *op, int event, Wf__Override *const *list, size_t n);
+    void (*notify_time_off_conflict)(struct wf_op *op, const Wf__Override *shifts, bool requested);
     void (*notify_shift_changes)(struct wf_op *op, const Wf__ShiftReport *report);
+
+    // state/paging/delivery/shift_reminders.h, for users
+    void (*shift_reminders_check)(struct wf_op *op, const Wf__User *u);
+    void (*shift_reminders_follow)(struct wf_op *op, const Wf__User *u);
 
     // state/paging/rules/clocks.h, for schedule
     void (*clock_keep)(struct wf_op *op, const char *time_zone);
@@ -106,6 +116,12 @@ struct wf_hooks {
 
     // state/site/stories.h, for incident
     void (*story_merge)(struct wf_op *op, const char *duplicate, const char *into);
+
+    // state/customers/summary.h, for incident, status
+    void (*customers_look)(struct wf_op *op, const Wf__Incident *inc);
+
+    // state/customers/tickets.h, for sitrep
+    const char *(*support_in_words)(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc);
 
     // state/practice/drill.h, for alert_requests, escalation, events, incident, sitrep, summons
     void (*drill_acknowledged)(struct wf_op *op, const struct wf_alert *call);

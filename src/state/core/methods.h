@@ -26,16 +26,19 @@
 // clang-format off
 #define WF_PLAIN_KINDS(KIND, ...) \
     KIND(Team, Teams, team, TEAM, RESPONDER, __VA_ARGS__) \
+    KIND(HolidayCalendar, HolidayCalendars, holiday_calendar, HOLIDAY_CALENDAR, RESPONDER, __VA_ARGS__) \
     KIND(Policy, Policies, policy, POLICY, RESPONDER, __VA_ARGS__) \
     KIND(Service, Services, service, SERVICE, RESPONDER, __VA_ARGS__) \
     KIND(Checklist, Checklists, checklist, CHECKLIST, ADMIN, __VA_ARGS__) \
     KIND(Heartbeat, Heartbeats, heartbeat, HEARTBEAT, RESPONDER, __VA_ARGS__) \
     KIND(Silence, Silences, silence, SILENCE, RESPONDER, __VA_ARGS__) \
     KIND(Route, Routes, route, ROUTE, RESPONDER, __VA_ARGS__) \
+    KIND(Runbook, Runbooks, runbook, RUNBOOK, RESPONDER, __VA_ARGS__) \
     KIND(Vital, Vitals, vital, VITAL, RESPONDER, __VA_ARGS__) \
     KIND(Site, Sites, site, SITE, ADMIN, __VA_ARGS__) \
     KIND(Stakeholder, Stakeholders, stakeholder, STAKEHOLDER, RESPONDER, __VA_ARGS__) \
     KIND(Webhook, Webhooks, webhook, WEBHOOK, ADMIN, __VA_ARGS__) \
+    KIND(Customer, Customers, customer, CUSTOMER, RESPONDER, __VA_ARGS__) \
     KIND(Maintenance, Maintenances, maintenance, MAINTENANCE, COMMANDER, __VA_ARGS__) \
     KIND(Provider, Providers, provider, PROVIDER, ADMIN, __VA_ARGS__)
 #define WF_KINDS(KIND, ...) \
@@ -111,6 +114,13 @@
     NODE(PUBLISHED, published, wf_site_published) \
     WRITE(Stakeholder, TestStakeholder, RESPONDER, TEST_STAKEHOLDER, test_stakeholder, wf_stakeholder_test) \
     READ(Stakeholder, GetRecipients, VIEWER, NULL) \
+    READ(Customer, ListAffectedCustomers, VIEWER, NULL) \
+    WRITE(Customer, RecordOutreach, RESPONDER, RECORD_OUTREACH, record_outreach, wf_outreach_record) \
+    WRITE(Support, ReportSupportTicket, RESPONDER, REPORT_SUPPORT_TICKET, report_support_ticket, wf_support_report) \
+    WRITE(Support, MarkSupportTickets, RESPONDER, MARK_SUPPORT_TICKETS, mark_support_tickets, wf_support_mark) \
+    READ(Support, ListSupportTickets, VIEWER, NULL) \
+    LOOK(Support, GetSupportReply, VIEWER, wf_get_support_reply) \
+    NODE(HELPDESK, helpdesk, wf_support_helpdesk) \
     WRITE(Webhook, TestWebhook, ADMIN, TEST_WEBHOOK, test_webhook, wf_webhook_test) \
     MAKE(Webhook, SetWebhookSecret, ADMIN, SET_WEBHOOK_SECRET, set_webhook_secret, wf_webhook_secret_set, wf_set_webhook_secret) \
     LOOK(Settings, GetSettings, VIEWER, wf_get_settings) \
@@ -189,6 +199,10 @@
     LOOK(Report, GetPagerReport, VIEWER, wf_get_report) \
     LOOK(Report, ListReportAlerts, VIEWER, wf_get_report) \
     LOOK(Report, GetShadowReport, VIEWER, wf_get_report) \
+    LOOK(Report, GetOnCallHours, VIEWER, wf_get_report) \
+    LOOK(Report, ListInterruptions, VIEWER, wf_get_report) \
+    READ(HolidayCalendar, ListHolidays, VIEWER, NULL) \
+    LOOK(HolidayCalendar, ParseHolidays, RESPONDER, wf_parse_holidays) \
     READ(Report, GetRetention, VIEWER, NULL) \
     WRITE(Report, SetRetention, ADMIN, SET_RETENTION, set_retention, wf_retention_set) \
     WRITE(Report, SetEventArchive, ADMIN, SET_EVENT_ARCHIVE, set_event_archive, wf_archiving_set) \
@@ -214,10 +228,17 @@
     WRITE(Schedule, AcceptShift, RESPONDER, ACCEPT_SHIFT, accept_shift, wf_shift_accept) \
     WRITE(Schedule, DeclineShift, RESPONDER, DECLINE_SHIFT, decline_shift, wf_shift_decline) \
     WRITE(Schedule, RequestTimeOff, RESPONDER, REQUEST_TIME_OFF, request_time_off, wf_time_off_request) \
+    WRITE(Availability, DeleteTimeOff, RESPONDER, DELETE_TIME_OFF, delete_time_off, wf_time_off_delete) \
+    LOOK(Availability, ListTimeOff, VIEWER, wf_list_time_off) \
+    LOOK(Availability, ListConflicts, VIEWER, wf_list_conflicts) \
+    LOOK(Availability, ListCoverCandidates, VIEWER, wf_list_cover_candidates) \
     LOOK(Schedule, ListUserShifts, VIEWER, wf_list_user_shifts) \
     LOOK(Schedule, ListCoverRequests, VIEWER, wf_list_cover_requests) \
     LOOK(Policy, PreviewPolicy, VIEWER, wf_read_as_of_now) \
     WRITE(Schedule, TakePager, RESPONDER, TAKE_PAGER, take_pager, wf_pager_take) \
+    LOOK(Shift, GetTeamTimeline, VIEWER, wf_get_team_timeline) \
+    LOOK(Shift, GetHandoff, VIEWER, wf_read_as_of_now) \
+    WRITE(Shift, SetHandoffNote, RESPONDER, SET_HANDOFF_NOTE, set_handoff_note, wf_handoff_note_set) \
     WRITE(Probe, CreateProbe, RESPONDER, CREATE_PROBE, create_probe, wf_thing_create) \
     WRITE(Probe, UpdateProbe, RESPONDER, UPDATE_PROBE, update_probe, wf_thing_update) \
     WRITE(Probe, DeleteProbe, RESPONDER, DELETE_PROBE, delete_probe, wf_thing_delete) \
@@ -232,6 +253,10 @@
     WRITE(Service, SetCheck, RESPONDER, SET_CHECK, set_check, wf_lifecycle_set_check) \
     READ(Service, GetReadiness, VIEWER, NULL) \
     READ(Service, GetBoard, VIEWER, NULL) \
+    READ(Runbook, ListRunbookVersions, VIEWER, NULL) \
+    READ(Runbook, GetAlertRunbook, VIEWER, NULL) \
+    WRITE(Change, ReportChange, RESPONDER, REPORT_CHANGE, report_change, wf_change_report) \
+    READ(Change, ListChanges, VIEWER, NULL) \
     LOOK(Service, GetServiceActivity, VIEWER, wf_read_as_of_now) \
     MAKE(Service, CreateRoutingKey, RESPONDER, CREATE_ROUTING_KEY, create_routing_key, wf_routing_key_create, wf_create_routing_key) \
     WRITE(Service, DeleteRoutingKey, RESPONDER, DELETE_ROUTING_KEY, delete_routing_key, wf_routing_key_delete) \

@@ -99,8 +99,15 @@ static const struct column columns[] = {
      .since = WF_SCHEMA_4},
     {BY1("deleted_keys", "doc", "id", OF_NOTHING, "'key-' || number"), &wf__routing_key__descriptor,
      .since = WF_SCHEMA_4},
+    {BY1("service_changes", "doc", "seq", "0, 0, seq, ''", "'change of ' || service"),
+     &wf__service_change__descriptor, .since = WF_SCHEMA_4},
+    {BY2("handoff_notes", "text", "schedule, author", COPY, "'handoff note in ' || schedule"), .since = WF_SCHEMA_4},
     {BY1("removed_users", "display_name", "name", OF_USER("name"), "'former user ' || name"), .since = WF_SCHEMA_4},
     {BY1("oidc", "doc", "id", OF_NOTHING, "'single sign-on'"), .treatment = REPORT, .since = WF_SCHEMA_4},
+    {INCIDENT_PART(BY2, "affected_customers", "doc", ", customer"), &wf__affected_customer__descriptor,
+     .since = WF_SCHEMA_4},
+    {BY1("support_tickets", "doc", "id", OF_INCIDENT("incident"), "'INC-' || incident"), &wf__support_ticket__descriptor,
+     .since = WF_SCHEMA_4},
 };
 _Static_assert(WF_MARK_PUBLISHED == 76, "the statement above has this number");
 
@@ -134,6 +141,7 @@ static const struct wf_text_columns other_columns[] = {
 
     // Names, IDs, hashes and encrypted secrets.
     {"actions", .columns = "owner"},
+    {"affected_customers", .columns = "customer"},
     {"alerts", .columns = "owner"},
     {"audit", .columns = "actor method node"},
     {"calendars", .columns = "secret_hash owner schedule"},
@@ -153,6 +161,7 @@ static const struct wf_text_columns other_columns[] = {
     {"former_makers", .columns = "name id"},
     {"group_teams", .columns = "team name"},
     {"user_groups", .columns = "user name"},
+    {"handoff_notes", .columns = "schedule author"},
     {"identifiers", .columns = "user"},
     {"incidents", .columns = "commander"},
     {"lapsed", .columns = "ops_group recipient"},
@@ -191,6 +200,7 @@ static const struct wf_text_columns other_columns[] = {
     {"revoked", .columns = "serial name revoked_by"},
     {"routes", .columns = "service name"},
     {"routing_keys", .columns = "secret_hash service"},
+    {"service_changes", .columns = "service"},
     {"settings_secrets", .columns = "heartbeat_url sealed"},
     {"shifts", .columns = "schedule"},
     {"silences", .columns = "service name"},
@@ -200,6 +210,7 @@ static const struct wf_text_columns other_columns[] = {
     {"stories", .columns = "owner"},
     {"story_groups", .columns = "name"},
     {"subscribers", .columns = "key"},
+    {"support_tickets", .columns = "ticket"},
     {"tasks", .columns = "owner added_by"},
     {"things", .columns = "name made_by"},
     {"tokens", .columns = "secret_hash owner scopes created_by"},

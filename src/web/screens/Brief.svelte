@@ -11,6 +11,7 @@
   import { Sending } from '../parts/sending.svelte';
   import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
+  import Deploys from './deploys/OfIncident.svelte';
   import Details from './room/Details.svelte';
   import Entry from './room/Entry.svelte';
   import { rowsOf } from './room/feed';
@@ -19,6 +20,7 @@
   import Responders from './room/Responders.svelte';
   import { rosterOf } from './room/roster';
   import Tasks from './room/Tasks.svelte';
+  import { customersOf } from './room/waiting.svelte';
 
   const { name }: { name: string } = $props();
   const LINES = 20;
@@ -39,7 +41,7 @@
 {#if brief?.incident}
   {const { incident, sitrep, status, health } = $derived({ ...brief, incident: brief.incident })}
   <main>
-    <Head {incident} {status} brief>
+    <Head {incident} {status} promised={customersOf(brief).updateDueAt} brief>
       <small role="status">{copying.error ? 'Copy the URL from the address bar.' : copied ? 'Copied.' : ''}</small>
       <a class="button" href={roomOf(id)}>Open incident</a>
       <button class="go" onclick={copy}>Copy link</button>
@@ -57,6 +59,7 @@
               <div class="body"><Markdown text={status.body} /></div>
             </section>
           {/if}
+          {#if brief.changes.length}<Deploys {brief} />{/if}
           <section class="card">
             <header>
               <h2>Latest events</h2>
