@@ -385,6 +385,11 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX group_teams_named ON group_teams(name)",
         // enum wf_reach in state/auth/identifiers.h
         "ALTER TABLE identifiers ADD reach INTEGER NOT NULL DEFAULT 2",
+        // state/oncall/time_off.h. id: the event that created it.
+        "CREATE TABLE time_off(id INTEGER PRIMARY KEY, user TEXT NOT NULL,"
+        " starts_at INTEGER NOT NULL, ends_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX time_off_of ON time_off(user, ends_at)",
+        "CREATE INDEX time_off_ends ON time_off(ends_at)",
         // state/paging/delivery/handoff_notes.h. during: a moment of the author's shift.
         "CREATE TABLE handoff_notes(schedule TEXT NOT NULL, author TEXT NOT NULL,"
         " during INTEGER NOT NULL, written_at INTEGER NOT NULL, sent INTEGER NOT NULL,"
@@ -395,6 +400,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " sealed_key BLOB, cross_certificate TEXT NOT NULL, chains INTEGER NOT NULL) STRICT",
         "CREATE TABLE member_certificates(node TEXT NOT NULL PRIMARY KEY, serial TEXT NOT NULL,"
         " pending_days INTEGER NOT NULL, doc BLOB) STRICT, WITHOUT ROWID",
+        // state/paging/delivery/incident_channel.h
+        "CREATE TABLE chat_incidents(incident INTEGER PRIMARY KEY, channel TEXT NOT NULL,"
+        " provider TEXT NOT NULL, brief TEXT NOT NULL) STRICT",
+        "CREATE INDEX chat_incidents_at ON chat_incidents(channel)",
         // state/customers/affected.h
         "CREATE TABLE affected_customers(incident INTEGER NOT NULL, customer TEXT NOT NULL,"
         " outreach INTEGER NOT NULL, doc BLOB NOT NULL, PRIMARY KEY(incident, customer))"

@@ -7,8 +7,10 @@
 #include "state/core/events.h"
 #include "state/core/page.h"
 #include "state/core/refuse.h"
+#include "state/core/rows.h"
 #include "state/core/schema.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/delivery/chat.h"
 #include "state/redaction/batch.h"
 #include "state/redaction/redaction.h"
 
@@ -121,6 +123,7 @@ static void run_batch(struct wf_sweep_batch *b)
     } else {
         b->job->finished_at = wf_arena_time(op->arena, op->time);
         wf_compaction_request(op);
+        wf_chat_refresh_briefs(op, wf_incident_number(b->job->target));
     }
     if (b->rewrite.n > 0 || b->job->finished_at)
         record_progress(b);

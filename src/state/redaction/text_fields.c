@@ -73,7 +73,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"NotificationCount", .names = "service"},
     {"OutboundResult", .prose = "detail", .names = "event recipient"},
     {"OutboundStatus", .unstored = "secret_headers"},
-    {"Override", .prose = "reason", .names = "id schedule user instead_of made_by declined_by"},
+    {"Override", .prose = "reason", .names = "id schedule user instead_of made_by declined_by", .unstored = "time_off"},
     // erasure.c clears login_email.
     {"Page", .prose = "text", .names = "key user login_email encrypted_url provider schedule"},
     {"PagedPerson", .prose = "why", .names = "user", .unstored = "why_description"},
@@ -96,6 +96,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"Provider",
      .prose = "display_name",
      .settings = "url account sender program chat_channel incident_channels api_key"
+                 " incident_channel_prefix"
                  " oauth_token_url oauth_client_id oauth_scope application_id messaging_profile_id",
      .names = "name regions test_schedule test_service language voice"},
     {"PushSubscription", .names = "endpoint p256dh auth"},
@@ -162,6 +163,7 @@ const struct wf_message_texts wf_message_texts[] = {
      .prose = "display_name",
      .settings = "chat_channel",
      .names = "name manager members synced_members"},
+    {"TimeOff", .prose = "reason", .names = "id user"},
     {"TimelineLine",
      .prose = "text",
      .names = "actor",

@@ -116,6 +116,7 @@ static const struct {
     {"marks",
      "CASE WHEN kind IN (31, 32, 33) THEN n IN (" OPEN ") WHEN kind = 21 THEN fits(?1, name)"
      " ELSE kind NOT IN (78, 80, 1520, 1521, 1522, 1523) END"},
+    {"time_off", "ends_at > (SELECT time FROM meta)"},
     {"told", "alert IN (" OPEN ")"},
     {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
     {"early_answers", "id IN (" NEWEST("early_answers") ")"},
@@ -135,6 +136,7 @@ static const struct {
     {"alert_notes", "0"},
     {"audit", "0"},
     {"bulletins", "0"},
+    {"chat_incidents", "0"},
     {"chat_queue", "0"},
     {"cluster_cas", "0"},
     {"member_certificates", "0"},
