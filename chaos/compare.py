@@ -25,7 +25,7 @@ OK, BROKEN, USAGE, UNAVAILABLE = 0, 1, 2, 77
 SYSTEMS = ("watchfire", "etcd")
 PAGERS = ("watchfire", "alertmanager")
 NO_QUORUM = ["no-quorum"]
-# What each one's own guide says for a round trip of 80 ms: docs/configuration.md, and etcd's page on
+# What each one's own guide says for a round trip of 80 ms: docs/reference/configuration.md, and etcd's page on
 # tuning (a heartbeat each round trip, an election time-out of at least ten).
 TIMERS = {"watchfire": "500:80", "etcd": "800:80"}
 ROUNDS = 7       # six scenarios on two systems, so often, take a good quarter of an hour

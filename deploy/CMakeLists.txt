@@ -1,4 +1,4 @@
-# What is installed, and the packages made of it: `cmake --install` and `cpack` (docs/installing.md).
+# What is installed, and the packages made of it: `cmake --install` and `cpack` (docs/start/installing.md).
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME programs)
 install(TARGETS watchfired RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS watchfire RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

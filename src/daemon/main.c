@@ -67,7 +67,7 @@ static const char usage[] =
     "      check the log, state and snapshot of a stopped node\n"
     "  watchfired convert --from OLD --to FILE [--force]\n"
     "      convert a data directory or backup from before 0.1.0 into a backup for\n"
-    "      restore; see docs/converting.md. --force drops unapplied log entries\n"
+    "      restore; see docs/operate/converting.md. --force drops unapplied log entries\n"
     "  watchfired --version | --help\n\n"
     "Exit codes:\n";
 

@@ -269,11 +269,12 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
     if (rc != WF_OK)
         return rc;
     WF_SCOPED_BUF(b, FILE_MAX);
-    wf_buf_printf(&b,
-                  "# Made by `watchfire init`; docs/configuration.md explains every key.\n"
-                  "cluster: {name: \"%s\", id: \"%s\"}\n"
-                  "node: {name: \"%s\", region: \"%s\"}\n",
-                  d->cluster.name, d->cluster.id, m->name, m->region);
+    wf_buf_printf(
+        &b,
+        "# Made by `watchfire init`; docs/reference/configuration.md explains every key.\n"
+        "cluster: {name: \"%s\", id: \"%s\"}\n"
+        "node: {name: \"%s\", region: \"%s\"}\n",
+        d->cluster.name, d->cluster.id, m->name, m->region);
     put_listen(&b, m->address, host);
     wf_buf_printf(&b,
                   "advertise: \"%s\"\n"

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Follows docs/converting.md with data of release ed3c0644 (make_fixture.py), and compares all contents."""
+"""Follows docs/operate/converting.md with data of release ed3c0644 (make_fixture.py), and compares all contents."""
 import fcntl
 import json
 import os

@@ -1,11 +1,11 @@
 #!/usr/bin/python3
-"""Users' pages, help texts and messages name releases by version. Only docs/compatibility.md maps them to commits."""
+"""Users' pages, help texts and messages name releases by version. Only docs/reference/compatibility.md maps them to commits."""
 import re
 import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-TABLE = ROOT / "docs/compatibility.md"
+TABLE = ROOT / "docs/reference/compatibility.md"
 FOR_CONTRIBUTORS = ("docs/CONTRIBUTING.md", "docs/internals/", "docs/decisions/")
 # Longer hexadecimal words are IDs and keys in examples, unless they begin with a release's commit.
 SHORT_HASH = re.compile(r"(?<![\w#-])(?=\d*[a-f])(?=[a-f]*\d)(?:[0-9a-f]{7,12}|[0-9a-f]{40})(?![\w-])")
@@ -27,7 +27,7 @@ def main():
     rows = [line for line in TABLE.read_text().splitlines() if line.startswith("|")]
     commits = [commit[:7] for row in rows for commit in SHORT_HASH.findall(row)]
     if not commits:
-        sys.exit("docs/compatibility.md has no table of versions and commits")
+        sys.exit("docs/reference/compatibility.md has no table of versions and commits")
     released = re.compile("|".join(commits))
     any_hash = re.compile(f"{SHORT_HASH.pattern}|{released.pattern}")
     pages = [ROOT / "README.md", *ROOT.glob("docs/**/*.md"), *ROOT.glob("deploy/**/*.md"), *ROOT.glob("docs/man/*")]
@@ -40,7 +40,7 @@ def main():
             faults += findings(source, c_strings(text), released)
     for source in [*ROOT.glob("proto/watchfire/v1/**/*.proto"), *ROOT.glob("src/web/**/*.svelte")]:
         faults += findings(source, source.read_text(), released)
-    print(*faults, f"{len(pages)} pages checked; docs/compatibility.md lists the versions", sep="\n")
+    print(*faults, f"{len(pages)} pages checked; docs/reference/compatibility.md lists the versions", sep="\n")
     return 1 if faults else 0
 
 

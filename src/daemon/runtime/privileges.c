@@ -30,10 +30,10 @@ int wf_privileges_drop(const char *user, struct wf_err *err)
         errno = 0;
         const struct passwd *pw = getpwnam(user);
         if (!pw)
-            return wf_fail_reason(
-                err, WF_NOT_FOUND, WF_WHY_CONFIG,
-                "user: there is no user %s: create it (docs/installing.md), or correct the line",
-                user);
+            return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_CONFIG,
+                                  "user: there is no user %s: create it "
+                                  "(docs/start/installing.md), or correct the line",
+                                  user);
         if (geteuid() == 0 && pw->pw_uid != 0)
             rc = become(pw, err);
         else if (geteuid() != pw->pw_uid)

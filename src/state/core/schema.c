@@ -449,9 +449,10 @@ static int need_our_tables(struct wf_db *db, struct wf_err *err)
 
     if (rc == WF_OK || db->broken)
         return rc;
-    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_OTHER_TABLES,
-                          "another release wrote this data. If it is from before 0.1.0, run "
-                          "`watchfired convert --from DATA_DIR --to FILE` (docs/converting.md)");
+    return wf_fail_reason(
+        err, WF_FAILED_PRECONDITION, WF_WHY_OTHER_TABLES,
+        "another release wrote this data. If it is from before 0.1.0, run "
+        "`watchfired convert --from DATA_DIR --to FILE` (docs/operate/converting.md)");
 }
 
 int wf_schema_prepare(struct wf_db *db, struct wf_err *err)
