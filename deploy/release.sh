@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the release artifacts into .build/dist: Debian packages, tarballs, OCI images and SHA256SUMS.
+# Builds the release artifacts into .build/dist: Debian packages, tarballs, OCI images, the manual and SHA256SUMS.
 #
 #   deploy/release.sh [--out DIR] [amd64] [arm64]   compile and package, on Debian 12; by default both
 #   deploy/release.sh [--out DIR] --build DIR...    package existing CMake builds; repeat --build for each
@@ -147,6 +147,13 @@ make_image() { # TREE
   pack -C "$layout" --mode=a+rX -cf "$work/dist/$name.oci.tar" oci-layout index.json manifest.json blobs
 }
 
+make_manual() { # BUILD
+  local name
+  name=watchfire-$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "$1/CMakeCache.txt")-manual
+  logged "$root/src/web/build.sh" --manual "$work/$name"
+  pack -C "$work" -czf "$work/dist/$name.tar.gz" "$name"
+}
+
 # Describes the target system in the variables that the functions above read.
 package_build() { # BUILD
   local arch triplet version name sysroot='' emulator=()
@@ -191,6 +198,7 @@ mkdir -p "$work/dist" "$out"
 for architecture in "${architectures[@]}"; do compile "$architecture"; done
 hash patchelf umoci jq || die "install the packaging tools: deploy/deps.sh release"
 for build in "${builds[@]}"; do package_build "$build"; done
+make_manual "${builds[0]}"
 mv "$work"/dist/* "$out/"
 cd "$out"
 shopt -s nullglob

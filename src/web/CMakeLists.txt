@@ -10,8 +10,7 @@ if(NOT NPM)
   wf_missing("npm is missing")
 endif()
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS * ${PROJECT_SOURCE_DIR}/proto/watchfire/v1/*.proto
-  ${PROJECT_SOURCE_DIR}/docs/runbooks/*.md ${PROJECT_SOURCE_DIR}/docs/operate/*.md ${PROJECT_SOURCE_DIR}/docs/guides/*.md
-  ${PROJECT_SOURCE_DIR}/docs/reference/*.md ${PROJECT_SOURCE_DIR}/docs/examples/dump-pager.sh)
+  ${PROJECT_SOURCE_DIR}/docs/*)
 add_custom_command(
   OUTPUT console_files.c
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build.sh ${CMAKE_CURRENT_BINARY_DIR}/console_files.c

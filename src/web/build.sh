@@ -3,12 +3,17 @@
 #
 #   src/web/build.sh FILE.c            bundle, and write the bundle as C
 #   src/web/build.sh --run COMMAND...  bundle, and run a command there with its packages
+#   src/web/build.sh --manual FOLDER   write the manual as a static site
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 web=$root/.build/web
-[ $# -gt 0 ] || { sed -n '4,5s/^# *//p' "$0" >&2; exit 2; }
-[ "$1" = --run ] || out=$(realpath -m "$1")
+[ $# -gt 0 ] || { sed -n '4,6s/^# *//p' "$0" >&2; exit 2; }
+case $1 in
+  --run) ;;
+  --manual) out=$(realpath -m "${2:?--manual needs a folder}") ;;
+  *) out=$(realpath -m "$1") ;;
+esac
 mkdir -p "$web"
 cd "$web"
 exec 9>lock
@@ -51,12 +56,20 @@ bundle() {
   rm -rf src
   cp -r "$here" src
   vite build src --logLevel warn
-  node src/embed.js dist "$root" >files.c
 }
 
+embed() { node src/embed.js dist "$root" >files.c; }
+
 once packages install "$here"/package{,-lock}.json
+if [ "$1" = --manual ]; then
+  rm -rf static
+  mkdir static
+  cp -r "$here"/{manual,style} static
+  exec node static/manual/write.js "$root" "$out"
+fi
 once messages generate "$root/proto/watchfire/v1" "$here" packages.done
-once bundle bundle "$here" "$root"/docs/{runbooks,operate,guides,reference} messages.done
+once bundle bundle "$here" messages.done
+once embedded embed "$root"/{docs,CMakeLists.txt} bundle.done
 if [ "$1" = --run ]; then
   shift
   exec "$@" 9>&-

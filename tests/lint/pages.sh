@@ -7,12 +7,14 @@ root=$(cd "$(dirname "$0")/../.." && pwd) write= bad=0
 program=${1:-$root/.build/release/tests/doc_pages}
 [ -x "$program" ] || { echo "$program is missing: cmake --build --preset release --target doc_pages"; exit 1; }
 for page in metrics configuration errors; do
-  file=$root/docs/$page.md
-  made=$(sed '/^<!-- made/q' "$file" && "$program" $page && sed -n '/^<!-- end/,$p' "$file")
+  file=$root/docs/reference/$page.md
+  # The tables' links are relative to docs/.
+  made=$(sed '/^<!-- made/q' "$file" && "$program" $page | sed -E 's#\]\(([a-z]+/|converting)#](../\1#g; s#\]\(\.\./reference/#](#g' &&
+    sed -n '/^<!-- end/,$p' "$file")
   [ "$made" = "$(cat "$file")" ] && continue
   if [ "$write" ]; then echo "$made" >"$file"; continue; fi
   diff "$file" - <<<"$made" || true
-  echo "docs/$page.md differs from src/. Build doc_pages, then: tests/lint/pages.sh --write"
+  echo "docs/reference/$page.md differs from src/. Build doc_pages, then: tests/lint/pages.sh --write"
   bad=1
 done
 exit $bad

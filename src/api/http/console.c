@@ -5,8 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#define ZLIB_CONST
+#include <zlib.h>
 
 #include "http/routes.h"
+
+// Anybody may ask for a file, and the thread that unpacks it also accepts alerts.
+enum { UNPACKED_MAX = 256 * 1024, GZIP_WINDOW = MAX_WBITS + 16 };
 
 // The policies of Trusted Types: for the templates that Svelte has compiled, for Markdown that the
 // server has rendered, for the status site's page in a frame without scripts, and for the address
@@ -33,9 +38,29 @@ static bool accepts(const struct wf_request *r, const char *header, const char *
     return false;
 }
 
+static void reply_unpacked(struct wf_request *r, const struct wf_console_file *file)
+{
+    z_stream z = {.next_in = (const Bytef *)file->packed,
+                  .avail_in = (uInt)file->packed_len,
+                  .avail_out = (uInt)file->plain_len};
+    Bytef *plain = z.next_out = malloc(file->plain_len + 1);
+    if (plain && inflateInit2(&z, GZIP_WINDOW) == Z_OK && inflate(&z, Z_FINISH) == Z_STREAM_END)
+        wf_request_reply(r, 200, file->type, plain, file->plain_len);
+    else
+        wf_request_reply_text(r, 503, "the node is out of memory: try again\n");
+    inflateEnd(&z);
+    free(plain);
+}
+
 static void serve(struct wf_request *r, const struct wf_console_file *file, const char *cache)
 {
     const char *has = wf_request_header(r, "if-none-match");
+    const char *encoding = file->plain ? "br" : "gzip";
+    bool packed = accepts(r, "accept-encoding", encoding);
+    if (!packed && !file->plain && file->plain_len > UNPACKED_MAX) {
+        wf_request_reply_text(r, 406, "this file is large: send \"Accept-Encoding: gzip\"\n");
+        return;
+    }
     wf_request_set_header(r, "cache-control", cache);
     wf_request_set_header(r, "etag", file->etag);
     wf_request_set_header(r, "vary", "accept, accept-encoding");
@@ -44,11 +69,13 @@ static void serve(struct wf_request *r, const struct wf_console_file *file, cons
     wf_request_set_header(r, "x-content-type-options", "nosniff");
     if (has && strstr(has, file->etag))
         wf_request_reply(r, 304, file->type, "", 0);
-    else if (accepts(r, "accept-encoding", "br")) {
-        wf_request_set_header(r, "content-encoding", "br");
-        wf_request_reply(r, 200, file->type, file->brotli, file->brotli_len);
-    } else
+    else if (packed) {
+        wf_request_set_header(r, "content-encoding", encoding);
+        wf_request_reply(r, 200, file->type, file->packed, file->packed_len);
+    } else if (file->plain)
         wf_request_reply(r, 200, file->type, file->plain, file->plain_len);
+    else
+        reply_unpacked(r, file);
 }
 
 bool wf_console_wanted(const struct wf_request *r)
@@ -73,20 +100,26 @@ void wf_console_manual(void *ctx, struct wf_request *r, const char *const *parts
     const struct wf_console_file *file = wf_console_files;
     char path[128];
     (void)ctx;
-    snprintf(path, sizeof path, "/docs/%s/%s", parts[0], parts[1]);
+    if (!parts[0]) {
+        wf_request_set_header(r, "location", "/docs/README.md");
+        wf_request_reply_text(r, 302, "the manual is at /docs/README.md\n");
+        return;
+    }
+    snprintf(path, sizeof path, "/docs/%s%s%s", parts[0], parts[1] ? "/" : "",
+             parts[1] ? parts[1] : "");
     while (file->path && strcmp(file->path, path) != 0)
         file++;
     if (file->path)
         serve(r, file, "no-cache");
     else
-        wf_request_reply_text(r, 404, "no such page\n");
+        wf_request_reply_text(r, 404, "no such page: the manual's index is at /docs\n");
 }
 
 void wf_console_asset(void *ctx, struct wf_request *r, const char *const *parts)
 {
     const struct wf_console_file *file = &wf_console_files[2];
     (void)ctx;
-    while (file->path && strcmp(file->path + strlen("/assets/"), parts[0]) != 0)
+    while (file->path && (!file->plain || strcmp(file->path + strlen("/assets/"), parts[0]) != 0))
         file++;
     if (file->path)
         serve(r, file, "max-age=31536000, immutable");

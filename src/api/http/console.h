@@ -10,14 +10,14 @@
 struct wf_request;
 
 struct wf_console_file {
-    const char
-        *path; // "/index.html", "/worker.js", or "/assets/" and a name with a hash of the content
+    // "/index.html", "/worker.js", "/assets/" and a name with a hash of the content, or "/docs/..."
+    const char *path;
     const char *type;
     const char *etag;
-    const char *plain;
+    const char *plain; // NULL for the manual, which is large and is stored only compressed
     size_t plain_len;
-    const char *brotli;
-    size_t brotli_len;
+    const char *packed; // Brotli; without plain, gzip, which browsers also accept over plain HTTP
+    size_t packed_len;
 };
 
 // The first two are index.html and worker.js, and the last has no path. src/web/embed.js writes it.
@@ -30,7 +30,7 @@ bool wf_console_wanted(const struct wf_request *r);
 void wf_console_page(void *ctx, struct wf_request *r, const char *const *parts);
 void wf_console_worker(void *ctx, struct wf_request *r, const char *const *parts);
 void wf_console_asset(void *ctx, struct wf_request *r, const char *const *parts);
-// Serves a runbook or another page of the manual (src/web/manual.js), at /docs/FOLDER/FILE.
+// Serves the manual (src/web/manual) at /docs/FILE and /docs/FOLDER/FILE. /docs leads to its index.
 void wf_console_manual(void *ctx, struct wf_request *r, const char *const *parts);
 
 #endif

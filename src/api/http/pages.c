@@ -34,6 +34,7 @@ static const char welcome[] =
     "This is watchfired " WF_VERSION
     ", the incident log and pager that stays up when a cloud region is down.\n\n"
     "  /          the console, in a browser\n"
+    "  /docs      the manual\n"
     "  /healthz   liveness\n"
     "  /readyz    readiness, with the reason if not ready\n"
     "             with ?for=alerts: whether it accepts alerts, also without a quorum\n"
@@ -197,6 +198,9 @@ static const struct wf_http_route rows[] = {
     {"POST", WF_KEYRING_PATH, 0, 0, wf_on_keyring, NULL, NODES},
     {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL, NODES},
     {"GET", "/readyz", 0, 0, readyz, NULL, EVERYWHERE},
+    {"GET", "/docs", 0, 0, wf_console_manual, NULL, EVERYWHERE},
+    {"GET", "/docs/", 0, 0, wf_console_manual, NULL, EVERYWHERE},
+    {"GET", "/docs/*", 0, 0, wf_console_manual, NULL, EVERYWHERE},
     {"GET", "/docs/*/*", 0, 0, wf_console_manual, NULL, EVERYWHERE},
     {"POST", "/v2/enqueue", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_events_alert, EVERYWHERE},
     {"POST", "/v2/change/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_change,

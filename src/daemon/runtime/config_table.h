@@ -211,7 +211,7 @@
 
 #define WF_CONFIG_HTTP(X) \
     X(http, text, listen, OPTIONAL, \
-      "Serves the console, API, integrations and status page over [plain HTTP](start/getting-started.md#plain-http). " \
+      "Serves the console, API, integrations and status page over [plain HTTP](reference/serve.md#plain-http). " \
       "Must be a loopback address unless `proxy_url` is set.", \
       .rule = bad_address, .value = "\"127.0.0.1:8411\"") \
     X(http, text, proxy_url, OPTIONAL, \

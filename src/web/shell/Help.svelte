@@ -11,6 +11,7 @@
 <Dialog title="Keyboard shortcuts" {onclose}>
   <dl>{#each rows as { key, label } (key)}<dt><kbd>{key}</kbd></dt><dd>{label}</dd>{/each}</dl>
   <p><label class="tick"><input type="checkbox" checked={keys.on} onchange={switchKeys}> Enable single-key shortcuts</label></p>
+  <p><a href="/docs/README.md" target="_blank">Open the manual</a></p>
 </Dialog>
 
 <style>

@@ -106,7 +106,7 @@ static void files_are_compressed_for_who_accepts_it(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct wf_exchange *ex = browse(*state, file->path, "accept-encoding", cases[i].accepts);
         assert_string_equal(fake_answer(ex, "content-encoding"), cases[i].gets);
-        assert_int_equal(ex->body.len, *cases[i].gets ? file->brotli_len : file->plain_len);
+        assert_int_equal(ex->body.len, *cases[i].gets ? file->packed_len : file->plain_len);
         assert_has(fake_answer(ex, "cache-control"), "immutable");
         fake_close(ex, WF_OK);
     }
@@ -115,6 +115,9 @@ static void files_are_compressed_for_who_accepts_it(void **state)
 static const char *const wanted[] = {
     "GET /healthz",
     "GET /readyz",
+    "GET /docs",
+    "GET /docs/",
+    "GET /docs/*",
     "GET /docs/*/*",
     "POST /v2/enqueue",
     "POST /v2/change/enqueue",

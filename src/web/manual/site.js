@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// Builds the manual from docs/. Nodes serve it at /docs/ (embed.js), and write.js saves it as a static site.
+// Its links are relative, and only the search page needs JavaScript.
+import { readFileSync, readdirSync } from 'node:fs';
+import { posix } from 'node:path';
+import { layout, searchForm } from './layout.js';
+import { outline, render } from './markdown.js';
+
+const SHEETS = ['../style/base.css', '../style/prose.css', 'manual.css'];
+const own = (name) => readFileSync(new URL(name, import.meta.url));
+
+function filesBelow(docs, folder = '') {
+  return readdirSync(posix.join(docs, folder), { withFileTypes: true })
+    .filter(({ name }) => name !== 'man' && !/^[._]/.test(name))
+    .flatMap((entry) => {
+      const path = posix.join(folder, entry.name);
+      return entry.isDirectory() ? filesBelow(docs, path) : [path];
+    })
+    .sort();
+}
+
+// A page belongs to the first part of the index that lists it, or else to that of its folder's README.
+function partOf(parts, path) {
+  const listing = (page) => parts.find(({ groups }) => groups.some(({ paths }) => paths.includes(page)));
+  return listing(path) ?? (path.includes('/') ? listing(path.replace(/[^/]+$/, 'README.md')) : undefined);
+}
+
+// Nodes serve a page under the name of its source file, because alerts and messages cite that name.
+// File servers go by the extension, so the static site needs other names.
+export const staticName = (path) => path.replace(/README\.md$/, 'index.md').replace(/\.md$/, '.html');
+
+// Returns the files as [path, bytes]. root is the top of the source tree.
+export function manual(root, nameOf = (path) => path) {
+  const docs = `${root}/docs`;
+  const read = (path) => readFileSync(`${docs}/${path}`);
+  const paths = filesBelow(docs);
+  const linkFrom = (from) => (to) => posix.relative(`/${posix.dirname(from)}`, `/${nameOf(to)}`);
+  const pages = new Map(
+    paths
+      .filter((path) => path.endsWith('.md'))
+      .map((path) => [path, render(path, read(path).toString(), { paths, read, linkTo: linkFrom(path) })]),
+  );
+  const parts = outline(read('README.md').toString());
+  const version = readFileSync(`${root}/CMakeLists.txt`, 'utf8').match(/^project\(.*?VERSION ([\d.]+)/ms)[1];
+  const html = (path, page) =>
+    layout({ ...page, path, version, parts, part: partOf(parts, path), pages, linkTo: linkFrom(path) });
+  const index = [...pages].flatMap(([path, { title, sections }]) => {
+    const part = partOf(parts, path);
+    return part ? [{ url: nameOf(path), part: part.title, title, sections }] : [];
+  });
+  return [
+    ...paths.map((path) => [nameOf(path), pages.has(path) ? html(path, pages.get(path)) : read(path)]),
+    ['search.html', html('search.html', searchForm)],
+    ['search.js', own('search.js')],
+    // A script, because a page that is opened from a file cannot fetch JSON.
+    ['search-index.js', `window.manualIndex = ${JSON.stringify(index)};\n`],
+    ['manual.css', Buffer.concat(SHEETS.map(own))],
+    ['icon.svg', own('../style/icon.svg')],
+  ].map(([path, content]) => [path, Buffer.from(content)]);
+}
