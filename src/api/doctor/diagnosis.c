@@ -16,7 +16,8 @@ static const struct {
     int (*check)(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 } lists[] = {{"providers:", wf_doctor_check_providers}, {"owners:", wf_doctor_check_owners},
              {"services:", wf_doctor_check_services},   {"silences:", wf_doctor_check_silences},
-             {"conflicts:", wf_doctor_check_conflicts}, {"risks:", wf_doctor_check_risks}};
+             {"conflicts:", wf_doctor_check_conflicts}, {"holidays:", wf_doctor_check_holidays},
+             {"risks:", wf_doctor_check_risks}};
 enum { LISTS = sizeof lists / sizeof *lists };
 
 // A call that waits for the node's status.

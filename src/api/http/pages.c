@@ -149,6 +149,7 @@ static const struct wf_http_route rows[] = {
     CONSOLE("/actions"),
     CONSOLE("/people"),
     CONSOLE("/teams"),
+    CONSOLE("/holidays"),
     CONSOLE("/policies"),
     CONSOLE("/time-off"),
     CONSOLE("/integrations"),

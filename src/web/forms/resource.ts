@@ -81,6 +81,7 @@ export const kindPaths: Record<Kind, string> = {
   checklist: '/checklists',
   customer: '/customers',
   heartbeat: '/heartbeats',
+  holiday_calendar: '/holidays',
   incident: '/incidents',
   integration: '/integrations',
   maintenance: '/maintenance',

@@ -10,6 +10,7 @@ export type Kind =
   | 'checklist'
   | 'customer'
   | 'heartbeat'
+  | 'holiday_calendar'
   | 'integration'
   | 'maintenance'
   | 'policy'
