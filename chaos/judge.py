@@ -9,6 +9,7 @@ import traceback
 
 import sandbox
 import history
+import timeline
 import verdicts
 from harness import procs, rpc, watchfire
 from world import Broken, World
@@ -73,7 +74,9 @@ def damage_and_check(world):
 
 def count_verdicts(world):
     found = verdicts.recorded(world, world.nodes[0])
-    world.figure("verdicts on the record: %s" % (dict(collections.Counter(action for action, _ in found)) or "none"))
+    counts = collections.Counter(action for action, _ in found)
+    world.figure("the cluster's own event log reports: %s" % (", ".join(
+        "%s (%d)" % (action.lower().replace("_", " "), n) for action, n in counts.items()) or "no failure"))
     downs = [text for action, text in found if action in verdicts.LOSSES]
     world.expect(world.scenario.downs is None or len(downs) <= world.scenario.downs, "too many are down: %s" % downs)
 
@@ -83,9 +86,9 @@ def checked(world, path):
     program = watchfire.binary("history-check", "chaos")
     if not os.path.exists(program):
         return ["%s is not built: nothing was checked" % program]
-    done = subprocess.run([program, "--gaps", "--limit", str(LINEAR_LIMIT_S), path],
-                          capture_output=True, text=True)
+    done = subprocess.run([program, "--limit", str(LINEAR_LIMIT_S), path], capture_output=True, text=True)
     sys.stdout.write(done.stdout + done.stderr)
+    print(*timeline.summary(path), sep="\n")
     found = [line.strip() for line in done.stdout.splitlines() if line.startswith("  ")]
     return ["history-check: %s" % (found[0] if found else "it ended with %d" % done.returncode)] \
         if done.returncode else []

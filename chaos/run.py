@@ -4,6 +4,7 @@
 import argparse
 import os
 import random
+import subprocess
 import sys
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -12,6 +13,7 @@ import registry  # noqa: E402
 import sandbox  # noqa: E402
 
 PASS, FAIL, USAGE, UNAVAILABLE = 0, 1, 2, 77
+PROGRAMS = ("watchfired", "watchfire", "wan", "history-check")
 
 
 def arguments():
@@ -32,6 +34,20 @@ def listing(scenarios):
         print("%-20s %-12s %s" % (s.name, ",".join(map(str, s.rows)), s.about))
 
 
+def build():
+    """Builds before the run has a folder or namespaces, and shows the progress."""
+    if os.environ.get("WF_BUILD"):
+        return
+    print("chaos: building. The first build takes minutes; WF_BUILD=FOLDER uses a finished build instead", flush=True)
+    root = os.path.dirname(HERE)
+    for argv, output in ((["cmake", "--preset", "release"], subprocess.DEVNULL),
+                         (["cmake", "--build", "--preset", "release", "--target", *PROGRAMS], None)):
+        try:
+            subprocess.run(argv, cwd=root, stdout=output, check=True)
+        except (OSError, subprocess.CalledProcessError):
+            sys.exit("chaos: `%s` failed. `deploy/deps.sh test` installs what it needs" % " ".join(argv))
+
+
 def main():
     options = arguments()
     scenarios = registry.all_scenarios()
@@ -45,6 +61,7 @@ def main():
     chosen = scenarios[options.scenario]
     options.topology = options.topology or chosen.topology
     options.seconds = options.seconds or chosen.seconds
+    build()
     print("chaos: %s, %d s, seed %d, topology %s" % (
         chosen.name, options.seconds, options.seed, options.topology), flush=True)
     if chosen.build:

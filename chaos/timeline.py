@@ -198,3 +198,18 @@ def load(path):
     if not lines or "history" not in lines[0] or not any("op" in line for line in lines):
         raise ValueError("%s is no history, or nobody did anything in it" % path)
     return Timeline(lines)
+
+
+def summary(path):
+    """Lines about the clients' requests. The time before the first acknowledged write is start-up, and no pause."""
+    with open(path) as file:
+        t = Timeline([line for line in map(json.loads, file) if "history" in line or "op" in line])
+    lines = ["requests: %d acknowledged, of which %d were writes" % (t.counts["ok"], len(t.acks))]
+    for outcome, meaning in (("refused", "they certainly failed, such as a handoff with an outdated epoch"),
+                             ("unknown", "the client got no answer, so they may have happened once")):
+        if t.counts[outcome]:
+            lines.append("requests: %d %s (%s)" % (t.counts[outcome], outcome, meaning))
+    if len(t.acks) > 1:
+        start, end = max(itertools.pairwise(t.acks), key=lambda pair: pair[1] - pair[0])
+        lines.append("longest pause between acknowledged writes: %.2f s, beginning at %.1f s" % (end - start, start))
+    return lines

@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
-# The outage of 30 June 2012, run on three regions on this machine, one of which is killed in the middle.
-# Then an alert escalates through six steps while the leader is killed again. A probed shop goes down.
-# At last two regions are killed, and the third still pages.
+# Plays an outage on three regions on this machine. One region is killed during an incident, and the leader is killed
+# again while an alert escalates. A probed shop goes down. Finally two regions are killed, and the third still pages.
 #
-#   deploy/demo.sh           build, run the story, prove what was promised, leave the cluster running
-#   deploy/demo.sh --check   the same, then stop everything; exits non-zero if a promise is broken
+#   deploy/demo.sh           build, play the story, check that nothing was lost, and leave the cluster running
+#   deploy/demo.sh --check   the same, then stop everything; the last line has the figures as KEY=VALUE
 #   deploy/demo.sh stop      stop a cluster that a demo left running
 #
 # Everything it makes is in .demo/ (WF_DEMO_DIR moves it); the build is the release preset's, or the one
@@ -25,6 +24,7 @@ say() { printf '%s\n' "$*" | fold -s -w "$columns"; }
 step() { printf '\n\033[1m%s\033[0m\n' "$*"; }
 [ -t 1 ] || step() { printf '\n== %s\n' "$*"; }
 die() { printf 'demo: %s\n' "$*" >&2; exit 1; }
+note() { printf '%s\n' "$*" | fold -s -w "$((columns > 104 ? 100 : columns - 4))" | sed 's/ *$//; s/^/  > /'; }
 now_ms() { date +%s%3N; }
 
 # as USER COMMAND...: the CLI with that person's certificate, at any node.
@@ -104,7 +104,9 @@ build_it() {
 }
 
 make_cluster() {
-  step "A cluster of three regions: fra, iad, syd"
+  step "1 of 7: Three servers, one in each region"
+  note "Watchfire is a pager that must work while a cloud region is down. This demo runs three regions on this machine, and" \
+    "kills them while people work. It takes about two minutes."
   if [ -d "$dir" ]; then
     [ -f "$dir/made-by-demo" ] || die "$dir exists and was not made by a demo; set WF_DEMO_DIR"
     stop_all
@@ -130,12 +132,17 @@ make_cluster() {
   done
   for node in "${nodes[@]}"; do start "$node" --bootstrap; done
   for node in "${nodes[@]}"; do ready "$node"; done
-  as ricardo user set ricardo admin --display Ricardo -q >/dev/null
-  as ricardo user set blake commander --display Blake -q >/dev/null
-  as ricardo user set chris commander --display "Chris Stolt" -q >/dev/null
+  as ricardo user set ricardo admin --display-name Ricardo -q >/dev/null
+  as ricardo user set blake commander --display-name Blake -q >/dev/null
+  as ricardo user set chris commander --display-name "Chris Stolt" -q >/dev/null
   site=https://localhost:${public[fra-1]}
-  as ricardo site create status "$site" --display "Platform status" --group Production,Development -q >/dev/null
-  as ricardo cluster status
+  as ricardo site create status "$site" --display-name "Platform status" --group Production,Development -q >/dev/null
+  local leads
+  leads=$(leader)
+  for node in "${nodes[@]}"; do
+    say "  $node  region ${region[$node]}  127.0.0.1:${port[$node]}  $([ "$node" = "$leads" ] && echo leader || echo follower)"
+  done
+  note "Each server has all the data. A write counts once two of the three, a quorum, have it on disk."
 }
 
 tell() { # NUMBER: post the n-th status post of the outage
@@ -143,16 +150,18 @@ tell() { # NUMBER: post the n-th status post of the outage
   kind=$(jq -r ".status_posts[$1].kind" "$post")
   body=$(jq -r ".status_posts[$1].body" "$post")
   as "$2" status post "$incident" "$kind" --title "$(jq -r .title "$post")" "$body" -q >/dev/null
-  say "  status, $kind: $body"
+  say "  Status page: $body"
 }
 
 run_incident() {
-  step "30 June 2012: storage and compute of a cloud region are lost"
+  step "2 of 7: An incident, replayed from a hosting platform's outage of 30 June 2012"
+  note "One person, the incident commander (IC), coordinates. Sitreps are situation reports for colleagues, and the" \
+    "status page is for customers."
   local post=$root/deploy/demo/outage-2012-06-30.json fact
   incident=$(as ricardo incident declare "$(jq -r .title "$post")" --severity sev1 --group Production --group Development -q)
   say "  Ricardo declares $incident: $(jq -r .title "$post")"
   jq -r '.facts[]' "$post" | while read -r fact; do as ricardo note add "$incident" "$fact" -q >/dev/null; done
-  say "  $(jq '.facts | length' "$post") facts noted"
+  say "  He notes $(jq '.facts | length' "$post") facts in the timeline"
   tell 0 ricardo
   as ricardo incident confirm "$incident" -q >/dev/null
   as ricardo sitrep post "$incident" -q \
@@ -160,18 +169,17 @@ run_incident() {
     --impact "30 % of app servers; API and customer databases. Production and Development." \
     --doing "API access is disabled while databases are restored from other zones." \
     --who "Ricardo (IC), Blake, the database group" >/dev/null
-  say "  sitrep 1 posted"
+  say "  He posts sitrep 1"
   as ricardo task add "$incident" "Restore the API's databases from other zones" --owner blake -q >/dev/null
   as ricardo vendor set "$incident" Cloud 48151623 open -q >/dev/null
-  as ricardo vital create servers pushed --display "App servers running" --unit % --bad-below 98 --fresh-for 24h -q >/dev/null
+  as ricardo vital create servers pushed --display-name "App servers running" --unit % --bad-below 98 --fresh-for 24h -q >/dev/null
   as ricardo vital push servers 70 -q >/dev/null
-  say "  a task for Blake, a ticket with the vendor, and a vital: 70 % of app servers run"
+  say "  He gives Blake a task and opens a ticket with the vendor. A health metric says that 70 % of app servers run"
   as ricardo incident major "$incident" -q >/dev/null
   tell 1 ricardo
   as ricardo role offer "$incident" comms chris -q >/dev/null && as chris role accept "$incident" comms -q >/dev/null
   as ricardo ic offer "$incident" blake -q >/dev/null && as blake ic accept "$incident" -q >/dev/null
-  say "  @all: Comms -> Chris Stolt"
-  say "  @all: IC -> Blake, who asks to be filled in:"
+  say "  Chris takes over communications. Blake takes command, and catches up with: watchfire brief $incident"
   as blake brief "$incident" | sed 's/^/    /' | fold -s -w "$columns"
 }
 
@@ -201,9 +209,9 @@ wait_writes() { # COUNT: until that many more are acknowledged
 }
 
 lose_a_region() {
-  step "A stream of writes, and the leader's region goes dark in the middle of it"
+  step "3 of 7: The leader is killed while people write"
   stream=$(as blake incident declare "A stream of numbered notes, to prove that none is lost" --severity sev4 -q)
-  say "  The writes are notes in $stream"
+  note "A script adds numbered notes to $stream without a pause. At the end, every server must have each note exactly once."
   : >"$dir/acknowledged"
   writer &
   writing=$!
@@ -212,19 +220,19 @@ lose_a_region() {
   [ -n "$victim" ] || die "no leader"
   local pid
   pid=$(pid_of "$victim")
-  say "  $(wc -l <"$dir/acknowledged") writes acknowledged; kill -9 $victim, which leads"
+  say "  $(wc -l <"$dir/acknowledged") writes are acknowledged. kill -9 $victim, the leader"
   kill -KILL "$pid"
   rm -f "$dir/$victim.pid"
   wait_writes 60
   local left=()
   for node in "${nodes[@]}"; do [ "$node" = "$victim" ] || left+=("$node"); done
-  say "  ${left[*]} go on; $(at "${left[0]}" cluster status --json | jq -r .leader) leads now"
+  say "  ${left[0]} and ${left[1]} continue, and $(at "${left[0]}" cluster status --json | jq -r .leader) leads now"
   tell 2 chris
   as blake sitrep post "$incident" -q \
-    --broken "A second region is dark; the record and the command are not." \
+    --broken "A second region is down. The incident log still works." \
     --impact "As before. No acknowledged note is lost." \
     --doing "Working from the regions that are left." --who "Blake (IC), Chris Stolt (comms)" >/dev/null
-  say "  sitrep 2 posted while $victim is away"
+  say "  Blake posts sitrep 2 while $victim is down"
   wait_writes 40
   start "$victim"
   ready "$victim"
@@ -235,7 +243,7 @@ lose_a_region() {
   writing=
   as blake incident resolve "$stream" -q >/dev/null
   failover_ms=$(awk 'NR>1 && $3-last>gap {gap=$3-last} {last=$3} END {print gap+0}' "$dir/acknowledged")
-  say "  $(wc -l <"$dir/acknowledged") writes acknowledged; the longest wait between two was $failover_ms ms"
+  say "  $(wc -l <"$dir/acknowledged") writes were acknowledged. The longest pause between two was $failover_ms ms"
 }
 
 # --- the pager ------------------------------------------------------------------------------------
@@ -249,15 +257,17 @@ received() { # KIND PERSON: wait for such a message on that phone, and print its
 }
 
 rota() { # SCHEDULE PEOPLE: shifts of 24 hours; the first of them is on call
-  as ricardo schedule create "$1" --user "$2" --zone UTC --every day --since "$(date -u +%FT%H:%M)" -q
+  as ricardo schedule create "$1" --user "$2" --timezone UTC --every day --start "$(date -u +%FT%H:%M)" -q
 }
 
 set_up_pager() {
-  step "The pager: six steps, with seconds for minutes"
+  step "4 of 7: Nobody answers an alert, and the leader is killed again"
+  note "The service router has an escalation policy of six steps, with waits of seconds instead of minutes. The phones" \
+    "are a script that writes to a file."
   local who contact code
   : >"$dir/phones"
   {
-    for who in dana emil fay; do as ricardo user set "$who" responder --display "${who^}" -q; done
+    for who in dana emil fay; do as ricardo user set "$who" responder --display-name "${who^}" -q; done
     as ricardo provider create phones exec --program phone -q
     for who in "${paged[@]}"; do
       contact=$(as ricardo contact add exec "$who" --user "$who" -q)
@@ -285,12 +295,17 @@ ring() { # PERSON...: show the page of each when it comes
     line=$(received alert "$who")
     IFS=$'\t' read -r _ _ _ at title why <<<"$line"
     printf '  %s  %-8s %s\n%25s%s\n' "$at" "$who" "$title" "" "$why"
+    if [[ $title == *"may be a repeat"* && -z ${repeat_explained:-} ]]; then
+      repeat_explained=1
+      note "\"May be a repeat\": a server has just been lost. The others cannot tell whether it is dead, or only cut off" \
+        "and paging by itself. They send the page anyway and label it, because a duplicate is better than a missed page."
+    fi
   done
 }
 
 on_call() { # PERSON SERVICE: both are new
   local contact code
-  as ricardo user set "$1" responder --display "${1^}" -q
+  as ricardo user set "$1" responder --display-name "${1^}" -q
   contact=$(as ricardo contact add exec "$1" --user "$1" --rule high -q)
   code=$(received code "$1" | cut -f 5 | tr -cd 0-9)
   as ricardo contact verify "$contact" "$code" -q
@@ -305,11 +320,17 @@ enqueue() { # ROUTING_KEY KEY SUMMARY: an alert, at fra
 {"routing_key": "$1", "event_action": "trigger", "dedup_key": "$2",
  "payload": {"summary": "$3", "source": "demo", "severity": "critical"}}
 JSON
-  say "    $(grep -i ^watchfire-durability "$dir/headers" | tail -n 1 | tr -d '\r')"
+  local stored
+  stored=$(grep -i ^watchfire-durability "$dir/headers" | tail -n 1 | tr -d '\r')
+  case $stored in
+    *quorum) say "    Accepted, and on the disks of a quorum ($stored)" ;;
+    *) say "    Accepted, and on this server's disk only ($stored)" ;;
+  esac
 }
 
 page_through_an_outage() {
-  step "An alert that nobody answers, and the leader's region goes dark again"
+  say ""
+  say "  The monitoring sends an alert, in PagerDuty's format:"
   local key alert
   key=$(as ricardo key create router demo -q)
   enqueue "$key" 5xx "30 % of requests fail"
@@ -318,22 +339,21 @@ page_through_an_outage() {
   victim=$(leader)
   [ -n "$victim" ] || die "no leader"
   kill -KILL "$(pid_of "$victim")"
-  say "  $(date -u +%T.%3N)  kill -9 $victim, which leads"
+  say "  $(date -u +%T.%3N)  kill -9 $victim, the leader"
   ring "${paged[@]:2}"
   as blake ack "$alert" -q >/dev/null
   start "$victim"
   ready "$victim"
   say "  Blake acknowledges, and $victim is back"
 
-  step "watchfire page prove $alert"
-  # Exit code 8 may mean a late step. It is shown; a busy machine breaks no promise.
-  as blake page prove "$alert" || [ $? = 8 ]
+  # Exit code 8 may mean a late step, which a busy machine can cause.
   grep "^alert.*$alert " "$dir/phones" | cut -f 3 | sort -u >"$dir/pages.received"
   as blake page prove "$alert" --json >"$dir/ledger.json" 2>/dev/null || [ $? = 8 ]
   jq -r '.lines[].record | select(.action == "PAGER_ACTION_ATTEMPT") | .pageKey' "$dir/ledger.json" | sort -u >"$dir/pages.meant"
-  [ -z "$(comm -23 "$dir/pages.received" "$dir/pages.meant")" ] || die "$dir/phones has a page that the ledger lacks"
+  [ -z "$(comm -23 "$dir/pages.received" "$dir/pages.meant")" ] || die "$dir/phones has a page that the notification log lacks"
   pages=$(wc -l <"$dir/pages.received")
   [ "$pages" = ${#paged[@]} ] || die "$pages pages came for ${#paged[@]} steps; see $dir/phones"
+  say "  All $pages people were paged, and the notification log has each page: watchfire page prove $alert"
   as blake alert resolve "$alert" -q >/dev/null
 }
 
@@ -350,25 +370,24 @@ verdict() { # WORDS: wait until the shop's verdict begins so, and show it
 }
 
 probe_a_service() {
-  step "A shop that every region probes: it fails from two of them, and then from all"
+  step "5 of 7: A web shop fails, first for two regions and then for all"
+  note "Every region checks the shop, and the regions vote. This probe pages only when all of them agree; by default a" \
+    "majority is enough."
   local shop
   : >"$dir/shop.broken"
   read -r shop < <(exec setsid "$root/deploy/demo/shop" "$dir/shop.broken" 2>>"$dir/shop.log" </dev/null)
   on_call gus shop
   as ricardo probe add "http://127.0.0.1:$shop/" --name shop --service shop --every 1s --within 1s --down-from all -q >/dev/null
-  as ricardo vital create shop availability --display "Shop availability" --probe shop --warn-below 100 --bad-below 50 -q >/dev/null
+  as ricardo vital create shop availability --display-name "Shop availability" --probe shop --warn-below 100 --bad-below 50 -q >/dev/null
   say "  watchfire probe add http://127.0.0.1:$shop/ --service shop --down-from all"
-  say "  (without --down-from all, two of three regions are enough to page)"
   verdict up
   echo iad syd >"$dir/shop.broken"
   verdict "partial: fails from 2 of 3"
-  say "  That is a ticket, and wakes nobody"
+  say "  That opens a low-urgency alert, which wakes nobody"
   echo fra iad syd >"$dir/shop.broken"
   verdict "down from 3 of 3"
   ring gus
   received alert gus | grep -q "is down" || die "Gus was woken before the shop was down; see $dir/phones"
-  say "  watchfire probe show shop"
-  as ricardo probe show shop | sed -n '/Votes:/,$ s/^/  /p'
   : >"$dir/shop.broken"
   verdict up
 }
@@ -376,7 +395,8 @@ probe_a_service() {
 # --- without a quorum -----------------------------------------------------------------------------
 
 lose_the_quorum() {
-  step "Two of three regions are killed, and a page still arrives"
+  step "6 of 7: Two of three regions are killed, and a page still arrives"
+  note "One server is no quorum, so it cannot change the shared log. It keeps new alerts on its own disk, and pages for them."
   local key node alert
   on_call hana database
   key=$(as ricardo key create database demo -q)
@@ -384,12 +404,14 @@ lose_the_quorum() {
   kill -KILL "$(pid_of iad-1)" "$(pid_of syd-1)"
   say "  $(date -u +%T.%3N)  kill -9 iad-1 syd-1"
   enqueue "$key" primary "The primary does not answer"
-  say "  fra looks for a quorum for 10 s, and then pages by itself"
+  say "  fra-1 waits some seconds for a quorum, and then pages by itself"
   ring hana
+  alert=$(received alert hana | grep -oP '\[no quorum, region fra\] \KALT-\d+') || die "Hana's page has no mark; see $dir/phones"
+  note "$alert is a provisional number. Only a quorum can give out the next alert number, so a lone server picks a" \
+    "long one that will not collide."
   curl -fsS --cacert "$dir/public.pem" -o "$dir/site.html" "$site/"
   grep -q "We have lost connectivity" "$dir/site.html" || die "the status page lacks a post; see $dir/site.html"
-  say "  fra still serves the status site: $(grep -oP '<title>\K[^<]+' "$dir/site.html")"
-  alert=$(received alert hana | grep -oP '\[no quorum, region fra\] \KALT-\d+') || die "Hana's page has no mark; see $dir/phones"
+  say "  fra-1 still serves the status page: $(grep -oP '<title>\K[^<]+' "$dir/site.html")"
   for node in iad-1 syd-1; do start "$node"; done
   for node in "${nodes[@]}"; do ready "$node"; done
   for _ in $(seq 300); do
@@ -397,12 +419,9 @@ lose_the_quorum() {
     ! grep -q PAGER_ACTION_SENT "$dir/ledger.json" || break
     sleep 0.2
   done
-  grep -q PAGER_ACTION_SENT "$dir/ledger.json" || die "the record lacks the page of $alert"
-  say "  iad-1 and syd-1 are back, and the event log has what fra did alone"
-
-  step "watchfire page prove $alert"
-  say "  A FAULT is to be expected here: the ledger counts the wait for a quorum as lateness"
-  at syd-1 page prove "$alert" || [ $? = 8 ]
+  grep -q PAGER_ACTION_SENT "$dir/ledger.json" || die "the notification log lacks the page of $alert"
+  say "  iad-1 and syd-1 are back, and their logs now have the alert and the page that fra-1 sent alone"
+  say "  The alert's permanent number is $(at syd-1 alert show "$alert" --json | jq -r .alert.id). $alert also works, for 30 days"
   as blake alert resolve "$alert" -q >/dev/null
 }
 
@@ -426,7 +445,7 @@ one_commander='reduce (.[] | .role | select(. and .role.role == "INCIDENT_ROLE_C
     holder: $r.role.holder, epoch: ($r.role.epoch | tonumber)}) | .ok and .epoch > 1'
 
 prove() {
-  step "The proof, on each of the three nodes"
+  step "7 of 7: Checking each server's copy"
   local node lost=0 duplicated=0 digests=equal chain=valid broken=0 total head applied a b
   cut -d' ' -f1 "$dir/acknowledged" | sort >"$dir/want"
   total=$(wc -l <"$dir/want")
@@ -439,7 +458,8 @@ prove() {
     at "$node" log verify >"$dir/$node.verify" 2>&1 || { chain=broken; broken=1; }
     head=$(jq -s --arg id "$incident" "map(select(.incidentId == \$id)) | $one_commander" "$dir/$node.events")
     [ "$head" = true ] || broken=1
-    say "  $node: $((total - a)) of $total acknowledged writes present, $b twice; chain $([ $chain = valid ] && echo valid || echo BROKEN); one commander at every index: $head"
+    say "  $node has $((total - a)) of $total acknowledged writes, $b of them twice. Its log's hash chain is $chain"
+    [ "$head" = true ] || say "  $node does NOT show exactly one commander at all times"
   done
   # Digests are compared at the same applied index: wait until all three are there.
   for _ in $(seq 100); do
@@ -452,7 +472,7 @@ prove() {
     sleep 0.1
   done
   [ "$(wc -l <<<"$applied")" = 1 ] || { digests=differ; broken=1; }
-  say "  digests at equal index: $digests"
+  say "  The three databases $([ $digests = equal ] && echo "are identical" || echo DIFFER)"
   [ "$lost" = 0 ] && [ "$duplicated" = 0 ] || broken=1
   summary="demo: acknowledged=$total lost=$lost duplicated=$duplicated failover_ms=$failover_ms digests=$digests chain=$chain pages=$pages"
   return $broken
@@ -464,7 +484,6 @@ console_link() { at fra-1 login "/i/${incident#INC-}" --within 1h -q; }
 
 # Uses a link as a browser does: look, press the button, follow, and call with the cookie.
 try_a_link() {
-  step "The console: a link logs a browser in, once"
   local link page home=https://localhost:${port[fra-1]}
   local browser=(curl -fsS --cacert "$dir/public.pem" -b "$dir/cookies" -c "$dir/cookies" -H "origin: $home")
   link=$(console_link)
@@ -474,41 +493,42 @@ try_a_link() {
   [[ $page == "$home/i/${incident#INC-} text/html"* ]] || die "the link has led to $page"
   page=$("${browser[@]}" -H 'content-type: application/json' -d "{\"incidentId\":\"$incident\"}" \
     "$home/watchfire.v1.IncidentService/GetIncident")
-  say "  Ricardo's browser shows $incident: $(jq -r .incident.title <<<"$page")"
+  [ "$(jq -r .incident.id <<<"$page")" = "$incident" ] || die "a browser that has logged in cannot read $incident: $page"
   ! "${browser[@]}" -o /dev/null -d '' "$link" 2>/dev/null || die "the link has worked twice"
   rm "$dir/cookies"
 }
 
 how_to_go_on() {
-  local p=${port[fra-1]} stop="$root/deploy/demo.sh stop" link
-  link=$(console_link)
+  local stop="$root/deploy/demo.sh stop"
   [ -z "${WF_DEMO_DIR:-}" ] || stop="WF_DEMO_DIR=$dir $stop"
+  step "The cluster is still running"
   cat <<MSG
+  Your browser does not know the demo's certificate, and warns: choose Advanced, and continue.
 
-The cluster is running. In another terminal:
+  The console, as Ricardo (the link works once, for an hour):
+    $(console_link)
+  The status page: $site/
+  The manual:      $site/docs
 
-  export PATH=$build:\$PATH WATCHFIRE_CONFIG=$dir/users/ricardo/config.yaml
-  watchfire brief $incident
-  watchfire cluster status
-  watchfire oncall
-  watchfire probe list
-  watchfire alert show 1
-  watchfire watch $incident
-  watchfire login /i/${incident#INC-}
+  The command line:
+    export PATH=$build:\$PATH WATCHFIRE_CONFIG=$dir/users/ricardo/config.yaml
+    watchfire brief $incident
+    watchfire page prove 1
+    watchfire oncall
+    watchfire doctor    # what production adds, such as backups elsewhere and a public hostname
+    watchfire login     # another link to the console
 
-  export TOKEN=\$(watchfire token create demo -q)
-  curl --cacert $dir/ca/ca.pem -H "Authorization: Bearer \$TOKEN" -H 'content-type: application/json' \\
-    https://127.0.0.1:$p/watchfire.v1.IncidentService/GetIncident -d '{"incidentId":"$incident"}'
-
-What customers read: $site/ (a browser warns of the demo's certificate)
-Any gRPC client can ask for reflection at 127.0.0.1:$p and needs $dir/ca/ca.pem and the token.
-Logs and data: $dir     Stop it: $stop
-
-The console, as Ricardo. The link works once, for an hour. Your browser does not
-know the demo's certificate, and warns: choose Advanced, and go on.
-
-  $link
+  Logs and data are in $dir. To stop the cluster: $stop
 MSG
+}
+
+sum_up() {
+  step "Summary"
+  say "  The leader was killed twice, and then two of the three servers at once."
+  say "  - None of $(wc -l <"$dir/acknowledged") acknowledged writes was lost or stored twice. The longest pause between writes was $failover_ms ms."
+  say "  - All $pages steps of an escalation reached their person, although the leader died in the middle."
+  say "  - The last server alone accepted an alert, paged for it and served the status page."
+  say "  - The incident had exactly one commander at all times, and the three servers now have the same data."
 }
 
 cleanup() {
@@ -531,7 +551,7 @@ main() {
       say "stopped"
       exit 0
       ;;
-    *) sed -n '2,11s/^# \{0,1\}//p' "$0"; exit 2 ;;
+    *) sed -n '2,10s/^# \{0,1\}//p' "$0"; exit 2 ;;
   esac
   trap cleanup EXIT
   trap 'exit 130' INT TERM
@@ -546,8 +566,8 @@ main() {
   try_a_link
   if prove; then ok=1; else ok=0; fi
   if [ $ok = 1 ] && [ $check = 0 ]; then keep=1; how_to_go_on; fi
-  say ""
-  say "$summary"
-  [ $ok = 1 ] || die "a promise is broken; everything is in $dir"
+  [ $ok = 0 ] || sum_up
+  [ $check = 0 ] || printf '\n%s\n' "$summary"
+  [ $ok = 1 ] || die "a check has failed; the logs and data are in $dir"
 }
 main "$@"

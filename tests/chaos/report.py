@@ -50,6 +50,17 @@ def bars(*marks):
     return [(bar.row, bar.text, round(bar.start), round(bar.end)) for bar in found]
 
 
+class Summary(unittest.TestCase):
+    def test_start_up_is_no_pause(self):
+        with tempfile.NamedTemporaryFile("w") as file:
+            lines = [HEAD, write(9), write(10), fault(10, "dark", "fra"), write(11, "unknown"), write(12)]
+            print(*map(json.dumps, lines), sep="\n", file=file, flush=True)
+            counted, unknown, pause = timeline.summary(file.name)
+        self.assertIn("3 acknowledged", counted)
+        self.assertIn("1 unknown (the client got no answer", unknown)
+        self.assertIn("2.00 s, beginning at 10.0 s", pause)
+
+
 class Faults(unittest.TestCase):
     def test_last_from_mark_to_heal_where_they_are(self):
         self.assertEqual(bars(fault(5, "pause", "iad-1"), heal(9, "pause", "iad-1")), [("iad", "pause", 5, 9)])

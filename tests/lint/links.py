@@ -1,5 +1,7 @@
 #!/usr/bin/python3
-"""Every relative link in a Markdown file leads to a file and heading, and every page that the sources name exists."""
+"""Every relative link in a Markdown file leads to a file and heading, and every page that the sources name exists.
+
+The pages that releases cite still exist, and the manual's index lists every page."""
 import re
 import sys
 from pathlib import Path
@@ -17,12 +19,31 @@ def anchors(page):
     return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
-def broken_links(page):
-    for link in re.findall(r"\]\(([^):\s]+)\)", re.sub(r"`[^`\n]*`", "", prose(page))):
+def links(page):
+    return re.findall(r"\]\(([^):\s]+)\)", re.sub(r"`[^`\n]*`", "", prose(page)))
+
+
+def broken(page, its_links):
+    for link in its_links:
         name, _, anchor = link.partition("#")
         target = page.parent / name if name else page
         if not target.exists() or (anchor and target.suffix == ".md" and anchor not in anchors(target)):
             yield link
+
+
+def manual_faults():
+    docs, index = ROOT / "docs", ROOT / "docs/README.md"
+    released = (ROOT / "tests/lint/released_pages.txt").read_text().splitlines()[1:]
+    for link in broken(index, released):
+        yield f"docs/{link} is gone, but a release cites it"
+    listed = {docs / link for link in links(index)} | {index, docs / "operations.md", docs / "backups.md"}
+    for page in sorted(set(docs.rglob("*.md")) - listed):
+        if page.parent.name != "decisions" and not page.read_text().startswith("# Moved\n"):
+            yield f"docs/README.md does not list {page.relative_to(docs)}"
+    shown = {(page.parent / link).resolve() for page in [ROOT / "README.md", *docs.rglob("*.md")]
+             for link in links(page) if "pictures/" in link}
+    for picture in sorted(set(docs.glob("pictures/*")) - shown):
+        yield f"no page shows {picture.relative_to(ROOT)}"
 
 
 def missing_pages(source):
@@ -33,7 +54,8 @@ def missing_pages(source):
 def main():
     files = [ROOT / "README.md"] + [path for folder in FOLDERS for path in (ROOT / folder).rglob("*") if path.is_file()]
     faults = [f"{path.relative_to(ROOT)}: {link} does not exist" for path in files
-              for link in (broken_links(path) if path.suffix == ".md" else missing_pages(path))]
+              for link in (broken(path, links(path)) if path.suffix == ".md" else missing_pages(path))]
+    faults += manual_faults()
     print(*faults, f"{len(files)} files checked", sep="\n")
     return 1 if faults else 0
 

@@ -63,7 +63,7 @@ export const launchFirefox = () => require('playwright-core').firefox.launch({
   firefoxUserPrefs: { 'network.dns.disabled': true, 'network.proxy.type': 0 },
 });
 
-const launchChromium = (...flags) => require('playwright-core').chromium.launch({
+export const launchChromium = (...flags) => require('playwright-core').chromium.launch({
   executablePath: process.env.WF_CHROMIUM ?? installed('chromium'),
   args: ['--disable-gpu', '--disable-quic', '--no-proxy-server', ...flags],
 });

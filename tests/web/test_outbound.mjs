@@ -151,9 +151,4 @@ await withServer(async (server) => {
     await sees(viewer, text);
     assert.equal(await viewer.locator('main :is(button, input, textarea, select):enabled').count(), 0, path);
   }
-  const visitor = await server.stranger();
-  await visitor.goto(`${server.url}/docs/runbooks/README.md`);
-  await visitor.getByRole('link', { name: 'Node down' }).first().click();
-  await visitor.waitForURL('**/node-down.md');
-  await look(visitor, 'runbook');
 });

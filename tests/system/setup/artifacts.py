@@ -123,6 +123,8 @@ if not options.dist:
         "--build", Path(watchfire.binary("watchfired")).parent)
 verified = run("sha256sum", "--check", "SHA256SUMS", cwd=dist).splitlines()
 check(len(verified) == len(list(dist.glob("*watchfire*"))), f"SHA256SUMS covers only {verified}")
+[manual] = dist.glob("watchfire-*-manual.tar.gz")
+check("-manual/runbooks/index.html" in run("tar", "-tf", manual), f"{manual} lacks the runbooks")
 receiver = Receiver(folder / "receiver")
 images = sorted(dist.glob("*.oci.tar"))
 check(images, f"{dist} has no image")

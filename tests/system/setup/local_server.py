@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """One `watchfired serve` on loopback, with a home directory of its own."""
+import gzip
 import http.client
 import os
 import pathlib
@@ -52,6 +53,12 @@ class Server:
         connection.request("GET" if body is None else "POST", path, body,
                            {"Content-Type": "application/json", **headers})
         response = connection.getresponse()
-        response.text = response.read().decode()
+        response.body = response.read()
+        response.text = response.body.decode(errors="replace")
         connection.close()
         return response
+
+    def download(self, path):
+        """A file of the manual, or None."""
+        response = self.http(path, **{"Accept-Encoding": "gzip"})
+        return gzip.decompress(response.body) if response.status == 200 else None

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the code blocks of README.md and docs/start on loopback, replacing only hosts, paths and tokens.
+"""Runs the code blocks of README.md, docs/start and their reference pages, replacing only hosts, paths and tokens.
 
 Every command must run or be listed in NOT_RUN. manual_quotes.py checks the flags of both kinds."""
 import http.server
@@ -19,11 +19,14 @@ from regions import roles, status, wait_for_voters
 NOT_RUN = [
     ("README", "tests/run.sh$", 1, "it runs this test"),
     ("getting-started", "sudo ", 2, "needs the package; see packaged_unit.py"),
+    ("installing", "sudo |tar |watchfire-|docker ", 10, "needs the artifacts; see artifacts.py and packaged_unit.py"),
+    ("installing", "deploy/deps.sh |cmake ", 3, "builds the product; see tests/fresh.sh and tests/examples"),
     ("deploying", "cd deploy/compose$|docker compose ", 4, "needs a container engine; see deploy_compose.py"),
     ("deploying", r"helm install |(TOKEN=\$\()?kubectl ", 5, "needs Kubernetes; see deploy_helm.py"),
     ("deploying", "cd deploy/ansible$|cp inventory|ansible-playbook ", 3, "needs SSH hosts; see deploy_ansible.py"),
 ]
-PAGES = [ROOT / "README.md", *sorted((ROOT / "docs/start").rglob("*.md"))]
+PAGES = [ROOT / "README.md", *sorted((ROOT / "docs/start").rglob("*.md")),
+         ROOT / "docs/reference/serve.md", ROOT / "docs/reference/joining.md"]
 unused = [(page.stem, *block) for page in PAGES for block in blocks(page)]
 
 
@@ -122,7 +125,7 @@ def getting_started(machine):
     machine.send_first_page(take("getting-started", "Send a page"))
     machine.stop()
 
-    [proxied] = take("getting-started", "Behind a proxy")
+    [proxied] = take("serve", "Behind a proxy")
     machine.serve(proxied)
     check(machine.http("/login", Host="page.localhost").status == 200, "the proxy's hostname is not served")
     machine.stop()
@@ -151,7 +154,7 @@ def adding_regions(first):
     iad, syd = add("iad", *steps), add("syd", *steps)
     wait_for_voters(first, name, "iad-1", "syd-1")
 
-    [endpoints] = take("adding-regions", "Clients", "yaml")
+    [endpoints] = take("joining", "Clients", "yaml")
     config = first.dir / "admin/copy.yaml"
     config.write_text(re.sub("^endpoints:.*\n", endpoints.replace("fra.example.org:7411", first.address),
                              (first.dir / "admin/config.yaml").read_text(), flags=re.M))

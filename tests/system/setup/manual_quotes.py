@@ -1,17 +1,21 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The commands and flags that the manual quotes are in --help, and the runbooks' messages are in the source."""
+"""The commands and flags that the built manual quotes are in --help, and the runbooks' messages are in the source."""
 import functools
 import re
 import subprocess
 
 from lib import check, step, watchfire
+from built_manual import Page, crawl
+from local_server import Server
 from markdown_code import ROOT, blocks, spans
 
 FLAG = r"(?<![\w-])--?[a-z][a-z0-9-]*"
 # `exec watchfire watchfire` names a container and then the program.
 COMMAND = (r"(?:^|[$<]\(|[|;&$] |/bin/|ExecStart=|\b(?:sudo|do|exec watchfire) |(?:--|-n1|=\S+) )"
            r"(watchfired?) ([^|;&)\n]*)")
+# These still work, but the manual teaches the names that help shows.
+FORMER_FLAGS = ("--display", "--rank", "--since", "--zone")
 OTHER_PROGRAMS = ("certbot", "chmod", "journalctl", "openssl", "ss", "sudo", "systemctl", "unshare")
 FORMATS = {"Restored as of": "Restored %sup to", "Sent 2 times": "} times", "[no quorum, ...]": "[no quorum, "}
 
@@ -37,12 +41,17 @@ def command_problems(program, arguments):
         return ["no such command"]
     # A noun's help omits the flags of its default verb, so the parser has the last word.
     return ["no flag " + flag for flag in set(re.findall(FLAG, arguments)) - set(re.findall(FLAG, text))
-            if program == "watchfired" or not (help_of(program, *words, flag) or help_of(program, *words, flag, "1"))]
+            if program == "watchfired" or flag in FORMER_FLAGS
+            or not (help_of(program, *words, flag) or help_of(program, *words, flag, "1"))]
 
 
-def commands(page):
-    for code in [text for _, _, text in blocks(page)] + spans(page):
-        yield from re.findall("(?=%s)" % COMMAND, code, re.M)
+def quoted_code():
+    """Maps the README, and each page that a node serves, to its pieces of code."""
+    server, readme = Server().start(), ROOT / "README.md"
+    files, _ = crawl(server.download, ["/docs/README.md"])
+    server.stop()
+    return {readme.name: [text for _, _, text in blocks(readme)] + spans(readme),
+            **{path[1:]: page.code for path, page in files.items() if isinstance(page, Page)}}
 
 
 def source_strings():
@@ -52,12 +61,13 @@ def source_strings():
 
 def main():
     for wrong in ("watchfire", "alert lost"), ("watchfire", "alert list --opem"), ("watchfired", "serve --force"), \
-            ("watchfired", "start"):
+            ("watchfired", "start"), ("watchfire", "schedule create ops --zone UTC"):
         check(command_problems(*wrong), "%s %s was accepted" % wrong)
 
-    quoted = [(page, *command) for page in [ROOT / "README.md", *(ROOT / "docs").rglob("*.md")]
-              for command in commands(page)]
-    problems = ["%s: %s %s: %s" % (page.relative_to(ROOT), program, arguments, problem)
+    quoted = [(page, *command) for page, pieces in quoted_code().items() for code in pieces
+              for command in re.findall("(?=%s)" % COMMAND, code, re.M)]
+    check(any(page.startswith("docs/") for page, *_ in quoted), "the node serves no manual")
+    problems = ["%s: %s %s: %s" % (page, program, arguments, problem)
                 for page, program, arguments in quoted for problem in command_problems(program, arguments)]
 
     source = source_strings()

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// A reader without a login finds pages by the navigation and the search, on a node and in the static site.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { PHONE, look, sees, step, until, withServer } from './harness.mjs';
+
+const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
+
+async function read(page, start, name) {
+  const navigation = page.getByRole('navigation', { name: 'Manual' });
+  const field = page.getByRole('searchbox', { name: 'Search the manual' });
+  const first = page.locator('#results a').first();
+  await page.goto(start);
+  await page.getByRole('main').getByRole('link', { name: 'running an incident' }).click();
+  await heading(page, 'Running an incident');
+  assert.equal(await navigation.locator('[aria-current=page]').innerText(), 'Running an incident');
+  await until('the picture', () => page.locator('main img').evaluate((image) => image.naturalWidth > 0));
+  await look(page, `${name}-guide`);
+  await navigation.getByRole('link', { name: 'Heartbeats' }).click();
+  await heading(page, 'Heartbeats');
+
+  await field.fill('replace a node');
+  await field.press('Enter');
+  assert.match(await first.getAttribute('href'), /^operate\/membership\.\w+#replace-a-node$/);
+  await look(page, `${name}-search`);
+  await field.fill('<b>(unheard-of');
+  await sees(page, 'No page has all these words');
+  await field.fill('--leave-behind');
+  await first.click();
+  await heading(page, 'Lost quorum');
+  await page.goBack();
+  await sees(page, 'Lost quorum');
+  assert.equal(await field.inputValue(), '--leave-behind');
+}
+
+await withServer(async (server) => {
+  step('on a node');
+  const page = await server.stranger();
+  await read(page, '/docs', 'manual');
+
+  step('an address that a release cites leads to the new place');
+  await page.goto('/docs/start/public-hostname.md');
+  await page.waitForURL('**/docs/operate/public-hostname.md');
+
+  step('a runbook on a phone, without JavaScript');
+  const phone = await server.stranger({ viewport: PHONE, javaScriptEnabled: false });
+  await phone.goto('/docs/runbooks/README.md');
+  await phone.getByRole('main').getByRole('link', { name: 'Node down' }).first().click();
+  await heading(phone, 'Node down');
+  await page.setViewportSize(PHONE);
+  await page.goto('/docs/runbooks/README.md');
+  await look(page, 'manual-runbooks');
+
+  step('the static site, from files');
+  execFileSync(fileURLToPath(new URL('../../src/web/build.sh', import.meta.url)), ['--manual', `${server.dir}/site`]);
+  await read(await server.stranger(), `file://${server.dir}/site/index.html`, 'static');
+});
