@@ -26,7 +26,9 @@ function search(words) {
   const phrase = new RegExp(words.join(' '), 'i');
   const byPoints = (a, b) => b.points - a.points;
   const best = (page) =>
-    page.sections.map((section) => ({ page, section, points: score(page, section, patterns, phrase) })).sort(byPoints)[0];
+    page.sections
+      .map((section) => ({ page, section, points: score(page, section, patterns, phrase) }))
+      .sort(byPoints)[0];
   return window.manualIndex
     .map(best)
     .filter(({ points }) => points > 0)
