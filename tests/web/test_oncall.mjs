@@ -77,7 +77,7 @@ await withServer(async (server) => {
   await ana.getByLabel('First day away').fill(day(175));
   await ana.getByLabel('Last day away').fill(day(196));
   await ana.getByLabel('Reason').fill('Holiday in Peru');
-  await sees(ana, 'Saving requests cover for 2 shifts');
+  await sees(ana, 'Cover will be requested for 2 shifts');
   await press(ana, 'Save time off');
   await notified('blake', 'Ana Lima asks someone to cover 2 shifts in Platform');
   await sees(blake, 'Holiday in Peru');

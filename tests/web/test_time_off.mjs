@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A holiday followed by a schedule edit, a swap that makes somebody their own backup, and the other places that warn.
 import assert from 'node:assert/strict';
-import { goTo, look, PHONE, receiver, sees, step, withServer } from './harness.mjs';
+import { DESK, goTo, look, PHONE, receiver, sees, step, withServer } from './harness.mjs';
 import { manage } from './people.mjs';
 
 const DAY = 86_400_000,
@@ -82,7 +82,7 @@ await withServer(async (server) => {
   await look(admin, 'override-dialog');
   await press(admin, 'Save override');
   await region(admin, 'Conflicts').waitFor({ state: 'detached' });
-  assert.equal(await onCall('secondary', 14), 'dana');
+  assert.deepEqual([await onCall('secondary', 14), await onCall('secondary', 18)], ['dana', 'dana']);
 
   step('Dana adds a holiday in which she has no shifts');
   await goTo(dana, '/time-off');
@@ -99,7 +99,10 @@ await withServer(async (server) => {
   await admin.getByRole('button', { name: /^Remove .*Priya/ }).click();
   await sees(admin, /Dana Novak. would be on call during their time off/);
   await sees(admin, 'If you save, Watchfire requests cover');
+  await admin.setViewportSize(PHONE);
+  await sees(admin, 'This change causes conflicts');
   await look(admin, 'editor-time-off');
+  await admin.setViewportSize(DESK);
   await press(admin, 'Save schedule');
   await notified('dana', 'shifts during your time off in Primary');
   await notified('blake', 'Dana Novak asks someone to cover a shift in Primary');
@@ -113,7 +116,7 @@ await withServer(async (server) => {
   await press(dana, 'Add time off');
   await dana.getByLabel('First day away').fill(day(20));
   await dana.getByLabel('Last day away').fill(day(30));
-  await sees(dana, 'Saving requests cover for 2 shifts');
+  await sees(dana, 'Cover will be requested for 2 shifts');
   await look(dana, 'add-time-off');
   await press(dana, 'Save time off');
   const chris = await logIn('chris');

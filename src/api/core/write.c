@@ -132,7 +132,8 @@ static bool done_well(struct wf_bytes packed, struct wf_bytes *response, bool *r
 // The state machine's response is replicated, so text for people is added here. False if it has none.
 static bool reply_described(struct wf_api *api, struct wf_call *call, struct wf_bytes response)
 {
-    static const char *const described[] = {"risks", "alert", "orphans"};
+    static const char *const described[] = {"risks", "alert", "orphans", "conflicts",
+                                            "shift_report"};
     const ProtobufCMessageDescriptor *type = wf_call_method(call)->response;
     bool any = false;
     for (size_t i = 0; i < sizeof described / sizeof *described; i++)

@@ -116,9 +116,11 @@ static int run_plan(struct wf_pool_job *job, struct wf_state_reader *reader, str
         rc = wf_state_plan_changes(reader, (struct wf_bytes){q->command, q->command_len},
                                    q->asked_at, &LIMIT(job, WF_DEADLINE_MAX_MS), &q->plan,
                                    &job->err);
-    if (rc == WF_OK && !q->plan.refusal)
-        encode(q, &q->plan.response->base);
-    return rc;
+    if (rc != WF_OK || q->plan.refusal)
+        return rc;
+    wf_state_describe(reader, NULL, &q->plan.response->base, (struct wf_time_zone){0});
+    encode(q, &q->plan.response->base);
+    return WF_OK;
 }
 
 // --- on the front --------------------------------------------------------------------------------

@@ -143,9 +143,10 @@ static void print_conflicts(struct output *o, Wf__Conflict *const *list, size_t 
 {
     size_t found = 0;
 
-    for (size_t i = 0; i < n; i++) {
-        const Wf__Conflict *c = list[i];
-        if (is_unreachable(c) || found++ >= CHANGES_SHOWN)
+    for (size_t i = 0; i < 2 * n; i++) { // time off first, because the other kind repeats
+        const Wf__Conflict *c = list[i % n];
+        if (is_unreachable(c) || (c->kind == WF__CONFLICT_KIND__TIME_OFF) != (i < n) ||
+            found++ >= CHANGES_SHOWN)
             continue;
         if (*c->request)
             wf_buf_printf(o->line, "if %s is accepted, ", c->request);

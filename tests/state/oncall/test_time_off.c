@@ -225,6 +225,18 @@ static void a_later_edit_warns_and_requests_cover(void **state)
     world_close(&w);
 }
 
+static void weekly_conflicts_do_not_hide_a_distant_holiday(void **state)
+{
+    struct world w;
+    (void)state;
+    begin(&w);
+    add_backup(&w);
+    add_policy(&w, "web", STEPS("ops", "backup"));
+    assert_int_equal(away(&w, "tia", 49 * WEEK + 10, 49 * WEEK + 20, NEW_ID), WF_OK);
+    assert_string_equal(reorder(&w, "chris", "tia", "sam"), "tia 8242-8252");
+    world_close(&w);
+}
+
 static void only_new_hours_are_requested(void **state)
 {
     Wf__DeleteOverrideRequest cancel = WF__DELETE_OVERRIDE_REQUEST__INIT;
@@ -431,6 +443,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_later_edit_warns_and_requests_cover),
+        cmocka_unit_test(weekly_conflicts_do_not_hide_a_distant_holiday),
         cmocka_unit_test(only_new_hours_are_requested),
         cmocka_unit_test(time_off_is_accepted_whole_or_in_parts),
         cmocka_unit_test(periods_are_merged_edited_and_deleted),

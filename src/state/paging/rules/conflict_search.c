@@ -16,6 +16,7 @@
 
 enum {
     FOUND_MAX = 1000,
+    KINDS = WF__CONFLICT_KIND__UNREACHABLE + 1,
     ROW = 50, // the work of reading one row
     SOURCES_MAX = WF_TARGETS_MAX + WF_COMMANDER_SCHEDULES_MAX + 1,
 };
@@ -168,10 +169,28 @@ static int compare_found(const void *a, const void *b)
     return order != 0 ? order : (x->order > y->order) - (x->order < y->order);
 }
 
+// Divides max places among the kinds. A conflict that repeats every week must not crowd out a holiday in August.
+static void share_out(Wf__Conflict *const *list, size_t n, size_t max, size_t room[KINDS])
+{
+    size_t found[KINDS] = {0}, left = max;
+
+    for (size_t i = 0; i < n; i++)
+        found[list[i]->kind]++;
+    for (size_t kind = 0; kind < KINDS; kind++) {
+        room[kind] = MIN(found[kind], max / KINDS);
+        left -= room[kind];
+    }
+    for (size_t kind = 0; kind < KINDS; kind++) {
+        size_t more = MIN(found[kind] - room[kind], left);
+        room[kind] += more;
+        left -= more;
+    }
+}
+
 size_t wf_conflict_search_take(struct wf_conflict_search *s, size_t max, Wf__Conflict ***out,
                                uint32_t *total)
 {
-    size_t n = 0, others = 0, taken = 0;
+    size_t n = 0, taken = 0, room[KINDS];
 
     qsort((void *)s->found, s->n, sizeof(Wf__Conflict *), compare_found);
     for (size_t i = 0; i < s->n; i++)
@@ -179,18 +198,13 @@ size_t wf_conflict_search_take(struct wf_conflict_search *s, size_t max, Wf__Con
             s->found[n++] = s->found[i];
     if (total)
         *total = (uint32_t)n;
-    for (size_t i = 0; i < n; i++)
-        others += s->found[i]->kind != WF__CONFLICT_KIND__UNREACHABLE;
-    // A new team without contact methods must not crowd out the other conflicts.
-    size_t unreachable = MAX(max / 4, max - MIN(max, others));
+    share_out(s->found, n, max, room);
     *out = wf_arena_calloc(s->arena, MIN(n, max) + 1, sizeof(Wf__Conflict *));
-    for (size_t i = 0; i < n && taken < max; i++) {
-        bool limited = s->found[i]->kind == WF__CONFLICT_KIND__UNREACHABLE;
-        if (limited && unreachable == 0)
-            continue;
-        unreachable -= limited;
-        (*out)[taken++] = s->found[i];
-    }
+    for (size_t i = 0; i < n; i++)
+        if (room[s->found[i]->kind] > 0) {
+            room[s->found[i]->kind]--;
+            (*out)[taken++] = s->found[i];
+        }
     s->n = 0;
     return taken;
 }

@@ -61,7 +61,8 @@ void wf_conflict_search_override(struct wf_conflict_search *s, const Wf__Overrid
 bool wf_conflict_search_on_call(struct wf_conflict_search *s, const char *schedule,
                                 const char *user);
 
-// Lists the first max conflicts found so far by start, and forgets them. *total, unless NULL, gets their full number.
+// Lists at most max of the conflicts found so far by start, the first of each kind, and forgets them all.
+// *total, unless NULL, gets their full number.
 size_t wf_conflict_search_take(struct wf_conflict_search *s, size_t max, Wf__Conflict ***out,
                                uint32_t *total);
 

@@ -1,19 +1,33 @@
 <!-- The conflicts in saved schedules, each with the action that resolves it. -->
 <script lang="ts">
   import { ConflictKind, type Conflict } from '$proto/availability_pb';
-  import { moment } from '../../api/time';
+  import { DAY, moment, wire } from '../../api/time';
   import { count } from '../../api/words';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { me } from '../../shell/who.svelte';
-  import { conflictNote, conflictTitle } from './availability';
+  import { availability, conflictNote, conflictTitle } from './availability';
+  import { overlaps } from './shifts';
 
   const { conflicts, note }: { conflicts: Conflict[]; note?: string } = $props();
   let limit = $state(3),
     chosen = $state.raw<Conflict>();
   const sorted = $derived(conflicts.toSorted((a, b) => moment(a.startsAt) - moment(b.startsAt)));
   const onclose = () => (chosen = undefined);
+
+  // The list is cut at the edges of the period on the screen, but the dialog is for the whole conflict.
+  async function resolve(shown: Conflict) {
+    const { schedule, user, kind } = shown,
+      limit = moment(shown.endsAt) + 31 * DAY;
+    const wider = await availability
+      .listConflicts({ schedule, user, startsAt: wire(moment(shown.startsAt) - 31 * DAY), endsAt: wire(limit) })
+      .catch(() => undefined);
+    const whole = wider?.conflicts.find(
+      (one) => one.kind === kind && one.schedule === schedule && overlaps(one, shown),
+    );
+    chosen = whole && moment(whole.endsAt) < limit - DAY ? whole : shown;
+  }
 </script>
 
 {#if conflicts.length}
@@ -31,7 +45,7 @@
           {#if own && conflict.kind === ConflictKind.UNREACHABLE}
             <a class="button compact" href="/me?add=1">Add contact method</a>
           {:else if me.responds && !(own && conflict.coverRequested)}
-            <button class="compact" onclick={() => (chosen = conflict)}>{own ? 'Request cover' : 'Override'}</button>
+            <button class="compact" onclick={() => resolve(conflict)}>{own ? 'Request cover' : 'Override'}</button>
           {/if}
         </li>
       {/each}

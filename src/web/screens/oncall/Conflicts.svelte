@@ -7,30 +7,78 @@
 
   interface Props {
     of?: { conflicts: Uint8Array[]; conflictCount?: number; conflictsIncomplete?: boolean }; // a response or a shift report
-    pageable?: boolean; // leave out those who cannot be paged, because the screen already names them
     asksForCover?: boolean; // saving requests cover for shifts during time off
+    // Beside an editor, which names those who cannot be paged itself. Its Save button may be far from the warning.
+    editor?: boolean;
   }
-  const { of, pageable = false, asksForCover = false }: Props = $props();
-  const SHOWN = 3;
+  const { of, asksForCover = false, editor = false }: Props = $props();
   const all = $derived(conflictsIn(of));
-  const conflicts = $derived(all.filter(({ kind }) => !pageable || kind !== ConflictKind.UNREACHABLE));
-  const cut = $derived((of?.conflictCount ?? 0) > all.length);
+  // Time off comes first, because the other kinds repeat with the rotation.
+  const conflicts = $derived(
+    all.filter(({ kind }) => !editor || kind !== ConflictKind.UNREACHABLE).sort((a, b) => a.kind - b.kind),
+  );
+  const unlisted = $derived((of?.conflictCount ?? 0) - all.length);
+  const uncovered = $derived(conflicts.some((one) => one.kind === ConflictKind.TIME_OFF && !one.coverRequested));
+  let limit = $state(3),
+    inView = $state(true),
+    notice = $state<HTMLElement>();
+
+  $effect(() => {
+    if (!editor || !notice) return;
+    const observer = new IntersectionObserver((entries) => (inView = entries.at(-1)!.isIntersecting), {
+      threshold: 0.3,
+    });
+    observer.observe(notice);
+    return () => observer.disconnect();
+  });
 </script>
 
 {#if conflicts.length}
-  <div class="notice fire" role="alert">
+  <div class="notice fire" role="alert" bind:this={notice}>
     <Icon name="warning" />
     <div class="stack tight grow">
-      {#each conflicts.slice(0, SHOWN) as conflict, i (i)}
+      {#each conflicts.slice(0, limit) as conflict, i (i)}
         <p><b>{conflictTitle(conflict, true)}.</b><br />{conflictNote(conflict)}</p>
       {/each}
-      {#if conflicts.length > SHOWN}
-        <p>And {cut ? 'at least ' : ''}{count(conflicts.length - SHOWN, 'more conflict')}.</p>
+      {#if conflicts.length > limit}
+        <button type="button" class="compact" onclick={() => (limit = Infinity)}>Show more conflicts</button>
+      {:else if unlisted > 0}
+        <p>And {count(unlisted, 'more conflict')}.</p>
       {/if}
-      {#if asksForCover && conflicts.some(({ kind, coverRequested }) => kind === ConflictKind.TIME_OFF && !coverRequested)}
-        <p>If you save, Watchfire requests cover for the shifts during time off.</p>
-      {/if}
+      {#if asksForCover && uncovered}<p>If you save, Watchfire requests cover for the shifts during time off.</p>{/if}
     </div>
   </div>
+  {#if !inView}
+    <button type="button" class="pinned fire" onclick={() => notice?.scrollIntoView({ block: 'center' })}>
+      <Icon name="warning" />This change causes conflicts
+    </button>
+  {/if}
 {/if}
 {#if of?.conflictsIncomplete}<p class="dim">This change is too large to check for all conflicts.</p>{/if}
+
+<style>
+  .notice {
+    flex-wrap: nowrap;
+    align-items: start;
+  }
+  .notice > :global(svg) {
+    margin-top: 0.125rem;
+  }
+  .notice p {
+    flex: none;
+  }
+  .notice button {
+    align-self: start;
+    justify-self: start;
+    margin-left: 0;
+  }
+  .pinned {
+    position: fixed;
+    right: 1rem;
+    bottom: calc(var(--tabbar) + 5rem);
+    z-index: 5;
+    border-color: var(--fire-line);
+    background: var(--fire-wash);
+    box-shadow: var(--float);
+  }
+</style>

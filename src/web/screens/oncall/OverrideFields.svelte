@@ -19,10 +19,10 @@
 <Choose label="Instead of" choices={[['', 'Nobody: in addition'], ...responders()]} bind:value={form.insteadOf} />
 <label>From <input type="datetime-local" required bind:value={form.from} /></label>
 <label>Until <input type="datetime-local" required bind:value={form.until} /></label>
-<label class="reason">Reason <input maxlength="200" dir="auto" bind:value={form.reason} /></label>
+<label>Reason <input maxlength="200" dir="auto" bind:value={form.reason} /></label>
 
 <style>
-  .reason {
+  label:last-child {
     grid-column: 1 / -1;
   }
 </style>

@@ -49,7 +49,7 @@
       <Icon name="warning" />
       <p>No preview yet: {edited.error || saved.error}</p>
     </div>{/if}
-  <Conflicts of={edited.result?.shiftReport} pageable asksForCover />
+  <Conflicts of={edited.result?.shiftReport} editor asksForCover />
   <Month bind:month turns={showSaved ? before : after} {before} note="Live preview · ">
     {#if !form.creating}
       <div class="segments" role="radiogroup" aria-label="Version">

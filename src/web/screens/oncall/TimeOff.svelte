@@ -40,7 +40,7 @@
     schedules.requestTimeOff,
     (response) => response,
   );
-  const requests = $derived(check.result?.requests);
+  const requests = $derived(check.result?.requests.toSorted((a, b) => moment(a.startsAt) - moment(b.startsAt)));
 
   async function submit() {
     if (to) await check.confirm();
@@ -62,7 +62,7 @@
   <label>Reason (optional, visible to everyone) <input maxlength="200" dir="auto" bind:value={reason} /></label>
   <div role="status" class="field">
     {#if requests?.length}
-      <span>Saving requests cover for {count(requests.length, 'shift')}</span>
+      <span>Cover will be requested for {count(requests.length, 'shift')}</span>
       <ul class="list boxed" aria-label="Shifts that need cover">
         {#each requests as request (request.id)}
           <li>

@@ -76,7 +76,7 @@
   </footer>
 </section>
 <Problem text={edited.error || saved.error} />
-<Conflicts of={edited.result} />
+<Conflicts of={edited.result} editor />
 <Risks users={after.flatMap(({ unreachable }) => unreachable)} />
 {#if saved.result && !edited.error && form.change.updateMask.paths.includes('steps')}
   <section class="card" aria-label="What changes for whom">
