@@ -91,7 +91,7 @@ await withServer(async (server) => {
     at: ago(14),
   });
   await goTo(page, '/services/checkout-api?view=runbooks');
-  await sees(page, 'alertname=HighErrors');
+  await sees(page, 'alertname="HighErrors"');
   await page.getByRole('link', { name: 'Deploys', exact: true }).click();
   await sees(page, '4790: Cache tax rates');
   await check(page, 'service-deploys');
