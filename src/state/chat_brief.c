@@ -116,6 +116,7 @@ static void add_sitrep(struct draft *d, const Wf__Sitrep *s)
     add_markdown(d, "Impact", s->impact);
     add_markdown(d, "What is being done", s->being_done);
     add_markdown(d, "Who is working on it", s->who);
+    add(d, "Support tickets at this sitrep", s->support_tickets, NULL);
 }
 
 static const char *kind_of(const Wf__StatusPost *post)

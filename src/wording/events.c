@@ -201,10 +201,8 @@ static const struct wf_phrase *const by_kind[] = {
         "{actor} {1} {2} of the support tickets. Total: {tickets}, unanswered: {unanswered}"},
        {NULL, "Support tickets: {tickets}, unanswered: {unanswered}"}),
     ON(UPDATE_OVERDUE,
-       {NULL, "{?paged}The status update promised by {due_at:time} is overdue. Watchfire paged "
-              "{owner:user}."},
-       {NULL,
-        "The status update promised by {due_at:time} is overdue. {owner:user} cannot be paged."}),
+       {NULL, "{?paged}The promised status update is overdue. Watchfire paged {owner:user}."},
+       {NULL, "The promised status update is overdue. {owner:user} cannot be paged."}),
     ON(TASK, {NULL, "{?closed}{actor} closed task {number}: {title}"},
        {"@ added task *", "{actor} added task {number}: {title}<, for {owner:user}>"},
        {"@ left task *", "{actor} unassigned task {number}: {title}"},

@@ -201,7 +201,8 @@ const struct wf_cli_part wf_cli_customer = {
     .commands = commands,
     .tables = TABLES(
         {&wf__customer__descriptor,
-         COLUMNS(TEXT("NAME", "name"), TEXT("CUSTOMER", "display_name"), TEXT("OWNER", "manager"),
+         COLUMNS(TEXT("NAME", "name"), DESCRIBED("CUSTOMER", "display_name", "name"),
+                 TEXT("OWNER", "manager"),
                  {.header = "COMPONENTS", .path = "components", .empty = "all"},
                  {.header = "CONTACT",
                   .path = "contact_name",

@@ -42,7 +42,14 @@ def add_responder(name):
     api.call("ContactService/VerifyContact", contactId=contact["id"], code=code)
 
 
-with Cluster(1) as c:
+class QuietCluster(Cluster):
+    """Starts without the harness's incident."""
+
+    def declare(self, title):
+        return None
+
+
+with QuietCluster(1) as c:
     world = providers.World(c.home)
     mirror, copy = pathlib.Path(c.home, "mirror"), pathlib.Path(world.programs, "copy")
     mirror.mkdir()
@@ -76,7 +83,8 @@ with Cluster(1) as c:
     bearer = dict(authorization="Bearer " + key)
     check(report({"ticket_id": 1})[0] == 401 and report({"ticket_id": 1}, "/hooks/tickets/" + "0" * 32)[0] == 401, "no key")
     check(report({"ticket_id": 1}, "/hooks/tickets/" + plain)[0] == 403, "no scope")
-    check(report({"ticket_id": 1}, **bearer) == (200, dict(status="ignored", reason="no incident is open")), "no incident")
+    got = report({"ticket_id": 1}, **bearer)
+    check(got == (200, dict(status="ignored", reason="no incident is open")), str(got))
 
     step("each helpdesk's snippet counts once")
     cli.ok("incident", "declare", "Payments fail", "--severity", "sev2", "--group", "Payments")
@@ -102,7 +110,7 @@ with Cluster(1) as c:
     cli.ok("incident", "confirm", "1")
     cli.ok("status", "post", "1", "issue", "--next", "4s", "Some **card payments** are failing.")
     print(mail("maria@example.org", "INC-1 affects Alder Hotels").text)
-    wait_for("the overdue update", lambda: "status update promised by" in cli.ok("brief", "1"), PATIENCE)
+    wait_for("the overdue update", lambda: "promised status update is overdue" in cli.ok("brief", "1"), PATIENCE)
     brief = cli.ok("brief", "1")
     print(brief)
     check(all(words in brief for words in ("it is OVERDUE", "Still waiting: Alder Hotels", "4 (4 in the last 15 min, rising)")), brief)

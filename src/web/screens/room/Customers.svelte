@@ -181,7 +181,10 @@
   }
   @media (max-width: 47.99rem) {
     td.name {
-      padding-right: 8rem !important; /* leaves room for the button */
+      padding-right: 8.5rem !important; /* leaves room for the button */
+    }
+    td.act {
+      right: var(--s3);
     }
   }
   small.fire {

@@ -190,6 +190,11 @@
     border-top: 1px solid var(--line);
   }
   .list > li {
+    flex-wrap: nowrap;
     gap: var(--s1);
+  }
+  .list > li > button {
+    flex: none;
+    margin-left: 0;
   }
 </style>
