@@ -25,7 +25,7 @@
 #include "state/paging/ingest/late.h"
 #include "state/practice/loop.h"
 
-enum { SHOWN = 10, PART_SHOWN = 700 };
+enum { SHOWN = 10, PART_SHOWN = 700, MINUTE_MS = 60000 };
 
 // --- reading ------------------------------------------------------------------------------------
 
@@ -249,7 +249,7 @@ static void say_sitrep(struct wf_typed *t, const Wf__Incident *inc, const Wf__Si
     const char *const parts[] = {s->what_is_broken, s->impact, s->being_done, s->who};
     char at[WF_RFC3339_SIZE];
 
-    wf_rfc3339(wf_timestamp_ms(s->posted_at), at);
+    wf_rfc3339(wf_timestamp_ms(s->posted_at) / MINUTE_MS * MINUTE_MS, at);
     if (wf_has_schema(t->op, WF_SCHEMA_4)) // the front shows it in the reader's time zone
         wf_typed_say(t, "Sitrep %u of %s, %s: %s", s->number, inc->id, at, inc->title);
     else

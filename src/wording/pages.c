@@ -23,6 +23,8 @@ static const struct wf_phrase replies[] = {
      "ALT-{1} is NOT acknowledged. You have already responded to this page: {2}"},
     {"Nothing was done: these alerts are reassigned, or have had their answer",
      "Nothing was done: these alerts are reassigned, or you have already responded"},
+    {"Nothing was done: this command has had its answer",
+     "This command was already received, and is not run again"},
     {"Nothing was done: replies rest on a revoked access. *",
      "Nothing was done: replies are suspended. Use the console"},
     {"Nothing was done: no responder has your account in this chat as a contact. *",

@@ -257,7 +257,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(a_card_says_why_its_alert_pages_no_more, begin, end),
-        cmocka_unit_test_setup_teardown(during_an_upgrade_old_nodes_can_read_slacks_buttons, begin, end),
+        cmocka_unit_test_setup_teardown(during_an_upgrade_old_nodes_can_read_slacks_buttons, begin,
+                                        end),
         cmocka_unit_test_setup_teardown(an_incidents_mails_are_one_thread, begin, end),
         cmocka_unit_test_setup_teardown(texts_stay_texts, begin, end),
         cmocka_unit_test_setup_teardown(names_stay_names, begin, end),

@@ -125,6 +125,23 @@ static void each_command_has_its_users_rights(void **state)
     }
 }
 
+static void a_restricted_team_keeps_its_alerts(void **state)
+{
+    (void)state;
+    slack("");
+    steps(STEP("sam", 86400));
+    ok("ada", "create_team", "'team':{'name':'t','members':['sam'],'restricted':true}");
+    ok("ada", "update_service", "'service':{'name':'web','team':'t'}");
+    fire("a");
+    type("ricardo", "declare ALT-1");
+    refused(&rig.w, "TEAM_RESTRICTED", "");
+    type("ricardo", "resolve ALT-1");
+    refused(&rig.w, "TEAM_RESTRICTED", "");
+    assert_non_null(strstr(reply("sam", "declare alt-1 sev4"), "INC-1 is declared as SEV4: down"));
+    assert_string_equal(reply("sam", "resolve ALT-1"), "ALT-1 is resolved.");
+    assert_null(incident(&rig.w, INC)->resolved_at);
+}
+
 static void a_status_update_passes_the_wording_check_and_is_posted_once(void **state)
 {
 #define FINDING ",'findings':[{'kind':1,'text':'by noon','advice':'Do not.'}]"
@@ -265,6 +282,7 @@ int main(void)
         PAGING_TEST(an_incident_goes_from_its_declaration_to_its_end),
         PAGING_TEST(roles_are_offered_and_accepted),
         PAGING_TEST(each_command_has_its_users_rights),
+        PAGING_TEST(a_restricted_team_keeps_its_alerts),
         PAGING_TEST(a_status_update_passes_the_wording_check_and_is_posted_once),
         PAGING_TEST(a_form_counts_once_but_can_follow_its_refusal),
         cmocka_unit_test(the_verbs_wait_for_the_migration),

@@ -7,7 +7,6 @@
 #include "state/core/events.h"
 #include "state/core/page.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
 #include "state/core/schema.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/chat.h"
@@ -123,7 +122,7 @@ static void run_batch(struct wf_sweep_batch *b)
     } else {
         b->job->finished_at = wf_arena_time(op->arena, op->time);
         wf_compaction_request(op);
-        wf_chat_refresh_briefs(op, wf_incident_number(b->job->target));
+        wf_chat_refresh_briefs(op, (uint64_t)b->sweep->incident);
     }
     if (b->rewrite.n > 0 || b->job->finished_at)
         record_progress(b);

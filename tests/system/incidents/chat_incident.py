@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Incidents are run from Slack over signed HTTP requests, and from Mattermost. system.outage_2012 covers Socket Mode."""
 import json
+import pathlib
 import re
 import urllib.parse
 import uuid
@@ -92,10 +93,23 @@ def in_slack():
     check(room.pins == [brief], "the brief was pinned again")
     check(not any("<!channel> @all" in m.content for m in room.messages), "a title mentions everybody")
 
+    step("a redaction edits the brief")
+    sitrep = next(e for e in c.call("LogService/ListEvents", incidentId="INC-2")["events"] if "sitrep" in e)
+    c.call("RedactionService/RedactText", seq=sitrep["seq"], reason="A test")
+    wait_for("the redacted brief", lambda: "A rollback" not in brief.content, 60)
+
+    step("export and apply keep the settings")
+    folder = pathlib.Path(c.home, "export")
+    c.wf("export %s" % folder)
+    file = next(path for path in folder.glob("*.yaml") if "create_incident_channels: true" in path.read_text())
+    file.write_text(re.sub(r"( *)create_incident_channels: true", r"\g<0>\n\1incident_channel_prefix: sev", file.read_text()))
+    c.wf("apply %s -y" % folder)
+
     step("if Slack refuses to create a channel, a prepared one serves")
     slack.fail("conversations.create", "restricted_action")
     says(slack.command(ada, "declare Slow checkout"), "INC-3 is declared")
     slack.message("#pages", "did not create a channel for INC-3.*restricted_action.*#inc-a")
+    check(("conversations.create", dict(name="sev-3-slow-checkout")) in slack.calls, "the prefix")
     slack.message("#inc-a", "IC -&gt; Ada Lovelace")
     says(slack.command(ada, "resolve", "#inc-a"), "INC-3 is resolved")
 
@@ -136,7 +150,7 @@ def in_mattermost():
     check("offered cy" in press("bob", menus, "Scribe", selected_option="cy")["ephemeral_text"], "the menu")
     card = posted("Accept role").fields["props"]
     answers = [press("cyril", card, "Accept role", trigger="same")["ephemeral_text"] for _ in range(2)]
-    check("You now have the role Scribe" in answers[0] and "Nothing was done" in answers[1], "the button")
+    check("You now have the role Scribe" in answers[0] and "already received" in answers[1], "the button")
     check("for cy" in typed("bob", "task @cyril Tell @all")["text"], "a mention")
     check("@all" not in posted("added task 1").text, "a task mentions everybody")
     check("Scribe" in str(typed("cyril", "brief")["attachments"]), "the brief")

@@ -88,7 +88,7 @@ with Pager() as c:
     inc = wf("incident declare 'The API is <down>' --responder bob -q").strip()
     for _ in range(2):
         said = typed("mattermost", "bob", "answer a second DBA", trigger="the same")[1]
-    check("has had its answer" in said, "a command counts twice")
+    check("already received" in said, "a command counts twice")
     check("Does anybody need a break" in wf("ic loop"), "the next question")
     typed("mattermost", "bob", "sitrep broken: the API impact: all doing: a restart who: bob")
     check("What is broken: the API" in typed("slack", "ada", "sitrep")[1], "the sitrep")
