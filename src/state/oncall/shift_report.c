@@ -315,16 +315,20 @@ static void compare_shifts(struct wf_arena *a, Wf__ScheduleImpact *m,
     }
 }
 
-static void compare_overrides(struct wf_arena *a, Wf__ScheduleImpact *m,
+static void compare_overrides(const struct wf_op *op, struct wf_arena *a, Wf__ScheduleImpact *m,
                               const struct wf_coverage *before, const struct wf_coverage *after)
 {
     for (size_t i = 0; i < before->n_overrides; i++) {
         const struct wf_override_effect *was = &before->overrides[i];
         // An override that the request itself deletes is no side effect.
         int64_t remaining = after->exists ? was->ms : 0;
-        for (size_t k = 0; k < after->n_overrides; k++)
-            if (strcmp(after->overrides[k].m->id, was->m->id) == 0)
-                remaining = after->overrides[k].ms;
+        for (size_t k = 0; k < after->n_overrides; k++) {
+            const struct wf_override_effect *is = &after->overrides[k];
+            // Nor is it one if a request is accepted in part: its other hours become new requests.
+            bool accepted = was->m->offered && !is->m->offered && wf_has_schema(op, WF_SCHEMA_4);
+            if (strcmp(is->m->id, was->m->id) == 0 && !accepted)
+                remaining = is->ms;
+        }
         if (remaining >= was->ms)
             continue;
         Wf__OverrideImpact *o = WF_NEW(a, Wf__OverrideImpact, wf__override_impact__init);
@@ -353,7 +357,7 @@ static Wf__ScheduleImpact *compare(struct wf_op *op, struct wf_watched *w,
     compare_shifts(a, m, w->before, after, &op->impacts->changes.period);
     w->after = after;
     w->differs = m->n_users > 0;
-    compare_overrides(a, m, w->before, after);
+    compare_overrides(op, a, m, w->before, after);
     m->n_never_on_call = list_users(a, after, after->never_on_call, &m->never_on_call);
     return m->n_users + m->n_overrides + m->n_never_on_call > 0 ? m : NULL;
 }
