@@ -141,7 +141,8 @@ wf_module(replies wf_markdown wf_standalone wf_rpc wf_pager PkgConfig::GLIB)
 wf_module(login wf_standalone wf_proto PkgConfig::CJOSE PkgConfig::JANSSON PkgConfig::GLIB)
 wf_module(holidays wf_pager PkgConfig::GLIB)
 if(WF_STATIC_ICAL) # libical needs ICU, and with it libstdc++, whose shared library needs glibc 2.36
-  target_link_libraries(wf_holidays PUBLIC -l:libical.a -l:libicui18n.a -l:libicuuc.a -l:libicudata.a -l:libstdc++.a m)
+  target_link_libraries(wf_holidays PUBLIC -l:libical.a -l:libicui18n.a -l:libicuuc.a -l:libicudata.a -l:libstdc++.a m
+                                           -Wl,--gc-sections) # drops std::random_device, which also needs 2.36
 else()
   target_link_libraries(wf_holidays PUBLIC ical) # pkg-config would add two libraries that are not used
 endif()
