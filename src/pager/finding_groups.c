@@ -59,8 +59,9 @@ static const char *sentence(struct wf_arena *a, const Wf__DoctorFinding *f)
     const char *text = wf_text_or(f->description, f->problem);
     bool url = strncmp(f->subject, "url ", strlen("url ")) == 0; // the text has the URL
     // A description that begins with the subject's kind has the subject's display name.
-    bool named = strcmp(text, f->problem) != 0 &&
-                 strncmp(text, f->subject, strcspn(f->subject, " ") + 1) == 0;
+    size_t word = strcspn(f->subject, " _");
+    bool named = strcmp(text, f->problem) != 0 && f->subject[word] != '\0' &&
+                 strncmp(text, f->subject, word) == 0 && text[word] == ' ';
     return *f->user || url || named || strstr(text, f->subject)
                ? text
                : wf_arena_printf(a, "%s: %s", f->subject, text);

@@ -30,7 +30,7 @@ def calendars():
     rule = write("rule.ics", "BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:Labour Day\nDTSTART;VALUE=DATE:20000501\n"
                              "RRULE:FREQ=YEARLY\nEND:VEVENT\nEND:VCALENDAR\n")
     wf(f"holidays create germany {old} --team ops --display Germany", "germany has 2 holidays")
-    wf("doctor", f"its dates end with {YEAR - 1}", code=None)
+    wf("doctor", f"Schedules: holiday calendar Germany’s dates end with {YEAR - 1}", code=None)
     wf(f"holidays import germany {rule} --dry-run", "Labour Day")
     wf(f"holidays import germany {rule}", "germany has 14 holidays (12 new)")
     wf(f"holidays import germany {rule}", "germany has 14 holidays (0 new)")
