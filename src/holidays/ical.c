@@ -179,7 +179,7 @@ static int add_occurrence(struct expansion *x, const struct event *e, int64_t da
 }
 
 // libical 3.0 searches for a rule's next date without a limit. These rules either have none at all, which
-// it finds out within about a second, or repeat within the 400 years of the Gregorian cycle.
+// it finds out within a few seconds, or repeat within the 400 years of the Gregorian cycle.
 static bool is_bounded(const struct icalrecurrencetype *r)
 {
     bool by_month = r->by_month[0] != ICAL_RECURRENCE_ARRAY_MAX;
