@@ -159,7 +159,7 @@ async function exportMonth(server, page) {
   await page.getByRole('link', { name: 'Reports' }).first().click();
   await page.getByRole('link', { name: 'On-call hours' }).first().click();
   await press('Wake-ups of Dana Nováková: 2');
-  await sees(page, /was woken 2 times\s+on 2 nights/);
+  await sees(page, /was woken twice\s+on 2 nights/);
   await sees(page, 'and 1 more');
   await sees(page, 'No action needed');
   await look(page, 'hours');

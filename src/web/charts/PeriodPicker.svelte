@@ -2,11 +2,18 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { clock, isoDate } from '../api/time';
+  import Segments from '../parts/Segments.svelte';
   import { setParams } from '../shell/router.svelte';
   import { datesOf, type Period, type Preset } from './period';
 
-  const { presets, period, children }: { presets: Preset[]; period: Period & { preset: string }; children?: Snippet } =
-    $props();
+  interface Props {
+    presets: Preset[];
+    period: Period & { preset: string };
+    segments?: boolean; // shows all presets at once
+    children?: Snippet;
+  }
+  const { presets, period, segments, children }: Props = $props();
+  const choose = (range: string) => setParams({ range, from: '', to: '' });
   const dates = $derived(datesOf(period));
 
   // A date is invalid while it is being typed. The other date gives way if the two would cross.
@@ -18,10 +25,20 @@
 </script>
 
 <div class="toolbar">
-  <select aria-label="Period" bind:value={() => period.preset, (range) => setParams({ range, from: '', to: '' })}>
-    {#each presets as { id, label } (id)}<option value={id}>{label}</option>{/each}
-    {#if !period.preset}<option value="">Custom range</option>{/if}
-  </select>
+  {#if segments}
+    <div class="presets">
+      <Segments
+        label="Period"
+        choices={Object.fromEntries(presets.map(({ id, label }) => [id, label]))}
+        bind:value={() => period.preset, choose}
+      />
+    </div>
+  {:else}
+    <select aria-label="Period" bind:value={() => period.preset, choose}>
+      {#each presets as { id, label } (id)}<option value={id}>{label}</option>{/each}
+      {#if !period.preset}<option value="">Custom range</option>{/if}
+    </select>
+  {/if}
   <div class="row dates">
     <input
       type="date"
@@ -54,6 +71,9 @@
     select,
     input {
       flex: 1;
+    }
+    .presets {
+      width: 100%;
     }
     .dates {
       order: 1;

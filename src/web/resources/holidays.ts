@@ -49,7 +49,7 @@ export default screen<HolidayCalendar>({
   ],
   fields: [
     name,
-    { ...id, kinds: ['holiday_calendar'] },
+    { ...id, kinds: ['holiday_calendar' as const] },
     {
       kind: 'reference',
       key: 'teams',

@@ -20,7 +20,7 @@
   import { resourceName } from '../../shell/names.svelte';
   import { param, setParams } from '../../shell/router.svelte';
   import { neighbour } from '../reports/report';
-  import { chosenRules, exportHours, holidaysText, hoursOf, number, placeOf, PRESETS, readHours } from './hours';
+  import { chosenRules, exportHours, holidaysText, hoursOf, number, PRESETS, readHours, timeIn } from './hours';
   import type { Selection } from './hours';
   import People from './People.svelte';
   import Rules from './Rules.svelte';
@@ -82,9 +82,11 @@
     return more ? `${Math.abs(more)} ${more > 0 ? 'more' : 'fewer'} than ${when}` : `As many as ${when}`;
   }
 
-  function mostWoken({ people }: GetOnCallHoursResponse) {
+  function mostWoken({ people, total }: GetOnCallHoursResponse) {
     const most = people.reduce((a, b) => (b.wakeUps > a.wakeUps ? b : a), people[0]);
-    return most?.wakeUps ? `${isolate(most.displayName)} had ${most.wakeUps}` : 'Nobody was woken';
+    if (!most?.wakeUps) return 'Nobody was woken';
+    const name = isolate(most.displayName);
+    return most.wakeUps === total!.wakeUps ? `Only ${name}` : `${name} had ${most.wakeUps} of them`;
   }
 
   const exporting = new Sending();
@@ -101,7 +103,7 @@
   <PageHead title="On-call hours" text="Who was on call, and how often they were interrupted.">
     <button class="go" aria-disabled={!report || exporting.busy} onclick={save}>Export CSV</button>
   </PageHead>
-  <PeriodPicker presets={PRESETS} {period}>
+  <PeriodPicker presets={PRESETS} {period} segments>
     <Choose
       label="Team"
       choices={[['', 'All teams'], ...teamChoices]}
@@ -156,8 +158,8 @@
       <footer>
         <div class="rules">
           <p>
-            Each hour counts once, in {rules.timeZone ? `${placeOf(rules.timeZone)} time` : 'the person’s time zone'}:
-            holiday first, then weekend ({rules.weekend.map((day) => WEEKDAYS[day - 1]).join(', ')}), then night ({rules.nightStarts}
+            Each hour counts once, in {rules.timeZone ? timeIn(rules.timeZone) : 'the person’s time zone'}: holiday
+            first, then weekend ({rules.weekend.map((day) => WEEKDAYS[day - 1]).join(', ')}), then night ({rules.nightStarts}
             to {rules.nightEnds}).
             <a class="link" href="/holidays">Holidays</a>: {holidaysText(report) || 'none'}.
           </p>
@@ -193,8 +195,7 @@
 
 <style>
   .schedules {
-    flex: 0 1 auto;
-    min-width: 14rem;
+    flex: 1 1 16rem;
   }
   .figures {
     display: grid;
@@ -220,7 +221,7 @@
   @media (max-width: 47.99rem) {
     .schedules {
       order: 2;
-      width: 100%;
+      flex-basis: 100%;
     }
     .figures {
       grid-template-columns: 1fr 1fr;

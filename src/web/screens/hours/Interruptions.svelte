@@ -12,7 +12,7 @@
   import Problem from '../../parts/Problem.svelte';
   import { channelName } from '../me/channels';
   import { REPORT_MS } from '../reports/report';
-  import { placeOf, reports, type Selection } from './hours';
+  import { reports, timeIn, type Selection } from './hours';
 
   interface Props {
     person: PersonHours;
@@ -43,7 +43,7 @@
   const nights = $derived(
     wakeUps && $answer.data && !$answer.data.more && new Set($answer.data.rows.map(nightOf)).size,
   );
-  const times = (n: number) => (n === 1 ? 'once' : `${n} times`);
+  const times = (n: number) => ['once', 'twice'][n - 1] ?? `${n} times`;
   const when = (localTime: string) =>
     `${dayLabel(localTime.slice(0, 10), true).replace(/ \d{4}$/, '')}, ${localTime.slice(11)}`;
   const took = (time?: Duration) => (time ? duration(span(time)) : '–');
@@ -63,12 +63,12 @@
 </div>
 <Problem text={$answer.error} />
 {#if $answer.data}
-  {const zones = $derived(new Set($answer.data.rows.map((row) => placeOf(row.timeZone))))}
+  {const zones = $derived(new Set($answer.data.rows.map((row) => timeIn(row.timeZone))))}
   <div class="card">
     <table>
       <thead>
         <tr>
-          <th>Paged{zones.size === 1 ? ` (${[...zones][0]} time)` : ''}</th>
+          <th>Paged{zones.size === 1 ? ` (${[...zones][0]})` : ''}</th>
           <th>Alert</th><th>Service</th><th>Reached by</th>
           <th class="num">Acknowledged in</th><th class="num">Resolved in</th><th class="outcome">Outcome</th>
         </tr>
@@ -77,7 +77,7 @@
         {#each $answer.data.rows as row, i (i)}
           <tr>
             <td>
-              {when(row.localTime)}{zones.size > 1 ? ` (${placeOf(row.timeZone)})` : ''}
+              {when(row.localTime)}{zones.size > 1 ? ` (${timeIn(row.timeZone)})` : ''}
               {#if row.wakeUp && !wakeUps}<span class="badge">Wake-up</span>{/if}
             </td>
             <td class="name">

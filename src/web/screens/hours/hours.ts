@@ -80,5 +80,6 @@ export function holidaysText({ holidays }: GetOnCallHoursResponse) {
   return runs.map((run) => run.map((date) => dayLabel(date)).join(' to ')).join(', ');
 }
 
-// "Berlin" for "Europe/Berlin".
-export const placeOf = (timeZone: string) => timeZone.split('/').at(-1)!.replaceAll('_', ' ');
+// "Berlin time" for "Europe/Berlin".
+export const timeIn = (timeZone: string) =>
+  timeZone === 'UTC' ? timeZone : `${timeZone.split('/').at(-1)!.replaceAll('_', ' ')} time`;
