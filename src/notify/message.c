@@ -272,6 +272,17 @@ void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const
             wf_arena_printf(a, "%s%s", console_url, d->notice->path));
 }
 
+void wf_message_drop_console_hint(struct wf_arena *a, struct wf_wording *w)
+{
+    const char *hint = wf_arena_printf(a, "Acknowledge: %s", link_or_console(""));
+    const char *at = strstr(w->text, hint);
+    if (!at || (at > w->text && at[-1] != '\n'))
+        return;
+    const char *rest = at + strlen(hint);
+    size_t before = (size_t)(at - w->text) - (!*rest && at > w->text);
+    w->text = wf_arena_printf(a, "%.*s%s", (int)before, w->text, rest + (*rest == '\n'));
+}
+
 // An SMS that is being composed.
 struct sms {
     struct wf_arena *arena;

@@ -23,6 +23,8 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
 // Adds the link to the console, if a person's page needs one. console_url may be NULL.
 void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const Wf__Delivery *d,
                                  const char *console_url);
+// Drops the line that sends the reader to the console to acknowledge, for a page that has a button.
+void wf_message_drop_console_hint(struct wf_arena *a, struct wf_wording *w);
 // Returns the runbook of an alert or a CLUSTER page, or "". Watchfire's own are served beside link.
 const char *wf_message_runbook(struct wf_arena *a, const Wf__Delivery *d, const char *link);
 // Returns "4790: Cache tax rates (Tomas Berg, 14 min before the alert)", or "".

@@ -31,7 +31,7 @@ class SlackCluster(Pager):
         check(kind or not self.slack.problems, "the app breaks Slack's rules")
 
     def start_node(self, node, prefix=()):
-        InitCluster.start_node(self, node, self.slack.environment(node.name))
+        InitCluster.start_node(self, node, [*self.slack.environment(node.name), *prefix])
 
     def post_from_slack(self, path, body, headers):
         connection = http.client.HTTPSConnection(self.leader().admin, context=ssl.create_default_context(cafile=self.ca), timeout=60)

@@ -157,10 +157,15 @@ static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct 
     }
     if (!method) {
         method = edits ? "/api/chat.update" : "/api/chat.postMessage";
-        arguments = json_pack("{ss ss ss sb sb sb ss* so*}", "channel", channel, "text", text_of(l),
-                              "parse", "none", "mrkdwn", *text_of(l) == '<', "unfurl_links", false,
-                              "unfurl_media", false, edits ? "ts" : "thread_ts", ts, "attachments",
-                              attachments(l, strchr(l->secret, ' ') != NULL));
+        json_t *below = attachments(l, strchr(l->secret, ' ') != NULL);
+        struct wf_letter shown = *l;
+        if (below && !d->page->post) // a person's page has nothing else there but buttons
+            wf_message_drop_console_hint(l->arena, &shown.words);
+        const char *text = text_of(&shown);
+        arguments =
+            json_pack("{ss ss ss sb sb sb ss* so*}", "channel", channel, "text", text, "parse",
+                      "none", "mrkdwn", *text == '<', "unfurl_links", false, "unfurl_media", false,
+                      edits ? "ts" : "thread_ts", ts, "attachments", below);
     }
     e->url = hook ? secret : wf_letter_url(l, slack_url, method);
     if (!hook)

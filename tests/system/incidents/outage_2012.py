@@ -79,12 +79,12 @@ with SlackCluster() as c:
     step("before the night: Slack by Socket Mode, people, a service with a runbook and a deploy, a key customer")
     c.wf("incident resolve INC-1")  # the harness has declared it
     c.connect_slack(chatChannel="#pages", createIncidentChannels=True)
-    oncall, comms, ops, owner = [c.responder(user, name) for user, name in (
-        ("ada", "Ada"), ("chris", "Chris"), ("omar", "Omar"), ("maria", "Maria"))]
+    oncall, comms, ops, dba, owner = [c.responder(user, name) for user, name in (
+        ("ada", "Ada"), ("chris", "Chris"), ("omar", "Omar"), ("dana", "Dana"), ("maria", "Maria"))]
     first_ic, second_ic = c.responder("ricardo", "Ricardo", COMMANDER), c.responder("ines", "Ines", COMMANDER)
     c.wf("policy create platform --step 'ada 1h' --step 'ricardo 1h'")
     c.wf("service create platform --policy platform --display-name Platform")
-    c.wf("policy create data --step 'omar 1h'")
+    c.wf("policy create data --step 'dana 1h'")
     c.wf("service create data --policy data --display-name Databases")
     c.call("ServiceService/CreateRoutingKey", service="platform", secret=MONITORING)
     c.call("ServiceService/CreateRoutingKey", service="platform", secret=HELPDESK, scopes=["tickets:write"])
@@ -128,10 +128,10 @@ with SlackCluster() as c:
     typed(first_ic, "major", "(?i)major")
     fill(comms, "Update status page", dict(kind="identified", body=UPDATES[1], next="30m"))
     c.wf("alert trigger data 'Customer databases do not answer'")
-    page = slack.message(ops, "Customer databases do not answer", button="Acknowledge")
-    check("is acknowledged" in slack.press(ops, page, "Acknowledge").text, "a page after the loss")
+    page = slack.message(dba, "Customer databases do not answer", button="Acknowledge")
+    check("is acknowledged" in slack.press(dba, page, "Acknowledge").text, "a page after the loss")
     finding = slack.say(ops, room, "The cloud provider's API is offline, so there is no new capacity")
-    print(slack.shortcut(first_ic, "add_to_timeline", finding).text)
+    check(not slack.submit(first_ic, slack.shortcut(first_ic, "add_to_timeline", finding).view, {}).errors, "the quoted message")
 
     step("the key customer's owner is notified, tickets are counted, and the sitrep reaches the channel")
     slack.message(owner, "Alder Hotels")
@@ -150,9 +150,9 @@ with SlackCluster() as c:
     step("after eight hours a fresh commander takes over, and resolves the incident")
     hand_over(first_ic, "ic", "ines", second_ic, r"IC -(>|&gt;) Ines")
     typed(ops, "task done 1", "(?i)done")
-    typed(comms, "update resolved: " + UPDATES[3], "is posted")
     typed(second_ic, "resolve " + inc, "(?i)resolved")
     slack.message(room, "Incident Resolved")
+    typed(comms, "update %s resolved: %s" % (inc, UPDATES[3]), "is posted")
     check(len(c.wf("ticket list %s --unanswered -q" % inc).split()) == 3, "support's list")
 
     step("the post-mortem is written from the timeline, and published")

@@ -3,12 +3,16 @@
 """Slack's Socket Mode on three nodes without a public hostname, behind a proxy and with a private CA."""
 import json
 import re
-import signal
 
-from lib import Cli, check, step, wait_for
+from lib import Cli, check, flag, planted, step, wait_for
 from harness.slack import APP_TOKEN, BOT_TOKEN
 from markdown_code import ROOT, blocks
 from slack_cluster import SlackCluster
+
+
+class Cluster(SlackCluster):
+    def start_node(self, node, prefix=()):
+        super().start_node(node, planted(node))
 
 
 def connection_of(node, other_than=None):
@@ -35,7 +39,7 @@ def acknowledged_by(alert):
     return c.post(c.nodes[0], "AlertService/GetAlert", dict(alertId=alert))[1].get("alert", {}).get("acknowledgedBy")
 
 
-with SlackCluster(probe_seconds=2) as c:
+with Cluster(probe_seconds=2) as c:
     c.start()
     slack, (first, second, third) = c.slack, c.nodes
 
@@ -50,7 +54,7 @@ with SlackCluster(probe_seconds=2) as c:
     step("a page and a channel's message have buttons, and no link")
     alert = trigger("ada", "disk full")
     page = slack.message(ada, "disk full", button="Acknowledge")
-    check("/a/" not in page.content and "(null)" not in page.content, page.content)
+    check(not re.search(r"/a/|\(null\)|in the Watchfire console", page.content), page.content)
     check("is acknowledged" in slack.press(ada, page, "Acknowledge").text and acknowledged_by(alert) == "ada", "the press")
     check("is resolved" in slack.press(bob, slack.message("#pages", "disk full", button="Resolve"), "Resolve").text, "the card")
 
@@ -83,16 +87,15 @@ with SlackCluster(probe_seconds=2) as c:
     check(answers(connection_of(third)) and [connection_of(first), connection_of(second)] == before[:2], "the connections")
 
     step("an answer that takes too long for Slack arrives at the response URL")
-    c.lead(second)
-    for node in second, third:
-        node.process.freeze()
+    leader = c.leader()
+    for node in c.others(leader):
+        flag(node, "hung").touch()
     try:
-        reply = slack.command(ada, "note the cluster is slow", via=first.name)
+        reply = slack.command(ada, "note the disks are slow", via=leader.name)
     finally:
-        for node in second, third:
-            node.process.send(signal.SIGCONT)
-    check(reply.payload is None and reply.text, "the late answer: %s" % reply.payload)
-    c.wait()
+        for node in c.others(leader):
+            flag(node, "hung").unlink()
+    check(reply.payload is None and "INC-1" in reply.text, "the late answer: %s" % reply.responses)
 
     step("health checks and doctor report a wrong app-level token, until it is corrected")
     c.wf("provider secret slack", BOT_TOKEN + " xapp-wrong\n")
@@ -104,6 +107,11 @@ with SlackCluster(probe_seconds=2) as c:
     c.wf("provider secret slack", "%s %s\n" % (BOT_TOKEN, APP_TOKEN))
     c.wait_for_connections(c.nodes)
     check(not problems(), "the problem stays")
+
+    step("a key rotation keeps the connections")
+    before = [connection_of(node) for node in c.nodes]
+    c.wf("cluster rotate-key")
+    check(all(answers(connection) for connection in before), "a connection no longer works")
 
     step("a disabled provider has no connections")
     c.wf("provider disable slack")
