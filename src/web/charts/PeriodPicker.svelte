@@ -2,17 +2,16 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { clock, isoDate } from '../api/time';
-  import Segments from '../parts/Segments.svelte';
   import { setParams } from '../shell/router.svelte';
   import { datesOf, type Period, type Preset } from './period';
 
   interface Props {
     presets: Preset[];
     period: Period & { preset: string };
-    segments?: boolean; // shows all presets at once
+    choice?: Snippet<[(preset: string) => void]>; // replaces the list of presets
     children?: Snippet;
   }
-  const { presets, period, segments, children }: Props = $props();
+  const { presets, period, choice, children }: Props = $props();
   const choose = (range: string) => setParams({ range, from: '', to: '' });
   const dates = $derived(datesOf(period));
 
@@ -25,14 +24,8 @@
 </script>
 
 <div class="toolbar">
-  {#if segments}
-    <div class="presets">
-      <Segments
-        label="Period"
-        choices={Object.fromEntries(presets.map(({ id, label }) => [id, label]))}
-        bind:value={() => period.preset, choose}
-      />
-    </div>
+  {#if choice}
+    {@render choice(choose)}
   {:else}
     <select aria-label="Period" bind:value={() => period.preset, choose}>
       {#each presets as { id, label } (id)}<option value={id}>{label}</option>{/each}
@@ -72,11 +65,10 @@
     input {
       flex: 1;
     }
-    .presets {
-      width: 100%;
+    select + .dates {
+      order: 1;
     }
     .dates {
-      order: 1;
       width: 100%;
     }
   }

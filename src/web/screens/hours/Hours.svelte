@@ -15,6 +15,7 @@
   import Icon from '../../parts/Icon.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import Segments from '../../parts/Segments.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { offer } from '../../shell/actions.svelte';
   import { resourceName } from '../../shell/names.svelte';
@@ -103,7 +104,16 @@
   <PageHead title="On-call hours" text="Who was on call, and how often they were interrupted.">
     <button class="go" aria-disabled={!report || exporting.busy} onclick={save}>Export CSV</button>
   </PageHead>
-  <PeriodPicker presets={PRESETS} {period} segments>
+  <PeriodPicker presets={PRESETS} {period}>
+    {#snippet choice(choose)}
+      <div class="presets">
+        <Segments
+          label="Period"
+          choices={Object.fromEntries(PRESETS.map(({ id, label }) => [id, label]))}
+          bind:value={() => period.preset, choose}
+        />
+      </div>
+    {/snippet}
     <Choose
       label="Team"
       choices={[['', 'All teams'], ...teamChoices]}
@@ -219,9 +229,12 @@
     flex: 1 1 20rem;
   }
   @media (max-width: 47.99rem) {
+    .presets {
+      width: 100%;
+      overflow-x: auto;
+    }
     .schedules {
-      order: 2;
-      flex-basis: 100%;
+      flex-basis: 10rem;
     }
     .figures {
       grid-template-columns: 1fr 1fr;
