@@ -34,7 +34,7 @@
   import Requests from './oncall/Requests.svelte';
   import { concernsShifts, names, schedules, titleOf } from './oncall/shifts';
   import { ALL, MINE, periodAt, periodTitle, RANGES, readBoard, type Range } from './timeline/board';
-  import { touches, turnsOf, type Picked } from './timeline/lanes';
+  import { turnsOf, type Picked } from './timeline/lanes';
 
   const team = param('team'),
     date = param('from'),
@@ -157,10 +157,7 @@
         {#if mayOverride}<button class="wide" onclick={() => (dialog = 'override')}>Create override</button>{/if}
       {/if}
     </PageHead>
-    <ConflictCard
-      conflicts={board.conflicts.filter((conflict) => touches(conflict, period))}
-      note={periodTitle(period)}
-    />
+    <ConflictCard conflicts={board.conflicts} note={narrow ? undefined : periodTitle(board.period)} />
     <Requests {requests} titleOf={(name) => resourceName('schedule', name)} />
     {#if board.lanes.length}
       <section class="card" aria-label="Timeline">
@@ -169,7 +166,7 @@
           <button class="square" aria-label="Earlier" onclick={() => step(false)}><Icon name="left" /></button>
           <button class="square" aria-label="Later" onclick={() => step(true)}><Icon name="right" /></button>
           <h2 class="grow" aria-live="polite">{periodTitle(period)}</h2>
-          <small>{$zone.split('/').at(-1)!.replaceAll('_', ' ')} time ({zoneName(period.from)})</small>
+          <small>{$zone === 'UTC' ? 'UTC' : `${$zone.split('/').at(-1)!.replaceAll('_', ' ')} time (${zoneName(period.from)})`}</small>
           <Segments label="Range" choices={RANGES} bind:value={() => range, (value) => (rangeParam.value = value)} />
         </header>
         {#await narrow ? import('./timeline/Agenda.svelte') : import('./timeline/Lanes.svelte') then { default: View }}
@@ -218,6 +215,9 @@
 {/if}
 
 <style>
+  main > :global(.page-head > :first-child) {
+    flex: 1 1 20rem;
+  }
   select {
     max-width: 14rem;
   }

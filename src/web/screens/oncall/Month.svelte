@@ -55,14 +55,15 @@
     this={onpick ? 'button' : 'div'}
     class="bar"
     role={onpick ? 'button' : 'img'}
-    aria-label={label}
+    aria-label={onpick ? undefined : label}
     title={label}
     style:--from={share(turn.from)}
     style:--until={share(turn.until)}
     onclick={(event: MouseEvent) => onpick?.(turn, event.currentTarget as HTMLElement)}
   >
+    {#if onpick}<span class="off">{label}</span>{/if}
     {#each turn.users as user (user)}
-      <span class={['shift', colours.get(user), { changed: change || turn.preview }]}>
+      <span class={['shift', colours.get(user), { changed: change || turn.preview }]} aria-hidden="true">
         <b><bdi>{nameOf(user)}</bdi></b>
         {#if turn.users.length === 1}
           <span>
@@ -80,7 +81,7 @@
         {/if}
       </span>
     {:else}
-      <span class="shift gap"><b>Gap</b></span>
+      <span class="shift gap" aria-hidden="true"><b>Gap</b></span>
     {/each}
   </svelte:element>
 {/snippet}
@@ -172,7 +173,8 @@
     padding: 0 3px 0 2px;
   }
   .listed .bar {
-    position: static;
+    position: relative;
+    inset: auto;
     width: auto;
   }
   .listed .shift {

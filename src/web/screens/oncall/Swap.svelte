@@ -1,5 +1,6 @@
 <!-- Asks a colleague to swap one of their shifts for one of the viewer's. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { clock, DAY, moment, wire } from '../../api/time';
   import Choose from '../../parts/Choose.svelte';
   import Dialog from '../../parts/Dialog.svelte';
@@ -13,8 +14,13 @@
   import { Preview } from './preview.svelte';
   import { overlaps, periodOf, schedules, type Span } from './shifts';
 
-  let { shift, onclose }: { shift: Span & { schedule: string }; onclose: () => void } = $props();
-  let to = $state(''),
+  interface Props {
+    shift: Span & { schedule: string };
+    wanted?: { user: string; from: number }; // the colleague's shift that is chosen at first
+    onclose: () => void;
+  }
+  let { shift, wanted, onclose }: Props = $props();
+  let to = $state(untrack(() => wanted?.user ?? '')),
     reason = $state('');
   const found = new Preview(
     () => to,
@@ -29,7 +35,8 @@
   const theirs = $derived(
     found.result?.user === to ? found.result.shifts.filter((one) => !overlaps(one, shift)) : undefined,
   );
-  let chosen = $derived(theirs?.find((one) => moment(one.startsAt) > moment(shift.startsAt)) ?? theirs?.at(-1));
+  let chosen = $derived(
+    theirs?.find((one) => (to === wanted?.user ? moment(one.endsAt) > wanted.from : moment(one.startsAt) > moment(shift.startsAt))) ?? theirs?.at(-1));
 
   const candidates = new Candidates(() => ({
     schedule: shift.schedule,

@@ -59,7 +59,7 @@ export function coloursOf(turns: Turn[]) {
   return new Map(usual.map((colour, i) => [users[i], usual.indexOf(colour) < i ? (free.shift() ?? colour) : colour]));
 }
 
-const dateTime = (ms: number) =>
+export const dateTime = (ms: number) =>
   `${localDate(ms).replace(/(\w{3})\w*$/, '$1')}${Math.abs(ms - clock()) > 300 * DAY ? ` ${isoDate(ms).slice(0, 4)}` : ''} ${timeOfDay(ms)}`;
 
 // "Mon 4 Jan 09:00 to Mon 11 Jan 09:00".

@@ -1,11 +1,11 @@
 <!-- The timeline on a phone: day by day, each shift and each time off where it begins. -->
 <script lang="ts">
-  import { clock, isoDate, moment, timeOfDay, wallClock } from '../../api/time';
+  import { clock, isoDate, moment, timeOfDay } from '../../api/time';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { daysOf } from '../oncall/availability';
-  import { names, titleOf } from '../oncall/shifts';
+  import { dateTime, names, titleOf } from '../oncall/shifts';
   import { CONFLICTS, dateAs, daysIn, holidayOn, type Board, type Period } from './board';
   import { touches, turnsOf, type Picked } from './lanes';
 
@@ -71,7 +71,7 @@
             {#each conflictsOf({ lane, turn }) as label (label)}
               <span class="badge solid"><Icon name="warning" />{label}</span>
             {/each}
-            <small><bdi>{titleOf(lane)}</bdi>, until {wallClock(turn.until)}</small>
+            <small><bdi>{titleOf(lane)}</bdi>, until {dateTime(turn.until)}</small>
           </span>
           <Icon name="right" class="dim" />
         </button>

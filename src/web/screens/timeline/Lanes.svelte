@@ -119,20 +119,20 @@
       <div class="track shifts" style:--rows={Math.max(2, ...turns.map(({ users }) => users.length))}>
         {#each turns as turn (turn.from)}
           <button
-            aria-label={labelOf(lane, turn)}
             aria-haspopup="dialog"
             title={labelOf(lane, turn)}
             style:--from={share(turn.from)}
             style:--until={share(turn.until)}
             onclick={({ currentTarget }) => onpick({ lane, turn, button: currentTarget })}
           >
+            <span class="off">{labelOf(lane, turn)}</span>
             {#each turn.users as user (user)}
-              <span class={['shift', colours.get(user), { changed: turn.mark }]}>
+              <span class={['shift', colours.get(user), { changed: turn.mark }]} aria-hidden="true">
                 {@render person(user)}
                 {#if turn.users.length === 1}<span>{noteOf(turn)}</span>{/if}
               </span>
             {:else}
-              <span class="shift gap"><b>Gap</b><span>Nobody on call</span></span>
+              <span class="shift gap" aria-hidden="true"><b>Gap</b><span>Nobody on call</span></span>
             {/each}
           </button>
         {/each}
@@ -388,6 +388,11 @@
     }
     .first {
       display: block;
+    }
+  }
+  @container (5rem < width < 6.5rem) {
+    .badge :global(.icon) {
+      display: none;
     }
   }
   @container (max-width: 5rem) {

@@ -113,7 +113,11 @@
     {#if data}
       <div class={['notice', { fire: data.conflicts.length }]}>
         <Icon name={data.conflicts.length ? 'warning' : 'user'} />
-        <p>{[...new Set(data.conflicts.map((conflict) => `${conflictTitle(conflict)}.`)), free].join(' ')}</p>
+        <p>
+          {[...new Set(data.conflicts.map((conflict) => `${conflictTitle(conflict)}.`))].join(' ')}
+          {data.absence?.coverRequested ? 'Cover is already requested.' : ''}
+          {free}
+        </p>
       </div>
     {/if}
     {#if me.responds && upcoming}

@@ -60,13 +60,8 @@ export const dateAs = (date: string, options: Intl.DateTimeFormatOptions) =>
 // "4 to 24 January 2027".
 export function periodTitle({ from, until }: Period) {
   const [first, last] = [from, until - 1].map(isoDate);
-  const full = dateAs(last, {
-    weekday: first === last ? 'short' : undefined,
-    day: 'numeric',
-    month: 'long',
-    year: 'numeric',
-  });
-  const month = first.slice(0, 7) === last.slice(0, 7) ? undefined : 'long';
+  const month = first.slice(0, 7) === last.slice(0, 7) ? undefined : 'short';
+  const full = dateAs(last, { weekday: first === last ? 'short' : undefined, day: 'numeric', month: month ?? 'long', year: 'numeric' });
   return first === last ? full : `${dateAs(first, { day: 'numeric', month })} to ${full}`;
 }
 

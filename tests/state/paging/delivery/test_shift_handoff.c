@@ -103,7 +103,7 @@ static void each_person_is_reminded_once_at_their_own_times(void **state)
     assert_has(d->page->text, " UTC and ends ");
     assert_string_equal(d->notice->path, "/oncall/ops");
     // A change in the same millisecond does not repeat it.
-    ok("ada", "update_schedule", "'schedule':{'name':'ops','display_name':'Ops'}");
+    ok("ada", "update_schedule", "'schedule':{'name':'ops','manager':'sam'}");
     until(4 * HOUR);
     got_reminder(3300, "tia", HOUR);
     got_reminder(6600, "sam", 2 * HOUR);
@@ -154,7 +154,7 @@ static void a_shift_that_is_weeks_away_gets_its_reminder(void **state)
 static void bad_reminders_are_refused(void **state)
 {
     static const char *const cases[][2] = {
-        {"'30s'", "must be 1 min"},
+        {"'30s'", "must be 1m to 7d"},
         {"'604860s'", "shift_reminders[0]"},
         {"'90s'", "whole minutes"},
         {"'60s','60s'", "shift_reminders[1] repeats"},
@@ -246,7 +246,7 @@ static void a_note_skips_a_gap_arrives_once_and_lasts_one_shift(void **state)
     assert_string_equal(d->notice->sections[0]->value, "Second");
     assert_string_equal(handoff()->notes[0]->text, "Second");
     assert_string_equal(handoff()->previous[0], "sam");
-    ok("ada", "update_schedule", "'schedule':{'name':'ops','display_name':'Ops'}");
+    ok("ada", "update_schedule", "'schedule':{'name':'ops','manager':'sam'}");
     until(2 * HOUR + 120);
     assert_int_equal(leave_note("sam", "Late"), WF_OK);
     until(3 * HOUR + 60);
