@@ -84,7 +84,7 @@ async function timeline({ server, dana, call }) {
 
   step('her own shift offers cover for the days off, and names who is free');
   await shift(dana, 'Secondary', /Dana Novak.*Conflict: Time off/).click();
-  await sees(dana.getByRole('dialog'), /Free: .*Maria Keller/);
+  await sees(dana.getByRole('dialog'), /Free: .*Blake Turner/);
   await look(dana, 'timeline-shift');
   await dana.getByRole('button', { name: /^Request cover for/ }).click();
   await dana.getByRole('dialog', { name: /Request cover/ }).waitFor();
@@ -133,7 +133,7 @@ async function timeline({ server, dana, call }) {
   for (const part of [
     /FROM +first +backup/,
     /priya \(override\)/,
-    /dana \(conflict\)/,
+    /09:00 +tomas +dana\n.*00:00 +tomas +dana \(conflict\)/,
     /their own backup/,
     /Time off/,
     /Founders Day/,

@@ -96,16 +96,21 @@ static bool has_user(const Wf__LaneShift *s, const char *user)
     return false;
 }
 
-static bool has_conflict(const struct view *v, const char *schedule, const Wf__LaneShift *s)
+// True if the schedule has a conflict at that time. Lowers *next to when one starts or ends.
+static bool has_conflict(const struct view *v, const char *schedule, wf_unix_ms at,
+                         wf_unix_ms *next)
 {
+    bool found = false;
+
     for (size_t i = 0; i < v->conflicts->n_conflicts; i++) {
         const Wf__Conflict *c = v->conflicts->conflicts[i];
-        if (strcmp(c->schedule, schedule) == 0 && has_user(s, c->user) &&
-            wf_timestamp_ms(c->starts_at) < wf_timestamp_ms(s->ends_at) &&
-            wf_timestamp_ms(s->starts_at) < wf_timestamp_ms(c->ends_at))
-            return true;
+        wf_unix_ms from = wf_timestamp_ms(c->starts_at), until = wf_timestamp_ms(c->ends_at);
+        if (strcmp(c->schedule, schedule) != 0 || until <= at)
+            continue;
+        *next = MIN(*next, from > at ? from : until);
+        found = found || from <= at;
     }
-    return false;
+    return found;
 }
 
 // Adds who is on call in a lane at that time, and lowers *next to when that changes.
@@ -125,12 +130,12 @@ static void add_shift(struct wf_table *t, const struct view *v, const Wf__Schedu
         put_users(&text, s->users, s->n_users);
     if (begun && s->origin != WF__SHIFT_ORIGIN__ROTATION)
         wf_buf_puts(&text, s->origin == WF__SHIFT_ORIGIN__SWAP ? " (swap)" : " (override)");
-    if (begun && has_conflict(v, lane->schedule, s))
+    if (begun && has_conflict(v, lane->schedule, at, next))
         wf_buf_puts(&text, " (conflict)");
     add_cell(t, begun ? wf_buf_text(&text) : "?");
 }
 
-// One row for each handoff in any of the lanes.
+// One row for each handoff in any of the lanes, and for each start and end of a conflict.
 static void print_lanes(struct wf_cli *cli, const struct view *v, Wf__ScheduleLane *const *lanes,
                         size_t n)
 {
