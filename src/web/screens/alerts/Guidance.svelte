@@ -29,8 +29,8 @@
 
 <Problem text={$answer.error} />
 {#if runbook || changed.length}
-  {#await import('./GuidanceCards.svelte') then { default: GuidanceCards }}
-    <GuidanceCards {runbook} {changed} open={state !== AlertState.RESOLVED} />
+  {#await import('./GuidanceSections.svelte') then { default: GuidanceSections }}
+    <GuidanceSections {runbook} {changed} open={state !== AlertState.RESOLVED} />
   {:catch}
     <Problem text="The runbook could not be loaded. Check your connection and reload." />
   {/await}

@@ -121,6 +121,9 @@
 </main>
 
 <style>
+  header :global(.segments) {
+    min-width: 9rem;
+  }
   .chosen {
     box-shadow: inset 3px 0 var(--you);
   }
