@@ -142,6 +142,8 @@ static const char *const wanted[] = {
     "POST, PUT, PATCH /hooks/grafana/*",
     "POST, PUT, PATCH /hooks/json",
     "POST, PUT, PATCH /hooks/json/*",
+    "POST, PUT, PATCH /hooks/tickets",
+    "POST, PUT, PATCH /hooks/tickets/*",
     "POST /hooks/sns/*",
     "POST /hooks/*",
     "POST /hooks/*/*",

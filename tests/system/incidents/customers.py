@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Key customers, the helpdesk webhook with the manual's snippets, and the promised update. None of it becomes public."""
+"""Key customers, the helpdesk webhook with the manual's snippets, and the promised update. None becomes public."""
 import base64
 import json
 import pathlib
@@ -12,7 +12,8 @@ from harness import outside, pages, providers
 DOCS = pathlib.Path(__file__).resolve().parents[3] / "docs"
 PATIENCE = 90
 PATHS = "/", "/history", "/incidents/1", "/feed.atom", "/feed.rss", "/api/v2/summary.json", "/api/v2/incidents.json"
-PRIVATE = re.compile(r"alder|5550100|bank transfers meanwhile|declined|8812|key customer|support ticket|in the last 15", re.I)
+PRIVATE = re.compile(r"alder|5550100|bank transfers meanwhile|declined|8812|key customer|support ticket|in the last 15",
+                     re.I)
 SAMPLES = {"ticket.title": 'My card is "declined"', "ticket.subject": "Declined\nagain", "ticket.status": "Open",
            "ticket.link": "https://acme.zendesk.com/agent/tickets/8812", "ticket.tags": "vip incident inc-1",
            "ticket.state.name": "closed", "config.http_type": "https", "config.fqdn": "help.example.org"}
@@ -31,13 +32,15 @@ def report(body, path="/hooks/tickets", **headers):
 
 
 def mail(to, words):
-    return wait_for("%s for %s" % (words, to), lambda: [m for m in world.messages() if m.to == to and words in m.text], PATIENCE)[0]
+    return wait_for("%s for %s" % (words, to), lambda: [m for m in world.messages() if m.to == to and words in m.text],
+                    PATIENCE)[0]
 
 
 def add_responder(name):
     cli.ok("user", "set", name, "responder")
     contact = api.call("ContactService/CreateContact", contact=dict(
-        user=name, channel="CHANNEL_EMAIL", address=name + "@example.org", rules=[dict(urgency="URGENCY_HIGH")]))["contact"]
+        user=name, channel="CHANNEL_EMAIL", address=name + "@example.org",
+                                                                    rules=[dict(urgency="URGENCY_HIGH")]))["contact"]
     code = re.search(r"\d{6}", mail(name + "@example.org", "code").text)[0]
     api.call("ContactService/VerifyContact", contactId=contact["id"], code=code)
 
@@ -55,14 +58,17 @@ with QuietCluster(1) as c:
     mirror.mkdir()
     copy.write_text('#!/bin/sh\ncd "$1" && cut -f1 "$2" | xargs cp --parents -t %s\n' % mirror)
     copy.chmod(0o755)
-    public = outside.Outside(c, 'programs: %s, provider_ca: %s, public_url: "https://page.example.org"' % (world.programs, world.ca))
+    public = outside.Outside(c,
+                             'programs: %s, provider_ca: %s, public_url: "https://page.example.org"' % (world.programs,
+                                                                                                        world.ca))
     c.start()
     cli, api, node = Cli(c), pages.Pager(c), c.nodes[0]
     provider, secret = world.provider("email", "email")
     api.call("ProviderService/CreateProvider", provider=provider)
     api.call("ProviderService/SetProviderSecret", name="email", secret=secret)
     add_responder("maria")
-    cli.ok("site", "create", "status", "https://" + outside.NAME, "--group", "Payments,API", "--publish", "copy", "--mail", "email")
+    cli.ok("site", "create", "status", "https://" + outside.NAME, "--group", "Payments,API", "--publish", "copy",
+           "--mail", "email")
     cli.ok("subscriber", "create", "fan@example.org")
     cli.ok("stakeholder", "create", "company", "--email", "staff@example.org")
     cli.ok("service", "create", "support")
@@ -71,7 +77,8 @@ with QuietCluster(1) as c:
     setup = pathlib.Path(c.home, "setup.yaml")
     setup.write_text(re.search(r"```yaml\n(.*?)```", (DOCS / "guides/customers.md").read_text(), re.S)[1])
     cli.ok("apply", str(setup), "-y")
-    cli.ok("customer", "create", "lumen", "--owner", "maria", "--component", "API", "--contact-email", "it@lumen.example")
+    cli.ok("customer", "create", "lumen", "--owner", "maria", "--component", "API", "--contact-email",
+           "it@lumen.example")
     setup.write_text(cli.ok("export"))
     check("contact_phone" in setup.read_text(), setup.read_text())
     check("Nothing to change" in "".join(cli("apply", str(setup), "--dry-run")[1:]), "the export differs")
@@ -81,7 +88,8 @@ with QuietCluster(1) as c:
     key, plain = (json.loads(cli.ok("key", "create", "support", name, *more, "--json"))["secret"]
                   for name, more in (("helpdesk", ["--scope", "tickets:write"]), ("plain", [])))
     bearer = dict(authorization="Bearer " + key)
-    check(report({"ticket_id": 1})[0] == 401 and report({"ticket_id": 1}, "/hooks/tickets/" + "0" * 32)[0] == 401, "no key")
+    check(report({"ticket_id": 1})[0] == 401 and report({"ticket_id": 1}, "/hooks/tickets/" + "0" * 32)[0] == 401,
+          "no key")
     check(report({"ticket_id": 1}, "/hooks/tickets/" + plain)[0] == 403, "no scope")
     got = report({"ticket_id": 1}, **bearer)
     check(got == (200, dict(status="ignored", reason="no incident is open")), str(got))
@@ -89,20 +97,23 @@ with QuietCluster(1) as c:
     step("each helpdesk's snippet counts once")
     cli.ok("incident", "declare", "Payments fail", "--severity", "sev2", "--group", "Payments")
     basic = dict(authorization="Basic " + base64.b64encode(b"zammad:" + key.encode()).decode())
-    for helpdesk, number, how in (("Zendesk", "8812", bearer), ("Freshdesk", "8813", dict(path="/hooks/tickets/" + key)),
+    for helpdesk, number, how in (("Zendesk", "8812", bearer),
+                                  ("Freshdesk", "8813", dict(path="/hooks/tickets/" + key)),
                                   ("Intercom", "8814", bearer), ("Zammad", "8815", basic)):
         for status in "counted", "duplicate":
             got = report(snippet(helpdesk, number), **how)
             check(got == (200, dict(status=status, incident="INC-1")), "%s: %s" % (helpdesk, got))
     tickets = json.loads(cli.ok("ticket", "list", "--unanswered", "--json"))["tickets"]
     check([(t["id"], t.get("subject"), t["url"][:8]) for t in tickets] ==
-          [("8814", None, "https://"), ("8813", "Declined again", "https://"), ("8812", 'My card is "declined"', "https://")], str(tickets))
+          [("8814", None, "https://"), ("8813", "Declined again", "https://"),
+           ("8812", 'My card is "declined"', "https://")], str(tickets))
 
     step("bad requests say what is wrong, and count nothing")
     for body, status, words in (({"id": "7"}, 400, "ticket_id"), ({"ticket_id": "{{ticket.id}}"}, 400, "placeholder"),
                                 ({"ticket_id": "x" * 121}, 400, "120 bytes"), ("<ticket/>", 400, "JSON"),
                                 ({"ticket_id": 7, "incident": "payments"}, 400, "INC-42"),
-                                ({"ticket_id": 7, "tags": ["inc-9"]}, 422, "INC-9"), ({"ticket_id": 7, "subject": "x" * 20000}, 413, "")):
+                                ({"ticket_id": 7, "tags": ["inc-9"]}, 422, "INC-9"),
+                                ({"ticket_id": 7, "subject": "x" * 20000}, 413, "")):
         got = report(body, **bearer)
         check(got[0] == status and words in got[1]["error"], "%s: %s" % (str(body)[:40], got))
 
@@ -113,7 +124,8 @@ with QuietCluster(1) as c:
     wait_for("the overdue update", lambda: "promised status update is overdue" in cli.ok("brief", "1"), PATIENCE)
     brief = cli.ok("brief", "1")
     print(brief)
-    check(all(words in brief for words in ("it is OVERDUE", "Still waiting: Alder Hotels", "4 (4 in the last 15 min, rising)")), brief)
+    check(all(words in brief for words in ("it is OVERDUE", "Still waiting: Alder Hotels",
+                                           "4 (4 in the last 15 min, rising)")), brief)
     check("it is OVERDUE" in cli.ok("overview"), "the overview hides the promise")
     cli.ok("customer", "contacted", "1", "alder", "--by", "called", "--note", "They use bank transfers meanwhile")
     print(cli.ok("customer", "affected"), cli.ok("ticket", "list"))
@@ -140,9 +152,9 @@ with QuietCluster(1) as c:
     link = public.ask(node, re.search(r"/u/[\w-]+", sitrep)[0], host="localhost").text
     check("The gateway" in link, link)
     export = dict(incidentId="INC-1", version="POSTMORTEM_VERSION_INTERNAL")
-    check("Alder Hotels" in api.call("PostmortemService/ExportPostmortem", **export)["document"], "the internal timeline lacks the call")
+    check("Alder Hotels" in api.post("/watchfire.v1.PostmortemService/ExportPostmortem", export)["document"], "the internal timeline lacks the call")
     export["version"] = "POSTMORTEM_VERSION_PUBLIC"
-    texts = {"the stakeholder's link": link, "the post-mortem": api.call("PostmortemService/ExportPostmortem", **export)["document"],
+    texts = {"the stakeholder's link": link, "the post-mortem": api.post("/watchfire.v1.PostmortemService/ExportPostmortem", export)["document"],
              **{path: public.ask(node, path).text for path in PATHS},
              **{str(f): f.read_text(errors="replace") for f in mirror.rglob("*") if f.is_file()},
              **{"email %d" % i: str(m.fields) for i, m in enumerate(world.messages()) if m.to == "fan@example.org"}}
