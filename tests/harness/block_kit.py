@@ -43,7 +43,8 @@ def violations(value):
         yield from ("%s lacks %s" % (kind, key) for key in REQUIRED.get(kind, []) if not o.get(key))
         yield from ("%s.%s is too long" % (kind, key) for key, most in LONGEST.get(kind, {}).items()
                     if _length(o.get(key, "")) > most)
-        yield from ("%s.%s is not plain_text" % (kind, key) for key in PLAIN_ONLY + ("text",) * (kind in ("button", "header"))
+        yield from ("%s.%s is not plain_text" % (kind, key)
+                    for key in PLAIN_ONLY + ("text",) * (kind in ("button", "header"))
                     if key in o and not (isinstance(o[key], dict) and o[key].get("type") == "plain_text"))
         if kind != "modal" and len(blocks) > 50:
             yield "a message has more than 50 blocks"
@@ -69,7 +70,8 @@ def _state(element, value):
     if kind in ("static_select", "radio_buttons"):
         return dict(selected_option=element.get("initial_option") if value is None else option(value))
     if kind in ("multi_static_select", "checkboxes"):
-        return dict(selected_options=element.get("initial_options", []) if value is None else [option(v) for v in value])
+        return dict(selected_options=element.get("initial_options", [])
+                    if value is None else [option(v) for v in value])
     if kind == "users_select":
         return dict(selected_user=value or element.get("initial_user"))
     if kind == "multi_users_select":

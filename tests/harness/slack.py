@@ -24,7 +24,8 @@ BOT_TOKEN, APP_TOKEN, SIGNING_SECRET = "xoxb-mock-bot", "xapp-1-mock-app", "mock
 BOT, TEAM, APP = "U0BOT", "T0MOCK", "A0MOCK"
 MOST_CONNECTIONS = 10
 SCOPES = {"chat.postMessage": "chat:write", "chat.update": "chat:write", "chat.postEphemeral": "chat:write",
-          "conversations.join": "channels:join", "pins.add": "pins:write", "usergroups.users.update": "usergroups:write"}
+          "conversations.join": "channels:join", "pins.add": "pins:write",
+          "usergroups.users.update": "usergroups:write"}
 
 
 class ApiError(Exception):
@@ -55,7 +56,8 @@ class Message:
                 for o in block_kit.objects(self.fields) if o.get("type") == "button"}
 
     def as_json(self):
-        shown = {key: value for key, value in self.fields.items() if key in ("text", "blocks", "attachments", "thread_ts")}
+        shown = {key: value for key, value in self.fields.items()
+                 if key in ("text", "blocks", "attachments", "thread_ts")}
         return dict(shown, type="message", user=self.user, ts=self.ts)
 
     def __repr__(self):
@@ -153,7 +155,8 @@ class Slack:
     # --- the workspace ---
 
     def add_channel(self, name, private=False, members=(BOT,), prefix="C"):
-        channel = types.SimpleNamespace(id="%s0%07d" % (prefix, next(self._numbers)), name=name, private=private, topic="",
+        channel = types.SimpleNamespace(id="%s0%07d" % (prefix, next(self._numbers)), name=name, private=private,
+                                        topic="",
                                         archived=False, members=set(members), messages=[], pins=[])
         self.channels[channel.id] = channel
         return channel
@@ -196,7 +199,8 @@ class Slack:
         if request.content_type == "application/json":
             arguments = await request.json()
         else:
-            arguments = {key: json.loads(value) if key in ("blocks", "attachments", "view", "is_private", "force") else value
+            arguments = {key: json.loads(value)
+                         if key in ("blocks", "attachments", "view", "is_private", "force") else value
                          for key, value in (await request.post()).items()}
         self.calls.append((method, arguments))
         try:
@@ -234,7 +238,8 @@ class Slack:
 
     def _check_blocks(self, value, error):
         for part in [value] + value.get("attachments", []):
-            found = list(block_kit.violations(part if part.get("type") == "modal" else dict(blocks=part.get("blocks", []))))
+            found = list(block_kit.violations(part
+                                              if part.get("type") == "modal" else dict(blocks=part.get("blocks", []))))
             self.problems += found
             if found:
                 raise ApiError(error)
@@ -262,7 +267,8 @@ class Slack:
 
     @staticmethod
     def _described(channel):
-        return dict(channel=dict(id=channel.id, name=channel.name, is_channel=True, is_private=channel.private, creator=BOT))
+        return dict(channel=dict(id=channel.id, name=channel.name, is_channel=True, is_private=channel.private,
+                                 creator=BOT))
 
     def api_auth_test(self, a):
         return dict(url="https://mock.example.org/", team="Mock", user="watchfire", team_id=TEAM, user_id=BOT)
@@ -300,7 +306,8 @@ class Slack:
             block.get("element", {}).setdefault("action_id", uuid.uuid4().hex[:5])
         shown = self.views.setdefault(view_id, {})
         shown.clear()
-        shown.update({"private_metadata": "", "callback_id": "", **view}, id=view_id, team_id=TEAM, hash=uuid.uuid4().hex)
+        shown.update({"private_metadata": "", "callback_id": "", **view}, id=view_id, team_id=TEAM,
+                     hash=uuid.uuid4().hex)
         return shown
 
     def api_views_open(self, a):
@@ -385,12 +392,14 @@ class Slack:
         self._tickets.remove(request.query["ticket"])
         socket = web.WebSocketResponse(compress=False, timeout=1)
         connection = types.SimpleNamespace(
-            socket=socket, node=self._nodes.get(request.transport.get_extra_info("peername")[1]), transport=request.transport)
+            socket=socket, node=self._nodes.get(request.transport.get_extra_info("peername")[1]),
+            transport=request.transport)
         await socket.prepare(request)
         if len(self.connections) >= MOST_CONNECTIONS:
             await socket.send_json(dict(type="disconnect", reason="too_many_websockets"))
             return socket
-        await socket.send_json(dict(type="hello", num_connections=len(self.connections) + 1, connection_info=dict(app_id=APP),
+        await socket.send_json(dict(type="hello", num_connections=len(self.connections) + 1,
+                                    connection_info=dict(app_id=APP),
                                     debug_info=dict(host="mock", build_number=1, approximate_connection_time=18060)))
         self.connections.append(connection)
         try:
@@ -449,7 +458,8 @@ class Slack:
         if not isinstance(via, types.SimpleNamespace):
             choice = _wait("a connection", lambda: [c for c in self.connections if via in (None, c.node)])
             via = choice[len(self._envelopes) % len(choice)]
-        envelope = dict(envelope_id=str(uuid.uuid4()), type=kind if kind == "slash_commands" else "interactive", payload=payload,
+        envelope = dict(envelope_id=str(uuid.uuid4()), type=kind if kind == "slash_commands" else "interactive",
+                        payload=payload,
                         accepts_response_payload=kind in ("slash_commands", "view_submission"))
         self._envelopes[envelope["envelope_id"]], reply.node = (reply, kind), via.node
         self.send(via, envelope)
@@ -461,14 +471,16 @@ class Slack:
         now = str(int(time.time()))
         mac = hmac.new(SIGNING_SECRET.encode(), ("v0:%s:%s" % (now, body)).encode(), "sha256").hexdigest()
         status, text = self.post_signed("/chat/command/slack" if kind == "slash_commands" else "/chat/button", body, {
-            "Content-Type": "application/x-www-form-urlencoded", "X-Slack-Request-Timestamp": now, "X-Slack-Signature": "v0=" + mac})
+            "Content-Type": "application/x-www-form-urlencoded", "X-Slack-Request-Timestamp": now,
+            "X-Slack-Signature": "v0=" + mac})
         assert status == 200, "Slack shows an error for HTTP %d: %s" % (status, text)
         self._acknowledge(reply, kind, json.loads(text) if text.strip() else None)
         return reply
 
     @staticmethod
     def _interaction(kind, user, message=None, **more):
-        payload = dict(more, type=kind, team=dict(id=TEAM, domain="mock"), user=dict(id=user, username=user.lower(), team_id=TEAM))
+        payload = dict(more, type=kind, team=dict(id=TEAM, domain="mock"),
+                       user=dict(id=user, username=user.lower(), team_id=TEAM))
         if message:
             name = "directmessage" if message.channel.id[0] == "D" else message.channel.name
             payload.update(channel=dict(id=message.channel.id, name=name), message=message.as_json())
@@ -477,24 +489,28 @@ class Slack:
     def command(self, user, text, where="#pages", via=None):
         channel = self.channel(where)
         return self._deliver(Reply(user), dict(
-            team_id=TEAM, team_domain="mock", channel_id=channel.id, user_id=user, user_name=user.lower(), command="/watchfire",
+            team_id=TEAM, team_domain="mock", channel_id=channel.id, user_id=user, user_name=user.lower(),
+            command="/watchfire",
             channel_name="directmessage" if channel.id[0] == "D" else channel.name, text=text), via)
 
     def press(self, user, message, label, via=None):
         assert label in message.buttons, "no button %s among %s of %s" % (label, list(message.buttons), message)
         button = message.buttons[label]
         if isinstance(button["text"], str):
-            return self._deliver(Reply(user), self._interaction("interactive_message", user, message, actions=[button]), via)
+            return self._deliver(Reply(user), self._interaction("interactive_message", user, message, actions=[button]),
+                                 via)
         block = next(o for o in block_kit.objects(message.fields) if button in o.get("elements", [o.get("accessory")]))
         action = dict(button, block_id=block.get("block_id", "auto"), action_ts="%.6f" % time.time())
         container = dict(type="message", message_ts=message.ts, channel_id=message.channel.id, is_ephemeral=False)
-        return self._deliver(Reply(user), self._interaction("block_actions", user, message, actions=[action], container=container), via)
+        return self._deliver(Reply(user), self._interaction("block_actions", user, message, actions=[action],
+                                                            container=container), via)
 
     def choose(self, user, message, placeholder, option, via=None):
         menu = next(o for o in block_kit.objects(message.fields) if o.get("placeholder", {}).get("text") == placeholder)
         action = dict(type=menu["type"], action_id=menu["action_id"],
                       selected_option=next(o for o in menu["options"] if o["text"]["text"] == option))
-        return self._deliver(Reply(user), dict(self._interaction("block_actions", user, message, actions=[action]), message=None), via)
+        return self._deliver(Reply(user), dict(self._interaction("block_actions", user, message, actions=[action]),
+                                               message=None), via)
 
     def shortcut(self, user, callback_id, message=None, via=None):
         wanted = dict(callback_id=callback_id, type="message" if message else "global")
@@ -502,9 +518,11 @@ class Slack:
             "the manifest lacks the shortcut %s" % wanted
         more = dict(message_ts=message.ts) if message else {}
         return self._deliver(Reply(user), self._interaction(
-            "message_action" if message else "shortcut", user, message, callback_id=callback_id, action_ts="%.6f" % time.time(), **more), via)
+            "message_action" if message else "shortcut", user, message, callback_id=callback_id,
+            action_ts="%.6f" % time.time(), **more), via)
 
     def submit(self, user, view, entries, via=None):
         """entries are keyed by label or block_id. Options are given by their text or value."""
         filled = dict(view, state=dict(values=block_kit.fill(view, entries)))
-        return self._deliver(Reply(user), self._interaction("view_submission", user, view=filled, response_urls=[]), via)
+        return self._deliver(Reply(user), self._interaction("view_submission", user, view=filled, response_urls=[]),
+                             via)

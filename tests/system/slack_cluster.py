@@ -34,13 +34,15 @@ class SlackCluster(Pager):
         InitCluster.start_node(self, node, [*self.slack.environment(node.name), *prefix])
 
     def post_from_slack(self, path, body, headers):
-        connection = http.client.HTTPSConnection(self.leader().admin, context=ssl.create_default_context(cafile=self.ca), timeout=60)
+        connection = http.client.HTTPSConnection(self.leader().admin,
+                                                 context=ssl.create_default_context(cafile=self.ca), timeout=60)
         connection.request("POST", path, body, headers)
         answer = connection.getresponse()
         return answer.status, answer.read().decode()
 
     def wf(self, line, given="", user="root"):
-        out = subprocess.check_output([watchfire.binary("watchfire"), "--config", "%s/users/%s/config.yaml" % (self.made, user),
+        out = subprocess.check_output([watchfire.binary("watchfire"), "--config",
+                                       "%s/users/%s/config.yaml" % (self.made, user),
                                        "--timeout", "60"] + shlex.split(line), input=given.encode()).decode()
         print("$ watchfire %s\n%s" % (line, out), end="", flush=True)
         return out
@@ -49,8 +51,10 @@ class SlackCluster(Pager):
         """Installs the app from Watchfire's manifest, and creates the provider "slack" with these fields."""
         kind = next(kind for kind in self.call("ProviderService/ListProviderKinds")["kinds"] if kind["id"] == "slack")
         self.slack.manifest = json.loads(kind.get("appManifest", "null"))
-        self.call("ProviderService/CreateProvider", provider=dict(fields, name="slack", channel="CHANNEL_SLACK", url=self.slack.url))
-        self.wf("provider secret slack", "%s %s\n" % (BOT_TOKEN, SIGNING_SECRET if self.slack.post_signed else APP_TOKEN))
+        self.call("ProviderService/CreateProvider",
+                  provider=dict(fields, name="slack", channel="CHANNEL_SLACK", url=self.slack.url))
+        self.wf("provider secret slack",
+                "%s %s\n" % (BOT_TOKEN, SIGNING_SECRET if self.slack.post_signed else APP_TOKEN))
         if not self.slack.post_signed:
             self.wait_for_connections(self.nodes)
 

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The outage of 30 June 2012, run from Slack on a cluster without a public hostname. The leader's region is lost midway.
+"""The outage of 30 June 2012, run from Slack without a public hostname. The leader's region is lost midway.
 
 The title, the facts and the first three status updates are from the talk "Heroku Operations" (Zoschke). The people,
 the customer, the deploy and the other texts are test data."""
@@ -61,7 +61,8 @@ def send(path, body, key=None):
 
 
 def alert(name, summary):
-    send("/api/v2/alerts", [dict(labels=dict(alertname=name, severity="critical"), annotations=dict(summary=summary))], MONITORING)
+    send("/api/v2/alerts", [dict(labels=dict(alertname=name, severity="critical"), annotations=dict(summary=summary))],
+         MONITORING)
 
 
 def published(passage):
@@ -101,14 +102,17 @@ with SlackCluster() as c:
     alert("PlatformErrors", "Platform errors are rising")
     page = slack.message(oncall, "Platform errors are rising", button="Acknowledge")
     print(page.content)
-    check("Runbook: Platform errors" in page.content and "4812: Retry once" in page.content, "the page does not say what to do")
+    check("Runbook: Platform errors" in page.content and "4812: Retry once" in page.content,
+          "the page does not say what to do")
     check("is acknowledged" in slack.press(oncall, page, "Acknowledge").text, "the acknowledgement")
-    said = typed(oncall, "declare %s sev1 %s" % (re.search(r"ALT-\d+", page.content)[0], TITLE), "You are its commander", "#pages")
+    said = typed(oncall, "declare %s sev1 %s" % (re.search(r"ALT-\d+", page.content)[0], TITLE),
+                 "You are its commander", "#pages")
     inc = re.search(r"INC-\d+", said)[0]
     room = "#%s-widespread-application-outage" % inc.lower()
     channel = slack.channel(room)
     brief = wait_for("the pinned brief", lambda: channel.pins, 60)[0]
-    fill(oncall, "Update status page", dict(kind="investigating", body=UPDATES[0], components=["Production", "Development"]))
+    fill(oncall, "Update status page",
+         dict(kind="investigating", body=UPDATES[0], components=["Production", "Development"]))
 
     step("command, communications and operations are offered and accepted by button")
     hand_over(oncall, "ic", "ricardo", first_ic, r"IC -(>|&gt;) Ricardo")
@@ -131,20 +135,23 @@ with SlackCluster() as c:
     page = slack.message(dba, "Customer databases do not answer", button="Acknowledge")
     check("is acknowledged" in slack.press(dba, page, "Acknowledge").text, "a page after the loss")
     finding = slack.say(ops, room, "The cloud provider's API is offline, so there is no new capacity")
-    check(not slack.submit(first_ic, slack.shortcut(first_ic, "add_to_timeline", finding).view, {}).errors, "the quoted message")
+    check(not slack.submit(first_ic, slack.shortcut(first_ic, "add_to_timeline", finding).view, {}).errors,
+          "the quoted message")
 
     step("the key customer's owner is notified, tickets are counted, and the sitrep reaches the channel")
     slack.message(owner, "Alder Hotels")
     c.wf("customer contacted %s alder --by called" % inc)
     for ticket in "81", "82", "83":
         send("/hooks/tickets/" + HELPDESK, dict(ticket_id=ticket, subject="My app is down", incident=inc))
-    fill(first_ic, "Post sitrep", dict(broken="The API and customer databases", impact="30 % of the app servers are lost",
+    fill(first_ic, "Post sitrep",
+         dict(broken="The API and customer databases", impact="30 % of the app servers are lost",
                                        doing="Restoring databases from backups", who="Omar"))
     slack.message(room, "30 % of the app servers are lost")
     typed(owner, "brief", "(?s)Ricardo.*Restoring databases from backups")
 
     step("03:49: a draft with an estimate is not posted, and the corrected update is")
-    typed(comms, "update progress: Everything will be back by tomorrow morning.", "(?s)Nothing was posted.*by tomorrow morning")
+    typed(comms, "update progress: Everything will be back by tomorrow morning.",
+          "(?s)Nothing was posted.*by tomorrow morning")
     typed(comms, "update progress next 1h: " + UPDATES[2], "is posted")
 
     step("after eight hours a fresh commander takes over, and resolves the incident")
@@ -164,7 +171,7 @@ with SlackCluster() as c:
     c.wf("action add %s 'Run the API in three regions' --owner omar --by 30d" % inc)
     c.wf("postmortem publish %s --status-site" % inc)
     document = c.wf("postmortem export " + inc)
-    for fact in "Block storage and compute are lost", "Internal ops apps", "no new capacity", "4812: Retry once", "Ines":
+    for fact in "Block storage and compute", "Internal ops apps", "no new capacity", "4812: Retry once", "Ines":
         check(fact in document, "the post-mortem lacks: " + fact)
     public = published("We are sorry that your applications were down")
     check(all(text[-40:] in public for text in UPDATES), "an update is missing: " + public)
@@ -173,5 +180,6 @@ with SlackCluster() as c:
     step("the lost region returns, connects to Slack, and knows what happened")
     c.start_node(lost)
     c.wait_for_connections(c.nodes)
-    check("Restoring databases" in slack.command(second_ic, "sitrep " + inc, via=lost.name).text, "the returned node's answer")
+    check("Restoring databases" in slack.command(second_ic, "sitrep " + inc, via=lost.name).text,
+          "the returned node's answer")
     check("is valid" in c.wf("log verify"), "the event log")

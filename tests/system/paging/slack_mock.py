@@ -11,10 +11,12 @@ from harness.slack import APP_TOKEN, BOT, BOT_TOKEN, Slack
 slack = Slack()
 ada = slack.add_user("U0ADA")
 with subprocess.Popen(["node", "app.mjs", slack.url + "/api/", BOT_TOKEN, APP_TOKEN], cwd=npm_folder("slack_client"),
-                      env=dict(PATH=os.environ["PATH"]), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as app:
+                      env=dict(PATH=os.environ["PATH"]), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                      text=True) as app:
     step("the Web API: a channel, an invitation, an edited and pinned message, and errors")
     errors = json.loads(app.stdout.readline())
-    check(errors == ["errors", ["name_taken", "channel_not_found", "not_allowed_token_type", "invalid_auth"]], str(errors))
+    check(errors == ["errors", ["name_taken", "channel_not_found", "not_allowed_token_type", "invalid_auth"]],
+          str(errors))
     channel, message = slack.channel("#inc-1"), slack.message("#inc-1", "edited")
     check(channel.members == {BOT, ada} and channel.pins == channel.messages == [message], str(channel))
 

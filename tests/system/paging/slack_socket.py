@@ -55,8 +55,10 @@ with Cluster(probe_seconds=2) as c:
     alert = trigger("ada", "disk full")
     page = slack.message(ada, "disk full", button="Acknowledge")
     check(not re.search(r"/a/|\(null\)|in the Watchfire console", page.content), page.content)
-    check("is acknowledged" in slack.press(ada, page, "Acknowledge").text and acknowledged_by(alert) == "ada", "the press")
-    check("is resolved" in slack.press(bob, slack.message("#pages", "disk full", button="Resolve"), "Resolve").text, "the card")
+    check("is acknowledged" in slack.press(ada, page, "Acknowledge").text and acknowledged_by(alert) == "ada",
+          "the press")
+    check("is resolved" in slack.press(bob, slack.message("#pages", "disk full", button="Resolve"), "Resolve").text,
+          "the card")
 
     step("unknown and malformed messages leave the connection open")
     old = connection_of(first)
@@ -70,21 +72,24 @@ with Cluster(probe_seconds=2) as c:
     check(answers(old) and answers(new), "the renewal has a gap")
     slack.disconnect(old, "refresh_requested")
     c.wait_for_connections(c.nodes)
-    check(connection_of(first) is new and c.metric(first, "watchfire_slack_connection_failures_total") == 0, "a renewal fails")
+    check(connection_of(first) is new and c.metric(first, "watchfire_slack_connection_failures_total") == 0,
+          "a renewal fails")
 
     step("a node reconnects after a reset, an oversized message and a rate limit")
     slack.fail("apps.connections.open", "ratelimited")
     before = [connection_of(node) for node in (first, second)]
     slack.reset(before[0])
     slack.send(before[1], json.dumps(dict(type="news", text="x" * 300000)))
-    check(answers(connection_of(first, before[0])) and answers(connection_of(second, before[1])), "a new connection is mute")
+    check(answers(connection_of(first, before[0])) and answers(connection_of(second, before[1])),
+          "a new connection is mute")
 
     step("a node gives up a silent connection, and the others keep theirs")
     before = [connection_of(node) for node in c.nodes]
     slack.cut_off.add(third.name)
     wait_for("the node to give up", lambda: third.name not in slack.connected(), 90)
     slack.cut_off.clear()
-    check(answers(connection_of(third)) and [connection_of(first), connection_of(second)] == before[:2], "the connections")
+    check(answers(connection_of(third)) and [connection_of(first), connection_of(second)] == before[:2],
+          "the connections")
 
     step("an answer that takes too long for Slack arrives at the response URL")
     leader = c.leader()
@@ -145,4 +150,5 @@ with Cluster(probe_seconds=2) as c:
     c.wait_for_connections(c.nodes)
     check(third.stop() == 0, "the node does not exit cleanly")
     c.wait_for_connections([first, second])
-    check(not any(APP_TOKEN in open(node.log).read() or "ticket=" in open(node.log).read() for node in c.nodes), "a log has a secret")
+    check(not any(APP_TOKEN in open(node.log).read() or "ticket=" in open(node.log).read() for node in c.nodes),
+          "a log has a secret")
