@@ -145,7 +145,7 @@ with SlackCluster() as c:
         send("/hooks/tickets/" + HELPDESK, dict(ticket_id=ticket, subject="My app is down", incident=inc))
     fill(first_ic, "Post sitrep",
          dict(broken="The API and customer databases", impact="30 % of the app servers are lost",
-                                       doing="Restoring databases from backups", who="Omar"))
+              doing="Restoring databases from backups", who="Omar"))
     slack.message(room, "30 % of the app servers are lost")
     typed(owner, "brief", "(?s)Ricardo.*Restoring databases from backups")
 
