@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Incidents are run from Slack over signed HTTP requests, and from Mattermost. system.outage_2012 covers Socket Mode."""
+"""Incidents are run from Slack over signed HTTP, and from Mattermost. system.outage_2012 covers Socket Mode."""
 import json
 import pathlib
 import re
@@ -59,10 +59,13 @@ def in_slack():
 
     step("the wording check objects in the form and to a command")
     view = slack.press(chris, brief, "Update status page").view
-    check("Promises a time" in slack.submit(chris, view, {"Message": "It will be fixed in 10 minutes."}).errors["body"], "the form")
-    check(not slack.submit(chris, view, {"Message": "We are **investigating**.", "Components": ["API"]}).errors, "a good draft")
+    check("Promises a time" in slack.submit(chris, view, {"Message": "It will be fixed in 10 minutes."}).errors["body"],
+          "the form")
+    check(not slack.submit(chris, view, {"Message": "We are **investigating**.", "Components": ["API"]}).errors,
+          "a good draft")
     slack.message(room.name, "(?s)Chris Stolt posted status update 1 of INC-2.*Investigating: We are investigating")
-    draft = shown(says(slack.command(chris, "update identified next 30m: It will be fixed in 10 minutes."), "Nothing was posted"))
+    draft = shown(says(slack.command(chris, "update identified next 30m: It will be fixed in 10 minutes."),
+                       "Nothing was posted"))
     says(slack.press(chris, draft, "Post anyway"), "Status update 2 of INC-2 is posted")
     says(slack.press(chris, draft, "Post anyway"), "already posted")
     post = c.call("StatusService/ListStatusPosts", incidentId="INC-2")["posts"][0]
@@ -70,13 +73,15 @@ def in_slack():
 
     step("a sitrep by form, and a message for the timeline")
     parts = dict(broken=HOSTILE, impact="All; who: anybody", doing="A rollback", who="Ada")
-    check("commands INC-2" in slack.submit(chris, slack.press(chris, brief, "Post sitrep").view, parts).errors["broken"], "rights")
+    check("commands INC-2" in slack.submit(chris, slack.press(chris, brief, "Post sitrep").view, parts).errors["broken"],
+          "rights")
     check(not slack.submit(ada, slack.press(ada, brief, "Post sitrep").view, parts).errors, "the sitrep")
     says(slack.command(ada, "sitrep"), r"Sitrep 1 of INC-2, [\d-]+ [\d:]+ JST")
     slack.message(room.name, "(?s)posted sitrep 1.*Impact: All; who: anybody")
     finding = slack.say(chris, room.name, "<@%s> the disk is &gt; 99 %%" % ada)
     check(not slack.submit(ada, slack.shortcut(ada, "add_to_timeline", finding).view, {}).errors, "the note")
-    check(re.fullmatch(r"Chris Stolt wrote in Slack at \d\d:\d\d UTC: Ada Lovelace the disk is > 99 %\n\nhttps://mock.slack.com/\S+",
+    check(re.fullmatch(r"Chris Stolt wrote in Slack at \d\d:\d\d UTC: Ada Lovelace the disk is > 99 %\n\n"
+                       r"https://mock.slack.com/\S+",
                        notes("INC-2")[-1]), str(notes("INC-2")))
     slack.fail("views.open", "expired_trigger_id")
     says(slack.command(ada, "note"), "did not open the form")
@@ -88,7 +93,8 @@ def in_slack():
     says(slack.press(ada, page, "Acknowledge"), "is acknowledged")
 
     says(slack.press(ada, brief, "Resolve incident"), "(?s)INC-2 is resolved.*still shows it as open")
-    wait_for("the last brief", lambda: "State: Resolved" in brief.content and "Resolve incident" not in brief.buttons, 60)
+    wait_for("the last brief",
+             lambda: "State: Resolved" in brief.content and "Resolve incident" not in brief.buttons, 60)
     print(brief.content)
     check(room.pins == [brief], "the brief was pinned again")
     check(not any("<!channel> @all" in m.content for m in room.messages), "a title mentions everybody")
@@ -102,7 +108,8 @@ def in_slack():
     folder = pathlib.Path(c.home, "export")
     c.wf("export %s" % folder)
     file = next(path for path in folder.glob("*.yaml") if "create_incident_channels: true" in path.read_text())
-    file.write_text(re.sub(r"( *)create_incident_channels: true", r"\g<0>\n\1incident_channel_prefix: sev", file.read_text()))
+    file.write_text(re.sub(r"( *)create_incident_channels: true", r"\g<0>\n\1incident_channel_prefix: sev",
+                           file.read_text()))
     c.wf("apply %s -y" % folder)
 
     step("if Slack refuses to create a channel, a prepared one serves")
@@ -126,13 +133,16 @@ def typed(user, text):
 
 
 def press(user, message, label, trigger=None, **context):
-    action = next(a for part in message["attachments"] for a in part.get("actions", []) if a["name"] == label)["integration"]
+    action = next(a for part in message["attachments"] for a in part.get("actions", [])
+                  if a["name"] == label)["integration"]
     return post(action["url"].removeprefix(PUBLIC), json.dumps(dict(
-        user_name=user, channel_id="room1", trigger_id=trigger or uuid.uuid4().hex, context=dict(action["context"], **context))))
+        user_name=user, channel_id="room1", trigger_id=trigger or uuid.uuid4().hex,
+        context=dict(action["context"], **context))))
 
 
 def posted(pattern):
-    return wait_for(pattern, lambda: [m for m in c.unread("room1") if re.search(pattern, json.dumps(m.fields, default=str))], 60)[0]
+    return wait_for(pattern, lambda: [m for m in c.unread("room1")
+                                      if re.search(pattern, json.dumps(m.fields, default=str))], 60)[0]
 
 
 def in_mattermost():
@@ -158,9 +168,11 @@ def in_mattermost():
     step("a link to a post of this channel adds the post to the timeline")
     here, elsewhere = "a" * 26, "b" * 26
     for name, channel in (here, "room1"), (elsewhere, "private"):
-        c.world.mattermost["api/v4/posts/" + name] = dict(channel_id=channel, user_id="u7", message="It is back", create_at=1341040500000)
+        c.world.mattermost["api/v4/posts/" + name] = dict(channel_id=channel, user_id="u7", message="It is back",
+                                                          create_at=1341040500000)
         typed("bob", "note https://chat.example.org/team/pl/" + name)
-    check(notes("INC-4") == ["cy wrote in Mattermost at 07:15 UTC: It is back\n\nhttps://chat.example.org/team/pl/" + here,
+    check(notes("INC-4") == ["cy wrote in Mattermost at 07:15 UTC: It is back\n\n"
+                             "https://chat.example.org/team/pl/" + here,
                              "https://chat.example.org/team/pl/" + elsewhere], str(notes("INC-4")))
     check("INC-4 is resolved" in typed("bob", "resolve")["text"], "the end")
 
