@@ -73,8 +73,8 @@ def in_slack():
 
     step("a sitrep by form, and a message for the timeline")
     parts = dict(broken=HOSTILE, impact="All; who: anybody", doing="A rollback", who="Ada")
-    check("commands INC-2" in slack.submit(chris, slack.press(chris, brief, "Post sitrep").view, parts).errors["broken"],
-          "rights")
+    view = slack.press(chris, brief, "Post sitrep").view
+    check("commands INC-2" in slack.submit(chris, view, parts).errors["broken"], "rights")
     check(not slack.submit(ada, slack.press(ada, brief, "Post sitrep").view, parts).errors, "the sitrep")
     says(slack.command(ada, "sitrep"), r"Sitrep 1 of INC-2, [\d-]+ [\d:]+ JST")
     slack.message(room.name, "(?s)posted sitrep 1.*Impact: All; who: anybody")
