@@ -36,11 +36,16 @@ def mail(to, words):
                     PATIENCE)[0]
 
 
+def postmortem(version):
+    request = dict(incidentId="INC-1", version="POSTMORTEM_VERSION_" + version)
+    return api.post("/watchfire.v1.PostmortemService/ExportPostmortem", request)["document"]
+
+
 def add_responder(name):
     cli.ok("user", "set", name, "responder")
     contact = api.call("ContactService/CreateContact", contact=dict(
         user=name, channel="CHANNEL_EMAIL", address=name + "@example.org",
-                                                                    rules=[dict(urgency="URGENCY_HIGH")]))["contact"]
+        rules=[dict(urgency="URGENCY_HIGH")]))["contact"]
     code = re.search(r"\d{6}", mail(name + "@example.org", "code").text)[0]
     api.call("ContactService/VerifyContact", contactId=contact["id"], code=code)
 
@@ -131,10 +136,12 @@ with QuietCluster(1) as c:
     print(cli.ok("customer", "affected"), cli.ok("ticket", "list"))
     check(cli.ok("customer", "affected", "--waiting", "-q") == "", "somebody is still waiting")
     reply = cli.ok("ticket", "reply")
-    check("Some card payments are failing." in reply and outside.NAME + "/incidents/1" in reply and "Payments fail" not in reply, reply)
+    check("Some card payments are failing." in reply and outside.NAME + "/incidents/1" in reply, reply)
+    check("Payments fail" not in reply, "the reply has the internal title")
 
     step("the sitrep has the count")
-    api.call("IncidentService/PostSitrep", incidentId="INC-1", whatIsBroken="The gateway", impact="Europe", beingDone="Rollback", who="Ops")
+    api.call("IncidentService/PostSitrep", incidentId="INC-1", whatIsBroken="The gateway", impact="Europe",
+             beingDone="Rollback", who="Ops")
     sitrep = mail("staff@example.org", "The gateway").text
     check("4 (4 in the last 15 min, rising)" in sitrep and "Alder" not in sitrep, sitrep)
 
@@ -148,13 +155,12 @@ with QuietCluster(1) as c:
         timelineSeqs=[e["seq"] for e in events]))
     api.call("PostmortemService/PublishPostmortem", incidentId="INC-1", onStatusSite=True)
     mail("fan@example.org", "A second gateway")
-    wait_for("the mirror", lambda: any(b"A second gateway" in f.read_bytes() for f in mirror.rglob("*") if f.is_file()), PATIENCE)
+    wait_for("the mirror", lambda: any(b"A second gateway" in f.read_bytes() for f in mirror.rglob("*") if f.is_file()),
+             PATIENCE)
     link = public.ask(node, re.search(r"/u/[\w-]+", sitrep)[0], host="localhost").text
     check("The gateway" in link, link)
-    export = dict(incidentId="INC-1", version="POSTMORTEM_VERSION_INTERNAL")
-    check("Alder Hotels" in api.post("/watchfire.v1.PostmortemService/ExportPostmortem", export)["document"], "the internal timeline lacks the call")
-    export["version"] = "POSTMORTEM_VERSION_PUBLIC"
-    texts = {"the stakeholder's link": link, "the post-mortem": api.post("/watchfire.v1.PostmortemService/ExportPostmortem", export)["document"],
+    check("Alder Hotels" in postmortem("INTERNAL"), "the internal timeline lacks the call")
+    texts = {"the stakeholder's link": link, "the post-mortem": postmortem("PUBLIC"),
              **{path: public.ask(node, path).text for path in PATHS},
              **{str(f): f.read_text(errors="replace") for f in mirror.rglob("*") if f.is_file()},
              **{"email %d" % i: str(m.fields) for i, m in enumerate(world.messages()) if m.to == "fan@example.org"}}
@@ -173,6 +179,8 @@ with QuietCluster(1) as c:
         check(text in cli.ok(*command, "--json"), "nothing to redact")
         api.call("RedactionService/RedactText", seq=seq, reason="personal data")
         wait_for("the redaction", lambda: text not in cli.ok(*command, "--json"), PATIENCE)
-        wait_for("its end", lambda: all("finishedAt" in job for job in api.call("RedactionService/ListRedactions")["jobs"]), PATIENCE)
+        wait_for("its end",
+                 lambda: all("finishedAt" in job for job in api.all("RedactionService/ListRedactions", "jobs")),
+                 PATIENCE)
     cli.ok("log", "verify")
 print("ok")
