@@ -117,6 +117,7 @@
 
 <style>
   button:enabled {
+    outline-offset: -2px;
     cursor: grab;
     touch-action: none;
   }

@@ -166,7 +166,11 @@
           <button class="square" aria-label="Earlier" onclick={() => step(false)}><Icon name="left" /></button>
           <button class="square" aria-label="Later" onclick={() => step(true)}><Icon name="right" /></button>
           <h2 class="grow" aria-live="polite">{periodTitle(period)}</h2>
-          <small>{$zone === 'UTC' ? 'UTC' : `${$zone.split('/').at(-1)!.replaceAll('_', ' ')} time (${zoneName(period.from)})`}</small>
+          <small>
+            {$zone === 'UTC'
+              ? 'UTC'
+              : `${$zone.split('/').at(-1)!.replaceAll('_', ' ')} time (${zoneName(period.from)})`}
+          </small>
           <Segments label="Range" choices={RANGES} bind:value={() => range, (value) => (rangeParam.value = value)} />
         </header>
         {#await narrow ? import('./timeline/Agenda.svelte') : import('./timeline/Lanes.svelte') then { default: View }}

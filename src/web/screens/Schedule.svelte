@@ -20,8 +20,6 @@
   import Load from './oncall/Load.svelte';
   import Month from './oncall/Month.svelte';
   import MyShifts from './oncall/MyShifts.svelte';
-  import Override from './oncall/Override.svelte';
-  import Plan from './oncall/Plan.svelte';
   import Requests from './oncall/Requests.svelte';
   import { addMonths, cut, DAYS, gridOf, names, period, periodOf, replaced, schedules, spanOf, thisMonth, titleOf, type Turn } from './oncall/shifts';
   import Handoff from './timeline/Handoff.svelte';
@@ -57,6 +55,7 @@
   const atRisk = (kind: RiskKind) => data?.shifts.risks.filter((risk) => risk.kind === kind && upcoming.some(({ users }) => users.includes(risk.user))).map((risk) => risk.user) ?? [];
 
   let adding = $state.raw<Turn>(), preview = $state.raw<Turn[]>([]), picked = $state.raw<Picked>();
+  let layersOpen = $state(false);
   const sending = new Sending();
 
   // Suggests the next shift of someone else, or a day of it.
@@ -90,7 +89,9 @@
     </PageHead>
     <ConflictCard conflicts={data.conflicts} />
     {#if adding}
-      <Override schedule={name} {manages} first={adding} onpreview={(some) => (preview = some)} onclose={() => (adding = undefined)} />
+      {#await import('./oncall/Override.svelte') then { default: Override }}
+        {#if adding}<Override schedule={name} {manages} first={adding} onpreview={(some) => (preview = some)} onclose={() => (adding = undefined)} />{/if}
+      {/await}
     {:else if gaps.length}
       <div class="notice fire">
         <Icon name="warning" /><p><b>{count(gaps.length, 'gap')}.</b> Nobody is on call: {period(gaps[0].from, gaps[0].until)}.</p>
@@ -122,9 +123,11 @@
       </section>
     {/if}
 
-    <details class="card fold">
+    <details class="card fold" bind:open={layersOpen}>
       <summary><span class="grow"><b>Layers</b><small>Each shift with the layers and overrides behind it</small></span><Icon name="down" /></summary>
-      <div class="body"><Plan {shifts} from={firstDay} {length} {preview} /></div>
+      {#if layersOpen}
+        {#await import('./oncall/Plan.svelte') then { default: Plan }}<div class="body"><Plan {shifts} from={firstDay} {length} {preview} /></div>{/await}
+      {/if}
       <footer>
         <span class="grow">From {localDate(firstDay)}</span>
         <button class="compact" disabled={firstDay <= gridOf(month).from} onclick={() => (firstDay = Math.max(gridOf(month).from, startOfDay(firstDay, -length)))}>Earlier</button>

@@ -64,7 +64,7 @@
     {#if onpick}<span class="off">{label}</span>{/if}
     {#each turn.users as user (user)}
       <span class={['shift', colours.get(user), { changed: change || turn.preview }]} aria-hidden="true">
-        <b><bdi>{nameOf(user)}</bdi></b>
+        <b><bdi>{listed ? nameOf(user).split(' ')[0] : nameOf(user)}</bdi></b>
         {#if turn.users.length === 1}
           <span>
             {listed
@@ -181,14 +181,16 @@
     flex-direction: row;
     align-items: center;
     justify-content: space-between;
-    gap: 0.25rem;
+    gap: 0.125rem;
     min-height: 1.5rem;
+    padding: 0 0.1875rem;
   }
   .listed .shift b {
     font-size: inherit;
   }
   .listed .shift span {
     flex: none;
+    font-size: 0.6875rem;
   }
   .week,
   .weekdays {

@@ -36,7 +36,10 @@
     found.result?.user === to ? found.result.shifts.filter((one) => !overlaps(one, shift)) : undefined,
   );
   let chosen = $derived(
-    theirs?.find((one) => (to === wanted?.user ? moment(one.endsAt) > wanted.from : moment(one.startsAt) > moment(shift.startsAt))) ?? theirs?.at(-1));
+    theirs?.find((one) =>
+      to === wanted?.user ? moment(one.endsAt) > wanted.from : moment(one.startsAt) > moment(shift.startsAt),
+    ) ?? theirs?.at(-1),
+  );
 
   const candidates = new Candidates(() => ({
     schedule: shift.schedule,

@@ -10,12 +10,13 @@
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
-  import { availability, concernsConflicts, conflictTitle, daysOf } from '../oncall/availability';
+  import { availability, concernsConflicts, conflictTitle } from '../oncall/availability';
   import Cover from '../oncall/Cover.svelte';
   import OverrideDialog from '../oncall/OverrideDialog.svelte';
   import { names, period, schedulePath, schedules, titleOf } from '../oncall/shifts';
   import Swap from '../oncall/Swap.svelte';
   import Take from '../oncall/Take.svelte';
+  import { periodTitle } from './board';
   import type { Picked } from './lanes';
 
   const { picked, onclose }: { picked: Picked; onclose: () => void } = $props();
@@ -56,6 +57,9 @@
   const answer = query(read, concernsConflicts);
   const data = $derived($answer.data);
   const part = $derived(data?.part ?? shift);
+  const days = $derived(
+    periodTitle({ from: moment(part.startsAt), until: moment(part.endsAt) }).replace(/ \d{4}$/, ''),
+  );
   const free = $derived.by(() => {
     const list = data?.free ?? [],
       more = list.length - FREE_SHOWN;
@@ -82,7 +86,6 @@
   }
 </script>
 
-<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (Escape closes it) -->
 <dialog
   bind:this={dialog}
   bind:offsetHeight={height}
@@ -123,7 +126,7 @@
     {#if me.responds && upcoming}
       {#if own}
         <button class="go" onclick={() => choose('cover')}>
-          Request cover{data?.absence ? ` for ${daysOf(data.absence)}` : ''}
+          Request cover{data?.absence ? ` for ${days}` : ''}
         </button>
       {:else if data && turn.from <= clock()}
         <button class="go" onclick={() => choose('take')}>Take over now</button>

@@ -61,7 +61,12 @@ export const dateAs = (date: string, options: Intl.DateTimeFormatOptions) =>
 export function periodTitle({ from, until }: Period) {
   const [first, last] = [from, until - 1].map(isoDate);
   const month = first.slice(0, 7) === last.slice(0, 7) ? undefined : 'short';
-  const full = dateAs(last, { weekday: first === last ? 'short' : undefined, day: 'numeric', month: month ?? 'long', year: 'numeric' });
+  const full = dateAs(last, {
+    weekday: first === last ? 'short' : undefined,
+    day: 'numeric',
+    month: month ?? 'long',
+    year: 'numeric',
+  });
   return first === last ? full : `${dateAs(first, { day: 'numeric', month })} to ${full}`;
 }
 
