@@ -106,7 +106,7 @@ build_it() {
 make_cluster() {
   step "1 of 7: Three servers, one in each region"
   note "Watchfire is a pager that must work while a cloud region is down. This demo runs three regions on this machine, and" \
-    "kills them while people work. It takes about two minutes."
+    "kills them while people work. It takes a few minutes."
   if [ -d "$dir" ]; then
     [ -f "$dir/made-by-demo" ] || die "$dir exists and was not made by a demo; set WF_DEMO_DIR"
     stop_all
@@ -180,7 +180,7 @@ run_incident() {
   as ricardo role offer "$incident" comms chris -q >/dev/null && as chris role accept "$incident" comms -q >/dev/null
   as ricardo ic offer "$incident" blake -q >/dev/null && as blake ic accept "$incident" -q >/dev/null
   say "  Chris takes over communications. Blake takes command, and catches up with: watchfire brief $incident"
-  as blake brief "$incident" | sed 's/^/    /' | fold -s -w "$columns"
+  as blake brief "$incident" | sed '/^Timeline/,$d; s/^./    &/' | fold -s -w "$columns"
 }
 
 leader() { as ricardo cluster status --json 2>/dev/null | jq -r '.leader // empty'; }
@@ -285,7 +285,7 @@ set_up_pager() {
       --step "schedule:ic-secondary 1h"
     as ricardo service create router --stage production --team runtime --policy platform --runbook https://wiki.example.org/router -q
   } >/dev/null
-  say "  watchfire simulate --service router"
+  say "  Who would be paged, and when: watchfire simulate --service router"
   as ricardo simulate --service router | sed 's/^/    /'
 }
 
@@ -335,6 +335,7 @@ page_through_an_outage() {
   key=$(as ricardo key create router demo -q)
   enqueue "$key" 5xx "30 % of requests fail"
   alert=$(as ricardo alert list --service router -q)
+  escalated=$alert
   ring "${paged[@]:0:2}"
   victim=$(leader)
   [ -n "$victim" ] || die "no leader"
@@ -408,7 +409,7 @@ lose_the_quorum() {
   ring hana
   alert=$(received alert hana | grep -oP '\[no quorum, region fra\] \KALT-\d+') || die "Hana's page has no mark; see $dir/phones"
   note "$alert is a provisional number. Only a quorum can give out the next alert number, so a lone server picks a" \
-    "long one that will not collide."
+    "long one instead."
   curl -fsS --cacert "$dir/public.pem" -o "$dir/site.html" "$site/"
   grep -q "We have lost connectivity" "$dir/site.html" || die "the status page lacks a post; see $dir/site.html"
   say "  fra-1 still serves the status page: $(grep -oP '<title>\K[^<]+' "$dir/site.html")"
@@ -513,7 +514,7 @@ how_to_go_on() {
   The command line:
     export PATH=$build:\$PATH WATCHFIRE_CONFIG=$dir/users/ricardo/config.yaml
     watchfire brief $incident
-    watchfire page prove 1
+    watchfire page prove $escalated
     watchfire oncall
     watchfire doctor    # what production adds, such as backups elsewhere and a public hostname
     watchfire login     # another link to the console
