@@ -39,6 +39,7 @@ def command_problems(program, arguments):
         text = help_of(program, *words) and help_of(program, *words) + help_of(program)
     if not text:
         return ["no such command"]
+    text = re.sub(r"also\s+(%s)(?![\w-])" % "|".join(FORMER_FLAGS), "", text)
     # A noun's help omits the flags of its default verb, so the parser has the last word.
     return ["no flag " + flag for flag in set(re.findall(FLAG, arguments)) - set(re.findall(FLAG, text))
             if program == "watchfired" or flag in FORMER_FLAGS
