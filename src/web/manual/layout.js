@@ -16,12 +16,9 @@ const item = (href, text, more = '') => `<li><a href="${href}"${more}>${escape(t
 function navigation({ path, parts, part, pages, linkTo }) {
   const page = (to) => item(linkTo(to), pages.get(to)?.title ?? to, to === path ? ' aria-current="page"' : '');
   const group = ({ label, paths }) => `<p>${escape(label)}</p><ul>${paths.map(page).join('')}</ul>`;
-  return parts
-    .map((each) => {
-      const heading = `<a class="part" href="${linkTo('README.md')}#${each.id}">${escape(each.title)}</a>`;
-      return heading + (each === part ? each.groups.map(group).join('') : '');
-    })
-    .join('\n');
+  const link = (each) =>
+    `<a class="${each === part ? 'part you' : 'part'}" href="${linkTo('README.md')}#${each.id}">${escape(each.title)}</a>`;
+  return `<div class="parts">${parts.map(link).join('')}</div>${part?.groups.map(group).join('') ?? ''}`;
 }
 
 export function layout(page) {

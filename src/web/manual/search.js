@@ -42,7 +42,8 @@ function element(tag, ...children) {
 }
 
 function excerpt(text, words) {
-  const any = new RegExp(`(${words.join('|')})`, 'i');
+  const long = words.filter((word) => word.length > 2); // marking each "a" would hide the other words
+  const any = new RegExp(`(${(long.length ? long : words).join('|')})`, 'i');
   const phraseAt = text.search(new RegExp(words.join(' '), 'i'));
   const start = text.lastIndexOf(' ', (phraseAt < 0 ? text.search(any) : phraseAt) - EXCERPT_BEFORE) + 1;
   const end = start + EXCERPT_LENGTH;
