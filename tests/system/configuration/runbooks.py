@@ -61,7 +61,7 @@ with Cluster(1) as c:
     check("NO_RUNBOOK" not in cli("doctor", "--json")[1], "the doctor still complains")
     run("service", "checklist", "db", shows="It has 1 runbook")
     markdown.write_text("# Disk\n\n1. Run `df -h`.\n")
-    check(re.search(r"\n +# Disk\n.*\n- +1. Run `df`.\n\+ +1. Run `df -h`.\n", apply("-y")), "the plan has no line diff")
+    check(re.search(r"\n +# Disk\n.*\n- +1. Run `df`.\n\+ +1. Run `df -h`.\n", apply("-y")), "the plan has no diff")
 
     step("export writes .md files, or one document, and both apply without a change")
     out = pathlib.Path(c.home, "out")
@@ -73,8 +73,8 @@ with Cluster(1) as c:
 
     step("edit, history and restore")
     keys, terminal = pty.openpty()
-    subprocess.run([*cli.argv, "runbook", "edit", "db-disk-full"], check=True, timeout=60, stdin=terminal, stdout=terminal,
-                   stderr=terminal, env=dict(cli.env, VISUAL="sed -i s/Disk/Volume/"))
+    subprocess.run([*cli.argv, "runbook", "edit", "db-disk-full"], check=True, timeout=60, stdin=terminal,
+                   stdout=terminal, stderr=terminal, env=dict(cli.env, VISUAL="sed -i s/Disk/Volume/"))
     os.close(keys)
     check(body().startswith("# Volume"), body())
     run("runbook", "history", "db-disk-full", shows="root")
@@ -96,9 +96,10 @@ with Cluster(1) as c:
     subprocess.run(["git", "init", "-q", files], check=True)
     subprocess.run(["git", "-c", "user.name=Tomas Berg", "-c", "user.email=t@example.org", "commit", "-q",
                     "--allow-empty", "-m", 'Keep "WAL" longer'], cwd=files, check=True)
-    subprocess.run(["sh", "-ec", CI_SNIPPET.replace("https://pager.example.org", "https://" + c.nodes[0].admin)], cwd=files,
-                   check=True, env=dict(os.environ, WATCHFIRE_ROUTING_KEY=key, CURL_CA_BUNDLE=c.ca, NO_PROXY="*",
-                                        PIPELINE_URL="https://ci.example.org/4812"))
+    snippet = CI_SNIPPET.replace("https://pager.example.org", "https://" + c.nodes[0].admin)
+    subprocess.run(["sh", "-ec", snippet], cwd=files, check=True,
+                   env=dict(os.environ, WATCHFIRE_ROUTING_KEY=key, CURL_CA_BUNDLE=c.ca, NO_PROXY="*",
+                            PIPELINE_URL="https://ci.example.org/4812"))
     cli.ok("alert", "trigger", "db", "Disk at 95%", "--label", "alertname=DiskFull")
     shown = run("alert", "show", "1", shows='Keep "WAL" longer Tomas Berg')
     check("4811: Add an index" in shown and "1. Run `df -h`." in shown, shown)

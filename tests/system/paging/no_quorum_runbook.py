@@ -17,7 +17,8 @@ LONG = "\n".join("%d. Check replica %d, and then the next." % (i, i) for i in ra
 
 def visit(path, body=None):
     """As a phone does: without a certificate, token or cookie."""
-    connection = http.client.HTTPSConnection(survivor.admin, timeout=30, context=ssl.create_default_context(cafile=c.ca))
+    context = ssl.create_default_context(cafile=c.ca)
+    connection = http.client.HTTPSConnection(survivor.admin, timeout=30, context=context)
     connection.request("GET" if body is None else "POST", path, body)
     answer = connection.getresponse()
     text = answer.read().decode()
@@ -76,7 +77,8 @@ with InitCluster() as c:
     check("<script" not in html and len(html.encode()) <= LINK_PAGE_BYTES, "%d bytes" % len(html))
     deploy(1, "Roll back 4812")
     html = visit(link, "do=ack")
-    check("You acknowledged" in html and '<details class="card" open>' in html and "Delete old logs" in html, html[-2500:])
+    check("You acknowledged" in html and '<details class="card" open>' in html and "Delete old logs" in html,
+          html[-2500:])
     check("Roll back 4812" in html and len(html.encode()) <= LINK_PAGE_BYTES, html[-2500:])
 
     step("so has the link of an alert from before the outage")
