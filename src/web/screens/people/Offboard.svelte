@@ -32,7 +32,16 @@
     'provider secret': ['provider'],
     'removed subscription': ['stakeholder'],
     'removed membership': ['team'],
-    'removed ownership': ['service', 'schedule', 'policy', 'route', 'probe', 'heartbeat', 'customer', 'holiday_calendar'],
+    'removed ownership': [
+      'service',
+      'schedule',
+      'policy',
+      'route',
+      'probe',
+      'heartbeat',
+      'customer',
+      'holiday_calendar',
+    ],
   };
   const NAMELESS = ['override', 'token', 'calendar feed'];
 
