@@ -5,8 +5,14 @@
   import { setParams } from '../shell/router.svelte';
   import { datesOf, type Period, type Preset } from './period';
 
-  const { presets, period, children }: { presets: Preset[]; period: Period & { preset: string }; children?: Snippet } =
-    $props();
+  interface Props {
+    presets: Preset[];
+    period: Period & { preset: string };
+    choice?: Snippet<[(preset: string) => void]>; // replaces the list of presets
+    children?: Snippet;
+  }
+  const { presets, period, choice, children }: Props = $props();
+  const choose = (range: string) => setParams({ range, from: '', to: '' });
   const dates = $derived(datesOf(period));
 
   // A date is invalid while it is being typed. The other date gives way if the two would cross.
@@ -18,10 +24,14 @@
 </script>
 
 <div class="toolbar">
-  <select aria-label="Period" bind:value={() => period.preset, (range) => setParams({ range, from: '', to: '' })}>
-    {#each presets as { id, label } (id)}<option value={id}>{label}</option>{/each}
-    {#if !period.preset}<option value="">Custom range</option>{/if}
-  </select>
+  {#if choice}
+    {@render choice(choose)}
+  {:else}
+    <select aria-label="Period" bind:value={() => period.preset, choose}>
+      {#each presets as { id, label } (id)}<option value={id}>{label}</option>{/each}
+      {#if !period.preset}<option value="">Custom range</option>{/if}
+    </select>
+  {/if}
   <div class="row dates">
     <input
       type="date"
@@ -55,8 +65,10 @@
     input {
       flex: 1;
     }
-    .dates {
+    select + .dates {
       order: 1;
+    }
+    .dates {
       width: 100%;
     }
   }

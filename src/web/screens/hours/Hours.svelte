@@ -15,12 +15,13 @@
   import Icon from '../../parts/Icon.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import Segments from '../../parts/Segments.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { offer } from '../../shell/actions.svelte';
   import { resourceName } from '../../shell/names.svelte';
   import { param, setParams } from '../../shell/router.svelte';
   import { neighbour } from '../reports/report';
-  import { chosenRules, exportHours, holidaysText, hoursOf, number, placeOf, PRESETS, readHours } from './hours';
+  import { chosenRules, exportHours, holidaysText, hoursOf, number, PRESETS, readHours, timeIn } from './hours';
   import type { Selection } from './hours';
   import People from './People.svelte';
   import Rules from './Rules.svelte';
@@ -82,9 +83,11 @@
     return more ? `${Math.abs(more)} ${more > 0 ? 'more' : 'fewer'} than ${when}` : `As many as ${when}`;
   }
 
-  function mostWoken({ people }: GetOnCallHoursResponse) {
+  function mostWoken({ people, total }: GetOnCallHoursResponse) {
     const most = people.reduce((a, b) => (b.wakeUps > a.wakeUps ? b : a), people[0]);
-    return most?.wakeUps ? `${isolate(most.displayName)} had ${most.wakeUps}` : 'Nobody was woken';
+    if (!most?.wakeUps) return 'Nobody was woken';
+    const name = isolate(most.displayName);
+    return most.wakeUps === total!.wakeUps ? `Only ${name}` : `${name} had ${most.wakeUps} of them`;
   }
 
   const exporting = new Sending();
@@ -102,6 +105,15 @@
     <button class="go" aria-disabled={!report || exporting.busy} onclick={save}>Export CSV</button>
   </PageHead>
   <PeriodPicker presets={PRESETS} {period}>
+    {#snippet choice(choose)}
+      <div class="presets">
+        <Segments
+          label="Period"
+          choices={Object.fromEntries(PRESETS.map(({ id, label }) => [id, label]))}
+          bind:value={() => period.preset, choose}
+        />
+      </div>
+    {/snippet}
     <Choose
       label="Team"
       choices={[['', 'All teams'], ...teamChoices]}
@@ -156,8 +168,8 @@
       <footer>
         <div class="rules">
           <p>
-            Each hour counts once, in {rules.timeZone ? `${placeOf(rules.timeZone)} time` : 'the person’s time zone'}:
-            holiday first, then weekend ({rules.weekend.map((day) => WEEKDAYS[day - 1]).join(', ')}), then night ({rules.nightStarts}
+            Each hour counts once, in {rules.timeZone ? timeIn(rules.timeZone) : 'the person’s time zone'}: holiday
+            first, then weekend ({rules.weekend.map((day) => WEEKDAYS[day - 1]).join(', ')}), then night ({rules.nightStarts}
             to {rules.nightEnds}).
             <a class="link" href="/holidays">Holidays</a>: {holidaysText(report) || 'none'}.
           </p>
@@ -193,8 +205,7 @@
 
 <style>
   .schedules {
-    flex: 0 1 auto;
-    min-width: 14rem;
+    flex: 1 1 16rem;
   }
   .figures {
     display: grid;
@@ -218,9 +229,12 @@
     flex: 1 1 20rem;
   }
   @media (max-width: 47.99rem) {
-    .schedules {
-      order: 2;
+    .presets {
       width: 100%;
+      overflow-x: auto;
+    }
+    .schedules {
+      flex-basis: 10rem;
     }
     .figures {
       grid-template-columns: 1fr 1fr;
