@@ -104,4 +104,4 @@ with Cluster(1) as c:
     says(admin, "user remove dee --successor bob --dry-run", "bob is their own backup")
     admin.ok("user", "set", "eve", "responder")
     says(admin, "user remove dee --successor eve --dry-run", "eve would be on call, but cannot be paged")
-    says(admin, "log", "time off for ann")
+    says(admin, "log show", "time off for ann")
