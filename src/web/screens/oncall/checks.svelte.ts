@@ -36,9 +36,9 @@ export class DryRun<Request, Result> extends Preview<Request, Result> {
   // Call before saving. Throws if the viewer was faster than the preview, and has not seen a conflict.
   // Any other error is left to the request that saves.
   async confirm() {
-    const seen = new Set(this.conflicts.map(conflictKey));
+    const seen = this.conflicts.map(conflictKey);
     this.result = (await this.#again()?.catch(() => undefined)) ?? this.result;
-    if (this.conflicts.some((one) => one.kind !== ConflictKind.UNREACHABLE && !seen.has(conflictKey(one))))
+    if (this.conflicts.some((one) => one.kind !== ConflictKind.UNREACHABLE && !seen.includes(conflictKey(one))))
       throw new ConnectError('Nothing was saved yet. Read the warning, then try again.', Code.FailedPrecondition);
   }
 }
@@ -85,11 +85,12 @@ export class Candidates {
   // For <Choose>: all responders, the schedule's people first, each with their state.
   choices(except = '') {
     const known = this.#found.result?.candidates ?? [],
-      rest = new Map(responders(except));
-    const first = known.flatMap((one): [string, string][] => {
-      const name = rest.get(one.user);
-      return rest.delete(one.user) ? [[one.user, `${name} (${stateOf(one)})`]] : [];
-    });
-    return [...first, ...rest];
+      all = responders(except);
+    const first = known.flatMap((one) =>
+      all
+        .filter(([user]) => user === one.user)
+        .map(([user, name]): [string, string] => [user, `${name} (${stateOf(one)})`]),
+    );
+    return [...first, ...all.filter(([user]) => !known.some((one) => one.user === user))];
   }
 }
