@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Every reason that an error may give, one row each. A row makes the reason (base/reason.h) and its line
-// in docs/errors.md:
+// in docs/reference/errors.md:
 //   X(reason, codes it comes with, what it means, what to do)
 #ifndef WF_BASE_REASON_TABLE_H
 #define WF_BASE_REASON_TABLE_H
@@ -611,7 +611,7 @@
       "replace the node: a new name and an empty data directory") \
     X(OTHER_TABLES, "FAILED_PRECONDITION", \
       "the state was written by a version with different tables", \
-      "for data from [before 0.1.0](compatibility.md#versions), run [`watchfired convert`](converting.md)") \
+      "for data from [before 0.1.0](reference/compatibility.md#versions), run [`watchfired convert`](operate/converting.md)") \
     X(OTHER_STATE, "DATA_LOSS", \
       "replaying an entry of a backup's log gives a different state than it did on that node", \
       "no action is needed: the restore continues with other nodes' logs, if it has them") \

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// One-time conversion of data written by release ed3c0644 (docs/converting.md). The result is an
+// One-time conversion of data written by release ed3c0644 (docs/operate/converting.md). The result is an
 // ordinary backup file, so the state machine knows nothing of the old format. Main thread.
 #ifndef WF_CONVERT_CONVERT_H
 #define WF_CONVERT_CONVERT_H

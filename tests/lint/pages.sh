@@ -9,7 +9,7 @@ program=${1:-$root/.build/release/tests/doc_pages}
 for page in metrics configuration errors; do
   file=$root/docs/reference/$page.md
   # The tables' links are relative to docs/.
-  made=$(sed '/^<!-- made/q' "$file" && "$program" $page | sed -E 's#\]\(([a-z]+/|converting)#](../\1#g; s#\]\(\.\./reference/#](#g' &&
+  made=$(sed '/^<!-- made/q' "$file" && "$program" $page | sed -E 's#\]\(([a-z]+/)#](../\1#g; s#\]\(\.\./reference/#](#g' &&
     sed -n '/^<!-- end/,$p' "$file")
   [ "$made" = "$(cat "$file")" ] && continue
   if [ "$write" ]; then echo "$made" >"$file"; continue; fi

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Every metric of the program, one row each. A row makes the member of a struct, the metric itself
-// (base/telemetry/metrics.h), and its line in docs/metrics.md:
+// (base/telemetry/metrics.h), and its line in docs/reference/metrics.md:
 //   X(type, member, name, label, help)
 //   X(histogram, member, name, label, help, first bucket, last bucket)
 // label is "", a whole label (queue="reads"), or a key, whose value each struct has for itself.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Every key of the configuration, one row each. A row makes the member of a struct (daemon/runtime/config.h),
-// the key's schema, check and default, its line in docs/configuration.md, and its place in
+// the key's schema, check and default, its line in docs/reference/configuration.md, and its place in
 // `watchfired --sample-config`:
 //   X(section, type, key, NEEDED or OPTIONAL, meaning, what else is known of it)
 // What else: .value is an example, or the default of an OPTIONAL text; .rule is a check of a text and

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Refusals and the checks shared by all rules. A refusal has a gRPC code, a machine-readable reason
-// (docs/errors.md) and a sentence that says what failed, on what, and what to do.
+// (docs/reference/errors.md) and a sentence that says what failed, on what, and what to do.
 //
 // Every function returns true if the command may continue and false if it was refused.
 //
