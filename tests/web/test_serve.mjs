@@ -70,7 +70,7 @@ try {
   const visitor = await browser.newPage();
   await visitor.goto((await message('alert')).link);
   await visitor.getByRole('button', { name: 'Acknowledge' }).click();
-  await sees(visitor, 'Acknowledged by');
+  await sees(visitor, 'You acknowledged');
   assert.match(await cli('alert', 'show', alert, '--json'), /ACKNOWLEDGED/);
 
   step('a test alert ends when it is acknowledged');
