@@ -29,9 +29,10 @@ export const PHONE = { width: 390, height: 844 }, TABLET = { width: 820, height:
 export const step = (text) => console.log(`- ${text}`);
 
 // Waits until the condition gives something true, and returns that. An exception counts as false.
-export async function until(what, condition) {
+// delayMs is a delay that the server must keep first, such as a rate limit.
+export async function until(what, condition, delayMs = 0) {
   let last = '';
-  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(100)) {
+  for (const end = Date.now() + delayMs + PATIENCE_MS; Date.now() < end; await sleep(100)) {
     try {
       const result = await condition();
       if (result) return result;

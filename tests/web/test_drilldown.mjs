@@ -41,7 +41,8 @@ async function setUp(server, call) {
   }
   for (const summary of [TITLE, 'Disk 91% full', 'Disk 94% full', 'Queue is stuck'])
     await call('AlertService/TriggerAlert', { service: 'checkout-api', signal: { summary } });
-  await until('four pages', async () => (await call('ReportService/GetPagerReport')).total.pages === 4);
+  // A contact method gets one message a minute, so the last three wait.
+  await until('four pages', async () => (await call('ReportService/GetPagerReport')).total.pages === 4, 60_000);
 }
 
 async function navigation(page) {

@@ -178,6 +178,7 @@ async function test(server) {
     whatHappened: '## Root cause\nOur **only gateway** was overloaded.',
     remedy: '- Add a second gateway\n- Alert on its latency',
     apology: 'We are sorry that you could not pay by card.',
+    publicTitle: 'Card payment outage',
     publicWhatHappened: 'Our payment gateway was overloaded for 40 minutes.',
     publicRemedy: 'We are adding a **second gateway**.',
   };
@@ -196,7 +197,7 @@ async function test(server) {
     const { text } = await arrives(
       `public-postmortem-${to}`,
       to,
-      /post-mortem: Card/i,
+      /post-mortem: Card payment outage/i,
       /^https:\/\/status\./,
       /We are sorry/,
     );
