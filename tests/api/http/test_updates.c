@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/core/context.h"
+#include "base/clock.h"
 #include "check.h"
 #include "notify/outbound/update_token.h"
 #include "outside.h"
@@ -33,7 +34,9 @@ static void take_link(void)
     struct wf_arena a;
 
     world_pass(w, 1000);
-    assert_true(wf_outbound_next_job(w->api->reader, WF_LANE_EMAIL, wf_api_time(w->api), &job));
+    // The API's clock can be just behind the tick that queued the update.
+    wf_unix_ms now = wf_clock_unix_ms() + w->ahead_ms;
+    assert_true(wf_outbound_next_job(w->api->reader, WF_LANE_EMAIL, now, &job));
     assert_int_not_equal(job.link_holder, 0);
     wf_arena_init_sure(&a);
     snprintf(link_path, sizeof link_path, "/u/%s",
