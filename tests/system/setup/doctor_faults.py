@@ -97,7 +97,9 @@ class Deployment(Cluster):
         return str(self.dir / name)
 
     def resolve(self, addresses):
-        (self.dir / "hosts").write_text("127.0.0.1 localhost\n" + "".join("%s %s\n" % (ip, NAME) for ip in addresses))
+        text = "127.0.0.1 localhost\n" + "".join("%s %s\n" % (ip, NAME) for ip in addresses)
+        with open(self.dir / "hosts", "r+") as hosts:  # in one write, so that no lookup finds an empty file
+            hosts.write(text.ljust(511) + "\n")
 
     def configure(self, node, **changes):
         """changes has a dict for each section; None removes a key or a section."""
@@ -202,6 +204,8 @@ def restarted(prefix=(), **changes):
 def with_dns(addresses):
     c.resolve(addresses)
     yield
+    # A server that records the fault after the others have recovered takes it for a fault of its own.
+    wait_for("rounds that do not grow the log", log_stands_still, 60)
     c.resolve(PUBLIC_IPS)
 
 
