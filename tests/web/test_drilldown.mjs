@@ -108,8 +108,8 @@ async function alerts(page, server, call) {
   await goTo(page, '/reports');
   await sees(page, 'Dana Novak offers you command of INC-1');
   assert.equal(await page.getByText('to take command').count(), 0, 'a second banner');
-  await goTo(page, '/alerts');
-  await page.getByRole('link', { name: /Dana Novak asks .* to take command of INC-1/ }).click();
+  await goTo(page, '/alerts/5');
+  await sees(page, /Dana Novak asks .* to take command of INC-1/);
   assert.equal(await page.getByRole('link', { name: 'Review handoff' }).getAttribute('href'), '/i/1');
   assert.equal(
     await page
