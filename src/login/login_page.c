@@ -49,8 +49,8 @@ static void put_notices(struct page *p)
         [WF_LOGIN_NO_CAUSE] = "Log in to open this page.",
         [WF_LOGIN_LOGGED_OUT] = "<b>You are logged out.</b> Your pages still reach you.",
         [WF_LOGIN_EXPIRED] = "<b>Your session expired.</b> Log in again to continue.",
-        [WF_LOGIN_REVOKED] = "<b>Your session was ended</b> by a logout or by an admin. Log in "
-                             "again to continue.",
+        [WF_LOGIN_REVOKED] =
+            "<b>Your session was ended</b> by a logout or by an admin. Log in again to continue.",
         [WF_LOGIN_ENDED] = "<b>Your session ended.</b> Log in again to continue.",
     };
     const struct wf_login_view *v = p->v;
