@@ -471,6 +471,8 @@ static int check_change(const ProtobufCMessage *msg, const struct wf_cli_args *a
         if (p->flag && p->field && strchr(p->field, '.'))
             snprintf(flags + used, sizeof flags - used, "%s--%s", used ? ", " : "", p->name);
     }
+    if (!*flags) // the command makes the change itself, as `runbook edit` does
+        return WF_OK;
     return wf_fail(err, WF_INVALID_ARGUMENT, "nothing to change: give %s", flags);
 }
 
