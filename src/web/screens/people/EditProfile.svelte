@@ -36,7 +36,7 @@
       {
         ...timeZoneField,
         key: 'user.timeZone',
-        hint: "For times in the console and off-hours reports. If empty, the console uses the browser's.",
+        hint: "If empty, the console uses the browser's zone, and messages use your schedule's zone or UTC.",
       },
       { kind: 'toggle', key: 'user.noReports', inverted: true, label: 'Send reports on owned services by email' },
     ],

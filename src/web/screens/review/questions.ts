@@ -17,7 +17,7 @@ const actionFields = (title: string, owner: string, due: number): Field[] => [
 
 export const addAction = ({ incidentId }: Postmortem): Questionnaire => ({
   title: 'Add action item',
-  text: 'If you assign it to someone else, they get a message that does not wake them, if they have a contact method for it.',
+  text: 'Another owner is notified without being paged, if they have a suitable contact method.',
   verb: 'Add',
   fields: actionFields('', me.name, clock() + 14 * DAY),
   submit: (title, owner, day) => service.addAction({ incidentId, action: { title, owner, dueAt: endOf(day) } }),
