@@ -14,12 +14,40 @@ const plainDescriptors = {
   },
 };
 
-// The transport is binary (api/client.ts), but imports the codec of JSON, too: 4 kB that never run.
+// Protobuf reads those descriptors with the definitions of descriptor.proto. The fields that its registry never looks
+// at go, as do those for proto2 and editions. Unused messages stay as empty ones, since they are found by position.
+const registry = readFileSync(new URL('../node_modules/@bufbuild/protobuf/dist/esm/registry.js', import.meta.url), 'utf8');
+const isRead = ({ name }) => name !== 'features' && registry.includes(`.${name.replace(/_(\w)/g, (_, letter) => letter.toUpperCase())}`);
+function leanDefinitions(file) {
+  const used = new Set(['.google.protobuf.FileDescriptorProto']);
+  const typeName = ({ name }) => `.google.protobuf.${name}`;
+  for (const name of used)
+    for (const field of file.messageType.find((type) => typeName(type) === name)?.field ?? []) if (isRead(field)) used.add(field.typeName);
+  const usedEnums = (parent, enums = []) => enums.filter(({ name }) => used.has(`${parent}.${name}`));
+  const messageType = file.messageType.map((type) => (!used.has(typeName(type)) ? { name: type.name } : {
+    name: type.name,
+    field: type.field.filter(isRead).map((field) => ({ ...field, defaultValue: undefined, options: undefined })),
+    enumType: usedEnums(typeName(type), type.enumType),
+  }));
+  return { ...file, messageType, enumType: usedEnums('.google.protobuf', file.enumType) };
+}
+const proto3Only = {
+  name: 'proto3-only',
+  transform: {
+    filter: { id: /@bufbuild\/protobuf\/.*\/(descriptor_pb|registry)\.js$/ },
+    handler: (code) => code
+      .replace(/ boot\((\{.*\})\);$/m, (_, file) => ` boot(${JSON.stringify(leanDefinitions(JSON.parse(file)))});`)
+      .replaceAll('unsafeIsSetExplicit(proto, "defaultValue")', 'false'),
+  },
+};
+
+// The transport is binary and always posts (api/client.ts), but imports the codec of JSON and GET, too: 4 kB that never run.
 const binaryOnly = {
   name: 'binary-only',
   transform: {
     filter: { id: /@connectrpc\// },
-    handler: (code) => code.replace(/^import .*"@bufbuild\/protobuf";$/gm, (line) => line.replace(/\b(from|to)Json(String)?\b,?/g, '')),
+    handler: (code) => code.replace(/^import .*"@bufbuild\/protobuf";$/gm, (line) => line.replace(/\b(from|to)Json(String)?\b,?/g, ''))
+      .replace('if (useGet) {', 'if (false) {'),
   },
 };
 
@@ -86,7 +114,7 @@ function manualChunks(module, { getModuleIds, getModuleInfo }) {
 }
 
 export default {
-  plugins: [svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }), plainDescriptors, binaryOnly, neverHydrates, installable, worker],
+  plugins: [svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }), plainDescriptors, proto3Only, binaryOnly, neverHydrates, installable, worker],
   resolve: { alias: { $proto: fileURLToPath(new URL('../gen/watchfire/v1', import.meta.url)) } },
   build: {
     outDir: '../dist',
@@ -99,7 +127,7 @@ export default {
     terserOptions: { ecma: 2020, compress: { passes: 2 }, format: { comments: false } },
     rollupOptions: {
       // The entry point lists every file, so names would add to the first load.
-      output: { manualChunks, chunkFileNames: 'assets/[hash].js', assetFileNames: ({ names }) => `assets/${names[0].endsWith('.css') ? '' : '[name]-'}[hash][extname]` },
+      output: { manualChunks, chunkFileNames: 'assets/[hash:7].js', assetFileNames: ({ names }) => `assets/${names[0].endsWith('.css') ? '' : '[name]-'}[hash:7][extname]` },
     },
   },
 };
