@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// watchfire service board and service checklist.
+// watchfire service board, service checklist and service check.
 #include <string.h>
 
 #include "cli/core/cli.h"
@@ -63,6 +63,44 @@ static int show_checklist(struct wf_cli *cli, const ProtobufCMessage *response)
 int wf_cli_run_checklist(struct wf_cli *cli)
 {
     return wf_cli_run_shown(cli, show_checklist);
+}
+
+// Evidence for a computed point is stored, because another stage's checklist may use the name.
+static void warn_if_computed(struct wf_cli *cli, const char *point)
+{
+    Wf__GetReadinessRequest get = WF__GET_READINESS_REQUEST__INIT;
+    ProtobufCMessage *response = NULL;
+
+    get.name = wf_cli_args_get(&cli->args, "SERVICE");
+    get.stage = WF__STAGE__PRODUCTION;
+    (void)wf_cli_call_unless(cli, "/watchfire.v1.ServiceService/GetReadiness", &get.base, &response,
+                             WF_WHY_NONE); // the check is saved anyway
+    if (!response)
+        return;
+    const Wf__GetReadinessResponse *r = (const void *)response;
+    for (size_t i = 0; i < r->n_points; i++) {
+        const Wf__ReadinessPoint *p = r->points[i];
+        if (p->computed && *p->missing && strcmp(p->point, point) == 0)
+            wf_cli_aside(cli, "%s is computed for production, so evidence does not complete it. %s",
+                         point, p->missing);
+    }
+    protobuf_c_message_free_unpacked(response, NULL);
+}
+
+static int show_check(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    int code = wf_cli_show(cli, response);
+
+    if (is_for_people(cli) && wf_cli_args_get(&cli->args, "evidence")) {
+        fflush(cli->out);
+        warn_if_computed(cli, wf_cli_args_get(&cli->args, "POINT"));
+    }
+    return code;
+}
+
+int wf_cli_run_set_check(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_check);
 }
 
 static int show_board(struct wf_cli *cli, const ProtobufCMessage *response)

@@ -60,25 +60,26 @@ static void need_ready(struct wf_op *op, const Wf__Service *s)
     const Wf__Checklist *c = wf_checklist_of(&op->s->db, op->arena, (int)s->stage);
     const char *names = "";
     const char *missing = "";
-    bool typed = false; // a point that takes evidence is open
-    unsigned n = 0;
+    unsigned n = 0; // of open points that take evidence
 
     for (size_t i = 0; i < c->n_points; i++) {
         Wf__ReadinessPoint p = point_of(&op->s->db, op->arena, s, c, i);
-        if (!*p.evidence && n++ < OPEN_SHOWN)
+        if (!*p.evidence && !p.computed && n++ < OPEN_SHOWN)
             names = wf_arena_printf(op->arena, "%s%s%.24s", names, n > 1 ? ", " : "", p.point);
         missing = *missing ? missing : p.missing;
-        typed |= !*p.evidence && !p.computed;
     }
-    if (n > 0 && !typed)
+    if (*missing)
+        missing = wf_arena_printf(op->arena, "%c%s%s", g_ascii_tolower(*missing), missing + 1,
+                                  n > 0 ? ", and " : "");
+    if (n > 0)
         wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_CHECKLIST_OPEN, "stage", 0,
-                     "%s is not ready for %s: %c%s", s->name, c->name, g_ascii_tolower(*missing),
-                     missing + 1);
-    else if (n > 0)
-        wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_CHECKLIST_OPEN, "stage", 0,
-                     "%s is not ready for %s: there is no evidence for %s%s (watchfire service "
+                     "%s is not ready for %s: %sthere is no evidence for %s%s (watchfire service "
                      "checklist %s %s)",
-                     s->name, c->name, names, n > OPEN_SHOWN ? " and more" : "", s->name, c->name);
+                     s->name, c->name, missing, names, n > OPEN_SHOWN ? " and more" : "", s->name,
+                     c->name);
+    else if (*missing)
+        wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_CHECKLIST_OPEN, "stage", 0,
+                     "%s is not ready for %s: %s", s->name, c->name, missing);
 }
 
 static void check_checks(struct wf_op *op, const Wf__Service *s)
