@@ -8,6 +8,7 @@
 #include "base/text/utf8.h"
 #include "markdown/markdown.h"
 #include "pager/postmortem.h"
+#include "proto/names.h"
 #include "proto/time.h"
 #include "style/base.h"
 #include "style/prose.h"
@@ -250,6 +251,14 @@ static void timeline_text(const struct writer *w, const Wf__TimelineLine *l)
     }
 }
 
+// A line has no name for an integration, and the ID of its key means nothing to a reader.
+static const char *actor_of(const Wf__TimelineLine *l)
+{
+    if (*l->actor_name)
+        return l->actor_name;
+    return wf_id_number("key-", l->actor) != 0 ? "An integration" : l->actor;
+}
+
 // HTML shows a date only where it changes.
 static void timeline(const struct writer *w, const Wf__Postmortem *p)
 {
@@ -265,7 +274,7 @@ static void timeline(const struct writer *w, const Wf__Postmortem *p)
         before = at;
         wf_buf_puts(w->out, w->f->row[0]);
         put(w, w->f->cell, when);
-        put(w, w->f->cell, *l->actor_name ? l->actor_name : l->actor);
+        put(w, w->f->cell, actor_of(l));
         timeline_text(w, l);
         wf_buf_puts(w->out, w->f->row[1]);
     }

@@ -13,6 +13,7 @@
 #include "cli/core/yaml.h"
 #include "google/protobuf/timestamp.pb-c.h"
 #include "proto/fields.h"
+#include "proto/names.h"
 #include "proto/time.h"
 #include "rpc/json.h"
 #include "watchfire/v1/common.pb-c.h"
@@ -61,6 +62,8 @@ static void put_cell(struct wf_table *t, const struct wf_column *col, const Prot
     const char *cell = wf_buf_text(&text);
     if (col->code && *cell)
         cell = wf_code_name(atoi(cell));
+    if (strcmp(col->path, "actor_name") == 0 && wf_id_number("key-", cell) != 0)
+        cell = "An integration"; // as in the console and in exported post-mortems
     if (!*cell && col->empty)
         cell = col->empty;
     if (col->method && strrchr(cell, '/'))

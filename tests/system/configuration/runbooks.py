@@ -43,6 +43,12 @@ with Cluster(1) as c:
     apply("-y")
     check("NO_RUNBOOK" in cli("doctor", "--json")[1], "the doctor is silent")
     run("service", "checklist", "db", shows="It has no runbook")
+    cli.ok("service", "create", "new", "--policy", "p", "--stage", "development")
+    run("service", "check", "new", "docs", "--evidence", "In the wiki",
+        shows="evidence does not complete it. It has no runbook")
+    check("computed" not in cli("service", "check", "new", "tls", "--evidence", "Enforced")[2], "tls is computed")
+    run("service", "advance", "new", code=1, shows="it has no runbook, and there is no evidence for code, staging")
+    cli.ok("service", "delete", "new", "-y")
 
     step("apply reads a .md file, and names the file and the cause if it cannot")
     (files / "runbooks.yaml").write_text(EXAMPLE)
@@ -104,6 +110,12 @@ with Cluster(1) as c:
     shown = run("alert", "show", "1", shows='Keep "WAL" longer Tomas Berg')
     check("4811: Add an index" in shown and "1. Run `df -h`." in shown, shown)
     cli.ok("alert", "declare", "1")
-    run("brief", "2", shows="Recent deploys")
+    event = dict(routing_key=key, event_action="trigger", payload=dict(summary="Lag", source="db1", severity="error"))
+    subprocess.run(["curl", "-sSf", "--noproxy", "*", "--cacert", c.ca, "-H", "Content-Type: application/json",
+                    "-d", json.dumps(event), "https://%s/v2/enqueue" % c.nodes[0].admin], check=True)
+    cli.ok("alert", "attach", "2", "2")
+    check("key-" not in run("brief", "2", shows="Recent deploys"), "the brief shows the ID of a key")
     cli.ok("incident", "resolve", "2")
     run("postmortem", "export", "2", shows="Deploy of db: 4811: Add an index")
+    run("postmortem", "export", "2", shows="| An integration | ALT-2 triggered")
+    run("postmortem", "show", "2", shows="An integration ALT-2 triggered")
