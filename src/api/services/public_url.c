@@ -24,7 +24,8 @@ const char *wf_public_url_problem(const char *public_url, bool has_key)
 {
     g_autofree char *host = NULL;
     if (!public_url)
-        return "pages have no acknowledge link because there is no public URL: " FIX;
+        return "there is no public URL, so pages have no link to acknowledge or read a runbook "
+               "without a login (buttons work in Slack's Socket Mode and in Telegram): " FIX;
     if (!has_key)
         return "pages have no acknowledge link because this node has no encryption key: set "
                "pager.key_file to a file with mode 0600, and restart the node; its log has the "
