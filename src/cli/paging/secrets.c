@@ -12,6 +12,7 @@
 #include "cli/paging/key_setup.h"
 #include "cli/paging/runs.h"
 #include "proto/fields.h"
+#include "watchfire/v1/service.pb-c.h"
 
 int wf_cli_read_secret(struct wf_cli *cli, ProtobufCMessage *request, const char *field,
                        struct wf_err *err)
@@ -58,6 +59,14 @@ int wf_cli_run_oidc(struct wf_cli *cli)
     return run(cli, !wf_cli_args_get(&cli->args, "no-secret"), wf_cli_show);
 }
 
+static bool reports_tickets(const Wf__RoutingKey *key)
+{
+    for (size_t i = 0; key && i < key->n_scopes; i++)
+        if (strcmp(key->scopes[i], "tickets:write") == 0)
+            return true;
+    return false;
+}
+
 // Show a new key with the command that sends a first alert.
 static int show_key(struct wf_cli *cli, const ProtobufCMessage *response)
 {
@@ -69,6 +78,14 @@ static int show_key(struct wf_cli *cli, const ProtobufCMessage *response)
         wf_cli_hint(cli, "save the key now, it is not shown again", response);
         (void)wf_cli_key_setup(cli, type,
                                wf_field_text(response, "secret")); // the key exists anyway
+        return code;
+    }
+    if (reports_tickets(((const Wf__CreateRoutingKeyResponse *)response)->key)) {
+        wf_cli_hint(cli,
+                    "save the key now, it is not shown again\n"
+                    "have the helpdesk post to /hooks/tickets, with the key as its bearer token\n"
+                    "see docs/guides/customers.md",
+                    response);
         return code;
     }
     struct wf_buf line;

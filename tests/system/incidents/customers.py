@@ -92,6 +92,8 @@ with QuietCluster(1) as c:
     step("only a key with the scope reports tickets, and none counts without an incident")
     key, plain = (json.loads(cli.ok("key", "create", "support", name, *more, "--json"))["secret"]
                   for name, more in (("helpdesk", ["--scope", "tickets:write"]), ("plain", [])))
+    hint = cli("key", "create", "support", "second-helpdesk", "--scope", "tickets:write")[2]
+    check("/hooks/tickets" in hint and "/v2/enqueue" not in hint, hint)
     bearer = dict(authorization="Bearer " + key)
     check(report({"ticket_id": 1})[0] == 401 and report({"ticket_id": 1}, "/hooks/tickets/" + "0" * 32)[0] == 401,
           "no key")
