@@ -472,6 +472,11 @@ static void post_update(struct wf_typed *t, const Wf__Incident *inc, Wf__PostSta
         wf_typed_say(
             t, "%s",
             wf_text_or(done->post->url, "The status page is off, so customers do not see it."));
+    const Wf__Site *site = wf_site_read(&t->op->s->db, t->op->arena);
+    if (!inc->drill && site && site->n_groups > 0 && done->post->n_component_groups == 0 &&
+        r->kind != WF__STATUS_KIND__RESOLVED)
+        wf_typed_say(t, "It names no component, so it marks none as affected. Choose components in "
+                        "the console, or in the form in Slack.");
 }
 
 // The text is only ever the value "body", which the front has checked.

@@ -164,6 +164,7 @@ def in_mattermost():
     check("for cy" in typed("bob", "task @cyril Tell @all")["text"], "a mention")
     check("@all" not in posted("added task 1").text, "a task mentions everybody")
     check("Scribe" in str(typed("cyril", "brief")["attachments"]), "the brief")
+    check("names no component" in typed("bob", "update investigating: The site is slow.")["text"], "the warning")
 
     step("a link to a post of this channel adds the post to the timeline")
     here, elsewhere = "a" * 26, "b" * 26
