@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The Customers tab, the list of key customers, the promised update, and their emails.
 import assert from 'node:assert/strict';
-import { look, sees, step, withServer } from './harness.mjs';
+import { DESK, look, sees, step, withServer } from './harness.mjs';
 import { mailbox } from './mailbox.mjs';
 import { assertPlain } from './plain_text.mjs';
 
@@ -67,8 +67,15 @@ async function test(server) {
       incidentId,
       ticket: { id: `${id}`, subject: 'My card was declined', url: `https://help.example.org/${id}` },
     });
+  await server.cli('ricardo', 'user', 'set', 'ricardo', 'admin', '--display', 'Ricardo da Silva Santos');
   await page.goto(new URL('/i/1?tab=customers', page.url()).href);
   await sees(page, 'Priya Nair was paged.');
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const tops = await page
+    .locator('main header dt')
+    .evaluateAll((all) => all.map((dt) => dt.getBoundingClientRect().top));
+  assert.deepEqual(tops, Array(6).fill(tops[0]), 'the header wraps on a laptop');
+  await page.setViewportSize(DESK);
   const emails = {
     owner: await email('maria', /^INC-1 affects Alder Hotels and Brightside Bikes$/),
     overdue: await email('priya', /^The status update for INC-1 is overdue$/),

@@ -65,7 +65,7 @@
     </div>
     <div class="wide">
       <dt>Duration</dt>
-      <dd>{lasted} <span class="dim">since {local(moment(incident.declaredAt))}</span></dd>
+      <dd>{lasted} <span class="dim since">since {local(moment(incident.declaredAt))}</span></dd>
     </div>
     {#if open}<Deadlines {incident} {status} {promised} />{:else}
       <div class="deadline">
@@ -126,6 +126,16 @@
       margin-left: auto;
       padding-left: var(--s6);
       border-left: 1px solid var(--line);
+    }
+  }
+  /* On a laptop, the facts and two overdue deadlines fit in one line without these words. */
+  @media (max-width: 89.99rem) {
+    dl {
+      column-gap: var(--s5);
+    }
+    .since,
+    dl :global(dd .wide) {
+      display: none;
     }
   }
   /* The deadlines stay in view above a long timeline. */
