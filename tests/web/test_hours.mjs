@@ -133,8 +133,13 @@ async function addHolidays(server, page) {
   await field('Holidays to add').fill(`${date(20)} Company day`);
   await press('Add');
   await sees(page, 'Added 1 holiday.');
+  // Saving does not lose typed lines: it stops at a wrong line, and adds the others.
+  await field('Holidays to add').fill('01/02/2020 Typed');
+  await press('Create holiday calendar');
+  await sees(page, 'Not saved yet');
+  await field('Holidays to add').fill(`${today.getUTCFullYear() + 1}-06-01 Typed`);
   await submit('Create holiday calendar', '/holidays');
-  await sees(page, '4 holidays');
+  await sees(page, '5 holidays');
   await look(page, 'holidays');
   assert.match(await server.cli('ricardo', 'export'), /holiday_calendars:[^]*teams: \[platform\][^]*Company day/);
 }

@@ -80,7 +80,7 @@
     {:else if field.kind === 'repeat'}<Repeat {form} {field} {path} />
     {:else}
       {const Input = $derived((component ?? inputs[field.kind as keyof typeof inputs]) as Component<Props>)}
-      <Input {field} {value} {onchange} {control} />
+      <Input {field} {value} {onchange} {control} beforeSave={form.beforeSave} />
     {/if}
     {@render notes()}
   </fieldset>

@@ -90,6 +90,7 @@ export interface InputProps<V, K extends AnyField['kind'] = 'custom'> {
   field: Extract<AnyField, { kind: K }>;
   value: V | undefined;
   onchange: (value: V | undefined) => void;
+  beforeSave?: Set<() => Promise<void>>; // see Form
   control: {
     id: string;
     required?: boolean;

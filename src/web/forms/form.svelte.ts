@@ -55,6 +55,9 @@ export class Form<M extends Message = Message> {
   conflicts = $state.raw<Conflict[]>();
   restored = $state(false);
   preparing?: Promise<unknown>; // a lookup that may still change the value; saving waits for it
+  // Inputs that still hold text of their own move it into the value here. They throw to stop the saving.
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- only consulted when saving
+  readonly beforeSave = new Set<() => Promise<void>>();
   readonly fields: AnyField[];
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- only consulted when a message is shown
   readonly mounted = new Set<{ path: string; field: AnyField }>();
@@ -171,6 +174,7 @@ export class Form<M extends Message = Message> {
     this.busy = true;
     this.#clearMessages();
     try {
+      for (const finish of this.beforeSave) await finish();
       await this.preparing;
       const { message, change } = this;
       // The server reads an empty mask as "all fields that are set".

@@ -6,11 +6,12 @@
   import { count } from '../../api/words';
   import { dayLabel } from '../../charts/period';
   import type { InputProps } from '../../forms/fields';
+  import { FieldError } from '../../forms/form.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
 
-  const { value = [], onchange, control }: InputProps<Holiday[]> = $props();
+  const { value = [], onchange, control, beforeSave }: InputProps<Holiday[]> = $props();
   const id = $props.id(),
     MAX_BYTES = 512 * 1024,
     EVERY_YEAR = 'Every year',
@@ -56,19 +57,36 @@
   }
 
   async function addTyped() {
-    if (typed.trim() && (await add(() => new TextEncoder().encode(typed)))) typed = '';
+    const lines = typed;
+    if (lines.trim() && (await add(() => new TextEncoder().encode(lines))) && typed === lines) typed = '';
   }
+
+  // One read at a time: each builds on the result of the one before.
+  let queue = Promise.resolve();
+  const enqueue = (read: () => Promise<void>) => (queue = queue.then(read));
+
+  // Saving waits for the lines or the file, and stops if reading them brings up a message.
+  async function finish() {
+    if (!reading.busy && !typed.trim()) return;
+    await enqueue(addTyped);
+    if (typed.trim() || reading.error || warnings.length)
+      throw new FieldError('holidays', 'Not saved yet: check the message above, and save again.');
+  }
+
+  $effect(() => {
+    beforeSave?.add(finish);
+    return () => void beforeSave?.delete(finish);
+  });
 </script>
 
 <input
   {...control}
   type="file"
   accept=".ics,.ical,.csv,.txt,text/calendar,text/csv,text/plain"
-  onchange={({ currentTarget }) => addFile(currentTarget)}
+  onchange={({ currentTarget }) => enqueue(() => addFile(currentTarget))}
 />
 <small>Import an iCalendar (.ics) file, or a list saved as CSV. Or type or paste one holiday per line:</small>
 <div class="row typed">
-  <!-- Leaving the box adds its lines, so that saving cannot lose them. -->
   <textarea
     class="grow"
     rows="3"
@@ -76,8 +94,8 @@
     aria-describedby={id}
     placeholder={`${+thisYear + 1}-05-07 Company day\n${+thisYear + 1}-12-27..${+thisYear + 1}-12-31 Winter break\n12-25 Christmas Day`}
     bind:value={typed}
-    onblur={addTyped}></textarea>
-  <button type="button" aria-disabled={reading.busy} onclick={addTyped}>Add</button>
+    onblur={() => enqueue(addTyped)}></textarea>
+  <button type="button" aria-disabled={reading.busy} onclick={() => enqueue(addTyped)}>Add</button>
 </div>
 <small {id}>A date without a year, such as 12-25, repeats every year.</small>
 <Problem text={problem || reading.error} />
