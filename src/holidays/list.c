@@ -22,10 +22,23 @@ static const char pattern[] = "(?<![0-9A-Za-z])(?:"
                               "|(\\d\\d-\\d\\d)"
                               ")(?:[T ]0?0:00(?::00(?:\\.0+)?)?Z?)?(?![0-9A-Za-z])";
 
+// The incomplete end of a range, as in "24.-26.12.2027", "27 Dec - 31 Dec 2027" or "2027-12-24 to 26".
+#define PART                                                                                       \
+    "(?<before>" MONTH " )?(?<day>[0-2]?\\d|3[01])(?:st|nd|rd|th)?"                                \
+    "(?<after>\\.? " MONTH "|[-./]\\d\\d?)?\\.?"
+#define JOINT " ?(?:[-&+/]|\\xe2\\x80[\\x93\\x94]|\\.\\.|to|until|through|and|bis) ?"
+static const char first_part_pattern[] = "(?<![0-9A-Za-z])" PART JOINT "$";
+static const char last_part_pattern[] = "^" JOINT PART "(?![0-9A-Za-z:])";
+
+struct regexes {
+    GRegex *date, *first_part, *last_part;
+};
+
 struct line {
     char dates[2][DATE_SIZE];
     int n_dates;
-    GString *rest; // with a tab in place of each date
+    int start, end; // of the last date in the text
+    GString *rest;  // with a tab in place of each date
 };
 
 static bool has_group(const GMatchInfo *m, int group)
@@ -95,10 +108,40 @@ static int find_dates(struct wf_found *f, const GRegex *regex, const char *text,
                 number);
         write_date(m, l->dates[l->n_dates++]);
         g_string_append_c(l->rest, '\t');
-        copied = end;
+        l->start = start;
+        l->end = copied = end;
     }
     g_string_append(l->rest, text + copied);
     return WF_OK;
+}
+
+// Returns the day of the month in the part of a date that the regex finds, or 0.
+static int day_of_part(const GRegex *regex, const char *text, bool *has_month)
+{
+    g_autoptr(GMatchInfo) m = NULL;
+
+    if (!g_regex_match(regex, text, 0, &m))
+        return 0;
+    g_autofree char *day = g_match_info_fetch_named(m, "day");
+    g_autofree char *before = g_match_info_fetch_named(m, "before");
+    g_autofree char *after = g_match_info_fetch_named(m, "after");
+    *has_month = (before && *before) || (after && *after);
+    return (int)g_ascii_strtoll(day, NULL, 10);
+}
+
+// True if the line's only date is one end of a range. A name may repeat the day ("2027-07-04 - July
+// 4th") or begin with a smaller number ("2027-12-26 - 2nd day"), and lines may be numbered.
+static bool is_short_range(const struct regexes *r, const char *text, const struct line *l)
+{
+    g_autofree char *head = g_strndup(text, (size_t)l->start);
+    int day = (int)g_ascii_strtoll(strrchr(l->dates[0], '-') + 1, NULL, 10);
+    bool has_month = false, day_first = g_ascii_strtoll(text + l->start, NULL, 10) == day;
+    int first = day_of_part(r->first_part, head, &has_month);
+
+    if (first > 0 && first != day && (has_month || day_first))
+        return true;
+    int last = day_of_part(r->last_part, text + l->end, &has_month);
+    return last > day || (last > 0 && last != day && has_month);
 }
 
 // Removes the next cell from *rest, and returns it without its quotes.
@@ -144,7 +187,7 @@ static const char *name_in(struct wf_found *f, char *rest)
     return "";
 }
 
-static int read_line(struct wf_found *f, const GRegex *regex, const char *text, unsigned number,
+static int read_line(struct wf_found *f, const struct regexes *r, const char *text, unsigned number,
                      bool *has_header)
 {
     g_autoptr(GString) rest = g_string_new("");
@@ -155,7 +198,7 @@ static int read_line(struct wf_found *f, const GRegex *regex, const char *text, 
     if (strlen(text) > LINE_BYTES_MAX || f->holidays->len >= LINES_MAX)
         return WF_FOUND_FAIL(f, "line %u: a list has at most %d dates, and %d bytes in a line",
                              number, LINES_MAX, LINE_BYTES_MAX);
-    if (find_dates(f, regex, text, number, &l) != WF_OK)
+    if (find_dates(f, r->date, text, number, &l) != WF_OK)
         return WF_INVALID_ARGUMENT;
     if (l.n_dates == 0 && f->holidays->len > 0)
         return WF_FOUND_FAIL(f,
@@ -169,6 +212,13 @@ static int read_line(struct wf_found *f, const GRegex *regex, const char *text, 
                           wf_found_name(f, text));
         return WF_OK;
     }
+    if (l.n_dates == 1 && is_short_range(r, text, &l))
+        return WF_FOUND_FAIL(
+            f,
+            "line %u looks like a range with an incomplete date: write both dates "
+            "in full, like 2027-12-24..2027-12-26, or put a comma between the date "
+            "and the name",
+            number);
     if (l.n_dates == 2 && !*has_header && !rest->str[strspn(rest->str, " \t,;")])
         return WF_FOUND_FAIL(f,
                              "line %u has two dates: put each on a line of its own, or write "
@@ -180,14 +230,18 @@ static int read_line(struct wf_found *f, const GRegex *regex, const char *text, 
 
 int wf_found_in_list(struct wf_found *f, char *text)
 {
-    g_autoptr(GRegex) regex = g_regex_new(pattern, G_REGEX_CASELESS | G_REGEX_RAW, 0, NULL);
+    const GRegexCompileFlags flags = G_REGEX_CASELESS | G_REGEX_RAW;
+    g_autoptr(GRegex) date = g_regex_new(pattern, flags, 0, NULL);
+    g_autoptr(GRegex) first_part = g_regex_new(first_part_pattern, flags, 0, NULL);
+    g_autoptr(GRegex) last_part = g_regex_new(last_part_pattern, flags, 0, NULL);
+    const struct regexes regexes = {date, first_part, last_part};
     bool has_header = false;
     int rc = WF_OK;
 
     for (unsigned number = 1; text && rc == WF_OK; number++) {
         char *line = strsep(&text, "\n");
         wf_value_tidy(line);
-        rc = read_line(f, regex, line, number, &has_header);
+        rc = read_line(f, &regexes, line, number, &has_header);
     }
     if (rc == WF_OK && f->holidays->len == 0)
         return WF_FOUND_FAIL(f, "no dates were found: use an iCalendar (.ics) file, or lines like "

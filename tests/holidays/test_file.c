@@ -188,6 +188,35 @@ static void lists_are_read_as_people_and_spreadsheets_write_them(void **state)
                         "12-25 ; ");
 }
 
+static void a_range_with_an_incomplete_date_is_refused(void **state)
+{
+    static const char *const ranges[] = {"24.-26.12.2027 A",
+                                         "24.12.-26.12.2027 A",
+                                         "24 - 26 December 2027 A",
+                                         "A,24\xe2\x80\x93"
+                                         "26 December 2027",
+                                         "24 and 25 December 2027 A",
+                                         "27 Dec - 31 Dec 2027 A",
+                                         "Dec 27 to Jan 2, 2028 A",
+                                         "2027-12-24 to 26 A",
+                                         "2027-12-24..26 A",
+                                         "2027-12-30 - 2 Jan A",
+                                         "2027-12-24 to 12-26 A"};
+    static const char *const names[][2] = {
+        {"2027-07-04 - July 4th", "2027-07-04 July 4th; "},
+        {"26.12.2027 - 2. Weihnachtstag", "2027-12-26 2. Weihnachtstag; "},
+        {"2 - 2027-01-06 A", "2027-01-06 A; "},
+        {"2,6 January 2027,A", "2027-01-06 A; "},
+        {"2027-07-05, July 4 observed", "2027-07-05 July 4 observed; "},
+        {"2027-06-01 - 100 years", "2027-06-01 100 years; "}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof ranges / sizeof *ranges; i++)
+        has(read_text(ranges[i]), "line 1 looks like a range");
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        assert_string_equal(read_text(names[i][0]), names[i][1]);
+}
+
 static void importing_keeps_the_past(void **state)
 {
     static const char file[] = "2027-01-01 Renamed\n2028-01-01 New";
@@ -214,6 +243,7 @@ int main(void)
         cmocka_unit_test(what_is_left_out_is_named),
         cmocka_unit_test(a_file_causes_only_so_much_work),
         cmocka_unit_test(lists_are_read_as_people_and_spreadsheets_write_them),
+        cmocka_unit_test(a_range_with_an_incomplete_date_is_refused),
         cmocka_unit_test(importing_keeps_the_past),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -109,9 +109,12 @@ static int show_change(struct wf_cli *cli, const struct edit *e, const ProtobufC
 {
     const Wf__HolidayCalendar *c = (const void *)wf_field_message(response, "holiday_calendar");
 
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN ||
-        wf_cli_args_get(&cli->args, "dry-run"))
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
         return wf_cli_show(cli, response);
+    if (wf_cli_args_get(&cli->args, "dry-run")) {
+        fputs("Dry run: nothing was changed.\n", cli->out);
+        return wf_cli_show(cli, response);
+    }
     fprintf(cli->out, "%s has %zu holiday%s", c->name, c->n_holidays,
             c->n_holidays == 1 ? "" : "s");
     if (e->current && e->parsed)
