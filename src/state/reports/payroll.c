@@ -35,7 +35,7 @@ static int read_period(struct wf_duty *d, struct wf_tally *t, const Wf__GetOnCal
         return WF_INVALID_ARGUMENT;
     if (d->last_day < d->first_day)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
-                              "end_date is before start_date");
+                              "end_date is before the first day");
     if (d->last_day - d->first_day >= DAYS_MAX)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
                               "end_date: a period has at most %d days", DAYS_MAX);

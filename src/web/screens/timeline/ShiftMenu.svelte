@@ -162,6 +162,7 @@
     flex: 1;
   }
   .go {
+    padding-block: 0.375rem;
     white-space: normal;
   }
   @media (min-width: 48rem) {
