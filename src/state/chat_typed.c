@@ -12,6 +12,7 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/incident/incident.h"
+#include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
 
 enum { REPLY_MAX = 3500 }; // Slack splits what is longer than 4000
@@ -179,13 +180,22 @@ const Wf__Incident *wf_typed_incident(struct wf_typed *t)
     const char *in_form = wf_typed_value(t, "incident");
     const Wf__Incident *inc;
     int64_t open[2];
+    bool prepared = t->channel != 0 && !t->own_channel && wf_has_schema(op, WF_SCHEMA_4);
 
     if (*in_form)
         return incident_at(t, wf_need_incident(op, in_form));
     if (wf_typed_names_incident(t))
         return incident_at(
             t, wf_need_incident(op, wf_arena_printf(op->arena, "INC-%s", wf_typed_word(t) + 4)));
-    if ((inc = t->own_channel ? incident_at(t, t->channel) : wf_typed_incident_here(t)))
+    inc = t->own_channel ? incident_at(t, t->channel) : wf_typed_incident_here(t);
+    if (inc && prepared && wf_chat_is_shared(op, t->chat, t->channel)) {
+        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+                  "%s shares this channel with another incident: name the incident after the "
+                  "command's first word, as in: brief %s",
+                  inc->id, inc->id);
+        return NULL;
+    }
+    if (inc)
         return inc;
     size_t n = wf_rows_numbers(&op->s->db,
                                wf_db_query(&op->s->db,
@@ -193,6 +203,13 @@ const Wf__Incident *wf_typed_incident(struct wf_typed *t)
                                            " AND id NOT IN (SELECT incident FROM drills)",
                                            ""),
                                open, 2);
+    if (n == 1 && prepared) {
+        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+                  "this channel's INC-%llu is resolved, and INC-%lld is open: name the incident "
+                  "after the command's first word, as in: brief INC-%lld",
+                  (unsigned long long)t->channel, (long long)open[0], (long long)open[0]);
+        return NULL;
+    }
     if (n == 1)
         return incident_at(t, (uint64_t)open[0]);
     if (n == 0 && wf_has_schema(op, WF_SCHEMA_4) && (inc = incident_at(t, t->channel)))

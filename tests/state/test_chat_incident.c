@@ -251,6 +251,26 @@ static void a_prepared_channel_serves_if_slack_refuses(void **state)
                         "INC-1 is resolved.");
 }
 
+static void a_prepared_channel_never_guesses_between_incidents(void **state)
+{
+#define IN(channel) ",'channel_name':'" channel "'"
+    (void)state;
+    slack(",'incident_channels':['#a','#b']");
+    reply("ricardo", "declare One");
+    reply("ricardo", "declare Two");
+    assert_string_equal(reply_to("ricardo", "brief", IN("a")), "INC-1: One");
+    reply("ricardo", "declare Three"); // shares #a
+    send("ricardo", "resolve", IN("a"));
+    refused(&rig.w, "REQUIRED", "INC-1 shares this channel");
+    assert_null(incident(&rig.w, INC)->resolved_at);
+    assert_string_equal(reply_to("ricardo", "resolve INC-3", IN("a")), "INC-3 is resolved.");
+    assert_string_equal(reply_to("ricardo", "resolve", IN("b")), "INC-2 is resolved.");
+    send("ricardo", "update", IN("b") UPDATE("progress", "It works again."));
+    refused(&rig.w, "REQUIRED", "INC-2 is resolved, and INC-1 is open");
+    assert_string_equal(reply_to("ricardo", "resolve", IN("a")), "INC-1 is resolved.");
+    assert_string_equal(reply_to("ricardo", "brief", IN("b")), "INC-2: Two");
+}
+
 static void a_busy_slack_delays_the_channel_only_by_seconds(void **state)
 {
     static const char *const outcomes[] = {"BUSY','retry_after_seconds':60,'detail':'limit", "SENT",
@@ -288,6 +308,7 @@ int main(void)
         cmocka_unit_test(the_verbs_wait_for_the_migration),
         PAGING_TEST(a_created_channel_has_its_responders_and_a_pinned_brief),
         PAGING_TEST(a_prepared_channel_serves_if_slack_refuses),
+        PAGING_TEST(a_prepared_channel_never_guesses_between_incidents),
         PAGING_TEST(a_busy_slack_delays_the_channel_only_by_seconds),
         PAGING_TEST(only_slack_creates_channels_and_with_a_valid_prefix),
     };

@@ -222,6 +222,24 @@ uint64_t wf_chat_incident(struct wf_op *op, Wf__Channel chat, const char *id, co
                                "isss", (int64_t)WF_MARK_INCIDENT, prefix, id, name);
 }
 
+bool wf_chat_is_shared(struct wf_op *op, Wf__Channel chat, uint64_t incident)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Provider *pool = hosts_of(op, chat).pool;
+
+    if (!pool || wf_mark(db, WF_MARK_INCIDENT, prefix_of(chat), pool->incident_channels[0]) !=
+                     (int64_t)incident)
+        return false;
+    return wf_db_int(db, 0,
+                     "SELECT 1 FROM incidents WHERE state <> 4"
+                     " AND NOT EXISTS(SELECT 1 FROM drills WHERE incident = incidents.id)"
+                     " AND NOT EXISTS(SELECT 1 FROM marks WHERE kind = ? AND name = ?"
+                     " AND n = incidents.id) AND NOT EXISTS(SELECT 1 FROM chat_incidents"
+                     " WHERE incident = incidents.id AND ?)",
+                     "isi", (int64_t)WF_MARK_INCIDENT, prefix_of(chat),
+                     (int64_t)(chat == WF__CHANNEL__SLACK));
+}
+
 // --- the queue ----------------------------------------------------------------------------------
 
 static int64_t count(struct wf_op *op, const char *room, enum row kind)

@@ -38,6 +38,9 @@ void wf_chat_say_in(struct wf_op *op, uint64_t incident, const char *text);
 bool wf_chat_has_channels(struct wf_op *op);
 // Returns the incident that has the channel with that id or name, or had it last; 0: none.
 uint64_t wf_chat_incident(struct wf_op *op, Wf__Channel chat, const char *id, const char *name);
+// True if the incident has the first prepared channel, and a real incident that has none shares it. Requires
+// schema 4.
+bool wf_chat_is_shared(struct wf_op *op, Wf__Channel chat, uint64_t incident);
 // Makes these users, with spaces between them, the members of a user group in Slack.
 void wf_chat_group(struct wf_op *op, const char *group, const char *users);
 
