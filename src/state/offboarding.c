@@ -12,6 +12,7 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/customers/affected.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 #include "state/incident/succession.h"
@@ -193,6 +194,7 @@ static void transfer_resources(struct handover *h)
                 transfer_resource(h, k, f->name, name);
     }
     wf_restrictions_look(op); // the leaver's silences lose the rights of an owner
+    wf_affected_look_all(op);
 }
 
 // --- shifts -------------------------------------------------------------------------------------

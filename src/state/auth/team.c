@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <string.h>
+
 #include "base/limits.h"
 #include "state/auth/groups.h"
 #include "state/core/due.h"
@@ -26,6 +28,11 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 
     if (was != is)
         wf_mark_set(db, WF_MARK_RESTRICTED, (team ? team : old)->name, "", is);
+    // The team's owner is the account owner of its key customers (state/customers/affected.h).
+    if (old && team && strcmp(old->manager, team->manager) != 0 &&
+        wf_db_int(db, 0, "SELECT 1 FROM named WHERE user = 'team/' || ? AND kind = ?", "si",
+                  team->name, (int64_t)WF__CONFIG_CHANGED__THING_CUSTOMER))
+        wf_due_by(op, WF_DUE_CUSTOMERS, "", op->time);
     if (!old || !team || !wf_has_schema(op, WF_SCHEMA_4) ||
         !wf_db_int(db, 0, "SELECT 1 FROM silences", "") ||
         !(was ||

@@ -349,11 +349,22 @@ void wf_affected_fall_due(struct wf_op *op, const char *incident)
     op->s->hooks->loop_look(op, l.inc);
 }
 
+static bool has_customers(struct wf_op *op)
+{
+    return wf_db_int(&op->s->db, 0, "SELECT 1 FROM things WHERE kind = ?", "i",
+                     (int64_t)WF__CONFIG_CHANGED__THING_CUSTOMER);
+}
+
 void wf_affected_look(struct wf_op *op, const Wf__Incident *inc)
 {
-    if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM things WHERE kind = ?", "i",
-                  (int64_t)WF__CONFIG_CHANGED__THING_CUSTOMER))
+    if (has_customers(op))
         wf_due_set(op, WF_DUE_CUSTOMERS, inc->id, op->time);
+}
+
+void wf_affected_look_all(struct wf_op *op)
+{
+    if (has_customers(op))
+        wf_due_by(op, WF_DUE_CUSTOMERS, "", op->time);
 }
 
 // --- RecordOutreach -----------------------------------------------------------------------------

@@ -13,6 +13,8 @@
 
 // Has the next tick update the incident's list, if there are key customers.
 void wf_affected_look(struct wf_op *op, const Wf__Incident *inc);
+// The same for all open incidents. Call it when account owners may have changed. Any schema.
+void wf_affected_look_all(struct wf_op *op);
 // "" stands for all open incidents.
 void wf_affected_fall_due(struct wf_op *op, const char *incident);
 

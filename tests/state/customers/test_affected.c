@@ -111,6 +111,32 @@ static void a_new_owner_is_notified(void **state)
     told("20 tia NTFY INC-1 affects your key customers: Alder Hotels. ");
 }
 
+static void a_successor_and_a_teams_new_owner_are_notified(void **state)
+{
+    (void)state;
+    begin();
+    confirm();
+    reachable("tia");
+    reachable("chris");
+    ok("ada", "revoke_role", "'name':'sam','successor':'tia'");
+    until(30);
+    assert_string_equal(listed(INC, "alder:WAITING lumen:WAITING")->customers[0]->owner, "tia");
+    assert_non_null(listed(INC, "alder:WAITING lumen:WAITING")->customers[0]->owner_notified_at);
+    ok("ada", "create_team", "'team':{'name':'sales','manager':'tia'}");
+    ok("ada", "create_customer", "'customer':{'name':'zeta','owner_team':'sales'}");
+    until(40);
+    ok("ada", "update_team", "'team':{'name':'sales','manager':'chris'}");
+    until(50);
+    const Wf__AffectedCustomer *zeta =
+        listed(INC, "alder:WAITING lumen:WAITING zeta:WAITING")->customers[2];
+    assert_string_equal(zeta->owner, "chris");
+    assert_non_null(zeta->owner_notified_at);
+    const struct message *last = NULL;
+    for (const struct message *m; (m = next_message());)
+        last = m;
+    assert_true(last && strstr(last->line, "chris NTFY INC-1 affects your key customers: zeta."));
+}
+
 static void the_prompt_names_those_still_waiting(void **state)
 {
     (void)state;
@@ -202,6 +228,7 @@ int main(void)
         PAGING_TEST(the_list_follows_components_posts_and_renames),
         PAGING_TEST(a_record_outlives_the_customer_and_its_components),
         PAGING_TEST(a_new_owner_is_notified),
+        PAGING_TEST(a_successor_and_a_teams_new_owner_are_notified),
         PAGING_TEST(the_prompt_names_those_still_waiting),
         PAGING_TEST(drills_and_sev4_notify_no_owner),
         PAGING_TEST(a_merge_keeps_who_was_contacted),
