@@ -21,6 +21,7 @@
 #include "state/site/status.h"
 
 enum { NAMES_SHOWN = 5, POSTS_READ = 20, OWNERS_PER_TICK = 25, CUSTOMERS_PER_WORK = 10 };
+enum { RETRY_MS = 5 * 60000 }; // after the hourly limit has dropped a message to an owner
 
 // --- entries ------------------------------------------------------------------------------------
 
@@ -248,6 +249,9 @@ static void notify_owner(struct listing *l, Wf__AffectedCustomer **list, size_t 
                         l->inc->resolved_at ? "is resolved. Please tell" : "affects",
                         in_words(op->arena, names, count), l->inc->title);
     bool sent = wf_notices_tell(op, owner, WF__PAGE_KIND__REMINDER, text);
+    bool unreachable = !sent && !wf_notices_contact(op, owner);
+    if (!sent && !unreachable)
+        wf_due_by(op, WF_DUE_CUSTOMERS, l->inc->id, op->time + RETRY_MS);
     if (sent)
         l->change->notified =
             wf_arena_grow(op->arena, l->change->notified, l->change->n_notified++, (void *)owner);
@@ -259,8 +263,8 @@ static void notify_owner(struct listing *l, Wf__AffectedCustomer **list, size_t 
             e->owner_knows_resolution = sent;
         else if (sent)
             e->owner_notified_at = wf_arena_time(op->arena, op->time);
-        if (sent || !e->owner_unreachable) {
-            e->owner_unreachable = !sent;
+        if (sent || e->owner_unreachable != unreachable) {
+            e->owner_unreachable = unreachable;
             store(op, l->incident, e);
         }
         list[i] = NULL;

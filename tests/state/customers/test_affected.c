@@ -2,6 +2,7 @@
 // Key customers: who is affected, their account owners, and the commander's prompt.
 #include "customers_rig.h"
 
+#include "base/limits.h"
 #include "proto/names.h"
 
 #define CUSTOMER(name, shown, owner, components)                                                   \
@@ -137,6 +138,29 @@ static void a_successor_and_a_teams_new_owner_are_notified(void **state)
     assert_true(last && strstr(last->line, "chris NTFY INC-1 affects your key customers: zeta."));
 }
 
+static void a_message_beyond_the_hourly_limit_comes_later(void **state)
+{
+    (void)state;
+    begin();
+    confirm();
+    for (int i = 1; i <= WF_NOTICES_HOURLY; i++) {
+        ok("ada", "create_customer", "'customer':{'name':'z%02d','manager':'sam'}", i);
+        until(20 + 10 * i);
+        assert_int_equal(next_message() != NULL, i < WF_NOTICES_HOURLY);
+    }
+    Wf__ListAffectedCustomersRequest q = WF__LIST_AFFECTED_CUSTOMERS_REQUEST__INIT;
+    q.incident_id = INC;
+    q.page_token = "z19";
+    const Wf__ListAffectedCustomersResponse *r = query(&rig.w, &q.base);
+    assert_int_equal(r->n_customers, 1);
+    assert_true(!r->customers[0]->owner_notified_at && !r->customers[0]->owner_unreachable);
+    until(4000);
+    bool late = false;
+    for (const struct message *m; (m = next_message());)
+        late |= strstr(m->line, "sam NTFY INC-1 affects your key customers: z20.") != NULL;
+    assert_true(late);
+}
+
 static void the_prompt_names_those_still_waiting(void **state)
 {
     (void)state;
@@ -229,6 +253,7 @@ int main(void)
         PAGING_TEST(a_record_outlives_the_customer_and_its_components),
         PAGING_TEST(a_new_owner_is_notified),
         PAGING_TEST(a_successor_and_a_teams_new_owner_are_notified),
+        PAGING_TEST(a_message_beyond_the_hourly_limit_comes_later),
         PAGING_TEST(the_prompt_names_those_still_waiting),
         PAGING_TEST(drills_and_sev4_notify_no_owner),
         PAGING_TEST(a_merge_keeps_who_was_contacted),

@@ -89,18 +89,24 @@ static const char *names(struct wf_op *op, const Wf__Shift *s, const char *betwe
     return text;
 }
 
-static bool tell_user(struct wf_op *op, const char *user, Wf__PageKind kind, const char *about,
-                      const char *text)
+const Wf__Contact *wf_notices_contact(struct wf_op *op, const char *user)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
     size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0;
 
     while (i < n && (all[i]->no_updates || wf_channel_of(all[i]->channel)->spoken))
         i++;
-    if (i < n)
-        wf_outbox_notice(op, all[i], kind, about, text);
+    return i < n ? all[i] : NULL;
+}
+
+static bool tell_user(struct wf_op *op, const char *user, Wf__PageKind kind, const char *about,
+                      const char *text)
+{
+    const Wf__Contact *c = wf_notices_contact(op, user);
+    bool sent = c && wf_outbox_notice(op, c, kind, about, text);
+
     op->work++;
-    return i < n;
+    return sent;
 }
 
 bool wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text)

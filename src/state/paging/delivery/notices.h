@@ -20,7 +20,9 @@ void wf_notices_changed(struct wf_op *op, const Wf__Schedule *old, const Wf__Sch
 void wf_notices_look(struct wf_op *op, const Wf__Schedule *s);
 void wf_notices_fall_due(struct wf_op *op, const char *schedule);
 
-// Sends a text to the user's first contact that takes updates and is no phone call. False if there is none.
+// Returns the user's first contact that takes updates and is no phone call, or NULL.
+const Wf__Contact *wf_notices_contact(struct wf_op *op, const char *user);
+// Sends a text to that contact. False if there is none, or it has had WF_NOTICES_HOURLY of the kind.
 bool wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text);
 // The same for a change of shifts. The message links to the schedule.
 void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *schedule,

@@ -748,7 +748,7 @@ void wf_outbox_say(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, co
     wf_outbox_send(op, p, kind == WF__PAGE_KIND__REPLY ? "" : tests_of(op, c->user), op->time);
 }
 
-void wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *about,
+bool wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *about,
                       const char *text)
 {
     enum { HOUR_MS = 3600000 };
@@ -764,8 +764,10 @@ void wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
                   "SELECT made_at FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC"
                   " LIMIT 1 OFFSET ?",
                   "iii", (int64_t)p->contact, (int64_t)kind,
-                  (int64_t)WF_NOTICES_HOURLY - 1) <= op->time - HOUR_MS)
-        wf_outbox_send(op, p, "", op->time);
+                  (int64_t)WF_NOTICES_HOURLY - 1) > op->time - HOUR_MS)
+        return false;
+    wf_outbox_send(op, p, "", op->time);
+    return true;
 }
 
 int64_t wf_outbox_tests(struct wf_op *op, const char *user, wf_unix_ms since)

@@ -21,8 +21,8 @@ void wf_outbox_send(struct wf_op *op, Wf__Page *p, const char *subject, wf_unix_
 // Sends a text that is about no alert.
 void wf_outbox_say(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *text);
 // The same for what its owner has not asked for: nothing beyond WF_NOTICES_HOURLY of a kind.
-// about: for ON_CALL its schedule, otherwise the only provider that may send it; or "".
-void wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *about,
+// about: for ON_CALL its schedule, otherwise the only provider that may send it; or "". False beyond the limit.
+bool wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *about,
                       const char *text);
 // Counts the codes and tests that were sent to a user since then.
 int64_t wf_outbox_tests(struct wf_op *op, const char *user, wf_unix_ms since);
