@@ -227,6 +227,21 @@ static void many_owners_are_notified_over_several_ticks(void **state)
     assert_string_equal(summary(INC)->waiting_names, "c00, c01, c02, c03, c04 and 25 more");
 }
 
+static void a_customer_with_a_redacted_address_can_be_edited(void **state)
+{
+    (void)state;
+    ok("ada", "create_customer", "'customer':{'name':'x','contact_email':'jane.doe@x.example'}");
+    Wf__GetRedactableTextRequest q = WF__GET_REDACTABLE_TEXT_REQUEST__INIT;
+    q.seq = count_events(&rig.w);
+    const Wf__GetRedactableTextResponse *r = query(&rig.w, &q.base);
+    assert_string_equal(r->fields[0]->text, "jane.doe@x.example");
+    ok("ada", "redact_text",
+       "'seq':%d,'everywhere':true,'selections':[{'path':'%s','checksum':%u}]", (int)q.seq,
+       r->fields[0]->path, r->fields[0]->checksum);
+    until(10);
+    ok("ada", "update_customer", "'customer':{'name':'x','notes':'Call first'}");
+}
+
 static void bad_input_is_refused(void **state)
 {
     (void)state;
@@ -258,6 +273,7 @@ int main(void)
         PAGING_TEST(drills_and_sev4_notify_no_owner),
         PAGING_TEST(a_merge_keeps_who_was_contacted),
         PAGING_TEST(many_owners_are_notified_over_several_ticks),
+        PAGING_TEST(a_customer_with_a_redacted_address_can_be_edited),
         PAGING_TEST(bad_input_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
