@@ -90,10 +90,15 @@ static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 // PagerDuty's change events have no field for the author, so senders put it into the details.
 static void read_author_and_time(struct wf_intake *in, const json_t *payload, Wf__IntakeItem *item)
 {
-    const char *author = WF_INTAKE_FIRST(in, json_object_get(payload, "custom_details"), "author",
-                                         "deployed_by", "user", "actor");
+    static const char *const names[] = {"author", "deployed_by", "user", "actor"};
+    const json_t *details = json_object_get(payload, "custom_details");
     struct wf_datetime t;
-    item->note_by = wf_arena_cut(in->arena, author, WF_NAME_MAX);
+    for (size_t i = 0; i < sizeof names / sizeof *names && !*item->note_by; i++) {
+        const json_t *author = json_object_get(details, names[i]);
+        if (json_is_object(author)) // such as a user record of the CI system
+            author = json_object_get(author, "name");
+        item->note_by = wf_arena_cut(in->arena, wf_intake_text(in, author), WF_NAME_MAX);
+    }
     if (wf_parse_datetime(wf_intake_member(in, payload, "timestamp"), &t) && t.has_offset)
         item->began_ms = t.local_ms - t.offset_ms;
 }

@@ -114,6 +114,9 @@ static void an_event_becomes_a_signal(void **state)
                            "'custom_details':{'deployed_by':'Tomas Berg'}}}");
     assert_string_equal(in.items[0]->note_by, "Tomas Berg");
     assert_int_equal(in.items[0]->began_ms, 2000);
+    SEND(wf_events_change, "{'routing_key':'K','payload':{'custom_details':{'author':{'id':7},"
+                           "'user':{'name':'Tomas Berg','email':'t@example.org'}}}}");
+    assert_string_equal(in.items[0]->note_by, "Tomas Berg");
 }
 
 static void a_refusal_names_the_field(void **state)
