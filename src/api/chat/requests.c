@@ -249,6 +249,11 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
         return rc;
     if (in.source == WF_CHAT_ALERT_BUTTON)
         return wf_fail(err, WF_INVALID_ARGUMENT, "the buttons of alerts belong to /chat/button");
+    // Otherwise the command may not fit into the log, and the response would blame the cluster.
+    if (strlen(c->text) > WF_BODY_MAX)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "the command has %zu bytes, and the limit is %d: shorten it",
+                       strlen(c->text), WF_BODY_MAX);
     c->provider = v->note;
     if (chat_of(v) == WF__CHANNEL__MATTERMOST && !quote_linked_post(v, c))
         return wf_fail(err, WF_UNAVAILABLE, "the request waits for Mattermost");

@@ -65,6 +65,7 @@ with Cluster(probe_seconds=2) as c:
     for text in "{", "[]", '{"type": "news"}', '{"type": "interactive", "envelope_id": "a\\"b", "payload": {}}':
         slack.send(old, text)
     check(answers(old), "the connection no longer works")
+    check("shorten it" in slack.command(ada, "update identified: " + "x" * 40000).text, "an oversized command")
 
     step("after a warning, the old connection serves beside the new one until Slack ends it")
     slack.disconnect(old, "warning")
