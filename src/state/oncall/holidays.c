@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A calendar's days are also kept as marks, so that an alert does not unpack it. A mark's part is a
-// month, "2027-03", or "03" for every year. Bit n of its value is day n of the month.
+// month, "2027-03", or "03" for every year. Bit n of its value is day n of the month. A mark with
+// the part "team/NAME" says that a team observes the calendar.
 #include "state/oncall/holidays.h"
 
 #include <string.h>
@@ -25,6 +26,26 @@ static const char *month_of(int64_t day, char out[WF_RFC3339_SIZE])
 {
     wf_date_format(day, out)[MONTH_LENGTH] = '\0';
     return out;
+}
+
+// `named` also has the calendars that the team only owns, and anybody can give a calendar to any team.
+static sqlite3_stmt *calendars_of(struct wf_db *db, const char *team)
+{
+    return wf_db_query(db,
+                       "SELECT n.thing FROM named n CROSS JOIN marks m"
+                       " ON m.kind = ?3 AND m.name = n.thing AND m.part = n.user"
+                       " WHERE n.user = 'team/' || ?1 AND n.kind = ?2 ORDER BY n.thing",
+                       "sii", team, KIND, (int64_t)WF_MARK_HOLIDAYS);
+}
+
+static int count_other_calendars(struct wf_db *db, const char *team, const char *calendar)
+{
+    sqlite3_stmt *q = calendars_of(db, team);
+    int n = 0;
+
+    while (wf_db_next(db, q))
+        n += strcmp(wf_db_text(q, 0), calendar) != 0;
+    return n;
 }
 
 // --- the kind -----------------------------------------------------------------------------------
@@ -62,10 +83,7 @@ static void check_team(struct wf_op *op, const char *calendar, const char *team)
                      "you are not in the team %s: only its members, or an admin, can change its "
                      "holidays",
                      team);
-    else if (wf_db_int(db, 0,
-                       "SELECT count(*) FROM named WHERE user = 'team/' || ? AND kind = ?"
-                       " AND thing <> ?",
-                       "sis", team, KIND, calendar) >= WF_TEAM_CALENDARS_MAX)
+    else if (count_other_calendars(db, team, calendar) >= WF_TEAM_CALENDARS_MAX)
         wf_refuse_field(
             op, WF_WHY_TOO_MANY, "teams", WF_TEAM_CALENDARS_MAX,
             "the team %s has %d holiday calendars already: add the dates to one of them", team,
@@ -119,6 +137,9 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_marks_drop(&op->s->db, WF_MARK_HOLIDAYS, old->name);
     for (size_t i = 0; c && i < c->n_holidays; i++)
         mark_days(&op->s->db, c->name, c->holidays[i]);
+    for (size_t i = 0; c && i < c->n_teams; i++)
+        wf_mark_set(&op->s->db, WF_MARK_HOLIDAYS, c->name,
+                    wf_arena_printf(op->arena, "team/%s", c->teams[i]), 1);
     review_alerts(op, old);
     review_alerts(op, c);
 }
@@ -173,14 +194,6 @@ static void add_calendar(struct wf_db *db, const char *calendar, int64_t last,
         for (bits >>= wf_date_day_of_month(day); day <= end; day++, bits >>= 1)
             set->bits[(day - set->first) / 64] |= (uint64_t)(bits & 1) << (day - set->first) % 64;
     }
-}
-
-static sqlite3_stmt *calendars_of(struct wf_db *db, const char *team)
-{
-    return wf_db_query(db,
-                       "SELECT thing FROM named WHERE user = 'team/' || ? AND kind = ?"
-                       " ORDER BY thing",
-                       "si", team, KIND);
 }
 
 struct wf_day_set wf_team_holidays(struct wf_db *db, const char *team, int64_t first, int64_t last)

@@ -62,6 +62,23 @@ static void removing_a_holiday_pages_for_the_alerts_that_wait(void **state)
     got_at(JULY(0, 12), "sam NTFY ALT-1");
 }
 
+static void a_calendar_that_a_team_only_owns_delays_no_page(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    team_with("");
+    ok("ada", "update_service",
+       "'service':{'name':'web','team_holidays':true,'support_hours':" DAYTIME "," IN_PRAGUE);
+    for (int i = 0; i < WF_TEAM_CALENDARS_MAX; i++)
+        ok("tia", "create_holiday_calendar",
+           "'holiday_calendar':{'name':'c%d','owner_team':'ops','holidays':[{'date':'06-30'}]}", i);
+    ok("sam", "update_holiday_calendar", CALENDAR, "{'date':'12-25'}");
+    until(JULY(0, 12));
+    fire("a");
+    got_at(JULY(0, 12), "sam NTFY ALT-1");
+}
+
 static void a_route_follows_the_holidays_only_if_it_asks_to(void **state)
 {
     (void)state;
@@ -203,6 +220,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(support_hours_wait_for_the_end_of_the_teams_holidays),
         PAGING_TEST(removing_a_holiday_pages_for_the_alerts_that_wait),
+        PAGING_TEST(a_calendar_that_a_team_only_owns_delays_no_page),
         PAGING_TEST(a_route_follows_the_holidays_only_if_it_asks_to),
         PAGING_TEST(only_a_team_chooses_its_holidays),
         PAGING_TEST(holidays_are_listed_by_day),
