@@ -4,6 +4,7 @@
 // Dates are taken as they are written. No time zone is ever resolved, because libical would expand the
 // file's own rules for it without a limit.
 #include <libical/ical.h>
+#include <limits.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -178,8 +179,8 @@ static int add_occurrence(struct expansion *x, const struct event *e, int64_t da
     return WF_OK;
 }
 
-// libical 3.0 searches for a rule's next date without a limit. These rules either have none at all, which
-// it finds out within a few seconds, or repeat within the 400 years of the Gregorian cycle.
+// libical 3.0 searches for a rule's next date without a limit. If one of these rules has a date at all, it
+// repeats within the 400 years of the Gregorian cycle.
 static bool is_bounded(const struct icalrecurrencetype *r)
 {
     bool by_month = r->by_month[0] != ICAL_RECURRENCE_ARRAY_MAX;
@@ -188,6 +189,46 @@ static bool is_bounded(const struct icalrecurrencetype *r)
            r->interval >= 1 && r->interval <= INTERVAL_MAX &&
            r->by_week_no[0] == ICAL_RECURRENCE_ARRAY_MAX &&
            !(r->freq == ICAL_MONTHLY_RECURRENCE && by_month && r->interval > 1);
+}
+
+static bool skips_month(const struct icalrecurrencetype *r, int month)
+{
+    size_t n = 0;
+
+    for (; n < ICAL_BY_MONTH_SIZE && r->by_month[n] != ICAL_RECURRENCE_ARRAY_MAX; n++)
+        if (r->by_month[n] == month)
+            return false;
+    return n > 0 && r->freq == ICAL_MONTHLY_RECURRENCE;
+}
+
+// For a monthly or yearly rule without any date, libical searches until the year 20000. That can take
+// minutes, and cannot be interrupted. So this asks about one period at a time: with the longest interval,
+// libical returns an iterator only if the first period has a date.
+static bool has_date(struct expansion *x, struct icalrecurrencetype rule, struct icaltimetype start)
+{
+    int months = rule.interval * (rule.freq == ICAL_YEARLY_RECURRENCE ? 12 : 1);
+
+    if (rule.freq < ICAL_MONTHLY_RECURRENCE)
+        return true;
+    if (rule.by_day[0] == ICAL_RECURRENCE_ARRAY_MAX &&
+        rule.by_month_day[0] == ICAL_RECURRENCE_ARRAY_MAX &&
+        rule.by_year_day[0] == ICAL_RECURRENCE_ARRAY_MAX) {
+        rule.by_month_day[0] = (short)start.day;
+        rule.by_month_day[1] = ICAL_RECURRENCE_ARRAY_MAX;
+    }
+    rule.interval = SHRT_MAX;
+    start.day = 1;
+    do {
+        icalrecur_iterator *it =
+            skips_month(&rule, start.month) ? NULL : icalrecur_iterator_new(rule, start);
+        if (it) {
+            icalrecur_iterator_free(it);
+            return true;
+        }
+        start.year += (start.month - 1 + months) / 12;
+        start.month = (start.month - 1 + months) % 12 + 1;
+    } while (start.year <= x->last_year && !x->f->limit.over(x->f->limit.ctx));
+    return false;
 }
 
 static int add_rule(struct expansion *x, const struct event *e, struct icalrecurrencetype rule,
@@ -205,7 +246,7 @@ static int add_rule(struct expansion *x, const struct event *e, struct icalrecur
     if (is_usable(until) && !until.is_date && until.hour == 23 && until.minute == 59)
         last_day--;
     rule.until = icaltime_from_day_of_year(365, x->last_year + 1);
-    icalrecur_iterator *it = icalrecur_iterator_new(rule, start);
+    icalrecur_iterator *it = has_date(x, rule, start) ? icalrecur_iterator_new(rule, start) : NULL;
     if (!it)
         return omit(x, RULE, e->name);
     for (struct icaltimetype t; rc == WF_OK && !x->f->limit.over(x->f->limit.ctx) &&
