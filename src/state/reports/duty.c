@@ -257,13 +257,26 @@ static bool has_name(const char *const *names, size_t n, const char *name)
     return n > 0;
 }
 
-// A schedule's first owner team also counts for the time before. A schedule that never had one belongs
+// Returns when the schedule's first term with an owner team ended; INT64_MAX if none has.
+static wf_unix_ms first_owned_until(struct wf_db *db, const char *schedule)
+{
+    if (wf_schema_version(db) < WF_SCHEMA_4)
+        return INT64_MAX;
+    return wf_db_int(db, INT64_MAX,
+                     "SELECT until FROM past_settings WHERE kind = ? AND name = ? AND team <> ''"
+                     " ORDER BY until LIMIT 1",
+                     "is", (int64_t)WF__CONFIG_CHANGED__THING_SCHEDULE, schedule);
+}
+
+// A schedule's first owner team also counts for the time before. While it has none, a schedule belongs
 // to the teams whose services use it, as in other lists.
 static void assign_teams(struct wf_duty *d, struct history *h, const Wf__Schedule *s)
 {
+    wf_unix_ms first_ended = h->n_terms > 1 ? first_owned_until(d->r->db, h->m.name) : INT64_MAX;
+
     for (size_t i = h->n_terms; i-- > 0;) {
         struct term *t = h->terms[i];
-        if (!*t->team && i + 1 < h->n_terms)
+        if (!*t->team && i + 1 < h->n_terms && t->until < first_ended)
             t->team = h->terms[i + 1]->team;
         t->passes = d->teams.n_teams == 0 || has_name(d->teams.teams, d->teams.n_teams, t->team) ||
                     (!*t->team && s && wf_team_filter_passes(&d->teams, &s->base));
@@ -291,8 +304,8 @@ static struct history *history_of(struct wf_duty *d, const char *schedule)
         add_term(d, h, INT64_MAX, wf_past_zones_of(a, s), s->owner_team);
         h->m.display_name = s->display_name;
     }
-    assign_teams(d, h, s);
     h->m.name = name;
+    assign_teams(d, h, s);
     h->m.display_name = *h->m.display_name ? h->m.display_name : name;
     h->m.deleted = !s;
     h->m.counted = d->n_only == 0 || has_name(d->only, d->n_only, name);

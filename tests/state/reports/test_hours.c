@@ -477,6 +477,22 @@ static void a_deleted_schedule_keeps_its_team_and_name(void **state)
     assert_null(HOURS_REPORT(q.start_date = "30/06/2012"));
 }
 
+static void a_later_owner_team_does_not_change_the_past(void **state)
+{
+    (void)state;
+    create_teams();
+    ok("ada", "update_holiday_calendar",
+       "'holiday_calendar':{'name':'h','holidays':[{'date':'07-05'}]}");
+    create_ops("t1");
+    until(HOUR);
+    ok("ada", "update_schedule",
+       "'schedule':{'name':'ops','manager':'ada'},'update_mask':'manager,ownerTeam'");
+    until(7 * DAY);
+    ok("ada", "update_schedule", "'schedule':{'name':'ops','owner_team':'t0'}");
+    assert_int_equal(wf_duration_ms(HOURS_REPORT(q.user = "")->total->holiday), 0);
+    assert_int_equal(wf_duration_ms(HOURS_REPORT(q.start_date = "2012-07-05")->total->holiday), 0);
+}
+
 static void names_stay_text_in_spreadsheets(void **state)
 {
     static const char *const names[][2] = {
@@ -517,6 +533,7 @@ int main(void)
         PAGING_TEST(pages_join_into_interruptions_that_outlast_retention),
         cmocka_unit_test(the_time_before_the_upgrade_has_what_the_release_kept),
         PAGING_TEST(a_deleted_schedule_keeps_its_team_and_name),
+        PAGING_TEST(a_later_owner_team_does_not_change_the_past),
         PAGING_TEST(names_stay_text_in_spreadsheets),
         PAGING_TEST(pages_on_a_holiday_are_after_hours),
     };
