@@ -196,6 +196,24 @@ static size_t cancel_requests(struct wf_op *op, const Wf__TimeOff *t, struct wf_
     return cancelled;
 }
 
+// The pending requests show the reason too, and the user may have changed it because it says too much.
+static void replace_reason(struct wf_op *op, const Wf__TimeOff *t, const char *before)
+{
+    Wf__Override **list;
+
+    if (strcmp(before, t->reason) == 0)
+        return;
+    for (size_t i = 0, n = wf_time_off_requests(op, t, &list); i < n; i++) {
+        Wf__Override *o = list[i];
+        if (strcmp(o->reason, before) != 0)
+            continue;
+        o->reason = t->reason;
+        wf_override_put(op, o,
+                        wf_arena_printf(op->arena, "%s changed the cover request %s in %s",
+                                        op->display, o->id, o->schedule));
+    }
+}
+
 // Stores the period, merged with those that it overlaps. old is the time off that it replaces, or NULL.
 // Returns NULL if the user has too many periods: a released client does not expect a refusal.
 static Wf__TimeOff *store(struct wf_op *op, const struct wf_absence *asked, Wf__TimeOff *old)
@@ -232,8 +250,11 @@ static Wf__TimeOff *store(struct wf_op *op, const struct wf_absence *asked, Wf__
     t->user = asked->user;
     t->starts_at = wf_arena_time(op->arena, p.from);
     t->ends_at = wf_arena_time(op->arena, p.until);
+    const char *before = t->reason;
     t->reason = reason;
     put(op, t);
+    if (old)
+        replace_reason(op, t, before);
     return t;
 }
 

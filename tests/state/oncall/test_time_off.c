@@ -308,6 +308,25 @@ static void periods_are_merged_edited_and_deleted(void **state)
     world_close(&w);
 }
 
+static void pending_requests_follow_an_edited_reason(void **state)
+{
+    Wf__RequestTimeOffRequest r = WF__REQUEST_TIME_OFF_REQUEST__INIT;
+    char id[ID_SIZE] = "";
+    struct world w;
+    (void)state;
+    begin(&w);
+    r.starts_at = hour(170);
+    r.ends_at = hour(180);
+    r.reason = "Surgery";
+    assert_int_equal(world_do(&w, "chris", &r.base), WF_OK);
+    assert_string_equal(list_requests(&w, "chris")->requests[0]->reason, "Surgery");
+    snprintf(id, sizeof id, "%s", list_requests(&w, "chris")->requests[0]->time_off);
+    assert_int_equal(away(&w, "chris", 170, 180, id), WF_OK);
+    assert_string_equal(requests(&w, "chris"), "ops 170-180");
+    assert_string_equal(list_requests(&w, "chris")->requests[0]->reason, "");
+    world_close(&w);
+}
+
 static void limits_refuse_no_request_that_a_release_accepts(void **state)
 {
     char id[ID_SIZE] = "";
@@ -447,6 +466,7 @@ int main(void)
         cmocka_unit_test(only_new_hours_are_requested),
         cmocka_unit_test(time_off_is_accepted_whole_or_in_parts),
         cmocka_unit_test(periods_are_merged_edited_and_deleted),
+        cmocka_unit_test(pending_requests_follow_an_edited_reason),
         cmocka_unit_test(limits_refuse_no_request_that_a_release_accepts),
         cmocka_unit_test(a_full_schedule_still_takes_the_edit),
         cmocka_unit_test(schema_3_only_requests_cover),
