@@ -145,7 +145,7 @@ async function addHolidays(server, page) {
 }
 
 async function exportMonth(server, page) {
-  const { press, confirm, field, pick } = formSteps(page);
+  const { press, field, pick } = formSteps(page);
   async function exported() {
     const [download] = await Promise.all([page.waitForEvent('download'), press('Export CSV')]);
     assert.equal(download.suggestedFilename(), `on-call-hours-${date(1)}-to-${date(DAYS)}.csv`);
@@ -190,11 +190,11 @@ async function exportMonth(server, page) {
   await press('Edit rules');
   await field('Night ends').fill('01:00');
   await field('One time zone for everybody').fill('Mars/Olympus');
-  await confirm('Apply rules');
+  await page.keyboard.press('Tab');
   await sees(page, /no time zone/);
   await look(page, 'hours-rules');
   await field('One time zone for everybody').fill('');
-  await confirm('Apply rules');
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await sees(page, 'Nobody was woken');
   assert.match(await exported(), /\ndana,.*,2,0\n/);
 }

@@ -102,7 +102,7 @@
 
 <main class="page">
   <PageHead title="On-call hours" text="Who was on call, and how often they were interrupted.">
-    <button class="go" aria-disabled={!report || exporting.busy} onclick={save}>Export CSV</button>
+    <button aria-disabled={!report || exporting.busy} onclick={save}>Export CSV</button>
   </PageHead>
   <PeriodPicker presets={PRESETS} {period}>
     {#snippet choice(choose)}

@@ -1,9 +1,11 @@
-<!-- Chooses how the report divides hours. -->
+<!-- Chooses how the report divides hours. Like the report's other filters, a change applies at once. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { explain } from '../../api/client';
   import { timeZoneField } from '../../forms/common';
   import { WEEKDAYS } from '../../forms/conflicts';
   import Dialog from '../../parts/Dialog.svelte';
+  import Problem from '../../parts/Problem.svelte';
   import { readHours, saveRules, type Selection } from './hours';
 
   const { rules, onclose }: { rules?: Selection['rules']; onclose: () => void } = $props();
@@ -12,21 +14,33 @@
   let nightStarts = $state(start.nightStarts),
     nightEnds = $state(start.nightEnds),
     weekend = $state([...start.weekend]),
-    timeZone = $state(start.timeZone);
+    timeZone = $state(start.timeZone),
+    problem = $state('');
+  let changes = 0;
 
   // The server checks the rules, on a day that has no shifts.
-  async function submit() {
+  async function apply() {
+    const change = ++changes;
     const chosen = { nightStarts, nightEnds, weekend: [...weekend], timeZone: timeZone.trim() };
-    await readHours({ startDate: '2000-01-01', endDate: '2000-01-01', teams: [], schedules: [], rules: chosen });
-    saveRules(chosen);
+    const day = { startDate: '2000-01-01', endDate: '2000-01-01', teams: [], schedules: [] };
+    const refusal = await readHours({ ...day, rules: chosen }).then(() => '', explain);
+    if (change !== changes) return;
+    problem = refusal;
+    if (!refusal) saveRules(chosen);
   }
 </script>
 
-<Dialog title="Rules for on-call hours" verb="Apply rules" {submit} {onclose}>
-  <p class="dim">They apply to this report and its CSV. The link includes them, and this browser remembers them.</p>
+<Dialog title="Rules for on-call hours" {onclose}>
+  <p class="dim">
+    Changes apply at once, to this report and its CSV. The link includes them, and this browser remembers them.
+  </p>
   <div class="fields">
-    <label class="field"><span>Night starts</span><input type="time" required bind:value={nightStarts} /></label>
-    <label class="field"><span>Night ends</span><input type="time" required bind:value={nightEnds} /></label>
+    <label class="field">
+      <span>Night starts</span><input type="time" required bind:value={nightStarts} onchange={apply} />
+    </label>
+    <label class="field">
+      <span>Night ends</span><input type="time" required bind:value={nightEnds} onchange={apply} />
+    </label>
   </div>
   <fieldset class="field">
     <legend>Weekend</legend>
@@ -38,6 +52,7 @@
             value={i + 1}
             disabled={weekend.length === 1 && weekend[0] === i + 1}
             bind:group={weekend}
+            onchange={apply}
           />{day}
         </label>
       {/each}
@@ -45,11 +60,12 @@
   </fieldset>
   <label class="field">
     <span>One time zone for everybody</span>
-    <input list={id} placeholder="Each person’s own" autocapitalize="off" bind:value={timeZone} />
+    <input list={id} placeholder="Each person’s own" autocapitalize="off" bind:value={timeZone} onchange={apply} />
   </label>
   <datalist {id}>
     {#each timeZoneField.suggest() as name (name)}<option value={name}></option>{/each}
   </datalist>
+  <Problem text={problem} />
 </Dialog>
 
 <style>
