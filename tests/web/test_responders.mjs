@@ -125,7 +125,7 @@ await withServer(async (server) => {
     service: 'checkout-api',
     signal: { summary: 'Gateway is slow' },
   });
-  await click(/^Alerts 1$/, 'link');
+  await click(/^Alerts and deploys 1$/, 'link');
   await click('Attach alert');
   await page.getByRole('dialog').getByRole('combobox').selectOption({ index: 1 });
   await click(/^Attach$/);

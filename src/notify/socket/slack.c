@@ -55,11 +55,11 @@ const char *wf_slack_url_of(struct wf_arena *a, const struct wf_dispatch_end *en
     return url;
 }
 
-static const char *problem_of(const char *reason)
+static const char *problem_of(const char *cause)
 {
-    if (strcmp(reason, "link_disabled") == 0)
+    if (strcmp(cause, "link_disabled") == 0)
         return "Socket Mode is turned off in the Slack app's settings";
-    if (strcmp(reason, "too_many_websockets") == 0)
+    if (strcmp(cause, "too_many_websockets") == 0)
         return "the Slack app has reached its limit of 10 connections";
     return NULL;
 }

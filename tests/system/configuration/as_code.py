@@ -24,10 +24,13 @@ def asked(answer, meanwhile=lambda: None):
     keys, terminal = pty.openpty()
     with subprocess.Popen([*cli.argv, "apply", files], env=cli.env, stdin=terminal, stdout=subprocess.DEVNULL,
                           stderr=subprocess.PIPE) as p:
-        check(b"changes are valid" in p.stderr.readline(), "it does not ask")
+        question = b""
+        while b"[y/N]" not in question and (part := p.stderr.read1()):
+            question += part
         meanwhile()
         os.write(keys, answer)
-        print(p.stderr.read().decode())
+        print((question + p.stderr.read()).decode())
+    check(b"changes are valid" in question and b"[y/N]" in question, "it does not ask")
     return p.returncode
 
 
