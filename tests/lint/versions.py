@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""Users' pages, help texts and messages name releases by version. Only docs/reference/compatibility.md maps them to commits."""
+"""Users' pages, help texts and messages name releases by version.
+
+Only docs/reference/compatibility.md maps them to commits.
+"""
 import re
 import sys
 from pathlib import Path

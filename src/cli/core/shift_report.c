@@ -144,7 +144,7 @@ static void print_conflicts(struct output *o, Wf__Conflict *const *list, size_t 
     size_t found = 0;
 
     for (size_t i = 0; i < 2 * n; i++) { // time off first, because the other kind repeats
-        const Wf__Conflict *c = list[i % n];
+        const Wf__Conflict *c = list[i < n ? i : i - n];
         if (is_unreachable(c) || (c->kind == WF__CONFLICT_KIND__TIME_OFF) != (i < n) ||
             found++ >= CHANGES_SHOWN)
             continue;

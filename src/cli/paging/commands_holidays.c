@@ -175,7 +175,7 @@ static int change(struct wf_cli *cli, ProtobufCMessage *request, struct edit *e,
         return code == WF_CLI_EXIT_OK ? save(cli, request, e, c->holidays, n) : code;
     }
     code = parse(cli, e);
-    return code == WF_CLI_EXIT_OK
+    return code == WF_CLI_EXIT_OK && e->parsed
                ? save(cli, request, e, e->parsed->holidays, e->parsed->n_holidays)
                : code;
 }
