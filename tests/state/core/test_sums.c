@@ -54,28 +54,39 @@ static void get(const char *path, off_t at, void *data, size_t n)
     close(fd);
 }
 
+static bool hash_rows(sqlite3 *conn, const char *query, struct wf_hash *h)
+{
+    sqlite3_stmt *q = NULL;
+    int rc = sqlite3_prepare_v2(conn, query, -1, &q, NULL);
+    while (rc == SQLITE_OK && (rc = sqlite3_step(q)) == SQLITE_ROW) {
+        for (int c = 0; c < sqlite3_column_count(q); c++)
+            wf_hash_update(h, sqlite3_column_blob(q, c), (size_t)sqlite3_column_bytes(q, c));
+        rc = SQLITE_OK;
+    }
+    sqlite3_finalize(q);
+    return rc == SQLITE_DONE;
+}
+
 // Read every row of every table; false when that is refused, otherwise the sum of what was read.
 static bool read_all(const char *path, uint8_t out[WF_HASH_SIZE])
 {
-    static const char *const queries[] = {
-        "SELECT * FROM meta", "SELECT * FROM events", "SELECT * FROM incidents",
-        "SELECT * FROM users",
-        "SELECT seq FROM events WHERE incident NOT NULL ORDER BY incident, seq"};
+    static const char *const queries = "SELECT printf('SELECT * FROM \"%w\"', name)"
+                                       " FROM sqlite_schema WHERE type = 'table'";
     sqlite3 *conn = NULL;
+    sqlite3_stmt *tables = NULL;
     struct wf_hash h;
-    bool good = sqlite3_open_v2(path, &conn, SQLITE_OPEN_READWRITE, wf_sums_vfs()) == SQLITE_OK;
+    int rc = sqlite3_open_v2(path, &conn, SQLITE_OPEN_READWRITE, wf_sums_vfs());
     wf_hash_init(&h);
-    for (size_t i = 0; good && i < sizeof queries / sizeof *queries; i++) {
-        sqlite3_stmt *q = NULL;
-        int rc = sqlite3_prepare_v2(conn, queries[i], -1, &q, NULL);
-        while (rc == SQLITE_OK && (rc = sqlite3_step(q)) == SQLITE_ROW) {
-            for (int c = 0; c < sqlite3_column_count(q); c++)
-                wf_hash_update(&h, sqlite3_column_blob(q, c), (size_t)sqlite3_column_bytes(q, c));
+    if (rc == SQLITE_OK)
+        rc = sqlite3_prepare_v2(conn, queries, -1, &tables, NULL);
+    while (rc == SQLITE_OK && (rc = sqlite3_step(tables)) == SQLITE_ROW)
+        if (hash_rows(conn, (const char *)sqlite3_column_text(tables, 0), &h))
             rc = SQLITE_OK;
-        }
-        good = rc == SQLITE_DONE;
-        sqlite3_finalize(q);
-    }
+    sqlite3_finalize(tables);
+    bool good =
+        rc == SQLITE_DONE &&
+        hash_rows(conn, "SELECT seq FROM events WHERE incident NOT NULL ORDER BY incident, seq",
+                  &h);
     sqlite3_close(conn);
     wf_hash_final(&h, out);
     return good;
@@ -101,8 +112,8 @@ static void no_flipped_bit_becomes_an_answer(void **state)
             assert_memory_equal(seen, right, sizeof seen);
         put(path, at, &byte, 1);
     }
-    // What is not read is not refused: pages of tables that are not asked here.
-    assert_true(refused > tried / 8);
+    // What is not read is not refused: pages of indexes that are not asked here.
+    assert_true(refused > tried / 3);
     assert_true(read_all(path, seen));
     assert_memory_equal(seen, right, sizeof seen);
     world_close(&w);
