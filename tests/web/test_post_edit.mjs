@@ -15,7 +15,7 @@ await withServer(async (server) => {
   const page = await server.open('ricardo', '/i/1'),
     dialog = page.getByRole('dialog');
   const click = (name) => page.getByRole('button', { name, exact: true }).click();
-  await page.getByRole('link', { name: 'Customers' }).click();
+  await page.getByRole('link', { name: 'Customers', exact: true }).click();
 
   step('an edit needs a component, and an override if it promises a time');
   await click('Edit post 1');
