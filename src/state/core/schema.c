@@ -462,6 +462,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "ALTER TABLE told ADD step INTEGER",
         "ALTER TABLE told ADD due_at INTEGER",
     },
+    {
+        // Schema 5
+        NULL,
+    },
 };
 
 int wf_schema_version(struct wf_db *db)
