@@ -110,6 +110,7 @@ enum wf_pager_mark {
 
     WF_MARK_VITAL_MINUTE = 1300, // see state/probes/vital.c
     WF_MARK_LINKS_ENDED = 1340,  // by a stakeholder's grant ID: see state/outbound/update_link.h
+    WF_MARK_NEEDS_OPT_IN = 1341, // by a stakeholder's name: see state/outbound/opt_in.h
 };
 int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of);
 void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,
