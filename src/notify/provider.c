@@ -53,6 +53,18 @@ const char *wf_letter_url(const struct wf_letter *l, const char *usual, const ch
     return wf_arena_printf(l->arena, "%.*s%s", n - (base[n - 1] == '/'), base, path);
 }
 
+struct wf_program_words wf_letter_for_program(const struct wf_letter *l)
+{
+    const Wf__Delivery *d = l->delivery;
+    if (d->verification_code == 0)
+        return (struct wf_program_words){l->words.title, wf_letter_text(l), "", ""};
+    const char *code = wf_arena_printf(l->arena, "%u", d->verification_code);
+    const char *text = wf_arena_printf(l->arena, "Your code is %s", code);
+    return (struct wf_program_words){
+        text, text, code,
+        wf_arena_printf(l->arena, "con-%llu", (unsigned long long)d->page->contact)};
+}
+
 const char *wf_letter_text(const struct wf_letter *l)
 {
     return wf_arena_printf(l->arena, "%s%s%s", l->words.title, *l->words.text ? "\n" : "",

@@ -19,6 +19,13 @@ WF_VENDORS(WF_VENDOR_CARRIER_)
 bool wf_provider_has(const char *value, const char *name, struct wf_fate *f);
 // Returns the address of a path on the provider's server, or on the usual one.
 const char *wf_letter_url(const struct wf_letter *l, const char *usual, const char *path);
+// A message as webhook and script providers get it.
+struct wf_program_words {
+    const char *title, *text;
+    const char *code, *contact_id; // the arguments of `contact verify`; "" in other messages
+};
+// Programs take a verification code from the text's last word, or from all its digits. Both must work.
+struct wf_program_words wf_letter_for_program(const struct wf_letter *l);
 // Returns title and text.
 const char *wf_letter_text(const struct wf_letter *l);
 // Return them apart and cut to max bytes, for apps that need both.

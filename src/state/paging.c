@@ -84,6 +84,9 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     d->address = c ? c->address : p->post ? p->post->address : p->login_email;
     if (p->channel == WF__CHANNEL__WEB_PUSH)
         d->subscription = wf_device_read(db, a, (int64_t)p->contact);
+    if (p->kind == WF__PAGE_KIND__CODE)
+        d->verification_code = (uint32_t)wf_db_int(db, 0, "SELECT code FROM contacts WHERE id = ?",
+                                                   "i", (int64_t)p->contact);
     if (p->post && p->post->group)
         d->members = wf_chat_members(db, a, p->text);
     d->provider = (Wf__Provider *)wf_thing_find(db, a, &wf_kind_provider, provider);

@@ -9,7 +9,8 @@
 static void exec_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
     struct wf_arena *a = l->arena;
-    const char *name = l->provider->program, *title = l->words.title;
+    struct wf_program_words words = wf_letter_for_program(l);
+    const char *name = l->provider->program, *title = words.title;
     if (!*name || *name == '.' || strchr(name, '/'))
         wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider's program is no name of a file");
     else if (*l->delivery->address == '-')
@@ -24,10 +25,12 @@ static void exec_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
             .env = {"PATH=/usr/local/bin:/usr/bin:/bin", "RES_OPTIONS=timeout:1 attempts:5",
                     wf_arena_printf(a, "WATCHFIRE_PAGE_KEY=%s", l->delivery->page->key),
                     wf_arena_printf(a, "WATCHFIRE_PAGE_KIND=%s", wf_letter_kind(l)),
-                    wf_arena_printf(a, "WATCHFIRE_PAGE_TEXT=%s", wf_letter_text(l)),
+                    wf_arena_printf(a, "WATCHFIRE_PAGE_TEXT=%s", words.text),
                     wf_arena_printf(a, "WATCHFIRE_PAGE_LINK=%s", l->words.link),
                     wf_arena_printf(a, "WATCHFIRE_PAGE_URGENT=%d", l->words.urgent),
-                    wf_arena_printf(a, "WATCHFIRE_SECRET=%s", l->secret)}};
+                    wf_arena_printf(a, "WATCHFIRE_SECRET=%s", l->secret),
+                    wf_arena_printf(a, "WATCHFIRE_PAGE_CODE=%s", words.code),
+                    wf_arena_printf(a, "WATCHFIRE_PAGE_CONTACT_ID=%s", words.contact_id)}};
 }
 
 static void exec_sent(const struct wf_dispatch_end *end, struct wf_fate *f)

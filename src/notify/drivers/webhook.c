@@ -42,11 +42,16 @@ static void webhook_send(const struct wf_letter *l, struct wf_dispatch *e, struc
     }
     if (!wf_provider_has(l->provider->url, "url", f))
         return;
+    struct wf_program_words words = wf_letter_for_program(l);
     json_t *body = json_pack("{ss si sb ss ss ss ss ss ss sb si so}", "key", p->key, "attempt",
                              (int)p->n_attempts, "repeat", w->repeat, "kind", wf_letter_kind(l),
-                             "to", l->delivery->address, "user", p->user, "title", w->title, "text",
-                             wf_letter_text(l), "link", w->link, "urgent", w->urgent, "alerts",
+                             "to", l->delivery->address, "user", p->user, "title", words.title,
+                             "text", words.text, "link", w->link, "urgent", w->urgent, "alerts",
                              (int)p->alerts, "alert", alert_json(l->delivery));
+    if (*words.code) {
+        json_object_set_new(body, "code", json_string(words.code));
+        json_object_set_new(body, "contact_id", json_string(words.contact_id));
+    }
     if (*wf_message_no_quorum(p))
         json_object_set_new(body, "no_quorum", json_string(wf_message_no_quorum(p)));
     e->url = l->provider->url;
