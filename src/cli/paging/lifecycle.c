@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// watchfire service board, service checklist and service check.
+// watchfire service board, service checklist, service check and service advance.
 #include <string.h>
 
 #include "cli/core/cli.h"
@@ -40,13 +40,14 @@ static int show_checklist(struct wf_cli *cli, const ProtobufCMessage *response)
     wf_table_column(&t, "WHAT", false);
     for (size_t i = 0; i < r->n_points; i++) {
         const Wf__ReadinessPoint *p = r->points[i];
-        wf_table_cell(&t, *p->evidence ? "done" : "OPEN");
+        wf_table_cell(&t, p->waived ? "waived" : *p->evidence ? "done" : "OPEN");
         put_cell(cli, &t, "{point}", &p->base);
         put_cell(cli, &t, p->computed && !*p->owner ? "(computed)" : "{owner}", &p->base);
         put_cell(cli, &t,
-                 *p->evidence  ? "{text}: {evidence}"
-                 : *p->missing ? "{text}: {missing}"
-                               : "{text}",
+                 p->waived      ? "{text}: {missing}. Waiver: {evidence}"
+                 : *p->evidence ? "{text}: {evidence}"
+                 : *p->missing  ? "{text}: {missing}"
+                                : "{text}",
                  &p->base);
         typed |= !*p->evidence && !p->computed;
     }
@@ -65,7 +66,32 @@ int wf_cli_run_checklist(struct wf_cli *cli)
     return wf_cli_run_shown(cli, show_checklist);
 }
 
-// Evidence for a computed point is stored, because another stage's checklist may use the name.
+static void warn_of_waiver(struct wf_cli *cli, const Wf__ReadinessPoint *p)
+{
+    WF_SCOPED_BUF(text, 4096);
+    wf_text_fill(&text,
+                 "{SERVICE} does not meet the item {point}, which its evidence waives. {missing}.",
+                 &p->base, &cli->args, cli->printer.now);
+    wf_cli_say(cli, "warning: ", wf_buf_text(&text));
+}
+
+static int show_advance(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__AdvanceServiceResponse *r = (const void *)response;
+    int code = wf_cli_show(cli, response);
+
+    fflush(cli->out);
+    for (size_t i = 0; i < r->n_waivers && !cli->quiet; i++)
+        warn_of_waiver(cli, r->waivers[i]);
+    return code;
+}
+
+int wf_cli_run_advance(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_advance);
+}
+
+// A cluster at schema 4 stores evidence for a computed point, but does not count it.
 static void warn_if_computed(struct wf_cli *cli, const char *point)
 {
     Wf__GetReadinessRequest get = WF__GET_READINESS_REQUEST__INIT;
@@ -80,7 +106,11 @@ static void warn_if_computed(struct wf_cli *cli, const char *point)
     const Wf__GetReadinessResponse *r = (const void *)response;
     for (size_t i = 0; i < r->n_points; i++) {
         const Wf__ReadinessPoint *p = r->points[i];
-        if (p->computed && *p->missing && strcmp(p->point, point) == 0)
+        if (!*p->missing || strcmp(p->point, point) != 0)
+            continue;
+        if (p->waived)
+            warn_of_waiver(cli, p);
+        else
             wf_cli_aside(cli, "%s is computed for production, so evidence does not complete it. %s",
                          point, p->missing);
     }

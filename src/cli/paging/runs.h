@@ -27,6 +27,7 @@ int wf_cli_run_simulate(struct wf_cli *cli);
 int wf_cli_run_service(struct wf_cli *cli);
 int wf_cli_run_board(struct wf_cli *cli);
 int wf_cli_run_checklist(struct wf_cli *cli);
+int wf_cli_run_advance(struct wf_cli *cli);
 int wf_cli_run_set_check(struct wf_cli *cli);
 int wf_cli_run_hours(struct wf_cli *cli);
 int wf_cli_run_policy(struct wf_cli *cli);

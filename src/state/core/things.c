@@ -549,10 +549,12 @@ void wf_thing_update(struct wf_op *op, const void *request)
     check(op, k, thing, false, fields, changed);
     if (!wf_fits(op) ||
         !wf_need_revision(op, *(uint64_t *)wf_field_at((ProtobufCMessage *)given, "revision"),
-                          *(uint64_t *)wf_field_at(thing, "revision")) ||
-        !wf_need_change(op, changed != 0, name))
+                          *(uint64_t *)wf_field_at(thing, "revision")))
         return;
-    wf_thing_replace(op, k, thing, say(op, k, "changed", name));
+    const char *sentence = k->updating ? k->updating(op, thing, mask) : NULL;
+    if (!wf_need_change(op, changed != 0 || sentence, name))
+        return;
+    wf_thing_replace(op, k, thing, sentence ? sentence : say(op, k, "changed", name));
     op->response = answer_of(op->arena, k, UPDATE, thing);
 }
 

@@ -35,6 +35,11 @@ struct wf_kind {
     bool owned_by_service;
     // Refuses what does not fit in the fields that only this kind has. A new thing has revision 0.
     void (*check)(struct wf_op *op, ProtobufCMessage *thing);
+    // Called when an Update request has passed its checks, before the thing is stored. mask may be NULL.
+    // Returns the event's text if the update does more than change fields, and otherwise NULL. Such an
+    // update is recorded even if no field changes. May be NULL.
+    const char *(*updating)(struct wf_op *op, const ProtobufCMessage *thing,
+                            const Google__Protobuf__FieldMask *mask);
     // Refuses to delete a thing. May be NULL.
     bool (*may_go)(struct wf_op *op, const char *name);
     // Does what follows from a change. before is NULL for a new thing, after for a deleted one. May be

@@ -45,7 +45,8 @@ with Cluster(1) as c:
     run("service", "checklist", "db", shows="It has no runbook")
     cli.ok("service", "create", "new", "--policy", "p", "--stage", "development")
     run("service", "check", "new", "docs", "--evidence", "In the wiki",
-        shows="evidence does not complete it. It has no runbook")
+        shows="which its evidence waives. It has no runbook")
+    cli.ok("service", "check", "new", "docs", "--reopen")
     check("computed" not in cli("service", "check", "new", "tls", "--evidence", "Enforced")[2], "tls is computed")
     run("service", "advance", "new", code=1, shows="it has no runbook, and there is no evidence for code, staging")
     cli.ok("service", "delete", "new", "-y")

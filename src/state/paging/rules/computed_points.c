@@ -63,8 +63,12 @@ void wf_point_compute(struct wf_db *db, struct wf_arena *a, const Wf__Service *s
     for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
         if (strcmp(p->point, all[i].point) != 0 || wf_schema_version(db) < WF_SCHEMA_4)
             continue;
+        const char *typed = p->evidence;
         p->computed = true;
         p->evidence = "";
         all[i].compute(db, a, s, p);
+        p->waived = *p->missing && *typed && wf_schema_version(db) >= WF_SCHEMA_5;
+        if (p->waived)
+            p->evidence = typed;
     }
 }

@@ -7,7 +7,8 @@
 #include "state/core/machine.h"
 
 // If p is such a point of the checklist, replaces its evidence by what Watchfire finds, or else says
-// what is missing. The texts are in the arena.
+// what is missing. From schema 5, typed evidence waives a point that is not met.
+// The texts are in the arena.
 void wf_point_compute(struct wf_db *db, struct wf_arena *a, const Wf__Service *s,
                       const Wf__Checklist *c, Wf__ReadinessPoint *p);
 

@@ -151,6 +151,52 @@ void wf_lifecycle_changed(struct wf_op *op, const Wf__Service *old, const Wf__Se
 
 // --- requests -----------------------------------------------------------------------------------
 
+struct waivers {
+    Wf__ReadinessPoint **points;
+    size_t n;
+};
+
+// Returns the waived points of the service's own stage.
+static struct waivers waivers_of(struct wf_op *op, const Wf__Service *s)
+{
+    const Wf__Checklist *c = wf_checklist_of(&op->s->db, op->arena, (int)s->stage);
+    struct waivers found = {0};
+
+    for (size_t i = 0; i < c->n_points; i++) {
+        Wf__ReadinessPoint p = point_of(&op->s->db, op->arena, s, c, i);
+        if (p.waived)
+            found.points = wf_arena_grow(op->arena, found.points, found.n++,
+                                         wf_arena_clone(op->arena, &p.base));
+    }
+    return found;
+}
+
+static const char *say_moved(struct wf_op *op, const Wf__Service *s, struct waivers waivers)
+{
+    const char *text = wf_arena_printf(op->arena, "%s moved the service %s to %s", op->display,
+                                       s->name, wf_stage_word((int)s->stage));
+
+    for (size_t i = 0; i < waivers.n; i++) {
+        const Wf__ReadinessPoint *p = waivers.points[i];
+        text = wf_arena_printf(op->arena, "%s%s %s (%c%s)", text, i == 0 ? ", waiving" : " and",
+                               p->point, g_ascii_tolower(*p->missing), p->missing + 1);
+    }
+    return text;
+}
+
+const char *wf_lifecycle_updating(struct wf_op *op, const ProtobufCMessage *thing,
+                                  const Google__Protobuf__FieldMask *mask)
+{
+    const Wf__Service *s = (const Wf__Service *)thing;
+
+    (void)mask;
+    if (s->n_checks == 0 ||
+        wf_mark(&op->s->db, WF_MARK_STAGE, s->name, "stage") == (int64_t)s->stage)
+        return NULL;
+    struct waivers waivers = waivers_of(op, s);
+    return waivers.n > 0 ? say_moved(op, s, waivers) : NULL;
+}
+
 void wf_lifecycle_advance(struct wf_op *op, const Wf__AdvanceServiceRequest *r)
 {
     Wf__Service *s = (void *)wf_need_own_thing(op, &wf_kind_service, "name", r->name);
@@ -168,10 +214,13 @@ void wf_lifecycle_advance(struct wf_op *op, const Wf__AdvanceServiceRequest *r)
     wf_lifecycle_check(op, s);
     if (!wf_fits(op))
         return;
-    wf_thing_replace(op, &wf_kind_service, &s->base,
-                     wf_arena_printf(op->arena, "%s moved the service %s to %s", op->display,
-                                     s->name, wf_stage_word((int)s->stage)));
-    WF_ANSWER(op, Wf__AdvanceServiceResponse, wf__advance_service_response__init)->service = s;
+    struct waivers waivers = waivers_of(op, s);
+    wf_thing_replace(op, &wf_kind_service, &s->base, say_moved(op, s, waivers));
+    Wf__AdvanceServiceResponse *response =
+        WF_ANSWER(op, Wf__AdvanceServiceResponse, wf__advance_service_response__init);
+    response->service = s;
+    response->waivers = waivers.points;
+    response->n_waivers = waivers.n;
 }
 
 static bool need_point(struct wf_op *op, const Wf__Service *s, const char *point)

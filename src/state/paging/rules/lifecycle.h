@@ -14,6 +14,9 @@
 
 // Refuses what does not fit in a service's stage, group and checks. Call before it is stored.
 void wf_lifecycle_check(struct wf_op *op, const Wf__Service *s);
+// As wf_kind.updating: records the waivers with which an update enters a stage.
+const char *wf_lifecycle_updating(struct wf_op *op, const ProtobufCMessage *thing,
+                                  const Google__Protobuf__FieldMask *mask);
 // Keeps the board. old is NULL for a new service, s for a deleted one.
 void wf_lifecycle_changed(struct wf_op *op, const Wf__Service *old, const Wf__Service *s);
 

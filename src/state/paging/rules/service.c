@@ -131,6 +131,7 @@ const struct wf_kind wf_kind_service = {
               {.field = "team", .kind = &wf_kind_team},
               {.field = "policy", .kind = &wf_kind_policy}},
     .check = check,
+    .updating = wf_lifecycle_updating,
     .may_go = may_go,
     .changed = changed,
     .current_name = wf_service_current_name,

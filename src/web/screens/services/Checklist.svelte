@@ -28,13 +28,14 @@
   <ul class="list top">
     {#each list.points.toSorted((a, b) => +!!a.evidence - +!!b.evidence) as p (p.point)}
       <li>
-        <span class={p.evidence ? 'ok' : 'dim'}><Icon name={p.evidence ? 'check' : 'circle'} /><span class="off">{p.evidence ? 'Done:' : 'Open:'}</span></span>
+        <span class={p.waived ? 'warn' : p.evidence ? 'ok' : 'dim'}><Icon name={p.evidence ? 'check' : 'circle'} /><span class="off">{p.evidence ? 'Done:' : 'Open:'}</span></span>
         <p class="grow">
           <b><bdi>{p.text}</bdi></b>
-          {#if p.computed}<small>Checked automatically: <Address text={p.evidence || p.missing} /></small>
+          {#if p.waived}<small><span class="warn">Waived: {p.missing}.</span> <bdi>{nameOf(p.owner)}</bdi>: <Address text={p.evidence} /></small>
+          {:else if p.computed}<small>Checked automatically: <Address text={p.evidence || p.missing} /></small>
           {:else if p.owner}<small><bdi>{nameOf(p.owner)}</bdi>{#if p.evidence}: <Address text={p.evidence} />{/if}</small>{/if}
         </p>
-        {#if p.computed}
+        {#if p.computed && !p.waived}
           {#if manages && !p.evidence && p.point !== 'board'}
             {const service = $derived(list.entry!.service)}
             <span><a class="button compact" href={p.point === 'docs' ? `/runbooks/new?service=${service}` : `/services/${service}?view=overview`}>{p.point === 'docs' ? 'Create runbook' : 'Set up paging'}</a></span>

@@ -89,6 +89,36 @@ static int open_at_schema_3(void **state)
     return rc;
 }
 
+static int open_at_schema_4(void **state)
+{
+    world_schema = WF_SCHEMA_4;
+    int rc = rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
+static void typed_evidence_is_a_recorded_waiver(void **state)
+{
+    (void)state;
+    type_evidence_for_computed_points();
+    assert_true(readiness("a")->points[0]->waived);
+    assert_int_equal(readiness("a")->open, 0);
+    ok("sam", "advance_service", "'name':'a'");
+    assert_int_equal(
+        recorded("waiving alerts (it has no escalation policy) and docs (it has no runbook)"), 1);
+
+    ok("sam", "update_service", SERVICE("a", "'runbookUrl':'https://w/'," AT(DEVELOPMENT)));
+    assert_false(readiness("a")->points[1]->waived);
+    ok("sam", CHECK("alerts", "'reopen':true"));
+    ask("sam", "advance_service", "'name':'a'");
+    refused(&rig.w, "CHECKLIST_OPEN", "it has no escalation policy");
+
+    ok("sam", CHECK("alerts", "'evidence':'yes'"));
+    ok("sam", "update_service", SERVICE("a", "'policy':'p'," AT(PRODUCTION)));
+    ok("sam", "update_service", SERVICE("a", "'displayName':'A'"));
+    assert_int_equal(recorded("waiving alerts (its escalation policy has no steps)"), 1);
+}
+
 static void before_the_migration_they_take_evidence(void **state)
 {
     (void)state;
@@ -210,7 +240,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(production_needs_all_evidence),
-        PAGING_TEST(three_points_are_computed),
+        cmocka_unit_test_setup_teardown(three_points_are_computed, open_at_schema_4, rig_close),
+        PAGING_TEST(typed_evidence_is_a_recorded_waiver),
         cmocka_unit_test_setup_teardown(before_the_migration_they_take_evidence, open_at_schema_3,
                                         rig_close),
         PAGING_TEST(no_way_leads_around_a_checklist),
