@@ -311,29 +311,6 @@ static bool is_oversized(const struct wf_diff *d, const struct wf_section *secti
            layers > ATOMIC_LAYERS;
 }
 
-// Estimates the cluster's work in resources, each of which takes about a tenth of a millisecond.
-static bool is_slow(const struct wf_diff *d)
-{
-    enum { MOST = 250, MEMBERS_EACH = 10, LAYER = 4, HOURLY = 100 };
-    size_t work = 0, changes = 0;
-    for (unsigned i = 0; i < d->changes->len; i++) {
-        const Wf__ConfigChanged *c = ((Wf__Change *)d->changes->pdata[i])->config;
-        if (c && !c->action)
-            continue;
-        changes++;
-        if (c && c->thing_case == WF__CONFIG_CHANGED__THING_TEAM)
-            work += c->team->n_members / MEMBERS_EACH;
-        if (!c || c->thing_case != WF__CONFIG_CHANGED__THING_SCHEDULE)
-            continue;
-        for (size_t k = 0; k < c->schedule->n_layers; k++) {
-            const Wf__Layer *l = c->schedule->layers[k];
-            work += LAYER * (1 + l->n_hours) +
-                    (l->unit == WF__TURN_UNIT__HOUR ? HOURLY / MAX(l->length, 1) : 0);
-        }
-    }
-    return changes > 1 && changes + work > MOST;
-}
-
 // The services that the files rename.
 struct renames {
     GHashTable *by_new_name; // the cluster's struct wf_item
@@ -418,7 +395,6 @@ void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_set
                 compare(d, files, is, NULL);
         }
     }
-    d->slow = is_slow(d);
     for (size_t i = 0; i < files->n; i++)
         d->oversized |= is_oversized(d, &files->sections[i]);
 }

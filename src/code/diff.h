@@ -23,7 +23,6 @@ struct wf_diff {
     unsigned spared;   // what pruning would delete
     unsigned shadowed; // services that page now, and will not
     bool oversized;    // more than a cluster held at schema 2: apply uses batches
-    bool slow;         // as one change it would delay pages: apply prefers batches
     bool site_deleted; // its subscribers go with it
     // Removed from the status page without a rename: "a and b", or NULL.
     const char *lost_components;

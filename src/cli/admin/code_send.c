@@ -94,20 +94,16 @@ static int plan_batches(struct upload *u)
     Wf__PlanChangesRequest r = WF__PLAN_CHANGES_REQUEST__INIT;
     ProtobufCMessage *plan = NULL;
     bool requested = wf_cli_args_get(&u->cli->args, "batches");
-    // Batches ignore the request id, so they are then used only if the changes require them.
-    bool preferred = u->diff->slow && !wf_cli_args_get(&u->cli->args, "request-id");
-    if (!requested &&
-        (!(u->diff->oversized || preferred) || wf_cli_args_get(&u->cli->args, "atomic")))
+    if (!requested && (!u->diff->oversized || wf_cli_args_get(&u->cli->args, "atomic")))
         return WF_CLIENT_OK;
     r.name = u->request.name;
     r.staged = u->request.staged;
     int rc = wf_client_call(u->cli->client, "/watchfire.v1.ConfigService/PlanChanges", &r.base,
                             &plan, &patient, &u->err);
     u->plan = (Wf__PlanChangesResponse *)plan;
-    // An older or busy cluster, or a caller who is not an admin: ApplyChanges names the limit that applies.
+    // An older cluster, or a caller who is not an admin: ApplyChanges names the limit that applies.
     bool unavailable =
         rc == WF_CLIENT_UNIMPLEMENTED || wf_reason_is(u->err.reason, WF_WHY_UPGRADE_PENDING) ||
-        (!u->diff->oversized && wf_reason_is(u->err.reason, WF_WHY_QUEUE_FULL)) ||
         (rc == WF_CLIENT_PERMISSION_DENIED && !(u->err.detail && u->err.detail->n_violations));
     if (requested || !unavailable)
         return rc;

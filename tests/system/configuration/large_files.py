@@ -46,11 +46,11 @@ with Cluster() as c:
     check(count("svc") == N, "services are missing")
     check("Nothing to change" in cli.ok("apply", "-y", str(file)), "the cluster differs from the file")
 
-    step("250 changes are atomic, more go in batches, and --atomic or a request id makes them atomic")
-    for n, flags, batches in ((250, [], False), (251, [], True), (1000, ["--request-id", "r1"], False),
-                              (1001, ["--atomic"], False)):
+    step("1,000 changes of a section are atomic, and more go in batches unless --atomic is given")
+    for n, flags, batches in ((251, [], False), (1000, [], False), (1001, [], True), (1002, ["--atomic"], False)):
         code, _, err = cli("apply", "-y", *flags, write(services=[dict(s, display_name=str(n)) for s in services[:n]]))
-        check(code == 0 and ("Pages may be delayed" in err) == bool(flags) and ("in batches" in err) == batches, err)
+        check(code == 0 and ("in batches" in err) == batches, err)
+        check(("Pages may be delayed" in err) == (n >= 1000 and not batches), err)
 
     step("a team is deleted after its services have moved or gone")
     code, _, err = cli(
