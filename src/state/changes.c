@@ -136,6 +136,7 @@ struct part {
     struct wf_op op;
     Wf__Command cmd;
     const Wf__HashedKey *key;
+    const Wf__UserContacts *contacts;
     Wf__ConfigAction action;
     ProtobufCMessage *thing;    // may be NULL
     const char *renamed_from;   // "": the name stays
@@ -148,6 +149,7 @@ static void begin(struct part *p, const struct wf_op *op, const Wf__StagedChange
     const Wf__ConfigChanged *c = s->change ? s->change->config : NULL;
 
     *p = (struct part){.op = *op, .cmd = *op->cmd, .key = s->change ? s->change->key : NULL};
+    p->contacts = s->change ? s->change->contacts : NULL;
     p->op.cmd = &p->cmd;
     p->cmd.plan = s->plan;
     p->cmd.clock = s->clock;
@@ -204,6 +206,13 @@ static void compare(struct part *p)
         (p->action != WF__CONFIG_ACTION__UPDATED || !is_a(p, &wf__service__descriptor))) {
         wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOT_CHANGEABLE,
                   "renamed_from is only for the update of a service: remove it");
+        return;
+    }
+    if (p->contacts) {
+        if (p->key || p->thing)
+            wf_refuse(
+                op, WF_INVALID_ARGUMENT, WF_WHY_NOT_CHANGEABLE,
+                "a change with contacts cannot also have config or key: send separate changes");
         return;
     }
     if (p->key ? !p->thing : created && is_a(p, &wf__override__descriptor))
@@ -301,9 +310,29 @@ static void change_settings(struct part *p)
         wf_apply_part(&p->op);
 }
 
+// The address comes first, because setting it again in a later try changes nothing.
+static void change_contacts(struct part *p)
+{
+    if (*p->contacts->login_email) {
+        Wf__SetLoginEmailRequest *r = request(p, "set", "login_email");
+        r->user = p->contacts->name;
+        r->email = p->contacts->login_email;
+        wf_apply_part(&p->op);
+    }
+    if (p->contacts->n_methods > 0 && wf_fits(&p->op)) {
+        Wf__ProposeContactsRequest *r = request(p, "propose", "contacts");
+        r->user = p->contacts->name;
+        r->contacts = p->contacts->methods;
+        r->n_contacts = p->contacts->n_methods;
+        wf_apply_part(&p->op);
+    }
+}
+
 static void change(struct part *p)
 {
-    if (p->key) {
+    if (p->contacts) {
+        change_contacts(p);
+    } else if (p->key) {
         Wf__CreateRoutingKeyCommand *c = request(p, "create", "routing_key");
         c->service = p->key->service;
         c->name = p->key->name;
@@ -395,7 +424,7 @@ static void try_one(struct set *s, const Wf__StagedChange *c, uint32_t place,
 
     begin(&p, op, c);
     step(&p);
-    bool fits = wf_fits(&p.op), only_compared = !p.key && !p.action;
+    bool fits = wf_fits(&p.op), only_compared = !p.key && !p.contacts && !p.action;
     bool follows = wf_reason_is(p.op.detail.reason, WF_WHY_UNKNOWN_NAME) ||
                    wf_reason_is(p.op.detail.reason, WF_WHY_STILL_USED);
     s->fates[place] = fits && (step == change || only_compared) ? DONE : follows ? FOLLOWS : OPEN;

@@ -186,6 +186,10 @@ static int carry_out(struct wf_cli *cli, struct wf_apply_plan *plan)
     if (!cli->quiet || asks)
         wf_apply_plan_print(plan, cli, human ? cli->out : cli->err);
     wf_apply_plan_print_warnings(plan, human && !cli->quiet ? cli->out : cli->err);
+    if (any || dry_run || cli->yes) // otherwise the contacts are skipped
+        code = wf_cli_check_contacts(cli, d, plan->files);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
     if (asks && (code = wf_cli_send_changes(cli, d, true, &checked)) == WF_CLI_EXIT_OK) {
         wf_cli_print_shift_report(cli, checked);
         wf_cli_warn_of_silenced(cli, checked);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The section "contacts" of `watchfire apply`. It is not part of the change set: contact methods
-// are only proposed, and each person confirms their own.
+// The section "contacts" of `watchfire apply`. It is validated with the change set (code_send.h), and
+// sent after it. Contact methods are only proposed, and each person confirms their own.
 #include "cli/admin/code.h"
 #include "cli/core/wrap.h"
 #include "code/setup.h"

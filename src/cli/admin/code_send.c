@@ -145,10 +145,15 @@ static int follow_plan(struct upload *u, ProtobufCMessage **response)
     return rc;
 }
 
+static bool is_large(const struct wf_diff *d)
+{
+    return d->made + d->changed + d->deleted > WF_THINGS_MAX / 2;
+}
+
 static int apply_atomically(struct upload *u, ProtobufCMessage **response)
 {
     const char *id = wf_cli_args_get(&u->cli->args, "request-id");
-    bool large = u->diff->made + u->diff->changed + u->diff->deleted > WF_THINGS_MAX / 2;
+    bool large = is_large(u->diff);
     if (id && !u->request.dry_run)
         u->request.request_id = id;
     if (large && !u->cli->quiet)
@@ -209,4 +214,56 @@ int wf_cli_send_changes(struct wf_cli *cli, const struct wf_diff *d, bool dry_ru
     protobuf_c_message_free_unpacked((ProtobufCMessage *)u.plan, NULL);
     wf_client_error_clear(&u.err);
     return code;
+}
+
+static int validate_contacts(struct wf_cli *cli, const struct wf_diff *d)
+{
+    struct upload u = {.cli = cli,
+                       .diff = d,
+                       .request = WF__APPLY_CHANGES_REQUEST__INIT,
+                       .err = WF_CLIENT_ERROR_INIT};
+    g_autofree char *name = g_uuid_string_random();
+    ProtobufCMessage *response = NULL;
+    u.request.name = name;
+    u.request.staged = d->changes->len;
+    u.request.dry_run = true;
+    int rc = stage(cli, d, name, &u.err);
+    // A caller who cannot stage changes may still be allowed to send contacts.
+    bool denied = rc == WF_CLIENT_PERMISSION_DENIED;
+    bool older = wf_reason_is(u.err.reason, WF_WHY_UPGRADE_PENDING) ||
+                 wf_reason_is(u.err.reason, WF_WHY_UNKNOWN_FIELD);
+    if (older)
+        wf_cli_aside(cli, "warning: until the cluster is upgraded, the section contacts is checked "
+                          "only after the other changes are applied");
+    if (rc == WF_CLIENT_OK)
+        rc = plan_batches(&u);
+    if (rc == WF_CLIENT_OK && !u.plan)
+        rc = apply_staged(cli, &u.request, is_large(d), &response, &u.err);
+    int code = rc == WF_CLIENT_OK || denied || older ? WF_CLI_EXIT_OK : report_failure(&u);
+    protobuf_c_message_free_unpacked(response, NULL);
+    protobuf_c_message_free_unpacked((ProtobufCMessage *)u.plan, NULL);
+    wf_client_error_clear(&u.err);
+    return code;
+}
+
+int wf_cli_check_contacts(struct wf_cli *cli, const struct wf_diff *d, struct wf_setup *files)
+{
+    const GPtrArray *contacts = wf_setup_section(files, &wf__user_contacts__descriptor)->items;
+    if (contacts->len == 0)
+        return WF_CLI_EXIT_OK;
+    g_autoptr(GPtrArray) changes = g_ptr_array_copy(d->changes, NULL, NULL);
+    g_autoptr(GPtrArray) items = g_ptr_array_copy(d->items, NULL, NULL);
+    for (unsigned i = 0; i < contacts->len; i++) {
+        struct wf_item *item = contacts->pdata[i];
+        Wf__Change *c = wf_arena_message(&files->arena, &wf__change__descriptor);
+        c->contacts = (Wf__UserContacts *)item->m;
+        g_ptr_array_add(changes, c);
+        g_ptr_array_add(items, item);
+    }
+    struct wf_diff whole = *d;
+    whole.changes = changes;
+    whole.items = items;
+    whole.changed += contacts->len;
+    whole.oversized |= contacts->len > WF_THINGS_MAX;
+    return validate_contacts(cli, &whole);
 }

@@ -12,4 +12,8 @@
 int wf_cli_send_changes(struct wf_cli *cli, const struct wf_diff *d, bool dry_run,
                         ProtobufCMessage **response);
 
+// Has the cluster validate the section "contacts" as if the diff were applied. Changes nothing. Reports a
+// refusal, and returns the exit code.
+int wf_cli_check_contacts(struct wf_cli *cli, const struct wf_diff *d, struct wf_setup *files);
+
 #endif
