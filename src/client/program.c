@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/version.h"
+#include "proto/downgrade.h"
 #include "rpc/client_codec.h"
 
 // A new member must make the struct longer. It must not use padding at the end, because that
@@ -52,6 +54,22 @@ const ProtobufCMessageDescriptor *wf_program_type(const ProtobufCMessageDescript
     while (*messages && strcmp((*messages)->name, name) != 0)
         messages++;
     return *messages;
+}
+
+int wf_program_schema(const ProtobufCMessageDescriptor *const *messages)
+{
+    static const char package[] = "watchfire.v1.";
+    int newest = WF_SCHEMA_2;
+    for (; *messages && newest < WF_SCHEMA_VERSION; messages++) {
+        const ProtobufCMessageDescriptor *d = *messages;
+        if (strncmp(d->name, package, sizeof package - 1) != 0)
+            continue;
+        for (unsigned i = 0; i < d->n_fields; i++) {
+            int since = wf_proto_since(d->name, d->fields[i].id);
+            newest = since > newest ? since : newest;
+        }
+    }
+    return newest;
 }
 
 ProtobufCMessage *wf_program_message(const ProtobufCMessageDescriptor *const *messages,

@@ -13,7 +13,7 @@ enum { TOKEN_MAX = 300, DETAIL_MAX = 64 * 1024 };
 
 // --- the request --------------------------------------------------------------------------------
 
-static void add(struct wf_client_headers *out, const char *name, const char *value)
+void wf_client_headers_add(struct wf_client_headers *out, const char *name, const char *value)
 {
     WF_ASSERT(out->n < WF_CLIENT_HEADERS_MAX);
     out->h[out->n++] = (struct wf_header){name, value};
@@ -22,11 +22,11 @@ static void add(struct wf_client_headers *out, const char *name, const char *val
 int wf_client_headers(struct wf_client_headers *out, uint64_t timeout, const char *token)
 {
     out->n = 0;
-    add(out, "content-type", "application/grpc");
-    add(out, "te", "trailers");
-    add(out, "user-agent", "watchfire/" WF_VERSION);
+    wf_client_headers_add(out, "content-type", "application/grpc");
+    wf_client_headers_add(out, "te", "trailers");
+    wf_client_headers_add(out, "user-agent", "watchfire/" WF_VERSION);
     if (timeout != UINT64_MAX)
-        add(out, "grpc-timeout", wf_grpc_timeout_format(timeout, out->timeout));
+        wf_client_headers_add(out, "grpc-timeout", wf_grpc_timeout_format(timeout, out->timeout));
     if (!token)
         return WF_OK;
     for (const char *p = token; *p != '\0'; p++)
@@ -35,7 +35,7 @@ int wf_client_headers(struct wf_client_headers *out, uint64_t timeout, const cha
     if (strlen(token) > TOKEN_MAX)
         return WF_INVALID_ARGUMENT;
     snprintf(out->authorization, sizeof out->authorization, "Bearer %s", token);
-    add(out, "authorization", out->authorization);
+    wf_client_headers_add(out, "authorization", out->authorization);
     return WF_OK;
 }
 

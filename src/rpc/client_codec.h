@@ -16,6 +16,9 @@
 
 enum { WF_CLIENT_HEADERS_MAX = 8 };
 
+// The schema version of the release whose messages the client knows.
+#define WF_SCHEMA_HEADER "watchfire-schema"
+
 // The headers of one request; the values live in the struct.
 struct wf_client_headers {
     struct wf_header h[WF_CLIENT_HEADERS_MAX];
@@ -28,6 +31,9 @@ struct wf_client_headers {
 // NULL. Returns WF_OK, or WF_INVALID_ARGUMENT if the token is longer than 300 bytes or not
 // printable.
 int wf_client_headers(struct wf_client_headers *out, uint64_t timeout, const char *token);
+
+// Adds a header. Its name and value are borrowed.
+void wf_client_headers_add(struct wf_client_headers *out, const char *name, const char *value);
 
 // Appends a message in its frame, which is the whole body of a unary call. Returns the same as
 // wf_buf_append().

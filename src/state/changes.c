@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "proto/fields.h"
+#include "proto/older_client.h"
 #include "state/apply.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
@@ -248,6 +249,15 @@ static bool stays(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *giv
            (strcmp(f->name, "owner_team") == 0 && !wf_field_is_set(f, given));
 }
 
+// Completes a copy, because the staged change outlives the memory of this try.
+static void keep_newer_fields(struct part *p, const ProtobufCMessage *now)
+{
+    if (wf_client_schema(&p->op) == 0)
+        return;
+    p->thing = wf_arena_clone(p->op.arena, p->thing);
+    wf_keep_newer_fields(p->op.arena, p->thing, now, wf_client_schema(&p->op));
+}
+
 // Changes the fields that differ.
 static void update(struct part *p)
 {
@@ -256,6 +266,7 @@ static void update(struct part *p)
     ProtobufCMessage *now = present(p);
 
     *revision_of(p->thing) = 0; // it was compared
+    keep_newer_fields(p, now);
     mask.paths = wf_arena_calloc(p->op.arena, d->n_fields, sizeof *mask.paths);
     for (const ProtobufCFieldDescriptor *f = d->fields; now && f < d->fields + d->n_fields; f++)
         if (!stays(f, p->thing) && !wf_field_equal(f, now, p->thing))
@@ -304,6 +315,7 @@ static void change_settings(struct part *p)
 {
     Wf__UpdateSettingsRequest *r = request(p, "update", p->word);
 
+    keep_newer_fields(p, &wf_settings_read(&p->op.s->db, p->op.arena, NULL)->base);
     r->settings = (Wf__ClusterSettings *)p->thing;
     r->update_mask = wf_settings_differences(&p->op, r->settings);
     if (r->update_mask->n_paths > 0 || !is_admin(&p->op) || p->op.who->n_scopes > 0)

@@ -22,6 +22,7 @@
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/wire.h"
+#include "rpc/client_codec.h"
 #include "state/core/allowance.h"
 #include "state/descriptions.h"
 #include "state/requests.h"
@@ -282,6 +283,29 @@ void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
     }
 }
 
+int wf_call_client_schema(struct wf_call *call)
+{
+    // Later releases send the header.
+    static const struct {
+        const char *user_agent;
+        int schema;
+    } releases[] = {{"watchfire/0.1.0", WF_SCHEMA_2},
+                    {"watchfire/0.2.0", WF_SCHEMA_3},
+                    {"watchfire/0.3.0", WF_SCHEMA_4}};
+    const char *stated = wf_call_metadata(call, WF_SCHEMA_HEADER);
+    guint64 schema;
+    if (stated)
+        return g_ascii_string_to_unsigned(stated, 10, WF_SCHEMA_2, WF_SCHEMA_VERSION - 1, &schema,
+                                          NULL)
+                   ? (int)schema
+                   : 0;
+    const char *agent = wf_call_metadata(call, "user-agent");
+    for (size_t i = 0; agent && i < G_N_ELEMENTS(releases); i++)
+        if (strcmp(agent, releases[i].user_agent) == 0)
+            return releases[i].schema;
+    return 0;
+}
+
 // True if the command can end somebody's access. GrantRole lowers a role, too, and a new secret
 // ends the old one.
 static bool takes_access_away(int command_case)
@@ -333,6 +357,8 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     // Grants rest on the certificate's serial. Notes come in thousands, and make none.
     bool note = rule->command_case == WF__COMMAND__REQUEST_ADD_NOTE;
     wf_write_caller(api, who, note ? NULL : wf_call_peer(call), &c.caller);
+    if (api->o.port->board->schema >= WF_SCHEMA_5)
+        c.caller.client_schema = (uint32_t)wf_call_client_schema(call);
     if (!wf_call_http(call)->ex) // only open connections are checked against revocations
         c.caller.good_at = 0;
     wf_date_command(&c.m, wf_api_date(api, wf_call_http(call)));

@@ -45,4 +45,7 @@ void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
 enum { WF_ASSIGNED_ID_SIZE = 64 };
 const char *wf_assign_id(struct wf_api *api, char out[WF_ASSIGNED_ID_SIZE]);
 
+// Returns the schema version of the client's release. 0: it is not older than this build, or does not say.
+int wf_call_client_schema(struct wf_call *call);
+
 #endif

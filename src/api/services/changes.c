@@ -10,6 +10,7 @@
 #include "api/services/clocks.h"
 #include "api/services/schedule.h"
 #include "proto/fields.h"
+#include "proto/older_client.h"
 
 enum { ROOM = WF_COMMAND_MAX - 1024 }; // the rest is for request id, caller and name
 // The front's work for one request, and what counts beyond 1 for each change.
@@ -29,9 +30,24 @@ static int check_user(const Wf__User *u, struct wf_err *err)
     return rc == WF_OK ? rc : wf_wrap(err, rc, "user %.63s", u->name);
 }
 
-static int plan_schedule(struct wf_api *api, const Wf__ConfigChanged *c, struct wf_arena *a,
-                         Wf__SchedulePlan **out, struct wf_err *err)
+// The shifts must be planned with what an older client's layers keep. Returns NULL without memory.
+static Wf__Change *with_newer_fields(struct wf_arena *a, const Wf__Change *given,
+                                     const Wf__Schedule *before, int client_schema)
 {
+    struct wf_arena scratch;
+    if (!wf_arena_try_sure(&scratch))
+        return NULL;
+    Wf__Change *c = wf_arena_clone(&scratch, &given->base);
+    wf_keep_newer_fields(&scratch, &c->config->schedule->base, &before->base, client_schema);
+    c = wf_arena_clone(a, &c->base); // before lasts only until the next query
+    wf_arena_free(&scratch);
+    return c;
+}
+
+static int plan_schedule(struct wf_api *api, Wf__StagedChange *s, int client_schema,
+                         struct wf_arena *a, struct wf_err *err)
+{
+    const Wf__ConfigChanged *c = s->change->config;
     Wf__GetScheduleRequest get = WF__GET_SCHEDULE_REQUEST__INIT;
     Wf__Schedule before = *c->schedule; // so a new one keeps how far its turns have moved
     ProtobufCMessage *found = NULL;
@@ -40,19 +56,24 @@ static int plan_schedule(struct wf_api *api, const Wf__ConfigChanged *c, struct 
     int rc = wf_state_query(api->reader, &get.base, &found, err);
     if (rc == WF_OK && c->action == WF__CONFIG_ACTION__UPDATED)
         before = *((Wf__GetScheduleResponse *)found)->schedule;
+    if (client_schema != 0 &&
+        !(s->change = with_newer_fields(a, s->change, &before, client_schema)))
+        return no_memory(err);
     if (rc == WF_OK || rc == WF_NOT_FOUND)
-        rc = wf_plan_change(c->schedule, &before, wf_api_time(api), a, out, err);
+        rc = wf_plan_change(s->change->config->schedule, &before, wf_api_time(api), a, &s->plan,
+                            err);
     return rc == WF_OK ? rc : wf_wrap(err, rc, "schedule %.63s", get.name);
 }
 
-static int add_plan(struct wf_api *api, Wf__StagedChange *s, struct wf_arena *a, struct wf_err *err)
+static int add_plan(struct wf_api *api, Wf__StagedChange *s, int client_schema, struct wf_arena *a,
+                    struct wf_err *err)
 {
     const Wf__ConfigChanged *c = s->change->config;
     struct wf_zone_clock clock;
     if (!c || (c->action != WF__CONFIG_ACTION__CREATED && c->action != WF__CONFIG_ACTION__UPDATED))
         return WF_OK;
     if (c->thing_case == WF__CONFIG_CHANGED__THING_SCHEDULE)
-        return plan_schedule(api, c, a, &s->plan, err);
+        return plan_schedule(api, s, client_schema, a, err);
     if (c->thing_case == WF__CONFIG_CHANGED__THING_USER)
         return check_user(c->user, err);
     if (wf_clock_for(api, &c->base, &clock) && !(s->clock = wf_arena_clone(a, &clock.m.base)))
@@ -83,8 +104,8 @@ static size_t work_of(const Wf__ConfigChanged *c, GHashTable *zones)
            (t ? work_of_layers(t->layers, t->n_layers) : 0);
 }
 
-static int fill(struct wf_api *api, const Wf__StageChangesRequest *r, struct wf_arena *a,
-                Wf__StageChangesCommand *c, struct wf_err *err)
+static int fill(struct wf_api *api, const Wf__StageChangesRequest *r, int client_schema,
+                struct wf_arena *a, Wf__StageChangesCommand *c, struct wf_err *err)
 {
     g_autoptr(GHashTable) zones =
         g_hash_table_new_full(NULL, NULL, (GDestroyNotify)g_time_zone_unref, NULL);
@@ -99,7 +120,7 @@ static int fill(struct wf_api *api, const Wf__StageChangesRequest *r, struct wf_
             break;
         wf__staged_change__init(&all[i]);
         all[i].change = r->changes[i];
-        int rc = add_plan(api, &all[i], a, err);
+        int rc = add_plan(api, &all[i], client_schema, a, err);
         if (rc != WF_OK)
             return rc;
         bytes += TAG + wf__staged_change__get_packed_size(&all[i]);
@@ -121,7 +142,7 @@ static void stage(struct wf_api *api, struct wf_call *call, const struct wf_prin
     c.name = r->name;
     c.staged = r->staged;
     wf_arena_init(&arena, WF_CALL_MEMORY_MAX);
-    if (fill(api, r, &arena, &c, &err) == WF_OK)
+    if (fill(api, r, wf_call_client_schema(call), &arena, &c, &err) == WF_OK)
         wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
                       &(struct wf_write_extra){.body = &c.base});
     else

@@ -15,6 +15,7 @@
 #include "pager/time/plan.h"
 #include "pager/time/rota.h"
 #include "proto/fields.h"
+#include "proto/older_client.h"
 #include "proto/time.h"
 
 static const wf_unix_ms HOUR = 3600000, DAY = 24 * 3600000;
@@ -230,7 +231,8 @@ int wf_plan_change(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms
 
 // Propose the request with the plan for the schedule as it will be; NULL: without.
 static void propose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
-                    const Wf__Schedule *s, const Wf__Schedule *before)
+                    const ProtobufCMessage *request, const Wf__Schedule *s,
+                    const Wf__Schedule *before)
 {
     Wf__SchedulePlan *made = NULL;
     struct wf_arena arena;
@@ -240,14 +242,14 @@ static void propose(struct wf_api *api, struct wf_call *call, const struct wf_pr
         wf_api_fail(api, call, &err);
     else
         wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
-                      &(struct wf_write_extra){.body = wf_call_request(call), .plan = made});
+                      &(struct wf_write_extra){.body = request, .plan = made});
     wf_arena_free(&arena);
 }
 
 void wf_create_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
     const Wf__CreateScheduleRequest *q = (const void *)wf_call_request(call);
-    propose(api, call, who, q->schedule, NULL);
+    propose(api, call, who, &q->base, q->schedule, NULL);
 }
 
 // Apply what the request changes of the rules. False: nothing.
@@ -269,6 +271,21 @@ static bool merge(Wf__Schedule *s, const Wf__UpdateScheduleRequest *q)
     return any;
 }
 
+// The shifts must be planned with what an older client's layers keep.
+static const Wf__UpdateScheduleRequest *with_newer_fields(struct wf_arena *a,
+                                                          const Wf__UpdateScheduleRequest *q,
+                                                          const Wf__Schedule *before,
+                                                          int client_schema)
+{
+    if (client_schema == 0)
+        return q;
+    Wf__UpdateScheduleRequest *copy = wf_arena_clone(a, &q->base);
+    for (unsigned i = 0; i < wf__schedule__descriptor.n_fields; i++)
+        wf_keep_newer_fields_in(a, &wf__schedule__descriptor.fields[i], &copy->schedule->base,
+                                &before->base, client_schema);
+    return copy;
+}
+
 // The state is as new as the request: the rules that stay are those that it meets.
 static void update(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info)
@@ -286,9 +303,15 @@ static void update(struct wf_api *api, struct wf_call *call, const struct wf_pri
     }
     const Wf__Schedule *before = found ? ((Wf__GetScheduleResponse *)found)->schedule : NULL;
     Wf__Schedule s = WF__SCHEDULE__INIT;
-    if (before)
+    struct wf_arena arena;
+    if (!wf_api_arena(call, &arena))
+        return;
+    if (before) {
         s = *before;
-    propose(api, call, who, before && merge(&s, q) ? &s : NULL, before);
+        q = with_newer_fields(&arena, q, before, wf_call_client_schema(call));
+    }
+    propose(api, call, who, &q->base, before && merge(&s, q) ? &s : NULL, before);
+    wf_arena_free(&arena);
 }
 
 void wf_update_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)

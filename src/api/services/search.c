@@ -214,6 +214,7 @@ void wf_plan_changes(struct wf_api *api, struct wf_call *call, const struct wf_p
     apply.staged = r->staged;
     wf_command_init(&c, WF__COMMAND__REQUEST_APPLY_CHANGES, &apply.base);
     wf_write_caller(api, who, wf_call_peer(call), &c.caller);
+    c.caller.client_schema = (uint32_t)wf_call_client_schema(call);
     wf_pool_call_submit(api, WF_POOL_REPORTS, new_search(api, who, &c.m, run_plan, plan_done), call,
                         who, info);
 }

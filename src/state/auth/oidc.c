@@ -6,6 +6,7 @@
 
 #include "proto/arena.h"
 #include "proto/names.h"
+#include "proto/older_client.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/groups.h"
@@ -14,6 +15,7 @@
 #include "state/core/methods.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
+#include "state/core/update.h"
 #include "state/login.h"
 
 enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
@@ -150,6 +152,9 @@ void wf_oidc_set(struct wf_op *op, const Wf__SetOidcCommand *c)
     if (!wf_need_all_scopes(op, "the login") ||
         (o && !wf_need_lasting(op, "change single sign-on")))
         return;
+    if (o && old &&
+        strcmp(o->issuer, old->issuer) == 0) // another issuer's groups mean something else
+        wf_keep_newer_fields(op->arena, &o->base, &old->base, wf_client_schema(op));
     if (o) {
         o->claim = o->claim[0] != '\0' ? o->claim : "email";
         op->within = "oidc.";

@@ -6,6 +6,7 @@
 
 #include "proto/downgrade.h"
 #include "proto/fields.h"
+#include "proto/older_client.h"
 #include "state/core/refuse.h"
 
 static bool has(const char *const *names, size_t n, const char *name)
@@ -54,12 +55,23 @@ static bool need_path(struct wf_op *op, const ProtobufCMessageDescriptor *d, con
                            shown, list(op, d, fields));
 }
 
+int wf_client_schema(const struct wf_op *op)
+{
+    uint32_t schema = op->cmd && op->cmd->caller ? op->cmd->caller->client_schema : 0;
+
+    return schema < (uint32_t)op->s->schema ? (int)schema : 0;
+}
+
 uint64_t wf_update(struct wf_op *op, ProtobufCMessage *thing, const ProtobufCMessage *given,
                    const Google__Protobuf__FieldMask *mask, const char *const *fields)
 {
     size_t n = 0, named = mask ? mask->n_paths : 0;
     uint64_t changed = 0;
+    int client = wf_client_schema(op);
+    ProtobufCMessage *completed = client != 0 ? wf_arena_clone(op->arena, given) : NULL;
 
+    if (completed)
+        given = completed;
     while (fields[n])
         n++;
     // The first wrong path is the answer. A mask has room for 30,000, and this is the consensus thread.
@@ -69,6 +81,8 @@ uint64_t wf_update(struct wf_op *op, ProtobufCMessage *thing, const ProtobufCMes
         const ProtobufCFieldDescriptor *f =
             protobuf_c_message_descriptor_get_field_by_name(thing->descriptor, fields[i]);
         bool wanted = named > 0 ? has(mask->paths, named, fields[i]) : wf_field_is_set(f, given);
+        if (wanted && completed)
+            wf_keep_newer_fields_in(op->arena, f, completed, thing, client);
         if (!wanted || wf_field_equal(f, thing, given))
             continue;
         wf_field_share(f, thing, given);
