@@ -21,6 +21,7 @@
 #include "state/customers/promise.h"
 #include "state/incident/incident.h"
 #include "state/oncall/shifts.h"
+#include "state/outbound/opt_in.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/ingest/episodes.h"
@@ -85,6 +86,9 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
             wf_arena_printf(op->arena, "The state went on to schema version %s", schema));
     if (upgrades && wf_has_schema(op, WF_SCHEMA_4))
         wf_mark_set(&op->s->db, WF_MARK_UPGRADED, "", "", op->time);
+    // Release 0.3.0 did not do this, and a migration to its schema must have its results.
+    if (upgrades && wf_has_schema(op, WF_SCHEMA_5))
+        wf_opt_in_require_of_all(op);
 }
 
 void wf_cluster_genesis(struct wf_op *op, const Wf__GenesisCommand *c)

@@ -89,6 +89,7 @@ static const struct wf_phrase config[] = {
     {"@ $ the point $ of the service $",
      "{actor} {1} the checklist item {2} of the service {resource}"},
     {"@ $ the credentials of the probe $", "{actor} {1} the credentials of the probe {resource}"},
+    {"@ opted the stakeholder $ in to *", "{actor} opted the stakeholder {resource} in to {2}"},
     {"@ moved webhook $ to *", "{actor} moved the webhook {resource} to {2}"},
     {"@ set the * of webhook $", "{actor} set the {1} of the webhook {resource}"},
     {"@ removed the * of webhook $", "{actor} removed the {1} of the webhook {resource}"},

@@ -89,7 +89,9 @@ static const struct wf_cli_command commands[] = {
          FLAG("only", 0, "version", ENUM, "publish this version, and leave the other as it is"),
          FLAG("status-site", 0, "on_status_site", BOOL,
               "publish both versions; without this or --only, the public version is withdrawn"),
-         FLAG("notify", 0, "notify", ENUM, "send stakeholders the text (only the first time)")),
+         FLAG("notify", 0, "notify", ENUM, "send stakeholders the text (only the first time)"),
+         FLAG("dry-run", 0, "dry_run", BOOL, "only show who would be sent the text")),
+     .run = wf_cli_run_postmortem_publish,
      .view = "postmortem",
      .id = "postmortem.published_seq",
      .done = "The post-mortem of {INCIDENT}: {postmortem.state}\n"

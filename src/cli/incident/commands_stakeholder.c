@@ -19,6 +19,8 @@
              "time zone of the times in updates: \"Europe/Prague\" (UTC)"),                        \
         FLAG("no-links", 0, "stakeholder.no_links", BOOL,                                          \
              "send no links that work without a login, and end those already sent"),               \
+        FLAG("no-internal-postmortems", 0, "stakeholder.no_internal_postmortems", BOOL,            \
+             "send only the public version of a post-mortem"),                                     \
         PERSON_OWNER_FLAGS("stakeholder"),                                                         \
         CLEARABLE_FLAG("service", "stakeholder.services", LIST, "all", "only these services"),     \
         CLEARABLE_FLAG("min-severity", "stakeholder.min_severity", ENUM, "all",                    \
@@ -56,9 +58,11 @@ static const struct wf_cli_command commands[] = {
      .alias = "set edit",
      .summary = "Change a stakeholder",
      CALL("UpdateStakeholder"),
-     .params = PARAMS(
-         KEY_ARG("NAME", "stakeholder.name", STRING, "the stakeholder's name"), SETTINGS,
-         OFF_FLAG("links", "stakeholder.no_links", "send links that work without a login again")),
+     .params =
+         PARAMS(KEY_ARG("NAME", "stakeholder.name", STRING, "the stakeholder's name"), SETTINGS,
+                OFF_FLAG("links", "stakeholder.no_links", "send links that work without a login"),
+                OFF_FLAG("internal-postmortems", "stakeholder.no_internal_postmortems",
+                         "send the internal version of a post-mortem")),
      .view = "stakeholder",
      .id = "stakeholder.name"},
     {.noun = "stakeholder",

@@ -12,6 +12,7 @@ int wf_cli_run_claim(struct wf_cli *cli);
 int wf_cli_run_loop(struct wf_cli *cli);
 int wf_cli_run_postmortem(struct wf_cli *cli);
 int wf_cli_run_postmortem_write(struct wf_cli *cli);
+int wf_cli_run_postmortem_publish(struct wf_cli *cli);
 int wf_cli_run_postmortem_pick(struct wf_cli *cli);
 int wf_cli_run_postmortem_export(struct wf_cli *cli);
 int wf_cli_run_drill_start(struct wf_cli *cli);

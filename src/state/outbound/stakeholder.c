@@ -12,8 +12,10 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
+#include "state/core/update.h"
 #include "state/incident/incident.h"
 #include "state/outbound/filter.h"
+#include "state/outbound/opt_in.h"
 #include "state/outbound/update_link.h"
 #include "state/paging/rules/clocks.h"
 
@@ -82,8 +84,11 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_outbound_forget(op, subscription(old));
         wf_marks_drop(&op->s->db, WF_MARK_LINKS_ENDED,
                       wf_subscription_id(op->arena, subscription(old)));
+        wf_marks_drop(&op->s->db, WF_MARK_NEEDS_OPT_IN, old->name);
         return;
     }
+    if (!before && wf_client_schema(op) == WF_SCHEMA_3) // that client cannot turn anything off
+        wf_opt_in_require(op, s);
     if (*s->time_zone)
         wf_clock_keep(op, s->time_zone);
     // A new stakeholder can have the name and the number of a deleted one.
@@ -112,6 +117,9 @@ static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
     Wf__Stakeholder *s = (Wf__Stakeholder *)thing;
 
     s->condition = wf_outbound_status(r->db, &r->arena, subscription(s));
+    s->condition->links_need_opt_in = wf_needs_opt_in(r->db, s, WF_SHARED_LINKS);
+    s->condition->internal_postmortems_need_opt_in =
+        wf_needs_opt_in(r->db, s, WF_SHARED_POSTMORTEMS);
 }
 
 const struct wf_kind wf_kind_stakeholder = {
@@ -121,6 +129,7 @@ const struct wf_kind wf_kind_stakeholder = {
               {.field = "services", .kind = &wf_kind_service},
               {.field = "chat_provider", .kind = &wf_kind_provider}},
     .check = check,
+    .updating = wf_opt_in_updating,
     .changed = changed,
     .complete = complete,
 };
@@ -152,6 +161,10 @@ void wf_stakeholder_offer(struct wf_op *op, const char *name, const Wf__Event *e
         (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_stakeholder, name);
 
     if (!s || e->what_case == WF__EVENT__WHAT_STATUS || !wants(&op->s->db, s, inc))
+        return;
+    if (e->what_case == WF__EVENT__WHAT_POSTMORTEM &&
+        e->postmortem->stakeholders_get == WF__POSTMORTEM_VERSION__INTERNAL &&
+        !wf_stakeholder_gets(&op->s->db, s, WF_SHARED_POSTMORTEMS))
         return;
     if (wf_filter_follow(op, subscription(s), e, inc) || e->what_case != WF__EVENT__WHAT_UPDATED)
         enqueue(op, s, e->seq);
@@ -193,6 +206,7 @@ static void add_recipients(struct wf_state_reader *r, const Wf__Stakeholder *s,
 {
     const Wf__OutboundStatus *status = wf_outbound_status(r->db, &r->arena, subscription(s));
     size_t n = s->n_emails + (*s->chat_provider != '\0');
+    bool gets_internal = wf_stakeholder_gets(r->db, s, WF_SHARED_POSTMORTEMS);
 
     for (size_t i = 0; i < n && out->n_recipients < WF_STAKEHOLDERS_MAX; i++) {
         Wf__UpdateRecipient *to =
@@ -200,6 +214,7 @@ static void add_recipients(struct wf_state_reader *r, const Wf__Stakeholder *s,
         to->stakeholder = s->name;
         to->address = i < s->n_emails ? s->emails[i] : chat_address(s);
         to->provider = i < s->n_emails ? "" : s->chat_provider;
+        to->no_internal_postmortems = !gets_internal;
         set_problem(r, status, to);
         out->recipients[out->n_recipients++] = to;
     }

@@ -11,6 +11,7 @@
 #include "state/core/things.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
+#include "state/outbound/opt_in.h"
 
 void wf_update_links_end(struct wf_op *op, const char *stakeholder)
 {
@@ -25,7 +26,8 @@ uint64_t wf_update_link_holder(struct wf_db *db, struct wf_arena *a, const Wf__S
 {
     const char *id = wf_grant_id(a, WF_GRANT_STAKEHOLDER, s->name);
 
-    if (s->disabled || s->no_links || (int64_t)seq <= wf_mark(db, WF_MARK_LINKS_ENDED, id, ""))
+    if (s->disabled || !wf_stakeholder_gets(db, s, WF_SHARED_LINKS) ||
+        (int64_t)seq <= wf_mark(db, WF_MARK_LINKS_ENDED, id, ""))
         return 0;
     return (uint64_t)wf_db_int(db, 0, "SELECT n FROM grants WHERE id = ? AND NOT orphan", "s", id);
 }

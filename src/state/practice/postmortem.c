@@ -482,9 +482,14 @@ void wf_postmortem_publish(struct wf_op *op, const Wf__PublishPostmortemRequest 
     if (r->version != WF__POSTMORTEM_VERSION__UNSPECIFIED || r->withdraw ||
         (wf_has_schema(op, WF_SCHEMA_4) && !takes_off && !what.public && is_blank(p->apology)))
         separate_versions(op, p);
-    if (takes_off ? take_off(op, p) : publish(op, p, what))
-        WF_ANSWER(op, Wf__PublishPostmortemResponse, wf__publish_postmortem_response__init)
-            ->postmortem = p;
+    Wf__PostmortemVersion sent = for_stakeholders(op, p, what);
+    if (!(takes_off ? take_off(op, p) : publish(op, p, what)))
+        return;
+    Wf__PublishPostmortemResponse *response =
+        WF_ANSWER(op, Wf__PublishPostmortemResponse, wf__publish_postmortem_response__init);
+    response->postmortem = p;
+    if (!takes_off && wf_has_schema(op, WF_SCHEMA_5))
+        response->stakeholders_get = sent;
 }
 
 void wf_postmortem_waive(struct wf_op *op, const Wf__WaivePostmortemRequest *r)

@@ -23,20 +23,34 @@ async function chatProviders() {
   );
 }
 
+const api = crud<Stakeholder, typeof StakeholderService>(
+  StakeholderService,
+  'createStakeholder',
+  'updateStakeholder',
+  'deleteStakeholder',
+  'getStakeholder',
+  'listStakeholders',
+);
+
+// A setting that needs an opt-in is shown as off. Turning it on puts it into the update's mask, which opts in.
+async function load(name: string) {
+  const stakeholder = await api.get(name);
+  stakeholder.noLinks ||= !!stakeholder.condition?.linksNeedOptIn;
+  stakeholder.noInternalPostmortems ||= !!stakeholder.condition?.internalPostmortemsNeedOptIn;
+  return stakeholder;
+}
+
 export default screen<Stakeholder>({
   schema: StakeholderSchema,
   path: '/stakeholders',
   title: 'Stakeholders',
   noun: 'stakeholder',
   about: 'Stakeholders receive sitreps and incident state changes by email or chat, and are never paged.',
-  api: crud(
-    StakeholderService,
-    'createStakeholder',
-    'updateStakeholder',
-    'deleteStakeholder',
-    'getStakeholder',
-    'listStakeholders',
-  ),
+  api: {
+    ...api,
+    get: load,
+    update: async (value, change) => load((await api.update(value, change)).name),
+  },
   refresh: { everyMs: 5000 },
   aside: StakeholderAside,
   columns: [
@@ -83,6 +97,13 @@ export default screen<Stakeholder>({
       inverted: true,
       label: 'Links work without a login',
       hint: "For 7 days, anybody with an update's link can read that incident's state and sitreps. Turning this off also ends the links that were already sent.",
+    },
+    {
+      kind: 'toggle',
+      key: 'noInternalPostmortems',
+      inverted: true,
+      label: 'Send internal post-mortems',
+      hint: 'Turn this off for recipients outside your organization. They still get the public version.',
     },
     ownerField,
     enabledField,

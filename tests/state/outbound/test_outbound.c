@@ -2,6 +2,7 @@
 // Webhooks and stakeholders: validation, filters, order, retries and revocation.
 #include <string.h>
 
+#include "base/version.h"
 #include "paging_rig.h"
 #include "state/outbound/jobs.h"
 
@@ -222,6 +223,61 @@ static void a_postmortem_can_be_published_without_notifying(void **state)
     assert_int_equal(published(2, ",'notify':'STAKEHOLDER_NOTICE_NEVER'"), 0);
 }
 
+static int open_at_schema_3(void **state)
+{
+    world_schema = WF_SCHEMA_3;
+    int rc = rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
+// Declares and resolves an incident, and writes its post-mortem. True if the updates had links.
+static bool run_incident(void)
+{
+    DECLARE(3);
+    RESOLVE();
+    due(WF_LANE_EMAIL, 1);
+    bool links = job.link_holder != 0;
+    delivers(WF_LANE_EMAIL, 1, "incident.declared incident.resolved");
+    ok("sam", "update_postmortem",
+       "'postmortem':{'incident_id':'INC-1','what_happened':'a','remedy':'b','apology':'c',"
+       "'public_what_happened':'d','public_remedy':'e'}");
+    return links;
+}
+
+static void a_stakeholder_from_schema_3_needs_each_opt_in(void **state)
+{
+    (void)state;
+    STAKEHOLDER("old", "");
+    ok(NULL, "migrate", "'schema':5");
+    ok("sam", "update_stakeholder", "'stakeholder':{'name':'old','display_name':'Partner'}");
+    assert_false(run_incident());
+    assert_int_equal(published(2, ",'version':1,'notify':1"), 0);
+    assert_int_equal(published(3, ",'version':2"), WF__POSTMORTEM_VERSION__PUBLIC);
+
+    ok("sam", "update_stakeholder", "'stakeholder':{'name':'old'},'update_mask':'noLinks'");
+    assert_int_equal(recorded("opted the stakeholder old in to links without a login"), 1);
+    assert_int_equal(published(4, ",'version':1,'notify':1"), 0);
+    ok("sam", "update_stakeholder",
+       "'stakeholder':{'name':'old'},'update_mask':'noInternalPostmortems'");
+    assert_int_equal(published(5, ",'version':1,'notify':1"), WF__POSTMORTEM_VERSION__INTERNAL);
+    ok("ricardo", "declare_incident", "'title':'Again','severity':3");
+    assert_string_equal(due(WF_LANE_EMAIL, 6), "incident.declared");
+    assert_int_not_equal(job.link_holder, 0);
+}
+
+static void a_stakeholder_keeps_what_it_had_at_schema_4(void **state)
+{
+    (void)state;
+    STAKEHOLDER("old", "");
+    ok(NULL, "migrate", "'schema':4");
+    ok(NULL, "migrate", "'schema':5");
+    assert_true(run_incident());
+    assert_int_equal(published(2, ",'version':1"), WF__POSTMORTEM_VERSION__INTERNAL);
+    ok("sam", "update_stakeholder", "'stakeholder':{'name':'old','no_internal_postmortems':true}");
+    assert_int_equal(published(3, ",'version':1,'notify':1"), 0);
+}
+
 static void an_address_in_many_subscriptions_gets_one_email(void **state)
 {
     (void)state;
@@ -274,6 +330,10 @@ static void links_end_with_a_suspension_and_stay_ended(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(a_stakeholder_from_schema_3_needs_each_opt_in,
+                                        open_at_schema_3, close_rig),
+        cmocka_unit_test_setup_teardown(a_stakeholder_keeps_what_it_had_at_schema_4,
+                                        open_at_schema_3, close_rig),
         TEST(invalid_webhooks_are_refused),
         TEST(secrets_do_not_follow_to_another_origin),
         TEST(filters_select_alerts_and_event_types),

@@ -73,7 +73,7 @@
       <input type="checkbox" bind:checked={notify} />
       Send the {isPublic ? 'public' : 'internal'} text to stakeholders
     </label>
-    {#if notify}<Recipients incidentId={shown.incidentId} sitrep />{/if}
+    {#if notify}<Recipients incidentId={shown.incidentId} sitrep internalPostmortem={!isPublic} />{/if}
   {/if}
   {#if isPublic}
     {#if copied}

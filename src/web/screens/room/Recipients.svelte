@@ -14,8 +14,16 @@
     service?: string; // likewise
     sitrep?: boolean; // the providers' chat channels do not receive sitreps
     drill?: boolean;
+    internalPostmortem?: boolean; // not every stakeholder gets it, and all who do are named
   }
-  const { incidentId = '', severity = 0, service = '', sitrep = false, drill = false }: Props = $props();
+  const {
+    incidentId = '',
+    severity = 0,
+    service = '',
+    sitrep = false,
+    drill = false,
+    internalPostmortem = false,
+  }: Props = $props();
   const SHOWN = 6,
     configured = changes('stakeholder', 'provider'),
     next = encodeURIComponent(location.pathname);
@@ -31,7 +39,10 @@
   // A chat without channels has its provider's ID as the address.
   const destination = ({ address, provider }: UpdateRecipient) =>
     address === provider ? resourceName('provider', provider) : address;
-  const recipients = $derived($answer.data?.recipients ?? []);
+  const subscribed = $derived($answer.data?.recipients ?? []);
+  const recipients = $derived(subscribed.filter((one) => !(internalPostmortem && one.noInternalPostmortems)));
+  // An address can belong to several stakeholders.
+  const excluded = $derived(subscribed.filter((one) => !recipients.some(({ address }) => address === one.address)));
   const failing = $derived(recipients.filter(({ problem }) => problem));
   const reached = $derived([
     ...recipients.filter(({ problem }) => !problem).map(destination),
@@ -40,6 +51,7 @@
 
   function names(addresses: string[]) {
     const all = [...new Set(addresses)];
+    if (internalPostmortem) return all.join(', ');
     return all.slice(0, SHOWN).join(', ') + (all.length > SHOWN ? ` and ${all.length - SHOWN} more` : '');
   }
 </script>
@@ -48,13 +60,20 @@
   {#if !$answer.data}
     <p class="notice">{$answer.error ? 'The recipients could not be loaded.' : 'Loading recipients…'}</p>
   {:else if reached.length}
-    <div class="notice"><p>Notifies <b><bdi>{names(reached)}</bdi></b></p></div>
+    <div class="notice">
+      <p>{internalPostmortem ? 'Sends the internal text to' : 'Notifies'} <b><bdi>{names(reached)}</bdi></b></p>
+    </div>
   {:else if drill}
     <p class="notice">This is a drill, so stakeholders are not notified.</p>
-  {:else if !failing.length}
+  {:else if !subscribed.length}
     <div class="notice warn">
       <p><b>Nobody is notified.</b> No stakeholder subscribes to this incident.</p>
       <a class="button compact" href="/stakeholders/new?next={next}">Add stakeholder</a>
+    </div>
+  {/if}
+  {#if excluded.length}
+    <div class="notice">
+      <p>Not sent to <bdi>{names(excluded.map(destination))}</bdi>: internal post-mortems are turned off for them.</p>
     </div>
   {/if}
   {#if failing.length}

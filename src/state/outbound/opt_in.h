@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Release 0.2.0 sent stakeholders neither links without a login nor internal post-mortems. Its
+// stakeholders get each of them only after an update has named the setting.
+//
+// This is kept in WF_MARK_NEEDS_OPT_IN, not in the settings. Otherwise an unchanged file for
+// `watchfire apply` would opt in by omitting them, and the CLI of 0.2.0 would refuse their fields.
+#ifndef WF_STATE_OUTBOUND_OPT_IN_H
+#define WF_STATE_OUTBOUND_OPT_IN_H
+
+#include "state/core/machine.h"
+
+enum wf_shared { WF_SHARED_LINKS, WF_SHARED_POSTMORTEMS, WF_SHARED_COUNT };
+
+bool wf_needs_opt_in(struct wf_db *db, const Wf__Stakeholder *s, enum wf_shared what);
+// True if the setting allows it, and no opt-in is missing.
+bool wf_stakeholder_gets(struct wf_db *db, const Wf__Stakeholder *s, enum wf_shared what);
+
+// Require an opt-in to whatever is not turned off, for one stakeholder or for all.
+void wf_opt_in_require(struct wf_op *op, const Wf__Stakeholder *s);
+void wf_opt_in_require_of_all(struct wf_op *op);
+
+// As wf_kind.updating: a setting that the update names applies from now on.
+const char *wf_opt_in_updating(struct wf_op *op, const ProtobufCMessage *thing,
+                               const Google__Protobuf__FieldMask *mask);
+
+#endif
