@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/version.h"
 #include "client/internal.h"
 #include "client/program.h"
 #include "fake_node.h"
@@ -145,6 +146,17 @@ static void a_method_newer_than_the_program_is_refused(void **state)
     wf_client_free(c);
 }
 
+static void a_programs_schema_follows_its_own_descriptors(void **state)
+{
+    (void)state;
+    ProtobufCMessageDescriptor layer = *wf_program_type(wf_client_messages, "watchfire.v1.Layer");
+    const ProtobufCMessageDescriptor *const known[] = {&layer, NULL};
+    layer.n_fields = 9; // up to time_zone
+    assert_int_equal(wf_program_schema(known), WF_SCHEMA_4);
+    layer.n_fields--;
+    assert_int_equal(wf_program_schema(known), WF_SCHEMA_2);
+}
+
 static void on_done(void *ctx, ProtobufCMessage *response, const struct wf_client_error *err)
 {
     assert_int_equal(err->code, WF_CLIENT_OK);
@@ -195,6 +207,7 @@ static int tear_down(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_programs_schema_follows_its_own_descriptors),
         cmocka_unit_test(structs_grow),
         cmocka_unit_test(errors_grow),
         cmocka_unit_test(who_forgets_a_size_is_told),
