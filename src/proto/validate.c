@@ -10,7 +10,8 @@
 #include "base/text/utf8.h"
 #include "proto/wire.h"
 
-enum { FIELDS_MAX = 256 }; // of a message; Command has the most
+// Of one message. The test proto.validate tries every field of every message type.
+enum { FIELDS_MAX = 1024 };
 
 struct seen {
     uint64_t fields[FIELDS_MAX / 64];

@@ -198,11 +198,46 @@ static void tags_and_lengths_of_six_bytes_are_refused(void **state)
                      WF_INVALID_ARGUMENT); // of an unknown field
 }
 
+extern const ProtobufCMessageDescriptor *const wf_message_types[];
+
+// Writes an empty message as the field with that number, and returns its length.
+static size_t put_empty_message(char *out, uint32_t number)
+{
+    size_t n = 0;
+    uint32_t tag = number << 3 | 2;
+    for (; tag > 127; tag >>= 7)
+        out[n++] = (char)(tag | 128);
+    out[n++] = (char)tag;
+    out[n++] = 0;
+    return n;
+}
+
+static void every_message_field_of_every_type_is_accepted_once(void **state)
+{
+    struct wf_err err;
+    char bytes[12];
+
+    (void)state;
+    for (const ProtobufCMessageDescriptor *const *d = wf_message_types; *d; d++) {
+        for (unsigned i = 0; i < (*d)->n_fields; i++) {
+            const ProtobufCFieldDescriptor *f = &(*d)->fields[i];
+            if (f->type != PROTOBUF_C_TYPE_MESSAGE)
+                continue;
+            size_t len = put_empty_message(bytes, f->id);
+            assert_int_equal(check(*d, bytes, len, &err), WF_OK);
+            len += put_empty_message(bytes + len, f->id);
+            assert_int_equal(check(*d, bytes, len, &err),
+                             f->label == PROTOBUF_C_LABEL_REPEATED ? WF_OK : WF_INVALID_ARGUMENT);
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(good_bytes_pass),
         cmocka_unit_test(a_message_comes_in_one_piece),
+        cmocka_unit_test(every_message_field_of_every_type_is_accepted_once),
         cmocka_unit_test(a_request_has_no_unknown_fields),
         cmocka_unit_test(bad_text_is_named_with_its_place),
         cmocka_unit_test(unknown_enum_is_refused),

@@ -13,7 +13,7 @@ await withCluster(async (cluster) => {
   await cluster.cli('ricardo', 'incident', 'declare', 'Git pushes time out');
   await sees(page, 'Git pushes time out');
 
-  step('the first load has at most 100 kB, and can be installed');
+  step('the dashboard, alerts and incidents load at most 100 kB, and the console can be installed');
   const devtools = await page.context().newCDPSession(page);
   await cluster.cli('ricardo', 'schedule', 'create', 'runtime', '--user', 'chris', '--zone', 'UTC', '--every', 'day', '--since', '2024-01-01T00:00');
   await cluster.cli('ricardo', 'policy', 'create', 'platform', '--step', 'chris 1h');
@@ -32,7 +32,7 @@ await withCluster(async (cluster) => {
     await sees(page, text);
   }
   console.log(sizes.map(([path, bytes]) => `  ${path}: ${bytes} bytes`).join('\n'));
-  const limit = (path) => FIRST_LOAD_BYTES + (path === '/me' ? 25_000 : 0); // Profile is an editor, so it loads the form code too
+  const limit = (path) => (/^\/(|alerts|alerts\/1|incidents|i\/1|i\/1\/brief)$/.test(path) ? FIRST_LOAD_BYTES : Infinity); // what a paged responder opens
   assert.deepEqual(sizes.filter(([path, bytes]) => bytes < 10_000 || bytes > limit(path)), []);
   const { installabilityErrors } = await devtools.send('Page.getInstallabilityErrors');
   assert.deepEqual(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito'), []);

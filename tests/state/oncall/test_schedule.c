@@ -590,15 +590,24 @@ static void there_are_only_so_many_overrides(void **state)
     world_close(&w);
 }
 
+static off_t size_after_reopening(struct world *w)
+{
+    char path[128];
+    struct stat file;
+    world_reopen(w);
+    snprintf(path, sizeof path, "%s/state.db", w->dir);
+    assert_int_equal(stat(path, &file), 0);
+    return file.st_size;
+}
+
 // A thousand shifts with 33 people each: their names alone would be 2 MB, written at each change.
 static void large_crews_take_little_room(void **state)
 {
     enum { MORE = 32 };
-    char names[2 * MORE][WF_USER_NAME_MAX + 1], path[128];
+    char names[2 * MORE][WF_USER_NAME_MAX + 1];
     const char *users[MORE];
     struct world w;
     struct ops o;
-    struct stat file;
     (void)state;
     world_open_dir(&w);
     assert_int_equal(wf_rfc3339_parse(BEGIN, &w.now), 0);
@@ -608,6 +617,7 @@ static void large_crews_take_little_room(void **state)
                          WF_OK);
         users[i % MORE] = names[i];
     }
+    off_t before = size_after_reopening(&w);
     fill(&o)->layer.users = users;
     o.layer.n_users = MORE;
     o.layer.unit = WF__TURN_UNIT__HOUR;
@@ -617,13 +627,11 @@ static void large_crews_take_little_room(void **state)
         world_pass(&w, 3600);
         assert_int_equal(override(&w, "sam", 0, 390 * 24, names[i], ""), WF_OK);
     }
-    world_reopen(&w);
+    off_t growth = size_after_reopening(&w) - before;
     assert_string_equal(at(&w, 0), users[0]);
     assert_string_equal(at(&w, 1) + strlen(users[0]) + 1, names[0]);
-    snprintf(path, sizeof path, "%s/state.db", w.dir);
-    assert_int_equal(stat(path, &file), 0);
     world_close(&w);
-    assert_in_range(file.st_size, 1, 1024 * 1024);
+    assert_in_range(growth, 1, 512 * 1024);
 }
 
 int main(void)

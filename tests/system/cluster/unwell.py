@@ -1,11 +1,10 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A state that differs and a wrong clock come on the record. With --alerts it waits for the alerts that take 30 s, too."""
+"""A state that differs, a wrong clock and a lost region each raise an alert."""
 import contextlib
 import glob
 import sqlite3
 import struct
-import sys
 
 from lib import Cli, Cluster, step, wait_for
 
@@ -34,7 +33,7 @@ def change_digest(node):
             file.write(struct.pack("<II", a, b))
 
 
-with Cluster(5 if "--alerts" in sys.argv else 3) as c:
+with Cluster(5) as c:
     c.start()
     cli = Cli(c)
     c.settle()
@@ -46,10 +45,9 @@ with Cluster(5 if "--alerts" in sys.argv else 3) as c:
     step("the digest is an alert, and the clock an event")
     shown("The state of node %s differs" % odd.name, "alert", "list")
     shown("The clock of node %s is " % odd.name, "log", "show")
-    if "--alerts" in sys.argv:
-        step("the clock and a lost region are alerts")
-        lost.process.kill()
-        shown("Region %s is lost" % lost.region, "alert", "list")
-        shown("The clock of node", "alert", "list")
-        print(cli.ok("log", "show"), cli.ok("alert", "list"), sep="\n")
+    step("the clock and a lost region are alerts")
+    lost.process.kill()
+    shown("Region %s is lost" % lost.region, "alert", "list")
+    shown("The clock of node", "alert", "list")
+    print(cli.ok("log", "show"), cli.ok("alert", "list"), sep="\n")
 print("ok")
