@@ -15,6 +15,7 @@ struct pinned {
 static int apply(void *ctx, const struct wf_batch *b, struct wf_bytes *results, struct wf_err *err)
 {
     struct wf_state_fsm *f = ctx;
+    wf_backup_feed_prepare(f->feed, b, f->state);
     wf_mono_ns start = wf_clock_mono_ns();
     const struct wf_state_batch batch = {.index = b->index,
                                          .term = b->term,
