@@ -59,9 +59,11 @@ struct wf_backup_ages {
     _Atomic bool bucket;             // the node is set to upload them to S3
     _Atomic wf_unix_ms bucket_fails; // since then each upload has failed; 0: the last one is good
     _Atomic bool bundle_fails; // backup.recovery_key is set, but the last bundle was not stored
-    bool bundles;              // backup.recovery_key is set
-    pthread_mutex_t lock;      // guards bucket_error
-    char bucket_error[400];    // "" unless uploads fail
+    _Atomic wf_unix_ms migration_fails; // since then a pre-migration backup waits for its target
+    _Atomic wf_unix_ms migration_lost;  // when such a backup was lost; 0: not recently
+    bool bundles;                       // backup.recovery_key is set
+    pthread_mutex_t lock;               // guards bucket_error
+    char bucket_error[400];             // "" unless uploads fail
 };
 
 #endif

@@ -149,6 +149,10 @@ static void check_backups(struct wf_diagnosis *d, const char *node)
                       WF_DOCTOR_TEXT(d, "its backups are failing: %s", bucket_error),
                       "check the S3 server, and the values in `watchfire settings`; " RUNBOOK(
                           "backup-failure"));
+    else if (b->migration_fails || b->migration_lost)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,
+                      "its backup from before the schema migration is missing",
+                      "the node's log has the error; " RUNBOOK("backup-failure"));
     else if (b->state_fails || b->log_fails ||
              wf_clock_unix_ms() - (log ? log : b->since) > WF_BACKUP_LATE_MS)
         wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,

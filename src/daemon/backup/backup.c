@@ -15,11 +15,12 @@
 #include "base/file_write.h"
 #include "base/telemetry/log.h"
 #include "base/version.h"
-#include "daemon/backup/backup_file.h"
 #include "daemon/backup/backup_io.h"
 #include "daemon/backup/backup_program.h"
 #include "daemon/backup/backup_shelf.h"
 #include "daemon/backup/backup_upload.h"
+#include "daemon/backup/backup_write.h"
+#include "daemon/backup/migration_backup.h"
 #include "daemon/backup/recovery_bundle.h"
 #include "replication/io/env.h"
 
@@ -28,6 +29,7 @@ enum { PATH_SIZE = 4096 + WF_BACKUP_NAME_MAX };
 struct wf_backup {
     const struct wf_config *config;
     struct wf_backup_policy policy;
+    struct wf_backup_shelf spared; // of the policy; the state thread's
     const char *scratch_dir;
     struct wf_backup_feed feed;
     char list[PATH_SIZE]; // path of the file that contains own
@@ -121,15 +123,15 @@ static bool own_state(struct wf_backup *b, size_t i, struct wf_backup_name *out)
     return found;
 }
 
-// Remove the oldest state if a newer state is in the folder. The list may name files that are gone.
-static bool drop_oldest(struct wf_backup *b)
+// Remove the i-th oldest state if a newer state is in the folder. The list may name files that are gone.
+static bool drop_if_replaced(struct wf_backup *b, size_t i)
 {
     struct wf_backup_name oldest, newer;
     char path[PATH_SIZE];
     bool found = false;
-    if (!b->config->backup->folder || !own_state(b, 0, &oldest))
+    if (!b->config->backup->folder || !own_state(b, i, &oldest))
         return false;
-    for (size_t i = 1; !found && own_state(b, i, &newer); i++) {
+    while (!found && own_state(b, ++i, &newer)) {
         find_path(b, &newer, path);
         found = access(path, F_OK) == 0;
     }
@@ -137,6 +139,25 @@ static bool drop_oldest(struct wf_backup *b)
         return false;
     wf_log(WF_LOG_WARN, "removing the oldest backup to free disk space", "index",
            wf_log_u(oldest.to), NULL);
+    return true;
+}
+
+// Pre-migration backups go last.
+static bool drop_oldest(struct wf_backup *b)
+{
+    struct wf_backup_shelf spared = {.n = 0};
+    struct wf_backup_name state;
+    size_t i = 0;
+    (void)wf_migration_backup_list(b->config->data_dir, wf_clock_unix_ms(), &spared,
+                                   &(struct wf_err){0});
+    while (own_state(b, i, &state) && wf_backup_shelf_find(&spared, &state))
+        i++;
+    wf_backup_shelf_free(&spared);
+    if (drop_if_replaced(b, i))
+        return true;
+    if (i == 0 || !drop_if_replaced(b, 0))
+        return false;
+    wf_migration_backup_report_loss(&b->feed.ages, "it was removed to free disk space");
     return true;
 }
 
@@ -188,26 +209,6 @@ static struct wf_tls *signer(struct wf_backup *b)
     return tls;
 }
 
-// Until the schema migration, the node may be downgraded to a version that cannot decompress.
-static bool compresses(const struct wf_backup *b, const struct wf_backup_moment *at)
-{
-    const char *method = b->config->backup->compression;
-    return at->schema >= WF_SCHEMA_3 && !(method && strcmp(method, "none") == 0);
-}
-
-// Read back, decrypt and decompress a file that was just written.
-static int prove(const char *path, const struct wf_backup_proof *proof, struct wf_tls *tls,
-                 struct wf_err *err)
-{
-    struct wf_backup_file *f;
-    int rc = wf_backup_file_reopen(&f, path, proof, tls, err);
-    if (rc != WF_OK)
-        return rc;
-    rc = wf_backup_file_body(f, -1, NULL, err);
-    wf_backup_file_close(f);
-    return rc;
-}
-
 static int publish(const struct wf_backup *b, const char *draft, const char *name, uint64_t size,
                    struct wf_err *err)
 {
@@ -230,7 +231,6 @@ static int store(struct wf_backup *b, const struct wf_backup_label *label,
     const struct wf_config_backup *c = b->config->backup;
     const char *dir = c->program ? b->scratch_dir : c->folder;
     char name[WF_BACKUP_NAME_MAX], draft[PATH_SIZE];
-    struct wf_backup_proof proof;
     wf_backup_label_name(label, b->config->node.name, name);
     // Overwrites a draft that an interrupted run has left. In the data directory, the next start
     // removes such drafts.
@@ -239,12 +239,9 @@ static int store(struct wf_backup *b, const struct wf_backup_label *label,
     struct wf_tls *tls = signer(b);
     int rc = make_room(b, dir, body->size, err);
     if (rc == WF_OK)
-        rc = wf_backup_file_write(draft, c->key, tls, label, body, &proof, err);
+        rc = wf_backup_write_checked(draft, c->key, tls, label, body, err);
     if (rc == WF_OK) {
-        rc = prove(draft, &proof, tls, err);
-        wf_seal_end(&proof.seal);
-        if (rc == WF_OK)
-            rc = publish(b, draft, name, body->size, err);
+        rc = publish(b, draft, name, body->size, err);
         if (rc != WF_OK || c->program)
             unlink(draft);
     }
@@ -292,22 +289,16 @@ static void store_bundle(struct wf_backup *b, bool always)
 // --- the state -----------------------------------------------------------------------------------
 
 // Write the newest state to the data directory. The node's database grows while a state is pinned,
-// so this function must not use anything that may hang. Returns CANCELLED if the node is stopping.
+// so this function must not use anything that may hang. Returns CANCELLED if no state was pinned.
 static int write_image(struct wf_backup *b, const char *path, struct wf_backup_label *label,
                        struct wf_backup_body *body, struct wf_err *err)
 {
     struct wf_backup_moment at;
     struct wf_state_image *pin = wf_backup_feed_pin(&b->feed, &at);
     if (!pin)
-        return wf_fail(err, WF_CANCELLED, "the node is stopping");
+        return wf_fail(err, WF_CANCELLED, "the node is stopping or has migrated");
     b->pinned = wf_clock_unix_ms();
-    label->time = at.time;
-    label->incarnation = at.incarnation;
-    label->last = at.last;
-    label->compressed = compresses(b, &at);
-    label->from.index = wf_state_image_index(pin);
-    wf_state_image_digest(pin, label->from.digest);
-    label->to = label->from;
+    *label = wf_backup_state_label(b->config->backup, pin, &at);
     b->state_size = wf_state_image_size(pin);
     int rc = need_room(b, b->scratch_dir, b->state_size, err);
     if (rc == WF_OK)
@@ -368,7 +359,6 @@ static int trim(struct wf_backup *b, const struct wf_backup_name *stored, struct
 static int note_own(struct wf_backup *b, const struct wf_backup_name *stored, struct wf_err *err)
 {
     pthread_mutex_lock(&b->lock);
-    b->newest = *stored;
     wf_backup_shelf_remove(&b->own, stored);
     int rc = wf_backup_shelf_add(&b->own, stored);
     wf_backup_shelf_sort(&b->own);
@@ -383,6 +373,37 @@ static int save_own(struct wf_backup *b, struct wf_err *err)
     int rc = wf_backup_shelf_save(&b->own, b->list, err);
     pthread_mutex_unlock(&b->lock);
     return rc;
+}
+
+static int load_spared(struct wf_backup *b, wf_unix_ms now, struct wf_err *err)
+{
+    wf_backup_shelf_free(&b->spared);
+    return wf_migration_backup_list(b->config->data_dir, now, &b->spared, err);
+}
+
+static int note_delivered(void *ctx, const struct wf_backup_name *name, struct wf_err *err)
+{
+    int rc = note_own(ctx, name, err);
+    if (rc == WF_OK)
+        rc = load_spared(ctx, name->time, err);
+    return rc == WF_OK ? save_own(ctx, err) : rc;
+}
+
+static void note_failure(struct wf_backup *b, const char *what, const struct wf_err *err)
+{
+    wf_log(WF_LOG_WARN, "a backup failed", "of", what, "why", err->msg, NULL);
+    wf_metric_add(b->metric.failures, 1);
+}
+
+// Regular backups continue after a failure, and each of them tries again.
+static void deliver_migration_backup(struct wf_backup *b, wf_unix_ms now)
+{
+    struct wf_err err;
+    bool fails = wf_migration_backup_deliver(b->config, now, note_delivered, b, &err) != WF_OK;
+    if (fails)
+        note_failure(b, "the state before the migration", &err);
+    if (!fails || !b->feed.ages.migration_fails)
+        b->feed.ages.migration_fails = fails ? wf_clock_unix_ms() : 0;
 }
 
 // Check that the new backup is still there, and only then remove old ones. Others can also change the folder.
@@ -401,8 +422,11 @@ static int tidy(struct wf_backup *b, const struct wf_backup_label *label, uint64
         return wf_fail_errno(err, errno, "%s was stored, and is gone", path);
     if ((uint64_t)st.st_size <= size)
         return wf_fail(err, WF_DATA_LOSS, "%s was stored, and is now damaged", path);
-    if (note_own(b, &stored, &why) != WF_OK || trim(b, &stored, &why) != WF_OK ||
-        save_own(b, &why) != WF_OK)
+    pthread_mutex_lock(&b->lock);
+    b->newest = stored;
+    pthread_mutex_unlock(&b->lock);
+    if (note_own(b, &stored, &why) != WF_OK || load_spared(b, stored.time, &why) != WF_OK ||
+        trim(b, &stored, &why) != WF_OK || save_own(b, &why) != WF_OK)
         wf_log(WF_LOG_WARN, "old backups are not removed", "why", why.msg, NULL);
     return WF_OK;
 }
@@ -420,6 +444,7 @@ static int store_image(struct wf_backup *b, const struct wf_backup_label *label,
                        const struct wf_backup_body *body, struct wf_err *err)
 {
     store_bundle(b, true);
+    deliver_migration_backup(b, label->time);
     int rc = store(b, label, body, err);
     if (rc == WF_OK && !b->config->backup->program) // the program manages its own files
         rc = tidy(b, label, body->size, err);
@@ -462,10 +487,15 @@ static bool can_skip_state(struct wf_backup *b)
     return wf_backup_policy_skips(&b->policy, &since);
 }
 
-static void note_failure(struct wf_backup *b, const char *what, const struct wf_err *err)
+static void save_migration_backup(struct wf_backup *b)
 {
-    wf_log(WF_LOG_WARN, "a backup failed", "of", what, "why", err->msg, NULL);
-    wf_metric_add(b->metric.failures, 1);
+    struct wf_backup_name newest = {.time = 0};
+    for (size_t i = 0; own_state(b, i, &newest); i++)
+        ;
+    struct wf_tls *tls = signer(b);
+    wf_migration_backup_save(b->config, &b->feed, b->scratch_dir, tls,
+                             *newest.node ? &newest : NULL);
+    wf_tls_unref(tls);
 }
 
 // Stores the states. The first one is stored when the node starts, because the log of the last run
@@ -477,8 +507,9 @@ static void *make_states(void *arg)
     int64_t pause = 0;
     int rc = WF_OK;
     pthread_setname_np(pthread_self(), "wf-backup");
-    while (wf_backup_feed_wait(&b->feed, pause, SIZE_MAX, rc == WF_OK)) {
-        if (rc == WF_OK && can_skip_state(b)) {
+    while (wf_backup_feed_wait_for_state(&b->feed, pause, rc == WF_OK)) {
+        save_migration_backup(b);
+        if (rc == WF_OK && !b->feed.ages.migration_fails && can_skip_state(b)) {
             // The stored state and its log are current, so alerts on the state's age stay quiet.
             if (b->feed.ages.log > b->feed.ages.state)
                 b->feed.ages.state = b->feed.ages.log;
@@ -486,7 +517,7 @@ static void *make_states(void *arg)
         }
         rc = store_state(b, &err);
         if (rc == WF_CANCELLED)
-            break;
+            continue;
         if (rc == WF_OK || !b->feed.ages.state_fails)
             b->feed.ages.state_fails = rc == WF_OK ? 0 : wf_clock_unix_ms();
         pause = rc == WF_OK ? b->policy.every_ms : WF_BACKUP_AGAIN_MS;
@@ -497,6 +528,7 @@ static void *make_states(void *arg)
         b->feed.ages.state = b->pinned;
         wf_log(WF_LOG_INFO, "the state is backed up", NULL);
     }
+    save_migration_backup(b);
     return NULL;
 }
 
@@ -536,7 +568,8 @@ static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struc
                                     .from = run->from,
                                     .to = run->to,
                                     .last = run->at.last,
-                                    .compressed = compresses(b, &run->at)};
+                                    .compressed =
+                                        wf_backup_compresses(b->config->backup, &run->at)};
     struct wf_backup_body body;
     WF_SCOPED_BUF(buffer, 2 * WF_BACKUP_LOG_MAX);
     int rc = open_folder(b, err);
@@ -604,6 +637,7 @@ int wf_backup_new(struct wf_backup **out, const struct wf_config *config, const 
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     b->config = config;
     b->policy = wf_backup_policy_of(config->backup);
+    b->policy.spared = &b->spared;
     b->scratch_dir = scratch_dir;
     b->tls = wf_tls_ref(tls);
     pthread_mutex_init(&b->lock, NULL);
@@ -692,5 +726,6 @@ void wf_backup_free(struct wf_backup *b)
     pthread_mutex_destroy(&b->lock);
     wf_tls_unref(b->tls);
     wf_backup_shelf_free(&b->own);
+    wf_backup_shelf_free(&b->spared);
     free(b);
 }

@@ -8,6 +8,14 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/telemetry/log.h"
+#include "daemon/backup/migration_backup.h"
+#include "proto/wire.h"
+
+enum {
+    MIGRATION_PIN_MS = 10 * 60 * 1000,  // the WAL grows while a hung backup thread leaves a pin
+    MIGRATION_LOST_MS = 60 * 60 * 1000, // a loss cannot be repaired, so its alert ends by itself
+};
 
 void wf_backup_feed_init(struct wf_backup_feed *f)
 {
@@ -26,6 +34,7 @@ void wf_backup_feed_destroy(struct wf_backup_feed *f)
 {
     wf_state_image_end(f->pin);
     wf_state_image_end(f->spent);
+    wf_state_image_end(f->migration.pin);
     wf_buf_free(&f->run.records);
     pthread_cond_destroy(&f->change);
     pthread_mutex_destroy(&f->lock);
@@ -45,6 +54,13 @@ static void skip_to(struct wf_backup_feed *f, const struct wf_backup_place *plac
 
 static void note_last_event(struct wf_backup_feed *f, const struct wf_state *state)
 {
+    if (f->last.seq > 0 && wf_state_schema(state) > f->schema) {
+        f->migration.happened = f->gap = true;
+        pthread_cond_broadcast(&f->change);
+    } else if (!f->migration.happened) { // a prepared migration may have been refused
+        wf_state_image_end(f->migration.pin);
+        f->migration = (struct wf_backup_migration){.pin = NULL};
+    }
     f->schema = wf_state_schema(state);
     f->last.seq = wf_state_last_seq(state);
     (void)wf_state_head(state, f->last.hash);
@@ -57,6 +73,43 @@ void wf_backup_feed_begin(struct wf_backup_feed *f, const struct wf_state *state
     pthread_mutex_lock(&f->lock);
     note_last_event(f, state);
     skip_to(f, &place);
+    pthread_mutex_unlock(&f->lock);
+}
+
+static bool has_migration(const struct wf_batch *batch)
+{
+    struct wf_wire_field field;
+    for (unsigned i = 0; i < batch->n; i++) {
+        struct wf_wire w = wf_wire_of(batch->commands[i].data, batch->commands[i].len);
+        while (wf_wire_next(&w, &field))
+            if (field.number == WF__COMMAND__REQUEST_MIGRATE)
+                return true;
+    }
+    return false;
+}
+
+void wf_backup_feed_prepare(struct wf_backup_feed *f, const struct wf_batch *batch,
+                            struct wf_state *state)
+{
+    uint64_t incarnation, members;
+    struct wf_err err;
+    if ((uint32_t)wf_state_schema(state) >= wf_state_knows(state) || !has_migration(batch))
+        return;
+    if (!f) {
+        wf_log(WF_LOG_WARN, "migrating the schema without a backup: this node makes no backups",
+               NULL);
+        return;
+    }
+    wf_state_membership(state, &incarnation, &members);
+    pthread_mutex_lock(&f->lock);
+    struct wf_backup_migration *m = &f->migration;
+    if (!m->pin) { // of two migrations in a row, the earlier state serves both releases
+        m->at = (struct wf_backup_moment){batch->time, wf_state_life(state, incarnation), f->last,
+                                          f->schema};
+        m->since = wf_clock_mono_ns();
+        if (wf_state_image_begin(state, &m->pin, &err) != WF_OK)
+            wf_log(WF_LOG_WARN, "cannot read the state before the migration", "why", err.msg, NULL);
+    }
     pthread_mutex_unlock(&f->lock);
 }
 
@@ -78,6 +131,21 @@ void wf_backup_feed_add(struct wf_backup_feed *f, const struct wf_batch *batch,
     pthread_mutex_unlock(&f->lock);
 }
 
+static void look_at_migration(struct wf_backup_feed *f)
+{
+    struct wf_backup_migration *m = &f->migration;
+    wf_unix_ms lost = f->ages.migration_lost;
+    if (lost != 0 && wf_clock_unix_ms() - lost > MIGRATION_LOST_MS)
+        f->ages.migration_lost = 0;
+    if (m->pin && wf_clock_mono_ns() - m->since > MIGRATION_PIN_MS * UINT64_C(1000000)) {
+        wf_migration_backup_report_loss(&f->ages, "an earlier backup has not finished");
+        wf_state_image_end(m->pin);
+        m->pin = NULL;
+    }
+    if (m->happened)
+        pthread_cond_broadcast(&f->change);
+}
+
 void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
                          const struct wf_backup_moment *now, bool current)
 {
@@ -87,7 +155,9 @@ void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
     struct wf_state_image *spent = f->spent;
     f->now = *now;
     f->spent = NULL;
-    if (f->wanted && current && wf_state_image_begin(state, &f->pin, &err) == WF_OK) {
+    look_at_migration(f);
+    if (f->wanted && current && !f->migration.happened &&
+        wf_state_image_begin(state, &f->pin, &err) == WF_OK) {
         f->wanted = f->gap = false;
         f->pinned_at = *now;
         f->pinned_at.last = f->last;
@@ -114,10 +184,12 @@ bool wf_backup_feed_is_slow(struct wf_backup_feed *f, wf_mono_ns now)
 uint32_t wf_backup_feed_age(const struct wf_backup_feed *f)
 {
     wf_unix_ms state = f->ages.state, log = f->ages.log;
-    wf_unix_ms fails = f->ages.state_fails, whole = state == 0 ? f->ages.since : MAX(log, state);
-    wf_unix_ms uploads_fail = f->ages.bucket_fails;
-    whole = uploads_fail != 0 ? MIN(uploads_fail, whole) : whole;
-    wf_unix_ms age = wf_clock_unix_ms() - (fails != 0 ? MIN(fails, whole) : whole);
+    wf_unix_ms whole = state == 0 ? f->ages.since : MAX(log, state);
+    const wf_unix_ms failures[] = {f->ages.state_fails, f->ages.bucket_fails,
+                                   f->ages.migration_fails, f->ages.migration_lost};
+    for (size_t i = 0; i < sizeof failures / sizeof *failures; i++)
+        whole = failures[i] != 0 ? MIN(failures[i], whole) : whole;
+    wf_unix_ms age = wf_clock_unix_ms() - whole;
     if (state == 0 && age <= WF_BACKUP_LATE_MS)
         return WF_NO_BACKUP;
     return age < 0 ? 0 : (uint32_t)(age / 1000);
@@ -125,7 +197,7 @@ uint32_t wf_backup_feed_age(const struct wf_backup_feed *f)
 
 // --- backup threads ------------------------------------------------------------------------------
 
-bool wf_backup_feed_wait(struct wf_backup_feed *f, int64_t ms, size_t records, bool gap)
+static bool await(struct wf_backup_feed *f, int64_t ms, size_t records, bool gap, bool migration)
 {
     struct timespec until;
     clock_gettime(CLOCK_MONOTONIC, &until);
@@ -134,11 +206,41 @@ bool wf_backup_feed_wait(struct wf_backup_feed *f, int64_t ms, size_t records, b
     until.tv_nsec %= 1000000000;
     pthread_mutex_lock(&f->lock);
     while (!f->stop && f->run.records.len <= records && !(gap && f->gap) &&
+           !(migration && f->migration.happened) &&
            pthread_cond_timedwait(&f->change, &f->lock, &until) == 0)
         ;
     bool on = !f->stop;
     pthread_mutex_unlock(&f->lock);
     return on;
+}
+
+bool wf_backup_feed_wait(struct wf_backup_feed *f, int64_t ms, size_t records, bool gap)
+{
+    return await(f, ms, records, gap, false);
+}
+
+bool wf_backup_feed_wait_for_state(struct wf_backup_feed *f, int64_t ms, bool gap)
+{
+    return await(f, ms, SIZE_MAX, gap, true);
+}
+
+int wf_backup_feed_take_migration(struct wf_backup_feed *f, struct wf_backup_migration *out)
+{
+    const struct wf_backup_migration none = {.pin = NULL};
+    pthread_mutex_lock(&f->lock);
+    while (!f->stop && f->migration.happened && f->now.time == 0) // until the first look
+        pthread_cond_wait(&f->change, &f->lock);
+    *out = f->migration.happened ? f->migration : none;
+    if (out->happened)
+        f->migration = none;
+    // A cluster that was just restored still has its source, and must not add files to the source's
+    // incarnation. A new or rebuilt node may replay a migration of long ago.
+    out->needless = out->pin && f->now.time != 0 &&
+                    (out->at.incarnation != f->now.incarnation ||
+                     f->now.time - out->at.time > WF_MIGRATION_BACKUP_KEEP_MS);
+    int schema = f->last.seq > 0 ? f->schema : 0;
+    pthread_mutex_unlock(&f->lock);
+    return schema;
 }
 
 void wf_backup_feed_want_state(struct wf_backup_feed *f)
@@ -175,7 +277,7 @@ struct wf_state_image *wf_backup_feed_pin(struct wf_backup_feed *f, struct wf_ba
 {
     pthread_mutex_lock(&f->lock);
     f->wanted = true;
-    while (!f->stop && !f->pin)
+    while (!f->stop && !f->pin && !f->migration.happened)
         pthread_cond_wait(&f->change, &f->lock);
     struct wf_state_image *pin = f->pin;
     f->wanted = false;

@@ -27,6 +27,15 @@ struct wf_backup_run {
     struct wf_backup_moment at;      // when the run was taken
 };
 
+// The state just before a schema migration.
+struct wf_backup_migration {
+    bool happened;              // the schema version has risen
+    bool needless;              // there is no earlier state of this cluster to keep
+    struct wf_state_image *pin; // NULL: it could not be pinned
+    struct wf_backup_moment at;
+    wf_mono_ns since;
+};
+
 // The owner embeds the feed.
 struct wf_backup_feed {
     pthread_mutex_t lock; // guards the members below
@@ -39,6 +48,7 @@ struct wf_backup_feed {
     bool wanted;                 // a backup thread wants a pinned state
     struct wf_state_image *pin, *spent;
     struct wf_backup_moment now, pinned_at;
+    struct wf_backup_migration migration;
     struct wf_backup_ages ages; // needs no lock
     // When the storing of the current state and the current log started, by wf_clock_mono_ns(). 0:
     // nothing is being stored, or a warning was given.
@@ -53,6 +63,10 @@ void wf_backup_feed_destroy(struct wf_backup_feed *f);
 
 // Begin again with this state: at the start, and after an image has replaced the state.
 void wf_backup_feed_begin(struct wf_backup_feed *f, const struct wf_state *state);
+// Call before a batch is applied. Pins the state if the batch has a schema migration. f is NULL if
+// the node makes no backups.
+void wf_backup_feed_prepare(struct wf_backup_feed *f, const struct wf_batch *batch,
+                            struct wf_state *state);
 // Add the batch that the state has just applied.
 void wf_backup_feed_add(struct wf_backup_feed *f, const struct wf_batch *batch,
                         const struct wf_state *state);
@@ -74,14 +88,19 @@ uint32_t wf_backup_feed_age(const struct wf_backup_feed *f);
 // Wait until ms milliseconds have passed, more than that many bytes of records are collected, there
 // is a gap (if gap is set), or the end has come. Returns false at the end.
 bool wf_backup_feed_wait(struct wf_backup_feed *f, int64_t ms, size_t records, bool gap);
+// The same for the thread that stores states, which a migration also wakes.
+bool wf_backup_feed_wait_for_state(struct wf_backup_feed *f, int64_t ms, bool gap);
+// Takes the migration since the last call, if any. The caller ends out->pin. Returns the state's
+// schema version, or 0 if the state is empty.
+int wf_backup_feed_take_migration(struct wf_backup_feed *f, struct wf_backup_migration *out);
 // Have a new state stored, because the stored files have a hole.
 void wf_backup_feed_want_state(struct wf_backup_feed *f);
 // Get the newest index and event. Returns false if the log has a gap.
 bool wf_backup_feed_position(struct wf_backup_feed *f, uint64_t *index, uint64_t *seq);
 // Take the collected records, possibly none. The caller frees out->records.
 void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out);
-// Wait for a pinned state. *at is the moment when it was pinned. Returns NULL at the end. A pinned
-// state closes all earlier gaps.
+// Wait for a pinned state. *at is the moment when it was pinned. Returns NULL at the end, and
+// while a migration has to be taken first. A pinned state closes all earlier gaps.
 struct wf_state_image *wf_backup_feed_pin(struct wf_backup_feed *f, struct wf_backup_moment *at);
 void wf_backup_feed_unpin(struct wf_backup_feed *f, struct wf_state_image *pin);
 

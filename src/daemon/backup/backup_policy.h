@@ -17,6 +17,7 @@ struct wf_backup_policy {
     unsigned count; // if days is 0
     int64_t every_ms;
     bool skips_idle;
+    const struct wf_backup_shelf *spared; // states that thinning keeps in addition; may be NULL
 };
 
 // A configuration that sets keep or every_minutes, but not keep_days, gets a fixed count.

@@ -227,11 +227,19 @@ int wf_backup_shelf_save(const struct wf_backup_shelf *s, const char *path, stru
     return wf_files_posix.publish(wf_files_posix.ctx, draft, path, err);
 }
 
+static bool is_spared(const struct wf_backup_policy *policy, const struct wf_backup_name *file)
+{
+    return policy->spared && wf_backup_shelf_find(policy->spared, file);
+}
+
 void wf_backup_shelf_limit(struct wf_backup_shelf *s, const struct wf_backup_policy *policy)
 {
-    while (s->n > 2 * ((size_t)policy->count + policy->days) + 2) {
-        const struct wf_backup_name oldest = s->files[0];
-        wf_backup_shelf_remove(s, &oldest);
+    for (size_t spared = 0; s->n - spared > 2 * ((size_t)policy->count + policy->days) + 2;) {
+        const struct wf_backup_name oldest = s->files[spared];
+        if (is_spared(policy, &oldest))
+            spared++;
+        else
+            wf_backup_shelf_remove(s, &oldest);
     }
 }
 
@@ -261,7 +269,8 @@ int wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup
     wf_backup_policy_select(policy, states, n);
     for (const struct wf_backup_name *f = s->files; passed + WF_BACKUPS_ALWAYS_KEPT <= n; f++) {
         bool own_log = f->kind == WF_BACKUP_LOG && strcmp(f->node, stored->node) == 0;
-        if (own_log || (is_own_state(own, f, stored->node) && !states[passed++].keep))
+        if (own_log ||
+            (is_own_state(own, f, stored->node) && !states[passed++].keep && !is_spared(policy, f)))
             drop(ctx, f);
     }
     free(states);

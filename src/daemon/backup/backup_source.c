@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/s3_url.h"
+#include "daemon/backup/recovery_bundle.h"
 
 static int list_folder(struct wf_backup_source *s, struct wf_err *err)
 {
@@ -24,6 +25,15 @@ static int list_folder(struct wf_backup_source *s, struct wf_err *err)
                    : WF_OK;
 }
 
+static void add_if_backup(void *ctx, const char *name)
+{
+    struct wf_backup_source *s = ctx;
+    struct wf_backup_name file;
+    if (wf_backup_name_read(name, &file) == WF_OK || wf_recovery_bundle_is_name(name) ||
+        g_strcmp0(name, s->state) == 0)
+        g_ptr_array_add(s->names, g_strdup(name));
+}
+
 static int list_bucket(struct wf_backup_source *s, struct wf_settings settings, struct wf_err *err)
 {
     settings.s3_url = s->location;
@@ -31,7 +41,7 @@ static int list_bucket(struct wf_backup_source *s, struct wf_settings settings, 
     if (rc != WF_OK)
         return rc;
     struct wf_err why;
-    rc = wf_s3_list(s->s3, s->names, &why);
+    rc = wf_s3_list(s->s3, add_if_backup, s, &why);
     return rc == WF_OK ? rc : wf_fail_reason(err, why.code, WF_WHY_NO_BACKUP, "%s", why.msg);
 }
 

@@ -10,7 +10,7 @@
 struct wf_backup_source {
     char *location;       // the folder, or s3://BUCKET/PREFIX
     char *state;          // the name of one state that was asked for; NULL: the newest, and its log
-    GPtrArray *names;     // of all files
+    GPtrArray *names;     // of the files; for a bucket, only of backups and recovery bundles
     struct wf_s3 *s3;     // NULL: a folder
     GPtrArray *downloads; // their paths
 };

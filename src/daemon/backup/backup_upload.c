@@ -9,6 +9,7 @@
 
 #include "daemon/backup/backup_io.h"
 #include "daemon/backup/backup_source.h"
+#include "daemon/backup/migration_backup.h"
 
 enum {
     POLL_MS = 1000, // for changed settings
@@ -16,13 +17,16 @@ enum {
     RETRY_MAX_MS = 30000,
     LAST_UPLOADS_MS = 2000,
     DENIED_PAUSE_MS = 24 * 3600 * 1000, // listing a bucket that only grows is not free
+    LISTED_MAX = 50000, // log files, and states, that one round of retention holds in memory
 };
 
 // What the node has stored in this run, or what the bucket has of that.
 struct progress {
     struct wf_backup_name state; // the newest; its node is "" if there is none
     char bundle[WF_BACKUP_NAME_MAX];
-    unsigned bundles; // how often a bundle was stored
+    unsigned bundles;        // how often a bundle was stored
+    wf_unix_ms spared_until; // the time of the newest pre-migration backup that was uploaded
+    bool spared_due;         // the folder may have a newer one
 };
 
 struct wf_backup_upload {
@@ -124,13 +128,51 @@ static void send_logs_meanwhile(void *ctx)
     (void)send_logs(ctx, &ignored);
 }
 
+// Sends the pre-migration backups, which newer states may have overtaken.
+static int send_spared(struct wf_backup_upload *u, struct wf_err *err)
+{
+    struct wf_backup_shelf spared = {.n = 0};
+    if (!u->sent.spared_due)
+        return WF_OK;
+    int rc = wf_migration_backup_list(u->config->data_dir, u->sent.state.time, &spared, err);
+    for (size_t i = 0; rc == WF_OK && i < spared.n; i++) {
+        char name[WF_BACKUP_NAME_MAX];
+        bool missing;
+        if (spared.files[i].time <= u->sent.spared_until)
+            continue;
+        wf_backup_name_write(&spared.files[i], name);
+        rc = put(u, name, &missing, err);
+        if (rc == WF_OK)
+            u->sent.spared_until = spared.files[i].time;
+        rc = missing ? WF_OK : rc;
+    }
+    u->sent.spared_due = rc != WF_OK;
+    wf_backup_shelf_free(&spared);
+    return rc;
+}
+
 // --- retention ---
 
 struct trimming {
     struct wf_backup_upload *u;
-    struct wf_backup_shelf own; // the states that this node has uploaded, from bucket.list
+    struct wf_backup_shelf own;    // the states that this node has uploaded, from bucket.list
+    struct wf_backup_shelf listed; // this node's files in the bucket
+    size_t n_logs, n_states;
     GPtrArray *expired;
 };
+
+// Files that are left out stay in the bucket until a later round.
+static void note_listed(void *ctx, const char *name)
+{
+    struct trimming *t = ctx;
+    struct wf_backup_name file;
+    if (wf_backup_name_read(name, &file) != WF_OK || strcmp(file.node, t->u->sent.state.node) != 0)
+        return;
+    if (file.kind == WF_BACKUP_LOG
+            ? t->n_logs++ < LISTED_MAX
+            : wf_backup_shelf_find(&t->own, &file) && t->n_states++ < LISTED_MAX)
+        (void)wf_backup_shelf_add(&t->listed, &file);
+}
 
 static void note_expired(void *ctx, const struct wf_backup_name *file)
 {
@@ -143,15 +185,12 @@ static int delete_expired(struct trimming *t, const struct wf_backup_policy *pol
                           struct wf_err *err)
 {
     struct wf_backup_upload *u = t->u;
-    struct wf_backup_shelf shelf = {.n = 0};
-    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
-    int rc = wf_s3_list(u->s3, names, err);
-    if (rc == WF_OK)
-        rc = wf_backup_shelf_of_names(&shelf, names, err);
+    int rc = wf_s3_list(u->s3, note_listed, t, err);
+    wf_backup_shelf_sort(&t->listed);
     if (rc == WF_OK &&
-        wf_backup_shelf_trim(&shelf, &t->own, &u->sent.state, policy, note_expired, t) != WF_OK)
+        wf_backup_shelf_trim(&t->listed, &t->own, &u->sent.state, policy, note_expired, t) != WF_OK)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
-    wf_backup_shelf_free(&shelf);
+    wf_backup_shelf_free(&t->listed);
     for (unsigned i = 0; rc == WF_OK && i < t->expired->len; i++) {
         struct wf_backup_name file;
         rc = wf_s3_delete(u->s3, t->expired->pdata[i], err);
@@ -166,14 +205,20 @@ static int delete_expired(struct trimming *t, const struct wf_backup_policy *pol
 // may write to the bucket.
 static int trim(struct wf_backup_upload *u, struct wf_err *err)
 {
-    const struct wf_backup_policy policy = wf_backup_policy_of(u->config->backup);
+    struct wf_backup_shelf spared = {.n = 0};
+    struct wf_backup_policy policy = wf_backup_policy_of(u->config->backup);
     g_autofree char *list = g_build_filename(u->config->data_dir, "bucket.list", NULL);
     g_autoptr(GPtrArray) expired = g_ptr_array_new_with_free_func(g_free);
     struct trimming t = {.u = u, .expired = expired};
     int rc = wf_backup_shelf_load(&t.own, list, err);
-    wf_backup_shelf_remove(&t.own, &u->sent.state);
-    if (rc == WF_OK && wf_backup_shelf_add(&t.own, &u->sent.state) != WF_OK)
-        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
+    if (rc == WF_OK)
+        rc = wf_migration_backup_list(u->config->data_dir, u->sent.state.time, &spared, err);
+    policy.spared = &spared;
+    for (size_t i = 0; rc == WF_OK && i <= spared.n; i++) {
+        const struct wf_backup_name *state = i < spared.n ? &spared.files[i] : &u->sent.state;
+        if (!wf_backup_shelf_find(&t.own, state) && wf_backup_shelf_add(&t.own, state) != WF_OK)
+            rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
+    }
     if (rc == WF_OK) // before slow work, which a restart may interrupt
         rc = wf_backup_shelf_save(&t.own, list, err);
     if (rc == WF_OK) {
@@ -184,6 +229,7 @@ static int trim(struct wf_backup_upload *u, struct wf_err *err)
         rc = rc == WF_OK ? deleted : rc;
     }
     wf_backup_shelf_free(&t.own);
+    wf_backup_shelf_free(&spared);
     return rc;
 }
 
@@ -216,6 +262,7 @@ static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
     if (rc != WF_OK)
         return rc;
     u->sent.state = state;
+    u->sent.spared_due = true;
     u->reach = MAX(u->reach, state.to);
     wf_log(WF_LOG_INFO, "the state is uploaded", "bucket", u->settings->s3_url, NULL);
     rc = send_logs(u, err);
@@ -312,6 +359,8 @@ static void *run(void *arg)
         if (!u->s3 || now_ms() < u->retry_at)
             continue;
         int rc = catch_up(u, &err);
+        if (rc == WF_OK)
+            rc = send_spared(u, &err);
         if (rc != WF_CANCELLED)
             report(u, rc == WF_OK ? NULL : &err);
     }

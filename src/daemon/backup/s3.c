@@ -297,8 +297,14 @@ int wf_s3_delete(struct wf_s3 *s3, const char *name, struct wf_err *err)
                : wf_wrap(err, rc, "cannot delete %s%s", s3->location, name);
 }
 
-// Appends the page after the key in after, and sets after to where the next page starts, or to "".
-static int list_page(struct wf_s3 *s3, GString *after, GPtrArray *names, struct wf_err *err)
+struct listing {
+    void (*visit)(void *ctx, const char *name);
+    void *ctx;
+    size_t keys;
+};
+
+// Visits the page after the key in after, and sets after to where the next page starts, or to "".
+static int list_page(struct wf_s3 *s3, GString *after, struct listing *l, struct wf_err *err)
 {
     g_autoptr(GString) query = g_string_new("list-type=2&max-keys=1000&prefix=");
     g_string_append_uri_escaped(query, s3->prefix, NULL, FALSE);
@@ -310,11 +316,12 @@ static int list_page(struct wf_s3 *s3, GString *after, GPtrArray *names, struct 
     int rc = send_request(s3, &r, err);
     for (unsigned i = 0; rc == WF_OK && i < r.reply.keys->len; i++) {
         const char *key = r.reply.keys->pdata[i];
+        l->keys++;
         if (strchr(key, '+') || !g_str_has_prefix(key, s3->prefix))
             continue;
         next = key;
         if (!strchr(key + strlen(s3->prefix), '/'))
-            g_ptr_array_add(names, g_strdup(key + strlen(s3->prefix)));
+            l->visit(l->ctx, key + strlen(s3->prefix));
     }
     if (rc == WF_OK && r.reply.truncated && strcmp(next, after->str) == 0)
         rc = wf_fail(err, WF_FAILED_PRECONDITION,
@@ -324,13 +331,15 @@ static int list_page(struct wf_s3 *s3, GString *after, GPtrArray *names, struct 
     return rc;
 }
 
-int wf_s3_list(struct wf_s3 *s3, GPtrArray *names, struct wf_err *err)
+int wf_s3_list(struct wf_s3 *s3, void (*visit)(void *ctx, const char *name), void *ctx,
+               struct wf_err *err)
 {
     g_autoptr(GString) after = g_string_new(NULL);
-    int rc = list_page(s3, after, names, err);
+    struct listing l = {visit, ctx, 0};
+    int rc = list_page(s3, after, &l, err);
     for (unsigned pages = 1; rc == WF_OK && after->len > 0; pages++)
-        rc = pages < NAMES_MAX / 1000
-                 ? list_page(s3, after, names, err)
+        rc = pages < NAMES_MAX / 1000 && l.keys < NAMES_MAX
+                 ? list_page(s3, after, &l, err)
                  : wf_fail(err, WF_RESOURCE_EXHAUSTED,
                            "it has more than %d objects: delete old log files", NAMES_MAX);
     return rc == WF_OK ? rc : wf_wrap(err, rc, "cannot list %s", s3->location);

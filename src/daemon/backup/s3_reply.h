@@ -17,7 +17,8 @@ struct wf_s3_reply {
     bool truncated;  // the listing has another page
 };
 
-// Returns false unless xml is well-formed. The caller frees the reply in either case.
+// Returns false unless xml is well-formed, and within limits on nesting, the number of elements and the length of
+// a tag or text. The caller frees the reply in either case.
 bool wf_s3_reply_parse(struct wf_bytes xml, struct wf_s3_reply *out);
 void wf_s3_reply_free(struct wf_s3_reply *reply);
 

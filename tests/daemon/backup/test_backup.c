@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "base/seal.h"
+#include "base/version.h"
 #include "check.h"
 #include "daemon/backup/backup_file.h"
 #include "daemon/backup/backup_shelf.h"
@@ -235,6 +236,107 @@ static void compression_starts_with_schema_3(void **state)
     }
 }
 
+// feed is NULL if the backup threads never hear of the migration.
+static void migrate(struct world *w, struct wf_backup_feed *feed)
+{
+    struct wf_bytes result;
+    wf_state_all_know(w->state, WF_SCHEMA_VERSION);
+    const struct wf_bytes command = wf_state_tick(w->state);
+    const uint64_t via = 0;
+    const struct wf_batch b = {.index = wf_state_applied(w->state) + 1,
+                               .term = 1,
+                               .time = wf_clock_unix_ms(),
+                               .commands = &command,
+                               .via = &via,
+                               .n = 1};
+    const struct wf_state_batch batch = {
+        .index = b.index, .term = 1, .time = b.time, .commands = &command, .n = 1};
+    wf_backup_feed_prepare(feed, &b, w->state);
+    assert_int_equal(wf_state_apply(w->state, &batch, &result, NULL), WF_OK);
+    assert_int_equal(wf_state_schema(w->state), WF_SCHEMA_VERSION);
+    if (feed)
+        wf_backup_feed_add(feed, &b, w->state);
+}
+
+// Stores a state at index 1, and goes on to index 2.
+static void start_before_migration(struct world *w)
+{
+    strcpy(w->section.keep_text, "2");
+    begin_at_schema(w, WF_SCHEMA_VERSION - 1);
+    w->state->meta.incarnation = 1;
+    start(w);
+    look_until(w, &wf_backup_ages_of(w->backup)->state);
+    apply(w);
+}
+
+static void start_again(struct world *w)
+{
+    wf_backup_free(w->backup);
+    wf_metrics_free(w->metrics);
+    w->metrics = wf_metrics_new();
+    start(w);
+    apply(w);
+    look_until(w, &wf_backup_ages_of(w->backup)->state);
+    assert_true(wf_backup_stop(w->backup));
+}
+
+static void assert_outlasts_thinning(struct world *w, uint64_t index)
+{
+    struct wf_backup_shelf shelf = {.n = 0};
+    for (int i = 0; i < 3; i++)
+        start_again(w);
+    assert_int_equal(wf_backup_ages_of(w->backup)->migration_lost, 0);
+    assert_int_equal(wf_backup_shelf_read(&shelf, w->folder, NULL), WF_OK);
+    assert_int_equal(count(&shelf, WF_BACKUP_STATE), 3);
+    assert_int_equal(shelf.files[0].kind, WF_BACKUP_STATE);
+    assert_int_equal(shelf.files[0].to, index);
+    wf_backup_shelf_free(&shelf);
+}
+
+static void a_stop_right_after_the_migration_keeps_its_backup(void **state)
+{
+    static struct world w;
+    (void)state;
+    setup(&w, "backups", NULL);
+    start_before_migration(&w);
+    migrate(&w, wf_backup_feed_of(w.backup));
+    assert_true(wf_backup_stop(w.backup));
+    assert_outlasts_thinning(&w, 2);
+    teardown(&w);
+}
+
+static void a_crash_at_the_migration_is_reported_and_spares_the_last_backup(void **state)
+{
+    static struct world w;
+    (void)state;
+    setup(&w, "backups", NULL);
+    start_before_migration(&w);
+    assert_true(wf_backup_stop(w.backup));
+    migrate(&w, NULL);
+    start_again(&w);
+    struct wf_backup_feed *feed = wf_backup_feed_of(w.backup);
+    assert_true(feed->ages.migration_lost > 0);
+    feed->ages.migration_lost -= 2 * WF_BACKUP_LATE_MS;
+    assert_true(wf_backup_feed_age(feed) > WF_BACKUP_LATE_MS / 1000); // raises the alert
+    assert_outlasts_thinning(&w, 1);
+    teardown(&w);
+}
+
+static void migrate_on_a_full_disk(void)
+{
+    static struct world w;
+    setup(&w, "backups", NULL);
+    start_before_migration(&w);
+    assert_int_equal(mount("small", w.scratch, "tmpfs", 0, "size=4k"), 0);
+    migrate(&w, wf_backup_feed_of(w.backup));
+    look_until(&w, &wf_backup_ages_of(w.backup)->migration_lost);
+    assert_true(wf_backup_stop(w.backup));
+    assert_int_equal(umount(w.scratch), 0);
+    assert_outlasts_thinning(&w, 1);
+    teardown(&w);
+    _exit(0);
+}
+
 static void a_large_idle_state_is_not_stored_again(void **state)
 {
     static struct world w;
@@ -377,11 +479,20 @@ static void a_full_disk_never_costs_the_last_backup(void **state)
     in_mount_namespace(fill_a_disk_with_one_backup);
 }
 
+static void a_full_disk_at_the_migration_is_reported_and_spares_the_last_backup(void **state)
+{
+    (void)state;
+    in_mount_namespace(migrate_on_a_full_disk);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_oldest_gives_way_where_the_disk_is_full),
         cmocka_unit_test(a_full_disk_never_costs_the_last_backup),
+        cmocka_unit_test(a_full_disk_at_the_migration_is_reported_and_spares_the_last_backup),
+        cmocka_unit_test(a_crash_at_the_migration_is_reported_and_spares_the_last_backup),
+        cmocka_unit_test(a_stop_right_after_the_migration_keeps_its_backup),
         cmocka_unit_test(compression_starts_with_schema_3),
         cmocka_unit_test(a_large_idle_state_is_not_stored_again),
         cmocka_unit_test(the_state_and_what_is_left_of_the_log_are_stored),

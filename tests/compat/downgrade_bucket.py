@@ -1,0 +1,74 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A single server's pre-migration backup stays in the bucket for 14 days, and the release restores it from there."""
+import re
+import subprocess
+import sys
+from unittest import mock
+
+import common
+
+sys.path[:0] = [str(common.ROOT / "tests/system"), str(common.ROOT / "tests/system/setup")]
+from lib import check, clock_ahead, step, wait_for
+from harness.pages import PATIENCE_S, Phones
+from local_server import Server
+from s3_server import S3, SECRET
+
+URL = "s3://backups/prod"
+release = mock.patch("local_server.BUILD", common.RELEASE.build)
+s3, phones, server, heir = S3(), Phones("127.0.0.1"), Server(), Server()
+server.env.update(AWS_ACCESS_KEY_ID="full", AWS_SECRET_ACCESS_KEY=SECRET)
+heir.env.update(AWS_ACCESS_KEY_ID="reader", AWS_SECRET_ACCESS_KEY=SECRET)
+
+
+def restart(days_later, until):
+    server.stop()
+    check(server.launch("--set", "backup.keep=2", prefix=clock_ahead(days_later * 86400)), server.log.read_text())
+    wait_for(until, lambda: server.printed(until), PATIENCE_S)
+
+
+def in_folder():
+    return sorted(path.name for path in server.dir.glob("data/backups/*.state.age"))
+
+
+def wait_for_bucket():
+    wait_for("the bucket to match the folder", lambda: s3.names("prod", ".state.age") == in_folder(), PATIENCE_S, 0.3)
+
+
+with release:
+    key, = server.start("--admin", "ada").printed(r"AGE-SECRET-KEY-\w+")
+    server.cli("settings", "set", "--s3-url", URL, "--s3-endpoint", s3.endpoint)
+    server.cli("provider", "create", "hook", "webhook", "--url", "http://%s:%d/" % phones.server_address)
+    contact = server.cli("contact", "add", "webhook", "ada", "-q")
+    message = wait_for("the code", lambda: phones.arrived, PATIENCE_S)[0]
+    server.cli("contact", "verify", contact, re.search(r"\b\d{6}\b", message["title"])[0])
+    server.cli("policy", "create", "me", "--step", "ada 1h")
+    server.cli("service", "create", "shop", "--policy", "me")
+    wait_for_bucket()
+
+step("the server migrates while the bucket refuses it")
+with mock.patch.dict(server.env, AWS_SECRET_ACCESS_KEY="wrong"):
+    restart(0, "the pre-migration backup is stored")
+name, = (server.dir / "data/migration.list").read_text().split()
+
+step("the backup reaches the bucket, and thinning spares it")
+for days in 0, 1, 13:
+    restart(days, "the state is uploaded")
+    wait_for("thinning", lambda: server.printed("the state is backed up"), PATIENCE_S)
+    wait_for_bucket()
+check(len(in_folder()) == 3 and name in in_folder(), str(in_folder()))
+
+step("the release restores it on another machine, and pages")
+server.stop()
+subprocess.run([common.RELEASE.build / "watchfired", "restore", "--from", f"{URL}/{name}", "--name", "heir"],
+               input=key, text=True, env=heir.env, check=True, timeout=PATIENCE_S)
+with release:
+    heir.start().cli("alert", "trigger", "shop", "After the downgrade")
+wait_for("the page", lambda: "After the downgrade" in str(phones.arrived), PATIENCE_S)
+heir.stop()
+
+step("after 14 days, it leaves the folder and the bucket")
+restart(15, "the state is backed up")
+check(name not in in_folder(), str(in_folder()))
+wait_for_bucket()
+print("ok")
