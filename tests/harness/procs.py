@@ -4,6 +4,7 @@ it was reaped. They die with the test, whatever ends it."""
 import atexit
 import os
 import random
+import re
 import shutil
 import signal
 import socket
@@ -15,6 +16,7 @@ import threading
 _running = []
 _directories = []
 _before_removal = []
+_reservations = []
 
 
 class Process:
@@ -50,6 +52,18 @@ class Process:
         self.child.wait()
         if self in _running:
             _running.remove(self)
+            self.save_sanitizer_report()
+
+    def save_sanitizer_report(self):
+        """For tests/sanitized.sh. A child without our environment or without files can only report to stderr."""
+        reports = os.environ.get("WF_SANITIZER_REPORTS")
+        if not reports or not os.path.isfile(self.log):
+            return
+        with open(self.log, "rb") as log:
+            found = re.search(rb"^.*(ERROR: \w+Sanitizer|:\d+: runtime error: )(.*\n?){1,80}", log.read(), re.M)
+        if found:
+            with open(os.path.join(reports, "stderr.%d" % self.pid), "wb") as out:
+                out.write(found[0])
 
     def stop(self, seconds=15):
         """Ask it to end; insist after a while. Returns its exit code."""
@@ -94,7 +108,8 @@ def keep(path):
 
 def free_ports(n):
     """Ports on loopback that nobody uses, for both TCP and UDP. They lie below those that the kernel
-    gives to outgoing connections: such a one could take a port before its node has bound it."""
+    gives to outgoing connections: such a one could take a port before its node has bound it. An abstract
+    socket reserves each port until this process ends, so that other tests leave it alone while its node is down."""
     with open("/proc/sys/net/ipv4/ip_local_port_range") as limits:
         below = int(limits.read().split()[0])
     ports = set()
@@ -105,8 +120,11 @@ def free_ports(n):
             try:
                 tcp.bind(("127.0.0.1", port))
                 udp.bind(("127.0.0.1", port))
+                reservation = socket.socket(socket.AF_UNIX)
+                reservation.bind(("\0watchfire-test-port-%d" % port).ljust(108, "."))
             except OSError:
                 continue
+        _reservations.append(reservation)
         ports.add(port)
     return list(ports)
 

@@ -43,11 +43,14 @@ export async function until(what, condition, delayMs = 0) {
   assert.fail(`waited in vain for ${what}${last}`);
 }
 
-// Below the ports of outgoing connections, which could take one before its node has bound it.
+// Below the ports of outgoing connections, which could take one before its node has bound it. The port stays reserved
+// until this process ends, in the same way as in harness/procs.py.
 export async function freePort() {
   const below = parseInt(fs.readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8'));
   for (;;) {
     const port = 10240 + Math.floor(Math.random() * (below - 10240));
+    const reservation = net.createServer().listen(`\0watchfire-test-port-${port}`.padEnd(108, '.')).unref();
+    if (!(await once(reservation, 'listening').catch(() => false))) continue;
     const server = net.createServer().listen(port, '127.0.0.1');
     if (await once(server, 'listening').catch(() => false)) return new Promise((done) => server.close(() => done(port)));
   }

@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# Runs the system tests of tests/sanitized.txt on the finished build of the preset "asan", or else the given command.
+# Fails if any process writes an ASan or UBSan report, even if its test passes.
+#
+#   tests/sanitized.sh [COMMAND...]
+set -euo pipefail
+cd "$(dirname "$0")/.."
+if [ $# = 0 ]; then
+  names=$(grep -o '^[a-z][^ ]*' tests/sanitized.txt)
+  if grep -vxFf <(ctest --preset asan -N -L system | sed -n 's/^ *Test *#[0-9]*: //p') <<<"$names"; then
+    echo "tests/sanitized.txt names the tests above, which the build in .build/asan does not have"
+    exit 1
+  fi
+  set -- tests/retry.sh --preset asan -j 3 -R "^($(paste -sd '|' <<<"$names"))\$"
+fi
+
+reports=$(mktemp -d)
+trap 'rm -rf "$reports"' EXIT
+chmod 1777 "$reports" # some nodes change their user
+export WF_SANITIZER_REPORTS=$reports
+# handle_segv=2 keeps a node's own handler from hiding the report. Tests preload libraries before ASan's.
+export ASAN_OPTIONS=log_path=$reports/report:handle_segv=2:verify_asan_link_order=0
+# Beside ASan, GCC's UBSan writes only its summary to log_path.
+export UBSAN_OPTIONS=log_path=$reports/report:print_summary=1:print_stacktrace=1
+
+status=0
+"$@" || status=$?
+while read -r report; do
+  echo "== sanitizer report ${report##*/}"
+  cat "$report"
+  status=1
+done < <(grep -rlE '(ERROR|SUMMARY): \w+Sanitizer|runtime error: |CHECK failed' "$reports")
+exit $status
