@@ -95,7 +95,7 @@ set_property(TARGET test_state_paging_front PROPERTY LINK_LIBRARIES wf_tests_api
 # state.model runs a few sequences against the reference model of paging.
 foreach(seed 1001 6001) # 10,000 more, in halves that can run side by side
   add_test(NAME state.model_from_${seed} COMMAND test_state_model --seed ${seed} --count 5000)
-  set_tests_properties(state.model_from_${seed} PROPERTIES LABELS full TIMEOUT 1800)
+  set_tests_properties(state.model_from_${seed} PROPERTIES LABELS full TIMEOUT 1800 COST 200)
 endforeach()
 
 # All of the front on real HTTP sessions, with random clients.
@@ -187,8 +187,9 @@ add_executable(doc_pages lint/pages.c)
 target_link_libraries(doc_pages PRIVATE wf_daemon wf_terraform)
 add_test(NAME lint.pages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/pages.sh $<TARGET_FILE:doc_pages>)
 set_tests_properties(
-  lint.layers lint.shape lint.tags lint.raft lint.mutants lint.format lint.reasons lint.retry lint.pages
+  lint.layers lint.shape lint.tags lint.raft lint.mutants lint.format lint.reasons lint.retry
   PROPERTIES LABELS lint)
+set_tests_properties(lint.pages PROPERTIES LABELS docs) # needs the build, so tests/run.sh runs it
 add_test(NAME lint.new_files COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/new_files.py)
 add_test(NAME lint.linters COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/test_new_files.py)
 add_test(NAME lint.links COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/links.py)
@@ -200,8 +201,11 @@ set_tests_properties(lint.new_files lint.linters lint.links lint.runbooks lint.v
   ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
 set_tests_properties(lint.format lint.new_files lint.workflows PROPERTIES SKIP_RETURN_CODE 77)
 
-# Without a warm cache this test takes the longest, on one core. It starts first, and the others run beside it.
+# Without a warm cache this test takes the longest. It starts first, and the others run beside it.
 set_tests_properties(lint.new_files PROPERTIES COST 1000)
+
+add_test(NAME harness.sanitized COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/test_sanitized.py)
+set_tests_properties(harness.sanitized PROPERTIES LABELS full TIMEOUT 300 ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1")
 
 # Exhaustive tests that take a large part of a minute each. Only tests/run.sh --full runs them.
 set_property(TEST chaos.check_damage replication.node_memory state.sums cli.completion APPEND PROPERTY LABELS full)

@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds, and runs the tests.
+# Installs what is missing, builds, and runs the tests. tests/lint.sh runs the linters and type checks.
 #
-#   tests/run.sh                  the everyday tier: release build, unit tests, lints, compatibility, fixed simulator
+#   tests/run.sh                  the everyday tier: release build, unit tests, compatibility, fixed simulator
 #                                 seeds, and the real-process and browser tests of tests/journeys.txt
 #   tests/run.sh --full           everything: also all other real-process tests, the rolling upgrade, fresh simulator
 #                                 seeds, planted bugs, ASan, UBSan, TSan and fuzzing
 #   tests/run.sh --sanitize       the unit tests under ASan and UBSan
-#   tests/run.sh --quick          unit tests and lints of the release build
+#   tests/run.sh --quick          the unit tests of the release build
 #   tests/run.sh --quick state    only the unit tests of src/state, in seconds
 #
 # Longer runs have their own scripts: tests/sim/run.sh, tests/sim/mutants.sh, tests/crash/run.sh, tests/bench/*.sh
 # and chaos/soak.sh.
 #
-# Tests with real processes (label "real") mostly wait, so they run three at a time beside the others, and their output
+# Tests with real processes (label "real") mostly wait, so they run six at a time beside the others, and their output
 # comes last. A failed one is run once more. If it passes then, the run passes and ends with "flaky: NAME": fix that
 # test first. .build/passed holds the last commit that passed the everyday or the full tier with a clean work tree.
 set -euo pipefail
@@ -33,7 +33,7 @@ esac
 deploy/deps.sh test
 jobs=$(nproc)
 commit=$(git rev-parse HEAD 2>/dev/null || true)
-failed=() times=()
+failed=() times=() flaky=()
 
 clean() { [ -n "$commit" ] && [ "$(git rev-parse HEAD)" = "$commit" ] && [ -z "$(git status --porcelain)" ]; }
 
@@ -94,24 +94,26 @@ check() {
   run ctest --preset "$preset" --no-tests=error -j "$jobs" "$@" || failed+=("$name")
 }
 
-# start_real ARGS...: starts the real-process tests that ctest's ARGS select, in the background.
+# start_real NAME COMMAND...: starts real-process tests in the background.
 start_real() {
-  tests/retry.sh --preset release --no-tests=error -j 3 -L real "$@" </dev/null >.build/real.log 2>&1 &
+  real_name=$1
+  "${@:2}" </dev/null >".build/real-$1.log" 2>&1 &
   real=$!
 }
 
+# start_release ARGS...: those of the release build that ctest's ARGS select.
+start_release() { start_real release tests/retry.sh --preset release --no-tests=error -j 6 -L real "$@"; }
+
 finish_real() {
-  local log=.build/real.log
-  echo "== test release: real processes (beside all the others)"
-  wait $real || failed+=("release: real processes")
+  local log=.build/real-$real_name.log name="$real_name: real processes"
+  echo "== test $name (beside the others)"
+  wait $real || failed+=("$name")
   end_group $real
   real=
   grep -v '^flaky: ' "$log"
   times+=("$(sed -n 's/^Total Test time (real) = *\([0-9]*\).*/\1/p' "$log" |
-    xargs printf '%4d s  release: real processes, beside the others')")
-  printf '%s\n' "${times[@]}"
-  printf '%4d s  in all\n' $SECONDS
-  grep '^flaky: ' "$log" || true
+    xargs printf "%4d s  $name, beside the others")")
+  mapfile -t -O ${#flaky[@]} flaky < <(grep '^flaky: ' "$log")
 }
 
 timed_check() { timed "$1" check "$@"; }
@@ -125,7 +127,7 @@ quick)
     check "$folder" release -L unit -R "^$folder\\."
   else
     build release all
-    check quick release -L 'unit|lint' -LE full
+    check quick release -L 'unit|docs' -LE full
   fi
   ;;
 sanitize)
@@ -139,27 +141,30 @@ everyday)
     echo "tests/journeys.txt names the tests above, which do not exist"
     exit 1
   fi
-  start_real -R "^($(paste -sd '|' <<<"$journeys"))\$"
-  timed_check "release: units, simulator, lints" release -LE 'real|full|upgrade'
+  start_release -R "^($(paste -sd '|' <<<"$journeys"))\$"
+  timed_check "release: units, simulator" release -LE 'real|lint|full|upgrade'
   finish_real
   ;;
 full)
   timed "build release" build release all
-  for commit in $(cut -d ' ' -f 1 tests/compat/releases.txt); do
-    echo "== build release $commit"
-    timed "build release $commit" run tests/compat/release.sh "$commit"
+  start_release
+  for release in $(cut -d ' ' -f 1 tests/compat/releases.txt); do
+    echo "== build release $release"
+    timed "build release $release" run tests/compat/release.sh "$release"
   done
-  start_real
-  timed_check "release: units, simulator, lints" release -LE real
+  timed_check "release: units, simulator" release -LE 'real|lint'
   timed "build asan" build asan all
   timed_check "asan: units, simulator, random calls" asan -L 'unit|sim|calls'
   timed "build tsan" build tsan tests_threads
   timed_check "tsan: threads" tsan -L threads
   timed "build fuzz" build fuzz fuzz_targets
+  finish_real
+  start_real asan tests/sanitized.sh
   timed_check "fuzz targets" fuzz -L fuzz
   finish_real
   ;;
 esac
+printf '%s\n' "${times[@]}" "$(printf '%4d s  in all' $SECONDS)" "${flaky[@]}"
 if [ ${#failed[@]} -gt 0 ]; then
   printf 'failed: %s\n' "${failed[@]}"
   exit 1

@@ -9,6 +9,12 @@ permissions:
   contents: read
 
 jobs:
+  lint:
+    uses: ./.github/workflows/tests.yml
+    with:
+      command: tests/lint.sh
+      cache: lint
+      timeout-minutes: 30
   full:
     uses: ./.github/workflows/tests.yml
     with:

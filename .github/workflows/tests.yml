@@ -86,7 +86,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: ${{ failure() }}
         with:
-          name: logs-${{ github.run_attempt }}
+          name: logs-${{ inputs.cache }}-${{ github.run_attempt }}
           path: |
             .build/*.log
             .build/*/Testing/Temporary/*.log*

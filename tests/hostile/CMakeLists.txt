@@ -1,6 +1,6 @@
 if(TARGET watchfired)
 add_test(NAME hostile.port COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py)
-set_tests_properties(hostile.port PROPERTIES LABELS "hostile;real" TIMEOUT 900 PROCESSORS 2
+set_tests_properties(hostile.port PROPERTIES LABELS "hostile;real" TIMEOUT 900 PROCESSORS 3 RESOURCE_LOCK load COST 1000
   ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR}")
 
 # The sanitizers see what the release build may survive.

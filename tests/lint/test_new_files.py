@@ -4,8 +4,9 @@ import os
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
-from new_files import added_after, findings, git
+from new_files import added_after, cache_key, commands, findings, generated_types, git
 
 
 def commit():
@@ -30,6 +31,25 @@ class NewFiles(unittest.TestCase):
         commit()
         Path("untracked.py").touch()
         self.assertEqual(added_after(release), ["new.py", "untracked.py"])
+
+    def test_a_new_header_is_checked_with_its_source_also_after_that_has_passed(self):
+        Path("src").mkdir()
+        Path("src/old.h").write_text("#define OLD(x) x * 2\n")
+        Path("src/new.h").write_text("int f(void);\n")
+        Path("src/new.c").write_text('#include "new.h"\n#include "old.h"\n')
+        paths = ["src/new.c", "src/new.h"]
+        self.assertEqual(findings(paths), [])
+        self.assertEqual([files for _, files in commands(paths) if files], [["src/new.c"]])
+        Path("src/new.h").write_text("#define NEW(x) x * 2\n")
+        self.assertIn("macro-parentheses", "".join(findings(paths)))
+        self.assertIn("macro-parentheses", "".join(findings(["src/new.h"])))
+
+    def test_a_changed_message_affects_only_the_files_that_name_it(self):
+        Path("team.c").write_text("Wf__Team team;\n")
+        before = cache_key([], "team.c")
+        for message, same in ("Wf__Command", True), ("Wf__Team", False):
+            with mock.patch.dict(generated_types(), {message: generated_types()[message] + "int more;"}):
+                self.assertEqual(cache_key([], "team.c") == before, same)
 
     def test_each_linter_reports_a_mistake(self):
         mistakes = {"a.c": ("int f(void) { int *p = 0; return *p; }\n", "NullDereference"),

@@ -27,12 +27,20 @@ endif()
 
 function(wf_sim name)
   add_test(NAME sim.${name} COMMAND ${ARGN})
-  set_tests_properties(sim.${name} PROPERTIES LABELS sim TIMEOUT 900)
+  set_tests_properties(sim.${name} PROPERTIES LABELS sim TIMEOUT 900 COST 30)
 endfunction()
 
-# wf_seeds(NAME SEEDS OPTION...): the first seeds; fewer of them in a slower build.
+# wf_seeds(NAME SEEDS OPTION...): the first seeds; fewer of them in a slower build. In the fastest build, sim.NAME
+# has a third of them, and sim.NAME_more has the rest, for tests/run.sh --full.
 function(wf_seeds name seeds)
   math(EXPR seeds "(${seeds} + ${slower} - 1) / ${slower}")
+  if(slower EQUAL 1)
+    math(EXPR more "${seeds} * 2 / 3")
+    math(EXPR seeds "${seeds} - ${more}")
+    math(EXPR next "${seeds} + 1")
+    wf_sim(${name}_more sim ${ARGN} --seed ${next} --seeds ${more} --quiet)
+    set_property(TEST sim.${name}_more APPEND PROPERTY LABELS full)
+  endif()
   wf_sim(${name} sim ${ARGN} --seeds ${seeds} --quiet)
 endfunction()
 

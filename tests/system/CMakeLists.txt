@@ -22,8 +22,8 @@ if(TARGET watchfired)
     system.packaged_unit system.mailboxes
     PROPERTIES SKIP_RETURN_CODE 77)
 
-  # The story a stranger runs first.
+  # The story a stranger runs first. Its ports are below those that the other tests choose.
   add_test(NAME system.demo COMMAND ${PROJECT_SOURCE_DIR}/deploy/demo.sh --check)
-  set_tests_properties(system.demo PROPERTIES LABELS "system;real" TIMEOUT 600 RUN_SERIAL ON
-    ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};WF_DEMO_DIR=${CMAKE_CURRENT_BINARY_DIR}/demo")
+  set_tests_properties(system.demo PROPERTIES LABELS "system;real" TIMEOUT 600 PROCESSORS 2 COST 200
+    ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};WF_DEMO_DIR=${CMAKE_CURRENT_BINARY_DIR}/demo;WF_DEMO_PORT=9411")
 endif()
