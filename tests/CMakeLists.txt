@@ -88,6 +88,11 @@ endforeach()
 
 target_link_libraries(test_proto_pack PRIVATE wf_test_service) # has fields of every type
 
+# These check formatted text, and render it without a parser process.
+foreach(test markdown_markdown api_updates notify_email postmortem_document replies_link_page site_render)
+  target_link_libraries(test_${test} PRIVATE wf_commonmark)
+endforeach()
+
 # The pager's behaviours stand side by side, also those that need the senders or the front.
 target_link_libraries(test_state_paging_faults PRIVATE wf_notify)
 set_property(TARGET test_state_paging_front PROPERTY LINK_LIBRARIES wf_tests_api)

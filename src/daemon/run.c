@@ -39,6 +39,7 @@
 #include "daemon/threads/notifier.h"
 #include "daemon/threads/press.h"
 #include "daemon/threads/prober.h"
+#include "markdown/renderer.h"
 #include "notify/resolver_cache.h"
 #include "port/settings.h"
 #include "rpc/schema.h"
@@ -697,6 +698,7 @@ int wf_run(const struct wf_config *config, const struct wf_run_options *options,
         return rc; // the process ends, and the kernel closes everything
     if (r->backup && (rc = wf_backup_start(r->backup, err)) != WF_OK)
         return rc;
+    wf_markdown_renderer_start();
     start_loop(r);
     if (wf_crew_start(&r->crew, &r->word, r->metrics, err) != WF_OK ||
         wf_renewer_start(r->renewer, r->tls, err) != WF_OK)

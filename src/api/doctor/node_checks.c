@@ -7,6 +7,7 @@
 #include "api/doctor/diagnosis.h"
 #include "api/services/cluster_warnings.h"
 #include "api/services/public_url.h"
+#include "markdown/renderer.h"
 #include "port/settings.h"
 
 enum { EXPIRY_WARNING_MS = 14 * 24 * 3600 * 1000 };
@@ -224,6 +225,26 @@ static void check_heartbeat(struct wf_diagnosis *d, const char *node)
                       "check pager.heartbeat_url; the node's log has the error");
 }
 
+static void check_parser(struct wf_diagnosis *d, const char *node)
+{
+    struct wf_parser_health health = wf_parser_health();
+    if (health.failure)
+        wf_doctor_add(
+            d, WF__DOCTOR_CHECK__SETTINGS, "PARSER_FAILING", false, node,
+            WF_DOCTOR_TEXT(d,
+                           "its parser process does not work (%s), so it shows Markdown as "
+                           "typed, refuses imports, and opens an alert for every email",
+                           health.failure),
+            "install the same version of watchfire beside watchfired; see "
+            "docs/reference/parser.md");
+    else if (health.unconfined)
+        wf_doctor_add(
+            d, WF__DOCTOR_CHECK__SETTINGS, "PARSER_UNCONFINED", false, node,
+            "its parser process is not sandboxed, because the system refuses seccomp filters",
+            "run the node without an emulator, on a kernel with seccomp; see "
+            "docs/reference/parser.md");
+}
+
 void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answer)
 {
     const char *node = WF_DOCTOR_TEXT(d, "node %s", d->api->o.node);
@@ -234,6 +255,7 @@ void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answ
     check_public_url(d, node);
     wf_doctor_check_addresses(d);
     check_heartbeat(d, node);
+    check_parser(d, node);
 }
 
 void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answer)
