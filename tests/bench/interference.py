@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Measures the time from an alert to its provider while expensive requests run in a loop: see README.md."""
 import argparse
+import base64
 import collections
 import concurrent.futures
 import fnmatch
@@ -50,6 +51,15 @@ def loads(bench):
     def apply(n):
         return lambda _: bench.apply(n)
 
+    def markdown(text):  # each request has a new text, which no cache holds
+        return lambda connection: call("IncidentService/RenderMarkdown", texts=[text + str(time.time())])(connection)
+
+    def calendar(lines):  # as the admin, because viewers may not; the file is refused
+        text = "BEGIN:VCALENDAR\nBEGIN:VEVENT\n%sEND:VEVENT\nEND:VCALENDAR\n" % lines
+        return http("POST", "/watchfire.v1.HolidayCalendarService/ParseHolidays",
+                    json.dumps(dict(content=base64.b64encode(text.encode()).decode())),
+                    {"Content-Type": "application/json"}, (400,))
+
     terms = " OR ".join("description:*host%d*" % i for i in range(64))
     ended = [dict(labels=dict(alertname="Gone", instance="host-%d" % i), endsAt="2020-01-01T00:00:00Z")
              for i in range(10000)]
@@ -72,6 +82,10 @@ def loads(bench):
         "prometheus_batch": compressed("/api/v2/alerts", json.dumps(ended).encode()),
         "webhook_batch": compressed("/hooks/json", json.dumps(
             [dict(key="gone-%d" % i, status="resolved") for i in range(10000)]).encode()),
+        "parse_md_tables": markdown("a\n-|-\n" * 10000),
+        "parse_md_lists": markdown("- " * 16000 + "a" + "\n" * 32000),
+        "parse_ical_memory": calendar(("CATEGORIES" + ";X-A=b" * 90 + ":a" + ("\n\n  " + ",a" * 98) * 5 + "\n") * 257),
+        "parse_ical_cpu": calendar("URL:\n" * 100000),
         "apply_250": apply(250),
         "apply_1000": apply(1000),
     }
