@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads holidays from an iCalendar file or a list of dates (docs/reference/holidays.md). Any thread, but
-// never the state machine: the result depends on libical's version.
+// Reads holidays from an iCalendar file or a list of dates (docs/reference/holidays.md). Only for the
+// parser process: libical is not thread-safe, and its time and memory are unbounded.
 #ifndef WF_HOLIDAYS_FILE_H
 #define WF_HOLIDAYS_FILE_H
 

@@ -11,9 +11,8 @@
 #include "holidays/found.h"
 #include "pager/time/dates.h"
 
-enum { YEARS_AHEAD = 10, OCCURRENCES_MAX = 20000, DEPTH_MAX = 8, INTERVAL_MAX = 100 };
+enum { YEARS_AHEAD = 10, OCCURRENCES_MAX = 20000, INTERVAL_MAX = 100 };
 enum { HOUR_S = 3600, DAY_S = 24 * HOUR_S, FIRST_YEAR = 1600, LAST_YEAR = 2500 };
-enum { PARSER_BYTES_MAX = 64 * 1024 * 1024, PARAMETER_BYTES = 128 };
 
 // Why an event is left out.
 enum omission { CANCELLED, OBSERVANCE, TIMED, TOO_LONG, UNREADABLE, RULE, OMISSIONS };
@@ -36,29 +35,17 @@ struct event {
     GHashTable *excluded; // days
 };
 
-// libical frees nested components recursively, and copies a property's parameters for each of its values.
-static int check_shape(struct wf_found *f, const char *text)
+// libical would drop an unfinished component without an error.
+static bool is_cut_off(const char *text)
 {
-    size_t bytes = 0;
     int depth = 0;
 
-    for (const char *line = text; *line; line += *line == '\n') {
-        size_t len = strcspn(line, "\n"), values = 1, parameters = 0;
-        for (size_t i = 0; i < len; i++) {
-            values += line[i] == ',';
-            parameters += line[i] == ';';
-        }
-        bytes += values * (len + parameters * PARAMETER_BYTES);
-        const char *name = line + strspn(line, " \t");
-        depth += g_ascii_strncasecmp(name, "BEGIN", strlen("BEGIN")) == 0;
-        depth -= depth > 0 && g_ascii_strncasecmp(name, "END:", strlen("END:")) == 0;
-        if (depth > DEPTH_MAX || bytes > PARSER_BYTES_MAX)
-            return WF_FOUND_FAIL(f, "the calendar is too complex: export only the holidays");
-        line += len;
+    for (const char *line = text; *line; line += strcspn(line, "\n")) {
+        line += strspn(line, " \t\n");
+        depth += g_ascii_strncasecmp(line, "BEGIN", strlen("BEGIN")) == 0;
+        depth -= depth > 0 && g_ascii_strncasecmp(line, "END:", strlen("END:")) == 0;
     }
-    return depth == 0 ? WF_OK
-                      : WF_FOUND_FAIL(f, "the calendar is cut off, or lacks an END line: download "
-                                         "it again");
+    return depth > 0;
 }
 
 // --- times --------------------------------------------------------------------------------------
@@ -413,16 +400,12 @@ static int expand(struct wf_found *f, icalcomponent *root)
 
 int wf_found_in_ical(struct wf_found *f, const char *text)
 {
-    static GMutex lock; // the parser changes libical's global error settings
-
-    if (check_shape(f, text) != WF_OK)
-        return WF_INVALID_ARGUMENT;
-    g_mutex_lock(&lock);
+    if (is_cut_off(text))
+        return WF_FOUND_FAIL(f, "the calendar is cut off, or lacks an END line: download it again");
     icalcomponent *root = icalparser_parse_string(text);
     int rc = root ? expand(f, root)
                   : WF_FOUND_FAIL(f, "the file is not valid iCalendar: export it again");
     if (root)
         icalcomponent_free(root);
-    g_mutex_unlock(&lock);
     return rc;
 }

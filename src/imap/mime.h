@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Parses an email in a child process, `watchfire mailbox parse`, so that untrusted MIME and HTML
-// cannot crash or stall a node. Blocks; any thread.
+// Has a parser process read a mailbox's email. Blocks; any thread.
 #ifndef WF_IMAP_MIME_H
 #define WF_IMAP_MIME_H
 
@@ -8,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/buf.h"
+#include "watchfire/v1/mailbox.pb-c.h"
 
 // Valid UTF-8, in the arena.
 struct wf_imap_email {
@@ -16,9 +16,8 @@ struct wf_imap_email {
     const char *address; // the sender's, or "" if it cannot be read
 };
 
-// False if the watchfire binary is neither beside the running binary, nor in ../bin or PATH.
-bool wf_mime_parser_exists(void);
-struct wf_imap_email wf_mime_parse(struct wf_arena *a, struct wf_bytes raw,
+// Parses the body only if the mailbox does not ignore the sender.
+struct wf_imap_email wf_mime_parse(struct wf_arena *a, const Wf__Mailbox *m, struct wf_bytes raw,
                                    const atomic_bool *aborted);
 
 #endif

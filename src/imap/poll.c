@@ -121,7 +121,7 @@ static bool fetch(struct wf_imap_poll *p, struct wf_imap *c, struct listed email
     if (raw.data && !remember(&p->arena, step->to, raw))
         return true;
     if (raw.data)
-        e = wf_mime_parse(&p->arena, raw, &p->login.aborted);
+        e = wf_mime_parse(&p->arena, p->mailbox, raw, &p->login.aborted);
     wf_imap_apply_rules(&p->arena, p->mailbox, &e, step);
     return true;
 }
@@ -192,11 +192,6 @@ void wf_imap_poll_run(struct wf_imap_poll *p)
 {
     struct wf_imap c;
 
-    if (!wf_mime_parser_exists()) {
-        p->failure =
-            "the watchfire binary, which parses emails, is missing: install it beside watchfired";
-        return;
-    }
     if (!wf_imap_open(&c, &p->login) || !read_folder(p, &c))
         p->failure = c.failure;
     p->rejected = c.rejected;

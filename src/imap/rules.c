@@ -18,6 +18,11 @@ static bool accepts_sender(const Wf__Mailbox *m, const char *address)
     return m->n_senders == 0;
 }
 
+bool wf_imap_ignores_sender(const Wf__Mailbox *m, const char *address)
+{
+    return *address && !accepts_sender(m, address);
+}
+
 // Returns the first group with text, or else the match, or "". The state machine has checked the
 // expression with pager/match/pattern.h, whose syntax PCRE includes, but which captures nothing.
 static const char *find(struct wf_arena *a, const char *expression, const char *subject)
@@ -59,7 +64,7 @@ void wf_imap_apply_rules(struct wf_arena *a, const Wf__Mailbox *m, const struct 
 
     // An email whose sender cannot be read opens an alert, but resolves none.
     bool accepted = accepts_sender(m, address);
-    c->ignored = *address && !accepted;
+    c->ignored = wf_imap_ignores_sender(m, address);
     if (c->ignored)
         return;
     c->resolve = accepted && *found && *find(a, m->resolve_if, e->subject);

@@ -7,6 +7,9 @@
 #include "watchfire/internal/v1/imap.pb-c.h"
 #include "watchfire/v1/mailbox.pb-c.h"
 
+// True if the address was read, and is not among the mailbox's allowed senders.
+bool wf_imap_ignores_sender(const Wf__Mailbox *m, const char *address);
+
 // Sets the command's signal, resolve and ignored. Its cursor must be that of the email.
 void wf_imap_apply_rules(struct wf_arena *a, const Wf__Mailbox *m, const struct wf_imap_email *e,
                          Wf__MailboxCommand *c);

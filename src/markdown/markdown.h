@@ -7,7 +7,10 @@
 //   - Only http, https and mailto addresses become links. Other links keep their text.
 //   - Control characters, including those that change the text's direction, become spaces.
 // A single line break stays a line break. No input fails: what is too large or complex to format is
-// shown as it was typed. Pure functions, any thread. Errors of the buffer stay in the buffer.
+// shown as it was typed. Any thread. Errors of the buffer stay in the buffer.
+//
+// These functions never block. They read the cache that the parser process fills, and show a text as
+// typed if it is not there. Callers use markdown/wait.h to have missing texts rendered.
 #ifndef WF_MARKDOWN_MARKDOWN_H
 #define WF_MARKDOWN_MARKDOWN_H
 
@@ -25,5 +28,8 @@ void wf_markdown_html(struct wf_buf *out, const char *text, int top_heading);
 // Appends the text without its markup, for plain-text email and chat. Lists keep their markers, and a
 // link is followed by its address. No line feed follows the last line.
 void wf_markdown_plain(struct wf_buf *out, const char *text);
+
+// For tests, before other threads start: calls render for each text, instead of using the cache.
+void wf_markdown_render_with(void (*render)(const char *text, struct wf_buf *out));
 
 #endif

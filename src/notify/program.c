@@ -89,12 +89,6 @@ struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*o
     return run(argv, env, over, ctx, NULL, NULL);
 }
 
-struct wf_dispatch_end wf_exec_filter(char *const *argv, char *const *env, const int io[2],
-                                      bool (*over)(void *ctx), void *ctx)
-{
-    return run(argv, env, over, ctx, NULL, io);
-}
-
 struct wf_dispatch_end wf_exec_capture(char *const *argv, char *const *env, bool (*over)(void *ctx),
                                        void *ctx, struct wf_buf *output)
 {

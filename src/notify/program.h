@@ -15,9 +15,6 @@ struct wf_dispatch_end wf_exec_run_tied(char *const *argv, char *const *env,
 // Like wf_exec_run(). The result's body is as much of the standard output as fits into output.
 struct wf_dispatch_end wf_exec_capture(char *const *argv, char *const *env, bool (*over)(void *ctx),
                                        void *ctx, struct wf_buf *output);
-// Like wf_exec_run(), with these two files as its standard input and output.
-struct wf_dispatch_end wf_exec_filter(char *const *argv, char *const *env, const int io[2],
-                                      bool (*over)(void *ctx), void *ctx);
 // Says whether it could be run. May block.
 struct wf_dispatch_end wf_exec_look(const char *path);
 

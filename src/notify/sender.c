@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "notify/sender.h"
 
+#include <glib.h>
 #include <openssl/crypto.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/parser.h"
+#include "markdown/wait.h"
 #include "notify/courier.h"
 #include "notify/socket/slack.h"
 #include "notify/login_email.h"
@@ -67,6 +70,7 @@ struct job {
     wf_unix_ms ends;
     uint64_t next; // the loop's time for the next poll, stop or renewal, or to send what is late
     unsigned stops;
+    struct wf_markdown_wait markdown;
     char receipt[WF_ACCOUNT_MAX + 1];
     TAILQ_ENTRY(job) others;
 };
@@ -215,6 +219,11 @@ static bool fly(struct job *j, const struct wf_dispatch *e, int64_t ms)
     return j->trip != NULL;
 }
 
+static int64_t time_left(const struct job *j)
+{
+    return j->ends - WF_OUTCOME_MS - wf_board_time(j->sender->o.port->board);
+}
+
 static void compose(struct job *j, const Wf__Delivery *d, const char *secret, int64_t ms)
 {
     struct wf_sender *o = j->sender;
@@ -247,11 +256,17 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
         wf_message_add_console_link(l.arena, &l.words, d, l.console_url);
     }
     j->carrier = wf_carrier_for(d->provider); // its vendor may have changed while the page waited
+    wf_markdown_begin(&j->markdown, g_str_hash(j->lane->provider));
     if (d->page->kind != WF__PAGE_KIND__LOGIN || wf_login_email_compose(&l, &f))
         j->carrier->send(&l, &e, &f);
+    // Only updates for chat channels and subscribers wait for their formatting, never a person's page.
+    bool postponed = j->lane->channels && time_left(j) > WF_MARKDOWN_WAIT_MS + 2 * LEAST_MS &&
+                     wf_markdown_postpone();
+    wf_markdown_end();
+    j->queued |= postponed;
     if (f.outcome)
         settle(j, &f);
-    else if (!fly(j, &e, ms))
+    else if (!postponed && !fly(j, &e, ms))
         give_back(j, WF__OUTCOME__UNREACHABLE, "the node is out of memory, or of threads");
     wf_arena_reset(&o->arena);
 }
@@ -288,11 +303,6 @@ static void send_page(struct job *j, int64_t ms)
     OPENSSL_cleanse(secret, sizeof secret);
 }
 
-static int64_t time_left(const struct job *j)
-{
-    return j->ends - WF_OUTCOME_MS - wf_board_time(j->sender->o.port->board);
-}
-
 // A slow commit takes nothing off the provider's time. The next attempt may then repeat the page, and says so.
 // Where all commits are slow each attempt is late, so only a page's first one is given back for that.
 static void send_or_wait(struct job *j)
@@ -304,7 +314,7 @@ static void send_or_wait(struct job *j)
         give_back(j, WF__OUTCOME__UNREACHABLE, "the node is stopping");
     else if (j->late && (j->attempt == 1 || ms < -WF_LATE_ATTEMPT_MS))
         give_back(j, WF__OUTCOME__UNREACHABLE, "the node has learned of it too late");
-    else if (j->late && uv_now(j->sender->o.loop) < j->next)
+    else if ((j->late && uv_now(j->sender->o.loop) < j->next) || !wf_markdown_ready(&j->markdown))
         return;
     else if (in_time && has_room(j))
         send_page(j, j->queued && !j->late && ms < REQUEST_MS ? ms : REQUEST_MS);

@@ -12,6 +12,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct wf_mail m;
+    wf_mail_read_headers((struct wf_bytes){data, size}, &m);
     wf_mail_read((struct wf_bytes){data, size}, &m);
     WF_ASSERT(wf_utf8_valid(m.subject, strlen(m.subject)) &&
               wf_utf8_valid(m.from, strlen(m.from)) && wf_utf8_valid(m.text, strlen(m.text)));

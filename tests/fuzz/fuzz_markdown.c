@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// links: wf_markdown
-// Users' Markdown. The HTML must be bounded, and have only harmless elements and attributes.
+// links: wf_markdown wf_commonmark
+// Users' Markdown, and the same bytes as a parser process's response. The HTML must be bounded, and have
+// only harmless elements and attributes.
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "base/assert.h"
+#include "commonmark/render.h"
 #include "markdown/markdown.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -42,9 +44,17 @@ static void check_tag(const char *tag)
     WF_ASSERT(starts_with(rest, ">") || starts_with(rest, " />"));
 }
 
-int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+static struct wf_bytes response;
+
+static void respond(const char *text, struct wf_buf *out)
 {
-    char *text = strndup(size ? (const char *)data : "", size);
+    (void)text;
+    wf_buf_append(out, response.data, response.len);
+    wf_buf_append(out, "\0", 2);
+}
+
+static void check(const char *text, size_t size)
+{
     WF_SCOPED_BUF(html, WF_MARKDOWN_OUTPUT_MAX(size) + 1);
     WF_SCOPED_BUF(plain, WF_MARKDOWN_OUTPUT_MAX(size) + 1);
     WF_ASSERT(text);
@@ -54,6 +64,17 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     WF_ASSERT(wf_buf_cstr(&html) && wf_buf_cstr(&plain));
     for (const char *at = wf_buf_text(&html); (at = strchr(at, '<')); at++)
         check_tag(at + 1);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    char *text = strndup(size ? (const char *)data : "", size);
+
+    wf_markdown_render_with(wf_commonmark_render);
+    check(text, size);
+    response = (struct wf_bytes){data, size};
+    wf_markdown_render_with(respond);
+    check(text, size);
     free(text);
     return 0;
 }

@@ -144,9 +144,7 @@ static void a_file_causes_only_so_much_work(void **state)
     (void)state;
     has(read_repeated("", "2027-01-01\n", 50000, ""), "larger than 512 KiB");
     has(read_repeated("", "2027-01-01\n", 6000, ""), "at most 5000 dates");
-    has(read_repeated("BEGIN:VCALENDAR\n", "BEGIN:VEVENT\n", 30000, ""), "too complex");
-    has(read_repeated("BEGIN:VCALENDAR\nCATEGORIES", ";X-A=,", 2000, "\nEND:VCALENDAR"),
-        "too complex");
+    has(read_repeated("BEGIN:VCALENDAR\n", "BEGIN:VEVENT\n", 30000, ""), "cut off");
     has(read_repeated("BEGIN:VCALENDAR\n", EVENT("A", ON("20260101") "\nRRULE:FREQ=DAILY"), 100,
                       "END:VCALENDAR"),
         "more than 20000 holidays");

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "commonmark/render.h"
 #include "markdown/markdown.h"
 
 enum { ROOM = 4 << 20 };
@@ -81,16 +82,16 @@ static void writes_plain_text(void **state)
     expect_plain("- a\n- b", "  - a\n  - b");
 }
 
-static void bounds_its_work(void **state)
+static void bounds_its_output(void **state)
 {
     WF_SCOPED_BUF(text, ROOM);
     WF_SCOPED_BUF(out, ROOM);
     (void)state;
 
-    repeat(&text, "|a", 1000);
+    repeat(&text, "|a", 100);
     wf_buf_puts(&text, "\n");
-    repeat(&text, "|-", 1000);
-    repeat(&text, "\nx", 2000);
+    repeat(&text, "|-", 100);
+    repeat(&text, "\nx", 200);
     wf_markdown_html(&out, wf_buf_text(&text), 1);
     assert_null(strstr(wf_buf_text(&out), "<table>"));
 
@@ -105,9 +106,9 @@ static void bounds_its_work(void **state)
 
     wf_buf_reset(&text);
     wf_buf_reset(&out);
-    repeat(&text, "<", 8000);
+    repeat(&text, ">", 100);
     wf_markdown_html(&out, wf_buf_text(&text), 1);
-    assert_memory_equal(wf_buf_text(&out), "<pre>&lt;", 9);
+    assert_memory_equal(wf_buf_text(&out), "<pre>&gt;", 9);
 
     wf_buf_reset(&text);
     repeat(&text, "- ", 4000);
@@ -115,12 +116,48 @@ static void bounds_its_work(void **state)
     expect_plain(wf_buf_text(&text), wf_buf_text(&text));
 }
 
+static const char *forged;
+
+static void forge(const char *text, struct wf_buf *out)
+{
+    (void)text;
+    wf_buf_puts(out, forged);
+    wf_buf_append(out, "\0", 2);
+}
+
+static void distrusts_the_parser(void **state)
+{
+    static const char *const responses[] = {"<script>a</script>",
+                                            "<p onclick=\"a\">a</p>",
+                                            "<a href=\"javascript:a\">a</a>",
+                                            "<a href=\"https://a\" id=\"b\">a</a>",
+                                            "<a href=\"https://a>a</a>",
+                                            "<p>a",
+                                            "</p>",
+                                            "<p><em></p></em>",
+                                            "<!--",
+                                            "<",
+                                            "</"};
+    (void)state;
+
+    wf_markdown_render_with(forge);
+    for (size_t i = 0; i < sizeof responses / sizeof *responses; i++) {
+        forged = responses[i];
+        expect_html("*a*", "<pre>*a*</pre>");
+    }
+    forged = "<h6>a\xff\x1b</h6>";
+    expect_html("*a*", "<h6>a  </h6>");
+    wf_markdown_render_with(wf_commonmark_render);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(formats_text),       cmocka_unit_test(fits_headings_into_the_page),
-        cmocka_unit_test(shows_html_as_text), cmocka_unit_test(links_only_to_the_web_and_email),
-        cmocka_unit_test(writes_plain_text),  cmocka_unit_test(bounds_its_work),
+        cmocka_unit_test(formats_text),         cmocka_unit_test(fits_headings_into_the_page),
+        cmocka_unit_test(shows_html_as_text),   cmocka_unit_test(links_only_to_the_web_and_email),
+        cmocka_unit_test(writes_plain_text),    cmocka_unit_test(bounds_its_output),
+        cmocka_unit_test(distrusts_the_parser),
     };
+    wf_markdown_render_with(wf_commonmark_render);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "check.h"
+#include "commonmark/render.h"
+#include "markdown/markdown.h"
 #include "sample.h"
 #include "style/base.h"
 
@@ -158,5 +160,6 @@ int main(void)
         TEST(a_handoff_leads_to_its_incident),
         TEST(a_page_in_degraded_mode_leads_to_its_runbook),
     };
+    wf_markdown_render_with(wf_commonmark_render);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "check.h"
+#include "commonmark/render.h"
+#include "markdown/markdown.h"
 #include "postmortem/document.h"
 #include "proto/time.h"
 
@@ -127,5 +129,6 @@ int main(void)
         cmocka_unit_test(html_renders_the_parts_in_the_readers_zone),
         cmocka_unit_test(each_version_has_only_its_own_text),
     };
+    wf_markdown_render_with(wf_commonmark_render);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

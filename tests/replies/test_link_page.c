@@ -4,6 +4,8 @@
 #include "base/limits.h"
 #include "base/limits/runbooks.h"
 #include "check.h"
+#include "commonmark/render.h"
+#include "markdown/markdown.h"
 #include "replies/link_page.h"
 
 static Wf__Signal says;
@@ -223,5 +225,6 @@ int main(void)
                                         end),
         cmocka_unit_test_setup_teardown(the_worst_alert_is_escaped_and_fits, make, end),
     };
+    wf_markdown_render_with(wf_commonmark_render);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,6 +8,8 @@
 
 #include "base/hash.h"
 #include "base/text/base64.h"
+#include "commonmark/render.h"
+#include "markdown/markdown.h"
 #include "site/affected.h"
 #include "site/render.h"
 
@@ -478,5 +480,6 @@ int main(void)
         TEST(the_next_maintenance_comes_first),
         TEST(json_has_the_newest_updates_only),
     };
+    wf_markdown_render_with(wf_commonmark_render);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

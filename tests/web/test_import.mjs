@@ -157,7 +157,7 @@ await withServer(async (server) => {
     ['ricardo', 'victorops', gzipSync(dump), /must be opsgenie/],
     ['ricardo', 'opsgenie', Buffer.from(dump), /compressed with gzip/],
     ['ricardo', 'opsgenie', gzipSync(' '.repeat(9_000_000)), /at most 8 MiB/],
-    ['ricardo', 'opsgenie', gzipSync('{},'.repeat(300_000)), /500,000 values/],
+    ['ricardo', 'opsgenie', gzipSync('[' + '{},'.repeat(2_700_000)), /too complex/],
     ['ricardo', 'opsgenie', gzipSync(JSON.stringify(many)), /at most 3000/],
   ]) {
     const body = JSON.stringify({ pager, dump: bytes.toString('base64') });

@@ -268,8 +268,8 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
 // A chat shows nothing of an answer that is not 200.
 static void end_command(struct wf_visit *v, const struct wf_err *err)
 {
-    if (v->note)
-        wf_chat_respond(v, v->note, chat_of(v), err);
+    if (v->note && !wf_chat_respond(v, v->note, chat_of(v), err))
+        return;
     if (v->note || v->kept) {
         reply(v, 200);
         return;

@@ -189,7 +189,7 @@ static void deliver(const struct answer *a)
     }
 }
 
-void wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
+bool wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
                      const struct wf_err *err)
 {
     struct answer a = {.v = v, .chat = chat, .text = "Done."};
@@ -203,8 +203,14 @@ void wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
         read_failure(&a, err);
     else
         read_result(&a);
+    for (size_t i = 0; a.card && i < a.card->n_facts; i++)
+        if (a.card->facts[i]->markdown)
+            wf_markdown_request(a.card->facts[i]->value);
+    if (wf_markdown_postpone())
+        return false;
     a.letter = wf_chat_letter(v, provider, &letter) ? &letter : NULL;
     deliver(&a);
     if (a.letter)
         wf_chat_letter_wipe(&letter);
+    return true;
 }

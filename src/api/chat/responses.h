@@ -10,7 +10,8 @@
 
 // Answers a command. Writes the response into the API worker's scratch buffer, which stays empty if
 // the answer takes another way.
-void wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
+// Returns false if the response is postponed (markdown/wait.h).
+bool wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
                      const struct wf_err *err);
 // Posts the scratch buffer to the response_url of a Block Kit button. False for any other request.
 bool wf_chat_respond_to_press(struct wf_visit *v, const char *provider);

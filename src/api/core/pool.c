@@ -46,8 +46,7 @@ struct wf_pool *wf_pool_new(struct wf_api *api, enum wf_pool_kind kind)
         return NULL;
     p->api = api;
     p->work.data = p;
-    p->places.max =
-        kind == WF_POOL_SEARCHES || kind == WF_POOL_REPORTS ? WF_SEARCHES_MAX : WF_CALLS_WAITING;
+    p->places.max = wf_pool_is_slow(kind) ? WF_SEARCHES_MAX : WF_CALLS_WAITING;
     p->batch_max = kind == WF_POOL_LISTS ? BATCH_MAX : 1;
     TAILQ_INIT(&p->lanes);
     return p;

@@ -19,8 +19,15 @@ enum wf_pool_kind {
     WF_POOL_SCANS,    // reads that may examine every alert
     WF_POOL_SEARCHES, // the event log's search and its index
     WF_POOL_REPORTS,  // reports and plans
+    WF_POOL_FILES,    // files that a parser process reads
     WF_POOL_KINDS
 };
+
+// True for the queues whose jobs can take seconds, so that only a few may wait.
+static inline bool wf_pool_is_slow(enum wf_pool_kind kind)
+{
+    return kind == WF_POOL_SEARCHES || kind == WF_POOL_REPORTS || kind == WF_POOL_FILES;
+}
 
 // The owner embeds a job, sets run and done, and keeps it until done() or wf_pool_cancel().
 struct wf_pool_job {

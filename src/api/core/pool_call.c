@@ -18,7 +18,7 @@ bool wf_pool_call_submit(struct wf_api *api, enum wf_pool_kind kind, struct wf_p
                          struct wf_call *call, const struct wf_principal *who,
                          const Wf__ReadInfo *info)
 {
-    bool few = kind == WF_POOL_SEARCHES || kind == WF_POOL_REPORTS;
+    bool few = wf_pool_is_slow(kind);
     // The request stays in memory while it waits.
     size_t places = 1 + wf_call_memory(call) / (few ? 2 * WF_MESSAGE_MAX : WF_CALL_COST);
     if (c) {
@@ -39,6 +39,7 @@ bool wf_pool_call_submit(struct wf_api *api, enum wf_pool_kind kind, struct wf_p
         "%s has reached its share of waiting %s on this node: try again when they finish",
         who->name,
         kind == WF_POOL_REPORTS ? "reports"
+        : kind == WF_POOL_FILES ? "files"
         : kind == WF_POOL_LISTS ? "reads"
                                 : "searches");
     return false;

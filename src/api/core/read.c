@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/core/read.h"
 
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,6 +12,8 @@
 #include "api/core/zones.h"
 #include "api/services/vitals.h"
 #include "base/assert.h"
+#include "base/limits/parser.h"
+#include "markdown/wait.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
 #include "proto/time.h"
@@ -66,7 +69,16 @@ struct batch {
     unsigned cost;   // as counted by api->turns
 };
 
+// A call whose function has returned without a response, after wf_markdown_postpone().
+struct postponed {
+    struct waiting w;
+    struct wf_read_info info;
+    struct wf_markdown_wait markdown;
+    LIST_ENTRY(postponed) others;
+};
+
 struct wf_reads {
+    LIST_HEAD(, postponed) postponed;
     struct batch *open; // collects new reads; NULL: none since the last flush
     struct answered answered[ANSWERS];
     struct answered of_lists[ANSWERS]; // belongs to WF_POOL_LISTS
@@ -367,6 +379,63 @@ static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo 
     wf_read_reply(api, call, rc, &own, &err);
 }
 
+static bool may_postpone(const struct wf_reads *r, uint64_t reader)
+{
+    size_t all = 0, own = 0;
+    for (struct postponed *p = LIST_FIRST(&r->postponed); p; p = LIST_NEXT(p, others)) {
+        all++;
+        own += p->markdown.reader == reader;
+    }
+    return all < WF_MARKDOWN_CALLS && own < WF_MARKDOWN_USER_CALLS;
+}
+
+// Runs the rule's function. Without room to postpone the call, its new Markdown is shown as typed.
+static void run_or_postpone(struct wf_api *api, const struct waiting *w,
+                            const struct wf_principal *who, const Wf__ReadInfo *info,
+                            const struct wf_markdown_wait *so_far)
+{
+    uint64_t reader = g_str_hash(who->name);
+    struct postponed *p = may_postpone(api->reads, reader) ? malloc(sizeof *p) : NULL;
+    if (p) {
+        p->markdown = so_far ? *so_far : (struct wf_markdown_wait){.api_call = true};
+        wf_markdown_begin(&p->markdown, reader);
+    }
+    w->rule->look(api, w->call, who, info);
+    if (!p || !wf_markdown_end()) {
+        free(p);
+        return;
+    }
+    p->w = (struct waiting){wf_call_ref(w->call), w->rule};
+    wf_read_info_keep(&p->info, info);
+    LIST_INSERT_HEAD(&api->reads->postponed, p, others);
+    api->jobs++;
+}
+
+// Resumes the oldest call that is ready. One in each turn of the loop keeps alerts from waiting.
+static void resume_postponed(struct wf_api *api)
+{
+    struct postponed *ready = NULL;
+    const struct wf_principal *who;
+    struct wf_err err;
+    for (struct postponed *p = LIST_FIRST(&api->reads->postponed); p; p = LIST_NEXT(p, others))
+        if (wf_call_over(p->w.call) || wf_markdown_ready(&p->markdown))
+            ready = p;
+    if (!ready)
+        return;
+    LIST_REMOVE(ready, others);
+    api->jobs--;
+    if (!wf_call_over(ready->w.call)) {
+        api->judged = api->o.port->board->access;
+        if (wf_api_fenced(api, &err) || wf_api_judge_again(api, ready->w.call, &who, &err) != WF_OK)
+            wf_api_fail(api, ready->w.call, &err);
+        else
+            run_or_postpone(api, &ready->w, who, &ready->info.m, &ready->markdown);
+    }
+    wf_call_unref(ready->w.call);
+    free(ready);
+    wf_api_turn_again(api);
+}
+
 // Passes the call to its rule's own function. The reader is not pinned, because the function may
 // read for longer than this turn.
 static void look(struct wf_api *api, const struct waiting *w, const Wf__ReadInfo *info)
@@ -380,7 +449,7 @@ static void look(struct wf_api *api, const struct waiting *w, const Wf__ReadInfo
     own.stale = options_of(request)->stale;
     if (wf_api_judge_again(api, w->call, &who, &err) == WF_OK &&
         wf_read_check(api, request, &err) == WF_OK)
-        w->rule->look(api, w->call, who, &own);
+        run_or_postpone(api, w, who, &own, NULL);
     else
         wf_api_fail(api, w->call, &err);
 }
@@ -537,6 +606,7 @@ void wf_read(struct wf_api *api, struct wf_call *call, const struct wf_rule *rul
 
 void wf_reads_flush(struct wf_api *api)
 {
+    resume_postponed(api);
     struct batch *b = api->reads->open;
     if (!b || b->n == 0)
         return;

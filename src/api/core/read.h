@@ -48,7 +48,8 @@ int wf_read_query(struct wf_api *api, const ProtobufCMessage *request, Wf__ReadI
 void wf_read_answer(struct wf_api *api, struct wf_call *call, const ProtobufCMessage *request,
                     const Wf__ReadInfo *info);
 
-// Sends one request for all collected reads. Called at both ends of a loop turn.
+// Sends one request for all collected reads, and resumes those that waited for Markdown.
+// Called at both ends of a loop turn.
 void wf_reads_flush(struct wf_api *api);
 
 #endif

@@ -37,6 +37,7 @@ struct wf_visits {
     unsigned at_work;    // cost of the commands under way
     // One read index is under way at a time. Whoever comes meanwhile shares the next one.
     STAILQ_HEAD(, wf_visit) asked, next;
+    struct wf_visit_queue formatting;         // visits whose responses wait for Markdown
     struct wf_ratelimit fences;               // in this second
     struct wf_ratelimit reserve[WF_RESERVES]; // used of WF_VISIT_RESERVE
     struct wf_ratelimit of_class[WF_RESERVES][CLASSES];
@@ -52,6 +53,7 @@ struct wf_visits *wf_visits_new(void)
     wf_line_init(&all->line);
     STAILQ_INIT(&all->asked);
     STAILQ_INIT(&all->next);
+    STAILQ_INIT(&all->formatting);
     wf_arena_init_sure(&all->arena);
     return all;
 }
@@ -146,7 +148,7 @@ static void end(struct wf_visit *v)
 {
     struct wf_state_reader *real =
         wf_spool_view(v->api, v->kind->person && (v->alone || v->spooled));
-    if (v->err.code == WF_OK && (v->spooled || v->kind->alerts))
+    if (v->err.code == WF_OK && (v->spooled || v->kind->alerts) && v->markdown.tries == 0)
         wf_request_set_header(v->http, WF_DURABILITY,
                               v->unsynced  ? "memory"
                               : v->spooled ? "node"
@@ -159,18 +161,38 @@ static void end(struct wf_visit *v)
 
 static void finish(struct wf_visit *v)
 {
+    bool may_wait = v->lane != NULL; // its memory is counted
     drop_steps(v);
-    release(v);
     if (v->err.code == WF_INTERNAL || v->err.code == WF_DATA_LOSS ||
         (v->err.code == WF_UNAVAILABLE && !wf_reason_is(v->err.reason, WF_WHY_TOO_LATE)))
         unavailable(&v->err);
     wf_buf_reset(&v->api->scratch);
+    if (may_wait)
+        wf_markdown_begin(&v->markdown, v->sender);
     if (!is_abandoned(v))
         end(v);
     wf_arena_reset(v->arena);
+    if (may_wait && wf_markdown_end()) {
+        STAILQ_INSERT_TAIL(&v->api->visits->formatting, v, others);
+        return;
+    }
+    release(v);
     wf_buf_free(&v->output);
     wf_request_unref(v->http);
     free(v);
+}
+
+// Answers one visit in each turn of the loop, so that alerts do not wait behind many.
+static void finish_formatted(struct wf_api *api)
+{
+    struct wf_visit *v = STAILQ_FIRST(&api->visits->formatting);
+    while (v && !wf_markdown_ready(&v->markdown))
+        v = STAILQ_NEXT(v, others);
+    if (!v)
+        return;
+    STAILQ_REMOVE(&api->visits->formatting, v, wf_visit, others);
+    finish(v);
+    wf_api_turn_again(api);
 }
 
 static void finish_if_done(struct wf_visit *v)
@@ -555,6 +577,7 @@ static void on_fence(struct wf_ask *ask)
 void wf_visits_go_on(struct wf_api *api)
 {
     struct wf_visits *all = api->visits;
+    finish_formatted(api);
     take_turns(all);
     if (STAILQ_EMPTY(&all->next) || !STAILQ_EMPTY(&all->asked) ||
         !wf_ratelimit_take(&all->fences, 1, WF_SECOND_LOOKS))

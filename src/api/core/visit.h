@@ -7,6 +7,7 @@
 
 #include "api/core/context.h"
 #include "base/text/line.h"
+#include "markdown/wait.h"
 
 struct wf_visit;
 STAILQ_HEAD(wf_visit_queue, wf_visit);
@@ -21,7 +22,8 @@ struct wf_visit_kind {
     // connected, unless the kind has outlives_sender.
     int (*begin)(struct wf_visit *v, struct wf_err *err);
     // Answers. err is NULL if all commands were carried out, else the first error. It is UNAVAILABLE
-    // for whatever is the cluster's fault.
+    // for whatever is the cluster's fault. If wf_markdown_postpone() returns true, it must return
+    // without answering, and is called again.
     void (*end)(struct wf_visit *v, const struct wf_err *err);
     bool person; // somebody waits for it, so it has every other turn
     bool alerts; // it brings alerts. These and a person's go to the spool if the cluster fails
@@ -75,6 +77,7 @@ struct wf_visit {
     struct wf_pool *pool; // during begin(): where work is to run
     uint64_t caller_id;   // who is charged for it
     wf_visit_work *work;
+    struct wf_markdown_wait markdown;
     bool begun;
     bool in_order; // a command must not pass the spool by
     struct wf_err err;

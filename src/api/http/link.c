@@ -228,10 +228,13 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
 
 static void end(struct wf_visit *v, const struct wf_err *err)
 {
+    int status = put_page(v, err);
+    if (wf_markdown_postpone())
+        return;
     // ntfy's web app reads the response to its button. The link is the only credential.
     if (acts(v))
         wf_request_set_header(v->http, "access-control-allow-origin", "*");
-    wf_standalone_reply(v->api, v->http, put_page(v, err), "no-referrer");
+    wf_standalone_reply(v->api, v->http, status, "no-referrer");
 }
 
 void wf_link_visit(void *api, struct wf_request *r, const char *const *parts)

@@ -8,6 +8,7 @@
 #include "api/core/visit.h"
 #include "http/browser.h"
 #include "http/url.h"
+#include "markdown/wait.h"
 #include "site/frame.h"
 #include "site/pages.h"
 #include "site/render.h"
@@ -294,5 +295,6 @@ void wf_preview_status(struct wf_api *api, struct wf_call *call, const struct wf
     r.title = f.stories[0].posts[0]->title;
     r.site_url = f.site->url;
     r.read = (Wf__ReadInfo *)(uintptr_t)info;
-    wf_call_reply(call, &r.base);
+    if (!wf_markdown_postpone())
+        wf_call_reply(call, &r.base);
 }

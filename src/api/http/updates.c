@@ -86,6 +86,8 @@ static int put_page(struct wf_visit *v)
     const struct wf_reader_clock clock = {wf_api_time(api),
                                           wf_zone_named(held ? u.stakeholder->time_zone : NULL)};
     wf_updates_page(&api->scratch, &u, &clock, expiry_of(u.event), !v->current);
+    if (wf_markdown_postpone())
+        return WF_OK;
     wf_ratelimit_charge(&api->updates, api->scratch.len);
     wf_ratelimit_charge(own, api->scratch.len);
     return WF_OK;
@@ -121,7 +123,8 @@ static void end(struct wf_visit *v, const struct wf_err *err)
     int rc = err ? (int)err->code : put_page(v);
     int status = rc == WF_OK ? 200 : put_failure(&v->api->scratch, rc);
 
-    wf_standalone_reply(v->api, v->http, status, "no-referrer");
+    if (!wf_markdown_postpone())
+        wf_standalone_reply(v->api, v->http, status, "no-referrer");
 }
 
 void wf_on_updates(void *api, struct wf_request *r, const char *const *parts)

@@ -1,43 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
-// ParseHolidays. It runs on the pool, in the queue of reports, so that it cannot delay alerts.
+// ParseHolidays. A parser process reads the file, while a thread of the pool waits for it.
 #include <stdlib.h>
 
 #include "api/core/context.h"
-#include "api/core/pool_call.h"
+#include "api/services/files.h"
 #include "api/services/rules.h"
-#include "holidays/file.h"
-#include "pager/time/dates.h"
-
-enum { PARSE_MS = 3000 }; // a real calendar takes a few milliseconds
+#include "proto/arena.h"
+#include "proto/validate.h"
+#include "watchfire/v1/holiday.pb-c.h"
 
 struct parsing {
     struct wf_pool_call c; // must be first
-    int64_t today;
-    wf_mono_ns deadline;
+    wf_unix_ms now;
 };
 
-static bool is_over(void *ctx)
+// The state machine checks the dates when the client saves them.
+static int respond(struct wf_pool_call *c, struct wf_parsed_file *f)
 {
-    struct parsing *p = ctx;
-    return atomic_load_explicit(&p->c.job.stop, memory_order_relaxed) ||
-           wf_clock_mono_ns() >= p->deadline;
+    const ProtobufCMessageDescriptor *type = &wf__parse_holidays_response__descriptor;
+    Wf__ParseHolidaysResponse *response = NULL;
+
+    if (wf_proto_check(type, f->result.p, f->result.left, WF_RESPONSE_MAX, &c->job.err) == WF_OK)
+        response = wf_arena_unpack(&f->arena, type, f->result.left, f->result.p);
+    if (!response)
+        return wf_parsed_file_invalid(c);
+    response->read = &c->info.m;
+    wf_call_encode(c->call, &response->base, &c->response);
+    return WF_OK;
 }
 
 static int parse(struct wf_pool_job *job, struct wf_state_reader *reader, struct wf_arena *arena)
 {
     struct parsing *p = (struct parsing *)job;
-    Wf__ParseHolidaysResponse response;
-    struct wf_arena own;
+    struct wf_parsed_file file;
     (void)reader, (void)arena;
 
-    wf_arena_init_sure(&own);
-    p->deadline = wf_clock_mono_ns() + PARSE_MS * 1000000ULL;
-    int rc = wf_holidays_read((const void *)wf_call_request(p->c.call), p->today,
-                              (struct wf_holidays_limit){is_over, p}, &own, &response, &job->err);
-    response.read = &p->c.info.m;
+    int rc = wf_parse_file(&p->c, WF_DOCUMENT_HOLIDAYS, p->now, &file);
     if (rc == WF_OK)
-        wf_call_encode(p->c.call, &response.base, &p->c.response);
-    wf_arena_free(&own);
+        rc = respond(&p->c, &file);
+    wf_parsed_file_free(&file);
     return rc;
 }
 
@@ -48,7 +49,7 @@ void wf_parse_holidays(struct wf_api *api, struct wf_call *call, const struct wf
     if (p) {
         p->c.job.run = parse;
         p->c.job.done = wf_pool_call_done;
-        p->today = wf_api_time(api) / WF_DAY_MS;
+        p->now = wf_api_time(api);
     }
-    wf_pool_call_submit(api, WF_POOL_REPORTS, p ? &p->c : NULL, call, who, info);
+    wf_pool_call_submit(api, WF_POOL_FILES, p ? &p->c : NULL, call, who, info);
 }

@@ -1,25 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-// PreviewImport. It runs on the pool of reports, one call at a time, and only reads the state.
-#include "code/import.h"
-
+// PreviewImport. A parser process converts the dump, and the pool compares the result with the state.
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#define ZLIB_CONST
-#include <zlib.h>
 
 #include "api/core/context.h"
-#include "api/core/pool_call.h"
+#include "api/services/files.h"
 #include "api/services/rules.h"
 #include "code/diff.h"
 #include "code/import_backup.h"
+#include "code/setup_transfer.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 
-// The importer cannot be interrupted, and exits when memory runs out. These limits keep it to about
-// 100 MB, and fit an account with 1,000 users and 100 schedules.
-enum { DUMP_MAX = 8 * 1024 * 1024, VALUES_MAX = 500000, RESOURCES_MAX = 3000 };
-enum { GZIP_WINDOW = 16 + MAX_WBITS, SHIFTS_MS = 7 * 24 * 3600 * 1000 };
+enum { SHIFTS_MS = 7 * 24 * 3600 * 1000 };
 
 struct import_call {
     struct wf_pool_call c; // must be first
@@ -33,30 +27,6 @@ struct import {
     struct wf_state_reader *reader;
     wf_unix_ms now;
 };
-
-// out has room for DUMP_MAX bytes.
-static int decompress(ProtobufCBinaryData gzip, uint8_t *out, size_t *len, struct wf_err *err)
-{
-    z_stream z = {
-        .next_in = gzip.data, .avail_in = (uInt)gzip.len, .next_out = out, .avail_out = DUMP_MAX};
-    size_t values = 0;
-
-    if (!out || inflateInit2(&z, GZIP_WINDOW) != Z_OK)
-        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                              "the node has no memory for the dump: try again");
-    bool complete = inflate(&z, Z_FINISH) == Z_STREAM_END && z.avail_in == 0;
-    *len = z.total_out;
-    inflateEnd(&z);
-    for (size_t i = 0; i < *len; i++)
-        values += out[i] == ',' || out[i] == '[' || out[i] == '{';
-    if (values > VALUES_MAX || (!complete && *len == DUMP_MAX))
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
-                              "dump: a server imports at most 8 MiB and 500,000 values: use the "
-                              "command line, as the migration guide describes");
-    return complete ? WF_OK
-                    : wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
-                                     "dump: must be compressed with gzip");
-}
 
 // Adds the keys of a service, or the overrides that end with this one or later, to known.
 static int read_neighbours(const struct import *im, const ProtobufCMessage *m,
@@ -183,28 +153,23 @@ static int run_import(struct wf_pool_job *job, struct wf_state_reader *reader,
                       struct wf_arena *arena)
 {
     struct import_call *call = (struct import_call *)job;
-    const Wf__PreviewImportRequest *request = (const void *)wf_call_request(call->c.call);
     const struct wf_schema_source source = wf_schema_embedded();
-    g_autofree uint8_t *dump = g_try_malloc(DUMP_MAX);
     struct wf_schema *schema = NULL;
+    struct wf_parsed_file file;
     unsigned agreeing = 0;
-    size_t len = 0;
     (void)arena;
 
-    int rc = decompress(request->dump, dump, &len, &job->err);
-    if (rc == WF_OK)
-        rc = wf_schema_new(&source, &schema, &job->err);
+    int rc = wf_schema_new(&source, &schema, &job->err);
     if (rc != WF_OK)
         return rc;
     const struct import im = {schema, wf_setup_new(schema), reader, call->now};
-    im.setup->import_max = RESOURCES_MAX;
-    rc = wf_import(im.setup, request->pager, (struct wf_bytes){dump, len}, im.now, &agreeing,
-                   &job->err);
-    if (rc == WF_OK && request->backup)
-        rc = wf_import_backup(im.setup, request->pager, &job->err);
+    rc = wf_parse_file(&call->c, WF_DOCUMENT_IMPORT, call->now, &file);
     if (rc == WF_OK)
-        rc = respond(&im, agreeing, &call->c);
+        rc = wf_setup_decode(im.setup, &file.result, &file.arena, &agreeing)
+                 ? respond(&im, agreeing, &call->c)
+                 : wf_parsed_file_invalid(&call->c);
     wf_setup_free(im.setup);
+    wf_parsed_file_free(&file);
     wf_schema_free(schema);
     return rc;
 }
@@ -226,5 +191,5 @@ void wf_preview_import(struct wf_api *api, struct wf_call *call, const struct wf
         c->c.job.done = wf_pool_call_done;
         c->now = wf_api_time(api);
     }
-    wf_pool_call_submit(api, WF_POOL_REPORTS, c ? &c->c : NULL, call, who, info);
+    wf_pool_call_submit(api, WF_POOL_FILES, c ? &c->c : NULL, call, who, info);
 }

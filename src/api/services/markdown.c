@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// RenderMarkdown. It runs on the pool, so that it cannot delay alerts.
+// RenderMarkdown. When the texts are in the cache, the pool builds the response, which can be large.
 #include "markdown/markdown.h"
 
 #include <stdlib.h>
@@ -8,6 +8,7 @@
 #include "api/core/context.h"
 #include "api/core/pool_call.h"
 #include "api/services/rules.h"
+#include "markdown/wait.h"
 
 enum { TEXTS_MAX = 200, TOTAL_MAX = 2 * WF_MARKDOWN_MAX, HEADING_MAX = 6, HEADING_DEFAULT = 3 };
 
@@ -57,6 +58,10 @@ void wf_render_markdown(struct wf_api *api, struct wf_call *call, const struct w
                        "top_heading must be 1 to 6");
         return;
     }
+    for (size_t i = 0; i < request->n_texts; i++)
+        wf_markdown_request(request->texts[i]);
+    if (wf_markdown_postpone())
+        return;
     struct wf_pool_call *c = calloc(1, sizeof *c);
     if (c) {
         c->job.run = render;

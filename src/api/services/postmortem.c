@@ -4,6 +4,7 @@
 #include "api/core/read.h"
 #include "api/core/zones.h"
 #include "api/services/rules.h"
+#include "markdown/wait.h"
 #include "postmortem/document.h"
 #include "proto/arena.h"
 #include "watchfire/v1/name.pb-c.h"
@@ -96,5 +97,6 @@ void wf_export_postmortem(struct wf_api *api, struct wf_call *call, const struct
     }
     answer.document = wf_buf_cstr(&document);
     answer.read = &now;
-    wf_call_reply(call, &answer.base);
+    if (!wf_markdown_postpone())
+        wf_call_reply(call, &answer.base);
 }

@@ -7,6 +7,7 @@
 #include "api/core/zones.h"
 #include "api/services/rules.h"
 #include "markdown/markdown.h"
+#include "markdown/wait.h"
 #include "proto/arena.h"
 #include "proto/time.h"
 #include "watchfire/v1/support.pb-c.h"
@@ -77,6 +78,7 @@ void wf_get_support_reply(struct wf_api *api, struct wf_call *call, const struct
         answer.outdated = is_outdated(b->incident, b->status);
     }
     answer.read = &now;
-    wf_call_reply(call, &answer.base);
+    if (!wf_markdown_postpone())
+        wf_call_reply(call, &answer.base);
     wf_arena_free(&arena);
 }

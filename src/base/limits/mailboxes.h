@@ -12,6 +12,5 @@
 #define WF_MAILBOX_FINGERPRINTS 32    // enough for the emails that arrive in one second
 #define WF_IMAP_TIMEOUT_MS      30000 // for the login and for each command
 #define WF_IMAP_RESPONSE_MAX    (16 * 1024 * 1024) // lists a backlog of 200,000 emails
-#define WF_MAIL_PARSE_MS        10000              // parsing takes milliseconds
 
 #endif

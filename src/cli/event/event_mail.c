@@ -9,12 +9,27 @@
 #include "cli/core/exit.h"
 #include "cli/event/mail.h"
 
+const char *wf_cli_parser_program;
+
+// Where no process can be started, the email must still become an alert.
+static void parse(struct wf_bytes raw, struct wf_mail *out)
+{
+    struct wf_parser parser = {.kind = WF_DOCUMENT_EMAIL, .program = wf_cli_parser_program};
+    enum wf_parse_outcome outcome = wf_parse_email_headers(&parser, raw, out);
+
+    if (outcome == WF_PARSE_OK)
+        wf_parse_email_body(&parser, raw, out);
+    else if (outcome == WF_PARSE_NOT_STARTED)
+        wf_mail_read(raw, out);
+    wf_parser_close(&parser);
+}
+
 int wf_cli_read_mail(FILE *in, struct wf_mail *out, struct wf_err *err)
 {
     uint8_t *bytes = malloc(WF_MAIL_BYTES_MAX);
     if (!bytes)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    wf_mail_read((struct wf_bytes){bytes, fread(bytes, 1, WF_MAIL_BYTES_MAX, in)}, out);
+    parse((struct wf_bytes){bytes, fread(bytes, 1, WF_MAIL_BYTES_MAX, in)}, out);
     while (fread(bytes, 1, WF_MAIL_BYTES_MAX, in) >
            0) // a mail server takes a closed pipe for a failure
         continue;

@@ -8,6 +8,9 @@
 #include "cli/core/args.h"
 #include "cli/event/mail.h"
 
+// The binary that parses emails. main() sets it to the running binary, whatever its name is.
+extern const char *wf_cli_parser_program;
+
 // Reads an email to its end, and parses its first WF_MAIL_BYTES_MAX bytes.
 int wf_cli_read_mail(FILE *in, struct wf_mail *out, struct wf_err *err);
 

@@ -11,8 +11,8 @@
 #include "base/limits.h"
 #include "base/text/utf8.h"
 
-// Parsing takes quadratic time in the nesting depth, and misnested tags multiply the nodes.
-enum { TAGS_MAX = 8000, TREE_BYTES_MAX = 64 * 1024 * 1024 };
+// Misnested tags multiply the nodes.
+enum { TREE_BYTES_MAX = 64 * 1024 * 1024 };
 
 struct memory {
     struct wf_arena arena;
@@ -51,23 +51,17 @@ static const GumboNode *parse(struct memory *memory, const char *html)
     return gumbo_parse_with_options(&options, html, strlen(html))->root;
 }
 
-// Cuts the text after TAGS_MAX tags, and returns true if so. Gumbo can abort on misnested foreign
-// content, which an alert does not need, so those tags become unknown ones.
-static bool limit_tags(char *html)
+// Gumbo can abort on misnested foreign content, which an alert does not need, so those tags become
+// unknown ones.
+static void rename_foreign_tags(char *html)
 {
     static const char *const foreign[] = {"svg", "math"};
-    unsigned tags = 0;
     for (char *p = html; (p = strchr(p, '<')); p++) {
-        if (++tags > TAGS_MAX) {
-            *p = '\0';
-            return true;
-        }
         char *name = p + 1 + (p[1] == '/');
         for (size_t i = 0; i < G_N_ELEMENTS(foreign); i++)
             if (g_ascii_strncasecmp(name, foreign[i], strlen(foreign[i])) == 0)
                 *name = 'x';
     }
-    return false;
 }
 
 // Appends a space or a line break, unless the text ends with one.
@@ -167,17 +161,15 @@ char *wf_html_text(const char *html)
 {
     struct writer w = {.text = g_string_new("")};
     struct memory memory;
-    char *limited = g_strdup(html);
-    bool cut = limit_tags(limited);
+    char *renamed = g_strdup(html);
+    rename_foreign_tags(renamed);
     wf_arena_init(&memory.arena, TREE_BYTES_MAX);
-    const GumboNode *root = parse(&memory, limited);
+    const GumboNode *root = parse(&memory, renamed);
     if (root)
         put_tree(&w, root);
     else
         g_string_append(w.text, html);
-    if (root && cut)
-        g_string_append(w.text, "\n[The rest of the email was cut.]");
     wf_arena_reset(&memory.arena);
-    g_free(limited);
+    g_free(renamed);
     return g_string_free(w.text, FALSE);
 }

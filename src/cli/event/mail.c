@@ -82,16 +82,28 @@ static void read_message(GMimeMessage *m, struct wf_mail *out)
     g_free(text);
 }
 
-// GMime recurses for each colon in a list of addresses, until the stack is full.
-static void limit_colons(GByteArray *mail)
+static bool starts_with(const char *line, size_t len, const char *name)
 {
-    enum { COLONS = 500 }; // in a line with its folded lines
-    for (unsigned i = 0, n = 0; i < mail->len; i++) {
-        if (i > 0 && mail->data[i - 1] == '\n' && mail->data[i] != ' ' && mail->data[i] != '\t')
-            n = 0;
-        if (mail->data[i] == ':' && ++n > COLONS)
-            mail->data[i] = ' ';
+    return len >= strlen(name) && g_ascii_strncasecmp(line, name, strlen(name)) == 0;
+}
+
+void wf_mail_read_headers(struct wf_bytes bytes, struct wf_mail *out)
+{
+    g_autoptr(GString) headers = g_string_new("");
+    bool wanted = false;
+
+    for (size_t at = 0, len; at < bytes.len; at += len) {
+        const char *line = (const char *)bytes.data + at, *end = memchr(line, '\n', bytes.len - at);
+        len = end ? (size_t)(end - line) + 1 : bytes.len - at;
+        if (*line == '\r' || *line == '\n')
+            break;
+        if (*line != ' ' && *line != '\t')
+            wanted = starts_with(line, len, "From") || starts_with(line, len, "Subject");
+        if (wanted)
+            g_string_append_len(headers, line, (gssize)len);
     }
+    g_string_append_c(headers, '\n');
+    wf_mail_read((struct wf_bytes){(const uint8_t *)headers->str, headers->len}, out);
 }
 
 void wf_mail_read(struct wf_bytes bytes, struct wf_mail *out)
@@ -99,7 +111,6 @@ void wf_mail_read(struct wf_bytes bytes, struct wf_mail *out)
     const char *data = bytes.len ? (const char *)bytes.data : "";
     g_mime_init();
     GMimeStream *stream = g_mime_stream_mem_new_with_buffer(data, bytes.len);
-    limit_colons(g_mime_stream_mem_get_byte_array(GMIME_STREAM_MEM(stream)));
     GMimeParser *parser = g_mime_parser_new_with_stream(stream);
     GMimeMessage *m = g_mime_parser_construct_message(parser, NULL);
     *out->subject = *out->from = *out->address = '\0';

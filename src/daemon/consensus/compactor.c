@@ -11,6 +11,7 @@
 #include "base/assert.h"
 #include "base/file.h"
 #include "base/telemetry/log.h"
+#include "markdown/renderer.h"
 #include "proto/command.h"
 #include "replication/log/log_store_sqlite.h"
 
@@ -129,6 +130,7 @@ static void on_marker_written(uv_work_t *work, int status)
         (void)unlink(c->marker);
         return;
     }
+    wf_markdown_renderer_forget();
     c->finished = c->target;
     c->failures = 0;
     wf_log(WF_LOG_INFO, "compaction finished", "index", wf_log_u(c->target), NULL);

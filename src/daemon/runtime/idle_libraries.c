@@ -8,12 +8,11 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-// libical and what it loads, and what libcurl loads for LDAP and Kerberos. They are named because an
+// What libcurl loads for LDAP and Kerberos. They are named because an
 // unknown library, such as a profiler, may have changed its own code.
 static bool is_idle(const char *path)
 {
-    static const char *const names[] = {"/libical.",   "/libicu",      "/libstdc++.",
-                                        "/libgnutls.", "/libp11-kit.", "/libkrb5."};
+    static const char *const names[] = {"/libgnutls.", "/libp11-kit.", "/libkrb5."};
 
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         if (strstr(path, names[i]))

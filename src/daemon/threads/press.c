@@ -36,6 +36,10 @@ static bool render(struct wf_press *p)
         wf_log(WF_LOG_WARN, "failed to rebuild the status page", "why", err.msg, NULL);
         return false;
     }
+    if (wf_markdown_postpone()) {
+        wf_edition_unref(e);
+        return false;
+    }
     snprintf(p->program, sizeof p->program, "%s", f.site ? f.site->publish : "");
     p->within_ms = f.site ? wf_site_within_ms(f.site) : 0;
     wf_stand_put(&p->stand, e);
@@ -48,6 +52,8 @@ static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
     uint64_t applied = p->port.board->applied;
     if (view->fenced || now < p->rest_until || (applied == p->applied && now < p->render_at))
         return;
+    if (!wf_markdown_ready(&p->markdown))
+        return;
     uint64_t version = wf_state_site_version(p->reader);
     p->applied = applied;
     if (version == p->version)
@@ -55,7 +61,13 @@ static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
     if (version == p->version && now < p->render_at)
         return;
     wf_mono_ns began = wf_clock_mono_ns();
+    wf_markdown_begin(&p->markdown, (uintptr_t)p);
     bool done = render(p);
+    if (wf_markdown_end()) {
+        p->render_at = 0;
+        return;
+    }
+    p->markdown = (struct wf_markdown_wait){0};
     uint64_t took = (wf_clock_mono_ns() - began) / 1000000;
     p->version = done ? version : p->version;
     p->rendered = done ? applied : p->rendered;
@@ -111,7 +123,8 @@ static void publish(struct wf_press *p, const struct wf_view *view, uint64_t now
         p->port.board->site_index = p->rendered;
     if (wf_publisher_ended(&p->publisher, &failure) && !p->deleting)
         report(p, failure, now);
-    if (p->publisher.running || (p->sent == p->version && now < p->publish_at))
+    if (p->publisher.running || p->markdown.postponed ||
+        (p->sent == p->version && now < p->publish_at))
         return;
     struct wf_edition *e = wf_stand_take(&p->stand);
     p->sent = p->version;
@@ -178,7 +191,7 @@ int wf_press_open(struct wf_press *p, const struct wf_config *config, struct wf_
     p->publisher.data_dir = config->data_dir;
     wf_board_view(p->port.board, &view);
     if (!view.fenced)
-        render(p); // the first request finds the site
+        render(p); // the first request finds the site, with its updates as typed
     return WF_OK;
 }
 

@@ -8,6 +8,7 @@
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/thread.h"
 #include "daemon/threads/publisher.h"
+#include "markdown/wait.h"
 #include "port/port.h"
 #include "state/state.h"
 
@@ -23,6 +24,7 @@ struct wf_press {
     uint64_t rendered;              // the edition is current as of this index
     uint64_t render_at, rest_until; // the loop's time
 
+    struct wf_markdown_wait markdown;
     struct wf_publisher publisher;
     char program[WF_NAME_MAX + 1]; // "": the site has no second home
     int64_t within_ms;

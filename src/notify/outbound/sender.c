@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "notify/outbound/sender.h"
 
+#include <glib.h>
 #include <openssl/crypto.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "markdown/wait.h"
 #include "notify/courier.h"
 #include "notify/outbound/primary.h"
 #include "notify/outbound/request.h"
@@ -14,7 +16,7 @@
 
 enum { LANES_PER_BEAT = 32 };
 
-enum phase { FREE, SENDING, UNREPORTED, REPORTING, REPORTED };
+enum phase { FREE, FORMATTING, SENDING, UNREPORTED, REPORTING, REPORTED };
 
 // One delivery, from its request until its result is in the local state.
 struct slot {
@@ -27,6 +29,7 @@ struct slot {
     bool other_providers;
     bool to_primary; // a request to a primary pager
     struct wf_fate fate;
+    struct wf_markdown_wait markdown;
     uint64_t index;      // of the committed result
     uint64_t not_before; // the loop's time for the lane's next request
 };
@@ -129,6 +132,7 @@ static void send_job(struct slot *slot, struct wf_outbound_job *job)
     struct wf_err err;
 
     job->about.url = update_link(s, job);
+    wf_markdown_begin(&slot->markdown, g_str_hash(slot->lane));
     if (job->suspended)
         wf_fate_set(f, WF__OUTCOME__REFUSED, "the credential that configured it was revoked");
     else if (slot->to_primary)
@@ -145,7 +149,10 @@ static void send_job(struct slot *slot, struct wf_outbound_job *job)
     else
         wf_stakeholder_request(l, job, &e, f);
     unsigned ms = e.kind == WF_DISPATCH_MAIL ? WF_SMTP_TOTAL_MS : WF_WEBHOOK_TIMEOUT_MS;
-    if (!f->outcome && !wf_courier_send(s->courier, &e, ms, on_response, slot))
+    if (wf_markdown_postpone())
+        slot->phase = FORMATTING;
+    if (!wf_markdown_end() && !f->outcome &&
+        !wf_courier_send(s->courier, &e, ms, on_response, slot))
         wf_fate_set(f, WF__OUTCOME__UNREACHABLE, "the leader is out of memory or threads");
     if (f->outcome)
         report(slot);
@@ -162,14 +169,14 @@ static unsigned pause_ms(const Wf__Provider *p)
     return ms > 0 ? (unsigned)ms : WF_CHAT_PAUSE_MS;
 }
 
-static void start_lane(struct wf_outbound_sender *s, struct slot *slot)
+// Sends the next delivery of the slot's lane, or frees the slot.
+static void start_job(struct wf_outbound_sender *s, struct slot *slot)
 {
+    const struct slot before = *slot;
     struct wf_outbound_job job;
 
-    for (size_t i = 0; i < WF_OUTBOUND_REQUESTS; i++)
-        if (s->slots[i].phase != FREE && strcmp(s->slots[i].lane, s->cursor) == 0)
-            return;
-    if (!wf_outbound_next_job(s->o.reader, s->cursor, wf_board_time(s->o.port->board), &job))
+    slot->phase = FREE;
+    if (!wf_outbound_next_job(s->o.reader, before.lane, wf_board_time(s->o.port->board), &job))
         return;
     *slot = (struct slot){.sender = s,
                           .phase = SENDING,
@@ -179,8 +186,19 @@ static void start_lane(struct wf_outbound_sender *s, struct slot *slot)
                           .other_providers = job.other_providers,
                           .to_primary = job.row.of.kind == WF_PRIMARY_PAGER,
                           .not_before = uv_now(s->o.loop) + pause_ms(job.provider)};
-    memcpy(slot->lane, s->cursor, sizeof slot->lane);
+    memcpy(slot->lane, before.lane, sizeof slot->lane);
+    if (before.phase == FORMATTING && before.id == slot->id)
+        slot->markdown = before.markdown;
     send_job(slot, &job);
+}
+
+static void start_lane(struct wf_outbound_sender *s, struct slot *slot)
+{
+    for (size_t i = 0; i < WF_OUTBOUND_REQUESTS; i++)
+        if (s->slots[i].phase != FREE && strcmp(s->slots[i].lane, s->cursor) == 0)
+            return;
+    memcpy(slot->lane, s->cursor, sizeof slot->lane);
+    start_job(s, slot);
 }
 
 // Frees the slots that are done, and returns a free one or NULL.
@@ -203,9 +221,15 @@ static void start_due(struct wf_outbound_sender *s)
     struct wf_view view;
 
     wf_board_view(s->o.port->board, &view);
-    if (s->draining || !view.leading || !view.ready || s->o.port->board->schema < WF_SCHEMA_3)
-        return;
-    for (int i = 0; i < LANES_PER_BEAT; i++) {
+    bool sends =
+        !s->draining && view.leading && view.ready && s->o.port->board->schema >= WF_SCHEMA_3;
+    for (struct slot *slot = s->slots; slot < s->slots + WF_OUTBOUND_REQUESTS; slot++) {
+        if (slot->phase == FORMATTING && !sends)
+            slot->phase = FREE;
+        if (slot->phase == FORMATTING && wf_markdown_ready(&slot->markdown))
+            start_job(s, slot);
+    }
+    for (int i = 0; sends && i < LANES_PER_BEAT; i++) {
         struct slot *slot = free_slot(s);
         if (!slot || !wf_outbound_next_lane(s->o.reader, s->cursor))
             return;

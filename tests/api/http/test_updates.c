@@ -6,6 +6,8 @@
 #include "api/core/context.h"
 #include "base/clock.h"
 #include "check.h"
+#include "commonmark/render.h"
+#include "markdown/markdown.h"
 #include "notify/outbound/update_token.h"
 #include "outside.h"
 #include "standalone/updates_page.h"
@@ -269,5 +271,6 @@ int main(void)
         TEST(a_signed_link_to_a_drill_shows_nothing),
         TEST(a_time_zone_must_exist),
     };
+    wf_markdown_render_with(wf_commonmark_render);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

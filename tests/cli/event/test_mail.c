@@ -71,7 +71,8 @@ static void what_is_no_mail_is_kept(void **state)
     assert_string_equal(m.text, "");
 }
 
-static void deep_nesting_is_survived(void **state)
+// system.parser_process has the whole of such emails read.
+static void deep_nesting_hides_no_subject(void **state)
 {
     static const char *const mails[][2] = {
         {"To: ", "a:"},
@@ -88,7 +89,7 @@ static void deep_nesting_is_survived(void **state)
         while (end < text + sizeof text - 100)
             end = stpcpy(end, mails[i][1]);
         strcpy(end, "\n\nx\n");
-        take(text);
+        wf_mail_read_headers((struct wf_bytes){(const uint8_t *)text, strlen(text)}, &m);
         assert_string_equal(m.subject, "deep");
     }
 }
@@ -118,7 +119,7 @@ int main(void)
         cmocka_unit_test(html_is_readable),
         cmocka_unit_test(what_is_no_mail_is_kept),
         cmocka_unit_test(the_address_is_no_name_or_comment),
-        cmocka_unit_test(deep_nesting_is_survived),
+        cmocka_unit_test(deep_nesting_hides_no_subject),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -84,6 +84,30 @@ def test_setup() -> None:
     print(cli.ok("mailbox", "show", "ups"))
 
 
+def test_parser_failures() -> None:
+    step("a body that is too slow to parse hides neither the sender nor the subject")
+    with mail.client("alerts") as imap:
+        imap.create("slow")
+    cli.ok("mailbox", "create", "slow", mail.url, "--account", "alerts", "--service", "s5", "--every", "1s",
+           "--sender", "@example.com", "--folder", "slow")
+    set_secret("slow", dovecot.PASSWORD)
+    body = "Content-Type: text/html\n\n" + "".join(f"<b a b c d e f g h i j z={i}>" for i in range(7800))
+    mail.deliver("Offer", body=body, sender="x@other.test", folder="slow")
+    mail.deliver("Heavy", body=body, folder="slow")
+    wait_for_alert("Heavy")
+    check(not alerts("Offer") and not alerts("An email could not be parsed"), "an ignored sender opened an alert")
+
+    step("an email pages while the parser process does not work")
+    parser.unlink()
+    parser.symlink_to("/bin/false")
+    cli.ok("mailbox", "update", "slow", "--service", "s6")
+    mail.deliver("Unparsed", folder="slow")
+    wait_for_page("An email could not be parsed")
+    parser.unlink()
+    parser.symlink_to(cli.argv[0])
+    cli.ok("mailbox", "delete", "slow")
+
+
 def test_oauth() -> None:
     step("apply creates a mailbox with OAuth2 and STARTTLS")
     file = pathlib.Path(c.home, "mailboxes.yaml")
@@ -222,12 +246,16 @@ try:
             shutil.copy(mail.ca, f"{config}.ca")
             config.write_text(config.read_text().replace(
                 "pager:\n", f"pager:\n  last_gasp_seconds: 6\n  provider_ca: {config}.ca\n"))
+        parser = pathlib.Path(c.home, "watchfire")
+        parser.symlink_to(pathlib.Path(c.program).with_name("watchfire"))
+        c.program = shutil.copy(c.program, c.home)
         c.start()
         pager, cli = Pager(c), Cli(c)
-        for number in range(5):  # separate people, so that no page is bundled or rate-limited
+        for number in range(7):  # separate people, so that no page is bundled or rate-limited
             pager.person(f"user{number}")
             pager.service(number, (f"user{number}", 3600))
         test_setup()
+        test_parser_failures()
         test_oauth()
         test_mail_server_outage()
         test_faulty_server()

@@ -43,6 +43,12 @@ def deliver_page(launcher, server, client, directory):
     wait_for("the server", ready, 120, 0.3)
     page = receiver.first_page(lambda *args: run(*prefix, client, *args))
     check("My first page" in page["title"] and page["link"], f"the page is incomplete: {page}")
+    if "qemu-aarch64" not in prefix:  # it refuses seccomp filters, and needs binfmt_misc for child processes
+        parsed = subprocess.run([*prefix, client, "holidays", "create", "h", "-", "--dry-run"],
+                                input="12-25 Noël".encode("cp1252"), capture_output=True)
+        check("Noël".encode() in parsed.stdout, f"the parser process fails: {parsed}")
+        findings = subprocess.run([*prefix, client, "doctor", "--json"], capture_output=True, text=True).stdout
+        check("findings" in findings and "PARSER_" not in findings, findings)
     process.kill()
 
 
