@@ -402,6 +402,9 @@
     X(QUEUE_FULL, "RESOURCE_EXHAUSTED", \
       "the node is at capacity", \
       "try again later, or another node") \
+    X(SET_ASIDE, "UNAVAILABLE", \
+      "such requests have crashed this server, or it is in safe mode", \
+      "run `watchfire doctor`; the server accepts them again within about an hour") \
     X(UNKNOWN_CALLERS, "UNAVAILABLE", \
       "this node, which may lag, does not know the caller and looks up too many such callers already", \
       "try again in a second, or at the leader") \
