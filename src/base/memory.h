@@ -12,6 +12,8 @@ enum { WF_OUT_OF_MEMORY_EXIT = 70 };
 // Logs what the memory was needed for and ends the process at once. Files are as safe as after a
 // crash. Any thread. Allocates nothing.
 _Noreturn void wf_out_of_memory(const char *what);
+// Has that function call fn first. Call before threads start.
+void wf_on_out_of_memory(void (*fn)(void));
 
 // Returns p, or ends the process if p is NULL.
 static inline void *wf_need(void *p, const char *what)

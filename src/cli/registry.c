@@ -12,7 +12,7 @@
     X(runbook) X(hotline) X(mailbox) \
     X(probe) X(heartbeat) X(provider) X(report) X(code) X(dependents) X(session) X(admin) \
     X(details) X(context) X(api) \
-    X(redaction) X(settings)
+    X(redaction) X(settings) X(retry)
 // clang-format on
 #define WF_CLI_PART_(name) extern const struct wf_cli_part wf_cli_##name;
 WF_CLI_PARTS(WF_CLI_PART_)

@@ -171,6 +171,7 @@ static int collect(struct wf_request *r, const uint8_t *data, size_t len, struct
 static void on_data(struct wf_exchange *ex, void *user, const uint8_t *data, size_t len)
 {
     struct wf_request *r = wf_request_ref(user);
+    WF_WORKING_ON(&r->work);
     struct wf_err err;
     int rc = WF_OK;
     WF_ASSERT(r->ex == ex);
@@ -191,6 +192,7 @@ static void on_data(struct wf_exchange *ex, void *user, const uint8_t *data, siz
 static void on_end(struct wf_exchange *ex, void *user)
 {
     struct wf_request *r = wf_request_ref(user);
+    WF_WORKING_ON(&r->work);
     struct wf_err err;
     WF_ASSERT(r->ex == ex);
     if (!r->over && !r->whole) {
@@ -207,6 +209,7 @@ static void on_end(struct wf_exchange *ex, void *user)
 static void on_writable(struct wf_exchange *ex, void *user)
 {
     struct wf_request *r = wf_request_ref(user);
+    WF_WORKING_ON(&r->work);
     WF_ASSERT(r->ex == ex);
     if (!r->over && r->kind->writable)
         r->kind->writable(r);
@@ -279,6 +282,7 @@ struct wf_request *wf_request_detached(struct wf_bytes body)
     wf_buf_init(&r->body, body.len + 1);
     r->refs = 1;
     r->kind = &nothing;
+    r->work = wf_work_current();
     r->whole = r->over = true;
     if (body.len == 0 || wf_buf_append(&r->body, body.data, body.len) == WF_OK)
         return r;

@@ -15,6 +15,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/telemetry/metrics.h"
+#include "base/work/work.h"
 #include "http/deadline.h"
 #include "http/exchange.h"
 
@@ -51,6 +52,7 @@ struct wf_request {
     struct wf_exchange *ex;       // NULL once it is closed
     struct wf_holdings *holdings; // of the client's address; until the request is over
     struct wf_identity peer;      // as it was at the beginning
+    struct wf_work work;          // set by the kind; its events continue it
     struct wf_buf body;
     size_t body_max;
     size_t held; // bytes counted for this request

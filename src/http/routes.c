@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/work/set_aside.h"
 #include "http/browser.h"
 #include "http/url.h"
 
@@ -215,6 +216,12 @@ static int begin(struct visit *v, struct wf_exchange *ex, struct wf_err *err)
 {
     struct wf_request *r = &v->http;
     const struct wf_http_route *row = v->row;
+    char client[17];
+    snprintf(client, sizeof client, "%llx", (unsigned long long)r->holdings->address);
+    r->work = wf_work_of(WF_WORK_ROUTE, row->path, client, 0);
+    if (wf_is_set_aside(&r->work))
+        return wf_fail_set_aside(err);
+    WF_WORKING_ON(&r->work);
     int rc = read_parts(v, wf_exchange_path(ex), err);
     if (rc == WF_OK && row->role != 0 && strcmp(row->method, "GET") != 0)
         rc = wf_browser_check(ex, false, err);

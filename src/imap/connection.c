@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/limits/mailboxes.h"
 #include "base/result.h"
+#include "base/work/work.h"
 #include "imap/syntax.h"
 #include "notify/transfers.h"
 
@@ -56,6 +57,7 @@ static const char *describe(const struct wf_imap *c, CURLcode code)
 static int on_progress(void *login, curl_off_t a, curl_off_t b, curl_off_t c, curl_off_t d)
 {
     (void)a, (void)b, (void)c, (void)d;
+    wf_work_progress();
     return ((struct wf_imap_login *)login)->aborted;
 }
 

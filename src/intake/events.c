@@ -178,5 +178,6 @@ static int answer(const char *key, const struct wf_err *err, struct wf_buf *out)
     return 202;
 }
 
-const struct wf_protocol wf_events_alert = {read_alert, answer, "application/json"};
-const struct wf_protocol wf_events_change = {read_change, answer, "application/json"};
+const struct wf_protocol wf_events_alert = {read_alert, answer, "application/json", "routing_key"};
+const struct wf_protocol wf_events_change = {read_change, answer, "application/json",
+                                             "routing_key"};

@@ -131,4 +131,5 @@ static int answer(const char *key, const struct wf_err *err, struct wf_buf *out)
     return err ? wf_intake_status(err, (struct wf_intake_statuses){404, 400, 429}) : 200;
 }
 
-const struct wf_protocol wf_healthchecks_ping = {read_ping, answer, "text/plain; charset=utf-8"};
+const struct wf_protocol wf_healthchecks_ping = {read_ping, answer, "text/plain; charset=utf-8",
+                                                 NULL};

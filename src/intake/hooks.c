@@ -285,7 +285,8 @@ static int answer(const char *key, const struct wf_err *err, struct wf_buf *out)
     return err ? wf_intake_status(err, (struct wf_intake_statuses){400, 400, 503}) : 200;
 }
 
-const struct wf_protocol wf_hook_alertmanager = {read_alertmanager, answer, "application/json"};
-const struct wf_protocol wf_hook_grafana = {read_grafana, answer, "application/json"};
-const struct wf_protocol wf_hook_json = {read_json, answer, "application/json"};
-const struct wf_protocol wf_hook_named = {read_named, answer, "application/json"};
+const struct wf_protocol wf_hook_alertmanager = {read_alertmanager, answer, "application/json",
+                                                 NULL};
+const struct wf_protocol wf_hook_grafana = {read_grafana, answer, "application/json", NULL};
+const struct wf_protocol wf_hook_json = {read_json, answer, "application/json", NULL};
+const struct wf_protocol wf_hook_named = {read_named, answer, "application/json", NULL};

@@ -66,7 +66,8 @@ struct wf_protocol {
     // Writes the answer's body and returns its status. key is as read() has left it, or "". err is
     // NULL on success.
     int (*answer)(const char *key, const struct wf_err *err, struct wf_buf *out);
-    const char *type; // of the answer
+    const char *type;       // of the answer
+    const char *key_member; // of the body, if the integration key may be there; otherwise NULL
 };
 
 // PagerDuty's Events API v2.

@@ -62,7 +62,7 @@ static int event_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 
 static int read_event(struct wf_intake *in, struct wf_err *err)
 {
-    return read_keyed(in, "service_key", event_of, err);
+    return read_keyed(in, wf_events_v1.key_member, event_of, err);
 }
 
 static int answer_event(const char *key, const struct wf_err *err, struct wf_buf *out)
@@ -163,12 +163,12 @@ static int icinga_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 
 static int read_netdata(struct wf_intake *in, struct wf_err *err)
 {
-    return read_keyed(in, "apiKey", netdata_of, err);
+    return read_keyed(in, wf_opsgenie_netdata.key_member, netdata_of, err);
 }
 
 static int read_icinga(struct wf_intake *in, struct wf_err *err)
 {
-    return read_keyed(in, "apiKey", icinga_of, err);
+    return read_keyed(in, wf_opsgenie_icinga.key_member, icinga_of, err);
 }
 
 // Both senders treat 202 as a failure.
@@ -179,7 +179,7 @@ static int answer_opsgenie(const char *key, const struct wf_err *err, struct wf_
 }
 
 static const char json[] = "application/json";
-const struct wf_protocol wf_events_v1 = {read_event, answer_event, json};
-const struct wf_protocol wf_prometheus_v1 = {read_prometheus, answer_prometheus, json};
-const struct wf_protocol wf_opsgenie_netdata = {read_netdata, answer_opsgenie, json};
-const struct wf_protocol wf_opsgenie_icinga = {read_icinga, answer_opsgenie, json};
+const struct wf_protocol wf_events_v1 = {read_event, answer_event, json, "service_key"};
+const struct wf_protocol wf_prometheus_v1 = {read_prometheus, answer_prometheus, json, NULL};
+const struct wf_protocol wf_opsgenie_netdata = {read_netdata, answer_opsgenie, json, "apiKey"};
+const struct wf_protocol wf_opsgenie_icinga = {read_icinga, answer_opsgenie, json, "apiKey"};

@@ -184,9 +184,9 @@ static int answer_request(const char *key, const struct wf_err *err, struct wf_b
 }
 
 static const char json[] = "application/json";
-const struct wf_protocol wf_opsgenie_create = {read_create, answer, json};
-const struct wf_protocol wf_opsgenie_close = {read_close, answer, json};
-const struct wf_protocol wf_opsgenie_acknowledge = {read_acknowledge, answer, json};
-const struct wf_protocol wf_opsgenie_update = {read_update, answer, json};
-const struct wf_protocol wf_opsgenie_request = {read_request, answer_request, json};
-const struct wf_protocol wf_opsgenie_ping = {read_ping, answer, json};
+const struct wf_protocol wf_opsgenie_create = {read_create, answer, json, NULL};
+const struct wf_protocol wf_opsgenie_close = {read_close, answer, json, NULL};
+const struct wf_protocol wf_opsgenie_acknowledge = {read_acknowledge, answer, json, NULL};
+const struct wf_protocol wf_opsgenie_update = {read_update, answer, json, NULL};
+const struct wf_protocol wf_opsgenie_request = {read_request, answer_request, json, NULL};
+const struct wf_protocol wf_opsgenie_ping = {read_ping, answer, json, NULL};

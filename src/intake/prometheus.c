@@ -128,4 +128,4 @@ static int answer(const char *key, const struct wf_err *err, struct wf_buf *out)
     return wf_intake_status(err, (struct wf_intake_statuses){400, 400, 503});
 }
 
-const struct wf_protocol wf_prometheus_alerts = {read_alerts, answer, "application/json"};
+const struct wf_protocol wf_prometheus_alerts = {read_alerts, answer, "application/json", NULL};

@@ -221,4 +221,4 @@ static int answer(const char *key, const struct wf_err *err, struct wf_buf *out)
     return err && err->code == WF_PERMISSION_DENIED ? 403 : status;
 }
 
-const struct wf_protocol wf_hook_sns = {read_sns, answer, "application/json"};
+const struct wf_protocol wf_hook_sns = {read_sns, answer, "application/json", NULL};

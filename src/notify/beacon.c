@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 #include "notify/courier.h"
 #include "port/settings.h"
 #include "state/paging.h"
@@ -74,8 +75,10 @@ static void follow_settings(struct wf_beacon *p)
 
 void wf_beacon_beat(struct wf_beacon *p)
 {
-    if (!p || p->flying)
+    static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "external-heartbeat"};
+    if (!p || p->flying || wf_is_set_aside(&job))
         return;
+    WF_WORKING_ON(&job);
     follow_settings(p);
     if (!p->url || uv_now(p->o.loop) < p->next || !is_well(p))
         return;

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/queue.h>
 
+#include "base/work/work.h"
 #include "notify/access_tokens.h"
 #include "notify/flight.h"
 #include "notify/resolver.h"
@@ -16,6 +17,7 @@ struct wf_trip {
     struct wf_courier *courier;
     wf_trip_fn *done;
     void *ctx;
+    struct wf_work work;
     struct wf_lookup *lookup;
     const char *url;  // kept while the access token is fetched
     pthread_t thread; // unless it is HTTP
@@ -37,6 +39,7 @@ struct wf_courier {
 static void report(struct wf_trip *t)
 {
     struct wf_flight *f = &t->flight;
+    WF_WORKING_ON(&t->work);
     if (f->oauth && f->login_refused)
         wf_access_tokens_drop(&t->courier->tokens, t->token_id);
     if (t->cached_token && f->login_refused) // the next attempt gets a new one
@@ -72,6 +75,7 @@ static void on_landed(void *trip, CURLcode code)
 static void *run_aside(void *trip)
 {
     struct wf_trip *t = trip;
+    WF_WORKING_WITHIN(&t->work, WF_HANG_THREAD);
     wf_flight_run(&t->flight);
     t->back = true;
     uv_async_send(&t->courier->back);
@@ -161,6 +165,7 @@ struct wf_trip *wf_courier_send(struct wf_courier *c, const struct wf_dispatch *
     t->courier = c;
     t->done = done;
     t->ctx = ctx;
+    t->work = wf_work_current();
     if (!wf_flight_init(&t->flight, e, ms, c->ca) ||
         !(e->token_url ? start_with_token(t, e) : resolve_and_start(t, e->url))) {
         wf_flight_free(&t->flight);

@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 #include "base/result.h"
+#include "base/work/work.h"
 #include "notify/outside.h"
 #include "notify/program.h"
 #include "notify/sip/transport.h"
@@ -17,6 +18,7 @@
 static bool is_over(void *flight)
 {
     struct wf_flight *f = flight;
+    wf_work_progress();
     return f->aborted || wf_clock_mono_ns() > f->deadline;
 }
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/work/work.h"
 #include "notify/resolver_cache.h"
 
 // Polling keeps the lookup threads, which may outlive the loop, away from its handles.
@@ -19,6 +20,7 @@ struct wf_lookup {
     struct curl_slist *addresses;
     wf_lookup_fn *done;
     void *ctx;
+    struct wf_work work;
 };
 
 // Reads the same variables as libcurl, in the same order. Returns NULL without a proxy.
@@ -79,6 +81,7 @@ static void on_poll(uv_timer_t *timer)
         l->addresses = list ? list : l->addresses;
     }
     uv_timer_stop(timer);
+    WF_WORKING_ON(&l->work);
     l->done(l->ctx, l->addresses);
 }
 
@@ -98,6 +101,7 @@ struct wf_lookup *wf_lookup_start(uv_loop_t *loop, const char *url, wf_lookup_fn
     }
     l->done = done;
     l->ctx = ctx;
+    l->work = wf_work_current();
     uv_timer_init(loop, &l->timer);
     l->timer.data = l;
     uv_timer_start(&l->timer, on_poll, 0, POLL_MS);

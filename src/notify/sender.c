@@ -9,6 +9,7 @@
 #include "base/limits/parser.h"
 #include "markdown/wait.h"
 #include "notify/courier.h"
+#include "notify/page_work.h"
 #include "notify/socket/slack.h"
 #include "notify/login_email.h"
 #include "notify/reports.h"
@@ -264,6 +265,8 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
                      wf_markdown_postpone();
     wf_markdown_end();
     j->queued |= postponed;
+    const struct wf_work provider = wf_provider_work(d->provider);
+    WF_WORKING_ON(&provider);
     if (f.outcome)
         settle(j, &f);
     else if (!postponed && !fly(j, &e, ms))
@@ -275,6 +278,25 @@ static const Wf__Delivery *worded(const struct wf_sender *o, const Wf__Delivery 
 {
     return wf_state_word_delivery(o->o.reader, d, (struct wf_time_zone){.lookup = wf_zone_lookup},
                                   wf_board_time(o->o.port->board));
+}
+
+static void send_unless_set_aside(struct job *j, const Wf__Delivery *d, const char *secret,
+                                  int64_t ms)
+{
+    const struct wf_work provider = wf_provider_work(d->provider), text = wf_composing_work(d);
+    if (wf_is_set_aside(&provider)) {
+        give_back(j, WF__OUTCOME__UNREACHABLE, WF_SET_ASIDE_TEXT);
+    } else if (!wf_is_set_aside(&text)) {
+        WF_WORKING_ON(&text);
+        compose(j, worded(j->sender, d), secret, ms);
+    } else if (text.kind == WF_WORK_PAGE_TEXT) {
+        WF_WORKING_ON(&provider);
+        compose(j, wf_delivery_without_text(&j->sender->arena, d), secret, ms);
+    } else {
+        struct wf_fate f = {.recipient_specific = true}; // the provider is not at fault
+        wf_fate_set(&f, WF__OUTCOME__REFUSED, WF_SET_ASIDE_TEXT);
+        settle(j, &f);
+    }
 }
 
 // Reads the page again, so that one that has waited says how things stand now.
@@ -299,7 +321,7 @@ static void send_page(struct job *j, int64_t ms)
     else if (wf_pager_key_unseal(j->sender->o.key, a->provider, sealed, secret, &err) != WF_OK)
         give_back(j, WF__OUTCOME__UNREACHABLE, err.msg);
     else
-        compose(j, worded(j->sender, d), secret, ms);
+        send_unless_set_aside(j, d, secret, ms);
     OPENSSL_cleanse(secret, sizeof secret);
 }
 
@@ -370,7 +392,11 @@ static void follow_up(struct job *j)
         return;
     }
     if (wf_state_provider(o->o.reader, j->lane->provider, &l.provider, &sealed, &err) != WF_OK ||
-        wf_carrier_for(l.provider) != j->carrier ||
+        wf_carrier_for(l.provider) != j->carrier)
+        return;
+    const struct wf_work provider = wf_provider_work(l.provider);
+    WF_WORKING_ON(&provider);
+    if (wf_is_set_aside(&provider) ||
         wf_pager_key_unseal(o->o.key, j->lane->provider, sealed, secret, &err) != WF_OK)
         return;
     j->no_receipts = l.provider->no_receipts;

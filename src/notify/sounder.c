@@ -7,6 +7,7 @@
 
 #include "base/telemetry/log.h"
 #include "notify/courier.h"
+#include "notify/page_work.h"
 #include "notify/provider.h"
 #include "proto/time.h"
 #include "state/paging.h"
@@ -120,7 +121,18 @@ static void attempt(struct trial *t)
         free_trial(t);
         return;
     }
-    if (wf_pager_key_unseal(s->o.key, t->provider, sealed, secret, &err) != WF_OK)
+    // A bug in the health check alone must not set the provider aside.
+    const struct wf_work provider = wf_provider_work(l.provider),
+                         check =
+                             wf_work_of(WF_WORK_HEALTH_CHECK, "", t->provider, provider.version);
+    if (wf_is_set_aside(&check) && !wf_is_set_aside(&provider)) {
+        free_trial(t);
+        return;
+    }
+    WF_WORKING_ON(&check);
+    if (wf_is_set_aside(&provider))
+        wf_fate_set(&f, WF__OUTCOME__UNREACHABLE, WF_SET_ASIDE_TEXT);
+    else if (wf_pager_key_unseal(s->o.key, t->provider, sealed, secret, &err) != WF_OK)
         wf_fate_set(&f, WF__OUTCOME__UNREACHABLE, "%s", err.msg);
     else if (!t->reached)
         wf_provider_sound(&l, &e, &f);

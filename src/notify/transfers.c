@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "base/work/work.h"
 #include "notify/trust.h"
 #include "tls/chain.h"
 
@@ -12,20 +13,40 @@ struct wf_transfers {
     void (*done)(void *ctx, CURLcode code);
 };
 
+// The private data of a handle that was added.
+struct transfer {
+    void *ctx;
+    struct wf_work work;
+};
+
+struct watched_socket {
+    uv_poll_t poll; // first: the handle's address is freed
+    struct wf_work work;
+};
+
+// NULL for a handle that was not added.
+static struct transfer *transfer_of(CURL *curl)
+{
+    char *data = NULL;
+    curl_easy_getinfo(curl, CURLINFO_PRIVATE, &data);
+    return (struct transfer *)(void *)data;
+}
+
 static void act(struct wf_transfers *c, curl_socket_t fd, int events)
 {
     int n;
     curl_multi_socket_action(c->multi, fd, events, &n);
     for (CURLMsg *m; (m = curl_multi_info_read(c->multi, &n));) {
-        char *ctx = NULL;
-        curl_easy_getinfo(m->easy_handle, CURLINFO_PRIVATE, &ctx);
-        c->done(ctx, m->data.result);
+        const struct transfer *t = transfer_of(m->easy_handle);
+        WF_WORKING_ON(&t->work);
+        c->done(t->ctx, m->data.result);
     }
 }
 
 static void on_ready(uv_poll_t *p, int status, int events)
 {
     int fd = -1;
+    WF_WORKING_ON(&((struct watched_socket *)p)->work);
     uv_fileno((uv_handle_t *)p, &fd);
     if (status < 0)
         events = UV_READABLE | UV_WRITABLE; // libcurl reads what has come, and meets the error
@@ -44,17 +65,19 @@ static int watch_socket(CURL *curl, curl_socket_t fd, int what, void *transfers,
 {
     struct wf_transfers *c = transfers;
     uv_poll_t *p = poll;
-    (void)curl;
     if (what == CURL_POLL_REMOVE) {
         if (p)
             uv_close(poll, free_handle);
         return 0;
     }
-    if (!p && (!(p = malloc(sizeof *p)) || uv_poll_init_socket(c->timer.loop, p, fd) != 0)) {
+    if (!p && (!(p = calloc(1, sizeof(struct watched_socket))) ||
+               uv_poll_init_socket(c->timer.loop, p, fd) != 0)) {
         free(p);
         return 0;
     }
     p->data = c;
+    if (transfer_of(curl))
+        ((struct watched_socket *)p)->work = transfer_of(curl)->work;
     curl_multi_assign(c->multi, fd, p);
     uv_poll_start(
         p, (what & CURL_POLL_IN ? UV_READABLE : 0) | (what & CURL_POLL_OUT ? UV_WRITABLE : 0),
@@ -109,12 +132,23 @@ CURL *wf_transfer_new(const char *url, const char *ca)
 
 bool wf_transfers_add(struct wf_transfers *c, CURL *curl, void *ctx)
 {
-    return SET(PRIVATE, ctx) && curl_multi_add_handle(c->multi, curl) == CURLM_OK;
+    struct transfer *t = malloc(sizeof *t);
+    if (!t)
+        return false;
+    *t = (struct transfer){ctx, wf_work_current()};
+    if (SET(PRIVATE, t) && curl_multi_add_handle(c->multi, curl) == CURLM_OK)
+        return true;
+    (void)SET(PRIVATE, NULL);
+    free(t);
+    return false;
 }
 
 void wf_transfers_remove(struct wf_transfers *c, CURL *curl)
 {
+    struct transfer *t = transfer_of(curl);
     curl_multi_remove_handle(c->multi, curl);
+    (void)SET(PRIVATE, NULL);
+    free(t);
 }
 
 struct wf_transfers *wf_transfers_new(uv_loop_t *loop, void (*done)(void *ctx, CURLcode code))

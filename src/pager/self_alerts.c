@@ -21,6 +21,7 @@ static const struct self_alert {
     {"backup/", RUNBOOK("backup-failure"), "Backups of node * are failing: check its log"},
     {"certificate/", RUNBOOK("certificate-expiry"), NULL},
     {"clock/", RUNBOOK("clock-skew"), NULL},
+    {"crash/", RUNBOOK("crashes"), NULL},
     {"deleted/", RUNBOOK("deleted-key"), NULL},
     {"deserted/", RUNBOOK("undeliverable"), NULL},
     {"digest/", RUNBOOK("damaged-disk"),

@@ -9,6 +9,7 @@
 #include <sys/queue.h>
 
 #include "base/result.h"
+#include "base/work/work.h"
 #include "proto/command.h"
 
 enum wf_ask_kind {
@@ -37,6 +38,7 @@ struct wf_ask {
     // For the port only.
     STAILQ_ENTRY(wf_ask) others;
     struct wf_port *port;
+    struct wf_work work; // done() continues it
     uint8_t inline_result[WF_ASK_INLINE];
 };
 

@@ -55,6 +55,7 @@ int wf_port_ask(struct wf_port *p, struct wf_ask *ask)
     }
     p->under_way++;
     ask->port = p;
+    ask->work = wf_work_current();
     STAILQ_INSERT_TAIL(&p->asks, ask, others);
     return WF_OK;
 }
@@ -91,6 +92,7 @@ void wf_port_receive(struct wf_port *p)
             next = STAILQ_NEXT(a, others);
             WF_ASSERT(p->under_way > 0);
             p->under_way--;
+            WF_WORKING_ON(&a->work);
             a->done(a);
         }
     for (struct wf_subscriber *s = LIST_FIRST(&p->subscribers), *next; s; s = next) {

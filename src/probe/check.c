@@ -65,6 +65,7 @@ unsigned wf_checker_lookups(const struct wf_checker *c, const char *maker)
 static void on_over(uv_timer_t *t)
 {
     struct wf_check *k = t->data;
+    WF_WORKING_ON(&k->work);
     wf_check_cancel(k);
     k->done(k->ctx, &k->result);
 }
@@ -105,6 +106,7 @@ static void on_timeout(uv_timer_t *t)
                                         [WF_CHECK_TIMEOUT] = "no whole answer",
                                         [WF_CHECK_MISMATCH] = "the expected text did not come"};
     struct wf_check *k = t->data;
+    WF_WORKING_ON(&k->work);
     if (wf_check_elapsed_us(k) / 1000 > k->spec.timeout_ms + WF_CHECK_LATE_MS)
         wf_check_fail(&k->result, WF_CHECK_LOCAL, "the node stood still");
     else if (wf_check_next_server(k))
@@ -191,6 +193,7 @@ struct wf_check *wf_check_start(struct wf_checker *c, const struct wf_check_spec
         return NULL;
     *k = (struct wf_check){
         .checker = c, .spec = *spec, .done = done, .ctx = ctx, .began = wf_clock_mono_ns()};
+    k->work = wf_work_current();
     wf_arena_init(&k->arena, 8 * WF_COMMAND_MAX);
     wf_buf_init(&k->out, WF_COMMAND_MAX);
     wf_buf_init(&k->in, spec->n_json_conditions > 0 ? WF_CHECK_JSON_MAX : WF_CHECK_MATCH_MAX);

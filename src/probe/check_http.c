@@ -12,6 +12,7 @@
 // Gets trailers, too.
 static size_t on_header(char *line, size_t size, size_t n, void *check)
 {
+    WF_WORKING_ON(&((struct wf_check *)check)->work); // libcurl may also call this from its timer
     static const char name[] = "grpc-status:";
     struct wf_check *k = check;
     char text[sizeof name + 8] = "", *value = text + strlen(name), *end;
@@ -50,6 +51,7 @@ static void too_large(struct wf_check *k)
 // Gets the body after decompression.
 static size_t on_body(char *data, size_t size, size_t n, void *check)
 {
+    WF_WORKING_ON(&((struct wf_check *)check)->work); // libcurl may also call this from its timer
     struct wf_check *k = check;
     size_t len = size * n, room = k->in.max - k->in.len;
     k->body_bytes += len;

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/limits.h"
+#include "base/work/work.h"
 #include "notify/transfers.h"
 #include "probe/answer.h"
 #include "probe/body.h"
@@ -25,6 +26,7 @@ struct wf_check {
     struct wf_checker *checker;
     struct wf_check_spec spec; // in the arena; no text is NULL
     struct wf_check_result result;
+    struct wf_work work;
     wf_check_fn *done;
     void *ctx;
     wf_mono_ns began;

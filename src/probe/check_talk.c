@@ -166,6 +166,7 @@ static void exchange_bytes(struct wf_check *k)
 static void on_ready(uv_poll_t *p, int status, int events)
 {
     struct wf_check *k = p->data;
+    WF_WORKING_ON(&k->work);
     (void)status, (void)events; // the next call meets the error
     (k->datagrams ? exchange_datagrams : exchange_bytes)(k);
     if (k->poll && !k->result.total_us)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/work/set_aside.h"
 #include "port/hub.h"
 #include "probe/credentials.h"
 #include "probe/lookout_internal.h"
@@ -139,6 +140,15 @@ void wf_lookout_cancel(struct wf_probe_watch *w)
 
 static bool start(struct wf_lookout *l, struct wf_probe_watch *w)
 {
+    const Wf__Probe *probe = w->record.probe;
+    const struct wf_work work = wf_work_of(WF_WORK_PROBE, "", probe->name, probe->revision);
+    if (wf_is_set_aside(&work)) {
+        const struct wf_ballot none = {.vote = WF__VOTE__SILENT, .error = WF_CHECK_LOCAL};
+        wf_poll_begun(&w->target, l->now);
+        wf_poll_result(&l->poll, &w->target, none, l->now);
+        return true;
+    }
+    WF_WORKING_ON(&work);
     struct wf_check_spec spec = spec_of(l, w->record.probe);
     spec.maker = l->makers[w->target.maker];
     unsigned n = w->record.probe->family == WF__PROBE_FAMILY__BOTH ? 2 : 1;

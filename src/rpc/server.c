@@ -24,6 +24,8 @@ struct wf_rpc_server {
     const struct wf_route **route_of; // by position in the method table
     struct wf_requests *requests;
     struct wf_buf scratch;
+    wf_rpc_admit_fn *admit;
+    void *admit_ctx;
     LIST_HEAD(, wf_call) streams;
     struct wf_health_service *health;
     struct wf_reflection reflection;
@@ -281,6 +283,18 @@ static wf_mono_ns due_of(const struct wf_call *call)
     return __builtin_add_overflow(call->http.began, timeout, &at) ? UINT64_MAX : at;
 }
 
+void wf_rpc_server_admit(struct wf_rpc_server *s, wf_rpc_admit_fn *fn, void *ctx)
+{
+    s->admit = fn;
+    s->admit_ctx = ctx;
+}
+
+static int admit(struct wf_call *call, struct wf_err *err)
+{
+    const struct wf_rpc_server *s = call->server;
+    return s->admit ? s->admit(s->admit_ctx, call, &call->http.work, err) : WF_OK;
+}
+
 static void start_call(struct wf_call *call)
 {
     size_t max = call->json ? WF_JSON_MAX : WF_MESSAGE_MAX;
@@ -292,6 +306,8 @@ static void start_call(struct wf_call *call)
         call->http.coming_since = 0; // each message has its own time
     wf_call_ref(call);
     int rc = call->codec->head(call, &err);
+    if (rc == WF_OK)
+        rc = admit(call, &err);
     if (rc == WF_OK)
         rc = wf_request_open(&call->http, max, due_of(call), &err);
     if (rc != WF_OK)
@@ -368,6 +384,9 @@ void wf_rpc_server_call_enveloped(struct wf_rpc_server *s, struct wf_request *r,
     int rc = wf_request_open(&call->http, r->body_max, r->due, &err);
     wf_request_unref(r); // the exchange's reference
     wf_request_hold(&call->http, 0);
+    if (rc == WF_OK)
+        rc = admit(call, &err);
+    WF_WORKING_ON(&call->http.work);
     if (rc == WF_OK)
         rc = wf_call_decode(call, (const uint8_t *)json, strlen(json), &call->http.arena,
                             &call->request, &err);

@@ -6,6 +6,7 @@
 #define WF_RPC_SERVER_H
 
 #include "base/telemetry/metrics.h"
+#include "base/work/work.h"
 #include "http/request.h"
 #include "rpc/call.h"
 
@@ -46,5 +47,11 @@ void wf_rpc_server_streams(struct wf_rpc_server *s, void (*fn)(void *ctx, struct
 // Sets the status of a service in grpc.health.v1 and informs watchers. "" is the whole server. NULL
 // sets the server and all services passed to wf_rpc_server_handle().
 void wf_rpc_server_set_health(struct wf_rpc_server *s, const char *service, bool serving);
+
+// Has fn called for each call before its request is decoded. fn names the call's work. An error is
+// the response.
+typedef int wf_rpc_admit_fn(void *ctx, struct wf_call *call, struct wf_work *work,
+                            struct wf_err *err);
+void wf_rpc_server_admit(struct wf_rpc_server *s, wf_rpc_admit_fn *fn, void *ctx);
 
 #endif

@@ -46,6 +46,7 @@
 #include "state/members/liveness.h"
 #include "state/members/members.h"
 #include "state/members/paths.h"
+#include "state/members/set_aside_alerts.h"
 #include "state/members/settings.h"
 #include "state/members/stand_ins.h"
 #include "state/offboarding.h"

@@ -8,6 +8,7 @@
 #include <sys/param.h>
 
 #include "api/core/authorize.h"
+#include "api/core/call_work.h"
 #include "api/core/context.h"
 #include "api/core/fetches.h"
 #include "api/core/read.h"
@@ -23,6 +24,7 @@
 #include "api/services/watch.h"
 #include "base/assert.h"
 #include "base/hash.h"
+#include "base/work/set_aside.h"
 #include "pager/normalize.h"
 #include "state/core/methods.h"
 #include "watchfire/v1/log.pb-c.h"
@@ -140,6 +142,7 @@ static void normalize_request(struct wf_call *call)
 static void dispatch(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                      const struct wf_principal *who)
 {
+    wf_call_omit_set_aside_text(call);
     if (rule->command_case != 0)
         normalize_request(call);
     switch (rule->kind) {
@@ -234,6 +237,7 @@ static void judge(struct wf_api *api, struct wf_call *call, const struct wf_cred
     const struct wf_principal *who = NULL;
     struct wf_err err;
     WF_ASSERT(rule);
+    WF_WORKING_ON(&wf_call_http(call)->work);
     api->judged = api->o.port->board->access;
     int rc = vouch(api, rule, wf_call_request(call), &err);
     if (rc == WF_OK && round != FIRST && shown->kind != 't') // it may be revoked by now
@@ -400,6 +404,7 @@ void wf_api_review(struct wf_api *api, bool certificates)
 void wf_api_serve(struct wf_api *api, struct wf_rpc_server *rpc)
 {
     api->rpc = rpc;
+    wf_rpc_server_admit(rpc, wf_call_admit, api);
     api->pages = wf_api_pages(api);
     const struct wf_rule *r;
     for (size_t i = 0; (r = wf_rule_at(i)); i++) {
@@ -421,8 +426,12 @@ static void on_second(uv_timer_t *t)
     wf_refusals_flush(api);
     wf_intakes_tick(api);
     wf_watches_tick(api);
-    for (const struct wf_api_job *job = api->o.jobs; job->tick; job++)
+    for (const struct wf_api_job *job = api->o.jobs; job->tick; job++) {
+        if (wf_is_set_aside(&job->work))
+            continue;
+        WF_WORKING_ON(&job->work);
         job->tick(api);
+    }
     if (api->scratch.cap > SCRATCH_KEEP)
         wf_buf_free(&api->scratch);
 }

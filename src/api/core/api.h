@@ -10,6 +10,7 @@
 #include "api/core/node_ask.h"
 #include "base/clock.h"
 #include "base/telemetry/metrics.h"
+#include "base/work/work.h"
 #include "http/routes.h"
 #include "notify/key.h"
 #include "replication/log/log_store.h"
@@ -24,6 +25,7 @@ struct wf_revoked;
 
 // Background work on the worker's loop.
 struct wf_api_job {
+    struct wf_work work;
     void (*tick)(struct wf_api *api); // called once a second
     void (*stop)(struct wf_api *api); // called when the node shuts down; may be NULL
 };

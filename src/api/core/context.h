@@ -71,6 +71,9 @@ struct wf_api {
     struct wf_pool *pools[WF_POOL_KINDS];
     struct wf_mailbox_pollers *mailboxes; // mailbox_poller.c; NULL unless this worker polls
 
+    // crash_alerts.c: the crash table's number of changes at the last report and distress page.
+    uint64_t crashes_checked, crashes_paged;
+
     struct wf_line exports; // those that may send; log.c
     struct wf_streams exporters;
 

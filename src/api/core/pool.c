@@ -6,6 +6,7 @@
 #include "api/core/context.h"
 #include "base/assert.h"
 #include "base/budget.h"
+#include "base/work/set_aside.h"
 
 // A busy loop collects results only every few milliseconds, so short jobs go to the pool together.
 // Those that have not started after BATCH_MS return to the queue.
@@ -29,6 +30,7 @@ struct wf_pool {
     TAILQ_HEAD(, wf_pool_lane) lanes;
     struct wf_budget places;
     wf_mono_ns charged_until[BUCKETS];
+    enum wf_pool_kind kind;
     unsigned batch_max;
     bool running;
     uv_work_t work;
@@ -45,6 +47,7 @@ struct wf_pool *wf_pool_new(struct wf_api *api, enum wf_pool_kind kind)
     if (!p)
         return NULL;
     p->api = api;
+    p->kind = kind;
     p->work.data = p;
     p->places.max = wf_pool_is_slow(kind) ? WF_SEARCHES_MAX : WF_CALLS_WAITING;
     p->batch_max = kind == WF_POOL_LISTS ? BATCH_MAX : 1;
@@ -79,6 +82,10 @@ static int run_job(struct wf_pool *p, struct wf_pool_job *job)
 {
     if (atomic_load(&job->stop))
         return wf_fail(&job->err, WF_CANCELLED, "the request was cancelled");
+    bool slow = p->kind == WF_POOL_SEARCHES || p->kind == WF_POOL_REPORTS;
+    if (slow && wf_is_safe_mode())
+        return wf_fail_set_aside(&job->err);
+    WF_WORKING_WITHIN(&job->work, slow ? WF_HANG_SLOW : WF_HANG_THREAD);
     if (!p->reader) {
         int rc = wf_state_reader_open(&p->reader, p->api->o.state, &job->err);
         if (rc != WF_OK)
@@ -160,6 +167,7 @@ static void on_batch_done(uv_work_t *work, int status)
         wf_mono_ns *until = charge_of(job->lane);
         *until = MIN(MAX(*until, now) + WF_POOL_SHARE * job->took, now + CHARGE_MS * MS);
         leave_lane(job);
+        WF_WORKING_ON(&job->work);
         job->done(job);
     }
     if (p->reader)
@@ -200,6 +208,7 @@ bool wf_pool_submit(struct wf_pool *p, struct wf_pool_job *job, uint64_t caller,
     lane->jobs++;
     job->lane = lane;
     job->places = places;
+    job->work = wf_work_current();
     atomic_store(&job->stop, false);
     TAILQ_INSERT_TAIL(&lane->waiting, job, others);
     set_waiting(job, true);

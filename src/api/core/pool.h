@@ -43,6 +43,7 @@ struct wf_pool_job {
     // For pool.c only.
     struct wf_pool_lane *lane;
     TAILQ_ENTRY(wf_pool_job) others;
+    struct wf_work work; // of whoever submitted it
     size_t places;
     wf_mono_ns took;
     bool waiting;

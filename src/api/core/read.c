@@ -359,6 +359,7 @@ static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo 
     const ProtobufCMessage *request = wf_call_request(call);
     Wf__ReadInfo own = *info;
     struct wf_err err;
+    WF_WORKING_ON(&wf_call_http(call)->work);
     if (wf_call_over(call))
         return;
     own.stale = options_of(request)->stale;
@@ -444,6 +445,7 @@ static void look(struct wf_api *api, const struct waiting *w, const Wf__ReadInfo
     Wf__ReadInfo own = *info;
     const struct wf_principal *who;
     struct wf_err err;
+    WF_WORKING_ON(&wf_call_http(w->call)->work);
     if (wf_call_over(w->call))
         return;
     own.stale = options_of(request)->stale;

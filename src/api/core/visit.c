@@ -162,6 +162,7 @@ static void end(struct wf_visit *v)
 static void finish(struct wf_visit *v)
 {
     bool may_wait = v->lane != NULL; // its memory is counted
+    WF_WORKING_ON(&v->http->work);
     drop_steps(v);
     if (v->err.code == WF_INTERNAL || v->err.code == WF_DATA_LOSS ||
         (v->err.code == WF_UNAVAILABLE && !wf_reason_is(v->err.reason, WF_WHY_TOO_LATE)))
@@ -326,6 +327,7 @@ static void send_step(struct wf_visit *v)
 {
     struct wf_visits *all = v->api->visits;
     struct wf_visit_step *s = STAILQ_FIRST(&v->steps);
+    WF_WORKING_ON(&v->http->work);
     STAILQ_REMOVE_HEAD(&v->steps, others);
     if (wf_port_ask(v->alone ? v->api->o.spool : v->api->o.port, s->ask) != WF_OK) {
         free(s);
@@ -402,6 +404,7 @@ int wf_visit_outcome(const struct wf_visit *v, struct wf_err *err)
 
 static bool submit_work(struct wf_visit *v)
 {
+    WF_WORKING_ON(&v->http->work);
     v->job.run = run_work;
     v->job.done = on_worked;
     if (!wf_pool_submit(v->pool, &v->job, v->caller_id, 1))
@@ -414,6 +417,7 @@ static bool submit_work(struct wf_visit *v)
 
 static int check(struct wf_visit *v)
 {
+    WF_WORKING_ON(&v->http->work);
     struct wf_state_reader *real = wf_spool_view(v->api, v->kind->person && v->alone);
     int rc = wf_api_fenced(v->api, &v->err) ? WF_UNAVAILABLE : v->kind->begin(v, &v->err);
     v->signer = NULL;

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "api/doctor/crash_checks.h"
 #include "api/doctor/diagnosis.h"
 #include "api/services/cluster_warnings.h"
 #include "api/services/public_url.h"
@@ -249,6 +250,7 @@ void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answ
 {
     const char *node = WF_DOCTOR_TEXT(d, "node %s", d->api->o.node);
     add_warnings(d, answer, true);
+    wf_doctor_check_crashes(d, node);
     check_backups(d, node);
     check_certificates(d, node);
     wf_doctor_check_ca(d);

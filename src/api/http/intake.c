@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <zlib.h>
 
 #include "api/core/fetches.h"
 #include "api/core/visit.h"
@@ -13,7 +14,9 @@
 #include "api/http/rejections.h"
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"
+#include "base/work/set_aside.h"
 #include "intake/body.h"
+#include "intake/set_aside.h"
 #include "state/paging.h"
 #include "state/paging/ingest/deleted_keys.h"
 
@@ -310,6 +313,47 @@ static int report_refusal(struct wf_visit *v, struct wf_intake *in, int rc, stru
     return WF_OK;
 }
 
+// Names the work by the sender and the body. All requests without a valid key share one name, so that
+// they cannot get another sender's requests set aside. *sender is 0 for them.
+static struct wf_work work_of(struct wf_visit *v, const char *key, uint32_t *sender)
+{
+    enum { CHECKED_BYTES = 64 * 1024 };
+    const struct wf_buf *body = &v->http->body;
+    char name[WF_WORK_TEXT_SIZE], checksum[9];
+    uint8_t hash[WF_HASH_SIZE];
+    struct wf_err err;
+    bool spent;
+    *sender = 0;
+    if (wf_is_test_alert(v, key))
+        return wf_work_of(WF_WORK_ALERT_REQUEST, "a path test", "", 0);
+    wf_hash_pair(key, strlen(key), "", 0, hash);
+    if (!*key || check_key(v->api, hash, &spent, &err) != WF_OK)
+        return wf_work_of(WF_WORK_ALERT_REQUEST, "unidentified senders", WF_WORK_ALL, 0);
+    *sender = (uint32_t)crc32(0, hash, sizeof hash) | 1;
+    snprintf(name, sizeof name, "sender %08x at %s", *sender, wf_request_route(v->http)->path);
+    snprintf(checksum, sizeof checksum, "%lx",
+             crc32(0, body->data, (unsigned)MIN(body->len, CHECKED_BYTES)));
+    return wf_work_of(WF_WORK_ALERT_REQUEST, name, checksum, 0);
+}
+
+// Sets the request's work, and returns its integration key or "". A key in a compressed body is looked
+// for only while unidentified senders are set aside, because decompressing is slow.
+static const char *identify(struct wf_visit *v, struct wf_intake in, uint32_t *sender)
+{
+    static const struct wf_work decoding = {.kind = WF_WORK_PAGING_JOB, .name = "decompression"};
+    const struct wf_protocol *protocol = wf_request_route(v->http)->with;
+    const char *key = wf_intake_peek_key(protocol, &in);
+    struct wf_err err;
+    v->http->work = work_of(v, key, sender);
+    if (*key || !wf_is_set_aside(&v->http->work) || wf_is_set_aside(&decoding))
+        return key;
+    WF_WORKING_ON(&decoding);
+    (void)wf_body_decode(&in, &err);
+    key = wf_intake_peek_key(protocol, &in);
+    v->http->work = work_of(v, key, sender);
+    return key;
+}
+
 static int begin(struct wf_visit *v, struct wf_err *err)
 {
     const struct wf_protocol *protocol = wf_request_route(v->http)->with;
@@ -331,8 +375,15 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     in.admit = admit;
     in.fetch = fetch;
     in.ctx = &a;
-    int rc = v->work_state || wf_body_is_costly(&in) ? read_costly(&a, &in, err)
-                                                     : protocol->read(&in, err);
+    uint32_t sender;
+    const char *key = identify(v, in, &sender);
+    WF_WORKING_ON(&v->http->work);
+    bool set_aside = wf_is_set_aside(&v->http->work);
+    if (set_aside && sender == 0)
+        return wf_fail_set_aside(err);
+    int rc = set_aside ? wf_intake_read_set_aside(&in, key, sender, err)
+             : v->work_state || wf_body_is_costly(&in) ? read_costly(&a, &in, err)
+                                                       : protocol->read(&in, err);
     if (v->sender == WF_TEST_ALERT_SENDER)
         return rc == WF_OK ? wf_test_alert_accept(v, in.key, err) : rc;
     if (rc != WF_OK)

@@ -6,6 +6,7 @@
 
 #include "api/core/read.h"
 #include "api/core/visit.h"
+#include "base/work/set_aside.h"
 #include "http/browser.h"
 #include "http/url.h"
 #include "markdown/wait.h"
@@ -21,6 +22,10 @@ static struct wf_edition *edition_for(struct wf_api *api, struct wf_request *r)
     bool preview = wf_exchange_is_cleartext(r->ex); // at status.localhost
     if (e && (preview || wf_edition_is_for(e, wf_exchange_authority(r->ex))))
         return e;
+    if (!e && wf_is_set_aside(&(struct wf_work){.kind = WF_WORK_STATUS_PAGE})) {
+        wf_request_reply_text(r, 503, "The status page is unavailable. Try again later.\n");
+        return NULL;
+    }
     wf_edition_unref(e);
     wf_request_reply_text(
         r, 404,

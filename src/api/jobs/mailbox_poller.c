@@ -9,6 +9,7 @@
 #include "api/core/fetches.h"
 #include "api/core/spooling.h"
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 #include "imap/poll.h"
 #include "notify/access_tokens.h"
 #include "notify/courier.h"
@@ -25,6 +26,7 @@ enum {
 
 struct running_poll {
     struct wf_imap_poll imap;
+    struct wf_work work;
     const Wf__MailboxCondition *condition; // as these three were when the poll began
     bool has_poller, alerting, degraded;
     char secret[WF_SECRET_MAX + 1];
@@ -234,6 +236,7 @@ static void on_step(struct wf_ask *ask)
 static void *run_thread(void *poll)
 {
     struct running_poll *r = poll;
+    WF_WORKING_WITHIN(&r->work, WF_HANG_THREAD);
 
     wf_imap_poll_run(&r->imap);
     r->thread_done = true;
@@ -308,6 +311,8 @@ static void start(struct poller *p, const struct wf_polled_mailbox *m, bool degr
     struct wf_arena *a = &r->imap.arena;
     wf_arena_init_sure(a);
     p->poll = r;
+    r->work = wf_work_of(WF_WORK_MAILBOX, "", p->name, p->revision + (uint64_t)p->generation);
+    WF_WORKING_ON(&r->work);
     r->imap.mailbox = wf_arena_clone(a, &m->row.mailbox->base);
     r->imap.cursor = wf_arena_clone(a, &m->row.cursor->base);
     r->imap.generation = p->generation;
@@ -317,8 +322,10 @@ static void start(struct poller *p, const struct wf_polled_mailbox *m, bool degr
     r->has_poller = m->has_poller;
     r->alerting = m->alerting;
     r->degraded = degraded;
-    if (wf_pager_key_unseal(p->api->o.pager_key, wf_arena_printf(a, WF_MAILBOX_SEAL, p->name),
-                            m->row.sealed, r->secret, &err) == WF_OK)
+    if (wf_is_set_aside(&r->work)) // the failure makes the other nodes take over
+        report(p, WF_SET_ASIDE_TEXT);
+    else if (wf_pager_key_unseal(p->api->o.pager_key, wf_arena_printf(a, WF_MAILBOX_SEAL, p->name),
+                                 m->row.sealed, r->secret, &err) == WF_OK)
         log_in(p, courier);
     else
         report(
@@ -333,6 +340,7 @@ static void collect(struct poller *p)
     if (!r || !r->has_thread || !r->thread_done)
         return;
     pthread_join(r->thread, NULL);
+    WF_WORKING_ON(&r->work);
     r->has_thread = false;
     p->withheld = r->imap.withheld;
     if (r->imap.rejected)

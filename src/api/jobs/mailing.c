@@ -14,6 +14,7 @@ enum { ROUND_MS = 5 * 60 * 1000 };
 
 struct wf_mailing {
     uv_work_t work;
+    struct wf_work job;
     struct wf_api *api;
     atomic_bool stop;
     // The pool's, while it works.
@@ -33,6 +34,7 @@ static void run(uv_work_t *work)
 {
     struct wf_mailing *m = work->data;
     struct wf_err err;
+    WF_WORKING_WITHIN(&m->job, WF_HANG_SLOW);
     m->until = wf_clock_mono_ns() + WF_REPORT_MS * 1000000ull;
     if (wf_state_reader_open(&m->reader, m->api->o.state, &err) == WF_OK &&
         wf_state_report_due(m->reader, &m->ask, &m->mail, &err) == WF_OK)
@@ -54,6 +56,7 @@ static void done(uv_work_t *work, int status)
     struct wf_mailing *m = work->data;
     struct wf_api *api = m->api;
     struct wf_command c;
+    WF_WORKING_ON(&m->job);
     (void)status; // the work is never cancelled
     if (m->mail && !m->stop) {
         wf_command_by_node(&c, api->o.node, "", WF__COMMAND__REQUEST_MAIL_REPORT, m->mail);
@@ -80,6 +83,7 @@ void wf_mailing_tick(struct wf_api *api)
         return;
     m->work.data = api->mailing = m;
     m->api = api;
+    m->job = wf_work_current();
     m->ask = (struct wf_report_ask){.now = now, .limit = {over, m}, .zone = wf_zone_read};
     api->jobs++;
     int rc = uv_queue_work(api->o.loop, &m->work, run, done);

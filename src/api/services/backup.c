@@ -162,6 +162,7 @@ static void unpin(struct backup *b)
 static void write_image(uv_work_t *work)
 {
     struct backup *b = work->data;
+    WF_WORKING_WITHIN(&wf_call_http(b->call)->work, WF_HANG_NEVER);
     b->rc = wf_state_image_write(b->ask->pin, b->path, &b->size, b->hash, &b->err);
     if (b->rc == WF_OK && (b->fd = open(b->path, O_RDONLY | O_CLOEXEC)) < 0)
         b->rc = wf_fail(&b->err, wf_code_from_errno(errno), "cannot open %s: %s", b->path,

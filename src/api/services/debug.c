@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// DebugService.GetDebugInfo.
+// DebugService.
 #include <curl/curl.h>
 #include <openssl/crypto.h>
 #include <sqlite3.h>
@@ -7,8 +7,11 @@
 
 #include "api/core/context.h"
 #include "api/services/rules.h"
+#include "base/telemetry/log.h"
 #include "base/telemetry/recent_log.h"
 #include "base/version.h"
+#include "base/work/set_aside.h"
+#include "proto/arena.h"
 #include "watchfire/v1/debug.pb-c.h"
 
 enum { PART_MAX = WF_RESPONSE_MAX / 8 };
@@ -44,6 +47,31 @@ void wf_get_debug_info(struct wf_api *api, struct wf_call *call, const struct wf
     r.configuration = wf_buf_text(&configuration);
     r.metrics = fits ? wf_buf_text(&metrics) : "# too large: read /metrics instead\n";
     r.log = wf_buf_text(&log);
+    r.crashes = wf_crash_reports();
     r.read = &read;
     wf_call_reply(call, &r.base);
+}
+
+void wf_retry_work(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    Wf__RetryWorkResponse r = WF__RETRY_WORK_RESPONSE__INIT;
+    char text[WF_WORK_DESCRIPTION_SIZE];
+    struct wf_crash_table table;
+    struct wf_arena a;
+    if (!wf_api_arena(call, &a))
+        return;
+    wf_set_aside_read(&table);
+    for (const struct wf_crash_row *row = table.rows; row < table.rows + table.n; row++) {
+        if (row->state != WF_CRASH_SET_ASIDE)
+            continue;
+        Wf__RetriedWork *w = wf_arena_message(&a, &wf__retried_work__descriptor);
+        w->node = api->o.node;
+        w->work = wf_arena_text(&a, wf_work_describe(&row->work, text));
+        r.retried = wf_arena_grow(&a, r.retried, r.n_retried++, w);
+        wf_log(WF_LOG_INFO, "retrying work that was set aside", "turned_on", w->work, "asked_by",
+               who->name, NULL);
+    }
+    wf_call_reply(call, &r.base);
+    wf_arena_free(&a);
+    wf_set_aside_retry_all();
 }

@@ -101,6 +101,7 @@ static int export_admit(struct wf_api *api, struct export *x, const char *who, s
 static void export_more(struct export *x)
 {
     struct wf_err err;
+    WF_WORKING_ON(&wf_call_http(x->call)->work);
     for (; x->seen < x->last_seq; x->seen = x->upto) {
         int rc = fill_message(x, &err);
         if (rc == WF_OK && x->n == 0)
@@ -177,6 +178,7 @@ struct wf_verify {
 static void verify_run(uv_work_t *work)
 {
     struct wf_verify *v = work->data;
+    WF_WORKING_WITHIN(&wf_call_http(v->call)->work, WF_HANG_NEVER);
     if (v->rc == WF_OK)
         v->rc = wf_state_give_way(v->reader, &v->err);
     if (v->rc == WF_OK)

@@ -114,6 +114,7 @@ void wf_get_ca(struct wf_api *api, struct wf_call *call, const struct wf_princip
                const Wf__ReadInfo *info);
 void wf_add_ca(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // debug.c
+void wf_retry_work(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_get_debug_info(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                        const Wf__ReadInfo *info);
 // changes.c

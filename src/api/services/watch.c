@@ -263,6 +263,7 @@ static bool catch_up(struct subscriber *s)
 static void pump(struct subscriber *s)
 {
     struct wf_watches *w = s->api->watches;
+    WF_WORKING_ON(&wf_call_http(s->call)->work);
     if (s->place.lane)
         return;
     while (w->spent < TURN_BYTES && catch_up(s))

@@ -39,6 +39,8 @@ static const char *title_of(Wf__DoctorCheck check)
     for (size_t i = 0; i < G_N_ELEMENTS(checks); i++)
         if (checks[i].check == check)
             return checks[i].title;
+    if (check == WF__DOCTOR_CHECK__CRASHES) // never listed as passed: older servers lack it
+        return "Crashes";
     return "Other"; // a check of a newer server
 }
 

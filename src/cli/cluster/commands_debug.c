@@ -93,6 +93,8 @@ static void add_member(struct bundle *b, const char *name, const char *endpoint)
     wf_tarball_add(&b->tarball, directory, "configuration.txt", r->configuration);
     wf_tarball_add(&b->tarball, directory, "metrics.txt", r->metrics);
     wf_tarball_add(&b->tarball, directory, "log.txt", r->log);
+    if (*r->crashes)
+        wf_tarball_add(&b->tarball, directory, "crashes.txt", r->crashes);
     wf__get_debug_info_response__free_unpacked(r, NULL);
 }
 

@@ -9,6 +9,7 @@
 
 #include "api/services/keyring.h"
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 #include "daemon/admin/ask_peer.h"
 #include "notify/key_files.h"
 #include "pki/endpoints.h"
@@ -400,13 +401,15 @@ static void look(struct wf_key_rotator *r, const struct wf_view *view)
 
 static void beat(void *ctx, uint64_t count)
 {
+    static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "key-rotation"};
     struct wf_key_rotator *r = ctx;
     struct wf_view view;
     bool busy = r->rotating || r->port.board->applied != r->applied;
     if (r->thread.begun >= WF_STEP_DRAIN || count % (busy ? BUSY_BEATS : IDLE_BEATS) != 0)
         return;
     wf_board_view(r->port.board, &view);
-    if (!view.fenced)
+    WF_WORKING_WITHIN(&job, WF_HANG_THREAD);
+    if (!view.fenced && !wf_is_set_aside(&job))
         look(r, &view);
 }
 

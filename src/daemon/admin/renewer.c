@@ -11,6 +11,7 @@
 #include "base/file_write.h"
 #include "base/telemetry/log.h"
 #include "base/text/utf8.h"
+#include "base/work/set_aside.h"
 #include "daemon/admin/ask_peer.h"
 #include "daemon/admin/ca_files.h"
 #include "daemon/runtime/credentials.h"
@@ -495,8 +496,12 @@ static void tick(struct wf_renewer *r)
 
 static void *run(void *arg)
 {
-    for (struct wf_renewer *r = arg; !r->stopping; g_usleep(TICK_US))
-        tick(r);
+    static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "certificate-renewal"};
+    for (struct wf_renewer *r = arg; !r->stopping; g_usleep(TICK_US)) {
+        WF_WORKING_WITHIN(&job, WF_HANG_NEVER); // an expiring certificate opens an alert
+        if (!wf_is_set_aside(&job))
+            tick(r);
+    }
     return NULL;
 }
 

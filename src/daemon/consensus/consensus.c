@@ -379,6 +379,7 @@ static void turn(void *ctx)
 }
 
 static const struct wf_thread_work work = {.name = "consensus",
+                                           .long_turns = true,
                                            .woken = woken,
                                            .turn = turn,
                                            .beat = beat,

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/memory.h"
 #include "base/telemetry/log.h"
 
 static const int fatal[] = {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};
@@ -36,14 +37,35 @@ void wf_crashes_count(void)
         store(applies ? applying : 0, copies, false);
 }
 
+static wf_crash_observer *observer;
+
+static void on_out_of_memory(void)
+{
+    observer(0, false, applies || copies);
+}
+
+void wf_crashes_observe(wf_crash_observer *fn)
+{
+    observer = fn;
+    wf_on_out_of_memory(on_out_of_memory);
+}
+
+uint64_t wf_crashes_program(void)
+{
+    return earlier.program;
+}
+
 // A fault comes again by itself, so that a core or a sanitizer shows its place.
 static void on_fatal(int number, siginfo_t *info, void *context)
 {
     (void)context;
-    if (info->si_code <= 0 && info->si_pid != getpid()) // a watchdog's signal hits any thread
+    bool external = info->si_code <= 0 && info->si_pid != getpid();
+    if (external) // a watchdog's signal hits any thread
         store(applying, in_copy, true);
     else
         wf_crashes_count();
+    if (observer)
+        observer(number, external, external ? applying || in_copy : applies || copies);
     sigaction(number, &before[number], NULL);
     if (info->si_code <= 0 || number == SIGSYS || number == SIGTRAP)
         raise(number);

@@ -30,4 +30,11 @@ void wf_crashes_forget_copy(void);
 // Takes one of the hangs back. False if the file cannot be written. Only for a parked node.
 bool wf_crashes_forget_hang(void);
 
+// Has fn called by a thread that crashes, in its signal handler. signal is 0 for a failed allocation.
+// external: another process has sent it. counted: it is among the counts above. Call before threads start.
+typedef void wf_crash_observer(int signal, bool external, bool counted);
+void wf_crashes_observe(wf_crash_observer *fn);
+// Returns wf_crashes.program.
+uint64_t wf_crashes_program(void);
+
 #endif

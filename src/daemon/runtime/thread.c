@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/work/workers.h"
 
 enum { TAKE = 64, STACK = 2 * 1024 * 1024 };
 
@@ -56,6 +57,7 @@ static void on_after(uv_check_t *h)
 static void on_beat(uv_timer_t *h)
 {
     struct wf_thread *t = h->data;
+    wf_work_progress();
     t->work->beat(t->ctx, t->beats++);
 }
 
@@ -89,6 +91,7 @@ static void *run(void *thread)
     char name[16]; // the kernel keeps no more
     snprintf(name, sizeof name, "wf-%s", t->work->name);
     pthread_setname_np(pthread_self(), name);
+    wf_workers_join(!t->work->long_turns);
     uv_run(&t->loop, UV_RUN_DEFAULT);
     return NULL;
 }

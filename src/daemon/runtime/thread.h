@@ -28,6 +28,7 @@ enum wf_ending {
 struct wf_thread_work {
     const char *name;
     bool dispensable;                               // if it is stuck, the node goes on without it
+    bool long_turns;                                // the crash guard does not time its turns
     void (*woken)(void *ctx);                       // somebody called wf_thread_wake()
     void (*turn)(void *ctx);                        // both ends of a turn: send what was collected
     void (*beat)(void *ctx, uint64_t n);            // each WF_BEAT_MS

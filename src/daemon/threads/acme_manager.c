@@ -8,6 +8,7 @@
 #include "acme/https.h"
 #include "base/memory.h"
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 #include "daemon/threads/acme_issuer.h"
 #include "pager/match/signal.h"
 #include "port/address.h"
@@ -163,10 +164,13 @@ static void refresh(struct wf_acme_manager *m)
 
 // --- the worker ----------------------------------------------------------------------------------
 
+static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "acme"};
+
 static void *run_worker(void *ctx)
 {
     struct wf_acme_manager *m = ctx;
     struct wf_acme_order *order = &m->order;
+    WF_WORKING_WITHIN(&job, WF_HANG_NEVER); // an expiring certificate opens an alert
     if (order->key_authorization)
         (void)order->transport.wait(order->transport.ctx, PROPAGATION_MS);
     m->result = m->phase == BEGINNING ? wf_acme_order_begin(order, &m->err)
@@ -433,7 +437,8 @@ static void beat(void *ctx, uint64_t count)
         return;
     if (m->port.board->applied != m->applied)
         refresh(m);
-    if (view.ready &&
+    WF_WORKING_ON(&job);
+    if (view.ready && !wf_is_set_aside(&job) &&
         m->port.board->schema >= (m->o.host == WF_MANAGED_MAIN ? WF_SCHEMA_3 : WF_SCHEMA_4))
         advance(m);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 #include "site/render.h"
 #include "state/site/site_reading.h"
 
@@ -21,12 +22,21 @@ static void add_own_view(const struct wf_press *p, struct wf_site_facts *f)
         f->as_of = f->now - age;
 }
 
+static struct wf_work status_page(uint64_t version)
+{
+    return wf_work_of(WF_WORK_STATUS_PAGE, "", "", version);
+}
+
 // After a failure the last edition stays. It will confess its age.
 static bool render(struct wf_press *p)
 {
     struct wf_err err = {.msg = "out of memory"};
     struct wf_edition *e = NULL;
     struct wf_site_facts f;
+    const struct wf_work page = status_page(wf_state_site_version(p->reader));
+    if (wf_is_set_aside(&page))
+        return false;
+    WF_WORKING_WITHIN(&page, WF_HANG_THREAD);
     int rc = wf_state_site(p->reader, &f, &err);
     if (rc == WF_OK && f.site) {
         add_own_view(p, &f);
@@ -55,7 +65,13 @@ static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
     if (!wf_markdown_ready(&p->markdown))
         return;
     uint64_t version = wf_state_site_version(p->reader);
+    const struct wf_work page = status_page(version);
     p->applied = applied;
+    if (wf_is_set_aside(&page)) {
+        p->rest_until = now + RETRY_MS;
+        p->render_at = 0;
+        return;
+    }
     if (version == p->version)
         p->rendered = applied;
     if (version == p->version && now < p->render_at)
@@ -113,6 +129,8 @@ static void publish(struct wf_press *p, const struct wf_view *view, uint64_t now
 {
     const char *failure;
     bool leads = view->leading && view->ready && *p->program;
+    if (wf_is_set_aside(&wf_publisher_work))
+        return;
     if (!leads) {
         wf_publisher_forget(&p->publisher); // another node writes there meanwhile
         p->sent = 0;
@@ -190,7 +208,8 @@ int wf_press_open(struct wf_press *p, const struct wf_config *config, struct wf_
     p->publisher.programs = config->pager.programs;
     p->publisher.data_dir = config->data_dir;
     wf_board_view(p->port.board, &view);
-    if (!view.fenced)
+    const struct wf_work page = status_page(0);
+    if (!view.fenced && !wf_has_crashed(&page)) // a hang here would keep the whole node down
         render(p); // the first request finds the site, with its updates as typed
     return WF_OK;
 }

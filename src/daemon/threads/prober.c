@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/work/set_aside.h"
 #include "daemon/threads/lifeboat.h"
 #include "port/hub.h"
 
@@ -31,10 +32,13 @@ static void turn(void *ctx)
 
 static void beat(void *ctx, uint64_t count)
 {
+    static const struct wf_work job = {.kind = WF_WORK_JOB, .name = "probe-scheduler"};
     struct wf_prober *p = ctx;
     (void)count;
-    if (p->thread.begun < WF_STEP_DRAIN)
-        wf_lookout_beat(p->lookout, (int64_t)uv_now(&p->thread.loop) + 1);
+    if (p->thread.begun >= WF_STEP_DRAIN || wf_is_set_aside(&job))
+        return;
+    WF_WORKING_WITHIN(&job, WF_HANG_THREAD);
+    wf_lookout_beat(p->lookout, (int64_t)uv_now(&p->thread.loop) + 1);
 }
 
 // Nothing has to be completed: the next leader counts the votes by itself.

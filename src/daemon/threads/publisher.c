@@ -110,10 +110,13 @@ static int copy(struct wf_publisher *p, struct wf_arena *a)
                                      p->program, end.status);
 }
 
+const struct wf_work wf_publisher_work = {.kind = WF_WORK_JOB, .name = "status-mirror"};
+
 static void *run(void *publisher)
 {
     struct wf_publisher *p = publisher;
     struct wf_arena a;
+    WF_WORKING_WITHIN(&wf_publisher_work, WF_HANG_NEVER); // a late mirror opens an alert
     wf_arena_init_sure(&a);
     (void)copy(p, &a);
     wf_arena_free(&a);

@@ -8,6 +8,7 @@
 #include "base/clock.h"
 #include "base/limits.h"
 #include "base/result.h"
+#include "base/work/work.h"
 #include "site/edition.h"
 
 // The owner makes it with zeros, and sets the first two.
@@ -36,5 +37,7 @@ bool wf_publisher_ended(struct wf_publisher *p, const char **failure);
 // Has a run ended, and takes nothing for granted in the next one. Call it again until none is running.
 void wf_publisher_forget(struct wf_publisher *p);
 void wf_publisher_close(struct wf_publisher *p);
+
+extern const struct wf_work wf_publisher_work;
 
 #endif

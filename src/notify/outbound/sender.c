@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/work/set_aside.h"
 #include "markdown/wait.h"
 #include "notify/courier.h"
 #include "notify/outbound/primary.h"
@@ -169,6 +170,17 @@ static unsigned pause_ms(const Wf__Provider *p)
     return ms > 0 ? (unsigned)ms : WF_CHAT_PAUSE_MS;
 }
 
+static struct wf_work work_of(const struct wf_outbound_job *job)
+{
+    const char *name = job->row.of.name;
+
+    if (job->row.of.kind == WF_PRIMARY_PAGER)
+        return wf_work_of(WF_WORK_PRIMARY_PAGER, name, "", 0);
+    return job->webhook ? wf_work_of(WF_WORK_WEBHOOK, "", name, job->webhook->revision)
+                        : wf_work_of(WF_WORK_STAKEHOLDER, "", name,
+                                     job->stakeholder ? job->stakeholder->revision : 0);
+}
+
 // Sends the next delivery of the slot's lane, or frees the slot.
 static void start_job(struct wf_outbound_sender *s, struct slot *slot)
 {
@@ -178,6 +190,12 @@ static void start_job(struct wf_outbound_sender *s, struct slot *slot)
     slot->phase = FREE;
     if (!wf_outbound_next_job(s->o.reader, before.lane, wf_board_time(s->o.port->board), &job))
         return;
+    const struct wf_work work = work_of(&job);
+    bool set_aside = wf_is_set_aside(&work);
+    // Waiting loses nothing. Stakeholders share a lane, so one that is set aside must make way.
+    if (set_aside && (job.webhook || (work.kind == WF_WORK_STAKEHOLDER && wf_is_safe_mode())))
+        return;
+    WF_WORKING_ON(&work);
     *slot = (struct slot){.sender = s,
                           .phase = SENDING,
                           .id = job.row.id,
@@ -189,7 +207,12 @@ static void start_job(struct wf_outbound_sender *s, struct slot *slot)
     memcpy(slot->lane, before.lane, sizeof slot->lane);
     if (before.phase == FORMATTING && before.id == slot->id)
         slot->markdown = before.markdown;
-    send_job(slot, &job);
+    if (set_aside) {
+        wf_fate_set(&slot->fate, WF__OUTCOME__UNREACHABLE, WF_SET_ASIDE_TEXT);
+        report(slot);
+    } else {
+        send_job(slot, &job);
+    }
 }
 
 static void start_lane(struct wf_outbound_sender *s, struct slot *slot)
@@ -218,11 +241,13 @@ static struct slot *free_slot(struct wf_outbound_sender *s)
 
 static void start_due(struct wf_outbound_sender *s)
 {
+    static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "update-queue"};
     struct wf_view view;
 
     wf_board_view(s->o.port->board, &view);
-    bool sends =
-        !s->draining && view.leading && view.ready && s->o.port->board->schema >= WF_SCHEMA_3;
+    bool sends = !s->draining && view.leading && view.ready &&
+                 s->o.port->board->schema >= WF_SCHEMA_3 && !wf_is_set_aside(&job);
+    WF_WORKING_ON(&job);
     for (struct slot *slot = s->slots; slot < s->slots + WF_OUTBOUND_REQUESTS; slot++) {
         if (slot->phase == FORMATTING && !sends)
             slot->phase = FREE;

@@ -4,6 +4,7 @@
 #include <openssl/rand.h>
 #include <stdlib.h>
 
+#include "base/work/work.h"
 #include "notify/flight.h"
 #include "notify/resolver.h"
 #include "notify/transfers.h"
@@ -19,6 +20,7 @@ enum {
 struct wf_websocket {
     const struct wf_websocket_handler *handler;
     void *ctx;
+    struct wf_work work;
     struct wf_websocket_session session;
     struct wf_flight flight; // its handle has the connection
     // Not shared: libcurl would close the connection as an idle one when other transfers start.
@@ -34,6 +36,7 @@ struct wf_websocket {
 static void on_failed(uv_timer_t *timer)
 {
     struct wf_websocket *w = timer->data;
+    WF_WORKING_ON(&w->work);
     w->handler->ended(w->ctx, w->failure);
 }
 
@@ -74,6 +77,7 @@ static void on_ready(uv_poll_t *poll, int status, int events)
     struct wf_websocket *w = poll->data;
     uint8_t bytes[READ_SIZE];
     CURLcode code = CURLE_OK;
+    WF_WORKING_ON(&w->work);
     (void)events;
     for (int i = 0; i < READS_PER_TURN && !w->failure && !w->closed; i++) {
         size_t n = 0;
@@ -156,6 +160,7 @@ struct wf_websocket *wf_websocket_open(uv_loop_t *loop, const char *url, const c
         return NULL;
     w->handler = handler;
     w->ctx = ctx;
+    w->work = wf_work_current();
     uv_timer_init(loop, &w->timer);
     w->timer.data = w;
     w->transfers = wf_transfers_new(loop, on_connected);

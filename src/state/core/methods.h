@@ -167,6 +167,7 @@
     MAKE(Cluster, TakeBackup, ADMIN, TAKE_BACKUP, take_backup, wf_cluster_backup, wf_backup) \
     LOOK(Doctor, Diagnose, VIEWER, wf_diagnose) \
     LOOK(Doctor, GetServerChecks, VIEWER, wf_get_server_checks) \
+    HANDLE(Debug, RetryWork, ADMIN, wf_retry_work) \
     HANDLE(Doctor, RunChecks, RESPONDER, wf_run_checks) \
     HANDLE(Access, WhoAmI, UNSPECIFIED, wf_who_am_i) \
     MAKE(Access, CreateToken, VIEWER, CREATE_TOKEN, create_token, wf_token_create, wf_create_token) \
@@ -327,6 +328,7 @@
     NODE(TOKEN_USE, token_use, wf_token_used) \
     NODE(MEMBERS, members, wf_members_note) \
     NODE(LIVENESS, liveness, wf_liveness_note) \
+    NODE(SET_ASIDE, set_aside, wf_set_aside_note) \
     NODE(PATHS, paths, wf_paths_note) \
     NODE(COMPACTED, compacted, wf_compaction_report) \
     NODE(AUTOPILOT, autopilot, wf_stand_in_plan) \

@@ -66,6 +66,7 @@ enum wf_pager_mark {
     WF_MARK_MAILED =
         79,             // when mail last reached a subscriber; "failed": some whom it has not since
     WF_MARK_PATH = 88,  // see state/members/paths.c
+    WF_MARK_ASIDE = 89, // work that a node has set aside; of: its key
     WF_MARK_STAGE = 90, // a service on the board; of: "stage", "since" or "first"
     WF_MARK_PROMPT = 80,   // which prompt of an incident was said in chat last
     WF_MARK_STALL = 140,   // see state/paging/spool/covers.c

@@ -15,6 +15,7 @@
 #include "state/members/invitations.h"
 #include "state/members/liveness.h"
 #include "state/members/paths.h"
+#include "state/members/set_aside_alerts.h"
 #include "state/members/stand_ins.h"
 #include "state/paging/spool/lost_time.h"
 
@@ -395,6 +396,7 @@ static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool ane
         wf_stand_ins_forget(op, gone[i]);
         wf_liveness_forget(op, gone[i]);
         wf_paths_forget(op, gone[i]);
+        wf_set_aside_forget(op, gone[i]);
     }
 }
 

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/jobs/crash_alerts.h"
+
+#include <string.h>
+
+#include "api/doctor/crash_checks.h"
+#include "base/work/set_aside.h"
+#include "state/members/set_aside_alerts.h"
+
+static void add_work(struct wf_arena *a, Wf__SetAsideCommand *c, const struct wf_crash_row *row)
+{
+    Wf__SetAsideWork *w = wf_arena_message(a, &wf__set_aside_work__descriptor);
+    w->key = wf_crash_key(a, &row->work);
+    w->summary = wf_arena_printf(a, "Server %s %s", c->node, wf_crash_problem(a, row));
+    for (size_t i = 0; i < c->n_work; i++)
+        if (strcmp(c->work[i]->key, w->key) == 0)
+            return;
+    c->work = wf_arena_grow(a, c->work, c->n_work++, w);
+}
+
+static void on_proposed(struct wf_ask *ask)
+{
+    if (ask->err)
+        ((struct wf_api *)ask->user)->crashes_paged = 0;
+    wf_ask_free(ask);
+}
+
+static bool propose(struct wf_api *api, int request_case, const void *request)
+{
+    struct wf_command c;
+    wf_command_by_node(&c, api->o.node, "", request_case, request);
+    c.m.sender = api->o.node;
+    struct wf_ask *ask = wf_ask_command(&c, on_proposed, api);
+    if (ask)
+        ask->own = true;
+    return wf_port_ask(api->o.port, ask) == WF_OK;
+}
+
+// Older members cannot apply a SetAsideCommand, so during an upgrade the operators get a page without
+// an alert. The state machine drops its repeats.
+static void report(struct wf_api *api, const Wf__SetAsideCommand *c, bool any_off, uint64_t changes)
+{
+    if (api->o.port->board->schema >= WF_SCHEMA_5) {
+        if (wf_state_set_aside_differs(api->reader, c))
+            propose(api, WF__COMMAND__REQUEST_SET_ASIDE, c);
+    } else if (any_off && api->crashes_paged != changes) {
+        Wf__DistressCommand page = WF__DISTRESS_COMMAND__INIT;
+        page.text = c->work[c->n_work - 1]->summary;
+        page.poison = true;
+        if (propose(api, WF__COMMAND__REQUEST_DISTRESS, &page))
+            api->crashes_paged = changes;
+    }
+}
+
+void wf_crash_alerts_tick(struct wf_api *api)
+{
+    Wf__SetAsideCommand c = WF__SET_ASIDE_COMMAND__INIT;
+    struct wf_crash_table table;
+    struct wf_view view;
+    struct wf_arena a;
+    bool any_off = false;
+
+    if (!api->o.polls || api->draining)
+        return;
+    uint64_t changes = wf_set_aside_read(&table);
+    if (api->o.reports && api->crashes_checked != 0 && api->crashes_checked != changes)
+        wf_peer_reports_request(api->o.reports); // brings the other members' findings up to date
+    api->crashes_checked = changes;
+    wf_board_view(api->o.port->board, &view);
+    if (!view.ready || !wf_arena_try_sure(&a))
+        return;
+    c.node = api->o.node;
+    for (const struct wf_crash_row *row = table.rows; row < table.rows + table.n; row++) {
+        if (row->state != WF_CRASH_COUNTED)
+            add_work(&a, &c, row);
+        any_off |= row->state == WF_CRASH_SET_ASIDE;
+    }
+    report(api, &c, any_off, changes);
+    wf_arena_free(&a);
+}

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/guard/guard.h"
+
+#include <glib.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <string.h>
+#include <uv.h>
+
+#include "base/work/set_aside.h"
+#include "daemon/guard/death.h"
+#include "daemon/guard/history.h"
+#include "daemon/guard/proc.h"
+
+enum {
+    WORKERS_MAX = 512,
+    IDLE_TICK_MS = 50,
+    BUSY_TICK_MS = 20,
+    LOOP_HANG_MS = 25000, // outside any work; before systemd's watchdog, which names no thread
+    SLOW_DISK_MS = 1000,  // a sync that takes longer explains a thread's wait
+    SIDE_WORK_TRACE_MS = 120000, // the trace writes from event loops, so it is brief
+    RETRY_SPREAD_MS = 120000,    // nodes must not all crash at the same moment again
+    GROWTH_SUSPECT = 32 << 20,
+    GROWTH_MAX = 1 << 30,
+};
+
+// What is known about a thread. Times are sums of ticks, so a stopped process does not seem to hang.
+struct watched {
+    pid_t tid;
+    uint64_t scopes, steps;
+    unsigned work_ms, loop_ms; // without progress
+    uint64_t faults;           // at the last tick; 0: not read in this work yet
+    int64_t growth;            // of resident memory, credited to this work
+};
+
+struct guard {
+    struct wf_worker workers[WORKERS_MAX];
+    struct watched watched[WORKERS_MAX], before[WORKERS_MAX];
+    unsigned n;
+    int64_t resident, memory_limit;
+    struct wf_memory_note note;
+    bool tracing;
+};
+
+static atomic_bool stopping;
+
+// Returns true if a thread is in some work.
+static bool follow_workers(struct guard *g, unsigned tick_ms)
+{
+    unsigned n_before = g->n;
+    bool working = false;
+    memcpy(g->before, g->watched, n_before * sizeof *g->before);
+    g->n = wf_workers_list(g->workers, WORKERS_MAX);
+    for (unsigned i = 0; i < g->n; i++) {
+        const struct wf_worker *now = &g->workers[i];
+        const struct watched *was = g->before;
+        struct watched *w = &g->watched[i];
+        *w = (struct watched){.tid = now->tid, .scopes = now->scopes, .steps = now->steps};
+        working |= now->scope.work.kind != WF_WORK_UNKNOWN;
+        while (was < g->before + n_before && was->tid != now->tid)
+            was++;
+        if (was == g->before + n_before)
+            continue;
+        w->loop_ms = was->steps == now->steps ? was->loop_ms + tick_ms : 0;
+        if (was->scopes != now->scopes)
+            continue;
+        w->work_ms = was->steps == now->steps ? was->work_ms + tick_ms : 0;
+        w->faults = was->faults;
+        w->growth = was->growth;
+    }
+    return working;
+}
+
+// --- hangs ---
+
+static bool is_overdue(const struct guard *g, unsigned i)
+{
+    const struct wf_worker *worker = &g->workers[i];
+    return (worker->scope.limit != WF_HANG_NEVER &&
+            g->watched[i].work_ms > worker->scope.limit * 1000) ||
+           (worker->loop && g->watched[i].loop_ms > LOOP_HANG_MS);
+}
+
+// A node whose disk hangs still pages from memory, and could not start again.
+static bool may_wait_for_disk(const struct guard *g)
+{
+    wf_mono_ns began = wf_clock_mono_ns();
+    for (unsigned i = 0; i < g->n; i++)
+        if (is_overdue(g, i) && wf_thread_stat_of(g->watched[i].tid).state == 'D')
+            return true;
+    return !wf_crash_history_sync() || (wf_clock_mono_ns() - began) / 1000000 > SLOW_DISK_MS;
+}
+
+// Other threads may be waiting for the one that stopped first, so that one is blamed.
+static void check_hangs(struct guard *g)
+{
+    unsigned first = g->n;
+    for (unsigned i = 0; i < g->n; i++)
+        if (is_overdue(g, i) &&
+            (first == g->n || g->watched[i].work_ms > g->watched[first].work_ms))
+            first = i;
+    if (first == g->n)
+        return;
+    if (!may_wait_for_disk(g) && !stopping)
+        wf_death_abort(&g->workers[first], WF_CAUSE_HANG);
+    g->n = 0; // all clocks start again
+}
+
+// --- memory ---
+
+// Growth goes to the working thread with the most new page faults. Shrinking relieves all of them.
+static void credit_growth(struct guard *g, int64_t bytes)
+{
+    struct watched *busiest = NULL;
+    uint64_t most = 0;
+    for (unsigned i = 0; i < g->n; i++) {
+        struct watched *w = &g->watched[i];
+        if (g->workers[i].scope.work.kind == WF_WORK_UNKNOWN || (bytes == 0 && w->faults != 0))
+            continue;
+        uint64_t faults = wf_thread_stat_of(w->tid).faults + 1;
+        if (w->faults != 0 && faults > w->faults + most) {
+            most = faults - w->faults;
+            busiest = w;
+        }
+        w->faults = faults;
+        w->growth = MAX(w->growth + MIN(bytes, 0), 0);
+    }
+    if (busiest && bytes > 0)
+        busiest->growth += bytes;
+}
+
+static void check_memory(struct guard *g)
+{
+    struct wf_memory_note note = {0};
+    int64_t most = GROWTH_SUSPECT;
+    int64_t resident = wf_resident_bytes();
+    credit_growth(g, resident - g->resident);
+    g->resident = resident;
+    note.near_limit = g->resident > g->memory_limit / 2;
+    for (unsigned i = 0; i < g->n; i++) {
+        if (g->watched[i].growth < most)
+            continue;
+        most = g->watched[i].growth;
+        note.growing = g->workers[i].scope.work;
+        if (most > GROWTH_MAX)
+            wf_death_abort(&g->workers[i], WF_CAUSE_MEMORY);
+    }
+    if (note.growing.kind || g->note.growing.kind || note.near_limit != g->note.near_limit)
+        wf_crash_history_note_memory(&note);
+    g->note = note;
+}
+
+// --- the thread ---
+
+static void each_second(struct guard *g, uint64_t uptime_ms, int64_t retry_delay_ms)
+{
+    g->memory_limit = wf_memory_limit();
+    wf_set_aside_age(retry_delay_ms);
+    if (g->tracing && uptime_ms > SIDE_WORK_TRACE_MS) {
+        wf_workers_trace_side_work(NULL);
+        wf_crash_history_note_side_work(false);
+        g->tracing = uptime_ms < SIDE_WORK_TRACE_MS + 2000; // a last note may have been under way
+    }
+}
+
+static void *run(void *guard)
+{
+    struct guard *g = guard;
+    int64_t retry_delay_ms = g_random_int_range(0, RETRY_SPREAD_MS);
+    unsigned tick_ms = IDLE_TICK_MS;
+    pthread_setname_np(pthread_self(), "wf-guard");
+    for (uint64_t uptime_ms = 0, second_at = 0; !stopping; uptime_ms += tick_ms) {
+        if (uptime_ms >= second_at) {
+            second_at = uptime_ms + 1000;
+            each_second(g, uptime_ms, retry_delay_ms);
+        }
+        wf_crash_history_save();
+        tick_ms = follow_workers(g, tick_ms) ? BUSY_TICK_MS : IDLE_TICK_MS;
+        check_memory(g);
+        check_hangs(g);
+        uv_sleep(tick_ms);
+    }
+    return NULL;
+}
+
+int wf_guard_start(const char *data_dir, struct wf_err *err)
+{
+    static struct guard g;
+    pthread_t thread;
+    wf_stack_prepare();
+    g.tracing = wf_crash_history_open(data_dir);
+    wf_workers_enable();
+    wf_workers_join(false);
+    if (g.tracing)
+        wf_workers_trace_side_work(wf_crash_history_note_side_work);
+    wf_death_watch();
+    int rc = pthread_create(&thread, NULL, run, &g);
+    if (rc != 0)
+        return wf_fail_errno(err, rc, "cannot start its threads");
+    pthread_detach(thread); // it blocks while the disk hangs, so nobody waits for it
+    return WF_OK;
+}
+
+void wf_guard_stop(void)
+{
+    if (!atomic_exchange(&stopping, true))
+        wf_crash_history_note_stop();
+}

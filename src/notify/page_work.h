@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// The work of sending a page (base/work/work.h). Composing is apart from the provider, so that one
+// alert's text cannot set every provider aside in turn.
+#ifndef WF_NOTIFY_PAGE_WORK_H
+#define WF_NOTIFY_PAGE_WORK_H
+
+#include "base/arena.h"
+#include "base/work/set_aside.h"
+#include "watchfire/internal/v1/pager.pb-c.h"
+
+struct wf_work wf_provider_work(const Wf__Provider *provider);
+// WF_WORK_PAGE_TEXT for a page about an alert, and otherwise WF_WORK_MESSAGE.
+struct wf_work wf_composing_work(const Wf__Delivery *d);
+// Returns a page about an alert with nothing that the alert's sender or a user wrote.
+const Wf__Delivery *wf_delivery_without_text(struct wf_arena *a, const Wf__Delivery *d);
+
+#endif
