@@ -32,7 +32,7 @@ compile() { # ARCHITECTURE
   esac
   say "compiling for $1"
   logged cmake -S "$root" -B "$build" -G Ninja -DBUILD_TESTING=OFF -DCMAKE_BUILD_TYPE=Release \
-    '-DCMAKE_C_FLAGS_RELEASE=-O2 -DNDEBUG' -DWF_STATIC_ICAL=ON "${options[@]}"
+    '-DCMAKE_C_FLAGS_RELEASE=-O2 -g1 -DNDEBUG' -DWF_STATIC_ICAL=ON "${options[@]}"
   cmake --build "$build" --target product
   builds+=("$build")
 }
@@ -91,6 +91,13 @@ make_tarball() { # BUILD TREE
   cp -r /usr/share/common-licenses "$tree/share/doc/watchfire/licenses/"
   check_glibc "$tree"
   pack -C "$work" -czf "$work/dist/$name.tar.gz" "$name"
+}
+
+# The packaged programs are stripped. This file resolves the stack traces in support bundles.
+make_symbols() { # BUILD TREE
+  mkdir "$2"
+  "$triplet-objcopy" --only-keep-debug "$1/watchfired" "$2/watchfired.debug"
+  pack -C "$work" -czf "$work/dist/${2##*/}.tar.gz" "${2##*/}"
 }
 
 # The archive is a filesystem mirror for OpenTofu and Terraform, which install the provider's whole folder.
@@ -195,6 +202,7 @@ package_build() { # BUILD
   grep -h "/lib/$triplet/" "$sysroot"/var/lib/dpkg/info/*.list >"$work/files"
   query -L "libc6:$arch" >"$work/glibc"
   make_tarball "$1" "$work/$name"
+  make_symbols "$1" "$work/$name-symbols"
   make_image "$work/$name"
   make_provider "$1" "$work/$name.mirror"
 }
