@@ -16,10 +16,10 @@ option(WF_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(WF_COVERAGE "Instrument for coverage" OFF)
 option(WF_STATIC_ICAL "Link libical, ICU and libstdc++ statically, as releases do" OFF)
 
-# With relative paths, checkouts in different folders share one cache.
+# With relative paths, checkouts in different folders share one cache. Depend mode preprocesses a file once, not twice.
 find_program(CCACHE ccache)
 if(CCACHE AND NOT DEFINED CMAKE_C_COMPILER_LAUNCHER AND NOT WF_COVERAGE)
-  set(CMAKE_C_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${CCACHE})
+  set(CMAKE_C_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1 ${CCACHE})
 endif()
 
 include(GNUInstallDirs)
