@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 #include "markdown/cache.h"
 #include "markdown/rendering.h"
 #include "parser/process.h"
@@ -71,6 +72,14 @@ static void test_parser(void)
     set_failure(p.failure);
 }
 
+static struct wf_work work_of(const char *text)
+{
+    char hash[9];
+
+    g_snprintf(hash, sizeof hash, "%08x", g_str_hash(text));
+    return wf_work_of(WF_WORK_MARKDOWN, "", hash, 0);
+}
+
 // Each turn has a new process, so that a text cannot influence or read the texts of another reader.
 // Returns false after a failure.
 static bool take_turn(struct wf_markdown_queue *q)
@@ -84,6 +93,12 @@ static bool take_turn(struct wf_markdown_queue *q)
         GBytes *rendering = NULL;
         if (!text)
             break;
+        const struct wf_work work = work_of(text);
+        if (wf_is_set_aside(&work)) {
+            wf_markdown_cache_put(q, NULL, after_ms(RETRY_INTERRUPTED_MS));
+            break;
+        }
+        WF_WORKING_WITHIN(&work, WF_HANG_THREAD);
         enum wf_parse_outcome outcome = render(&p, text, &rendering);
         bool lasting = outcome == WF_PARSE_OK || outcome == WF_PARSE_TOO_COMPLEX;
         ok = rendering != NULL;

@@ -13,6 +13,7 @@
 
 #include "base/clock.h"
 #include "base/spawn.h"
+#include "base/work/work.h"
 
 enum { STOP_CHECK_MS = 50, GREETING_MAX = 32 };
 
@@ -151,6 +152,7 @@ static const char *start(struct wf_parser *p)
 enum wf_parse_outcome wf_parser_ask(struct wf_parser *p, struct wf_bytes request,
                                     struct wf_buf *response)
 {
+    wf_work_progress(); // each request has its own deadline
     uint8_t head[sizeof(uint32_t)];
 
     wf_buf_reset(response);

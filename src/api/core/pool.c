@@ -82,7 +82,7 @@ static int run_job(struct wf_pool *p, struct wf_pool_job *job)
 {
     if (atomic_load(&job->stop))
         return wf_fail(&job->err, WF_CANCELLED, "the request was cancelled");
-    bool slow = p->kind == WF_POOL_SEARCHES || p->kind == WF_POOL_REPORTS;
+    bool slow = wf_pool_is_slow(p->kind);
     if (slow && wf_is_safe_mode())
         return wf_fail_set_aside(&job->err);
     WF_WORKING_WITHIN(&job->work, slow ? WF_HANG_SLOW : WF_HANG_THREAD);

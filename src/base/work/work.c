@@ -29,6 +29,8 @@ static const struct wf_work_traits traits[WF_WORK_KINDS] = {
                                false, 0},
     [WF_WORK_MAILBOX] = {"mailbox", "mailbox $s", "all mailboxes",
                          "Emails stay unread and open no alerts", true, 3},
+    [WF_WORK_MARKDOWN] = {"markdown", "the formatting of one text", "the formatting of all text",
+                          "Its Markdown is shown as typed", true, 3},
     [WF_WORK_STATUS_PAGE] = {"status-page", "the status page", NULL,
                              "The page is unavailable, and its mirror is not updated", true, 0},
     [WF_WORK_JOB] = {"job", "background job $n", NULL, "The job does not run", true, 0},

@@ -26,6 +26,7 @@ enum wf_work_kind {
     WF_WORK_STAKEHOLDER,   // subject: the stakeholder
     WF_WORK_PRIMARY_PAGER, // name: the primary pager
     WF_WORK_MAILBOX,       // subject: the mailbox
+    WF_WORK_MARKDOWN,      // subject: a hash of the text
     WF_WORK_STATUS_PAGE,
     WF_WORK_JOB,           // name: the job
     WF_WORK_PAGING_JOB,    // the same, for a job that also runs in safe mode

@@ -15,6 +15,7 @@
 #include "base/file_write.h"
 #include "base/telemetry/log.h"
 #include "base/version.h"
+#include "base/work/set_aside.h"
 #include "daemon/backup/backup_io.h"
 #include "daemon/backup/backup_program.h"
 #include "daemon/backup/backup_shelf.h"
@@ -67,9 +68,13 @@ struct step {
     int rc;
 };
 
+static const struct wf_work state_job = {.kind = WF_WORK_JOB, .name = "backup"},
+                            log_job = {.kind = WF_WORK_PAGING_JOB, .name = "log-backup"};
+
 static void *run_step(void *arg)
 {
     struct step *s = arg;
+    WF_WORKING_WITHIN(&state_job, WF_HANG_NEVER);
     wf_backup_own_files();
     s->rc = s->run(s->b, s->label, s->body, s->err);
     return NULL;
@@ -508,7 +513,13 @@ static void *make_states(void *arg)
     int rc = WF_OK;
     pthread_setname_np(pthread_self(), "wf-backup");
     while (wf_backup_feed_wait_for_state(&b->feed, pause, rc == WF_OK)) {
+        WF_WORKING_WITHIN(&state_job, WF_HANG_NEVER);
         save_migration_backup(b);
+        if (wf_is_set_aside(&state_job)) {
+            rc = WF_UNAVAILABLE;
+            pause = WF_BACKUP_AGAIN_MS;
+            continue;
+        }
         if (rc == WF_OK && !b->feed.ages.migration_fails && can_skip_state(b)) {
             // The stored state and its log are current, so alerts on the state's age stay quiet.
             if (b->feed.ages.log > b->feed.ages.state)
@@ -583,6 +594,16 @@ static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struc
     return rc;
 }
 
+static int back_up_log(struct wf_backup *b, const struct wf_backup_run *run, struct wf_err *err)
+{
+    if (wf_is_set_aside(&log_job))
+        return wf_fail_set_aside(err);
+    WF_WORKING_WITHIN(&log_job, WF_HANG_NEVER);
+    look_for_holes(b);
+    store_bundle(b, false);
+    return run->records.len == 0 ? WF_OK : store_log(b, run, err);
+}
+
 // Stores the log. A run that could not be stored is tried again, while the node collects the next
 // one.
 static void *make_logs(void *arg)
@@ -603,9 +624,7 @@ static void *make_logs(void *arg)
             wf_backup_feed_take(&b->feed, &run);
         }
         b->feed.log_since = wf_clock_mono_ns();
-        look_for_holes(b);
-        store_bundle(b, false);
-        int rc = run.records.len == 0 ? WF_OK : store_log(b, &run, &err);
+        int rc = back_up_log(b, &run, &err);
         b->feed.log_since = 0;
         if (rc != WF_OK && !b->feed.ages.log_fails)
             note_failure(b, "the log", &err);

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/work/set_aside.h"
 #include "daemon/backup/backup_io.h"
 #include "daemon/backup/backup_source.h"
 #include "daemon/backup/migration_backup.h"
@@ -348,6 +349,7 @@ static void await_work(struct wf_backup_upload *u)
 
 static void *run(void *arg)
 {
+    static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "backup-upload"};
     struct wf_backup_upload *u = arg;
     struct wf_err err;
     pthread_setname_np(pthread_self(), "wf-backup-s3");
@@ -358,7 +360,8 @@ static void *run(void *arg)
         follow_settings(u);
         if (!u->s3 || now_ms() < u->retry_at)
             continue;
-        int rc = catch_up(u, &err);
+        WF_WORKING_WITHIN(&job, WF_HANG_NEVER);
+        int rc = wf_is_set_aside(&job) ? wf_fail_set_aside(&err) : catch_up(u, &err);
         if (rc == WF_OK)
             rc = send_spared(u, &err);
         if (rc != WF_CANCELLED)
