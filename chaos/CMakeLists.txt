@@ -31,7 +31,7 @@ if(TARGET watchfired)
   foreach(name leader-kill region-dark one-way-cut loss pause all-kill power-cut-all fsync-eio udp-blocked paging no-quorum
                sip-last-resort)
     add_test(NAME chaos.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run.sh ${name} --seconds 15)
-    set_tests_properties(chaos.${name} PROPERTIES LABELS "chaos;real" TIMEOUT 300 PROCESSORS 2
+    set_tests_properties(chaos.${name} PROPERTIES LABELS "chaos;real" TIMEOUT 300 PROCESSORS 3 RESOURCE_LOCK load COST 1000
       ENVIRONMENT "WF_BUILD=${PROJECT_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
   endforeach()
 endif()
