@@ -200,6 +200,9 @@
     X(IMAGE_DAMAGED, "DATA_LOSS", \
       "the snapshot is damaged", \
       "fetch it again") \
+    X(SKIPPED, "FAILED_PRECONDITION", \
+      "the same request has crashed the nodes, and an admin has skipped it", \
+      "install a fixed version, then run `watchfire cluster unskip` ([Parked node](runbooks/parked-node.md))") \
     X(UPGRADE_PENDING, "FAILED_PRECONDITION", \
       "the request uses a feature that needs every node to run the new version", \
       "finish the upgrade first: `watchfire cluster status` shows each node's version") \

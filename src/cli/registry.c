@@ -7,7 +7,7 @@
 #define WF_CLI_PARTS(X) \
     X(incident) X(vital) X(role) X(writing) X(stakeholder) X(webhook) X(site) X(postmortem) X(drill) \
     X(customer) X(primary_pager) \
-    X(record) X(autopilot) X(ca) X(doctor) X(debug) X(team) X(holidays) X(schedule) \
+    X(record) X(skip) X(autopilot) X(ca) X(doctor) X(debug) X(team) X(holidays) X(schedule) \
     X(alert) X(contact) X(me) X(service) X(key) X(checklist) X(policy) X(silence) X(route) \
     X(runbook) X(hotline) X(mailbox) \
     X(probe) X(heartbeat) X(provider) X(report) X(code) X(dependents) X(session) X(admin) \

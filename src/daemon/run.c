@@ -306,7 +306,7 @@ static void on_status(uv_timer_t *t)
     if (v.ready && !r->was_ready && r->options.ready)
         r->options.ready(r->options.ctx, &r->loop);
     r->was_ready |= v.ready;
-    if (r->parking.parked && wf_parking_is_over(&r->parking)) {
+    if (r->parking.skips.restart || (r->parking.parked && wf_parking_is_over(&r->parking))) {
         r->ending = r->again = true;
         on_word(&r->word);
     }
@@ -375,6 +375,7 @@ static int open_consensus(struct run *r, struct wf_err *err)
                                      .image_dir = r->dir.images,
                                      .state_dir = r->dir.state,
                                      .parked = r->parking.parked ? r->parking.why : NULL,
+                                     .skips = &r->parking.skips,
                                      .fatal = on_fatal,
                                      .ctx = r};
     int rc = wf_consensus_open(&r->consensus, &o, err);
@@ -470,6 +471,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
                                  .parked = r->parking.parked,
                                  .consensus = r->consensus,
                                  .lifeboat = &r->lifeboat,
+                                 .skips = &r->parking.skips,
                                  .state = r->state,
                                  .schema = r->schema,
                                  .methods = r->methods,
@@ -647,6 +649,7 @@ static void discard(struct run *r)
     wf_key_rotator_free(r->rotator);
     wf_consensus_free(r->consensus);
     wf_backup_free(r->backup);
+    wf_parking_close(&r->parking);
     wf_settings_keeper_close(&r->settings);
     wf_state_close(r->state);
     wf_method_table_free(r->methods);

@@ -39,6 +39,7 @@ static const struct self_alert {
     {"provider/", RUNBOOK("undeliverable"), NULL},
     {"region/", RUNBOOK("node-down"), NULL},
     {"site/", RUNBOOK("status-page"), NULL},
+    {"skipped/", RUNBOOK("parked-node"), NULL},
     {"spent/", RUNBOOK("alert-flood"), NULL},
     {"spool/", RUNBOOK("refused-spool"), NULL},
     {"still/", RUNBOOK("node-down"), "Node * is stalled: check its disk and its log"},

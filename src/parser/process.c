@@ -103,6 +103,7 @@ static bool transfer(const struct wf_parser *p, const uint8_t *from, uint8_t *to
                      wf_mono_ns deadline)
 {
     for (size_t done = 0; done < len;) {
+        wf_work_progress(); // the request has its own deadline
         ssize_t n = to ? recv(p->socket, to + done, len - done, MSG_DONTWAIT)
                        : send(p->socket, from + done, len - done, MSG_DONTWAIT | MSG_NOSIGNAL);
         if (n > 0)
@@ -152,7 +153,6 @@ static const char *start(struct wf_parser *p)
 enum wf_parse_outcome wf_parser_ask(struct wf_parser *p, struct wf_bytes request,
                                     struct wf_buf *response)
 {
-    wf_work_progress(); // each request has its own deadline
     uint8_t head[sizeof(uint32_t)];
 
     wf_buf_reset(response);

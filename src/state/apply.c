@@ -30,6 +30,7 @@
 #include "state/core/near.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/skips.h"
 #include "state/core/things.h"
 #include "state/customers/affected.h"
 #include "state/customers/tickets.h"
@@ -364,6 +365,7 @@ bool wf_state_takes(struct wf_state *s, struct wf_bytes command)
     case WF__COMMAND__REQUEST_PROBE_VERDICT:
     case WF__COMMAND__REQUEST_VITAL_MEASURED:
     case WF__COMMAND__REQUEST_MIGRATE:
+    case WF__COMMAND__REQUEST_SKIP:
     case WF__COMMAND__REQUEST_EXTEND_SCHEDULE:
         return false;
     default:
@@ -431,7 +433,13 @@ int wf_apply_command(struct wf_state *s, struct wf_bytes command, uint64_t via, 
 
     begin(&op, s, via);
     int rc = unpack(&op, command, err);
-    return rc == WF_OK ? carry_out(&op, command, err) : rc;
+    if (rc != WF_OK)
+        return rc;
+    if (!wf_skips_enter_command(&op))
+        return put_result(&op, err);
+    rc = carry_out(&op, command, err);
+    wf_skips_leave(&op);
+    return rc;
 }
 
 const Wf__Result *wf_apply_spooled(struct wf_op *outer, const Wf__Command *cmd)

@@ -19,6 +19,7 @@
 #include "state/core/machine.h"
 #include "state/core/reader.h"
 #include "state/core/schema.h"
+#include "state/core/skips.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/rules/holds.h"
 #include "state/paging/rules/memo.h"
@@ -110,6 +111,7 @@ void wf_state_load(struct wf_state *s)
     wf_due_look(s);
     wf_holds_load(s);
     wf_drills_load(s);
+    wf_skips_load(s);
 }
 
 int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)
@@ -362,7 +364,9 @@ int wf_state_apply(struct wf_state *s, const struct wf_state_batch *b, struct wf
     s->meta.term = b->term;
     s->people = 0;
     take_time(s, b->time);
+    s->trace = b->trace;
     rc = apply_all(s, b, results, err);
+    s->trace = NULL;
     if (rc == WF_OK) {
         roll_digest(s, b->commands, results, b->n);
         rc = check_digest(s, b->digest, err);

@@ -96,6 +96,9 @@ struct wf_state_batch {
     unsigned n;
     const uint8_t *digest; // what the state's is to be after it; NULL: whatever it comes to
     _Atomic uint64_t *commands_done; // grows with each command, for a watchdog; may be NULL
+    // Called with the current work (state/core/skips.h) whenever that changes; with NULL if it cannot be
+    // skipped. May be NULL, which is faster.
+    void (*trace)(const Wf__SkippedWork *work);
 };
 
 // Applies a batch as one SQLite transaction, which is committed before this returns. results[i] is

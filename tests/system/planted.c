@@ -2,6 +2,7 @@
 // For LD_PRELOAD: gives a node the bugs that the shipped program must not have.
 //
 // - It aborts when it writes a record of the pager that has the word in WF_POISON.
+//   If "-deep", "-hang" or "-nomem" follows the word, it overflows its stack, hangs, or has no memory left.
 // - Its consensus thread stands still in an entry for as long as the file WF_STUCK is there, which then has a byte.
 //   Meanwhile it reaches nobody at 127.0.0.1, but everybody by the public address 127.0.0.2.
 // - Its disk has no room for as long as the file WF_FULL is there: the state's files are
@@ -35,6 +36,35 @@ static int is_there(const char *name)
     return path && access(path, F_OK) == 0;
 }
 
+static _Thread_local bool no_memory;
+
+static int overflow(volatile int depth)
+{
+    volatile char frame[1024] = {1};
+    return depth < 0 ? 0 : overflow(depth + 1) + frame[0];
+}
+
+static void misbehave(const void *data, size_t len)
+{
+    while (memmem(data, len, "-hang", 5))
+        pause();
+    if (memmem(data, len, "-deep", 5))
+        overflow(0);
+    no_memory = memmem(data, len, "-nomem", 6) != NULL;
+    if (!no_memory)
+        abort();
+}
+
+int sqlite3_step(sqlite3_stmt *q)
+{
+    static _Thread_local __typeof__(&sqlite3_step) real;
+    if (!real)
+        real = REAL(sqlite3_step);
+    bool fails = no_memory;
+    no_memory = false;
+    return fails ? SQLITE_NOMEM : real(q);
+}
+
 static void look(sqlite3_stmt *q, const void *data, size_t len)
 {
     const char *word = getenv("WF_POISON");
@@ -42,7 +72,7 @@ static void look(sqlite3_stmt *q, const void *data, size_t len)
     if (!strstr(REAL(sqlite3_sql)(q), "INTO events"))
         return;
     if (word && memmem(data, len, word, strlen(word)))
-        abort();
+        misbehave(data, len);
     prctl(PR_GET_NAME, thread);
     while (strcmp(thread, "wf-consensus") == 0 && is_there("WF_STUCK") &&
            truncate(getenv("WF_STUCK"), 1) == 0)

@@ -49,6 +49,7 @@ struct wf_api_options {
     struct wf_glance *glance;                // the votes on probes; may be NULL
     struct wf_peer_reports *reports;         // of all members, for the doctor; may be NULL
     struct wf_stand *stand;                  // has the status site; may be NULL
+    struct wf_skip_store *skips;             // may be NULL
     const char *data_dir;                    // has probes.db; may be NULL
     const char *scratch_dir;                 // for files of running backups
     wf_unix_ms (*expires)(void);             // end of the node's certificate

@@ -113,6 +113,9 @@ void wf_install_certificate(struct wf_api *api, struct wf_call *call,
 void wf_get_ca(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                const Wf__ReadInfo *info);
 void wf_add_ca(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// skip.c
+void wf_get_skip_status(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_skip_work(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // debug.c
 void wf_retry_work(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_get_debug_info(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,

@@ -18,6 +18,7 @@
 #include "daemon/consensus/pilot.h"
 #include "daemon/consensus/raft_link.h"
 #include "daemon/consensus/reporter.h"
+#include "daemon/consensus/skipping.h"
 #include "daemon/consensus/standing.h"
 #include "daemon/consensus/state_fsm.h"
 #include "replication/io/env_uv.h"
@@ -224,6 +225,8 @@ static void beat(void *ctx, uint64_t n)
         wf_lag_measure(&c->standing.lag, &c->standing.status);
         wf_metric_set(c->clerk.metric.inbox_depth, (double)wf_mailbox_depth(c->hub.inbox));
         wf_state_drop_results(c->o.state);
+        if (c->o.skips)
+            wf_skipping_trim_log(c->o.skips, c->standing.node, &c->standing.status);
     }
     if (n % (200 / WF_BEAT_MS) == 0)
         wf_checkpoint_look(&c->checkpoint, c->o.state);
@@ -446,6 +449,7 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     wf_state_fsm_init(&c->fsm, opts->state, opts->metrics);
     c->fsm.commands_done = &c->thread.steps;
     c->fsm.feed = opts->backups;
+    c->fsm.skips = opts->skips;
     if (opts->backups)
         wf_backup_feed_begin(opts->backups, opts->state);
     wf_checkpoint_init(&c->checkpoint, &c->thread.loop, opts->state_dir, opts->metrics);

@@ -30,7 +30,8 @@ struct wf_consensus_options {
     const char *log_dir;            // directory of the log store
     const char *image_dir;          // state images
     const char *state_dir;
-    const char *parked; // why it writes no log and refuses every ask; NULL: it takes part
+    struct wf_skip_store *skips; // may be NULL
+    const char *parked;          // why it writes no log and refuses every ask; NULL: it takes part
     // Called on the consensus thread. The node cannot continue.
     void (*fatal)(void *ctx, const struct wf_err *why);
     void *ctx;

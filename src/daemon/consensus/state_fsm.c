@@ -2,9 +2,11 @@
 #include "daemon/consensus/state_fsm.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/assert.h"
 #include "base/clock.h"
+#include "daemon/consensus/skipping.h"
 #include "daemon/runtime/crashes.h"
 
 struct pinned {
@@ -12,10 +14,11 @@ struct pinned {
     struct wf_state_image *image;
 };
 
-static int apply(void *ctx, const struct wf_batch *b, struct wf_bytes *results, struct wf_err *err)
+static int apply_batch(struct wf_state_fsm *f, const struct wf_batch *b, struct wf_bytes *results,
+                       struct wf_err *err)
 {
-    struct wf_state_fsm *f = ctx;
     wf_backup_feed_prepare(f->feed, b, f->state);
+    bool traced = wf_crashes_suspect(b->index);
     wf_mono_ns start = wf_clock_mono_ns();
     const struct wf_state_batch batch = {.index = b->index,
                                          .term = b->term,
@@ -23,16 +26,37 @@ static int apply(void *ctx, const struct wf_batch *b, struct wf_bytes *results, 
                                          .commands = b->commands,
                                          .via = b->via,
                                          .n = b->n,
-                                         .commands_done = f->commands_done};
+                                         .commands_done = f->commands_done,
+                                         .trace = traced ? wf_crashes_trace : NULL};
     wf_crashes_applying(b->index);
     int rc = wf_state_apply(f->state, &batch, results, err);
     if (rc == WF_INTERNAL && !*err->reason) // a statement has failed, and not for the disk
         wf_crashes_count();
+    if (rc == WF_RESOURCE_EXHAUSTED && !*err->reason)
+        wf_crashes_count_out_of_memory();
     wf_crashes_applying(0);
-    if (rc == WF_OK && f->feed)
+    if (rc == WF_OK && f->feed && b->n > WF_ENTRY_COMMANDS_MAX) // a full entry and a skip order
+        wf_backup_feed_begin(f->feed, f->state);
+    else if (rc == WF_OK && f->feed)
         wf_backup_feed_add(f->feed, b, f->state);
     wf_metric_observe(f->metric.apply_seconds, (double)(wf_clock_mono_ns() - start) / 1e9);
     wf_metric_observe(f->metric.batch_commands, b->n);
+    return rc;
+}
+
+static int apply(void *ctx, const struct wf_batch *b, struct wf_bytes *results, struct wf_err *err)
+{
+    struct wf_state_fsm *f = ctx;
+    const Wf__SkipOrder *order = f->skips ? wf_skip_store_find(f->skips, b->index) : NULL;
+    struct wf_arena arena;
+    if (!order || b->n == 0)
+        return apply_batch(f, b, results, err);
+    wf_arena_init_sure(&arena);
+    struct wf_batch longer = wf_skipping_prepend(&arena, order, b);
+    struct wf_bytes *all = wf_arena_calloc(&arena, longer.n, sizeof *all);
+    int rc = apply_batch(f, &longer, all, err);
+    memcpy(results, all + 1, b->n * sizeof *all);
+    wf_arena_free(&arena);
     return rc;
 }
 
@@ -150,6 +174,7 @@ void wf_state_fsm_init(struct wf_state_fsm *f, struct wf_state *state, struct wf
     WF_ASSERT(state);
     f->state = state;
     f->feed = NULL;
+    f->skips = NULL;
     f->replaced = NULL;
     f->fsm = (struct wf_fsm){.ctx = f,
                              .apply = apply,

@@ -14,6 +14,7 @@ struct wf_state_fsm {
     struct wf_fsm fsm; // pass &fsm to others
     struct wf_state *state;
     struct wf_backup_feed *feed;     // receives each entry; NULL: the node makes no backups
+    struct wf_skip_store *skips;     // may be NULL
     _Atomic uint64_t *commands_done; // see struct wf_state_batch
     struct wf_state_metrics metric;
     void (*replaced)(void *ctx); // called when a snapshot has been loaded; may be NULL

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <stdatomic.h>
+#include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -15,7 +16,8 @@ static struct sigaction before[NSIG];
 static struct wf_crashes earlier;
 static int fd = -1;
 static _Atomic uint64_t applying, earlier_in_copy;
-static atomic_bool in_copy;
+static atomic_bool in_copy, entry_forgotten;
+static struct wf_crashed_work traced;
 static _Thread_local bool applies, copies; // it is this thread that does
 
 // The kernel keeps it when the process ends, so it needs no sync.
@@ -23,7 +25,10 @@ static bool store(uint64_t index, bool copy, bool hung)
 {
     struct wf_crashes c = earlier;
     c.in_copy = earlier_in_copy + copy;
+    if (entry_forgotten)
+        c.at_index = c.hangs = 0;
     if (index != 0) {
+        c.work = traced;
         c.at_index = index == c.index ? c.at_index + 1 : 1;
         c.hangs = (index == c.index ? c.hangs : 0) + hung;
         c.index = index;
@@ -41,6 +46,7 @@ static wf_crash_observer *observer;
 
 static void on_out_of_memory(void)
 {
+    wf_crashes_count_out_of_memory();
     observer(0, false, applies || copies);
 }
 
@@ -94,6 +100,33 @@ void wf_crashes_applying(uint64_t index)
 {
     applying = index;
     applies = index != 0;
+}
+
+void wf_crashes_count_out_of_memory(void)
+{
+    if (applies || copies)
+        store(applies ? applying : 0, copies, true);
+}
+
+bool wf_crashes_suspect(uint64_t index)
+{
+    return index == earlier.index;
+}
+
+void wf_crashes_trace(const Wf__SkippedWork *work)
+{
+    traced.key = 0;
+    if (!work)
+        return;
+    snprintf(traced.description, sizeof traced.description, "%s", work->description);
+    traced.retry_key = work->retry_key;
+    traced.key = work->key;
+}
+
+bool wf_crashes_forget_entry(void)
+{
+    entry_forgotten = true;
+    return store(0, false, false) && fsync(fd) == 0;
 }
 
 void wf_crashes_in_copy(bool inside)

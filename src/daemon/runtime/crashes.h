@@ -8,13 +8,20 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "state/core/skips.h"
+
 enum { WF_CRASHES_MAX = 2 }; // one may be the machine's fault
 
 struct wf_crashes {
     uint64_t program; // another program begins at 0
     uint64_t index, at_index;
     uint64_t in_copy;
-    uint64_t hangs; // of at_index: a watchdog has ended it, maybe for a disk that hung
+    uint64_t
+        hangs; // of at_index: a watchdog or a lack of memory has ended it, maybe by the machine's fault
+    struct wf_crashed_work {
+        uint64_t key, retry_key; // key 0: not known
+        char description[WF_SKIP_DESCRIPTION_MAX + 1];
+    } work; // of the last crash at index
 };
 
 // Returns the counts of earlier runs, and counts from now on. Call once, before threads start.
@@ -25,6 +32,12 @@ void wf_crashes_applying(uint64_t index);
 void wf_crashes_in_copy(bool inside);
 // Counts a crash, for a process that ends in another way.
 void wf_crashes_count(void);
+void wf_crashes_count_out_of_memory(void);
+// True if that entry has crashed an earlier run. Its work is then traced, to find what to skip.
+bool wf_crashes_suspect(uint64_t index);
+void wf_crashes_trace(const Wf__SkippedWork *work);
+// Durably takes back the entry's crashes. False if the file cannot be written. Only for a parked node.
+bool wf_crashes_forget_entry(void);
 // The node has a cluster again and needs no copy.
 void wf_crashes_forget_copy(void);
 // Takes one of the hangs back. False if the file cannot be written. Only for a parked node.

@@ -62,6 +62,8 @@ int wf_node_dir_open(struct wf_node_dir *d, const char *path, struct wf_err *err
     if (!d->has_log) {
         snprintf(log, sizeof log, "%s/crashes", path); // it names indexes of a log
         (void)unlink(log);
+        snprintf(log, sizeof log, "%s/skips", path); // likewise
+        (void)unlink(log);
     }
     remove_leftovers(d);
     return WF_OK;

@@ -386,6 +386,7 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .port = &f->port,
                                .spool = &f->spool,
                                .gasp = f->o.lifeboat->gasp,
+                               .skips = f->o.skips,
                                .state = f->o.state,
                                .metrics = f->o.metrics,
                                .node = f->o.config->node.name,

@@ -22,6 +22,7 @@ struct wf_front_options {
         parked; // it offers no Raft links, so that members do not take it for one that refuses them
     struct wf_consensus *consensus;
     struct wf_lifeboat *lifeboat;
+    struct wf_skip_store *skips;
     const struct wf_state *state;
     const struct wf_schema *schema;
     const struct wf_method_table *methods;

@@ -4,6 +4,7 @@
 #include "base/limits.h"
 #include "proto/names.h"
 #include "state/core/hooks.h"
+#include "state/core/skips.h"
 
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)
 {
@@ -77,8 +78,11 @@ static bool settle_first(struct wf_op *op, sqlite3_stmt *q)
         return false;
     }
     wf_due_set(op, (enum wf_due)kind, id, 0);
-    if (!op->s->alone || op->s->hooks->alone_settles((int)kind))
+    if ((!op->s->alone || op->s->hooks->alone_settles((int)kind)) &&
+        wf_skips_enter_timer(op, (int)kind, id)) {
         op->s->hooks->timers[kind](op, id);
+        wf_skips_leave(op);
+    }
     if (kind == WF_DUE_ROSTER) // much work: a tick does WF_SHIFTS_STEP of these
         op->work += WF_DUE_STEP / WF_SHIFTS_STEP - 1;
     wf_arena_back(op->arena, mark);

@@ -115,7 +115,7 @@ struct wf_state {
     // False saves the queries of rules that nobody uses. Nodes may differ in these, so nothing else
     // may follow from them.
     struct {
-        bool silences, routes, leaders, drills, site, unended;
+        bool silences, routes, leaders, drills, site, unended, skips;
     } may_have;
     // Of the spool's item that was merged last: see wf_spooled_heed().
     struct wf_heeded {
@@ -124,6 +124,8 @@ struct wf_state {
     } heeded;
     void (*on_busy)(void *ctx); // see wf_state_on_busy()
     void *busy_ctx;
+    void (*trace)(const Wf__SkippedWork *work); // see struct wf_state_batch
+    struct wf_skip_frame *traced;               // the innermost work (state/core/skips.h)
     struct wf_caller callers[WF_CALLERS];
     char *dir;            // NULL: in memory
     _Atomic bool damaged; // see wf_state_damaged()

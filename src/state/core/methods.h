@@ -159,6 +159,10 @@
     WRITE(Cluster, DropCa, ADMIN, DROP_CA, drop_ca, wf_ca_drop) \
     WRITE(Cluster, RenewCertificates, ADMIN, RENEW_CERTIFICATES, renew_certificates, wf_ca_renew) \
     NODE(CA_REPORT, ca_report, wf_ca_report) \
+    HANDLE(Cluster, GetSkipStatus, ADMIN, wf_get_skip_status) \
+    HANDLE(Cluster, SkipWork, ADMIN, wf_skip_work) \
+    NODE(SKIP, skip, wf_skips_add) \
+    WRITE(Cluster, UnskipWork, ADMIN, UNSKIP_WORK, unskip_work, wf_skips_clear) \
     READ(Cluster, GetAutopilot, VIEWER, NULL) \
     WRITE(Cluster, SetAutopilot, ADMIN, SET_AUTOPILOT, set_autopilot, wf_stand_ins_switch) \
     HANDLE(Cluster, TransferLeadership, ADMIN, wf_transfer) \

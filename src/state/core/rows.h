@@ -97,6 +97,8 @@ enum wf_pager_mark {
 
     WF_MARK_COVER = 1580, // see state/oncall/time_off_cover.c
 
+    WF_MARK_SKIPPED = 1820, // see state/core/skips.c
+
     WF_MARK_RESTRICTED = 1260, // 1 for a restricted team
 
     // Of an incident: see state/customers.

@@ -76,6 +76,7 @@ static unsigned parked_minutes(const char *dir, void *(*end)(void *))
     wf_crashes_applying(7);
     if (!p.parked)
         end(NULL);
+    wf_parking_close(&p);
     return looks / 120;
 }
 

@@ -214,7 +214,8 @@ int wf_node_image(struct wf_node *n, wf_change_cb cb, void *ctx)
 
 void wf_node_drop_log_through(struct wf_node *n, uint64_t index)
 {
-    n->images->drop_through = index;
+    if (index > n->images->drop_through)
+        n->images->drop_through = index;
 }
 
 void image_make_abort(struct wf_node *n)

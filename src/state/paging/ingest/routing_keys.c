@@ -16,6 +16,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/skips.h"
 #include "state/core/things.h"
 #include "state/paging.h"
 #include "state/paging/alerts/alert_text.h"
@@ -478,16 +479,22 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
     by.kind = WF__ACTOR_KIND__SERVICE;
     by.role = WF__ROLE__INGEST;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    bool overtaken[WF_INTAKE_MAX];
+    bool overtaken[WF_INTAKE_MAX] = {false};
     for (size_t i = 0; i < c->n_items; i++) {
+        if (!wf_skips_enter_alert(op, c, i))
+            continue;
         overtaken[i] = wf_overtaken(op, key.service, c->items[i]);
+        wf_skips_leave(op);
         wf_arena_back(op->arena, mark);
     }
     for (size_t i = 0; i < c->n_items; i++) {
+        if (!wf_skips_enter_alert(op, c, i))
+            continue;
         if (overtaken[i])
             wf_leave_out(op, key.service, c->items[i]);
         else
             take_in(op, &by, service, c->items[i]);
+        wf_skips_leave(op);
         wf_arena_back(op->arena, mark);
     }
 }

@@ -13,6 +13,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/skips.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
@@ -536,12 +537,15 @@ static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
                   item.at_ms);
         wf_hotline_calls_before_merge(op);
     }
-    if (!trusted)
-        distrust(op);
-    else if (item.page)
-        merge_page(op, item.page);
-    else
-        r = merge_command(op);
+    if (wf_skips_enter_spooled(op, &item)) {
+        if (!trusted)
+            distrust(op);
+        else if (item.page)
+            merge_page(op, item.page);
+        else
+            r = merge_command(op);
+        wf_skips_leave(op);
+    }
     op->spooled = NULL;
     return r;
 }
@@ -593,8 +597,10 @@ void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c)
     }
     mark = wf_arena_here(op->arena);
     for (size_t i = 0; i < c->n_items; i++) {
-        if (applied[i])
+        if (applied[i] && wf_skips_enter_spooled(op, c->items[i])) {
             apply_early_answers(op, *c->items[i]);
+            wf_skips_leave(op);
+        }
         wf_arena_back(op->arena, mark);
     }
     if (op->s->alone) {
