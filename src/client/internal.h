@@ -51,7 +51,7 @@ struct wf_client {
     struct wf_schema *schema;
     struct wf_method_table *methods;
     const ProtobufCMessageDescriptor *const *messages; // the descriptors of the program
-    char schema[12];                                   // their schema version, as text
+    char schema_version[12];                           // their schema version, as text
     char *token;
     struct wf_client_options options; // the strings in it are not used
     struct wf_channel *channels[WF_POLICY_NODES_MAX];

@@ -379,7 +379,7 @@ static void send_request(struct wf_client_op *op)
     int rc = wf_client_headers(&headers, op->method->server_streaming ? UINT64_MAX : left,
                                op->client->token);
     WF_ASSERT(rc == WF_OK); // wf_client_new() has checked the token
-    wf_client_headers_add(&headers, WF_SCHEMA_HEADER, op->client->schema);
+    wf_client_headers_add(&headers, WF_SCHEMA_HEADER, op->client->schema_version);
     if (op->replying)
         wf_client_reply_free(&op->reply);
     wf_client_reply_init(&op->reply, on_message, op);

@@ -597,7 +597,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     r->methods = wf_method_table_new(r->schema);
     if (!r->methods)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    rc = wf_guard_start(r->dir.path, err);
+    rc = wf_crash_guard_start(r->dir.path, err);
     if (rc == WF_OK)
         rc = wf_settings_keeper_open(&r->settings, r->state, r->pager_key, err);
     if (rc == WF_OK && r->config->backup)
@@ -711,7 +711,7 @@ int wf_run(const struct wf_config *config, const struct wf_run_options *options,
         on_fatal(r, err); // some threads may run, so an orderly end is not possible
     sd_notify(0, "READY=1");
     uv_run(&r->loop, UV_RUN_DEFAULT);
-    wf_guard_stop();
+    wf_crash_guard_stop();
     bool joined = wf_crew_join(&r->crew);
     if (r->again)
         wf_parking_leave(options->path, options->argv, r->bound[0] || r->bound_public[0]);

@@ -8,6 +8,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
+#include "base/result.h"
 #include "proto/arena.h"
 #include "replication/io/member.h"
 #include "watchfire/internal/v1/skip_file.pb-c.h"

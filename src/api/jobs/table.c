@@ -26,5 +26,5 @@ const struct wf_api_job wf_api_jobs[] = {
     {PAGING_JOB("shift-planning"), .tick = wf_plans_extend},
     {PAGING_JOB("time-zones"), .tick = wf_clocks_renew},
     {PAGING_JOB("crash-alerts"), .tick = wf_crash_alerts_tick},
-    {0},
+    {.tick = NULL},
 };

@@ -183,7 +183,7 @@ static void *run(void *guard)
     return NULL;
 }
 
-int wf_guard_start(const char *data_dir, struct wf_err *err)
+int wf_crash_guard_start(const char *data_dir, struct wf_err *err)
 {
     static struct guard g;
     pthread_t thread;
@@ -201,7 +201,7 @@ int wf_guard_start(const char *data_dir, struct wf_err *err)
     return WF_OK;
 }
 
-void wf_guard_stop(void)
+void wf_crash_guard_stop(void)
 {
     if (!atomic_exchange(&stopping, true))
         wf_crash_history_note_stop();

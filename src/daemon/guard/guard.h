@@ -7,8 +7,8 @@
 #include "base/result.h"
 
 // Call after wf_crashes_open(), and before any work.
-int wf_guard_start(const char *data_dir, struct wf_err *err);
+int wf_crash_guard_start(const char *data_dir, struct wf_err *err);
 // The node is shutting down: from now on, neither a hang nor a kill counts.
-void wf_guard_stop(void);
+void wf_crash_guard_stop(void);
 
 #endif
