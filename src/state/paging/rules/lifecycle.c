@@ -66,7 +66,7 @@ static void need_ready(struct wf_op *op, const Wf__Service *s)
         Wf__ReadinessPoint p = point_of(&op->s->db, op->arena, s, c, i);
         if (!*p.evidence && !p.computed && n++ < OPEN_SHOWN)
             names = wf_arena_printf(op->arena, "%s%s%.24s", names, n > 1 ? ", " : "", p.point);
-        missing = *missing ? missing : p.missing;
+        missing = *missing || p.waived ? missing : p.missing;
     }
     if (*missing)
         missing = wf_arena_printf(op->arena, "%c%s%s", g_ascii_tolower(*missing), missing + 1,
