@@ -14,7 +14,7 @@ struct wf_transfers {
 };
 
 // The private data of a handle that was added.
-struct transfer {
+struct added_handle {
     void *ctx;
     struct wf_work work;
 };
@@ -25,11 +25,11 @@ struct watched_socket {
 };
 
 // NULL for a handle that was not added.
-static struct transfer *transfer_of(CURL *curl)
+static struct added_handle *transfer_of(CURL *curl)
 {
     char *data = NULL;
     curl_easy_getinfo(curl, CURLINFO_PRIVATE, &data);
-    return (struct transfer *)(void *)data;
+    return (struct added_handle *)(void *)data;
 }
 
 static void act(struct wf_transfers *c, curl_socket_t fd, int events)
@@ -37,7 +37,7 @@ static void act(struct wf_transfers *c, curl_socket_t fd, int events)
     int n;
     curl_multi_socket_action(c->multi, fd, events, &n);
     for (CURLMsg *m; (m = curl_multi_info_read(c->multi, &n));) {
-        const struct transfer *t = transfer_of(m->easy_handle);
+        const struct added_handle *t = transfer_of(m->easy_handle);
         WF_WORKING_ON(&t->work);
         c->done(t->ctx, m->data.result);
     }
@@ -132,10 +132,10 @@ CURL *wf_transfer_new(const char *url, const char *ca)
 
 bool wf_transfers_add(struct wf_transfers *c, CURL *curl, void *ctx)
 {
-    struct transfer *t = malloc(sizeof *t);
+    struct added_handle *t = malloc(sizeof *t);
     if (!t)
         return false;
-    *t = (struct transfer){ctx, wf_work_current()};
+    *t = (struct added_handle){ctx, wf_work_current()};
     if (SET(PRIVATE, t) && curl_multi_add_handle(c->multi, curl) == CURLM_OK)
         return true;
     (void)SET(PRIVATE, NULL);
@@ -145,7 +145,7 @@ bool wf_transfers_add(struct wf_transfers *c, CURL *curl, void *ctx)
 
 void wf_transfers_remove(struct wf_transfers *c, CURL *curl)
 {
-    struct transfer *t = transfer_of(curl);
+    struct added_handle *t = transfer_of(curl);
     curl_multi_remove_handle(c->multi, curl);
     (void)SET(PRIVATE, NULL);
     free(t);
