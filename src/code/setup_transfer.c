@@ -61,7 +61,7 @@ bool wf_setup_decode(struct wf_setup *s, struct wf_reader *r, struct wf_arena *a
     if (remarks > COUNT_MAX)
         return false;
     for (; remarks > 0 && !r->failed; remarks--)
-        g_ptr_array_add(s->remarks, wf_arena_text(&s->arena, wf_parser_get_text(r, a)));
+        g_ptr_array_add(s->remarks, g_strdup(wf_parser_get_text(r, a)));
     for (size_t n = 0; r->left > 0; n++)
         if (n == COUNT_MAX || !decode_item(s, r, a))
             return false;
