@@ -61,6 +61,30 @@ static void name_new_holiday(const struct edit *e, const char *name)
     }
 }
 
+// The client would take a slow file for a silent node, and send it to each node in turn. So a quick
+// read finds a node that works, and only that node gets the file.
+static int send_file(struct wf_cli *cli, const Wf__ParseHolidaysRequest *q, struct edit *e)
+{
+    const struct wf_client_call_options once = {
+        .size = sizeof once,
+        .timeout_ms = cli->config.timeout ? 0 : WF_DEADLINE_DEFAULT_MS,
+        .once = true};
+    Wf__ListHolidayCalendarsRequest list = WF__LIST_HOLIDAY_CALENDARS_REQUEST__INIT;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    ProtobufCMessage *listed = NULL;
+
+    list.page_size = 1;
+    int code =
+        wf_cli_call_unless(cli, SERVICE "ListHolidayCalendars", &list.base, &listed, WF_WHY_NONE);
+    protobuf_c_message_free_unpacked(listed, NULL);
+    if (code == WF_CLI_EXIT_OK &&
+        wf_client_call(wf_cli_client(cli, &code), SERVICE "ParseHolidays", &q->base,
+                       (ProtobufCMessage **)&e->parsed, &once, &err) != WF_CLIENT_OK)
+        code = wf_cli_report_call(cli, &err, NULL);
+    wf_client_error_clear(&err);
+    return code;
+}
+
 static int parse(struct wf_cli *cli, struct edit *e)
 {
     Wf__ParseHolidaysRequest q = WF__PARSE_HOLIDAYS_REQUEST__INIT;
@@ -75,8 +99,7 @@ static int parse(struct wf_cli *cli, struct edit *e)
         q.existing = e->current->holiday_calendar->holidays;
         q.n_existing = e->current->holiday_calendar->n_holidays;
     }
-    int code = wf_cli_call_unless(cli, SERVICE "ParseHolidays", &q.base,
-                                  (ProtobufCMessage **)&e->parsed, WF_WHY_NONE);
+    int code = send_file(cli, &q, e);
     for (size_t i = 0; code == WF_CLI_EXIT_OK && i < e->parsed->n_warnings; i++)
         wf_cli_say(cli, "Warning: ", e->parsed->warnings[i]);
     if (code == WF_CLI_EXIT_OK && e->current && wf_cli_args_get(&cli->args, "name"))

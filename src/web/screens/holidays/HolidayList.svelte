@@ -34,7 +34,10 @@
     warnings = [];
     return reading.run(async () => {
       const existing = value.map(({ date, lastDate, name }) => ({ date, lastDate, name }));
-      const answer = await client(HolidayCalendarService).parseHolidays({ content: await content(), existing });
+      const answer = await client(HolidayCalendarService).parseHolidays(
+        { content: await content(), existing, read: { stale: true } },
+        { timeoutMs: 30_000 }, // a slow file is sent once, and gets the server's refusal
+      );
       const added = answer.holidays.filter((one) => !existing.some(({ date }) => date === one.date));
       opened = [
         ...opened,
