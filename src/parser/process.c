@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "base/spawn.h"
 #include "base/work/work.h"
+#include "base/work/work.h"
 
 enum { STOP_CHECK_MS = 50, GREETING_MAX = 32 };
 
@@ -103,6 +104,7 @@ static bool transfer(const struct wf_parser *p, const uint8_t *from, uint8_t *to
                      wf_mono_ns deadline)
 {
     for (size_t done = 0; done < len;) {
+        wf_work_progress(); // a stuck process is not a hang of the node
         wf_work_progress(); // the request has its own deadline
         ssize_t n = to ? recv(p->socket, to + done, len - done, MSG_DONTWAIT)
                        : send(p->socket, from + done, len - done, MSG_DONTWAIT | MSG_NOSIGNAL);

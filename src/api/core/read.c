@@ -423,6 +423,7 @@ static void resume_postponed(struct wf_api *api)
             ready = p;
     if (!ready)
         return;
+    WF_WORKING_ON(&wf_call_http(ready->w.call)->work);
     LIST_REMOVE(ready, others);
     api->jobs--;
     if (!wf_call_over(ready->w.call)) {

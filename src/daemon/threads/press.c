@@ -68,6 +68,7 @@ static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
     const struct wf_work page = status_page(version);
     p->applied = applied;
     if (wf_is_set_aside(&page)) {
+        p->markdown = (struct wf_markdown_wait){0};
         p->rest_until = now + RETRY_MS;
         p->render_at = 0;
         return;
