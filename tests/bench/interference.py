@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Measures the time from an alert to its provider while expensive requests run in a loop: see README.md."""
 import argparse
-import base64
 import collections
 import concurrent.futures
 import fnmatch
@@ -20,7 +19,7 @@ import time
 import urllib.parse
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-from harness import pages, procs, watchfire  # noqa: E402
+from harness import pages, pb, procs, watchfire  # noqa: E402
 
 TARGET_MS, ALERT_EVERY_S, CLIENTS = 100, 0.07, 2
 CONTACT_REST_S = 61  # a contact method gets one page a minute, so the alerts rotate through enough people
@@ -57,8 +56,7 @@ def loads(bench):
     def calendar(lines):  # as the admin, because viewers may not; the file is refused
         text = "BEGIN:VCALENDAR\nBEGIN:VEVENT\n%sEND:VEVENT\nEND:VCALENDAR\n" % lines
         return http("POST", "/watchfire.v1.HolidayCalendarService/ParseHolidays",
-                    json.dumps(dict(content=base64.b64encode(text.encode()).decode())),
-                    {"Content-Type": "application/json"}, (400,))
+                    pb.encode({1: text}), {"Content-Type": "application/proto"}, (400,))
 
     terms = " OR ".join("description:*host%d*" % i for i in range(64))
     ended = [dict(labels=dict(alertname="Gone", instance="host-%d" % i), endsAt="2020-01-01T00:00:00Z")

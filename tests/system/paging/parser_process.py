@@ -15,7 +15,7 @@ import signal
 import ssl
 import subprocess
 
-from lib import Cli, check, step, wait_for, watchfire
+from lib import Cli, check, pb, step, wait_for, watchfire
 from providers import Pager
 
 CLI = watchfire.binary("watchfire")
@@ -128,8 +128,7 @@ def test_confinement():
     before = starts("holidays")
     connection = http.client.HTTPSConnection(node.admin, context=c.tls, timeout=60)
     connection.request("POST", "/watchfire.v1.HolidayCalendarService/ParseHolidays",
-                       json.dumps(dict(content=base64.b64encode(calendar(SLOW_CALENDARS[1]).encode()).decode())),
-                       {"Content-Type": "application/json"})
+                       pb.encode({1: calendar(SLOW_CALENDARS[1])}), {"Content-Type": "application/proto"})
     process = pathlib.Path("/proc", wait_for("the process", lambda: starts("holidays")[len(before):])[0])
     wait_for("its limits", lambda: re.search(r"Max open files +0 +0", (process / "limits").read_text()))
     wait_for("its filter", lambda: "Seccomp:\t2" in (process / "status").read_text())
