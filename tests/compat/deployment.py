@@ -20,6 +20,7 @@ import uuid
 
 import common
 from lib import check, clock_ahead, procs, wait_for
+from harness import switchboard
 
 NODES = {"fra-1": "127.0.0.1:7411", "iad-1": "127.0.0.1:7412", "syd-1": "127.0.0.1:7413"}
 PUBLIC_URL = "https://page.example.org"
@@ -42,10 +43,13 @@ def real_time():
 
 
 class Webhook(http.server.BaseHTTPRequestHandler):
-    """Keeps the requests that are signed with the secret: pages at /, and events of outgoing webhooks elsewhere."""
+    """Keeps the requests that are signed with the secret: pages at /, and events of outgoing webhooks elsewhere.
+    Below /slack it takes chat messages."""
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
+        if self.path.startswith("/slack"):
+            return self.answer_as_slack(body)
         signed = dict(part.split("=") for part in self.headers.get("Watchfire-Signature", "t=,v1=").split(","))
         valid = hmac.new(WEBHOOK_SECRET.encode(), signed["t"].encode() + b"." + body, "sha256").hexdigest()
         refused = self.path in self.server.unavailable
@@ -56,11 +60,19 @@ class Webhook(http.server.BaseHTTPRequestHandler):
         self.send_response(503 if refused else 204)
         self.end_headers()
 
+    def answer_as_slack(self, body):
+        self.server.chat.append(body.decode())
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(b'{"ok": true, "channel": "C1", "ts": "1.1"}')
+
     def log_message(self, *args):
         pass
 
 
 class Deployment:
+    nodes = list(NODES)
+
     def __init__(self, build, now):
         self.build, self.offset = pathlib.Path(build), now - real_time()
         self.home = pathlib.Path(procs.directory("wf-compat-"))
@@ -68,6 +80,7 @@ class Deployment:
         self.processes = {}
         self.webhook = http.server.ThreadingHTTPServer(("127.0.0.1", WEBHOOK_PORT), Webhook)
         self.webhook.pages, self.webhook.events, self.webhook.unavailable = [], [], {"/backlog"}
+        self.webhook.chat = []
         threading.Thread(target=self.webhook.serve_forever, args=[0.05], daemon=True).start()
 
     def __enter__(self):
@@ -90,10 +103,20 @@ class Deployment:
     def data(self, node):
         return self.folder / "nodes" / node / "data"
 
+    def adapt_config(self, node, pager_lines):
+        """Makes a file from `watchfire init` fit for a test."""
+        text = self.config(node).read_text().replace("/var/lib/watchfire", "data").replace("user: watchfire\n", "")
+        self.config(node).write_text(text.replace("pager:\n", "pager:\n" + pager_lines) + (
+            'raft: {election_timeout_ms: 1000, heartbeat_ms: 100}\n'
+            'front: {threads: 1, memory_mib: 512}\nprobes: {deny: "10.9.0.0/16"}\n'))
+
+    def binary(self, program):
+        return self.build / program
+
     def argv(self, program, *args):
         return [*clock_ahead(self.offset), f"WATCHFIRE_CONFIG={self.folder}/users/root/config.yaml", "no_proxy=*",
                 "ASAN_OPTIONS=verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""),
-                self.build / program, *args]
+                self.binary(program), *args]
 
     def run(self, program, *args, stdin="", codes=(0,)):
         done = subprocess.run(self.argv(program, *args), input=stdin, capture_output=True, encoding="utf-8",
@@ -105,7 +128,7 @@ class Deployment:
         return self.run("watchfire", *args, **options).stdout
 
     def start(self, *flags):
-        for node in NODES:
+        for node in self.nodes:
             self.processes[node] = procs.Process(self.argv("watchfired", "--config", self.config(node), *flags),
                                                  self.home / f"{node}.log")
         for node, process in self.processes.items():
@@ -119,8 +142,8 @@ class Deployment:
 
     def start_and_migrate(self):
         self.start()
-        wait_for("the migration", lambda: all(common.stored_schema(self.data(node)) == common.SCHEMA for node in NODES),
-                 PATIENCE_S)
+        wait_for("the migration", lambda: all(
+            common.stored_schema(self.data(node)) == common.SCHEMA for node in self.nodes), PATIENCE_S)
 
     def stop(self):
         for node, process in self.processes.items():
@@ -163,6 +186,27 @@ class Deployment:
         check(answer.status == 202, f"{action} of {name}: {answer.text}")
         return answer
 
+    def leave_voicemail(self, caller, message):
+        """Calls the hotline as Twilio would."""
+        def post(url, body, headers):
+            answer = self.request(url.removeprefix(PUBLIC_URL), body, **headers)
+            return answer.status, answer.text.encode()
+        switchboard.Call(post, None, PUBLIC_URL + "/twilio/hotline/night", caller, [], message).run()
+
+    def primary_pager_event(self, action, key):
+        now = self.now() + 2  # an event that is older than its alert would not count
+        answer = self.request("/hooks/primary/opsgenie", dict(action=action, source=dict(type="web"), alert=dict(
+            alertId="1", alias=key, message=key, username="pat@example.org", createdAt=now * 1000,
+            updatedAt=now * 1000)), authorization="Bearer " + WEBHOOK_SECRET)
+        check(answer.status == 202, f"{action} by the primary pager: {answer.text}")
+
+    def rotate_key(self):
+        """Fails unless every stored secret can be decrypted."""
+        self.write("Encryption/RotateKey")
+        rotation = wait_for("the key rotation", lambda: (
+            "finishedAt" in (seen := self.call("Encryption/GetKeyRotation", {})) and seen), PATIENCE_S)
+        check(not rotation.get("valuesLeft"), f"some secrets are unreadable: {rotation}")
+
     def pages(self, user, words):
         return [page for page in self.webhook.pages if page["to"] == user and words in page["title"]]
 
@@ -182,7 +226,7 @@ class Deployment:
     def settle(self):
         """Waits until all nodes have applied the same entries, and returns (index, digest)."""
         def level():
-            seen = [self.call("Cluster/GetClusterStatus", {}, node) for node in NODES]
+            seen = [self.call("Cluster/GetClusterStatus", {}, node) for node in self.nodes]
             return len({status["appliedIndex"] for status in seen}) == 1 and seen
         seen = wait_for("all nodes to reach one index", level, PATIENCE_S)
         check(len({status["digest"] for status in seen}) == 1, f"the digests differ: {seen}")

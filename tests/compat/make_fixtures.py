@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Writes the fixtures of the latest release in releases.txt, with that release's binaries."""
 import contextlib
+import gzip
 import re
 import shutil
 import sqlite3
@@ -9,12 +10,16 @@ import struct
 import subprocess
 import urllib.parse
 
+from google.protobuf import descriptor_pb2
+
 import common
 import recording
 import workloads
 import workloads_schema3
+import workloads_schema4
 from deployment import NODES, PATIENCE_S, PUBLIC_URL, WEBHOOK_SECRET, Deployment, enter_private_network
 from lib import check, covered, step, wait_for
+from harness import providers
 
 # 2024-06-14 10:00 UTC. Nodes take a clock before 2023 for unset, and their cluster time would not follow it.
 START = 1718359200
@@ -26,12 +31,11 @@ HISTORY_S = (ARCHIVE_DAYS + 1) * 86400
 def initialize(d):
     """Returns the backup key."""
     said = d.run("watchfire", "init", "--cluster", "acme", "--admin", "root", "--user", "ada", "--user", "bob",
+                 "--user", "cat",
                  *[word for node, at in NODES.items() for word in ("--node", f"{node}@{node[:3]}={at}")]).stderr
     for node in NODES:
-        text = d.config(node).read_text().replace("/var/lib/watchfire", "data").replace("user: watchfire\n", "")
-        text = text.replace("pager:\n", f'pager:\n  public_url: "{PUBLIC_URL}"\n  last_gasp_seconds: 10\n')
-        d.config(node).write_text(text + 'raft: {election_timeout_ms: 1000, heartbeat_ms: 100}\n'
-                                  'front: {threads: 1, memory_mib: 512}\nprobes: {deny: "10.9.0.0/16"}\n')
+        d.adapt_config(node, f'  public_url: "{PUBLIC_URL}"\n  last_gasp_seconds: 10\n')
+    d.config("fra-1").write_text(d.config("fra-1").read_text().replace("tls: {", "tls: {ca_dir: ../.., "))
     with open(d.folder / "users/root/config.yaml", "a") as config:
         config.write("timeout: 60s\n")
     return re.search(r"AGE-SECRET-KEY-1\w+", said)[0]
@@ -43,7 +47,9 @@ def add_history(d):
     d.write("Service/CreateService", service=dict(name="retired", policy="retired"))
     alert = d.write("Alert/TriggerAlert", service="retired", signal=dict(key="old", summary="nine days old"))["alert"]
     d.write("Alert/ResolveAlert", alertId=alert["id"])
-    d.write("Service/DeleteService", name="retired")
+    d.write("Service/CreateRoutingKey", service="retired", name="forgotten")
+    d.write("Service/RenameService", name="retired", newName="renamed")
+    d.write("Service/DeleteService", name="renamed")
     d.write("Policy/DeletePolicy", name="retired")
     d.stop()
     d.offset += HISTORY_S
@@ -73,10 +79,28 @@ def add_resources(d):
         d.write("Schedule/DeclineShift", by="bob", id=request["id"])
     d.write("Schedule/OfferShift", by="ada", schedule="primary", startsAt="2024-06-20T08:00:00Z",
             endsAt="2024-06-21T08:00:00Z", reason="Conference")
+    d.write("Shift/SetHandoffNote", by=d.call("Schedule/GetOnCall", {})["onCall"][0]["users"][0], schedule="primary",
+            text="Watch the replica")
+    d.write("Change/ReportChange", service="shop", summary="Deploy v42", author="Cat", url="https://ci.example.org/42")
+    for old, new in ("API", "Gateway"), ("Gateway", "API"):
+        d.write("Site/RenameComponent", name=old, newName=new)
     d.write("Vital/PushVital", name="orders", value="120")
     d.write("Report/SetRetention", days=400)
     return {service: d.write("Service/CreateRoutingKey", service=service, name="monitoring")["secret"]
-            for service in ("web", "db", "queue", "mail")}
+            for service in ("web", "db", "queue", "mail", "billing")}
+
+
+def add_secrets(d):
+    """Stores the remaining kinds of secrets, and encrypts all of them with a second key."""
+    d.write("Provider/SetProviderSecret", name="chat", secret="xoxb-fixture")
+    d.write("Provider/SetProviderSecret", name="twilio", secret=providers.SECRET)
+    d.write("Mailbox/SetMailboxSecret", name="inbox", secret="fixture-mailbox-password")
+    d.write("PrimaryPager/SetPrimaryPagerSecret", name="opsgenie", secret=WEBHOOK_SECRET)
+    d.write("PrimaryPager/SetPrimaryPagerSecret", name="opsgenie", key=True, secret="fixture-opsgenie-key")
+    d.write("Settings/SetS3Secret", secret="fixture-s3-secret")
+    wait_for("a holder of the CA key", lambda: d.call("Cluster/GetCa", {}).get("holders"), PATIENCE_S)
+    d.cli("ca", "share", "-y")
+    d.rotate_key()
 
 
 def add_credentials(d):
@@ -90,7 +114,8 @@ def add_credentials(d):
     d.write("Access/GrantRole", name="former", kind="ACTOR_KIND_USER", role="ROLE_RESPONDER")
     d.write("Access/RevokeRole", name="former")
     d.write("Session/SetOidc", secret="fixture-oidc-secret", oidc=dict(
-        issuer="https://127.0.0.1:7443", clientId="watchfire", displayName="Acme", suffix="@example.org"))
+        issuer="https://127.0.0.1:7443", clientId="watchfire", displayName="Acme", suffix="@example.org",
+        groupTeams=[dict(group="sre", team="runtime")]))
     used, unused = [path(d.write("Session/CreateLoginLink", owner="ada", linkLife="3600s")) for _ in range(2)]
     cookie = d.request(used, "", origin="https://" + NODES["fra-1"]).headers["set-cookie"].split(";")[0]
     invitation = d.write("Account/InviteUser", name="fay", email="fay@example.org")
@@ -123,23 +148,32 @@ def add_incident(d, title):
     write("Incident/PostSitrep", whatIsBroken="Checkout", impact="Some orders", beingDone="Rollback", who="cat",
           nextDueIn="7200s")
     write("Incident/AmendSitrep", sitrep=dict(number=1, impact="All orders"), updateMask="impact")
-    write("Status/PostStatus", kind="STATUS_KIND_ISSUE", body="Orders are failing.", componentGroups=["Shop"])
+    write("Status/PostStatus", kind="STATUS_KIND_ISSUE", body="Orders are failing.", componentGroups=["Shop"],
+          states=dict(partialOutage=["Shop"]))
+    write("Customer/RecordOutreach", customer="globex", outreach="OUTREACH_CALLED", note="Spoke to Pat")
+    for number in "1", "2":
+        write("Support/ReportSupportTicket", ticket=dict(id=f"{incident}-{number}", subject="Cannot pay"))
+    write("Support/MarkSupportTickets", mark="TICKET_MARK_ANSWERED", ids=[incident + "-1"])
     return write
 
 
 def add_incidents(d):
+    """Returns a stakeholder's link to the first incident."""
     write = add_incident(d, "Checkout fails")
     write("Incident/ChangeIncidentState", to="INCIDENT_STATE_RESOLVED", reason="Rolled back")
     write("Status/PostStatus", kind="STATUS_KIND_RESOLVED", body="Orders work again.", componentGroups=["Shop"])
     write("Postmortem/AddAction", action=dict(title="Add a canary", owner="cat", dueAt="2024-07-01T00:00:00Z"))
-    draft = d.write("Postmortem/UpdatePostmortem", updateMask="apology,whatHappened,remedy", postmortem=dict(
-        incidentId="INC-1", apology="We are sorry.", whatHappened="A release broke checkout.", remedy="A canary."))
+    texts = dict(apology="We are sorry.", whatHappened="A release broke checkout.", remedy="A canary.",
+                 separateVersions=True, publicTitle="Orders", publicWhatHappened="A fault.", publicRemedy="Tests.")
+    draft = d.write("Postmortem/UpdatePostmortem", updateMask=",".join(texts),
+                    postmortem=dict(texts, incidentId="INC-1"))
     write("Postmortem/PublishPostmortem", revision=draft["postmortem"]["revision"], onStatusSite=True)
     write("Status/EditStatusPost", number=2, body="All orders work again.", componentGroups=["Shop"])
     add_incident(d, "Checkout is slow")("Status/WithdrawStatusPost", number=1)
     d.write("Drill/StartDrill", scenario=dict(name="short", title="Practice", cues=[dict(at="600s", fact="DNS fails")]))
     d.write("Drill/StopDrill", incidentId="INC-3")
     d.write("Site/CreateSubscriber", subscriber=dict(address="https://customer.example.org/hook", groups=["API"]))
+    return wait_for("a stakeholder's link", lambda: re.search(r"/u/[\w.-]+", "".join(d.webhook.chat)), PATIENCE_S)[0]
 
 
 def add_alerts(d, keys):
@@ -160,6 +194,9 @@ def add_alerts(d, keys):
     d.write("Alert/AddAlertNote", by="ada", alertId=d.alert("acknowledged")["id"], text="Freed 10 GB")
     for suffix in "/start", "/fail", "":
         check(d.request(f"/ping/{keys['db']}/backup{suffix}").status == 200, "a ping failed")
+    d.leave_voicemail("+15551230142", "The shop is down")
+    d.event(keys["billing"], "at the primary pager")
+    d.primary_pager_event("Acknowledge", "at the primary pager")
     d.event(keys["web"], "escalating")
     return d.page("ada", "escalating")["link"].removeprefix(PUBLIC_URL)
 
@@ -196,10 +233,17 @@ def read_contents(d):
     """All stored contents, as [method, request, response]. Reports that are computed from them are left out."""
     reads = [(f"{kind}/List{kind}s", {}) for kind in (
         "Checklist Drill Heartbeat Incident Maintenance Postmortem Probe Provider Route Schedule Service Silence Site "
-        "Team User Vital Account Redaction Stakeholder Webhook").split()]
+        "Team User Vital Account Redaction Stakeholder Webhook Customer HolidayCalendar Hotline PrimaryPager "
+        "Runbook").split()]
     reads += [(method, {}) for method in (
         "Policy/ListPolicies Site/ListSubscribers Access/ListRevokedCertificates Session/GetOidc "
-        "Access/GetCommandRole Cluster/GetAutopilot Report/GetRetention Postmortem/ListActions").split()]
+        "Access/GetCommandRole Cluster/GetAutopilot Report/GetRetention Postmortem/ListActions Mailbox/ListMailboxes "
+        "Settings/GetSettings Cluster/GetCa Encryption/GetKeyRotation PrimaryPager/ListTakeovers").split()]
+    reads += [("Hotline/ListHotlineCalls", dict(name="night")), ("Change/ListChanges", dict(service="shop")),
+              ("Runbook/GetRunbook", dict(name="restart")), ("Runbook/ListRunbookVersions", dict(name="restart")),
+              ("HolidayCalendar/GetHolidayCalendar", dict(name="germany")),
+              ("Availability/ListTimeOff", dict(user="ada")),
+              ("Shift/GetHandoff", dict(schedule="primary", at="2024-06-14T11:00:00Z"))]
     reads += [("Access/ListTokens", dict(owner="deploy")), ("Calendar/ListCalendars", dict(owner="ada")),
               ("Session/ListSessions", dict(allOwners=True)), ("Access/ListAuditEntries", dict(pageSize=1000)),
               ("Access/ListGrants", dict(of="root", pageSize=1000)), ("Access/ListGrants", dict(of="ada")),
@@ -214,7 +258,8 @@ def read_contents(d):
     reads.append(("Schedule/ListCoverRequests", dict(user="ada")))
     for incident in "INC-1", "INC-2", "INC-3":
         reads += [(method, dict(incidentId=incident))
-                  for method in ("Incident/GetIncident", "Incident/GetBrief", "Status/ListStatusPosts")]
+                  for method in ("Incident/GetIncident", "Incident/GetBrief", "Status/ListStatusPosts",
+                                 "Customer/ListAffectedCustomers", "Support/ListSupportTickets")]
         reads.append(("Incident/ListSitreps", dict(incidentId=incident, allVersions=True)))
     last = int(d.call("Cluster/GetClusterStatus", {})["lastSeq"])
     reads.append(("Log/ListEvents", dict(beforeSeq=last + 1, pageSize=1000)))
@@ -256,6 +301,25 @@ def record_raft_log(path, index, digest):
         return recorder.finish()
 
 
+def commands_of(release):
+    packed = gzip.decompress((common.ROOT / "tests/baseline" / release.commit / "descriptors.binpb.gz").read_bytes())
+    return {field.name for file in descriptor_pb2.FileDescriptorSet.FromString(packed).file
+            for kind in file.message_type if kind.name == "Command" for field in kind.field}
+
+
+def accepted_commands(logs):
+    command_type, result_type, _ = recording.message_types(common.RELEASE.sources)
+    accepted = set()
+    for entries in logs.values():
+        with recording.Recorder() as machine:
+            for entry in entries:
+                machine.apply(entry["apply"])
+                accepted |= {field.name for command, result in zip(entry["apply"].split()[3::2], machine.results)
+                             if result_type.FromString(result).code == 0
+                             for field, _ in command_type.FromString(bytes.fromhex(command)).ListFields()}
+    return accepted
+
+
 def main(d, out):
     step("create a cluster with every kind of resource")
     facts = dict(backup_key=initialize(d))
@@ -264,7 +328,8 @@ def main(d, out):
     keys = add_resources(d)
     d.cli("cluster", "snapshot", "--node", NODES["syd-1"])
     facts.update(add_credentials(d), keys=keys)
-    add_incidents(d)
+    add_secrets(d)
+    facts["stakeholder_link"] = add_incidents(d)
     facts["page_link"] = add_alerts(d, keys)
     wait_for("all notifications to be sent", lambda: is_quiet(d), 400)
 
@@ -292,11 +357,15 @@ def main(d, out):
     recording.save(out / "expected.json.xz", facts)
 
     step("record the logs")
-    recording.save(out / "logs.json.xz", {
+    logs = {
         "cluster": record_raft_log(d.home / "log.db", *log_end),
         "any-commands": workloads.any_commands(1), "edge-cases": workloads.edge_cases(1),
         **{f"paging-{seed}": workloads.paging(seed) for seed in range(1, 4)},
-        **{f"features-{seed}": workloads_schema3.features(seed) for seed in range(1, 4)}})
+        **{f"features-{seed}": workloads_schema3.features(seed) for seed in range(1, 4)},
+        **{f"schema4-{seed}": workloads_schema4.schema4(seed) for seed in range(1, 6)}}
+    missing = commands_of(common.RELEASE) - commands_of(common.RELEASES[-2]) - accepted_commands(logs)
+    check(not missing, f"no log has a successful {', '.join(sorted(missing))}: add them to a workload")
+    recording.save(out / "logs.json.xz", logs)
 
 
 enter_private_network()

@@ -49,6 +49,9 @@ def test(d, facts):
     removes(d, f"log redact {seq('Checkout fails')} --reason 'wrong title'", "Checkout fails")
     for text in "超时", "Roll back", "graphs.example.org", "Rollback", "are failing", "broke checkout", "Conference":
         removes(d, f"log redact {seq(text)} --text -", text, stdin=text + "\n")
+    if common.RELEASE.schema >= 4:
+        for text in "Spoke to Pat", "Deploy v42", "shop is down":
+            removes(d, f"log redact {seq(text)} --text -", text, stdin=text + "\n")
 
     step("an open alert still resolves by its key, which is then redacted too")
     alert = d.alert("escalating")["id"]

@@ -12,7 +12,9 @@ from lib import check, step, wait_for, watchfire
 
 BUILD = os.path.abspath(os.path.dirname(watchfire.binary("watchfired")))
 # These fields describe the moment of the read or the running cluster, not stored contents.
-UNCOMPARED = {"read", "indexedSeq"}
+UNCOMPARED = {"read", "indexedSeq", "lastHour"}
+# The same for single methods: the time of the backlog's latest attempt, and the node that answers.
+UNCOMPARED_IN = {"Webhook/ListWebhooks": {"at"}, "Settings/GetSettings": {"node"}}
 # A restore sets these times of open alerts to the present, as the release does.
 SET_BY_RESTORE = {"heldAt", "rulesDoneAt"}
 
@@ -38,8 +40,7 @@ def compare_contents(d, facts, node, ignored=UNCOMPARED):
         new = d.call(method, request, node)
         if method == "Access/ListAuditEntries":  # it has grown since, and lists the newest first
             new["entries"] = new["entries"][-len(old["entries"]):]
-        retried = {"at"} if method == "Webhook/ListWebhooks" else set()  # the time of the backlog's latest attempt
-        found += differences(old, new, f"{method}({request})", ignored | retried)
+        found += differences(old, new, f"{method}({request})", ignored | UNCOMPARED_IN.get(method, set()))
     check(not found, f"the contents at {node} have changed:\n" + "\n".join(found))
 
 
@@ -77,6 +78,19 @@ def check_stored_matchers(d):
         check(alert["state"] == "ALERT_STATE_" + state, f"an alert with {labels} is {alert['state']}")
 
 
+def check_schema4(d, facts):
+    step("the stakeholder's link, the runbook, the hotline and the primary pager's webhook work")
+    check("Checkout fails" in d.request(facts["stakeholder_link"]).text, "the stakeholder's link shows no incident")
+    check("balancer" in d.request(facts["page_link"]).text, "the page's link shows no runbook")
+    d.leave_voicemail("+15551230143", "It is still down")
+    wait_for("the voicemail", lambda: "It is still down" in str(d.call("Alert/ListAlerts", {})), PATIENCE_S)
+    d.primary_pager_event("Close", "at the primary pager")
+    check(d.alert("at the primary pager")["state"] == "ALERT_STATE_RESOLVED", "the primary pager resolves nothing")
+
+    step("a key rotation decrypts every stored secret")
+    d.rotate_key()
+
+
 def test_contents(release, facts):
     with unpacked(release, facts["stopped_at"] + 10) as d:
         step("the configuration and the data directories verify")
@@ -107,6 +121,8 @@ def test_contents(release, facts):
         check_credentials(d, facts)
         if release.commit == "8e970c2b":
             check_stored_matchers(d)
+        if release.schema >= 4:
+            check_schema4(d, facts)
 
         step("the migrated data directories open again")
         d.stop()
@@ -173,6 +189,9 @@ def test_yaml(release, facts):
             shutil.rmtree(d.data(node))
         d.start("--bootstrap")
         d.cli("apply", d.folder / "resources.yaml", "-y")
+        if release.schema >= 4:  # the export also remembers this
+            d.write("Site/RenameComponent", name="API", newName="Gateway")
+            d.write("Site/RenameComponent", name="Gateway", newName="API")
         (d.folder / "export/silences.yaml").unlink()  # it also has the silences that were created by the API
         done = d.run("watchfire", "apply", d.folder / "export", "--dry-run", "--prune")
         check("Nothing to change" in done.stdout + done.stderr, done.stdout + done.stderr)
