@@ -52,13 +52,20 @@ static bool secret_is_gone(struct wf_op *op, struct wf_bytes known)
 // 50 bytes. The column "shown" has its number * KINDS + its kind, or 0.
 enum { INCIDENT, ALERT, POSTMORTEM, KINDS };
 
+// A retry gets only the first field of these responses. List a released response here when it gains
+// a second field, or this version would store other rows than the release.
+static bool retry_omits_other_fields(const ProtobufCMessageDescriptor *d)
+{
+    return d == &wf__trigger_alert_response__descriptor ||
+           d == &wf__publish_postmortem_response__descriptor;
+}
+
 static int64_t shown_by(const ProtobufCMessage *response)
 {
     const ProtobufCMessageDescriptor *d = response ? response->descriptor : NULL;
 
-    // A retry does without the warning of a limit that a trigger's answer may have.
-    if (!d || (d->n_fields != 1 && d != &wf__trigger_alert_response__descriptor) ||
-        d->fields[0].id != 1 || d->fields[0].type != PROTOBUF_C_TYPE_MESSAGE ||
+    if (!d || (d->n_fields != 1 && !retry_omits_other_fields(d)) || d->fields[0].id != 1 ||
+        d->fields[0].type != PROTOBUF_C_TYPE_MESSAGE ||
         d->fields[0].label == PROTOBUF_C_LABEL_REPEATED)
         return 0;
     const ProtobufCMessage *m =
