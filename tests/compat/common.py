@@ -31,6 +31,8 @@ class Release:
 
     @functools.cached_property
     def sources(self):
+        if self.build.parent.parent.name.startswith(self.commit):  # release.sh's cache, which may have been copied
+            return self.build.parent.parent
         cache = (self.build / "CMakeCache.txt").read_text()
         return pathlib.Path(re.search(r"^CMAKE_HOME_DIRECTORY:INTERNAL=(.*)", cache, re.M)[1])
 
