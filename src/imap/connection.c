@@ -109,6 +109,7 @@ void wf_imap_close(struct wf_imap *c)
 // Handles the result of a read or write. False if the command has failed.
 static bool may_continue(struct wf_imap *c, CURLcode code, short events, wf_mono_ns deadline)
 {
+    wf_work_progress();
     if (c->login->aborted || wf_clock_mono_ns() > deadline)
         code = CURLE_OPERATION_TIMEDOUT;
     if (code == CURLE_AGAIN)

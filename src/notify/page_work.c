@@ -5,7 +5,7 @@
 
 struct wf_work wf_provider_work(const Wf__Provider *provider)
 {
-    return wf_work_of(WF_WORK_PROVIDER, provider->name, "", provider->revision);
+    return wf_work_of(WF_WORK_PROVIDER, provider->name, WF_WORK_ALL, provider->revision);
 }
 
 struct wf_work wf_composing_work(const Wf__Delivery *d)
@@ -15,7 +15,16 @@ struct wf_work wf_composing_work(const Wf__Delivery *d)
                           d->service ? d->service->revision : 0);
     const ProtobufCEnumValue *kind =
         protobuf_c_enum_descriptor_get_value(&wf__page_kind__descriptor, (int)d->page->kind);
-    return wf_work_of(WF_WORK_MESSAGE, kind ? kind->name + sizeof "PAGE_KIND" : "", "", 0);
+    return wf_work_of(WF_WORK_MESSAGE, kind ? kind->name + sizeof "PAGE_KIND" : "",
+                      d->provider->name, d->provider->revision);
+}
+
+struct wf_work wf_sending_work(const Wf__Delivery *d, struct wf_work composing)
+{
+    return composing.kind != WF_WORK_PAGE_TEXT
+               ? composing
+               : wf_work_of(WF_WORK_PROVIDER, d->provider->name, composing.subject,
+                            d->provider->revision);
 }
 
 static Wf__Alert *alert_without_text(struct wf_arena *a, const Wf__Alert *from)

@@ -11,6 +11,9 @@
 struct wf_work wf_provider_work(const Wf__Provider *provider);
 // WF_WORK_PAGE_TEXT for a page about an alert, and otherwise WF_WORK_MESSAGE.
 struct wf_work wf_composing_work(const Wf__Delivery *d);
+// Returns the work that follows composing. For a page with text, it is the provider with the service as
+// its subject: either may be at fault, and a page without the text tells which.
+struct wf_work wf_sending_work(const Wf__Delivery *d, struct wf_work composing);
 // Returns a page about an alert with nothing that the alert's sender or a user wrote.
 const Wf__Delivery *wf_delivery_without_text(struct wf_arena *a, const Wf__Delivery *d);
 

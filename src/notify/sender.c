@@ -265,8 +265,8 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
                      wf_markdown_postpone();
     wf_markdown_end();
     j->queued |= postponed;
-    const struct wf_work provider = wf_provider_work(d->provider);
-    WF_WORKING_ON(&provider);
+    const struct wf_work sending = wf_sending_work(d, wf_work_current());
+    WF_WORKING_ON(&sending);
     if (f.outcome)
         settle(j, &f);
     else if (!postponed && !fly(j, &e, ms))
@@ -284,9 +284,11 @@ static void send_unless_set_aside(struct job *j, const Wf__Delivery *d, const ch
                                   int64_t ms)
 {
     const struct wf_work provider = wf_provider_work(d->provider), text = wf_composing_work(d);
+    const struct wf_work sending = wf_sending_work(d, text);
+    bool suspect = text.kind == WF_WORK_PAGE_TEXT && wf_is_suspect(&sending);
     if (wf_is_set_aside(&provider)) {
         give_back(j, WF__OUTCOME__UNREACHABLE, WF_SET_ASIDE_TEXT);
-    } else if (!wf_is_set_aside(&text)) {
+    } else if (!suspect && !wf_is_set_aside(&text)) {
         WF_WORKING_ON(&text);
         compose(j, worded(j->sender, d), secret, ms);
     } else if (text.kind == WF_WORK_PAGE_TEXT) {

@@ -124,6 +124,22 @@ static void scattered_crashes_lead_to_safe_mode_and_do_not_overflow(void **state
     assert_int_equal(table.n, WF_CRASH_ROWS);
 }
 
+static void a_provider_is_set_aside_only_if_it_also_crashes_without_the_text(void **state)
+{
+    const struct wf_work with_text = wf_work_of(WF_WORK_PROVIDER, "sms", "shop", 1);
+    struct wf_work plain = wf_work_of(WF_WORK_PROVIDER, "sms", WF_WORK_ALL, 1);
+    (void)state;
+    crash(with_text, 1);
+    assert_true(wf_crash_table_suspects(&table, &with_text));
+    assert_false(is_off(plain));
+    crash(plain, 1);
+    assert_false(wf_crash_table_suspects(&table, &with_text));
+    assert_true(is_off(plain));
+    plain.version++;
+    assert_true(wf_crash_table_note_version(&table, &plain, NOW));
+    assert_false(is_off(with_text));
+}
+
 static void scopes_nest(void **state)
 {
     const struct wf_work outer = probe("shop"), inner = named(WF_WORK_PROVIDER, "sms");
@@ -146,6 +162,8 @@ int main(void)
         cmocka_unit_test_setup(safe_mode_keeps_what_paging_needs_and_ends, reset),
         cmocka_unit_test_setup(crashes_in_work_that_is_off_lead_to_safe_mode, reset),
         cmocka_unit_test_setup(scattered_crashes_lead_to_safe_mode_and_do_not_overflow, reset),
+        cmocka_unit_test_setup(a_provider_is_set_aside_only_if_it_also_crashes_without_the_text,
+                               reset),
         cmocka_unit_test_setup(scopes_nest, reset),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

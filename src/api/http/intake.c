@@ -337,13 +337,19 @@ static struct wf_work work_of(struct wf_visit *v, const char *key, uint32_t *sen
 }
 
 // Sets the request's work, and returns its integration key or "". A key in a compressed body is looked
-// for only while unidentified senders are set aside, because decompressing is slow.
+// for only while unidentified senders are set aside, because decompressing is slow. Without the lookup,
+// requests are still read, as those of unidentified senders.
 static const char *identify(struct wf_visit *v, struct wf_intake in, uint32_t *sender)
 {
-    static const struct wf_work decoding = {.kind = WF_WORK_PAGING_JOB, .name = "decompression"};
+    static const struct wf_work decoding = {.kind = WF_WORK_PAGING_JOB, .name = "decompression"},
+                                scanning = {.kind = WF_WORK_PAGING_JOB, .name = "sender-lookup"};
     const struct wf_protocol *protocol = wf_request_route(v->http)->with;
-    const char *key = wf_intake_peek_key(protocol, &in);
     struct wf_err err;
+    const char *key = "";
+    if (!wf_is_set_aside(&scanning)) {
+        WF_WORKING_ON(&scanning);
+        key = wf_intake_peek_key(protocol, &in);
+    }
     v->http->work = work_of(v, key, sender);
     if (*key || !wf_is_set_aside(&v->http->work) || wf_is_set_aside(&decoding))
         return key;

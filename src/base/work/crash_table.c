@@ -67,8 +67,11 @@ void wf_crash_table_count(struct wf_crash_table *t, const struct wf_work *work,
         subjects += same_group(&r->work, work);
         scattered += r->crashes == 1 && !wf_crash_table_blocks(t, &r->work);
     }
-    if (limit > 0 && strcmp(work->subject, WF_WORK_ALL) != 0 &&
-        (subjects >= limit || find(t, &all)))
+    if (work->kind == WF_WORK_PROVIDER) // its subjects share one version
+        all.version = work->version;
+    bool of_all = strcmp(work->subject, WF_WORK_ALL) == 0;
+    if (limit > 0 && !wf_crash_table_blocks(t, &all) &&
+        (subjects >= limit || (!of_all && find(t, &all))))
         add_crash(t, &all, CRASHES_TO_SET_ASIDE, cause, now);
     else if (scattered >= SCATTERED_CRASHES)
         add_crash(t, &unknown, CRASHES_TO_SAFE_MODE, cause, now);
@@ -88,6 +91,13 @@ bool wf_crash_table_blocks(const struct wf_crash_table *t, const struct wf_work 
         if (r->state == WF_CRASH_SET_ASIDE && covers(&r->work, work))
             return true;
     return false;
+}
+
+bool wf_crash_table_suspects(struct wf_crash_table *t, const struct wf_work *work)
+{
+    const struct wf_work all = wf_work_of(work->kind, work->name, WF_WORK_ALL, 0);
+    const struct wf_crash_row *r = find(t, work);
+    return r && r->work.version == work->version && !find(t, &all);
 }
 
 // The count stays, so one more crash sets the work aside again.
@@ -138,7 +148,11 @@ bool wf_crash_table_age(struct wf_crash_table *t, wf_unix_ms now, int64_t delay_
 bool wf_crash_table_retry_all(struct wf_crash_table *t, wf_unix_ms now)
 {
     bool changed = false;
-    for (unsigned i = 0; i < t->n; i++)
-        changed |= retry(&t->rows[i], now);
+    for (unsigned i = t->n; i-- > 0;) {
+        bool single = t->rows[i].crashes == 1;
+        changed |= single || retry(&t->rows[i], now);
+        if (single)
+            remove_row(t, i);
+    }
     return changed;
 }

@@ -43,6 +43,8 @@ void wf_crash_table_count(struct wf_crash_table *t, const struct wf_work *work,
                           enum wf_crash_cause cause, wf_unix_ms now);
 // True if the work must not run.
 bool wf_crash_table_blocks(const struct wf_crash_table *t, const struct wf_work *work);
+// True if the work has crashed, and nothing suggests that its other subjects would.
+bool wf_crash_table_suspects(struct wf_crash_table *t, const struct wf_work *work);
 
 // These three return whether the table has changed.
 // Retries the work if its version differs from the version that crashed.

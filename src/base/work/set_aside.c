@@ -38,6 +38,14 @@ bool wf_has_crashed(const struct wf_work *work)
     return found;
 }
 
+bool wf_is_suspect(const struct wf_work *work)
+{
+    pthread_mutex_lock(&lock);
+    bool suspect = wf_crash_table_suspects(&table, work);
+    unlock(false);
+    return suspect;
+}
+
 bool wf_is_safe_mode(void)
 {
     static const struct wf_work any_side_work = {.kind = WF_WORK_JOB};
