@@ -4,12 +4,13 @@
 import re
 import subprocess
 import sys
+import time
 from unittest import mock
 
 import common
 
 sys.path[:0] = [str(common.ROOT / "tests/system"), str(common.ROOT / "tests/system/setup")]
-from lib import check, clock_ahead, step, wait_for
+from lib import check, step, wait_for
 from harness.pages import PATIENCE_S, Phones
 from local_server import Server
 from s3_server import S3, SECRET
@@ -21,9 +22,9 @@ server.env.update(AWS_ACCESS_KEY_ID="full", AWS_SECRET_ACCESS_KEY=SECRET)
 heir.env.update(AWS_ACCESS_KEY_ID="reader", AWS_SECRET_ACCESS_KEY=SECRET)
 
 
-def restart(days_later, until):
+def restart(until="the state is backed up"):
     server.stop()
-    check(server.launch("--set", "backup.keep=2", prefix=clock_ahead(days_later * 86400)), server.log.read_text())
+    server.start("--set", "backup.keep=2")
     wait_for(until, lambda: server.printed(until), PATIENCE_S)
 
 
@@ -32,7 +33,21 @@ def in_folder():
 
 
 def wait_for_bucket():
-    wait_for("the bucket to match the folder", lambda: s3.names("prod", ".state.age") == in_folder(), PATIENCE_S, 0.3)
+    wait_for("the bucket to match the folder", lambda: in_folder() == [
+        name for name in s3.names("prod", ".state.age") if ".heir." not in name], PATIENCE_S, 0.3)
+
+
+def backdate(old, days):
+    """Renames a backup everywhere. The server's clock cannot be moved instead, because the bucket checks it."""
+    server.stop()
+    data = server.dir / "data"
+    new = time.strftime("%Y%m%dT%H%M%SZ.", time.gmtime(time.time() - days * 86400)) + old.split(".", 1)[1]
+    content = (data / "backups" / old).rename(data / "backups" / new).read_bytes()
+    check(s3.request("PUT", "/prod/" + new, content)[0] == 200, "the upload failed")
+    s3.request("DELETE", "/prod/" + old)
+    for path in data.glob("*.list"):
+        path.write_text(path.read_text().replace(old, new))
+    return new
 
 
 with release:
@@ -48,14 +63,14 @@ with release:
 
 step("the server migrates while the bucket refuses it")
 with mock.patch.dict(server.env, AWS_SECRET_ACCESS_KEY="wrong"):
-    restart(0, "the pre-migration backup is stored")
+    restart("the pre-migration backup is stored")
 name, = (server.dir / "data/migration.list").read_text().split()
 
 step("the backup reaches the bucket, and thinning spares it")
-for days in 0, 1, 13:
-    restart(days, "the state is uploaded")
-    wait_for("thinning", lambda: server.printed("the state is backed up"), PATIENCE_S)
-    wait_for_bucket()
+for number in range(3):
+    server.cli("team", "create", f"team{number}")
+    restart("the state is uploaded")
+wait_for_bucket()
 check(len(in_folder()) == 3 and name in in_folder(), str(in_folder()))
 
 step("the release restores it on another machine, and pages")
@@ -68,7 +83,9 @@ wait_for("the page", lambda: "After the downgrade" in str(phones.arrived), PATIE
 heir.stop()
 
 step("after 14 days, it leaves the folder and the bucket")
-restart(15, "the state is backed up")
-check(name not in in_folder(), str(in_folder()))
-wait_for_bucket()
+for days, kept in (13, True), (15, False):
+    name = backdate(name, days)
+    restart()
+    check((name in in_folder()) == kept, f"after {days} days: {in_folder()}")
+    wait_for_bucket()
 print("ok")

@@ -22,6 +22,14 @@ if(TARGET watchfired)
     system.packaged_unit system.mailboxes
     PROPERTIES SKIP_RETURN_CODE 77)
 
+  # For tests/sanitized.txt: the path tests of doctor_faults.py, without its many faults.
+  if(WF_SANITIZE)
+    add_test(NAME system.doctor_healthy
+      COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/setup/doctor_faults.py no-fault)
+    set_tests_properties(system.doctor_healthy PROPERTIES LABELS "system;real" TIMEOUT 600
+      ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
+  endif()
+
   # The story a stranger runs first. Its ports are below those that the other tests choose.
   add_test(NAME system.demo COMMAND ${PROJECT_SOURCE_DIR}/deploy/demo.sh --check)
   set_tests_properties(system.demo PROPERTIES LABELS "system;real" TIMEOUT 600 PROCESSORS 2 COST 200

@@ -242,7 +242,7 @@ static void migrate(struct world *w, struct wf_backup_feed *feed)
     struct wf_bytes result;
     wf_state_all_know(w->state, WF_SCHEMA_VERSION);
     const struct wf_bytes command = wf_state_tick(w->state);
-    const uint64_t via = 0;
+    const uint64_t via = 1;
     const struct wf_batch b = {.index = wf_state_applied(w->state) + 1,
                                .term = 1,
                                .time = wf_clock_unix_ms(),

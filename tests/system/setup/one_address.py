@@ -20,6 +20,8 @@ WHO_AM_I, SUMMARY = "/watchfire.v1.AccessService/WhoAmI", "/api/v2/summary.json"
 PER_ADDRESS = 40
 server = Server()
 del server.env["WATCHFIRED_HTTP_LISTEN"]
+# By default ASan holds back 256 MiB of freed memory. That exceeds memory_mib below, and the node closes connections.
+server.env["ASAN_OPTIONS"] = server.env.get("ASAN_OPTIONS", "") + ":quarantine_size_mb=16"
 pebble = Pebble(str(server.home), lifetime=86400)
 config = server.dir / "watchfired.yaml"
 server.start().stop()
