@@ -61,7 +61,8 @@ static bool spawn(struct wf_parser *p, char *path)
     bool started =
         posix_spawn_file_actions_adddup2(&files, ends[1], STDIN_FILENO) == 0 &&
         posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0) == 0 &&
-        posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO) == 0 &&
+        (WF_PARSER_SANITIZED || // a sanitizer reports to the node's stderr
+         posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO) == 0) &&
         posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1) == 0 &&
         wf_spawn(&p->pid, path, &files, (char *[]){path, flag, kind, NULL}, env) == 0;
     posix_spawn_file_actions_destroy(&files);

@@ -96,7 +96,7 @@ bool wf_sandbox_limit(struct wf_document_limits limits)
     // The process could stop its own timer, but it cannot raise RLIMIT_CPU.
     return (WF_PARSER_SANITIZED || limit_memory((rlim_t)limits.memory_mib * MIB)) &&
            lower_limit(RLIMIT_CPU, 2 + 2 * limits.cpu_ms / 1000) && lower_limit(RLIMIT_CORE, 0) &&
-           lower_limit(RLIMIT_FSIZE, 0) && lower_limit(RLIMIT_NOFILE, 0) &&
+           (WF_PARSER_SANITIZED || lower_limit(RLIMIT_FSIZE, 0)) && lower_limit(RLIMIT_NOFILE, 0) &&
            lower_limit(RLIMIT_NPROC, 0) && prctl(PR_SET_DUMPABLE, 0) == 0;
 }
 
