@@ -4,7 +4,6 @@ import contextlib
 import http.client
 import json
 import ssl
-import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from lib import Cli, Cluster, check, planted, wait_for
@@ -16,39 +15,26 @@ class CrashingCluster(Cluster):
     def __init__(self, n=3):
         super().__init__(n)
         self.immune, self.down = set(), set()
-        self.lock, self.done = threading.Lock(), threading.Event()
-        self.supervisor = threading.Thread(target=self.supervise, daemon=True)
-
-    def __exit__(self, *args):
-        self.done.set()
-        with self.lock:
-            super().__exit__(*args)
-
-    def start(self):
-        super().start()
-        self.supervisor.start()
 
     def start_node(self, node, prefix=()):
         super().start_node(node, planted(node, FIXED if node in self.immune else POISON))
 
-    def supervise(self):
-        while not self.done.wait(0.2):
-            with self.lock:
-                for node in self.nodes:
-                    if node not in self.down and not node.process.alive() and not self.done.is_set():
-                        self.start_node(node)
+    def until(self, what, condition, seconds=60):
+        """Waits, and meanwhile restarts the nodes that crash."""
+        def supervised():
+            self.revive(*[node for node in self.nodes if node not in self.down and not node.process.alive()])
+            return condition()
+        return wait_for(what, supervised, seconds, 0.3)
 
     def kill(self, *nodes):
-        with self.lock:
-            for node in nodes:
-                self.down.add(node)
-                node.process.kill()
+        for node in nodes:
+            self.down.add(node)
+            node.process.kill()
 
     def revive(self, *nodes):
-        with self.lock:
-            for node in nodes:
-                self.start_node(node)
-                self.down.discard(node)
+        for node in nodes:
+            self.start_node(node)
+            self.down.discard(node)
 
     def restart(self, immune=()):
         self.kill(*self.nodes)
@@ -79,20 +65,23 @@ class CrashingCluster(Cluster):
             return list(pool.map(lambda node: self.call(
                 node, "IncidentService/AddNote", incidentId=self.incident, text=text, requestId=text.encode().hex()), self.nodes))
 
-    def await_parked(self, count=2, seconds=120):
+    def await_parked(self, count=2, seconds=60):
         """Returns the nodes that have crashed twice, once no node is ready."""
         def parked():
             found = [node for node in self.nodes if "crashedIndex" in self.skip_status(node)]
             return len(found) >= count and not any(map(self.ready, set(self.nodes) - self.immune)) and found
-        return wait_for("%d parked nodes" % count, parked, seconds, 0.3)
+        return self.until("%d parked nodes" % count, parked, seconds)
 
     def await_agreement(self):
-        wait_for("all nodes to be ready", lambda: all(map(self.ready, self.nodes)), 120, 0.2)
+        self.until("all nodes to be ready", lambda: all(map(self.ready, self.nodes)))
         self.settle()  # compares the digests
         check(not any("is fenced" in node.process.tail(100000) for node in self.nodes), "a node has diverged")
 
     def skip(self, expected, words, *flags):
-        code, out, err = Cli(self)("cluster", "skip", *flags)
+        with ThreadPoolExecutor() as pool:
+            run = pool.submit(Cli(self), "cluster", "skip", *flags)
+            self.until("cluster skip", run.done, 90)
+        code, out, err = run.result()
         print(err + out, end="")
         check(code == expected and words in err + out, "cluster skip exited with %d" % code)
 

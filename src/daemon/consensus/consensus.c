@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"
+#include "base/work/work.h"
 #include "daemon/consensus/access_watch.h"
 #include "daemon/consensus/checkpoint.h"
 #include "daemon/consensus/clerk.h"
@@ -266,6 +267,7 @@ static void step_down(struct wf_consensus *c)
 static void on_busy(void *ctx)
 {
     struct wf_consensus *c = ctx;
+    wf_work_progress();
     if (!wf_node_keep_alive(c->standing.node))
         return;
     wf_raft_dialer_flush(&c->dialer);

@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/work/work.h"
 #include "daemon/consensus/skipping.h"
 #include "daemon/runtime/crashes.h"
 
@@ -28,6 +29,10 @@ static int apply_batch(struct wf_state_fsm *f, const struct wf_batch *b, struct 
                                          .n = b->n,
                                          .commands_done = f->commands_done,
                                          .trace = traced ? wf_crashes_trace : NULL};
+    // An endless loop parks the node, also without systemd's watchdog. A migration may take any time.
+    bool migrated = wf_state_schema(f->state) == WF_SCHEMA_VERSION;
+    static const struct wf_work work = {.kind = WF_WORK_PAGING_JOB, .name = "applying a command"};
+    WF_WORKING_WITHIN(&work, migrated ? WF_HANG_SLOW : WF_HANG_NEVER);
     wf_crashes_applying(b->index);
     int rc = wf_state_apply(f->state, &batch, results, err);
     if (rc == WF_INTERNAL && !*err->reason) // a statement has failed, and not for the disk

@@ -3,9 +3,10 @@
 """A command parks three nodes. After `cluster skip`, they, a joining node and a restored backup agree."""
 import os
 import pathlib
+import re
 import shutil
 
-from lib import Cli, check, covered, lose, make_keys, procs, restore, step, wait_for, watchfire
+from lib import Cli, check, covered, lose, make_keys, procs, restore, step, watchfire
 from crashing_cluster import POISON, CrashingCluster
 
 
@@ -21,6 +22,19 @@ def order_at(node):
 def is_refused(text):
     code, answer = c.call(c.leader(), "IncidentService/AddNote", incidentId=c.incident, text=text, requestId="another")
     return code == 400 and "an admin has blocked it" in answer["message"]
+
+
+def files(kind):
+    """(first index, last index, path) of the backups."""
+    return sorted((*map(int, re.search(r"(\d+)-(\d+)\.\w+\.age", path.name).groups()), path) for path in shelf.glob("*.%s.age" % kind))
+
+
+def reach_from_before(index):
+    """How far the logs continue the newest state before that index."""
+    reach = max([first for first, _, _ in files("state") if first < index] + [0])
+    for first, last, _ in files("log"):
+        reach = max(reach, last) if first <= reach else reach
+    return reach
 
 
 with CrashingCluster() as c:
@@ -40,12 +54,12 @@ with CrashingCluster() as c:
     check("working leader" in send_step(fra, "PREPARE", dict(index=10 ** 6, work=[dict(key=1)]))[1]["message"], "it parks")
     check("needs a step" in send_step(fra, "PREPARE", dict(index=10 ** 6))[1]["message"], "an empty order is accepted")
 
-    step("two nodes park; nothing is skipped while the third is down")
+    step("nothing is skipped while a voter is down")
     c.settle()
     c.kill(syd)
-    wait_for("a write", lambda: c.written(c.leader(), "before"), 60)
+    c.until("a write", lambda: c.written(c.leader(), "before"))
     c.poison()
-    wait_for("a parked node", lambda: any("crashedIndex" in c.skip_status(node) for node in (fra, iad)), 120, 0.3)
+    c.until("a parked node", lambda: any("crashedIndex" in c.skip_status(node) for node in (fra, iad)))
     c.skip(3, "cannot tell what syd-1 has applied", "-y", "--timeout", "2s")
     c.revive(syd)
     parked = c.await_parked()[0]
@@ -70,14 +84,14 @@ with CrashingCluster() as c:
         c.poison("%s %d" % (POISON, commits))
         order = order_at(c.await_parked()[0])
         for node in c.nodes if commits else [fra]:
-            wait_for("the prepare", lambda: send_step(node, "PREPARE", order)[0] == 200, 60)
+            c.until("the prepare", lambda: send_step(node, "PREPARE", order)[0] == 200)
         for node in c.nodes[:commits]:
-            wait_for("the commit", lambda: send_step(node, "COMMIT", order)[0] == 200, 60)
+            c.until("the commit", lambda: send_step(node, "COMMIT", order)[0] == 200)
         c.kill(*c.nodes)
         for node in c.nodes[1:] if commits else [fra]:
             os.remove(node.data + "/crashes")  # it is not synced
         c.revive(*c.nodes)
-        wait_for("all nodes to answer", lambda: all("node" in c.skip_status(node) for node in c.nodes), 60)
+        c.until("all nodes to answer", lambda: all("node" in c.skip_status(node) for node in c.nodes))
         c.skip(0, "applied the rest of entry", "-y")
         c.await_agreement()
     check(len(c.skips()) == 3, str(c.skips()))
@@ -97,6 +111,7 @@ with CrashingCluster() as c:
     check(not os.path.exists(gru.data + "/skips"), "the new node needed an order")
 
     step("a standby must take part")
+    c.until("the backup", lambda: reach_from_before(10 ** 9) >= c.status(fra).applied)
     c.poison(POISON + " with a standby")
     order = order_at(c.await_parked()[0])
     c.kill(gru)
@@ -109,11 +124,15 @@ with CrashingCluster() as c:
     check(c.written(fra, "last"), "no write")
     c.settle()
     applied, record = c.status(fra).applied, [head for _, head in c.record(fra)]
-    wait_for("the backup", lambda: covered(shelf)[0] >= applied, 60)
+    c.until("the backup", lambda: covered(shelf)[0] >= applied)
     c.kill(*c.nodes)
     c.nodes.remove(gru)
     lose(c.nodes)
-    print(order, *sorted(os.listdir(shelf)), sep="\n")
+    if reach_from_before(int(order["index"])) >= applied:  # a crash loses the entries of its last seconds
+        step("the restore replays the last skip from a backed-up log")
+        for first, _, path in files("state"):
+            if first >= int(order["index"]):
+                path.unlink()
     for node in c.nodes:
         code, text = restore(node, secret, str(shelf))
         check(code == 0, text)
@@ -129,4 +148,4 @@ with CrashingCluster() as c:
     c.await_parked(1)
     check(send_step(syd, "PREPARE", order_at(syd))[0] == 200, "no prepare")
     c.skip(1, "fra-1 has already applied entry", "-y")
-    wait_for("the abort", lambda: "node" in (status := c.skip_status(syd)) and "prepared" not in status, 60)
+    c.until("the abort", lambda: "node" in (status := c.skip_status(syd)) and "prepared" not in status)

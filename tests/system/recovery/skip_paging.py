@@ -3,7 +3,7 @@
 """An escalation and an alert park three nodes. `cluster skip` keeps all other pages, and tells the operators."""
 import os
 
-from lib import ADMIN, Cli, check, step, wait_for
+from lib import ADMIN, Cli, check, step
 from crashing_cluster import POISON, CrashingCluster
 from harness.pages import Pager
 
@@ -14,8 +14,8 @@ def send(node, service, what):
 
 
 def await_page(user, words):
-    return wait_for("a page to %s about %s" % (user, words),
-                    lambda: [page for page in pager.pages(user) if words in str(page)], 120)[0]
+    return c.until("a page to %s about %s" % (user, words),
+                   lambda: [page for page in pager.pages(user) if words in str(page)], 120)[0]
 
 
 def open_alerts():
@@ -53,11 +53,11 @@ with CrashingCluster() as c:
     send(c.leader(), 1, POISON)
     parked = c.await_parked()[0]
     for what in "disk full", POISON:
-        wait_for("the spool to accept it", lambda: send(parked, 1, what)[0] == 202, 60)
+        c.until("the spool to accept it", lambda: send(parked, 1, what)[0] == 202)
     c.skip(0, "an alert of service s1", "-y")
     c.await_agreement()
     await_page("bob", "disk full")
-    wait_for("empty spools", lambda: all("\nwatchfire_spool_items 0" in c.get(node, "/metrics")[1] for node in c.nodes), 60)
+    c.until("empty spools", lambda: all("\nwatchfire_spool_items 0" in c.get(node, "/metrics")[1] for node in c.nodes))
     print(send(c.leader(), 1, POISON))
     c.await_agreement()
     check("disk full" in open_alerts() and POISON not in open_alerts() and len(c.skips()) == 2, str(open_alerts()))

@@ -3,7 +3,7 @@
 """A survivor of a parked cluster recovers quorum and skips. As a single server, it then skips each kind of failure."""
 import pathlib
 
-from lib import check, step, wait_for
+from lib import check, step
 from crashing_cluster import POISON, CrashingCluster
 
 
@@ -37,7 +37,7 @@ with CrashingCluster() as c:
     intact = orders.read_bytes()
     orders.write_bytes(intact[:5] + bytes([intact[5] ^ 1]) + intact[6:])
     c.restart()
-    wait_for("it to park", lambda: c.skip_status(node).get("parked") and "skips is damaged" in node.process.tail(100), 60)
+    c.until("it to park", lambda: c.skip_status(node).get("parked") and "skips is damaged" in node.process.tail(100))
     orders.write_bytes(intact)
     c.restart()
     c.await_agreement()
