@@ -313,7 +313,7 @@ int wf_intake_status(const struct wf_err *err, struct wf_intake_statuses of)
         return 404;
     if (wf_reason_is(err->reason, WF_WHY_TOO_LONG))
         return 413;
-    if (wf_reason_is(err->reason, WF_WHY_MALFORMED))
+    if (wf_reason_is(err->reason, WF_WHY_MALFORMED) || wf_reason_is(err->reason, WF_WHY_SKIPPED))
         return 400;
     if (wf_reason_is(err->reason, WF_WHY_TOO_MANY) || err->code == WF_RESOURCE_EXHAUSTED)
         return of.busy;

@@ -63,7 +63,8 @@ class CrashingCluster(Cluster):
         """Adds a note at all nodes at once, as retries with one request ID."""
         with ThreadPoolExecutor() as pool:
             return list(pool.map(lambda node: self.call(
-                node, "IncidentService/AddNote", incidentId=self.incident, text=text, requestId=text.encode().hex()), self.nodes))
+                node, "IncidentService/AddNote", incidentId=self.incident, text=text, requestId=text.encode().hex()),
+                self.nodes))
 
     def await_parked(self, count=2, seconds=60):
         """Returns the nodes that have crashed twice, once no node is ready."""
@@ -87,4 +88,5 @@ class CrashingCluster(Cluster):
 
     def skips(self):
         """The texts of the events."""
-        return [event.str(7) for event, _ in self.record(self.nodes[0]) if 41 in event and event.message(41).int(1) == 1820]
+        return [event.str(7) for event, _ in self.record(self.nodes[0])
+                if 41 in event and event.message(41).int(1) == 1820]

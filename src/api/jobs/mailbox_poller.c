@@ -211,6 +211,15 @@ static const char *refusal_of(struct wf_arena *a, const struct wf_ask *ask)
     return r && r->n_messages > 0 ? r->messages[0] : "it was refused";
 }
 
+static bool is_skipped(struct wf_arena *a, const struct wf_ask *ask)
+{
+    if (ask->err)
+        return false;
+    const Wf__Result *r =
+        wf_arena_unpack(a, &wf__result__descriptor, ask->result.len, ask->result.data);
+    return r && r->detail && wf_reason_is(r->detail->reason, WF_WHY_SKIPPED);
+}
+
 static void on_step(struct wf_ask *ask)
 {
     struct poller *p = ask->user;
@@ -219,6 +228,9 @@ static void on_step(struct wf_ask *ask)
         struct wf_arena *a = &p->poll->imap.arena;
         const char *refusal = refusal_of(a, ask);
         if (!refusal) {
+            propose_next(p);
+        } else if (is_skipped(a, ask) && p->poll->imap.steps[p->poll->proposed - 1].signal) {
+            p->poll->imap.steps[--p->poll->proposed].signal = NULL; // only move past the email
             propose_next(p);
         } else if (ask->err && !p->poll->degraded && wf_spools_after(p->api, ask->err)) {
             p->poll->degraded = true;

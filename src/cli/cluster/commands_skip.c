@@ -25,7 +25,7 @@ struct skip {
 };
 
 #define EACH_NODE(node, s)                                                                         \
-    for (const struct wf_surveyed *node = (s)->survey.nodes;                                       \
+    for (const struct wf_surveyed *(node) = (s)->survey.nodes;                                     \
          (node) < (s)->survey.nodes + (s)->survey.n; (node)++)
 
 // Returns the entry before which the node is parked, or 0.

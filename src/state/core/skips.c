@@ -103,6 +103,10 @@ static Wf__SkippedWork command_work(struct wf_op *op, const Wf__Command *c)
     Wf__SkippedWork work =
         new_work(op, method, wf_arena_pack(op->arena, request),
                  wf_arena_printf(op->arena, "one %s request", slash ? slash + 1 : method));
+    if (c->request_case == WF__COMMAND__REQUEST_MAILBOX && c->mailbox->signal)
+        work.description =
+            wf_arena_printf(op->arena, "an email in mailbox %s",
+                            wf_arena_cut(op->arena, c->mailbox->name, WF_USER_NAME_MAX));
     // A retry may differ in what the API worker has added, such as a new token's hash.
     if (c->fingerprint.len > 0)
         work.retry_key = key_of(RETRY, (struct wf_bytes){c->fingerprint.data, c->fingerprint.len});

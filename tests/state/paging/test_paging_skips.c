@@ -55,7 +55,7 @@ static void begin(const char *description)
     contact("ada", "NTFY", AFTER(0));
     contact("sam", "NTFY", AFTER(0));
     contact("tia", "NTFY", AFTER(0));
-    steps(STEP("sam", 300) "," STEP("tia", 3600));
+    steps(STEP("sam", 300) "," STEP("tia", 7200));
 }
 
 static void the_rest_of_an_entry_is_kept(void **state)
@@ -68,7 +68,6 @@ static void the_rest_of_an_entry_is_kept(void **state)
     for (int i = 0; i < 3; i++) {
         Wf__DeclareIncidentRequest request = WF__DECLARE_INCIDENT_REQUEST__INIT;
         request.title = titles[i];
-        request.commander = "ricardo";
         commands[i].data = world_pack(&rig.w, "ricardo", &request.base, &commands[i].len);
     }
     trace(commands[1]);

@@ -26,7 +26,8 @@ def is_refused(text):
 
 def files(kind):
     """(first index, last index, path) of the backups."""
-    return sorted((*map(int, re.search(r"(\d+)-(\d+)\.\w+\.age", path.name).groups()), path) for path in shelf.glob("*.%s.age" % kind))
+    return sorted((*map(int, re.search(r"(\d+)-(\d+)\.\w+\.age", path.name).groups()), path)
+                  for path in shelf.glob("*.%s.age" % kind))
 
 
 def reach_from_before(index):
@@ -51,7 +52,8 @@ with CrashingCluster() as c:
 
     step("a healthy cluster has nothing to skip, and does not park")
     c.skip(1, "nothing to skip", "-y")
-    check("working leader" in send_step(fra, "PREPARE", dict(index=10 ** 6, work=[dict(key=1)]))[1]["message"], "it parks")
+    check("working leader" in send_step(fra, "PREPARE", dict(index=10 ** 6, work=[dict(key=1)]))[1]["message"],
+          "it parks")
     check("needs a step" in send_step(fra, "PREPARE", dict(index=10 ** 6))[1]["message"], "an empty order is accepted")
 
     step("nothing is skipped while a voter is down")
@@ -68,7 +70,7 @@ with CrashingCluster() as c:
     for token in scoped, c.token:
         for method in "GetSkipStatus", "SkipWork":
             check(c.call(parked, "ClusterService/" + method, token)[0] == 403, method + " is allowed")
-    check("has not prepared" in send_step(parked, "COMMIT", order_at(parked))[1]["message"], "a commit needs no prepare")
+    check("has not prepared" in send_step(parked, "COMMIT", order_at(parked))[1]["message"], "it commits")
     c.skip(2, "To be skipped: one AddNote request")
     check(not any("prepared" in c.skip_status(node) for node in c.nodes), "a refused run has changed a node")
 
@@ -138,7 +140,7 @@ with CrashingCluster() as c:
         check(code == 0, text)
     c.revive(*c.nodes)
     c.await_agreement()
-    check([head for _, head in c.record(syd)][:len(record)] == record and is_refused(POISON), "the restored cluster differs")
+    check([head for _, head in c.record(syd)][:len(record)] == record and is_refused(POISON), "the restore differs")
 
     step("nothing is skipped once a member has applied the entry, and a prepared order is dropped")
     c.restart(immune=[fra, iad])

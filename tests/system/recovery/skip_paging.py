@@ -58,7 +58,7 @@ with CrashingCluster() as c:
     c.await_agreement()
     await_page("bob", "disk full")
     c.until("empty spools", lambda: all("\nwatchfire_spool_items 0" in c.get(node, "/metrics")[1] for node in c.nodes))
-    print(send(c.leader(), 1, POISON))
+    c.until("a refusal that ends the retries", lambda: send(c.leader(), 1, POISON)[0] == 400)
     c.await_agreement()
     check("disk full" in open_alerts() and POISON not in open_alerts() and len(c.skips()) == 2, str(open_alerts()))
     check(any("skipping an alert of service s1" in text for text in open_alerts()), str(open_alerts()))
