@@ -10,7 +10,8 @@ static const struct wf_work_traits traits[WF_WORK_KINDS] = {
                          "Probes, mailboxes, outgoing webhooks, stakeholder updates, the status "
                          "page, reports and new full backups are off",
                          false, 0},
-    [WF_WORK_PROBE] = {"probe", "probe $s", "all probes", "These checks do not run", true, 3},
+    [WF_WORK_PROBE] = {"probe", "probe $s", "all probes",
+                       "This server would not notice an outage there", true, 3},
     [WF_WORK_PROVIDER] = {"provider", "provider $n", NULL,
                           "Its pages go through another server or provider, if there is one", false,
                           2},
