@@ -142,7 +142,7 @@ static void check_memory(struct guard *g)
             continue;
         most = g->watched[i].growth;
         note.growing = g->workers[i].scope.work;
-        if (most > GROWTH_MAX)
+        if (most > MIN(GROWTH_MAX, g->memory_limit / 3 * 2))
             wf_death_abort(&g->workers[i], WF_CAUSE_MEMORY);
     }
     if (note.growing.kind || g->note.growing.kind || note.near_limit != g->note.near_limit)

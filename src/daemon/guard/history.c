@@ -134,7 +134,7 @@ static void add_report(const struct life *l)
 {
     const struct wf_death *d = &l->death;
     const char *kind = d->work.kind ? wf_work_traits_of(d->work.kind)->code
-                       : d->parks   ? "applying a command"
+                       : d->parks   ? WF_APPLYING
                                     : "unknown";
     char when[WF_RFC3339_SIZE];
     g_autoptr(GString) text = g_string_new(NULL);
@@ -163,10 +163,13 @@ static void find_cause(struct life *l, wf_unix_ms now)
         *d = (struct wf_death){.at = now, .cause = WF_CAUSE_MEMORY, .signal = SIGKILL};
     else if (killed && l->in_side_work)
         *d = (struct wf_death){.at = now, .cause = WF_CAUSE_KILL, .signal = SIGKILL};
-    if (growing && d->cause == WF_CAUSE_MEMORY) { // any thread's allocation may be the one to fail
+    // Any thread's allocation may be the one to fail.
+    if (growing && d->cause == WF_CAUSE_MEMORY) {
         d->work = l->memory.growing;
-        d->parks = false;
+        d->parks = d->parks && strcmp(d->work.name, WF_APPLYING) == 0;
     }
+    if (strcmp(d->work.name, WF_APPLYING) == 0)
+        d->work = (struct wf_work){.kind = WF_WORK_UNKNOWN};
 }
 
 static void count_death(struct life *l, wf_unix_ms now)
