@@ -105,13 +105,13 @@ bool wf_sandbox_limit(struct wf_document_limits limits)
 bool wf_sandbox_confine(void)
 {
     static const int allowed[] = {
-        SCMP_SYS(read),         SCMP_SYS(write),           SCMP_SYS(brk),
-        SCMP_SYS(mmap),         SCMP_SYS(mremap),          SCMP_SYS(munmap),
-        SCMP_SYS(madvise),      SCMP_SYS(futex),           SCMP_SYS(clock_gettime),
-        SCMP_SYS(gettimeofday), SCMP_SYS(setitimer),       SCMP_SYS(getrandom),
-        SCMP_SYS(getpid),       SCMP_SYS(gettid),          SCMP_SYS(rt_sigprocmask),
-        SCMP_SYS(rt_sigreturn), SCMP_SYS(restart_syscall), SCMP_SYS(exit),
-        SCMP_SYS(exit_group)};
+        SCMP_SYS(read),         SCMP_SYS(write),       SCMP_SYS(brk),
+        SCMP_SYS(mmap),         SCMP_SYS(mremap),      SCMP_SYS(munmap),
+        SCMP_SYS(madvise),      SCMP_SYS(futex),       SCMP_SYS(clock_gettime),
+        SCMP_SYS(gettimeofday), SCMP_SYS(setitimer),   SCMP_SYS(getrandom),
+        SCMP_SYS(getpid),       SCMP_SYS(gettid),      SCMP_SYS(rt_sigprocmask),
+        SCMP_SYS(rt_sigreturn), SCMP_SYS(sigaltstack), SCMP_SYS(restart_syscall),
+        SCMP_SYS(exit),         SCMP_SYS(exit_group)};
     const struct scmp_arg_cmp to_itself = {0, SCMP_CMP_EQ, (scmp_datum_t)getpid(),
                                            0}; // for abort()
     scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ERRNO(EPERM));
