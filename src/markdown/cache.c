@@ -18,7 +18,7 @@ enum { TRIES_MAX = 3 };
 // A text. It is first in a reader's queue, and then in a part of the cache.
 struct entry {
     uint8_t hash[WF_HASH_SIZE]; // must be first
-    TAILQ_ENTRY(entry) others;
+    GList link;
     size_t bytes;
     bool api_call;
     char *text; // while it is queued
@@ -30,7 +30,7 @@ struct entry {
 // Entries by their hash, oldest first.
 struct entries {
     GHashTable *index; // NULL while there are none
-    TAILQ_HEAD(, entry) order;
+    GQueue order;
     size_t bytes;
 };
 
@@ -68,26 +68,25 @@ static struct entry *find(const struct entries *all, const uint8_t *hash)
     return all->index ? g_hash_table_lookup(all->index, hash) : NULL;
 }
 
-static struct entry *oldest(const struct entries *all)
+static struct entry *oldest(struct entries *all)
 {
-    return TAILQ_FIRST(&all->order);
+    return g_queue_peek_head(&all->order);
 }
 
 static void append(struct entries *all, struct entry *e)
 {
-    if (!all->index) {
+    if (!all->index)
         all->index = g_hash_table_new(short_hash, same_hash);
-        TAILQ_INIT(&all->order);
-    }
     g_hash_table_add(all->index, e);
-    TAILQ_INSERT_TAIL(&all->order, e, others);
+    e->link.data = e;
+    g_queue_push_tail_link(&all->order, &e->link);
     all->bytes += e->bytes;
 }
 
 static struct entry *detach(struct entries *all, struct entry *e)
 {
     g_hash_table_remove(all->index, e);
-    TAILQ_REMOVE(&all->order, e, others);
+    g_queue_unlink(&all->order, &e->link);
     all->bytes -= e->bytes;
     if (all->bytes == 0) {
         g_hash_table_unref(all->index);
@@ -259,7 +258,7 @@ bool wf_markdown_ready(const struct wf_markdown_wait *w)
     if (!w->postponed || wf_clock_mono_ns() >= w->deadline)
         return true;
     pthread_mutex_lock(&lock);
-    const struct wf_markdown_queue *q = queue_of(w->reader);
+    struct wf_markdown_queue *q = queue_of(w->reader);
     const struct entry *next = q ? oldest(&q->texts) : NULL;
     bool ready = !next || next->ticket > w->ticket;
     pthread_mutex_unlock(&lock);

@@ -14,7 +14,6 @@
 #include "base/clock.h"
 #include "base/spawn.h"
 #include "base/work/work.h"
-#include "base/work/work.h"
 
 enum { STOP_CHECK_MS = 50, GREETING_MAX = 32 };
 
@@ -37,7 +36,7 @@ char *wf_parser_find(void)
 static char **environment(void)
 {
     static const char *const inherited[] = {"LD_LIBRARY_PATH", "QEMU_LD_PREFIX", "TZDIR"};
-    char **env = g_new0(char *, 1);
+    char **env = g_strdupv((char *[]){NULL});
 
     for (size_t i = 0; i < G_N_ELEMENTS(inherited); i++)
         if (g_getenv(inherited[i]))
@@ -106,7 +105,6 @@ static bool transfer(const struct wf_parser *p, const uint8_t *from, uint8_t *to
 {
     for (size_t done = 0; done < len;) {
         wf_work_progress(); // a stuck process is not a hang of the node
-        wf_work_progress(); // the request has its own deadline
         ssize_t n = to ? recv(p->socket, to + done, len - done, MSG_DONTWAIT)
                        : send(p->socket, from + done, len - done, MSG_DONTWAIT | MSG_NOSIGNAL);
         if (n > 0)
