@@ -1,6 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """docs/guides/migration.md with both pagers: dump, import, apply. The same people are on call as in their timelines."""
+import base64
+import gzip
 import http.client
 import http.server
 import json
@@ -83,6 +85,11 @@ with Cluster(1) as c:
         for text in SAID[pager] + ["%d of %d schedules" % (n, n), "the temporary layers count"]:
             check(text in said, "the import does not say: " + text)
         check(all(old_pagers.KEYS[pager] not in f.read_text() for f in pathlib.Path(folder).iterdir()), "a key is in a file")
+        node = http.client.HTTPSConnection(c.nodes[0].address, context=tls)
+        preview = post("/watchfire.v1.ConfigService/PreviewImport",
+                       {"pager": pager, "dump": base64.b64encode(gzip.compress(dump.read_bytes())).decode()})
+        check(preview.get("schedulesAgreeing") == n and preview["changes"] and preview["remarks"],
+              "the server's parser process gets another result: %.2000s" % preview)
         code, _, warned = cli("apply", folder, "-y")
         check(code == 0 and re.search(r"Warning: schedule ..-europe: \w+ has no contact", warned), warned)
         check("Nothing to change" in cli.ok("apply", folder), "a second apply has something to do")

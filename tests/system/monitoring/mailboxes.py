@@ -105,7 +105,7 @@ def test_parser_failures() -> None:
     wait_for_page("An email could not be parsed")
     parser.unlink()
     parser.symlink_to(cli.argv[0])
-    cli.ok("mailbox", "delete", "slow")
+    cli.ok("mailbox", "delete", "slow", "-y")
 
 
 def test_oauth() -> None:
@@ -246,9 +246,10 @@ try:
             shutil.copy(mail.ca, f"{config}.ca")
             config.write_text(config.read_text().replace(
                 "pager:\n", f"pager:\n  last_gasp_seconds: 6\n  provider_ca: {config}.ca\n"))
-        parser = pathlib.Path(c.home, "watchfire")
+        parser = pathlib.Path(c.home, "bin", "watchfire")
+        parser.parent.mkdir()
         parser.symlink_to(pathlib.Path(c.program).with_name("watchfire"))
-        c.program = shutil.copy(c.program, c.home)
+        c.program = shutil.copy(c.program, parser.parent)
         c.start()
         pager, cli = Pager(c), Cli(c)
         for number in range(7):  # separate people, so that no page is bundled or rate-limited
