@@ -34,4 +34,13 @@ if(TARGET watchfired)
     set_tests_properties(chaos.${name} PROPERTIES LABELS "chaos;real" TIMEOUT 300 PROCESSORS 3 RESOURCE_LOCK load COST 1000
       ENVIRONMENT "WF_BUILD=${PROJECT_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
   endforeach()
+
+  # Loaded into nodes, which bring their own sanitizer.
+  add_library(planted_bug MODULE planted_bug.c)
+  set_target_properties(planted_bug PROPERTIES LINK_OPTIONS "" COMPILE_OPTIONS "-Wall;-fvisibility=default")
+  target_link_libraries(planted_bug PRIVATE PkgConfig::JANSSON)
+  add_dependencies(watchfired planted_bug)
+  add_test(NAME chaos.bugs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bugs.py)
+  set_tests_properties(chaos.bugs PROPERTIES LABELS "chaos;real" TIMEOUT 1200 PROCESSORS 2
+    ENVIRONMENT "WF_BUILD=${PROJECT_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
 endif()
