@@ -93,6 +93,23 @@ static void a_change_is_retried_ever_later(void **state)
     assert_true(wf_crash_table_note_version(&table, &work, NOW + WF_RETRY_TRIAL_MS));
 }
 
+static void a_crash_before_its_retry_was_saved_counts_for_the_work(void **state)
+{
+    struct wf_work work = probe("shop");
+    (void)state;
+    crash(work, 2);
+    work.version++;
+    crash(work, 1);
+    assert_int_equal(table.n, 1);
+    assert_false(wf_crash_table_note_version(&table, &work, NOW));
+
+    struct wf_work provider = wf_work_of(WF_WORK_PROVIDER, "sms", WF_WORK_ALL, 1);
+    crash(provider, 2);
+    crash(wf_work_of(WF_WORK_PROVIDER, "sms", "shop", ++provider.version), 1);
+    assert_false(wf_crash_table_note_version(&table, &provider, NOW));
+    assert_true(is_off(provider));
+}
+
 static void safe_mode_keeps_what_paging_needs_and_ends(void **state)
 {
     (void)state;
@@ -159,6 +176,7 @@ int main(void)
         cmocka_unit_test_setup(three_probes_set_all_probes_aside_but_providers_do_not, reset),
         cmocka_unit_test_setup(work_is_retried_after_an_hour_and_gets_one_chance, reset),
         cmocka_unit_test_setup(a_change_is_retried_ever_later, reset),
+        cmocka_unit_test_setup(a_crash_before_its_retry_was_saved_counts_for_the_work, reset),
         cmocka_unit_test_setup(safe_mode_keeps_what_paging_needs_and_ends, reset),
         cmocka_unit_test_setup(crashes_in_work_that_is_off_lead_to_safe_mode, reset),
         cmocka_unit_test_setup(scattered_crashes_lead_to_safe_mode_and_do_not_overflow, reset),

@@ -58,6 +58,10 @@ static void add_crash(struct wf_crash_table *t, const struct wf_work *work, unsi
 void wf_crash_table_count(struct wf_crash_table *t, const struct wf_work *work,
                           enum wf_crash_cause cause, wf_unix_ms now)
 {
+    // The crash may have come before the retry after a change was saved.
+    const struct wf_work group = wf_work_of(work->kind, work->name, WF_WORK_ALL, work->version);
+    wf_crash_table_note_version(t, work, now);
+    wf_crash_table_note_version(t, &group, now);
     if (wf_crash_table_blocks(t, work)) // setting it aside has not helped
         work = &unknown;
     struct wf_work all = wf_work_of(work->kind, work->name, WF_WORK_ALL, 0);
