@@ -11,6 +11,7 @@
 #include "notify/provider.h"
 #include "proto/time.h"
 #include "state/paging.h"
+#include "state/paging/delivery/crashing_providers.h"
 #include "state/paging/delivery/soundings.h"
 
 enum { TRIES = 2, REFUSED_ROUNDS = 10 };
@@ -115,7 +116,8 @@ static void attempt(struct trial *t)
     struct wf_bytes sealed;
     struct wf_err err;
 
-    if (wf_state_provider(s->o.reader, t->provider, &l.provider, &sealed, &err) != WF_OK ||
+    if (wf_state_provider_crashes_others(s->o.reader, t->provider, s->o.node) ||
+        wf_state_provider(s->o.reader, t->provider, &l.provider, &sealed, &err) != WF_OK ||
         !wf_is_probed(l.provider) || !wf_way_allows(l.provider, s->o.node) ||
         !(t->carrier = wf_carrier_for(l.provider))) {
         free_trial(t);

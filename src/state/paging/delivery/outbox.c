@@ -21,6 +21,7 @@
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/condition.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/crashing_providers.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/delivery/provider_nodes.h"
 #include "state/paging/delivery/soundings.h"
@@ -275,6 +276,8 @@ static size_t providers_for(struct wf_op *op, const Wf__Page *p,
         all = select_webhook(op, p, out, all);
     for (size_t i = 0; i < all; i++)
         out[i].wait_ms = wf_way_wait(p, out[i].m->name, op->time);
+    for (size_t i = 0; i < all && all > 1; i++)
+        wf_provider_demote_if_crashing(op, &out[i]);
     for (size_t i = 0; i < all && op->s->alone; i++)
         out[i].failed |= wf_alone_is_far(op, out[i].m);
     for (size_t i = 0; i < all; i++)
