@@ -205,9 +205,11 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
         wf_board_view(api->o.port->board, &view);
         api->current = view.current;
     }
-    // A parked cluster never catches up, so skipping is decided like a stale read.
-    bool skips = rule->handle == wf_get_skip_status || rule->handle == wf_skip_work;
-    if (api->current || (!view.fell_back && (skips || wf_read_at_once(api, request))) ||
+    // A parked cluster never catches up, nor does a node that has crashed without a quorum. So
+    // skipping and retrying are decided like a stale read.
+    bool repairs = rule->handle == wf_get_skip_status || rule->handle == wf_skip_work ||
+                   rule->handle == wf_retry_work;
+    if (api->current || (!view.fell_back && (repairs || wf_read_at_once(api, request))) ||
         wf_spools_call(api, rule->command_case, NULL))
         return WF_OK;
     return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_BEHIND,
