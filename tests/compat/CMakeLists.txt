@@ -7,6 +7,9 @@ function(wf_compat_test name script release labels timeout)
   add_test(NAME compat.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
   set_tests_properties(compat.${name} PROPERTIES LABELS "${labels}" TIMEOUT ${timeout}
     ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};WF_RELEASE=${release};PYTHONDONTWRITEBYTECODE=1")
+  if(script STREQUAL "demo") # its escalation steps and probes wait only seconds
+    set_tests_properties(compat.${name} PROPERTIES RUN_SERIAL ON TIMEOUT 600)
+  endif()
 endfunction()
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS releases.txt)
@@ -21,10 +24,12 @@ endforeach()
 
 # The label "upgrade" runs only in --full. The long timeouts include building a release once.
 wf_compat_test(differential differential ${latest} "upgrade" 2400)
-wf_compat_test(rolling_upgrade rolling_upgrade ${latest} "upgrade;real" 2400)
+foreach(script rolling_upgrade outcomes demo)
+  wf_compat_test(${script} ${script} ${latest} "upgrade;real" 2400)
+endforeach()
 foreach(release ${releases})
   wf_compat_test(differential.${release} differential ${release} "upgrade" 2400)
-  foreach(script stored_data redaction rolling_upgrade)
+  foreach(script stored_data redaction rolling_upgrade outcomes demo)
     wf_compat_test(${script}.${release} ${script} ${release} "upgrade;real" 2400)
   endforeach()
 endforeach()

@@ -1,0 +1,214 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What users of each release may have automated. outcomes.py runs it; "!" marks a command that may fail on a release.
+
+Each person gets at most one alert and one update about it, because rate limits would delay further messages.
+Add commands freely. Changing a command so that a new build passes hides a break.
+"""
+import json
+import re
+
+from deployment import WEBHOOK_PORT, WEBHOOK_SECRET
+
+CHANNELS = dict(ada="webhook", bob="exec", cat="webhook", dan="exec", eve="webhook", fay="exec", gus="webhook")
+CHECKLIST = "code docs staging alerts logs tls credentials launch board scaling healing".split()
+
+
+def add_person(s, name):
+    s.run(f"user set {name} commander --display {name.title()}")
+    contact = s.run(f"contact add {CHANNELS[name]} {name} --user {name}")["contact"]["id"]
+    title = s.last_title(name)
+    code = title.split()[-1] if s.schema < 4 else re.sub(r"\D", "", title)  # as each release's demo finds it
+    s.run(f"contact verify ${name} $code", code=code, **{name: contact})
+
+
+def configure(s):
+    s.run(f"provider create hook webhook --url http://127.0.0.1:{WEBHOOK_PORT}/ --unprobed")
+    s.run("provider secret hook", stdin=WEBHOOK_SECRET)
+    s.run("provider create script exec --program record")
+    s.run("provider secret script", stdin="script-secret")
+    for name in "ada", "bob", "cat", "dan":
+        add_person(s, name)
+    s.run("""
+        user set hal responder
+        user set ida responder
+        user profile ada --zone Europe/Prague
+        team create runtime --manager ada --member ada,bob --display Runtime
+        schedule create primary --user hal,ida --zone Europe/Prague --every week --since 2024-06-10T09:00
+        policy create web --step "ada,bob 2h" --step "cat,dan 2h"
+        policy create rota --step "schedule:primary 2h" --step "team:runtime 2h" --repeats 1
+        service create web --policy web --team runtime --runbook https://wiki.example.org/web
+        service create trial --policy rota --shadow
+        service create router --stage development --team runtime
+        route create to-trial --service web --match app=trial --to trial
+        silence create staging --service web --match env=staging --until 2024-06-20T00:00:00Z --comment "Load test"
+        heartbeat create backup --service trial --every 25h --grace 1h
+        vital create orders pushed --unit /min --warn-below 100 --bad-below 70 --fresh-for 24h
+        site create status https://status.example.org --display "Acme status" --group Shop,API
+        maintenance create db --title Upgrade --text Slow --group API --from 2024-06-18T02:00Z --until 2024-06-18T04:00Z
+        user set deploy admin --kind service
+        alert trigger web "Disk is full" --dedup disk --severity critical --label env=prod --details "3% free"
+    """)
+    s.variables.update(key=s.run("key create web monitoring")["secret"],
+                       token=s.run("token create ci --owner deploy --role admin --expires 10d")["secret"],
+                       viewer=s.run("token create board --owner deploy --role viewer --expires 10d")["secret"])
+
+
+def alerts(s):
+    for name in "eve", "fay", "gus":
+        add_person(s, name)
+    s.run("""
+        simulate --service web
+        alert escalate ALT-1
+        ack ALT-1
+        alert show ALT-1
+        event -k $key --dedup disk --summary "Disk is still full" --spool spool
+        alert trigger web "Staging is slow" --label env=staging --dedup slow
+        event -k $key --dedup slow --action resolve --spool spool
+        alert trigger web "Trial is slow" --label app=trial
+        alert snooze ALT-3 2h
+        alert resolve ALT-3
+        policy create db --step "eve,fay 2h"
+        service create db --policy db
+        alert trigger db "Replica lags <5 s> in Zürich" --severity error --source db1 --url https://example.org/db
+        alert list
+        alert list --open --service db
+        contact list eve
+        ! alert show ALT-99
+        ! alert trigger nowhere Lost
+        ! alert trigger web Refused --token $viewer
+        ! event -k 00000000000000000000000000000000 --summary Lost --spool spool
+    """)
+
+
+def schedules(s):
+    s.run("""
+        oncall
+        schedule add-layer primary --name nights -u ida --every day --since 2024-06-10T09:00 --hours "sat 22:00-06:00"
+        schedule update primary --layer nights -u ida,hal
+        oncall override primary ida --from 2024-06-25T08:00Z --until 2024-06-26T08:00Z --reason Dentist
+        schedule shifts primary
+        schedule remove-layer primary nights
+        schedule show primary
+        ! oncall check
+        ! oncall --for nobody
+        ! schedule delete primary
+    """)
+
+
+def incident(s):
+    s.run("""
+        incident declare "Checkout fails" --severity sev2 --group Shop
+        ic quiet INC-1
+        incident confirm INC-1
+        page gus "Please join" --incident INC-1
+        note add INC-1 "Errors began with v42"
+        link add INC-1 https://graphs.example.org/1
+        task add INC-1 "Roll back" --owner hal
+        task done INC-1 1
+        vendor set INC-1 Cloud 4711 open
+        role offer INC-1 scribe hal
+        sitrep post INC-1 --broken Checkout --impact "Some orders" --doing Rollback --who Hal --next-due 2h
+        status post INC-1 issue "Orders are failing." --title "Failed orders"
+        ! status check "It will be fixed in 10 minutes."
+        ! status check "It will be fixed by tomorrow morning."
+        incident show INC-1
+        sitrep list INC-1
+        incident resolve INC-1
+        status post INC-1 resolved "Orders work again."
+        status list INC-1
+        ! postmortem publish INC-1
+        postmortem happened INC-1 "A release broke checkout."
+        postmortem remedy INC-1 "We add a canary."
+        postmortem apology INC-1 "We are sorry."
+        action add INC-1 "Add a canary" --owner hal --by 30d
+        postmortem publish INC-1 --status-site
+        action list
+        incident list
+    """)
+
+
+def administration(s):
+    s.run("! service advance router production")
+    for point in CHECKLIST:
+        s.run(f"service check router {point} --evidence https://wiki.example.org/router")
+    s.run("! service advance router")
+    (s.home / "small.yaml").write_text("teams: [{name: data, members: [hal]}]\nservices: [{name: etl, team: data}]\n")
+    (s.home / "wrong.yaml").write_text(json.dumps(dict(
+        teams=[dict(name=f"t{i}") for i in range(300)], services=[dict(name="last", policy="missing")])))
+    s.run("""
+        ! apply small.yaml --dry-run --token $viewer
+        apply small.yaml --dry-run
+        apply small.yaml --token $token
+        ! apply wrong.yaml
+        team list
+        ! team create data
+        ! team create "Not a name"
+        ! team list --no-such-flag
+        service update etl --display ETL --depends-on db
+        service delete etl
+        service show web
+        policy list
+        route list
+        silence list
+        silence delete staging
+        heartbeat pause backup
+        vital push orders 80
+        maintenance list
+        provider disable script
+        provider enable script
+        key list web
+        whoami --token $token
+        user remove ida
+        user list
+        retention set 400
+        log verify
+    """)
+    s.run("! oidc set https://127.0.0.1:7443 --client watchfire --suffix @example.org --token $token", stdin="secret")
+
+
+def since_schema3(s):
+    s.run(f"webhook create tickets http://127.0.0.1:{WEBHOOK_PORT}/tickets --event alert.resolved")
+    s.run("webhook secret tickets", stdin=WEBHOOK_SECRET)
+    (s.home / "admin.yaml").write_text(
+        "users: [{name: joe, role: admin}]\ncontacts: [{name: joe, login_email: joe@example.org}]\n")
+    s.run("""
+        alert note ALT-4 "Restarted the replica"
+        alert list --search replica
+        stakeholder create leads --email cto@example.org --min-severity sev1
+        user invite kim
+        user propose kim --contact "sms +15551230100 high"
+        ! apply admin.yaml --token $token
+    """)
+    s.run_for_event("alert resolve ALT-4")
+
+
+def since_schema4(s):
+    (s.home / "disk.md").write_text("Free some **space**.\n")
+    s.run("""
+        runbook create disk --service db --title "Disk is full" --file disk.md
+        change db "Deploy v43" --author Hal
+        change list --service db
+        service rename db database
+        runbook show disk
+        customer create globex
+        holidays create germany --team runtime
+        holidays add germany 2024-10-03 --name "Unity Day"
+        mailbox create ups imaps://127.0.0.1:7493 --account ups --service trial
+        primary-pager create pd pagerduty --service router --wait 5m --url https://127.0.0.1:7443
+        settings set --log-level warn
+        oncall handoff primary
+        validate small.yaml
+        ! apply small.yaml --dry-run --exit-code
+        apply small.yaml --atomic --keep-manual
+        api GetTeam -f name=runtime
+    """)
+
+
+def operate(s):
+    """Runs after configure(), on the same server or after its upgrade."""
+    for part in alerts, schedules, incident, administration:
+        part(s)
+    if s.schema >= 3:
+        since_schema3(s)
+    if s.schema >= 4:
+        since_schema4(s)
