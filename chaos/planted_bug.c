@@ -127,6 +127,14 @@ void *malloc(size_t size)
     return NULL;
 }
 
+char *strstr(const char *haystack, const char *needle)
+{
+    DECLARE_REAL(strstr);
+    if (strcmp(needle, "routing_key") == 0)
+        inspect(__func__, haystack, strlen(haystack));
+    return real(haystack, needle);
+}
+
 json_t *json_loadb(const char *buffer, size_t buflen, size_t flags, json_error_t *error)
 {
     DECLARE_REAL(json_loadb);
@@ -169,5 +177,7 @@ CURLcode curl_easy_setopt(CURL *curl, CURLoption option, ...)
     va_end(arguments);
     if (value && (option == CURLOPT_URL || option == CURLOPT_USERNAME))
         inspect(__func__, value, strlen(value));
+    if (value && option == CURLOPT_COPYPOSTFIELDS)
+        inspect("request_body", value, strlen(value));
     return real(curl, option, value);
 }
