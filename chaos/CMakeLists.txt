@@ -41,6 +41,6 @@ if(TARGET watchfired)
   target_link_libraries(planted_bug PRIVATE PkgConfig::JANSSON)
   add_dependencies(watchfired planted_bug)
   add_test(NAME chaos.bugs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bugs.py)
-  set_tests_properties(chaos.bugs PROPERTIES LABELS "chaos;real" TIMEOUT 1200 PROCESSORS 2
+  set_tests_properties(chaos.bugs PROPERTIES LABELS "chaos;real" TIMEOUT 1200 PROCESSORS 3 RESOURCE_LOCK load COST 1000
     ENVIRONMENT "WF_BUILD=${PROJECT_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
 endif()
