@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Shared by the tests of deploy/: their tools, and containers simulated as processes on loopback."""
+import fcntl
 import json
 import os
 import pathlib
@@ -33,11 +34,13 @@ def run(*argv, **options):
 def conda_tool(name, package):
     """Returns the path of a tool that Debian lacks, and installs it at first use."""
     prefix = ROOT / ".build" / package.replace("=", "-")
-    if not (prefix / "bin" / name).exists():
-        if not shutil.which("micromamba"):
-            print("skipped: %s comes from conda-forge, and micromamba is not installed" % name)
-            sys.exit(SKIPPED)
-        run("micromamba", "create", "-qy", "-p", prefix, "--override-channels", "-c", "conda-forge", package)
+    with open(ROOT / ".build/conda.lock", "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # another test may be installing it
+        if not (prefix / "bin" / name).exists():
+            if not shutil.which("micromamba"):
+                print("skipped: %s comes from conda-forge, and micromamba is not installed" % name)
+                sys.exit(SKIPPED)
+            run("micromamba", "create", "-qy", "-p", prefix, "--override-channels", "-c", "conda-forge", package)
     return str(prefix / "bin" / name)
 
 
