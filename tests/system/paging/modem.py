@@ -102,11 +102,17 @@ with ModemCluster(probe_seconds=2) as c:
         return next((alert for alert in listed if alert.get("service") == "eve"), {})
 
     def acknowledges() -> bool:
-        """The dummy device does not show when the page has left, so Eve repeats her reply."""
+        """A reply that counts as delayed is refused, so Eve repeats hers."""
         if modem.is_empty():
             modem.receive("+15551230109", "ack")
         return eves(stale=True).get("acknowledgedBy") == "eve"
 
+    def is_notified() -> bool:
+        request = dict(alertId=eves(stale=True).get("id", ""), read=dict(stale=True))
+        alert = c.post(host, "AlertService/GetAlert", request)[1].get("alert", {})
+        return any("notNotified" not in person for person in alert.get("people", []))
+
+    wait_for("the page", is_notified, 90, 0.2)
     wait_for("the acknowledgement", acknowledges, 90, 0.2)
     for node in c.others(host):
         c.start_node(node)
