@@ -168,7 +168,7 @@ static bool enter_quietly(struct wf_op *op, const Wf__SkippedWork *work)
     if (mark_of(op, work->key, TOLD) != 0 || mark_of(op, work->retry_key, RETRY) != 0)
         return false;
     if (op->s->trace)
-        trace(op->s, wf_arena_copy(op->arena, &frame, sizeof frame));
+        trace(op->s, memcpy(wf_arena_alloc(op->arena, sizeof frame), &frame, sizeof frame));
     return true;
 }
 
