@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The command tables of all folders of src/cli.
-#include "cli/core/command.h"
+#include "cli/core/commands/command.h"
 
 // All parts, wf_cli_NAME in commands_NAME.c, in the order of the help.
 // clang-format off

@@ -10,8 +10,8 @@
 
 #include "base/hash.h"
 #include "cli/core/cli.h"
-#include "cli/core/suggest.h"
-#include "cli/core/command.h"
+#include "cli/core/commands/suggest.h"
+#include "cli/core/commands/command.h"
 #include "run_cli.h"
 #include "proto/time.h"
 #include "watchfire/v1/access.pb-c.h"

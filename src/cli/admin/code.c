@@ -7,8 +7,8 @@
 
 #include "base/limits.h"
 #include "base/file_write.h"
-#include "cli/core/text.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/text.h"
+#include "cli/core/output/wrap.h"
 #include "code/diff_settings.h"
 #include "code/import.h"
 #include "code/import_backup.h"

@@ -2,7 +2,7 @@
 // The section "contacts" of `watchfire apply`. It is validated with the change set (code_send.h), and
 // sent after it. Contact methods are only proposed, and each person confirms their own.
 #include "cli/admin/code.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/wrap.h"
 #include "code/setup.h"
 #include "watchfire/v1/account.pb-c.h"
 

@@ -3,10 +3,10 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "cli/core/json_output.h"
-#include "cli/core/lost_keys.h"
-#include "cli/core/text.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/json_output.h"
+#include "cli/core/warnings/lost_keys.h"
+#include "cli/core/output/text.h"
+#include "cli/core/output/wrap.h"
 #include "code/manual_changes.h"
 #include "proto/fields.h"
 

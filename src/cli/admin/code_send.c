@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "cli/core/text.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/text.h"
+#include "cli/core/output/wrap.h"
 
 static int stage(struct wf_cli *cli, const struct wf_diff *d, const char *name,
                  struct wf_client_error *err)

@@ -6,7 +6,7 @@
 #include "base/file_write.h"
 #include "base/limits.h"
 #include "cli/admin/code.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/wrap.h"
 #include "code/diff_settings.h"
 #include "terraform/export.h"
 

@@ -3,8 +3,8 @@
 
 #include "base/text/words.h"
 #include "cli/admin/code.h"
-#include "cli/core/json_output.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/json_output.h"
+#include "cli/core/output/wrap.h"
 #include "code/check.h"
 #include "code/json_schema.h"
 #include "proto/fields.h"

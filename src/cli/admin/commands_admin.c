@@ -2,7 +2,7 @@
 // Command table: access, and the command line itself.
 #include "cli/admin/runs.h"
 #include "cli/cluster/runs.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/core/runs.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/access.pb-c.h"

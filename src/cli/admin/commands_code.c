@@ -2,7 +2,7 @@
 // The table: configuration as code, and other pagers' configuration.
 #include "cli/admin/code.h"
 #include "cli/admin/code_validate.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "watchfire/v1/config.pb-c.h"
 
 #define FORCE_FLAG  FLAG("force", 0, NULL, BOOL, "overwrite existing files")

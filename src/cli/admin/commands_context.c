@@ -6,10 +6,10 @@
 #include <unistd.h>
 
 #include "base/file_write.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "code/contexts.h"
-#include "cli/core/json_output.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/json_output.h"
+#include "cli/core/output/wrap.h"
 
 static const char *const SETTINGS[] = {"endpoint", "ca", "cert", "key", "token", "timeout"};
 

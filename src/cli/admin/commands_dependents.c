@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `watchfire dependents`: the resources that refer to a resource.
-#include "cli/core/command_params.h"
-#include "cli/core/lost_keys.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/warnings/lost_keys.h"
 #include "watchfire/v1/config.pb-c.h"
 
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)

@@ -5,8 +5,8 @@
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/command_params.h"
-#include "cli/core/wrap.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/output/wrap.h"
 #include "pager/finding_groups.h"
 
 #define SERVICE  "/watchfire.v1.DoctorService/"

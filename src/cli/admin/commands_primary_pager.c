@@ -3,7 +3,7 @@
 #include "base/file_write.h"
 #include "base/limits.h"
 #include "cli/admin/code.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"
 #include "code/import.h"
 #include "code/import_backup.h"

@@ -5,8 +5,8 @@
 #include <unistd.h>
 
 #include "cli/core/cli.h"
-#include "cli/core/command_params.h"
-#include "cli/core/prompt.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/input/prompt.h"
 #include "watchfire/v1/redaction.pb-c.h"
 
 #define REDACTION_CALL(m) .service = &wf__redaction_service__descriptor, .method = m

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: how browsers get in.
 #include "cli/admin/runs.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/session.pb-c.h"
 

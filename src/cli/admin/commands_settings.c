@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cli/cluster/overrides.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/settings.pb-c.h"
 

@@ -5,7 +5,7 @@
 #include "cli/admin/runs.h"
 #include "cli/core/cli.h"
 #include "cli/core/runs.h"
-#include "cli/core/shift_report.h"
+#include "cli/core/warnings/shift_report.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/account.pb-c.h"
 

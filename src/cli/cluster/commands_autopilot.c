@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: the autopilot.
 #include "cli/core/cli.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 #define AUTOPILOT_CALL(m)                                                                          \

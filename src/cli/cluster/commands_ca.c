@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "cli/cluster/runs.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "pki/pem.h"
 #include "pki/pki.h"
 

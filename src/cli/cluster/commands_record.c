@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: the record and the cluster.
 #include "cli/cluster/runs.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/core/runs.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"

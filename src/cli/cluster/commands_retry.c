@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/core/cli.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "proto/arena.h"
 #include "watchfire/v1/cluster.pb-c.h"
 #include "watchfire/v1/debug.pb-c.h"

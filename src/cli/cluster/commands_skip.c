@@ -6,8 +6,8 @@
 #include <inttypes.h>
 
 #include "cli/cluster/skip_survey.h"
-#include "cli/core/command_params.h"
-#include "cli/core/wrap.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/output/wrap.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 #define RUNBOOK "docs/runbooks/parked-node.md"

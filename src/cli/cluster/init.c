@@ -12,7 +12,7 @@
 #include "cli/cluster/init.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/cli.h"
-#include "cli/core/text.h"
+#include "cli/core/output/text.h"
 
 enum { LEAF_DAYS = 365, DAYS_MAX = 36500, TEXT_MAX = 64 * 1024, PATH_SIZE = 4096 };
 

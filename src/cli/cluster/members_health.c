@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "cli/core/table.h"
-#include "cli/core/text.h"
+#include "cli/core/output/table.h"
+#include "cli/core/output/text.h"
 #include "proto/time.h"
 
 enum { TEXT_MAX = 256, GAP = 2, SIGHT_WIDTH = sizeof "290 ms 25%" - 1 };

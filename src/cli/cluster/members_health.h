@@ -3,7 +3,7 @@
 #ifndef WF_CLI_MEMBERS_HEALTH_H
 #define WF_CLI_MEMBERS_HEALTH_H
 
-#include "cli/core/print.h"
+#include "cli/core/output/print.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 // Prints nothing for a node that is alone.

@@ -12,7 +12,7 @@
 #include "cli/cluster/promote.h"
 #include "cli/cluster/runs.h"
 #include "cli/cluster/status.h"
-#include "cli/core/text.h"
+#include "cli/core/output/text.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 enum { PATH_SIZE = 4096 };

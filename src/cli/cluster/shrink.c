@@ -7,7 +7,7 @@
 #include "cli/cluster/promote.h"
 #include "cli/cluster/runs.h"
 #include "cli/cluster/status.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/wrap.h"
 
 #define CLUSTER "/watchfire.v1.ClusterService/"
 

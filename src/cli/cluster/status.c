@@ -12,8 +12,8 @@
 #include "cli/cluster/members_health.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/cli.h"
-#include "cli/core/text.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/text.h"
+#include "cli/core/output/wrap.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 enum { ANSWERS_MAX = 64, SOON_MS = 1500, HINT_MAX = 8192 };

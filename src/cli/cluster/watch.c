@@ -8,8 +8,8 @@
 #include "base/text/words.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/cli.h"
-#include "cli/core/text.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/text.h"
+#include "cli/core/output/wrap.h"
 #include "proto/time.h"
 #include "watchfire/v1/log.pb-c.h"
 

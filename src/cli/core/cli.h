@@ -7,10 +7,10 @@
 #include <stdio.h>
 
 #include "base/progress.h"
-#include "cli/core/args.h"
+#include "cli/core/commands/args.h"
 #include "cli/core/config.h"
 #include "cli/core/exit.h"
-#include "cli/core/print.h"
+#include "cli/core/output/print.h"
 #include "client/watchfire.h"
 
 struct wf_cli {

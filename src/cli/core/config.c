@@ -3,7 +3,7 @@
 
 #include "base/limits.h"
 #include "code/contexts.h"
-#include "cli/core/request.h"
+#include "cli/core/input/request.h"
 
 static bool load_flags(struct wf_client_config *c, const struct wf_cli_args *args)
 {

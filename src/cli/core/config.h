@@ -5,7 +5,7 @@
 #define WF_CLI_CONFIG_H
 
 #include "base/result.h"
-#include "cli/core/args.h"
+#include "cli/core/commands/args.h"
 #include "client/config.h"
 
 // wf_contexts_choose() for the flags --config and --context.

@@ -8,7 +8,7 @@
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/text.h"
+#include "cli/core/output/text.h"
 #include "cli/event/event_body.h"
 #include "cli/event/event_mail.h"
 #include "cli/event/post.h"

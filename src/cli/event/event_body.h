@@ -3,7 +3,7 @@
 #ifndef WF_CLI_EVENT_BODY_H
 #define WF_CLI_EVENT_BODY_H
 
-#include "cli/core/args.h"
+#include "cli/core/commands/args.h"
 
 // Sets *out to JSON, which the caller frees; or to NULL for a notification of Nagios that changes no
 // alert, such as DOWNTIMESTART. Texts are mended and cut, never refused.

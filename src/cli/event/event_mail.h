@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "cli/core/args.h"
+#include "cli/core/commands/args.h"
 #include "cli/event/mail.h"
 
 // The binary that parses emails. main() sets it to the running binary, whatever its name is.

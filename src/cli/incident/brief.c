@@ -4,7 +4,7 @@
 
 #include "base/assert.h"
 #include "cli/core/cli.h"
-#include "cli/core/text.h"
+#include "cli/core/output/text.h"
 #include "cli/incident/health.h"
 #include "cli/incident/runs.h"
 #include "cli/paging/alert.h"

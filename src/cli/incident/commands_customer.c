@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "cli/core/command_params.h"
-#include "cli/core/print.h"
-#include "cli/core/team_flags.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/output/print.h"
+#include "cli/core/input/team_flags.h"
 #include "watchfire/v1/customer.pb-c.h"
 #include "watchfire/v1/support.pb-c.h"
 

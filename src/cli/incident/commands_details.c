@@ -3,7 +3,7 @@
 #include <glib.h>
 
 #include "cli/core/cli.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/incident/details.h"
 #include "pager/normalize.h"
 #include "proto/fields.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: incidents and their state.
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/incident/details.h"
 #include "cli/incident/runs.h"
 #include "cli/paging/runs.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: post-mortems and their actions.
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 

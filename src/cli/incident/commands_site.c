@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: the status site, its maintenance and its subscribers.
-#include "cli/core/command_params.h"
-#include "cli/core/team_flags.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/input/team_flags.h"
 #include "cli/incident/outbound.h"
 #include "watchfire/v1/maintenance.pb-c.h"
 #include "watchfire/v1/site.pb-c.h"

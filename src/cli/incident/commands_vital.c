@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: vitals.
-#include "cli/core/command_params.h"
-#include "cli/core/team_flags.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/input/team_flags.h"
 #include "cli/incident/health.h"
 
 #define VITAL_CALL(m)                .service = &wf__vital_service__descriptor, .method = m

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The commands of `watchfire webhook`.
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/incident/outbound.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/webhook.pb-c.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: what people write down during an incident.
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/status.pb-c.h"

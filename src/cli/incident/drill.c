@@ -5,7 +5,7 @@
 #include "base/limits.h"
 #include "cli/core/cli.h"
 #include "base/file_write.h"
-#include "cli/core/wrap.h"
+#include "cli/core/output/wrap.h"
 #include "cli/incident/runs.h"
 #include "cli/incident/scenarios.h"
 #include "code/setup.h"

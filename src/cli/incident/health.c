@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/incident/health.h"
 
-#include "cli/core/table.h"
-#include "cli/core/text.h"
+#include "cli/core/output/table.h"
+#include "cli/core/output/text.h"
 
 static void put_cell(struct wf_cli *cli, struct wf_table *t, const char *form,
                      const Wf__VitalReading *r)

@@ -8,8 +8,8 @@
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/prompt.h"
-#include "cli/core/text.h"
+#include "cli/core/input/prompt.h"
+#include "cli/core/output/text.h"
 #include "cli/incident/runs.h"
 #include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"

@@ -7,10 +7,10 @@
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/editor.h"
+#include "cli/core/input/editor.h"
 #include "base/file_write.h"
-#include "cli/core/request.h"
-#include "cli/core/text.h"
+#include "cli/core/input/request.h"
+#include "cli/core/output/text.h"
 #include "cli/incident/runs.h"
 #include "proto/fields.h"
 #include "watchfire/v1/postmortem.pb-c.h"

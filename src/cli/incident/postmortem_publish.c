@@ -3,8 +3,8 @@
 #include <glib.h>
 
 #include "cli/core/cli.h"
-#include "cli/core/shift_report.h"
-#include "cli/core/wrap.h"
+#include "cli/core/warnings/shift_report.h"
+#include "cli/core/output/wrap.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 #include "watchfire/v1/stakeholder.pb-c.h"

@@ -3,9 +3,9 @@
 // the cluster.
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/orphans.h"
-#include "cli/core/risks.h"
-#include "cli/core/shift_report.h"
+#include "cli/core/warnings/orphans.h"
+#include "cli/core/warnings/risks.h"
+#include "cli/core/warnings/shift_report.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Claims and draft checks: calls whose request or response needs special treatment.
 #include "cli/core/cli.h"
-#include "cli/core/findings.h"
+#include "cli/core/warnings/findings.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/status.pb-c.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: checklists.
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "watchfire/v1/checklist.pb-c.h"
 
 #define CHECKLIST_CALL(m) .service = &wf__checklist_service__descriptor, .method = m

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: contacts.
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "watchfire/v1/contact.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"
 

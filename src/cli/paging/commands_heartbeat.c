@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: heartbeats.
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/core/cli.h"
-#include "cli/core/team_flags.h"
+#include "cli/core/input/team_flags.h"
 #include "watchfire/v1/heartbeat.pb-c.h"
 
 static int create(struct wf_cli *cli)

@@ -5,9 +5,9 @@
 
 #include "base/file.h"
 #include "base/limits.h"
-#include "cli/core/command_params.h"
-#include "cli/core/request.h"
-#include "cli/core/team_flags.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/input/request.h"
+#include "cli/core/input/team_flags.h"
 #include "proto/fields.h"
 #include "watchfire/v1/holiday.pb-c.h"
 

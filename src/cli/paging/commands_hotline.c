@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The commands of `watchfire hotline`.
-#include "cli/core/command_params.h"
-#include "cli/core/print.h"
-#include "cli/core/team_flags.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/output/print.h"
+#include "cli/core/input/team_flags.h"
 #include "watchfire/v1/hotline.pb-c.h"
 
 #define CALL(m)  .service = &wf__hotline_service__descriptor, .method = m

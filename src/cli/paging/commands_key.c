@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "cli/core/cli.h"
-#include "cli/core/command_params.h"
-#include "cli/core/request.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/input/request.h"
 #include "cli/paging/key_setup.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/service.pb-c.h"

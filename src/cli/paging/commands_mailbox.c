@@ -3,7 +3,7 @@
 #include <jansson.h>
 
 #include "cli/core/cli.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/event/event_mail.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/mailbox.pb-c.h"

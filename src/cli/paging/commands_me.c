@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: what people set up for themselves.
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/calendar.pb-c.h"
 #include "watchfire/v1/contact.pb-c.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: providers.
 #include "cli/core/cli.h"
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/provider.pb-c.h"
 

@@ -4,8 +4,8 @@
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/command_params.h"
-#include "cli/core/team_flags.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/input/team_flags.h"
 #include "cli/paging/runs.h"
 #include "proto/report_text.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: routes.
-#include "cli/core/command_params.h"
-#include "cli/core/team_flags.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/input/team_flags.h"
 #include "cli/paging/matchers.h"
 #include "watchfire/v1/route.pb-c.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: runbooks, and changes of services.
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/paging/runbook.h"
 #include "watchfire/v1/change.pb-c.h"
 #include "watchfire/v1/runbook.pb-c.h"

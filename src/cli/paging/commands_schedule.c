@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: on-call schedules.
-#include "cli/core/command_params.h"
+#include "cli/core/commands/command_params.h"
 #include "cli/core/runs.h"
-#include "cli/core/team_flags.h"
+#include "cli/core/input/team_flags.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/shift.pb-c.h"

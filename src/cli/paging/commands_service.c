@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: services.
-#include "cli/core/command_params.h"
-#include "cli/core/lost_keys.h"
-#include "cli/core/team_flags.h"
+#include "cli/core/commands/command_params.h"
+#include "cli/core/warnings/lost_keys.h"
+#include "cli/core/input/team_flags.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/service.pb-c.h"
 

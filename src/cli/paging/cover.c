@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The `oncall` commands for cover, swaps, time off and conflicts.
 #include "cli/core/cli.h"
-#include "cli/core/shift_report.h"
-#include "cli/core/wrap.h"
+#include "cli/core/warnings/shift_report.h"
+#include "cli/core/output/wrap.h"
 #include "cli/paging/runs.h"
 #include "proto/time.h"
 #include "watchfire/v1/schedule.pb-c.h"

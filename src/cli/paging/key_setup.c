@@ -6,7 +6,7 @@
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/text.h"
+#include "cli/core/output/text.h"
 #include "watchfire/v1/service.pb-c.h"
 
 static int fetch_types(struct wf_cli *cli, ProtobufCMessage **response)

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "cli/core/cli.h"
-#include "cli/core/table.h"
-#include "cli/core/text.h"
+#include "cli/core/output/table.h"
+#include "cli/core/output/text.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/service.pb-c.h"
 

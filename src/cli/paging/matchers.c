@@ -2,7 +2,7 @@
 #include "cli/paging/matchers.h"
 
 #include "cli/core/cli.h"
-#include "cli/core/shift_report.h"
+#include "cli/core/warnings/shift_report.h"
 #include "pager/match/matcher_syntax.h"
 #include "proto/arena.h"
 #include "proto/fields.h"

@@ -2,7 +2,7 @@
 // Shows a policy with its steps as they are typed, and says so if a new service has none.
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/form.h"
+#include "cli/core/input/form.h"
 #include "cli/paging/runs.h"
 #include "proto/fields.h"
 #include "watchfire/v1/policy.pb-c.h"

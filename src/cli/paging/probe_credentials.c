@@ -7,7 +7,7 @@
 #include "base/file.h"
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/request.h"
+#include "cli/core/input/request.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/probe.pb-c.h"
 

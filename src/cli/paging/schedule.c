@@ -5,9 +5,9 @@
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/risks.h"
-#include "cli/core/shift_report.h"
-#include "cli/core/text.h"
+#include "cli/core/warnings/risks.h"
+#include "cli/core/warnings/shift_report.h"
+#include "cli/core/output/text.h"
 #include "cli/paging/runs.h"
 #include "proto/fields.h"
 #include "watchfire/v1/schedule.pb-c.h"

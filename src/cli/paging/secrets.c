@@ -7,9 +7,9 @@
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/prompt.h"
-#include "cli/core/request.h"
-#include "cli/core/text.h"
+#include "cli/core/input/prompt.h"
+#include "cli/core/input/request.h"
+#include "cli/core/output/text.h"
 #include "cli/paging/key_setup.h"
 #include "cli/paging/runs.h"
 #include "proto/fields.h"

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "cli/core/request.h"
-#include "cli/core/risks.h"
+#include "cli/core/input/request.h"
+#include "cli/core/warnings/risks.h"
 #include "cli/paging/triage.h"
 #include "pager/match/matcher.h"
 #include "proto/arena.h"

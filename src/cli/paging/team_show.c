@@ -4,7 +4,7 @@
 #include <glib.h>
 
 #include "cli/core/cli.h"
-#include "cli/core/request.h"
+#include "cli/core/input/request.h"
 #include "proto/fields.h"
 #include "watchfire/v1/heartbeat.pb-c.h"
 #include "watchfire/v1/policy.pb-c.h"

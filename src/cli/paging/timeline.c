@@ -6,8 +6,8 @@
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/table.h"
-#include "cli/core/text.h"
+#include "cli/core/output/table.h"
+#include "cli/core/output/text.h"
 #include "cli/paging/runs.h"
 #include "proto/time.h"
 #include "watchfire/v1/availability.pb-c.h"

@@ -6,7 +6,7 @@
 
 #include "base/hash.h"
 #include "base/limits.h"
-#include "cli/core/request.h"
+#include "cli/core/input/request.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
 #include "watchfire/v1/alert.pb-c.h"

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/core/warnings/shift_report.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "cli/core/cli.h"
+#include "cli/core/output/text.h"
+#include "cli/core/output/wrap.h"
+#include "proto/fields.h"
+#include "proto/time.h"
+#include "watchfire/v1/schedule.pb-c.h"
+
+enum { CHANGES_SHOWN = 5 };
+
+struct output {
+    FILE *file;
+    unsigned width;
+    struct wf_buf *line;
+};
+
+static void end_line(struct output *o, const char *prefix)
+{
+    wf_cli_put_clean(o->file, prefix, wf_buf_text(o->line), o->width);
+    wf_buf_reset(o->line);
+}
+
+static void put_names(struct output *o, const char *prefix, const char *const *names, size_t n)
+{
+    wf_buf_printf(o->line, "%s%s", prefix, n > 0 ? "" : "nobody");
+    for (size_t i = 0; i < n; i++)
+        wf_buf_printf(o->line, "%s%s", i > 0 ? ", " : "", names[i]);
+}
+
+static void put_time(struct output *o, const char *prefix, const Google__Protobuf__Timestamp *t)
+{
+    wf_buf_puts(o->line, prefix);
+    wf_text_time(o->line, wf_timestamp_ms(t), 0, WF_TIME_UTC);
+}
+
+static void put_duration(struct output *o, const char *prefix, const Google__Protobuf__Duration *d)
+{
+    if (!d)
+        return;
+    wf_buf_puts(o->line, prefix);
+    wf_text_duration(o->line, wf_duration_ms(d));
+}
+
+static void print_changes(struct output *o, const Wf__ScheduleImpact *s)
+{
+    wf_buf_printf(o->line, "Shift changes in %s:", s->schedule);
+    end_line(o, "");
+    for (size_t i = 0; i < s->n_changes && i < CHANGES_SHOWN; i++) {
+        const Wf__ShiftChange *c = s->changes[i];
+        if (wf_timestamp_ms(c->starts_at) == wf_timestamp_ms(s->compared->starts_at))
+            wf_buf_puts(o->line, "From NOW");
+        else
+            put_time(o, "", c->starts_at);
+        put_time(o, " to ", c->ends_at);
+        put_names(o, ": ", c->after, c->n_after);
+        put_names(o, " (was ", c->before, c->n_before);
+        wf_buf_puts(o->line, ")");
+        end_line(o, "  ");
+    }
+    if (s->change_count <= CHANGES_SHOWN)
+        return;
+    wf_buf_printf(o->line, "and %u more.", s->change_count - CHANGES_SHOWN);
+    put_time(o, " In total until ", s->compared->ends_at);
+    wf_buf_puts(o->line, ":");
+    end_line(o, "  ");
+    for (size_t i = 0; i < s->n_users; i++) {
+        const Wf__UserImpact *u = s->users[i];
+        wf_buf_puts(o->line, u->user);
+        put_duration(o, " gains ", u->gained);
+        put_duration(o, u->gained ? " and loses " : " loses ", u->lost);
+        put_time(o, ", starting ", u->first_change_at);
+        end_line(o, "    ");
+    }
+}
+
+static void print_override(struct output *o, const Wf__OverrideImpact *impact)
+{
+    const Wf__Override *v = impact->override;
+
+    wf_buf_printf(o->line, "%s %s in %s (%s", v->offered ? "cover request" : "override", v->id,
+                  v->schedule,
+                  *v->user     ? v->user
+                  : v->offered ? "anybody"
+                               : "nobody");
+    if (*v->instead_of)
+        wf_buf_printf(o->line, " instead of %s", v->instead_of);
+    put_time(o, " from ", v->starts_at);
+    if (impact->remaining)
+        put_duration(o, ") loses its effect for ", impact->lost);
+    else
+        wf_buf_puts(o->line, ") no longer has any effect");
+    end_line(o, "Warning: ");
+}
+
+static void print_schedule(struct output *o, const Wf__ScheduleImpact *s)
+{
+    if (s->n_changes > 0)
+        print_changes(o, s);
+    for (size_t i = 0; i < s->n_overrides; i++)
+        if (s->overrides[i]->override)
+            print_override(o, s->overrides[i]);
+    if (s->n_never_on_call == 0)
+        return;
+    put_names(o, "", s->never_on_call, s->n_never_on_call);
+    wf_buf_printf(o->line, " %s listed in %s, but never on call",
+                  s->n_never_on_call > 1 ? "are" : "is", s->schedule);
+    put_time(o, " (checked until ", s->compared->ends_at);
+    wf_buf_puts(o->line, ")");
+    end_line(o, "Warning: ");
+}
+
+static bool is_unreachable(const Wf__Conflict *c)
+{
+    return c->kind == WF__CONFLICT_KIND__UNREACHABLE;
+}
+
+// One line for all who cannot be paged, since a new team has many.
+static void print_unreachable(struct output *o, Wf__Conflict *const *list, size_t n)
+{
+    size_t people = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        size_t first = 0;
+        while (first < i &&
+               !(is_unreachable(list[first]) && strcmp(list[first]->user, list[i]->user) == 0))
+            first++;
+        if (is_unreachable(list[i]) && first == i)
+            wf_buf_printf(o->line, "%s%s", people++ > 0 ? ", " : "", list[i]->user);
+    }
+    if (people == 0)
+        return;
+    wf_buf_puts(o->line, " would be on call, but cannot be paged");
+    end_line(o, "Warning: ");
+}
+
+// in_risks: the response's risks name those who cannot be paged.
+static void print_conflicts(struct output *o, Wf__Conflict *const *list, size_t n, bool in_risks)
+{
+    size_t found = 0;
+
+    for (size_t i = 0; i < 2 * n; i++) { // time off first, because the other kind repeats
+        const Wf__Conflict *c = list[i < n ? i : i - n];
+        if (is_unreachable(c) || (c->kind == WF__CONFLICT_KIND__TIME_OFF) != (i < n) ||
+            found++ >= CHANGES_SHOWN)
+            continue;
+        if (*c->request)
+            wf_buf_printf(o->line, "if %s is accepted, ", c->request);
+        wf_buf_puts(o->line, c->description);
+        put_time(o, ", from ", c->starts_at);
+        put_time(o, " to ", c->ends_at);
+        end_line(o, "Warning: ");
+    }
+    if (found > CHANGES_SHOWN) {
+        wf_buf_printf(o->line, "there are %s%zu more conflicts",
+                      n == WF_CONFLICTS_SHOWN ? "at least " : "", found - CHANGES_SHOWN);
+        end_line(o, "Warning: ");
+    }
+    if (!in_risks)
+        print_unreachable(o, list, n);
+}
+
+static bool has_risks(const ProtobufCMessage *response)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "risks");
+
+    return f && wf_field_is_set(f, response);
+}
+
+void wf_cli_warn_of_conflicts(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "conflicts");
+    WF_SCOPED_BUF(line, WF_COMMAND_MAX);
+    struct output o = {cli->err, cli->width_err, &line};
+
+    if (!f || f->descriptor != &wf__conflict__descriptor || cli->quiet ||
+        cli->printer.format != WF_PRINT_HUMAN)
+        return;
+    fflush(cli->out);
+    print_conflicts(&o, *(Wf__Conflict *const *const *)((const char *)response + f->offset),
+                    *(const size_t *)((const char *)response + f->quantifier_offset),
+                    has_risks(response));
+}
+
+bool wf_cli_is_dry_run(const struct wf_cli *cli)
+{
+    return wf_cli_args_get(&cli->args, "dry-run") != NULL;
+}
+
+void wf_cli_print_shift_report(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__ShiftReport *r = (const void *)wf_field_message(response, "shift_report");
+    bool dry_run = wf_cli_is_dry_run(cli);
+    WF_SCOPED_BUF(line, WF_COMMAND_MAX);
+    struct output o = {dry_run ? cli->out : cli->err, dry_run ? cli->printer.width : cli->width_err,
+                       &line};
+
+    if (!r || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return;
+    fflush(cli->out);
+    for (size_t i = 0; i < r->n_schedules; i++)
+        if (r->schedules[i]->compared)
+            print_schedule(&o, r->schedules[i]);
+    print_conflicts(&o, r->conflicts, r->n_conflicts, has_risks(response));
+    if (r->conflicts_incomplete && r->omitted_count == 0) {
+        wf_buf_puts(&line, "the change is too large to check for all conflicts");
+        end_line(&o, "Warning: ");
+    }
+    if (r->omitted_count > 0) {
+        wf_buf_printf(
+            &line, "the report is too large to include %u more schedules whose shifts may change",
+            r->omitted_count);
+        put_names(&o, ": ", r->omitted_schedules, r->n_omitted_schedules);
+        end_line(&o, "Warning: ");
+    }
+    fflush(o.file);
+}
+
+int wf_cli_show_with_shift_report(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__ShiftReport *r = (const void *)wf_field_message(response, "shift_report");
+    int code = WF_CLI_EXIT_OK;
+
+    if (!wf_cli_is_dry_run(cli) || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        code = wf_cli_show(cli, response);
+    else if (!r)
+        fputs("Dry run: nothing was changed. Finish the cluster's upgrade to see shift changes.\n",
+              cli->out);
+    else
+        fprintf(cli->out, "Dry run: nothing was changed.%s\n",
+                r->n_schedules + r->omitted_count == 0 ? " No shifts would change." : "");
+    wf_cli_print_shift_report(cli, response);
+    return code;
+}

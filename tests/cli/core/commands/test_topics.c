@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "check.h"
+
+#include <glib.h>
+#include <stdio.h>
+
+#include "cli/core/commands/args.h"
+#include "cli/core/input/request.h"
+#include "cli/core/commands/topics.h"
+
+// Parses "watchfire NOUN ARGUMENTS" and builds its request. Returns the command's own noun.
+static const char *accepted(const char *noun, const char *arguments)
+{
+    g_autofree char *line = g_strdup_printf("watchfire %s %s", noun, arguments);
+    g_auto(GStrv) argv = NULL;
+    ProtobufCMessage *request = NULL;
+    struct wf_cli_args args;
+    struct wf_err err;
+    int argc;
+
+    assert_true(g_shell_parse_argv(line, &argc, &argv, NULL));
+    bool ok =
+        wf_cli_args_parse(&args, argc, argv, &err) == WF_OK &&
+        (!args.command->service || wf_cli_request_build(&args, stdin, &request, &err) == WF_OK);
+    if (!ok)
+        print_error("%s: %s\n", line, err.msg);
+    noun = ok ? args.command->noun : "";
+    protobuf_c_message_free_unpacked(request, NULL);
+    wf_cli_args_free(&args);
+    return noun;
+}
+
+static void every_command_is_in_a_group(void **state)
+{
+    const struct wf_cli_command *c;
+    (void)state;
+    for (size_t i = 0; (c = wf_cli_command_at(i)); i++) {
+        const struct wf_cli_topic *t = wf_cli_topic_find(c->noun);
+        assert_string_equal(t ? t->noun : "no row in cli/core/commands/topics.c", c->noun);
+    }
+}
+
+static void every_example_is_a_valid_command(void **state)
+{
+    int invalid = 0;
+    (void)state;
+    for (const struct wf_cli_group *g = wf_cli_groups; g->title; g++)
+        for (const struct wf_cli_topic *t = g->topics; t->noun; t++) {
+            g_auto(GStrv) examples = g_strsplit(*t->examples ? t->examples : " ", "\n", 0);
+            for (char **example = examples; *example; example++)
+                invalid += !g_str_equal(accepted(t->noun, *example), t->noun);
+        }
+    assert_int_equal(invalid, 0);
+}
+
+static void names_from_other_tools_work(void **state)
+{
+    (void)state;
+    assert_string_equal(accepted("escalation", "list"), "policy");
+    assert_string_equal(accepted("rotation", "list"), "schedule");
+    assert_string_equal(accepted("statuspage", "list"), "site");
+    assert_string_equal(accepted("monitor", "list"), "probe");
+    assert_string_equal(accepted("integration", "list"), "key");
+    assert_string_equal(accepted("provider", "update sms --priority=2 --display SMS"), "provider");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(every_command_is_in_a_group),
+        cmocka_unit_test(every_example_is_a_valid_command),
+        cmocka_unit_test(names_from_other_tools_work),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
