@@ -18,7 +18,7 @@
 #include "pager/delivery/way.h"
 #include "port/settings.h"
 #include "port/time_zones.h"
-#include "state/delivery_wording.h"
+#include "state/wording/delivery_wording.h"
 #include "state/paging.h"
 
 enum {

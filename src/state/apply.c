@@ -9,7 +9,8 @@
 #include "proto/fields.h"
 #include "proto/validate.h"
 #include "proto/wire.h"
-#include "state/accounts.h"
+#include "state/accounts/accounts.h"
+#include "state/accounts/offboarding.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/login_email.h"
@@ -19,9 +20,10 @@
 #include "state/auth/sessions.h"
 #include "state/auth/tokens.h"
 #include "state/auth/users.h"
-#include "state/changes.h"
-#include "state/chat_commands.h"
-#include "state/cluster.h"
+#include "state/changes/changes.h"
+#include "state/chat/chat_commands.h"
+#include "state/cluster/cluster.h"
+#include "state/cluster/requests.h"
 #include "state/core/allowance.h"
 #include "state/core/audit.h"
 #include "state/core/compaction_marks.h"
@@ -30,6 +32,7 @@
 #include "state/core/near.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/savepoint.h"
 #include "state/core/skips.h"
 #include "state/core/things.h"
 #include "state/customers/affected.h"
@@ -50,17 +53,14 @@
 #include "state/members/set_aside_alerts.h"
 #include "state/members/settings.h"
 #include "state/members/stand_ins.h"
-#include "state/offboarding.h"
 #include "state/oncall/calendars.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
+#include "state/oncall/shift_report.h"
 #include "state/oncall/time_off.h"
 #include "state/outbound/queue.h"
-#include "state/primary/pager.h"
-#include "state/primary/webhooks.h"
 #include "state/outbound/stakeholder.h"
 #include "state/outbound/webhook.h"
-#include "state/oncall/shift_report.h"
 #include "state/paging/alerts/alert_requests.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/answers.h"
@@ -73,8 +73,8 @@
 #include "state/paging/delivery/provider.h"
 #include "state/paging/delivery/soundings.h"
 #include "state/paging/hotlines/calls.h"
-#include "state/paging/ingest/late.h"
 #include "state/paging/ingest/key_settings.h"
+#include "state/paging/ingest/late.h"
 #include "state/paging/ingest/mailbox.h"
 #include "state/paging/ingest/routing_keys.h"
 #include "state/paging/rules/clocks.h"
@@ -87,21 +87,22 @@
 #include "state/paging/spool/spooled.h"
 #include "state/paging/triage/alert_edit.h"
 #include "state/paging/triage/alert_notes.h"
-#include "state/paging/triage/service_changes.h"
 #include "state/paging/triage/bulk.h"
+#include "state/paging/triage/service_changes.h"
 #include "state/practice/actions.h"
 #include "state/practice/drill.h"
 #include "state/practice/loop.h"
 #include "state/practice/postmortem.h"
 #include "state/practice/rotation.h"
+#include "state/primary/pager.h"
+#include "state/primary/webhooks.h"
 #include "state/probes/probe.h"
 #include "state/probes/silenced.h"
 #include "state/probes/vital.h"
 #include "state/redaction/redaction.h"
-#include "state/reports/report_mail.h"
 #include "state/reports/archiving.h"
+#include "state/reports/report_mail.h"
 #include "state/reports/retention.h"
-#include "state/requests.h"
 #include "state/site/components.h"
 #include "state/site/site.h"
 #include "state/site/status.h"
@@ -197,30 +198,6 @@ static void run(struct wf_op *op, const struct rule *rule)
         wf_roles_heard(op, wf_incident_number(wf_target_of(request_of(op))));
     WF_ASSERT(op->result.code == WF_OK || op->s->meta.last_seq == seq || op->s->db.broken ||
               op->cmd->request_case == WF__COMMAND__REQUEST_OIDC_SESSION); // may demote the user
-}
-
-struct wf_meta wf_apply_try(struct wf_op *op)
-{
-    wf_db_run(&op->s->db, "SAVEPOINT try", "");
-    return op->s->meta;
-}
-
-void wf_apply_keep(struct wf_op *op)
-{
-    wf_db_run(&op->s->db, "RELEASE try", "");
-}
-
-void wf_apply_take_back(struct wf_op *op, const struct wf_meta *before)
-{
-    struct wf_state *s = op->s;
-
-    wf_db_run(&s->db, "ROLLBACK TO try", "");
-    wf_apply_keep(op);
-    s->meta = *before;
-    s->due_changed = true; // what else is in memory is looked up again
-    s->access++;
-    op->result.seq = 0;
-    op->spent = 0;
 }
 
 // Like run(), and nothing of it is kept but the answer.

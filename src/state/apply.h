@@ -24,11 +24,6 @@ int wf_apply_command(struct wf_state *s, struct wf_bytes command, uint64_t via, 
 // Runs the rule of op->cmd as a part of another command, if that one's caller may.
 void wf_apply_part(struct wf_op *op);
 
-// wf_apply_try() begins changes that are then either kept or taken back. Tries may be nested.
-struct wf_meta wf_apply_try(struct wf_op *op);
-void wf_apply_keep(struct wf_op *op);
-void wf_apply_take_back(struct wf_op *op, const struct wf_meta *before);
-
 // Call when the time of this batch is before that of the previous one: see wf_cluster_set_back().
 void wf_apply_set_back(struct wf_state *s, wf_unix_ms before);
 

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "state/apply.h"
-#include "state/changes.h"
+#include "state/changes/changes.h"
 #include "state/core/events.h"
 #include "state/core/reader.h"
 #include "state/core/schema.h"

@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "state/accounts.h"
+#include "state/accounts/accounts.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/oidc.h"

@@ -2,7 +2,7 @@
 #include "state/registry.h"
 
 #include "state/apply.h"
-#include "state/changes.h"
+#include "state/changes/changes.h"
 #include "state/core/due.h"
 #include "state/core/methods.h"
 #include "state/core/near.h"
@@ -192,6 +192,7 @@ const struct wf_hooks wf_state_hooks = {
     .postmortem_begin = wf_postmortem_begin,
     .rotation_go_on = wf_rotation_go_on,
     .rotation_turned = wf_rotation_turned,
+    .apply_part = wf_apply_part,
     .apply_spooled = wf_apply_spooled,
     .method_of = wf_method_of,
 };

@@ -26,7 +26,7 @@
 #include "state/paging/spool/covers.h"
 #include "state/practice/drill.h"
 #include "state/registry.h"
-#include "state/requests.h"
+#include "state/cluster/requests.h"
 #include "vfs/vfs.h"
 
 // --- open and close -----------------------------------------------------------------------------
@@ -68,7 +68,7 @@ static void configure(struct wf_db *db)
     wf_db_exec(db, "PRAGMA cache_size = -8192");
     wf_db_exec(db, "PRAGMA temp_store = MEMORY");
     wf_db_exec(db, "PRAGMA foreign_keys = OFF");
-    wf_db_exec(db, "PRAGMA secure_delete = ON"); // state/compaction.h relies on it
+    wf_db_exec(db, "PRAGMA secure_delete = ON"); // state/storage/compaction.h relies on it
     wf_db_exec(db, "PRAGMA trusted_schema = OFF");
     sqlite3_db_config(db->conn, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
 }

@@ -361,7 +361,7 @@ static struct wf_bytes fsm_tick_command(void *ctx)
 
 // --- images ------------------------------------------------------------------------------------
 
-// The product's own file handling (src/state/image.c) is POSIX; here SQLite's copy goes to the
+// The product's own file handling (src/state/storage/image.c) is POSIX; here SQLite's copy goes to the
 // simulated disk, and its size and hash are read from there.
 struct pinned {
     struct life *life;

@@ -65,7 +65,7 @@ BUGS = (
     (37, "state/paging/alerts/escalation.c", "wf_timestamp_ms(a->m->repeated_at)", "wf_timestamp_ms(a->m->triggered_at)"),
     (39, "state/paging/delivery/outbox.c", "= wf_way_may_repeat(p)", "= 0"),
     (39, "notify/sender.c", "a->index <= floor", "0"),
-    (40, "state/paging.c", "WHERE node = ? AND", "WHERE ? <> '' AND"),
+    (40, "state/reads/paging.c", "WHERE node = ? AND", "WHERE ? <> '' AND"),
     (41, "state/paging/alerts/steps.c", "meant + wf_step_wait_ms", "op->time + wf_step_wait_ms"),
     (42, "pager/delivery/way.c", "doubt * 8 + all[i].failed * 4", "0"),
     (43, "state/paging/delivery/waiting.c", "services > 1 &&", "0 &&"),

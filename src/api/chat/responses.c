@@ -14,8 +14,8 @@
 #include "proto/names.h"
 #include "replies/slack_form.h"
 #include "replies/slash.h"
-#include "state/chat_brief.h"
-#include "state/delivery_wording.h"
+#include "state/chat/chat_brief.h"
+#include "state/wording/delivery_wording.h"
 #include "state/paging.h"
 
 // What there is to say about one command.

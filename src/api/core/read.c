@@ -18,8 +18,8 @@
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "proto/wire.h"
-#include "state/caller_reads.h"
-#include "state/descriptions.h"
+#include "state/reads/caller_reads.h"
+#include "state/wording/descriptions.h"
 #include "state/paging/triage/alert_search.h"
 #include "watchfire/v1/log.pb-c.h"
 

@@ -24,8 +24,8 @@
 #include "proto/wire.h"
 #include "rpc/client_codec.h"
 #include "state/core/allowance.h"
-#include "state/descriptions.h"
-#include "state/requests.h"
+#include "state/wording/descriptions.h"
+#include "state/cluster/requests.h"
 
 typedef Wf__Result result;
 

@@ -8,7 +8,7 @@
 
 #include "api/core/read.h"
 #include "pager/finding_groups.h"
-#include "state/descriptions.h"
+#include "state/wording/descriptions.h"
 
 // A page token is the prefix of a list, followed by that list's own token.
 static const struct {

@@ -8,7 +8,7 @@
 #include "pager/silenced_text.h"
 #include "pager/time/dates.h"
 #include "proto/time.h"
-#include "state/descriptions.h"
+#include "state/wording/descriptions.h"
 #include "state/members/paths.h"
 #include "state/paging/rules/runbook.h"
 #include "state/probes/silenced.h"

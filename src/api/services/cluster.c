@@ -17,7 +17,7 @@
 #include "base/version.h"
 #include "proto/arena.h"
 #include "proto/time.h"
-#include "state/compaction.h"
+#include "state/storage/compaction.h"
 #include "state/members/ca.h"
 #include "state/paging.h"
 #include "tls/revoked.h"

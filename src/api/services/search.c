@@ -11,7 +11,7 @@
 #include "api/services/rules.h"
 #include "proto/fields.h"
 #include "state/change_plan.h"
-#include "state/descriptions.h"
+#include "state/wording/descriptions.h"
 #include "state/reports/report.h"
 #include "watchfire/v1/log.pb-c.h"
 

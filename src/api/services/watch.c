@@ -13,7 +13,7 @@
 #include "base/text/line.h"
 #include "proto/arena.h"
 #include "proto/wire.h"
-#include "state/descriptions.h"
+#include "state/wording/descriptions.h"
 #include "watchfire/v1/log.pb-c.h"
 
 enum {

@@ -10,7 +10,7 @@
 
 #include "base/seal.h"
 #include "daemon/backup/backup_io.h"
-#include "state/image_stream.h"
+#include "state/storage/image_stream.h"
 
 // SQLite delivers a database's first page last. That page becomes a frame of its own, which is put
 // into a hole before the frame with all other pages.

@@ -11,7 +11,7 @@
 #include "port/board.h"
 #include "replication/log/log_store.h"
 #include "replication/node/node.h"
-#include "state/compaction.h"
+#include "state/storage/compaction.h"
 
 enum wf_compactor_step {
     WF_COMPACTOR_IDLE,

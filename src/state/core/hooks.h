@@ -146,7 +146,8 @@ struct wf_hooks {
     wf_unix_ms (*rotation_go_on)(struct wf_op *op, Wf__Incident *inc);
     void (*rotation_turned)(struct wf_op *op, Wf__Incident *inc);
 
-    // state/apply.h, for audit, spooled
+    // state/apply.h, for audit, spooled, changes, chat
+    void (*apply_part)(struct wf_op *op);
     const Wf__Result *(*apply_spooled)(struct wf_op *op, const Wf__Command *cmd);
     const char *(*method_of)(const Wf__Command *cmd);
 };

@@ -131,7 +131,7 @@ struct wf_state {
     _Atomic bool damaged; // see wf_state_damaged()
 };
 
-// What the changes of one change set share (state/changes.h).
+// What the changes of one change set share (state/changes/changes.h).
 struct wf_bulk {
     int64_t kind, things, own; // resources of that kind, and the caller's; kind 0: not counted
     int64_t users;             // 0: not counted

@@ -7,7 +7,7 @@
 #include "base/version.h"
 #include "proto/names.h"
 #include "state/core/display_names.h"
-#include "state/descriptions.h"
+#include "state/wording/descriptions.h"
 
 static const char *name_of(const char *resource)
 {

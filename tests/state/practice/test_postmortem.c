@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "state/descriptions.h"
+#include "state/wording/descriptions.h"
 #include "state/site/stories.h"
 
 #define ONE   "'incident_id':'INC-1'"

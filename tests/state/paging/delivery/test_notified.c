@@ -6,7 +6,7 @@
 #include "paging_rig.h"
 #include "proto/time.h"
 #include "state/core/machine.h"
-#include "state/descriptions.h"
+#include "state/wording/descriptions.h"
 #include "state/reports/report.h"
 
 #define SKIPPED        "a rate limit would hold its page"

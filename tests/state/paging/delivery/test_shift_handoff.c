@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "proto/time.h"
-#include "state/delivery_wording.h"
+#include "state/wording/delivery_wording.h"
 #include "state/paging.h"
 
 enum { HOUR = 3600, DAY = 24 * HOUR };

@@ -7,7 +7,7 @@
 
 #include "base/version.h"
 #include "proto/fields.h"
-#include "state/caller_reads.h"
+#include "state/reads/caller_reads.h"
 #include "state/core/machine.h"
 #include "state/paging/spool/alone.h"
 

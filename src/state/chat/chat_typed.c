@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/chat_typed.h"
+#include "state/chat/chat_typed.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -7,8 +7,8 @@
 #include <strings.h>
 
 #include "pager/delivery/chat_command.h"
-#include "state/apply.h"
 #include "state/core/allowance.h"
+#include "state/core/hooks.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/incident/incident.h"
@@ -151,7 +151,7 @@ const void *wf_typed_ask(struct wf_typed *t, Wf__Command__RequestCase which, con
     t->cmd->request_case = which;
     t->cmd->add_note = wf_arena_clone(t->op->arena, m); // any member of the oneof
     if (wf_need_allowance(t->op))
-        wf_apply_part(t->op);
+        t->op->s->hooks->apply_part(t->op);
     return wf_fits(t->op) ? t->op->response : NULL;
 }
 

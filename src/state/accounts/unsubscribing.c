@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/unsubscribing.h"
+#include "state/accounts/unsubscribing.h"
 
 #include <glib.h>
 #include <string.h>

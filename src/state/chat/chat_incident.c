@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/chat_incident.h"
+#include "state/chat/chat_incident.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +10,7 @@
 #include "pager/delivery/chat_command.h"
 #include "proto/names.h"
 #include "proto/time.h"
-#include "state/chat_brief.h"
+#include "state/chat/chat_brief.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/requests.h"
+#include "state/cluster/requests.h"
 
 #include <string.h>
 

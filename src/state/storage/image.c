@@ -16,7 +16,7 @@
 #include "base/limits.h"
 #include "state/core/machine.h"
 #include "state/core/schema.h"
-#include "state/image_stream.h"
+#include "state/storage/image_stream.h"
 #include "vfs/vfs.h"
 
 struct wf_state_image {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/chat_commands.h"
+#include "state/chat/chat_commands.h"
 
 #include <string.h>
 #include <strings.h>
@@ -9,7 +9,7 @@
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/principal.h"
-#include "state/chat_incident.h"
+#include "state/chat/chat_incident.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/accounts.h"
+#include "state/accounts/accounts.h"
 
 #include <string.h>
 
-#include "state/apply.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/groups.h"
@@ -15,6 +14,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/savepoint.h"
 #include "state/core/schema.h"
 #include "state/login.h"
 #include "state/paging/delivery/contacts.h"

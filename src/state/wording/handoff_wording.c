@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/handoff_wording.h"
+#include "state/wording/handoff_wording.h"
 
 #include <string.h>
 #include <sys/param.h>

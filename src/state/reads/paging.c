@@ -11,7 +11,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/users.h"
-#include "state/chat_brief.h"
+#include "state/chat/chat_brief.h"
 #include "state/core/audience.h"
 #include "state/core/due.h"
 #include "state/core/reader.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/chat_brief.h"
+#include "state/chat/chat_brief.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/cluster.h"
+#include "state/cluster/cluster.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -27,7 +27,7 @@
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/rules/holds.h"
 #include "state/probes/vital.h"
-#include "state/requests.h"
+#include "state/cluster/requests.h"
 
 static void check_admins(struct wf_op *op, const Wf__GenesisCommand *c)
 {

@@ -5,8 +5,8 @@
 
 #include "base/text/words.h"
 #include "state/auth/access.h"
-#include "state/chat_brief.h"
-#include "state/chat_incident.h"
+#include "state/chat/chat_brief.h"
+#include "state/chat/chat_incident.h"
 #include "state/core/refuse.h"
 #include "state/incident/incident.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A chat command while it is carried out, and what its verbs share. The rules are in
-// state/chat_commands.h.
+// state/chat/chat_commands.h.
 #ifndef WF_STATE_CHAT_TYPED_H
 #define WF_STATE_CHAT_TYPED_H
 

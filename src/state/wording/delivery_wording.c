@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/delivery_wording.h"
+#include "state/wording/delivery_wording.h"
 
 #include <string.h>
 
@@ -10,7 +10,7 @@
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
-#include "state/handoff_wording.h"
+#include "state/wording/handoff_wording.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/steps.h"

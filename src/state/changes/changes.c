@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/changes.h"
+#include "state/changes/changes.h"
 
 #include <string.h>
 
@@ -7,11 +7,12 @@
 #include "base/limits.h"
 #include "proto/fields.h"
 #include "proto/older_client.h"
-#include "state/apply.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
+#include "state/core/hooks.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/savepoint.h"
 #include "state/core/things.h"
 #include "state/core/update.h"
 #include "state/members/settings.h"
@@ -276,7 +277,7 @@ static void update(struct part *p)
     ProtobufCMessage *r = request(p, "update", p->word);
     *(void **)wf_field_at(r, p->word) = p->thing;
     *(void **)wf_field_at(r, "update_mask") = &mask;
-    wf_apply_part(&p->op);
+    p->op.s->hooks->apply_part(&p->op);
 }
 
 // An earlier try may have renamed the service, and then failed to update it.
@@ -286,7 +287,7 @@ static void rename_and_update(struct part *p)
         Wf__RenameServiceRequest *r = request(p, "rename", p->word);
         r->name = p->renamed_from;
         r->new_name = wf_field_text(p->thing, "name");
-        wf_apply_part(&p->op);
+        p->op.s->hooks->apply_part(&p->op);
     }
     if (wf_fits(&p->op))
         update(p);
@@ -304,7 +305,7 @@ static void change_user(struct part *p)
         r->kind = u->kind;
         r->role = u->role;
         r->display_name = now ? "" : u->display_name;
-        wf_apply_part(&p->op);
+        p->op.s->hooks->apply_part(&p->op);
     }
     if (wf_fits(&p->op))
         update(p);
@@ -319,7 +320,7 @@ static void change_settings(struct part *p)
     r->settings = (Wf__ClusterSettings *)p->thing;
     r->update_mask = wf_settings_differences(&p->op, r->settings);
     if (r->update_mask->n_paths > 0 || !is_admin(&p->op) || p->op.who->n_scopes > 0)
-        wf_apply_part(&p->op);
+        p->op.s->hooks->apply_part(&p->op);
 }
 
 // The address comes first, because setting it again in a later try changes nothing.
@@ -329,14 +330,14 @@ static void change_contacts(struct part *p)
         Wf__SetLoginEmailRequest *r = request(p, "set", "login_email");
         r->user = p->contacts->name;
         r->email = p->contacts->login_email;
-        wf_apply_part(&p->op);
+        p->op.s->hooks->apply_part(&p->op);
     }
     if (p->contacts->n_methods > 0 && wf_fits(&p->op)) {
         Wf__ProposeContactsRequest *r = request(p, "propose", "contacts");
         r->user = p->contacts->name;
         r->contacts = p->contacts->methods;
         r->n_contacts = p->contacts->n_methods;
-        wf_apply_part(&p->op);
+        p->op.s->hooks->apply_part(&p->op);
     }
 }
 
@@ -352,7 +353,7 @@ static void change(struct part *p)
         c->type = p->key->type;
         c->scopes = p->key->scopes;
         c->n_scopes = p->key->n_scopes;
-        wf_apply_part(&p->op);
+        p->op.s->hooks->apply_part(&p->op);
     } else if (is_a(p, &wf__user__descriptor)) {
         change_user(p);
     } else if (is_a(p, &wf__cluster_settings__descriptor)) {
@@ -363,11 +364,11 @@ static void change(struct part *p)
         update(p);
     } else if (p->action == WF__CONFIG_ACTION__CREATED) {
         *(void **)wf_field_at(request(p, "create", p->word), p->word) = p->thing;
-        wf_apply_part(&p->op);
+        p->op.s->hooks->apply_part(&p->op);
     } else {
         *(const char **)wf_field_at(request(p, "delete", p->word), "name") =
             wf_field_text(p->thing, "name");
-        wf_apply_part(&p->op);
+        p->op.s->hooks->apply_part(&p->op);
     }
 }
 

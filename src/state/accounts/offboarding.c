@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/offboarding.h"
+#include "state/accounts/offboarding.h"
 
 #include <string.h>
 
 #include "proto/names.h"
-#include "state/apply.h"
 #include "proto/fields.h"
+#include "state/accounts/unsubscribing.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/leaving.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/savepoint.h"
 #include "state/core/things.h"
 #include "state/customers/affected.h"
 #include "state/incident/incident.h"
@@ -24,7 +25,6 @@
 #include "state/paging/rules/restriction.h"
 #include "state/practice/actions.h"
 #include "state/practice/postmortem.h"
-#include "state/unsubscribing.h"
 
 #define REMOVED "removed " // begins the kinds in a report that go to no successor
 

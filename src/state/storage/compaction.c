@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/compaction.h"
+#include "state/storage/compaction.h"
 
 #include <limits.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/descriptions.h"
+#include "state/wording/descriptions.h"
 
 #include <string.h>
 

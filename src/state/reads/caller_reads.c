@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/caller_reads.h"
+#include "state/reads/caller_reads.h"
 
 #include "state/core/reader.h"
 #include "state/core/things.h"

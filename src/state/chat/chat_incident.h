@@ -4,7 +4,7 @@
 #ifndef WF_STATE_CHAT_INCIDENT_H
 #define WF_STATE_CHAT_INCIDENT_H
 
-#include "state/chat_typed.h"
+#include "state/chat/chat_typed.h"
 
 // chat_incident.c
 void wf_verb_declare(struct wf_typed *t);

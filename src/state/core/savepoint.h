@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// Savepoints, with which a rule can undo a part of its own changes.
+#ifndef WF_STATE_SAVEPOINT_H
+#define WF_STATE_SAVEPOINT_H
+
+#include "state/core/machine.h"
+
+// wf_apply_try() begins changes that are then either kept or taken back. Tries may be nested.
+struct wf_meta wf_apply_try(struct wf_op *op);
+void wf_apply_keep(struct wf_op *op);
+void wf_apply_take_back(struct wf_op *op, const struct wf_meta *before);
+
+#endif
