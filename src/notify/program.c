@@ -6,32 +6,10 @@
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "base/result.h"
 #include "base/spawn.h"
-
-enum { LOOK_MS = 10 };
-
-// io replaces its standard input and output. NULL and -1 stand for /dev/null: its output would bring
-// addresses into the node's log.
-static int spawn(char *const *argv, char *const *env, const int io[2], pid_t *pid)
-{
-    posix_spawn_file_actions_t files;
-    int rc = 0;
-    posix_spawn_file_actions_init(&files);
-    for (int fd = 0; rc == 0 && fd < 3; fd++)
-        rc = io && fd < 2 && io[fd] >= 0
-                 ? posix_spawn_file_actions_adddup2(&files, io[fd], fd)
-                 : posix_spawn_file_actions_addopen(&files, fd, "/dev/null", O_RDWR, 0);
-    if (rc == 0)
-        rc = posix_spawn_file_actions_addclosefrom_np(&files, 3);
-    if (rc == 0)
-        rc = wf_spawn(pid, argv[0], &files, argv, env);
-    posix_spawn_file_actions_destroy(&files);
-    return rc;
-}
 
 static struct wf_dispatch_end not_started(int error)
 {
@@ -57,27 +35,23 @@ static void tie(const int ends[2], pid_t group)
     }
 }
 
-// ends is a pipe for tie(), or NULL.
+// ends is a pipe for tie(), or NULL. output is a file for the standard output, or -1. Other output is
+// discarded, because it would bring addresses into the node's log.
 static struct wf_dispatch_end run(char *const *argv, char *const *env, bool (*over)(void *ctx),
-                                  void *ctx, const int ends[2], const int io[2])
+                                  void *ctx, const int ends[2], int output)
 {
     struct wf_dispatch_end end = {0};
-    pid_t pid = 0, ended;
-    int status = 0, rc = spawn(argv, env, io, &pid);
+    pid_t pid = 0;
+    int status = 0, rc = wf_spawn(&pid, argv, env, (int[]){-1, output, -1});
     if (rc != 0)
         return not_started(rc);
     end.left = true;
     tie(ends, pid);
-    while ((ended = waitpid(pid, &status, WNOHANG)) == 0) {
-        if (!end.failure && over(ctx)) {
-            end.failure = "the program timed out";
-            kill(-pid, SIGKILL);
-            kill(pid, SIGKILL); // it may have left its group
-        }
-        nanosleep(&(struct timespec){.tv_nsec = LOOK_MS * 1000000L}, NULL);
-    }
+    rc = wf_child_wait(pid, over, ctx, &status);
     tie(ends, 0);
-    if (!end.failure && (ended < 0 || !WIFEXITED(status)))
+    if (rc == ETIMEDOUT)
+        end.failure = "the program timed out";
+    else if (rc != 0 || !WIFEXITED(status))
         end.failure = "the program was killed by a signal";
     end.status = WEXITSTATUS(status);
     return end;
@@ -86,7 +60,7 @@ static struct wf_dispatch_end run(char *const *argv, char *const *env, bool (*ov
 struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*over)(void *ctx),
                                    void *ctx)
 {
-    return run(argv, env, over, ctx, NULL, NULL);
+    return run(argv, env, over, ctx, NULL, -1);
 }
 
 struct wf_dispatch_end wf_exec_capture(char *const *argv, char *const *env, bool (*over)(void *ctx),
@@ -96,7 +70,7 @@ struct wf_dispatch_end wf_exec_capture(char *const *argv, char *const *env, bool
     int fd = memfd_create("output", MFD_CLOEXEC);
     if (fd < 0)
         return not_started(errno);
-    struct wf_dispatch_end end = run(argv, env, over, ctx, NULL, (int[]){-1, fd});
+    struct wf_dispatch_end end = run(argv, env, over, ctx, NULL, fd);
     for (ssize_t n; (n = pread(fd, block, sizeof block, (off_t)output->len)) > 0;)
         if (wf_buf_append(output, block, (size_t)n) != WF_OK)
             break;
@@ -111,7 +85,7 @@ struct wf_dispatch_end wf_exec_run_tied(char *const *argv, char *const *env,
     int ends[2];
     if (pipe2(ends, O_CLOEXEC) != 0)
         return not_started(errno);
-    struct wf_dispatch_end end = run(argv, env, over, ctx, ends, NULL);
+    struct wf_dispatch_end end = run(argv, env, over, ctx, ends, -1);
     close(ends[0]);
     close(ends[1]);
     return end;

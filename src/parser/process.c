@@ -2,7 +2,6 @@
 #include "parser/process.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glib.h>
 #include <poll.h>
 #include <signal.h>
@@ -51,20 +50,13 @@ static bool spawn(struct wf_parser *p, char *path)
     g_autofree char *kind = g_strdup(wf_document_limits(p->kind).kind);
     g_auto(GStrv) env = environment();
     char flag[] = WF_PARSER_FLAG;
-    posix_spawn_file_actions_t files;
     int ends[2];
 
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
         return false;
-    posix_spawn_file_actions_init(&files);
-    bool started =
-        posix_spawn_file_actions_adddup2(&files, ends[1], STDIN_FILENO) == 0 &&
-        posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0) == 0 &&
-        (WF_PARSER_SANITIZED || // a sanitizer reports to the node's stderr
-         posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO) == 0) &&
-        posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1) == 0 &&
-        wf_spawn(&p->pid, path, &files, (char *[]){path, flag, kind, NULL}, env) == 0;
-    posix_spawn_file_actions_destroy(&files);
+    int errors = WF_PARSER_SANITIZED ? STDERR_FILENO : -1; // for a sanitizer's reports
+    bool started = wf_spawn(&p->pid, (char *[]){path, flag, kind, NULL}, env,
+                            (int[]){ends[1], -1, errors}) == 0;
     close(ends[1]);
     p->socket = ends[0];
     if (!started) {
@@ -77,12 +69,8 @@ static bool spawn(struct wf_parser *p, char *path)
 // Returns true if the process had ended by itself, and not by an operator's or the OOM killer's signal.
 static bool reap(struct wf_parser *p)
 {
-    int status = 0;
+    int status = wf_child_kill(p->pid);
 
-    kill(-p->pid, SIGKILL);
-    kill(p->pid, SIGKILL); // without a filter, it can leave its group
-    while (waitpid(p->pid, &status, 0) < 0 && errno == EINTR)
-        continue;
     close(p->socket);
     p->pid = 0;
     return !WIFSIGNALED(status) || (WTERMSIG(status) != SIGKILL && WTERMSIG(status) != SIGTERM);

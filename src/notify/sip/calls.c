@@ -2,7 +2,6 @@
 #include "notify/sip/calls.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glib.h>
 #include <openssl/crypto.h>
 #include <pthread.h>
@@ -50,17 +49,7 @@ static int spawn(int fd, pid_t *pid)
     g_autofree char *folder = g_path_get_dirname(self);
     g_autofree char *program = g_build_filename(folder, "watchfire-sip", NULL);
     g_autofree char *path = g_strconcat("PATH=", search ? search : "/usr/local/bin:/usr/bin", NULL);
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    int rc = posix_spawn_file_actions_adddup2(&files, fd, STDIN_FILENO);
-    for (int out = STDOUT_FILENO; rc == 0 && out <= STDERR_FILENO; out++)
-        rc = posix_spawn_file_actions_addopen(&files, out, "/dev/null", O_WRONLY, 0);
-    if (rc == 0)
-        rc = posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-    if (rc == 0)
-        rc = wf_spawn(pid, program, &files, (char *[]){program, NULL}, (char *[]){path, NULL});
-    posix_spawn_file_actions_destroy(&files);
-    return rc;
+    return wf_spawn(pid, (char *[]){program, NULL}, (char *[]){path, NULL}, (int[]){fd, -1, -1});
 }
 
 static bool has_result(const struct call *c)

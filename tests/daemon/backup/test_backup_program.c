@@ -41,8 +41,8 @@ static void one_that_hangs_is_ended(void **state)
     char program[100], byte;
     (void)state;
     assert_int_equal(pipe(ends), 0);
-    snprintf(program, sizeof program, "sleep 1000 & sleep 1000; : %d", ends[1]);
-    assert_int_equal(run(program, 50, &err), WF_DEADLINE_EXCEEDED);
+    snprintf(program, sizeof program, "exec 3>/proc/$PPID/fd/%d; sleep 1000 & sleep 1000", ends[1]);
+    assert_int_equal(run(program, 500, &err), WF_DEADLINE_EXCEEDED);
     close(ends[1]);
     assert_int_equal(read(ends[0], &byte, 1), 0);
     close(ends[0]);
