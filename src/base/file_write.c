@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <libgen.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -160,4 +161,16 @@ int wf_file_read(const char *path, FILE *in, struct wf_buf *out, struct wf_err *
 {
     return strcmp(path, "-") == 0 ? wf_file_load_open(in, "standard input", out, err)
                                   : wf_file_load(path, out, err);
+}
+
+static int remove_one(const char *path, const struct stat *st, int type, struct FTW *at)
+{
+    (void)st, (void)type, (void)at;
+    return remove(path);
+}
+
+bool wf_file_remove_tree(const char *path)
+{
+    enum { OPEN_FOLDERS = 8 };
+    return nftw(path, remove_one, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS) == 0 || errno == ENOENT;
 }

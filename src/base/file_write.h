@@ -38,4 +38,7 @@ int wf_file_begin(struct wf_file_draft *d, const char *path, mode_t mode, struct
 int wf_file_commit(struct wf_file_draft *d, bool force, struct wf_err *err);
 void wf_file_abort(struct wf_file_draft *d);
 
+// Removes a file, or a folder with its contents. Follows no links. False with errno set if any is left.
+bool wf_file_remove_tree(const char *path);
+
 #endif

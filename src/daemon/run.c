@@ -635,7 +635,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
 
 static void discard(struct run *r)
 {
-    wf_prober_close(&r->prober);
+    wf_thread_close(&r->prober.thread);
     wf_press_close(&r->press);
     for (int i = 0; i < WF_MANAGED_HOSTS; i++)
         wf_acme_manager_free(r->acme[i]);
@@ -644,7 +644,7 @@ static void discard(struct run *r)
     for (unsigned i = 0; i < r->n_fronts; i++)
         wf_front_free(r->fronts[i]);
     wf_peer_reports_free(r->reports);
-    wf_notifier_close(&r->notifier);
+    wf_thread_close(&r->notifier.thread);
     wf_lifeboat_close(&r->lifeboat);
     wf_key_rotator_free(r->rotator);
     wf_consensus_free(r->consensus);

@@ -9,6 +9,7 @@
 
 #include "base/telemetry/log.h"
 #include "base/work/set_aside.h"
+#include "base/work/task.h"
 #include "markdown/cache.h"
 #include "markdown/rendering.h"
 #include "parser/process.h"
@@ -147,13 +148,9 @@ static void *run(void *unused)
 
 void wf_markdown_renderer_start(void)
 {
-    pthread_t thread;
-
     wakeups = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     wf_markdown_cache_accept(wake);
-    if (wakeups >= 0 && pthread_create(&thread, NULL, run, NULL) == 0)
-        pthread_detach(thread);
-    else
+    if (wakeups < 0 || wf_task_detach(run, NULL) != 0)
         set_failure("the node was out of threads or file descriptors at startup");
 }
 

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "notify/courier.h"
 
-#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
 
-#include "base/work/work.h"
+#include "base/work/task.h"
 #include "notify/access_tokens.h"
 #include "notify/flight.h"
 #include "notify/resolver.h"
@@ -19,10 +18,9 @@ struct wf_trip {
     void *ctx;
     struct wf_work work;
     struct wf_lookup *lookup;
-    const char *url;  // kept while the access token is fetched
-    pthread_t thread; // unless it is HTTP
-    bool has_thread;
-    bool cached_token; // it logs in with an earlier trip's access token
+    const char *url;     // kept while the access token is fetched
+    struct wf_task task; // unless it is HTTP
+    bool cached_token;   // it logs in with an earlier trip's access token
     uint8_t token_id[WF_HASH_SIZE];
     atomic_bool back; // the thread is done
     LIST_ENTRY(wf_trip) others;
@@ -54,8 +52,7 @@ static void end_trip(struct wf_trip *t, bool tell)
     LIST_REMOVE(t, others);
     if (t->flight.kind == WF_DISPATCH_HTTP)
         wf_transfers_remove(t->courier->transfers, t->flight.curl);
-    else if (t->has_thread)
-        pthread_join(t->thread, NULL);
+    wf_task_join(&t->task);
     if (tell)
         report(t);
     wf_flight_free(&t->flight);
@@ -72,14 +69,12 @@ static void on_landed(void *trip, CURLcode code)
 
 // --- what blocks ---------------------------------------------------------------------------------
 
-static void *run_aside(void *trip)
+static void run_aside(void *trip)
 {
     struct wf_trip *t = trip;
-    WF_WORKING_WITHIN(&t->work, WF_HANG_THREAD);
     wf_flight_run(&t->flight);
     t->back = true;
     uv_async_send(&t->courier->back);
-    return NULL;
 }
 
 static void on_back(uv_async_t *h)
@@ -106,8 +101,7 @@ static bool start(struct wf_trip *t)
 {
     if (t->flight.kind == WF_DISPATCH_HTTP)
         return wf_transfers_add(t->courier->transfers, t->flight.curl, t);
-    t->has_thread = pthread_create(&t->thread, NULL, run_aside, t) == 0;
-    return t->has_thread;
+    return wf_task_start(&t->task, &t->work, WF_HANG_THREAD, run_aside, t) == 0;
 }
 
 static void on_resolved(void *trip, struct curl_slist *addresses)

@@ -13,6 +13,7 @@
 
 #include "base/clock.h"
 #include "base/telemetry/log.h"
+#include "base/work/task.h"
 
 enum {
     HOSTS_MAX = 512,
@@ -179,15 +180,13 @@ static void *run_lookup(void *host)
     return NULL;
 }
 
+// getaddrinfo() cannot be cancelled, and must not delay an exit.
 void wf_resolver_cache_refresh(const char *host)
 {
-    pthread_t thread;
-
     pthread_mutex_lock(&lock);
     struct cached_host *h = find(host);
     if (threads < THREADS_MAX && (h || (h = add(host))) && !h->running &&
-        now_ms() - h->ended >= FRESH_MS && pthread_create(&thread, NULL, run_lookup, h) == 0) {
-        pthread_detach(thread); // getaddrinfo() cannot be cancelled, and must not delay an exit
+        now_ms() - h->ended >= FRESH_MS && wf_task_detach(run_lookup, h) == 0) {
         threads++;
         h->running = true;
         h->started = now_ms();

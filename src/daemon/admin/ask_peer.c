@@ -13,6 +13,7 @@
 #include "http/client.h"
 #include "proto/validate.h"
 #include "state/core/methods.h"
+#include "state/members/members.h"
 
 // One request on its own event loop.
 struct question {
@@ -176,4 +177,14 @@ unsigned wf_ask_members(const Wf__GetClusterStatusResponse *status,
         snprintf(out[n].address, sizeof out[n].address, "%s", m->address);
     }
     return n;
+}
+
+static void add_member(void *cluster, const Wf__Member *m)
+{
+    wf_endpoints_add(cluster, m->name, m->region, m->address);
+}
+
+int wf_peers_read(struct wf_state_reader *reader, struct wf_cluster_file *out, struct wf_err *err)
+{
+    return wf_state_read_members(reader, add_member, out, err);
 }

@@ -5,7 +5,9 @@
 #define WF_DAEMON_ASK_PEER_H
 
 #include "base/result.h"
+#include "pki/endpoints.h"
 #include "replication/node/node.h"
+#include "state/state.h"
 #include "tls/tls.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
@@ -34,5 +36,8 @@ int wf_ask_peer(struct wf_tls *tls, struct wf_peer_call *call, struct wf_err *er
 // Copy the members that a status lists. Returns their number.
 unsigned wf_ask_members(const Wf__GetClusterStatusResponse *status,
                         struct wf_member out[WF_MEMBERS_MAX]);
+
+// Adds the members that the node's state lists to out.
+int wf_peers_read(struct wf_state_reader *reader, struct wf_cluster_file *out, struct wf_err *err);
 
 #endif

@@ -98,11 +98,6 @@ static int ask_members(struct attempt *a, int rc, int patience_s)
     return rc;
 }
 
-static void add_member(void *cluster, const Wf__Member *m)
-{
-    wf_endpoints_add(cluster, m->name, m->region, m->address);
-}
-
 // Without a readable state, only the key in tls.ca_dir can help. The start reports the state's error.
 static int obtain(struct attempt *a, bool expired)
 {
@@ -116,7 +111,7 @@ static int obtain(struct attempt *a, bool expired)
         wf_node_dir_open_state(&dir, &state, &a->why) == WF_OK &&
         wf_state_reader_open(&a->reader, state, &a->why) == WF_OK &&
         wf_state_ca(a->reader, &a->arena, &a->ca, &a->why) == WF_OK)
-        (void)wf_state_read_members(a->reader, add_member, &a->cluster, &a->why);
+        (void)wf_peers_read(a->reader, &a->cluster, &a->why);
     int rc = sign_here(a);
     if (a->reader)
         wf_state_reader_close(a->reader);

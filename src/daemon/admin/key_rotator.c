@@ -39,10 +39,7 @@ struct wf_key_rotator {
     const struct wf_state *state;
     struct wf_pager_key keyring;
     struct wf_thread thread;
-    struct wf_port port;
-    struct wf_state_reader *reader;
     struct wf_tls *tls;
-    bool closed;
 
     // All times are of the thread's loop.
     uint64_t applied;          // at the last look
@@ -135,7 +132,7 @@ static bool store(struct wf_key_rotator *r)
 // directory gets no copy: until the first rotation it does not decrypt its own secrets.
 static void remember_key(struct wf_key_rotator *r)
 {
-    if (r->remembered || !wf_state_acme_has_certificate(r->reader, ""))
+    if (r->remembered || !wf_state_acme_has_certificate(r->thread.reader, ""))
         return;
     r->remembered = true;
     (void)wf_pager_key_store(&r->keyring, r->config->pager.key_file, NULL, NULL);
@@ -178,19 +175,13 @@ static int fetch_from(struct wf_key_rotator *r, const struct wf_key_rotation *ro
     return has_all_keys(r, rotation) ? WF_OK : wf_fail(err, WF_NOT_FOUND, "it lacks a key, too");
 }
 
-static void add_member(void *cluster, const Wf__Member *m)
-{
-    wf_endpoints_add(cluster, m->name, m->region, m->address);
-}
-
 // Asks one member, and blocks meanwhile. Each round begins with the leader, which is known to be running.
 static void fetch(struct wf_key_rotator *r, const struct wf_key_rotation *rotation,
                   const char *leader)
 {
     struct wf_cluster_file cluster = {0};
     struct wf_err err;
-    if (loop_time(r) < r->fetch_at ||
-        wf_state_read_members(r->reader, add_member, &cluster, &err) != WF_OK ||
+    if (loop_time(r) < r->fetch_at || wf_peers_read(r->thread.reader, &cluster, &err) != WF_OK ||
         cluster.n_members == 0)
         return;
     unsigned start = 0, n = cluster.n_members;
@@ -217,7 +208,7 @@ static void fetch(struct wf_key_rotator *r, const struct wf_key_rotation *rotati
 static void on_answer(struct wf_ask *ask)
 {
     struct wf_key_rotator *r = ask->user;
-    if (!ask->err && r->port.board->applied >= ask->index)
+    if (!ask->err && r->thread.port.board->applied >= ask->index)
         r->propose_at = 0;
     wf_ask_free(ask);
 }
@@ -229,7 +220,7 @@ static void propose(struct wf_key_rotator *r, const struct wf_key_rotation *rota
     step->rotation = rotation->number;
     r->propose_at = loop_time(r) + RETRY_MS;
     wf_command_by_node(&command, node_name(r), "", WF__COMMAND__REQUEST_KEY_ROTATION, step);
-    (void)wf_port_ask(&r->port, wf_ask_command(&command, on_answer, r));
+    (void)wf_port_ask(&r->thread.port, wf_ask_command(&command, on_answer, r));
 }
 
 static void confirm(struct wf_key_rotator *r, const struct wf_key_rotation *rotation,
@@ -314,7 +305,7 @@ static bool reencrypt(struct wf_key_rotator *r, const struct wf_key_rotation *ro
     struct batch b = {.keyring = &r->keyring, .may_drop = rotating, .m = WF__REENCRYPTION__INIT};
     Wf__KeyRotationCommand step = WF__KEY_ROTATION_COMMAND__INIT;
     wf_arena_init_sure(&b.arena);
-    int rc = wf_state_sealed_values(r->reader, add_to_batch, &b, NULL);
+    int rc = wf_state_sealed_values(r->thread.reader, add_to_batch, &b, NULL);
     b.m.last =
         rc == WF_OK && rotating && b.m.n_values == 0 && loop_time(r) - r->stage_at >= SETTLE_MS;
     step.step_case = WF__KEY_ROTATION_COMMAND__STEP_REENCRYPTION;
@@ -373,10 +364,10 @@ static void note_stage(struct wf_key_rotator *r, const struct wf_key_rotation *r
 static void look(struct wf_key_rotator *r, const struct wf_view *view)
 {
     struct wf_key_rotation rotation;
-    wf_unix_ms now = wf_board_time(r->port.board);
+    wf_unix_ms now = wf_board_time(r->thread.port.board);
     unsigned before = r->keyring.current;
-    r->applied = r->port.board->applied;
-    if (wf_state_key_rotation(r->reader, node_name(r), now, &rotation, NULL) != WF_OK)
+    r->applied = r->thread.port.board->applied;
+    if (wf_state_key_rotation(r->thread.reader, node_name(r), now, &rotation, NULL) != WF_OK)
         return;
     note_stage(r, &rotation);
     r->rotating = rotation.number > 0 && (rotation.phase != WF__KEY_ROTATION_PHASE__FINISHED ||
@@ -393,7 +384,7 @@ static void look(struct wf_key_rotator *r, const struct wf_view *view)
         return;
     }
     store(r);
-    if (view->ready && r->port.under_way == 0 && loop_time(r) >= r->propose_at)
+    if (view->ready && r->thread.port.under_way == 0 && loop_time(r) >= r->propose_at)
         take_step(r, &rotation, view->leading);
 }
 
@@ -404,28 +395,13 @@ static void beat(void *ctx, uint64_t count)
     static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "key-rotation"};
     struct wf_key_rotator *r = ctx;
     struct wf_view view;
-    bool busy = r->rotating || r->port.board->applied != r->applied;
+    bool busy = r->rotating || r->thread.port.board->applied != r->applied;
     if (r->thread.begun >= WF_STEP_DRAIN || count % (busy ? BUSY_BEATS : IDLE_BEATS) != 0)
         return;
-    wf_board_view(r->port.board, &view);
+    wf_board_view(r->thread.port.board, &view);
     WF_WORKING_WITHIN(&job, WF_HANG_THREAD);
     if (!view.fenced && !wf_is_set_aside(&job))
         look(r, &view);
-}
-
-static void woken(void *ctx)
-{
-    wf_port_receive(&((struct wf_key_rotator *)ctx)->port);
-}
-
-static void turn(void *ctx)
-{
-    struct wf_key_rotator *r = ctx;
-    wf_port_send(&r->port);
-    if (!r->closed && r->thread.begun == WF_STEP_CLOSE && r->port.under_way == 0) {
-        r->closed = true;
-        wf_thread_end(&r->thread);
-    }
 }
 
 static void set_tls(void *ctx, struct wf_tls *tls)
@@ -436,20 +412,8 @@ static void set_tls(void *ctx, struct wf_tls *tls)
     wf_tls_unref(previous);
 }
 
-static void step(void *ctx, enum wf_ending ending)
-{
-    struct wf_key_rotator *r = ctx;
-    if (ending != WF_STEP_CLOSE)
-        wf_thread_done(&r->thread);
-}
-
-static const struct wf_thread_work work = {.name = "keys",
-                                           .dispensable = true,
-                                           .woken = woken,
-                                           .turn = turn,
-                                           .beat = beat,
-                                           .set_tls = set_tls,
-                                           .step = step};
+static const struct wf_thread_work work = {
+    .name = "keys", .dispensable = true, .beat = beat, .set_tls = set_tls};
 
 const struct wf_pager_key *wf_key_rotator_new(struct wf_key_rotator **out,
                                               const struct wf_config *config,
@@ -482,14 +446,10 @@ int wf_key_rotator_open(struct wf_key_rotator *r, struct wf_hub *hub, struct wf_
     struct wf_key_rotation rotation;
     wf_unix_ms now = wf_clock_unix_ms();
     r->tls = wf_tls_ref(tls);
-    int rc = wf_thread_open(&r->thread, &work, r, err);
-    if (rc == WF_OK)
-        rc = wf_state_reader_open(&r->reader, r->state, err);
+    int rc = wf_thread_open_port(&r->thread, &work, r, hub, r->state, err);
     if (rc != WF_OK)
         return rc;
-    if (wf_port_open(&r->port, hub, wf_thread_wake, &r->thread) != WF_OK)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    if (wf_state_key_rotation(r->reader, node_name(r), now, &rotation, NULL) == WF_OK)
+    if (wf_state_key_rotation(r->thread.reader, node_name(r), now, &rotation, NULL) == WF_OK)
         assign_roles(r, &rotation, now);
     log_key("encryption key loaded", &r->keyring.keys[r->keyring.current]);
     return WF_OK;
@@ -504,9 +464,7 @@ void wf_key_rotator_free(struct wf_key_rotator *r)
 {
     if (!r)
         return;
-    wf_state_reader_close(r->reader);
     wf_thread_close(&r->thread);
-    wf_port_close(&r->port);
     wf_tls_unref(r->tls);
     OPENSSL_cleanse(&r->keyring, sizeof r->keyring);
     g_free(r);

@@ -429,11 +429,6 @@ static void run_pass(struct pass *p)
             p->failed |= !check_peer(p, &for_nodes, &r->cluster.members[i]);
 }
 
-static void add_member(void *cluster, const Wf__Member *m)
-{
-    wf_endpoints_add(cluster, m->name, m->region, m->address);
-}
-
 // Reads the state, and makes a pass due if the CAs, the reports or the members have changed.
 static bool read_state(struct wf_renewer *r)
 {
@@ -442,7 +437,7 @@ static bool read_state(struct wf_renewer *r)
     struct wf_err ignored; // a damaged state stops the node elsewhere
     wf_arena_reset(&r->arena);
     if (wf_state_ca(r->reader, &r->arena, &r->ca, &ignored) != WF_OK ||
-        wf_state_read_members(r->reader, add_member, members, &ignored) != WF_OK)
+        wf_peers_read(r->reader, members, &ignored) != WF_OK)
         return false;
     struct wf_bytes packed = wf_arena_pack(&r->arena, &r->ca.shown.base);
     g_autoptr(GBytes) before = r->seen;

@@ -16,6 +16,7 @@
 #include "base/telemetry/log.h"
 #include "base/version.h"
 #include "base/work/set_aside.h"
+#include "base/work/task.h"
 #include "daemon/backup/backup_io.h"
 #include "daemon/backup/backup_program.h"
 #include "daemon/backup/backup_shelf.h"
@@ -23,6 +24,7 @@
 #include "daemon/backup/backup_write.h"
 #include "daemon/backup/migration_backup.h"
 #include "daemon/backup/recovery_bundle.h"
+#include "daemon/runtime/thread.h"
 #include "replication/io/env.h"
 
 enum { PATH_SIZE = 4096 + WF_BACKUP_NAME_MAX };
@@ -71,24 +73,22 @@ struct step {
 static const struct wf_work state_job = {.kind = WF_WORK_JOB, .name = "backup"},
                             log_job = {.kind = WF_WORK_PAGING_JOB, .name = "log-backup"};
 
-static void *run_step(void *arg)
+static void run_step(void *arg)
 {
     struct step *s = arg;
-    WF_WORKING_WITHIN(&state_job, WF_HANG_NEVER);
     wf_backup_own_files();
     s->rc = s->run(s->b, s->label, s->body, s->err);
-    return NULL;
 }
 
 // Run the step on a thread with its own table of descriptors. The caller reads a pinned state,
 // whose files are open in the node's table.
 static int apart(struct step s)
 {
-    pthread_t thread;
-    int rc = pthread_create(&thread, NULL, run_step, &s);
+    struct wf_task task = {0};
+    int rc = wf_task_start(&task, &state_job, WF_HANG_NEVER, run_step, &s);
     if (rc != 0)
         return wf_fail_errno(s.err, rc, "cannot start a thread for a backup");
-    pthread_join(thread, NULL);
+    wf_task_join(&task);
     return s.rc;
 }
 
@@ -725,9 +725,7 @@ int wf_backup_start(struct wf_backup *b, struct wf_err *err)
 
 bool wf_backup_stop(struct wf_backup *b)
 {
-    struct timespec end;
-    clock_gettime(CLOCK_REALTIME, &end);
-    end.tv_sec += WF_BACKUP_STOP_MS / 1000;
+    struct timespec end = wf_deadline(CLOCK_REALTIME, WF_BACKUP_STOP_MS);
     WF_ASSERT(b->started);
     wf_backup_feed_stop(&b->feed);
     return pthread_timedjoin_np(b->log_thread, NULL, &end) == 0 &&

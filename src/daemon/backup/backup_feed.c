@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "base/telemetry/log.h"
 #include "daemon/backup/migration_backup.h"
+#include "daemon/runtime/thread.h"
 #include "proto/wire.h"
 
 enum {
@@ -19,15 +20,11 @@ enum {
 
 void wf_backup_feed_init(struct wf_backup_feed *f)
 {
-    pthread_condattr_t attr;
     *f = (struct wf_backup_feed){.gap = false};
     wf_buf_init(&f->run.records, WF_BACKUP_LOG_MAX);
     pthread_mutex_init(&f->lock, NULL);
     pthread_mutex_init(&f->ages.lock, NULL);
-    pthread_condattr_init(&attr);
-    pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
-    pthread_cond_init(&f->change, &attr);
-    pthread_condattr_destroy(&attr);
+    pthread_cond_init(&f->change, NULL);
 }
 
 void wf_backup_feed_destroy(struct wf_backup_feed *f)
@@ -199,15 +196,11 @@ uint32_t wf_backup_feed_age(const struct wf_backup_feed *f)
 
 static bool await(struct wf_backup_feed *f, int64_t ms, size_t records, bool gap, bool migration)
 {
-    struct timespec until;
-    clock_gettime(CLOCK_MONOTONIC, &until);
-    until.tv_nsec += ms % 1000 * 1000000;
-    until.tv_sec += ms / 1000 + until.tv_nsec / 1000000000;
-    until.tv_nsec %= 1000000000;
+    struct timespec until = wf_deadline(CLOCK_MONOTONIC, ms);
     pthread_mutex_lock(&f->lock);
     while (!f->stop && f->run.records.len <= records && !(gap && f->gap) &&
            !(migration && f->migration.happened) &&
-           pthread_cond_timedwait(&f->change, &f->lock, &until) == 0)
+           pthread_cond_clockwait(&f->change, &f->lock, CLOCK_MONOTONIC, &until) == 0)
         ;
     bool on = !f->stop;
     pthread_mutex_unlock(&f->lock);

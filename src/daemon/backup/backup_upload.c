@@ -11,6 +11,7 @@
 #include "daemon/backup/backup_io.h"
 #include "daemon/backup/backup_source.h"
 #include "daemon/backup/migration_backup.h"
+#include "daemon/runtime/thread.h"
 
 enum {
     POLL_MS = 1000, // for changed settings
@@ -337,11 +338,9 @@ static void follow_settings(struct wf_backup_upload *u)
 
 static void await_work(struct wf_backup_upload *u)
 {
-    struct timespec until;
-    clock_gettime(CLOCK_MONOTONIC, &until);
-    until.tv_sec += POLL_MS / 1000;
+    struct timespec until = wf_deadline(CLOCK_MONOTONIC, POLL_MS);
     pthread_mutex_lock(&u->lock);
-    while (!u->woken && pthread_cond_timedwait(&u->wake, &u->lock, &until) == 0)
+    while (!u->woken && pthread_cond_clockwait(&u->wake, &u->lock, CLOCK_MONOTONIC, &until) == 0)
         ;
     u->woken = false;
     pthread_mutex_unlock(&u->lock);
@@ -409,16 +408,12 @@ struct wf_backup_upload *wf_backup_upload_new(const struct wf_config *config,
                                               struct wf_backup_ages *ages,
                                               const struct wf_backup_metrics *metrics)
 {
-    pthread_condattr_t attr;
     struct wf_backup_upload *u = g_new0(struct wf_backup_upload, 1);
     u->config = config;
     u->ages = ages;
     u->metrics = metrics;
     pthread_mutex_init(&u->lock, NULL);
-    pthread_condattr_init(&attr);
-    pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
-    pthread_cond_init(&u->wake, &attr);
-    pthread_condattr_destroy(&attr);
+    pthread_cond_init(&u->wake, NULL);
     return u;
 }
 
@@ -430,9 +425,7 @@ int wf_backup_upload_start(struct wf_backup_upload *u, struct wf_err *err)
 
 bool wf_backup_upload_stop(struct wf_backup_upload *u)
 {
-    struct timespec end;
-    clock_gettime(CLOCK_REALTIME, &end);
-    end.tv_sec += WF_BACKUP_STOP_MS / 1000;
+    struct timespec end = wf_deadline(CLOCK_REALTIME, WF_BACKUP_STOP_MS);
     pthread_mutex_lock(&u->lock);
     u->stop_at = now_ms() + LAST_UPLOADS_MS;
     unlock_and_wake(u);

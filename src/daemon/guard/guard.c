@@ -8,6 +8,7 @@
 #include <uv.h>
 
 #include "base/work/set_aside.h"
+#include "base/work/task.h"
 #include "daemon/guard/death.h"
 #include "daemon/guard/history.h"
 #include "daemon/guard/proc.h"
@@ -186,7 +187,6 @@ static void *run(void *guard)
 int wf_crash_guard_start(const char *data_dir, struct wf_err *err)
 {
     static struct guard g;
-    pthread_t thread;
     wf_stack_prepare();
     g.tracing = wf_crash_history_open(data_dir);
     wf_workers_enable();
@@ -194,11 +194,8 @@ int wf_crash_guard_start(const char *data_dir, struct wf_err *err)
     if (g.tracing)
         wf_workers_trace_side_work(wf_crash_history_note_side_work);
     wf_death_watch();
-    int rc = pthread_create(&thread, NULL, run, &g);
-    if (rc != 0)
-        return wf_fail_errno(err, rc, "cannot start its threads");
-    pthread_detach(thread); // it blocks while the disk hangs, so nobody waits for it
-    return WF_OK;
+    int rc = wf_task_detach(run, &g); // it blocks while the disk hangs, so nobody waits for it
+    return rc == 0 ? WF_OK : wf_fail_errno(err, rc, "cannot start its threads");
 }
 
 void wf_crash_guard_stop(void)

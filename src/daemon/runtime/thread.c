@@ -17,6 +17,16 @@ int wf_loop_open(uv_loop_t *loop, struct wf_err *err)
                              uv_strerror(rc));
 }
 
+struct timespec wf_deadline(clockid_t clock, int64_t ms)
+{
+    struct timespec t;
+    clock_gettime(clock, &t);
+    t.tv_nsec += ms % 1000 * 1000000;
+    t.tv_sec += ms / 1000 + t.tv_nsec / 1000000000;
+    t.tv_nsec %= 1000000000;
+    return t;
+}
+
 static void take_mail(struct wf_thread *t)
 {
     void *items[TAKE];
@@ -29,7 +39,10 @@ static void on_wake(void *thread)
 {
     struct wf_thread *t = thread;
     enum wf_ending asked = t->asked; // first: earlier mail goes before the step
-    t->work->woken(t->ctx);
+    if (t->reader)
+        wf_port_receive(&t->port);
+    if (t->work->woken)
+        t->work->woken(t->ctx);
     take_mail(t);
     struct wf_tls *tls = atomic_exchange(&t->new_tls, NULL);
     if (tls) {
@@ -39,19 +52,32 @@ static void on_wake(void *thread)
     if (asked == t->begun)
         return;
     t->begun = asked;
-    t->work->step(t->ctx, asked);
+    if (t->work->step)
+        t->work->step(t->ctx, asked);
+    else if (asked != WF_STEP_CLOSE)
+        wf_thread_done(t);
+}
+
+static void turn(struct wf_thread *t)
+{
+    if (t->work->turn)
+        t->work->turn(t->ctx);
+    if (!t->reader)
+        return;
+    wf_port_send(&t->port);
+    if (t->begun == WF_STEP_CLOSE && t->port.under_way == 0 &&
+        (!t->work->close || t->work->close(t->ctx)))
+        wf_thread_end(t);
 }
 
 static void on_before(uv_prepare_t *h)
 {
-    struct wf_thread *t = h->data;
-    t->work->turn(t->ctx);
+    turn(h->data);
 }
 
 static void on_after(uv_check_t *h)
 {
-    struct wf_thread *t = h->data;
-    t->work->turn(t->ctx);
+    turn(h->data);
 }
 
 static void on_beat(uv_timer_t *h)
@@ -83,6 +109,17 @@ int wf_thread_open(struct wf_thread *t, const struct wf_thread_work *work, void 
     uv_check_start(&t->after, on_after);
     uv_timer_start(&t->beat, on_beat, WF_BEAT_MS, WF_BEAT_MS);
     return WF_OK;
+}
+
+int wf_thread_open_port(struct wf_thread *t, const struct wf_thread_work *work, void *ctx,
+                        struct wf_hub *hub, const struct wf_state *state, struct wf_err *err)
+{
+    int rc = wf_thread_open(t, work, ctx, err);
+    if (rc == WF_OK)
+        rc = wf_state_reader_open(&t->reader, state, err);
+    if (rc == WF_OK && wf_port_open(&t->port, hub, wf_thread_wake, t) != WF_OK)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    return rc;
 }
 
 static void *run(void *thread)
@@ -126,6 +163,9 @@ void wf_thread_close(struct wf_thread *t)
     wf_bell_close(&t->wake);
     int rc = uv_loop_close(&t->loop);
     WF_ASSERT(rc == 0);
+    if (t->reader)
+        wf_port_close(&t->port);
+    wf_state_reader_close(t->reader);
 }
 
 void wf_thread_done(struct wf_thread *t)

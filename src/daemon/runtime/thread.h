@@ -12,7 +12,9 @@
 
 #include "base/mailbox.h"
 #include "base/result.h"
+#include "port/port.h"
 #include "replication/io/bell.h"
+#include "state/state.h"
 #include "tls/tls.h"
 
 enum { WF_BEAT_MS = 50 };
@@ -24,7 +26,8 @@ enum wf_ending {
     WF_STEP_CLOSE,     // close everything, with wf_thread_end(), so that the loop ends
 };
 
-// What an owner does. Everything is called on the thread, ctx is the owner.
+// What an owner does. Everything is called on the thread, ctx is the owner. Only beat is
+// required. Without step, the thread has nothing to complete before it closes.
 struct wf_thread_work {
     const char *name;
     bool dispensable;                               // if it is stuck, the node goes on without it
@@ -34,6 +37,9 @@ struct wf_thread_work {
     void (*beat)(void *ctx, uint64_t n);            // each WF_BEAT_MS
     void (*set_tls)(void *ctx, struct wf_tls *tls); // new certificates; take a reference; or NULL
     void (*step)(void *ctx, enum wf_ending step);   // begin it, and call wf_thread_done() when done
+    // After wf_thread_open_port(): called in each turn of WF_STEP_CLOSE without an ask under way. It
+    // closes the owner's handles and returns true, or returns false to wait. The thread then ends.
+    bool (*close)(void *ctx);
     // Takes something from wf_thread_send(). drop frees it if the loop has ended. NULL if nobody
     // sends anything.
     void (*take)(void *ctx, void *item);
@@ -58,14 +64,23 @@ struct wf_thread {
     enum wf_ending begun;
     uv_async_t *word; // wakes the main thread when a step is done
     pthread_t id;
+    struct wf_port port; // these two only after wf_thread_open_port()
+    struct wf_state_reader *reader;
 };
 
 // Opens a loop, also one that is no thread's. This needs memory and a few descriptors; its handles
 // need no more. The caller closes it with uv_loop_close().
 int wf_loop_open(uv_loop_t *loop, struct wf_err *err);
 
+// Returns the time after ms on that clock, for a timed wait or join.
+struct timespec wf_deadline(clockid_t clock, int64_t ms);
+
 int wf_thread_open(struct wf_thread *t, const struct wf_thread_work *work, void *ctx,
                    struct wf_err *err);
+// The same for a thread that follows the state and proposes commands. It gets a reader and a port,
+// and sends and receives the port's asks by itself. After a failure the process has to exit.
+int wf_thread_open_port(struct wf_thread *t, const struct wf_thread_work *work, void *ctx,
+                        struct wf_hub *hub, const struct wf_state *state, struct wf_err *err);
 // Runs the loop on a thread of its own. word must outlive the thread. Returns an errno.
 int wf_thread_start(struct wf_thread *t, uv_async_t *word);
 // Call when the loop has ended. Requires that all handles were closed.

@@ -70,12 +70,8 @@ static void *run(void *arg)
     struct wf_watchdog *w = arg;
     pthread_mutex_lock(&w->lock);
     while (!w->stop) {
-        struct timespec until;
-        clock_gettime(CLOCK_MONOTONIC, &until);
-        until.tv_nsec += PERIOD_MS * 1000000L;
-        until.tv_sec += until.tv_nsec / 1000000000;
-        until.tv_nsec %= 1000000000;
-        pthread_cond_timedwait(&w->wake, &w->lock, &until);
+        struct timespec until = wf_deadline(CLOCK_MONOTONIC, PERIOD_MS);
+        pthread_cond_clockwait(&w->wake, &w->lock, CLOCK_MONOTONIC, &until);
         look(w);
     }
     pthread_mutex_unlock(&w->lock);
@@ -95,12 +91,8 @@ struct wf_watchdog *wf_watchdog_start(struct wf_thread *const *threads, unsigned
         w->loops[i].since = wf_clock_mono_ns();
         wf_loop_metrics_init(&w->loops[i].metric, metrics, threads[i]->work->name);
     }
-    pthread_condattr_t attr;
-    pthread_condattr_init(&attr);
-    pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
     pthread_mutex_init(&w->lock, NULL);
-    pthread_cond_init(&w->wake, &attr);
-    pthread_condattr_destroy(&attr);
+    pthread_cond_init(&w->wake, NULL);
     if (pthread_create(&w->thread, NULL, run, w) != 0) {
         free(w);
         return NULL;

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <inttypes.h>
 #include <openssl/crypto.h>
 #include <pwd.h>
@@ -29,7 +28,7 @@
 // Proves that the directory's files are ours, so that an interrupted restore can be repeated.
 #define MARKER ".watchfire-restoring"
 
-enum { KEY_SIZE = 256, KEY_FILE_MAX = 65536, OPEN_DIRECTORIES = 8 };
+enum { KEY_SIZE = 256, KEY_FILE_MAX = 65536 };
 
 struct restore {
     const struct wf_serve_restore_options *o;
@@ -371,17 +370,6 @@ static int fill_directory(struct restore *r, struct wf_err *err)
 
 // --- the directory ---
 
-static int remove_entry(const char *path, const struct stat *st, int type, struct FTW *at)
-{
-    (void)st, (void)type, (void)at;
-    return remove(path);
-}
-
-static void remove_tree(const char *path)
-{
-    (void)nftw(path, remove_entry, OPEN_DIRECTORIES, FTW_DEPTH | FTW_PHYS);
-}
-
 static void discard_unfinished(const char *dir)
 {
     static const char *const names[] = {
@@ -389,7 +377,7 @@ static void discard_unfinished(const char *dir)
         "node.pem", "node.key", "keyring", WF_SERVE_CONFIG, MARKER};
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
         g_autofree char *path = g_build_filename(dir, names[i], NULL);
-        remove_tree(path);
+        (void)wf_file_remove_tree(path);
     }
 }
 
@@ -500,7 +488,7 @@ static int check_in_temporary_directory(struct restore *r, struct wf_serve_optio
         return wf_fail_errno(err, errno, "cannot create a directory in %s (TMPDIR)",
                              g_get_tmp_dir());
     int rc = fill_directory(r, err);
-    remove_tree(r->dir);
+    (void)wf_file_remove_tree(r->dir);
     return rc == WF_OK ? report_check(r, err) : rc;
 }
 

@@ -9,6 +9,7 @@
 #include "base/memory.h"
 #include "base/telemetry/log.h"
 #include "base/work/set_aside.h"
+#include "base/work/task.h"
 #include "daemon/threads/acme_issuer.h"
 #include "pager/match/signal.h"
 #include "port/address.h"
@@ -51,9 +52,6 @@ struct wf_acme_manager {
     bool hurry;              // something has changed that may let a failed order succeed
     uint32_t hurry_attempts; // the retry after that many attempts skips the backoff
     struct wf_thread thread;
-    struct wf_port port;
-    struct wf_state_reader *reader;
-    bool closed;
 
     enum phase phase;
     struct wf_arena stored_arena, draft_arena;
@@ -62,10 +60,8 @@ struct wf_acme_manager {
     uint64_t applied, site_version, resend_at;
     int jitter_ms;
 
-    // The worker owns the members below while `working` is set.
-    pthread_t worker;
-    bool joinable;
-    atomic_bool working;
+    // The worker owns the members below until it has ended.
+    struct wf_task worker;
     struct wf_acme_https https;
     struct wf_acme_order order;
     int result;
@@ -74,7 +70,7 @@ struct wf_acme_manager {
 
 static wf_unix_ms now(const struct wf_acme_manager *m)
 {
-    return wf_board_time(m->port.board);
+    return wf_board_time(m->thread.port.board);
 }
 
 static bool encrypt_key(struct wf_acme_manager *m, const char *pem, ProtobufCBinaryData *out)
@@ -123,12 +119,12 @@ static void install_former(struct wf_acme_manager *m)
     char key[WF_SECRET_MAX + 1];
     struct wf_keypair pair = {0};
     struct wf_err err;
-    const Wf__AcmeRecord *record = wf_state_acme_valid(m->reader, m->hostname, now(m));
+    const Wf__AcmeRecord *record = wf_state_acme_valid(m->thread.reader, m->hostname, now(m));
     bool same_name = record != NULL;
     if (!record && m->o.host == WF_MANAGED_MAIN)
-        record = wf_state_acme_valid(m->reader, m->former_hostname, now(m));
+        record = wf_state_acme_valid(m->thread.reader, m->former_hostname, now(m));
     if (!record && m->o.host == WF_MANAGED_MAIN && m->former_hostname)
-        record = wf_state_acme_valid(m->reader, NULL, now(m));
+        record = wf_state_acme_valid(m->thread.reader, NULL, now(m));
     if (record && decrypt_key(m, record->key, key, &err) == WF_OK)
         (void)wf_keypair_parse(&pair, record->chain, key, record->hostname, &err);
     OPENSSL_cleanse(key, sizeof key);
@@ -140,8 +136,8 @@ static void install_former(struct wf_acme_manager *m)
 
 static void refresh(struct wf_acme_manager *m)
 {
-    uint64_t applied = m->port.board->applied;
-    const Wf__AcmeRecord *record = wf_state_acme(m->reader, m->hostname, m->issuer);
+    uint64_t applied = m->thread.port.board->applied;
+    const Wf__AcmeRecord *record = wf_state_acme(m->thread.reader, m->hostname, m->issuer);
     if (record &&
         !wf_pager_key_opens(m->o.key, (struct wf_bytes){record->key.data, record->key.len}))
         return; // read it again when the node has fetched the new encryption key
@@ -166,39 +162,22 @@ static void refresh(struct wf_acme_manager *m)
 
 static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "acme"};
 
-static void *run_worker(void *ctx)
+static void run_worker(void *ctx)
 {
     struct wf_acme_manager *m = ctx;
     struct wf_acme_order *order = &m->order;
-    WF_WORKING_WITHIN(&job, WF_HANG_NEVER); // an expiring certificate opens an alert
     if (order->key_authorization)
         (void)order->transport.wait(order->transport.ctx, PROPAGATION_MS);
     m->result = m->phase == BEGINNING ? wf_acme_order_begin(order, &m->err)
                                       : wf_acme_order_finish(order, &m->err);
-    m->working = false;
-    return NULL;
 }
 
 static void start_worker(struct wf_acme_manager *m, enum phase phase)
 {
     m->phase = phase;
-    m->working = true;
-    m->joinable = pthread_create(&m->worker, NULL, run_worker, m) == 0;
-    if (!m->joinable) {
+    // It needs no hang limit: an expiring certificate opens an alert.
+    if (wf_task_start(&m->worker, &job, WF_HANG_NEVER, run_worker, m) != 0)
         m->result = wf_fail(&m->err, WF_RESOURCE_EXHAUSTED, "cannot start a thread");
-        m->working = false;
-    }
-}
-
-// Returns false while the worker runs.
-static bool join_worker(struct wf_acme_manager *m)
-{
-    if (m->working)
-        return false;
-    if (m->joinable)
-        pthread_join(m->worker, NULL);
-    m->joinable = false;
-    return true;
 }
 
 // --- an order ------------------------------------------------------------------------------------
@@ -338,11 +317,11 @@ static void on_commit_decided(struct wf_acme_manager *m)
 static void propose(struct wf_acme_manager *m)
 {
     struct wf_command command;
-    if (m->port.under_way > 0 || uv_now(&m->thread.loop) < m->resend_at)
+    if (m->thread.port.under_way > 0 || uv_now(&m->thread.loop) < m->resend_at)
         return;
     m->resend_at = uv_now(&m->thread.loop) + RESEND_MS;
     wf_command_by_node(&command, m->draft->node, "", WF__COMMAND__REQUEST_ACME, m->draft);
-    (void)wf_port_ask(&m->port, wf_ask_command(&command, wf_ask_free, NULL));
+    (void)wf_port_ask(&m->thread.port, wf_ask_command(&command, wf_ask_free, NULL));
 }
 
 static void advance(struct wf_acme_manager *m)
@@ -354,7 +333,7 @@ static void advance(struct wf_acme_manager *m)
         if (is_due(m))
             claim(m);
     } else if (m->phase == BEGINNING || m->phase == FINISHING) {
-        if (join_worker(m))
+        if (wf_task_ended(&m->worker))
             on_worker_done(m);
     } else if (m->stored->revision >= m->draft->revision) {
         on_commit_decided(m);
@@ -370,7 +349,7 @@ static char *wanted_hostname(struct wf_acme_manager *m, const struct wf_settings
 {
     if (m->o.host == WF_MANAGED_MAIN)
         return s->acme_directory ? g_strdup(s->public_name) : NULL;
-    const Wf__Site *site = s->acme_directory ? wf_state_site_settings(m->reader) : NULL;
+    const Wf__Site *site = s->acme_directory ? wf_state_site_settings(m->thread.reader) : NULL;
     g_autofree char *host = site ? wf_status_page_host(site->url) : NULL;
     return host && wf_status_page_needs_acme(s, host) ? g_steal_pointer(&host) : NULL;
 }
@@ -385,7 +364,8 @@ static void switch_to(struct wf_acme_manager *m, char *hostname)
     m->former_hostname = m->hostname;
     m->hostname = hostname;
     g_free(m->issuer);
-    m->issuer = hostname ? wf_acme_issuer(m->reader, m->settings->acme_directory, m->o.key) : NULL;
+    m->issuer =
+        hostname ? wf_acme_issuer(m->thread.reader, m->settings->acme_directory, m->o.key) : NULL;
     wf_arena_reset(&m->stored_arena);
     m->stored = wf_arena_message(&m->stored_arena, &wf__acme_record__descriptor);
     m->applied = UINT64_MAX;
@@ -404,7 +384,7 @@ static bool follow_settings(struct wf_acme_manager *m)
 {
     const struct wf_settings *s = wf_settings_now(), *old = m->settings;
     uint64_t site_version = m->o.host == WF_MANAGED_STATUS_PAGE && s->acme_directory
-                                ? wf_state_site_version(m->reader)
+                                ? wf_state_site_version(m->thread.reader)
                                 : 0;
     if (s == old && site_version == m->site_version && !m->https.cancelled)
         return true;
@@ -412,7 +392,7 @@ static bool follow_settings(struct wf_acme_manager *m)
     bool changed = !old || m->https.cancelled || g_strcmp0(hostname, m->hostname) != 0 ||
                    g_strcmp0(s->acme_directory, old->acme_directory) != 0;
     m->https.cancelled = changed;
-    if (changed && !join_worker(m))
+    if (changed && !wf_task_ended(&m->worker))
         return false;
     m->https.cancelled = false;
     m->settings = s;
@@ -432,31 +412,20 @@ static void beat(void *ctx, uint64_t count)
     struct wf_view view;
     if (m->thread.begun >= WF_STEP_DRAIN || (m->phase == IDLE && count % POLL_BEATS != 0))
         return;
-    wf_board_view(m->port.board, &view);
+    wf_board_view(m->thread.port.board, &view);
     if (view.fenced || !follow_settings(m) || !m->hostname)
         return;
-    if (m->port.board->applied != m->applied)
+    if (m->thread.port.board->applied != m->applied)
         refresh(m);
     WF_WORKING_ON(&job);
     if (view.ready && !wf_is_set_aside(&job) &&
-        m->port.board->schema >= (m->o.host == WF_MANAGED_MAIN ? WF_SCHEMA_3 : WF_SCHEMA_4))
+        m->thread.port.board->schema >= (m->o.host == WF_MANAGED_MAIN ? WF_SCHEMA_3 : WF_SCHEMA_4))
         advance(m);
 }
 
-static void woken(void *ctx)
+static bool worker_has_ended(void *ctx)
 {
-    wf_port_receive(&((struct wf_acme_manager *)ctx)->port);
-}
-
-static void turn(void *ctx)
-{
-    struct wf_acme_manager *m = ctx;
-    wf_port_send(&m->port);
-    if (!m->closed && m->thread.begun == WF_STEP_CLOSE && m->port.under_way == 0 &&
-        join_worker(m)) {
-        m->closed = true;
-        wf_thread_end(&m->thread);
-    }
+    return wf_task_ended(&((struct wf_acme_manager *)ctx)->worker);
 }
 
 static void step(void *ctx, enum wf_ending ending)
@@ -476,8 +445,7 @@ static void on_reload(void *ctx, struct wf_tls *tls)
 
 static const struct wf_thread_work work = {.name = "acme",
                                            .dispensable = true,
-                                           .woken = woken,
-                                           .turn = turn,
+                                           .close = worker_has_ended,
                                            .beat = beat,
                                            .set_tls = on_reload,
                                            .step = step};
@@ -492,13 +460,10 @@ int wf_acme_manager_open(struct wf_acme_manager **out,
     m->retry_seconds = config ? config->acme_retry_seconds : RETRY_SECONDS;
     wf_arena_init_sure(&m->stored_arena);
     wf_arena_init_sure(&m->draft_arena);
-    int rc = wf_thread_open(&m->thread, &work, m, err);
-    if (rc == WF_OK)
-        rc = wf_state_reader_open(&m->reader, options->state, err);
+    int rc = wf_thread_open_port(&m->thread, &work, m, options->hub, options->state, err);
     if (rc != WF_OK)
         return rc;
-    if (curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK ||
-        wf_port_open(&m->port, options->hub, wf_thread_wake, &m->thread) != WF_OK)
+    if (curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (follow_settings(m) && m->hostname)
         refresh(m);
@@ -516,9 +481,7 @@ void wf_acme_manager_free(struct wf_acme_manager *m)
         return;
     wf_acme_order_clear(&m->order);
     curl_global_cleanup();
-    wf_state_reader_close(m->reader);
     wf_thread_close(&m->thread);
-    wf_port_close(&m->port);
     wf_arena_free(&m->stored_arena);
     wf_arena_free(&m->draft_arena);
     g_free(m->issuer);

@@ -5,29 +5,26 @@
 #include <string.h>
 #include <unistd.h>
 
-static void woken(void *ctx)
-{
-    wf_port_receive(&((struct wf_notifier *)ctx)->port);
-}
-
 static void turn(void *ctx)
 {
     struct wf_notifier *n = ctx;
     if (!n->drained)
         wf_sender_turn(n->sender);
-    wf_port_send(&n->port);
     if (n->drain_until && !n->drained &&
         ((wf_sender_idle(n->sender) && wf_outbound_sender_idle(n->outbound)) ||
          uv_now(&n->thread.loop) > n->drain_until)) {
         n->drained = true;
         wf_thread_done(&n->thread);
     }
-    if (n->thread.begun == WF_STEP_CLOSE && n->port.under_way == 0) {
-        wf_outbound_sender_close(n->outbound);
-        wf_sender_close(n->sender);
-        n->sender = NULL;
-        wf_thread_end(&n->thread);
-    }
+}
+
+static bool close_senders(void *ctx)
+{
+    struct wf_notifier *n = ctx;
+    wf_outbound_sender_close(n->outbound);
+    wf_sender_close(n->sender);
+    n->sender = NULL;
+    return true;
 }
 
 static void beat(void *ctx, uint64_t count)
@@ -65,10 +62,10 @@ static void step(void *ctx, enum wf_ending step)
 
 static const struct wf_thread_work work = {.name = "notify",
                                            .dispensable = true,
-                                           .woken = woken,
                                            .turn = turn,
                                            .beat = beat,
-                                           .step = step};
+                                           .step = step,
+                                           .close = close_senders};
 
 // A file that cannot be read would fail every provider, also those that do not need it.
 static const char *readable_ca(const char *path)
@@ -84,31 +81,21 @@ int wf_notifier_open(struct wf_notifier *n, const struct wf_config *config, stru
                      const struct wf_state *state, const struct wf_pager_key *key,
                      struct wf_metrics *metrics, struct wf_err *err)
 {
-    int rc = wf_thread_open(&n->thread, &work, n, err);
-    if (rc == WF_OK)
-        rc = wf_state_reader_open(&n->reader, state, err);
+    int rc = wf_thread_open_port(&n->thread, &work, n, hub, state, err);
     if (rc != WF_OK)
         return rc;
     struct wf_sender_options o = {.loop = &n->thread.loop,
-                                  .port = &n->port,
-                                  .reader = n->reader,
+                                  .port = &n->thread.port,
+                                  .reader = n->thread.reader,
                                   .metrics = metrics,
                                   .node = config->node.name,
                                   .key = key,
                                   .programs = config->pager.programs,
                                   .ca = readable_ca(config->pager.provider_ca)};
-    if (wf_port_open(&n->port, hub, wf_thread_wake, &n->thread) != WF_OK ||
-        !(n->sender = wf_sender_new(&o)) || !(n->outbound = wf_outbound_sender_new(&o)) ||
+    if (!(n->sender = wf_sender_new(&o)) || !(n->outbound = wf_outbound_sender_new(&o)) ||
         !(n->sounder = wf_sounder_new(&o, config->pager.provider_probe_seconds)) ||
         !(n->beacon = wf_beacon_new(&o, config->node.region, config->pager.heartbeat_seconds)))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    n->port.sends_pages = true;
+    n->thread.port.sends_pages = true;
     return WF_OK;
-}
-
-void wf_notifier_close(struct wf_notifier *n)
-{
-    wf_state_reader_close(n->reader);
-    wf_thread_close(&n->thread);
-    wf_port_close(&n->port);
 }

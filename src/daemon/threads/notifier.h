@@ -13,9 +13,7 @@
 
 // The owner embeds it.
 struct wf_notifier {
-    struct wf_thread thread; // drained when all outcomes are committed, or after WF_DRAIN_MS
-    struct wf_port port;
-    struct wf_state_reader *reader;
+    struct wf_thread thread;    // drained when all outcomes are committed, or after WF_DRAIN_MS
     struct wf_sender *sender;   // NULL: closed
     struct wf_sounder *sounder; // NULL once the node stops
     struct wf_beacon *beacon;   // likewise
@@ -28,7 +26,5 @@ struct wf_notifier {
 int wf_notifier_open(struct wf_notifier *n, const struct wf_config *config, struct wf_hub *hub,
                      const struct wf_state *state, const struct wf_pager_key *key,
                      struct wf_metrics *metrics, struct wf_err *err);
-// Call after the thread has ended.
-void wf_notifier_close(struct wf_notifier *n);
 
 #endif

@@ -16,8 +16,8 @@ enum { RENEW_MS = 60000, RETRY_MS = 1000, REST = 4 };
 // A node that is out of touch vouches only for the time when it last was in touch.
 static void add_own_view(const struct wf_press *p, struct wf_site_facts *f)
 {
-    int64_t age = wf_board_age_ms(p->port.board);
-    f->now = wf_board_time(p->port.board);
+    int64_t age = wf_board_age_ms(p->thread.port.board);
+    f->now = wf_board_time(p->thread.port.board);
     if (age >= 0)
         f->as_of = f->now - age;
 }
@@ -33,11 +33,11 @@ static bool render(struct wf_press *p)
     struct wf_err err = {.msg = "out of memory"};
     struct wf_edition *e = NULL;
     struct wf_site_facts f;
-    const struct wf_work page = status_page(wf_state_site_version(p->reader));
+    const struct wf_work page = status_page(wf_state_site_version(p->thread.reader));
     if (wf_is_set_aside(&page))
         return false;
     WF_WORKING_WITHIN(&page, WF_HANG_THREAD);
-    int rc = wf_state_site(p->reader, &f, &err);
+    int rc = wf_state_site(p->thread.reader, &f, &err);
     if (rc == WF_OK && f.site) {
         add_own_view(p, &f);
         e = wf_site_render(&f);
@@ -59,12 +59,12 @@ static bool render(struct wf_press *p)
 // A flood of posts gets at most a fifth of this thread's time.
 static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
 {
-    uint64_t applied = p->port.board->applied;
+    uint64_t applied = p->thread.port.board->applied;
     if (view->fenced || now < p->rest_until || (applied == p->applied && now < p->render_at))
         return;
     if (!wf_markdown_ready(&p->markdown))
         return;
-    uint64_t version = wf_state_site_version(p->reader);
+    uint64_t version = wf_state_site_version(p->thread.reader);
     const struct wf_work page = status_page(version);
     p->applied = applied;
     if (wf_is_set_aside(&page)) {
@@ -94,11 +94,6 @@ static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
 
 // --- the second home -----------------------------------------------------------------------------
 
-static void on_reported(struct wf_ask *ask)
-{
-    wf_ask_free(ask); // if it is lost, the next copy is reported
-}
-
 static void report(struct wf_press *p, const char *failure, uint64_t now)
 {
     Wf__PublishedCommand said = WF__PUBLISHED_COMMAND__INIT;
@@ -111,14 +106,15 @@ static void report(struct wf_press *p, const char *failure, uint64_t now)
     p->publish_at = now + (*failure && retry < usual ? retry : usual);
     said.failure = failure;
     wf_command_by_node(&c, p->config->node.name, "", WF__COMMAND__REQUEST_PUBLISHED, &said);
-    (void)wf_port_ask(&p->port, wf_ask_command(&c, on_reported, NULL));
+    // If it is lost, the next copy is reported.
+    (void)wf_port_ask(&p->thread.port, wf_ask_command(&c, wf_ask_free, NULL));
 }
 
 // A former leader's folder would keep withdrawn and redacted text.
 static void delete_folder(struct wf_press *p, uint64_t now)
 {
     if (p->deleting && p->publisher.current) {
-        p->port.board->site_index = p->rendered;
+        p->thread.port.board->site_index = p->rendered;
     } else if (!p->publisher.running && now >= p->delete_at) {
         p->deleting = true;
         p->delete_at = now + RETRY_MS;
@@ -139,7 +135,7 @@ static void publish(struct wf_press *p, const struct wf_view *view, uint64_t now
         return;
     }
     if (p->sent == p->version && p->publisher.current)
-        p->port.board->site_index = p->rendered;
+        p->thread.port.board->site_index = p->rendered;
     if (wf_publisher_ended(&p->publisher, &failure) && !p->deleting)
         report(p, failure, now);
     if (p->publisher.running || p->markdown.postponed ||
@@ -161,7 +157,7 @@ static void beat(void *ctx, uint64_t count)
     (void)count;
     if (p->thread.begun >= WF_STEP_DRAIN)
         return;
-    wf_board_view(p->port.board, &view);
+    wf_board_view(p->thread.port.board, &view);
     if (view.ready != p->ready)
         p->render_at = 0;
     p->ready = view.ready;
@@ -169,46 +165,26 @@ static void beat(void *ctx, uint64_t count)
     publish(p, &view, uv_now(&p->thread.loop));
 }
 
-static void woken(void *ctx)
+static bool close_publisher(void *ctx)
 {
-    wf_port_receive(&((struct wf_press *)ctx)->port);
-}
-
-static void turn(void *ctx)
-{
-    struct wf_press *p = ctx;
-    wf_port_send(&p->port);
-    if (!p->closed && p->thread.begun == WF_STEP_CLOSE && p->port.under_way == 0) {
-        p->closed = true;
-        wf_publisher_close(&p->publisher);
-        wf_thread_end(&p->thread);
-    }
-}
-
-static void step(void *ctx, enum wf_ending step)
-{
-    if (step != WF_STEP_CLOSE)
-        wf_thread_done(&((struct wf_press *)ctx)->thread);
+    wf_publisher_close(&((struct wf_press *)ctx)->publisher);
+    return true;
 }
 
 static const struct wf_thread_work work = {
-    .name = "site", .dispensable = true, .woken = woken, .turn = turn, .beat = beat, .step = step};
+    .name = "site", .dispensable = true, .beat = beat, .close = close_publisher};
 
 int wf_press_open(struct wf_press *p, const struct wf_config *config, struct wf_hub *hub,
                   const struct wf_state *state, struct wf_err *err)
 {
     struct wf_view view = {.ready = false};
-    int rc = wf_thread_open(&p->thread, &work, p, err);
-    if (rc == WF_OK)
-        rc = wf_state_reader_open(&p->reader, state, err);
+    int rc = wf_thread_open_port(&p->thread, &work, p, hub, state, err);
     if (rc != WF_OK)
         return rc;
-    if (wf_port_open(&p->port, hub, wf_thread_wake, &p->thread) != WF_OK)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     p->config = config;
     p->publisher.programs = config->pager.programs;
     p->publisher.data_dir = config->data_dir;
-    wf_board_view(p->port.board, &view);
+    wf_board_view(p->thread.port.board, &view);
     const struct wf_work page = status_page(0);
     if (!view.fenced && !wf_has_crashed(&page)) // a hang here would keep the whole node down
         render(p); // the first request finds the site, with its updates as typed
@@ -218,7 +194,5 @@ int wf_press_open(struct wf_press *p, const struct wf_config *config, struct wf_
 void wf_press_close(struct wf_press *p)
 {
     wf_stand_put(&p->stand, NULL);
-    wf_state_reader_close(p->reader);
     wf_thread_close(&p->thread);
-    wf_port_close(&p->port);
 }

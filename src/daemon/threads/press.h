@@ -16,10 +16,8 @@
 struct wf_press {
     struct wf_stand stand; // the fronts read it
     struct wf_thread thread;
-    struct wf_port port;
-    struct wf_state_reader *reader;
     const struct wf_config *config;
-    bool closed, ready;             // ready: the node was, at the last beat
+    bool ready;                     // the node was, at the last beat
     uint64_t applied, version;      // at the last look
     uint64_t rendered;              // the edition is current as of this index
     uint64_t render_at, rest_until; // the loop's time

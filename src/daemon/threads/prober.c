@@ -7,27 +7,19 @@
 #include "daemon/threads/lifeboat.h"
 #include "port/hub.h"
 
-static void woken(void *ctx)
-{
-    wf_port_receive(&((struct wf_prober *)ctx)->port);
-}
-
 // Notes wait for the next beat.
 static void on_note(void *ctx)
 {
     (void)ctx;
 }
 
-static void turn(void *ctx)
+// Nothing has to be completed: the next leader counts the votes by itself.
+static bool close_probes(void *ctx)
 {
     struct wf_prober *p = ctx;
-    wf_port_send(&p->port);
-    if (p->lookout && p->thread.begun == WF_STEP_CLOSE && p->port.under_way == 0) {
-        wf_lookout_close(p->lookout);
-        p->lookout = NULL;
-        wf_checker_close(p->checker);
-        wf_thread_end(&p->thread);
-    }
+    wf_lookout_close(p->lookout);
+    wf_checker_close(p->checker);
+    return true;
 }
 
 static void beat(void *ctx, uint64_t count)
@@ -41,15 +33,8 @@ static void beat(void *ctx, uint64_t count)
     wf_lookout_beat(p->lookout, (int64_t)uv_now(&p->thread.loop) + 1);
 }
 
-// Nothing has to be completed: the next leader counts the votes by itself.
-static void step(void *ctx, enum wf_ending step)
-{
-    if (step != WF_STEP_CLOSE)
-        wf_thread_done(&((struct wf_prober *)ctx)->thread);
-}
-
 static const struct wf_thread_work work = {
-    .name = "probe", .dispensable = true, .woken = woken, .turn = turn, .beat = beat, .step = step};
+    .name = "probe", .dispensable = true, .beat = beat, .close = close_probes};
 
 static bool is_loopback(const char *address)
 {
@@ -69,14 +54,12 @@ int wf_prober_open(struct wf_prober *p, const struct wf_config *config, struct w
                                        .allow = config->probes.allow,
                                        .deny = config->probes.deny,
                                        .loopback = is_loopback(config->advertise)};
-    int rc = wf_thread_open(&p->thread, &work, p, err);
-    if (rc == WF_OK)
-        rc = wf_state_reader_open(&p->reader, state, err);
+    int rc = wf_thread_open_port(&p->thread, &work, p, hub, state, err);
     if (rc != WF_OK)
         return rc;
     p->checker = wf_checker_new(&p->thread.loop, &reach);
-    struct wf_lookout_options o = {.port = &p->port,
-                                   .reader = p->reader,
+    struct wf_lookout_options o = {.port = &p->thread.port,
+                                   .reader = p->thread.reader,
                                    .checker = p->checker,
                                    .glance = &p->glance,
                                    .key = p->key,
@@ -85,16 +68,8 @@ int wf_prober_open(struct wf_prober *p, const struct wf_config *config, struct w
                                    .dir = config->data_dir,
                                    .stranded = strand,
                                    .ctx = p->lifeboat};
-    if (!p->checker || wf_port_open(&p->port, hub, wf_thread_wake, &p->thread) != WF_OK ||
-        !(p->lookout = wf_lookout_new(&o)))
+    if (!p->checker || !(p->lookout = wf_lookout_new(&o)))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     wf_grapevine_listen(hub->grapevine, WF_TOPIC_PROBES, on_note, NULL);
     return WF_OK;
-}
-
-void wf_prober_close(struct wf_prober *p)
-{
-    wf_state_reader_close(p->reader);
-    wf_thread_close(&p->thread);
-    wf_port_close(&p->port);
 }

@@ -11,11 +11,9 @@
 // The owner embeds it.
 struct wf_prober {
     struct wf_thread thread;
-    struct wf_port port;
-    struct wf_state_reader *reader;
     struct wf_checker *checker;
-    struct wf_glance glance;        // the fronts read it
-    struct wf_lookout *lookout;     // NULL: closed
+    struct wf_glance glance; // the fronts read it
+    struct wf_lookout *lookout;
     struct wf_lifeboat *lifeboat;   // takes verdicts that get into no log; set it before opening
     const struct wf_pager_key *key; // may be NULL; set it before opening
 };
@@ -23,7 +21,5 @@ struct wf_prober {
 // Everything must outlive the prober. After a failure the process has to end.
 int wf_prober_open(struct wf_prober *p, const struct wf_config *config, struct wf_hub *hub,
                    const struct wf_state *state, struct wf_metrics *metrics, struct wf_err *err);
-// Call after the thread has ended.
-void wf_prober_close(struct wf_prober *p);
 
 #endif

@@ -3,28 +3,15 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/file_write.h"
 #include "notify/program.h"
 
-enum { OPEN_FOLDERS = 8 };
-
 // --- the folder ----------------------------------------------------------------------------------
-
-static int remove_one(const char *path, const struct stat *st, int type, struct FTW *at)
-{
-    (void)st, (void)type, (void)at;
-    return remove(path);
-}
-
-static bool remove_folder(const char *folder)
-{
-    return nftw(folder, remove_one, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS) == 0 || errno == ENOENT;
-}
 
 // A page without an extension is the index of a folder, which is how web servers find it.
 static char *file_of(struct wf_arena *a, const char *path)
@@ -58,7 +45,7 @@ static int write_folder(struct wf_publisher *p, struct wf_arena *a, const char *
     const struct wf_edition *e = p->edition, *there = p->there;
     for (size_t i = 0; there && i < there->n; i++)
         there = wf_edition_find(e, there->files[i].path) ? there : NULL;
-    if (!there && !remove_folder(folder))
+    if (!there && !wf_file_remove_tree(folder))
         return wf_fail_errno(&p->failure, errno, "cannot empty the folder site");
     for (size_t i = e->n; i-- > 0;) {
         const struct wf_site_file *f = &e->files[i];
@@ -87,7 +74,7 @@ static int copy(struct wf_publisher *p, struct wf_arena *a)
 {
     WF_SCOPED_BUF(list, WF_SITE_BYTES);
     if (!p->edition || !p->programs) {
-        p->current = remove_folder(wf_arena_printf(a, "%s/site", p->data_dir));
+        p->current = wf_file_remove_tree(wf_arena_printf(a, "%s/site", p->data_dir));
         return wf_fail(&p->failure, WF_FAILED_PRECONDITION,
                        "the node runs no programs: see pager.programs");
     }
@@ -112,16 +99,13 @@ static int copy(struct wf_publisher *p, struct wf_arena *a)
 
 const struct wf_work wf_publisher_work = {.kind = WF_WORK_JOB, .name = "status-mirror"};
 
-static void *run(void *publisher)
+static void run(void *publisher)
 {
     struct wf_publisher *p = publisher;
     struct wf_arena a;
-    WF_WORKING_WITHIN(&wf_publisher_work, WF_HANG_NEVER); // a late mirror opens an alert
     wf_arena_init_sure(&a);
     (void)copy(p, &a);
     wf_arena_free(&a);
-    p->ended = true;
-    return NULL;
 }
 
 static void know(struct wf_publisher *p, struct wf_edition *there)
@@ -139,19 +123,16 @@ void wf_publisher_start(struct wf_publisher *p, struct wf_edition *e, const char
     p->failure = (struct wf_err){0};
     p->deadline = wf_clock_mono_ns() + WF_PUBLISH_MS * 1000000ull;
     p->running = true;
-    p->ended = p->stop = p->current = false;
-    p->threaded = pthread_create(&p->thread, NULL, run, p) == 0;
-    if (!p->threaded) {
+    p->stop = p->current = false;
+    // It needs no hang limit: a late mirror opens an alert.
+    if (wf_task_start(&p->task, &wf_publisher_work, WF_HANG_NEVER, run, p) != 0)
         wf_fail(&p->failure, WF_RESOURCE_EXHAUSTED, "the node is out of threads");
-        p->ended = true;
-    }
 }
 
 // After a failure the second home may have any part of the edition.
 static void finish(struct wf_publisher *p)
 {
-    if (p->threaded)
-        pthread_join(p->thread, NULL);
+    wf_task_join(&p->task);
     p->running = false;
     know(p, p->edition);
     if (p->failure.code != WF_OK || p->stop)
@@ -160,7 +141,7 @@ static void finish(struct wf_publisher *p)
 
 bool wf_publisher_ended(struct wf_publisher *p, const char **failure)
 {
-    if (!p->running || !p->ended)
+    if (!p->running || !wf_task_ended(&p->task))
         return false;
     finish(p);
     *failure = p->failure.msg;
@@ -170,7 +151,7 @@ bool wf_publisher_ended(struct wf_publisher *p, const char **failure)
 void wf_publisher_forget(struct wf_publisher *p)
 {
     p->stop = true;
-    if (p->running && p->ended)
+    if (p->running && wf_task_ended(&p->task))
         finish(p);
     if (!p->running)
         know(p, NULL);

@@ -8,7 +8,7 @@
 #include "base/clock.h"
 #include "base/limits.h"
 #include "base/result.h"
-#include "base/work/work.h"
+#include "base/work/task.h"
 #include "site/edition.h"
 
 // The owner makes it with zeros, and sets the first two.
@@ -17,9 +17,8 @@ struct wf_publisher {
     const char *data_dir;
     bool running; // until wf_publisher_ended() has said so
 
-    bool threaded;
-    pthread_t thread;
-    atomic_bool ended, stop;
+    struct wf_task task;
+    atomic_bool stop;
     atomic_bool current; // the folder holds nothing older than the last run's edition
     // The run's, while it lasts.
     char program[WF_NAME_MAX + 1];
