@@ -7,7 +7,6 @@
 #include <sys/statvfs.h>
 
 #include "api/core/context.h"
-#include "api/jobs/table.h"
 #include "base/assert.h"
 #include "base/disk.h"
 #include "rpc/schema.h"
@@ -231,7 +230,6 @@ struct world *world_new(void)
                                .advertise = "iad-1.example.org:7411",
                                .cluster_name = "test",
                                .scratch_dir = w->dir,
-                               .jobs = wf_api_jobs,
                                .expires = expires};
     rc = wf_api_open(&w->api, &o, &err);
     WF_ASSERT(rc == WF_OK);

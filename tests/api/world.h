@@ -6,7 +6,8 @@
 
 #include <stdbool.h>
 
-#include "api/core/api.h"
+#include "api/http/pages.h"
+#include "api/worker.h"
 #include "port/hub.h"
 #include "rpc/server.h"
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "api/core/context.h"
+#include "api/http/pages.h"
 #include "base/telemetry/metrics.h"
 #include "cli/core/command.h"
 #include "cli/core/exit.h"

@@ -33,11 +33,17 @@ grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' --include='*.[
     exit bad
   }' "$root/tests/lint/layers.txt" -
 
-# Background jobs reach api/core only through the table that the daemon passes in.
-if grep -rn '#include "api/jobs/' api --exclude-dir=jobs; then
-  echo "only src/daemon may include api/jobs: add the job to src/api/jobs/table.c"
-  exit 1
-fi
+# A header of api declares only functions that its own folder defines. Otherwise a folder could call a
+# higher folder without including it.
+{ grep -rE '^[a-z].*[ *]wf_\w+\(' --include='*.c' api; grep -rE '^[a-z].*[ *]wf_\w+\(' --include='*.h' api; } | awk -F: '
+  $2 ~ /^(static|typedef) / { next }
+  {
+    folder = $1; sub(/\/[^\/]*$/, "", folder)
+    match($2, /wf_[a-z0-9_]+\(/); name = substr($2, RSTART, RLENGTH - 1)
+  }
+  $1 ~ /\.c$/ { home[name] = folder; next }
+  home[name] != folder { print "src/" $1 " declares " name "(), which src/" folder " does not define"; bad = 1 }
+  END { exit bad }'
 
 # A part of a node sees the members of its own struct only (decision 0044); all may ask for the time.
 cd replication/node

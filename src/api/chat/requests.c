@@ -8,7 +8,6 @@
 
 #include "api/chat/responses.h"
 #include "api/core/fetches.h"
-#include "api/http/link.h"
 #include "notify/chat_card.h"
 #include "notify/chat_message.h"
 #include "pager/delivery/chat_command.h"
@@ -192,7 +191,7 @@ static void end_button(struct wf_visit *v, const struct wf_err *err)
     const char *text = forged ? "the button is not known, or not signed"
                        : err ? wf_describe_reply(&(struct wf_audience){.arena = v->arena}, err->msg)
                        : v->response.len == 0 ? "This alert is already resolved"
-                                              : wf_link_said(v);
+                                              : wf_visit_said(v);
     wf_button_answer(&v->api->scratch, text);
     if (v->note && chat_of(v) == WF__CHANNEL__SLACK)
         shown |= wf_chat_respond_to_press(v, v->note);

@@ -6,8 +6,8 @@
 #include <strings.h>
 
 #include "api/chat/slack_calls.h"
+#include "api/core/vitals.h"
 #include "api/core/zones.h"
-#include "api/services/vitals.h"
 #include "markdown/markdown.h"
 #include "notify/chat_card.h"
 #include "port/settings.h"

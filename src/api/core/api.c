@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/core/api.h"
 
-#include <openssl/rand.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,27 +9,15 @@
 #include "api/core/authorize.h"
 #include "api/core/call_work.h"
 #include "api/core/context.h"
-#include "api/core/fetches.h"
 #include "api/core/read.h"
 #include "api/core/refusals.h"
 #include "api/core/spooling.h"
 #include "api/core/turns.h"
-#include "api/core/visit.h"
 #include "api/core/write.h"
-#include "api/http/intake.h"
-#include "api/services/rules.h"
-#include "api/services/schedule.h"
-#include "api/services/search.h"
-#include "api/services/watch.h"
 #include "base/assert.h"
-#include "base/hash.h"
-#include "base/work/set_aside.h"
 #include "pager/normalize.h"
 #include "state/core/methods.h"
 #include "watchfire/v1/log.pb-c.h"
-
-// The largest answer: a page of events of maximum size.
-enum { SCRATCH_MAX = 64 * 1024 * 1024, SCRATCH_KEEP = 1024 * 1024 };
 
 // --- errors and asks -----------------------------------------------------------------------------
 
@@ -197,7 +184,8 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
 {
     struct wf_view view;
     bool asks_the_node = rule->kind != WF_RULE_HANDLER;
-    if (rule->handle == wf_get_cluster_status || (api->current && asks_the_node))
+    if ((api->current && asks_the_node) ||
+        strcmp(rule->path, WF_METHOD_PATH(Cluster, GetClusterStatus)) == 0)
         return WF_OK; // a fenced node refuses these calls later
     if (wf_api_fenced(api, err))
         return WF_UNAVAILABLE;
@@ -207,8 +195,9 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
     }
     // A parked cluster never catches up, nor does a node that has crashed without a quorum. So
     // skipping and retrying are decided like a stale read.
-    bool repairs = rule->handle == wf_get_skip_status || rule->handle == wf_skip_work ||
-                   rule->handle == wf_retry_work;
+    bool repairs = strcmp(rule->path, WF_METHOD_PATH(Cluster, GetSkipStatus)) == 0 ||
+                   strcmp(rule->path, WF_METHOD_PATH(Cluster, SkipWork)) == 0 ||
+                   strcmp(rule->path, WF_METHOD_PATH(Debug, RetryWork)) == 0;
     if (api->current || (!view.fell_back && (repairs || wf_read_at_once(api, request))) ||
         wf_spools_call(api, rule->command_case, NULL))
         return WF_OK;
@@ -405,11 +394,10 @@ void wf_api_review(struct wf_api *api, bool certificates)
     wf_rpc_server_streams(api->rpc, review, api);
 }
 
-void wf_api_serve(struct wf_api *api, struct wf_rpc_server *rpc)
+void wf_api_take_calls(struct wf_api *api, struct wf_rpc_server *rpc)
 {
     api->rpc = rpc;
     wf_rpc_server_admit(rpc, wf_call_admit, api);
-    api->pages = wf_api_pages(api);
     const struct wf_rule *r;
     for (size_t i = 0; (r = wf_rule_at(i)); i++) {
         size_t first = 0;
@@ -422,26 +410,7 @@ void wf_api_serve(struct wf_api *api, struct wf_rpc_server *rpc)
 
 // --- the loop ------------------------------------------------------------------------------------
 
-static void on_second(uv_timer_t *t)
-{
-    struct wf_api *api = t->data;
-    wf_ratelimit_reset(&api->looks);
-    wf_visits_tick(api);
-    wf_refusals_flush(api);
-    wf_intakes_tick(api);
-    wf_watches_tick(api);
-    for (const struct wf_api_job *job = api->o.jobs; job->tick; job++) {
-        if (wf_is_set_aside(&job->work))
-            continue;
-        WF_WORKING_ON(&job->work);
-        job->tick(api);
-    }
-    if (api->scratch.cap > SCRATCH_KEEP)
-        wf_buf_free(&api->scratch);
-}
-
-// Starts the calls whose turn has come. Returns false if the time for that ran out.
-static bool serve(struct wf_api *api, struct wf_turns *queue)
+bool wf_api_start_waiting(struct wf_api *api, struct wf_turns *queue)
 {
     struct wf_credential shown;
     struct wf_call *call;
@@ -459,118 +428,13 @@ static bool serve(struct wf_api *api, struct wf_turns *queue)
 
 static void on_more(uv_idle_t *h)
 {
-    (void)h; // on_before() follows
+    (void)h; // the next turn of the loop does the work
 }
 
 void wf_api_turn_again(struct wf_api *api)
 {
     if (!uv_is_closing((uv_handle_t *)&api->more))
         uv_idle_start(&api->more, on_more);
-}
-
-// Runs at both ends of a loop turn: starts the calls whose turn has come, and sends their reads
-// together.
-static void go_on(struct wf_api *api)
-{
-    bool done = serve(api, api->local);
-    done = serve(api, api->turns) && done;
-    done = wf_exports_go_on(api) && done;
-    if (wf_watches_go_on(api) && done)
-        uv_idle_stop(&api->more);
-    else
-        wf_api_turn_again(api);
-    api->worked = 0;
-    wf_reads_flush(api);
-    wf_visits_go_on(api);
-}
-
-static void on_before(uv_prepare_t *h)
-{
-    go_on(h->data);
-}
-
-static void on_after(uv_check_t *h)
-{
-    go_on(h->data);
-}
-
-static void start_handles(struct wf_api *api)
-{
-    uv_loop_t *loop = api->o.loop;
-    uv_timer_init(loop, &api->second);
-    uv_prepare_init(loop, &api->before);
-    uv_check_init(loop, &api->after);
-    uv_idle_init(loop, &api->more);
-    api->more.data = api->second.data = api->before.data = api->after.data = api;
-    api->handles = 4;
-    uv_timer_start(&api->second, on_second, 1000, 1000);
-    uv_prepare_start(&api->before, on_before);
-    uv_check_start(&api->after, on_after);
-}
-
-static void discard(struct wf_api *api)
-{
-    wf_state_reader_close(api->reader);
-    wf_identities_free(api->identities);
-    wf_refusals_free(api->refusals);
-    wf_reads_free(api->reads);
-    wf_watches_free(api->watches);
-    free(api->indexer);
-    for (int i = 0; i < WF_POOL_KINDS; i++)
-        wf_pool_free(api->pools[i]);
-    wf_turns_free(api->turns);
-    wf_visits_free(api->visits);
-    free(api->intakes);
-    wf_turns_free(api->local);
-    free(api->planning);
-    free(api->modems);
-    free(api->bots);
-    wf_buf_free(&api->scratch);
-    free(api);
-}
-
-int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct wf_err *err)
-{
-    struct wf_api *api = calloc(1, sizeof *api);
-    uint8_t random[8];
-    char hex[2 * sizeof random + 1];
-    if (!api)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    api->o = *opts;
-    api->review_at = INT64_MAX;
-    wf_buf_init(&api->scratch, SCRATCH_MAX);
-    wf_line_init(&api->exports);
-    api->identities = wf_identities_new();
-    api->refusals = wf_refusals_new();
-    api->reads = wf_reads_new();
-    api->watches = wf_watches_new();
-    api->indexer = wf_indexer_new(api);
-    api->turns = wf_turns_new();
-    api->began = uv_hrtime();
-    api->visits = wf_visits_new();
-    api->intakes = wf_intakes_new();
-    api->local = wf_turns_new();
-    api->planning = calloc(1, sizeof *api->planning);
-    int rc = WF_OK;
-    bool pools = true;
-    for (int i = 0; i < WF_POOL_KINDS; i++)
-        pools = (api->pools[i] = wf_pool_new(api, (enum wf_pool_kind)i)) && pools;
-    if (!api->identities || !api->refusals || !api->reads || !api->watches || !api->indexer ||
-        !pools || !api->turns || !api->local || !api->visits || !api->intakes || !api->planning)
-        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    if (rc == WF_OK && RAND_bytes(random, sizeof random) != 1)
-        rc = wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
-    if (rc == WF_OK)
-        rc = wf_state_reader_open(&api->reader, opts->state, err);
-    if (rc != WF_OK) {
-        discard(api);
-        return rc;
-    }
-    snprintf(api->id_prefix, sizeof api->id_prefix, "auto-%s-", wf_hex(random, sizeof random, hex));
-    wf_api_metrics_init(&api->m, api->o.metrics, NULL);
-    start_handles(api);
-    *out = api;
-    return WF_OK;
 }
 
 void wf_api_refused_peer(struct wf_api *api, const char *address, const struct wf_identity *named,
@@ -582,43 +446,4 @@ void wf_api_refused_peer(struct wf_api *api, const char *address, const struct w
     snprintf(err.msg, sizeof err.msg, "%.*s: %s", port ? (int)(port - address) : 0, address,
              why->msg);
     wf_refused(api, &who, "tls", "", &err);
-}
-
-void wf_api_drain(struct wf_api *api)
-{
-    api->draining = true;
-    wf_watches_end(api);
-    wf_indexer_interrupt(api->indexer);
-    for (const struct wf_api_job *job = api->o.jobs; job->tick; job++)
-        if (job->stop)
-            job->stop(api);
-}
-
-bool wf_api_idle(const struct wf_api *api)
-{
-    return api->jobs == 0 && !wf_turns_taken(api->local) && !wf_turns_taken(api->turns) &&
-           wf_visits_idle(api->visits);
-}
-
-static void on_closed(uv_handle_t *h)
-{
-    struct wf_api *api = h->data;
-    if (--api->handles > 0)
-        return;
-    void (*closed)(void *) = api->closed;
-    void *ctx = api->closed_ctx;
-    discard(api);
-    closed(ctx);
-}
-
-void wf_api_close(struct wf_api *api, void (*done)(void *ctx), void *ctx)
-{
-    WF_ASSERT(!api->closed && api->jobs == 0);
-    api->closed = done;
-    api->closed_ctx = ctx;
-    wf_fetches_close(api);
-    uv_close((uv_handle_t *)&api->second, on_closed);
-    uv_close((uv_handle_t *)&api->before, on_closed);
-    uv_close((uv_handle_t *)&api->after, on_closed);
-    uv_close((uv_handle_t *)&api->more, on_closed);
 }

@@ -23,11 +23,12 @@ struct wf_enrollment;
 struct wf_peer_reports;
 struct wf_revoked;
 
-// Background work on the worker's loop.
+// Background work on the worker's loop. api/worker.c lists the jobs.
 struct wf_api_job {
     struct wf_work work;
-    void (*tick)(struct wf_api *api); // called once a second
-    void (*stop)(struct wf_api *api); // called when the node shuts down; may be NULL
+    size_t size; // of its state, which begins as zeros and lasts until the worker has closed
+    void (*tick)(struct wf_api *api, void *state); // called once a second
+    void (*stop)(struct wf_api *api, void *state); // called when the node shuts down; may be NULL
 };
 
 // All pointers must outlive the api.
@@ -61,28 +62,7 @@ struct wf_api_options {
     const char *programs;                    // the directory of exec providers, or NULL
     bool polls; // polls Telegram and connects to Slack; one API worker of a node does
     const struct wf_enrollment *enrollment; // for joins and renewals; may be NULL
-    const struct wf_api_job *jobs;          // ends with a job whose tick is NULL
 };
-
-int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct wf_err *err);
-
-// Registers the services of watchfire.v1 with rpc. Call before wf_api_page().
-void wf_api_serve(struct wf_api *api, struct wf_rpc_server *rpc);
-
-// Answers requests that are no calls: the rows of api/http/pages.c, and errors for the rest.
-void wf_api_page(struct wf_api *api, struct wf_exchange *ex);
-
-// Flags of those rows: where each is served.
-enum {
-    WF_ON_API = 1 << 0,        // the API port, and the plain HTTP port
-    WF_ON_PUBLIC = 1 << 1,     // the public listener
-    WF_ON_CONSOLE = 1 << 2,    // the public listener, with public.console
-    WF_ON_NO_CONSOLE = 1 << 3, // the public listener, without public.console
-    WF_ON_SITE = 1 << 4,       // the public listener and the plain HTTP port, for the status page
-};
-
-// Returns the part of these that outsiders may use, for a listener of its own.
-struct wf_routes wf_api_public(struct wf_api *api, struct wf_requests *requests);
 
 // Informs the api that the certificates of all open connections were checked against the revocation
 // list as of that index.
@@ -96,15 +76,5 @@ void wf_api_review(struct wf_api *api, bool certificates);
 // in its certificate, if the cluster's CA signed it.
 void wf_api_refused_peer(struct wf_api *api, const char *address, const struct wf_identity *named,
                          const struct wf_err *why);
-
-// Ends all streams with UNAVAILABLE and accepts no new ones.
-void wf_api_drain(struct wf_api *api);
-
-// True if no work of a call is left on the thread pool, and no call or outsider's request waits.
-bool wf_api_idle(const struct wf_api *api);
-
-// Closes the api and calls done, after which the api is freed. Requires that the api is idle and
-// that no call and no ask is left.
-void wf_api_close(struct wf_api *api, void (*done)(void *ctx), void *ctx);
 
 #endif

@@ -218,7 +218,8 @@ int wf_identify(struct wf_api *api, const struct wf_credential *shown,
 static int permit_node(const struct wf_rule *rule, const struct wf_principal *who,
                        struct wf_err *err)
 {
-    if (rule->handle == wf_get_cluster_status || rule->role == WF__ROLE__UNSPECIFIED)
+    if (strcmp(rule->path, WF_METHOD_PATH(Cluster, GetClusterStatus)) == 0 ||
+        rule->role == WF__ROLE__UNSPECIFIED)
         return WF_OK;
     return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_NODE,
                           "%s is a node, and its certificate can only read the cluster's status: "
@@ -235,4 +236,13 @@ int wf_permit(const struct wf_rule *rule, const struct wf_principal *who,
     if (rc != WF_OK)
         return rc;
     return rule->allow ? rule->allow(who, request, err) : WF_OK;
+}
+
+const char *wf_login_host(const struct wf_request *r)
+{
+    static const char signs[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._:[]";
+    const char *host = r->ex ? wf_exchange_authority(r->ex) : "";
+    size_t n = strspn(host, signs);
+    return n > 0 && n <= WF_ADDRESS_MAX && host[n] == '\0' ? host : NULL;
 }

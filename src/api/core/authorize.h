@@ -8,7 +8,7 @@
 #define WF_API_AUTHORIZE_H
 
 #include "api/core/api.h"
-#include "api/services/rules.h"
+#include "api/core/rule.h"
 #include "state/state.h"
 
 // The identity that a caller has shown: a certificate's name, or the hash of a token, never its
@@ -27,7 +27,12 @@ struct wf_identities *wf_identities_new(void); // NULL: out of memory
 void wf_identities_free(struct wf_identities *ids);
 
 // The prefix makes browsers keep the cookie to one host, and take it from no other.
-#define WF_SESSION_COOKIE "__Host-watchfire"
+#define WF_SESSION_COOKIE       "__Host-watchfire"
+#define WF_SESSION_COOKIE_RULES "; Path=/; Secure; HttpOnly; SameSite=Strict"
+#define WF_SESSION_COOKIE_GONE  WF_SESSION_COOKIE "=; Max-Age=0" WF_SESSION_COOKIE_RULES
+
+// Returns host and port as the client has named them. NULL if they are unfit for an address.
+const char *wf_login_host(const struct wf_request *r);
 
 // Reads a caller's identity: the bearer token, else the cookie, else the certificate.
 // UNAUTHENTICATED if there is none. A browser sends the last two by itself, so they are

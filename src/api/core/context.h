@@ -6,7 +6,6 @@
 #include "api/core/api.h"
 #include "api/core/pool.h"
 #include "api/core/streams.h"
-#include "api/services/schedule.h"
 #include "base/buf.h"
 #include "base/limits/outbound.h"
 #include "base/ratelimit.h"
@@ -26,13 +25,7 @@ struct wf_api {
     struct wf_reads *reads;           // read.c
     struct wf_watches *watches;       // watch.c
     struct wf_indexer *indexer;       // search.c
-    struct wf_mailing *mailing;       // mailing.c; NULL: no report is being written
-    int64_t mailed;                   // the round in which it has looked last
     struct wf_fetches *fetches;       // fetches.c; NULL until the first one
-    struct wf_modem_inbox *modems;    // modem_inbox.c; NULL until the first modem
-    struct wf_telegram_bot *bots;     // telegram_poller.c; NULL until the first one
-    struct wf_slack_apps *slack;      // slack_apps.c; NULL until the first one
-    struct wf_rounds *rounds;         // doctor/rounds.c; NULL unless this worker runs the checks
     unsigned provider_tests;          // under way; provider_test.c
     struct wf_turns *turns;           // turns.c
     struct wf_visits *visits;         // visit.c
@@ -60,19 +53,13 @@ struct wf_api {
     uint64_t judged;      // the access value before the newest call was checked
     bool current;         // this node has caught up with a leader since its start
     bool draining;
-    struct wf_verify *verifying;  // log.c: the check of the chain that runs, then those that wait
-    bool backing_up;              // one at a time: each needs a pool thread, as images do
-    unsigned jobs;                // running checks, backups and searches on the pool
-    struct wf_planning *planning; // schedule.c
-    struct wf_planning clocks;    // clocks.c
-    wf_mono_ns began;             // when this front was made
-    struct wf_ratelimit looks;    // second lookups of unknown callers in this second
+    struct wf_verify *verifying; // log.c: the check of the chain that runs, then those that wait
+    bool backing_up;             // one at a time: each needs a pool thread, as images do
+    unsigned jobs;               // running checks, backups and searches on the pool
+    wf_mono_ns began;            // when this front was made
+    struct wf_ratelimit looks;   // second lookups of unknown callers in this second
 
     struct wf_pool *pools[WF_POOL_KINDS];
-    struct wf_mailbox_pollers *mailboxes; // mailbox_poller.c; NULL unless this worker polls
-
-    // crash_alerts.c: the crash table's number of changes at the last report and distress page.
-    uint64_t crashes_checked, crashes_paged;
 
     struct wf_line exports; // those that may send; log.c
     struct wf_streams exporters;
@@ -92,9 +79,6 @@ struct wf_api {
     struct wf_api_metrics m;
 };
 
-// Returns the table of the plain pages.
-struct wf_routes wf_api_pages(struct wf_api *api);
-
 // Ends a call with an error. Adds the reason as ErrorDetail, and the leader's address where it
 // helps.
 void wf_api_fail(struct wf_api *api, struct wf_call *call, const struct wf_err *err);
@@ -108,10 +92,13 @@ int wf_api_ask(struct wf_api *api, struct wf_call *call, struct wf_ask *ask);
 int wf_api_ask_at(struct wf_api *api, struct wf_port *port, struct wf_call *call,
                   struct wf_ask *ask);
 
+// Has rpc pass the calls of all services with rules to this worker.
+void wf_api_take_calls(struct wf_api *api, struct wf_rpc_server *rpc);
+// Starts the calls whose turn has come. Returns false if the time for that ran out.
+bool wf_api_start_waiting(struct wf_api *api, struct wf_turns *queue);
+
 // Keeps the loop from sleeping: something waits for the front's time only.
 void wf_api_turn_again(struct wf_api *api);
-// Goes on with the export whose turn it is. True if none waits any more.
-bool wf_exports_go_on(struct wf_api *api);
 
 // Puts an accepted call back into its caller's lane. It begins anew when its turn comes.
 void wf_api_put_back(struct wf_api *api, struct wf_call *call);

@@ -6,7 +6,7 @@
 #define WF_API_READ_H
 
 #include "api/core/api.h"
-#include "api/services/rules.h"
+#include "api/core/rule.h"
 #include "base/buf.h"
 
 struct wf_reads;

@@ -13,6 +13,11 @@
 #include "state/paging/spool/spooled.h"
 #include "state/paging/triage/alert_search.h"
 
+bool wf_spool_stranded(const struct wf_api *api)
+{
+    return api->o.spool && wf_gasp_stranded(api->o.gasp);
+}
+
 bool wf_spool_jammed(const struct wf_api *api)
 {
     return wf_gasp_well(api->o.gasp) && wf_gasp_stranded(api->o.gasp);
@@ -43,8 +48,8 @@ bool wf_spool_passed_by(int command_case, const void *request)
 
 bool wf_spools_call(const struct wf_api *api, int command_case, const ProtobufCMessage *request)
 {
-    return api->o.spool && wf_gasp_takes(command_case) && wf_gasp_stranded(api->o.gasp) &&
-           !api->o.port->board->shut_out && !wf_api_fenced(api, NULL) &&
+    return wf_spool_stranded(api) && wf_gasp_takes(command_case) && !api->o.port->board->shut_out &&
+           !wf_api_fenced(api, NULL) &&
            !(request && wf_spool_jammed(api) && wf_spool_passed_by(command_case, request));
 }
 
@@ -85,7 +90,7 @@ static bool copy_has_page(const Wf__ListAlertsRequest *list)
 
 bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)
 {
-    return api->o.spool && wf_gasp_stranded(api->o.gasp) &&
+    return wf_spool_stranded(api) &&
            (request->descriptor == &wf__get_alert_request__descriptor ||
             request->descriptor == &wf__get_alert_runbook_request__descriptor ||
             (request->descriptor == &wf__list_changes_request__descriptor &&

@@ -9,6 +9,8 @@
 #define WF_SPOOL_PATH "/spool"
 #define WF_DURABILITY "watchfire-durability"
 
+// True if this node has a spool, and has found no node with a quorum.
+bool wf_spool_stranded(const struct wf_api *api);
 // True if the cluster works, but does not take this node's spool: disks are short.
 bool wf_spool_jammed(const struct wf_api *api);
 // True if the command answers what the cluster knows, and so need not wait behind a jammed spool.

@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/text/utf8.h"
 #include "proto/arena.h"
+#include "wording/describe.h"
 
 // A sender with visits.
 struct wf_visit_lane {
@@ -227,6 +228,15 @@ void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const 
 void wf_visit_reply_output(struct wf_visit *v, const char *type)
 {
     reply(v->http, 200, type, &v->output);
+}
+
+const char *wf_visit_said(struct wf_visit *v)
+{
+    if (v->response.len == 0)
+        return "";
+    const Wf__AnswerResult *r = wf_arena_unpack(v->arena, &wf__answer_result__descriptor,
+                                                v->response.len, v->response.data);
+    return r ? wf_describe_reply(&(struct wf_audience){.arena = v->arena}, r->text) : "";
 }
 
 // --- commands ---

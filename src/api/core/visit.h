@@ -123,6 +123,9 @@ int wf_visit_outcome(const struct wf_visit *v, struct wf_err *err);
 // Begins the visits of a queue again, in their order.
 void wf_visits_wake(struct wf_visit_queue *queue);
 
+// For end(): returns what the state has said to the visit's AnswerCommand, or "".
+const char *wf_visit_said(struct wf_visit *v);
+
 // Answers with the api's scratch buffer.
 void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type);
 // Answers 200 with v->output.

@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/core/clocks.h"
 #include "api/core/context.h"
 #include "api/core/spooling.h"
 #include "api/core/turns.h"
 #include "api/core/visit.h"
-#include "api/services/clocks.h"
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/text/utf8.h"
@@ -109,6 +109,19 @@ void wf_write_refuse(struct wf_api *api, struct wf_call *call, const result *r)
     }
     snprintf(err.reason, sizeof err.reason, "%s", r->detail->reason);
     wf_call_fail(call, &err, &r->detail->base);
+}
+
+void wf_reply_with_secret(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
+                          char *secret, bool may_show, const char *gone)
+{
+    wf_buf_reset(&api->scratch);
+    wf_buf_append(&api->scratch, response.data, response.len);
+    if (may_show && wf_wire_put_bytes(&api->scratch, 2, secret, strlen(secret)) == WF_OK)
+        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    else
+        wf_call_refuse(call, WF_ALREADY_EXISTS, WF_WHY_SECRET_GONE, "%s", gone);
+    OPENSSL_cleanse(secret, strlen(secret));
+    OPENSSL_cleanse(api->scratch.data, api->scratch.len);
 }
 
 // Finds the response in a packed Result of a successful command (field 4) without unpacking it,

@@ -5,7 +5,7 @@
 #define WF_API_WRITE_H
 
 #include "api/core/api.h"
-#include "api/services/rules.h"
+#include "api/core/rule.h"
 
 // Proposes the call's request as a command and answers with its result.
 void wf_write(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
@@ -30,6 +30,11 @@ struct wf_write_extra {
 };
 void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                    const struct wf_principal *who, const struct wf_write_extra *x);
+
+// For finish(): adds a secret, of which the state has only a hash, as field 2 of the response, and
+// erases it. Unless may_show is set, fails with SECRET_GONE and the message `gone`.
+void wf_reply_with_secret(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
+                          char *secret, bool may_show, const char *gone);
 
 // True if the call has ended and is to be dropped. An alert is stored even if its sender has left.
 bool wf_call_is_abandoned(const struct wf_call *call);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "api/core/read.h"
+#include "api/services/rules.h"
 #include "pager/finding_groups.h"
 #include "state/wording/descriptions.h"
 

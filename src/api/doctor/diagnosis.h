@@ -4,7 +4,7 @@
 #define WF_API_DIAGNOSIS_H
 
 #include "api/core/context.h"
-#include "api/doctor/reports.h"
+#include "api/services/reports.h"
 #include "proto/arena.h"
 #include "watchfire/v1/doctor.pb-c.h"
 

@@ -3,10 +3,11 @@
 
 #include <glib.h>
 #include <netdb.h>
-#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "base/work/task.h"
 
 // GLib's atomic reference counts are invisible to TSan.
 struct shared {
@@ -50,14 +51,12 @@ static void *run(void *lookup)
 struct wf_host_lookup *wf_host_lookup_start(const char *host)
 {
     struct shared *s = g_new0(struct shared, 1);
-    pthread_t thread;
     s->refs = 2;
     g_strlcpy(s->lookup.host, host, sizeof s->lookup.host);
-    if (pthread_create(&thread, NULL, run, &s->lookup) != 0) {
+    if (wf_task_detach(run, &s->lookup) != 0) {
         g_free(s);
         return NULL;
     }
-    pthread_detach(thread);
     return &s->lookup;
 }
 

@@ -4,7 +4,7 @@
 #ifndef WF_API_PATH_REQUEST_H
 #define WF_API_PATH_REQUEST_H
 
-#include "api/doctor/reports.h"
+#include "api/services/reports.h"
 #include "notify/transfers.h"
 
 enum wf_path_trust {

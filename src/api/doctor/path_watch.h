@@ -8,7 +8,7 @@
 #include <glib.h>
 
 #include "api/core/context.h"
-#include "api/doctor/reports.h"
+#include "api/services/reports.h"
 
 struct wf_path_watch {
     GHashTable *streaks; // by path; NULL before the first look

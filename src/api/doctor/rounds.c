@@ -417,7 +417,7 @@ static void begin(struct wf_rounds *r, const struct wf_node_ask *answer)
 
 static void on_status(struct wf_ask *ask)
 {
-    struct wf_rounds *r = ((struct wf_api *)ask->user)->rounds;
+    struct wf_rounds *r = *(struct wf_rounds **)ask->user;
     if (!r) {
         wf_ask_free(ask);
         return;
@@ -445,12 +445,13 @@ static struct wf_rounds *open_rounds(struct wf_api *api)
     return r;
 }
 
-void wf_rounds_tick(struct wf_api *api)
+static void tick(struct wf_api *api, void *state)
 {
+    struct wf_rounds **slot = state;
     if (!api->o.polls || !api->o.reports || api->draining ||
-        !(api->rounds = api->rounds ? api->rounds : open_rounds(api)))
+        !(*slot = *slot ? *slot : open_rounds(api)))
         return;
-    struct wf_rounds *r = api->rounds;
+    struct wf_rounds *r = *slot;
     uint64_t now = uv_now(api->o.loop);
     advance(r);
     if (r->phase != IDLE)
@@ -465,16 +466,18 @@ void wf_rounds_tick(struct wf_api *api)
     r->request = wf_peer_reports_requested(api->o.reports);
     r->began_ms = now;
     r->began = wf_api_time(api);
-    if (wf_port_ask(api->o.port, wf_node_ask_new(WF_ASK_STATUS, NULL, on_status, api)) == WF_OK)
+    if (wf_port_ask(api->o.port, wf_node_ask_new(WF_ASK_STATUS, NULL, on_status, slot)) == WF_OK)
         r->phase = ASKING;
 }
 
-void wf_rounds_stop(struct wf_api *api)
+static void stop(struct wf_api *api, void *state)
 {
-    struct wf_rounds *r = api->rounds;
+    struct wf_rounds **slot = state;
+    (void)api;
+    struct wf_rounds *r = *slot;
     if (!r)
         return;
-    api->rounds = NULL;
+    *slot = NULL;
     clear_round(r);
     wf_transfers_close(r->transfers);
     wf_path_watch_free(&r->watch);
@@ -483,3 +486,8 @@ void wf_rounds_stop(struct wf_api *api)
     wf_arena_free(&r->arena);
     g_free(r);
 }
+
+const struct wf_api_job wf_rounds_job = {.work = {.kind = WF_WORK_PAGING_JOB, .name = "path-tests"},
+                                         .size = sizeof(struct wf_rounds *),
+                                         .tick = tick,
+                                         .stop = stop};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The checks that each node repeats, on its first API worker. In a round the node
 //
-// 1. checks itself, and exchanges reports with the other members (api/doctor/reports.h);
+// 1. checks itself, and exchanges reports with the other members (api/services/reports.h);
 // 2. resolves the public hostname, and sends a test alert along each path (api/doctor/test_alert.h);
 // 3. proposes the paths that have changed (api/doctor/path_watch.h), and sends its report again.
 //
@@ -10,9 +10,8 @@
 #ifndef WF_API_ROUNDS_H
 #define WF_API_ROUNDS_H
 
-struct wf_api;
+#include "api/core/api.h"
 
-void wf_rounds_tick(struct wf_api *api);
-void wf_rounds_stop(struct wf_api *api);
+extern const struct wf_api_job wf_rounds_job;
 
 #endif

@@ -4,7 +4,7 @@
 #include <glib.h>
 #include <string.h>
 
-#include "api/doctor/reports.h"
+#include "api/services/reports.h"
 #include "intake/intake.h"
 
 #define KEY "watchfire-path-test"

@@ -2,7 +2,7 @@
 // A test alert is an Events API request with a reserved integration key. It takes the route and the
 // parser of a real alert, and stops before it would become a command. The dedup_key of the response
 // proves which member answered: it is an HMAC of the request's dedup_key under that member's secret
-// (api/doctor/reports.h), and so tells nothing to a client that is not a member. Front thread.
+// (api/services/reports.h), and so tells nothing to a client that is not a member. Front thread.
 #ifndef WF_API_TEST_ALERT_H
 #define WF_API_TEST_ALERT_H
 

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/http/calendar.h"
 
-#include <openssl/crypto.h>
 #include <openssl/rand.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "api/core/authorize.h"
 #include "api/core/write.h"
+#include "api/services/rules.h"
 #include "port/settings.h"
-#include "proto/wire.h"
 #include "state/paging.h"
 
 // Reading a schedule's shifts counts as so many bytes, also if none of them is the person's.
@@ -19,19 +18,9 @@ enum { SECRET_BYTES = 16, SCHEDULE_COST = 32 * 1024 };
 static void finish(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
                    bool repeated, void *url)
 {
-    struct wf_err err;
-    wf_buf_reset(&api->scratch);
-    wf_buf_append(&api->scratch, response.data, response.len);
-    if (!repeated && wf_wire_put_bytes(&api->scratch, 2, url, strlen(url)) == WF_OK) {
-        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
-    } else {
-        wf_fail_reason(&err, WF_ALREADY_EXISTS, WF_WHY_SECRET_GONE,
-                       "the calendar was created, but its URL cannot be shown again: revoke it "
-                       "(watchfire calendar list) and create another");
-        wf_api_fail(api, call, &err);
-    }
-    OPENSSL_cleanse(url, strlen(url));
-    OPENSSL_cleanse(api->scratch.data, api->scratch.len);
+    wf_reply_with_secret(api, call, response, url, !repeated,
+                         "the calendar was created, but its URL cannot be shown again: revoke it "
+                         "(watchfire calendar list) and create another");
 }
 
 void wf_create_calendar(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)

@@ -261,7 +261,7 @@ static void end_key(struct wf_visit *v, const struct wf_err *err)
             wf_arena_printf(v->arena, "Nothing was done: %s",
                             wf_describe_reply(&(struct wf_audience){.arena = v->arena}, err->msg)));
     else if (v->note == done)
-        say(out, wf_link_said(v));
+        say(out, wf_visit_said(v));
     else if (v->note == leaving)
         gather(v, leave_menu, leaving);
     else if (wf_link_delivery(v, &d, &why) == WF_OK)

@@ -4,9 +4,10 @@
 #include <glib.h>
 #include <string.h>
 
+#include "api/core/vitals.h"
 #include "api/core/zones.h"
+#include "api/http/pages.h"
 #include "api/http/standalone.h"
-#include "api/services/vitals.h"
 #include "http/url.h"
 #include "port/address.h"
 #include "proto/arena.h"
@@ -37,15 +38,6 @@ int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err
     if (rc == WF_OK)
         v->sender = (*out)->page->contact;
     return rc;
-}
-
-const char *wf_link_said(struct wf_visit *v)
-{
-    if (v->response.len == 0)
-        return "";
-    const Wf__AnswerResult *r = wf_arena_unpack(v->arena, &wf__answer_result__descriptor,
-                                                v->response.len, v->response.data);
-    return r ? wf_describe_reply(&(struct wf_audience){.arena = v->arena}, r->text) : "";
 }
 
 static int expired(struct wf_err *err)
@@ -172,7 +164,7 @@ static int put_failure(struct wf_visit *v, const struct wf_err *err)
 
 static void set_notice(struct wf_visit *v, const struct wf_err *err, struct wf_link_view *view)
 {
-    const char *said = v->note ? v->note : wf_link_said(v);
+    const char *said = v->note ? v->note : wf_visit_said(v);
     const char *word = acts(v) ? word_of(v) : "";
 
     view->warning = true;

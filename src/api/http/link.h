@@ -13,7 +13,5 @@ void wf_link_visit(void *api, struct wf_request *r, const char *const *parts);
 // Reads the page whose token is parts[0], and makes its contact the visit's sender. NOT_FOUND if
 // the token is wrong. *out stays until the reader's next call.
 int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *err);
-// Returns what the state has said to the visit's AnswerCommand, or "".
-const char *wf_link_said(struct wf_visit *v);
 
 #endif

@@ -26,15 +26,6 @@ static bool posts(const struct wf_request *r)
     return strcmp(wf_request_route(r)->method, "POST") == 0;
 }
 
-const char *wf_login_host(const struct wf_request *r)
-{
-    static const char signs[] =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._:[]";
-    const char *host = r->ex ? wf_exchange_authority(r->ex) : "";
-    size_t n = strspn(host, signs);
-    return n > 0 && n <= WF_ADDRESS_MAX && host[n] == '\0' ? host : NULL;
-}
-
 const char *wf_login_param(struct wf_request *r, const char *name)
 {
     const char *all = posts(r) ? wf_buf_cstr(&r->body) : r->ex ? wf_exchange_query(r->ex) : NULL;

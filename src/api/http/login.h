@@ -7,18 +7,12 @@
 #include "api/core/authorize.h"
 #include "api/core/visit.h"
 
-#define WF_SESSION_COOKIE_RULES "; Path=/; Secure; HttpOnly; SameSite=Strict"
-#define WF_SESSION_COOKIE_GONE  WF_SESSION_COOKIE "=; Max-Age=0" WF_SESSION_COOKIE_RULES
-
 void wf_on_login_page(void *api, struct wf_request *r, const char *const *parts);
 void wf_on_login(void *api, struct wf_request *r, const char *const *parts);
 void wf_on_login_link(void *api, struct wf_request *r, const char *const *parts);
 void wf_on_login_email(void *api, struct wf_request *r, const char *const *parts);
 
 // --- for each way in ---
-
-// Returns host and port as the client has named them. NULL if they are unfit for an address.
-const char *wf_login_host(const struct wf_request *r);
 
 // Returns a parameter of the query, or of the form that was posted; "" if there is none. In memory
 // of the request.

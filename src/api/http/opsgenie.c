@@ -9,6 +9,7 @@
 #include "api/http/intake.h"
 #include "api/http/opsgenie_reads.h"
 #include "api/http/own_key.h"
+#include "api/http/pages.h"
 #include "http/browser.h"
 #include "intake/body.h"
 #include "intake/opsgenie/output.h"

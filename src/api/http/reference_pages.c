@@ -5,7 +5,7 @@
 #include <glib.h>
 #include <string.h>
 
-#include "api/services/rules.h"
+#include "api/core/rule.h"
 #include "base/text/markup.h"
 #include "base/version.h"
 #include "proto/names.h"

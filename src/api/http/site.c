@@ -6,6 +6,7 @@
 
 #include "api/core/read.h"
 #include "api/core/visit.h"
+#include "api/services/rules.h"
 #include "base/work/set_aside.h"
 #include "http/browser.h"
 #include "http/url.h"

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/jobs/crash_alerts.h"
-
+// Tells the operators what this node has set aside after crashes.
 #include <string.h>
 
 #include "api/doctor/crash_checks.h"
+#include "api/jobs/jobs.h"
 #include "base/work/set_aside.h"
 #include "state/members/set_aside_alerts.h"
+
+// The crash table's number of changes at the last report, and at the last distress page.
+struct reported {
+    uint64_t checked, paged;
+};
 
 static void add_work(struct wf_arena *a, Wf__SetAsideCommand *c, const struct wf_crash_row *row)
 {
@@ -21,16 +26,17 @@ static void add_work(struct wf_arena *a, Wf__SetAsideCommand *c, const struct wf
 static void on_proposed(struct wf_ask *ask)
 {
     if (ask->err)
-        ((struct wf_api *)ask->user)->crashes_paged = 0;
+        ((struct reported *)ask->user)->paged = 0;
     wf_ask_free(ask);
 }
 
-static bool propose(struct wf_api *api, int request_case, const void *request)
+static bool propose(struct wf_api *api, struct reported *last, int request_case,
+                    const void *request)
 {
     struct wf_command c;
     wf_command_by_node(&c, api->o.node, "", request_case, request);
     c.m.sender = api->o.node;
-    struct wf_ask *ask = wf_ask_command(&c, on_proposed, api);
+    struct wf_ask *ask = wf_ask_command(&c, on_proposed, last);
     if (ask)
         ask->own = true;
     return wf_port_ask(api->o.port, ask) == WF_OK;
@@ -38,22 +44,24 @@ static bool propose(struct wf_api *api, int request_case, const void *request)
 
 // Older members cannot apply a SetAsideCommand, so during an upgrade the operators get a page without
 // an alert. The state machine drops its repeats.
-static void report(struct wf_api *api, const Wf__SetAsideCommand *c, bool any_off, uint64_t changes)
+static void report(struct wf_api *api, struct reported *last, const Wf__SetAsideCommand *c,
+                   bool any_off, uint64_t changes)
 {
     if (api->o.port->board->schema >= WF_SCHEMA_5) {
         if (wf_state_set_aside_differs(api->reader, c))
-            propose(api, WF__COMMAND__REQUEST_SET_ASIDE, c);
-    } else if (any_off && api->crashes_paged != changes) {
+            propose(api, last, WF__COMMAND__REQUEST_SET_ASIDE, c);
+    } else if (any_off && last->paged != changes) {
         Wf__DistressCommand page = WF__DISTRESS_COMMAND__INIT;
         page.text = c->work[c->n_work - 1]->summary;
         page.poison = true;
-        if (propose(api, WF__COMMAND__REQUEST_DISTRESS, &page))
-            api->crashes_paged = changes;
+        if (propose(api, last, WF__COMMAND__REQUEST_DISTRESS, &page))
+            last->paged = changes;
     }
 }
 
-void wf_crash_alerts_tick(struct wf_api *api)
+static void tick(struct wf_api *api, void *state)
 {
+    struct reported *last = state;
     Wf__SetAsideCommand c = WF__SET_ASIDE_COMMAND__INIT;
     struct wf_crash_table table;
     struct wf_view view;
@@ -63,9 +71,9 @@ void wf_crash_alerts_tick(struct wf_api *api)
     if (!api->o.polls || api->draining)
         return;
     uint64_t changes = wf_set_aside_read(&table);
-    if (api->o.reports && api->crashes_checked != 0 && api->crashes_checked != changes)
+    if (api->o.reports && last->checked != 0 && last->checked != changes)
         wf_peer_reports_request(api->o.reports); // brings the other members' findings up to date
-    api->crashes_checked = changes;
+    last->checked = changes;
     wf_board_view(api->o.port->board, &view);
     if (!view.ready || !wf_arena_try_sure(&a))
         return;
@@ -75,6 +83,11 @@ void wf_crash_alerts_tick(struct wf_api *api)
             add_work(&a, &c, row);
         any_off |= row->state == WF_CRASH_SET_ASIDE;
     }
-    report(api, &c, any_off, changes);
+    report(api, last, &c, any_off, changes);
     wf_arena_free(&a);
 }
+
+const struct wf_api_job wf_crash_alerts_job = {
+    .work = {.kind = WF_WORK_PAGING_JOB, .name = "crash-alerts"},
+    .size = sizeof(struct reported),
+    .tick = tick};

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/jobs/mailbox_poller.h"
-
+// Polls IMAP mailboxes, each on a temporary thread, and proposes their emails. It runs on an API worker,
+// which can reach both the cluster and the spool.
+//
+// The leader polls. While a mailbox fails, all nodes try, and the node that succeeds continues until the
+// leader succeeds too. Nodes without a quorum poll into their spools. The state machine counts each email
+// once (state/paging/ingest/mailbox.h), so none of this needs a lease.
 #include <openssl/crypto.h>
-#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "api/core/fetches.h"
 #include "api/core/spooling.h"
+#include "api/jobs/jobs.h"
 #include "base/telemetry/log.h"
 #include "base/work/set_aside.h"
+#include "base/work/task.h"
 #include "imap/poll.h"
 #include "notify/access_tokens.h"
 #include "notify/courier.h"
@@ -31,9 +36,8 @@ struct running_poll {
     bool has_poller, alerting, degraded;
     char secret[WF_SECRET_MAX + 1];
     struct wf_lookup *lookup;
-    pthread_t thread;
-    bool has_thread;
-    atomic_bool thread_done;
+    struct wf_task task;
+    bool reading; // the task has started, and its result is not collected yet
     size_t proposed;
 };
 
@@ -51,7 +55,7 @@ struct poller {
     LIST_ENTRY(poller) others;
 };
 
-struct wf_mailbox_pollers {
+struct pollers {
     LIST_HEAD(, poller) all;
     char after[WF_USER_NAME_MAX + 1]; // where this round continues
     uint64_t ready_since;
@@ -66,8 +70,7 @@ static void free_poll(struct poller *p)
 
     if (!r)
         return;
-    if (r->has_thread)
-        pthread_join(r->thread, NULL);
+    wf_task_join(&r->task);
     wf_lookup_close(r->lookup);
     OPENSSL_cleanse(r->secret, sizeof r->secret);
     wf_arena_free(&r->imap.arena);
@@ -93,7 +96,7 @@ static bool end_wait(struct poller *p)
 {
     p->waiting = false;
     p->api->jobs--;
-    if (p->api->mailboxes)
+    if (!p->api->draining)
         return true;
     free_poller(p);
     return false;
@@ -245,14 +248,9 @@ static void on_step(struct wf_ask *ask)
 
 // --- polling ---
 
-static void *run_thread(void *poll)
+static void run_poll(void *imap)
 {
-    struct running_poll *r = poll;
-    WF_WORKING_WITHIN(&r->work, WF_HANG_THREAD);
-
-    wf_imap_poll_run(&r->imap);
-    r->thread_done = true;
-    return NULL;
+    wf_imap_poll_run(imap);
 }
 
 static void on_addresses(void *poller, struct curl_slist *addresses)
@@ -260,8 +258,8 @@ static void on_addresses(void *poller, struct curl_slist *addresses)
     struct running_poll *r = ((struct poller *)poller)->poll;
 
     r->imap.login.addresses = addresses;
-    r->has_thread = pthread_create(&r->thread, NULL, run_thread, r) == 0;
-    if (!r->has_thread)
+    r->reading = wf_task_start(&r->task, &r->work, WF_HANG_THREAD, run_poll, &r->imap) == 0;
+    if (!r->reading)
         report(poller, no_memory);
 }
 
@@ -349,11 +347,10 @@ static void collect(struct poller *p)
 {
     struct running_poll *r = p->poll;
 
-    if (!r || !r->has_thread || !r->thread_done)
+    if (!r || !r->reading || !wf_task_ended(&r->task))
         return;
-    pthread_join(r->thread, NULL);
     WF_WORKING_ON(&r->work);
-    r->has_thread = false;
+    r->reading = false;
     p->withheld = r->imap.withheld;
     if (r->imap.rejected)
         wf_access_tokens_drop(&p->tokens, NULL);
@@ -363,9 +360,9 @@ static void collect(struct poller *p)
 // --- scheduling ---
 
 // Returns NULL if out of memory.
-static struct poller *poller_of(struct wf_api *api, const char *name)
+static struct poller *poller_of(struct wf_api *api, struct pollers *pollers, const char *name)
 {
-    struct poller *p = LIST_FIRST(&api->mailboxes->all);
+    struct poller *p = LIST_FIRST(&pollers->all);
 
     while (p && strcmp(p->name, name) != 0)
         p = LIST_NEXT(p, others);
@@ -375,20 +372,20 @@ static struct poller *poller_of(struct wf_api *api, const char *name)
     if (p) {
         p->api = api;
         snprintf(p->name, sizeof p->name, "%s", name);
-        LIST_INSERT_HEAD(&api->mailboxes->all, p, others);
+        LIST_INSERT_HEAD(&pollers->all, p, others);
     }
     return p;
 }
 
 // True if a poll was started.
-static bool poll_if_due(struct wf_api *api, const struct wf_polled_mailbox *m, bool leading,
-                        bool degraded)
+static bool poll_if_due(struct wf_api *api, struct pollers *pollers,
+                        const struct wf_polled_mailbox *m, bool leading, bool degraded)
 {
     const Wf__MailboxCondition *c = m->row.condition;
     bool ours = leading || degraded || c->state == WF__MAILBOX_STATE__FAILING ||
                 strcmp(c->node, api->o.node) == 0;
     struct poller *p = ours && c->has_secret && !m->row.mailbox->disabled
-                           ? poller_of(api, m->row.mailbox->name)
+                           ? poller_of(api, pollers, m->row.mailbox->name)
                            : NULL;
 
     if (p)
@@ -407,7 +404,7 @@ static bool poll_if_due(struct wf_api *api, const struct wf_polled_mailbox *m, b
     return true;
 }
 
-static void end_round(struct wf_mailbox_pollers *pollers)
+static void end_round(struct pollers *pollers)
 {
     *pollers->after = '\0';
     for (struct poller *p = LIST_FIRST(&pollers->all), *next; p; p = next) {
@@ -421,9 +418,8 @@ static void end_round(struct wf_mailbox_pollers *pollers)
     }
 }
 
-static void continue_round(struct wf_api *api, bool leading, bool degraded)
+static void continue_round(struct wf_api *api, struct pollers *pollers, bool leading, bool degraded)
 {
-    struct wf_mailbox_pollers *pollers = api->mailboxes;
     struct wf_state_reader *real = wf_spool_view(api, degraded);
     struct wf_polled_mailbox m;
     unsigned starts = 0;
@@ -431,47 +427,48 @@ static void continue_round(struct wf_api *api, bool leading, bool degraded)
     while (starts < STARTS_MAX &&
            wf_state_next_mailbox(api->reader, pollers->after, wf_api_time(api), &m)) {
         snprintf(pollers->after, sizeof pollers->after, "%s", m.row.mailbox->name);
-        starts += poll_if_due(api, &m, leading, degraded);
+        starts += poll_if_due(api, pollers, &m, leading, degraded);
     }
     wf_spool_unview(api, real);
     if (starts < STARTS_MAX)
         end_round(pollers);
 }
 
-void wf_mailbox_poller_tick(struct wf_api *api)
+static void tick(struct wf_api *api, void *state)
 {
+    struct pollers *pollers = state;
     uint64_t now = uv_now(api->o.loop);
     struct wf_view view;
 
     if (!api->o.polls || api->draining)
         return;
-    bool first = !api->mailboxes;
-    if (first)
-        api->mailboxes = calloc(1, sizeof *api->mailboxes);
-    if (!api->mailboxes)
-        return;
-    for (struct poller *p = LIST_FIRST(&api->mailboxes->all); p; p = LIST_NEXT(p, others))
+    for (struct poller *p = LIST_FIRST(&pollers->all); p; p = LIST_NEXT(p, others))
         collect(p);
     wf_board_view(api->o.port->board, &view);
     bool degraded = wf_spools_call(api, WF__COMMAND__REQUEST_MAILBOX, NULL);
-    if (first || !view.ready)
-        api->mailboxes->ready_since = now;
-    if (degraded || now - api->mailboxes->ready_since >= MERGE_MS)
-        continue_round(api, view.leading, degraded);
+    if (pollers->ready_since == 0 || !view.ready)
+        pollers->ready_since = now;
+    if (degraded || now - pollers->ready_since >= MERGE_MS)
+        continue_round(api, pollers, view.leading, degraded);
 }
 
-void wf_mailbox_poller_stop(struct wf_api *api)
+static void stop(struct wf_api *api, void *state)
 {
-    if (!api->mailboxes)
-        return;
-    for (struct poller *p = LIST_FIRST(&api->mailboxes->all); p; p = LIST_NEXT(p, others))
+    struct pollers *pollers = state;
+    (void)api;
+    for (struct poller *p = LIST_FIRST(&pollers->all); p; p = LIST_NEXT(p, others))
         if (p->poll)
             p->poll->imap.login.aborted = true;
-    for (struct poller *p = LIST_FIRST(&api->mailboxes->all), *next; p; p = next) {
+    for (struct poller *p = LIST_FIRST(&pollers->all), *next; p; p = next) {
         next = LIST_NEXT(p, others);
         if (!p->waiting)
             free_poller(p);
     }
-    free(api->mailboxes);
-    api->mailboxes = NULL;
+    LIST_INIT(&pollers->all);
 }
+
+const struct wf_api_job wf_mailbox_job = {
+    .work = {.kind = WF_WORK_PAGING_JOB, .name = "mailbox-scheduler"},
+    .size = sizeof(struct pollers),
+    .tick = tick,
+    .stop = stop};

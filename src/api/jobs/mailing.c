@@ -1,22 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/jobs/mailing.h"
-
+// The leader looks every five minutes for reports that are due, writes them one by one on the pool, and
+// proposes them (state/reports/report_mail.h). Front thread.
 #include <stdatomic.h>
-#include <stdlib.h>
 
-#include "api/core/context.h"
 #include "api/core/zones.h"
+#include "api/jobs/jobs.h"
 #include "base/assert.h"
 #include "base/telemetry/log.h"
 #include "state/reports/report.h"
 
 enum { ROUND_MS = 5 * 60 * 1000 };
 
-struct wf_mailing {
+struct mailing {
     uv_work_t work;
     struct wf_work job;
     struct wf_api *api;
-    atomic_bool stop;
+    int64_t round; // in which it has looked last
+    bool writing;
+    atomic_bool stop; // the node stops: a report that is being written is given up
     // The pool's, while it works.
     struct wf_report_ask ask;
     wf_mono_ns until;
@@ -26,13 +27,13 @@ struct wf_mailing {
 
 static bool over(void *ctx)
 {
-    struct wf_mailing *m = ctx;
+    struct mailing *m = ctx;
     return m->stop || wf_clock_mono_ns() >= m->until;
 }
 
 static void run(uv_work_t *work)
 {
-    struct wf_mailing *m = work->data;
+    struct mailing *m = work->data;
     struct wf_err err;
     WF_WORKING_WITHIN(&m->job, WF_HANG_SLOW);
     m->until = wf_clock_mono_ns() + WF_REPORT_MS * 1000000ull;
@@ -45,15 +46,15 @@ static void run(uv_work_t *work)
 
 static void on_mailed(struct wf_ask *ask)
 {
-    struct wf_api *api = ask->user;
+    struct mailing *m = ask->user;
     if (!ask->err)
-        api->mailed = 0; // another one may be due
+        m->round = 0; // another one may be due
     wf_ask_free(ask);
 }
 
 static void done(uv_work_t *work, int status)
 {
-    struct wf_mailing *m = work->data;
+    struct mailing *m = work->data;
     struct wf_api *api = m->api;
     struct wf_command c;
     WF_WORKING_ON(&m->job);
@@ -61,27 +62,28 @@ static void done(uv_work_t *work, int status)
     if (m->mail && !m->stop) {
         wf_command_by_node(&c, api->o.node, "", WF__COMMAND__REQUEST_MAIL_REPORT, m->mail);
         c.m.sender = api->o.node;
-        (void)wf_port_ask(api->o.port, wf_ask_command(&c, on_mailed, api)); // else the next round
+        (void)wf_port_ask(api->o.port, wf_ask_command(&c, on_mailed, m)); // else the next round
     }
     wf_state_reader_close(m->reader);
-    free(m);
-    api->mailing = NULL;
+    m->reader = NULL;
+    m->mail = NULL;
+    m->writing = false;
     api->jobs--;
 }
 
-void wf_mailing_tick(struct wf_api *api)
+static void tick(struct wf_api *api, void *state)
 {
+    struct mailing *m = state;
     wf_unix_ms now = wf_api_time(api);
-    struct wf_mailing *m;
     struct wf_view view;
     wf_board_view(api->o.port->board, &view);
-    if (!view.leading || !view.ready || api->draining || api->mailing ||
-        api->mailed == now / ROUND_MS)
+    if (!view.leading || !view.ready || api->draining || m->writing || m->round == now / ROUND_MS)
         return;
-    api->mailed = now / ROUND_MS;
-    if (!wf_state_has_mail(api->reader) || !(m = calloc(1, sizeof *m)))
+    m->round = now / ROUND_MS;
+    if (!wf_state_has_mail(api->reader))
         return;
-    m->work.data = api->mailing = m;
+    m->writing = true;
+    m->work.data = m;
     m->api = api;
     m->job = wf_work_current();
     m->ask = (struct wf_report_ask){.now = now, .limit = {over, m}, .zone = wf_zone_read};
@@ -90,8 +92,13 @@ void wf_mailing_tick(struct wf_api *api)
     WF_ASSERT(rc == 0);
 }
 
-void wf_mailing_end(struct wf_api *api)
+static void stop(struct wf_api *api, void *state)
 {
-    if (api->mailing)
-        api->mailing->stop = true;
+    (void)api;
+    ((struct mailing *)state)->stop = true;
 }
+
+const struct wf_api_job wf_mailing_job = {.work = {.kind = WF_WORK_JOB, .name = "report-emails"},
+                                          .size = sizeof(struct mailing),
+                                          .tick = tick,
+                                          .stop = stop};

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/jobs/modem_inbox.h"
-
-#include <stdlib.h>
+// Fetches SMS replies from this node's modems. It runs on an API worker, which can reach both the
+// cluster and the spool. A message stays in the modem until it is stored, and its ID makes it count once.
 #include <string.h>
 
 #include "api/core/fetches.h"
-#include "api/core/spooling.h"
 #include "api/jobs/button_health.h"
+#include "api/jobs/commit.h"
+#include "api/jobs/jobs.h"
 #include "base/telemetry/log.h"
 #include "notify/courier.h"
 #include "notify/drivers/gammu.h"
@@ -49,55 +49,32 @@ static void finish_step(struct wf_modem_inbox *inbox)
         inbox->prompt_until = inbox->listed_at + DELAYED_MS;
 }
 
-static void on_stored(struct wf_ask *ask)
+static void on_stored(void *ctx, const Wf__Result *result, struct wf_arena *arena)
 {
-    struct pending_reply *p = ask->user;
-    struct wf_api *api = p->inbox->api;
-    if (ask->err && ask->port != api->o.spool && wf_spools_after(api, ask->err)) {
-        wf_ask_clear(ask);
-        if (wf_port_ask(api->o.spool, ask) == WF_OK)
-            return;
-        ask = NULL;
-    }
-    if (ask && !ask->err)
+    struct pending_reply *p = ctx;
+    (void)arena;
+    if (result)
         mark_stored(p->inbox, p->id);
     else
         p->inbox->incomplete = true;
     finish_step(p->inbox);
-    wf_ask_free(ask);
-    api->jobs--;
-    free(p);
 }
 
-static bool propose(struct wf_modem_inbox *inbox, const struct wf_modem_sms *sms)
+static void propose(struct wf_modem_inbox *inbox, const struct wf_modem_sms *sms)
 {
-    struct wf_api *api = inbox->api;
     Wf__ReplyCommand reply = WF__REPLY_COMMAND__INIT;
     Wf__Signer signer = WF__SIGNER__INIT;
-    struct wf_command c;
+    struct pending_reply p = {.inbox = inbox};
     reply.provider = signer.provider = inbox->provider;
     reply.from = sms->from;
     reply.text = sms->text;
     reply.id = sms->id;
     reply.delayed = inbox->listed_at >= inbox->prompt_until;
-    wf_command_by_node(&c, api->o.node, "", WF__COMMAND__REQUEST_REPLY, &reply);
-    c.m.signer = &signer;
-    c.m.sender = api->o.node;
-    bool spools = api->o.spool && wf_gasp_diverts(api->o.gasp) &&
-                  !(wf_spool_jammed(api) && wf_spool_passed_by(WF__COMMAND__REQUEST_REPLY, &reply));
-    struct pending_reply *p = calloc(1, sizeof *p);
-    struct wf_ask *ask = p ? wf_ask_command(&c, on_stored, p) : NULL;
-    if (ask) // all SMS replies share one reserve
-        ask->own = wf_visits_reserve(api->visits, WF_RESERVE_ANSWERS, UINT64_MAX, ask->command.len);
-    if (!ask || wf_port_ask(spools ? api->o.spool : api->o.port, ask) != WF_OK) {
-        free(p);
-        return false;
-    }
-    p->inbox = inbox;
-    snprintf(p->id, sizeof p->id, "%s", sms->id);
+    snprintf(p.id, sizeof p.id, "%s", sms->id);
     inbox->busy++;
-    api->jobs++;
-    return true;
+    // All SMS replies share one reserve.
+    wf_commit_or_spool(inbox->api, &(struct wf_commit){WF__COMMAND__REQUEST_REPLY, &reply, &signer,
+                                                       UINT64_MAX, on_stored, &p, sizeof p});
 }
 
 static void count_failure(struct wf_modem_inbox *inbox, const struct wf_dispatch_end *end)
@@ -133,8 +110,10 @@ static void on_listed(void *ctx, const struct wf_dispatch_end *end)
     for (int i = 0; i < n; i++) {
         if (!*messages[i].from)
             mark_stored(inbox, messages[i].id);
-        else if (api->draining || wf_api_fenced(api, NULL) || !propose(inbox, &messages[i]))
+        else if (api->draining || wf_api_fenced(api, NULL))
             inbox->incomplete = true;
+        else
+            propose(inbox, &messages[i]);
     }
     finish_step(inbox);
     wf_arena_free(&arena);
@@ -158,13 +137,12 @@ static void poll_inbox(struct wf_modem_inbox *inbox, const Wf__Provider *provide
 }
 
 // Returns the provider's slot, or takes over the least recently used slot. NULL: none is free.
-static struct wf_modem_inbox *find_inbox(struct wf_api *api, const char *provider)
+static struct wf_modem_inbox *find_inbox(struct wf_api *api, struct wf_modem_inbox *all,
+                                         const char *provider)
 {
     struct wf_modem_inbox *oldest = NULL;
-    if (!api->modems)
-        api->modems = calloc(WF_PROVIDERS_MAX, sizeof *api->modems);
-    for (size_t i = 0; api->modems && i < WF_PROVIDERS_MAX; i++) {
-        struct wf_modem_inbox *inbox = &api->modems[i];
+    for (size_t i = 0; i < WF_PROVIDERS_MAX; i++) {
+        struct wf_modem_inbox *inbox = &all[i];
         if (inbox->api && strcmp(inbox->provider, provider) == 0)
             return inbox;
         if (!inbox->busy && (!oldest || inbox->wanted_at < oldest->wanted_at))
@@ -177,14 +155,14 @@ static struct wf_modem_inbox *find_inbox(struct wf_api *api, const char *provide
     return oldest;
 }
 
-void wf_modem_inbox_tick(struct wf_api *api)
+static void tick(struct wf_api *api, void *state)
 {
     char name[WF_NAME_MAX + 1] = "";
     struct wf_polled_provider p;
     struct wf_view view;
     if (!api->o.polls || !api->o.programs || api->draining)
         return;
-    bool degraded = api->o.spool && wf_gasp_stranded(api->o.gasp);
+    bool degraded = wf_spool_stranded(api);
     wf_board_view(api->o.port->board, &view);
     if (view.fenced || !(view.ready || degraded))
         return;
@@ -193,7 +171,7 @@ void wf_modem_inbox_tick(struct wf_api *api)
         bool ours = p.provider->vendor == WF__VENDOR__GAMMU && !p.provider->one_way &&
                     wf_way_allows(p.provider, api->o.node);
         snprintf(name, sizeof name, "%s", p.provider->name);
-        struct wf_modem_inbox *inbox = ours ? find_inbox(api, name) : NULL;
+        struct wf_modem_inbox *inbox = ours ? find_inbox(api, state, name) : NULL;
         if (!inbox)
             continue;
         poll_inbox(inbox, p.provider);
@@ -201,3 +179,8 @@ void wf_modem_inbox_tick(struct wf_api *api)
             wf_button_health_report(api, &inbox->health, name, p.check->milliseconds);
     }
 }
+
+const struct wf_api_job wf_modem_job = {
+    .work = {.kind = WF_WORK_PAGING_JOB, .name = "modem-replies"},
+    .size = WF_PROVIDERS_MAX * sizeof(struct wf_modem_inbox),
+    .tick = tick};

@@ -1,17 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/jobs/renewals.h"
-
+// The state machine has no time zone database, so it stores shifts and UTC offsets for a limited
+// period. The leader extends them before they run out. API worker thread.
 #include <stdio.h>
 
-#include "api/services/clocks.h"
+#include "api/core/clocks.h"
+#include "api/jobs/jobs.h"
 #include "api/services/schedule.h"
 #include "state/paging.h"
 
 enum { PAUSE_S = 600 }; // before what was refused is tried again
 
-void wf_plans_extend(struct wf_api *api)
+struct planning {
+    char last[WF_USER_NAME_MAX + 1]; // the schedule or zone that was renewed last
+    wf_mono_ns not_before;
+};
+
+// Extends one schedule that wants it, if there is one.
+static void extend_plans(struct wf_api *api, void *state)
 {
-    struct wf_planning *w = api->planning;
+    struct planning *w = state;
     const Wf__Schedule *s;
     const Wf__SchedulePlan *old;
     struct wf_view view;
@@ -27,9 +34,10 @@ void wf_plans_extend(struct wf_api *api)
     wf_plan_extend(api, s, old);
 }
 
-void wf_clocks_renew(struct wf_api *api)
+// Renews one clock that wants it, if there is one.
+static void renew_clocks(struct wf_api *api, void *state)
 {
-    struct wf_planning *w = &api->clocks;
+    struct planning *w = state;
     struct wf_zone_clock c;
     struct wf_command command;
     struct wf_view view;
@@ -49,3 +57,12 @@ void wf_clocks_renew(struct wf_api *api)
         (void)wf_port_ask(api->o.port, wf_ask_command(&command, wf_ask_free, NULL));
     }
 }
+
+const struct wf_api_job wf_plans_job = {
+    .work = {.kind = WF_WORK_PAGING_JOB, .name = "shift-planning"},
+    .size = sizeof(struct planning),
+    .tick = extend_plans};
+
+const struct wf_api_job wf_clocks_job = {.work = {.kind = WF_WORK_PAGING_JOB, .name = "time-zones"},
+                                         .size = sizeof(struct planning),
+                                         .tick = renew_clocks};

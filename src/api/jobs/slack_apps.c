@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/jobs/slack_apps.h"
-
+// Keeps this node connected to each Slack app whose provider has an app-level token, so that commands and
+// buttons need no public hostname (docs/reference/slack.md). It runs on an API worker, which can reach
+// both the cluster and the spool.
+//
+// Slack sends each request to any one connection. Every node connects, also without a quorum, but a node
+// that is only cut off from a working cluster withdraws. While connections keep failing, the node's health
+// check of the provider says why.
 #include <openssl/crypto.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "api/core/fetches.h"
+#include "api/core/spooling.h"
 #include "api/jobs/button_health.h"
+#include "api/jobs/jobs.h"
 #include "api/jobs/slack_link.h"
 #include "base/telemetry/log.h"
-#include "gasp/gasp.h"
 #include "notify/courier.h"
 #include "notify/socket/slack.h"
 #include "state/paging.h"
@@ -45,6 +51,7 @@ struct wf_slack_apps {
     LIST_HEAD(, slack_app) all;
     struct wf_slack_metrics metric;
     unsigned unready_s;
+    bool begun;
 };
 
 // A provider that uses Socket Mode.
@@ -225,9 +232,9 @@ static void remove_app(struct slack_app *app)
 }
 
 // Finds or adds the provider's app. NULL: the provider is not to be connected.
-static struct slack_app *app_of(struct wf_api *api, const char *name)
+static struct slack_app *app_of(struct wf_api *api, struct wf_slack_apps *apps, const char *name)
 {
-    struct slack_app *app = LIST_FIRST(&api->slack->all);
+    struct slack_app *app = LIST_FIRST(&apps->all);
     struct account account;
     struct wf_arena arena;
 
@@ -240,7 +247,7 @@ static struct slack_app *app_of(struct wf_api *api, const char *name)
         app = LIST_NEXT(app, others);
     if (app || !(app = calloc(1, sizeof *app)))
         return app;
-    app->metric = api->slack->metric;
+    app->metric = apps->metric;
     app->owner = (struct wf_slack_link_owner){.api = api,
                                               .requests = app->metric.requests,
                                               .changed = on_changed,
@@ -249,11 +256,11 @@ static struct slack_app *app_of(struct wf_api *api, const char *name)
     snprintf(app->owner.provider, sizeof app->owner.provider, "%s", name);
     memcpy(app->identity, account.identity, WF_HASH_SIZE);
     app->wanted = true;
-    LIST_INSERT_HEAD(&api->slack->all, app, others);
+    LIST_INSERT_HEAD(&apps->all, app, others);
     return app;
 }
 
-static void find_apps(struct wf_api *api, const struct wf_view *view)
+static void find_apps(struct wf_api *api, struct wf_slack_apps *apps, const struct wf_view *view)
 {
     char name[WF_NAME_MAX + 1] = "";
     struct wf_polled_provider p;
@@ -264,7 +271,7 @@ static void find_apps(struct wf_api *api, const struct wf_view *view)
         bool checked = p.check && view->ready, shown = checked && *p.check->failure;
         uint32_t milliseconds = checked ? p.check->milliseconds : 0;
         snprintf(name, sizeof name, "%s", p.provider->name);
-        struct slack_app *app = app_of(api, name);
+        struct slack_app *app = app_of(api, apps, name);
         if (!app)
             continue;
         app->seen = true;
@@ -273,35 +280,34 @@ static void find_apps(struct wf_api *api, const struct wf_view *view)
     }
 }
 
-static bool may_serve(struct wf_api *api, const struct wf_view *view)
+static bool may_serve(struct wf_api *api, struct wf_slack_apps *apps, const struct wf_view *view)
 {
-    struct wf_slack_apps *apps = api->slack;
     if (view->fenced || api->o.port->board->shut_out)
         apps->unready_s = WITHDRAW_S;
-    else if (view->ready || (api->o.spool && wf_gasp_stranded(api->o.gasp)))
+    else if (view->ready || wf_spool_stranded(api))
         apps->unready_s = 0;
     else if (apps->unready_s < WITHDRAW_S)
         apps->unready_s++;
     return apps->unready_s < WITHDRAW_S;
 }
 
-void wf_slack_apps_tick(struct wf_api *api)
+static void tick(struct wf_api *api, void *state)
 {
+    struct wf_slack_apps *apps = state;
     struct wf_view view;
     unsigned open = 0;
 
     if (!api->o.polls || !api->o.pager_key || api->draining)
         return;
-    if (!api->slack) {
-        if (!(api->slack = calloc(1, sizeof *api->slack)))
-            return;
-        api->slack->unready_s = WITHDRAW_S;
-        wf_slack_metrics_init(&api->slack->metric, api->o.metrics, NULL);
+    if (!apps->begun) {
+        apps->begun = true;
+        apps->unready_s = WITHDRAW_S;
+        wf_slack_metrics_init(&apps->metric, api->o.metrics, NULL);
     }
     wf_board_view(api->o.port->board, &view);
-    if (may_serve(api, &view))
-        find_apps(api, &view);
-    for (struct slack_app *app = LIST_FIRST(&api->slack->all), *next; app; app = next) {
+    if (may_serve(api, apps, &view))
+        find_apps(api, apps, &view);
+    for (struct slack_app *app = LIST_FIRST(&apps->all), *next; app; app = next) {
         next = LIST_NEXT(app, others);
         if (!app->seen) {
             remove_app(app);
@@ -311,17 +317,21 @@ void wf_slack_apps_tick(struct wf_api *api)
         open += age_links(app);
         keep_connected(app);
     }
-    wf_metric_set(api->slack->metric.connections, open);
+    wf_metric_set(apps->metric.connections, open);
 }
 
-void wf_slack_apps_stop(struct wf_api *api)
+static void stop(struct wf_api *api, void *state)
 {
-    if (!api->slack)
-        return;
-    for (struct slack_app *app = LIST_FIRST(&api->slack->all), *next; app; app = next) {
+    struct wf_slack_apps *apps = state;
+    (void)api;
+    for (struct slack_app *app = LIST_FIRST(&apps->all), *next; app; app = next) {
         next = LIST_NEXT(app, others);
         remove_app(app);
     }
-    free(api->slack);
-    api->slack = NULL;
 }
+
+const struct wf_api_job wf_slack_job = {
+    .work = {.kind = WF_WORK_PAGING_JOB, .name = "slack-socket"},
+    .size = sizeof(struct wf_slack_apps),
+    .tick = tick,
+    .stop = stop};

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/jobs/telegram_poller.h"
-
+// Fetches button presses and /start commands from Telegram, so a bot needs no public hostname. It runs
+// on an API worker, which can reach both the cluster and the spool.
+//
+// Telegram allows one poller per bot, normally the leader. Nodes without a quorum poll briefly, too.
+// They leave a press unconfirmed for some seconds, so that each side of a partition sees it; the state
+// machine counts it once. While polls keep failing, the node's health check of the provider says why.
 #include <openssl/crypto.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "api/core/fetches.h"
-#include "api/core/spooling.h"
 #include "api/jobs/button_health.h"
+#include "api/jobs/commit.h"
+#include "api/jobs/jobs.h"
 #include "base/telemetry/log.h"
 #include "base/text/words.h"
 #include "notify/courier.h"
@@ -15,7 +19,6 @@
 #include "state/paging.h"
 #include "state/paging/delivery/provider_reads.h"
 #include "state/paging/spool/spooled.h"
-#include "wording/describe.h"
 
 enum {
     LONG_POLL_S = 20,
@@ -47,11 +50,6 @@ struct press {
 };
 
 static const char try_again[] = "Watchfire could not save this. Press the button again.";
-
-static bool is_degraded(const struct wf_api *api)
-{
-    return api->o.spool && wf_gasp_stranded(api->o.gasp);
-}
 
 // Frees the parameters. False if no request was started.
 static bool call(struct wf_telegram_bot *bot, const char *method, json_t *parameters,
@@ -100,75 +98,39 @@ static void toast(struct wf_telegram_bot *bot, struct wf_arena *a, const char *q
          on_replied);
 }
 
-static const char *result_text(struct wf_arena *a, struct wf_bytes packed)
+static void on_stored(void *ctx, const Wf__Result *result, struct wf_arena *arena)
 {
-    const Wf__Result *r = wf_arena_unpack(a, &wf__result__descriptor, packed.len, packed.data);
-    if (!r || r->code != WF_OK)
-        return r && r->n_messages > 0
-                   ? wf_describe_reply(&(struct wf_audience){.arena = a}, r->messages[0])
-                   : try_again;
-    const Wf__AnswerResult *answer =
-        wf_arena_unpack(a, &wf__answer_result__descriptor, r->response.len, r->response.data);
-    return answer && *answer->text
-               ? wf_describe_reply(&(struct wf_audience){.arena = a}, answer->text)
-               : "Saved.";
-}
-
-static void on_stored(struct wf_ask *ask)
-{
-    struct press *p = ask->user;
-    struct wf_api *api = p->bot->api;
-    struct wf_arena arena;
-    if (ask->err && ask->port != api->o.spool && wf_spools_after(api, ask->err)) {
-        wf_ask_clear(ask);
-        if (wf_port_ask(api->o.spool, ask) == WF_OK)
-            return;
-        ask = NULL;
-    }
-    wf_arena_init_sure(&arena);
-    toast(p->bot, &arena, p->query,
-          ask && !ask->err ? result_text(&arena, ask->result) : try_again);
-    wf_arena_free(&arena);
-    wf_ask_free(ask);
+    struct press *p = ctx;
+    const char *text = result ? wf_answer_text(arena, result) : NULL;
+    if (!text)
+        text = result && result->code == WF_OK ? "Saved." : try_again;
+    toast(p->bot, arena, p->query, text);
     p->bot->busy--;
-    api->jobs--;
-    free(p);
 }
 
 // A card's button acts for whoever pressed it, and a page's button for the page's recipient.
-static bool propose(struct wf_telegram_bot *bot, struct wf_port *port,
-                    const struct wf_telegram_update *u, bool card)
+static void propose(struct wf_telegram_bot *bot, const struct wf_telegram_update *u, bool card)
 {
-    struct wf_api *api = bot->api;
     Wf__AnswerCommand answer = WF__ANSWER_COMMAND__INIT;
     Wf__ButtonCommand button = WF__BUTTON_COMMAND__INIT;
     Wf__Signer signer = WF__SIGNER__INIT;
-    struct wf_command c;
+    struct press p = {.bot = bot};
     answer.page = button.page = wf_page_token_number(u->token);
     answer.answer = button.answer = u->answer;
     button.member = u->user;
     button.id = u->query;
     signer.provider = bot->provider;
     signer.secret_hash = (ProtobufCBinaryData){sizeof bot->secret_hash, bot->secret_hash};
-    wf_command_by_node(&c, api->o.node, "",
-                       card ? WF__COMMAND__REQUEST_BUTTON : WF__COMMAND__REQUEST_ANSWER,
-                       card ? &button.base : &answer.base);
-    c.m.signer = &signer;
-    c.m.sender = api->o.node;
-    struct press *p = calloc(1, sizeof *p);
-    struct wf_ask *ask = p ? wf_ask_command(&c, on_stored, p) : NULL;
-    if (ask)
-        ask->own =
-            wf_visits_reserve(api->visits, WF_RESERVE_ANSWERS, answer.page, ask->command.len);
-    if (!ask || wf_port_ask(port, ask) != WF_OK) {
-        free(p);
-        return false;
-    }
-    p->bot = bot;
-    snprintf(p->query, sizeof p->query, "%s", u->query);
+    snprintf(p.query, sizeof p.query, "%s", u->query);
     bot->busy++;
-    api->jobs++;
-    return true;
+    struct wf_commit commit = {card ? WF__COMMAND__REQUEST_BUTTON : WF__COMMAND__REQUEST_ANSWER,
+                               card ? &button.base : &answer.base,
+                               &signer,
+                               answer.page,
+                               on_stored,
+                               &p,
+                               sizeof p};
+    wf_commit_or_spool(bot->api, &commit);
 }
 
 // Returns why the press does not count, or NULL. d may be NULL.
@@ -192,7 +154,7 @@ static void handle_press(struct wf_telegram_bot *bot, struct wf_arena *a,
     uint64_t page = wf_page_token_number(u->token);
     bool provisional = page >= WF_PROVISIONAL;
     bool spools =
-        api->o.spool && wf_gasp_diverts(api->o.gasp) && (provisional || !wf_spool_jammed(api));
+        wf_spools_at_once(api, WF__COMMAND__REQUEST_ANSWER, &(Wf__AnswerCommand){.page = page});
     struct wf_state_reader *real = wf_spool_view(api, spools);
     const Wf__Delivery *d = NULL;
     struct wf_err err;
@@ -205,8 +167,10 @@ static void handle_press(struct wf_telegram_bot *bot, struct wf_arena *a,
         if (!known)
             return; // another node may have sent the page
     }
-    if (problem || !propose(bot, spools ? api->o.spool : api->o.port, u, card))
-        toast(bot, a, u->query, problem ? problem : try_again);
+    if (problem)
+        toast(bot, a, u->query, problem);
+    else
+        propose(bot, u, card);
 }
 
 // --- polling ---
@@ -291,7 +255,7 @@ static void on_updates(void *ctx, const struct wf_dispatch_end *end)
 static void poll_bot(struct wf_telegram_bot *bot)
 {
     uint64_t now = bot->wanted_at = uv_now(bot->api->o.loop);
-    bool brief = is_degraded(bot->api);
+    bool brief = wf_spool_stranded(bot->api);
     if (bot->busy || now < bot->next_poll)
         return;
     bot->confirming = bot->handled && now >= bot->shared_until;
@@ -306,20 +270,18 @@ static void poll_bot(struct wf_telegram_bot *bot)
 
 // Returns the slot of the provider and its current token, or takes over the least recently used one.
 // NULL: none is free.
-static struct wf_telegram_bot *find_bot(struct wf_api *api, const char *name)
+static struct wf_telegram_bot *find_bot(struct wf_api *api, struct wf_telegram_bot *all,
+                                        const char *name)
 {
     struct wf_telegram_bot wanted = {.api = api}, *oldest = NULL;
     const Wf__Provider *p;
     struct wf_bytes sealed;
     struct wf_err err;
-    if (!api->bots)
-        api->bots = calloc(WF_PROVIDERS_MAX, sizeof *api->bots);
-    if (!api->bots || wf_state_provider(api->reader, name, &p, &sealed, &err) != WF_OK ||
-        sealed.len == 0)
+    if (wf_state_provider(api->reader, name, &p, &sealed, &err) != WF_OK || sealed.len == 0)
         return NULL;
     snprintf(wanted.provider, sizeof wanted.provider, "%s", name);
     wf_hash_pair(sealed.data, sealed.len, "", 0, wanted.secret_hash); // differs between providers
-    for (struct wf_telegram_bot *b = api->bots; b < api->bots + WF_PROVIDERS_MAX; b++) {
+    for (struct wf_telegram_bot *b = all; b < all + WF_PROVIDERS_MAX; b++) {
         if (memcmp(b->secret_hash, wanted.secret_hash, WF_HASH_SIZE) == 0)
             return b;
         if (!b->busy && (!oldest || b->wanted_at < oldest->wanted_at))
@@ -330,7 +292,7 @@ static struct wf_telegram_bot *find_bot(struct wf_api *api, const char *name)
     return oldest;
 }
 
-void wf_telegram_poller_tick(struct wf_api *api)
+static void tick(struct wf_api *api, void *state)
 {
     char name[WF_NAME_MAX + 1] = "";
     struct wf_polled_provider p;
@@ -338,17 +300,17 @@ void wf_telegram_poller_tick(struct wf_api *api)
     if (!api->o.polls || api->draining)
         return;
     wf_board_view(api->o.port->board, &view);
-    if (view.fenced || !(view.ready || is_degraded(api)))
+    if (view.fenced || !(view.ready || wf_spool_stranded(api)))
         return;
     while (wf_state_next_polled(api->reader, WF__CHANNEL__TELEGRAM, name, view.leader, api->o.node,
                                 &p)) {
         bool ours =
-            !p.provider->one_way && (is_degraded(api) || strcmp(p.poller, api->o.node) == 0);
+            !p.provider->one_way && (wf_spool_stranded(api) || strcmp(p.poller, api->o.node) == 0);
         // The next read frees p's contents.
-        bool checked = p.check && !is_degraded(api), shown = checked && *p.check->failure;
+        bool checked = p.check && !wf_spool_stranded(api), shown = checked && *p.check->failure;
         uint32_t milliseconds = checked ? p.check->milliseconds : 0;
         snprintf(name, sizeof name, "%s", p.provider->name);
-        struct wf_telegram_bot *bot = ours || shown ? find_bot(api, name) : NULL;
+        struct wf_telegram_bot *bot = ours || shown ? find_bot(api, state, name) : NULL;
         if (!bot)
             continue;
         if (ours)
@@ -359,3 +321,8 @@ void wf_telegram_poller_tick(struct wf_api *api)
             wf_button_health_report(api, &bot->health, name, milliseconds);
     }
 }
+
+const struct wf_api_job wf_telegram_job = {
+    .work = {.kind = WF_WORK_PAGING_JOB, .name = "telegram-replies"},
+    .size = WF_PROVIDERS_MAX * sizeof(struct wf_telegram_bot),
+    .tick = tick};

@@ -8,6 +8,7 @@
 #include "api/core/read.h"
 #include "api/services/enrollment.h"
 #include "api/services/login_link.h"
+#include "api/services/rules.h"
 #include "state/core/methods.h"
 #include "watchfire/internal/v1/login.pb-c.h"
 

@@ -7,6 +7,7 @@
 #include "api/core/write.h"
 #include "api/services/authority.h"
 #include "api/services/enrollment.h"
+#include "api/services/rules.h"
 #include "pki/pem.h"
 #include "proto/arena.h"
 #include "proto/wire.h"

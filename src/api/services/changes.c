@@ -3,11 +3,12 @@
 // front adds to its own request.
 #include <glib.h>
 
+#include "api/core/clocks.h"
 #include "api/core/context.h"
 #include "api/core/read.h"
 #include "api/core/write.h"
 #include "api/core/zones.h"
-#include "api/services/clocks.h"
+#include "api/services/rules.h"
 #include "api/services/schedule.h"
 #include "proto/fields.h"
 #include "proto/older_client.h"

@@ -9,6 +9,7 @@
 #include "api/core/visit.h"
 #include "api/core/write.h"
 #include "api/services/authority.h"
+#include "api/services/rules.h"
 #include "api/services/settings.h"
 #include "base/file.h"
 #include "base/telemetry/log.h"
@@ -19,7 +20,6 @@
 #include "pki/renewal.h"
 #include "proto/time.h"
 #include "proto/validate.h"
-#include "proto/wire.h"
 #include "state/members/invitations.h"
 #include "tls/chain.h"
 #include "tls/revoked.h"
@@ -126,18 +126,10 @@ static int load_pinned_ca(const struct wf_api *api, X509 **out, struct wf_err *e
 static void finish_invite(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
                           bool repeated, void *token)
 {
-    enum { TOKEN_FIELD = 2 };
-    wf_buf_reset(&api->scratch);
-    wf_buf_append(&api->scratch, response.data, response.len);
-    if (repeated)
-        wf_call_refuse(
-            call, WF_ALREADY_EXISTS, WF_WHY_SECRET_GONE,
-            "the token of this request cannot be shown again: invite the node again with "
-            "a new request id");
-    else if (wf_wire_put_bytes(&api->scratch, TOKEN_FIELD, token, strlen(token)) == WF_OK)
-        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
-    else
-        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE, "out of memory");
+    wf_reply_with_secret(
+        api, call, response, token, !repeated,
+        "the token of this request cannot be shown again: invite the node again with "
+        "a new request id");
 }
 
 void wf_invite_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)

@@ -2,6 +2,7 @@
 // EraseUser. The command carries fingerprints, so that no personal data enters the Raft log.
 #include "api/core/context.h"
 #include "api/core/write.h"
+#include "api/services/rules.h"
 #include "pager/redactor.h"
 
 void wf_erase_user(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "api/core/authorize.h"
-#include "api/doctor/reports.h"
+#include "api/services/reports.h"
 #include "http/browser.h"
 #include "http/client.h"
 #include "rpc/client_codec.h"

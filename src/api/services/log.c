@@ -6,6 +6,7 @@
 
 #include "api/core/context.h"
 #include "api/core/read.h"
+#include "api/services/log.h"
 #include "api/services/rules.h"
 #include "base/assert.h"
 #include "proto/wire.h"

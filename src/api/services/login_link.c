@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/core/authorize.h"
 #include "api/core/write.h"
-#include "api/http/login.h"
 #include "base/loopback.h"
 #include "notify/login_email.h"
 #include "port/address.h"

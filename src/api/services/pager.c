@@ -43,25 +43,13 @@ void wf_update_routing_key(struct wf_api *api, struct wf_call *call, const struc
         wf_write(api, call, wf_rule_find(wf_call_method(call)->path), who);
 }
 
-// Adds the secret as field 2 of the response. The state machine has only its hash.
 static void finish_key(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
                        bool repeated, void *secret)
 {
     const Wf__CreateRoutingKeyRequest *r = (const void *)wf_call_request(call);
-    struct wf_err err;
-    wf_buf_reset(&api->scratch);
-    wf_buf_append(&api->scratch, response.data, response.len);
-    if ((!repeated || *r->secret) &&
-        wf_wire_put_bytes(&api->scratch, 2, secret, strlen(secret)) == WF_OK) {
-        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
-    } else {
-        wf_fail_reason(&err, WF_ALREADY_EXISTS, WF_WHY_SECRET_GONE,
-                       "the key was created, but its secret cannot be shown again: delete it "
-                       "(watchfire key list) and create another");
-        wf_api_fail(api, call, &err);
-    }
-    OPENSSL_cleanse(secret, strlen(secret));
-    OPENSSL_cleanse(api->scratch.data, api->scratch.len);
+    wf_reply_with_secret(api, call, response, secret, !repeated || *r->secret,
+                         "the key was created, but its secret cannot be shown again: delete it "
+                         "(watchfire key list) and create another");
 }
 
 void wf_create_routing_key(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)

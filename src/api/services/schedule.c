@@ -373,6 +373,7 @@ static wf_unix_ms now_of(struct wf_api *api)
                                                                                       : now;
 }
 
+// Answers a read whose field "at" is now unless it is given.
 void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                        const Wf__ReadInfo *info)
 {

@@ -12,11 +12,6 @@
 
 struct wf_api;
 
-struct wf_planning {
-    char last[WF_USER_NAME_MAX + 1]; // the schedule that was extended last
-    wf_mono_ns not_before;
-};
-
 // Makes Command.plan for a schedule as it will be, in the arena. before: as it is, or NULL. *out is
 // NULL if the rules are wrong, which the state will say.
 int wf_plan_change(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms now,

@@ -7,8 +7,8 @@
 #include "api/core/read.h"
 #include "api/core/refusals.h"
 #include "api/core/write.h"
-#include "api/http/login.h"
 #include "api/services/login_link.h"
+#include "api/services/rules.h"
 #include "http/browser.h"
 #include "proto/time.h"
 

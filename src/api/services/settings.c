@@ -7,6 +7,7 @@
 #include "api/core/context.h"
 #include "api/core/read.h"
 #include "api/core/write.h"
+#include "api/services/rules.h"
 #include "base/loopback.h"
 #include "pager/cluster_settings.h"
 #include "proto/fields.h"

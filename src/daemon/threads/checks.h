@@ -3,7 +3,7 @@
 #ifndef WF_DAEMON_CHECKS_H
 #define WF_DAEMON_CHECKS_H
 
-#include "api/doctor/reports.h"
+#include "api/services/reports.h"
 #include "daemon/runtime/config.h"
 
 // serve: the node runs as `watchfired serve`. The configuration must outlive the result, which the

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "api/core/api.h"
-#include "api/jobs/table.h"
+#include "api/http/pages.h"
+#include "api/worker.h"
 #include "base/assert.h"
 #include "base/loopback.h"
 #include "base/telemetry/log.h"
@@ -410,7 +410,6 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .programs = f->o.config->pager.programs,
                                .polls = f->o.first,
                                .enrollment = f->o.enrollment,
-                               .jobs = wf_api_jobs,
                                .backups = f->o.backups};
     return wf_api_open(&f->api, &o, err);
 }

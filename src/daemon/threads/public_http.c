@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/core/authorize.h"
+#include "api/http/pages.h"
 #include "http/browser.h"
 #include "port/address.h"
 #include "site/edition.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Telegram, through a bot. api/jobs/telegram_poller.h receives the button presses.
+// Telegram, through a bot. api/jobs/telegram_poller.c receives the button presses.
 #include "notify/telegram.h"
 
 #include <limits.h>

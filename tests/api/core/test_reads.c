@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "api/services/rules.h"
+#include "api/core/rule.h"
 #include "base/limits.h"
 #include "check.h"
 #include "rpc/schema.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/services/rules.h"
+#include "api/methods.h"
 
 #include <string.h>
 
@@ -94,5 +94,6 @@ int main(void)
         cmocka_unit_test(a_node_asks_for_the_status_alone),
         cmocka_unit_test(roles_include_those_below),
     };
+    wf_rules_install(wf_api_methods);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

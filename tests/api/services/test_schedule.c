@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/jobs/renewals.h"
+#include "api/jobs/jobs.h"
 #include "api/services/schedule.h"
 #include "base/clock.h"
 #include "check.h"
@@ -254,17 +254,19 @@ static void the_leader_adds_a_day_each_day(void **state)
     assert_null(strstr(call(w, "GetOnCall", body, 200), "ricardo"));
     world_pass(w, day);
     unsigned proposed = w->proposed;
-    wf_plans_extend(w->api);
+    void *job = calloc(1, wf_plans_job.size);
+    wf_plans_job.tick(w->api, job);
     world_turn(w);
     assert_int_equal(w->proposed, proposed);
     w->view->leading = true;
-    wf_plans_extend(w->api);
+    wf_plans_job.tick(w->api, job);
     world_turn(w);
     assert_int_equal(w->proposed, proposed + 1);
     assert_has(call(w, "GetOnCall", body, 200), "ricardo");
-    wf_plans_extend(w->api); // there is nothing more to do
+    wf_plans_job.tick(w->api, job); // there is nothing more to do
     world_turn(w);
     assert_int_equal(w->proposed, proposed + 1);
+    free(job);
     world_free(w);
 }
 

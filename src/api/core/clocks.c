@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/services/clocks.h"
+#include "api/core/clocks.h"
 
 #include "pager/time/plan.h"
 #include "proto/fields.h"

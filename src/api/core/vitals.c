@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/services/vitals.h"
+#include "api/core/vitals.h"
 
 #include "api/core/context.h"
 #include "probe/glance.h"

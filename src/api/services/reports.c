@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/doctor/reports.h"
+#include "api/services/reports.h"
 
 #include <glib.h>
 #include <openssl/rand.h>
