@@ -30,8 +30,7 @@ static const struct wf_cli_command commands[] = {
      .method = "ListDependents",
      .params = PARAMS(ARG("KIND", "kind", STRING, "user, team, schedule, policy or service"),
                       ARG("NAME", "name", STRING, "its name"), PAGE_FLAGS),
-     .view = "dependents",
-     .id = "dependents.name",
+     VIEW("dependents", "name"),
      .run = run},
     {0},
 };

@@ -295,9 +295,8 @@ static const struct wf_cli_command commands[] = {
      .service = &wf__cluster_service__descriptor,
      .method = "SkipWork",
      .params = (const struct wf_cli_param[]){{0}},
-     .traits = WF_CLI_CONFIRM,
-     .warning = "all members will restart, and refuse this work until you run watchfire cluster "
-                "unskip",
+     CONFIRM("all members will restart, and refuse this work until you run watchfire cluster "
+             "unskip"),
      .done = "All members have applied the rest of entry {order.index}",
      .next = "watchfire cluster status\n"
              "watchfire cluster unskip   # once all nodes run a fixed version",
@@ -308,8 +307,7 @@ static const struct wf_cli_command commands[] = {
      .service = &wf__cluster_service__descriptor,
      .method = "UnskipWork",
      .params = (const struct wf_cli_param[]){{0}},
-     .traits = WF_CLI_CONFIRM,
-     .warning = "unless all nodes run a fixed version, the skipped work can crash them again",
+     CONFIRM("unless all nodes run a fixed version, the skipped work can crash them again"),
      .done = "Nothing is skipped any more. Skipped timers run within a minute"},
     {0},
 };

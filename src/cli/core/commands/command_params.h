@@ -5,22 +5,22 @@
 
 #include "cli/core/commands/command.h"
 
-#define PARAMS(...)                                                                                \
-    (const struct wf_cli_param[])                                                                  \
-    {                                                                                              \
-        __VA_ARGS__,                                                                               \
-        {                                                                                          \
-            0                                                                                      \
-        }                                                                                          \
-    }
-#define PRESETS(...)                                                                               \
-    (const struct wf_cli_preset[])                                                                 \
-    {                                                                                              \
-        __VA_ARGS__,                                                                               \
-        {                                                                                          \
-            0                                                                                      \
-        }                                                                                          \
-    }
+// An array that ends with an empty entry.
+#define ARRAY_OF(type, ...) ((const struct type[]){__VA_ARGS__, {0}})
+#define PARAMS(...)         ARRAY_OF(wf_cli_param, __VA_ARGS__)
+#define PRESETS(...)        ARRAY_OF(wf_cli_preset, __VA_ARGS__)
+
+// Show a field of the response. -q prints its member key: VIEW("team", "name") prints team.name.
+#define VIEW(field, key) .view = field, .id = field "." key
+// Show this warning and ask first, unless -y is given.
+#define CONFIRM(text) .traits = WF_CLI_CONFIRM, .warning = text
+
+// The standard verbs of a resource, with their aliases.
+#define LIST_VERB(field, key)   .verb = "list", .alias = "ls", VIEW(field, key)
+#define SHOW_VERB(field, key)   .verb = "show", .alias = "get", VIEW(field, key)
+#define CREATE_VERB(field, key) .verb = "create", .alias = "new add", VIEW(field, key)
+#define UPDATE_VERB(field, key) .verb = "update", .alias = "set edit", VIEW(field, key)
+#define DELETE_VERB(text)       .verb = "delete", .alias = "rm remove", CONFIRM(text)
 
 #define ARG(n, f, k, h)                                                                            \
     {                                                                                              \
@@ -83,30 +83,9 @@
     FLAG("search", 0, "search", STRING, "only those that contain all of these words"), PAGE_FLAGS
 #define LIMIT_FLAG FLAG("limit", 'n', "page_size", NUMBER, "maximum number of results (100)")
 
-#define NOUNS(...)                                                                                 \
-    (const struct wf_cli_noun[])                                                                   \
-    {                                                                                              \
-        __VA_ARGS__,                                                                               \
-        {                                                                                          \
-            0                                                                                      \
-        }                                                                                          \
-    }
-#define TABLES(...)                                                                                \
-    (const struct wf_cli_table[])                                                                  \
-    {                                                                                              \
-        __VA_ARGS__,                                                                               \
-        {                                                                                          \
-            0                                                                                      \
-        }                                                                                          \
-    }
-#define COLUMNS(...)                                                                               \
-    (const struct wf_column[])                                                                     \
-    {                                                                                              \
-        __VA_ARGS__,                                                                               \
-        {                                                                                          \
-            0                                                                                      \
-        }                                                                                          \
-    }
+#define NOUNS(...)   ARRAY_OF(wf_cli_noun, __VA_ARGS__)
+#define TABLES(...)  ARRAY_OF(wf_cli_table, __VA_ARGS__)
+#define COLUMNS(...) ARRAY_OF(wf_column, __VA_ARGS__)
 // Text for people. Servers before 0.3.0 send only the stored text.
 #define DESCRIBED(header_, path_, stored_)                                                         \
     {                                                                                              \
