@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/text/span.h"
 #include "base/text/utf8.h"
 #include "code/runbook_files.h"
 #include "code/setup.h"
@@ -51,14 +52,10 @@ static void put_text(GString *out, const char *s)
 
 static void put_duration(GString *out, const Google__Protobuf__Duration *d)
 {
-    static const int64_t units[] = {86400, 3600, 60};
     char text[WF_JSON_TIME_SIZE];
-    for (int i = 0; i < 3 && d->nanos == 0 && d->seconds > 0; i++)
-        if (d->seconds % units[i] == 0) {
-            g_string_append_printf(out, "%" PRId64 "%c", d->seconds / units[i], "dhm"[i]);
-            return;
-        }
-    if (wf_json_duration((struct wf_json_time){d->seconds, d->nanos}, text))
+    if (d->nanos == 0 && d->seconds > 0)
+        g_string_append(out, WF_SPAN_AS(wf_duration_ms(d), WF_SPAN_ONE_UNIT));
+    else if (wf_json_duration((struct wf_json_time){d->seconds, d->nanos}, text))
         g_string_append(out, text);
     else // its parts have different signs
         g_string_append_printf(out, "%" PRId64 "s", wf_duration_ms(d) / 1000);

@@ -3,8 +3,8 @@
 
 #include <string.h>
 #include <strings.h>
-#include <time.h>
 
+#include "base/text/date.h"
 #include "base/text/utf8.h"
 
 const char *wf_site_title(const Wf__Site *site)
@@ -125,11 +125,8 @@ char *wf_bulletin_plain(struct wf_arena *a, const char *s)
 
 const char *wf_bulletin_time(struct wf_arena *a, const char *format, wf_unix_ms t)
 {
-    char text[80] = "";
-    struct tm tm = {0};
+    const char *text = WF_UTC_TEXT(t, format);
 
-    gmtime_r(&(time_t){t / 1000}, &tm);
-    strftime(text, sizeof text, format, &tm);
     return wf_arena_text(a, text + (text[0] == ' '));
 }
 

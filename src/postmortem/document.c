@@ -12,6 +12,7 @@
 #include "proto/time.h"
 #include "style/base.h"
 #include "style/prose.h"
+#include "wording/times.h"
 
 // What stands around each kind of text.
 struct format {
@@ -133,13 +134,10 @@ static struct local_time local(const struct writer *w, const Google__Protobuf__T
 {
     struct local_time out = {0};
     char all[WF_RFC3339_SIZE];
-    int64_t offset = 0;
+    struct wf_zoned_time zoned = wf_time_in_zone(&w->zone, wf_timestamp_ms(t));
 
-    if (!w->zone.lookup || !w->zone.lookup(w->zone.name, wf_timestamp_ms(t), &offset, out.zone)) {
-        offset = 0;
-        memcpy(out.zone, "UTC", sizeof "UTC");
-    }
-    wf_rfc3339(wf_timestamp_ms(t) + offset, all);
+    memcpy(out.zone, zoned.abbreviation, sizeof out.zone);
+    wf_rfc3339(zoned.shifted, all);
     memcpy(out.date, all, sizeof out.date - 1);
     memcpy(out.clock, all + sizeof out.date, sizeof out.clock - 1);
     return out;

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/text/date.h"
 #include "proto/time.h"
 #include "site/affected.h"
 #include "site/updates.h"
@@ -119,8 +120,8 @@ void wf_site_rss(const struct wf_pen *p)
                "<item><guid isPermaLink=\"false\">%s</guid><title>%s: %s</title>"
                "<pubDate>%s</pubDate><link>%s#u%u</link>",
                id_of(p, b), wf_bulletin_word(b->kind), without_tags(p, title_of(b)),
-               wf_bulletin_time(p->arena, "%a, %d %b %Y %H:%M:%S +0000", b->at_ms),
-               wf_pen_url(p, b), (unsigned)b->number);
+               wf_bulletin_time(p->arena, WF_DATE_EMAIL, b->at_ms), wf_pen_url(p, b),
+               (unsigned)b->number);
         for (size_t i = 0; i < b->n_groups; i++)
             wf_put(p, "<category>%s</category>", without_tags(p, b->groups[i]));
         wf_put(p, "<description>");

@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/text/markup.h"
+#include "base/text/span.h"
 
 void wf_put(const struct wf_pen *p, const char *markup, ...)
 {
@@ -30,13 +31,7 @@ const char *wf_pen_stamp(const struct wf_pen *p, wf_unix_ms t)
 
 const char *wf_pen_duration(const struct wf_pen *p, int64_t ms)
 {
-    long long minutes = ms < 60000 ? 1 : ms / 60000, hours = minutes / 60;
-    if (hours == 0)
-        return wf_arena_printf(p->arena, "%lld min", minutes);
-    if (hours >= 72)
-        return wf_arena_printf(p->arena, "%lld days", hours / 24);
-    return minutes % 60 == 0 ? wf_arena_printf(p->arena, "%lld h", hours)
-                             : wf_arena_printf(p->arena, "%lld h %lld min", hours, minutes % 60);
+    return wf_arena_text(p->arena, WF_SPAN_AS(ms, WF_SPAN_ELAPSED));
 }
 
 const char *wf_pen_url(const struct wf_pen *p, const Wf__Bulletin *b)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text/base64.h"
+#include "base/text/date.h"
 #include "markdown/markdown.h"
 #include "pager/postmortem.h"
 #include "pager/time/ical.h"
@@ -95,15 +96,14 @@ const char *wf_site_few(const struct wf_pen *p, const char *const *names, size_t
 // The event is in the link itself, so that the mirror needs no file for it.
 static void put_calendar_link(const struct wf_pen *p, const Wf__Bulletin *b)
 {
-    static const char basic[] = "%Y%m%dT%H%M%SZ";
     WF_SCOPED_BUF(event, CALENDAR_MAX);
     wf_buf_puts(&event, "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Watchfire//Status//EN\r\n"
                         "BEGIN:VEVENT\r\n");
     wf_ical_line(&event, "UID", wf_pen_url(p, b));
     wf_ical_line(&event, "URL", wf_pen_url(p, b));
-    wf_ical_line(&event, "DTSTAMP", wf_bulletin_time(p->arena, basic, b->at_ms));
-    wf_ical_line(&event, "DTSTART", wf_bulletin_time(p->arena, basic, b->starts_ms));
-    wf_ical_line(&event, "DTEND", wf_bulletin_time(p->arena, basic, b->ends_ms));
+    wf_ical_line(&event, "DTSTAMP", WF_UTC_TEXT(b->at_ms, WF_DATE_ICAL));
+    wf_ical_line(&event, "DTSTART", WF_UTC_TEXT(b->starts_ms, WF_DATE_ICAL));
+    wf_ical_line(&event, "DTEND", WF_UTC_TEXT(b->ends_ms, WF_DATE_ICAL));
     wf_ical_line(&event, "SUMMARY", wf_bulletin_plain(p->arena, b->title));
     wf_buf_puts(&event, "END:VEVENT\r\nEND:VCALENDAR\r\n");
     if (event.failed)

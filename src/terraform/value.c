@@ -7,6 +7,7 @@
 
 #include "base/hash.h"
 #include "base/result.h"
+#include "base/text/span.h"
 #include "base/text/value.h"
 #include "pager/normalize.h"
 #include "proto/fields.h"
@@ -117,11 +118,9 @@ static bool is_signed(const ProtobufCFieldDescriptor *f)
 
 static json_t *from_duration(const Google__Protobuf__Duration *d)
 {
-    static const int64_t units[] = {86400, 3600, 60};
     char text[WF_JSON_TIME_SIZE];
-    for (size_t i = 0; i < G_N_ELEMENTS(units) && d->nanos == 0 && d->seconds > 0; i++)
-        if (d->seconds % units[i] == 0)
-            return json_sprintf("%" PRId64 "%c", d->seconds / units[i], "dhm"[i]);
+    if (d->nanos == 0 && d->seconds > 0)
+        return json_string(WF_SPAN_AS(wf_duration_ms(d), WF_SPAN_ONE_UNIT));
     return json_string(wf_json_duration((struct wf_json_time){d->seconds, d->nanos}, text));
 }
 

@@ -1,43 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "base/text/date.h"
 #include "wording/times.h"
 
 #include <string.h>
-#include <time.h>
 
-static bool find_offset(const struct wf_audience *to, wf_unix_ms at, int64_t *offset,
-                        char abbreviation[WF_ZONE_ABBREVIATION_SIZE])
+struct wf_zoned_time wf_time_in_zone(const struct wf_time_zone *zone, wf_unix_ms at)
 {
-    return to->zone.name && to->zone.lookup &&
-           to->zone.lookup(to->zone.name, at, offset, abbreviation);
+    struct wf_zoned_time t = {.known = true};
+    int64_t offset = 0;
+
+    if (!zone->name || !zone->lookup || !zone->lookup(zone->name, at, &offset, t.abbreviation))
+        return (struct wf_zoned_time){.shifted = at, .abbreviation = "UTC", .prefix = ""};
+    t.shifted = at + offset;
+    t.prefix = *t.abbreviation == '+' || *t.abbreviation == '-' ? "UTC" : "";
+    return t;
 }
 
 const char *wf_zone_in_use(const struct wf_audience *to)
 {
-    char abbreviation[WF_ZONE_ABBREVIATION_SIZE];
-    int64_t offset;
-
-    return find_offset(to, 0, &offset, abbreviation) ? to->zone.name : "UTC";
+    return wf_time_in_zone(&to->zone, 0).known ? to->zone.name : "UTC";
 }
 
 const char *wf_describe_time(struct wf_audience *to, wf_unix_ms at, enum wf_time_style style)
 {
-    char abbreviation[WF_ZONE_ABBREVIATION_SIZE], weekday[8], month[8];
-    int64_t offset = 0;
-    struct tm tm = {0};
-    bool local = find_offset(to, at, &offset, abbreviation);
-    const char *zone = local ? abbreviation : "UTC";
-    const char *prefix = *zone == '+' || *zone == '-' ? "UTC" : ""; // some zones have only "-05"
+    struct wf_zoned_time t = wf_time_in_zone(&to->zone, at);
 
-    gmtime_r(&(time_t){(at + (local ? offset : 0)) / 1000}, &tm);
-    strftime(weekday, sizeof weekday, "%a", &tm);
-    strftime(month, sizeof month, "%b", &tm);
     to->has_time = true;
     if (style == WF_TIME_DAY)
-        return wf_arena_printf(to->arena, "%d %s", tm.tm_mday, month);
-    if (style == WF_TIME_CLOCK)
-        return wf_arena_printf(to->arena, "%02d:%02d %s%s", tm.tm_hour, tm.tm_min, prefix, zone);
-    return wf_arena_printf(to->arena, "%s %d %s, %02d:%02d %s%s", weekday, tm.tm_mday, month,
-                           tm.tm_hour, tm.tm_min, prefix, zone);
+        return wf_arena_printf(to->arena, "%s", WF_UTC_TEXT(t.shifted, "%-d %b"));
+    const char *format = style == WF_TIME_CLOCK ? "%H:%M" : "%a %-d %b, %H:%M";
+    return wf_arena_printf(to->arena, "%s %s%s", WF_UTC_TEXT(t.shifted, format), t.prefix,
+                           t.abbreviation);
 }
 
 const char *wf_describe_days(struct wf_audience *to, wf_unix_ms from, wf_unix_ms until)

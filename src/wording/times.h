@@ -11,6 +11,16 @@ enum wf_time_style {
     WF_TIME_DAY,   // "14 Jan"
 };
 
+// A time as the clocks of a zone show it.
+struct wf_zoned_time {
+    wf_unix_ms shifted;                           // by the zone's offset: format it as UTC
+    bool known;                                   // false: the zone is unknown, and this is UTC
+    char abbreviation[WF_ZONE_ABBREVIATION_SIZE]; // "CET", "-05" or "UTC"
+    const char *prefix; // "UTC" if the abbreviation is only an offset, else ""
+};
+
+struct wf_zoned_time wf_time_in_zone(const struct wf_time_zone *zone, wf_unix_ms at);
+
 const char *wf_describe_time(struct wf_audience *to, wf_unix_ms at, enum wf_time_style style);
 
 // Returns "14 to 18 Jan", "30 Jan to 2 Feb" or "14 Jan".

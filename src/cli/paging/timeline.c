@@ -2,9 +2,9 @@
 // `oncall timeline`, `oncall handoff` and `oncall note`. Times are in this machine's zone.
 #include <string.h>
 #include <sys/param.h>
-#include <time.h>
 
 #include "base/limits.h"
+#include "base/text/date.h"
 #include "cli/core/cli.h"
 #include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
@@ -14,23 +14,9 @@
 #include "watchfire/v1/holiday.pb-c.h"
 #include "watchfire/v1/shift.pb-c.h"
 
-enum { LANES_PER_TABLE = 4, CELL_MAX = 16384, TIME_SIZE = 64, DEFAULT_DAYS = 21 };
+enum { LANES_PER_TABLE = 4, CELL_MAX = 16384, DEFAULT_DAYS = 21 };
 
 #define DAY_AND_TIME "%a %d %b %H:%M"
-
-static const char *local_time(wf_unix_ms at, const char *format, char out[TIME_SIZE])
-{
-    time_t seconds = (time_t)(at / 1000);
-    struct tm tm;
-
-    tzset();
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wformat-nonliteral"
-    if (!localtime_r(&seconds, &tm) || strftime(out, TIME_SIZE, format, &tm) == 0)
-        *out = '\0';
-#pragma GCC diagnostic pop
-    return out;
-}
 
 static bool for_people(const struct wf_cli *cli)
 {
@@ -47,9 +33,7 @@ static void add_cell(struct wf_table *t, const char *text)
 
 static void add_time(struct wf_table *t, const Google__Protobuf__Timestamp *at)
 {
-    char text[TIME_SIZE];
-
-    wf_table_cell(t, at ? local_time(wf_timestamp_ms(at), DAY_AND_TIME, text) : "");
+    wf_table_cell(t, at ? WF_LOCAL_TEXT(wf_timestamp_ms(at), DAY_AND_TIME) : "");
 }
 
 static void begin_table(struct wf_table *t, const char *const *headers)
@@ -139,7 +123,7 @@ static void add_shift(struct wf_table *t, const struct view *v, const Wf__Schedu
 static void print_lanes(struct wf_cli *cli, const struct view *v, Wf__ScheduleLane *const *lanes,
                         size_t n)
 {
-    char text[TIME_SIZE], names[LANES_PER_TABLE][WF_USER_NAME_MAX + 1];
+    char names[LANES_PER_TABLE][WF_USER_NAME_MAX + 1];
     struct wf_table t;
 
     begin_table(&t, (const char *const[]){"FROM", NULL});
@@ -151,7 +135,7 @@ static void print_lanes(struct wf_cli *cli, const struct view *v, Wf__ScheduleLa
     }
     for (wf_unix_ms at = v->from, next; at < v->until; at = next) {
         next = v->until;
-        wf_table_cell(&t, local_time(at, DAY_AND_TIME, text));
+        wf_table_cell(&t, WF_LOCAL_TEXT(at, DAY_AND_TIME));
         for (size_t i = 0; i < n; i++)
             add_shift(&t, v, lanes[i], at, &next);
     }
@@ -177,11 +161,10 @@ static bool shows_user(const struct view *v, const char *user)
 
 static void print_timeline(struct wf_cli *cli, const struct view *v)
 {
-    char from[TIME_SIZE], until[TIME_SIZE];
     struct wf_table t;
 
-    fprintf(cli->out, "On call from %s until %s\n", local_time(v->from, DAY_AND_TIME " %Z", from),
-            local_time(v->until, DAY_AND_TIME " %Z", until));
+    fprintf(cli->out, "On call from %s until %s\n", WF_LOCAL_TEXT(v->from, DAY_AND_TIME " %Z"),
+            WF_LOCAL_TEXT(v->until, DAY_AND_TIME " %Z"));
     for (size_t i = 0; i < v->shifts->n_lanes; i += LANES_PER_TABLE)
         print_lanes(cli, v, v->shifts->lanes + i, MIN(v->shifts->n_lanes - i, LANES_PER_TABLE));
     begin_table(&t, (const char *const[]){"FROM", "UNTIL", "SCHEDULE", "USER", "CONFLICT", NULL});
@@ -230,7 +213,6 @@ static int show_timeline(struct wf_cli *cli, const Wf__GetTeamTimelineRequest *q
                      .by_team = q->n_teams > 0,
                      .shifts = shifts};
     ProtobufCMessage *found[3] = {NULL};
-    char first[TIME_SIZE], last[TIME_SIZE];
 
     conflicts.teams = time_off.teams = holidays.teams = q->teams;
     conflicts.n_teams = time_off.n_teams = holidays.n_teams = q->n_teams;
@@ -238,8 +220,8 @@ static int show_timeline(struct wf_cli *cli, const Wf__GetTeamTimelineRequest *q
     conflicts.ends_at = time_off.ends_at = q->ends_at;
     conflicts.read = time_off.read = holidays.read = q->read;
     conflicts.schedule = q->schedule;
-    holidays.start_date = local_time(v.from, "%Y-%m-%d", first);
-    holidays.end_date = local_time(v.until - 1, "%Y-%m-%d", last);
+    holidays.start_date = WF_LOCAL_TEXT(v.from, "%Y-%m-%d");
+    holidays.end_date = WF_LOCAL_TEXT(v.until - 1, "%Y-%m-%d");
     int code = wf_cli_call_pages(cli, "/watchfire.v1.AvailabilityService/ListTimeOff",
                                  &time_off.base, "time_off", &found[0]);
     if (code == WF_CLI_EXIT_OK && v.until > cli->printer.now)
@@ -295,12 +277,11 @@ static void print_users(struct wf_cli *cli, const char *label, const char *const
                         const Google__Protobuf__Timestamp *until)
 {
     WF_SCOPED_BUF(text, CELL_MAX);
-    char time[TIME_SIZE];
 
     put_users(&text, users, n);
     if (until)
         wf_buf_printf(&text, ", until %s",
-                      local_time(wf_timestamp_ms(until), DAY_AND_TIME " %Z", time));
+                      WF_LOCAL_TEXT(wf_timestamp_ms(until), DAY_AND_TIME " %Z"));
     wf_print_section(&cli->printer, label, wf_buf_text(&text));
 }
 

@@ -2,8 +2,8 @@
 // Mail (RFC 5322). What outsiders wrote is in base64 wherever it could be more than text.
 #include <openssl/evp.h>
 #include <string.h>
-#include <time.h>
 
+#include "base/text/date.h"
 #include "notify/access_tokens.h"
 #include "notify/email/page.h"
 #include "notify/newsletter.h"
@@ -124,8 +124,7 @@ static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
     const Wf__Newsletter *news = l->delivery->newsletter;
     struct wf_mail_address from = wf_mail_address_parse(l->arena, p->sender);
     const char *to = l->delivery->address, *domain = strrchr(from.address, '@');
-    char date[64];
-    struct tm tm = {0};
+    char date[WF_DATE_TEXT_SIZE];
     if (!wf_provider_has(p->url, "url", f))
         return;
     if (!wf_mail_address_ok(from.address) || !wf_mail_address_ok(to)) {
@@ -133,8 +132,7 @@ static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
                     wf_mail_address_ok(to) ? "provider's sender" : "contact's address");
         return;
     }
-    gmtime_r(&(time_t){l->now / 1000}, &tm);
-    strftime(date, sizeof date, "%a, %d %b %Y %H:%M:%S +0000", &tm);
+    wf_date_text(l->now, WF_DATE_UTC, WF_DATE_EMAIL, date);
     *e = connection(l);
     e->knock = false;
     e->to = to;

@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
+#include "base/text/date.h"
 #include "base/text/utf8.h"
 #include "proto/time.h"
 
@@ -41,12 +41,7 @@ void wf_ical_line(struct wf_buf *out, const char *name, const char *text)
 
 static void put_time(struct wf_buf *out, const char *name, wf_unix_ms at)
 {
-    struct tm tm = {0};
-    char text[32];
-
-    gmtime_r(&(time_t){at / 1000}, &tm);
-    strftime(text, sizeof text, "%Y%m%dT%H%M%SZ", &tm);
-    wf_buf_printf(out, "%s:%s\r\n", name, text);
+    wf_buf_printf(out, "%s:%s\r\n", name, WF_UTC_TEXT(at, WF_DATE_ICAL));
 }
 
 // A shift is known by its schedule and its beginning.

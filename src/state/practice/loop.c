@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/practice/loop.h"
 
+#include "base/text/span.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
@@ -48,17 +49,6 @@ static wf_unix_ms later_of(wf_unix_ms a, const Google__Protobuf__Timestamp *b)
     return a > wf_timestamp_ms(b) ? a : wf_timestamp_ms(b);
 }
 
-// Returns "4 min" or "7 h 40 min", to the nearest minute and at least one.
-static const char *span(struct wf_arena *a, int64_t ms)
-{
-    long long minutes = ms < MINUTE ? 1 : (ms + MINUTE / 2) / MINUTE;
-
-    if (minutes < 60)
-        return wf_arena_printf(a, "%lld min", minutes);
-    return minutes % 60 == 0 ? wf_arena_printf(a, "%lld h", minutes / 60)
-                             : wf_arena_printf(a, "%lld h %lld min", minutes / 60, minutes % 60);
-}
-
 // --- the prompts --------------------------------------------------------------------------------
 
 static Wf__Prompt *prompt(struct wf_arena *a, int kind, wf_unix_ms from, const char *text)
@@ -79,9 +69,10 @@ static Wf__Prompt *sitrep_due(struct wf_arena *a, const Wf__Incident *inc, wf_un
 
     at = at > from ? at : from;
     return prompt(a, WF__PROMPT_KIND__SITREP_DUE, from,
-                  at < due
-                      ? wf_arena_printf(a, "Sitrep %u is due in %s", number, span(a, due - at))
-                      : wf_arena_printf(a, "Sitrep %u is %s overdue", number, span(a, at - due)));
+                  at < due ? wf_arena_printf(a, "Sitrep %u is due in %s", number,
+                                             WF_SPAN_AS(due - at, WF_SPAN_MINUTES))
+                           : wf_arena_printf(a, "Sitrep %u is %s overdue", number,
+                                             WF_SPAN_AS(at - due, WF_SPAN_MINUTES)));
 }
 
 // NULL while the command is offered to somebody.
@@ -98,7 +89,7 @@ static Wf__Prompt *hand_over(struct wf_arena *a, const Wf__Incident *inc, wf_uni
         return NULL;
     return prompt(a, WF__PROMPT_KIND__HAND_OVER, from,
                   wf_arena_printf(a, "In command for %s: hand over?",
-                                  span(a, (at > from ? at : from) - since)));
+                                  WF_SPAN_AS((at > from ? at : from) - since, WF_SPAN_MINUTES)));
 }
 
 static Wf__Prompt *question(struct wf_arena *a, const Wf__Incident *inc)
@@ -138,9 +129,13 @@ static void explain(struct wf_arena *a, Wf__Prompt *p, const Wf__CustomerSummary
 
     at = later_of(at, p->asked_at);
     if (informed && due > at)
-        add_detail(a, p, wf_arena_printf(a, "A status update is due in %s.", span(a, due - at)));
+        add_detail(a, p,
+                   wf_arena_printf(a, "A status update is due in %s.",
+                                   WF_SPAN_AS(due - at, WF_SPAN_MINUTES)));
     else if (informed && due != 0)
-        add_detail(a, p, wf_arena_printf(a, "The status update is %s overdue.", span(a, at - due)));
+        add_detail(a, p,
+                   wf_arena_printf(a, "The status update is %s overdue.",
+                                   WF_SPAN_AS(at - due, WF_SPAN_MINUTES)));
     if (s->waiting > 0 && (informed || p->kind == WF__PROMPT_KIND__KEY_CUSTOMERS))
         add_detail(a, p, wf_arena_printf(a, "Still waiting: %s.", s->waiting_names));
     if (s->tickets > 0 &&
@@ -297,7 +292,7 @@ void wf_loop_set(struct wf_op *op, const Wf__SetLoopRequest *r)
     Wf__Event *e =
         r->off ? wf_event_new(op, WF__EVENT__WHAT_LOOP, "%s turned the loop off", op->display)
                : wf_event_new(op, WF__EVENT__WHAT_LOOP, "%s set the loop to a question every %s",
-                              op->display, span(op->arena, ms));
+                              op->display, WF_SPAN_AS(ms, WF_SPAN_MINUTES));
     e->loop = loop;
     wf_event_append(op, wf_incident_number(inc->id), e);
     wf_incident_store(op, inc);

@@ -94,7 +94,7 @@ static void refuses_one_more(const struct limit *l, int n)
 
     snprintf(number, sizeof number, "%d", l->most);
     if (strstr(l->json, "'#s'"))
-        wf_span_text(l->most * 1000LL, number);
+        wf_span_text(l->most * 1000LL, WF_SPAN_EXACT, number);
     if (with(l, n) == WF_OK)
         fail_msg("%s takes %d", l->json, n);
     if (!strstr(rig.w.result->messages[0], number))

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/text/span.h"
 #include "base/text/value.h"
 #include "cli/core/input/request.h"
 #include "cli/core/output/text.h"
@@ -202,22 +203,10 @@ int wf_cli_form_read(ProtobufCMessage *msg, const char *text, struct wf_err *err
 
 // --- writing -------------------------------------------------------------------------------------
 
-void wf_cli_form_duration(struct wf_buf *out, int64_t ms)
-{
-    static const int units[] = {86400, 3600, 60, 1};
-    int64_t s = ms / 1000;
-    int i = s ? 0 : 3;
-    while (s % units[i])
-        i++;
-    wf_buf_printf(out, "%" PRId64 "%c", s / units[i], "dhms"[i]);
-}
-
 static void put_wait(struct wf_buf *out, const Google__Protobuf__Duration *d)
 {
-    if (wf_duration_ms(d) == 0)
-        return;
-    wf_buf_putc(out, ' ');
-    wf_cli_form_duration(out, wf_duration_ms(d));
+    if (wf_duration_ms(d) != 0)
+        wf_buf_printf(out, " %s", WF_SPAN_AS(wf_duration_ms(d), WF_SPAN_ONE_UNIT));
 }
 
 static void put_targets(struct wf_buf *out, size_t begin, const char *kind, const char **names,

@@ -25,7 +25,4 @@ size_t wf_cli_form_word(const char *text);
 // Append the short form; nothing for another type.
 void wf_cli_form_write(struct wf_buf *out, const ProtobufCMessage *msg);
 
-// Append whole seconds in the largest unit that divides them: "90s", "5m", "1d".
-void wf_cli_form_duration(struct wf_buf *out, int64_t ms);
-
 #endif

@@ -8,6 +8,7 @@
 
 #include "base/assert.h"
 #include "base/hash.h"
+#include "base/text/span.h"
 #include "base/text/utf8.h"
 #include "cli/core/commands/args.h"
 #include "cli/core/input/form.h"
@@ -27,7 +28,7 @@
 #include "watchfire/v1/vital.pb-c.h"
 
 enum { VALUE_MAX = 64 * 1024 };
-enum { SECOND = 1000, MINUTE = 60 * SECOND, HOUR = 60 * MINUTE, DAY = 24 * HOUR };
+enum { SECOND = 1000, MINUTE = 60 * SECOND };
 
 static const void *member(const ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f)
 {
@@ -53,21 +54,6 @@ void wf_text_clean(struct wf_buf *out, const char *text, size_t len, bool one_li
     }
 }
 
-void wf_text_duration(struct wf_buf *out, int64_t ms)
-{
-    static const struct {
-        int64_t below, unit;
-        const char *name;
-    } steps[] = {{SECOND, 1, "ms"},           {MINUTE, SECOND, "s"},
-                 {2LL * HOUR, MINUTE, "min"}, {2LL * DAY, HOUR, "h"},
-                 {730LL * DAY, DAY, "days"},  {INT64_MAX, 365LL * DAY, "years"}};
-    int64_t d = ms < 0 ? -ms : ms;
-    size_t i = 0;
-    while (d >= steps[i].below)
-        i++;
-    wf_buf_printf(out, "%s%" PRId64 " %s", ms < 0 ? "-" : "", d / steps[i].unit, steps[i].name);
-}
-
 void wf_text_relative(struct wf_buf *out, wf_unix_ms t, wf_unix_ms now)
 {
     int64_t d = t > now ? t - now : now - t;
@@ -77,7 +63,7 @@ void wf_text_relative(struct wf_buf *out, wf_unix_ms t, wf_unix_ms now)
     }
     wf_buf_puts(out, t > now ? "in " : "");
     // A deadline of eight hours that was set just now is not "in 7 h".
-    wf_text_duration(out, t > now && d > MINUTE ? d + 5 * SECOND : d);
+    wf_buf_puts(out, WF_SPAN_AS(t > now && d > MINUTE ? d + 5 * SECOND : d, WF_SPAN_ROUGH));
     wf_buf_puts(out, t > now ? "" : " ago");
 }
 
@@ -85,9 +71,7 @@ void wf_text_time(struct wf_buf *out, wf_unix_ms t, wf_unix_ms now, enum wf_text
 {
     char utc[WF_RFC3339_SIZE];
     if (form == WF_TIME_REACH && t >= now + 5 * SECOND) {
-        wf_buf_puts(out, "now, and ");
-        wf_text_duration(out, t - now);
-        wf_buf_puts(out, " ahead");
+        wf_buf_printf(out, "now, and %s ahead", WF_SPAN_AS(t - now, WF_SPAN_ROUGH));
         return;
     }
     if (form == WF_TIME_BOTH || form == WF_TIME_UTC) {
@@ -136,7 +120,8 @@ static void put_message(struct wf_buf *out, const ProtobufCMessage *m, wf_unix_m
     if (m->descriptor == &google__protobuf__timestamp__descriptor) {
         wf_text_time(out, wf_timestamp_ms((const Google__Protobuf__Timestamp *)m), now, form);
     } else if (m->descriptor == &google__protobuf__duration__descriptor) {
-        wf_text_duration(out, wf_duration_ms((const Google__Protobuf__Duration *)m));
+        wf_buf_puts(
+            out, WF_SPAN_AS(wf_duration_ms((const Google__Protobuf__Duration *)m), WF_SPAN_ROUGH));
     } else if (m->descriptor == &wf__actor__descriptor) {
         const char *name = ((const Wf__Actor *)m)->name;
         wf_text_clean(out, name, strlen(name), true);
@@ -204,7 +189,8 @@ void wf_text_field(struct wf_buf *out, const ProtobufCMessage *msg,
 {
     const void *at = member(msg, f);
     if (is_set_duration(msg, f)) {
-        wf_cli_form_duration(out, wf_duration_ms((const void *)wf_text_sub(msg, f)));
+        wf_buf_puts(
+            out, WF_SPAN_AS(wf_duration_ms((const void *)wf_text_sub(msg, f)), WF_SPAN_ONE_UNIT));
         return;
     }
     if (f->label != PROTOBUF_C_LABEL_REPEATED) {
@@ -216,7 +202,8 @@ void wf_text_field(struct wf_buf *out, const ProtobufCMessage *msg,
         if (i > 0)
             wf_buf_puts(out, f->descriptor == &wf__policy_step__descriptor ? " > " : ", ");
         if (f->descriptor == &google__protobuf__duration__descriptor) // shift reminders
-            wf_cli_form_duration(out, wf_duration_ms(((const void *const *)items)[i]));
+            wf_buf_puts(
+                out, WF_SPAN_AS(wf_duration_ms(((const void *const *)items)[i]), WF_SPAN_ONE_UNIT));
         else
             put_value(out, f, items + i * wf_field_width(f), now, form);
     }

@@ -25,9 +25,6 @@ void wf_text_clean(struct wf_buf *out, const char *text, size_t len, bool one_li
 
 void wf_text_time(struct wf_buf *out, wf_unix_ms t, wf_unix_ms now, enum wf_text_time form);
 
-// Append a duration: "40 ms", "12 s", "3 min", "-2 h".
-void wf_text_duration(struct wf_buf *out, int64_t ms);
-
 // Append the time since t or until t: "just now", "3 min ago", "in 2 h".
 void wf_text_relative(struct wf_buf *out, wf_unix_ms t, wf_unix_ms now);
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text/span.h"
 #include "cli/core/cli.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
@@ -43,7 +44,7 @@ static void put_duration(struct output *o, const char *prefix, const Google__Pro
     if (!d)
         return;
     wf_buf_puts(o->line, prefix);
-    wf_text_duration(o->line, wf_duration_ms(d));
+    wf_buf_puts(o->line, WF_SPAN_AS(wf_duration_ms(d), WF_SPAN_ROUGH));
 }
 
 static void print_changes(struct output *o, const Wf__ScheduleImpact *s)
