@@ -18,13 +18,11 @@
 bool wf_cli_is_supported(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section)
 {
     ProtobufCMessage *response = NULL;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     if (section->number < WF__CONFIG_CHANGED__THING_STAKEHOLDER)
         return true;
     int rc = wf_cli_look(cli, section->list_method,
-                         wf_arena_message(&s->arena, section->list_request), &response, &err);
+                         wf_arena_message(&s->arena, section->list_request), &response, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
-    wf_client_error_clear(&err);
     // Tokens from before the settings existed lack their scope.
     return rc != WF_CLIENT_UNIMPLEMENTED && !(section->single && rc == WF_CLIENT_PERMISSION_DENIED);
 }

@@ -7,7 +7,7 @@
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__ListDependentsResponse *r = (const void *)response;
-    if (r->n_keys == 0 || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (r->n_keys == 0 || !wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     fputs("Integration keys, which stop working if the service is deleted:\n", cli->out);
     for (size_t i = 0; i < r->n_keys; i++)
@@ -18,11 +18,6 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     return wf_cli_show(cli, response);
 }
 
-static int run(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show);
-}
-
 static const struct wf_cli_command commands[] = {
     {.noun = "dependents",
      .summary = "List the resources that refer to a resource",
@@ -31,7 +26,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("KIND", "kind", STRING, "user, team, schedule, policy or service"),
                       ARG("NAME", "name", STRING, "its name"), PAGE_FLAGS),
      VIEW("dependents", "name"),
-     .run = run},
+     .show = show},
     {0},
 };
 

@@ -165,12 +165,10 @@ static bool is_old_server(struct wf_cli *cli)
 {
     Wf__GetServerChecksRequest request = WF__GET_SERVER_CHECKS_REQUEST__INIT;
     Wf__ReadOptions read = WF__READ_OPTIONS__INIT;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
     read.stale = true;
     request.read = &read;
-    int rc = wf_cli_look(cli, SERVICE "GetServerChecks", &request.base, &response, &err);
-    wf_client_error_clear(&err);
+    int rc = wf_cli_look(cli, SERVICE "GetServerChecks", &request.base, &response, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return rc == WF_CLIENT_UNIMPLEMENTED;
 }
@@ -180,14 +178,12 @@ static int fetch(struct wf_cli *cli, ProtobufCMessage **response)
 {
     Wf__DiagnoseRequest request = WF__DIAGNOSE_REQUEST__INIT;
     Wf__ReadOptions read = WF__READ_OPTIONS__INIT;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     int code = WF_CLI_EXIT_OK;
     if (!wf_cli_client(cli, &code))
         return code;
     read.stale = wf_cli_args_get(&cli->args, "stale") != NULL;
     request.read = &read;
-    int rc = wf_cli_look(cli, DIAGNOSE, &request.base, response, &err);
-    wf_client_error_clear(&err);
+    int rc = wf_cli_look(cli, DIAGNOSE, &request.base, response, NULL);
     if (rc == WF_CLIENT_OK) {
         const Wf__DiagnoseResponse *first = (const void *)*response;
         if (!*first->next_page_token)
@@ -211,7 +207,7 @@ static int report(struct wf_cli *cli, Wf__DiagnoseResponse all)
     wf_group_findings(&arena, &all);
     for (size_t i = 0; i < all.n_groups; i++)
         critical += all.groups[i]->severity == WF__DOCTOR_SEVERITY__CRITICAL;
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         code = wf_cli_show(cli, &all.base);
     else
         print_report(cli, &all, critical, maybe_old && is_old_server(cli));

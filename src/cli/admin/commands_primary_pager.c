@@ -52,11 +52,6 @@ static int import_keys(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
-static int run_import_keys(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, import_keys);
-}
-
 #define CALL(m)  .service = &wf__primary_pager_service__descriptor, .method = m
 #define NAME_ARG ARG("NAME", "name", STRING, "the primary pager's name")
 #define NAME_KEY KEY_ARG("NAME", "primary_pager.name", STRING, "the primary pager's name")
@@ -113,7 +108,7 @@ static const struct wf_cli_command commands[] = {
                 FLAG("default-key", 0, "key", BOOL, "it is the key for all other services"),
                 FLAG("clear", 0, NULL, BOOL, "remove the secret")),
      .done = "Changed a secret of primary pager {NAME}",
-     .run = wf_cli_run_secret},
+     .send = wf_cli_send_secret},
     {.noun = "primary-pager",
      .verb = "import-keys",
      .summary = "Set the services' integration keys from a dump",
@@ -121,7 +116,7 @@ static const struct wf_cli_command commands[] = {
      .params =
          PARAMS(NAME_ARG, ARG("FILE", NULL, STRING, "the dump that was imported"),
                 FLAG("keys", 0, NULL, STRING, "a JSON file with Opsgenie's keys, as for import")),
-     .run = run_import_keys},
+     .show = import_keys},
     {.noun = "primary-pager",
      .verb = "report",
      .summary = "List each time that the backup was needed",

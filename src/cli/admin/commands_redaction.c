@@ -7,6 +7,7 @@
 #include "cli/core/cli.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/input/prompt.h"
+#include "cli/core/warnings/shift_report.h"
 #include "watchfire/v1/redaction.pb-c.h"
 
 #define REDACTION_CALL(m) .service = &wf__redaction_service__descriptor, .method = m
@@ -107,11 +108,6 @@ static void print_matches(FILE *out, const Wf__PreviewRedactionResponse *preview
     fprintf(out, "Matches to change: %zu. Still in use: %zu.\n", preview->n_matches - kept, kept);
 }
 
-static bool is_dry_run(const struct wf_cli *cli)
-{
-    return wf_cli_args_get(&cli->args, "dry-run") != NULL;
-}
-
 // A dry run's preview is its result. Otherwise only a person who is about to be asked needs it.
 static int preview(struct wf_cli *cli, Wf__RedactTextRequest *redact, Wf__EraseUserRequest *erase)
 {
@@ -119,20 +115,20 @@ static int preview(struct wf_cli *cli, Wf__RedactTextRequest *redact, Wf__EraseU
     ProtobufCMessage *response = NULL;
     struct wf_err err;
 
-    if (!is_dry_run(cli) && (cli->yes || !cli->terminal_in))
+    if (!wf_cli_is_dry_run(cli) && (cli->yes || !cli->terminal_in))
         return WF_CLI_EXIT_OK;
     request.redact = redact;
     request.erase = erase;
     wf_cli_aside(cli, "searching the history for a preview%s",
-                 is_dry_run(cli) ? "" : "; -y skips it");
+                 wf_cli_is_dry_run(cli) ? "" : "; -y skips it");
     int code =
         wf_cli_call_pages(cli, METHOD("PreviewRedaction"), &request.base, "matches", &response);
     if (code != WF_CLI_EXIT_OK)
         return code;
     Wf__PreviewRedactionResponse all = *(Wf__PreviewRedactionResponse *)response;
     all.next_page_token = "";
-    if (!is_dry_run(cli) || cli->printer.format == WF_PRINT_HUMAN)
-        print_matches(is_dry_run(cli) ? cli->out : cli->err, &all);
+    if (!wf_cli_is_dry_run(cli) || cli->printer.format == WF_PRINT_HUMAN)
+        print_matches(wf_cli_is_dry_run(cli) ? cli->out : cli->err, &all);
     else if (wf_print(&cli->printer, &all.base, NULL, &err) != WF_OK)
         code = wf_cli_report_local(cli, &err);
     protobuf_c_message_free_unpacked(response, NULL);
@@ -184,7 +180,7 @@ static int submit(struct wf_cli *cli, Wf__RedactTextRequest request,
             request.selections[i] = &selections[i];
         code = preview(cli, &request, NULL);
     }
-    if (code == WF_CLI_EXIT_OK && !is_dry_run(cli) &&
+    if (code == WF_CLI_EXIT_OK && !wf_cli_is_dry_run(cli) &&
         (code = wf_cli_confirm(cli)) == WF_CLI_EXIT_OK)
         code = wf_cli_call(cli, &request.base, &response);
     if (code == WF_CLI_EXIT_OK && response)
@@ -237,33 +233,21 @@ static const char *read_text(struct wf_cli *cli, char input[INPUT_MAX])
     return input;
 }
 
-static int run_redact(struct wf_cli *cli)
+static int send_redact(struct wf_cli *cli, ProtobufCMessage *request)
 {
     const char *text = wf_cli_args_get(&cli->args, "text");
     char input[INPUT_MAX];
-    ProtobufCMessage *request;
-    int code = wf_cli_request(cli, &request);
 
-    if (code != WF_CLI_EXIT_OK)
-        return code;
     if (text && strcmp(text, "-") == 0)
         text = read_text(cli, input);
-    code = redact(cli, *(Wf__RedactTextRequest *)request, text);
-    protobuf_c_message_free_unpacked(request, NULL);
-    return code;
+    return redact(cli, *(Wf__RedactTextRequest *)request, text);
 }
 
-static int run_erase(struct wf_cli *cli)
+static int send_erase(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request;
-    int code = wf_cli_request(cli, &request);
-
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    code = preview(cli, NULL, (Wf__EraseUserRequest *)request);
-    if (code == WF_CLI_EXIT_OK && !is_dry_run(cli))
-        return wf_cli_run_request(cli, request, show_finished);
-    protobuf_c_message_free_unpacked(request, NULL);
+    int code = preview(cli, NULL, (Wf__EraseUserRequest *)request);
+    if (code == WF_CLI_EXIT_OK && !wf_cli_is_dry_run(cli))
+        return wf_cli_send(cli, request, show_finished);
     return code;
 }
 
@@ -283,7 +267,7 @@ static const struct wf_cli_command commands[] = {
      .id = "job.id",
      .done = "Redacted {job.target}" COUNTS,
      CONFIRM("A redaction cannot be undone. If the text is a secret, change the secret too."),
-     .run = run_redact},
+     .send = send_redact},
     {.noun = "log",
      .verb = "redactions",
      .summary = "List redactions and erasures",
@@ -301,7 +285,7 @@ static const struct wf_cli_command commands[] = {
      .done = "Erased {job.target}" COUNTS,
      CONFIRM("This erases the display names and addresses of {NAME}, and cannot be undone. The "
              "user name, and what the user did and wrote, stay."),
-     .run = run_erase},
+     .send = send_erase},
     {0},
 };
 

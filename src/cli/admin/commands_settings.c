@@ -31,31 +31,22 @@ static void trim_slash(const char *url)
         ((char *)url)[n - 1] = '\0'; // the request owns it
 }
 
-static int run_set(struct wf_cli *cli)
+static int send_set(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
     Wf__UpdateSettingsRequest *r = (void *)request;
     if (!r->settings && (r->settings = malloc(sizeof *r->settings))) // every flag was "none"
         wf__cluster_settings__init(r->settings);
     if (r->settings)
         trim_slash(r->settings->public_url);
-    return wf_cli_run_request(cli, request, show_change);
+    return wf_cli_send(cli, request, show_change);
 }
 
-static int run_secret(struct wf_cli *cli)
+static int send_secret(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request;
     struct wf_err err;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
     if (wf_cli_args_get(&cli->args, "clear") ||
         wf_cli_read_secret(cli, request, "secret", &err) == WF_OK)
-        return wf_cli_run_request(cli, request, show_change);
-    protobuf_c_message_free_unpacked(request, NULL);
+        return wf_cli_send(cli, request, show_change);
     return wf_cli_report_local(cli, &err);
 }
 
@@ -68,11 +59,6 @@ static int show_import(struct wf_cli *cli, const ProtobufCMessage *response)
                     "override later changes",
                     response);
     return code;
-}
-
-static int run_import(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_import);
 }
 
 static const struct wf_cli_command commands[] = {
@@ -103,15 +89,15 @@ static const struct wf_cli_command commands[] = {
          SETTING("log-level", "log_level", "debug, info, warn or error (info)"),
          SETTING("self-monitoring-policy", "self_monitoring_policy",
                  "the policy that is paged about Watchfire itself (the admins)")),
-     .view = "settings", .run = run_set},
+     .view = "settings", .send = send_set},
     {SETTINGS_CALL("SetS3Secret"), .verb = "s3-secret",
      .summary = "Set the S3 secret access key, from standard input",
      .params = PARAMS(FLAG("clear", 0, NULL, BOOL, "remove it")), .view = "settings",
-     .run = run_secret},
+     .send = send_secret},
     {SETTINGS_CALL("ImportSettings"), .verb = "import",
      .summary = "Copy a node's own values into the cluster's settings",
      .params = PARAMS(FLAG("node", 0, NULL, STRING, "the node's HOST:PORT (any node)")),
-     .traits = WF_CLI_AT_NODE, .run = run_import},
+     .traits = WF_CLI_AT_NODE, .show = show_import},
     {0},
 };
 

@@ -11,11 +11,6 @@
 
 #define LIST_ACCOUNTS "/watchfire.v1.AccountService/ListAccounts"
 
-static bool for_humans(const struct wf_cli *cli)
-{
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
-}
-
 // --- user invite ---------------------------------------------------------------------------------
 
 static int invite(struct wf_cli *cli, Wf__InviteUserRequest request, bool has_email)
@@ -24,7 +19,7 @@ static int invite(struct wf_cli *cli, Wf__InviteUserRequest request, bool has_em
 
     request.send_email = has_email && !wf_cli_args_get(&cli->args, "print");
     int code = wf_cli_call(cli, &request.base, &response);
-    if (code == WF_CLI_EXIT_OK && request.send_email && for_humans(cli))
+    if (code == WF_CLI_EXIT_OK && request.send_email && wf_cli_for_people(cli))
         wf_cli_line(cli, "{user.name}: the invitation is being emailed", response);
     else if (code == WF_CLI_EXIT_OK)
         code = wf_cli_show(cli, response);
@@ -52,8 +47,9 @@ static int invite_pending(struct wf_cli *cli, Wf__InviteUserRequest request,
     return code;
 }
 
-static int invite_requested(struct wf_cli *cli, Wf__InviteUserRequest request)
+int wf_cli_send_user_invite(struct wf_cli *cli, ProtobufCMessage *message)
 {
+    Wf__InviteUserRequest request = *(Wf__InviteUserRequest *)message;
     Wf__ListAccountsRequest query = WF__LIST_ACCOUNTS_REQUEST__INIT;
     ProtobufCMessage *response = NULL;
     bool pending = wf_cli_args_get(&cli->args, "pending") != NULL;
@@ -76,18 +72,6 @@ static int invite_requested(struct wf_cli *cli, Wf__InviteUserRequest request)
         code = invite(cli, request, *request.email || (exists && *list->accounts[0]->email));
     }
     protobuf_c_message_free_unpacked(response, NULL);
-    return code;
-}
-
-int wf_cli_run_user_invite(struct wf_cli *cli)
-{
-    ProtobufCMessage *request;
-    int code = wf_cli_request(cli, &request);
-
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    code = invite_requested(cli, *(Wf__InviteUserRequest *)request);
-    protobuf_c_message_free_unpacked(request, NULL);
     return code;
 }
 
@@ -129,7 +113,7 @@ static int preview(struct wf_cli *cli, Wf__RevokeRoleRequest request)
     int code = wf_cli_call(cli, &request.base, &response);
     if (code != WF_CLI_EXIT_OK)
         return code;
-    if (for_humans(cli))
+    if (wf_cli_for_people(cli))
         print_transfers(only_preview ? cli->out : cli->err, (const void *)response);
     if (only_preview)
         code = wf_cli_show_with_shift_report(cli, response);

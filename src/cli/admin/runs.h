@@ -4,13 +4,13 @@
 #ifndef WF_CLI_ADMIN_RUNS_H
 #define WF_CLI_ADMIN_RUNS_H
 
-struct wf_cli;
+#include "cli/core/cli.h"
 
-int wf_cli_run_oidc_show(struct wf_cli *cli);
+int wf_cli_show_oidc(struct wf_cli *cli, const ProtobufCMessage *response);
 int wf_cli_run_login(struct wf_cli *cli);
 int wf_cli_run_offboard(struct wf_cli *cli);
 int wf_cli_run_user_email(struct wf_cli *cli);
-int wf_cli_run_user_invite(struct wf_cli *cli);
-int wf_cli_run_whoami(struct wf_cli *cli);
+int wf_cli_send_user_invite(struct wf_cli *cli, ProtobufCMessage *message);
+int wf_cli_show_whoami(struct wf_cli *cli, const ProtobufCMessage *response);
 
 #endif

@@ -4,10 +4,10 @@
 #include "cli/core/cli.h"
 #include "watchfire/v1/access.pb-c.h"
 
-static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_whoami(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__WhoAmIResponse *r = (const void *)response;
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     if (r->actor && r->actor->role) {
         wf_cli_line(cli,
@@ -25,9 +25,4 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
                     response);
     }
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_whoami(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show);
 }

@@ -80,7 +80,7 @@ static void report_backup(struct wf_cli *cli, const struct backup *b)
                       "\", \"sha256\": \"%s\", \"stale\": %s}\n"
                     : "bytes: \"%" PRIu64 "\"\nindex: \"%" PRIu64 "\"\nsha256: %s\nstale: %s\n",
                 b->total, b->index, hex, *b->stale ? "true" : "false");
-    if (*b->stale && cli->printer.format == WF_PRINT_HUMAN && !cli->quiet)
+    if (*b->stale && wf_cli_for_people(cli))
         fputs("It lacks alerts that were accepted without a quorum. For a restore, also keep\n"
               "the file spool from each data directory.\n",
               cli->out);

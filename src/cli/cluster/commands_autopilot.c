@@ -14,7 +14,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetAutopilotResponse *a = (const void *)response;
 
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     wf_cli_line(cli, a->disabled ? IS_OFF : IS_ON, response);
     for (size_t i = 0; i < a->n_stand_ins; i++)
@@ -23,15 +23,10 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-static int run_show(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show);
-}
-
 static const struct wf_cli_command commands[] = {
     {AUTOPILOT_CALL("GetAutopilot"), .verb = "show",
      .summary = "Show the autopilot's state and any replacement voters",
-     .params = PARAMS(STALE_FLAG), .traits = WF_CLI_ALONE, .run = run_show},
+     .params = PARAMS(STALE_FLAG), .traits = WF_CLI_ALONE, .show = show},
     {AUTOPILOT_CALL("SetAutopilot"), .verb = "on", .summary = "Let standbys replace lost voters",
      .params = (const struct wf_cli_param[]){{0}}, .done = IS_ON},
     {AUTOPILOT_CALL("SetAutopilot"), .verb = "off",

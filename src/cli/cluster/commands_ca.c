@@ -57,8 +57,7 @@ static void put_storage(struct wf_cli *cli, const Wf__GetCaResponse *r)
 static void put_list(struct wf_cli *cli, const Wf__GetCaResponse *r, const char *field)
 {
     fputc('\n', cli->out);
-    wf_print_list(&cli->printer, &r->base,
-                  protobuf_c_message_descriptor_get_field_by_name(r->base.descriptor, field), 0);
+    wf_print_named_list(&cli->printer, &r->base, field, 0);
 }
 
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
@@ -97,14 +96,9 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 static int show_with_bundle(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     int code = show(cli, response);
-    if (!cli->quiet && cli->printer.format == WF_PRINT_HUMAN)
+    if (wf_cli_for_people(cli))
         fprintf(cli->out, "\n%s", ((const Wf__GetCaResponse *)response)->bundle);
     return code;
-}
-
-static int run_show(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_with_bundle);
 }
 
 // --- changes ---
@@ -241,7 +235,8 @@ int wf_cli_run_remove(struct wf_cli *cli)
 static const struct wf_cli_command commands[] = {
     {CA_CALL("GetCa"), .verb = "show",
      .summary = "Show who has the CA key, the rotation, and the CAs to trust (-q)",
-     .params = PARAMS(STALE_FLAG), .traits = WF_CLI_ALONE, .id = "bundle", .run = run_show},
+     .params = PARAMS(STALE_FLAG), .traits = WF_CLI_ALONE, .id = "bundle",
+     .show = show_with_bundle},
     {CA_CALL("SetCaStorage"), .verb = "share",
      .summary = "Replicate the CA key, so that every server can invite and renew",
      .params = NO_PARAMS, .presets = PRESETS({"storage", "CLUSTER"}), .run = run_share},

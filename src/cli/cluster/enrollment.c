@@ -29,20 +29,18 @@ static int look(struct wf_cli *cli, struct cluster_view *view)
 {
     Wf__GetClusterStatusRequest request = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
     ProtobufCMessage **status = (ProtobufCMessage **)&view->status;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     int code = WF_CLI_EXIT_OK;
     if (!wf_cli_client(cli, &code))
         return code;
     const struct wf_client_call_options o = {.size = sizeof o,
                                              .endpoint = cli->config.endpoints[0]};
     if (wf_is_loopback(o.endpoint) &&
-        wf_client_call(cli->client, CLUSTER "GetClusterStatus", &request.base, status, &o, &err) ==
+        wf_client_call(cli->client, CLUSTER "GetClusterStatus", &request.base, status, &o, NULL) ==
             WF_CLIENT_OK)
         view->endpoint = o.endpoint;
     else
         code =
             wf_cli_call_unless(cli, CLUSTER "GetClusterStatus", &request.base, status, WF_WHY_NONE);
-    wf_client_error_clear(&err);
     return code;
 }
 

@@ -25,11 +25,9 @@ void wf_cli_warn_of_overrides(struct wf_cli *cli, const ProtobufCMessage *respon
 void wf_cli_check_overrides(struct wf_cli *cli)
 {
     Wf__GetSettingsRequest request = WF__GET_SETTINGS_REQUEST__INIT;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
     if (wf_cli_look(cli, "/watchfire.v1.SettingsService/GetSettings", &request.base, &response,
-                    &err) == WF_CLIENT_OK)
+                    NULL) == WF_CLIENT_OK)
         wf_cli_warn_of_overrides(cli, response);
     protobuf_c_message_free_unpacked(response, NULL);
-    wf_client_error_clear(&err);
 }

@@ -233,10 +233,8 @@ static ProtobufCMessage *glance(struct wf_cli *cli, const char *method,
                                 const ProtobufCMessage *asked)
 {
     const struct wf_client_call_options o = {.size = sizeof o, .timeout_ms = LOOK_MS};
-    struct wf_client_error failure = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
-    int rc = wf_client_call(cli->client, method, asked, &response, &o, &failure);
-    wf_client_error_clear(&failure);
+    int rc = wf_client_call(cli->client, method, asked, &response, &o, NULL);
     return rc == WF_CLIENT_OK ? response : NULL;
 }
 
@@ -326,10 +324,8 @@ static void doubt_time(struct wf_cli *cli, const Wf__RevokedCertificate *c)
 // Returns NULL if the list cannot be read, as after the revocation of one's own certificate.
 static void *list(struct wf_cli *cli, const char *method, ProtobufCMessage *asked)
 {
-    struct wf_client_error failure = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
-    int rc = wf_cli_look(cli, method, asked, &response, &failure);
-    wf_client_error_clear(&failure);
+    int rc = wf_cli_look(cli, method, asked, &response, NULL);
     return rc == WF_CLIENT_OK ? response : NULL;
 }
 
@@ -389,7 +385,7 @@ static void tell_what_is_left(struct wf_cli *cli, const Wf__RevokedCertificate *
 
 static bool is_for_people(const struct wf_cli *cli, const Wf__RevokeCertificateResponse *r)
 {
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN && r->certificate;
+    return wf_cli_for_people(cli) && r->certificate;
 }
 
 static int show_revoked(struct wf_cli *cli, const ProtobufCMessage *response)
@@ -454,21 +450,15 @@ static void say_what(struct wf_cli *cli, const request *r)
     wf_cli_say(cli, "To be revoked: ", text);
 }
 
-int wf_cli_run_revoke(struct wf_cli *cli)
+int wf_cli_send_revoke(struct wf_cli *cli, ProtobufCMessage *asked)
 {
-    ProtobufCMessage *asked;
     struct wf_err err;
-    int code = wf_cli_request(cli, &asked);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    if (fill(cli, (request *)asked, &err) != WF_OK) {
-        protobuf_c_message_free_unpacked(asked, NULL);
+    if (fill(cli, (request *)asked, &err) != WF_OK)
         return wf_cli_report_local(cli, &err);
-    }
     enum finding found = look_first(cli, (const request *)asked);
     if (!cli->yes)
         say_what(cli, (const request *)asked);
-    code = wf_cli_run_request(cli, asked, found == USUAL ? show_and_advise : show_revoked);
+    int code = wf_cli_send(cli, asked, found == USUAL ? show_and_advise : show_revoked);
     if (found == NEEDED && (code == WF_CLI_EXIT_OK || code == WF_CLI_EXIT_UNREACHABLE))
         tell_way_back(cli, wf_cli_args_get(&cli->args, "node"), code == WF_CLI_EXIT_OK);
     return code;

@@ -44,10 +44,10 @@ static const char *describe(const rotation *r)
     }
 }
 
-static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_key_status(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const rotation *r = (const void *)response;
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     wf_cli_line(cli, describe(r), response);
     if (r->n_members_without_key > 0)
@@ -67,11 +67,6 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
                  "A removed server's files still have these secrets. If the files left your "
                  "control, change each secret at its vendor, and set the new value:");
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_key_status(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show);
 }
 
 static int give_up(struct wf_cli *cli)
@@ -107,7 +102,7 @@ static int await_end(struct wf_cli *cli, const ProtobufCMessage *started)
         if (r->phase != seen.phase || r->values_left != seen.values_left)
             moved = wf_clock_mono_ns();
         if (r->phase == WF__KEY_ROTATION_PHASE__FINISHED)
-            code = show(cli, response);
+            code = wf_cli_show_key_status(cli, response);
         else if (wf_clock_mono_ns() - moved > patience)
             code = give_up(cli);
         else if (r->phase != seen.phase && cli->printer.format == WF_PRINT_HUMAN)

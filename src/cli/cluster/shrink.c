@@ -66,9 +66,7 @@ static bool answers(struct wf_cli *cli, const Wf__Member *m)
     Wf__GetClusterStatusRequest request = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
     const struct wf_client_call_options o = {
         .size = sizeof o, .timeout_ms = ASK_MS, .endpoint = m->address};
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
-    int rc = wf_client_call(cli->client, CLUSTER "GetClusterStatus", &request.base, NULL, &o, &err);
-    wf_client_error_clear(&err);
+    int rc = wf_client_call(cli->client, CLUSTER "GetClusterStatus", &request.base, NULL, &o, NULL);
     return rc == WF_CLIENT_OK;
 }
 

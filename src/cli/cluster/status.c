@@ -160,12 +160,10 @@ static void ask(struct answers *a, const char *endpoint)
     Wf__GetClusterStatusRequest request = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
     const struct wf_client_call_options o = {
         .size = sizeof o, .timeout_ms = SOON_MS, .endpoint = endpoint};
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     if (a->n < ANSWERS_MAX && !best(a)->leader[0] &&
         wf_client_call(a->cli->client, "/watchfire.v1.ClusterService/GetClusterStatus",
-                       &request.base, &a->list[a->n], &o, &err) == WF_CLIENT_OK)
+                       &request.base, &a->list[a->n], &o, NULL) == WF_CLIENT_OK)
         a->n++;
-    wf_client_error_clear(&err);
 }
 
 // Ask the nodes in the configuration, and then those that the first answer lists.
@@ -337,7 +335,7 @@ static int show(const struct answers *a, bool all)
 {
     struct wf_cli *cli = a->cli;
     const status *s = best(a), *first = answer(a, 0);
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, &s->base);
     bool lost = all && !s->leader[0] && !s->quorum;
     if (lost)
@@ -383,16 +381,11 @@ ProtobufCMessage *wf_cli_best_status(struct wf_cli *cli, ProtobufCMessage *first
     return first;
 }
 
-int wf_cli_run_status(struct wf_cli *cli)
+int wf_cli_send_status(struct wf_cli *cli, ProtobufCMessage *request)
 {
     struct answers a = {.cli = cli};
-    ProtobufCMessage *request;
     bool all = !wf_cli_args_get(&cli->args, "node");
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    code = wf_cli_call(cli, request, &a.list[0]);
-    protobuf_c_message_free_unpacked(request, NULL);
+    int code = wf_cli_call(cli, request, &a.list[0]);
     if (code != WF_CLI_EXIT_OK)
         return code;
     a.n = 1;

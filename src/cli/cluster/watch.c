@@ -129,12 +129,9 @@ static void follow(struct watching *w, const struct wf_client_watch_options *o)
         wf_client_watch_cancel(w->watch);
 }
 
-int wf_cli_run_watch(struct wf_cli *cli)
+int wf_cli_send_watch(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
+    int code = WF_CLI_EXIT_OK;
     const Wf__WatchEventsRequest *asked = (const void *)request;
     const char *count = wf_cli_args_get(&cli->args, "count");
     uint64_t left = 0;
@@ -154,6 +151,5 @@ int wf_cli_run_watch(struct wf_cli *cli)
         follow(&w, &o);
         code = w.code;
     }
-    protobuf_c_message_free_unpacked(request, NULL);
     return code;
 }

@@ -237,6 +237,11 @@ int wf_cli_download(struct wf_cli *cli, const char *what, bool bytes, wf_cli_tak
 
 // --- showing -------------------------------------------------------------------------------------
 
+bool wf_cli_for_people(const struct wf_cli *cli)
+{
+    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
+}
+
 // Print the command that shows the next page.
 static void put_again(struct wf_cli *cli, const char *token)
 {
@@ -399,7 +404,7 @@ static int call_and_show_meanwhile(struct wf_cli *cli, ProtobufCMessage *request
 // Returns true if a person waits for a read that may be stale and did not ask for stale data.
 static bool may_show_meanwhile(const struct wf_cli *cli, const ProtobufCMessage *request)
 {
-    return cli->terminal_out && !cli->quiet && cli->printer.format == WF_PRINT_HUMAN &&
+    return cli->terminal_out && wf_cli_for_people(cli) &&
            protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "read") &&
            !wf_cli_args_get(&cli->args, "stale");
 }
@@ -411,7 +416,7 @@ int wf_cli_run_shown(struct wf_cli *cli, wf_cli_show_fn show)
     return code == WF_CLI_EXIT_OK ? wf_cli_run_request(cli, request, show) : code;
 }
 
-int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_show_fn show)
+int wf_cli_send(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_show_fn show)
 {
     ProtobufCMessage *response = NULL;
     int code = wf_cli_confirm(cli);
@@ -428,7 +433,6 @@ int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_sho
     if (code == WF_CLI_EXIT_OK && response &&
         (code = wf_cli_check_user_filter(cli, request, response)) != WF_CLI_EXIT_OK)
         protobuf_c_message_free_unpacked(response, NULL);
-    protobuf_c_message_free_unpacked(request, NULL);
     if (code != WF_CLI_EXIT_OK || !response)
         return code;
     code = show(cli, response);
@@ -437,6 +441,13 @@ int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_sho
     wf_cli_warn_of_conflicts(cli, response);
     wf_cli_warn_of_silenced(cli, response);
     protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
+int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_show_fn show)
+{
+    int code = wf_cli_send(cli, request, show);
+    protobuf_c_message_free_unpacked(request, NULL);
     return code;
 }
 
@@ -506,6 +517,18 @@ static void warn_of_token(struct wf_cli *cli)
                    "WATCHFIRE_TOKEN");
 }
 
+static int build_and_send(struct wf_cli *cli, const struct wf_cli_command *c)
+{
+    ProtobufCMessage *request;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    code = c->send ? c->send(cli, request)
+                   : wf_cli_send(cli, request, c->show ? c->show : wf_cli_show);
+    protobuf_c_message_free_unpacked(request, NULL);
+    return code;
+}
+
 static int run_command(struct wf_cli *cli)
 {
     const struct wf_cli_command *c = cli->args.command;
@@ -530,7 +553,7 @@ static int run_command(struct wf_cli *cli)
     if ((c->traits & WF_CLI_OPEN_INCIDENT) && !wf_cli_args_get(&cli->args, c->params->name) &&
         !wf_cli_choose_incident(cli, &code))
         return code;
-    code = c->run ? c->run(cli) : wf_cli_default_run(cli);
+    code = c->run ? c->run(cli) : build_and_send(cli, c);
     if (code == WF_CLI_EXIT_OK)
         wf_cli_refresh_endpoints(cli);
     return code;

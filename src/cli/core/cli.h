@@ -33,6 +33,9 @@ int wf_cli_main(int argc, char *const argv[], FILE *in, FILE *out, FILE *err);
 
 // --- for the commands ----------------------------------------------------------------------------
 
+// True unless -q, --json or --yaml is given.
+bool wf_cli_for_people(const struct wf_cli *cli);
+
 // Report a failure on stderr, with advice, and return the exit code. draft (may be NULL) is the
 // text that the server's findings refer to.
 int wf_cli_report_call(struct wf_cli *cli, const struct wf_client_error *err, const char *draft);
@@ -90,7 +93,7 @@ int wf_cli_call_joined(struct wf_cli *cli, ProtobufCMessage *request, ProtobufCM
 
 // Read without waiting long. Returns the newest data, or else the data that a node has (read.stale
 // is then set). Requires a client and a request with the field "read". Returns a wf_client_code,
-// with *err filled.
+// with *err filled unless err is NULL.
 int wf_cli_look(struct wf_cli *cli, const char *method, ProtobufCMessage *request,
                 ProtobufCMessage **response, struct wf_client_error *err);
 
@@ -115,11 +118,12 @@ void wf_cli_hint(struct wf_cli *cli, const char *text, const ProtobufCMessage *r
 void wf_cli_instruct(struct wf_cli *cli, const char *text);
 
 // Build the request, ask for confirmation, call, and show the response. Most commands do only this.
-// wf_cli_run_shown() and wf_cli_run_request() show the response with the function show.
-// wf_cli_run_request() takes a finished request and frees it.
+// The other functions show the response with the function show. wf_cli_send() borrows a finished
+// request, and wf_cli_run_request() also frees it.
 typedef int (*wf_cli_show_fn)(struct wf_cli *cli, const ProtobufCMessage *response);
 int wf_cli_default_run(struct wf_cli *cli);
 int wf_cli_run_shown(struct wf_cli *cli, wf_cli_show_fn show);
+int wf_cli_send(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_show_fn show);
 int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_show_fn show);
 
 #endif

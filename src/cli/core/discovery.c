@@ -45,14 +45,13 @@ void wf_cli_refresh_endpoints(struct wf_cli *cli)
         .size = sizeof o, .timeout_ms = TIMEOUT_MS, .once = true};
     Wf__GetClusterStatusRequest request = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
     Wf__GetClusterStatusResponse *s = NULL;
-    struct wf_client_error why = WF_CLIENT_ERROR_INIT;
     struct wf_cluster_file cluster = {0};
     struct wf_err ignored;
     if (!is_due(cli) || !wf_endpoints_are_automatic(cli->config.path))
         return;
     fflush(cli->out);
     if (wf_client_call(cli->client, "/watchfire.v1.ClusterService/GetClusterStatus", &request.base,
-                       (ProtobufCMessage **)&s, &o, &why) == WF_CLIENT_OK &&
+                       (ProtobufCMessage **)&s, &o, NULL) == WF_CLIENT_OK &&
         s->quorum) {
         for (size_t i = 0; i < s->n_members; i++)
             wf_endpoints_add(&cluster, s->members[i]->name, s->members[i]->region,
@@ -61,5 +60,4 @@ void wf_cli_refresh_endpoints(struct wf_cli *cli)
             (void)utimensat(AT_FDCWD, cli->config.path, NULL, 0);
     }
     wf__get_cluster_status_response__free_unpacked(s, NULL);
-    wf_client_error_clear(&why);
 }

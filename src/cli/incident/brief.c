@@ -197,7 +197,7 @@ static int show_brief(struct wf_cli *cli, const ProtobufCMessage *response)
 
 int wf_cli_run_brief(struct wf_cli *cli)
 {
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_default_run(cli);
     return wf_cli_run_shown(cli, show_brief);
 }

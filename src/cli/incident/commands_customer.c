@@ -51,11 +51,6 @@ static int show_reply(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-static int run_reply(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_reply);
-}
-
 static const struct wf_cli_command commands[] = {
     {.noun = "customer",
      LIST_VERB("customers", "name"),
@@ -144,7 +139,7 @@ static const struct wf_cli_command commands[] = {
                       FLAG("timezone", 0, "read.time_zone", STRING, "of the times in it (UTC)"),
                       STALE_FLAG),
      .traits = WF_CLI_OPEN_INCIDENT,
-     .run = run_reply},
+     .show = show_reply},
     {.noun = "ticket",
      .verb = "answered",
      .summary = "Mark support tickets as answered",

@@ -103,14 +103,9 @@ static int run_notes(struct wf_cli *cli)
 static int show_impact(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Incident *incident = ((const Wf__GetIncidentResponse *)response)->incident;
-    if (incident && !incident->impact && cli->printer.format == WF_PRINT_HUMAN && !cli->quiet)
+    if (incident && !incident->impact && wf_cli_for_people(cli))
         fputs("No impact is recorded.\n", cli->out);
     return wf_cli_show(cli, response);
-}
-
-static int run_impact(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_impact);
 }
 
 #define OF_INCIDENT .params = PARAMS(OPEN_INCIDENT_ARG, STALE_FLAG), .traits = WF_CLI_OPEN_INCIDENT
@@ -146,7 +141,7 @@ static const struct wf_cli_command commands[] = {
      OF_INCIDENT,
      .view = "incident.impact",
      .id = "incident.id",
-     .run = run_impact},
+     .show = show_impact},
     {.noun = "role",
      .verb = "list",
      .alias = "show",

@@ -152,7 +152,7 @@ static const struct wf_cli_command commands[] = {
      INCIDENT_CALL("GetOverview"),
      .params = PARAMS(STALE_FLAG),
      .id = "open.incident.id",
-     .run = wf_cli_run_overview},
+     .show = wf_cli_show_overview},
     {.noun = "brief",
      .summary = "Summarise an incident for a new responder",
      INCIDENT_CALL("GetBrief"),

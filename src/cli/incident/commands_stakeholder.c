@@ -64,7 +64,7 @@ static const struct wf_cli_command commands[] = {
      .summary = "Send a test and show the result",
      CALL("TestStakeholder"),
      .params = PARAMS(NAME_ARG),
-     .run = wf_cli_run_outbound_test},
+     .show = wf_cli_show_outbound_test},
     {.noun = "stakeholder",
      .verb = "disable",
      .summary = "Stop sending, and discard pending deliveries",

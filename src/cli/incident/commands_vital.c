@@ -35,7 +35,7 @@ static const struct wf_cli_command commands[] = {
      VITAL_CALL("ListVitals"),
      .params = PARAMS(STALE_FLAG),
      .traits = WF_CLI_ALONE,
-     .run = wf_cli_run_health},
+     .show = wf_cli_show_health},
     {.noun = "vital",
      SHOW_VERB("vital", "name"),
      .summary = "Show a health metric",

@@ -89,12 +89,12 @@ static void put_time(struct wf_cli *cli, const char *label, const Google__Protob
         fprintf(cli->out, ROW "%lld min %lld s\n", label, s / 60, s % 60);
 }
 
-static int show_report(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_drill_report(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Drill *d = response->descriptor == &wf__get_drill_response__descriptor
                              ? ((const Wf__GetDrillResponse *)response)->drill
                              : ((const Wf__StopDrillResponse *)response)->drill;
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !d)
+    if (!wf_cli_for_people(cli) || !d)
         return wf_cli_show(cli, response);
     const char *never = d->ended_at ? "NEVER" : "not yet";
     wf_cli_line(cli,
@@ -114,9 +114,4 @@ static int show_report(struct wf_cli *cli, const ProtobufCMessage *response)
     wf_print_staleness(&cli->printer, response);
     wf_cli_hint(cli, "watchfire log show {incident_id} --all", &d->base);
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_drill_report(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_report);
 }

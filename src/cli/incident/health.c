@@ -15,11 +15,7 @@ static void put_cell(struct wf_cli *cli, struct wf_table *t, const char *form,
 static void put_table(struct wf_cli *cli, Wf__VitalReading *const *health, size_t n)
 {
     struct wf_table t;
-    wf_table_init(&t);
-    wf_table_column(&t, "PRODUCT HEALTH", false);
-    wf_table_column(&t, "IS", false);
-    wf_table_column(&t, "VALUE", false);
-    wf_table_column(&t, "WHY", false);
+    wf_table_begin(&t, WF_HEADERS("PRODUCT HEALTH", "IS", "VALUE", "WHY"), WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < n; i++) {
         const Wf__VitalReading *r = health[i];
         bool stale = r->level == WF__VITAL_LEVEL__UNKNOWN && r->pushed_at;
@@ -43,15 +39,10 @@ void wf_cli_put_health(struct wf_cli *cli, Wf__VitalReading *const *health, size
     fputc('\n', cli->out);
 }
 
-static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_health(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__ListVitalsResponse *r = (const void *)response;
-    if (!cli->quiet && cli->printer.format == WF_PRINT_HUMAN)
+    if (wf_cli_for_people(cli))
         wf_cli_put_health(cli, r->health, r->n_health);
     return wf_cli_show(cli, response);
-}
-
-int wf_cli_run_health(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show);
 }

@@ -9,6 +9,6 @@
 // Prints the vitals and an empty line, or nothing if there are none.
 void wf_cli_put_health(struct wf_cli *cli, Wf__VitalReading *const *health, size_t n);
 
-int wf_cli_run_health(struct wf_cli *cli);
+int wf_cli_show_health(struct wf_cli *cli, const ProtobufCMessage *response);
 
 #endif

@@ -37,7 +37,7 @@ static const char *deed_for(const Wf__Prompt *p)
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetPromptResponse *r = (const void *)response;
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     wf_cli_line(cli,
                 r->prompt ? "To {commander}: {prompt.text}"
@@ -155,8 +155,8 @@ static int converse(struct wf_cli *cli, ProtobufCMessage *request)
 int wf_cli_run_loop(struct wf_cli *cli)
 {
     ProtobufCMessage *request = NULL;
-    if (!cli->terminal_in || !cli->terminal_err || cli->quiet ||
-        cli->printer.format != WF_PRINT_HUMAN || wf_cli_args_get(&cli->args, "once"))
+    if (!cli->terminal_in || !cli->terminal_err || !wf_cli_for_people(cli) ||
+        wf_cli_args_get(&cli->args, "once"))
         return wf_cli_run_shown(cli, show);
     int code = wf_cli_request(cli, &request);
     if (code == WF_CLI_EXIT_OK && wf_cli_client(cli, &code))

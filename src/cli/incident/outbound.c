@@ -53,12 +53,10 @@ static int load_template(const char *path, struct wf_buf *out, struct wf_err *er
 static Wf__GetWebhookResponse *read_webhook(struct wf_cli *cli, const char *name)
 {
     Wf__GetWebhookRequest r = WF__GET_WEBHOOK_REQUEST__INIT;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
 
     r.name = name;
-    (void)wf_cli_look(cli, "/watchfire.v1.WebhookService/GetWebhook", &r.base, &response, &err);
-    wf_client_error_clear(&err);
+    (void)wf_cli_look(cli, "/watchfire.v1.WebhookService/GetWebhook", &r.base, &response, NULL);
     return (Wf__GetWebhookResponse *)response;
 }
 
@@ -199,7 +197,7 @@ static int show_test_result(struct wf_cli *cli, const Wf__OutboundResult *r)
     return r->ok ? WF_CLI_EXIT_OK : WF_CLI_EXIT_REFUSED;
 }
 
-static int await_test(struct wf_cli *cli, const ProtobufCMessage *started)
+int wf_cli_show_outbound_test(struct wf_cli *cli, const ProtobufCMessage *started)
 {
     bool webhook = started->descriptor == &wf__test_webhook_response__descriptor;
     Wf__GetWebhookRequest get_webhook = WF__GET_WEBHOOK_REQUEST__INIT;
@@ -233,9 +231,4 @@ static int await_test(struct wf_cli *cli, const ProtobufCMessage *started)
             "the test has no result yet: check later with `watchfire %s show %s`",
             webhook ? "webhook" : "stakeholder", get_webhook.name);
     return wf_cli_report_local(cli, &err);
-}
-
-int wf_cli_run_outbound_test(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, await_test);
 }

@@ -44,35 +44,29 @@ static void put_alerts(struct wf_cli *cli, bool stale)
 {
     Wf__ListAlertsRequest request = WF__LIST_ALERTS_REQUEST__INIT;
     Wf__ReadOptions read = WF__READ_OPTIONS__INIT;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
     read.stale = stale;
     request.read = &read;
     request.open = true;
     request.page_size = ALERTS_SHOWN;
     int rc =
-        wf_cli_look(cli, "/watchfire.v1.AlertService/ListAlerts", &request.base, &response, &err);
+        wf_cli_look(cli, "/watchfire.v1.AlertService/ListAlerts", &request.base, &response, NULL);
     const Wf__ListAlertsResponse *r = (const void *)response;
     if (rc != WF_CLIENT_OK) {
         fputs("The alerts could not be read: watchfire alert list --open\n\n", cli->out);
     } else if (r->n_alerts > 0) {
         fputs("Open alerts\n", cli->out);
-        wf_print_list(
-            &cli->printer, response,
-            protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "alerts"), 2);
+        wf_print_named_list(&cli->printer, response, "alerts", 2);
         fputs(*r->next_page_token ? "More are open: watchfire alert list --open\n\n" : "\n",
               cli->out);
     }
-    wf_client_error_clear(&err);
     protobuf_c_message_free_unpacked(response, NULL);
 }
 
-static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_overview(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetOverviewResponse *r = (const void *)response;
-    const ProtobufCFieldDescriptor *resolved =
-        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "resolved");
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     wf_cli_put_health(cli, r->health, r->n_health);
     if (r->n_open == 0)
@@ -101,15 +95,10 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
         fputc('\n', cli->out);
     if (r->n_resolved > 0) {
         fputs("Resolved lately\n", cli->out);
-        wf_print_list(&cli->printer, response, resolved, 2);
+        wf_print_named_list(&cli->printer, response, "resolved", 2);
     }
     wf_print_staleness(&cli->printer, response);
     if (r->n_open > 0)
         wf_cli_hint(cli, "watchfire brief {open.incident.id}", response);
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_overview(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show);
 }

@@ -15,11 +15,6 @@
 #include "proto/fields.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 
-static bool for_people(const struct wf_cli *cli)
-{
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
-}
-
 // --- showing -------------------------------------------------------------------------------------
 
 static void put_part(struct wf_cli *cli, const char *title, const char *text)
@@ -32,8 +27,7 @@ static void put_list(struct wf_cli *cli, const char *title, const Wf__Postmortem
                      const char *field)
 {
     wf_print_heading(&cli->printer, title);
-    wf_print_list(&cli->printer, &p->base,
-                  protobuf_c_message_descriptor_get_field_by_name(p->base.descriptor, field), 2);
+    wf_print_named_list(&cli->printer, &p->base, field, 2);
 }
 
 static const char *next_step(const Wf__Postmortem *p)
@@ -70,7 +64,7 @@ static void put_public_version(struct wf_cli *cli, const Wf__Postmortem *p)
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Postmortem *p = ((const Wf__GetPostmortemResponse *)response)->postmortem;
-    if (!for_people(cli) || !p)
+    if (!wf_cli_for_people(cli) || !p)
         return wf_cli_show(cli, response);
     bool shared = !p->separate_versions;
     wf_cli_line(cli, "Post-mortem of {incident_id} ({state}): {title}", &p->base);
@@ -102,17 +96,13 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-int wf_cli_run_postmortem(struct wf_cli *cli)
+int wf_cli_send_postmortem(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    ((Wf__GetPostmortemRequest *)request)->with_alerts = for_people(cli);
-    return wf_cli_run_request(cli, request, show);
+    ((Wf__GetPostmortemRequest *)request)->with_alerts = wf_cli_for_people(cli);
+    return wf_cli_send(cli, request, show);
 }
 
-static int show_document(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_postmortem_export(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const char *document = ((const Wf__ExportPostmortemResponse *)response)->document;
     WF_SCOPED_BUF(clean, 4 * WF_MESSAGE_MAX);
@@ -121,11 +111,6 @@ static int show_document(struct wf_cli *cli, const ProtobufCMessage *response)
     wf_text_clean(&clean, document, strlen(document), false);
     fputs(wf_buf_text(&clean), cli->out);
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_postmortem_export(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_document);
 }
 
 // --- changing what was read ----------------------------------------------------------------------

@@ -64,22 +64,17 @@ static void print_recipients(struct wf_cli *cli, const Wf__PublishPostmortemResp
     wf_client_error_clear(&err);
 }
 
-static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_postmortem_publish(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__PublishPostmortemResponse *r = (const void *)response;
     bool sent = r->stakeholders_get != WF__POSTMORTEM_VERSION__UNSPECIFIED && r->postmortem;
 
     if (sent && !cli->quiet)
         print_recipients(cli, r);
-    if (!wf_cli_is_dry_run(cli) || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_is_dry_run(cli) || !wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     if (!sent)
         print_line(cli, "", "No stakeholder gets the text.");
     print_line(cli, "", "Dry run: nothing was published.");
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_postmortem_publish(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show);
 }

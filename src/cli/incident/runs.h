@@ -4,25 +4,25 @@
 #ifndef WF_CLI_INCIDENT_RUNS_H
 #define WF_CLI_INCIDENT_RUNS_H
 
-struct wf_cli;
+#include "cli/core/cli.h"
 
-int wf_cli_run_overview(struct wf_cli *cli);
+int wf_cli_show_overview(struct wf_cli *cli, const ProtobufCMessage *response);
 int wf_cli_run_brief(struct wf_cli *cli);
-int wf_cli_run_claim(struct wf_cli *cli);
+int wf_cli_show_claim(struct wf_cli *cli, const ProtobufCMessage *response);
 int wf_cli_run_loop(struct wf_cli *cli);
-int wf_cli_run_postmortem(struct wf_cli *cli);
+int wf_cli_send_postmortem(struct wf_cli *cli, ProtobufCMessage *request);
 int wf_cli_run_postmortem_write(struct wf_cli *cli);
-int wf_cli_run_postmortem_publish(struct wf_cli *cli);
+int wf_cli_show_postmortem_publish(struct wf_cli *cli, const ProtobufCMessage *response);
 int wf_cli_run_postmortem_pick(struct wf_cli *cli);
-int wf_cli_run_postmortem_export(struct wf_cli *cli);
+int wf_cli_show_postmortem_export(struct wf_cli *cli, const ProtobufCMessage *response);
 int wf_cli_run_drill_start(struct wf_cli *cli);
-int wf_cli_run_drill_report(struct wf_cli *cli);
+int wf_cli_show_drill_report(struct wf_cli *cli, const ProtobufCMessage *response);
 int wf_cli_run_drill_scenario(struct wf_cli *cli);
 int wf_cli_run_sitrep(struct wf_cli *cli);
-int wf_cli_run_sitrep_show(struct wf_cli *cli);
-int wf_cli_run_status_post(struct wf_cli *cli);
-int wf_cli_run_vendor(struct wf_cli *cli);
-int wf_cli_run_user_set(struct wf_cli *cli);
-int wf_cli_run_check(struct wf_cli *cli);
+int wf_cli_show_sitrep(struct wf_cli *cli, const ProtobufCMessage *response);
+int wf_cli_show_status_post(struct wf_cli *cli, const ProtobufCMessage *response);
+int wf_cli_send_vendor(struct wf_cli *cli, ProtobufCMessage *request);
+int wf_cli_send_user_set(struct wf_cli *cli, ProtobufCMessage *request);
+int wf_cli_send_check(struct wf_cli *cli, ProtobufCMessage *request);
 
 #endif

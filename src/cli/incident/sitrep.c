@@ -422,7 +422,7 @@ int wf_cli_run_sitrep(struct wf_cli *cli)
     return wf_cli_report_local(cli, &err);
 }
 
-static int show_sitrep(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_sitrep(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__ListSitrepsResponse *r = (const void *)response;
     struct wf_err err;
@@ -433,9 +433,4 @@ static int show_sitrep(struct wf_cli *cli, const ProtobufCMessage *response)
     else if (wf_print(&cli->printer, &r->sitreps[0]->base, NULL, &err) != WF_OK)
         return wf_cli_report_local(cli, &err);
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_sitrep_show(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_sitrep);
 }

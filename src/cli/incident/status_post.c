@@ -5,11 +5,11 @@
 #include "cli/incident/runs.h"
 #include "watchfire/v1/status.pb-c.h"
 
-static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_status_post(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__PostStatusResponse *r = (const void *)response;
     const Wf__StatusPost *p = r->post;
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !p || p->url[0] == '\0')
+    if (!wf_cli_for_people(cli) || !p || p->url[0] == '\0')
         return wf_cli_show(cli, response);
     wf_cli_line(cli, cli->args.command->done, response);
     wf_cli_line(cli, "Customers read it at {url}", &p->base);
@@ -27,9 +27,4 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     }
     wf_cli_hint(cli, cli->args.command->next, response);
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_status_post(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show);
 }

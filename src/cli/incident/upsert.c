@@ -11,24 +11,20 @@
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"
 
-int wf_cli_run_vendor(struct wf_cli *cli)
+int wf_cli_send_vendor(struct wf_cli *cli, ProtobufCMessage *request)
 {
     Wf__AddVendorTicketRequest add = WF__ADD_VENDOR_TICKET_REQUEST__INIT;
-    ProtobufCMessage *request, *response = NULL;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
+    ProtobufCMessage *response = NULL;
     const Wf__UpdateVendorTicketRequest *update = (const void *)request;
     add.request_id = update->request_id;
     add.incident_id = update->incident_id;
     add.ticket = update->ticket;
-    code = wf_cli_call_unless(cli, "/watchfire.v1.IncidentService/AddVendorTicket", &add.base,
-                              &response, WF_WHY_TICKET_EXISTS);
+    int code = wf_cli_call_unless(cli, "/watchfire.v1.IncidentService/AddVendorTicket", &add.base,
+                                  &response, WF_WHY_TICKET_EXISTS);
     if (code == WF_CLI_EXIT_OK && !response)
         code = wf_cli_call(cli, request, &response);
     if (code == WF_CLI_EXIT_OK)
         code = wf_cli_show(cli, response);
-    protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }
@@ -51,16 +47,13 @@ static int rename_user(struct wf_cli *cli, const Wf__GrantRoleRequest *grant)
     return code;
 }
 
-int wf_cli_run_user_set(struct wf_cli *cli)
+int wf_cli_send_user_set(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request, *response = NULL;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
+    ProtobufCMessage *response = NULL;
     Wf__GrantRoleRequest *grant = (void *)request;
     const char *shown = grant->display_name;
-    code = wf_cli_call_unless(cli, "/watchfire.v1.AccessService/GrantRole", request, &response,
-                              *shown ? WF_WHY_NOT_CHANGEABLE : WF_WHY_NONE);
+    int code = wf_cli_call_unless(cli, "/watchfire.v1.AccessService/GrantRole", request, &response,
+                                  *shown ? WF_WHY_NOT_CHANGEABLE : WF_WHY_NONE);
     if (code == WF_CLI_EXIT_OK && !response && !grant->dry_run)
         code = rename_user(cli, grant);
     if (code == WF_CLI_EXIT_OK && !response) {
@@ -75,7 +68,6 @@ int wf_cli_run_user_set(struct wf_cli *cli)
     if (code == WF_CLI_EXIT_OK && !grant->dry_run &&
         grant->role == WF__ROLE__VIEWER) // who is not paged
         wf_cli_warn_of_gaps(cli);
-    protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }

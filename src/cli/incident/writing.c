@@ -6,9 +6,9 @@
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/status.pb-c.h"
 
-static int show_claim(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_claim(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     const Wf__RoleAssignment *role = ((const Wf__ClaimRoleResponse *)response)->role;
     bool waiting = role && role->claim;
@@ -23,25 +23,15 @@ static int show_claim(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-int wf_cli_run_claim(struct wf_cli *cli)
+int wf_cli_send_check(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    return wf_cli_run_shown(cli, show_claim);
-}
-
-int wf_cli_run_check(struct wf_cli *cli)
-{
-    ProtobufCMessage *request, *response = NULL;
-    int code = wf_cli_request(cli, &request);
+    ProtobufCMessage *response = NULL;
+    int code = wf_cli_call(cli, request, &response);
     if (code != WF_CLI_EXIT_OK)
         return code;
-    code = wf_cli_call(cli, request, &response);
-    if (code != WF_CLI_EXIT_OK) {
-        protobuf_c_message_free_unpacked(request, NULL);
-        return code;
-    }
     const char *draft = ((const Wf__CheckStatusDraftRequest *)request)->body;
     const Wf__CheckStatusDraftResponse *found = (const void *)response;
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         code = wf_cli_show(cli, response);
     else if (found->n_findings == 0)
         fputs("No wording problems found.\n", cli->out);
@@ -50,7 +40,6 @@ int wf_cli_run_check(struct wf_cli *cli)
                           cli->printer.color);
     if (code == WF_CLI_EXIT_OK && found->n_findings > 0)
         code = WF_CLI_EXIT_FINDINGS;
-    protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }

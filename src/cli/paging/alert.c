@@ -16,11 +16,6 @@
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"
 
-static bool for_a_person(const struct wf_cli *cli)
-{
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
-}
-
 // Append a cell with a text from a node, and with how long ago at (may be NULL) was.
 static void put_cell(struct wf_table *t, const char *text, const Google__Protobuf__Timestamp *at,
                      wf_unix_ms now)
@@ -95,23 +90,20 @@ static const char *why_not_notified(const Wf__PagedPerson *p, char *text, size_t
 
 static void put_people(struct wf_cli *cli, const Wf__Alert *a, unsigned indent)
 {
-    static const char *const headers[] = {"WHO", "RESPONSE", "ASSIGNED", "REASON"};
     struct wf_table t;
-    wf_table_init(&t);
-    for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++)
-        wf_table_column(&t, headers[i], false);
+    wf_table_begin(&t, WF_HEADERS("WHO", "RESPONSE", "ASSIGNED", "REASON"), WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < a->n_people; i++) {
         const Wf__PagedPerson *p = a->people[i];
         char text[200];
         const char *unsent = p->unreachable ? NULL : why_not_notified(p, text, sizeof text);
-        put_cell(&t, p->user, NULL, 0);
+        wf_table_clean_cell(&t, p->user);
         put_cell(&t,
                  unsent                                       ? unsent
                  : a->shadow && !p->answer && !p->unreachable ? "would be paged"
                                                               : answer_of(p, !*a->service),
                  p->answer ? p->answered_at : NULL, cli->printer.now);
         put_cell(&t, "", p->paged_at, cli->printer.now);
-        put_cell(&t, wf_text_or(p->why_description, p->why), NULL, 0);
+        wf_table_clean_cell(&t, wf_text_or(p->why_description, p->why));
     }
     put_table(cli, &t, indent);
     if (a->n_people == 0)
@@ -189,7 +181,7 @@ static void put_cuts(struct wf_cli *cli, const Wf__Signal *s, bool redacted)
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Alert *a = (const void *)wf_field_message(response, "alert");
-    if (!for_a_person(cli) || !a)
+    if (!wf_cli_for_people(cli) || !a)
         return wf_cli_show(cli, response);
     put_title(cli, a);
     put_facts(cli, a);
@@ -228,7 +220,7 @@ int wf_cli_run_call(struct wf_cli *cli)
 static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Alert *a = (const void *)wf_field_message(response, "alert");
-    if (!for_a_person(cli) || !a)
+    if (!wf_cli_for_people(cli) || !a)
         return wf_cli_show(cli, response);
     wf_cli_line(cli,
                 !*a->service          ? "You are coming for {id}: {signal.summary}"
@@ -263,19 +255,20 @@ int wf_cli_run_resolve(struct wf_cli *cli)
     if (code != WF_CLI_EXIT_OK)
         return code;
     Wf__ResolveAlertRequest *r = (void *)request;
-    if (!r->no_action && !cli->yes && for_a_person(cli) && cli->terminal_in && cli->terminal_err)
+    if (!r->no_action && !cli->yes && wf_cli_for_people(cli) && cli->terminal_in &&
+        cli->terminal_err)
         r->no_action = wf_cli_agree(cli, "Was it noise that needed no action? [y/N] ");
     return wf_cli_run_request(cli, request, wf_cli_show);
 }
 
-static int show_simulation(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_simulate(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    if (for_a_person(cli) && wf_field_flag(response, "shadow"))
+    if (wf_cli_for_people(cli) && wf_field_flag(response, "shadow"))
         wf_cli_line(cli, "SHADOW MODE: the service pages nobody. Once it is live:", NULL);
     const Wf__SimulateAlertResponse *r = (const void *)response;
-    for (size_t i = 0; for_a_person(cli) && i < r->n_notes; i++)
+    for (size_t i = 0; wf_cli_for_people(cli) && i < r->n_notes; i++)
         wf_print_section(&cli->printer, NULL, r->notes[i]);
-    if (!for_a_person(cli) || r->n_people > 0)
+    if (!wf_cli_for_people(cli) || r->n_people > 0)
         return wf_cli_show(cli, response);
     wf_cli_line(cli, "Nobody would be paged.", NULL);
     wf_print_staleness(&cli->printer, response);
@@ -283,11 +276,6 @@ static int show_simulation(struct wf_cli *cli, const ProtobufCMessage *response)
         cli, "its policy and maintenance: watchfire service list\nwho is on call: watchfire oncall",
         NULL);
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_simulate(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_simulation);
 }
 
 // --- the ledger ----------------------------------------------------------------------------------
@@ -305,15 +293,12 @@ static void put_clock(struct wf_table *t, const Google__Protobuf__Timestamp *at)
 // A line has a day only if that is not the day of the line before.
 static void put_ledger(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
 {
-    static const char *const headers[] = {"DAY", "DUE", "ACTUAL", "", "EVENT"};
     char day[WF_RFC3339_SIZE], before[WF_RFC3339_SIZE];
     struct wf_table t;
     put_title(cli, r->alert);
     wf_cli_line(cli, "Triggered {alert.triggered_at}; times are UTC", &r->base);
     wf_rfc3339(wf_timestamp_ms(r->alert->triggered_at), before);
-    wf_table_init(&t);
-    for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++)
-        wf_table_column(&t, headers[i], false);
+    wf_table_begin(&t, WF_HEADERS("DAY", "DUE", "ACTUAL", "", "EVENT"), WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < r->n_lines; i++) {
         const Wf__ProofLine *line = r->lines[i];
         wf_rfc3339(wf_timestamp_ms(line->at), day);
@@ -323,7 +308,7 @@ static void put_ledger(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
         put_clock(&t, line->record ? line->record->meant_at : NULL);
         put_clock(&t, line->at);
         wf_table_cell(&t, line->fault ? "FAULT" : "");
-        put_cell(&t, wf_text_or(line->description, line->text), NULL, 0);
+        wf_table_clean_cell(&t, wf_text_or(line->description, line->text));
     }
     put_table(cli, &t, 0);
     for (size_t i = 0; i < r->alert->n_people; i++) {
@@ -376,31 +361,27 @@ static int judge(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
     }
     if (faults > 0 || r->overdue_at)
         return WF_CLI_EXIT_INVALID;
-    if (for_a_person(cli))
+    if (wf_cli_for_people(cli))
         fprintf(cli->out, "\nNothing is missing, and nothing was more than %d s late.\n",
                 WF_LATE_MS / 1000);
     return WF_CLI_EXIT_OK;
 }
 
-int wf_cli_run_prove(struct wf_cli *cli)
+int wf_cli_send_prove(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request, *response = NULL;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    code = wf_cli_call_pages(cli, "/watchfire.v1.AlertService/ProveAlert", request, "lines",
-                             &response);
+    ProtobufCMessage *response = NULL;
+    int code = wf_cli_call_pages(cli, "/watchfire.v1.AlertService/ProveAlert", request, "lines",
+                                 &response);
     if (code == WF_CLI_EXIT_OK) {
         Wf__ProveAlertResponse all = *(Wf__ProveAlertResponse *)response;
         all.next_page_token = "";
-        if (for_a_person(cli) && all.alert)
+        if (wf_cli_for_people(cli) && all.alert)
             put_ledger(cli, &all);
         else
             code = wf_cli_show(cli, &all.base);
         if (code == WF_CLI_EXIT_OK)
             code = judge(cli, &all);
     }
-    protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }

@@ -132,7 +132,7 @@ static int show_change(struct wf_cli *cli, const struct edit *e, const ProtobufC
 {
     const Wf__HolidayCalendar *c = (const void *)wf_field_message(response, "holiday_calendar");
 
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     if (wf_cli_args_get(&cli->args, "dry-run")) {
         fputs("Dry run: nothing was changed.\n", cli->out);

@@ -36,16 +36,11 @@ static int address_test(struct wf_cli *cli, ProtobufCMessage *request)
     return code;
 }
 
-static int run_test(struct wf_cli *cli)
+static int send_test(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    code = address_test(cli, request);
+    int code = address_test(cli, request);
     if (code == WF_CLI_EXIT_OK)
-        return wf_cli_run_request(cli, request, wf_cli_show);
-    protobuf_c_message_free_unpacked(request, NULL);
+        return wf_cli_send(cli, request, wf_cli_show);
     return code;
 }
 
@@ -69,7 +64,7 @@ static const struct wf_cli_command commands[] = {
      .view = "key",
      .id = "secret",
      .done = "{key.id} for {key.service}:\n{secret}",
-     .run = wf_cli_run_key},
+     .send = wf_cli_send_key},
     {.noun = "key",
      LIST_VERB("keys", "id"),
      .summary = "List integration keys, without their secrets",
@@ -111,7 +106,7 @@ static const struct wf_cli_command commands[] = {
      VIEW("alert", "id"),
      .done = "{alert.id} is {alert.state}: {alert.signal.summary}",
      .next = "watchfire alert resolve {alert.id}",
-     .run = run_test},
+     .send = send_test},
     {.noun = "key",
      .verb = "delete",
      .alias = "rm remove revoke",

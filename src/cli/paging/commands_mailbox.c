@@ -39,14 +39,6 @@ static int show_update(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
-static int run_update(struct wf_cli *cli)
-{
-    ProtobufCMessage *request;
-    int code = wf_cli_request(cli, &request);
-
-    return code == WF_CLI_EXIT_OK ? wf_cli_run_request(cli, request, show_update) : code;
-}
-
 #define CALL(m)  .service = &wf__mailbox_service__descriptor, .method = (m)
 #define NAME_ARG ARG("NAME", "name", STRING, "the mailbox's name")
 #define NAME_KEY KEY_ARG("NAME", "mailbox.name", STRING, "the mailbox's name")
@@ -102,7 +94,7 @@ static const struct wf_cli_command commands[] = {
      .summary = "Change a mailbox",
      CALL("UpdateMailbox"),
      .params = PARAMS(NAME_KEY, FLAG("url", 0, "mailbox.url", STRING, URL_HELP), SETTINGS),
-     .run = run_update},
+     .show = show_update},
     {.noun = "mailbox",
      .verb = "secret",
      .summary = "Set the password or OAuth2 secret from standard input",
@@ -110,7 +102,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(NAME_ARG, FLAG("clear", 0, NULL, BOOL, "remove the secret")),
      .done = "Changed the secret of mailbox {NAME}",
      .next = "watchfire mailbox show {NAME}",
-     .run = wf_cli_run_secret},
+     .send = wf_cli_send_secret},
     {.noun = "mailbox",
      .verb = "disable",
      .summary = "Stop polling, and skip the emails that arrive meanwhile",

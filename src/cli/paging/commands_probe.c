@@ -42,11 +42,6 @@ static int show_updated(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
-static int update(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_updated);
-}
-
 static int show_added(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Probe *p = ((const Wf__CreateProbeResponse *)response)->probe;
@@ -63,57 +58,29 @@ static int show_added(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
-static int add(struct wf_cli *cli)
+static int add(struct wf_cli *cli, ProtobufCMessage *request)
 {
     char name[WF_USER_NAME_MAX + 1];
-    ProtobufCMessage *request;
     struct wf_err err;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
     name_of(wf_cli_args_get(&cli->args, "URL"), name);
     if (wf_cli_args_get(&cli->args, "name") ||
         wf_cli_request_set(request, "probe.name", WF_PARAM_STRING, name, &err) == WF_OK)
-        return wf_cli_run_request(cli, request, show_added);
-    protobuf_c_message_free_unpacked(request, NULL);
+        return wf_cli_send(cli, request, show_added);
     return wf_cli_report_local(cli, &err);
-}
-
-static void print_list(struct wf_cli *cli, const ProtobufCMessage *m, const char *field)
-{
-    wf_print_list(&cli->printer, m,
-                  protobuf_c_message_descriptor_get_field_by_name(m->descriptor, field), 0);
-}
-
-static bool is_for_people(const struct wf_cli *cli)
-{
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
 }
 
 static int show_list(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__ListProbesResponse *r = (const void *)response;
     int code = wf_cli_show(cli, response);
-    if (is_for_people(cli) && r->n_heartbeats > 0) {
+    if (wf_cli_for_people(cli) && r->n_heartbeats > 0) {
         fputs("\nHeartbeats:\n", cli->out);
-        print_list(cli, response, "heartbeats");
+        wf_print_named_list(&cli->printer, response, "heartbeats", 0);
     }
-    if (is_for_people(cli) && r->n_impaired_regions > 0)
+    if (wf_cli_for_people(cli) && r->n_impaired_regions > 0)
         wf_cli_line(cli, "vantage-impaired regions, which do not vote: {impaired_regions}",
                     response);
     return code;
-}
-
-static int list(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_list);
-}
-
-static void put_text(struct wf_table *t, const char *text)
-{
-    WF_SCOPED_BUF(clean, WF_URL_MAX);
-    wf_text_clean(&clean, text, strlen(text), true);
-    wf_table_cell(t, wf_buf_text(&clean));
 }
 
 static void put_number(struct wf_table *t, double n, int decimals, const char *unit)
@@ -125,17 +92,14 @@ static void put_number(struct wf_table *t, double n, int decimals, const char *u
 
 static void print_days(struct wf_cli *cli, const Wf__GetProbeResponse *r)
 {
-    static const char *const headers[] = {"DAY",       "REGION", "CHECKS", "FAILED",
-                                          "AVAILABLE", "P50",    "P90",    "P99"};
     struct wf_table t;
-    wf_table_init(&t);
-    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++)
-        wf_table_column(&t, headers[i], i >= 2);
+    wf_table_begin(
+        &t, WF_HEADERS("DAY", "REGION", "CHECKS", "FAILED", "AVAILABLE", "P50", "P90", "P99"), 2);
     for (size_t i = 0; i < r->n_days; i++) {
         const Wf__ProbeDay *d = r->days[i];
         uint32_t us[] = {d->p50_micros, d->p90_micros, d->p99_micros};
-        put_text(&t, d->day);
-        put_text(&t, *d->region ? d->region : "(all)");
+        wf_table_clean_cell(&t, d->day);
+        wf_table_clean_cell(&t, *d->region ? d->region : "(all)");
         put_number(&t, (double)d->checks, 0, "");
         put_number(&t, (double)d->failed, 0, "");
         put_number(&t, (d->availability_ppm - d->availability_ppm % 100) / 1e4, 2,
@@ -144,7 +108,7 @@ static void print_days(struct wf_cli *cli, const Wf__GetProbeResponse *r)
             if (us[k] > 0)
                 put_number(&t, us[k] / 1e3, us[k] < 10000, " ms");
             else
-                put_text(&t, "");
+                wf_table_clean_cell(&t, "");
     }
     fputc('\n', cli->out);
     wf_table_print(&t, cli->out, 0, 0, cli->printer.color);
@@ -153,12 +117,9 @@ static void print_days(struct wf_cli *cli, const Wf__GetProbeResponse *r)
 
 static void print_hours(struct wf_cli *cli, const Wf__GetProbeResponse *r)
 {
-    static const char *const headers[] = {"HOUR (UTC)", "REGION",    "CHECKS",
-                                          "FAILED",     "AVAILABLE", "MEAN"};
     struct wf_table t;
-    wf_table_init(&t);
-    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++)
-        wf_table_column(&t, headers[i], i >= 2);
+    wf_table_begin(&t, WF_HEADERS("HOUR (UTC)", "REGION", "CHECKS", "FAILED", "AVAILABLE", "MEAN"),
+                   2);
     for (size_t i = 0; i < r->n_hours; i++) {
         const Wf__ProbeHour *h = r->hours[i];
         uint64_t basis_points = h->checks ? (h->checks - h->failed) * 10000 / h->checks : 0;
@@ -166,15 +127,15 @@ static void print_hours(struct wf_cli *cli, const Wf__GetProbeResponse *r)
         wf_rfc3339(wf_timestamp_ms(h->starts_at), hour);
         hour[strlen("2026-12-24")] = ' ';
         hour[strlen("2026-12-24 18:00")] = '\0';
-        put_text(&t, hour);
-        put_text(&t, h->region);
+        wf_table_clean_cell(&t, hour);
+        wf_table_clean_cell(&t, h->region);
         put_number(&t, (double)h->checks, 0, "");
         put_number(&t, (double)h->failed, 0, "");
         put_number(&t, (double)basis_points / 100, 2, " %");
         if (h->mean_micros > 0)
             put_number(&t, h->mean_micros / 1e3, h->mean_micros < 10000, " ms");
         else
-            put_text(&t, "");
+            wf_table_clean_cell(&t, "");
     }
     fputc('\n', cli->out);
     wf_table_print(&t, cli->out, 0, 0, cli->printer.color);
@@ -213,7 +174,7 @@ static const char *advice_for(const Wf__Probe *p)
 static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetProbeResponse *r = (const void *)response;
-    if (!is_for_people(cli))
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     if (r->heartbeat)
         wf_print_card(&cli->printer, &r->heartbeat->base, 0);
@@ -231,11 +192,6 @@ static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
     if (advice)
         wf_cli_hint(cli, advice, &r->probe->base);
     return WF_CLI_EXIT_OK;
-}
-
-static int show(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_one);
 }
 
 #define PROBE_CALL(m) .service = &wf__probe_service__descriptor, .method = m
@@ -286,7 +242,7 @@ static const struct wf_cli_command commands[] = {
      .summary = "List probes and heartbeats with their status",
      PROBE_CALL("ListProbes"),
      .params = PARAMS(TEAM_FILTER_FLAGS, SEARCH_FLAGS),
-     .run = list},
+     .show = show_list},
     {.noun = "probe",
      .verb = "show",
      .alias = "get",
@@ -298,7 +254,7 @@ static const struct wf_cli_command commands[] = {
                 FLAG("hours", 0, "hours", NUMBER, "show hourly statistics instead, at most 168"),
                 STALE_FLAG),
      .id = "probe.name",
-     .run = show},
+     .show = show_one},
     {.noun = "probe",
      .verb = "failures",
      .summary = "List when a probe was not up, newest first",
@@ -320,7 +276,7 @@ static const struct wf_cli_command commands[] = {
          PROBE_FLAGS),
      VIEW("probe", "name"),
      .done = "{probe.name} is created",
-     .run = add},
+     .send = add},
     {.noun = "probe",
      UPDATE_VERB("probe", "name"),
      .summary = "Change a probe",
@@ -328,7 +284,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(PROBE_ARG, FLAG("url", 0, "probe.url", STRING, "the target"), PROBE_FLAGS,
                       OFF_FLAG("check-certificate", "probe.insecure", "verify the certificate"),
                       OFF_FLAG("no-canary", "probe.canary", "stop using it as a canary")),
-     .run = update},
+     .show = show_updated},
     {.noun = "probe",
      .verb = "credentials",
      .alias = "secret",
@@ -346,7 +302,7 @@ static const struct wf_cli_command commands[] = {
      VIEW("probe", "name"),
      .done = "Updated the credentials of {probe.name}",
      .next = "watchfire probe show {probe.name}",
-     .run = wf_cli_run_probe_credentials},
+     .send = wf_cli_send_probe_credentials},
     {.noun = "probe",
      .verb = "pause",
      .summary = "Check nothing",

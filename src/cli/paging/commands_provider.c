@@ -77,11 +77,6 @@ static int show_test(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_REFUSED;
 }
 
-static int run_test(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_test);
-}
-
 static int show_manifest(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__ListProviderKindsResponse *r = (const void *)response;
@@ -96,24 +91,19 @@ static int show_manifest(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-static int run_manifest(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_manifest);
-}
-
 static const struct wf_cli_command commands[] = {
     {.noun = "provider",
      LIST_VERB("providers", "name"),
      .summary = "List providers",
      PROVIDER_CALL("ListProviders"),
      .params = PARAMS(PAGE_FLAGS),
-     .run = wf_cli_run_providers},
+     .show = wf_cli_show_providers},
     {.noun = "provider",
      SHOW_VERB("provider", "name"),
      .summary = "Show a provider",
      PROVIDER_CALL("GetProvider"),
      .params = PARAMS(ARG("PROVIDER", "name", STRING, "its name"), STALE_FLAG),
-     .run = wf_cli_run_providers},
+     .show = wf_cli_show_providers},
     {.noun = "provider",
      .verb = "probes",
      .summary = "Show which regions can reach each provider",
@@ -151,7 +141,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("PROVIDER", "name", STRING, "its name"),
                       FLAG("clear", 0, NULL, BOOL, "remove the secret")),
      .done = "The secret of {PROVIDER} is changed",
-     .run = wf_cli_run_secret},
+     .send = wf_cli_send_secret},
     {.noun = "provider",
      .verb = "test",
      .summary = "Send a test message through one provider and show its answer",
@@ -162,7 +152,7 @@ static const struct wf_cli_command commands[] = {
                            "the provider's chat channel)")),
      .id = "address",
      .done = "{PROVIDER} accepted a test message for {address} ({detail})",
-     .run = run_test},
+     .show = show_test},
     {.noun = "provider",
      .verb = "kinds",
      .summary = "List the services that providers can send through",
@@ -174,7 +164,7 @@ static const struct wf_cli_command commands[] = {
      .summary = "Print the manifest from which to create a Slack app",
      PROVIDER_CALL("ListProviderKinds"),
      .params = (const struct wf_cli_param[]){{0}},
-     .run = run_manifest},
+     .show = show_manifest},
     {.noun = "provider",
      .verb = "disable",
      .summary = "Disable a provider",

@@ -30,7 +30,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     bool csv = wf_cli_args_get(&cli->args, "csv");
     struct wf_buf text, clean;
-    if (!csv && (cli->quiet || cli->printer.format != WF_PRINT_HUMAN))
+    if (!csv && !wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     wf_buf_init(&text, 16 * WF_RESPONSE_MAX); // for all pages
     wf_buf_init(&clean, 16 * WF_RESPONSE_MAX);
@@ -50,18 +50,14 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 }
 
 // A report may take long, so it is asked for once, with patience.
-static int run_report(struct wf_cli *cli)
+static int send_report(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request, *response = NULL;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
+    ProtobufCMessage *response = NULL;
     if (!cli->config.timeout)
         cli->config.timeout_ms = 2 * WF_REPORT_MS;
-    code = wf_cli_call_joined(cli, request, &response);
+    int code = wf_cli_call_joined(cli, request, &response);
     if (code == WF_CLI_EXIT_OK)
         code = show(cli, response);
-    protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }
@@ -97,20 +93,15 @@ static void print_archive(struct wf_cli *cli, const Wf__EventArchive *archive)
 
 static int show_archive_period(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     print_archive_period(cli, ((const Wf__SetEventArchiveResponse *)response)->days);
     return WF_CLI_EXIT_OK;
 }
 
-static int run_archive(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_archive_period);
-}
-
 static int show_retention(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     wf_cli_line(cli,
                 wf_text_is_default(response, response->descriptor->fields)
@@ -120,11 +111,6 @@ static int show_retention(struct wf_cli *cli, const ProtobufCMessage *response)
     if (response->descriptor == &wf__get_retention_response__descriptor)
         print_archive(cli, ((const Wf__GetRetentionResponse *)response)->archive);
     return WF_CLI_EXIT_OK;
-}
-
-static int run_retention(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_retention);
 }
 
 static const struct wf_cli_command commands[] = {
@@ -141,7 +127,7 @@ static const struct wf_cli_command commands[] = {
          FLAG("timezone", 0, "time_zone", STRING, "time zone in which weeks begin (your own)"),
          FLAG("csv", 0, NULL, BOOL, "print CSV; durations are in seconds"), STALE_FLAG),
      .id = "total.pages",
-     .run = run_report},
+     .send = send_report},
     {.noun = "report",
      .verb = "alerts",
      .summary = "List the alerts behind a figure of the report",
@@ -162,7 +148,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(HOURS_FLAGS, FLAG("user", 0, "user", STRING, "only this person"),
                       FLAG("csv", 0, "csv", BOOL, "print CSV"), STALE_FLAG),
      .id = "people.user",
-     .run = wf_cli_run_hours},
+     .send = wf_cli_send_hours},
     {.noun = "report",
      .verb = "interruptions",
      .summary = "List when a person was interrupted or woken",
@@ -170,7 +156,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("USER", "user", STRING, "the person"), HOURS_FLAGS,
                       FLAG("wake-ups", 0, "wake_ups", BOOL, "only those at night"), PAGE_FLAGS),
      VIEW("interruptions", "alert_id"),
-     .run = wf_cli_run_hours},
+     .send = wf_cli_send_hours},
     {.noun = "report",
      .verb = "shadow",
      .summary = "Whom the services in shadow mode would have paged, and when",
@@ -179,7 +165,7 @@ static const struct wf_cli_command commands[] = {
          PARAMS(FLAG("days", 'd', "days", NUMBER, "number of days: 1 to 90 (1)"),
                 FLAG("service", 's', "service", STRING, "only this one"), REPORT_FLAGS, PAGE_FLAGS),
      .id = "total.pages",
-     .run = run_report},
+     .send = send_report},
     {.noun = "retention",
      .verb = "show",
      .summary = "How long resolved alerts are kept",
@@ -187,7 +173,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(STALE_FLAG),
      .traits = WF_CLI_ALONE,
      .id = "days",
-     .run = run_retention},
+     .show = show_retention},
     {.noun = "retention",
      .verb = "set",
      .summary = "Delete resolved alerts and their pages after some days",
@@ -196,13 +182,13 @@ static const struct wf_cli_command commands[] = {
      CONFIRM(
          "Alerts and their notification logs will be deleted {DAYS} days after they were resolved"),
      .id = "days",
-     .run = run_retention},
+     .show = show_retention},
     {.noun = "retention",
      .verb = "off",
      .summary = "Keep resolved alerts indefinitely",
      REPORT_CALL("SetRetention"),
      .params = (const struct wf_cli_param[]){{0}},
-     .run = run_retention},
+     .show = show_retention},
     {.noun = "retention",
      .verb = "archive",
      .summary = "Compress the events of resolved alerts after some days",
@@ -210,7 +196,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("DAYS", "days", NUMBER, "8 to 3650; 0 turns archiving off")),
      CONFIRM("Archived events stay readable, but leave the search index permanently"),
      .id = "days",
-     .run = run_archive},
+     .show = show_archive_period},
     {0},
 };
 

@@ -27,7 +27,7 @@ static const struct wf_cli_command commands[] = {
      .summary = "Show a team, who is on call for it, and its resources",
      TEAM_CALL("GetTeam"),
      .params = PARAMS(ARG("TEAM", "name", STRING, "its name"), STALE_FLAG),
-     .run = wf_cli_run_team_show},
+     .show = wf_cli_show_team},
     {.noun = "team",
      CREATE_VERB("team", "name"),
      .summary = "Create a team",

@@ -52,14 +52,9 @@ static int find_shift(struct wf_cli *cli, const char *schedule, const char *user
     return WF_CLI_EXIT_OK;
 }
 
-static bool for_humans(const struct wf_cli *cli)
+int wf_cli_show_request_cover(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
-}
-
-static int show_request(struct wf_cli *cli, const ProtobufCMessage *response)
-{
-    if (!for_humans(cli) || !wf_cli_is_dry_run(cli))
+    if (!wf_cli_for_people(cli) || !wf_cli_is_dry_run(cli))
         return wf_cli_show(cli, response);
     wf_cli_line(cli,
                 "Dry run: nothing was requested for {override.starts_at} to {override.ends_at}.",
@@ -67,16 +62,11 @@ static int show_request(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-int wf_cli_run_request_cover(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_request);
-}
-
-static int show_accepted(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_accept_cover(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__AcceptShiftResponse *r = (const void *)response;
 
-    if (r->n_overrides < 2 || !for_humans(cli) || wf_cli_is_dry_run(cli))
+    if (r->n_overrides < 2 || !wf_cli_for_people(cli) || wf_cli_is_dry_run(cli))
         return wf_cli_show_with_shift_report(cli, response);
     for (size_t i = 0; i < r->n_overrides; i++)
         wf_cli_line(cli, "{user} is on call in {schedule} from {starts_at} until {ends_at}",
@@ -85,21 +75,13 @@ static int show_accepted(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-int wf_cli_run_accept_cover(struct wf_cli *cli)
+int wf_cli_send_swap(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    return wf_cli_run_shown(cli, show_accepted);
-}
-
-int wf_cli_run_swap(struct wf_cli *cli)
-{
-    ProtobufCMessage *request, *my_shifts = NULL, *their_shifts = NULL, *response = NULL;
+    ProtobufCMessage *my_shifts = NULL, *their_shifts = NULL, *response = NULL;
     Wf__TimeSpan mine = WF__TIME_SPAN__INIT, theirs = WF__TIME_SPAN__INIT;
-    int code = wf_cli_request(cli, &request);
 
-    if (code != WF_CLI_EXIT_OK)
-        return code;
     Wf__OfferShiftRequest swap = *(Wf__OfferShiftRequest *)request;
-    code = find_shift(cli, swap.schedule, "", swap.starts_at, &my_shifts, &mine);
+    int code = find_shift(cli, swap.schedule, "", swap.starts_at, &my_shifts, &mine);
     if (code == WF_CLI_EXIT_OK)
         code =
             find_shift(cli, swap.schedule, swap.to,
@@ -110,22 +92,21 @@ int wf_cli_run_swap(struct wf_cli *cli)
     if (code == WF_CLI_EXIT_OK)
         code = wf_cli_call(cli, &swap.base, &response);
     if (code == WF_CLI_EXIT_OK)
-        code = show_request(cli, response);
+        code = wf_cli_show_request_cover(cli, response);
     if (code == WF_CLI_EXIT_OK)
         wf_cli_warn_of_conflicts(cli, response);
-    protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(my_shifts, NULL);
     protobuf_c_message_free_unpacked(their_shifts, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }
 
-static int show_time_off(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_time_off(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__RequestTimeOffResponse *r = (const void *)response;
     bool dry_run = wf_cli_is_dry_run(cli);
 
-    if (!for_humans(cli))
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     if (!r->time_off)
         wf_cli_say(cli, "Warning: ",
@@ -144,48 +125,34 @@ static int show_time_off(struct wf_cli *cli, const ProtobufCMessage *response)
     return wf_cli_show(cli, response);
 }
 
-static int show_deleted(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_cancel_time_off(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__DeleteTimeOffResponse *r = (const void *)response;
     int code = wf_cli_show(cli, response);
 
-    if (for_humans(cli) && r->cancelled_requests > 0)
+    if (wf_cli_for_people(cli) && r->cancelled_requests > 0)
         fprintf(cli->out, "Cancelled %u pending cover request%s.\n", r->cancelled_requests,
                 r->cancelled_requests > 1 ? "s" : "");
-    if (for_humans(cli) && r->remaining_overrides > 0)
+    if (wf_cli_for_people(cli) && r->remaining_overrides > 0)
         fputs("Cover that was accepted stays. To undo it: watchfire oncall cancel OVERRIDE\n",
               cli->out);
     return code;
 }
 
-int wf_cli_run_cancel_time_off(struct wf_cli *cli)
+int wf_cli_send_conflicts(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    return wf_cli_run_shown(cli, show_deleted);
-}
+    ProtobufCMessage *response = NULL;
 
-int wf_cli_run_conflicts(struct wf_cli *cli)
-{
-    ProtobufCMessage *request, *response = NULL;
-    int code = wf_cli_request(cli, &request);
-
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    code = wf_cli_call_pages(cli, "/watchfire.v1.AvailabilityService/ListConflicts", request,
-                             "conflicts", &response);
+    int code = wf_cli_call_pages(cli, "/watchfire.v1.AvailabilityService/ListConflicts", request,
+                                 "conflicts", &response);
     if (code == WF_CLI_EXIT_OK) {
         Wf__ListConflictsResponse all = *(Wf__ListConflictsResponse *)response;
         all.next_page_token = "";
         code = wf_cli_show(cli, &all.base);
-        for (size_t i = 0; for_humans(cli) && i < all.n_incomplete_schedules; i++)
+        for (size_t i = 0; wf_cli_for_people(cli) && i < all.n_incomplete_schedules; i++)
             wf_cli_put_clean(cli->err, "Warning: choose a shorter period to see all conflicts of ",
                              all.incomplete_schedules[i], 0);
     }
-    protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
-}
-
-int wf_cli_run_time_off(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_time_off);
 }

@@ -33,13 +33,12 @@ static void add_row(struct wf_table *t, const char *who, const Wf__PersonHours *
 
 static bool print_people(struct wf_cli *cli, const Wf__GetOnCallHoursResponse *r)
 {
-    static const char *const headers[] = {"PERSON",  "WEEKDAY", "NIGHT",         "WEEKEND",
-                                          "HOLIDAY", "TOTAL",   "INTERRUPTIONS", "WAKE-UPS"};
     struct wf_table t;
 
-    wf_table_init(&t);
-    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++)
-        wf_table_column(&t, headers[i], i > 0);
+    wf_table_begin(&t,
+                   WF_HEADERS("PERSON", "WEEKDAY", "NIGHT", "WEEKEND", "HOLIDAY", "TOTAL",
+                              "INTERRUPTIONS", "WAKE-UPS"),
+                   1);
     for (size_t i = 0; i < r->n_people; i++) {
         WF_SCOPED_BUF(name, 8 * WF_NAME_MAX);
         wf_text_clean(&name, r->people[i]->display_name, strlen(r->people[i]->display_name), true);
@@ -84,7 +83,7 @@ static int show_hours(struct wf_cli *cli, const ProtobufCMessage *response)
         if (!wf_buf_cstr(&clean))
             return WF_CLI_EXIT_LOCAL;
         fputs(wf_buf_cstr(&clean), cli->out);
-    } else if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !r->total) {
+    } else if (!wf_cli_for_people(cli) || !r->total) {
         return wf_cli_show(cli, response);
     } else {
         wf_cli_line(cli,
@@ -132,21 +131,16 @@ static int add_flags(struct wf_cli *cli, ProtobufCMessage *request, struct wf_er
     return rc;
 }
 
-int wf_cli_run_hours(struct wf_cli *cli)
+int wf_cli_send_hours(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request;
     struct wf_err err;
-    int code = wf_cli_request(cli, &request);
 
-    if (code != WF_CLI_EXIT_OK)
-        return code;
     if (!cli->config.timeout)
         cli->config.timeout_ms = 2 * WF_REPORT_MS;
     if (add_flags(cli, request, &err) == WF_OK)
-        return wf_cli_run_request(cli, request,
-                                  request->descriptor == &wf__get_on_call_hours_request__descriptor
-                                      ? show_hours
-                                      : wf_cli_show);
-    protobuf_c_message_free_unpacked(request, NULL);
+        return wf_cli_send(cli, request,
+                           request->descriptor == &wf__get_on_call_hours_request__descriptor
+                               ? show_hours
+                               : wf_cli_show);
     return wf_cli_report_local(cli, &err);
 }

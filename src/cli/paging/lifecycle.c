@@ -16,28 +16,19 @@ static void put_cell(struct wf_cli *cli, struct wf_table *t, const char *form,
     wf_table_cell(t, wf_buf_text(&text));
 }
 
-static bool is_for_people(const struct wf_cli *cli)
-{
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
-}
-
-static int show_checklist(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_checklist(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetReadinessResponse *r = (const void *)response;
     struct wf_table t;
     bool typed = false; // an open point takes evidence
-    if (!is_for_people(cli))
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     wf_cli_line(cli,
                 r->n_points == 0 ? "{SERVICE} has no checklist to complete"
                 : r->open == 0   ? "{SERVICE} has completed the checklist of {stage}"
                                  : "Items that {SERVICE} lacks for {stage}: {open}",
                 response);
-    wf_table_init(&t);
-    wf_table_column(&t, "IS", false);
-    wf_table_column(&t, "POINT", false);
-    wf_table_column(&t, "OWNER", false);
-    wf_table_column(&t, "WHAT", false);
+    wf_table_begin(&t, WF_HEADERS("IS", "POINT", "OWNER", "WHAT"), WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < r->n_points; i++) {
         const Wf__ReadinessPoint *p = r->points[i];
         wf_table_cell(&t, p->waived ? "waived" : *p->evidence ? "done" : "OPEN");
@@ -61,11 +52,6 @@ static int show_checklist(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-int wf_cli_run_checklist(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_checklist);
-}
-
 static void warn_of_waiver(struct wf_cli *cli, const Wf__ReadinessPoint *p)
 {
     WF_SCOPED_BUF(text, 4096);
@@ -75,7 +61,7 @@ static void warn_of_waiver(struct wf_cli *cli, const Wf__ReadinessPoint *p)
     wf_cli_say(cli, "warning: ", wf_buf_text(&text));
 }
 
-static int show_advance(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_advance(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__AdvanceServiceResponse *r = (const void *)response;
     int code = wf_cli_show(cli, response);
@@ -84,11 +70,6 @@ static int show_advance(struct wf_cli *cli, const ProtobufCMessage *response)
     for (size_t i = 0; i < r->n_waivers && !cli->quiet; i++)
         warn_of_waiver(cli, r->waivers[i]);
     return code;
-}
-
-int wf_cli_run_advance(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_advance);
 }
 
 // A cluster at schema 4 stores evidence for a computed point, but does not count it.
@@ -117,33 +98,25 @@ static void warn_if_computed(struct wf_cli *cli, const char *point)
     protobuf_c_message_free_unpacked(response, NULL);
 }
 
-static int show_check(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_set_check(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     int code = wf_cli_show(cli, response);
 
-    if (is_for_people(cli) && wf_cli_args_get(&cli->args, "evidence")) {
+    if (wf_cli_for_people(cli) && wf_cli_args_get(&cli->args, "evidence")) {
         fflush(cli->out);
         warn_if_computed(cli, wf_cli_args_get(&cli->args, "POINT"));
     }
     return code;
 }
 
-int wf_cli_run_set_check(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_check);
-}
-
 static int show_board(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    static const char *const headers[] = {"STAGE", "SERVICE", "GROUP",
-                                          "TEAM",  "OWNER",   "CHECKLIST"};
     const Wf__GetBoardResponse *r = (const void *)response;
     struct wf_table t;
-    if (!is_for_people(cli) || r->n_entries == 0)
+    if (!wf_cli_for_people(cli) || r->n_entries == 0)
         return wf_cli_show(cli, response);
-    wf_table_init(&t);
-    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++)
-        wf_table_column(&t, headers[i], false);
+    wf_table_begin(&t, WF_HEADERS("STAGE", "SERVICE", "GROUP", "TEAM", "OWNER", "CHECKLIST"),
+                   WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < r->n_entries; i++) {
         const Wf__BoardEntry *e = r->entries[i];
         char done[48] = "";
@@ -165,15 +138,11 @@ static int show_board(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-int wf_cli_run_board(struct wf_cli *cli)
+int wf_cli_send_board(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request, *response = NULL;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    code = wf_cli_call_pages(cli, "/watchfire.v1.ServiceService/GetBoard", request, "entries",
-                             &response);
-    protobuf_c_message_free_unpacked(request, NULL);
+    ProtobufCMessage *response = NULL;
+    int code = wf_cli_call_pages(cli, "/watchfire.v1.ServiceService/GetBoard", request, "entries",
+                                 &response);
     if (code == WF_CLI_EXIT_OK)
         code = show_board(cli, response);
     if (response)

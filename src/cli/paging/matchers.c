@@ -56,11 +56,11 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     ProtobufCMessage *found = NULL;
     int code = WF_CLI_EXIT_OK;
 
-    if (!wf_cli_is_dry_run(cli) || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_is_dry_run(cli) || !wf_cli_for_people(cli))
         code = wf_cli_show(cli, response);
     else
         fputs("The silence is valid. Nothing was changed.\n", cli->out);
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || (!route && !silence))
+    if (!wf_cli_for_people(cli) || (!route && !silence))
         return code;
     q.route = route != NULL;
     q.service = route ? route->service : silence->service;

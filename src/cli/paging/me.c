@@ -8,17 +8,6 @@
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/provider.pb-c.h"
 
-static bool is_for_people(const struct wf_cli *cli)
-{
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
-}
-
-static void put_list(struct wf_cli *cli, const ProtobufCMessage *m, const char *field)
-{
-    wf_print_list(&cli->printer, m,
-                  protobuf_c_message_descriptor_get_field_by_name(m->descriptor, field), 0);
-}
-
 static int put_contacts(struct wf_cli *cli, const Wf__ReadInfo *read)
 {
     Wf__WhoAmIRequest who = WF__WHO_AM_IREQUEST__INIT;
@@ -39,7 +28,7 @@ static int put_contacts(struct wf_cli *cli, const Wf__ReadInfo *read)
     if (r && r->n_contacts == 0)
         fputs("No page can reach you: see watchfire contact add --help\n", cli->out);
     else if (r)
-        put_list(cli, found, "contacts");
+        wf_print_named_list(&cli->printer, found, "contacts", 0);
     for (size_t i = 0; r && i < r->n_contacts; i++)
         if (r->contacts[i]->test_at)
             wf_cli_line(cli, "{id} gets a test: {test_at}", &r->contacts[i]->base);
@@ -48,10 +37,10 @@ static int put_contacts(struct wf_cli *cli, const Wf__ReadInfo *read)
     return code;
 }
 
-static int show_me(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_me(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetContactCardResponse *r = (const void *)response;
-    if (!is_for_people(cli))
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     int code = put_contacts(cli, r->read);
     if (code != WF_CLI_EXIT_OK)
@@ -73,13 +62,8 @@ static int show_me(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
-int wf_cli_run_me(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_me);
-}
-
 // A card is ASCII. Nothing else that a node may say gets to the terminal.
-static int show_card(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_card(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     if (cli->printer.format != WF_PRINT_HUMAN)
         return wf_cli_show(cli, response);
@@ -89,12 +73,7 @@ static int show_card(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-int wf_cli_run_card(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_card);
-}
-
-static int show_providers(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_providers(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     Wf__ListProvidersResponse all = WF__LIST_PROVIDERS_RESPONSE__INIT;
     Wf__ProviderCondition *one = (void *)(uintptr_t)wf_field_message(response, "condition");
@@ -103,18 +82,14 @@ static int show_providers(struct wf_cli *cli, const ProtobufCMessage *response)
     all.n_conditions = one != NULL;
     if (response->descriptor == all.base.descriptor)
         all = *(const Wf__ListProvidersResponse *)response;
-    if (is_for_people(cli) && all.n_conditions > 0) {
+    if (wf_cli_for_people(cli) && all.n_conditions > 0) {
         fputc('\n', cli->out);
-        put_list(cli, &all.base, "conditions");
+        wf_print_named_list(&cli->printer, &all.base, "conditions", 0);
     }
-    if (is_for_people(cli) && one && ((const Wf__GetProviderResponse *)response)->n_soundings > 0) {
+    if (wf_cli_for_people(cli) && one &&
+        ((const Wf__GetProviderResponse *)response)->n_soundings > 0) {
         fputc('\n', cli->out);
-        put_list(cli, response, "soundings");
+        wf_print_named_list(&cli->printer, response, "soundings", 0);
     }
     return code;
-}
-
-int wf_cli_run_providers(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_providers);
 }

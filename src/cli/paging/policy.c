@@ -7,10 +7,10 @@
 #include "proto/fields.h"
 #include "watchfire/v1/policy.pb-c.h"
 
-static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_policy(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Policy *policy = (const void *)wf_field_message(response, "policy");
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !policy)
+    if (!wf_cli_for_people(cli) || !policy)
         return wf_cli_show(cli, response);
     Wf__Policy head = *policy;
     head.n_steps = 0;
@@ -28,23 +28,12 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-static int show_service(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_service(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN ||
-        wf_cli_args_get(&cli->args, "policy"))
+    if (!wf_cli_for_people(cli) || wf_cli_args_get(&cli->args, "policy"))
         return wf_cli_show(cli, response);
     wf_cli_line(cli, "{service.name} is created, but has no policy: its alerts page nobody",
                 response);
     wf_cli_hint(cli, "watchfire service update {service.name} --policy POLICY", response);
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_service(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_service);
-}
-
-int wf_cli_run_policy(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show);
 }

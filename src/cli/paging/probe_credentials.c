@@ -66,15 +66,10 @@ static int fill(struct wf_cli *cli, ProtobufCMessage *request, struct wf_err *er
     return *r->username ? wf_cli_read_secret(cli, request, "password", err) : WF_OK;
 }
 
-int wf_cli_run_probe_credentials(struct wf_cli *cli)
+int wf_cli_send_probe_credentials(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request;
     struct wf_err err;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
     if (fill(cli, request, &err) == WF_OK)
-        return wf_cli_run_request(cli, request, wf_cli_show);
-    protobuf_c_message_free_unpacked(request, NULL);
+        return wf_cli_send(cli, request, wf_cli_show);
     return wf_cli_report_local(cli, &err);
 }

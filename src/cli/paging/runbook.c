@@ -19,11 +19,6 @@
 
 enum { GUIDANCE_WAIT_MS = 2000, SHOWN_WITH_ALERT = 4096 };
 
-static bool is_for_people(const struct wf_cli *cli)
-{
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
-}
-
 // --- showing ------------------------------------------------------------------------------------
 
 // Lines are not wrapped, so that commands can be copied.
@@ -39,7 +34,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Runbook *r = ((const Wf__GetRunbookResponse *)response)->runbook;
 
-    if (!is_for_people(cli) || !r)
+    if (!wf_cli_for_people(cli) || !r)
         return wf_cli_show(cli, response);
     wf_cli_line(cli, *r->display_name ? "{name}: {display_name}" : "{name}", &r->base);
     wf_cli_line(cli,
@@ -97,11 +92,9 @@ static void *read_quietly(struct wf_cli *cli, const char *method, const Protobuf
 {
     const struct wf_client_call_options soon = {.size = sizeof soon,
                                                 .timeout_ms = GUIDANCE_WAIT_MS};
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
 
-    (void)wf_client_call(cli->client, method, request, &response, &soon, &err);
-    wf_client_error_clear(&err);
+    (void)wf_client_call(cli->client, method, request, &response, &soon, NULL);
     return response;
 }
 

@@ -17,8 +17,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     const ProtobufCFieldDescriptor *gaps =
         protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "gaps");
     int code = wf_cli_show_with_shift_report(cli, response);
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !gaps ||
-        !wf_field_is_set(gaps, response))
+    if (!wf_cli_for_people(cli) || !gaps || !wf_field_is_set(gaps, response))
         return code;
     struct wf_printer p = cli->printer;
     p.out = cli->err;
@@ -34,35 +33,23 @@ int wf_cli_run_schedule(struct wf_cli *cli)
     return wf_cli_run_shown(cli, show);
 }
 
-static void put_list(struct wf_cli *cli, const ProtobufCMessage *m, const char *field)
-{
-    wf_print_list(&cli->printer, m,
-                  protobuf_c_message_descriptor_get_field_by_name(m->descriptor, field), 2);
-}
-
 // The result, and below it what it is made of, unless that is one layer alone.
-static int show_shifts(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_shifts(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetShiftsResponse *r = (const void *)response;
     int code = wf_cli_show(cli, response);
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN ||
-        (r->n_layers < 2 && r->n_overrides == 0))
+    if (!wf_cli_for_people(cli) || (r->n_layers < 2 && r->n_overrides == 0))
         return code;
     for (size_t i = 0; i < r->n_layers; i++) {
         fprintf(cli->out, "\nLayer %zu", i + 1);
         wf_cli_line(cli, *r->layers[i]->name ? ", {name}:" : ":", &r->layers[i]->base);
-        put_list(cli, &r->layers[i]->base, "shifts");
+        wf_print_named_list(&cli->printer, &r->layers[i]->base, "shifts", 2);
     }
     if (r->n_overrides > 0) {
         fputs("\nOverrides:\n", cli->out);
-        put_list(cli, response, "overrides");
+        wf_print_named_list(&cli->printer, response, "overrides", 2);
     }
     return code;
-}
-
-int wf_cli_run_shifts(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_shifts);
 }
 
 // Take what the command line does not say from what there is. The message shares it.
@@ -154,15 +141,13 @@ static bool changes_layers(const Google__Protobuf__FieldMask *mask)
 }
 
 // A list is replaced as a whole, and a person changes one thing.
-int wf_cli_run_schedule_update(struct wf_cli *cli)
+int wf_cli_send_schedule_update(struct wf_cli *cli, ProtobufCMessage *request)
 {
     Wf__GetScheduleRequest get = WF__GET_SCHEDULE_REQUEST__INIT;
-    ProtobufCMessage *request, *found = NULL, *response = NULL;
+    ProtobufCMessage *found = NULL, *response = NULL;
     struct stack stack = {.changed = WF__LAYER__INIT};
     struct wf_err err;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
+    int code = WF_CLI_EXIT_OK;
     Wf__UpdateScheduleRequest update = *(Wf__UpdateScheduleRequest *)request;
     Wf__Schedule s = *update.schedule;
     update.schedule = &s;
@@ -186,7 +171,6 @@ int wf_cli_run_schedule_update(struct wf_cli *cli)
         code = show(cli, response);
     if (code == WF_CLI_EXIT_OK)
         wf_cli_warn_of_risks(cli, response);
-    protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(found, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;

@@ -37,27 +37,23 @@ int wf_cli_read_secret(struct wf_cli *cli, ProtobufCMessage *request, const char
     return rc;
 }
 
-static int run(struct wf_cli *cli, bool with_secret, wf_cli_show_fn show)
+static int send_with(struct wf_cli *cli, ProtobufCMessage *request, bool secret,
+                     wf_cli_show_fn show)
 {
-    ProtobufCMessage *request;
     struct wf_err err;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    if (!with_secret || wf_cli_read_secret(cli, request, "secret", &err) == WF_OK)
-        return wf_cli_run_request(cli, request, show);
-    protobuf_c_message_free_unpacked(request, NULL);
-    return wf_cli_report_local(cli, &err);
+    if (secret && wf_cli_read_secret(cli, request, "secret", &err) != WF_OK)
+        return wf_cli_report_local(cli, &err);
+    return wf_cli_send(cli, request, show);
 }
 
-int wf_cli_run_secret(struct wf_cli *cli)
+int wf_cli_send_secret(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    return run(cli, !wf_cli_args_get(&cli->args, "clear"), wf_cli_show);
+    return send_with(cli, request, !wf_cli_args_get(&cli->args, "clear"), wf_cli_show);
 }
 
-int wf_cli_run_oidc(struct wf_cli *cli)
+int wf_cli_send_oidc(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    return run(cli, !wf_cli_args_get(&cli->args, "no-secret"), wf_cli_show);
+    return send_with(cli, request, !wf_cli_args_get(&cli->args, "no-secret"), wf_cli_show);
 }
 
 static bool reports_tickets(const Wf__RoutingKey *key)
@@ -72,7 +68,7 @@ static bool reports_tickets(const Wf__RoutingKey *key)
 static int show_key(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     int code = wf_cli_show(cli, response);
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_for_people(cli))
         return code;
     const char *type = wf_cli_args_get(&cli->args, "type");
     if (type && *type) {
@@ -114,7 +110,7 @@ static int show_key(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
-int wf_cli_run_key(struct wf_cli *cli)
+int wf_cli_send_key(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    return run(cli, wf_cli_args_get(&cli->args, "import") != NULL, show_key);
+    return send_with(cli, request, wf_cli_args_get(&cli->args, "import") != NULL, show_key);
 }

@@ -58,19 +58,14 @@ static int print_section(struct wf_cli *cli, const struct section *s, const char
     return code;
 }
 
-static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_team(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Team *team = ((const Wf__GetTeamResponse *)response)->team;
     int code = wf_cli_show(cli, response);
 
-    if (!team || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!team || !wf_cli_for_people(cli))
         return code;
     for (size_t i = 0; code == WF_CLI_EXIT_OK && i < G_N_ELEMENTS(sections); i++)
         code = print_section(cli, &sections[i], team->name);
     return code;
-}
-
-int wf_cli_run_team_show(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show);
 }

@@ -3,8 +3,8 @@
 #ifndef WF_CLI_TEAM_SHOW_H
 #define WF_CLI_TEAM_SHOW_H
 
-struct wf_cli;
+#include "cli/core/cli.h"
 
-int wf_cli_run_team_show(struct wf_cli *cli);
+int wf_cli_show_team(struct wf_cli *cli, const ProtobufCMessage *response);
 
 #endif

@@ -18,29 +18,9 @@ enum { LANES_PER_TABLE = 4, CELL_MAX = 16384, DEFAULT_DAYS = 21 };
 
 #define DAY_AND_TIME "%a %d %b %H:%M"
 
-static bool for_people(const struct wf_cli *cli)
-{
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
-}
-
-static void add_cell(struct wf_table *t, const char *text)
-{
-    WF_SCOPED_BUF(clean, CELL_MAX);
-
-    wf_text_clean(&clean, text, strlen(text), true);
-    wf_table_cell(t, wf_buf_text(&clean));
-}
-
 static void add_time(struct wf_table *t, const Google__Protobuf__Timestamp *at)
 {
     wf_table_cell(t, at ? WF_LOCAL_TEXT(wf_timestamp_ms(at), DAY_AND_TIME) : "");
-}
-
-static void begin_table(struct wf_table *t, const char *const *headers)
-{
-    wf_table_init(t);
-    for (; *headers; headers++)
-        wf_table_column(t, *headers, false);
 }
 
 // Prints the table under a title, unless it is empty, and frees it.
@@ -116,7 +96,7 @@ static void add_shift(struct wf_table *t, const struct view *v, const Wf__Schedu
         wf_buf_puts(&text, s->origin == WF__SHIFT_ORIGIN__SWAP ? " (swap)" : " (override)");
     if (begun && has_conflict(v, lane->schedule, at, next))
         wf_buf_puts(&text, " (conflict)");
-    add_cell(t, begun ? wf_buf_text(&text) : "?");
+    wf_table_clean_cell(t, begun ? wf_buf_text(&text) : "?");
 }
 
 // One row for each handoff in any of the lanes, and for each start and end of a conflict.
@@ -126,7 +106,7 @@ static void print_lanes(struct wf_cli *cli, const struct view *v, Wf__ScheduleLa
     char names[LANES_PER_TABLE][WF_USER_NAME_MAX + 1];
     struct wf_table t;
 
-    begin_table(&t, (const char *const[]){"FROM", NULL});
+    wf_table_begin(&t, WF_HEADERS("FROM"), WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < n; i++) {
         WF_SCOPED_BUF(name, CELL_MAX);
         wf_text_clean(&name, lanes[i]->schedule, strlen(lanes[i]->schedule), true);
@@ -167,35 +147,36 @@ static void print_timeline(struct wf_cli *cli, const struct view *v)
             WF_LOCAL_TEXT(v->until, DAY_AND_TIME " %Z"));
     for (size_t i = 0; i < v->shifts->n_lanes; i += LANES_PER_TABLE)
         print_lanes(cli, v, v->shifts->lanes + i, MIN(v->shifts->n_lanes - i, LANES_PER_TABLE));
-    begin_table(&t, (const char *const[]){"FROM", "UNTIL", "SCHEDULE", "USER", "CONFLICT", NULL});
+    wf_table_begin(&t, WF_HEADERS("FROM", "UNTIL", "SCHEDULE", "USER", "CONFLICT"),
+                   WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < v->conflicts->n_conflicts; i++) {
         const Wf__Conflict *c = v->conflicts->conflicts[i];
         if (!shows_schedule(v, c->schedule))
             continue;
         add_time(&t, c->starts_at);
         add_time(&t, c->ends_at);
-        add_cell(&t, c->schedule);
-        add_cell(&t, c->user);
-        add_cell(&t, c->kind == WF__CONFLICT_KIND__TIME_OFF     ? "on call during time off"
-                     : c->kind == WF__CONFLICT_KIND__OWN_BACKUP ? "their own backup"
-                                                                : "cannot be paged");
+        wf_table_clean_cell(&t, c->schedule);
+        wf_table_clean_cell(&t, c->user);
+        wf_table_clean_cell(&t, c->kind == WF__CONFLICT_KIND__TIME_OFF ? "on call during time off"
+                                : c->kind == WF__CONFLICT_KIND__OWN_BACKUP ? "their own backup"
+                                                                           : "cannot be paged");
     }
     end_table(cli, &t, "Conflicts");
-    begin_table(&t, (const char *const[]){"FROM", "UNTIL", "USER", "REASON", NULL});
+    wf_table_begin(&t, WF_HEADERS("FROM", "UNTIL", "USER", "REASON"), WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < v->time_off->n_time_off; i++) {
         const Wf__TimeOff *off = v->time_off->time_off[i];
         if (!shows_user(v, off->user))
             continue;
         add_time(&t, off->starts_at);
         add_time(&t, off->ends_at);
-        add_cell(&t, off->user);
-        add_cell(&t, off->reason);
+        wf_table_clean_cell(&t, off->user);
+        wf_table_clean_cell(&t, off->reason);
     }
     end_table(cli, &t, "Time off");
-    begin_table(&t, (const char *const[]){"DATE", "NAME", NULL});
+    wf_table_begin(&t, WF_HEADERS("DATE", "NAME"), WF_TABLE_ALL_LEFT);
     for (size_t i = 0; v->holidays && i < v->holidays->n_days; i++) {
-        add_cell(&t, v->holidays->days[i]->date);
-        add_cell(&t, v->holidays->days[i]->name);
+        wf_table_clean_cell(&t, v->holidays->days[i]->date);
+        wf_table_clean_cell(&t, v->holidays->days[i]->name);
     }
     end_table(cli, &t, "Holidays");
 }
@@ -242,31 +223,27 @@ static int show_timeline(struct wf_cli *cli, const Wf__GetTeamTimelineRequest *q
     return code;
 }
 
-int wf_cli_run_team_timeline(struct wf_cli *cli)
+int wf_cli_send_team_timeline(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    ProtobufCMessage *request, *response = NULL;
+    ProtobufCMessage *response = NULL;
     Google__Protobuf__Timestamp from, until;
-    int code = wf_cli_request(cli, &request);
 
-    if (code != WF_CLI_EXIT_OK)
-        return code;
     Wf__GetTeamTimelineRequest q = *(Wf__GetTeamTimelineRequest *)request;
     // A second ahead, so that a change that was just made is the first row.
     wf_timestamp_init(&from, cli->printer.now + 1000);
     q.starts_at = q.starts_at ? q.starts_at : &from;
     wf_timestamp_init(&until, wf_timestamp_ms(q.starts_at) + DEFAULT_DAYS * 86400000LL);
     q.ends_at = q.ends_at ? q.ends_at : &until;
-    code = wf_cli_call_pages(cli, "/watchfire.v1.ShiftService/GetTeamTimeline", &q.base, "lanes",
-                             &response);
+    int code = wf_cli_call_pages(cli, "/watchfire.v1.ShiftService/GetTeamTimeline", &q.base,
+                                 "lanes", &response);
     if (code == WF_CLI_EXIT_OK) {
         Wf__GetTeamTimelineResponse *shifts = (void *)response;
         const char *token = shifts->next_page_token; // of the first page, but all were read
         shifts->next_page_token = "";
-        code = for_people(cli) && shifts->n_lanes > 0 ? show_timeline(cli, &q, shifts)
-                                                      : wf_cli_show(cli, response);
+        code = wf_cli_for_people(cli) && shifts->n_lanes > 0 ? show_timeline(cli, &q, shifts)
+                                                             : wf_cli_show(cli, response);
         shifts->next_page_token = token;
     }
-    protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }
@@ -310,28 +287,28 @@ static void print_alerts(struct wf_cli *cli, const char *title, Wf__HandoffAlert
 {
     struct wf_table t;
 
-    begin_table(
-        &t, (const char *const[]){"ID", "SERVICE", "STATE", "BY", "PAGES AGAIN", "SUMMARY", NULL});
+    wf_table_begin(&t, WF_HEADERS("ID", "SERVICE", "STATE", "BY", "PAGES AGAIN", "SUMMARY"),
+                   WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < n; i++) {
         Wf__AlertState state = alerts[i]->state;
-        add_cell(&t, alerts[i]->id);
-        add_cell(&t, alerts[i]->service);
-        add_cell(&t, state == WF__ALERT_STATE__TRIGGERED      ? "triggered"
-                     : state == WF__ALERT_STATE__ACKNOWLEDGED ? "acknowledged"
-                                                              : "silenced");
-        add_cell(&t, alerts[i]->acknowledged_by);
+        wf_table_clean_cell(&t, alerts[i]->id);
+        wf_table_clean_cell(&t, alerts[i]->service);
+        wf_table_clean_cell(&t, state == WF__ALERT_STATE__TRIGGERED      ? "triggered"
+                                : state == WF__ALERT_STATE__ACKNOWLEDGED ? "acknowledged"
+                                                                         : "silenced");
+        wf_table_clean_cell(&t, alerts[i]->acknowledged_by);
         add_time(&t, alerts[i]->ack_ends_at);
-        add_cell(&t, alerts[i]->title);
+        wf_table_clean_cell(&t, alerts[i]->title);
     }
     end_counted(cli, &t, title, n, all);
 }
 
-static int show_handoff(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_handoff(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Handoff *h = ((const Wf__GetHandoffResponse *)response)->handoff;
     struct wf_table t;
 
-    if (!for_people(cli) || !h)
+    if (!wf_cli_for_people(cli) || !h)
         return wf_cli_show(cli, response);
     wf_cli_line(cli, "Handoff of {handoff.schedule}", response);
     print_users(cli, "On call", h->users, h->n_users, h->ends_at);
@@ -343,12 +320,12 @@ static int show_handoff(struct wf_cli *cli, const ProtobufCMessage *response)
     print_notes(cli, "Notes for the next shift", h->outgoing_notes, h->n_outgoing_notes);
     print_alerts(cli, "Open alerts", h->open_alerts, h->n_open_alerts, h->open_count);
     print_alerts(cli, "Snoozed alerts", h->snoozed_alerts, h->n_snoozed_alerts, h->snoozed_count);
-    begin_table(&t, (const char *const[]){"NAME", "SERVICE", "UNTIL", "ABOUT", NULL});
+    wf_table_begin(&t, WF_HEADERS("NAME", "SERVICE", "UNTIL", "ABOUT"), WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < h->n_silences; i++) {
-        add_cell(&t, h->silences[i]->name);
-        add_cell(&t, *h->silences[i]->service ? h->silences[i]->service : "all");
+        wf_table_clean_cell(&t, h->silences[i]->name);
+        wf_table_clean_cell(&t, *h->silences[i]->service ? h->silences[i]->service : "all");
         add_time(&t, h->silences[i]->ends_at);
-        add_cell(&t, h->silences[i]->title);
+        wf_table_clean_cell(&t, h->silences[i]->title);
     }
     end_counted(cli, &t, "Active silences", h->n_silences, h->silence_count);
     if (h->incomplete)
@@ -359,16 +336,11 @@ static int show_handoff(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-int wf_cli_run_handoff(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_handoff);
-}
-
-static int show_note(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_handoff_note(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__SetHandoffNoteResponse *r = (const void *)response;
 
-    if (!for_people(cli))
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     wf_cli_line(cli,
                 !r->handoff_at ? "Saved your note for whoever takes over from you"
@@ -377,9 +349,4 @@ static int show_note(struct wf_cli *cli, const ProtobufCMessage *response)
                     : "Sent your note to {recipients}",
                 response);
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_handoff_note(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_note);
 }

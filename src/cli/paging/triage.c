@@ -39,11 +39,6 @@ struct job {
     bool singly;
 };
 
-static bool is_for_people(const struct wf_cli *cli)
-{
-    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
-}
-
 static bool has_filter(const struct wf_cli *cli)
 {
     for (size_t i = 0; i < cli->args.n; i++)
@@ -144,9 +139,7 @@ static bool agrees(struct job *j)
     struct wf_printer preview = j->cli->printer;
     preview.out = j->cli->err;
     fflush(j->cli->out);
-    wf_print_list(
-        &preview, &j->found->base,
-        protobuf_c_message_descriptor_get_field_by_name(j->found->base.descriptor, "alerts"), 0);
+    wf_print_named_list(&preview, &j->found->base, "alerts", 0);
     return j->cli->terminal_in &&
            wf_cli_agree(j->cli,
                         wf_arena_printf(&j->arena, "%s %zu alert%s? [y/N] ",
@@ -192,7 +185,7 @@ static bool send_one(struct job *j, struct wf_client_error *err)
     int rc = wf_client_call(j->cli->client, actions[j->bulk.action].method, j->single, &response,
                             NULL, err);
     if (rc == WF_CLIENT_OK) {
-        if (j->result.n_updated == 0 && is_for_people(j->cli))
+        if (j->result.n_updated == 0 && wf_cli_for_people(j->cli))
             wf_cli_tell_no_quorum(j->cli, response);
         protobuf_c_message_free_unpacked(response, NULL);
         j->result.updated[j->result.n_updated++] = id;
@@ -244,7 +237,7 @@ static int act(struct job *j)
     }
     for (size_t i = 0; i < j->result.n_failures; i++)
         wf_cli_say(j->cli, "watchfire: ", j->result.failures[i]->message);
-    if (is_for_people(j->cli))
+    if (wf_cli_for_people(j->cli))
         fprintf(j->cli->out, "%s %zu alert%s\n", actions[j->bulk.action].done, j->result.n_updated,
                 j->result.n_updated == 1 ? "" : "s");
     return code == WF_CLI_EXIT_OK && j->result.n_failures > 0 ? WF_CLI_EXIT_REFUSED : code;
@@ -265,7 +258,7 @@ int wf_cli_run_bulk(struct wf_cli *cli)
         code = act(&j);
         if (cli->quiet)
             wf_print_id(&cli->printer, &j.result.base, "updated");
-        else if (!is_for_people(cli) &&
+        else if (!wf_cli_for_people(cli) &&
                  wf_print(&cli->printer, &j.result.base, NULL, &err) != WF_OK)
             code = wf_cli_report_local(cli, &err);
     }
@@ -285,7 +278,7 @@ int wf_cli_run_incident_resolve(struct wf_cli *cli)
     bool wanted = wf_cli_args_get(&cli->args, "alerts") != NULL;
     struct job j;
     int code = wf_cli_default_run(cli);
-    if (code != WF_CLI_EXIT_OK || (!wanted && !(is_for_people(cli) && cli->terminal_err)))
+    if (code != WF_CLI_EXIT_OK || (!wanted && !(wf_cli_for_people(cli) && cli->terminal_err)))
         return code;
     g_autofree char *id = g_uuid_string_random();
     single.request_id = id;
@@ -302,44 +295,36 @@ int wf_cli_run_incident_resolve(struct wf_cli *cli)
 
 // --- notes --------------------------------------------------------------------------------------
 
-static void put_notes(struct wf_cli *cli, const ProtobufCMessage *holder)
-{
-    wf_print_list(&cli->printer, holder,
-                  protobuf_c_message_descriptor_get_field_by_name(holder->descriptor, "notes"), 2);
-}
-
 void wf_cli_put_alert_notes(struct wf_cli *cli, const char *id)
 {
     const struct wf_client_call_options soon = {.size = sizeof soon, .timeout_ms = NOTES_WAIT_MS};
     Wf__ListAlertNotesRequest q = WF__LIST_ALERT_NOTES_REQUEST__INIT;
     Wf__ReadOptions read = WF__READ_OPTIONS__INIT;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
     q.alert_id = id;
     q.page_size = PREVIEWED;
     q.read = &read;
     read.stale = true;
-    if (wf_client_call(cli->client, METHOD("ListAlertNotes"), &q.base, &response, &soon, &err) ==
+    if (wf_client_call(cli->client, METHOD("ListAlertNotes"), &q.base, &response, &soon, NULL) ==
             WF_CLIENT_OK &&
         ((Wf__ListAlertNotesResponse *)response)->n_notes > 0) {
         wf_print_heading(&cli->printer, "Latest notes");
-        put_notes(cli, response);
+        wf_print_named_list(&cli->printer, response, "notes", 2);
     }
     protobuf_c_message_free_unpacked(response, NULL);
-    wf_client_error_clear(&err);
 }
 
-static int show_history(struct wf_cli *cli, const ProtobufCMessage *response)
+int wf_cli_show_history(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__ListAlertOccurrencesResponse *r = (const void *)response;
-    if (!is_for_people(cli))
+    if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     for (size_t i = 0; i < r->n_occurrences; i++) {
         const Wf__AlertOccurrence *o = r->occurrences[i];
         wf_cli_line(cli, "{alert.id}, {alert.triggered_at}, {alert.state}: {alert.signal.summary}",
                     &o->base);
         if (o->n_notes > 0)
-            put_notes(cli, &o->base);
+            wf_print_named_list(&cli->printer, &o->base, "notes", 2);
     }
     if (*r->next_page_token)
         wf_cli_hint(cli, "watchfire alert history {ALERT} --page {next_page_token}", response);
@@ -347,9 +332,4 @@ static int show_history(struct wf_cli *cli, const ProtobufCMessage *response)
         wf_cli_line(cli, "No earlier occurrences.", NULL);
     wf_print_staleness(&cli->printer, response);
     return WF_CLI_EXIT_OK;
-}
-
-int wf_cli_run_history(struct wf_cli *cli)
-{
-    return wf_cli_run_shown(cli, show_history);
 }

@@ -12,7 +12,7 @@ int wf_cli_run_bulk(struct wf_cli *cli);
 
 int wf_cli_run_merge(struct wf_cli *cli);
 int wf_cli_run_silence_like(struct wf_cli *cli);
-int wf_cli_run_history(struct wf_cli *cli);
+int wf_cli_show_history(struct wf_cli *cli, const ProtobufCMessage *response);
 // Resolves an incident, and offers to resolve its open alerts.
 int wf_cli_run_incident_resolve(struct wf_cli *cli);
 

@@ -77,7 +77,12 @@ struct wf_cli_command {
     const char *warning; // what -y agrees to
     const char *instead; // said if there are extra {WORDS}; NULL: the usual message
     unsigned traits;
-    int (*run)(struct wf_cli *cli); // NULL: call, then show; returns an exit code
+
+    // By default, a command builds its request, makes the call and shows the response. At most one
+    // of these functions replaces steps of that. Each returns an exit code.
+    int (*run)(struct wf_cli *cli);                             // all steps
+    int (*send)(struct wf_cli *cli, ProtobufCMessage *request); // the last two; borrows the request
+    int (*show)(struct wf_cli *cli, const ProtobufCMessage *response); // the last
 };
 
 // Returns command i in the order of the help, or NULL past the end.

@@ -41,7 +41,7 @@ bool wf_cli_choose_incident(struct wf_cli *cli, int *code)
         wf_fail(&wrong, WF_INVALID_ARGUMENT,
                 "%zu incidents are open; choose one: watchfire %s%s%s %s", open->n_incidents,
                 c->noun, c->verb ? " " : "", c->verb ? c->verb : "", worst(open)->id);
-    if (open->n_incidents > 1 && !cli->quiet && cli->printer.format == WF_PRINT_HUMAN)
+    if (open->n_incidents > 1 && wf_cli_for_people(cli))
         (void)wf_print(&cli->printer, response, "incidents", &wrong);
     protobuf_c_message_free_unpacked(response, NULL);
     if (wrong.code != WF_OK)

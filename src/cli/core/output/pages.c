@@ -185,7 +185,7 @@ static int show_in_order(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     Wf__ListEventsResponse *r = (void *)response;
     const char *token = r->next_page_token;
-    bool told = !cli->quiet && cli->printer.format == WF_PRINT_HUMAN && *token;
+    bool told = wf_cli_for_people(cli) && *token;
     for (size_t i = 0, k = r->n_events; i + 1 < k; i++) {
         Wf__Event *e = r->events[i];
         r->events[i] = r->events[--k];

@@ -94,6 +94,13 @@ void wf_print_list(const struct wf_printer *p, const ProtobufCMessage *msg,
     wf_table_free(&t);
 }
 
+void wf_print_named_list(const struct wf_printer *p, const ProtobufCMessage *msg, const char *list,
+                         unsigned indent)
+{
+    wf_print_list(p, msg, protobuf_c_message_descriptor_get_field_by_name(msg->descriptor, list),
+                  indent);
+}
+
 // --- cards ---------------------------------------------------------------------------------------
 
 // Print "declared_at" as "Declared at:". Returns the number of columns.

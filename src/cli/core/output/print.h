@@ -33,6 +33,8 @@ int wf_print(const struct wf_printer *p, const ProtobufCMessage *msg, const char
 // "none" if it is empty. A message becomes "Label: value" lines, without empty fields.
 void wf_print_list(const struct wf_printer *p, const ProtobufCMessage *msg,
                    const ProtobufCFieldDescriptor *list, unsigned indent);
+void wf_print_named_list(const struct wf_printer *p, const ProtobufCMessage *msg, const char *list,
+                         unsigned indent);
 void wf_print_card(const struct wf_printer *p, const ProtobufCMessage *msg, unsigned indent);
 
 // Print an empty line and a title, which is bold at a terminal.

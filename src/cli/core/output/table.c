@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits.h"
+#include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
 
 enum { GAP = 2, LAST_MIN = 20, WORD_MAX = 40, BENEATH = 4 };
@@ -28,6 +30,20 @@ void wf_table_column(struct wf_table *t, const char *header, bool right)
     WF_ASSERT(t->columns < WF_TABLE_COLUMNS_MAX && t->n == 0);
     t->headers[t->columns] = header;
     t->right[t->columns++] = right;
+}
+
+void wf_table_begin(struct wf_table *t, const char *const *headers, unsigned first_right)
+{
+    wf_table_init(t);
+    for (unsigned i = 0; headers[i]; i++)
+        wf_table_column(t, headers[i], i >= first_right);
+}
+
+void wf_table_clean_cell(struct wf_table *t, const char *text)
+{
+    WF_SCOPED_BUF(clean, WF_COMMAND_MAX);
+    wf_text_clean(&clean, text, strlen(text), true);
+    wf_table_cell(t, wf_buf_text(&clean));
 }
 
 void wf_table_cell(struct wf_table *t, const char *text)

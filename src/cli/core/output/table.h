@@ -8,7 +8,7 @@
 
 #include "base/buf.h"
 
-enum { WF_TABLE_COLUMNS_MAX = 12 };
+enum { WF_TABLE_COLUMNS_MAX = 12, WF_TABLE_ALL_LEFT = WF_TABLE_COLUMNS_MAX };
 
 struct wf_table {
     const char *headers[WF_TABLE_COLUMNS_MAX];
@@ -20,9 +20,15 @@ struct wf_table {
 };
 
 void wf_table_init(struct wf_table *t);
+// Initialise a table with these headers, which end with NULL. Columns from first_right on are
+// aligned right.
+void wf_table_begin(struct wf_table *t, const char *const *headers, unsigned first_right);
+#define WF_HEADERS(...) ((const char *const[]){__VA_ARGS__, NULL})
 void wf_table_column(struct wf_table *t, const char *header, bool right);
 // Append a copy of text as the next cell. Lines of the text are joined with " / ".
 void wf_table_cell(struct wf_table *t, const char *text);
+// The same for text from a server: control characters and newlines are replaced.
+void wf_table_clean_cell(struct wf_table *t, const char *text);
 // Print the table. Columns that are empty in all rows are left out. With width > 0, the last column
 // is wrapped to fit. If the other columns leave too little room, it goes below them. With color,
 // the headers are bold. Returns false if out of memory.

@@ -180,8 +180,7 @@ void wf_cli_warn_of_conflicts(struct wf_cli *cli, const ProtobufCMessage *respon
     WF_SCOPED_BUF(line, WF_COMMAND_MAX);
     struct output o = {cli->err, cli->width_err, &line};
 
-    if (!f || f->descriptor != &wf__conflict__descriptor || cli->quiet ||
-        cli->printer.format != WF_PRINT_HUMAN)
+    if (!f || f->descriptor != &wf__conflict__descriptor || !wf_cli_for_people(cli))
         return;
     fflush(cli->out);
     print_conflicts(&o, *(Wf__Conflict *const *const *)((const char *)response + f->offset),
@@ -202,7 +201,7 @@ void wf_cli_print_shift_report(struct wf_cli *cli, const ProtobufCMessage *respo
     struct output o = {dry_run ? cli->out : cli->err, dry_run ? cli->printer.width : cli->width_err,
                        &line};
 
-    if (!r || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!r || !wf_cli_for_people(cli))
         return;
     fflush(cli->out);
     for (size_t i = 0; i < r->n_schedules; i++)
@@ -228,7 +227,7 @@ int wf_cli_show_with_shift_report(struct wf_cli *cli, const ProtobufCMessage *re
     const Wf__ShiftReport *r = (const void *)wf_field_message(response, "shift_report");
     int code = WF_CLI_EXIT_OK;
 
-    if (!wf_cli_is_dry_run(cli) || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+    if (!wf_cli_is_dry_run(cli) || !wf_cli_for_people(cli))
         code = wf_cli_show(cli, response);
     else if (!r)
         fputs("Dry run: nothing was changed. Finish the cluster's upgrade to see shift changes.\n",
