@@ -21,7 +21,7 @@ static void put_exact(int64_t ms, char *out)
     uint64_t rest = magnitude(ms);
     size_t n = (size_t)snprintf(out, WF_SPAN_SIZE, "%s", ms < 0 ? "-" : ms == 0 ? "0s" : "");
 
-    for (size_t i = 0; i < sizeof units / sizeof *units; rest %= units[i++].ms)
+    for (size_t i = 0; rest > 0; rest %= units[i++].ms) // the last unit leaves no rest
         if (rest >= units[i].ms)
             n += (size_t)snprintf(out + n, WF_SPAN_SIZE - n, "%" PRIu64 "%s", rest / units[i].ms,
                                   units[i].name);
