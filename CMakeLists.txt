@@ -140,7 +140,7 @@ wf_module(gossip wf_base)
 target_link_libraries(wf_state PUBLIC PkgConfig::GLIB) # case folding in alert searches
 target_link_libraries(wf_state PUBLIC PkgConfig::ZSTD) # the event archive
 wf_module(intake wf_rpc wf_pager PkgConfig::GLIB PkgConfig::ZLIB)
-wf_module(standalone wf_markdown wf_style wf_pager)
+wf_module(standalone wf_markdown wf_style wf_pager wf_wording)
 wf_module(replies wf_markdown wf_standalone wf_rpc wf_pager PkgConfig::GLIB)
 wf_module(login wf_standalone wf_proto PkgConfig::CJOSE PkgConfig::JANSSON PkgConfig::GLIB)
 wf_module(holidays wf_pager PkgConfig::GLIB)
@@ -150,7 +150,7 @@ if(WF_STATIC_ICAL) # libical needs ICU, and with it libstdc++, whose shared libr
 else()
   target_link_libraries(wf_holidays PUBLIC ical) # pkg-config would add two libraries that are not used
 endif()
-wf_module(postmortem wf_markdown wf_style wf_pager)
+wf_module(postmortem wf_markdown wf_style wf_pager wf_wording)
 wf_module(site wf_markdown wf_style wf_pager PkgConfig::JANSSON)
 wf_module(gasp wf_notify)
 add_subdirectory(src/web)
