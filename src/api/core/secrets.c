@@ -3,14 +3,18 @@
 
 #include <string.h>
 
-int wf_api_encrypt_secret(const struct wf_api *api, const char *label, const char *secret,
-                          ProtobufCBinaryData *out, struct wf_err *err)
+int wf_api_encrypt_secret(const struct wf_api *api, enum wf_secret_form form, const char *label,
+                          const char *secret, ProtobufCBinaryData *out, struct wf_err *err)
 {
+    bool s3 = form == WF_SECRET_S3;
+    if (!*secret)
+        return WF_OK;
     if (strlen(secret) > WF_SECRET_MAX)
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, s3 ? WF_WHY_OUT_OF_RANGE : WF_WHY_TOO_LONG,
                               "the secret is longer than %d bytes", WF_SECRET_MAX);
-    if (strpbrk(secret, "\r\n"))
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_NOT_ONE_LINE,
+    if (form != WF_SECRET_TEXT && strpbrk(secret, "\r\n"))
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT,
+                              s3 ? WF_WHY_OUT_OF_RANGE : WF_WHY_NOT_ONE_LINE,
                               "the secret must be one line");
     if (!api->o.pager_key)
         return wf_fail(err, WF_FAILED_PRECONDITION,

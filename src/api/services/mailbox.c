@@ -19,7 +19,7 @@ void wf_set_mailbox_secret(struct wf_api *api, struct wf_call *call, const struc
     snprintf(label, sizeof label, WF_MAILBOX_SEAL, r->name);
     c.name = r->name;
     c.sealed.data = sealed;
-    if (*r->secret && wf_api_encrypt_secret(api, label, r->secret, &c.sealed, &err) != WF_OK)
+    if (wf_api_encrypt_secret(api, WF_SECRET_LINE, label, r->secret, &c.sealed, &err) != WF_OK)
         wf_api_fail(api, call, &err);
     else
         wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,

@@ -1,27 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SetProviderSecret and SetOidc. This file seals their secret, which the log never sees.
-#include <string.h>
-
-#include "api/core/context.h"
+#include "api/core/secrets.h"
 #include "api/core/write.h"
 #include "api/services/rules.h"
-
-static int seal(const struct wf_api *api, const char *name, const char *secret,
-                ProtobufCBinaryData *out, struct wf_err *err)
-{
-    if (strlen(secret) > WF_SECRET_MAX)
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
-                              "secret is longer than %d bytes", WF_SECRET_MAX);
-    if (!api->o.pager_key)
-        return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "%s lacks the encryption key, and cannot encrypt the secret: set "
-                       "pager.key_file in its configuration, or ask another node",
-                       api->o.node);
-    out->len = wf_pager_key_seal(api->o.pager_key, name, secret, out->data);
-    return out->len ? WF_OK
-                    : wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                                     "the node is out of memory: try again");
-}
 
 void wf_set_provider_secret(struct wf_api *api, struct wf_call *call,
                             const struct wf_principal *who)
@@ -32,7 +13,7 @@ void wf_set_provider_secret(struct wf_api *api, struct wf_call *call,
     struct wf_err err;
     c.name = r->name;
     c.sealed.data = sealed;
-    if (*r->secret && seal(api, r->name, r->secret, &c.sealed, &err) != WF_OK) {
+    if (wf_api_encrypt_secret(api, WF_SECRET_TEXT, r->name, r->secret, &c.sealed, &err) != WF_OK) {
         wf_api_fail(api, call, &err);
         return;
     }
@@ -50,7 +31,8 @@ void wf_set_oidc(struct wf_api *api, struct wf_call *call, const struct wf_princ
     c.oidc = r->oidc;
     c.edit = r->edit;
     c.sealed.data = sealed;
-    if (r->oidc && *r->secret && seal(api, r->oidc->issuer, r->secret, &c.sealed, &err) != WF_OK) {
+    if (r->oidc && wf_api_encrypt_secret(api, WF_SECRET_TEXT, r->oidc->issuer, r->secret, &c.sealed,
+                                         &err) != WF_OK) {
         wf_api_fail(api, call, &err);
         return;
     }

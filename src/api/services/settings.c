@@ -6,6 +6,7 @@
 
 #include "api/core/context.h"
 #include "api/core/read.h"
+#include "api/core/secrets.h"
 #include "api/core/write.h"
 #include "api/services/rules.h"
 #include "base/loopback.h"
@@ -264,27 +265,16 @@ void wf_update_settings(struct wf_api *api, struct wf_call *call, const struct w
     propose(api, call, who, &r->base, r->settings ? overridden(r->settings) & touched(r) : 0);
 }
 
-static void refuse_without_key(const struct wf_api *api, struct wf_call *call)
-{
-    wf_call_refuse(call, WF_FAILED_PRECONDITION, WF_WHY_NONE,
-                   "node %s has no encryption key: set pager.key_file, or use another node",
-                   api->o.node);
-}
-
 void wf_set_s3_secret(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
     const Wf__SetS3SecretRequest *r = (const void *)wf_call_request(call);
     Wf__SetS3SecretCommand c = WF__SET_S3_SECRET_COMMAND__INIT;
     uint8_t sealed[WF_SEALED_SECRET_MAX];
+    struct wf_err err;
     c.sealed.data = sealed;
-    if (strlen(r->secret) > WF_SECRET_MAX || strpbrk(r->secret, "\r\n"))
-        wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
-                       "the secret must be one line of at most %d bytes", WF_SECRET_MAX);
-    else if (*r->secret && !api->o.pager_key)
-        refuse_without_key(api, call);
-    else if (*r->secret && (c.sealed.len = wf_pager_key_seal(api->o.pager_key, WF_S3_SECRET_SEAL,
-                                                             r->secret, sealed)) == 0)
-        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY, "out of memory");
+    if (wf_api_encrypt_secret(api, WF_SECRET_S3, WF_S3_SECRET_SEAL, r->secret, &c.sealed, &err) !=
+        WF_OK)
+        wf_api_fail(api, call, &err);
     else
         propose(api, call, who, &c.base,
                 (unsigned)IS_LOCAL(wf_settings_now(), s3_secret_access_key)
@@ -296,7 +286,9 @@ void wf_import_settings(struct wf_api *api, struct wf_call *call, const struct w
     const struct wf_settings *own = wf_settings_now();
     struct wf_arena a;
     if (IS_LOCAL(own, s3_secret_access_key) && !api->o.pager_key) {
-        refuse_without_key(api, call);
+        wf_call_refuse(call, WF_FAILED_PRECONDITION, WF_WHY_NONE,
+                       "node %s has no encryption key: set pager.key_file, or use another node",
+                       api->o.node);
         return;
     }
     if (!wf_api_arena(call, &a))

@@ -27,7 +27,7 @@ void wf_set_webhook_secret(struct wf_api *api, struct wf_call *call, const struc
     if (r->url_suffix && *r->secret && (!strchr("/?", *r->secret) || strchr(r->secret, ' ')))
         wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_BAD_URL,
                        "a URL suffix must begin with / or ? and contain no spaces");
-    else if (*r->secret && wf_api_encrypt_secret(api, label, r->secret, &c.sealed, &err) != WF_OK)
+    else if (wf_api_encrypt_secret(api, WF_SECRET_LINE, label, r->secret, &c.sealed, &err) != WF_OK)
         wf_api_fail(api, call, &err);
     else
         wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
@@ -68,8 +68,8 @@ void wf_set_primary_pager_secret(struct wf_api *api, struct wf_call *call,
     c.service = r->service;
     c.sealed.data = sealed;
     snprintf(label, sizeof label, WF_PRIMARY_SEAL, r->name);
-    if (*r->secret && (check_primary_secret(r, &err) != WF_OK ||
-                       wf_api_encrypt_secret(api, label, r->secret, &c.sealed, &err) != WF_OK))
+    if (check_primary_secret(r, &err) != WF_OK ||
+        wf_api_encrypt_secret(api, WF_SECRET_LINE, label, r->secret, &c.sealed, &err) != WF_OK)
         wf_api_fail(api, call, &err);
     else
         wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
