@@ -61,7 +61,7 @@ function(wf_tests folder)
     set(labels unit)
     file(STRINGS ${source} starts_threads REGEX "pthread_create|wf_task_start" LIMIT_COUNT 1)
     file(STRINGS ${source} forks REGEX "run_at_terminal" LIMIT_COUNT 1)
-    if(NOT forks AND (starts_threads OR NOT folder MATCHES "^(base|proto|pager|wording|markdown|vfs|state|intake|replies|login|holidays|postmortem|site|code|chaos)$"))
+    if(NOT forks AND (starts_threads OR NOT folder MATCHES "^(base|proto|pager|wording|markdown|vfs|state|intake|replies|login|holidays|postmortem|site|code|terraform|chaos)$"))
       list(APPEND labels threads)
       add_dependencies(tests_threads ${target})
     endif()
@@ -69,7 +69,7 @@ function(wf_tests folder)
   endforeach()
 endfunction()
 
-foreach(folder base proto pager wording markdown vfs state replication tls http port notify acme pki gasp probe imap gossip rpc intake replies login holidays postmortem site api client code cli daemon chaos)
+foreach(folder base proto pager wording markdown vfs state replication tls http port notify acme pki gasp probe imap gossip rpc intake replies login holidays postmortem site api client code terraform cli daemon chaos)
   if(folder STREQUAL "rpc") # a service of every kind of call
     add_subdirectory(rpc/proto)
     wf_tests(rpc wf_test_service)
@@ -79,6 +79,8 @@ foreach(folder base proto pager wording markdown vfs state replication tls http 
     wf_tests(gasp wf_tests_state)
   elseif(folder STREQUAL "api")
     wf_tests(api wf_fake_exchange)
+  elseif(folder STREQUAL "terraform")
+    wf_tests(terraform wf_terraform_plugin)
   elseif(folder STREQUAL "client" OR folder STREQUAL "cli")
     wf_tests(${folder} wf_fake_node)
   else()
@@ -87,6 +89,10 @@ foreach(folder base proto pager wording markdown vfs state replication tls http 
 endforeach()
 
 target_link_libraries(test_proto_pack PRIVATE wf_test_service) # has fields of every type
+
+# Replaces the comments of the embedded .proto files.
+target_link_libraries(test_api_comments PRIVATE wf_terraform_plugin)
+target_link_options(test_api_comments PRIVATE -Wl,--wrap=wf_schema_embedded)
 
 # These check formatted text, and render it without a parser process.
 foreach(test markdown_markdown api_updates notify_email postmortem_document replies_link_page site_render)

@@ -8,11 +8,8 @@
 #include "pager/bulletin.h"
 #include "pager/cluster_settings.h"
 #include "pager/match/matcher_syntax.h"
-#include "pager/mailbox_login.h"
 #include "pager/normalize.h"
-#include "pager/origin.h"
-#include "pager/primary_url.h"
-#include "pager/probe_request.h"
+#include "pager/secret_loss.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/site.pb-c.h"
@@ -156,40 +153,31 @@ static void normalize_matchers(struct wf_arena *a, ProtobufCMessage *m, const Pr
             now ? *(const size_t *)((const char *)now + f->quantifier_offset) : 0);
 }
 
-static bool deletes_credentials(const Wf__Probe *now, const Wf__Probe *wanted)
-{
-    return now->authenticated && (!wanted->authenticated || !wf_probe_same_request(now, wanted));
-}
-
-static void note_lost_secret(struct wf_diff *d, struct wf_arena *a, const Wf__Webhook *w,
+static void note_lost_secret(struct wf_diff *d, struct wf_arena *a, const char *owner,
                              const char *kind, const char *header)
 {
     d->lost_secrets = wf_arena_printf(a, "%s%s%s: %s%s", d->lost_secrets ? d->lost_secrets : "",
-                                      d->lost_secrets ? "; " : "", w->name, kind, header);
+                                      d->lost_secrets ? "; " : "", owner, kind, header);
 }
 
-static void note_lost_secrets(struct wf_diff *d, struct wf_arena *a, const Wf__Webhook *now,
-                              const Wf__Webhook *wanted)
+// Notes the secrets of a resource that is about to lose them.
+static void note_lost_secrets(struct wf_diff *d, struct wf_arena *a, const struct wf_item *now)
 {
-    const Wf__OutboundStatus *s = now->condition;
-    if (!s || wf_same_origin(now->url, wanted->url))
-        return;
-    if (s->has_signing_key)
-        note_lost_secret(d, a, now, "signing key", "");
-    if (s->has_url_suffix)
-        note_lost_secret(d, a, now, "URL suffix", "");
-    for (size_t i = 0; i < s->n_secret_headers; i++)
-        note_lost_secret(d, a, now, "header ", s->secret_headers[i]);
-}
-
-static void note_lost_keys(struct wf_diff *d, struct wf_arena *a, const Wf__PrimaryPager *now,
-                           const Wf__PrimaryPager *wanted)
-{
-    const Wf__PrimaryPagerStatus *s = now->condition;
-    if (s && (s->has_default_key || s->n_services_without_key < now->n_services) &&
-        !wf_primary_keeps_keys(now, wanted))
-        note_lost_secret(d, a, &(Wf__Webhook){.name = now->name},
-                         "integration keys (watchfire primary-pager secret)", "");
+    const ProtobufCMessageDescriptor *type = now->section->type;
+    const void *condition = wf_field_message(now->m, "condition");
+    const Wf__OutboundStatus *hook = type == &wf__webhook__descriptor ? condition : NULL;
+    const Wf__PrimaryPagerStatus *pager = type == &wf__primary_pager__descriptor ? condition : NULL;
+    d->credentials_deleted += type == &wf__probe__descriptor;
+    d->mailbox_secrets_deleted += type == &wf__mailbox__descriptor;
+    if (hook && hook->has_signing_key)
+        note_lost_secret(d, a, now->name, "signing key", "");
+    if (hook && hook->has_url_suffix)
+        note_lost_secret(d, a, now->name, "URL suffix", "");
+    for (size_t i = 0; hook && i < hook->n_secret_headers; i++)
+        note_lost_secret(d, a, now->name, "header ", hook->secret_headers[i]);
+    if (pager && (pager->has_default_key ||
+                  pager->n_services_without_key < ((Wf__PrimaryPager *)now->m)->n_services))
+        note_lost_secret(d, a, now->name, "integration keys (watchfire primary-pager secret)", "");
 }
 
 static char *text_of(const struct wf_setup *s, const struct wf_item *item)
@@ -229,14 +217,8 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
     d->made += !now;
     d->changed += now && wanted;
     d->deleted += !wanted;
-    if (now && wanted && item->section->type == &wf__probe__descriptor)
-        d->credentials_deleted += deletes_credentials((void *)now->m, (void *)wanted->m);
-    if (now && wanted && item->section->type == &wf__webhook__descriptor)
-        note_lost_secrets(d, &s->arena, (void *)now->m, (void *)wanted->m);
-    if (now && wanted && item->section->type == &wf__mailbox__descriptor)
-        d->mailbox_secrets_deleted += !wf_mailbox_keeps_secret((void *)now->m, (void *)wanted->m);
-    if (now && wanted && item->section->type == &wf__primary_pager__descriptor)
-        note_lost_keys(d, &s->arena, (void *)now->m, (void *)wanted->m);
+    if (now && wanted && wf_loses_secrets(now->m, wanted->m))
+        note_lost_secrets(d, &s->arena, now);
     d->site_deleted |= !wanted && item->section->type == &wf__site__descriptor;
     d->shadowed +=
         now && wanted && wf_field_flag(wanted->m, "shadow") && !wf_field_flag(now->m, "shadow");

@@ -5,18 +5,11 @@
 #include "code/runbook_files.h"
 #include "code/setup.h"
 #include "proto/names.h"
+#include "proto/traits.h"
 
 struct generator {
-    const struct wf_setup *setup;
     json_t *comments, *definitions;
 };
-
-static void add_comment(void *comments, const char *name, const char *comment)
-{
-    g_auto(GStrv) lines = g_strsplit(comment, "\n", -1);
-    g_autofree char *text = g_strjoinv("", lines); // each line begins with a space
-    json_object_set_new(comments, name, json_string(g_strstrip(text)));
-}
 
 static json_t *described(const struct generator *g, json_t *schema, const char *name)
 {
@@ -92,7 +85,7 @@ static void define(struct generator *g, const ProtobufCMessageDescriptor *d)
     json_object_set_new(g->definitions, d->name, described(g, object, d->name));
     for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++) {
         g_autofree char *name = g_strconcat(d->name, ".", f->name, NULL);
-        if (!wf_setup_is_clusters(g->setup, d, f) || wf_setup_is_carried(d, f))
+        if (!wf_field_has(d, f, WF_SET_BY_CLUSTER) || wf_field_has(d, f, WF_IN_FILES))
             json_object_set_new(fields, f->name, described(g, field_schema(g, f), name));
     }
     if (d == &wf__runbook__descriptor)
@@ -111,11 +104,10 @@ static json_t *message_schema(struct generator *g, const ProtobufCMessageDescrip
 json_t *wf_setup_json_schema(const struct wf_schema *schema)
 {
     struct wf_setup *s = wf_setup_new(schema);
-    json_auto_t *comments = json_object();
+    json_auto_t *comments = wf_schema_comments(schema);
     json_t *sections = json_object();
-    struct generator g = {s, comments, json_object()};
-    int rc = wf_schema_comments(schema, add_comment, comments, NULL);
-    WF_ASSERT(rc == WF_OK);
+    struct generator g = {comments, json_object()};
+    WF_ASSERT(comments);
     for (const struct wf_section *c = s->sections; c < s->sections + s->n; c++) {
         json_t *item = message_schema(&g, c->type);
         if (!c->single && protobuf_c_message_descriptor_get_field_by_name(c->type, "name"))

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "code/setup.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "base/assert.h"
@@ -55,19 +54,10 @@ static void add_kind(struct wf_setup *s, const struct wf_schema *schema,
         }
 }
 
-static void note_comment(void *set, const char *name, const char *comment)
-{
-    if (strstr(comment, "Set by the cluster"))
-        g_hash_table_add(set, g_strdup(name));
-}
-
 struct wf_setup *wf_setup_new(const struct wf_schema *schema)
 {
     const ProtobufCMessageDescriptor *d = &wf__config_changed__descriptor;
     struct wf_setup *s = new_setup();
-    s->set_by_cluster = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    int rc = wf_schema_comments(schema, note_comment, s->set_by_cluster, NULL);
-    WF_ASSERT(rc == WF_OK);
     add_kind(s, schema, protobuf_c_message_descriptor_get_field_by_name(d, "user"));
     for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++)
         if (f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF && f->descriptor != &wf__user__descriptor)
@@ -93,7 +83,6 @@ struct wf_setup *wf_setup_new(const struct wf_schema *schema)
 struct wf_setup *wf_setup_like(const struct wf_setup *model)
 {
     struct wf_setup *s = new_setup();
-    s->set_by_cluster = g_hash_table_ref(model->set_by_cluster);
     for (size_t i = 0; i < model->n; i++)
         add_section(s, model->sections[i]);
     return s;
@@ -105,7 +94,6 @@ void wf_setup_free(struct wf_setup *s)
         g_ptr_array_unref(s->sections[i].items);
         g_hash_table_unref(s->sections[i].named);
     }
-    g_hash_table_unref(s->set_by_cluster);
     g_ptr_array_unref(s->remarks);
     wf_arena_free(&s->arena);
     g_free(s->sections);
@@ -151,19 +139,6 @@ struct wf_item *wf_setup_add(struct wf_setup *s, ProtobufCMessage *m)
     g_ptr_array_add(section->items, item);
     g_hash_table_insert(section->named, name, item);
     return item;
-}
-
-bool wf_setup_is_clusters(const struct wf_setup *s, const ProtobufCMessageDescriptor *type,
-                          const ProtobufCFieldDescriptor *f)
-{
-    char name[256];
-    snprintf(name, sizeof name, "%s.%s", type->name, f->name);
-    return g_hash_table_contains(s->set_by_cluster, name);
-}
-
-bool wf_setup_is_carried(const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *f)
-{
-    return type == &wf__layer__descriptor && strcmp(f->name, "moved") == 0;
 }
 
 // True if field is that path, in which it may leave out places in lists.

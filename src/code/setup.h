@@ -47,7 +47,6 @@ struct wf_setup {
     struct wf_arena arena;
     struct wf_section *sections; // in the same order in each setup, users first
     size_t n;
-    GHashTable *set_by_cluster;   // full names of fields
     GPtrArray *remarks;           // what is wrong with the files, or was not imported
     unsigned derived;             // schedules of an import that the old pager does not have
     size_t import_max;            // an import refuses a dump with more resources; 0: no limit
@@ -70,12 +69,6 @@ struct wf_section *wf_setup_section(const struct wf_setup *s,
 
 // Adds a message that lives as long as the setup. If its name is taken, returns the item that has it.
 struct wf_item *wf_setup_add(struct wf_setup *s, ProtobufCMessage *m);
-
-// True if the field's comment says "Set by the cluster".
-bool wf_setup_is_clusters(const struct wf_setup *s, const ProtobufCMessageDescriptor *type,
-                          const ProtobufCFieldDescriptor *f);
-// True for the one of these that files have all the same: Layer.moved decides who is on call.
-bool wf_setup_is_carried(const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *f);
 
 // Returns the line that a violation is about. field is like "policy.steps.users", and the message may
 // quote the value.

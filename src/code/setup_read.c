@@ -16,6 +16,7 @@
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
+#include "proto/traits.h"
 #include "rpc/json_time.h"
 
 struct reading {
@@ -272,7 +273,7 @@ static const char *fields_of(struct reading *r, const ProtobufCMessageDescriptor
 {
     const char *all = "";
     for (unsigned i = 0; i < d->n_fields; i++)
-        if (!wf_setup_is_clusters(r->s, d, &d->fields[i]))
+        if (!wf_field_has(d, &d->fields[i], WF_SET_BY_CLUSTER))
             all = wf_arena_printf(r->a, "%s%s%s", all, *all ? ", " : "", d->fields[i].name);
     return d == &wf__runbook__descriptor ? wf_arena_printf(r->a, "%s, " WF_BODY_FILE, all) : all;
 }
@@ -317,7 +318,7 @@ static void *read_message(struct reading *r, const ProtobufCMessageDescriptor *d
             read_body_file(r, value, &seen[d->n_fields]);
         } else if (!f) {
             unknown_key(r, d, key);
-        } else if (wf_setup_is_clusters(r->s, d, f) && !wf_setup_is_carried(d, f)) {
+        } else if (wf_field_has(d, f, WF_SET_BY_CLUSTER) && !wf_field_has(d, f, WF_IN_FILES)) {
             fault(r, line_of(key), "%s is set by the cluster: leave it out", f->name);
         } else if (seen[f - d->fields]) {
             fault(r, line_of(key), "%s is given twice", f->name);

@@ -9,6 +9,7 @@
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
+#include "proto/traits.h"
 #include "rpc/json_time.h"
 
 enum { LINE_COLUMNS = 72 }; // a longer list has a line for each value, and a diff fits a terminal
@@ -16,7 +17,7 @@ enum { LINE_COLUMNS = 72 }; // a longer list has a line for each value, and a di
 struct writing {
     const struct wf_setup *s;
     GString *out;
-    bool carried; // see wf_setup_is_carried()
+    bool carried; // also writes the fields with WF_IN_FILES
 };
 
 // True if every reader of YAML takes it for this text.
@@ -185,8 +186,8 @@ static void put_message(const struct writing *w, const ProtobufCMessage *m, int 
     const ProtobufCMessageDescriptor *d = m->descriptor;
     size_t start = w->out->len;
     for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++)
-        if (wf_field_is_set(f, m) &&
-            (!wf_setup_is_clusters(w->s, d, f) || (w->carried && wf_setup_is_carried(d, f))))
+        if (wf_field_is_set(f, m) && (!wf_field_has(d, f, WF_SET_BY_CLUSTER) ||
+                                      (w->carried && wf_field_has(d, f, WF_IN_FILES))))
             put_field(w, f, (const char *)m, indent);
     if (w->out->len == start)
         g_string_append_printf(w->out, "%*s{}\n", indent, "");

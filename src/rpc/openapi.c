@@ -9,6 +9,7 @@
 #include "base/buf.h"
 #include "base/limits.h"
 #include "base/version.h"
+#include "proto/traits.h"
 #include "rpc/field_docs.h"
 #include "rpc/method.h"
 #include "rpc/openapi_example.h"
@@ -39,25 +40,12 @@ static const char *short_name(const char *name)
     return is_public(name) ? name + strlen(PACKAGE) : name;
 }
 
-static void keep_comment(void *builder, const char *name, const char *comment)
-{
-    struct builder *b = builder;
-    if (!is_public(name))
-        return;
-    WF_SCOPED_BUF(text, WF_JSON_MAX);
-    for (const char *at = comment + strspn(comment, " "); *at; at++)
-        if (*at != '\n')
-            wf_buf_putc(&text, *at);
-    put(b, b->comments, name, json_string(wf_buf_cstr(&text)));
-}
-
 // Returns the comment on a type, or on its member if that is not "".
 static const char *comment_on(const struct builder *b, const char *type, const char *member)
 {
     char name[NAME_SIZE];
     snprintf(name, sizeof name, "%s%s%s", type, *member ? "." : "", member);
-    const char *text = json_string_value(json_object_get(b->comments, name));
-    return text ? text : "";
+    return is_public(name) ? wf_json_text_at(b->comments, name) : "";
 }
 
 static json_t *reference(const char *name)
@@ -150,9 +138,10 @@ static json_t *message_schema(struct builder *b, const struct wf_type *type)
         const char *comment = comment_on(b, name, f->c->name);
         json_t *field = field_schema(b, f);
         put(b, field, "description", json_string(wf_expand_comment(f->c->name, comment)));
-        if (wf_field_is_output_only(type->c, f->c, comment))
+        if (wf_field_has(type->c, f->c, WF_SET_BY_CLUSTER) &&
+            !wf_field_has(type->c, f->c, WF_SENT_BACK))
             put(b, field, "readOnly", json_true());
-        if (wf_field_is_required(type->c, f->c, comment))
+        if (wf_field_has(type->c, f->c, WF_REQUIRED))
             b->failed |= json_array_append_new(required, json_string(f->json)) != 0;
         put(b, properties, f->json, field);
     }
@@ -191,12 +180,13 @@ static void add_tag(struct builder *b, const char *service)
 
 static void add_method(struct builder *b, const struct wf_method *m)
 {
-    json_t *request = message_schema(b, wf_schema_type(b->schema, m->request));
+    const struct wf_type *type = wf_schema_type(b->schema, m->request);
+    json_t *request = message_schema(b, type);
     json_t *success =
         response("Success", message_schema(b, wf_schema_type(b->schema, m->response)));
     json_t *failure = response("Error", reference("ApiError"));
     json_t *post = json_object();
-    json_t *example = wf_openapi_example(b->root, request);
+    json_t *example = wf_openapi_example(b->root, request, type);
     json_t *body = content(request);
 
     add_tag(b, m->service);
@@ -233,10 +223,9 @@ static json_t *build(const struct wf_schema *schema, bool streams)
         "Each method is a POST with a JSON body. Responses omit fields that have their default "
         "value. Streaming methods need gRPC or Connect and are not listed.";
     json_auto_t *root = json_pack("{s:s}", "openapi", "3.0.3");
-    json_auto_t *comments = json_object();
+    json_auto_t *comments = wf_schema_comments(schema);
     struct builder b = {schema, root, comments, json_object(), json_object(), json_array(), false};
     struct wf_method_table *methods = wf_method_table_new(schema);
-    struct wf_err err;
 
     json_t *bearer = json_pack("{s:{s:s, s:s}}", "token", "type", "http", "scheme", "bearer");
     put(&b, root, "info",
@@ -247,8 +236,7 @@ static json_t *build(const struct wf_schema *schema, bool streams)
     put(&b, root, "paths", b.paths);
     put(&b, root, "components",
         json_pack("{s:o, s:o}", "securitySchemes", bearer, "schemas", b.schemas));
-    if (!methods || wf_schema_comments(schema, keep_comment, &b, &err) != WF_OK)
-        b.failed = true;
+    b.failed |= !methods || !comments;
     for (size_t i = 0; !b.failed && wf_method_at(methods, i); i++) {
         const struct wf_method *m = wf_method_at(methods, i);
         if (is_public(m->service) && !m->client_streaming && (streams || !m->server_streaming))

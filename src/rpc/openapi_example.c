@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "proto/traits.h"
 #include "rpc/openapi.h"
 
 enum { DEPTH_MAX = 4 };
@@ -91,11 +92,8 @@ static bool is(const json_t *schema, const char *key, const char *value)
     return strcmp(wf_json_text_at(schema, key), value) == 0;
 }
 
-// Prefers the first quoted text in the description.
-static json_t *example_text(const json_t *schema)
+static json_t *example_text(const json_t *schema, const char *text)
 {
-    const char *quote = strchr(wf_json_text_at(schema, "description"), '"');
-    size_t n = quote ? strcspn(quote + 1, "\"") : 0;
     if (json_object_get(schema, "example"))
         return json_copy(json_object_get(schema, "example"));
     if (is(schema, "format", "date-time"))
@@ -104,28 +102,32 @@ static json_t *example_text(const json_t *schema)
         return json_string("ZXhhbXBsZQ==");
     if (json_object_get(schema, "pattern"))
         return json_string("1");
-    return n > 1 ? json_stringn(quote + 1, n) : json_string("example");
+    return json_string(text ? text : "example");
 }
 
+// type is that of a message, and text the example of a string. Both may be NULL.
 // NOLINTNEXTLINE(misc-no-recursion): at most DEPTH_MAX levels
-static json_t *example(const json_t *document, json_t *field, int depth)
+static json_t *example(const json_t *document, json_t *field, const struct wf_type *type,
+                       const char *text, int depth)
 {
-    json_t *schema = wf_openapi_resolve(document, field), *property;
+    json_t *schema = wf_openapi_resolve(document, field);
     json_t *values = json_object_get(schema, "enum");
-    const char *name;
     if (values)
         return json_copy(json_array_get(values, json_array_size(values) > 1));
     if (is(schema, "type", "string"))
-        return example_text(schema);
+        return example_text(schema, text);
     if (is(schema, "type", "array"))
-        return json_pack("[o]", example(document, json_object_get(schema, "items"), depth));
+        return json_pack("[o]",
+                         example(document, json_object_get(schema, "items"), type, text, depth));
     if (!is(schema, "type", "object"))
         return is(schema, "type", "boolean") ? json_true() : json_integer(1);
     json_t *object = json_object();
-    json_object_foreach(json_object_get(schema, "properties"), name, property)
-    {
-        if (depth < DEPTH_MAX && wf_openapi_requires(schema, name))
-            json_object_set_new(object, name, example(document, property, depth + 1));
+    for (unsigned i = 0; type && depth < DEPTH_MAX && i < type->c->n_fields; i++) {
+        const struct wf_field *f = &type->fields[i];
+        if (wf_openapi_requires(schema, f->json))
+            json_object_set_new(object, f->json,
+                                example(document, WF_JSON_AT(schema, "properties", f->json),
+                                        f->type, wf_field_example(type->c, f->c), depth + 1));
     }
     return object;
 }
@@ -146,13 +148,12 @@ static void add_update(const json_t *document, const json_t *properties, json_t 
         json_object_set_new(request, "updateMask", json_string("displayName"));
 }
 
-json_t *wf_openapi_example(const json_t *document, json_t *request)
+json_t *wf_openapi_example(const json_t *document, json_t *request, const struct wf_type *type)
 {
     const json_t *properties = WF_JSON_AT(wf_openapi_resolve(document, request), "properties");
-    const char *name = wf_openapi_type_name(request);
-    json_t *value = example(document, request, 0);
-    for (size_t i = 0; name && i < sizeof additions / sizeof *additions; i++) {
-        if (strcmp(additions[i].request, name) != 0)
+    json_t *value = example(document, request, type, NULL, 0);
+    for (size_t i = 0; i < sizeof additions / sizeof *additions; i++) {
+        if (strcmp(additions[i].request, type->c->short_name) != 0)
             continue;
         char text[512];
         snprintf(text, sizeof text, "%s", additions[i].json);

@@ -5,8 +5,10 @@
 
 #include <jansson.h>
 
+#include "rpc/schema.h"
+
 // Returns a new value with the required fields of a request. The document must already have the
 // request's components. NULL if out of memory.
-json_t *wf_openapi_example(const json_t *document, json_t *request);
+json_t *wf_openapi_example(const json_t *document, json_t *request, const struct wf_type *type);
 
 #endif

@@ -5,6 +5,7 @@
 #ifndef WF_RPC_SCHEMA_H
 #define WF_RPC_SCHEMA_H
 
+#include <jansson.h>
 #include <protobuf-c/protobuf-c.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -68,11 +69,10 @@ const uint8_t *wf_schema_file_source(const struct wf_schema *s, size_t i, size_t
 long wf_schema_file_of(const struct wf_schema *s, const char *symbol);
 long wf_schema_file_named(const struct wf_schema *s, const char *file);
 
-// Calls fn for each comment on a message, field, enum, enum value, service or method, with the full
-// name and the original comment. A field's name is like "watchfire.v1.Incident.title"; an enum
-// value's name has the enum's parent as its prefix, as in protobuf. Slow; for help texts.
-int wf_schema_comments(const struct wf_schema *s,
-                       void (*fn)(void *ctx, const char *name, const char *comment), void *ctx,
-                       struct wf_err *err);
+// Returns a new object with the comments on messages, fields, enums, enum values, services and
+// methods, each as one line, or NULL if out of memory. A field's key is like
+// "watchfire.v1.Incident.title"; an enum value's key has the enum's parent as its prefix, as in
+// protobuf. Slow, and only for display: facts about fields belong in proto/traits.h.
+json_t *wf_schema_comments(const struct wf_schema *s);
 
 #endif

@@ -2,6 +2,7 @@
 // Finds comments by name. The source information of a file refers to each element by its path in
 // the descriptor.
 #include <stdio.h>
+#include <string.h>
 
 #include "base/assert.h"
 #include "rpc/schema.h"
@@ -83,27 +84,35 @@ static bool name_path(struct path p, const Google__Protobuf__FileDescriptorProto
     return false;
 }
 
-int wf_schema_comments(const struct wf_schema *s,
-                       void (*fn)(void *ctx, const char *name, const char *comment), void *ctx,
-                       struct wf_err *err)
+// Each line of a comment begins with a space. Changes the text.
+static json_t *join_lines(char *text)
 {
-    const Google__Protobuf__FileDescriptorProto *known;
+    size_t n = 0;
 
-    for (size_t i = 0; (known = wf_schema_file(s, i)); i++) {
-        size_t len;
+    for (const char *at = text + strspn(text, " \n"); *at; at++)
+        if (*at != '\n')
+            text[n++] = *at;
+    return json_stringn(text, n);
+}
+
+json_t *wf_schema_comments(const struct wf_schema *s)
+{
+    json_auto_t *comments = json_object();
+    bool failed = !comments;
+
+    for (size_t i = 0, len; !failed && wf_schema_file(s, i); i++) {
         const uint8_t *bytes = wf_schema_file_source(s, i, &len);
         Google__Protobuf__FileDescriptorProto *f =
             google__protobuf__file_descriptor_proto__unpack(NULL, len, bytes);
         if (!f)
-            return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory reading comments of %s",
-                           known->name);
+            return NULL;
         for (size_t j = 0; f->source_code_info && j < f->source_code_info->n_location; j++) {
             const Google__Protobuf__SourceCodeInfo__Location *l = f->source_code_info->location[j];
-            char name[NAME] = "";
-            if (l->leading_comments && name_path((struct path){l->path, l->n_path}, f, name))
-                fn(ctx, name, l->leading_comments);
+            char name[NAME] = "", *text = l->leading_comments;
+            if (text && name_path((struct path){l->path, l->n_path}, f, name))
+                failed |= json_object_set_new(comments, name, join_lines(text)) != 0;
         }
         google__protobuf__file_descriptor_proto__free_unpacked(f, NULL);
     }
-    return WF_OK;
+    return failed ? NULL : json_incref(comments);
 }

@@ -4,35 +4,34 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "proto/traits.h"
+#include "rpc/openapi.h"
 #include "terraform/drivers.h"
 #include "watchfire/v1/account.pb-c.h"
 
 enum { HIDDEN = 1 << 16, SHOWN = 1 << 17 };
 
-// What the descriptors do not say. A NULL message stands for all messages.
-static const struct {
-    const char *message, *fields;
-    unsigned flags;
-} traits[] = {
-    {NULL, "id request_id revision dry_run", HIDDEN},
-    {NULL, "manager", WF_TF_KEPT},
-    {"User", "kind role shift_reminders", WF_TF_KEPT},
-    {"Service", "team stage checks", WF_TF_KEPT},
-    {"Service", "former_names", WF_TF_KEPT | WF_TF_NOT_EXPORTED},
-    {"Site", "renamed_groups", WF_TF_KEPT},
-    {"Probe", "authenticated", WF_TF_KEPT},
-    {"ClusterSettings", "heartbeat_url", WF_TF_SENSITIVE | WF_TF_NOT_EXPORTED},
-    {"ClusterSettings", "self_monitoring_policy", WF_TF_NOT_EXPORTED},
-    {"Override", "offered in_return taken", HIDDEN},
-    {"Override", "schedule ends_at", WF_TF_REQUIRED},
-    {"Override", "starts_at", WF_TF_KEPT},
-    {"RoutingKey", "created_by created_at last_used_at", HIDDEN},
-    {"RoutingKey", "service", WF_TF_REQUIRED | WF_TF_PARENT},
-    {"Contact", "orphaned last_result test_at own_rules", HIDDEN},
-    {"Contact", "user channel address", WF_TF_REQUIRED | WF_TF_REPLACES},
-    {"Contact", "disabled", WF_TF_KEPT},
-    {"Contact", "verified", SHOWN | WF_TF_READ_ONLY},
-    {"OnCall", "display_name own gaps offers unreachable paging_gaps", HIDDEN},
+// How the provider presents fields, beyond what follows from proto/traits.h.
+static const struct wf_trait_row presentation[] = {
+    {"requests non-requests", "id request_id revision dry_run", .traits = HIDDEN},
+    {"requests non-requests", "manager", .traits = WF_TF_KEPT},
+    {"User", "kind role shift_reminders", .traits = WF_TF_KEPT},
+    {"Service", "team stage checks", .traits = WF_TF_KEPT},
+    {"Service", "former_names", .traits = WF_TF_KEPT | WF_TF_NOT_EXPORTED},
+    {"Site", "renamed_groups", .traits = WF_TF_KEPT},
+    {"Probe", "authenticated", .traits = WF_TF_KEPT},
+    {"ClusterSettings", "heartbeat_url", .traits = WF_TF_SENSITIVE | WF_TF_NOT_EXPORTED},
+    {"ClusterSettings", "self_monitoring_policy", .traits = WF_TF_NOT_EXPORTED},
+    {"Override", "offered in_return taken", .traits = HIDDEN},
+    {"Override", "schedule ends_at", .traits = WF_TF_REQUIRED},
+    {"Override", "starts_at", .traits = WF_TF_KEPT},
+    {"RoutingKey", "last_used_at", .traits = HIDDEN},
+    {"RoutingKey", "service", .traits = WF_TF_REQUIRED | WF_TF_PARENT},
+    {"Contact", "orphaned last_result test_at own_rules", .traits = HIDDEN},
+    {"Contact", "user channel address", .traits = WF_TF_REQUIRED},
+    {"Contact", "disabled", .traits = WF_TF_KEPT},
+    {"Contact", "verified", .traits = SHOWN | WF_TF_READ_ONLY},
+    {"OnCall", "display_name own gaps offers unreachable paging_gaps", .traits = HIDDEN},
 };
 
 const struct wf_tf_type *wf_tf_find_type(const struct wf_tf_type *list, const char *name)
@@ -57,30 +56,19 @@ const char *wf_tf_shape_name(enum wf_tf_shape shape)
 
 // --- attributes ---
 
-static void note_comment(void *comments, const char *name, const char *comment)
-{
-    g_hash_table_insert(comments, g_strdup(name), g_strdup(comment));
-}
-
-// Returns a comment as one line. member may be NULL.
+// member may be NULL.
 static const char *comment_of(struct wf_tf_catalog *c, const char *parent, const char *member)
 {
     g_autofree char *name = g_strjoin(".", parent, member, NULL);
-    g_autoptr(GString) text = g_string_new(g_hash_table_lookup(c->comments, name));
-    g_string_replace(text, "\n", "", 0);
-    return g_strstrip(wf_arena_text(&c->setup->arena, text->str));
+    return wf_json_text_at(c->comments, name);
 }
 
-static unsigned traits_of(const ProtobufCMessageDescriptor *d, const char *field)
+static unsigned flags_of(const ProtobufCMessageDescriptor *d, const ProtobufCFieldDescriptor *f)
 {
-    unsigned flags = 0;
-    for (size_t i = 0; i < G_N_ELEMENTS(traits); i++) {
-        if (traits[i].message && strcmp(traits[i].message, d->short_name) != 0)
-            continue;
-        g_auto(GStrv) fields = g_strsplit(traits[i].fields, " ", -1);
-        if (g_strv_contains((const char *const *)fields, field))
-            flags |= traits[i].flags;
-    }
+    unsigned flags = wf_field_has(d, f, WF_IMMUTABLE) ? WF_TF_REPLACES : 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(presentation); i++)
+        if (wf_trait_row_matches(&presentation[i], d, f))
+            flags |= presentation[i].traits;
     return flags;
 }
 
@@ -111,12 +99,10 @@ static struct wf_tf_attribute *attributes_of(struct wf_tf_catalog *c,
     struct wf_arena *arena = &c->setup->arena;
     struct wf_tf_attribute *list = NULL;
     for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++) {
-        unsigned flags = traits_of(d, f->name);
-        if (flags & HIDDEN || (wf_setup_is_clusters(c->setup, d, f) && !(flags & SHOWN)))
+        unsigned flags = flags_of(d, f);
+        if (flags & HIDDEN || (wf_field_has(d, f, WF_SET_BY_CLUSTER) && !(flags & SHOWN)))
             continue;
         const char *comment = comment_of(c, d->name, f->name);
-        if (strstr(comment, "Never changes"))
-            flags |= WF_TF_REPLACES;
         if (common & WF_TF_READ_ONLY)
             flags &= WF_TF_SENSITIVE;
         if (f->type == PROTOBUF_C_TYPE_ENUM)
@@ -179,10 +165,9 @@ static void add_named(struct wf_tf_catalog *c, const struct wf_section *s)
 {
     struct wf_tf_type *t = add_type(c, s->word, s->type, &wf_tf_named_driver, 0);
     t->section = s;
-    set_flags(t, "name", WF_TF_REQUIRED | WF_TF_REPLACES);
+    wf_tf_find_attribute(t->attributes, "name")->flags |= WF_TF_REQUIRED;
     if (s->type == &wf__service__descriptor) {
         t->driver = &wf_tf_service_driver;
-        set_flags(t, "name", WF_TF_REQUIRED);
         add_list(c, s);
     } else if (s->type == &wf__user__descriptor) {
         t->driver = &wf_tf_user_driver;
@@ -285,9 +270,8 @@ struct wf_tf_catalog *wf_tf_catalog_new(const struct wf_schema *schema)
     struct wf_tf_catalog *c = g_new0(struct wf_tf_catalog, 1);
     c->setup = wf_setup_new(schema);
     c->methods = wf_method_table_new(schema);
-    c->comments = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    int rc = wf_schema_comments(schema, note_comment, c->comments, NULL);
-    WF_ASSERT(rc == WF_OK && c->methods);
+    c->comments = wf_schema_comments(schema);
+    WF_ASSERT(c->comments && c->methods);
     add_provider(c);
     for (const struct wf_section *s = c->setup->sections; s < c->setup->sections + c->setup->n; s++)
         if (s->single)
@@ -305,7 +289,7 @@ struct wf_tf_catalog *wf_tf_catalog_new(const struct wf_schema *schema)
 
 void wf_tf_catalog_free(struct wf_tf_catalog *c)
 {
-    g_hash_table_unref(c->comments);
+    json_decref(c->comments);
     wf_method_table_free(c->methods);
     wf_setup_free(c->setup);
     g_free(c);

@@ -67,7 +67,7 @@ struct wf_tf_type {
 struct wf_tf_catalog {
     struct wf_setup *setup; // its arena holds the types
     struct wf_method_table *methods;
-    GHashTable *comments;
+    json_t *comments;
     struct wf_tf_type provider, *resources, *data_sources;
 };
 

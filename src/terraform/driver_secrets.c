@@ -5,8 +5,8 @@
 
 #include "base/hash.h"
 #include "pager/integration_key.h"
-#include "pager/origin.h"
-#include "pager/probe_request.h"
+#include "pager/secret_loss.h"
+#include "proto/traits.h"
 #include "terraform/drivers.h"
 
 enum { KEY_BYTES = 16 };
@@ -103,19 +103,16 @@ const struct wf_tf_driver wf_tf_key_driver = {.read = read_key,
 bool wf_tf_loses_secrets(struct wf_tf_op *op, json_t *prior, json_t *planned)
 {
     const ProtobufCMessageDescriptor *type = op->type->message;
-    if (type == &wf__probe__descriptor)
-        return wf_tf_flag(prior, "authenticated") &&
-               !wf_probe_same_request(wf_tf_message(op, type, prior),
-                                      wf_tf_message(op, type, planned));
-    if (type == &wf__webhook__descriptor)
-        return !wf_same_origin(wf_tf_text(prior, "url"), wf_tf_text(planned, "url"));
-    // Other kinds say so in the field's comment.
+    if (type == &wf__probe__descriptor && !wf_tf_flag(prior, "authenticated"))
+        return false;
+    // Terraform rejects an apply that changes more than was planned, so an unknown value counts.
     for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next)
-        if (differs(prior, planned, a->name) &&
-            g_regex_match_simple("(deletes|removes) the (secret|integration keys)", a->description,
-                                 0, 0))
+        if (a->field && wf_field_has(type, a->field, WF_LOSES_SECRETS) &&
+            wf_tf_has_unknown(json_object_get(planned, a->name)))
             return true;
-    return false;
+    json_auto_t *problems = json_object(); // validation has reported them
+    return wf_loses_secrets(wf_tf_to_message(&op->arena, type, prior, problems),
+                            wf_tf_to_message(&op->arena, type, planned, problems));
 }
 
 static bool has_header(const json_t *condition, const char *header)

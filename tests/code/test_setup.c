@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "code/diff.h"
+#include "proto/traits.h"
 #include "state/core/methods.h"
 
 static struct wf_setup *model;
@@ -21,7 +22,10 @@ static void each_kind_has_a_section(void **state)
 #define KIND(Kind, Kinds, kind, ...)                                                               \
     assert_string_equal(wf_setup_section(model, &wf__##kind##__descriptor)->list_method,           \
                         WF_METHOD_PATH(Kind, List##Kinds));                                        \
-    assert_true(g_hash_table_contains(model->set_by_cluster, "watchfire.v1." #Kind ".revision"));
+    assert_true(wf_field_has(                                                                      \
+        &wf__##kind##__descriptor,                                                                 \
+        protobuf_c_message_descriptor_get_field_by_name(&wf__##kind##__descriptor, "revision"),    \
+        WF_SET_BY_CLUSTER));
     WF_KINDS(KIND, )
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "rpc/method.h"
+#include "rpc/openapi.h"
 #include "rpc/schema.h"
 
 static int setup(void **state)
@@ -93,30 +94,17 @@ static void files_are_found_by_symbol_and_lose_their_comments(void **state)
     assert_non_null(memmem(source, source_len, "Open an incident", 16));
 }
 
-struct seen {
-    bool service, method, message, field, value;
-};
-
-static void note(void *ctx, const char *name, const char *comment)
-{
-    struct seen *s = ctx;
-
-    s->service |= strcmp(name, "watchfire.v1.IncidentService") == 0;
-    s->method |= strcmp(name, "watchfire.v1.IncidentService.AddNote") == 0 &&
-                 strstr(comment, "Write something down.");
-    s->message |= strcmp(name, "watchfire.v1.Actor") == 0;
-    s->field |= strcmp(name, "watchfire.v1.Actor.kind") == 0 &&
-                strcmp(comment, " What kind of caller it is.\n") == 0;
-    s->value |= strcmp(name, "watchfire.v1.ROLE_VIEWER") == 0;
-}
-
 static void comments_are_told_by_name(void **state)
 {
-    struct seen seen = {0};
-    struct wf_err err;
+    json_auto_t *all = wf_schema_comments(*state);
 
-    assert_int_equal(wf_schema_comments(*state, note, &seen, &err), WF_OK);
-    assert_true(seen.service && seen.method && seen.message && seen.field && seen.value);
+    assert_non_null(json_object_get(all, "watchfire.v1.IncidentService"));
+    assert_non_null(strstr(wf_json_text_at(all, "watchfire.v1.IncidentService.AddNote"),
+                           "Write something down."));
+    assert_non_null(json_object_get(all, "watchfire.v1.Actor"));
+    assert_string_equal(wf_json_text_at(all, "watchfire.v1.Actor.kind"),
+                        "What kind of caller it is.");
+    assert_non_null(json_object_get(all, "watchfire.v1.ROLE_VIEWER"));
 }
 
 static void a_set_that_does_not_fit_its_types_is_refused(void **state)

@@ -9,6 +9,7 @@
 #include "cli/core/output/wrap.h"
 #include "code/manual_changes.h"
 #include "proto/fields.h"
+#include "proto/traits.h"
 
 #define WARNING "Warning: "
 
@@ -181,26 +182,25 @@ void wf_apply_plan_print_warnings(const struct wf_apply_plan *p, FILE *out)
 // --- as JSON ---------------------------------------------------------------------------------------
 
 // Removes the fields that the diff ignores from a message or a list of messages.
-static void strip(const struct wf_setup *s, const struct wf_type *type, json_t *value)
+static void strip(const struct wf_type *type, json_t *value)
 {
     for (size_t i = 0; i < json_array_size(value); i++)
-        strip(s, type, json_array_get(value, i));
+        strip(type, json_array_get(value, i));
     for (unsigned i = 0; json_is_object(value) && i < type->c->n_fields; i++) {
         const struct wf_field *f = &type->fields[i];
-        if (wf_setup_is_clusters(s, type->c, f->c))
+        if (wf_field_has(type->c, f->c, WF_SET_BY_CLUSTER))
             json_object_del(value, f->json);
         else if (f->type && !f->map)
-            strip(s, f->type, json_object_get(value, f->json));
+            strip(f->type, json_object_get(value, f->json));
     }
 }
 
-static json_t *resource_json(const struct wf_apply_plan *p, const struct wf_cli *cli,
-                             const ProtobufCMessage *m)
+static json_t *resource_json(const struct wf_cli *cli, const ProtobufCMessage *m)
 {
     if (!m)
         return json_null();
     json_t *value = wf_cli_json_of(cli, m);
-    strip(p->files, wf_schema_type(cli->schema, m->descriptor), value);
+    strip(wf_schema_type(cli->schema, m->descriptor), value);
     if (*wf_field_text(m, "heartbeat_url")) // a secret: see code/diff_settings.h
         json_object_set_new(value, "heartbeatUrl", json_string("(hidden)"));
     return value;
@@ -222,8 +222,8 @@ static json_t *change_json(const struct wf_apply_plan *p, const struct wf_cli *c
     const struct wf_item *item = p->diff.items->pdata[i];
     const ProtobufCMessage *stored = wf_apply_plan_stored(p, i);
     bool deleted = wf_apply_plan_action(p, i) == WF__CONFIG_ACTION__DELETED;
-    json_t *before = resource_json(p, cli, stored);
-    json_t *after = resource_json(p, cli, deleted ? NULL : item->m);
+    json_t *before = resource_json(cli, stored);
+    json_t *after = resource_json(cli, deleted ? NULL : item->m);
     const char *action = deleted ? "delete" : stored ? "update" : "create";
     json_t *change = json_pack("{ss ss ss ss*}", "action", action, "kind", item->section->word,
                                "name", item->name, "renamedFrom", former_name(p, i));

@@ -7,7 +7,7 @@
 #include "base/limits/outbound.h"
 #include "pager/event_type.h"
 #include "pager/match/matcher.h"
-#include "pager/origin.h"
+#include "pager/secret_loss.h"
 #include "pager/webhook_body.h"
 #include "state/auth/grants.h"
 #include "state/core/reader.h"
@@ -166,7 +166,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         take_ownership(op, w->name);
     if (w->disabled)
         wf_outbound_discard(op, subscription(w->name), NULL);
-    if (old && wf_has_schema(op, WF_SCHEMA_4) && !wf_same_origin(old->url, w->url) &&
+    if (old && wf_has_schema(op, WF_SCHEMA_4) && wf_loses_secrets(before, after) &&
         delete_secrets(op, w))
         return; // setting a secret ends the pauses before retries
     wf_outbound_retry_now(op, subscription(w->name));

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/primary_url.h"
+#include "pager/secret_loss.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/reader.h"
@@ -246,7 +246,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_marks_drop(db, WF_MARK_PRIMARY, old->name);
         return;
     }
-    if (strcmp(old->url, p->url) != 0 && !wf_primary_keeps_keys(old, p))
+    if (wf_loses_secrets(before, after))
         delete_keys(op, p);
     if (affects_paging(old, p) && !wf_primary_is_suspended(op, p))
         take_ownership(op, p->name);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The encrypted credentials of probes. They are stored outside the probe's document, so no response,
 // event or export contains them.
-#include "pager/probe_request.h"
+#include "pager/secret_loss.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
@@ -11,7 +11,7 @@
 void wf_probe_credentials_changed(struct wf_op *op, const Wf__Probe *before, const Wf__Probe *after)
 {
     if (before && before->authenticated && wf_has_schema(op, WF_SCHEMA_3) &&
-        (!after || !after->authenticated || !wf_probe_same_request(before, after)))
+        (!after || wf_loses_secrets(&before->base, &after->base)))
         wf_db_run(&op->s->db, "DELETE FROM probe_credentials WHERE name = ?", "s", before->name);
 }
 

@@ -6,9 +6,9 @@
 
 #include "base/limits/mailboxes.h"
 #include "base/text/words.h"
-#include "pager/mailbox_login.h"
 #include "pager/match/labels.h"
 #include "pager/match/signal.h"
+#include "pager/secret_loss.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"
@@ -287,8 +287,9 @@ static bool reconfigure(struct wf_op *op, struct wf_mailbox_row *r, const Wf__Ma
     bool other_folder =
         strcmp(old->account, m->account) != 0 || strcmp(old->folder, m->folder) != 0;
     bool restarts = other_folder || old->disabled != m->disabled || strcmp(old->url, m->url) != 0;
+    bool loses_secret = wf_loses_secrets(&old->base, &m->base);
 
-    if (!wf_mailbox_keeps_secret(old, m))
+    if (loses_secret)
         r->sealed.len = 0;
     if (restarts)
         r->cursor->validity = r->cursor->uid = 0;
@@ -296,8 +297,7 @@ static bool reconfigure(struct wf_op *op, struct wf_mailbox_row *r, const Wf__Ma
         r->cursor->newest = op->time / 1000;
     else if (other_folder)
         r->cursor->newest = MAX(r->cursor->newest, wf_timestamp_ms(r->condition->polled_at) / 1000);
-    return restarts || !wf_mailbox_keeps_secret(old, m) ||
-           strcmp(old->oauth_client_id, m->oauth_client_id) != 0 ||
+    return restarts || loses_secret || strcmp(old->oauth_client_id, m->oauth_client_id) != 0 ||
            strcmp(old->oauth_scope, m->oauth_scope) != 0;
 }
 
