@@ -15,9 +15,9 @@
     ROW(of, method, least, WRITE, .command_case = WF__COMMAND__REQUEST_##name)
 #define MAKE(of, method, least, name, member, rule, handler)                                       \
     ROW(of, method, least, HANDLER, .command_case = WF__COMMAND__REQUEST_##name, .handle = handler)
-#define READ(of, method, least, further)   ROW(of, method, least, READ, .allow = further)
-#define LOOK(of, method, least, handler)   ROW(of, method, least, LOOK, .look = handler)
-#define HANDLE(of, method, least, handler) ROW(of, method, least, HANDLER, .handle = handler)
+#define READ(of, method, least, further, query) ROW(of, method, least, READ, .allow = further)
+#define LOOK(of, method, least, handler, query) ROW(of, method, least, LOOK, .look = handler)
+#define HANDLE(of, method, least, handler)      ROW(of, method, least, HANDLER, .handle = handler)
 #define NO_METHOD(...)
 
 const struct wf_rule wf_api_methods[] = {

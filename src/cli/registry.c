@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 // The command tables of all folders of src/cli.
 #include "cli/core/commands/command.h"
+#include "proto/kinds.h"
 
-// All parts, wf_cli_NAME in commands_NAME.c, in the order of the help.
+// All parts, wf_cli_NAME in commands_NAME.c. Each kind of resource has a part with its name.
 // clang-format off
 #define WF_CLI_PARTS(X) \
-    X(incident) X(vital) X(role) X(writing) X(stakeholder) X(webhook) X(site) X(postmortem) X(drill) \
-    X(customer) X(primary_pager) \
-    X(record) X(skip) X(autopilot) X(ca) X(doctor) X(debug) X(team) X(holidays) X(schedule) \
-    X(alert) X(contact) X(me) X(service) X(key) X(checklist) X(policy) X(silence) X(route) \
-    X(runbook) X(hotline) X(mailbox) \
-    X(probe) X(heartbeat) X(provider) X(report) X(code) X(dependents) X(session) X(admin) \
-    X(details) X(context) X(api) \
+    X(incident) X(role) X(writing) X(postmortem) X(drill) \
+    X(record) X(skip) X(autopilot) X(ca) X(doctor) X(debug) X(alert) X(contact) X(me) \
+    WF_KINDS(OF_KIND, X) \
+    X(key) X(report) X(code) X(dependents) X(session) X(admin) X(details) X(context) X(api) \
     X(redaction) X(settings) X(retry)
+#define OF_KIND(K, Ks, kind, KIND, role, generic, noun, path, max, to, secrets, revocation, redaction, X) X(kind)
 // clang-format on
+#define wf_cli_holiday_calendar wf_cli_holidays
+
+// Its commands are in the part of the status page.
+const struct wf_cli_part wf_cli_maintenance = {(const struct wf_cli_noun[]){{0}},
+                                               (const struct wf_cli_command[]){{0}},
+                                               (const struct wf_cli_table[]){{0}}};
+
 #define WF_CLI_PART_(name) extern const struct wf_cli_part wf_cli_##name;
 WF_CLI_PARTS(WF_CLI_PART_)
 

@@ -1,32 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "pager/capacity.h"
 
-#include "base/limits.h"
-#include "base/limits/runbooks.h"
+#include "proto/kinds.h"
+
+#define CAPACITY(Kind, Kinds, name, KIND, role, generic, noun, path, capacity, ...)                \
+    {WF__CONFIG_CHANGED__THING_##KIND, capacity},
+
+static const struct {
+    Wf__ConfigChanged__ThingCase kind;
+    int max;
+} capacities[] = {{WF__CONFIG_CHANGED__THING_USER, WF_USERS_MAX}, WF_KINDS(CAPACITY, )};
 
 int wf_capacity_of(Wf__ConfigChanged__ThingCase kind)
 {
-    switch (kind) {
-    case WF__CONFIG_CHANGED__THING_USER:
-        return WF_USERS_MAX;
-    case WF__CONFIG_CHANGED__THING_SERVICE:
-        return WF_SERVICES_MAX;
-    // NOLINTNEXTLINE(bugprone-branch-clone): separate limits that happen to be equal
-    case WF__CONFIG_CHANGED__THING_TEAM:
-        return WF_TEAMS_MAX;
-    case WF__CONFIG_CHANGED__THING_SCHEDULE:
-        return WF_SCHEDULES_MAX;
-    case WF__CONFIG_CHANGED__THING_POLICY:
-        return WF_POLICIES_MAX;
-    case WF__CONFIG_CHANGED__THING_PROBE:
-        return WF_PROBES_MAX;
-    case WF__CONFIG_CHANGED__THING_HEARTBEAT:
-        return WF_HEARTBEATS_MAX;
-    case WF__CONFIG_CHANGED__THING_RUNBOOK:
-        return WF_RUNBOOKS_MAX;
-    case WF__CONFIG_CHANGED__THING_ROUTE:
-        return WF_ALL_ROUTES_MAX;
-    default:
-        return WF_THINGS_MAX;
-    }
+    for (size_t i = 0; i < sizeof capacities / sizeof *capacities; i++)
+        if (capacities[i].kind == kind)
+            return capacities[i].max;
+    return WF_THINGS_MAX;
 }

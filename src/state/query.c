@@ -437,92 +437,26 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
 
 // --- dispatch -----------------------------------------------------------------------------------
 
-// For each request: its descriptor, query function and type.
-#define QUERIES(X)                                                                                 \
-    X(get_incident_request, query_incident, Wf__GetIncidentRequest)                                \
-    X(list_incidents_request, query_incidents, Wf__ListIncidentsRequest)                           \
-    X(get_brief_request, query_brief, Wf__GetBriefRequest)                                         \
-    X(list_sitreps_request, query_sitreps, Wf__ListSitrepsRequest)                                 \
-    X(get_prompt_request, wf_query_prompt, Wf__GetPromptRequest)                                   \
-    X(get_postmortem_request, wf_query_postmortem, Wf__GetPostmortemRequest)                       \
-    X(list_postmortems_request, wf_query_postmortems, Wf__ListPostmortemsRequest)                  \
-    X(list_actions_request, wf_query_actions, Wf__ListActionsRequest)                              \
-    X(get_drill_request, wf_query_drill, Wf__GetDrillRequest)                                      \
-    X(list_drills_request, wf_query_drills, Wf__ListDrillsRequest)                                 \
-    X(list_status_posts_request, query_status, Wf__ListStatusPostsRequest)                         \
-    X(list_subscribers_request, wf_query_subscribers, Wf__ListSubscribersRequest)                  \
-    X(get_recipients_request, wf_query_recipients, Wf__GetRecipientsRequest)                       \
-    X(list_takeovers_request, wf_query_takeovers, Wf__ListTakeoversRequest)                        \
-    X(list_affected_customers_request, wf_query_affected, Wf__ListAffectedCustomersRequest)        \
-    X(list_hotline_calls_request, wf_query_hotline_calls, Wf__ListHotlineCallsRequest)             \
-    X(list_support_tickets_request, wf_query_support_tickets, Wf__ListSupportTicketsRequest)       \
-    X(get_overview_request, query_overview, Wf__GetOverviewRequest)                                \
-    X(get_command_role_request, query_command_role, Wf__GetCommandRoleRequest)                     \
-    X(get_user_request, query_user, Wf__GetUserRequest)                                            \
-    X(list_events_request, query_events, Wf__ListEventsRequest)                                    \
-    X(list_tokens_request, query_tokens, Wf__ListTokensRequest)                                    \
-    X(list_grants_request, wf_query_grants, Wf__ListGrantsRequest)                                 \
-    X(list_sessions_request, wf_query_sessions, Wf__ListSessionsRequest)                           \
-    X(list_accounts_request, wf_query_accounts, Wf__ListAccountsRequest)                           \
-    X(get_settings_request, wf_query_settings, Wf__GetSettingsRequest)                             \
-    X(get_oidc_request, wf_query_oidc, Wf__GetOidcRequest)                                         \
-    X(list_users_request, query_users, Wf__ListUsersRequest)                                       \
-    X(list_revoked_certificates_request, query_revoked, Wf__ListRevokedCertificatesRequest)        \
-    X(list_audit_entries_request, query_audit, Wf__ListAuditEntriesRequest)                        \
-    X(get_alert_request, wf_query_alert, Wf__GetAlertRequest)                                      \
-    X(list_alerts_request, wf_query_alerts, Wf__ListAlertsRequest)                                 \
-    X(list_alert_notes_request, wf_query_alert_notes, Wf__ListAlertNotesRequest)                   \
-    X(list_alert_occurrences_request, wf_query_occurrences, Wf__ListAlertOccurrencesRequest)       \
-    X(prove_alert_request, wf_query_proof, Wf__ProveAlertRequest)                                  \
-    X(get_autopilot_request, wf_query_autopilot, Wf__GetAutopilotRequest)                          \
-    X(get_key_rotation_request, wf_query_key_rotation, Wf__GetKeyRotationRequest)                  \
-    X(get_retention_request, wf_query_retention, Wf__GetRetentionRequest)                          \
-    X(match_alerts_request, wf_query_match_preview, Wf__MatchAlertsRequest)                        \
-    X(get_redactable_text_request, wf_query_redactable_text, Wf__GetRedactableTextRequest)         \
-    X(preview_redaction_request, wf_query_redaction_preview, Wf__PreviewRedactionRequest)          \
-    X(list_redactions_request, wf_query_redactions, Wf__ListRedactionsRequest)                     \
-    X(simulate_alert_request, wf_query_simulation, Wf__SimulateAlertRequest)                       \
-    X(list_contacts_request, wf_query_contacts, Wf__ListContactsRequest)                           \
-    X(get_contact_card_request, wf_query_contact_card, Wf__GetContactCardRequest)                  \
-    X(get_probe_request, wf_query_probe, Wf__GetProbeRequest)                                      \
-    X(list_probes_request, wf_query_probes, Wf__ListProbesRequest)                                 \
-    X(list_probe_failures_request, wf_query_probe_failures, Wf__ListProbeFailuresRequest)          \
-    X(list_calendars_request, wf_query_calendars, Wf__ListCalendarsRequest)                        \
-    X(get_provider_request, wf_query_provider, Wf__GetProviderRequest)                             \
-    X(list_providers_request, wf_query_providers, Wf__ListProvidersRequest)                        \
-    X(list_routing_keys_request, wf_query_routing_keys, Wf__ListRoutingKeysRequest)                \
-    X(get_routing_key_request, wf_query_routing_key, Wf__GetRoutingKeyRequest)                     \
-    X(list_dependents_request, wf_query_dependents_and_keys, Wf__ListDependentsRequest)            \
-    X(get_display_names_request, wf_query_display_names, Wf__GetDisplayNamesRequest)               \
-    X(list_holidays_request, wf_query_holidays, Wf__ListHolidaysRequest)                           \
-    X(get_readiness_request, wf_query_readiness, Wf__GetReadinessRequest)                          \
-    X(list_runbooks_request, wf_query_runbooks, Wf__ListRunbooksRequest)                           \
-    X(list_runbook_versions_request, wf_query_runbook_versions, Wf__ListRunbookVersionsRequest)    \
-    X(get_alert_runbook_request, wf_query_alert_runbook, Wf__GetAlertRunbookRequest)               \
-    X(list_changes_request, wf_query_changes, Wf__ListChangesRequest)                              \
-    X(get_board_request, wf_query_board, Wf__GetBoardRequest)                                      \
-    X(get_service_activity_request, wf_query_service_activity, Wf__GetServiceActivityRequest)      \
-    X(list_risks_request, wf_query_risks, Wf__ListRisksRequest)                                    \
-    X(list_user_shifts_request, wf_query_user_shifts, Wf__ListUserShiftsRequest)                   \
-    X(list_cover_requests_request, wf_query_cover_requests_and_conflicts,                          \
-      Wf__ListCoverRequestsRequest)                                                                \
-    X(list_time_off_request, wf_query_time_off, Wf__ListTimeOffRequest)                            \
-    X(list_conflicts_request, wf_query_conflicts, Wf__ListConflictsRequest)                        \
-    X(list_cover_candidates_request, wf_query_cover_candidates, Wf__ListCoverCandidatesRequest)    \
-    X(preview_policy_request, wf_query_policy_preview, Wf__PreviewPolicyRequest)                   \
-    X(get_team_timeline_request, wf_query_team_timeline, Wf__GetTeamTimelineRequest)               \
-    X(get_handoff_request, wf_query_handoff, Wf__GetHandoffRequest)                                \
-    X(get_on_call_request, wf_query_on_call, Wf__GetOnCallRequest)                                 \
-    X(get_shifts_request, wf_query_shifts, Wf__GetShiftsRequest)
+#define GENERIC(r, typed, out, err)  wf_things_query(r, request, out, err)
+#define NO_QUERY(r, typed, out, err) no_query(request, err)
+#define NO_READ(...)
+#define READ(service, method, least, in_api, query)                                                \
+    if (strcmp(name, #method "Request") == 0)                                                      \
+        return query(r, (const Wf__##method##Request *)request, out, err);
+
+static int no_query(const ProtobufCMessage *request, struct wf_err *err)
+{
+    return wf_fail(err, WF_UNIMPLEMENTED, "%s is no read of the state",
+                   request->descriptor->short_name);
+}
 
 static int answer_request(struct wf_state_reader *r, const ProtobufCMessage *request,
                           ProtobufCMessage **out, struct wf_err *err)
 {
-#define QUERY(name_, query_, type_)                                                                \
-    if (request->descriptor == &wf__##name_##__descriptor)                                         \
-        return query_(r, (const type_ *)request, out, err);
-    QUERIES(QUERY)
-    return wf_things_query(r, request, out, err);
+    const char *name = request->descriptor->short_name;
+
+    WF_METHODS(NO_READ, NO_READ, READ, READ, NO_READ, NO_READ)
+    return no_query(request, err);
 }
 
 int wf_state_query(struct wf_state_reader *r, const ProtobufCMessage *request,

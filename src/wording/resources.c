@@ -1,33 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // The parts of sentences that name resources.
+#include "proto/kinds.h"
 #include "wording/rules.h"
 
+#define WHERE(K, Ks, kind, KIND, role, generic, noun, ...) {#kind " $", noun " {1:" #kind "}"},
+#define OWNED(K, Ks, kind, KIND, role, generic, noun, ...) {#kind "/*", noun " {1:" #kind "}"},
+#define NOUN(K, Ks, kind, KIND, role, generic, noun, ...)  {#kind, noun},
+
 // A kind and an ID, as in Risk.where.
-static const struct wf_phrase where[] = {
-    {"the *", "the {1:where}"},
-    {"service $", "service {1:service}"},
-    {"team $", "team {1:team}"},
-    {"schedule $", "schedule {1:schedule}"},
-    {"holiday_calendar $", "holiday calendar {1:holiday_calendar}"},
-    {"policy $", "policy {1:policy}"},
-    {"route $", "route {1:route}"},
-    {"runbook $", "runbook {1:runbook}"},
-    {"probe $", "probe {1:probe}"},
-    {"heartbeat $", "heartbeat {1:heartbeat}"},
-    {"mailbox $", "mailbox {1:mailbox}"},
-    {"vital $", "health metric {1:vital}"},
-    {"provider $", "provider {1:provider}"},
-    {"hotline $", "hotline {1:hotline}"},
-    {"stakeholder $", "stakeholder {1:stakeholder}"},
-    {"customer $", "key customer {1:customer}"},
-    {"webhook $", "webhook {1:webhook}"},
-    {"primary_pager $", "primary pager {1:primary_pager}"},
-    {"checklist $", "checklist {1:checklist}"},
-    {"silence $", "silence {1:silence}"},
-    {"maintenance $", "maintenance {1:maintenance}"},
-    {"site $", "status page {1:site}"},
-    {"user $", "user {1:user}"},
-    {0}};
+static const struct wf_phrase where[] = {{"the *", "the {1:where}"},
+                                         {"policy $", "policy {1:policy}"},
+                                         {"user $", "user {1:user}"},
+                                         WF_KINDS(WHERE, ){0}};
 
 // "probe web, heartbeat backup and 3 more"
 static const struct wf_phrase resources[] = {
@@ -41,13 +25,7 @@ static const struct wf_phrase resources[] = {
 static const struct wf_phrase services[] = {
     {"$, *", "{1:service}, {2:services}"}, {"$", "{1:service}"}, {0}};
 
-static const struct wf_phrase nouns[] = {{"policy", "escalation policy"},
-                                         {"holiday_calendar", "holiday calendar"},
-                                         {"site", "status page"},
-                                         {"vital", "health metric"},
-                                         {"customer", "key customer"},
-                                         {"primary_pager", "primary pager"},
-                                         {0}};
+static const struct wf_phrase nouns[] = {WF_KINDS(NOUN, ){0}};
 
 // An integration key's ID.
 static const struct wf_phrase keys[] = {
@@ -83,15 +61,8 @@ static const struct wf_phrase owned[] = {{"role/*", "role of {1:user}"},
                                          {"email/*", "login email address of {1:user}"},
                                          {"secret/*", "secret of the provider {1:provider}"},
                                          {"oidc/*", "single sign-on"},
-                                         {"provider/*", "provider {1:provider}"},
-                                         {"silence/*", "silence {1:silence}"},
-                                         {"probe/*", "probe {1:probe}"},
-                                         {"heartbeat/*", "heartbeat {1:heartbeat}"},
-                                         {"vital/*", "health metric {1:vital}"},
                                          {"webhook/*", "outgoing webhook {1:webhook}"},
-                                         {"primary_pager/*", "primary pager {1:primary_pager}"},
-                                         {"stakeholder/*", "stakeholder {1:stakeholder}"},
-                                         {"*/*", "{1} {2}"},
+                                         WF_KINDS(OWNED, ){"*/*", "{1} {2}"},
                                          {0}};
 
 // Grant.what.

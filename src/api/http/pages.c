@@ -33,6 +33,7 @@
 #include "intake/intake.h"
 #include "intake/legacy.h"
 #include "pki/join_token.h"
+#include "proto/kinds.h"
 
 static const char welcome[] =
     "This is watchfired " WF_VERSION
@@ -110,6 +111,7 @@ enum {
     {"GET", at, 0, 0, wf_console_page, NULL, PEOPLE}, \
     {"GET", at "/*", 0, 0, wf_console_page, NULL, PEOPLE}, \
     {"GET", at "/*/*", 0, 0, wf_console_page, NULL, PEOPLE}
+#define CONSOLE_OF_KIND(Kind, Kinds, kind, KIND, role, generic, noun, path, ...) CONSOLE(path),
 
 #define OPSGENIE(at) \
     {"POST", at "/v2/alerts", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_create, EVERYWHERE}, \
@@ -142,10 +144,9 @@ static const struct wf_http_route rows[] = {
     {"GET", "/i/*", 0, 0, wf_console_page, NULL, PEOPLE},
     {"GET", "/i/*/brief", 0, 0, wf_console_page, NULL, PEOPLE},
     {"GET", "/i/*/review", 0, 0, wf_console_page, NULL, PEOPLE},
+    WF_KINDS(CONSOLE_OF_KIND, ) // and the other sections:
     CONSOLE("/alerts"),
-    CONSOLE("/oncall"),
     CONSOLE("/schedules"),
-    CONSOLE("/services"),
     CONSOLE("/reports"),
     CONSOLE("/me"),
     CONSOLE("/cluster"),
@@ -154,30 +155,11 @@ static const struct wf_http_route rows[] = {
     CONSOLE("/postmortems"),
     CONSOLE("/actions"),
     CONSOLE("/people"),
-    CONSOLE("/teams"),
-    CONSOLE("/holidays"),
-    CONSOLE("/policies"),
     CONSOLE("/time-off"),
     CONSOLE("/integrations"),
-    CONSOLE("/providers"),
-    CONSOLE("/hotlines"),
-    CONSOLE("/routes"),
-    CONSOLE("/silences"),
-    CONSOLE("/maintenance"),
-    CONSOLE("/probes"),
-    CONSOLE("/heartbeats"),
-    CONSOLE("/mailboxes"),
-    CONSOLE("/health-metrics"),
-    CONSOLE("/checklists"),
-    CONSOLE("/runbooks"),
     CONSOLE("/drills"),
-    CONSOLE("/webhooks"),
-    CONSOLE("/backup-pager"),
-    CONSOLE("/status-page"),
     CONSOLE("/settings"),
     {"GET", "/worker.js", 0, 0, wf_console_worker, NULL, PEOPLE},
-    CONSOLE("/stakeholders"),
-    CONSOLE("/customers"),
     {"GET", "/assets/*", 0, 0, wf_console_asset, NULL, PEOPLE},
     {"GET", "/openapi.json", 0, 0, wf_on_openapi, NULL, PEOPLE},
     {"POST", "/mcp", 0, WF_JSON_MAX, wf_on_mcp, NULL, PEOPLE},

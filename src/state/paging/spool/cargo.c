@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/telemetry/log.h"
+#include "proto/kinds.h"
 #include "state/core/due.h"
 #include "state/core/rows.h"
 
@@ -93,6 +94,10 @@ _Static_assert(WF_DUE_PROMISE == 1520 && WF_DUE_CUSTOMERS == 1521 && WF_DUE_TICK
                    WF_MARK_PROMISE == 1520 && WF_MARK_OVERDUE == 1521 &&
                    WF_MARK_CUSTOMERS == 1522 && WF_MARK_TICKETS == 1523,
                "likewise");
+
+#define OF_KIND(K, Ks, kind, KIND, role, generic, noun, path, max, to, secrets, ...) COPY_##secrets
+#define COPY_SECRETS(table)                                                          {#table, "1"},
+#define COPY_NO_SECRETS
 
 // Every table, and which of its rows are copied. A table that grows with the cluster's age needs a
 // condition, or "0" if paging and reading alerts work without it.
@@ -186,7 +191,6 @@ static const struct {
     {"left_behind", "1"},
     {"login_emails", "1"},
     {"login_providers", "1"},
-    {"mailboxes", "1"},
     {"member_plans", "1"},
     {"members", "1"},
     {"meta", "1"},
@@ -196,11 +200,8 @@ static const struct {
     {"outbound_status", "1"},
     {"outbox", "1"},
     {"overrides", "1"},
-    {"primary_secrets", "1"},
-    {"probe_credentials", "1"},
     {"probes", "1"},
     {"proposed_contacts", "1"},
-    {"providers", "1"},
     {"recoveries", "1"},
     {"removed_users", "1"},
     {"replies", "1"},
@@ -220,8 +221,7 @@ static const struct {
     {"token_makers", "1"},
     {"tokens", "1"},
     {"users", "1"},
-    {"webhook_secrets", "1"},
-};
+    WF_KINDS(OF_KIND, )};
 
 const char *wf_cargo_table(size_t i)
 {
