@@ -49,6 +49,7 @@ generate() {
   cp -r "$root/proto" proto
   node "$here/slim.js" proto/watchfire/v1 "$here"
   protoc -I proto -I /usr/include --es_out=gen --es_opt=target=ts proto/watchfire/v1/*.proto
+  node "$here/kinds.js" "$here" proto/watchfire/v1 gen/watchfire/v1
 }
 
 # Node.js looks for packages above the sources, so these are copied.
@@ -67,7 +68,7 @@ if [ "$1" = --manual ]; then
   cp -r "$here"/{manual,style} static
   exec node static/manual/write.js "$root" "$out"
 fi
-once messages generate "$root/proto/watchfire/v1" "$here" packages.done
+once messages generate "$root"/{proto/watchfire/v1,src/proto/kinds.h} "$here" packages.done
 once bundle bundle "$here" messages.done
 once embedded embed "$root"/{docs,CMakeLists.txt} bundle.done
 if [ "$1" = --run ]; then

@@ -10,6 +10,7 @@ bad=0
 while read -r path; do
   below=${path#/}
   grep -qF -e "CONSOLE(\"/${below%%/*}\")" -e "{\"GET\", \"$path\"," ../api/http/pages.c ||
+    grep -qF "\"/${below%%/*}\"," ../proto/kinds.h ||
     { echo "src/api/http/pages.c has no row for the screen $path"; bad=1; }
 done < <(grep -ohP "\bpath: '\K/[^']+" routes/*.ts)
 ./build.sh --run svelte-check --workspace src --tsconfig ./tsconfig.json --fail-on-warnings --output machine || bad=1

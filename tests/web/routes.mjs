@@ -12,6 +12,7 @@ const withoutScreens = {
 };
 const { outputFiles } = await require('esbuild').build({
   entryPoints: fs.readdirSync(folder).map((file) => folder + file),
+  alias: { $proto: fileURLToPath(new URL('../../.build/web/gen/watchfire/v1', import.meta.url)) },
   bundle: true,
   format: 'esm',
   write: false,

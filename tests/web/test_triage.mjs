@@ -155,12 +155,14 @@ await withServer(async (server) => {
   await look(page, 'alerts-filters');
   await page.setViewportSize(DESK);
 
-  step('the palette finds alerts, incidents, services and people');
+  step('the palette finds alerts, incidents, services, people and other resources');
   await call('IncidentService/DeclareIncident', { title: 'Payments are down' });
   await call('IncidentService/ChangeIncidentState', { incidentId: 'INC-1', to: 'INCIDENT_STATE_RESOLVED' });
   await call('AccessService/GrantRole', { name: 'vic', kind: 'ACTOR_KIND_USER', role: 'ROLE_VIEWER' });
+  await call('HolidayCalendarService/CreateHolidayCalendar', { holidayCalendar: { name: 'bavaria' } });
   await page.keyboard.press('Control+k');
   for (const [text, name] of [
+    ['bavaria', 'bavaria Holiday calendar'],
     ['payments', 'Payments are down Incident'],
     ['vic', 'vic Person'],
     ['db-7', 'Resolved alert'],

@@ -2,6 +2,8 @@
 // Finds what depends on a resource.
 import { AlertService } from '$proto/alert_pb';
 import { ConfigService, type Dependent } from '$proto/config_pb';
+import { nouns } from '$proto/kind_nouns';
+import type { ResourceKind } from '$proto/kind_paths';
 import { ConfigChangedSchema } from '$proto/log_pb';
 import { ServiceService } from '$proto/service_pb';
 import { client } from '../api/client';
@@ -9,30 +11,21 @@ import { age, clock, moment } from '../api/time';
 import { count, word } from '../api/words';
 import { resourceName, type Kind } from '../shell/names.svelte';
 import { PAGE_SIZE } from './pages';
-import { itemPath, kindPaths, type Cell } from './resource';
+import { kindPath, type Cell } from './resource';
 
 export interface Dependents {
   blocking: Cell[]; // these prevent the deletion
   deleted: Cell[]; // these are deleted too
 }
 
-// The kinds whose label does not follow from their name.
-const labels: Record<string, string> = {
-  policy: 'Escalation policy',
-  vital: 'Health metric',
-  site: 'Status page',
-  customer: 'Key customer',
-};
-
 // The text is a getter, so that the cell shows the display name when it arrives.
 function link({ kind, name }: Dependent): Cell {
-  const path = kindPaths[kind as Kind];
   return {
     get text() {
       return resourceName(kind as Kind, name);
     },
-    note: labels[kind] ?? word(kind.toUpperCase()),
-    href: kind === 'site' ? path : itemPath(path, name),
+    note: word((nouns[kind as ResourceKind] ?? kind).toUpperCase()),
+    href: kindPath(kind as Kind, name),
   };
 }
 

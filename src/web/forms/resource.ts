@@ -3,6 +3,7 @@
 import type { DescService, Message } from '@bufbuild/protobuf';
 import type { GenMessage } from '@bufbuild/protobuf/codegenv2';
 import type { Component } from 'svelte';
+import { paths } from '$proto/kind_paths';
 import type { Event } from '$proto/log_pb';
 import { client } from '../api/client';
 import { resourceName, type Kind } from '../shell/names.svelte';
@@ -42,7 +43,7 @@ export type Named = Message & { name: string; displayName?: string };
 
 export interface Resource<M extends Named> {
   schema: GenMessage<M>;
-  path: string; // "/teams"
+  path: string; // "/teams"; by default from src/proto/kinds.h, like the noun
   title: string; // "Teams"
   noun: string; // "team"
   about: string; // one sentence, for the header and the empty list
@@ -78,31 +79,14 @@ export const pathOf = <M extends Named>(resource: Resource<M>, item: M) =>
 
 // Where each kind of resource has its screens.
 export const kindPaths: Record<Kind, string> = {
-  checklist: '/checklists',
-  customer: '/customers',
-  heartbeat: '/heartbeats',
-  holiday_calendar: '/holidays',
-  hotline: '/hotlines',
+  ...paths,
   incident: '/incidents',
   integration: '/integrations',
-  mailbox: '/mailboxes',
-  maintenance: '/maintenance',
-  policy: '/policies',
-  primary_pager: '/backup-pager',
-  probe: '/probes',
-  provider: '/providers',
-  route: '/routes',
-  runbook: '/runbooks',
-  schedule: '/oncall',
-  service: '/services',
-  silence: '/silences',
-  site: '/status-page',
-  stakeholder: '/stakeholders',
-  team: '/teams',
   user: '/people',
-  vital: '/health-metrics',
-  webhook: '/webhooks',
 };
+
+// There is only one status page.
+export const kindPath = (kind: Kind, name: string) => (kind === 'site' ? paths.site : itemPath(kindPaths[kind], name));
 
 // A link with the display name of a resource, such as linkTo('/services', 'checkout').
 export function linkTo(path: string, name: string): Cell {

@@ -1,8 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Screen } from '../shell/screens';
+import type { SectionId } from '../shell/sections';
 
-// The routes of a declared resource, given the route of its list.
-export const resourceRoutes = (list: Screen): Screen[] => [
-  list,
-  ...['/*', '/*/edit'].map((rest) => ({ path: list.path + rest, load: list.load, section: list.section })),
+// The routes of a declared resource: its list, and the screens below it.
+export const resourceRoutes = (
+  path: string,
+  section: SectionId,
+  title: string,
+  order: number,
+  load: Screen['load'],
+  key?: string,
+): Screen[] => [
+  { path, load, section, title, order, key },
+  ...['/*', '/*/edit'].map((rest) => ({ path: path + rest, load, section })),
 ];

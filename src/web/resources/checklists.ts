@@ -23,9 +23,7 @@ function setStage(checklist: Checklist, stage: string) {
 
 export default screen<Checklist>({
   schema: ChecklistSchema,
-  path: '/checklists',
   title: 'Checklists',
-  noun: 'checklist',
   about:
     'A service must complete a checklist to enter its lifecycle stage. Production has a built-in checklist until you create your own.',
   deleting: 'Services can then enter the stage freely. Production returns to its built-in checklist.',

@@ -23,9 +23,7 @@ async function componentsField(): Promise<Field<Customer>> {
 
 export default screen<Customer>({
   schema: CustomerSchema,
-  path: '/customers',
   title: 'Key customers',
-  noun: 'key customer',
   about: 'An incident lists the key customers that it affects, and notifies their account owners.',
   api: crud(CustomerService, 'createCustomer', 'updateCustomer', 'deleteCustomer', 'getCustomer', 'listCustomers'),
   deleting: 'Incidents keep the record of earlier contacts.',

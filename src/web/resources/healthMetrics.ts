@@ -50,9 +50,7 @@ const threshold = (key: keyof Vital, label: string): Field<Vital> => ({ kind: 't
 
 export default screen<Vital>({
   schema: VitalSchema,
-  path: '/health-metrics',
   title: 'Health metrics',
-  noun: 'health metric',
   about:
     'Up to three numbers show responders whether the product is healthy. Each can page when it crosses a threshold.',
   api: { ...api, list },

@@ -16,9 +16,7 @@ const usesCron = (heartbeat: Heartbeat) => !!heartbeat.cron;
 
 export default screen<Heartbeat>({
   schema: HeartbeatSchema,
-  path: '/heartbeats',
   title: 'Heartbeats',
-  noun: 'heartbeat',
   about: 'A heartbeat pages when a scheduled job fails or stops reporting.',
   api: crud(
     HeartbeatService,

@@ -23,9 +23,7 @@ function reach({ condition, holidays }: HolidayCalendar): Cell {
 
 export default screen<HolidayCalendar>({
   schema: HolidayCalendarSchema,
-  path: '/holidays',
   title: 'Holidays',
-  noun: 'holiday calendar',
   about: 'A team’s holidays count separately in on-call hours. Support hours and routes can follow them.',
   deleting: 'Its holidays then count as ordinary days, also in reports of the past.',
   api: {

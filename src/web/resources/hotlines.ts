@@ -13,9 +13,7 @@ import { ownerColumn } from '../shell/teams.svelte';
 
 export default screen<Hotline>({
   schema: HotlineSchema,
-  path: '/hotlines',
   title: 'Hotlines',
-  noun: 'hotline',
   about: 'A hotline is a phone number that reaches whoever is on call.',
   api: crud(HotlineService, 'createHotline', 'updateHotline', 'deleteHotline', 'getHotline', 'listHotlines'),
   columns: [

@@ -26,9 +26,7 @@ async function storeSecret(
 
 export default screen<Mailbox>({
   schema: MailboxSchema,
-  path: '/mailboxes',
   title: 'Mailboxes',
-  noun: 'mailbox',
   about: 'Watchfire checks an IMAP mailbox, and turns each new email into an alert.',
   api: crud(MailboxService, 'createMailbox', 'updateMailbox', 'deleteMailbox', 'getMailbox', 'listMailboxes'),
   mayCreate: () => me.admin,

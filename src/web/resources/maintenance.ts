@@ -15,9 +15,7 @@ const isSingle = (maintenance: Maintenance) => !isMonthly(maintenance);
 
 export default screen<Maintenance>({
   schema: MaintenanceSchema,
-  path: '/maintenance',
   title: 'Maintenance',
-  noun: 'maintenance',
   about:
     'Announce planned work on the status page and to its subscribers. To stop alerts from paging, also create a silence.',
   deleting: 'The status page shows the maintenance as cancelled, or as completed if it has started.',

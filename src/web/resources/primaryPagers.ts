@@ -11,9 +11,7 @@ import { me } from '../shell/who.svelte';
 
 export default screen<PrimaryPager>({
   schema: PrimaryPagerSchema,
-  path: '/backup-pager',
   title: 'Backup pager',
-  noun: 'primary pager',
   about:
     'Keep PagerDuty or Opsgenie as your primary pager. Watchfire pages when it fails, or nobody acknowledges there.',
   api: crud(

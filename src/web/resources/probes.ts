@@ -47,9 +47,7 @@ async function fields(saved?: Probe) {
 
 export default screen<Probe>({
   schema: ProbeSchema,
-  path: '/probes',
   title: 'Probes',
-  noun: 'probe',
   about: 'A probe checks a website, port, DNS record or host from your regions, and pages when it is down.',
   api: {
     ...api,

@@ -152,9 +152,7 @@ const failing = (provider: Provider) => Number(statusOf(provider).tone === 'fire
 
 export default screen<Provider>({
   schema: ProviderSchema,
-  path: '/providers',
   title: 'Providers',
-  noun: 'provider',
   about: 'A provider is the account through which Watchfire sends push, SMS, voice, email or chat notifications.',
   deleting: 'Contact methods on its channel stop working, unless the channel has another provider.',
   api: {

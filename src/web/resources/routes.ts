@@ -13,9 +13,7 @@ const timed = (route: Route) => route.hours.length > 0;
 
 export default screen<Route>({
   schema: RouteSchema,
-  path: '/routes',
   title: 'Routes',
-  noun: 'route',
   about: "A route sends some of a service's alerts to another service or escalation policy.",
   deleting: 'New alerts go to the next matching route, or stay with their service.',
   api: crud(RouteService, 'createRoute', 'updateRoute', 'deleteRoute', 'getRoute', 'listRoutes'),

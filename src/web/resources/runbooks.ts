@@ -58,9 +58,7 @@ let owner: Service | undefined; // the service of the runbook in the editor
 
 export default screen<Runbook>({
   schema: RunbookSchema,
-  path: '/runbooks',
   title: 'Runbooks',
-  noun: 'runbook',
   about: 'A runbook tells responders what to do about an alert. Every server stores it, so it survives an outage.',
   deleting: 'Its history is deleted too.',
   api: crud(RunbookService, 'createRunbook', 'updateRunbook', 'deleteRunbook', 'getRunbook', 'listRunbooks'),

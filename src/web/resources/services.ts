@@ -16,9 +16,7 @@ function ownerCell(service: Service) {
 
 export default screen<Service>({
   schema: ServiceSchema,
-  path: '/services',
   title: 'Services',
-  noun: 'service',
   about: 'A service receives alerts from its integrations and pages by its escalation policy.',
   api: alertingFirst(
     crud(ServiceService, 'createService', 'updateService', 'deleteService', 'getService', 'listServices'),

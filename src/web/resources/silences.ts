@@ -21,9 +21,7 @@ const [weekly, timeZone] = hoursFields(
 
 export default screen<Silence>({
   schema: SilenceSchema,
-  path: '/silences',
   title: 'Silences',
-  noun: 'silence',
   about: 'A silence stops matching alerts from paging for a while.',
   deleting: 'Matching alerts that are still open start paging.',
   api: crud(SilenceService, 'createSilence', 'updateSilence', 'deleteSilence', 'getSilence', 'listSilences'),

@@ -42,9 +42,7 @@ async function load(name: string) {
 
 export default screen<Stakeholder>({
   schema: StakeholderSchema,
-  path: '/stakeholders',
   title: 'Stakeholders',
-  noun: 'stakeholder',
   about: 'Stakeholders receive sitreps and incident state changes by email or chat, and are never paged.',
   api: {
     ...api,

@@ -20,9 +20,7 @@ function membersCell(team: Team) {
 
 export default screen<Team>({
   schema: TeamSchema,
-  path: '/teams',
   title: 'Teams',
-  noun: 'team',
   about: 'A team owns services, schedules and other resources, and can be paged as a group.',
   api: crud(TeamService, 'createTeam', 'updateTeam', 'deleteTeam', 'getTeam', 'listTeams'),
   columns: [

@@ -37,9 +37,7 @@ async function storeSecrets({ name }: Webhook, { secrets: { signingKey, secretHe
 
 export default screen<Webhook>({
   schema: WebhookSchema,
-  path: '/webhooks',
   title: 'Outgoing webhooks',
-  noun: 'webhook',
   about: 'A webhook sends alert and incident events to another system, such as Jira or GitHub.',
   api: crud(WebhookService, 'createWebhook', 'updateWebhook', 'deleteWebhook', 'getWebhook', 'listWebhooks'),
   mayCreate: () => me.admin,

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import { paths } from '$proto/kind_paths';
 import { resourceRoutes } from '../forms/routes';
 import type { Screen } from '../shell/screens';
 
@@ -11,36 +12,12 @@ export default [
   { path: '/incidents/*', load: room, section: 'incidents' },
   { path: '/incidents/*/brief', load: brief, section: 'incidents' },
   { path: '/incidents/*/review', load: () => import('../screens/Review.svelte'), section: 'incidents' },
-  ...resourceRoutes({
-    path: '/stakeholders',
-    load: () => import('../resources/stakeholders'),
-    section: 'incidents',
-    title: 'Stakeholders',
-    order: 35,
-  }),
-  ...resourceRoutes({
-    path: '/customers',
-    load: () => import('../resources/customers'),
-    section: 'incidents',
-    title: 'Key customers',
-    order: 36,
-  }),
-  ...resourceRoutes({
-    path: '/backup-pager',
-    load: () => import('../resources/primaryPagers'),
-    section: 'settings',
-    title: 'Backup pager',
-    order: 36,
-  }),
-  ...resourceRoutes({
-    path: '/webhooks',
-    load: () => import('../resources/webhooks'),
-    section: 'settings',
-    title: 'Outgoing webhooks',
-    order: 35,
-  }),
+  ...resourceRoutes(paths.stakeholder, 'incidents', 'Stakeholders', 35, () => import('../resources/stakeholders')),
+  ...resourceRoutes(paths.customer, 'incidents', 'Key customers', 36, () => import('../resources/customers')),
+  ...resourceRoutes(paths.primary_pager, 'settings', 'Backup pager', 36, () => import('../resources/primaryPagers')),
+  ...resourceRoutes(paths.webhook, 'settings', 'Outgoing webhooks', 35, () => import('../resources/webhooks')),
   {
-    path: '/status-page',
+    path: paths.site,
     load: () => import('../screens/StatusPage.svelte'),
     section: 'status',
     title: 'Status page',

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import { paths } from '$proto/kind_paths';
 import type { Screen } from '../shell/screens';
 
 const editor = () => import('../screens/oncall/editor');
@@ -6,7 +7,7 @@ const policies = () => import('../screens/policies/policies');
 
 export default [
   {
-    path: '/oncall',
+    path: paths.schedule,
     load: () => import('../screens/OnCall.svelte'),
     section: 'oncall',
     title: 'Timeline',
@@ -37,6 +38,6 @@ export default [
     title: 'Time off',
     order: 15,
   },
-  { path: '/policies', load: policies, section: 'oncall', title: 'Escalation policies', order: 10 },
+  { path: paths.policy, load: policies, section: 'oncall', title: 'Escalation policies', order: 10 },
   { path: '/policies/*', load: policies, section: 'oncall' },
 ] satisfies Screen[];

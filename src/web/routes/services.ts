@@ -1,64 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
+import { paths } from '$proto/kind_paths';
 import { resourceRoutes } from '../forms/routes';
 import type { Screen } from '../shell/screens';
 
-const resources: Screen[] = [
-  {
-    path: '/services',
-    load: () => import('../resources/services'),
-    section: 'services',
-    title: 'Services',
-    order: 0,
-    key: 's',
-  },
-  {
-    path: '/integrations',
-    load: () => import('../resources/integrations'),
-    section: 'services',
-    title: 'Integrations',
-    order: 10,
-  },
-  {
-    path: '/checklists',
-    load: () => import('../resources/checklists'),
-    section: 'services',
-    title: 'Checklists',
-    order: 30,
-  },
-  {
-    path: '/mailboxes',
-    load: () => import('../resources/mailboxes'),
-    section: 'services',
-    title: 'Mailboxes',
-    order: 11,
-  },
-  { path: '/runbooks', load: () => import('../resources/runbooks'), section: 'services', title: 'Runbooks', order: 15 },
-  { path: '/hotlines', load: () => import('../resources/hotlines'), section: 'services', title: 'Hotlines', order: 12 },
-  { path: '/silences', load: () => import('../resources/silences'), section: 'alerts', title: 'Silences', order: 10 },
-  { path: '/routes', load: () => import('../resources/routes'), section: 'alerts', title: 'Routes', order: 20 },
-  {
-    path: '/maintenance',
-    load: () => import('../resources/maintenance'),
-    section: 'status',
-    title: 'Maintenance',
-    order: 60,
-  },
-  { path: '/teams', load: () => import('../resources/teams'), section: 'people', title: 'Teams', order: 10 },
-  { path: '/holidays', load: () => import('../resources/holidays'), section: 'people', title: 'Holidays', order: 20 },
-  {
-    path: '/providers',
-    load: () => import('../resources/providers'),
-    section: 'settings',
-    title: 'Providers',
-    order: 20,
-  },
-];
+const services = () => import('../resources/services');
 
 export default [
   // A service's page needs neither the list nor the editor, so it comes before their routes.
   { path: '/services/*', load: () => import('../screens/Service.svelte'), section: 'services' },
-  { path: '/services/new', load: resources[0].load, section: 'services' },
-  ...resources.flatMap(resourceRoutes),
+  { path: '/services/new', load: services, section: 'services' },
+  ...resourceRoutes(paths.service, 'services', 'Services', 0, services, 's'),
+  ...resourceRoutes('/integrations', 'services', 'Integrations', 10, () => import('../resources/integrations')),
+  ...resourceRoutes(paths.checklist, 'services', 'Checklists', 30, () => import('../resources/checklists')),
+  ...resourceRoutes(paths.mailbox, 'services', 'Mailboxes', 11, () => import('../resources/mailboxes')),
+  ...resourceRoutes(paths.runbook, 'services', 'Runbooks', 15, () => import('../resources/runbooks')),
+  ...resourceRoutes(paths.hotline, 'services', 'Hotlines', 12, () => import('../resources/hotlines')),
+  ...resourceRoutes(paths.silence, 'alerts', 'Silences', 10, () => import('../resources/silences')),
+  ...resourceRoutes(paths.route, 'alerts', 'Routes', 20, () => import('../resources/routes')),
+  ...resourceRoutes(paths.maintenance, 'status', 'Maintenance', 60, () => import('../resources/maintenance')),
+  ...resourceRoutes(paths.team, 'people', 'Teams', 10, () => import('../resources/teams')),
+  ...resourceRoutes(paths.holiday_calendar, 'people', 'Holidays', 20, () => import('../resources/holidays')),
+  ...resourceRoutes(paths.provider, 'settings', 'Providers', 20, () => import('../resources/providers')),
   {
     path: '/services/lifecycle/board',
     load: () => import('../screens/services/Board.svelte'),

@@ -1,40 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the palette finds besides actions: alerts, incidents, and every kind of resource by its name.
 import { AlertService, AlertState } from '$proto/alert_pb';
-import { ChecklistService } from '$proto/checklist_pb';
-import { CustomerService } from '$proto/customer_pb';
-import { HeartbeatService } from '$proto/heartbeat_pb';
-import { HotlineService } from '$proto/hotline_pb';
-import { MailboxService } from '$proto/mailbox_pb';
 import { IncidentService } from '$proto/incident_pb';
-import { MaintenanceService } from '$proto/maintenance_pb';
-import { ProbeService } from '$proto/probe_pb';
-import { ProviderService } from '$proto/provider_pb';
-import { RouteService } from '$proto/route_pb';
-import { RunbookService } from '$proto/runbook_pb';
+import { listMethods } from '$proto/kind_lists';
+import { nouns } from '$proto/kind_nouns';
+import type { ResourceKind } from '$proto/kind_paths';
 import { ServiceService } from '$proto/service_pb';
-import { SilenceService } from '$proto/silence_pb';
-import { StakeholderService } from '$proto/stakeholder_pb';
-import { VitalService } from '$proto/vital_service_pb';
-import { WebhookService } from '$proto/webhook_pb';
 import { client } from '../api/client';
 import { numberOf, roomOf } from '../api/incident';
 import { log } from '../api/live';
 import { summaryOf } from '../api/triggered';
 import { word } from '../api/words';
 import { matches, PageCache } from '../forms/pages';
-import { itemPath, kindPaths } from '../forms/resource';
-import {
-  policies,
-  schedules,
-  searchedSource,
-  services,
-  source,
-  teams,
-  users,
-  type Option,
-  type Source,
-} from '../forms/sources';
+import { kindPath } from '../forms/resource';
+import { searchedSource, source, users, type Option, type Source } from '../forms/sources';
 import type { Kind } from './names.svelte';
 import { me } from './who.svelte';
 
@@ -105,39 +84,37 @@ const incidents = source(
   (list) => list.incidents.map(({ id, title }) => ({ name: id, displayName: `${id} ${title}` })),
 );
 
+type List = (request: object) => Promise<{ nextPageToken: string } & Record<string, unknown>>;
+
+function resourcesOf(kind: ResourceKind): [Kind, label: string, Source] {
+  const { parent, localName, input, output } = listMethods[kind];
+  const list = (client(parent) as unknown as Record<string, List>)[localName];
+  const label = kind === 'webhook' ? 'Outgoing webhook' : word(nouns[kind].toUpperCase());
+  return [
+    kind,
+    label,
+    source('', list, (page) => page[output.fields[0].localName] as Option[], 'search' in input.field),
+  ];
+}
+
+const integrations = searchedSource('', client(ServiceService).listRoutingKeys, (list) =>
+  list.keys.map(({ id, name }) => ({ name: id, displayName: name })),
+);
+const otherKinds = (Object.keys(listMethods) as ResourceKind[]).filter(
+  (kind) => !['service', 'schedule'].includes(kind),
+);
 const resources: [Kind, label: string, Source][] = [
-  ['service', 'Service', services],
+  resourcesOf('service'),
   ['user', 'Person', users],
-  ['schedule', 'Schedule', schedules],
-  ['team', 'Team', teams],
-  ['policy', 'Escalation policy', policies],
-  ['probe', 'Probe', searchedSource('', client(ProbeService).listProbes, (list) => list.probes)],
-  ['heartbeat', 'Heartbeat', searchedSource('', client(HeartbeatService).listHeartbeats, (list) => list.heartbeats)],
-  ['mailbox', 'Mailbox', source('', client(MailboxService).listMailboxes, (list) => list.mailboxes)],
-  ['vital', 'Health metric', source('', client(VitalService).listVitals, (list) => list.vitals)],
-  [
-    'integration',
-    'Integration',
-    searchedSource('', client(ServiceService).listRoutingKeys, (list) =>
-      list.keys.map(({ id, name }) => ({ name: id, displayName: name })),
-    ),
-  ],
-  ['route', 'Route', searchedSource('', client(RouteService).listRoutes, (list) => list.routes)],
-  ['runbook', 'Runbook', searchedSource('', client(RunbookService).listRunbooks, (list) => list.runbooks)],
-  ['silence', 'Silence', source('', client(SilenceService).listSilences, (list) => list.silences)],
-  ['maintenance', 'Maintenance', source('', client(MaintenanceService).listMaintenances, (list) => list.maintenances)],
-  ['stakeholder', 'Stakeholder', source('', client(StakeholderService).listStakeholders, (list) => list.stakeholders)],
-  ['customer', 'Key customer', searchedSource('', client(CustomerService).listCustomers, (list) => list.customers)],
-  ['hotline', 'Hotline', searchedSource('', client(HotlineService).listHotlines, (list) => list.hotlines)],
-  ['provider', 'Provider', source('', client(ProviderService).listProviders, (list) => list.providers)],
-  ['webhook', 'Outgoing webhook', source('', client(WebhookService).listWebhooks, (list) => list.webhooks)],
-  ['checklist', 'Checklist', source('', client(ChecklistService).listChecklists, (list) => list.checklists)],
+  resourcesOf('schedule'),
+  ...otherKinds.map(resourcesOf),
+  ['integration', 'Integration', integrations],
 ];
 
 // Lists are cached while the palette is open.
 export const finders = (): Finder[] => [
   findPagers,
-  ...resources.map(([kind, label, list]) => byName(list, label, (name) => itemPath(kindPaths[kind], name))),
+  ...resources.map(([kind, label, list]) => byName(list, label, (name) => kindPath(kind, name))),
   byName(incidents, 'Incident', roomOf),
   findAlerts,
   findEvents,

@@ -1,35 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The display names of resources. Only the names that are shown are read, many in one request.
+import type { ResourceKind } from '$proto/kind_paths';
 import { NameService } from '$proto/name_pb';
 import { client, passing } from '../api/client';
 import { listen } from '../api/live';
 import { changesRoles } from '../api/words';
 
-export type Kind =
-  | 'incident'
-  | 'checklist'
-  | 'customer'
-  | 'heartbeat'
-  | 'holiday_calendar'
-  | 'hotline'
-  | 'integration'
-  | 'mailbox'
-  | 'maintenance'
-  | 'policy'
-  | 'primary_pager'
-  | 'probe'
-  | 'provider'
-  | 'route'
-  | 'runbook'
-  | 'schedule'
-  | 'service'
-  | 'silence'
-  | 'site'
-  | 'stakeholder'
-  | 'team'
-  | 'user'
-  | 'vital'
-  | 'webhook';
+export type Kind = ResourceKind | 'incident' | 'integration' | 'user';
 
 const BATCH = 500; // the API's limit
 const REFRESH_MS = 500,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The doctor's findings as rows for people: with display names, and with the actions that the viewer can take.
 import { DoctorSeverity, type DoctorFinding, type DoctorGroup } from '$proto/doctor_pb';
+import { paths, type ResourceKind } from '$proto/kind_paths';
 import { local, moment } from '../../api/time';
 import { capitalise, isolate } from '../../api/words';
 import type { IconName } from '../../parts/icons';
@@ -54,18 +55,6 @@ const SERVER_TITLES: Record<string, string | undefined> = {
   OWNERS_UNREACHABLE: 'Nobody would be paged about Watchfire itself',
 };
 
-const PATHS: Record<string, string | undefined> = {
-  provider: '/providers',
-  service: '/services',
-  silence: '/silences',
-  route: '/routes',
-  policy: '/policies',
-  schedule: '/oncall',
-  holiday_calendar: '/holidays',
-  hotline: '/hotlines',
-  mailbox: '/mailboxes',
-  primary_pager: '/backup-pager',
-};
 const NAMES_SHOWN = 3; // more findings with one code share a row
 
 function groupBy(list: DoctorFinding[], key: (finding: DoctorFinding) => string) {
@@ -92,7 +81,7 @@ const subjectName = (subject: string) => resourceName(...(subject.split(' ') as 
 // Leads to the subject, or to the list of its kind.
 function open({ code, subject, user }: DoctorFinding, many = false): Action | undefined {
   const [kind, name] = subject.split(' '),
-    path = PATHS[kind];
+    path = name && paths[kind as ResourceKind];
   if (!path || !(kind === 'provider' ? me.admin : me.responds)) return;
   if (many) return ['Review', path];
   const label =

@@ -140,9 +140,7 @@ const fields: Field<Schedule>[] = [
 
 export default screen<Schedule>({
   schema: ScheduleSchema,
-  path: '/oncall',
   title: 'On-call',
-  noun: 'schedule',
   about: 'A schedule decides who is on call, and when the next person takes over.',
   api: {
     ...crud<Schedule, typeof ScheduleService>(

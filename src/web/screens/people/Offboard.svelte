@@ -3,6 +3,8 @@
   import { AccessService } from '$proto/access_pb';
   import { RiskKind } from '$proto/common_pb';
   import { untrack } from 'svelte';
+  import { nouns } from '$proto/kind_nouns';
+  import type { ResourceKind } from '$proto/kind_paths';
   import { client } from '../../api/client';
   import { count } from '../../api/words';
   import Picker from '../../forms/Picker.svelte';
@@ -32,17 +34,7 @@
     'provider secret': ['provider'],
     'removed subscription': ['stakeholder'],
     'removed membership': ['team'],
-    'removed ownership': [
-      'service',
-      'schedule',
-      'policy',
-      'route',
-      'probe',
-      'heartbeat',
-      'customer',
-      'holiday_calendar',
-      'hotline',
-    ],
+    'removed ownership': ['service', 'schedule', ...(Object.keys(nouns) as Kind[])],
   };
   const NAMELESS = ['override', 'token', 'calendar feed'];
 
@@ -98,7 +90,7 @@
               <b>
                 {kind === 'policy'
                   ? count(total, 'escalation policy', 'escalation policies')
-                  : count(total, kind === 'vital' ? 'health metric' : kind.replace('_', ' '))}
+                  : count(total, nouns[kind as ResourceKind] ?? kind)}
               </b>
               {#if !NAMELESS.includes(kind)}<small>
                   {names.map((item) => nameIn(kind, item)).join(', ')}{total > names.length

@@ -44,9 +44,7 @@ const stepFields: Field<PolicyStep>[] = [
 
 export default screen<Policy>({
   schema: PolicySchema,
-  path: '/policies',
   title: 'Escalation policies',
-  noun: 'escalation policy',
   about: 'An escalation policy decides who is paged first, and who is next if nobody acknowledges.',
   api: crud(PolicyService, 'createPolicy', 'updatePolicy', 'deletePolicy', 'getPolicy', 'listPolicies'),
   columns: [

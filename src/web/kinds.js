@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Writes the console's lists of resource kinds from src/proto/kinds.h. Each list is a module of its own, because only the
+// paths are part of the first load. Fails if a kind has no screen.
+//
+//   node kinds.js SOURCES PROTOS OUT
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+
+const [sources, protos, out] = process.argv.slice(2);
+const readAll = (folder) => readdirSync(folder).map((file) => [file, readFileSync(`${folder}/${file}`, 'utf8')]);
+const [routes, services] = [readAll(`${sources}/routes`), readAll(protos)];
+const table = readFileSync(`${sources}/../proto/kinds.h`, 'utf8');
+const kinds = [...table.matchAll(/^ +X\((\w+), (\w+), (\w+),[^"]*("[^"]+"),[^"]*("[^"]+")/gm)].map(
+  ([, type, plural, kind, noun, path]) => {
+    const [file] = services.find(([, text]) => text.includes(`rpc List${plural}(`)) ?? [];
+    if (!file || !routes.some(([, text]) => new RegExp(`\\bpaths\\.${kind}\\b`).test(text)))
+      throw new Error(`the kind ${kind} needs a screen that calls list${plural}, and paths.${kind} in src/web/routes`);
+    const load = `import { ${type}Service } from './${file.replace('.proto', '_pb')}';\n`;
+    return { kind, noun, path, load, list: `${type}Service.method.list${plural}` };
+  },
+);
+const object = (name, column) => `export const ${name} = {${kinds.map((row) => `${row.kind}: ${row[column]}`)}};\n`;
+
+writeFileSync(`${out}/kind_paths.ts`, `${object('paths', 'path')}export type ResourceKind = keyof typeof paths;\n`);
+writeFileSync(`${out}/kind_nouns.ts`, object('nouns', 'noun'));
+writeFileSync(`${out}/kind_lists.ts`, kinds.map(({ load }) => load).join('') + object('listMethods', 'list'));
