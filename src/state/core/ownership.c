@@ -2,7 +2,9 @@
 #include "state/core/ownership.h"
 
 #include <glib.h>
+#include <string.h>
 
+#include "base/text/words.h"
 #include "proto/fields.h"
 #include "state/core/actors.h"
 #include "state/core/refuse.h"
@@ -31,19 +33,106 @@ bool wf_caller_owns(struct wf_op *op, const ProtobufCMessage *resource)
            wf_caller_in_team(op, wf_field_text(resource, "owner_team"));
 }
 
-bool wf_caller_owns_service_of(struct wf_op *op, const ProtobufCMessage *resource)
+// --- what is attached to a service or team ---
+
+static bool attaches(const struct wf_kind *k, const char *field)
 {
-    const ProtobufCMessageDescriptor *type = resource->descriptor;
+#define BELONGS_TO(K, Ks, kind, KIND, role, generic, noun, path, max, belongs_to, ...)             \
+    if (k == &wf_kind_##kind)                                                                      \
+        return wf_word_among(field, belongs_to);
+    WF_KINDS(BELONGS_TO, )
+    return false;
+}
+
+static struct wf_field_iter values_of(const ProtobufCMessage *resource, const char *field)
+{
+    return wf_field_values(
+        protobuf_c_message_descriptor_get_field_by_name(resource->descriptor, field), resource);
+}
+
+static bool is_restricted(struct wf_op *op, const char *team)
+{
+    return wf_mark(&op->s->db, WF_MARK_RESTRICTED, team, "") != 0;
+}
+
+// True if the caller is in the team, or owns the service or is in a team that restricts it.
+// Any other resource counts as its service.
+static bool controls(struct wf_op *op, const struct wf_kind *k, const char *name)
+{
     struct wf_db *db = &op->s->db;
 
-    if (type != &wf__silence__descriptor && type != &wf__probe__descriptor &&
-        type != &wf__heartbeat__descriptor && type != &wf__hotline__descriptor)
-        return false;
-    const Wf__Service *s =
-        (void *)wf_thing_find(db, op->arena, &wf_kind_service, wf_field_text(resource, "service"));
-    return s && (wf_caller_in_team(op, s->owner_team) ||
-                 (wf_mark(db, WF_MARK_RESTRICTED, s->team, "") && wf_caller_in_team(op, s->team)));
+    if (k == &wf_kind_team)
+        return wf_caller_in_team(op, name);
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const ProtobufCMessage *m = wf_thing_find(db, op->arena, k, name);
+    if (m && k != &wf_kind_service)
+        m = wf_thing_find(db, op->arena, &wf_kind_service, wf_field_text(m, "service"));
+    const Wf__Service *s = (const Wf__Service *)m;
+    bool owner = s && (wf_caller_in_team(op, s->owner_team) ||
+                       (is_restricted(op, s->team) && wf_caller_in_team(op, s->team)) ||
+                       (wf_has_schema(op, WF_SCHEMA_5) && wf_is(op, s->manager)));
+    wf_arena_back(op->arena, mark);
+    return owner;
 }
+
+bool wf_caller_may_remove(struct wf_op *op, const struct wf_kind *k,
+                          const ProtobufCMessage *resource)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_5))
+        return (k == &wf_kind_silence || k == &wf_kind_probe || k == &wf_kind_heartbeat ||
+                k == &wf_kind_hotline) &&
+               controls(op, &wf_kind_service, wf_field_text(resource, "service"));
+    for (const struct wf_naming *in = k->names; in->field; in++) {
+        if (!attaches(k, in->field))
+            continue;
+        bool all = false;
+        for (struct wf_field_iter it = values_of(resource, in->field); wf_field_next(&it);)
+            if (!(all = controls(op, in->kind, *it.text)))
+                break;
+        if (all)
+            return true;
+    }
+    return false;
+}
+
+bool wf_caller_may_detach(struct wf_op *op, const struct wf_kind *k, const char *field,
+                          const ProtobufCMessage *before, const ProtobufCMessage *after)
+{
+    const struct wf_naming *in = k->names;
+    struct wf_field_iter it = values_of(before, field);
+
+    if (!attaches(k, field) || it.field->label != PROTOBUF_C_LABEL_REPEATED)
+        return false;
+    while (strcmp(in->field, field) != 0)
+        in++;
+    const char *const *left = *(const char *const *const *)((const char *)after + it.field->offset);
+    size_t n = *(const size_t *)((const char *)after + it.field->quantifier_offset), kept = 0;
+    while (wf_field_next(&it))
+        if (kept < n && strcmp(*it.text, left[kept]) == 0)
+            kept++;
+        else if (!controls(op, in->kind, *it.text))
+            return false;
+    return kept == n && (n > 0 || in->kind == &wf_kind_team); // no service can mean all services
+}
+
+bool wf_need_right_to_move(struct wf_op *op, const struct wf_kind *k, const char *from,
+                           const ProtobufCMessage *after)
+{
+    // A silence that leaves the service keeps nothing from its team.
+    if (!wf_has_schema(op, WF_SCHEMA_5) || k == &wf_kind_silence || !attaches(k, "service") ||
+        strcmp(from, wf_field_text(after, "service")) == 0)
+        return true;
+    const Wf__Service *s = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_service, from);
+    if (!s || !(is_restricted(op, s->owner_team) || is_restricted(op, s->team)) ||
+        controls(op, &wf_kind_service, from) || op->by_admin || wf_as_admin(op))
+        return true;
+    return wf_refuse_at(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, "service", 0,
+                        "service %s is restricted: only its team, its owners or an admin can move "
+                        "%s to another service",
+                        from, wf_field_text(after, "name"));
+}
+
+// --- owners ---
 
 bool wf_refuse_outsider(struct wf_op *op, const ProtobufCMessage *resource, const char *kind,
                         const char *action)

@@ -3,7 +3,7 @@
 #ifndef WF_STATE_OWNERSHIP_H
 #define WF_STATE_OWNERSHIP_H
 
-#include "state/core/machine.h"
+#include "state/core/things.h"
 #include "watchfire/v1/team.pb-c.h"
 
 // True if the user is a member of the team, directly or by single sign-on, or owns the team. False for the team "".
@@ -12,9 +12,18 @@ bool wf_team_has(struct wf_db *db, const char *team, const char *user);
 // True if the caller is a person for whom wf_team_has() is true.
 bool wf_caller_in_team(struct wf_op *op, const char *team);
 
-// True if the resource is a silence, probe, heartbeat or hotline of a service that the caller's team owns or restricts.
-// Anybody can create these, so the team must be able to delete them.
-bool wf_caller_owns_service_of(struct wf_op *op, const ProtobufCMessage *resource);
+// Anybody can attach a resource to a service (belongs_to in proto/kinds.h), so its owners, and the
+// members of a team that restricts it, must be able to remove it.
+
+// True if one of the fields that attach the resource names only the caller's services or teams.
+bool wf_caller_may_remove(struct wf_op *op, const struct wf_kind *k,
+                          const ProtobufCMessage *resource);
+// True if the change of that field only takes the caller's services or teams out of its list.
+bool wf_caller_may_detach(struct wf_op *op, const struct wf_kind *k, const char *field,
+                          const ProtobufCMessage *before, const ProtobufCMessage *after);
+// Refuses with NOT_MANAGER if an outsider moves the resource away from a restricted service.
+bool wf_need_right_to_move(struct wf_op *op, const struct wf_kind *k, const char *from,
+                           const ProtobufCMessage *after);
 
 // True if the caller owns the resource. The admin role does not count: see wf_as_admin().
 bool wf_caller_owns(struct wf_op *op, const ProtobufCMessage *resource);

@@ -529,6 +529,25 @@ void wf_things_each(struct wf_op *op, const struct wf_kind *k,
     }
 }
 
+// True if all that the update does is to take the caller's services or teams out of a list.
+static bool only_detaches(struct wf_op *op, const struct wf_kind *k, const ProtobufCMessage *given,
+                          const void *mask, const char *const *fields)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_5) || op->actor->role == WF__ROLE__ADMIN)
+        return false;
+    const ProtobufCMessage *old =
+        wf_thing_find(&op->s->db, op->arena, k, wf_field_text(given, "name"));
+    if (!old)
+        return false;
+    ProtobufCMessage *thing = wf_arena_clone(op->arena, old);
+    uint64_t changed = wf_update(op, thing, given, mask, fields);
+
+    for (int i = 0; fields[i]; i++)
+        if (changed == UINT64_C(1) << i)
+            return wf_caller_may_detach(op, k, fields[i], old, thing);
+    return false;
+}
+
 void wf_thing_update(struct wf_op *op, const void *request)
 {
     const char *fields[FIELDS_MAX + 1];
@@ -541,17 +560,22 @@ void wf_thing_update(struct wf_op *op, const void *request)
         return;
     const char *name = wf_field_text(given, "name");
     const char *path = wf_arena_printf(op->arena, "%s.name", word_of(k));
-    ProtobufCMessage *thing = wf_need_own_thing(op, k, path, name);
+    changeable(k, fields);
+    bool detaches = only_detaches(op, k, given, mask, fields);
+    ProtobufCMessage *thing = detaches ? wf_thing_find(&op->s->db, op->arena, k, name)
+                                       : wf_need_own_thing(op, k, path, name);
     if (!thing)
         return;
-    changeable(k, fields);
+    const char *service = wf_field_text(thing, "service");
     uint64_t changed = wf_update(op, thing, given, mask, fields);
-    check(op, k, thing, false, fields, changed);
-    if (!wf_fits(op) ||
+    if (!detaches) // the checks would ask for rights to the rest
+        check(op, k, thing, false, fields, changed);
+    if (!wf_fits(op) || !wf_need_right_to_move(op, k, service, thing) ||
         !wf_need_revision(op, *(uint64_t *)wf_field_at((ProtobufCMessage *)given, "revision"),
                           *(uint64_t *)wf_field_at(thing, "revision")))
         return;
-    const char *sentence = k->updating ? k->updating(op, thing, mask) : NULL;
+    bool owner = !detaches || wf_caller_owns(op, thing);
+    const char *sentence = k->updating && owner ? k->updating(op, thing, mask) : NULL;
     if (!wf_need_change(op, changed != 0 || sentence, name))
         return;
     wf_thing_replace(op, k, thing, sentence ? sentence : say(op, k, "changed", name));
@@ -588,7 +612,7 @@ void wf_thing_delete(struct wf_op *op, const void *request)
     const char *name = wf_field_text(request, "name");
     ProtobufCMessage *thing = wf_thing_find(&op->s->db, op->arena, k, name);
 
-    if (!thing || !wf_caller_owns_service_of(op, thing))
+    if (!thing || !wf_caller_may_remove(op, k, thing))
         thing = wf_need_own_thing(op, k, "name", name);
     if (!thing ||
         !wf_need_revision(op, *(uint64_t *)wf_field_at((ProtobufCMessage *)request, "revision"),
@@ -705,13 +729,9 @@ int wf_things_query(struct wf_state_reader *r, const ProtobufCMessage *request,
     int method;
     const struct wf_kind *k = kind_of(r->state, request, &method);
 
-    if (k && method == GET) {
-        *out = answer_of(&r->arena, k, GET, NULL);
-        return wf_thing_get(r, k, wf_field_text(request, "name"), wf_field_at(*out, word_of(k)),
-                            err);
-    }
-    if (k && method == LIST)
+    WF_ASSERT(k && (method == GET || method == LIST));
+    if (method == LIST)
         return list(r, k, (ProtobufCMessage *)request, out, err);
-    return wf_fail(err, WF_UNIMPLEMENTED, "%s is no read of the state",
-                   request->descriptor->short_name);
+    *out = answer_of(&r->arena, k, GET, NULL);
+    return wf_thing_get(r, k, wf_field_text(request, "name"), wf_field_at(*out, word_of(k)), err);
 }

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // What people configure: teams, and what comes after them. All kinds are made, changed, deleted and
 // read by the functions here, which go by the descriptors of their messages. A kind adds its row in
-// state/core/methods.h, its .proto file by the pattern of team.proto, and a struct wf_kind.
+// proto/kinds.h, its .proto file by the pattern of team.proto, and a struct wf_kind.
 //
 // Decided here:
 // - A kind's message has name, display_name, revision and updated_at. An update changes all fields
 //   but the name and the last two.
 // - Everybody reads, responders create. Whom the field manager names changes and deletes, and so
 //   does an admin, which the record then says. Whoever makes a thing is its manager, unless another
-//   one is named.
+//   one is named. The owners of what it belongs to can remove it (state/core/ownership.h).
 // - Each change is an event with the thing as it is afterwards, or was when it was deleted, and a
 //   line in the audit.
 // - Users that a thing names must be there when it is changed to name them. Whose role is taken away
@@ -110,7 +110,7 @@ void wf_things_each(struct wf_op *op, const struct wf_kind *k,
 void wf_thing_drop(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
                    const char *sentence);
 
-// The answer to a Get or List request of a kind; UNIMPLEMENTED for any other.
+// Answers a kind's Get or List request.
 int wf_things_query(struct wf_state_reader *r, const ProtobufCMessage *request,
                     ProtobufCMessage **out, struct wf_err *err);
 

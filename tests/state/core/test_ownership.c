@@ -142,6 +142,103 @@ static void lists_are_filtered_by_team(void **state)
     assert_string_equal(t->teams[0]->name, "ui");
 }
 
+// The restricted team db owns the service pg. tia owns the service app, and was in db when she attached things to pg.
+static void attach_and_leave(void)
+{
+    ok("chris", "create_team", "'team':{'name':'db','members':['sam','tia'],'restricted':true}");
+    ok("ricardo", "create_team", "'team':{'name':'ui','members':['tia']}");
+    ok("sam", "create_service", "'service':{'name':'pg','policy':'p','owner_team':'db'}");
+    ok("tia", "create_service", "'service':{'name':'app','policy':'p'}");
+    ok("tia", "create_route", "'route':{'name':'out','service':'pg','to_service':'app'}");
+    ok("tia", "create_route", "'route':{'name':'in','service':'app','to_service':'pg'}");
+    ok("tia", "create_hotline", "'hotline':{'name':'h','service':'pg','provider':'voice'}");
+    ok("tia", "create_probe", "'probe':{'name':'b','service':'pg','url':'https://pg.example'}");
+    ok("tia", "create_vital",
+       "'vital':{'name':'pushed','service':'pg','source':'VITAL_SOURCE_PUSHED','bad_below':'1'}");
+    ok("tia", "create_vital",
+       "'vital':{'name':'up','probes':['b'],'source':'VITAL_SOURCE_AVAILABILITY','bad_below':'9'}");
+    ok("tia", "create_stakeholder",
+       "'stakeholder':{'name':'both','emails':['a@example.com'],'services':['pg','app']}");
+    ok("tia", "create_stakeholder",
+       "'stakeholder':{'name':'one','emails':['a@example.com'],'services':['pg']}");
+    ok("tia", "create_holiday_calendar", "'holiday_calendar':{'name':'c','teams':['db','ui']}");
+    ok("chris", "update_team", "'team':{'name':'db','members':['sam']}");
+}
+
+#define DENIED(...) assert_int_equal(ask(__VA_ARGS__), WF_PERMISSION_DENIED)
+
+static void owners_delete_what_is_attached_to_their_service(void **state)
+{
+    static const char *const attached[][2] = {{"delete_route", "out"},      {"delete_route", "in"},
+                                              {"delete_vital", "pushed"},   {"delete_vital", "up"},
+                                              {"delete_probe", "b"},        {"delete_hotline", "h"},
+                                              {"delete_stakeholder", "one"}};
+
+    (void)state;
+    attach_and_leave();
+    DENIED("sam", "update_route", "'route':{'name':'out','position':3}");
+    DENIED("sam", "delete_stakeholder", "'name':'both'");
+    for (size_t i = 0; i < sizeof attached / sizeof *attached; i++) {
+        DENIED("ricardo", attached[i][0], "'name':'%s'", attached[i][1]);
+        ok("sam", attached[i][0], "'name':'%s'", attached[i][1]);
+    }
+    ok("sam", "create_heartbeat", "'heartbeat':{'name':'job','service':'app','every':'3600s'}");
+    ok("tia", "delete_heartbeat", "'name':'job'"); // a person owns app
+}
+
+static void a_team_takes_only_itself_out_of_a_list(void **state)
+{
+    (void)state;
+    attach_and_leave();
+    DENIED("sam", "delete_holiday_calendar", "'name':'c'");
+    DENIED("sam", "update_holiday_calendar", "'holiday_calendar':{'name':'c','teams':['db']}");
+    DENIED("sam", "update_holiday_calendar", "'holiday_calendar':{'name':'c','teams':['ui','']}");
+    DENIED("sam", "update_holiday_calendar",
+           "'holiday_calendar':{'name':'c','teams':['ui'],'manager':'sam'}");
+    ok("sam", "update_holiday_calendar", "'holiday_calendar':{'name':'c','teams':['ui']}");
+    DENIED("sam", "update_holiday_calendar", "'holiday_calendar':{'name':'c','teams':['ui','db']}");
+    ok("ricardo", "update_holiday_calendar",
+       "'holiday_calendar':{'name':'c'},'update_mask':'teams'");
+
+    ok("sam", "update_stakeholder", "'stakeholder':{'name':'both','services':['app']}");
+    // Without services, it would receive the updates of all.
+    DENIED("sam", "update_stakeholder", "'stakeholder':{'name':'one'},'update_mask':'services'");
+}
+
+static void an_outsider_moves_nothing_away_from_a_restricted_service(void **state)
+{
+    (void)state;
+    attach_and_leave();
+    ask("tia", "update_hotline", "'hotline':{'name':'h','service':'app'}");
+    refused(&rig.w, "NOT_MANAGER", "service pg is restricted");
+    DENIED("tia", "update_route", "'route':{'name':'out','service':'app','to_service':'web'}");
+    DENIED("tia", "update_probe", "'probe':{'name':'b'},'update_mask':'service'");
+    ok("tia", "update_route", "'route':{'name':'in','to_service':'web'}");
+    ok("ada", "update_probe", "'probe':{'name':'b','service':'app'}");
+    ok("chris", "update_team", "'team':{'name':'db'},'update_mask':'restricted'");
+    ok("tia", "update_hotline", "'hotline':{'name':'h','service':'app'}");
+}
+
+static int open_at_schema_4(void **state)
+{
+    int newest = world_schema;
+
+    world_schema = 4;
+    int rc = rig_open(state);
+    world_schema = newest;
+    return rc;
+}
+
+static void schema_4_keeps_the_released_rules(void **state)
+{
+    (void)state;
+    attach_and_leave();
+    DENIED("sam", "delete_route", "'name':'out'");
+    DENIED("sam", "update_holiday_calendar", "'holiday_calendar':{'name':'c','teams':['ui']}");
+    ok("tia", "update_probe", "'probe':{'name':'b','service':'app'}");
+    ok("sam", "delete_hotline", "'name':'h'");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -151,6 +248,11 @@ int main(void)
         PAGING_TEST(the_end_of_the_policy_pages_the_owner_of_the_team),
         cmocka_unit_test(members_from_single_sign_on_are_listed_once),
         PAGING_TEST(lists_are_filtered_by_team),
+        PAGING_TEST(owners_delete_what_is_attached_to_their_service),
+        PAGING_TEST(a_team_takes_only_itself_out_of_a_list),
+        PAGING_TEST(an_outsider_moves_nothing_away_from_a_restricted_service),
+        cmocka_unit_test_setup_teardown(schema_4_keeps_the_released_rules, open_at_schema_4,
+                                        rig_close),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
