@@ -16,6 +16,7 @@
 #include "port/settings.h"
 #include "replies/hotline.h"
 #include "state/paging.h"
+#include "state/paging/hotlines/calls.h"
 #include "state/paging/hotlines/hotline.h"
 
 static const char xml[] = "text/xml; charset=utf-8";
@@ -171,8 +172,8 @@ static int begin_message(struct wf_visit *v, struct wf_err *err)
     int rc = wf_state_hotline_call(v->api->reader, v->parts[0], &call, err);
     if (rc != WF_OK)
         return rc;
-    if (!*call->recording_id)
-        return wf_fail(err, WF_NOT_FOUND, "the recording is not ready");
+    if (!*call->recording_id || wf_hotline_call_is_redacted(call))
+        return wf_fail(err, WF_NOT_FOUND, "the recording is not ready, or was redacted");
     v->sender = HOTLINE_SENDER - 1;
     return fetch_message(v, call, err);
 }
@@ -203,8 +204,8 @@ static void end_message(struct wf_visit *v, const struct wf_err *err)
 {
     if (err && err->code == WF_NOT_FOUND)
         wf_request_reply_text(v->http, 404,
-                              "There is no such message. A new message may take a moment, and "
-                              "links expire after 30 days.\n");
+                              "There is no such message. A new message may take a moment. "
+                              "Links expire after 30 days, or when the alert is redacted.\n");
     else if (err)
         wf_request_reply_text(v->http, 503, err->msg);
     else if (v->output.len > 0)

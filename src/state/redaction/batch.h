@@ -79,6 +79,9 @@ void wf_preview_end_row(struct wf_sweep_batch *b, const char *place);
 bool wf_sweep_covers(struct wf_sweep_batch *b, int64_t incident, int64_t alert);
 // Redacts the fields of at least that class. True if m has changed.
 bool wf_sweep_message(struct wf_sweep_batch *b, ProtobufCMessage *m, enum wf_text_class least);
+// Follows wf_sweep_message(), whose result is changed. Ends the link to the call's recording if the
+// job is about its alert, or has changed its text. True if the call has changed.
+bool wf_sweep_call(struct wf_sweep_batch *b, Wf__HotlineCall *call, bool changed);
 // Redacts an event, and adds it to b->rewrite if it has changed.
 void wf_sweep_event(struct wf_sweep_batch *b, uint64_t seq);
 // Tells the admin where text stays. False if that is no news.

@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "pager/match/signal.h"
+#include "proto/kinds.h"
 #include "state/core/events.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/hotlines/calls.h"
 #include "state/redaction/batch.h"
 
 enum { REMAINING_MAX = 20 };
@@ -64,11 +66,17 @@ static void mark_unknown(struct wf_arena *a, Wf__Signal *s, const struct wf_text
     }
 }
 
-// Opsgenie's clients find heartbeats and schedules by display name, and `apply` finds keys by name.
+#define LOOKED_UP(Kind, Ks, kind, KIND, role, generic, noun, path, max, to, secrets, revocation,   \
+                  redaction, ...)                                                                  \
+    NAME_##redaction(Kind)
+#define NAME_KEEPS_NAME(Kind) #Kind ".display_name "
+#define NAME_PROSE(Kind)
+
+// `apply` finds keys by name.
 static bool is_looked_up(const struct edit *edit, const struct wf_text_field *f)
 {
     return edit->least == WF_TEXT_PROSE && edit->batch->schema >= WF_SCHEMA_4 &&
-           wf_text_field_in(f, " Heartbeat.display_name Schedule.display_name RoutingKey.name ");
+           wf_text_field_in(f, " RoutingKey.name " WF_KINDS(LOOKED_UP, ));
 }
 
 static void edit_field(void *ctx, const struct wf_text_field *f)
@@ -131,6 +139,30 @@ bool wf_sweep_message(struct wf_sweep_batch *b, ProtobufCMessage *m, enum wf_tex
     b->redactor.name = WF_REDACTED;
     b->redactor.record = WF_RECORD_OTHER;
     return edit.changed;
+}
+
+// The alert's details quote the whole transcript, and the recording says the same.
+bool wf_sweep_call(struct wf_sweep_batch *b, Wf__HotlineCall *call, bool changed)
+{
+    const Wf__Sweep *w = b->sweep;
+    bool of_target = w->alert != 0 && w->alert == wf_alert_number(call->alert_id);
+
+    for (size_t i = 0; of_target && *call->transcript && i < w->n_texts; i++) {
+        const char *quote = strstr(w->texts[i]->text, WF_TRANSCRIPT_HEADING);
+        if (!quote || strcmp(quote + strlen(WF_TRANSCRIPT_HEADING), call->transcript) != 0)
+            continue;
+        wf_preview_match(b, "transcript", call->transcript, WF_REDACTED);
+        call->transcript = WF_REDACTED;
+        changed = true;
+    }
+    if (call->state != WF__HOTLINE_CALL_STATE__VOICEMAIL || wf_hotline_call_is_redacted(call) ||
+        !(changed || (of_target && w->seq == 0)))
+        return changed;
+    if (*call->recording_url && !wf_is_redacted(call->recording_url))
+        wf_preview_match(b, "recording_url", call->recording_url, "");
+    call->recording_url = "";
+    call->recording_id = WF_REDACTED;
+    return true;
 }
 
 static bool covers_event(struct wf_sweep_batch *b, const Wf__Event *e)

@@ -8,6 +8,7 @@
 #include "state/core/rows.h"
 #include "state/core/schema.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/hotlines/calls.h"
 #include "state/redaction/batch.h"
 #include "state/redaction/redaction.h"
 
@@ -56,7 +57,8 @@ static void add_field(void *ctx, const struct wf_text_field *f)
     if (class > WF_TEXT_NAME &&
         !wf_text_field_in(f, " Event.text announcement PagedPerson.why Label.name "))
         add(t, f->path, *f->value, class == WF_TEXT_PROSE,
-            !wf_text_field_in(f, " value more_values source details on_behalf_of who "));
+            !wf_text_field_in(
+                f, " value more_values source details on_behalf_of who caller transcript "));
 }
 
 static void add_message(struct target *t, ProtobufCMessage *m, const char *prefix)
@@ -136,6 +138,10 @@ static int load_alert(struct target *t, const char *id, struct wf_err *err)
     t->alert = wf_alert_number(m->id);
     t->incident = (int64_t)wf_incident_number(m->incident_id);
     add_message(t, &m->base, "");
+    Wf__HotlineCall *call =
+        t->schema >= WF_SCHEMA_5 ? wf_hotline_call_of(t->db, t->arena, m) : NULL;
+    if (call)
+        add_message(t, &call->base, "call");
     sqlite3_stmt *q =
         wf_db_query(t->db, "SELECT seq FROM ledger WHERE subject = ? ORDER BY seq", "i", t->alert);
     for (size_t i = 0, n = wf_rows_numbers(t->db, q, seqs, LEDGER_MAX); i < n; i++) {

@@ -258,6 +258,7 @@ struct row {
     char *value; // ends with NUL
     size_t len;
     const char *place;
+    int64_t alert;
 };
 
 static bool edit_document(struct wf_sweep_batch *b, const ProtobufCMessageDescriptor *type,
@@ -267,6 +268,10 @@ static bool edit_document(struct wf_sweep_batch *b, const ProtobufCMessageDescri
     ProtobufCMessage *m = wf_arena_unpack(a, type, row->len, (const uint8_t *)row->value);
     bool changed = m && wf_sweep_message(b, m, least);
 
+    if (m && type == &wf__hotline_call__descriptor && b->schema >= WF_SCHEMA_5) {
+        row->alert = wf_alert_number(((Wf__HotlineCall *)m)->alert_id); // no column has it
+        changed = wf_sweep_call(b, (Wf__HotlineCall *)m, changed);
+    }
     if (m && type == &wf__alert__descriptor && ((Wf__Alert *)m)->redact_key)
         row->place = wf_arena_printf(a, "the key of %s, until it is resolved", row->place);
     if (changed) {
@@ -341,14 +346,14 @@ static bool edit_row(struct wf_sweep_batch *b, const struct column *c, sqlite3_s
     return text != NULL;
 }
 
-static bool covers_row(struct wf_sweep_batch *b, sqlite3_stmt *q)
+static bool covers_row(struct wf_sweep_batch *b, sqlite3_stmt *q, const struct row *row)
 {
     int64_t incident = sqlite3_column_int64(q, INCIDENT), seq = sqlite3_column_int64(q, SEQ);
 
     if (seq < 0) // ONLY_IF, or a redaction's own audit entry
         return false;
     return incident < 0 || (seq > 0 && (uint64_t)seq == b->sweep->seq) ||
-           wf_sweep_covers(b, incident, sqlite3_column_int64(q, ALERT));
+           wf_sweep_covers(b, incident, row->alert);
 }
 
 static void refresh_chat(struct wf_op *op, int64_t number)
@@ -361,8 +366,7 @@ static void refresh_chat(struct wf_op *op, int64_t number)
 }
 
 // Writes the row at the cursor.
-static void store(struct wf_sweep_batch *b, const struct column *c, const struct row *row,
-                  int64_t alert)
+static void store(struct wf_sweep_batch *b, const struct column *c, const struct row *row)
 {
     struct wf_db *db = b->db;
     const char **key = b->sweep->after_key;
@@ -372,7 +376,7 @@ static void store(struct wf_sweep_batch *b, const struct column *c, const struct
     else
         wf_db_run(db, c->update, "ssss", key[0], key[1], key[2], row->value);
     if (c->type == &wf__alert__descriptor)
-        refresh_chat(b->op, alert);
+        refresh_chat(b->op, row->alert);
     if (c->type == &wf__bulletin__descriptor)
         wf_story_revised(b->op,
                          wf_db_int(db, 0, "SELECT story FROM bulletins WHERE id = ?", "s", key[0]));
@@ -391,22 +395,22 @@ static bool advance(struct wf_sweep_batch *b, const struct column *c)
 
     for (; wf_db_next(db, q); wf_arena_back(a, mark)) {
         struct row row = {.len = (size_t)sqlite3_column_bytes(q, VALUE),
-                          .place = wf_db_text(q, PLACE)};
+                          .place = wf_db_text(q, PLACE),
+                          .alert = sqlite3_column_int64(q, ALERT)};
         row.value = wf_arena_copy(a, row.len > 0 ? sqlite3_column_blob(q, VALUE) : "", row.len);
         b->redactor.steps += WF_SWEEP_READ + row.len;
         b->kept = false;
-        bool changed = row.len > 0 && edit_row(b, c, q, &row) && covers_row(b, q);
+        bool changed = row.len > 0 && edit_row(b, c, q, &row) && covers_row(b, q, &row);
         bool reported =
-            b->kept && covers_row(b, q) && (b->preview || wf_sweep_report(b, row.place));
+            b->kept && covers_row(b, q, &row) && (b->preview || wf_sweep_report(b, row.place));
         wf_preview_end_row(b, changed || reported ? row.place : NULL);
         if (!changed && !reported && wf_sweep_has_time(b))
             continue;
-        int64_t alert = sqlite3_column_int64(q, ALERT);
         for (int i = FIRST_KEY; i < sqlite3_column_count(q); i++)
             key[i - FIRST_KEY] = wf_arena_text(a, wf_db_text(q, i));
         wf_db_done(q);
         if (changed && b->op)
-            store(b, c, &row, alert);
+            store(b, c, &row);
         return true;
     }
     return false;

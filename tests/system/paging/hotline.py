@@ -117,6 +117,14 @@ def unanswered(name: str) -> None:
         check(played.status == 302 and "example.net/RE" in played.headers["Location"], "the fresh link")
     check(request("GET", signal["url"][:-3], None, {}).status == 404, "a link without its token")
 
+    step(f"{name}: redacting the alert covers the call, and ends the link")
+    cli.ok("log", "redact", alert["id"], "--yes")
+    c.settle()
+    listed, = (one for one in c.call("HotlineService/ListHotlineCalls", name=name)["calls"]
+               if one.get("alertId") == alert["id"])
+    check("shop" not in str(listed) and caller not in str(listed) and "recordingUrl" not in listed, str(listed))
+    check(request("GET", signal["url"], None, {}).status == 404, "the link after the redaction")
+
     step(f"{name}: callers who hang up or say nothing open an alert")
     for phones in ["busy", "hangup"], ["busy"] * 3, ["vanish"]:
         caller = next(callers)

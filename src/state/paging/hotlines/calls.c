@@ -79,6 +79,14 @@ bool wf_is_hotline_alert(struct wf_db *db, const Wf__Signal *s)
            strcmp(s->labels[0]->name, "hotline") == 0 && wf_schema_version(db) >= WF_SCHEMA_4;
 }
 
+Wf__HotlineCall *wf_hotline_call_of(struct wf_db *db, struct wf_arena *a, const Wf__Alert *alert)
+{
+    const char *slash = strrchr(alert->signal->key, '/');
+    Wf__HotlineCall *c = slash ? wf_hotline_call_find(db, a, slash + 1) : NULL;
+
+    return c && strcmp(c->alert_id, alert->id) == 0 ? c : NULL;
+}
+
 static const char *details_of(struct wf_op *op, const Wf__HotlineCall *c)
 {
     const char *text = c->n_rung ? "Nobody took the call. It rang " : "Nobody could be rung";
@@ -88,7 +96,7 @@ static const char *details_of(struct wf_op *op, const Wf__HotlineCall *c)
                                wf_display_name(op, c->rung[i]));
     return wf_arena_printf(op->arena, "%s.%s%s%s", text,
                            *c->recording_url ? " The alert's link plays the message." : "",
-                           *c->transcript ? "\n\nTranscript: " : "", c->transcript);
+                           *c->transcript ? WF_TRANSCRIPT_HEADING : "", c->transcript);
 }
 
 static Wf__Signal signal_of(struct wf_op *op, const Wf__Hotline *h, const Wf__HotlineCall *c)
@@ -291,6 +299,8 @@ static void note_message(struct wf_op *op, const Wf__Hotline *h, Wf__HotlineCall
 {
     bool first = c->state != WF__HOTLINE_CALL_STATE__VOICEMAIL;
 
+    if (wf_has_schema(op, WF_SCHEMA_5) && wf_hotline_call_is_redacted(c))
+        return; // a late or repeated report must not bring the message back
     c->state = WF__HOTLINE_CALL_STATE__VOICEMAIL;
     c->answered_by = "";
     if (*r->recording_id || !*c->recording_url) {

@@ -7,7 +7,18 @@
 #ifndef WF_STATE_HOTLINE_CALLS_H
 #define WF_STATE_HOTLINE_CALLS_H
 
+#include <string.h>
+
+#include "pager/redactor.h"
 #include "state/core/machine.h"
+
+#define WF_TRANSCRIPT_HEADING "\n\nTranscript: " // in an alert's details
+
+// True if a redaction has ended the link to the call's recording.
+static inline bool wf_hotline_call_is_redacted(const Wf__HotlineCall *c)
+{
+    return strcmp(c->recording_id, WF_REDACTED) == 0;
+}
 
 void wf_hotline_report(struct wf_op *op, const Wf__HotlineReport *report);
 // A waiting call has timed out, or an ended call is to be deleted.
@@ -21,7 +32,8 @@ void wf_hotline_calls_before_merge(struct wf_op *op);
 // status page.
 bool wf_is_hotline_alert(struct wf_db *db, const Wf__Signal *s);
 
-// Return a call by its ID, and a hotline's newest call; or NULL.
+// Return an alert's call, a call by its ID, and a hotline's newest call; or NULL.
+Wf__HotlineCall *wf_hotline_call_of(struct wf_db *db, struct wf_arena *a, const Wf__Alert *alert);
 Wf__HotlineCall *wf_hotline_call_find(struct wf_db *db, struct wf_arena *a, const char *id);
 Wf__HotlineCall *wf_hotline_call_last(struct wf_db *db, struct wf_arena *a, const char *hotline);
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Calls whose reports are late, lost or out of order.
+#include <string.h>
+
 #include "paging_rig.h"
 
 static int phone;
@@ -125,6 +127,89 @@ static void a_caller_suppresses_no_alert_and_posts_no_status(void **state)
     got("200 sam NTFY ALT-2");
 }
 
+#define RECORDING  ",'recording_id':'RE1','recording_url':'https://h/voicemail/c1/token'"
+#define TRANSCRIPT ",'transcript':'my password is tulip nine'"
+
+static const Wf__HotlineCall *newest_call(void)
+{
+    Wf__ListHotlineCallsRequest q = WF__LIST_HOTLINE_CALLS_REQUEST__INIT;
+
+    q.name = "line";
+    return ((const Wf__ListHotlineCallsResponse *)query(&rig.w, &q.base))->calls[0];
+}
+
+static void leave_a_message(void)
+{
+    begin();
+    report("VOICEMAIL", RECORDING);
+    got("0 sam NTFY ALT-1");
+}
+
+// Redacts one whole field of an alert.
+static void redact_field(const char *alert_id, const char *path)
+{
+    Wf__GetRedactableTextRequest q = WF__GET_REDACTABLE_TEXT_REQUEST__INIT;
+    size_t i = 0;
+
+    q.alert_id = alert_id;
+    const Wf__GetRedactableTextResponse *text = query(&rig.w, &q.base);
+    while (i < text->n_fields && strcmp(text->fields[i]->path, path) != 0)
+        i++;
+    assert_true(i < text->n_fields);
+    ok("ada", "redact_text", "'alert_id':'%s','selections':[{'path':'%s','checksum':%u}]", alert_id,
+       path, text->fields[i]->checksum);
+}
+
+static void assert_message_is_gone(void)
+{
+    const Wf__HotlineCall *call = newest_call();
+
+    assert_null(strstr(call->transcript, "tulip"));
+    assert_string_equal(call->recording_url, "");
+    assert_string_not_equal(call->recording_id, "RE1");
+}
+
+static void redacting_an_alert_covers_its_call_for_good(void **state)
+{
+    (void)state;
+    leave_a_message();
+    act("sam", "resolve", 1);
+    report("VOICEMAIL", TRANSCRIPT); // too late for the alert
+    ok("ada", "redact_text", "'alert_id':'ALT-1'");
+    until(5);
+    assert_message_is_gone();
+    assert_string_equal(newest_call()->caller, "[redacted]");
+    report("VOICEMAIL", RECORDING TRANSCRIPT);
+    assert_message_is_gone();
+}
+
+static void redacting_the_details_covers_the_transcript(void **state)
+{
+    (void)state;
+    leave_a_message();
+    report("VOICEMAIL", TRANSCRIPT);
+    redact_field("ALT-1", "signal.details");
+    until(5);
+    assert_message_is_gone();
+    assert_string_equal(newest_call()->caller, "+14155550123");
+}
+
+static void redacting_another_alert_leaves_the_call(void **state)
+{
+    (void)state;
+    leave_a_message();
+    report("VOICEMAIL", TRANSCRIPT);
+    ok("ada", "trigger_alert",
+       "'service':'web','signal':{'summary':'my password is tulip "
+       "nine','severity':'ALERT_SEVERITY_INFO'}");
+    ok("ada", "redact_text", "'alert_id':'ALT-2'");
+    until(5);
+    while (next_message())
+        ;
+    assert_string_equal(newest_call()->transcript, "my password is tulip nine");
+    assert_string_equal(newest_call()->recording_id, "RE1");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -135,6 +220,9 @@ int main(void)
         PAGING_TEST(after_a_stall_the_spools_get_time_to_report),
         PAGING_TEST(deleting_a_hotline_loses_no_caller),
         PAGING_TEST(a_caller_suppresses_no_alert_and_posts_no_status),
+        PAGING_TEST(redacting_an_alert_covers_its_call_for_good),
+        PAGING_TEST(redacting_the_details_covers_the_transcript),
+        PAGING_TEST(redacting_another_alert_leaves_the_call),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
