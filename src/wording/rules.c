@@ -11,6 +11,7 @@
 #include "base/result.h"
 #include "base/text/utf8.h"
 #include "proto/fields.h"
+#include "proto/kinds.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "wording/times.h"
@@ -102,11 +103,8 @@ static bool apply(struct writer *w, const struct wf_phrase *phrases, struct slic
 // Returns the kind of resource that a filter names, or NULL.
 static const char *kind_of(struct slice filter)
 {
-    static const char *const kinds[] = {
-        "user",     "service",          "team",    "schedule", "policy",       "route",
-        "probe",    "heartbeat",        "vital",   "provider", "integration",  "stakeholder",
-        "webhook",  "checklist",        "runbook", "silence",  "maintenance",  "site",
-        "customer", "holiday_calendar", "hotline", "mailbox",  "primary_pager"};
+#define KIND(Kind, Kinds, kind, ...) #kind,
+    static const char *const kinds[] = {"user", "integration", WF_KINDS(KIND, )};
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         if (equals(filter, kinds[i]))
             return kinds[i];
@@ -141,19 +139,16 @@ static const struct wf_phrase *list_named(const struct wf_phrase_list *list, str
 // Turns "2026-12-30T13:05:00Z" into "2026-12-30 14:05 CET".
 static void put_time(struct writer *w, struct slice rfc3339)
 {
-    const struct wf_time_zone *zone = &w->to->zone;
-    char text[WF_RFC3339_SIZE], abbreviation[WF_ZONE_ABBREVIATION_SIZE];
-    int64_t offset = 0;
+    char text[WF_RFC3339_SIZE];
     wf_unix_ms at;
     if (!copy(text, sizeof text, rfc3339) || wf_rfc3339_parse(text, &at) != WF_OK) {
         wf_buf_append(w->out, rfc3339.p, rfc3339.n);
         return;
     }
-    bool local = zone->lookup && zone->lookup(zone->name, at, &offset, abbreviation);
-    at += local ? offset : 0;
-    wf_rfc3339(at, text);
-    wf_buf_printf(w->out, "%.10s %.*s %s", text, at / 1000 % 60 ? 8 : 5, text + sizeof "2026-12-30",
-                  local ? abbreviation : "UTC");
+    struct wf_zoned_time t = wf_time_in_zone(&w->to->zone, at);
+    wf_rfc3339(t.shifted, text);
+    wf_buf_printf(w->out, "%.10s %.*s %s", text, t.shifted / 1000 % 60 ? 8 : 5,
+                  text + sizeof "2026-12-30", t.abbreviation);
     w->to->has_time = true;
 }
 

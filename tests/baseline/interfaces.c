@@ -8,7 +8,7 @@
 #include "api/core/context.h"
 #include "api/http/pages.h"
 #include "base/telemetry/metrics.h"
-#include "cli/core/command.h"
+#include "cli/core/commands/command.h"
 #include "cli/core/exit.h"
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/exit.h"

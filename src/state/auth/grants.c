@@ -16,13 +16,19 @@
 
 #define ALERT_KEY "access/orphans"
 
+#define OF_KIND(K, Ks, kind, KIND, role, generic, noun, path, max, to, secrets, revocation, ...)   \
+    IF_##revocation([WF_GRANT_##KIND] = {#kind "/", TEXTS_##revocation}, )
+#define IF_NO_GRANT(...)
+#define IF_GRANT(command, effect)    ROW
+#define ROW(...)                     __VA_ARGS__
+#define TEXTS_GRANT(command, effect) effect, command " delete "
+
 static const struct {
     const char *prefix; // of its id
     const char *effect;
     const char *end; // the command that ends it; its name follows a blank
 } kinds[] = {
     [WF_GRANT_SESSION] = {"", "is refused", "session revoke "},
-    [WF_GRANT_PROVIDER] = {"provider/", "sends, takes no answers", "provider delete "},
     [WF_GRANT_SECRET] = {"secret/", "sends, takes no answers", "provider secret "},
     [WF_GRANT_OIDC] = {"oidc/", "lets nobody in", "oidc remove"},
     [WF_GRANT_TOKEN] = {"", "is refused", "token revoke "},
@@ -30,17 +36,10 @@ static const struct {
     [WF_GRANT_CALENDAR] = {"", "is refused", "calendar revoke "},
     [WF_GRANT_ROLE] = {"role/", "GOES ON", "user remove "},
     [WF_GRANT_KEY] = {"", "GOES ON", "key delete "},
-    [WF_GRANT_SILENCE] = {"silence/", "GOES ON", "silence delete "},
     [WF_GRANT_QUIET] = {"", "", ""},
     [WF_GRANT_DRILL] = {"drill/", "plays no cues", "drill stop "},
-    [WF_GRANT_PROBE] = {"probe/", "GOES ON", "probe delete "},
-    [WF_GRANT_HEARTBEAT] = {"heartbeat/", "GOES ON", "heartbeat delete "},
-    [WF_GRANT_MAILBOX] = {"mailbox/", "GOES ON", "mailbox delete "},
     [WF_GRANT_LOGIN_EMAIL] = {"email/", "gets no login links", "user email --remove "},
-    [WF_GRANT_VITAL] = {"vital/", "GOES ON", "vital delete "},
-    [WF_GRANT_PRIMARY_PAGER] = {"primary_pager/", "sends nothing", "primary-pager delete "},
-    [WF_GRANT_WEBHOOK] = {"webhook/", "sends nothing", "webhook delete "},
-    [WF_GRANT_STAKEHOLDER] = {"stakeholder/", "receives nothing", "stakeholder delete "},
+    WF_KINDS(OF_KIND, ) // from proto/kinds.h
 };
 
 #define COLUMNS "n, id, kind, what, maker, parent, orphan, owner, role FROM grants g"

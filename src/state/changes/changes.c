@@ -246,7 +246,7 @@ static void compare(struct part *p)
 // A client or a file that does not know owner_team must not take a resource from its team.
 static bool stays(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *given)
 {
-    return !wf_thing_field_changes(f->name) ||
+    return !wf_thing_field_changes(given->descriptor, f) ||
            (strcmp(f->name, "owner_team") == 0 && !wf_field_is_set(f, given));
 }
 

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "pager/capacity.h"
 #include "proto/fields.h"
+#include "proto/traits.h"
 #include "state/core/actors.h"
 #include "state/core/audit.h"
 #include "state/core/events.h"
@@ -242,11 +243,9 @@ const char *wf_things_naming(struct wf_op *op, const char *user)
 
 // --- checks -------------------------------------------------------------------------------------
 
-bool wf_thing_field_changes(const char *name)
+bool wf_thing_field_changes(const ProtobufCMessageDescriptor *d, const ProtobufCFieldDescriptor *f)
 {
-    return strcmp(name, "name") != 0 && strcmp(name, "revision") != 0 &&
-           strcmp(name, "updated_at") != 0 && strcmp(name, "condition") != 0 &&
-           strcmp(name, "synced_members") != 0 && strcmp(name, "author") != 0;
+    return strcmp(f->name, "name") != 0 && !wf_field_has(d, f, WF_SET_BY_CLUSTER);
 }
 
 // The fields that a request changes, with NULL behind the last.
@@ -256,7 +255,7 @@ static void changeable(const struct wf_kind *k, const char *fields[FIELDS_MAX + 
 
     for (unsigned i = 0; i < k->type->n_fields; i++) {
         const char *name = k->type->fields[i].name;
-        if (!wf_thing_field_changes(name))
+        if (!wf_thing_field_changes(k->type, &k->type->fields[i]))
             continue;
         WF_ASSERT(n < FIELDS_MAX);
         fields[n++] = name;

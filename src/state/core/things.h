@@ -60,7 +60,7 @@ const struct wf_kind *wf_kind_of_type(const struct wf_state *s,
                                       const ProtobufCMessageDescriptor *type);
 
 // False for a thing's name, and for the fields that the cluster sets.
-bool wf_thing_field_changes(const char *name);
+bool wf_thing_field_changes(const ProtobufCMessageDescriptor *d, const ProtobufCFieldDescriptor *f);
 
 // Finds a thing by its name; NULL: there is none. In the arena.
 ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,

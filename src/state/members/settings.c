@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "pager/cluster_settings.h"
+#include "pager/secret_loss.h"
 #include "proto/fields.h"
 #include "state/auth/grants.h"
 #include "state/core/reader.h"
@@ -150,8 +151,7 @@ static Wf__ClusterSettings *commit(struct wf_op *op, struct edit *e)
     if (!check(op, e) || !wf_need_change(op, e->changed != 0 || e->new_secret, "the cluster") ||
         (strcmp(policy, e->before.self_monitoring_policy) != 0 && !set_owners(op, policy)))
         return NULL;
-    if (!e->new_secret &&
-        (strcmp(s->s3_endpoint, e->before.s3_endpoint) != 0 || (*e->before.s3_url && !*s->s3_url)))
+    if (!e->new_secret && wf_loses_secrets(&e->before.base, &s->base))
         e->sealed.len = 0;
     wf_db_run(&op->s->db, "REPLACE INTO settings_secrets VALUES(1, ?, ?)", "sb", s->heartbeat_url,
               e->sealed.len > 0 ? e->sealed.data : (const uint8_t *)"", e->sealed.len);
