@@ -61,8 +61,12 @@ int64_t wf_due_count_rows(struct wf_op *op)
 }
 
 // Takes the query's first row off the table, and settles it. False: there is none.
-static bool settle_first(struct wf_op *op, sqlite3_stmt *q)
+// With pages_last, a contact's row gives way to any other row of the same time.
+// NOLINTNEXTLINE(misc-no-recursion): one level
+static bool settle_first(struct wf_op *op, sqlite3_stmt *q, bool pages_last)
 {
+    static const char others[] =
+        "SELECT kind, id, at FROM due WHERE turn = 0 AND at = ? AND kind > ? ORDER BY kind, id";
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     struct wf_db *db = &op->s->db;
 
@@ -72,6 +76,9 @@ static bool settle_first(struct wf_op *op, sqlite3_stmt *q)
     const char *id = wf_arena_text(op->arena, wf_db_text(q, 1));
     op->due_at = sqlite3_column_int64(q, 2);
     wf_db_done(q);
+    if (pages_last && kind == WF_DUE_CONTACT &&
+        settle_first(op, wf_db_query(db, others, "ii", op->due_at, kind), false))
+        return true;
     if (kind < WF_DUE_ROLES || kind >= op->s->hooks->n_timers || !op->s->hooks->timers[kind]) {
         db->broken = true;
         wf_fail(&db->fault, WF_DATA_LOSS, "%s is due, but its kind is unknown", id);
@@ -112,13 +119,15 @@ void wf_due_settle(struct wf_op *op)
     struct wf_db *db = &op->s->db;
     int64_t settled = 0;
 
-    while (op->work++ < WF_DUE_STEP && settle_first(op, wf_db_query(db, first, "i", op->time)))
+    while (op->work++ < WF_DUE_STEP &&
+           settle_first(op, wf_db_query(db, first, "i", op->time), wf_has_schema(op, WF_SCHEMA_5)))
         settled++;
     if (op->work > WF_DUE_STEP &&
         wf_db_int(db, 0, "SELECT 1 FROM due WHERE turn = 0 AND at <= ? LIMIT 1 OFFSET ?", "ii",
                   op->time - WF_BACKLOG_MS, settled * WF_BACKLOG_TICKS))
         put_behind(op);
-    for (op->work = 0; op->work++ < WF_DUE_STEP && settle_first(op, wf_db_query(db, behind, ""));)
+    for (op->work = 0;
+         op->work++ < WF_DUE_STEP && settle_first(op, wf_db_query(db, behind, ""), false);)
         continue;
     op->pages = false; // they have their place among the other rows
 }
@@ -130,7 +139,7 @@ void wf_due_settle_pages(struct wf_op *op)
 
     for (op->work = 0; op->pages && op->work < WF_DUE_STEP; op->work++)
         op->pages = settle_first(
-            op, wf_db_query(&op->s->db, first, "ii", op->time, (int64_t)WF_DUE_CONTACT));
+            op, wf_db_query(&op->s->db, first, "ii", op->time, (int64_t)WF_DUE_CONTACT), false);
 }
 
 void wf_due_set_back(struct wf_op *op, wf_unix_ms before)

@@ -6,6 +6,8 @@
 // - A tick settles what is due at its time, in the order of times, kinds and ids, WF_DUE_STEP rows
 //   at most. A row that takes long counts as several (op->work).
 //   What is left is due still, and the next tick goes on.
+// - From schema 5, WF_DUE_CONTACT runs last among the rows of one time, whatever their kinds' numbers are. One page
+//   then has all alerts of that moment.
 // - Rows that have piled up go into a backlog, where services and kinds take turns. A tick settles as many of
 //   these again. So one service's storm holds up no other's step (decision 0148).
 // - A row is gone when its function is called. Where more is to come, the function sets a new one.
@@ -15,7 +17,7 @@
 
 #include "state/core/machine.h"
 
-// The numbers stand in the table: a new kind gets a new one, and its function in due.c.
+// The numbers stand in the table: a new kind gets any unused number, and its function in state/registry.c.
 enum wf_due {
     WF_DUE_ROLES = 1,      // an incident's offer lapses, or a claim holds
     WF_DUE_ACCESS = 2,     // an incident's claims are looked at, since somebody has lost access
@@ -66,7 +68,7 @@ enum wf_due {
     WF_DUE_CUE = 83,       // a drill plays its next cue
     WF_DUE_REDACTION = 90, // a redaction's next batch, or the key of a resolved alert
     WF_DUE_OUTBOUND = 94,  // events are to be queued for webhooks and stakeholders
-    WF_DUE_CONTACT = 99,   // a contact may get a page; last, so that it has all that is due with it
+    WF_DUE_CONTACT = 99,   // a contact may get a page
 
     WF_DUE_HOTLINE_CALL = 1760, // a call to a hotline counts as missed, or is deleted
     WF_DUE_PRIMARY = 1740,      // a primary pager's webhook came before its alert

@@ -210,6 +210,22 @@ static void redacting_another_alert_leaves_the_call(void **state)
     assert_string_equal(newest_call()->recording_id, "RE1");
 }
 
+// The call's timer has a higher number than the contact's, and the heartbeat's a lower number.
+static void a_missed_call_shares_the_page_of_its_moment(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", AFTER(0));
+    steps(STEP("sam", 3600));
+    phone = contact("tia", "VOICE", AFTER(0));
+    ok("ada", "create_hotline", "'hotline':{'name':'line','service':'web','provider':'voice'}");
+    ok("ada", "create_heartbeat",
+       "'heartbeat':{'name':'h','service':'web','every':'30s','grace':'10s'}");
+    report("WAITING", ",'wait_seconds':40");
+    until(200);
+    got("40 sam SMS ALT-1+1");
+    assert_int_equal(recorded("CRITICAL: Missed call"), 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -218,6 +234,7 @@ int main(void)
         PAGING_TEST(a_key_press_without_a_connection_is_no_answer),
         PAGING_TEST(a_message_updates_the_alert_of_a_missed_call),
         PAGING_TEST(after_a_stall_the_spools_get_time_to_report),
+        PAGING_TEST(a_missed_call_shares_the_page_of_its_moment),
         PAGING_TEST(deleting_a_hotline_loses_no_caller),
         PAGING_TEST(a_caller_suppresses_no_alert_and_posts_no_status),
         PAGING_TEST(redacting_an_alert_covers_its_call_for_good),
