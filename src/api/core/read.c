@@ -306,7 +306,7 @@ static int run_pooled(struct wf_pool_job *job, struct wf_state_reader *reader,
     int rc = wf_state_reader_pin(reader, &s.view, &job->err);
     if (rc != WF_OK)
         return rc;
-    s.who = wf_state_depends_on_caller(reader, p->request) ? &p->who : NULL;
+    s.who = wf_state_depends_on_caller(reader, &p->who, p->request) ? &p->who : NULL;
     rc = s.view.index < info->applied_index ? state_is_replaced(&job->err)
                                             : query_cached(&s, p->request, &job->err);
     wf_state_reader_unpin(reader);
@@ -365,8 +365,10 @@ static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo 
     own.stale = options_of(request)->stale;
     int rc = wf_read_check(api, request, &err);
     const struct wf_principal *who = NULL;
-    if (rc == WF_OK && wf_state_depends_on_caller(api->reader, request))
+    if (rc == WF_OK && wf_state_depends_on_caller(api->reader, NULL, request))
         rc = wf_api_judge_again(api, call, &who, &err);
+    if (rc == WF_OK && who && !wf_state_depends_on_caller(api->reader, who, request))
+        who = NULL;
     if (rc == WF_OK && !(own.stale && query_copy(api, request, who))) {
         own.lacks_spool = own.stale && wf_spool_adds_to(api, request);
         if (!stays_on_loop(request)) {

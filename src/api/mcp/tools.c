@@ -41,7 +41,8 @@ static const struct wf_mcp_tool tools[] = {
     {"get_incident_timeline", "Get an incident's timeline", WF_MCP_READ,
      WF_METHOD_PATH(Log, ListEvents),
      "Lists an incident's events, oldest first, with the full text of notes and sitreps. Without "
-     "incidentId, it lists the whole event log."},
+     "incidentId, it lists all events that the token may read. A page may be empty: continue with "
+     "its nextPageToken."},
     {"search_events", "Search the event log", WF_MCP_READ, WF_METHOD_PATH(Log, SearchEvents),
      "Searches the text of notes, sitreps and other events. Use it to find similar past "
      "incidents."},

@@ -13,12 +13,13 @@
 #include "state/change_plan.h"
 #include "state/wording/descriptions.h"
 #include "state/reports/report.h"
+#include "state/reports/search.h"
 #include "watchfire/v1/log.pb-c.h"
 
 // A search, a report or a plan.
 struct search {
     struct wf_pool_call c; // must be first
-    char who[WF_USER_NAME_MAX + 1];
+    struct wf_principal who;
     wf_unix_ms asked_at;
     bool index_behind; // the search has left events that are not indexed
     struct wf_change_plan plan;
@@ -82,8 +83,8 @@ static int run_search(struct wf_pool_job *job, struct wf_state_reader *reader,
     (void)arena;
     int rc = fill_index(job, reader, &q->index_behind);
     if (rc == WF_OK)
-        rc = wf_state_search(reader, &request->base, &LIMIT(job, WF_SEARCH_MS), &response,
-                             &job->err);
+        rc = wf_state_search_for(reader, &q->who, &request->base, &LIMIT(job, WF_SEARCH_MS),
+                                 &response, &job->err);
     if (rc != WF_OK)
         return rc;
     wf_state_describe(reader, NULL, response,
@@ -99,7 +100,8 @@ static int run_report(struct wf_pool_job *job, struct wf_state_reader *reader,
     ProtobufCMessage *response;
     (void)arena;
     int rc = wf_state_give_way(reader, &job->err);
-    const struct wf_report_ask ask = {q->who, q->asked_at, LIMIT(job, WF_REPORT_MS), wf_zone_read};
+    const struct wf_report_ask ask = {q->who.name, q->asked_at, LIMIT(job, WF_REPORT_MS),
+                                      wf_zone_read};
     if (rc == WF_OK)
         rc = wf_state_report(reader, &ask, wf_call_request(q->c.call), &response, &job->err);
     if (rc == WF_OK)
@@ -185,7 +187,7 @@ new_search(struct wf_api *api, const struct wf_principal *who, const Wf__Command
     q->c.job.done = done;
     q->command_len = command ? wf__command__pack(command, q->command) : 0;
     q->asked_at = wf_api_time(api);
-    snprintf(q->who, sizeof q->who, "%s", who->name);
+    q->who = *who;
     return &q->c;
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reads/caller_reads.h"
 
+#include "state/core/events.h"
+#include "state/core/mcp_scopes.h"
 #include "state/core/reader.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alerts.h"
@@ -13,8 +15,17 @@ static bool is_personal(const ProtobufCMessage *request)
            request->descriptor == &wf__match_alerts_request__descriptor;
 }
 
-bool wf_state_depends_on_caller(struct wf_state_reader *r, const ProtobufCMessage *request)
+static bool reads_events(const ProtobufCMessage *request)
 {
+    return request->descriptor == &wf__list_events_request__descriptor ||
+           request->descriptor == &wf__get_brief_request__descriptor;
+}
+
+bool wf_state_depends_on_caller(struct wf_state_reader *r, const struct wf_principal *who,
+                                const ProtobufCMessage *request)
+{
+    if (reads_events(request))
+        return !who || wf_reads_part_of_log(who);
     if (!is_personal(request))
         return false;
     bool restricted = wf_restrictions_exist(r->db);
@@ -45,12 +56,39 @@ static int match_alerts(struct wf_state_reader *r, const struct wf_principal *wh
         out, err);
 }
 
+// Pages get shorter. An event's number tells nothing of its content, so the page token stays.
+static void drop_unreadable(struct wf_state_reader *r, const struct wf_principal *who,
+                            ProtobufCMessage *response)
+{
+    Wf__ListEventsResponse *list = (void *)response;
+    Wf__GetBriefResponse *brief = (void *)response;
+    size_t n = 0;
+
+    if (response->descriptor == &wf__list_events_response__descriptor) {
+        for (size_t i = 0; i < list->n_events; i++)
+            if (wf_may_read_event(who, list->events[i]))
+                list->events[n++] = list->events[i];
+        list->n_events = n;
+        return;
+    }
+    for (size_t i = 0; i < brief->n_timeline; i++) {
+        const Wf__Event *e = wf_event_read(r->db, &r->arena, brief->timeline[i]->seq);
+        if (e && wf_may_read_event(who, e))
+            brief->timeline[n++] = brief->timeline[i];
+    }
+    brief->n_timeline = n;
+}
+
 int wf_state_query_for(struct wf_state_reader *r, const struct wf_principal *who,
                        const ProtobufCMessage *request, ProtobufCMessage **response,
                        struct wf_err *err)
 {
-    if (!is_personal(request))
-        return wf_state_query(r, request, response, err);
+    if (!is_personal(request)) {
+        int rc = wf_state_query(r, request, response, err);
+        if (rc == WF_OK && reads_events(request))
+            drop_unreadable(r, who, *response);
+        return wf_reader_finish(r, rc, err);
+    }
     bool begun = wf_reader_begin(r);
     int rc = request->descriptor == &wf__get_alert_request__descriptor
                  ? get_alert(r, who, (const void *)request, response, err)

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads whose answers depend on who asks, once a team is restricted: GetAlert and MatchAlerts.
+// Reads whose answers depend on who asks: GetAlert and MatchAlerts once a team is restricted, and ListEvents and
+// GetBrief for an assistant's token.
 #ifndef WF_STATE_CALLER_READS_H
 #define WF_STATE_CALLER_READS_H
 
 #include "state/state.h"
 
-// True if callers may get different answers to the request, so that no cache may share them.
-bool wf_state_depends_on_caller(struct wf_state_reader *r, const ProtobufCMessage *request);
+// True if that caller may get another answer than others do, so that no cache may share it. who NULL: any caller.
+bool wf_state_depends_on_caller(struct wf_state_reader *r, const struct wf_principal *who,
+                                const ProtobufCMessage *request);
 
 // Like wf_state_query(), with what the restrictions mean for that caller.
 int wf_state_query_for(struct wf_state_reader *r, const struct wf_principal *who,

@@ -3,6 +3,7 @@
 
 #include <pthread.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -14,6 +15,7 @@
 #include "proto/fields.h"
 #include "state/core/compaction_marks.h"
 #include "state/core/events.h"
+#include "state/core/mcp_scopes.h"
 #include "state/core/page.h"
 #include "state/core/reader.h"
 #include "state/reports/search_prune.h"
@@ -425,15 +427,23 @@ static int need_expression(struct wf_state_reader *r, const Wf__SearchEventsRequ
                                         "query: no word to look for");
 }
 
-static void find(struct wf_state_reader *r, const char *expression, struct wf_page *page,
-                 const struct wf_state_limit *limit, Wf__SearchEventsResponse *answer)
+static void find(struct wf_state_reader *r, const struct wf_principal *who, const char *expression,
+                 struct wf_page *page, const struct wf_state_limit *limit,
+                 Wf__SearchEventsResponse *answer)
 {
     answer->hits = wf_reader_rows(r, page->size);
-    sqlite3_stmt *q = search_find(&r->search, expression, page->below, page->size + 1, limit);
+    // Unreadable hits must not end a page, or its token would reveal that they match.
+    unsigned max = wf_reads_part_of_log(who) ? UINT_MAX : page->size + 1;
+    sqlite3_stmt *q = search_find(&r->search, expression, page->below, max, limit);
     while (wf_db_next(&r->search.db, q)) {
+        struct wf_arena_mark mark = wf_arena_here(&r->arena);
         Wf__SearchHit *hit = WF_NEW(&r->arena, Wf__SearchHit, wf__search_hit__init);
         int64_t seq = sqlite3_column_int64(q, 0);
         hit->event = wf_event_read(r->db, &r->arena, (uint64_t)seq);
+        if (hit->event && !wf_may_read_event(who, hit->event)) {
+            wf_arena_back(&r->arena, mark);
+            continue;
+        }
         hit->snippet = wf_arena_text(&r->arena, wf_db_text(q, 1));
         if (!hit->event || !wf_page_take(page, &hit->base, seq)) {
             wf_db_done(q);
@@ -448,9 +458,9 @@ static void find(struct wf_state_reader *r, const char *expression, struct wf_pa
     answer->next_page_token = wf_page_next(page, &r->arena);
 }
 
-static int answer_search(struct wf_state_reader *r, const Wf__SearchEventsRequest *q,
-                         const struct wf_state_limit *limit, ProtobufCMessage **out,
-                         struct wf_err *err)
+static int answer_search(struct wf_state_reader *r, const struct wf_principal *who,
+                         const Wf__SearchEventsRequest *q, const struct wf_state_limit *limit,
+                         ProtobufCMessage **out, struct wf_err *err)
 {
     Wf__SearchEventsResponse *answer =
         WF_NEW(&r->arena, Wf__SearchEventsResponse, wf__search_events_response__init);
@@ -465,7 +475,7 @@ static int answer_search(struct wf_state_reader *r, const Wf__SearchEventsReques
     if (rc == WF_OK)
         rc = need_expression(r, q, &expression, err);
     if (rc == WF_OK && answer->indexed_seq > 0)
-        find(r, expression, &page, limit, answer);
+        find(r, who, expression, &page, limit, answer);
     *out = &answer->base;
     return rc;
 }
@@ -487,13 +497,20 @@ int wf_state_search(struct wf_state_reader *r, const ProtobufCMessage *request,
                     const struct wf_state_limit *limit, ProtobufCMessage **response,
                     struct wf_err *err)
 {
+    return wf_state_search_for(r, NULL, request, limit, response, err);
+}
+
+int wf_state_search_for(struct wf_state_reader *r, const struct wf_principal *who,
+                        const ProtobufCMessage *request, const struct wf_state_limit *limit,
+                        ProtobufCMessage **response, struct wf_err *err)
+{
     WF_ASSERT(request->descriptor == &wf__search_events_request__descriptor);
     int rc = search_open(&r->search, r->dir, err);
     if (rc != WF_OK)
         return rc;
     wf_db_exec(&r->search.db, "BEGIN");
     bool begun = wf_reader_begin(r);
-    rc = answer_search(r, (const Wf__SearchEventsRequest *)request, limit, response, err);
+    rc = answer_search(r, who, (const Wf__SearchEventsRequest *)request, limit, response, err);
     wf_db_exec(&r->search.db, "COMMIT");
     if (r->search.db.broken)
         rc = wf_db_fault(&r->search.db, err);

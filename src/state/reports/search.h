@@ -16,4 +16,9 @@ void wf_search_close(struct wf_search *x);
 // Removes redacted words from the index's files in dir. Uses its own connection; pool thread.
 int wf_search_compact(const char *dir, struct wf_db *events, struct wf_err *err);
 
+// Like wf_state_search(), without the events that the caller may not read.
+int wf_state_search_for(struct wf_state_reader *r, const struct wf_principal *who,
+                        const ProtobufCMessage *request, const struct wf_state_limit *limit,
+                        ProtobufCMessage **response, struct wf_err *err);
+
 #endif

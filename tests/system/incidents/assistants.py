@@ -108,6 +108,28 @@ def reading() -> None:
     wait_for("the refusal in the audit log", lambda: "AcknowledgeAlert" in cli.ok("audit", "--actor", "dana", "--json"))
 
 
+def hidden_events() -> None:
+    step("the event log shows an assistant only what its other methods do")
+    api.call("CustomerService/CreateCustomer", customer=dict(name="acme", components=["API"], notes="Zebra"))
+    api.call("CustomerService/RecordOutreach", customer="acme", outreach="OUTREACH_CONTACTED", note="Zebra", **INCIDENT)
+    resolved = c.declare("Earlier")
+    cli.ok("incident", "resolve", resolved)
+    cli.ok("postmortem", "happened", resolved, "Zebra")
+    cli.ok("token", "create", "Zebra", "--owner", "dana")
+    log_reader = new_token("--scope", "mcp:read", "--scope", "LogService")
+    wait_for("the search index", lambda: "acme" in call(log_reader, "search_events", {"query": "zebra"}))
+    for name, arguments in (("get_incident_timeline", {"pageSize": 100}), ("get_incident_timeline", INCIDENT),
+                            ("get_incident_brief", INCIDENT), ("search_events", {"query": "zebra"})):
+        check("Zebra" in call(log_reader, name, arguments), name + " hides too much")
+        for token in reader, writer:
+            text = call(token, name, arguments)
+            check("Zebra" not in text and "firstHandover" not in text, text)
+    check("nextPageToken" not in data_of(call(reader, "search_events", {"query": "zebra", "pageSize": 1})),
+          "the page token reveals a match")
+    events = data_of(call(reader, "get_incident_timeline", {"pageSize": 100}))["events"]
+    check(any("service" in e.get("config", {}) for e in events) and any("pager" in e for e in events), str(events))
+
+
 def writing() -> None:
     step("writes are logged under the token's owner, and a draft is no sitrep")
     got = official("client-auto", writer, list(WRITES.items()))
@@ -195,5 +217,5 @@ with Cluster() as c:
     cli, api, node = Cli(c), pages.Pager(c), c.others(c.leader())[0]
     cli.ok("user", "set", "dana", "responder")
     reader, writer = new_token("--scope", "mcp:read"), new_token("--scope", "mcp:write")
-    for scenario in set_up, reading, writing, results, bad_requests, without_quorum:
+    for scenario in set_up, reading, writing, hidden_events, results, bad_requests, without_quorum:
         scenario()
