@@ -12,12 +12,36 @@
 #include "notify/login_email.h"
 #include "port/address.h"
 #include "proto/wire.h"
+#include "state/members/settings.h"
+
+// Unsets a value from the cluster unless the state vouches for it. The snapshot may be a second behind the state.
+// The stored value may have capitals, or end with the default port.
+static bool drop_suspended(const char **value, enum wf_setting_source source, const char *stored)
+{
+    bool drop = *value && source == WF_SETTING_CLUSTER &&
+                g_ascii_strncasecmp(*value, stored, strlen(*value)) != 0;
+
+    *value = drop ? NULL : *value;
+    return drop;
+}
 
 // Prefers an origin that another device opens without a certificate warning.
 static char *origin_at(const struct wf_api *api, const char *host, bool cleartext)
 {
-    const struct wf_settings *s = wf_settings_now();
+    struct wf_err err;
+    const Wf__ClusterSettings *stored = wf_state_login_settings(api->reader, &err);
+    struct wf_settings trusted = *wf_settings_now(), *s = &trusted;
+    bool suspended =
+        drop_suspended(&s->proxy_url, s->source.proxy_url, stored ? stored->public_url : "");
 
+    suspended |=
+        drop_suspended(&s->public_name, s->source.public_name, stored ? stored->domain : "");
+    (void)drop_suspended(&s->public_url, s->source.public_url, stored ? stored->public_url : "");
+    if (suspended) { // the request may have come through that server, too
+        host = api->o.advertise;
+        cleartext = false;
+        s->http_listen = NULL;
+    }
     if (s->proxy_url)
         return g_strdup(s->proxy_url);
     if (s->public_name)

@@ -39,6 +39,7 @@ static const struct {
     [WF_GRANT_QUIET] = {"", "", ""},
     [WF_GRANT_DRILL] = {"drill/", "plays no cues", "drill stop "},
     [WF_GRANT_LOGIN_EMAIL] = {"email/", "gets no login links", "user email --remove "},
+    [WF_GRANT_SETTING] = {"setting/", "GOES ON", "settings set --help"},
     WF_KINDS(OF_KIND, ) // from proto/kinds.h
 };
 
@@ -87,7 +88,7 @@ static struct grant row(struct wf_arena *a, sqlite3_stmt *q)
     m->orphaned = sqlite3_column_int(q, 6) != 0;
     m->effect = kinds[kind].effect;
     m->end_with = wf_arena_printf(a, "watchfire %s%s", kinds[kind].end,
-                                  kind == WF_GRANT_OIDC          ? ""
+                                  kind == WF_GRANT_OIDC || kind == WF_GRANT_SETTING ? ""
                                   : kind == WF_GRANT_LOGIN_EMAIL ? wf_db_text(q, 7)
                                   : slash                        ? slash + 1
                                                                  : m->id);
@@ -101,6 +102,14 @@ static struct grant row(struct wf_arena *a, sqlite3_stmt *q)
 bool wf_orphaned(struct wf_db *db, const char *id)
 {
     return wf_db_int(db, 0, "SELECT orphan FROM grants WHERE id = ?", "s", id) != 0;
+}
+
+const char *wf_grant_monitor_maker(struct wf_db *db, struct wf_arena *a, const char *key)
+{
+    return wf_rows_text(
+        db, a,
+        wf_db_query(db, "SELECT maker FROM grants WHERE id = ? AND kind IN (?, ?, ?)", "siii", key,
+                    (int64_t)WF_GRANT_PROBE, (int64_t)WF_GRANT_HEARTBEAT, (int64_t)WF_GRANT_VITAL));
 }
 
 // True if that user has set up the grant, or one that it rests on.
@@ -492,6 +501,12 @@ static Wf__Orphans *settle(struct wf_op *op)
         wf_db_run(db, CUT("parent > 'email/' AND parent < 'email0'"), "");
         spread(db);
     }
+    // Unused login links may lead to the server that the revoked credential chose.
+    if (wf_db_int(db, 0,
+                  "SELECT 1 FROM grants WHERE " FRESH
+                  " AND id IN ('setting/public_url', 'setting/domain')",
+                  ""))
+        wf_db_run(db, "UPDATE tokens SET revoked = 1 WHERE opened_ends <> 0", "");
     // Who has a provider can answer for any contact: he sees the links, and can sign replies.
     if (wf_db_int(db, 0, "SELECT 1 FROM grants WHERE " FRESH " AND kind IN (2, 3)", ""))
         wf_db_run(db, CUT("parent > 'con-' AND parent < 'con.' AND kind = 11"), "");

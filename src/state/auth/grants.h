@@ -12,6 +12,7 @@
 //   no answers. The cluster's owners get an alert, and a contact's person a notice.
 // - Routing keys, probes, heartbeats, silences and roles act in nobody else's name. As orphans they go on,
 //   and are listed. Their alerts hold no others back.
+// - An orphaned cluster setting stays in effect, but no login link leads to an orphaned URL or domain.
 // - An answer to an alert or a call keeps pages back. As an orphan it ends, and its alert pages again.
 //   One by link, reply or chat rests on the contact, and on all providers.
 #ifndef WF_STATE_GRANTS_H
@@ -41,6 +42,7 @@ enum wf_grant_kind {
     WF_GRANT_STAKEHOLDER,
     WF_GRANT_MAILBOX,
     WF_GRANT_PRIMARY_PAGER,
+    WF_GRANT_SETTING, // a field of ClusterSettings, or "s3_secret"; from schema 5
 };
 
 struct wf_new_grant {
@@ -79,6 +81,8 @@ void wf_grant_forget_quiet(struct wf_op *op, int64_t number);
 
 // True if the grant with that id is an orphan.
 bool wf_orphaned(struct wf_db *db, const char *id);
+// Returns who has set up the probe, heartbeat or health metric whose alert has that key, or NULL.
+const char *wf_grant_monitor_maker(struct wf_db *db, struct wf_arena *a, const char *key);
 // Checks that the contact may answer, and that nobody who was revoked can have read or signed what
 // went through the provider at that time. Refuses with ORPHANED.
 bool wf_need_trusted_contact(struct wf_op *op, const Wf__Contact *c);

@@ -142,6 +142,16 @@ static const char *list_changes(struct wf_op *op, const struct edit *e)
     return list;
 }
 
+static void put_grant(struct wf_op *op, const char *name)
+{
+    if (wf_has_schema(op, WF_SCHEMA_5) && op->actor->kind != WF__ACTOR_KIND__NODE)
+        wf_grant_put(op, &(struct wf_new_grant){
+                             .kind = WF_GRANT_SETTING,
+                             .name = name,
+                             .what = wf_arena_printf(op->arena, "cluster setting %s", name),
+                             .role = WF__ROLE__ADMIN});
+}
+
 // Checks and stores the change. Returns the settings for the response, or NULL after a refusal.
 static Wf__ClusterSettings *commit(struct wf_op *op, struct edit *e)
 {
@@ -161,6 +171,11 @@ static Wf__ClusterSettings *commit(struct wf_op *op, struct edit *e)
     wf_thing_replace(op, &kind, &s->base,
                      wf_arena_printf(op->arena, "%s changed the cluster settings: %s", op->display,
                                      list_changes(op, e)));
+    for (unsigned i = 0; fields[i]; i++)
+        if (e->changed >> i & 1)
+            put_grant(op, fields[i]);
+    if (e->new_secret)
+        put_grant(op, "s3_secret");
     Wf__ClusterSettings *shown = wf_arena_alloc(op->arena, sizeof *shown);
     *shown = *s;
     shown->self_monitoring_policy = policy;
@@ -286,5 +301,17 @@ const Wf__ClusterSettings *wf_state_settings(struct wf_state_reader *r, struct w
     bool begun = wf_reader_begin(r);
     const Wf__ClusterSettings *s = wf_settings_read(r->db, &r->arena, sealed);
 
+    return wf_reader_end(r, begun, WF_OK, err) == WF_OK ? s : NULL;
+}
+
+const Wf__ClusterSettings *wf_state_login_settings(struct wf_state_reader *r, struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+    Wf__ClusterSettings *s = wf_settings_read(r->db, &r->arena, NULL);
+
+    if (wf_orphaned(r->db, "setting/public_url"))
+        s->public_url = "";
+    if (wf_orphaned(r->db, "setting/domain"))
+        s->domain = "";
     return wf_reader_end(r, begun, WF_OK, err) == WF_OK ? s : NULL;
 }

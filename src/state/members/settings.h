@@ -5,6 +5,7 @@
 // - The heartbeat URL and the S3 secret have a table of their own, and are in no event.
 // - The S3 secret is removed when the endpoint changes, or when the bucket is unset.
 // - self_monitoring_policy is not stored. It is the policy of the owners' service.
+// - From schema 5 each changed value is a grant, so that revoking a credential lists what it has set.
 // - A node may seed the settings only before the cluster has recorded its first members.
 #ifndef WF_STATE_MEMBERS_SETTINGS_H
 #define WF_STATE_MEMBERS_SETTINGS_H
@@ -31,5 +32,8 @@ int wf_query_settings(struct wf_state_reader *r, const Wf__GetSettingsRequest *q
 // Like wf_settings_read(), for a reader's thread. Valid until the reader's next call. NULL: see err.
 const Wf__ClusterSettings *wf_state_settings(struct wf_state_reader *r, struct wf_bytes *sealed,
                                              struct wf_err *err);
+
+// The same, with "" for a public URL or domain that a revoked credential has set.
+const Wf__ClusterSettings *wf_state_login_settings(struct wf_state_reader *r, struct wf_err *err);
 
 #endif

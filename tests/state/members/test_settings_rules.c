@@ -4,6 +4,7 @@
 
 #include "paging_rig.h"
 #include "state/members/settings.h"
+#include "thief.h"
 
 #define SET(json)   ask("ada", "update_settings", "'settings':{%s}", json)
 #define UNSET(mask) ok("ada", "update_settings", "'settings':{},'update_mask':'%s'", mask)
@@ -155,6 +156,43 @@ static void a_node_cannot_replace_the_settings(void **state)
     assert_string_equal(now()->public_url, "");
 }
 
+static const char *suspended(void)
+{
+    static char ids[512];
+    Wf__ListGrantsRequest q = WF__LIST_GRANTS_REQUEST__INIT;
+    const Wf__ListGrantsResponse *list = query(&rig.w, &q.base);
+    size_t n = 0;
+
+    *ids = '\0';
+    for (size_t i = 0; i < list->n_grants; i++)
+        n += (size_t)snprintf(ids + n, sizeof ids - n, "%s ", list->grants[i]->id);
+    return ids;
+}
+
+static void a_revocation_lists_the_settings_until_they_are_confirmed_or_replaced(void **state)
+{
+    (void)state;
+    assert_int_equal(SET("'heartbeat_url':'https://beat.example','log_level':'warn'"), WF_OK);
+    ok("ada", "create_token", "'secret_hash':" OTHER ",'request':{'name':'t'}");
+    ok(THIEF, "update_settings",
+       "'settings':{'public_url':'https://b.example','s3_url':'s3://other/x'},"
+       "'update_mask':'publicUrl,s3Url,heartbeatUrl'");
+    ok(THIEF, "set_s3_secret", "'sealed':'c2VhbGVk'");
+    assert_int_equal(SET("'log_level':'debug','public_url':'https://b.example'"), WF_OK);
+    ok("ada", "revoke_token", "'id':'tok-1'");
+    assert_string_equal(
+        suspended(), "setting/heartbeat_url setting/public_url setting/s3_url setting/s3_secret ");
+    assert_string_equal(now()->s3_url, "s3://other/x"); // backups go on
+    assert_true(sealed.len > 0);
+
+    assert_int_equal(ask("tia", "adopt_grants", "'ids':['setting/s3_url']"), WF_PERMISSION_DENIED);
+    ok("ada", "adopt_grants", "'ids':['setting/s3_url','setting/heartbeat_url']");
+    SECRET();
+    assert_string_equal(suspended(), "setting/public_url ");
+    UNSET("publicUrl");
+    assert_string_equal(suspended(), "");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -165,6 +203,7 @@ int main(void)
         PAGING_TEST(the_s3_secret_stays_with_its_endpoint),
         PAGING_TEST(the_policy_is_that_of_the_owners_service),
         PAGING_TEST(a_change_set_clears_omitted_fields_but_not_the_heartbeat),
+        PAGING_TEST(a_revocation_lists_the_settings_until_they_are_confirmed_or_replaced),
         PAGING_TEST(a_node_cannot_replace_the_settings),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

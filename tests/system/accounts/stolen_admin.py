@@ -4,7 +4,7 @@
 import re
 import socket
 
-from lib import ADMIN, Cli, check, step
+from lib import ADMIN, Cli, check, step, wait_for
 from login import Browser
 from paging.providers import Pager
 
@@ -82,6 +82,36 @@ def subscriptions(url):
         check(grant not in cli.ok("grant", "list"), grant + " stays suspended")
 
 
+def emailed_link():
+    Browser(c, c.nodes[1]).page("/login/email", dict(email="erin@example.org"))
+    return re.search(r"\S+/login/link/\S+", c.take("erin@example.org").text)[0]
+
+
+def settings():
+    step("no login link or invitation leads to an address that the revoked token set")
+    c.grant_role("erin", ADMIN)
+    cli.ok("user", "email", "erin", "erin@example.org")
+    attacker, token = steal()
+    ok(attacker, "SettingsService/UpdateSettings", settings=dict(
+        publicUrl="https://other.example", behindProxy=True, proxyListen="loopback"))
+    wait_for("the proxy's URL", lambda: "//other.example/" in cli.ok("login", "--user", "erin", "--json"))
+    unused = re.search(r"/login/link/[\w-]+", cli.ok("login", "--user", "erin", "--json"))[0]
+    listed = [grant["id"] for grant in ok(root, "AccessService/RevokeToken", id=token)["orphans"]["grants"]]
+    check("setting/public_url" in listed and "setting/public_url" in cli.ok("grant", "list"), str(listed))
+    browser = Browser(c, c.nodes[0])
+    browser.page(unused, {})
+    check(browser.me()["status"] == 401, "a link to the other server still works")
+    link = emailed_link()
+    for text in link, cli.ok("login", "--user", "erin", "--json"), cli.ok("user", "invite", "finn", "--json"):
+        check("/login/link/" in text and "other.example" not in text, text)
+    browser.page(link[link.index("/login/link/"):], {})
+    ok(browser, "AccessService/WhoAmI")
+    cli.ok("grant", "adopt", "setting/public_url")
+    check("//other.example/" in cli.ok("login", "--user", "erin", "--json"), "a confirmed URL is not used")
+    cli.ok("settings", "set", "--no-proxy", "--public-url", "none")
+    check("setting/public_url" not in cli.ok("grant", "list"), "the setting stays suspended")
+
+
 with Pager() as c, socket.create_server(("127.0.0.1", 0)) as receiver:
     c.start()
     cli, root = Cli(c), Browser(c, c.nodes[0], c.admin)
@@ -90,5 +120,6 @@ with Pager() as c, socket.create_server(("127.0.0.1", 0)) as receiver:
     c.grant_role("dana", ADMIN)
     cli.ok("user", "email", "dana", "dana@example.org")
     email_logins()
+    settings()
     late_provider()
     subscriptions("http://127.0.0.1:%d/" % receiver.getsockname()[1])

@@ -48,7 +48,7 @@ static const char *loss_by(const char *command)
 static void show_choices(struct wf_cli *cli, const Wf__Orphans *o)
 {
     static const char ROLE[] = "role/";
-    bool roles = false;
+    bool roles = false, settings = false;
     fputs("Take ownership of each resource that you trust:\n"
           "  watchfire grant adopt ID\n"
           "Delete or replace the rest before you resolve their alerts:\n",
@@ -56,6 +56,10 @@ static void show_choices(struct wf_cli *cli, const Wf__Orphans *o)
     for (size_t i = 0; i < o->n_grants; i++) {
         const Wf__Grant *g = o->grants[i];
         const char *loss = loss_by(g->end_with);
+        if (strncmp(g->id, "setting/", strlen("setting/")) == 0) {
+            settings = true;
+            continue;
+        }
         bool role = strncmp(g->id, ROLE, strlen(ROLE)) == 0;
         fputs(role ? "  watchfire user set " : loss ? "  # " : "  ", cli->err);
         put_plain(cli, role ? g->id + strlen(ROLE) : g->end_with);
@@ -64,6 +68,11 @@ static void show_choices(struct wf_cli *cli, const Wf__Orphans *o)
         fputs(role ? " ROLE\n" : "\n", cli->err);
         roles |= role;
     }
+    if (settings)
+        fputs("  watchfire settings show\n  # watchfire settings set --FLAG VALUE\n"
+              "Suspended settings stay in effect, also for backups and the links in pages.\n"
+              "Only login links avoid a suspended public_url or domain.\n",
+              cli->err);
     if (roles)
         fputs("Remove unknown users, which also deletes their contact methods:\n"
               "  watchfire user remove NAME\n",

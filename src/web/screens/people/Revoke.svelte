@@ -46,7 +46,7 @@
         </ul>
         <small>
           Suspended providers and contact methods deliver pages, but accept no acknowledgements. Roles, integration keys
-          and silences stay in effect until you delete them.
+          and silences stay in effect until you delete them, and cluster settings until you replace them.
         </small>
       </div>
     {/if}

@@ -41,6 +41,7 @@
           <p class="grow">
             <b><bdi>{capitalise(grant.description)}</bdi></b><small>Created by {nameOf(madeBy)}</small>
           </p>
+          {#if id.startsWith('setting/')}<a href="/cluster/settings">Check or replace</a>{/if}
           {#if remedy}<small>{remedy}</small>
           {:else}<span>
               <button
