@@ -10,6 +10,7 @@
 #include "state/core/things.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/commanders.h"
+#include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/quiet.h"
@@ -65,6 +66,30 @@ static void keep_restricted_content(struct wf_op *op, const char *service, Wf__S
         }
 }
 
+static void doubt_own_alerts(struct wf_op *op, const char *service, const char *key, bool doubted)
+{
+    struct wf_keyed_alerts keyed;
+
+    wf_route_open_all(&op->s->db, service, key, &keyed);
+    for (size_t i = 0; i < keyed.n; i++)
+        wf_decoy_of_outsider(op, keyed.number[i], doubted);
+}
+
+static bool need_room(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (wf_is_outsider(db, service, op->actor) && wf_route_open(db, service->name, s->key) == 0 &&
+        wf_room_for(db, op->arena, service, service->name, op->actor, s) <= 0)
+        return wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", 0,
+                            "%s is restricted, and keeps its remaining room for its own alerts: "
+                            "ask its team to resolve some, or page them directly",
+                            service->name);
+    return wf_need_alert_room(op, service->name,
+                              wf_alert_open(db, service->name, s->key) == 0 &&
+                                  !wf_route_spares(op, op->actor, service, s, false, 0));
+}
+
 void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
 {
     static const Wf__Signal nothing = WF__SIGNAL__INIT;
@@ -78,9 +103,7 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
     if (s->test && *s->key) // a real firing with that key would end with the test
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "signal.key", 0,
                         "a test alert cannot have a deduplication key: leave it empty");
-    if (!wf_fits(op) || !wf_need_alert_room(op, name,
-                                            wf_alert_open(&op->s->db, name, s->key) == 0 &&
-                                                !wf_route_spares(op, service, s, false, 0)))
+    if (!wf_fits(op) || !need_room(op, service, s))
         return;
     if (names_incident(op, r->incident_id) && !(inc = wf_need_open_incident(op, r->incident_id)))
         return;
@@ -89,7 +112,12 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
     if (inc && s->url[0] == '\0')
         s->url = inc->call_url;
     keep_restricted_content(op, name, s);
+    bool outsider = *s->key && wf_route_reaches_restricted(op, service);
+    if (outsider)
+        doubt_own_alerts(op, name, s->key, false);
     Wf__Alert *m = wf_route_signal(op, op->actor, service, s);
+    if (outsider)
+        doubt_own_alerts(op, name, s->key, true);
     if (inc && wf_alert_load(op, wf_alert_number(m->id), &a)) {
         attach_if_allowed(op, &a, inc);
         if (op->actor->kind == WF__ACTOR_KIND__USER &&

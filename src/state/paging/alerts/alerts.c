@@ -311,7 +311,7 @@ Wf__Alert *wf_alert_last(struct wf_db *db, struct wf_arena *a, const char *servi
 
 static bool is_source(struct wf_op *op, const char *name)
 {
-    return wf_routing_key_exists(&op->s->db, name) && !wf_orphaned(&op->s->db, name);
+    return wf_routing_key_service(&op->s->db, op->arena, name) && !wf_orphaned(&op->s->db, name);
 }
 
 bool wf_alert_settles(struct wf_op *op, const Wf__Alert *resolved, const Wf__Signal *s)

@@ -35,7 +35,7 @@ void wf_decoy_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
 static const char *deleted_key(struct wf_op *op, const Wf__Alert *m)
 {
     for (size_t i = 0; i < m->n_routing_key_ids; i++)
-        if (!wf_routing_key_exists(&op->s->db, m->routing_key_ids[i]))
+        if (!wf_routing_key_service(&op->s->db, op->arena, m->routing_key_ids[i]))
             return m->routing_key_ids[i];
     return NULL;
 }
@@ -81,6 +81,8 @@ void wf_decoy_fired(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, c
 {
     Wf__Alert *m = a->m;
 
+    if (m->doubted && wf_has_schema(op, WF_SCHEMA_5)) // it begins again as this firing's alert
+        wf_quiet_forget(op, a);
     if (m->doubted)
         end_doubt(op, m);
     if (s != m->signal && !says_the_same(s, m->signal))
@@ -122,19 +124,40 @@ static void page_in_other_words(struct wf_op *op, struct wf_alert *a)
     wf_alert_rewind(op, a, "it was sent in other words, too");
 }
 
-static void doubt(struct wf_op *op, struct wf_alert *a, const char *why)
+static void set_doubted(struct wf_op *op, struct wf_alert *a)
 {
     Wf__Alert *m = a->m;
 
-    wf_alert_note(op, a, WF__PAGER_ACTION__DOUBTED,
-                  wf_arena_printf(op->arena, "%s: its next firing pages", why));
     m->doubted = true;
-    m->latest = NULL;
     if (m->leased) {
         wf_lease_drop(op, a->number);
         m->leased = false;
         m->held_at = wf_arena_time(op->arena, op->time); // it has not been idle
     }
+}
+
+static void doubt(struct wf_op *op, struct wf_alert *a, const char *why)
+{
+    wf_alert_note(op, a, WF__PAGER_ACTION__DOUBTED,
+                  wf_arena_printf(op->arena, "%s: its next firing pages", why));
+    a->m->latest = NULL;
+    set_doubted(op, a);
+}
+
+void wf_decoy_of_outsider(struct wf_op *op, int64_t alert, bool doubted)
+{
+    sqlite3_stmt *q = wf_quiet_shapers(&op->s->db, alert);
+    bool shaped = false;
+    struct wf_alert a;
+
+    while (wf_db_next(&op->s->db, q))
+        shaped |= strcmp(wf_db_text(q, 0), op->actor->name) == 0;
+    if (!shaped || !wf_alert_load(op, alert, &a) || revoked_shaper(op, a.m))
+        return;
+    a.m->doubted = false;
+    if (doubted)
+        set_doubted(op, &a);
+    wf_alert_store(op, &a, op->time);
 }
 
 void wf_decoy_revoked(struct wf_op *op, struct wf_alert *a, const char *by)

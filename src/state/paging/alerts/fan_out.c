@@ -6,6 +6,7 @@
 #include "pager/match/labels.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service.h"
 #include "state/paging/spool/spooled.h"
 
@@ -61,7 +62,7 @@ static struct wf_branch *branch_at(struct wf_branches *plan, const Wf__Service *
 
 static bool is_full(const struct wf_case *c, const Wf__Service *service)
 {
-    return wf_mark(c->db, WF_MARK_OPEN, service->name, "") >= WF_ALERTS_OPEN_MAX;
+    return wf_room_for(c->db, c->arena, service, c->service->name, c->by, c->signal) <= 0;
 }
 
 // A recipient stays with its open alert, unless the repeat is worse: the rule of state/paging/rules/route.h.

@@ -78,6 +78,14 @@ void wf_quiet_shaped(struct wf_op *op, const struct wf_alert *a)
               grant);
 }
 
+sqlite3_stmt *wf_quiet_shapers(struct wf_db *db, int64_t alert)
+{
+    return wf_db_query(db,
+                       "SELECT maker FROM quiet CROSS JOIN grants ON n = rests_on"
+                       " WHERE alert = ? AND person GLOB '" SHAPED "*' ORDER BY person",
+                       "i", alert);
+}
+
 bool wf_quiet_is_shaped(struct wf_op *op, const struct wf_alert *a)
 {
     return wf_db_int(&op->s->db, 0,

@@ -19,11 +19,13 @@ void wf_quiet_put(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *b
 void wf_quiet_shaped(struct wf_op *op, const struct wf_alert *a);
 // True if any caller has.
 bool wf_quiet_is_shaped(struct wf_op *op, const struct wf_alert *a);
+// Begins a query for the names of those callers.
+sqlite3_stmt *wf_quiet_shapers(struct wf_db *db, int64_t alert);
 // Returns who has shaped the alert with an access that is revoked, if no tick has come for that yet. Else NULL.
 const char *wf_quiet_revoked_shaper(struct wf_op *op, int64_t alert);
 // True if the alert's acknowledgement or merge waits for such a tick.
 bool wf_quiet_is_ending(struct wf_op *op, const struct wf_alert *a);
-// The alert is resolved.
+// The alert is resolved, or a firing replaces it.
 void wf_quiet_forget(struct wf_op *op, const struct wf_alert *a);
 
 // Ends some of the answers of the grant with that number, which is an orphan.

@@ -112,9 +112,7 @@ void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *
 {
     struct wf_db *db = &op->s->db;
     int64_t number = (int64_t)wf_id_number("key-", r->id);
-    const char *service =
-        wf_rows_text(db, op->arena,
-                     wf_db_query(db, "SELECT service FROM routing_keys WHERE id = ?", "i", number));
+    const char *service = wf_routing_key_service(db, op->arena, r->id);
     const char *former = service ? NULL : wf_deleted_key_service(op, number);
 
     if (former) {
@@ -137,10 +135,11 @@ void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *
     record_deletion(op, r->id, service);
 }
 
-bool wf_routing_key_exists(struct wf_db *db, const char *id)
+const char *wf_routing_key_service(struct wf_db *db, struct wf_arena *a, const char *id)
 {
-    return wf_db_int(db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
-                     (int64_t)wf_id_number("key-", id));
+    return wf_rows_text(db, a,
+                        wf_db_query(db, "SELECT service FROM routing_keys WHERE id = ?", "i",
+                                    (int64_t)wf_id_number("key-", id)));
 }
 
 static int day_written(struct wf_err *err, const char *key)
@@ -300,7 +299,7 @@ static bool need_items(struct wf_op *op, const Wf__Service *to, const Wf__Intake
         bool anew = resolved_before(c, i);
         bool open = !anew && wf_alert_open(&op->s->db, service, key) != 0;
         more += (item->action == WF__INTAKE_ACTION__TRIGGER && !open &&
-                 !wf_route_spares(op, to, item->signal, anew, i)) -
+                 !wf_route_spares(op, NULL, to, item->signal, anew, i)) -
                 (item->action == WF__INTAKE_ACTION__RESOLVE && open);
     }
     return wf_need_alert_room(op, service, more);

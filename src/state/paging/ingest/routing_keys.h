@@ -37,7 +37,7 @@ int wf_query_routing_keys(struct wf_state_reader *r, const Wf__ListRoutingKeysRe
 int wf_query_dependents_and_keys(struct wf_state_reader *r, const Wf__ListDependentsRequest *req,
                                  ProtobufCMessage **out, struct wf_err *err);
 
-// id: "key-17".
-bool wf_routing_key_exists(struct wf_db *db, const char *id);
+// Returns the service of a key such as "key-17", or NULL if there is no such key.
+const char *wf_routing_key_service(struct wf_db *db, struct wf_arena *a, const char *id);
 
 #endif

@@ -94,8 +94,8 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     const Wf__Alert *m = a->m;
     Wf__Service service = *a->service;
     service.shadow = m->shadow; // an alert that came before the shadow mode still pages
-    struct wf_case c = {&op->s->db, op->arena,        &service,           m->signal,
-                        op->time,   WF_SILENCE_STEPS, .policy = m->policy};
+    struct wf_case c = {&op->s->db,       op->arena,           &service,  m->signal, op->time,
+                        WF_SILENCE_STEPS, .policy = m->policy, .alert = m};
     c.waited_ms = m->waited_before ? wf_duration_ms(m->waited_before) : 0;
     bool timed = !wf_alone_doubts_time(op);
     Wf__Hold *h = timed && op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;

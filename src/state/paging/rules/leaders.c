@@ -15,6 +15,7 @@
 #include "state/paging/hotlines/calls.h"
 #include "state/paging/ingest/mailbox.h"
 #include "state/paging/ingest/episodes.h"
+#include "state/paging/rules/restriction.h"
 
 enum { INHIBIT_S = 1800, WINDOW_S = 600, LONGEST_S = 86400 };
 
@@ -24,12 +25,29 @@ static int64_t urgency_key(Wf__Urgency urgency, bool shadow)
     return shadow ? -(int64_t)urgency : (int64_t)urgency;
 }
 
-static int64_t urgent_leader(struct wf_db *db, const char *service, bool shadow)
+// Returns the query's first alert that may suppress this one, or 0. The alert pages if too many come before.
+static int64_t first_leader(struct wf_case *c, sqlite3_stmt *q)
 {
-    return wf_db_int(db, 0,
-                     "SELECT alert FROM leaders WHERE service = ? AND urgency = ?"
-                     " ORDER BY likeness, at, alert",
-                     "si", service, urgency_key(WF__URGENCY__HIGH, shadow));
+    enum { TRIED_MAX = 10, STEPS = 8 * WF_ROW_STEPS };
+    int64_t leader = 0;
+
+    for (int i = 0; leader == 0 && i < TRIED_MAX && wf_db_next(c->db, q); i++) {
+        int64_t alert = sqlite3_column_int64(q, 0);
+        if (wf_may_suppress(c->db, c->arena, alert, c->service, c->alert))
+            leader = alert;
+        else
+            c->steps -= STEPS;
+    }
+    wf_db_done(q);
+    return leader;
+}
+
+static int64_t urgent_leader(struct wf_case *c, const char *service, bool shadow)
+{
+    return first_leader(c, wf_db_query(c->db,
+                                       "SELECT alert FROM leaders WHERE service = ? AND urgency = ?"
+                                       " ORDER BY likeness, at, alert",
+                                       "si", service, urgency_key(WF__URGENCY__HIGH, shadow)));
 }
 
 // --- dependencies -------------------------------------------------------------------------------
@@ -122,9 +140,9 @@ static Wf__Hold *inhibition(struct wf_case *c, wf_unix_ms since)
     walk(c->db, c->arena, s, &w);
     c->steps -= (int64_t)(w.n * (4 * WF_ROW_STEPS + w.n * WF_DEPENDS_MAX / 2));
     for (size_t i = 1; i < w.n; i++) {
-        int64_t leader = urgent_leader(c->db, w.name[i], false);
+        int64_t leader = urgent_leader(c, w.name[i], false);
         if (leader == 0 && s->shadow)
-            leader = urgent_leader(c->db, w.name[i], true);
+            leader = urgent_leader(c, w.name[i], true);
         if (leader != 0)
             return wf_hold_new(c, WF__HOLD_KIND__DEPENDENCY, w.name[i], leader, ends);
     }
@@ -187,12 +205,13 @@ Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf
         return NULL;
     if (has_group(s, c->signal)) {
         likeness(c->db, s, c->signal, c->policy, like);
-        leader =
-            wf_db_int(c->db, 0,
-                      "SELECT alert FROM leaders WHERE service = ? AND urgency = ? AND likeness = ?"
-                      " AND at BETWEEN ? AND ? AND alert <> ? ORDER BY at, alert",
-                      "sibiii", s->name, urgency_key(urgency, s->shadow), like, sizeof like,
-                      since - window, since + window, alert);
+        leader = first_leader(
+            c, wf_db_query(
+                   c->db,
+                   "SELECT alert FROM leaders WHERE service = ? AND urgency = ? AND likeness = ?"
+                   " AND at BETWEEN ? AND ? AND alert <> ? ORDER BY at, alert",
+                   "sibiii", s->name, urgency_key(urgency, s->shadow), like, sizeof like,
+                   since - window, since + window, alert));
     }
     return leader != 0 ? wf_hold_new(c, WF__HOLD_KIND__GROUP, s->name, leader, 0)
                        : inhibition(c, since);

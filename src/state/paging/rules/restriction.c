@@ -3,13 +3,17 @@
 
 #include <string.h>
 
+#include "state/auth/grants.h"
 #include "state/core/actors.h"
 #include "state/core/ownership.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/schema.h"
 #include "state/core/things.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/alerts/quiet.h"
+#include "state/paging/ingest/routing_keys.h"
 #include "state/paging/rules/holds.h"
 #include "state/paging/rules/service_names.h"
 
@@ -19,6 +23,10 @@ enum {
     // These bound the work of saving a silence, which runs on the consensus thread.
     ROWS_MAX = 2000,
     ALERTS_READ_MAX = 100,
+    // Outsiders' alerts open in a restricted service only while it has fewer. The rest is for its own alerts, and
+    // for the probes and heartbeats of an outsider, which are never refused.
+    OUTSIDE_MAX = WF_ALERTS_OPEN_MAX / 2,
+    OUTSIDE_CRITICAL_MAX = OUTSIDE_MAX + WF_ALERTS_OPEN_MAX / 10,
 };
 
 // --- services -----------------------------------------------------------------------------------
@@ -118,6 +126,94 @@ bool wf_need_unrestricted(struct wf_op *op, const struct wf_alert *alert, const 
                             "you cannot %s %s, because the team %s restricts the service %s: ask a "
                             "member of the team, somebody whom the alert has paged, or an admin",
                             verb, alert->m->id, team, alert->m->service);
+}
+
+// --- outsiders' alerts --------------------------------------------------------------------------
+
+static bool keeps_outsiders_out(struct wf_db *db, const Wf__Service *s)
+{
+    return restricting_team(db, s) && wf_schema_version(db) >= WF_SCHEMA_5;
+}
+
+bool wf_is_outsider(struct wf_db *db, const Wf__Service *s, const Wf__Actor *by)
+{
+    return by->role != WF__ROLE__ADMIN && keeps_outsiders_out(db, s) &&
+           !is_insider(db, s, by->name);
+}
+
+static bool trusts_user(struct wf_db *db, const Wf__Service *s, const char *user)
+{
+    struct wf_user_row u;
+
+    return is_insider(db, s, user) || (wf_user_find(db, user, &u) && u.role == WF__ROLE__ADMIN);
+}
+
+// The owners of a service control its integration keys and its routes.
+static bool trusts_service(struct wf_db *db, struct wf_arena *a, const Wf__Service *s,
+                           const char *name)
+{
+    const Wf__Service *other = (void *)wf_thing_find(db, a, &wf_kind_service, name);
+
+    return strcmp(name, s->name) == 0 ||
+           (other && (!*other->manager || trusts_user(db, s, other->manager)) &&
+            (!*other->owner_team || strcmp(other->owner_team, s->owner_team) == 0 ||
+             strcmp(other->owner_team, s->team) == 0));
+}
+
+int64_t wf_room_for(struct wf_db *db, struct wf_arena *a, const Wf__Service *to, const char *from,
+                    const Wf__Actor *by, const Wf__Signal *s)
+{
+    int64_t open = wf_mark(db, WF_MARK_OPEN, to->name, "");
+
+    if (open + WF_INTAKE_MAX < OUTSIDE_MAX || !keeps_outsiders_out(db, to) ||
+        (trusts_service(db, a, to, from) && !(by && wf_is_outsider(db, to, by))))
+        return WF_ALERTS_OPEN_MAX - open;
+    return (s->severity == WF__ALERT_SEVERITY__CRITICAL ? OUTSIDE_CRITICAL_MAX : OUTSIDE_MAX) -
+           open;
+}
+
+// Returns the user, or "service/NAME", that is behind an open alert and is an outsider to s; "" if there is none.
+// A dependency's own monitoring counts as an insider, because the team has chosen the dependency.
+static const char *outsider_behind(struct wf_db *db, struct wf_arena *a, const Wf__Service *s,
+                                   const Wf__Alert *m)
+{
+    const Wf__Service *own = (void *)wf_thing_find(db, a, &wf_kind_service, m->service);
+    int64_t number = wf_alert_number(m->id);
+    sqlite3_stmt *q = wf_quiet_shapers(db, number);
+    const char *name = NULL;
+
+    while (!name && wf_db_next(db, q))
+        name = trusts_user(db, s, wf_db_text(q, 0)) ? NULL : wf_arena_text(a, wf_db_text(q, 0));
+    wf_db_done(q);
+    if (name || !own)
+        return name ? name : m->service;
+    name = wf_grant_monitor_maker(db, a, m->signal->key);
+    if (name && !trusts_user(db, s, name) && !trusts_user(db, own, name))
+        return name;
+    for (size_t i = 0; i <= m->n_routing_key_ids; i++) {
+        name = i < m->n_routing_key_ids
+                   ? wf_routing_key_service(db, a, m->routing_key_ids[i])
+                   : wf_rows_text(
+                         db, a,
+                         wf_db_query(db,
+                                     "SELECT substr(service, 1, instr(service || '/', '/') - 1)"
+                                     " FROM routed WHERE alert = ?",
+                                     "i", number));
+        if (name && !trusts_service(db, a, s, name) && !trusts_service(db, a, own, name))
+            return wf_arena_printf(a, "service/%s", name);
+    }
+    return "";
+}
+
+bool wf_may_suppress(struct wf_db *db, struct wf_arena *a, int64_t leader,
+                     const Wf__Service *service, const Wf__Alert *alert)
+{
+    if (!keeps_outsiders_out(db, service))
+        return true;
+    const Wf__Alert *m = wf_alert_read(db, a, leader);
+    const char *outsider = m ? outsider_behind(db, a, service, m) : "";
+
+    return !*outsider || (alert && strcmp(outsider, outsider_behind(db, a, service, alert)) == 0);
 }
 
 // --- the author of a silence --------------------------------------------------------------------
@@ -330,6 +426,10 @@ Wf__SkippedServices *wf_silence_skipped(struct wf_db *db, struct wf_arena *a,
 
 void wf_restrictions_look(struct wf_op *op)
 {
-    if (wf_restrictions_exist(&op->s->db) && wf_db_int(&op->s->db, 0, "SELECT 1 FROM silences", ""))
+    struct wf_db *db = &op->s->db;
+
+    if (wf_restrictions_exist(db) && (wf_db_int(db, 0, "SELECT 1 FROM silences", "") ||
+                                      (wf_has_schema(op, WF_SCHEMA_5) &&
+                                       wf_db_int(db, 0, "SELECT max(alert) FROM followers", ""))))
         wf_holds_look(op, "");
 }

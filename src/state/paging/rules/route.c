@@ -7,6 +7,7 @@
 #include "pager/match/matcher.h"
 #include "pager/match/signal.h"
 #include "state/core/near.h"
+#include "state/core/ownership.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
@@ -16,6 +17,7 @@
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/fan_out.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service_names.h"
 #include "state/paging/rules/silence.h"
 #include "pager/time/hours.h"
@@ -132,7 +134,8 @@ bool wf_route_same_target(const Wf__Service *a, const Wf__Service *b)
 }
 
 // A spooled alert is routed by its time of arrival, so the cluster agrees with degraded mode.
-static struct wf_case case_of(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s)
+static struct wf_case case_of(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                              const Wf__Signal *s)
 {
     return (struct wf_case){&op->s->db,
                             op->arena,
@@ -140,7 +143,8 @@ static struct wf_case case_of(struct wf_op *op, const Wf__Service *service, cons
                             s,
                             wf_when(op),
                             wf_route_steps(s),
-                            .time_in_doubt = wf_alone_doubts_time(op)};
+                            .time_in_doubt = wf_alone_doubts_time(op),
+                            .by = by == op->actor && by->kind != WF__ACTOR_KIND__NODE ? by : NULL};
 }
 
 // The value of the line "name: value" in an alert's details, as a label.
@@ -243,18 +247,22 @@ static const Wf__Route *next_route(struct wf_case *c, sqlite3_stmt *q, int posit
     return r;
 }
 
+static sqlite3_stmt *routes_of(struct wf_db *db, const char *service)
+{
+    return wf_db_query(
+        db,
+        "SELECT doc FROM routes r CROSS JOIN things t ON kind = ? AND t.name = r.name"
+        " WHERE service = ? ORDER BY position, r.name",
+        "is", (int64_t)WF__CONFIG_CHANGED__THING_ROUTE, service);
+}
+
 const Wf__Route *wf_route_find(struct wf_case *c)
 {
-    const char *from = c->service->name;
     const Wf__Route *r, *fallback = NULL;
     const Wf__Service *fallback_to = NULL;
     bool doubt = false;
     enum wf_match match;
-    sqlite3_stmt *q =
-        wf_db_query(c->db,
-                    "SELECT doc FROM routes r CROSS JOIN things t ON kind = ? AND t.name = r.name"
-                    " WHERE service = ? ORDER BY position, r.name",
-                    "is", (int64_t)WF__CONFIG_CHANGED__THING_ROUTE, from);
+    sqlite3_stmt *q = routes_of(c->db, c->service->name);
 
     for (int i = 0; (r = next_route(c, q, i, &match)); i++) {
         if (match == WF_MATCH_NO)
@@ -314,26 +322,46 @@ int64_t wf_route_alert(struct wf_op *op, const char *service, const char *key)
     return (op->s->may_have.routes ? wf_route_open : wf_alert_open)(&op->s->db, service, key);
 }
 
-static int64_t room_of(struct wf_db *db, const Wf__Service *service)
+static int64_t room_of(const struct wf_case *c, const Wf__Service *from)
 {
-    return WF_ALERTS_OPEN_MAX - wf_mark(db, WF_MARK_OPEN, service->name, "");
+    return wf_room_for(c->db, c->arena, c->service, from->name, c->by, c->signal);
 }
 
-bool wf_route_spares(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s, bool anew,
-                     size_t ahead)
+bool wf_route_reaches_restricted(struct wf_op *op, const Wf__Service *service)
 {
     struct wf_db *db = &op->s->db;
 
-    if (!op->s->may_have.routes || room_of(db, service) >= WF_INTAKE_MAX)
+    if (!wf_has_schema(op, WF_SCHEMA_5) || op->actor->role == WF__ROLE__ADMIN ||
+        !wf_restrictions_exist(db))
+        return false;
+    bool reaches = wf_is_outsider(db, service, op->actor);
+    sqlite3_stmt *q = routes_of(db, service->name);
+    while (!reaches && wf_db_next(db, q)) {
+        const Wf__Route *r = wf_row_doc(db, op->arena, &wf__route__descriptor, q);
+        const void *to = r ? wf_thing_find(db, op->arena, &wf_kind_service, r->to_service) : NULL;
+        reaches = to ? wf_is_outsider(db, to, op->actor)
+                     : r && *r->to_label && !wf_caller_owns(op, &service->base);
+    }
+    wf_db_done(q);
+    return reaches;
+}
+
+bool wf_route_spares(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                     const Wf__Signal *s, bool anew, size_t ahead)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!op->s->may_have.routes ||
+        wf_mark(db, WF_MARK_OPEN, service->name, "") + WF_INTAKE_MAX <= WF_ALERTS_OPEN_MAX)
         return false;
     if (!anew && wf_route_open(db, service->name, s->key) != 0)
         return true;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     const Wf__Signal *fit = wf_alert_fit(op, s);
     int64_t steps = wf_route_steps(fit);
-    struct wf_case c = case_of(op, service, fit);
+    struct wf_case c = case_of(op, by, service, fit);
     bool leaves = wf_route_find(&c) && strcmp(c.service->name, service->name) != 0 &&
-                  room_of(db, c.service) > (int64_t)ahead;
+                  room_of(&c, service) > (int64_t)ahead;
     wf_holds_count(op, steps - c.steps);
     wf_arena_back(op->arena, mark);
     return leaves;
@@ -365,7 +393,7 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
         return wf_alert_signal(op, by, service, s);
     Wf__Signal *fit = wf_alert_fit(op, s);
     int64_t steps = wf_route_steps(fit);
-    struct wf_case c = case_of(op, service, fit);
+    struct wf_case c = case_of(op, by, service, fit);
     struct wf_keyed_alerts keyed;
     wf_route_open_all(db, service->name, s->key, &keyed);
     bool open = keyed.n > 0 && wf_alert_load(op, keyed.number[0], &a) && a.service;
@@ -378,7 +406,7 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
         return wf_alert_signal_to(op, by, a.service, s, a.number);
     const Wf__Route *r = wf_route_find(&c);
     bool leaves = r && strcmp(c.service->name, service->name) != 0;
-    bool full = (leaves || open) && room_of(db, c.service) <= 0;
+    bool full = (leaves || open) && room_of(&c, service) <= 0;
     wf_holds_count(op, steps - c.steps);
     if (open && (full || !takes_over(&c, &a)))
         return wf_alert_signal_to(op, by, a.service, s, a.number);

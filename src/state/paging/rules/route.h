@@ -38,8 +38,12 @@ void wf_route_alerts(struct wf_op *op, const char *service, const char *key,
 
 // True if the service is nearly full, and a signal needs no room there since it goes to another one.
 // anew: its open alert, if any, is resolved before. ahead: signals of the command that come before it.
-bool wf_route_spares(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s, bool anew,
-                     size_t ahead);
+// by: who triggers it by hand, or NULL.
+bool wf_route_spares(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                     const Wf__Signal *s, bool anew, size_t ahead);
+
+// True if the caller is an outsider of this service, or of a restricted service to which its routes may lead.
+bool wf_route_reaches_restricted(struct wf_op *op, const Wf__Service *service);
 
 // Like wf_alert_signal(), by way of the service's routes.
 Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,

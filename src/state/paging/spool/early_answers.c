@@ -132,8 +132,9 @@ static bool replay(struct wf_op *op, struct wf_alert *a, const struct early_row 
     Wf__SpoolItem dated = *trigger;
     Wf__Actor by = wf_the_pager;
 
-    if (r->at <= fired || (*r->source && (!wf_routing_key_exists(&op->s->db, r->source) ||
-                                          wf_orphaned(&op->s->db, r->source))))
+    if (r->at <= fired ||
+        (*r->source && (!wf_routing_key_service(&op->s->db, op->arena, r->source) ||
+                        wf_orphaned(&op->s->db, r->source))))
         return false;
     if (!is_order_certain(op, a, r, fired)) {
         if (wf_when(op) == fired)

@@ -207,7 +207,7 @@ static bool is_silenced(const struct model *m, const struct model_alert *a)
 
 static bool can_lead(const struct model_alert *first, const struct model_alert *a)
 {
-    return first != a && first->key >= 0 && first->service == a->service &&
+    return first != a && first->key >= 0 && !first->of_outsider && first->service == a->service &&
            first->severity == a->severity &&
            (first->mode == ACKNOWLEDGED ? !first->merged_into
                                         : first->mode == PAGING && first->next_step_at != NEVER);
@@ -372,6 +372,17 @@ void model_fire(struct model *m, int service, int key, enum severity severity, i
 {
     struct model_alert *a = model_open(m, key);
 
+    if (a && a->of_outsider) {
+        a->of_outsider = false;
+        a->severity = severity;
+        if (a->step == 0) { // its wait before paging begins again
+            a->wait_until += m->now - a->opened;
+            a->opened = m->now;
+        }
+        if (a->mode != SUPPRESSED)
+            restart(m, a, "a real firing has replaced an outsider's alert", true);
+        return;
+    }
     if (a) {
         if (severity > a->severity)
             worsen(m, a, severity);
@@ -403,7 +414,7 @@ void model_resolve(struct model *m, struct model_alert *a, bool by_person)
     EACH_ALERT (other) {
         if (other->mode == RESOLVED || (other->merged_into != a && other->leader != a))
             continue;
-        if (by_person)
+        if (by_person && !other->of_outsider)
             model_resolve(m, other, true);
         else if (other->merged_into)
             restart(m, other, "its merge has ended", false);

@@ -45,6 +45,8 @@ struct model_alert {
     enum person assignee; // of that step
     int64_t opened, step_at, next_step_at, wait_until, ack_until, overruled_at;
     bool has_paged, flapping, in_incident;
+    bool
+        of_outsider; // of a restricted service: it suppresses nothing, and a real firing replaces it
     const char *why;   // it starts or restarts
     const char *quiet; // why it pages nobody else
     struct model_alert *merged_into, *leader, *call;

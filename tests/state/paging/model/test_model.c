@@ -310,7 +310,8 @@ static bool merges(struct model_alert *a)
 {
     struct model_alert *into = any_alert();
 
-    if (a == into || a->merged_into == into || into->merged_into || into->mode == SUPPRESSED)
+    if (a == into || a->merged_into == into || into->merged_into || into->mode == SUPPRESSED ||
+        into->of_outsider)
         return false;
     tell("sam merges ALT-%d into ALT-%d", a->number, into->number);
     ok("sam", "merge_alert", "'alert_id':'ALT-%d','into':'ALT-%d'", a->number, into->number);
@@ -328,6 +329,22 @@ static void set_restricted(bool restricted)
     ok("ada", "update_team", "'team':{'name':'all','restricted':%s},'update_mask':'restricted'",
        restricted ? "true" : "false");
     scene.restricted = restricted;
+}
+
+static bool outsider_triggers(struct model_alert *unused)
+{
+    int key = below(KEYS), service = key % SERVICES;
+
+    (void)unused;
+    if (!scene.restricted || world_schema < WF_SCHEMA_5 || model_open(&model, key))
+        return false;
+    ok("bot", "trigger_alert",
+       "'service':'%s','signal':{'key':'%c','summary':'down','severity':'ALERT_SEVERITY_CRITICAL'}",
+       services[service], 'a' + key);
+    tell("%s: bot triggers key %c (ALT-%d)", services[service], 'a' + key, newest_alert());
+    model_fire(&model, service, key, CRITICAL, newest_alert());
+    model_open(&model, key)->of_outsider = true;
+    return true;
 }
 
 // Gives the services a team of everybody but bot.
@@ -482,6 +499,7 @@ static const struct {
     {escalates, 2, DELIVERY},
     {merges, 2, MERGING},
     {toggles_silence, 2, SUPPRESSION},
+    {outsider_triggers, 4, SUPPRESSION},
     {toggles_maintenance, 2, SUPPRESSION},
     {declares_or_attaches, 2, INCIDENTS},
     {calls_commander, 2, INCIDENTS},
