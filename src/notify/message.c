@@ -7,8 +7,8 @@
 #include "base/text/utf8.h"
 #include "notify/gsm.h"
 #include "pager/alert_kind.h"
-#include "pager/self_alerts.h"
 #include "proto/time.h"
+#include "wording/self_alerts.h"
 
 enum { SPOKEN_MAX = 300 };   // of a title: twenty seconds until the call names its keys
 enum { SMS_TITLE_MIN = 70 }; // id, service, severity, and some words of the summary

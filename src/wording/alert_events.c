@@ -19,7 +19,7 @@
 
 static const struct wf_phrase *const by_action[] = {
     ON(TRIGGERED,
-       {"$ is a call by *: *", "{2:user} requested responders in {alert_id}: {3:summary}"},
+       {"$ is a call by @: *", "{actor} requested responders in {alert_id}: {2:summary}"},
        {"$ of $ is now $: *", "{alert_id} on {service:service} is now {3:lower}: {4:summary}"},
        {"$ of $ (shadow) is now $: *",
         "{alert_id} on {service:service} (shadow) is now {3:lower}: {4:summary}"},

@@ -4,10 +4,34 @@
 #include <string.h>
 
 #include "wording/rules.h"
+#include "wording/self_alerts.h"
 
 #define DRILL_MARK "[DRILL] "
 
-// What Watchfire pages one person about. The rules see "USER: SUMMARY".
+// The titles of Watchfire's requests to people, from their facts. The first that applies wins.
+static const struct {
+    Wf__AlertKind kind;
+    const char *shown;
+} titles[] = {
+    {WF__ALERT_KIND__COMMANDER_ASSIGNED, "{to_users:user} is the commander of {id}: {text}"},
+    {WF__ALERT_KIND__HANDOFF,
+     "{user:user} asks {to_users:user} to take the {detail:duty} role in {id}"},
+    {WF__ALERT_KIND__HANDOFF, "{user:user} asks {to_users:user} to take command of {id}"},
+    {WF__ALERT_KIND__HANDOFF, "Nobody has accepted the handoff of {id}: choose the next commander"},
+    {WF__ALERT_KIND__TAKEOVER,
+     "{user:user} is taking over the {detail:duty} role in {id} from {to_users:user}"},
+    {WF__ALERT_KIND__TAKEOVER, "{user:user} is taking over command of {id} from {to_users:user}"},
+    {WF__ALERT_KIND__SITREP_DUE, "A sitrep is due for {id}"},
+    {WF__ALERT_KIND__COMMANDER_REQUEST,
+     "{user:user} needs an incident commander for {id} of {other_id:service}: {text}"},
+    {WF__ALERT_KIND__COMMANDER_REQUEST,
+     "{!user}No incident commander has accepted {id}: find a commander yourself"},
+    {WF__ALERT_KIND__SELF_MONITORING,
+     "The shifts of {id:schedule} are planned only until {ends_at:time}: "
+     "check that tzdata is installed on the nodes"},
+};
+
+// Before schema 5, only the summary tells these requests apart. The rules see "USER: SUMMARY".
 static const struct own_request {
     Wf__AlertKind kind;
     struct wf_phrase phrase;
@@ -96,6 +120,19 @@ static const char *describe_request(struct wf_audience *to, Wf__Alert *m, const 
     return NULL;
 }
 
+static const char *title_from_facts(struct wf_audience *to, const Wf__Alert *m)
+{
+    const struct wf_self_alert *own = wf_self_alert_find(m->signal->key);
+    const struct wf_wording_input in = {.stored = m->worded_from->id,
+                                        .subject = &m->worded_from->base};
+    const char *title = own ? wf_phrases_apply(to, own->titles, &in) : NULL;
+
+    for (size_t i = 0; !own && !title && i < sizeof titles / sizeof *titles; i++)
+        if (titles[i].kind == m->kind)
+            title = wf_template_apply(to, titles[i].shown, in.subject);
+    return title;
+}
+
 void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
 {
     if (!m->signal)
@@ -103,7 +140,14 @@ void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
     const char *summary = m->latest ? m->latest->summary : m->signal->summary, *title = NULL;
     const char *mark = m->drill && starts_with(summary, DRILL_MARK) ? DRILL_MARK : "";
 
-    if (is_own(m) && *m->signal->key) {
+    if (m->n_routing_key_ids >
+        0) // an integration has changed it, so it is no longer Watchfire's own
+        m->kind = WF__ALERT_KIND__UNSPECIFIED;
+    if (m->worded_from && m->n_routing_key_ids == 0) {
+        // An admin may have redacted only the summary, so the facts must not bring its text back.
+        title = m->redacted ? wf_phrase_apply(to, "*", "{1:summary}", summary + strlen(mark))
+                            : title_from_facts(to, m);
+    } else if (is_own(m) && *m->signal->key) {
         m->kind = starts_with(m->signal->key, "region/") ? WF__ALERT_KIND__REGION_LOST
                                                          : WF__ALERT_KIND__SELF_MONITORING;
         title = wf_phrase_apply(to, "*", "{1:trouble}", summary);

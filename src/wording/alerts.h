@@ -5,7 +5,7 @@
 
 #include "wording/describe.h"
 
-// Sets kind, kind_label, title and details_description. Stored fields keep their values.
+// Sets kind_label, title and details_description, and the kind of an alert from before schema 5.
 void wf_describe_alert(struct wf_audience *to, Wf__Alert *alert);
 
 #endif

@@ -2,7 +2,7 @@
 // Risks, doctor findings, cluster warnings and owned resources.
 #include <string.h>
 
-#include "proto/names.h"
+#include "wording/risks.h"
 #include "wording/rules.h"
 
 static const char *describe(struct wf_audience *to, const struct wf_phrase *phrases,
@@ -12,28 +12,41 @@ static const char *describe(struct wf_audience *to, const struct wf_phrase *phra
                             &(struct wf_wording_input){.stored = stored, .subject = subject});
 }
 
+#define RISK(name, of_kind, ...)                                                                   \
+    [WF_RISK_##name] = {#name, .kind = WF__RISK_KIND__##of_kind, __VA_ARGS__}
+
+const struct wf_risk_type wf_risk_types[WF_RISK_CODES] = {
+    RISK(NO_CONTACT_METHOD, UNREACHABLE, "{user:user} has no contact method for urgent pages",
+         "$ has no contact for urgent pages"),
+    RISK(NOT_A_RESPONDER, UNREACHABLE, "{user:user} has left, or lacks the responder role",
+         "$ has left, or is no responder"),
+    RISK(NO_PROVIDER_FOR_USER, UNREACHABLE,
+         "no provider sends to the contact methods of {user:user}",
+         "no provider sends to the contacts of $"),
+    RISK(ONE_PROVIDER, ONE_PROVIDER, "{user:user} depends on one provider, {provider:provider}",
+         "*, $"),
+    RISK(NO_STEPS, GAP, NULL, "the policy has no steps, and pages nobody"),
+    RISK(EMPTY_STEP, GAP, "step {step}: {cause:gap}", "step $: *"),
+    RISK(GAP, GAP, NULL, "*"),
+    RISK(SHIFTS_END, SHIFTS_END, NULL, "*"),
+    RISK(MATCHER, MATCHER, NULL, "*"),
+};
+
 void wf_describe_risk(struct wf_audience *to, Wf__Risk *risk)
 {
-    // A risk is part of a write's stored response, which has no code. Otherwise the kind is the code.
-    static const struct wf_phrase codes[] = {
-        {"$ has no contact for urgent pages", "NO_CONTACT_METHOD"},
-        {"$ has left, or is no responder", "NOT_A_RESPONDER"},
-        {"no provider sends to the contacts of $", "NO_PROVIDER_FOR_USER"},
-        {"the policy has no steps, and pages nobody", "NO_STEPS"},
-        {"step $: *", "EMPTY_STEP"},
-        {0}};
-    static const struct wf_phrase phrases[] = {
-        {NULL, "{?code=NO_CONTACT_METHOD}{user:user} has no contact method for urgent pages"},
-        {NULL, "{?code=NOT_A_RESPONDER}{user:user} has left, or lacks the responder role"},
-        {NULL,
-         "{?code=NO_PROVIDER_FOR_USER}no provider sends to the contact methods of {user:user}"},
-        {"$ depends on one provider, $", "{user:user} depends on one provider, {2:provider}"},
-        {"step $: *", "step {1}: {2:gap}"},
-        {0}};
-    const char *code = *risk->code ? risk->code : describe(to, codes, NULL, risk->text);
-    risk->code = code ? code : wf_enum_name(&wf__risk_kind__descriptor, (int)risk->kind);
-    const char *text = describe(to, phrases, &risk->base, risk->text);
-    risk->description = text ? text : risk->text;
+    risk->description = risk->text;
+    for (const struct wf_risk_type *t = wf_risk_types; t < wf_risk_types + WF_RISK_CODES; t++) {
+        if (!*risk->code && t->kind == risk->kind &&
+            wf_phrase_apply(to, t->stored, "", risk->text)) {
+            const char *provider = wf_phrase_apply(to, t->stored, "{2}", risk->text);
+            risk->code = t->code;
+            risk->provider = provider && t->kind == WF__RISK_KIND__ONE_PROVIDER ? provider : "";
+        }
+        const char *text =
+            strcmp(risk->code, t->code) == 0 ? wf_template_apply(to, t->shown, &risk->base) : NULL;
+        if (text)
+            risk->description = text;
+    }
 }
 
 void wf_describe_conflict(struct wf_audience *to, Wf__Conflict *conflict)

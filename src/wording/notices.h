@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Splits a page that is not about an alert into the parts of an email. Pure, any thread. The
+// Words a page that is not about an alert, also as the parts of an email. Pure, any thread. The
 // audience's arena must be one that does not fail.
 #ifndef WF_WORDING_NOTICES_H
 #define WF_WORDING_NOTICES_H
@@ -9,9 +9,8 @@
 // Fills n from a page with its stored text. Returns the whole message for the other channels.
 const char *wf_describe_notice(struct wf_audience *to, const Wf__Page *page, Wf__Notice *n);
 
-// The same for a message about cover, an override or changed shifts. NULL if the page is none of
-// these, or the audience cannot look up time zones.
-const char *wf_describe_shift_notice(struct wf_audience *to, const Wf__Page *page, Wf__Notice *n);
+// Returns only that message. NULL if the page has no facts, like all pages from before schema 5.
+const char *wf_notice_text(struct wf_audience *to, const Wf__Page *page);
 
 // Appends a fact, unless its value is empty.
 void wf_notice_add(struct wf_arena *a, Wf__Notice *n, const char *name, const char *value);

@@ -4,13 +4,10 @@
 
 #include <string.h>
 
+#include "wording/notices.h"
 #include "wording/rules.h"
 
 static const struct wf_phrase reason[] = {{"*", "{1:reason}"}, {0}};
-
-// A person's update ends with the alert's summary.
-static const struct wf_phrase updates[] = {
-    {"*: *", "{1:update}: {2:summary}"}, {"*", "{1:update}"}, {0}};
 
 static const struct wf_phrase thread_replies[] = {{"*", "{1:update}"}, {0}};
 
@@ -69,30 +66,7 @@ static const struct wf_phrase chat_lines[] = {
     {"More are open: watchfire *", "More are open: see the console."},
     {0}};
 
-static const struct wf_phrase reminders[] = {
-    {"$ assigned you action item $ of $, due $: *",
-     "{1:user} assigned you an action item of {3}, due {4:day}: {5}"},
-    {"$ assigned you the post-mortem of $: *", "{1:user} assigned you the post-mortem of {2}: {3}"},
-    {"The post-mortem of $ is yours, and not published: *. See watchfire postmortem show $",
-     "The post-mortem of {1} is assigned to you, and not published: {2}"},
-    {"Your action is overdue: *. If it is done: watchfire action done $ $",
-     "Your action item of {2} is overdue: {1}"},
-    {"Your * does NOT count: the cluster was away, and refuses it now. *",
-     "Your {1} does NOT count: it was sent without a quorum and rejected later. {2}"},
-    {"A contact of yours cannot answer pages: *",
-     "One of your contact methods is suspended, because the credential that added it was revoked. "
-     "Acknowledge in the console"},
-    {"Contacts or providers were set up with an access that is revoked. *",
-     "Contact methods or providers are suspended. Pages still arrive, but cannot be acknowledged"},
-    {"*", "{1:notice}"},
-    {0}};
-
-static const struct wf_phrase codes[] = {
-    {"Your code is $. Enter it*", "Your code is {1}. Enter it in your profile."}, {0}};
-
-static const struct wf_phrase provider_tests[] = {
-    {"This tests the provider $. There *", "This tests the provider {1:provider}. There {2}"}, {0}};
-
+// A chat channel has only the sentence of the event.
 static const struct wf_phrase notices[] = {{"*", "{1:notice}"}, {0}};
 
 // Releases before 0.3.0 end a report with shell commands.
@@ -153,20 +127,10 @@ static const struct wf_phrase *phrases_of(const Wf__Page *page)
     switch (page->kind) {
     case WF__PAGE_KIND__ALERT:
         return reason;
-    case WF__PAGE_KIND__UPDATE:
-        return updates;
     case WF__PAGE_KIND__CHAT:
         return page->alert != 0 ? thread_replies : notices;
     case WF__PAGE_KIND__REPLY:
         return replies;
-    case WF__PAGE_KIND__REMINDER:
-        return reminders;
-    case WF__PAGE_KIND__ON_CALL:
-        return notices;
-    case WF__PAGE_KIND__CODE:
-        return codes;
-    case WF__PAGE_KIND__SYNTHETIC:
-        return provider_tests;
     case WF__PAGE_KIND__REPORT:
         return reports;
     case WF__PAGE_KIND__CLUSTER:
@@ -176,7 +140,26 @@ static const struct wf_phrase *phrases_of(const Wf__Page *page)
     }
 }
 
+const char *wf_describe_update(struct wf_audience *to, const char *stored, const char **summary)
+{
+    // The name before the alert's ID may contain a colon too.
+    const char *alert = strstr(stored, "ALT-"), *colon = strstr(alert ? alert : stored, ": ");
+    const char *news = colon ? wf_arena_copy(to->arena, stored, (size_t)(colon - stored)) : NULL;
+
+    *summary = news ? colon + strlen(": ") : NULL;
+    return wf_phrases_reword(to, thread_replies, news ? news : stored);
+}
+
 const char *wf_describe_page(struct wf_audience *to, const Wf__Page *page)
 {
-    return wf_phrases_reword(to, phrases_of(page), page->text);
+    static const struct wf_phrase summaries[] = {{"*", "{1:summary}"}, {0}};
+    const char *text = wf_notice_text(to, page), *summary;
+
+    if (page->kind == WF__PAGE_KIND__UPDATE) {
+        text = wf_describe_update(to, page->text, &summary);
+        if (summary)
+            text = wf_arena_printf(to->arena, "%s: %s", text,
+                                   wf_phrases_reword(to, summaries, summary));
+    }
+    return text ? text : wf_phrases_reword(to, phrases_of(page), page->text);
 }

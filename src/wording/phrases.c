@@ -143,11 +143,8 @@ static const struct wf_phrase notices[] = {
     {"On call in $ now: *. No longer: *",
      "On call in {1:schedule} now: {2:names}. No longer: {3:names}"},
     {"On call in $ now: *", "On call in {1:schedule} now: {2:names}"},
-    {"Your shift in $ starts at $", "Your shift in {1:schedule} starts at {2:time}"},
-    {"$ left you a note in $: *", "{1:user} left you a note in {2:schedule}: {3}"},
     {"$'s * does NOT count: it rests on a revoked access. *",
      "{1:user}'s {2} does NOT count: it depends on a revoked credential. Use the console"},
-    {"$ has left. *", "{1:user} has left. {2}"},
     {"Too much at once, $ more not shown here: see watchfire overview",
      "Too much at once, {1} more not shown here: see the dashboard"},
     {0}};

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/assert.h"
 #include "base/buf.h"
@@ -35,6 +36,8 @@ struct writer {
     const struct wf_wording_input *in;
     struct wf_buf *out;
     int steps, nesting;
+    const char *actor; // the current display name of the event's actor, or NULL
+    bool any_name;     // the actor had another name then, which may contain any punctuation
 };
 
 static struct slice slice_of(const char *s)
@@ -53,10 +56,19 @@ static bool copy(char *out, size_t size, struct slice s)
     return (size_t)snprintf(out, size, "%.*s", (int)s.n, s.p) < size;
 }
 
-// Quoted text follows one of these signs, so the search for the sentence's verb ends there.
-static size_t actor_length_max(struct slice s)
+// Returns the length of the actor's current name if s begins with it, or else 0.
+static size_t known_length(const struct writer *w, struct slice s)
 {
-    size_t n = 0;
+    size_t n = w->actor ? strlen(w->actor) : 0;
+    return n > 0 && n < s.n && memcmp(s.p, w->actor, n) == 0 && strchr(" :", s.p[n]) ? n : 0;
+}
+
+// Outside that name, quoted text follows one of these signs, so the search for the sentence's verb ends there.
+static size_t actor_length_max(const struct writer *w, struct slice s)
+{
+    if (w->any_name)
+        return MIN(s.n, WF_NAME_MAX + strlen(ADMIN));
+    size_t n = known_length(w, s);
     while (n < s.n && !strchr(":\"(", s.p[n]))
         n++;
     size_t marked = n - (n > 0) + strlen(ADMIN);
@@ -83,8 +95,8 @@ static bool match(struct writer *w, const char *format, struct slice s, struct s
     if (space)
         max = (size_t)(space - s.p);
     if (*format == '@')
-        max = actor_length_max(s);
-    for (size_t n = format[1] ? 0 : s.n; n <= max; n++) {
+        max = actor_length_max(w, s);
+    for (size_t n = !format[1] ? s.n : *format == '@' ? known_length(w, s) : 0; n <= max; n++) {
         if (n < s.n && s.p[n] != format[1])
             continue;
         if (--w->steps < 0)
@@ -152,13 +164,13 @@ static void put_time(struct writer *w, struct slice rfc3339)
     w->to->has_time = true;
 }
 
-// Turns it into "30 Dec".
-static void put_day(struct writer *w, struct slice rfc3339)
+// Turns it into "30 Dec", "14:05 CET" or "Wed 30 Dec, 14:05 CET".
+static void put_day(struct writer *w, struct slice rfc3339, enum wf_time_style style)
 {
     char text[WF_RFC3339_SIZE];
     wf_unix_ms at;
     const char *day = copy(text, sizeof text, rfc3339) && wf_rfc3339_parse(text, &at) == WF_OK
-                          ? wf_describe_time(w->to, at, WF_TIME_DAY)
+                          ? wf_describe_time(w->to, at, style)
                           : NULL;
     struct slice shown = day ? slice_of(day) : rfc3339;
     wf_buf_append(w->out, shown.p, shown.n);
@@ -174,8 +186,11 @@ static bool put_filtered(struct writer *w, struct slice value, struct slice filt
         wf_buf_append(w->out, value.p, value.n);
     } else if (equals(filter, "time")) {
         put_time(w, value);
-    } else if (equals(filter, "day")) {
-        put_day(w, value);
+    } else if (equals(filter, "day") || equals(filter, "moment") || equals(filter, "clock")) {
+        put_day(w, value,
+                equals(filter, "day")     ? WF_TIME_DAY
+                : equals(filter, "clock") ? WF_TIME_CLOCK
+                                          : WF_TIME_FULL);
     } else if (equals(filter, "lower")) {
         for (const char *c = value.p; c < value.p + value.n; c++)
             wf_buf_putc(w->out, (char)(*c >= 'A' && *c <= 'Z' ? *c - 'A' + 'a' : *c));
@@ -213,7 +228,8 @@ static bool put_actor(struct writer *w, struct slice stored)
         return stored.n > 0;
     }
     wf_buf_puts(w->out, name);
-    size_t subject_len = stored.n > 0 ? stored.n : strcspn(e->text, ":\"");
+    size_t known = known_length(w, slice_of(e->text));
+    size_t subject_len = stored.n > 0 ? stored.n : known + strcspn(e->text + known, ":\"");
     if (e->actor->role == WF__ROLE__ADMIN && !strstr(name, ADMIN) &&
         memmem(e->text, subject_len, ADMIN, strlen(ADMIN)))
         wf_buf_puts(w->out, ADMIN);
@@ -221,7 +237,8 @@ static bool put_actor(struct writer *w, struct slice stored)
 }
 
 // Returns a field as text, which may be in buffer. "" if it is not set; a count of 0 is "0".
-static const char *field_text(const struct writer *w, struct slice path,
+// index selects a value of a repeated string field.
+static const char *field_text(const struct writer *w, struct slice path, size_t index,
                               char buffer[WF_RFC3339_SIZE])
 {
     bool of_event = *path.p == '/';
@@ -237,7 +254,13 @@ static const char *field_text(const struct writer *w, struct slice path,
     if (!f)
         return "";
     const void *value = (const char *)m + f->offset;
-    WF_ASSERT(f->label != PROTOBUF_C_LABEL_REPEATED);
+    if (f->label == PROTOBUF_C_LABEL_REPEATED) {
+        WF_ASSERT(f->type == PROTOBUF_C_TYPE_STRING);
+        size_t n = *(const size_t *)((const char *)m + f->quantifier_offset);
+        return index < n ? (*(const char *const *const *)value)[index] : "";
+    }
+    if (index > 0)
+        return "";
     if (f->type == PROTOBUF_C_TYPE_UINT32 || f->type == PROTOBUF_C_TYPE_UINT64) {
         snprintf(buffer, WF_RFC3339_SIZE, "%" PRIu64,
                  f->type == PROTOBUF_C_TYPE_UINT32 ? *(const uint32_t *)value
@@ -248,6 +271,10 @@ static const char *field_text(const struct writer *w, struct slice path,
         return "";
     if (f->type == PROTOBUF_C_TYPE_STRING)
         return *(const char *const *)value;
+    if (f->type == PROTOBUF_C_TYPE_INT32) {
+        snprintf(buffer, WF_RFC3339_SIZE, "%" PRId32, *(const int32_t *)value);
+        return buffer;
+    }
     if (f->type == PROTOBUF_C_TYPE_ENUM)
         return wf_enum_name(f->descriptor, *(const int *)value);
     if (f->descriptor == &google__protobuf__timestamp__descriptor)
@@ -270,10 +297,19 @@ static bool put_resource(struct writer *w)
     return put_name(w, kind->name, slice_of(id), false);
 }
 
+static bool put_days(struct writer *w)
+{
+    const Wf__MessageFacts *f = (const void *)w->in->subject;
+    const char *days =
+        wf_describe_days(w->to, wf_timestamp_ms(f->starts_at), wf_timestamp_ms(f->ends_at));
+    wf_buf_puts(w->out, days ? days : "");
+    return days != NULL;
+}
+
 // Writes what is between { and }. False if the value is empty, or the condition does not hold.
 static bool put_value(struct writer *w, struct slice name, const struct slice *captures)
 {
-    bool condition = *name.p == '?';
+    bool negated = *name.p == '!', condition = negated || *name.p == '?';
     struct slice argument = {"", 0};
     const char *mark = memchr(name.p, condition ? '=' : ':', name.n);
     char buffer[WF_RFC3339_SIZE];
@@ -285,18 +321,25 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
         return put_actor(w, captures[0]);
     if (equals(name, "resource"))
         return put_resource(w);
+    if (equals(name, "days"))
+        return put_days(w);
     bool captured = *name.p >= '1' && *name.p < '0' + CAPTURES;
-    struct slice value = captured ? captures[*name.p - '0'] : slice_of(field_text(w, name, buffer));
-    if (value.n == 0)
-        return false;
+    struct slice value =
+        captured ? captures[*name.p - '0'] : slice_of(field_text(w, name, 0, buffer));
+    if (value.n == 0 || negated)
+        return negated && value.n == 0;
     if (condition)
         return !mark || (value.n == argument.n && memcmp(value.p, argument.p, value.n) == 0);
     size_t whole = value.n;
-    if (!captured && whole > WF_FIELD_SHOWN)
+    if (w->in->event && !captured && whole > WF_FIELD_SHOWN)
         value.n = wf_utf8_valid_prefix(value.p, WF_FIELD_SHOWN);
     if (!put_filtered(w, value, argument))
         return false;
     wf_buf_puts(w->out, value.n < whole ? "…" : "");
+    for (size_t i = 1; !captured && (value = slice_of(field_text(w, name, i, buffer))).n > 0; i++) {
+        wf_buf_puts(w->out, ", ");
+        put_filtered(w, value, argument);
+    }
     return true;
 }
 
@@ -343,9 +386,22 @@ const char *wf_phrases_apply(struct wf_audience *to, const struct wf_phrase *phr
 {
     WF_SCOPED_BUF(out, SENTENCE_MAX);
     struct writer w = {.to = to, .in = in, .out = &out, .steps = MATCH_STEPS};
-    return phrases && apply(&w, phrases, slice_of(in->stored)) && !out.failed && w.steps >= 0
-               ? wf_arena_copy(to->arena, out.data, out.len)
-               : NULL;
+    const Wf__Actor *actor = in->event ? in->event->actor : NULL;
+    const char *name = wf_actor_name(to, in->event);
+
+    if (!phrases)
+        return NULL;
+    w.actor = name ? wf_arena_copy(to->arena, name, strlen(name)) : NULL;
+    bool done = apply(&w, phrases, slice_of(in->stored));
+    // Unless a verb follows today's name, the user may have been renamed or removed since.
+    size_t n = known_length(&w, slice_of(in->stored));
+    bool same_name = n > 0 && in->stored[n + 1] >= 'a' && in->stored[n + 1] <= 'z';
+    if (!done && !same_name && actor && actor->kind != WF__ACTOR_KIND__NODE &&
+        actor->role != WF__ROLE__INGEST) {
+        w.any_name = true;
+        done = apply(&w, phrases, slice_of(in->stored));
+    }
+    return done && !out.failed && w.steps >= 0 ? wf_arena_copy(to->arena, out.data, out.len) : NULL;
 }
 
 const char *wf_phrases_reword(struct wf_audience *to, const struct wf_phrase *phrases,

@@ -12,7 +12,9 @@
 //     {1}            the first $ or * of `stored`
 //     {actor}        who did it
 //     {title}        a field of the subject, such as Event.declared; {/seq} is one of the event
-//     {owner:user}   a value through a filter: user, time, day, lower, or a list in wf_phrase_lists
+//     {owner:user}   a value through a filter: user, time, day, clock, moment, lower, or a list in
+//                    wf_phrase_lists. The values of a repeated field are joined with commas
+//     {days}         in MessageFacts: from starts_at to ends_at, as "14 to 18 Jan"
 //     {1:service}    an ID as its display name. Also team, schedule, policy, route, probe, heartbeat,
 //                    vital, provider, integration, stakeholder, webhook, checklist, silence,
 //                    runbook, maintenance and site
@@ -20,6 +22,7 @@
 //     {resource}     in a ConfigChanged: the resource's display name then, or else now
 //     {1:where}      "schedule ops" as "schedule Operations"; see wf_resource_phrase_lists
 //     {?closed}      only a condition: the field is set. {?to=MAJOR}: it has that value
+//     {!closed}      the opposite. A zero counts as not set only in an int32
 //     <: {reason}>   a part that is left out if one of its values is empty
 #ifndef WF_WORDING_RULES_H
 #define WF_WORDING_RULES_H
@@ -62,6 +65,14 @@ static inline const char *wf_phrase_apply(struct wf_audience *to, const char *fo
 {
     return wf_phrases_apply(to, (const struct wf_phrase[]){{format, shown}, {0}},
                             &(struct wf_wording_input){.stored = stored});
+}
+
+// Fills a template from a message's fields. NULL if shown is NULL, or one of its values is empty.
+static inline const char *wf_template_apply(struct wf_audience *to, const char *shown,
+                                            const ProtobufCMessage *subject)
+{
+    return wf_phrases_apply(to, (const struct wf_phrase[]){{NULL, shown}, {0}},
+                            &(struct wf_wording_input){.stored = "", .subject = subject});
 }
 
 // Returns the current display name of the person or service account that caused the event, or NULL.

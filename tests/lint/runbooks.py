@@ -6,7 +6,7 @@ import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-TABLE = (ROOT / "src/pager/self_alerts.c").read_text()
+TABLE = (ROOT / "src/wording/self_alerts.c").read_text()
 PREFIXES = re.findall(r'\{"([a-z/]+)",\s*RUNBOOK', TABLE)
 INDEX = (ROOT / "docs/runbooks/README.md").read_text()
 SOURCES = {path: path.read_text() for path in (ROOT / "src/state").rglob("*.[ch]")}
@@ -28,12 +28,12 @@ def keys_of(argument, source):
 
 problems, used = [], {"provider/"}  # that alert goes to the provider's test service
 for path, source in SOURCES.items():
-    for argument in re.findall(r"owners_(?:alert|wake)\(\s*op,\s*([^,]*),", "" if path.name == "owners.c" else source):
+    for argument in re.findall(r"owners_(?:alert|raise|wake)\(\s*op,\s*([^,]*),", "" if path.stem == "owners" else source):
         for key in keys_of(argument, source) or [argument]:
             found = [prefix for prefix in PREFIXES if key.startswith(prefix)]
             used.update(found)
             if not found:
-                problems.append("%s: add the alert %s to src/pager/self_alerts.c" % (path.relative_to(ROOT), key))
+                problems.append("%s: add the alert %s to src/wording/self_alerts.c" % (path.relative_to(ROOT), key))
 problems += ["no code raises the alert " + prefix for prefix in PREFIXES if prefix not in used]
 problems += ["docs/runbooks/README.md lacks the alert " + prefix for prefix in PREFIXES if "`" + prefix not in INDEX]
 problems += ["docs/runbooks/%s.md does not exist" % name for name in re.findall(r'RUNBOOK\("([^"]+)"\)', TABLE)

@@ -13,9 +13,13 @@ static struct wf_arena arena;
 static struct wf_schema *schema;
 static struct wf_audience to;
 
+static const char *bob; // the current display name of bob-ng
+
 static const char *display_name(void *ctx, const char *user)
 {
     (void)ctx;
+    if (strcmp(user, "bob-ng") == 0)
+        return bob;
     return strcmp(user, "ada") == 0    ? "Ada King"
            : strcmp(user, "dana") == 0 ? "Dana <D> {1}"
                                        : NULL;
@@ -227,6 +231,43 @@ static void quoted_text_and_names_do_not_change_the_action(void **state)
         assert_string_equal(described(cases[i][0])->description, cases[i][1]);
 }
 
+// then: his name in the sentence, as JSON. now: his name today, or NULL if he has left.
+static const char *by_bob(const char *then, const char *now, const char *format)
+{
+    bob = now;
+    return described(wf_arena_printf(&arena, "'actor':{'name':'bob-ng','kind':1,'role':3},%s",
+                                     wf_arena_printf(&arena, format, then)))
+        ->description;
+}
+
+static void punctuation_in_a_name_does_not_change_the_wording(void **state)
+{
+    static const char *const names[][2] = {{"Robert \\\"Bob\\\" Ng", "Robert \"Bob\" Ng"},
+                                           {"Robert Bob Ng: SRE", "Robert Bob Ng: SRE"},
+                                           {"Bob (he/him)", "Bob (he/him)"}};
+    static const char key[] =
+        "'text':'%s made the routing key key-12 for s-1',"
+        "'access':{'object':'ACCESS_OBJECT_ROUTING_KEY','action':1,'name':'key-12'}";
+    static const char *const cases[][2] = {
+        {key, "%s created the integration key [integration] for [service]"},
+        {"'text':'%s (admin) added a link: x','link':{'title':'x'}", "%s (admin) added a link: x"},
+        {"'text':'%s added 2: a, b','tickets':{'tickets':2}",
+         "%s added 2 of the support tickets. Total: 2, unanswered: 0"},
+        {"'text':'ALT-4 is a call by %s: Help','pager':{'action':1,'alertId':'ALT-4'}",
+         "%s requested responders in ALT-4: Help"},
+    };
+    (void)state;
+    for (size_t n = 0; n < sizeof names / sizeof *names; n++) {
+        for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+            assert_string_equal(by_bob(names[n][0], names[n][1], cases[i][0]),
+                                wf_arena_printf(&arena, cases[i][1], names[n][1]));
+        assert_string_equal(by_bob(names[n][0], "Robert", key),
+                            wf_arena_printf(&arena, cases[0][1], "Robert"));
+        assert_string_equal(by_bob(names[n][0], NULL, key),
+                            wf_arena_printf(&arena, cases[0][1], names[n][1]));
+    }
+}
+
 static void the_stored_text_is_the_fallback(void **state)
 {
     static const char *const cases[] = {
@@ -305,6 +346,7 @@ int main(void)
         TEST(times_are_in_the_given_zone),
         TEST(users_text_stays_as_it_is),
         TEST(quoted_text_and_names_do_not_change_the_action),
+        TEST(punctuation_in_a_name_does_not_change_the_wording),
         TEST(the_stored_text_is_the_fallback),
         TEST(a_timeline_gets_the_text_without_its_actor),
         TEST(a_long_field_is_cut_between_characters),

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "check.h"
+#include "proto/time.h"
 #include "wording/alerts.h"
 #include "wording/notices.h"
 #include "wording/pages.h"
@@ -153,54 +154,103 @@ static const char *worded(Wf__PageKind kind, const char *stored)
     return wf_describe_notice(&to, &page, &notice);
 }
 
-static void notices_have_no_command_and_no_id(void **state)
+static Wf__MessageFacts all_facts(void)
+{
+    static const char *users[] = {"ada", "bob"};
+    static Google__Protobuf__Timestamp times[4];
+    static const wf_unix_ms at[] = {1806134400000, 1806217200000, 1799028000000, 1799114400000};
+    Wf__MessageFacts f = WF__MESSAGE_FACTS__INIT;
+
+    for (size_t i = 0; i < 4; i++)
+        wf_timestamp_init(&times[i], at[i]);
+    f.user = "ada";
+    f.to_users = users;
+    f.n_to_users = 1;
+    f.id = f.other_id = "x-1";
+    f.text = "Fix: {id} <it>";
+    f.detail = "detail";
+    f.number = 2;
+    f.starts_at = &times[0];
+    f.ends_at = &times[1];
+    f.other_starts_at = &times[2];
+    f.other_ends_at = &times[3];
+    return f;
+}
+
+static const char *from_facts(int kind, Wf__MessageFacts *facts)
+{
+    Wf__Page page = WF__PAGE__INIT;
+
+    page.text = "STORED";
+    page.notice_kind = (Wf__NoticeKind)kind;
+    page.facts = facts;
+    wf__notice__init(&notice);
+    return wf_describe_notice(&to, &page, &notice);
+}
+
+static void every_kind_of_notice_is_worded_from_its_facts(void **state)
+{
+    const ProtobufCEnumDescriptor *kinds = &wf__notice_kind__descriptor;
+    Wf__MessageFacts facts = all_facts();
+    (void)state;
+    facts.id = "INC-1";
+    for (unsigned i = 1; i < kinds->n_values; i++) {
+        int kind = kinds->values[i].value;
+        const char *text = from_facts(kind, &facts);
+        bool only_email =
+            kind == WF__NOTICE_KIND__LOGIN_LINK || kind == WF__NOTICE_KIND__INVITATION;
+        assert_true(*notice.label && *notice.subject && *notice.button);
+        assert_true(only_email || *notice.path == '/');
+        text = wf_arena_printf(&arena, "%s %s %s %s", only_email ? "" : text, notice.subject,
+                               notice.heading, notice.lead);
+        assert_null(strstr(text, "STORED"));
+        assert_plain(text);
+    }
+}
+
+static void a_notice_without_facts_shows_its_stored_text(void **state)
+{
+    static const char reminder[] =
+        "Your action is overdue: Fix it. If it is done: watchfire action done INC-1 2";
+    (void)state;
+    assert_string_equal(worded(WF__PAGE_KIND__REMINDER, reminder), reminder);
+    assert_string_equal(notice.subject, reminder);
+    assert_string_equal(notice.path, "/");
+    worded(WF__PAGE_KIND__LOGIN, "Dana invited you to Watchfire\nThis link logs you in as ada.");
+    assert_string_equal(notice.subject, "Dana invited you to Watchfire");
+    assert_string_equal(notice.button, "Log in");
+    assert_plain(worded(
+        WF__PAGE_KIND__REPORT,
+        "Week of 2026-12-21: 1 page, 0 after hours\n\nPAGES\n\nAll of it: watchfire report pager "
+        "--manager ada\nNo more of these mails: watchfire user profile ada --no-reports"));
+    assert_string_equal(notice.subject, "On-call report for the week of 2026-12-21");
+}
+
+static void an_alert_with_facts_keeps_its_kind_whatever_its_summary_says(void **state)
 {
     static const struct {
-        Wf__PageKind kind;
-        const char *stored, *subject, *path;
+        Wf__AlertKind kind;
+        const char *key, *title;
     } cases[] = {
-        {WF__PAGE_KIND__CODE,
-         "Your code is 123456. Enter it: watchfire contact verify con-7 123456",
-         "Your Watchfire verification code is 123456", "/me"},
-        {WF__PAGE_KIND__SYNTHETIC, "This tests the provider x-1. There is nothing to do.",
-         "Provider test from Watchfire", "/providers"},
-        {WF__PAGE_KIND__ON_CALL, "ada has left. You take over their on-call duties.",
-         "You take over from Ada King", "/oncall"},
-        {WF__PAGE_KIND__REMINDER, "ada has left. Your roles in INC-1 are now: IC.",
-         "You take over from Ada King in INC-1", "/i/INC-1"},
-        {WF__PAGE_KIND__REMINDER, "ada assigned you the post-mortem of INC-1: Down",
-         "Please write the post-mortem of INC-1", "/i/INC-1/review"},
-        {WF__PAGE_KIND__REMINDER,
-         "The post-mortem of INC-1 is yours, and not published: Down. See watchfire postmortem "
-         "show INC-1",
-         "The post-mortem of INC-1 is due", "/i/INC-1/review"},
-        {WF__PAGE_KIND__REMINDER,
-         "Your action is overdue: Fix it. If it is done: watchfire action done INC-1 2",
-         "Overdue action item: Fix it", "/i/INC-1/review"},
-        {WF__PAGE_KIND__REMINDER,
-         "ada's tap on ALT-2 does NOT count: it rests on a revoked access. Use the console, and "
-         "see watchfire grant list",
-         "Your response did not count", "/alerts"},
-        {WF__PAGE_KIND__REMINDER,
-         "A contact of yours cannot answer pages: it was added with an access that is revoked. "
-         "Answer in the console, and see watchfire grant list",
-         "One of your contact methods is suspended", "/me"},
-        {WF__PAGE_KIND__REMINDER,
-         "Contacts or providers were set up with an access that is revoked. They get pages, and "
-         "take no answers: see watchfire grant list",
-         "Contact methods or providers are suspended", "/"},
-        {WF__PAGE_KIND__REPORT,
-         "Week of 2026-12-21: 1 page, 0 after hours\n\nPAGES\n\nAll of it: watchfire report pager "
-         "--manager ada\nNo more of these mails: watchfire user profile ada --no-reports",
-         "On-call report for the week of 2026-12-21", "/reports"},
+        {WF__ALERT_KIND__RESPONDER_REQUEST, "", ""},
+        {WF__ALERT_KIND__TAKEOVER, "",
+         "Ada King is taking over the detail role in x-1 from Ada King"},
+        {WF__ALERT_KIND__REGION_LOST, "region/x-1",
+         "Watchfire has lost the region x-1: detail are down"},
+        {WF__ALERT_KIND__SELF_MONITORING, "spent/x-1",
+         "The integration <integration> of service <service> has exceeded its daily quota, so its "
+         "alerts page nobody. Create a new key"},
     };
+    Wf__MessageFacts facts = all_facts();
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        assert_plain(worded(cases[i].kind, cases[i].stored));
-        assert_plain(
-            wf_arena_printf(&arena, "%s %s %s", notice.heading, notice.lead, notice.table));
-        assert_string_equal(notice.subject, cases[i].subject);
-        assert_string_equal(notice.path, cases[i].path);
+        Wf__Alert m = described("Watchfire", cases[i].key,
+                                "Dana offers you IC. To take it: watchfire ic accept INC-1");
+        m.kind = cases[i].kind;
+        m.worded_from = &facts;
+        wf_describe_alert(&to, &m);
+        assert_int_equal(m.kind, cases[i].kind);
+        assert_string_equal(m.title, cases[i].title);
     }
 }
 
@@ -214,32 +264,33 @@ static void an_update_rewords_its_sentence_and_the_summary(void **state)
     assert_string_equal(worded(WF__PAGE_KIND__UPDATE,
                                "Dana resolved ALT-1: A sitrep is due: watchfire sitrep post INC-1"),
                         "Dana resolved ALT-1: A sitrep is due for INC-1");
+    assert_string_equal(worded(WF__PAGE_KIND__UPDATE, "Ng: SRE is coming for ALT-1: db: down"),
+                        "Ng: SRE accepted ALT-1: db: down");
 }
 
 static void times_are_in_the_readers_zone(void **state)
 {
-    static const char swap[] =
-        "Dana asks you to swap a shift in Ops, 24/7, 2027-03-27 09:00 to 2027-03-28 09:00 "
-        "(Europe/Prague). In return, they take 2027-01-04 03:00 to 2027-01-05 03:00. Accept or "
-        "decline under On-call in the console. Reason: back 2027-04-01 09:00";
+    Wf__MessageFacts facts = all_facts();
     (void)state;
+    facts.other_id = "";
+    facts.number = 0;
     assert_string_equal(
-        worded(WF__PAGE_KIND__ON_CALL, swap),
-        "Dana asks you to swap a shift in Ops, 24/7, Sat 27 Mar, 03:00 UTC-05 to Sun 28 Mar, 02:00 "
+        from_facts(WF__NOTICE_KIND__COVER_REQUESTED, &facts),
+        "Ada King asks you to swap a shift in <schedule>, Sat 27 Mar, 03:00 UTC-05 to Sun 28 Mar, "
+        "02:00 "
         "UTC-05. In return, they take Sun 3 Jan, 21:00 UTC-05 to Mon 4 Jan, 21:00 UTC-05. Accept "
-        "or decline under On-call in the console. Reason: back 2027-04-01 09:00");
-    assert_string_equal(notice.subject, "Can you swap with Dana, 27 to 28 Mar?");
-    assert_string_equal(notice.facts[0]->value, "Ops, 24/7");
-    assert_string_equal(notice.path, "/oncall/ops");
-    assert_string_equal(worded(WF__PAGE_KIND__ON_CALL,
-                               "Dana changed your shifts in Ops, starting 2027-01-04 09:00 (UTC)."),
-                        "Dana changed your shifts in Ops, starting Mon 4 Jan, 04:00 UTC-05.");
+        "or decline under On-call in the console. Reason: Fix: {id} <it>");
+    assert_string_equal(notice.subject, "Can you swap with Ada King, 27 to 28 Mar?");
+    assert_string_equal(notice.facts[0]->value, "<schedule>");
+    assert_string_equal(notice.path, "/oncall/x-1");
     assert_string_equal(
-        worded(WF__PAGE_KIND__REMINDER,
-               "ada assigned you action item 2 of INC-1, due 2027-01-15T03:59:59.000Z: Fix"),
-        "Ada King assigned you an action item of INC-1, due 14 Jan: Fix");
-    const char *unknown = "Dana changed your shifts in Ops, starting 2027-01-04 09:00 (Mars/Base).";
-    assert_string_equal(worded(WF__PAGE_KIND__ON_CALL, unknown), unknown);
+        from_facts(WF__NOTICE_KIND__SHIFTS_CHANGED, &facts),
+        "Ada King changed your shifts in <schedule>, starting Sat 27 Mar, 03:00 UTC-05.");
+    assert_string_equal(from_facts(WF__NOTICE_KIND__ACTION_ASSIGNED, &facts),
+                        "Ada King assigned you an action item of x-1, due 28 Mar: Fix: {id} <it>");
+    facts.n_to_users = 2;
+    assert_string_equal(from_facts(WF__NOTICE_KIND__SHIFT_CHANGE, &facts),
+                        "On call in <schedule> now: Ada King, bob");
 }
 
 static void replies_have_no_command_and_no_id(void **state)
@@ -277,7 +328,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(watchfires_own_alerts_say_what_they_are),
         TEST(self_monitoring_has_no_command_and_no_id),
-        TEST(notices_have_no_command_and_no_id),
+        TEST(every_kind_of_notice_is_worded_from_its_facts),
+        TEST(a_notice_without_facts_shows_its_stored_text),
+        TEST(an_alert_with_facts_keeps_its_kind_whatever_its_summary_says),
         TEST(an_update_rewords_its_sentence_and_the_summary),
         TEST(times_are_in_the_readers_zone),
         TEST(replies_have_no_command_and_no_id),

@@ -465,9 +465,8 @@ static const char *fix_for(struct wf_diagnosis *d, const Wf__Risk *r)
 // Returns "" if the fix tells the cause.
 static const char *cause_for(struct wf_diagnosis *d, const Wf__Risk *r)
 {
-    const char *provider = strrchr(r->text, ' '); // "ada depends on one provider, twilio"
-    if (r->kind == WF__RISK_KIND__ONE_PROVIDER && provider)
-        return WF_DOCTOR_TEXT(d, WF_CAUSE_ONE_PROVIDER "%s", provider + 1);
+    if (r->kind == WF__RISK_KIND__ONE_PROVIDER)
+        return WF_DOCTOR_TEXT(d, WF_CAUSE_ONE_PROVIDER "%s", r->provider);
     if (r->kind == WF__RISK_KIND__MATCHER)
         return WF_DOCTOR_TEXT(d, "matcher/%s", r->where);
     return d->no_provider && strcmp(r->code, "NO_PROVIDER_FOR_USER") == 0 ? NO_PROVIDER_CAUSE : "";

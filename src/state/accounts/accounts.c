@@ -71,7 +71,7 @@ bool wf_state_has_email_login(struct wf_state_reader *r, struct wf_arena *a)
 
 // subject: the key under which the outbox counts the message.
 static void send_link(struct wf_op *op, const char *user, ProtobufCBinaryData encrypted_url,
-                      const char *subject, const char *text)
+                      const char *subject, const struct wf_notice *notice)
 {
     Wf__Contact recipient = WF__CONTACT__INIT;
 
@@ -83,7 +83,7 @@ static void send_link(struct wf_op *op, const char *user, ProtobufCBinaryData en
     Wf__Page *p = wf_outbox_new(op, &recipient, WF__PAGE_KIND__LOGIN);
     p->login_email = wf_login_email_of(&op->s->db, op->arena, user).address;
     p->encrypted_url = encrypted_url;
-    p->text = text;
+    wf_page_set_notice(op, p, notice);
     wf_outbox_send(op, p, subject, op->time);
 }
 
@@ -109,12 +109,14 @@ void wf_login_by_email(struct wf_op *op, const Wf__EmailLoginCommand *c)
                   subject, op->time - HOUR_MS) >= WF_LOGIN_EMAILS_HOURLY ||
         !wf_login_issue_link(op, link))
         return;
+    const char *text =
+        wf_arena_printf(op->arena,
+                        "Your Watchfire login link\nThis link logs you in as %s. It works "
+                        "once, within %d minutes.\nIf you did not ask for it, ignore this "
+                        "email.",
+                        user, WF_LOGIN_EMAIL_SECONDS / 60);
     send_link(op, user, c->encrypted_url, subject,
-              wf_arena_printf(op->arena,
-                              "Your Watchfire login link\nThis link logs you in as %s. It works "
-                              "once, within %d minutes.\nIf you did not ask for it, ignore this "
-                              "email.",
-                              user, WF_LOGIN_EMAIL_SECONDS / 60));
+              WF_NOTICE(LOGIN_LINK, text, .id = user, .number = WF_LOGIN_EMAIL_SECONDS / 60));
 }
 
 // --- invitations --------------------------------------------------------------------------------
@@ -147,16 +149,22 @@ static bool need_email_delivery(struct wf_op *op, struct wf_login_email to)
                      "link yourself");
 }
 
-static const char *invitation_text(struct wf_op *op, const char *user, int64_t life)
+static void send_invitation(struct wf_op *op, const char *user, ProtobufCBinaryData encrypted_url,
+                            int64_t life)
 {
-    return wf_arena_printf(
+    bool responds = wf_user_responds(&op->s->db, user);
+    int days = life >= 2LL * DAY_MS ? (int)(life / DAY_MS) : 0;
+    const char *text = wf_arena_printf(
         op->arena,
         "%s invited you to Watchfire\nYour team uses Watchfire for on-call and incidents.\nThis "
         "link logs you in as %s%s. It works once, %s.",
-        op->display, user,
-        wf_user_responds(&op->s->db, user) ? " and sets up how you are paged" : "",
-        life >= 2LL * DAY_MS ? wf_arena_printf(op->arena, "within %d days", (int)(life / DAY_MS))
-                             : "and expires soon");
+        op->display, user, responds ? " and sets up how you are paged" : "",
+        days ? wf_arena_printf(op->arena, "within %d days", days) : "and expires soon");
+    struct wf_notice *notice =
+        WF_NOTICE(INVITATION, text, .id = user, .number = days, .other_number = responds);
+
+    wf_facts_set_caller(op, &notice->facts);
+    send_link(op, user, encrypted_url, "", notice);
 }
 
 static void invite(struct wf_op *op, const Wf__InviteUserCommand *c, int64_t life)
@@ -188,7 +196,7 @@ static void invite(struct wf_op *op, const Wf__InviteUserCommand *c, int64_t lif
         life = link.ends - op->time;
     }
     if (r->send_email)
-        send_link(op, r->name, c->encrypted_url, "", invitation_text(op, r->name, life));
+        send_invitation(op, r->name, c->encrypted_url, life);
     Wf__InviteUserResponse *answer =
         WF_ANSWER(op, Wf__InviteUserResponse, wf__invite_user_response__init);
     answer->user = wf_user_read(db, op->arena, r->name);

@@ -261,8 +261,10 @@ static void notify_of_roles(const struct handover *h, const char *user, const Wf
     }
     if (*list)
         wf_notices_warn(h->op, user,
-                        wf_arena_printf(a, "%s has left. Your roles in %s are now: %s.", h->leaver,
-                                        inc->id, list));
+                        WF_NOTICE(ROLES_INHERITED,
+                                  wf_arena_printf(a, "%s has left. Your roles in %s are now: %s.",
+                                                  h->leaver, inc->id, list),
+                                  .user = h->leaver, .id = inc->id, .text = list));
 }
 
 static void transfer_roles(struct handover *h)
@@ -376,11 +378,17 @@ static void transfer_postmortems(struct handover *h)
 
 // --- the command --------------------------------------------------------------------------------
 
-static void notify_successor(const struct handover *h, const char *user, const char *what)
+static void notify_successor(const struct handover *h, const char *user, bool duties,
+                             bool resources)
 {
+    const char *text =
+        wf_arena_printf(h->op->arena, "%s has left. You take over their %s%s%s.", h->leaver,
+                        duties ? "on-call duties" : "", duties && resources ? " and " : "",
+                        resources ? "resources" : "");
+
     wf_notices_tell(
         h->op, user, WF__PAGE_KIND__ON_CALL,
-        wf_arena_printf(h->op->arena, "%s has left. You take over their %s.", h->leaver, what));
+        WF_NOTICE(SUCCESSOR, text, .user = h->leaver, .number = duties, .other_number = resources));
 }
 
 // Removes the user, and adds the report to the answer.
@@ -430,9 +438,9 @@ static void offboard(struct handover *h, const Wf__RevokeRoleRequest *r)
     if (!has_transferred(&h->report))
         return;
     bool split = strcmp(h->owner, h->responder) != 0;
-    notify_successor(h, h->owner, split ? "resources" : "on-call duties and resources");
+    notify_successor(h, h->owner, !split, true);
     if (split)
-        notify_successor(h, h->responder, "on-call duties");
+        notify_successor(h, h->responder, true, false);
 }
 
 void wf_user_remove(struct wf_op *op, const Wf__RevokeRoleRequest *r)

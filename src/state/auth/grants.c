@@ -462,7 +462,7 @@ static void tell_of_orphans(struct wf_op *op)
     struct wf_db *db = &op->s->db;
     bool service = op->s->hooks->owners(db, op->arena, &admins) != NULL;
 
-    op->s->hooks->owners_alert(op, ALERT_KEY, false, summary);
+    op->s->hooks->owners_raise(op, ALERT_KEY, false, summary, NULL);
     if (service)
         op->s->hooks->owners_admins(db, op->arena, &admins);
     for (size_t i = 0; i < admins.n; i++)
@@ -477,7 +477,10 @@ static void tell_of_orphans(struct wf_op *op)
     }
     wf_db_done(q);
     for (size_t i = 0; i < told.n; i++)
-        op->s->hooks->notices_warn(op, told.user[i], told.why[i]);
+        op->s->hooks->notices_warn(op, told.user[i],
+                                   told.why[i] == yours
+                                       ? WF_NOTICE(CONTACT_SUSPENDED, yours, .id = "")
+                                       : WF_NOTICE(PAGING_SUSPENDED, summary, .id = ""));
 }
 
 static void spread(struct wf_db *db)

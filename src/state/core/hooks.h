@@ -7,7 +7,7 @@
 #ifndef WF_STATE_HOOKS_H
 #define WF_STATE_HOOKS_H
 
-#include "state/core/machine.h"
+#include "state/core/facts.h"
 
 struct wf_alert;
 struct wf_chosen;
@@ -39,7 +39,8 @@ struct wf_hooks {
     const Wf__Service *(*memo_service)(struct wf_op *op, const char *name);
 
     // state/paging/rules/risks.h, for overrides, schedule
-    void (*risks_alarm)(struct wf_op *op, const char *schedule, const char *sentence);
+    void (*risks_alarm)(struct wf_op *op, const char *schedule, wf_unix_ms ends,
+                        const char *sentence);
     size_t (*risks_of_override)(struct wf_op *op, const Wf__Override *o, Wf__Risk ***out);
 
     // state/paging/alerts/alerts.h, for access, grants, incident
@@ -63,7 +64,8 @@ struct wf_hooks {
     // state/paging/alerts/owners.h, for grants, near
     const Wf__Service *(*owners)(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
     void (*owners_admins)(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
-    void (*owners_alert)(struct wf_op *op, const char *key, bool urgent, const char *summary);
+    void (*owners_raise)(struct wf_op *op, const char *key, bool urgent, const char *summary,
+                         const Wf__MessageFacts *facts);
     void (*owners_resolve)(struct wf_op *op, const char *key, const char *why);
 
     // state/paging/alerts/summons.h, for incident
@@ -83,7 +85,7 @@ struct wf_hooks {
     void (*notices_changed)(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
     void (*notices_check)(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
     void (*notices_look)(struct wf_op *op, const Wf__Schedule *s);
-    void (*notices_warn)(struct wf_op *op, const char *user, const char *text);
+    void (*notices_warn)(struct wf_op *op, const char *user, const struct wf_notice *notice);
 
     // state/paging/delivery/shift_notices.h, for overrides, shift_report
     void (*notify_cover)(struct wf_op *op, int event, Wf__Override *const *list, size_t n);

@@ -77,12 +77,13 @@ void wf_near_full(struct wf_op *op, const char *service)
     }
     wf_due_set(op, WF_DUE_FULL, service, op->time + LOOK_MS);
     if (pages(op, service))
-        op->s->hooks->owners_alert(
+        op->s->hooks->owners_raise(
             op, key, true,
             wf_arena_printf(op->arena,
                             "Service %s is full: beyond %d open alerts it refuses new ones, which "
                             "page nobody. Resolve some: see watchfire alert list --open",
-                            service, WF_ALERTS_OPEN_MAX));
+                            service, WF_ALERTS_OPEN_MAX),
+            NULL);
 }
 
 void wf_near_spent(struct wf_op *op, const char *number)
@@ -102,7 +103,7 @@ void wf_near_spent(struct wf_op *op, const char *number)
     }
     wf_due_set(op, WF_DUE_SPENT, number, op->time + LOOK_MS);
     if (pages(op, service))
-        op->s->hooks->owners_alert(
+        op->s->hooks->owners_raise(
             op, key, true,
             wf_arena_printf(op->arena,
                             wf_has_schema(op, WF_SCHEMA_3)
@@ -110,7 +111,8 @@ void wf_near_spent(struct wf_op *op, const char *number)
                                   "quota, so its alerts page nobody. Create a new key"
                                 : "Routing key key-%s has sent too much today, and its alerts page "
                                   "nobody. Give the senders a new one: watchfire key create %s",
-                            number, service));
+                            number, service),
+            WF_FACTS(.other_id = service));
 }
 
 static void list(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o, int64_t max,

@@ -189,12 +189,13 @@ static void alert_operators(struct wf_op *op, const Wf__SkippedWork *work)
     if (op->s->alone || !enter_quietly(op, &own))
         return;
     op->spooled = NULL;
-    op->s->hooks->owners_alert(
+    op->s->hooks->owners_raise(
         op, alert_key(op, name), true,
         wf_arena_printf(op->arena,
                         "Watchfire is skipping %s, which crashed the nodes. Check whether "
                         "somebody must be paged by hand",
-                        work->description));
+                        work->description),
+        NULL);
     op->spooled = spooled;
     wf_skips_leave(op);
 }

@@ -242,11 +242,19 @@ static bool owner_needs_message(const struct listing *l, const Wf__AffectedCusto
 }
 
 // Returns the page's number, or 0 if the hourly limit has dropped the message.
-static uint64_t send_message(const struct listing *l, const Wf__Contact *to, const char *text)
+static uint64_t send_message(const struct listing *l, const Wf__Contact *to, const char *customers)
 {
     Wf__Page *p = wf_outbox_new(l->op, to, WF__PAGE_KIND__REMINDER);
+    const char *text = wf_arena_printf(
+        l->op->arena, "%s %s your key customers: %s. Incident: %s", l->inc->id,
+        l->inc->resolved_at ? "is resolved. Please tell" : "affects", customers, l->inc->title);
 
-    p->text = text;
+    wf_page_set_notice(
+        l->op, p,
+        &(struct wf_notice){l->inc->resolved_at ? WF__NOTICE_KIND__CUSTOMERS_RESOLVED
+                                                : WF__NOTICE_KIND__CUSTOMERS_AFFECTED,
+                            text,
+                            {.id = l->inc->id, .text = l->inc->title, .detail = customers}});
     p->customers_incident = (uint64_t)l->incident;
     p->customers_resolved = l->inc->resolved_at != NULL;
     if (wf_outbox_send_notice(l->op, p))
@@ -266,12 +274,8 @@ static bool notify_owner(struct listing *l, Wf__AffectedCustomer **list, size_t 
     for (size_t i = 0; i < n; i++)
         if (list[i] && strcmp(list[i]->owner, owner) == 0 && count++ < NAMES_SHOWN)
             names[count - 1] = list[i]->display_name;
-    const char *text =
-        wf_arena_printf(op->arena, "%s %s your key customers: %s. Incident: %s", l->inc->id,
-                        l->inc->resolved_at ? "is resolved. Please tell" : "affects",
-                        in_words(op->arena, names, count), l->inc->title);
     const Wf__Contact *contact = wf_notices_contact(op, owner);
-    uint64_t page = contact ? send_message(l, contact, text) : 0;
+    uint64_t page = contact ? send_message(l, contact, in_words(op->arena, names, count)) : 0;
     for (size_t i = 0; i < n; i++) {
         Wf__AffectedCustomer *e = list[i];
         if (!e || strcmp(e->owner, owner) != 0)

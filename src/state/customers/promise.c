@@ -94,7 +94,10 @@ static void remind(struct wf_op *op, const Wf__Incident *inc, const char *owner,
     wf_mark_set(db, WF_MARK_PROMISE, inc->id, owner, due);
     const char *text = wf_arena_printf(op->arena, "%sA status update for %s is due in %lld min",
                                        inc->drill ? WF_DRILL_MARK : "", inc->id, minutes);
-    const char *message = wf_arena_printf(op->arena, "%s: %s", text, inc->title);
+    const struct wf_notice *message = &(struct wf_notice){
+        inc->drill ? WF__NOTICE_KIND__DRILL_UPDATE_DUE : WF__NOTICE_KIND__UPDATE_DUE,
+        wf_arena_printf(op->arena, "%s: %s", text, inc->title),
+        {.id = inc->id, .text = inc->title, .number = (int32_t)minutes}};
     // Somebody who takes no updates would still rather be reminded than paged.
     if (op->s->hooks->drill_may_call(op, inc, owner) &&
         !wf_notices_tell(op, owner, WF__PAGE_KIND__REMINDER, message))
@@ -136,6 +139,8 @@ static void page(struct wf_op *op, const Wf__Incident *inc, const char *owner, w
         .by = &wf_the_pager,
         .whose = inc->id,
         .summary = wf_arena_printf(op->arena, "The status update for %s is overdue", inc->id),
+        .kind = WF__ALERT_KIND__UPDATE_OVERDUE,
+        .facts = WF_FACTS(.id = inc->id),
         .incident = inc};
     const char *why = owner == inc->commander ? "in command" : "holds Comms";
     const Wf__Alert *m = wf_muster_call(op, &call, &WF_ONE_CHOSEN(owner, why));

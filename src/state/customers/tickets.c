@@ -133,7 +133,9 @@ static void ask_for_answers(struct wf_op *op, const Wf__Incident *inc)
     set_count(op, inc, "told", resolved);
     const char *text = wf_arena_printf(op->arena, "%s is resolved. Support tickets to answer: %lld",
                                        inc->id, unanswered);
-    const char *message = wf_arena_printf(op->arena, "%s. Incident: %s", text, inc->title);
+    const struct wf_notice *message = WF_NOTICE(
+        TICKETS_UNANSWERED, wf_arena_printf(op->arena, "%s. Incident: %s", text, inc->title),
+        .id = inc->id, .text = inc->title, .number = (int32_t)unanswered);
     if (!comms || !*comms->holder ||
         !wf_notices_tell(op, comms->holder, WF__PAGE_KIND__REMINDER, message))
         wf_notices_tell(op, inc->commander, WF__PAGE_KIND__REMINDER, message);

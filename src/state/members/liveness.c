@@ -106,6 +106,14 @@ static const char *loss_words(struct wf_op *op, const char *region)
     return SAY("Region %s is lost: %s %s down", region, r.list, r.n == 1 ? "is" : "are");
 }
 
+static void raise_region_alert(struct wf_op *op, const char *region)
+{
+    struct region_members r = members_in(op, region);
+
+    wf_owners_raise(op, SAY("region/%s", region), true, loss_words(op, region),
+                    WF_FACTS(.detail = r.list, .number = (int32_t)r.n));
+}
+
 static void follow_region(struct wf_op *op, const char *region)
 {
     struct region_members r = members_in(op, region);
@@ -357,7 +365,7 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
                 "stop one: see \"A member that runs apart\" in docs/operations.md",
                 name));
     if (is_lost(op, region))
-        wf_owners_alert(op, SAY("region/%s", region), true, loss_words(op, region));
+        raise_region_alert(op, region);
     else if (v.health == DOWN)
         wf_owners_alert(op, SAY("node/%s", name), role_of(op, name) == WF__MEMBER_ROLE__VOTER,
                         health_words(op, &v));

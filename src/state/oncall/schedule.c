@@ -282,7 +282,7 @@ void wf_schedule_fall_due(struct wf_op *op, const char *name)
         op->arena, "The shifts of %s are known until %s only: is tzdata installed on the nodes?",
         name, wf_rfc3339(ends, text));
     wf_cluster_event(op, WF__CLUSTER_ACTION__SHIFTS_END, "", name, sentence);
-    op->s->hooks->risks_alarm(op, name, sentence);
+    op->s->hooks->risks_alarm(op, name, ends, sentence);
 }
 
 // One layer of the plan as it stands, from that minute on, and what is new behind it.

@@ -71,9 +71,10 @@ static const char *alert_key(struct wf_op *op, struct wf_subscription s)
 
 static void raise_alert(struct wf_op *op, struct wf_subscription s, const char *why)
 {
-    wf_owners_alert(op, alert_key(op, s), false,
+    wf_owners_raise(op, alert_key(op, s), false,
                     wf_arena_printf(op->arena, "An update for %s %s could not be delivered (%s)",
-                                    noun(s), s.name, why));
+                                    noun(s), s.name, why),
+                    WF_FACTS(.detail = why));
 }
 
 // address NULL: whichever recipient has failed.

@@ -63,11 +63,13 @@ static void changed_by_caller(struct wf_op *op, Wf__Action *x, const char *did)
 static void notify_owner(struct wf_op *op, const Wf__Action *x)
 {
     char due[WF_RFC3339_SIZE];
+    const char *text = wf_arena_printf(
+        op->arena, "%s assigned you action item %u of %s, due %s: %s", op->actor->name, x->number,
+        x->incident_id, wf_rfc3339(wf_timestamp_ms(x->due_at), due), x->title);
 
     wf_notices_assigned(op, x->owner,
-                        wf_arena_printf(op->arena, "action item %u of %s, due %s: %s", x->number,
-                                        x->incident_id, wf_rfc3339(wf_timestamp_ms(x->due_at), due),
-                                        x->title));
+                        WF_NOTICE(ACTION_ASSIGNED, text, .user = op->actor->name,
+                                  .id = x->incident_id, .text = x->title, .ends_at = x->due_at));
 }
 
 enum { TITLE = 1, OWNER = 2, DUE_AT = 4, STATE = 8 };
@@ -164,11 +166,11 @@ void wf_action_fall_due(struct wf_op *op, const char *id)
         x->overdue = true;
         tell(op, x, "Overdue:");
     }
+    const char *text = wf_arena_printf(
+        op->arena, "Your action is overdue: %s. If it is done: watchfire action done %s %u",
+        x->title, x->incident_id, x->number);
     wf_notices_tell(op, x->owner, WF__PAGE_KIND__REMINDER,
-                    wf_arena_printf(op->arena,
-                                    "Your action is overdue: %s. If it is done: watchfire action "
-                                    "done %s %u",
-                                    x->title, x->incident_id, x->number));
+                    WF_NOTICE(ACTION_OVERDUE, text, .id = x->incident_id, .text = x->title));
     wf_due_set(op, WF_DUE_ACTION, id, op->time + 7LL * DAY);
 }
 

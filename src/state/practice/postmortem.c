@@ -92,11 +92,12 @@ void wf_postmortem_fall_due(struct wf_op *op, const char *id)
     if (!p || !inc->resolved_at || p->state != WF__POSTMORTEM_STATE__DRAFT)
         return;
     int64_t waited = op->time - wf_timestamp_ms(inc->resolved_at);
+    const char *text = wf_arena_printf(
+        op->arena,
+        "The post-mortem of %s is yours, and not published: %s. See watchfire postmortem show %s",
+        id, inc->title, id);
     wf_notices_tell(op, p->owner, WF__PAGE_KIND__REMINDER,
-                    wf_arena_printf(op->arena,
-                                    "The post-mortem of %s is yours, and not published: %s. "
-                                    "See watchfire postmortem show %s",
-                                    id, inc->title, id));
+                    WF_NOTICE(POSTMORTEM_DUE, text, .id = id, .text = inc->title));
     wf_due_set(op, WF_DUE_OWED, id,
                op->time + (waited < DAY    ? DAY
                            : waited < WEEK ? waited
@@ -309,7 +310,10 @@ void wf_postmortem_update(struct wf_op *op, const Wf__UpdatePostmortemRequest *r
     if ((changed & OWNER) && p->state == WF__POSTMORTEM_STATE__DRAFT)
         wf_notices_assigned(
             op, p->owner,
-            wf_arena_printf(op->arena, "the post-mortem of %s: %s", p->incident_id, p->title));
+            WF_NOTICE(POSTMORTEM_ASSIGNED,
+                      wf_arena_printf(op->arena, "%s assigned you the post-mortem of %s: %s",
+                                      op->actor->name, p->incident_id, p->title),
+                      .user = op->actor->name, .id = p->incident_id, .text = p->title));
     WF_ANSWER(op, Wf__UpdatePostmortemResponse, wf__update_postmortem_response__init)->postmortem =
         p;
 }

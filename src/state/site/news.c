@@ -191,13 +191,14 @@ static void tell_owners(struct wf_op *op, const Wf__Site *site)
     if (n == 0 || !site || site->mail_provider[0] == '\0')
         wf_owners_resolve(op, ALERT_KEY, "no mail to subscribers fails any more");
     else
-        wf_owners_alert(
+        wf_owners_raise(
             op, ALERT_KEY, n >= UNMAILED_URGENT,
             wf_arena_printf(op->arena,
                             wf_has_schema(op, WF_SCHEMA_3)
                                 ? "Email to status page subscribers fails (provider %s)"
                                 : "Mail to the status site's subscribers fails (provider %s)",
-                            site->mail_provider));
+                            site->mail_provider),
+            WF_FACTS(.other_id = site->mail_provider));
 }
 
 void wf_news_fall_due(struct wf_op *op, const char *id)

@@ -133,13 +133,12 @@ static void add_alert_facts(const struct context *c, const Wf__Alert *m, const c
         *m->incident_id ? wf_incident_read(c->db, c->a, wf_incident_number(m->incident_id), false)
                         : NULL;
     bool pages = c->page->kind == WF__PAGE_KIND__ALERT;
-    // Without the summary, which is the heading.
-    const char *update = wf_phrase_apply(c->to, "*: *", "{1:update}.", stored);
+    const char *summary, *update = wf_describe_update(c->to, stored, &summary);
 
     if (pages)
         c->n->lead = inc && wf_alert_is_incident_duty(m) ? deadline(c, m, inc) : next_step(c, m);
-    else if (update)
-        c->n->lead = update;
+    else if (summary) // which is the heading
+        c->n->lead = wf_arena_printf(c->a, "%s.", update);
     wf_notice_add(c->a, c->n, "Service", name_of(c, "service", m->service));
     if (inc)
         wf_notice_add(c->a, c->n, "Incident", wf_arena_printf(c->a, "%s: %s", inc->id, inc->title));
@@ -188,9 +187,10 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
             add_alert_facts(&c, d->alert, d->stored_text);
         if (d->page->post && d->page->post->card)
             name_people(&c, d->alert);
-    } else if (!wf_word_handoff(r->db, c.to, now, d->stored_text, c.page, c.n)) {
+    } else {
         c.page->text = d->stored_text;
         c.page->text = wf_describe_notice(c.to, c.page, c.n);
+        wf_word_handoff(r->db, c.to, now, d->stored_text, c.page, c.n);
     }
     if (c.to->has_time)
         c.n->time_zone = wf_zone_in_use(c.to);

@@ -20,7 +20,6 @@ struct wording {
     struct wf_arena *a;
     struct wf_audience *to;
     wf_unix_ms now;
-    const char *stored;
     Wf__Page *page;
     Wf__Notice *n;
 };
@@ -50,13 +49,6 @@ static void add_section(const struct wording *w, const char *label, const char *
     section->name = label;
     section->value = text;
     w->n->sections = wf_arena_grow(w->a, w->n->sections, w->n->n_sections++, section);
-}
-
-static void link_schedule(const struct wording *w, const char *label, const char *schedule)
-{
-    w->n->label = label;
-    w->n->button = "Open the schedule";
-    w->n->path = wf_arena_printf(w->a, "/oncall/%s", schedule);
 }
 
 // Returns when the user's shift at that time ends; 0 if they are not on call, or for very long.
@@ -189,108 +181,91 @@ static void add_briefing(const struct wording *w, const char *schedule, const ch
 
 // --- the messages ---------------------------------------------------------------------------------
 
-static bool is_listed(const struct wording *w, const char *user, const char *names)
+// Returns "" if a value is missing.
+static const char *fill(const struct wording *w, const Wf__MessageFacts *f, const char *shown)
 {
-    return strstr(wf_arena_printf(w->a, ", %s,", names), wf_arena_printf(w->a, ", %s,", user)) !=
-           NULL;
+    const char *text = wf_template_apply(w->to, shown, &f->base);
+    return text ? text : "";
 }
 
-// "On call in ops now: ada, bob. No longer: cy".
-static bool word_change(const struct wording *w)
+static void word_change(const struct wording *w, const Wf__MessageFacts *f)
 {
-    static const char both[] = "On call in $ now: *. No longer: *";
-    const char *gone = wf_phrase_apply(w->to, both, "{3:names}", w->stored);
-    const char *format = gone ? both : "On call in $ now: *";
-    const char *id = wf_phrase_apply(w->to, format, "{1}", w->stored);
-    const char *users = wf_phrase_apply(w->to, format, "{2}", w->stored);
-    const char *names = wf_phrase_apply(w->to, format, "{2:names}", w->stored);
+    const Wf__Schedule *s = (void *)wf_thing_find(w->db, w->a, &wf_kind_schedule, f->id);
+    const char *names = f->n_to_users > 0 ? fill(w, f, "{to_users:user}") : "nobody";
+    const char *gone = fill(w, f, "{from_users:user}"), *schedule = name_of(w, "schedule", f->id);
+    const char *user = f->n_to_users == 1 ? f->to_users[0] : NULL;
     Wf__Notice *n = w->n;
+    bool own = false;
 
-    if (!id || !users || !names)
-        return false;
-    const Wf__Schedule *s = (void *)wf_thing_find(w->db, w->a, &wf_kind_schedule, id);
+    for (size_t i = 0; i < f->n_to_users; i++)
+        own |= strcmp(f->to_users[i], w->page->user) == 0;
+    if (own)
+        user = w->page->user;
     if (s && w->page->post) // a chat channel has no zone of its own
         w->to->zone.name = s->time_zone;
-    const char *schedule = name_of(w, "schedule", id);
-    bool own = is_listed(w, w->page->user, users);
-    // Empty in a message about several other users.
-    const char *until = time_of(w, s ? shift_end(w, id, own ? w->page->user : users, w->now) : 0);
+    const char *until = time_of(w, s && user ? shift_end(w, f->id, user, w->now) : 0);
 
-    gone = gone ? gone : "";
     w->page->text =
         wf_arena_printf(w->a, "On call in %s now: %s%s%s", schedule, names,
                         optional(w, ", until ", until), optional(w, ". No longer: ", gone));
-    link_schedule(w, "On-call", id);
     n->subject = n->heading = wf_arena_printf(
         w->a, own ? "You are on call for %s" : "Your shift in %s has ended", schedule);
     wf_notice_add(w->a, n, "On call", names);
     wf_notice_add(w->a, n, "Until", until);
     wf_notice_add(w->a, n, "Before", gone);
     if (own && s)
-        add_briefing(w, id, until);
-    else if (s && strcmp(users, "nobody") != 0)
+        add_briefing(w, f->id, until);
+    else if (s && f->n_to_users > 0)
         n->lead = wf_arena_printf(w->a, "You can still leave a note for %s.", names);
-    return true;
 }
 
-// "Your shift in ops starts at 2027-01-04T08:00:00Z".
-static bool word_reminder(const struct wording *w)
+static size_t split_users(const struct wording *w, const char *list, const char ***users)
 {
-    static const char format[] = "Your shift in $ starts at $";
-    const char *id = wf_phrase_apply(w->to, format, "{1}", w->stored);
-    const char *stamp = wf_phrase_apply(w->to, format, "{2}", w->stored);
-    Wf__Notice *n = w->n;
-    wf_unix_ms starts;
+    size_t n = 0;
 
-    if (!id || !stamp || wf_rfc3339_parse(stamp, &starts) != WF_OK)
-        return false;
-    const char *schedule = name_of(w, "schedule", id), *from = time_of(w, starts);
-    const char *until = time_of(w, shift_end(w, id, w->page->user, starts));
-
-    w->page->text = wf_arena_printf(w->a, "Your shift in %s starts %s%s", schedule, from,
-                                    optional(w, " and ends ", until));
-    link_schedule(w, "Reminder", id);
-    n->subject = wf_arena_printf(w->a, "Your shift starts %s", from);
-    n->heading = wf_arena_printf(w->a, "Your shift in %s is coming up", schedule);
-    n->lead = "If you cannot take it, request cover or swap it.";
-    n->why = "You chose this reminder in your profile.";
-    wf_notice_add(w->a, n, "From", from);
-    wf_notice_add(w->a, n, "Until", until);
-    return true;
+    for (char *rest = wf_arena_text(w->a, list ? list : ""), *user; (user = strsep(&rest, ", "));)
+        if (*user && strcmp(list ? list : "", "nobody") != 0)
+            *users = wf_arena_grow(w->a, *users, n++, user);
+    return n;
 }
 
-// "ada left you a note in ops: TEXT".
-static bool word_note(const struct wording *w)
+// A chat channel's queue holds only the event's sentence: "On call in ops now: ada, bob. No longer: cy".
+static void word_chat_line(const struct wording *w, const char *stored)
 {
-    static const char format[] = "$ left you a note in $: *";
-    const char *author = wf_phrase_apply(w->to, format, "{1:user}", w->stored);
-    const char *id = wf_phrase_apply(w->to, format, "{2}", w->stored);
-    const char *text = wf_phrase_apply(w->to, format, "{3}", w->stored);
-    Wf__Notice *n = w->n;
+    static const char both[] = "On call in $ now: *. No longer: *";
+    const char *gone = wf_phrase_apply(w->to, both, "{3}", stored);
+    const char *format = gone ? both : "On call in $ now: *";
+    Wf__MessageFacts f = WF__MESSAGE_FACTS__INIT;
 
-    if (!author || !id || !text)
-        return false;
-    link_schedule(w, "Handoff", id);
-    n->subject = wf_arena_printf(w->a, "Handoff note from %s", author);
-    n->heading =
-        wf_arena_printf(w->a, "%s left you a note in %s", author, name_of(w, "schedule", id));
-    n->sender = author;
-    add_section(w, "Note", text);
-    w->page->text = w->page->channel == WF__CHANNEL__SMS
-                        ? wf_arena_printf(w->a, "%s: %s", n->heading, text)
-                        : n->heading;
-    return true;
+    if (!(f.id = wf_phrase_apply(w->to, format, "{1}", stored)))
+        return;
+    f.n_to_users = split_users(w, wf_phrase_apply(w->to, format, "{2}", stored), &f.to_users);
+    f.n_from_users = split_users(w, gone, &f.from_users);
+    word_change(w, &f);
 }
 
-bool wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now, const char *stored,
+void wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now, const char *stored,
                      Wf__Page *page, Wf__Notice *n)
 {
-    bool personal = page->kind == WF__PAGE_KIND__ON_CALL;
+    const Wf__MessageFacts *f = page->facts;
 
-    if (!personal && page->kind != WF__PAGE_KIND__CHAT)
-        return false;
+    if (page->kind != WF__PAGE_KIND__CHAT && (page->kind != WF__PAGE_KIND__ON_CALL || !f))
+        return;
     // This node's clock may be a little behind the handoff.
     now = MAX(now, wf_db_int(db, 0, "SELECT time FROM meta", ""));
-    const struct wording w = {db, to->arena, to, now, stored, page, n};
-    return word_change(&w) || (personal && (word_reminder(&w) || word_note(&w)));
+    const struct wording w = {db, to->arena, to, now, page, n};
+    if (page->kind == WF__PAGE_KIND__CHAT) {
+        word_chat_line(&w, stored);
+    } else if (page->notice_kind == WF__NOTICE_KIND__SHIFT_CHANGE) {
+        word_change(&w, f);
+    } else if (page->notice_kind == WF__NOTICE_KIND__SHIFT_REMINDER) {
+        const char *until =
+            time_of(&w, shift_end(&w, f->id, page->user, wf_timestamp_ms(f->starts_at)));
+        page->text = wf_arena_printf(w.a, "%s%s", page->text, optional(&w, " and ends ", until));
+        wf_notice_add(w.a, n, "Until", until);
+    } else if (page->notice_kind == WF__NOTICE_KIND__HANDOFF_NOTE) {
+        add_section(&w, "Note", f->text);
+        if (page->channel != WF__CHANNEL__SMS) // which shows no sections
+            page->text = n->heading;
+    }
 }

@@ -7,8 +7,8 @@
 #include "state/core/machine.h"
 #include "wording/describe.h"
 
-// Sets page->text and fills n from the stored text. False, without a change, for any other message.
-bool wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now, const char *stored,
+// Completes page->text and n, after wf_describe_notice(). Leaves any other message as it is.
+void wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now, const char *stored,
                      Wf__Page *page, Wf__Notice *n);
 
 #endif

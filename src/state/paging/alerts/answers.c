@@ -259,7 +259,8 @@ static void tell_of_orphan(struct wf_op *op, const char *user, const char *answe
         return;
     wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0), text);
     op->spooled = NULL; // the notice is the cluster's own doing
-    wf_notices_warn(op, user, text);
+    wf_notices_warn(op, user,
+                    WF_NOTICE(SUSPENDED_RESPONSE_REJECTED, text, .user = user, .detail = answer));
     op->spooled = spooled;
 }
 
@@ -454,5 +455,5 @@ void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
     if (op->spooled && !(op->s->alone && op->s->alone->replies))
         return;
     if (changed || may_idle(op, contact))
-        wf_outbox_say(op, c, WF__PAGE_KIND__REPLY, text);
+        wf_outbox_say(op, c, WF__PAGE_KIND__REPLY, &(struct wf_notice){.text = text});
 }

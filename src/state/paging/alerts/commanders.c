@@ -155,6 +155,9 @@ Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Acto
     wf_muster_dismiss(op, wf_alert_number(a.m->commander_call_id), by, "a new call follows");
     call.summary = wf_arena_printf(op->arena, "%s needs a commander for %s of %s: %s", caller,
                                    a.m->id, a.m->service, a.m->signal->summary);
+    call.kind = WF__ALERT_KIND__COMMANDER_REQUEST;
+    call.facts = WF_FACTS(.user = by->name, .id = a.m->id, .other_id = a.m->service,
+                          .text = a.m->signal->summary);
     m = wf_muster_call(op, &call, &c);
     a.m->commander_call_id = m->id;
     wf_alert_say(op, &a, by, WF__PAGER_ACTION__LINKED,
@@ -229,6 +232,8 @@ bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen
     const struct wf_muster_call back = {
         .by = &wf_the_pager,
         .whose = caller,
+        .kind = WF__ALERT_KIND__COMMANDER_REQUEST,
+        .facts = WF_FACTS(.id = m->id),
         .summary = wf_arena_printf(op->arena,
                                    "No incident commander comes for %s: find one yourself", m->id)};
     wf_choose(op->arena, next, &caller, 1, "called the commander");

@@ -115,7 +115,8 @@ static void page_in_other_words(struct wf_op *op, struct wf_alert *a)
                                          "alert. Review the open alerts"
                                        : "%s came from an access that is revoked, and may hide a "
                                          "true alert. So may others: see watchfire alert list",
-                                   m->id));
+                                   m->id),
+                   NULL);
     if (strcmp(m->other_summary, m->signal->summary) != 0) // nobody knows which is true
         m->signal->summary =
             wf_arena_printf(op->arena, "%s / %s", wf_arena_cut(op->arena, m->other_summary, HALF),

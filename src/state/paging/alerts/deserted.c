@@ -403,9 +403,9 @@ static void tell_owners(struct wf_op *op, const char *key, const char *service, 
                                           id, service, id);
 
     if (news && wf_owners_are_quiet(op, key))
-        wf_owners_wake(op, key, summary);
+        wf_owners_wake(op, key, summary, WF_FACTS(.other_id = id));
     else
-        wf_owners_alert(op, key, true, summary);
+        wf_owners_raise(op, key, true, summary, WF_FACTS(.other_id = id));
     wf_db_run(&op->s->db, "UPDATE marks SET n = n - ?3" OF_SERVICE " AND n & ?3", "isi",
               (int64_t)WF_MARK_DESERTED, service, (int64_t)NEWS);
     wf_due_count_rows(op);

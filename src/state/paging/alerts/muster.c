@@ -65,6 +65,8 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
                  &a);
     if ((a.m->for_commander = call->escalates_at != 0))
         a.m->escalates_at = wf_arena_time(op->arena, call->escalates_at);
+    if ((a.m->worded_from = wf_facts_to_store(op, call->facts)))
+        a.m->kind = call->kind ? call->kind : WF__ALERT_KIND__RESPONDER_REQUEST;
     if (call->low)
         a.m->urgency = WF__URGENCY__LOW;
     if (call->incident) {

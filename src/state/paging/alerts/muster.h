@@ -10,6 +10,7 @@
 #ifndef WF_STATE_MUSTER_H
 #define WF_STATE_MUSTER_H
 
+#include "state/core/facts.h"
 #include "state/paging/alerts/escalation.h"
 
 // A call to make.
@@ -17,10 +18,12 @@ struct wf_muster_call {
     const Wf__Actor *by;
     const char *whose; // a user or a thing: its calls are counted and bundled together
     const char *summary;
-    const char *url;              // NULL or "": the incident's
-    const Wf__Incident *incident; // may be NULL
-    bool low;                     // of low urgency
-    wf_unix_ms escalates_at;      // to the next commander; 0: never
+    Wf__AlertKind kind;            // UNSPECIFIED: RESPONDER_REQUEST
+    const Wf__MessageFacts *facts; // for its title in wording/alerts.c; may be NULL
+    const char *url;               // NULL or "": the incident's
+    const Wf__Incident *incident;  // may be NULL
+    bool low;                      // of low urgency
+    wf_unix_ms escalates_at;       // to the next commander; 0: never
 };
 // Pages these people, and returns the call.
 Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,

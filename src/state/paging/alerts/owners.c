@@ -4,15 +4,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "pager/self_alerts.h"
 #include "pager/match/signal.h"
 #include "proto/time.h"
+#include "state/core/rows.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/rules/policy.h"
+#include "wording/self_alerts.h"
 
 // Whose the calls are. No user can have this name.
 #define CALLER "@the cluster"
@@ -77,7 +78,37 @@ static void claim(struct wf_op *op, const char *key)
         wf_db_run(&op->s->db, "UPDATE open_alerts SET key = '' WHERE id = ?", "i", a.number);
 }
 
-void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char *summary)
+// False before schema 5.
+static bool set_facts(struct wf_op *op, Wf__Alert *m, const char *key,
+                      const Wf__MessageFacts *facts)
+{
+    const struct wf_self_alert *row = wf_self_alert_find(key);
+
+    if (!row || !(m->worded_from = wf_facts_to_store(op, facts)))
+        return false;
+    m->kind = row->kind;
+    m->worded_from->id = key + strlen(row->prefix);
+    return true;
+}
+
+void wf_owners_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                      const Wf__Signal *s, const Wf__MessageFacts *facts)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_alert_signal(op, by, service, s);
+    if (!wf_has_schema(op, WF_SCHEMA_5))
+        return;
+    int64_t number = wf_alert_open(db, service->name, s->key);
+    Wf__Alert *m = wf_alert_read(db, op->arena, number);
+    if (!m || m->redacted || !set_facts(op, m, s->key, facts))
+        return;
+    struct wf_bytes doc = wf_row_pack(op->arena, &m->base);
+    wf_db_run(db, "UPDATE alerts SET doc = ? WHERE id = ?", "bi", doc.data, doc.len, number);
+}
+
+void wf_owners_raise(struct wf_op *op, const char *key, bool urgent, const char *summary,
+                     const Wf__MessageFacts *facts)
 {
     struct wf_db *db = &op->s->db;
     struct wf_chosen admins = {0};
@@ -104,11 +135,12 @@ void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char 
     op->work++;
     if (service && (!urgent || wf_alert_open(db, WF_OWNERS_SERVICE, key) != 0 ||
                     !admins_step_in(op, service, &admins))) {
-        wf_alert_signal(op, &wf_the_pager, service, &s);
+        wf_owners_signal(op, &wf_the_pager, service, &s, facts);
         return;
     }
     wf_alert_new(op, CALLER, NULL, wf_alert_fit(op, &s), &a);
     a.m->urgency = urgent ? WF__URGENCY__HIGH : WF__URGENCY__LOW;
+    set_facts(op, a.m, key, facts);
     wf_alert_call(op, &a, &wf_the_pager, &admins);
 }
 
@@ -128,7 +160,8 @@ bool wf_owners_are_quiet(struct wf_op *op, const char *key)
     return m && !m->hold && (m->state == WF__ALERT_STATE__ACKNOWLEDGED || !m->escalates_at);
 }
 
-void wf_owners_wake(struct wf_op *op, const char *key, const char *summary)
+void wf_owners_wake(struct wf_op *op, const char *key, const char *summary,
+                    const Wf__MessageFacts *facts)
 {
     enum { FRESH_MS = 60000 };
 
@@ -137,7 +170,7 @@ void wf_owners_wake(struct wf_op *op, const char *key, const char *summary)
     if (m && !m->acknowledged_at && llabs(op->time - wf_timestamp_ms(m->triggered_at)) < FRESH_MS)
         return;
     wf_owners_resolve(op, key, "a newer one takes its place");
-    wf_owners_alert(op, key, true, summary);
+    wf_owners_raise(op, key, true, summary, facts);
 }
 
 void wf_owners_resolve(struct wf_op *op, const char *key, const char *why)

@@ -9,14 +9,25 @@
 #define WF_STATE_OWNERS_H
 
 #include "pager/cluster_settings.h"
+#include "state/core/facts.h"
 #include "state/paging/alerts/escalation.h"
 
 // Begins the key of the alert that says that a service reaches nobody (state/paging/alerts/deserted.h).
 #define WF_OWNERS_DESERTED "deserted/"
 
-// Opens the alert with that key, such as "region/fra", unless it is open. The key needs a row in
-// pager/self_alerts.c, which names its runbook and may replace the summary from schema 3 on.
-void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char *summary);
+// Opens the self-monitoring alert with that key, such as "region/fra", unless it is open. The key names a
+// row of wording/self_alerts.c, which says which facts it needs besides the ID in the key; they may be NULL.
+// The summary is stored for programs, unless the row replaces it from schema 3 on.
+void wf_owners_raise(struct wf_op *op, const char *key, bool urgent, const char *summary,
+                     const Wf__MessageFacts *facts);
+static inline void wf_owners_alert(struct wf_op *op, const char *key, bool urgent,
+                                   const char *summary)
+{
+    wf_owners_raise(op, key, urgent, summary, NULL);
+}
+// Sends such an alert to a given service instead.
+void wf_owners_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                      const Wf__Signal *s, const Wf__MessageFacts *facts);
 // Resolves it, if it is open. why: "region fra is back".
 void wf_owners_resolve(struct wf_op *op, const char *key, const char *why);
 
@@ -29,6 +40,7 @@ void wf_owners_admins(struct wf_db *db, struct wf_arena *a, struct wf_chosen *ad
 // True if the alert with that key is acknowledged, or has no step to come.
 bool wf_owners_are_quiet(struct wf_op *op, const char *key);
 // An urgent alert for news. It replaces an open one with that key, unless that has just begun to page.
-void wf_owners_wake(struct wf_op *op, const char *key, const char *summary);
+void wf_owners_wake(struct wf_op *op, const char *key, const char *summary,
+                    const Wf__MessageFacts *facts);
 
 #endif

@@ -31,7 +31,7 @@ void wf_summons_look(struct wf_op *op, const Wf__Incident *inc)
 
 // Calls the user, unless that was done for this cause. which tells it from others with the same why.
 static void summon(struct causes *c, const char *user, const char *why, int64_t which,
-                   const char *summary)
+                   Wf__AlertKind kind, Wf__MessageFacts facts, const char *summary)
 {
     struct wf_op *op = c->op;
     struct wf_db *db = &op->s->db;
@@ -42,8 +42,15 @@ static void summon(struct causes *c, const char *user, const char *why, int64_t 
         !op->s->hooks->drill_may_call(op, c->inc, user) ||
         !wf_contacts_reach(db, op->arena, user, WF__URGENCY__HIGH))
         return;
-    const struct wf_muster_call call = {
-        .by = &wf_the_pager, .whose = c->inc->id, .summary = summary, .incident = c->inc};
+    facts.id = c->inc->id;
+    facts.to_users = wf_arena_grow(op->arena, NULL, 0, wf_arena_text(op->arena, user));
+    facts.n_to_users = 1;
+    const struct wf_muster_call call = {.by = &wf_the_pager,
+                                        .whose = c->inc->id,
+                                        .summary = summary,
+                                        .kind = kind,
+                                        .facts = &facts,
+                                        .incident = c->inc};
     const Wf__Alert *m = wf_muster_call(op, &call, &WF_ONE_CHOSEN(user, why));
     wf_mark_set(db, WF_MARK_SUMMONS, c->inc->id, key, wf_alert_number(m->id));
 }
@@ -69,21 +76,25 @@ static void for_role(struct causes *c, const Wf__RoleAssignment *r)
 {
     struct wf_arena *a = c->op->arena;
     const char *label = wf_role_label(a, (int)r->role, r->group);
+    const char *role = r->role == WF__INCIDENT_ROLE__COMMANDER ? "" : label;
 
     if (r->offer)
         summon(c, r->offer->to, wf_arena_printf(a, "offered %s", label),
-               wf_timestamp_ms(r->offer->expires_at),
+               wf_timestamp_ms(r->offer->expires_at), WF__ALERT_KIND__HANDOFF,
+               *WF_FACTS(.user = r->offer->by, .detail = role),
                wf_arena_printf(a, "%s offers you %s. To take it: %s",
                                wf_display_name(c->op, r->offer->by), label,
                                line_for(c, r, "accept")));
     if (r->claim)
         summon(c, r->holder, wf_arena_printf(a, "holds %s", label),
-               wf_timestamp_ms(r->claim->valid_at),
+               wf_timestamp_ms(r->claim->valid_at), WF__ALERT_KIND__TAKEOVER,
+               *WF_FACTS(.user = r->claim->by, .detail = role),
                wf_arena_printf(a, "%s claims %s. To keep it: %s",
                                wf_display_name(c->op, r->claim->by), label,
                                line_for(c, r, "refuse")));
     if (r->awaited && !c->inc->drill)
-        summon(c, r->holder, "first responder", 0,
+        summon(c, r->holder, "first responder", 0, WF__ALERT_KIND__COMMANDER_ASSIGNED,
+               *WF_FACTS(.text = c->inc->title),
                wf_arena_printf(a, "You are its commander. %s", c->inc->title));
 }
 
@@ -123,13 +134,15 @@ void wf_summons_fall_due(struct wf_op *op, const char *id)
         for_role(&c, inc->roles[i]);
     if (inc->rotation && inc->rotation->missed > 0)
         summon(&c, inc->commander, "still in command", inc->rotation->missed,
+               WF__ALERT_KIND__HANDOFF, *WF_FACTS(.id = id),
                wf_arena_printf(op->arena,
                                "Nobody of the rotation takes over. Find somebody: %s NAME",
                                line_for(&c, inc->roles[0], "offer")));
     if (sitrep > op->time)
         due = due != 0 && due < sitrep ? due : sitrep;
     else if (sitrep != 0)
-        summon(&c, inc->commander, "in command", sitrep,
+        summon(&c, inc->commander, "in command", sitrep, WF__ALERT_KIND__SITREP_DUE,
+               *WF_FACTS(.id = id),
                wf_arena_printf(op->arena, "A sitrep is due: watchfire sitrep post %s", id));
     dismiss_others(&c);
     // Who is called to a duplicate is still needed.

@@ -3,16 +3,17 @@
 
 #include <string.h>
 
-#include "pager/self_alerts.h"
 #include "state/core/due.h"
 #include "state/core/reader.h"
 #include "state/core/things.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/soundings.h"
+#include "wording/self_alerts.h"
 
 // An attempt may end after its provider was deleted, and then finds no row.
 void wf_condition_note(struct wf_op *op, const char *provider, const char *failure)
@@ -45,7 +46,9 @@ Wf__Signal wf_synthetic_signal(struct wf_arena *a, const Wf__Provider *p, const 
     return s;
 }
 
-static void judge(struct wf_op *op, const Wf__Provider *p, const char *failure)
+// unreached: the schedule in which nobody can get the test, or NULL.
+static void judge(struct wf_op *op, const Wf__Provider *p, const char *failure,
+                  const char *unreached)
 {
     struct wf_db *db = &op->s->db;
     const void *service = wf_thing_find(db, op->arena, &wf_kind_service, p->test_service);
@@ -56,7 +59,8 @@ static void judge(struct wf_op *op, const Wf__Provider *p, const char *failure)
     source.role = WF__ROLE__INGEST;
     if (failure && service) {
         s.runbook_text = wf_has_schema(op, WF_SCHEMA_3) ? wf_self_alert_runbook(s.key) : "";
-        wf_alert_signal(op, &source, service, &s);
+        wf_owners_signal(op, &source, service, &s,
+                         WF_FACTS(.other_id = unreached, .detail = failure));
     } else if (wf_alert_load(op, wf_alert_open(db, p->test_service, s.key), &a)) {
         wf_alert_answer(op, &a, &source, WF__ANSWER__RESOLVE, 0);
     }
@@ -67,7 +71,7 @@ void wf_synthetic_over(struct wf_op *op, const char *provider, const char *failu
     const void *p = wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, provider);
 
     if (is_tested(p))
-        judge(op, p, failure);
+        judge(op, p, failure, NULL);
 }
 
 // Returns the first contact on the provider's channel among those on call, or NULL.
@@ -94,15 +98,16 @@ void wf_synthetic_fall_due(struct wf_op *op, const char *name)
     if (!is_tested(p))
         return;
     const Wf__Contact *c = receiver(op, p);
+    const char *text =
+        wf_arena_printf(op->arena, "This tests the provider %s. There is nothing to do.", name);
     if (c)
         wf_outbox_notice(op, c, WF__PAGE_KIND__SYNTHETIC, name,
-                         wf_arena_printf(op->arena,
-                                         "This tests the provider %s. There is nothing to do.",
-                                         name));
+                         WF_NOTICE(PROVIDER_TEST, text, .id = name));
     else
         judge(op, p,
               wf_arena_printf(op->arena, "nobody on call in %s has a contact on its channel",
-                              p->test_schedule));
+                              p->test_schedule),
+              p->test_schedule);
 }
 
 void wf_condition_changed(struct wf_op *op, const Wf__Provider *old, const Wf__Provider *p)
@@ -112,7 +117,7 @@ void wf_condition_changed(struct wf_op *op, const Wf__Provider *old, const Wf__P
     else if (!p)
         wf_db_run(&op->s->db, "DELETE FROM conditions WHERE provider = ?", "s", old->name);
     if (is_tested(old) && (!is_tested(p) || strcmp(old->test_service, p->test_service) != 0))
-        judge(op, old, NULL);
+        judge(op, old, NULL, NULL);
     if (is_tested(p))
         wf_due_by(op, WF_DUE_ON_CALL, p->test_schedule, op->time);
 }

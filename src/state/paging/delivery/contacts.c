@@ -315,7 +315,7 @@ static bool need_own_number(struct wf_op *op, const Wf__Contact *c)
 
     return !other || wf_refuse(op, WF_ALREADY_EXISTS, WF_WHY_ADDRESS_TAKEN,
                                "this number is already contact method %s of %s: delete that first",
-                               other->id, other->user);
+                               other->id, wf_named(op, "user", other->user));
 }
 
 // The links in a contact's pages answer alerts, and commands in a chat have all rights of its owner.
@@ -339,12 +339,12 @@ static bool need_room(struct wf_op *op, const Wf__Contact *c)
             return wf_refuse(op, WF_ALREADY_EXISTS, WF_WHY_ADDRESS_TAKEN,
                              "%s has this contact already; for a new code, first: watchfire "
                              "contact delete %s",
-                             c->user, all[i]->id);
+                             wf_named(op, "user", c->user), all[i]->id);
     wf_near(op, c->user, (int64_t)n, (int64_t)n + 1, WF_CONTACTS_MAX, "contacts");
     return n < WF_CONTACTS_MAX ||
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "user", WF_CONTACTS_MAX,
-                        "%s has reached the limit of %d contact methods: delete one first", c->user,
-                        WF_CONTACTS_MAX);
+                        "%s has reached the limit of %d contact methods: delete one first",
+                        wf_named(op, "user", c->user), WF_CONTACTS_MAX);
 }
 
 // Checks that a code or a test can be sent to the contact.
@@ -359,8 +359,8 @@ static bool need_way(struct wf_op *op, const Wf__Contact *c)
                          channel_of(c));
     return wf_outbox_tests(op, c->user, op->time - HOUR_MS) < WF_TESTS_HOURLY ||
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "user", WF_TESTS_HOURLY,
-                        "%s was sent %d codes and tests within an hour: try again later", c->user,
-                        WF_TESTS_HOURLY);
+                        "%s was sent %d codes and tests within an hour: try again later",
+                        wf_named(op, "user", c->user), WF_TESTS_HOURLY);
 }
 
 // --- default rules ------------------------------------------------------------------------------
@@ -470,11 +470,11 @@ void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
     put(op, WF__CONFIG_ACTION__CREATED, c, caller_has(op, "added"));
     vouch(op, c);
     wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), op->time + WF_CODE_MS);
-    wf_outbox_say(
-        op, c, WF__PAGE_KIND__CODE,
-        wf_arena_printf(op->arena, "Your code is %u. Enter it%s: watchfire contact verify %s %u",
-                        cmd->code, wf_has_schema(op, WF_SCHEMA_3) ? " in your profile, or run" : "",
-                        c->id, cmd->code));
+    const char *text = wf_arena_printf(
+        op->arena, "Your code is %u. Enter it%s: watchfire contact verify %s %u", cmd->code,
+        wf_has_schema(op, WF_SCHEMA_3) ? " in your profile, or run" : "", c->id, cmd->code);
+    wf_outbox_say(op, c, WF__PAGE_KIND__CODE,
+                  WF_NOTICE(VERIFICATION_CODE, text, .number = (int32_t)cmd->code));
     WF_ANSWER(op, Wf__CreateContactResponse, wf__create_contact_response__init)->contact = c;
 }
 
@@ -613,7 +613,8 @@ void wf_contact_test_due(struct wf_op *op, const char *number)
     const Wf__Contact *c = wf_contact_read(&op->s->db, op->arena, wf_due_number(number));
 
     if (c)
-        wf_outbox_say(op, c, WF__PAGE_KIND__TEST, "This is the test that you asked for.");
+        wf_outbox_say(op, c, WF__PAGE_KIND__TEST,
+                      &(struct wf_notice){.text = "This is the test that you asked for."});
 }
 
 void wf_contact_test(struct wf_op *op, const Wf__TestContactRequest *r)

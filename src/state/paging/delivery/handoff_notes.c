@@ -115,7 +115,9 @@ static void send_note(struct wf_op *op, const char *schedule, const struct note 
               "ss", schedule, note->m->author);
     for (size_t i = 0; i < note->to->n_users; i++)
         if (!told || !wf_shift_has(told, note->to->users[i]))
-            wf_notices_tell_of_shifts(op, note->to->users[i], schedule, text);
+            wf_notices_tell_of_shifts(op, note->to->users[i], schedule,
+                                      WF_NOTICE(HANDOFF_NOTE, text, .user = note->m->author,
+                                                .id = schedule, .text = note->m->text));
 }
 
 void wf_handoff_notes_settle(struct wf_op *op, const char *schedule, const Wf__Shift *told)

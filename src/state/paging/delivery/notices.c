@@ -100,34 +100,35 @@ const Wf__Contact *wf_notices_contact(struct wf_op *op, const char *user)
 }
 
 static bool tell_user(struct wf_op *op, const char *user, Wf__PageKind kind, const char *about,
-                      const char *text)
+                      const struct wf_notice *notice)
 {
     const Wf__Contact *c = wf_notices_contact(op, user);
-    bool sent = c && wf_outbox_notice(op, c, kind, about, text);
+    bool sent = c && wf_outbox_notice(op, c, kind, about, notice);
 
     op->work++;
     return sent;
 }
 
-bool wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text)
+bool wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind,
+                     const struct wf_notice *notice)
 {
-    return tell_user(op, user, kind, "", text);
+    return tell_user(op, user, kind, "", notice);
 }
 
 void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *schedule,
-                               const char *text)
+                               const struct wf_notice *notice)
 {
-    tell_user(op, user, WF__PAGE_KIND__ON_CALL, schedule, text);
+    tell_user(op, user, WF__PAGE_KIND__ON_CALL, schedule, notice);
 }
 
-void wf_notices_warn(struct wf_op *op, const char *user, const char *text)
+void wf_notices_warn(struct wf_op *op, const char *user, const struct wf_notice *notice)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
     size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), calls = 0;
 
     for (size_t i = 0; i < n; i++)
         if (!wf_channel_of(all[i]->channel)->spoken || ++calls == n)
-            wf_outbox_notice(op, all[i], WF__PAGE_KIND__REMINDER, "", text);
+            wf_outbox_notice(op, all[i], WF__PAGE_KIND__REMINDER, "", notice);
 }
 
 static bool takes_assignments(const Wf__Contact *c)
@@ -138,7 +139,7 @@ static bool takes_assignments(const Wf__Contact *c)
            (!channel->reply_codes || wf_contacts_have_rule(&c, 1, WF__URGENCY__LOW));
 }
 
-void wf_notices_assigned(struct wf_op *op, const char *user, const char *what)
+void wf_notices_assigned(struct wf_op *op, const char *user, const struct wf_notice *notice)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
     const Wf__Contact *to = NULL;
@@ -151,14 +152,13 @@ void wf_notices_assigned(struct wf_op *op, const char *user, const char *what)
     for (size_t i = 0; i < n && !to; i++)
         to = takes_assignments(all[i]) ? all[i] : NULL;
     if (to)
-        wf_outbox_notice(op, to, WF__PAGE_KIND__REMINDER, "",
-                         wf_arena_printf(op->arena, "%s assigned you %s", op->actor->name, what));
+        wf_outbox_notice(op, to, WF__PAGE_KIND__REMINDER, "", notice);
 }
 
-static void tell(struct wf_op *op, const Wf__Shift *people, const char *text)
+static void tell(struct wf_op *op, const Wf__Shift *people, const struct wf_notice *notice)
 {
     for (size_t u = 0; u < people->n_users; u++)
-        wf_notices_tell(op, people->users[u], WF__PAGE_KIND__ON_CALL, text);
+        wf_notices_tell(op, people->users[u], WF__PAGE_KIND__ON_CALL, notice);
 }
 
 static void announce(struct wf_op *op, const Wf__Schedule *s, const Wf__Shift *now,
@@ -177,8 +177,11 @@ static void announce(struct wf_op *op, const Wf__Schedule *s, const Wf__Shift *n
     if (now->n_users > 0) // Slack has no empty groups
         wf_chat_group(op, s->chat_group, names(op, now, " "));
     if (s->notices) {
-        tell(op, come, text);
-        tell(op, go, text);
+        const struct wf_notice *change = WF_NOTICE(
+            SHIFT_CHANGE, text, .id = s->name, .to_users = now->users, .n_to_users = now->n_users,
+            .from_users = go->users, .n_from_users = go->n_users);
+        tell(op, come, change);
+        tell(op, go, change);
     }
 }
 

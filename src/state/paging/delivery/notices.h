@@ -10,7 +10,7 @@
 #ifndef WF_STATE_NOTICES_H
 #define WF_STATE_NOTICES_H
 
-#include "state/core/machine.h"
+#include "state/core/facts.h"
 
 // Checks a schedule's fields for this. old is NULL for a new one.
 void wf_notices_check(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
@@ -22,15 +22,16 @@ void wf_notices_fall_due(struct wf_op *op, const char *schedule);
 
 // Returns the user's first contact that takes updates and is no phone call, or NULL.
 const Wf__Contact *wf_notices_contact(struct wf_op *op, const char *user);
-// Sends a text to that contact. False if there is none, or it has had WF_NOTICES_HOURLY of the kind.
-bool wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text);
+// Sends a notice to that contact. False if there is none, or it has had WF_NOTICES_HOURLY of the kind.
+bool wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind,
+                     const struct wf_notice *notice);
 // The same for a change of shifts. The message links to the schedule.
 void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *schedule,
-                               const char *text);
-// Sends a text that the user must get: to each contact that is no phone call, or else by a call.
-void wf_notices_warn(struct wf_op *op, const char *user, const char *text);
-// Tells a user "CALLER assigned you WHAT", unless they are the caller. It must not wake them, so it
+                               const struct wf_notice *notice);
+// Sends a notice that the user must get: to each contact that is no phone call, or else by a call.
+void wf_notices_warn(struct wf_op *op, const char *user, const struct wf_notice *notice);
+// Tells a user of an assignment, unless they are the caller. It must not wake them, so it
 // prefers email, is never a call, and is an SMS only to a number that takes low-urgency pages.
-void wf_notices_assigned(struct wf_op *op, const char *user, const char *what);
+void wf_notices_assigned(struct wf_op *op, const char *user, const struct wf_notice *notice);
 
 #endif

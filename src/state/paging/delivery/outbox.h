@@ -11,6 +11,7 @@
 #ifndef WF_STATE_OUTBOX_H
 #define WF_STATE_OUTBOX_H
 
+#include "state/core/facts.h"
 #include "state/core/machine.h"
 
 // Makes the next page, in the arena. Complete it, and send it before another one is made.
@@ -18,12 +19,13 @@ Wf__Page *wf_outbox_new(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kin
 // subject: the service that it is about, or "". meant: when it could have left.
 void wf_outbox_send(struct wf_op *op, Wf__Page *p, const char *subject, wf_unix_ms meant);
 
-// Sends a text that is about no alert.
-void wf_outbox_say(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *text);
+// Sends a message that is about no alert.
+void wf_outbox_say(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
+                   const struct wf_notice *notice);
 // The same for what its owner has not asked for: nothing beyond WF_NOTICES_HOURLY of a kind.
 // about: for ON_CALL its schedule, otherwise the only provider that may send it; or "". False beyond the limit.
 bool wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *about,
-                      const char *text);
+                      const struct wf_notice *notice);
 // Sends a page from wf_outbox_new() under the same limit.
 bool wf_outbox_send_notice(struct wf_op *op, Wf__Page *p);
 // True while the page waits for an outcome, a receipt or another attempt.

@@ -8,16 +8,17 @@ static const char *tests_of(struct wf_op *op, const char *user)
     return wf_arena_printf(op->arena, "tests of %s", user);
 }
 
-void wf_outbox_say(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *text)
+void wf_outbox_say(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
+                   const struct wf_notice *notice)
 {
     Wf__Page *p = wf_outbox_new(op, c, kind);
 
-    p->text = text;
+    wf_page_set_notice(op, p, notice);
     wf_outbox_send(op, p, kind == WF__PAGE_KIND__REPLY ? "" : tests_of(op, c->user), op->time);
 }
 
 bool wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *about,
-                      const char *text)
+                      const struct wf_notice *notice)
 {
     Wf__Page *p = wf_outbox_new(op, c, kind);
 
@@ -25,7 +26,7 @@ bool wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
         p->provider = about;
     else if (wf_has_schema(op, WF_SCHEMA_4))
         p->schedule = about;
-    p->text = text;
+    wf_page_set_notice(op, p, notice);
     return wf_outbox_send_notice(op, p);
 }
 

@@ -15,7 +15,7 @@
 #include "state/paging/rules/clocks.h"
 #include "state/paging/rules/policy.h"
 
-// Messages use the schedule's time zone, or UTC if the state has no offsets for that zone.
+// Stored texts use the schedule's time zone, or UTC if the state has no offsets for that zone.
 struct context {
     struct wf_op *op;
     const Wf__Schedule *schedule;
@@ -65,14 +65,15 @@ static bool is_first(const struct context *c, const char *recipient)
     return !c->notified || g_hash_table_add(c->notified, wf_arena_text(c->op->arena, recipient));
 }
 
-static void notify(const struct context *c, const char *user, const char *text)
+static void notify(const struct context *c, const char *user, const struct wf_notice *notice)
 {
     if (*user && !wf_is(c->op, user) && is_first(c, user))
-        wf_notices_tell_of_shifts(c->op, user, c->linked, text);
+        wf_notices_tell_of_shifts(c->op, user, c->linked, notice);
 }
 
 // Notifies the people in a schedule's layers, its manager and its chat channel.
-static void notify_everyone(const struct context *c, const Wf__Schedule *s, const char *text)
+static void notify_everyone(const struct context *c, const Wf__Schedule *s,
+                            const struct wf_notice *notice)
 {
     struct wf_op *op = c->op;
     struct wf_chosen people = {0};
@@ -83,9 +84,9 @@ static void notify_everyone(const struct context *c, const Wf__Schedule *s, cons
     for (size_t i = 0, n = wf_schedule_layers(op->arena, s, &layers); i < n; i++)
         wf_choose(op->arena, &people, layers[i]->users, layers[i]->n_users, "");
     for (size_t i = 0; i < people.n; i++)
-        notify(c, people.user[i], text);
+        notify(c, people.user[i], notice);
     if (is_first(c, wf_arena_printf(op->arena, "chat %s", s->chat_channel)))
-        wf_chat_say(op, s->chat_channel, text);
+        wf_chat_say(op, s->chat_channel, notice->text);
 }
 
 // Returns the schedule of list[i] if the one before it is in another schedule; otherwise NULL.
@@ -97,10 +98,12 @@ static const Wf__Schedule *next_schedule(struct wf_op *op, Wf__Override *const *
 }
 
 // "in Primary and Secondary, 2027-01-04 09:00 to 2027-01-18 09:00 (Europe/Prague)."
-static const char *describe_period(struct context *c, Wf__Override *const *list, size_t n)
+// Also sets the schedules and the period in the facts.
+static const char *describe_period(struct context *c, Wf__Override *const *list, size_t n,
+                                   Wf__MessageFacts *facts)
 {
     struct wf_op *op = c->op;
-    const Google__Protobuf__Timestamp *starts = list[0]->starts_at, *ends = list[0]->ends_at;
+    Google__Protobuf__Timestamp *starts = list[0]->starts_at, *ends = list[0]->ends_at;
     const char *second = "";
     size_t others = 0;
 
@@ -115,7 +118,11 @@ static const char *describe_period(struct context *c, Wf__Override *const *list,
         c->linked = "";
         second = ++others == 1 ? wf_arena_printf(op->arena, " and %s", title_of(s))
                                : wf_arena_printf(op->arena, " and %zu other schedules", others);
+        facts->other_id = others == 1 ? s->name : "";
     }
+    facts->other_number = others > 1 ? (int32_t)others : 0;
+    facts->starts_at = starts;
+    facts->ends_at = ends;
     return wf_arena_printf(op->arena, "in %s%s, %s to %s (%s).", c->title, second,
                            local_time(c, starts), local_time(c, ends), c->zone_name);
 }
@@ -152,6 +159,28 @@ static const char *describe(struct wf_op *op, enum wf_cover_event event, const W
     }
 }
 
+static struct wf_notice cover_notice(enum wf_cover_event event, Wf__Override *o, size_t n)
+{
+    static const Wf__NoticeKind kinds[] = {[WF_COVER_REQUESTED] = WF__NOTICE_KIND__COVER_REQUESTED,
+                                           [WF_COVER_ACCEPTED] = WF__NOTICE_KIND__COVER_ACCEPTED,
+                                           [WF_COVER_DECLINED] = WF__NOTICE_KIND__COVER_DECLINED,
+                                           [WF_COVER_CANCELLED] = WF__NOTICE_KIND__COVER_CANCELLED,
+                                           [WF_COVER_ASSIGNED] = WF__NOTICE_KIND__OVERRIDE_CREATED};
+    bool deleted = event == WF_COVER_CANCELLED && !o->offered;
+
+    return (struct wf_notice){
+        .kind = deleted ? WF__NOTICE_KIND__OVERRIDE_DELETED : kinds[event],
+        .facts = {.id = o->schedule,
+                  .to_users = &o->user,
+                  .n_to_users = *o->user != '\0',
+                  .from_users = &o->instead_of,
+                  .n_from_users = *o->instead_of != '\0',
+                  .number = n > 1 ? (int32_t)n : 0,
+                  .text = event == WF_COVER_REQUESTED ? o->reason : "",
+                  .other_starts_at = o->in_return ? o->in_return->starts_at : NULL,
+                  .other_ends_at = o->in_return ? o->in_return->ends_at : NULL}};
+}
+
 void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, size_t n)
 {
     const Wf__Override *o = list[0];
@@ -163,13 +192,18 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
         wf_timestamp_ms(o->starts_at) <= op->time)
         return; // the handoff notification says it
     g_autoptr(GHashTable) notified = g_hash_table_new(g_str_hash, g_str_equal);
+    struct wf_notice notice = cover_notice(event, list[0], n);
     bool on_behalf = event == WF_COVER_REQUESTED && !wf_is(op, o->instead_of);
-    const char *text = wf_arena_printf(op->arena, "%s %s %s",
-                                       on_behalf ? wf_display_name(op, o->instead_of) : op->display,
-                                       describe(op, event, o, n), describe_period(&c, list, n));
+    const char *text = wf_arena_printf(
+        op->arena, "%s %s %s", on_behalf ? wf_display_name(op, o->instead_of) : op->display,
+        describe(op, event, o, n), describe_period(&c, list, n, &notice.facts));
     c.notified = notified;
-    if (on_behalf) // the request is not sent to the person who needs the cover
-        is_first(&c, o->instead_of);
+    if (on_behalf) {
+        is_first(&c, o->instead_of); // the request is not sent to the person who needs the cover
+        notice.facts.user = o->instead_of;
+    } else {
+        wf_facts_set_caller(op, &notice.facts);
+    }
     if (o->in_return && (event == WF_COVER_REQUESTED || event == WF_COVER_ACCEPTED))
         text = wf_arena_printf(op->arena, "%s In return, %s take %s to %s.", text,
                                event == WF_COVER_ACCEPTED ? "you" : "they",
@@ -180,30 +214,31 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
     if (event == WF_COVER_REQUESTED)
         text = wf_arena_printf(op->arena, "%s Accept or decline under On-call in the console.%s%s",
                                text, *o->reason ? " Reason: " : "", o->reason);
+    notice.text = text;
     for (size_t i = 0; i < n; i++) {
         const Wf__Schedule *s =
             event == WF_COVER_REQUESTED && !*o->user ? next_schedule(op, list, i) : NULL;
         if (s)
-            notify_everyone(&c, s, text);
-        notify(&c, list[i]->user, text);
+            notify_everyone(&c, s, &notice);
+        notify(&c, list[i]->user, &notice);
     }
-    notify(&c, o->instead_of, text);
+    notify(&c, o->instead_of, &notice);
 }
 
 void wf_notify_time_off_conflict(struct wf_op *op, const Wf__Override *shifts, bool requested)
 {
     struct context c;
 
-    if (open_context(op, shifts->schedule, &c))
-        notify(&c, shifts->instead_of,
-               wf_arena_printf(
-                   op->arena,
-                   "Watchfire found shifts during your time off in %s, %s to %s (%s). %s", c.title,
-                   local_time(&c, shifts->starts_at), local_time(&c, shifts->ends_at), c.zone_name,
-                   requested ? "It has requested cover. You stay on call until someone "
-                               "accepts."
-                             : "The schedule has too many overrides, so request cover "
-                               "yourself."));
+    if (!open_context(op, shifts->schedule, &c))
+        return;
+    const char *text = wf_arena_printf(
+        op->arena, "Watchfire found shifts during your time off in %s, %s to %s (%s). %s", c.title,
+        local_time(&c, shifts->starts_at), local_time(&c, shifts->ends_at), c.zone_name,
+        requested ? "It has requested cover. You stay on call until someone accepts."
+                  : "The schedule has too many overrides, so request cover yourself.");
+    notify(&c, shifts->instead_of,
+           WF_NOTICE(TIME_OFF_CONFLICT, text, .id = shifts->schedule, .number = requested,
+                     .starts_at = shifts->starts_at, .ends_at = shifts->ends_at));
 }
 
 void wf_notify_shift_changes(struct wf_op *op, const Wf__ShiftReport *report)
@@ -215,12 +250,18 @@ void wf_notify_shift_changes(struct wf_op *op, const Wf__ShiftReport *report)
             continue;
         for (size_t i = 0; i < impact->n_users; i++) {
             const Wf__UserImpact *u = impact->users[i];
-            notify(&c, u->user,
-                   wf_arena_printf(op->arena, "%s %s in %s, starting %s (%s).", op->display,
-                                   !u->lost     ? "gave you new shifts"
-                                   : !u->gained ? "removed shifts of yours"
-                                                : "changed your shifts",
-                                   c.title, local_time(&c, u->first_change_at), c.zone_name));
+            struct wf_notice notice = {
+                .kind = !u->lost     ? WF__NOTICE_KIND__SHIFTS_GAINED
+                        : !u->gained ? WF__NOTICE_KIND__SHIFTS_LOST
+                                     : WF__NOTICE_KIND__SHIFTS_CHANGED,
+                .facts = {.id = impact->schedule, .starts_at = u->first_change_at}};
+            notice.text = wf_arena_printf(op->arena, "%s %s in %s, starting %s (%s).", op->display,
+                                          !u->lost     ? "gave you new shifts"
+                                          : !u->gained ? "removed shifts of yours"
+                                                       : "changed your shifts",
+                                          c.title, local_time(&c, u->first_change_at), c.zone_name);
+            wf_facts_set_caller(op, &notice.facts);
+            notify(&c, u->user, &notice);
         }
     }
 }

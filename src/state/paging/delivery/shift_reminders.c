@@ -95,10 +95,13 @@ static void consider(struct round *r, const char *user, wf_unix_ms starts)
         else if (at >= op->due_at)
             due = true;
     }
-    if (due)
-        wf_notices_tell_of_shifts(op, user, r->schedule,
-                                  wf_arena_printf(op->arena, "Your shift in %s starts at %s",
-                                                  r->schedule, wf_rfc3339(starts, text)));
+    if (!due)
+        return;
+    const char *stored = wf_arena_printf(op->arena, "Your shift in %s starts at %s", r->schedule,
+                                         wf_rfc3339(starts, text));
+    wf_notices_tell_of_shifts(op, user, r->schedule,
+                              WF_NOTICE(SHIFT_REMINDER, stored, .id = r->schedule,
+                                        .starts_at = wf_arena_time(op->arena, starts)));
 }
 
 void wf_shift_reminders_fall_due(struct wf_op *op, const char *schedule)

@@ -64,13 +64,14 @@ void wf_deleted_key_used(struct wf_op *op, struct wf_bytes first, struct wf_byte
     wf_db_run(db, "UPDATE deleted_keys SET alerted_at = ? WHERE number = ?", "ii", op->time,
               number);
     const char *name = *deleted->name ? wf_arena_printf(op->arena, " (%s)", deleted->name) : "";
-    wf_owners_alert(
+    wf_owners_raise(
         op, alert_key(op, number),
         wf_db_int(db, 0, "SELECT urgent FROM deleted_keys WHERE number = ?", "i", number),
         wf_arena_printf(op->arena,
                         "A sender still uses the integration key %s%s of the deleted service %s. "
                         "Its alerts are rejected and page nobody",
-                        deleted->id, name, deleted->service));
+                        deleted->id, name, deleted->service),
+        WF_FACTS(.other_id = deleted->service, .text = deleted->name));
 }
 
 void wf_deleted_key_forget(struct wf_op *op, int64_t number, const char *why)

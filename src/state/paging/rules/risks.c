@@ -13,12 +13,14 @@
 #include "state/core/page.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
+#include "state/core/schema.h"
 #include "state/core/team_filter.h"
 #include "state/core/things.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/delivery/contacts.h"
+#include "wording/risks.h"
 
 static const wf_unix_ms DAY = 86400000, AHEAD = 28 * 86400000LL;
 enum { PEOPLE_EACH = 5 }; // the work that a page of risks allows for a schedule or policy
@@ -35,17 +37,23 @@ struct survey {
     size_t work; // people whose contacts were read, and what takes as long
 };
 
-static void add(struct survey *s, Wf__RiskKind kind, const char *user,
-                Google__Protobuf__Timestamp *at, const char *text)
+// Returns the risk, for its details. A write's response is stored, so it has those and the code only
+// from schema 5.
+static Wf__Risk *add(struct survey *s, enum wf_risk_code code, const char *user,
+                     Google__Protobuf__Timestamp *at, const char *text)
 {
     Wf__Risk *r = WF_NEW(s->a, Wf__Risk, wf__risk__init);
 
-    r->kind = kind;
+    r->kind = wf_risk_types[code].kind;
     r->where = s->where ? s->where : "";
     r->user = user;
     r->starts_at = at;
     r->text = text;
     s->risks = wf_arena_grow(s->a, s->risks, s->n++, r);
+    if (wf_schema_version(s->db) < WF_SCHEMA_5)
+        return WF_NEW(s->a, Wf__Risk, wf__risk__init); // its details are dropped
+    r->code = wf_risk_types[code].code;
+    return r;
 }
 
 // Counts the providers that send on these channels (bit 1 for channel 1), and names one of them.
@@ -86,10 +94,11 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
         return;
     s->work++;
     if (!wf_contacts_reach(s->db, s->a, user, WF__URGENCY__HIGH)) {
-        add(s, WF__RISK_KIND__UNREACHABLE, user, at,
+        bool responds = wf_user_responds(s->db, user);
+        add(s, responds ? WF_RISK_NO_CONTACT_METHOD : WF_RISK_NOT_A_RESPONDER, user, at,
             wf_arena_printf(s->a, "%s %s", user,
-                            wf_user_responds(s->db, user) ? "has no contact for urgent pages"
-                                                          : "has left, or is no responder"));
+                            responds ? "has no contact for urgent pages"
+                                     : "has left, or is no responder"));
         return;
     }
     int64_t channels = channels_of(s, user);
@@ -97,11 +106,12 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
     if (n == 0)
         n = count_providers(s, channels, &only);
     if (n == 0)
-        add(s, WF__RISK_KIND__UNREACHABLE, user, at,
+        add(s, WF_RISK_NO_PROVIDER_FOR_USER, user, at,
             wf_arena_printf(s->a, "no provider sends to the contacts of %s", user));
     else if (n == 1 && s->seen.n > known)
-        add(s, WF__RISK_KIND__ONE_PROVIDER, user, at,
-            wf_arena_printf(s->a, "%s depends on one provider, %s", user, only));
+        add(s, WF_RISK_ONE_PROVIDER, user, at,
+            wf_arena_printf(s->a, "%s depends on one provider, %s", user, only))
+            ->provider = only;
 }
 
 static void of_shifts(struct survey *s, Wf__Shift *const *shifts, size_t n)
@@ -145,10 +155,9 @@ static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
     if (wf_schedule_only_tests(s->db, name))
         return;
     if (wf_shifts_find(s->db, s->a, name, &q, &gaps) > 0)
-        add(s, WF__RISK_KIND__GAP, "", gaps[0]->starts_at, "nobody is on call");
+        add(s, WF_RISK_GAP, "", gaps[0]->starts_at, "nobody is on call");
     if (ends < at + WF_SHIFTS_DAYS_LOW * DAY)
-        add(s, WF__RISK_KIND__SHIFTS_END, "", wf_arena_time(s->a, ends),
-            "no later shifts are known");
+        add(s, WF_RISK_SHIFTS_END, "", wf_arena_time(s->a, ends), "no later shifts are known");
     of_hours(s, name, at, q.until);
 }
 
@@ -156,14 +165,17 @@ static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
 static void of_policy(struct survey *s, const Wf__Policy *p, wf_unix_ms at)
 {
     if (p && p->n_steps == 0)
-        add(s, WF__RISK_KIND__GAP, "", NULL, "the policy has no steps, and pages nobody");
+        add(s, WF_RISK_NO_STEPS, "", NULL, "the policy has no steps, and pages nobody");
     for (size_t i = 0; p && i < p->n_steps; i++) {
         struct wf_chosen c = {0};
         wf_step_people(s->db, s->a, p->steps[i], at, &c);
         s->work += 1 + c.n / 8;
-        if (c.n == 0)
-            add(s, WF__RISK_KIND__GAP, "", NULL,
-                wf_arena_printf(s->a, "step %zu: %s", i + 1, c.lacks));
+        if (c.n == 0) {
+            Wf__Risk *r = add(s, WF_RISK_EMPTY_STEP, "", NULL,
+                              wf_arena_printf(s->a, "step %zu: %s", i + 1, c.lacks));
+            r->step = (uint32_t)i + 1;
+            r->cause = c.lacks;
+        }
         for (size_t k = 0; k < c.n; k++)
             of_user(s, c.user[k], NULL);
     }
@@ -250,11 +262,16 @@ void wf_risks_answer(struct wf_op *op)
     *(size_t *)((char *)answer + f->quantifier_offset) = s.n;
 }
 
-void wf_risks_alarm(struct wf_op *op, const char *schedule, const char *sentence)
+void wf_risks_alarm(struct wf_op *op, const char *schedule, wf_unix_ms ends, const char *sentence)
 {
     struct wf_db *db = &op->s->db;
     const Wf__Schedule *s = (void *)wf_thing_find(db, op->arena, &wf_kind_schedule, schedule);
-    struct wf_muster_call call = {.by = &wf_the_pager, .whose = "Schedules", .summary = sentence};
+    struct wf_muster_call call = {
+        .by = &wf_the_pager,
+        .whose = "Schedules",
+        .summary = sentence,
+        .kind = WF__ALERT_KIND__SELF_MONITORING,
+        .facts = WF_FACTS(.id = schedule, .ends_at = wf_arena_time(op->arena, ends))};
 
     if (!s)
         return;
@@ -280,7 +297,7 @@ static void of_matchers(struct survey *s, const char *const *matchers, size_t n)
     for (size_t i = 0; i < n; i++) {
         const char *warning = wf_matcher_warning(s->a, matchers[i]);
         if (warning)
-            add(s, WF__RISK_KIND__MATCHER, "", NULL, wf_arena_cut(s->a, warning, WF_SUMMARY_MAX));
+            add(s, WF_RISK_MATCHER, "", NULL, wf_arena_cut(s->a, warning, WF_SUMMARY_MAX));
     }
 }
 

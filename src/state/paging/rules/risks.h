@@ -21,7 +21,7 @@ size_t wf_risks_of_shifts(struct wf_db *db, struct wf_arena *a, Wf__Shift *const
                           Wf__Risk ***out);
 
 // Calls the manager of a schedule that will soon have no shifts: with low urgency if that reaches them.
-void wf_risks_alarm(struct wf_op *op, const char *schedule, const char *sentence);
+void wf_risks_alarm(struct wf_op *op, const char *schedule, wf_unix_ms ends, const char *sentence);
 
 int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, ProtobufCMessage **out,
                    struct wf_err *err);

@@ -323,12 +323,13 @@ static void tell_owners(struct wf_op *op, bool alarm, const char *reason, const 
     const char *key = wf_arena_printf(op->arena, "spool/%s/%lld", alarm ? "refused" : "unanswered",
                                       (long long)op->time / 60000);
 
-    wf_owners_alert(
+    wf_owners_raise(
         op, key, true,
         wf_arena_printf(
             op->arena, "Spooled %s are refused (%s), and %s: see watchfire log show%s%s",
             alarm ? "alerts" : "answers", reason, alarm ? "page nobody" : "stop nothing",
-            quote ? ". The first: " : "", quote ? quote : ""));
+            quote ? ". The first: " : "", quote ? quote : ""),
+        WF_FACTS(.other_id = reason, .text = quote));
 }
 
 Wf__Answer wf_spooled_answer(const Wf__Command *c)
@@ -387,9 +388,10 @@ static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *
                *word = word_of(op, alarm != NULL);
     const char *person = op->spooled->person, *what = alarm;
     bool owed = is_owed(op);
+    wf_unix_ms at = wf_when(op);
     char when[WF_RFC3339_SIZE];
 
-    wf_rfc3339(wf_when(op), when);
+    wf_rfc3339(at, when);
     if (!alarm && *person)
         what = wf_arena_printf(op->arena, "%s's %s", person, word);
     wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
@@ -401,12 +403,14 @@ static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *
     op->spooled = NULL; // what follows is the cluster's own doing
     if (op->s->alone)
         return;
+    const char *text = wf_arena_printf(
+        op->arena,
+        "Your %s at %.5s UTC does NOT count: the cluster was away, and refuses it now. Do it again",
+        word, when + strlen("2026-12-25T"));
     if (owed)
         wf_notices_warn(op, person,
-                        wf_arena_printf(op->arena,
-                                        "Your %s at %.5s UTC does NOT count: the cluster was away, "
-                                        "and refuses it now. Do it again",
-                                        word, when + strlen("2026-12-25T")));
+                        WF_NOTICE(SPOOLED_RESPONSE_REJECTED, text, .detail = word,
+                                  .starts_at = wf_arena_time(op->arena, at)));
     if (alarm || owed)
         tell_owners(op, alarm != NULL, reason, quotable ? alarm : NULL);
 }
