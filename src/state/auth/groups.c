@@ -56,7 +56,7 @@ bool wf_need_unmapped_team(struct wf_op *op, const char *team)
            wf_refuse(
                op, WF_FAILED_PRECONDITION, WF_WHY_STILL_USED,
                "team %s is used by single sign-on: ask an admin to remove its group mapping first",
-               team);
+               wf_named(op, "team", team));
 }
 
 static void sync_team(struct wf_op *op, const char *name)

@@ -23,7 +23,7 @@ static bool need_person(struct wf_op *op, const char *field, const char *name,
                             wf_arena_cut(op->arena, name, WF_USER_NAME_MAX));
     return u->kind == WF__ACTOR_KIND__USER ||
            wf_refuse_field(op, WF_WHY_NOT_A_PERSON, field, 0,
-                           "%s is a service account: name a person", name);
+                           "%s is a service account: name a person", wf_named(op, "user", name));
 }
 
 bool wf_user_find(struct wf_db *db, const char *name, struct wf_user_row *out)
@@ -94,8 +94,9 @@ bool wf_need_recipient(struct wf_op *op, const char *field, const char *name, in
         return true;
     return wf_refuse_at(
         op, WF_FAILED_PRECONDITION, WF_WHY_RECIPIENT_ROLE, field, 0,
-        "%s has role %s, but this needs %s: an admin grants it with watchfire user set", name,
-        wf_enum_name(&wf__role__descriptor, u.role), wf_enum_name(&wf__role__descriptor, least));
+        "%s has role %s, but this needs %s: an admin grants it with watchfire user set",
+        wf_named(op, "user", name), wf_enum_name(&wf__role__descriptor, u.role),
+        wf_enum_name(&wf__role__descriptor, least));
 }
 
 bool wf_is(const struct wf_op *op, const char *user)

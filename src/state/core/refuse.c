@@ -50,6 +50,22 @@ bool wf_refuse(struct wf_op *op, enum wf_code code, enum wf_reason reason, const
     return false;
 }
 
+const char *wf_named(struct wf_op *op, const char *kind, const char *id)
+{
+    Wf__ErrorDetail *d = &op->detail;
+
+    if (!*id || !wf_has_schema(op, WF_SCHEMA_5))
+        return id;
+    char *resource = wf_arena_printf(op->arena, "%s/%s", kind, id);
+    size_t i = d->n_resources++;
+    d->resources = wf_arena_grow(op->arena, d->resources, i, resource);
+    // Sorted, because compilers evaluate arguments in different orders.
+    for (; i > 0 && strcmp(d->resources[i - 1], resource) > 0; i--)
+        d->resources[i] = d->resources[i - 1];
+    d->resources[i] = resource;
+    return id;
+}
+
 bool wf_fits(const struct wf_op *op)
 {
     return op->result.code == WF_OK;

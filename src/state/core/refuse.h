@@ -22,6 +22,10 @@
 bool wf_refuse(struct wf_op *op, enum wf_code code, enum wf_reason reason, const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
 
+// Returns id. From schema 5, also lists "KIND/ID" in the refusal's details, so that clients can show the
+// display name. Use it only in the arguments of a refusal.
+const char *wf_named(struct wf_op *op, const char *kind, const char *id);
+
 // True if nothing has been refused so far.
 bool wf_fits(const struct wf_op *op);
 

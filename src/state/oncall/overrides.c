@@ -184,7 +184,8 @@ static bool need_free_hours(struct wf_op *op, const Wf__Override *o)
                 op, WF_ALREADY_EXISTS, WF_WHY_OVERLAPS, list[i]->user, 0,
                 "%s already covers this period: %s is on call%s%s from %s until %s; cancel it "
                 "first: watchfire oncall cancel %s",
-                list[i]->id, list[i]->user[0] != '\0' ? list[i]->user : "nobody",
+                list[i]->id,
+                list[i]->user[0] != '\0' ? wf_named(op, "user", list[i]->user) : "nobody",
                 list[i]->instead_of[0] != '\0' ? " instead of " : "", list[i]->instead_of,
                 wf_override_time(op, list[i]->starts_at), wf_override_time(op, list[i]->ends_at),
                 list[i]->id);
@@ -210,7 +211,7 @@ bool wf_need_roster_room(struct wf_op *op, const char *schedule, const char *use
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", WF_OVERRIDE_PEOPLE_MAX,
                         "the upcoming overrides of %s can name %d different people: cancel some, "
                         "or split the schedule",
-                        schedule, WF_OVERRIDE_PEOPLE_MAX);
+                        wf_named(op, "schedule", schedule), WF_OVERRIDE_PEOPLE_MAX);
 }
 
 // Half of a schedule's overrides are enough for one who does not decide over it.
@@ -230,7 +231,7 @@ static bool need_own_room(struct wf_op *op, const char *schedule, size_t more)
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", overrides_max(op) / 2,
                         "%s has %zu upcoming overrides and requests in %s: cancel some, or ask its "
                         "manager",
-                        op->display, own, schedule);
+                        op->display, own, wf_named(op, "schedule", schedule));
 }
 
 bool wf_need_override_room(struct wf_op *op, const char *schedule, size_t more)
@@ -247,7 +248,7 @@ bool wf_need_override_room(struct wf_op *op, const char *schedule, size_t more)
            wf_refuse_at(
                op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", overrides_max(op),
                "%s can have %d upcoming overrides and requests: cancel some, or edit its layers",
-               schedule, overrides_max(op));
+               wf_named(op, "schedule", schedule), overrides_max(op));
 }
 
 // Whether the caller may decide over the schedule; else whether it is about hours of their own.
@@ -270,7 +271,8 @@ static bool need_say(struct wf_op *op, const char *schedule, bool own)
               "shifts, request cover"
             : "%s manages schedule %s: only they, or an admin, can put others on "
               "call; for your own shifts, request cover",
-        manager[0] != '\0' ? wf_display_name(op, manager) : "nobody", schedule);
+        manager[0] != '\0' ? wf_display_name(op, manager) : "nobody",
+        wf_named(op, "schedule", schedule));
 }
 
 // --- overrides ----------------------------------------------------------------------------------
@@ -308,7 +310,8 @@ static void check_people(struct wf_op *op, const Wf__Override *o)
     if (o->instead_of[0] != '\0')
         wf_need_person(op, "instead_of", o->instead_of);
     if (o->user[0] != '\0' && strcmp(o->user, o->instead_of) == 0)
-        wf_refuse_field(op, WF_WHY_TWICE, "instead_of", 0, "%s cannot replace themselves", o->user);
+        wf_refuse_field(op, WF_WHY_TWICE, "instead_of", 0, "%s cannot replace themselves",
+                        wf_named(op, "user", o->user));
 }
 
 void wf_override_drop(struct wf_op *op, Wf__Override *o, const char *sentence)
@@ -410,7 +413,8 @@ static bool need_own_hours(struct wf_op *op, const Wf__Override *o)
 {
     return wf_has_hours(op, o->schedule, o->instead_of, o->starts_at, o->ends_at) ||
            wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_ON_CALL,
-                     "%s is not on call in %s from %s until %s", o->instead_of, o->schedule,
+                     "%s is not on call in %s from %s until %s",
+                     wf_named(op, "user", o->instead_of), wf_named(op, "schedule", o->schedule),
                      wf_override_time(op, o->starts_at), wf_override_time(op, o->ends_at));
 }
 
@@ -664,7 +668,7 @@ void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r)
     size_t k = others(op, (const Wf__Shift *const *)list, n, &gap, &from);
     if (k + gap == 0) {
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ON_CALL, "%s is already on call in %s",
-                  op->display, schedule);
+                  op->display, wf_named(op, "schedule", schedule));
         return;
     }
     if (!wf_need_override_room(op, schedule, 1) ||

@@ -128,7 +128,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
                         "publish must be the name of a program in pager.programs, not a path");
     if (mail && mail->channel != WF__CHANNEL__EMAIL)
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "mail_provider", 0,
-                        "provider %s is not an email provider", mail->name);
+                        "provider %s is not an email provider",
+                        wf_named(op, "provider", mail->name));
 }
 
 static void watch(struct wf_op *op, const Wf__Site *s)

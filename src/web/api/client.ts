@@ -89,6 +89,8 @@ const persist: Interceptor = (next) => async (request) => {
     } catch (error) {
       logInIfNeeded(error);
       const again = changes ? Date.now() - began < REPEAT_MS : mayBeStale && !message.read?.stale;
+      if (!passing(error) && reasonOf(error))
+        await import('./refusals').then((m) => m.reword(error as ConnectError, request.method.name)).catch(() => undefined);
       if (!again || !passing(error) || request.signal.aborted) throw error;
       if (changes) await backOff(tries);
     }

@@ -2,7 +2,6 @@
 <script lang="ts">
   import type { Component, Snippet } from 'svelte';
   import Icon from '../parts/Icon.svelte';
-  import { reword } from '../shell/refusals';
   import Fields from './Fields.svelte';
   import type { AnyField, InputProps } from './fields';
   import type { Form } from './form.svelte';
@@ -57,7 +56,7 @@
 {#snippet notes()}
   {#if notesId}
     <div id={notesId}>
-      {#if error}<small class="warn" role="alert" data-error><Icon name="warning" /> {reword(error)}</small>{/if}
+      {#if error}<small class="warn" role="alert" data-error><Icon name="warning" /> {error}</small>{/if}
       {#if field.hint}<small>{field.hint}</small>{/if}
     </div>
   {/if}

@@ -2,7 +2,6 @@
 <script lang="ts">
   import { word } from '../api/words';
   import Icon from '../parts/Icon.svelte';
-  import { reword } from '../shell/refusals';
   import { differences } from './conflicts';
   import type { Conflict, Form } from './form.svelte';
 
@@ -52,7 +51,7 @@
 {/if}
 {#if form.error}<div class="notice warn" role="alert" data-error>
     <Icon name="warning" />
-    <p>{reword(form.error)}</p>
+    <p>{form.error}</p>
   </div>{/if}
 
 <style>

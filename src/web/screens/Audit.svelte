@@ -8,7 +8,6 @@
   import type { Column } from '../forms/resource';
   import PageHead from '../parts/PageHead.svelte';
   import Segments from '../parts/Segments.svelte';
-  import { reword } from '../shell/refusals';
   import { param } from '../shell/router.svelte';
   import { nameOf } from '../shell/who.svelte';
 
@@ -18,7 +17,7 @@
 
   // The IDs of tokens and sessions are left out, but the search finds them.
   const eventCell = ({ description, code, target }: AuditEntry) => ({
-    text: (code ? capitalise(reword(description)) : description).replace(
+    text: (code ? capitalise(description) : description).replace(
       / (?:\(tok-\d+\)|\[tok-\d+\]|with tok-\d+)/g,
       '',
     ),

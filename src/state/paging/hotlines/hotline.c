@@ -119,7 +119,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     if (p && !takes_calls(p))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "provider", 0,
                         "provider %s cannot take calls: choose a Twilio or Telnyx voice provider",
-                        p->name);
+                        wf_named(op, "provider", p->name));
     if (*h->phone_number && wf_contact_fault(WF__CHANNEL__SMS, h->phone_number))
         wf_refuse_field(op, WF_WHY_BAD_CONTACT, "phone_number", 0,
                         "phone_number must have a country code and no spaces, like +14155550100");

@@ -41,7 +41,7 @@ static bool need_unreserved(struct wf_op *op, const char *field, const char *nam
            wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_NAME_EXISTS, field, 0,
                         "%s is a former name of the service %s: choose another name, or release it "
                         "with watchfire service update %s --former-name none",
-                        name, holder, holder);
+                        name, wf_named(op, "service", holder), holder);
 }
 
 static bool need_free(struct wf_op *op, const char *field, const char *name, const char *owner)

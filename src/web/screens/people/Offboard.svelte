@@ -13,10 +13,9 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { resourceName, type Kind } from '../../shell/names.svelte';
-  import { reword } from '../../shell/refusals';
   import { me, nameOf } from '../../shell/who.svelte';
   import { accounts } from './accounts';
-  import { Preview } from './preview.svelte';
+  import { Preview, withNames } from './preview.svelte';
   import ShiftEffects from './ShiftEffects.svelte';
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
@@ -110,7 +109,7 @@
     </div>
     <ShiftEffects report={shiftReport} />
     {#each left as duty (duty)}<div class="notice warn">
-        <p><b>Reassign by hand:</b> {nameOf(name)} {reword(duty)}</p>
+        <p><b>Reassign by hand:</b> {nameOf(name)} {withNames(duty)}</p>
       </div>{/each}
   {/if}
 </Dialog>

@@ -5,9 +5,8 @@
   import { capitalise } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import { reword } from '../../shell/refusals';
   import { nameOf } from '../../shell/who.svelte';
-  import { Preview } from './preview.svelte';
+  import { Preview, withNames } from './preview.svelte';
   import ShiftEffects from './ShiftEffects.svelte';
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
@@ -52,7 +51,7 @@
     {/if}
     <ShiftEffects report={shiftReport} />
     {#each left as duty (duty)}<div class="notice warn">
-        <p><b>Reassign by hand:</b> {nameOf(name)} {reword(duty)}</p>
+        <p><b>Reassign by hand:</b> {nameOf(name)} {withNames(duty)}</p>
       </div>{/each}
   {/if}
 </Dialog>

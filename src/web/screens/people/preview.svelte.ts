@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A dry run that is repeated whenever its inputs change. Create it while a component initialises.
 import { explain } from '../../api/client';
+import { resourceName, type Kind } from '../../shell/names.svelte';
 
 export class Preview<T> {
   data = $state.raw<T>();
@@ -18,3 +19,10 @@ export class Preview<T> {
     });
   }
 }
+
+// Shows display names in a line of a response's `left`: "manages, or is named by: service web, team ops".
+export const withNames = (line: string) =>
+  line.replace(
+    /(?<=[:,] )(\w+) ([\w.-]+)(?=,|$| and )/g,
+    (_, kind: Kind, id: string) => `${kind} ${resourceName(kind, id)}`,
+  );
