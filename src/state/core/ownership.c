@@ -142,9 +142,9 @@ bool wf_refuse_outsider(struct wf_op *op, const ProtobufCMessage *resource, cons
     return wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER,
                             wf_owner_person(&op->s->db, op->arena, resource), 0,
                             "team %s owns %s %s: only its members%s%s or an admin can %s",
-                            wf_field_text(resource, "owner_team"), kind,
-                            wf_field_text(resource, "name"), *manager ? ", " : "",
-                            wf_display_name(op, manager), action);
+                            wf_named(op, "team", wf_field_text(resource, "owner_team")), kind,
+                            wf_named(op, kind, wf_field_text(resource, "name")),
+                            *manager ? ", " : "", wf_display_name(op, manager), action);
 }
 
 const char *wf_owner_person(struct wf_db *db, struct wf_arena *a, const ProtobufCMessage *resource)

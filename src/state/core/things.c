@@ -356,7 +356,8 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
     wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, manager, 0,
                      "%s %s %s %s: only they, or an admin, can change it",
                      manager[0] != '\0' ? wf_display_name(op, manager) : "nobody",
-                     wf_has_schema(op, WF_SCHEMA_4) ? "owns" : "manages", word_of(k), name);
+                     wf_has_schema(op, WF_SCHEMA_4) ? "owns" : "manages", word_of(k),
+                     wf_named(op, word_of(k), name));
     return NULL;
 }
 
@@ -427,7 +428,8 @@ void wf_thing_create(struct wf_op *op, const void *request)
         return;
     if (wf_thing_find(&op->s->db, op->arena, k, name)) {
         wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_NAME_EXISTS, "name", 0,
-                     "%s %s already exists: update it, or choose another name", word_of(k), name);
+                     "%s %s already exists: update it, or choose another name", word_of(k),
+                     wf_named(op, word_of(k), name));
         return;
     }
     if (!need_room(op, k))
@@ -587,7 +589,8 @@ static bool need_unused(struct wf_op *op, const struct wf_kind *k, const char *n
 
     if (naming[0] != '\0')
         return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_STILL_USED,
-                         "%s %s is used by %s: change that first", word_of(k), name, naming);
+                         "%s %s is used by %s: change that first", word_of(k),
+                         wf_named(op, word_of(k), name), naming);
     return !k->may_go || k->may_go(op, name);
 }
 

@@ -61,7 +61,8 @@ bool wf_need_open_schedule(struct wf_op *op, const char *schedule)
         wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_TEAM_RESTRICTED, team, 0,
                          "you cannot put yourself on call in %s, because it pages for the service "
                          "%s, which the team %s restricts: ask the schedule's owner or an admin",
-                         schedule, service, team);
+                         wf_named(op, "schedule", schedule), wf_named(op, "service", service),
+                         wf_named(op, "team", team));
         wf_db_done(q);
         return false;
     }

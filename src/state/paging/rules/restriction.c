@@ -125,7 +125,8 @@ bool wf_need_unrestricted(struct wf_op *op, const struct wf_alert *alert, const 
            wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_TEAM_RESTRICTED, team, 0,
                             "you cannot %s %s, because the team %s restricts the service %s: ask a "
                             "member of the team, somebody whom the alert has paged, or an admin",
-                            verb, alert->m->id, team, alert->m->service);
+                            verb, alert->m->id, wf_named(op, "team", team),
+                            wf_named(op, "service", alert->m->service));
 }
 
 // --- outsiders' alerts --------------------------------------------------------------------------

@@ -86,7 +86,7 @@ static void take_author(struct wf_op *op, Wf__Silence *s, const Wf__Silence *old
         wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_TEAM_RESTRICTED, team, 0,
                          "you cannot silence the service %s, because the team %s restricts it: ask "
                          "a member of the team, somebody whom its alerts have paged, or an admin",
-                         s->service, team);
+                         wf_named(op, "service", s->service), wf_named(op, "team", team));
 }
 
 static void check(struct wf_op *op, ProtobufCMessage *thing)
