@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "state/apply.h"
+#include "state/core/savepoint.h"
 #include "state/core/machine.h"
 #include "state/incident/notes.h"
 #include "vfs/vfs.h"
