@@ -66,13 +66,24 @@ static void keep_restricted_content(struct wf_op *op, const char *service, Wf__S
         }
 }
 
-static void doubt_own_alerts(struct wf_op *op, const char *service, const char *key, bool doubted)
+static Wf__Alert *route_for_outsider(struct wf_op *op, const Wf__Service *service,
+                                     const Wf__Signal *s)
 {
-    struct wf_keyed_alerts keyed;
+    struct wf_keyed_alerts before, after;
+    bool lifted[WF_RECIPIENTS_MAX + 1];
 
-    wf_route_open_all(&op->s->db, service, key, &keyed);
-    for (size_t i = 0; i < keyed.n; i++)
-        wf_decoy_of_outsider(op, keyed.number[i], doubted);
+    wf_route_open_all(&op->s->db, service->name, s->key, &before);
+    for (size_t i = 0; i < before.n; i++)
+        lifted[i] = wf_decoy_before_outsider(op, before.number[i]);
+    Wf__Alert *m = wf_route_signal(op, op->actor, service, s);
+    wf_route_open_all(&op->s->db, service->name, s->key, &after);
+    for (size_t i = 0; i < after.n; i++) {
+        bool was_lifted = false;
+        for (size_t j = 0; j < before.n; j++)
+            was_lifted |= lifted[j] && before.number[j] == after.number[i];
+        wf_decoy_after_outsider(op, after.number[i], was_lifted);
+    }
+    return m;
 }
 
 static bool need_room(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s)
@@ -112,12 +123,9 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
     if (inc && s->url[0] == '\0')
         s->url = inc->call_url;
     keep_restricted_content(op, name, s);
-    bool outsider = *s->key && wf_route_reaches_restricted(op, service);
-    if (outsider)
-        doubt_own_alerts(op, name, s->key, false);
-    Wf__Alert *m = wf_route_signal(op, op->actor, service, s);
-    if (outsider)
-        doubt_own_alerts(op, name, s->key, true);
+    Wf__Alert *m = *s->key && wf_route_reaches_restricted(op, service)
+                       ? route_for_outsider(op, service, s)
+                       : wf_route_signal(op, op->actor, service, s);
     if (inc && wf_alert_load(op, wf_alert_number(m->id), &a)) {
         attach_if_allowed(op, &a, inc);
         if (op->actor->kind == WF__ACTOR_KIND__USER &&

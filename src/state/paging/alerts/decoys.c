@@ -145,19 +145,37 @@ static void doubt(struct wf_op *op, struct wf_alert *a, const char *why)
     set_doubted(op, a);
 }
 
-void wf_decoy_of_outsider(struct wf_op *op, int64_t alert, bool doubted)
+// True if that user, or anybody for NULL, has shaped the alert by hand.
+static bool shaped_by(struct wf_op *op, int64_t alert, const char *user)
 {
     sqlite3_stmt *q = wf_quiet_shapers(&op->s->db, alert);
     bool shaped = false;
-    struct wf_alert a;
 
     while (wf_db_next(&op->s->db, q))
-        shaped |= strcmp(wf_db_text(q, 0), op->actor->name) == 0;
-    if (!shaped || !wf_alert_load(op, alert, &a) || revoked_shaper(op, a.m))
-        return;
+        shaped |= !user || strcmp(wf_db_text(q, 0), user) == 0;
+    return shaped;
+}
+
+bool wf_decoy_before_outsider(struct wf_op *op, int64_t alert)
+{
+    struct wf_alert a;
+
+    if (!shaped_by(op, alert, NULL) || !wf_alert_load(op, alert, &a) || !a.m->doubted ||
+        revoked_shaper(op, a.m))
+        return false;
     a.m->doubted = false;
-    if (doubted)
-        set_doubted(op, &a);
+    wf_alert_store(op, &a, op->time);
+    return true;
+}
+
+void wf_decoy_after_outsider(struct wf_op *op, int64_t alert, bool lifted)
+{
+    struct wf_alert a;
+
+    if (!(lifted || shaped_by(op, alert, op->actor->name)) || !wf_alert_load(op, alert, &a) ||
+        revoked_shaper(op, a.m))
+        return;
+    set_doubted(op, &a);
     wf_alert_store(op, &a, op->time);
 }
 

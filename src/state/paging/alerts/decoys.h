@@ -25,9 +25,10 @@ void wf_decoy_took_over(struct wf_op *op, int64_t alert, const Wf__Alert *old);
 
 // Doubts the alert. by has shaped it with an access that is revoked.
 void wf_decoy_revoked(struct wf_op *op, struct wf_alert *a, const char *by);
-// Doubts and stores an alert if the caller, an outsider of a restricted service, has shaped it. A real firing with its
-// key then pages. The doubt is lifted during the caller's own repeats, so that these do not.
-void wf_decoy_of_outsider(struct wf_op *op, int64_t alert, bool doubted);
+// An alert that an outsider of a restricted service has shaped is doubted, so that a real firing with its key pages.
+// No outsider's trigger is a real firing: the first function lifts the doubt before it, and returns whether it did.
+bool wf_decoy_before_outsider(struct wf_op *op, int64_t alert);
+void wf_decoy_after_outsider(struct wf_op *op, int64_t alert, bool lifted);
 // Call it when the alert is due. Doubts it if one of its routing keys is deleted, and ends a decoy's merges.
 // Storms come by keys, so no table leads from a key to its alerts: a deletion has all alerts looked at.
 void wf_decoy_look(struct wf_op *op, struct wf_alert *a);

@@ -254,6 +254,20 @@ static void triggers_leave_room_too(void **state)
     assert_int_equal(open_in_web(), HALF + WF_ALERTS_OPEN_MAX / 10 + 2);
 }
 
+static void a_second_outsider_is_no_real_firing(void **state)
+{
+    (void)state;
+    send(KEY, "own", "ERROR", "");
+    int number = newest_in("web");
+    assert_int_equal(trigger("chris", "web", "own", "CRITICAL"), WF_OK);
+    act("tia", "acknowledge", number);
+    assert_int_equal(trigger("ricardo", "web", "own", "INFO"), WF_OK);
+    assert_int_equal(alert(number)->signal->severity, WF__ALERT_SEVERITY__CRITICAL);
+    assert_int_equal(alert(number)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+    send(KEY, "own", "CRITICAL", "");
+    assert_int_equal(alert(number)->state, WF__ALERT_STATE__TRIGGERED);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_services, rig_close)
 
 int main(void)
@@ -270,6 +284,7 @@ int main(void)
         TEST(routed_alerts_group_only_each_other),
         TEST(a_new_restriction_releases_suppressed_alerts),
         TEST(a_real_firing_replaces_an_alert_with_its_key_once),
+        TEST(a_second_outsider_is_no_real_firing),
         TEST(a_missing_heartbeat_replaces_an_alert_with_its_key),
         TEST(a_key_does_not_keep_an_alert_from_its_route),
         TEST(routes_leave_room_for_the_services_own_alerts),
