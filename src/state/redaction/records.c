@@ -127,15 +127,18 @@ static void find_user(void *ctx, const struct wf_text_field *f)
 bool wf_sweep_message(struct wf_sweep_batch *b, ProtobufCMessage *m, enum wf_text_class least)
 {
     struct edit edit = {.batch = b, .root = m, .least = least};
+    Wf__Alert *alert = m->descriptor == &wf__alert__descriptor ? (Wf__Alert *)m : NULL;
+    const char *summary = alert && alert->worded_from ? alert->signal->summary : NULL;
 
-    if (m->descriptor == &wf__alert__descriptor &&
-        ((Wf__Alert *)m)->state != WF__ALERT_STATE__RESOLVED)
-        edit.open_alert = (Wf__Alert *)m;
+    if (alert && alert->state != WF__ALERT_STATE__RESOLVED)
+        edit.open_alert = alert;
     if (*b->sweep->user) {
         edit.changed = wf_erasure_clear(b, m);
         wf_text_walk(&(struct wf_text_walk){.visit = find_user, .ctx = b}, m, "");
     }
     wf_text_walk(&(struct wf_text_walk){.visit = edit_field, .ctx = &edit}, m, "");
+    if (summary && summary != alert->signal->summary) // the facts would bring its text back
+        alert->worded_from = NULL;
     b->redactor.name = WF_REDACTED;
     b->redactor.record = WF_RECORD_OTHER;
     return edit.changed;

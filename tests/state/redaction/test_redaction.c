@@ -664,6 +664,23 @@ static void a_preview_refuses_bad_requests(void **state)
     assert_string_equal(rig.w.err.reason, wf_reason_name(WF_WHY_BAD_PAGE_TOKEN));
 }
 
+static void redacting_a_request_spares_the_alert_that_it_quotes(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", AFTER(0));
+    steps(STEP("sam", 3600));
+    ok("ada", "trigger_alert", "'service':'web','signal':{'summary':'" SECRET "'}");
+    ok("sam", "declare_incident", "'alert_id':'ALT-1'");
+    ok("tia", "call_commander", "'alert_id':'ALT-1'");
+    act("sam", "resolve", 2);
+    ok("ada", "redact_text", "'alert_id':'ALT-2'");
+    until(5);
+    drain();
+    assert_string_equal(alert(1)->signal->summary, SECRET);
+    assert_null(strstr(alert(2)->signal->summary, SECRET));
+    assert_null(alert(2)->worded_from);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -689,6 +706,7 @@ int main(void)
         PAGING_TEST(names_that_clients_look_up_stay),
         PAGING_TEST(the_beginning_of_a_secret_leaves_a_cut_summary),
         PAGING_TEST(a_preview_refuses_bad_requests),
+        PAGING_TEST(redacting_a_request_spares_the_alert_that_it_quotes),
         PAGING_TEST(queued_messages_are_redacted),
         PAGING_TEST(archived_events_are_redacted),
     };
