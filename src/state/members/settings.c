@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/text/words.h"
 #include "pager/cluster_settings.h"
 #include "pager/secret_loss.h"
 #include "proto/fields.h"
@@ -142,14 +143,23 @@ static const char *list_changes(struct wf_op *op, const struct edit *e)
     return list;
 }
 
-static void put_grant(struct wf_op *op, const char *name)
+// Unused login links may lead to an old address. Once another credential has replaced that address, revoking the
+// credential that set it no longer ends them, so they end now.
+static void put_grant(struct wf_op *op, const struct edit *e, const char *name)
 {
-    if (wf_has_schema(op, WF_SCHEMA_5) && op->actor->kind != WF__ACTOR_KIND__NODE)
-        wf_grant_put(op, &(struct wf_new_grant){
-                             .kind = WF_GRANT_SETTING,
-                             .name = name,
-                             .what = wf_arena_printf(op->arena, "cluster setting %s", name),
-                             .role = WF__ROLE__ADMIN});
+    if (!wf_has_schema(op, WF_SCHEMA_5) || op->actor->kind == WF__ACTOR_KIND__NODE)
+        return;
+    const char *id = wf_grant_id(op->arena, WF_GRANT_SETTING, name);
+    const char *before = wf_grant_credential(op, id);
+
+    wf_grant_put(
+        op, &(struct wf_new_grant){.kind = WF_GRANT_SETTING,
+                                   .name = name,
+                                   .what = wf_arena_printf(op->arena, "cluster setting %s", name),
+                                   .role = WF__ROLE__ADMIN});
+    if (before && wf_word_among(name, "public_url domain") &&
+        *wf_field_text(&e->before.base, name) && strcmp(before, wf_grant_credential(op, id)) != 0)
+        wf_grants_revoke_unused_links(op);
 }
 
 // Checks and stores the change. Returns the settings for the response, or NULL after a refusal.
@@ -173,9 +183,9 @@ static Wf__ClusterSettings *commit(struct wf_op *op, struct edit *e)
                                      list_changes(op, e)));
     for (unsigned i = 0; fields[i]; i++)
         if (e->changed >> i & 1)
-            put_grant(op, fields[i]);
+            put_grant(op, e, fields[i]);
     if (e->new_secret)
-        put_grant(op, "s3_secret");
+        put_grant(op, e, "s3_secret");
     Wf__ClusterSettings *shown = wf_arena_alloc(op->arena, sizeof *shown);
     *shown = *s;
     shown->self_monitoring_policy = policy;

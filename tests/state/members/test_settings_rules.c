@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "paging_rig.h"
+#include "state/core/machine.h"
 #include "state/members/settings.h"
 #include "thief.h"
 
@@ -193,6 +194,27 @@ static void a_revocation_lists_the_settings_until_they_are_confirmed_or_replaced
     assert_string_equal(suspended(), "");
 }
 
+static int64_t unused_links(void)
+{
+    return wf_db_int(&rig.w.s->db, 0,
+                     "SELECT count(*) FROM tokens WHERE opened_ends <> 0 AND NOT revoked", "");
+}
+
+static void correcting_the_url_of_another_credential_revokes_unused_links(void **state)
+{
+    (void)state;
+    ok("ada", "create_token", "'secret_hash':" OTHER ",'request':{'name':'t'}");
+    ok(THIEF, "update_settings", "'settings':{'public_url':'https://a.example'}");
+    ok("ada", "invite_user",
+       "'secret_hash':'AwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwM=','request':{'name':'sam'}");
+    // The token still answers for the setting, so its revocation would end the link.
+    ok(THIEF, "update_settings", "'settings':{'public_url':'https://b.example'}");
+    assert_int_equal(SET("'log_level':'debug'"), WF_OK);
+    assert_int_equal(unused_links(), 1);
+    UNSET("publicUrl");
+    assert_int_equal(unused_links(), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -204,6 +226,7 @@ int main(void)
         PAGING_TEST(the_policy_is_that_of_the_owners_service),
         PAGING_TEST(a_change_set_clears_omitted_fields_but_not_the_heartbeat),
         PAGING_TEST(a_revocation_lists_the_settings_until_they_are_confirmed_or_replaced),
+        PAGING_TEST(correcting_the_url_of_another_credential_revokes_unused_links),
         PAGING_TEST(a_node_cannot_replace_the_settings),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
