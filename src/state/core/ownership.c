@@ -55,6 +55,13 @@ static bool is_restricted(struct wf_op *op, const char *team)
     return wf_mark(&op->s->db, WF_MARK_RESTRICTED, team, "") != 0;
 }
 
+static bool service_is_restricted(struct wf_op *op, const char *name)
+{
+    const Wf__Service *s = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_service, name);
+
+    return s && (is_restricted(op, s->owner_team) || is_restricted(op, s->team));
+}
+
 // True if the caller is in the team, or owns the service or is in a team that restricts it.
 // Any other resource counts as its service.
 static bool controls(struct wf_op *op, const struct wf_kind *k, const char *name)
@@ -83,7 +90,10 @@ bool wf_caller_may_remove(struct wf_op *op, const struct wf_kind *k,
                 k == &wf_kind_hotline) &&
                controls(op, &wf_kind_service, wf_field_text(resource, "service"));
     for (const struct wf_naming *in = k->names; in->field; in++) {
-        if (!attaches(k, in->field))
+        // A restricted service's health metric stays, even if it reads only the caller's probes.
+        if (!attaches(k, in->field) ||
+            (in->kind == &wf_kind_probe &&
+             service_is_restricted(op, wf_field_text(resource, "service"))))
             continue;
         bool all = false;
         for (struct wf_field_iter it = values_of(resource, in->field); wf_field_next(&it);)
@@ -122,9 +132,8 @@ bool wf_need_right_to_move(struct wf_op *op, const struct wf_kind *k, const char
     if (!wf_has_schema(op, WF_SCHEMA_5) || k == &wf_kind_silence || !attaches(k, "service") ||
         strcmp(from, wf_field_text(after, "service")) == 0)
         return true;
-    const Wf__Service *s = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_service, from);
-    if (!s || !(is_restricted(op, s->owner_team) || is_restricted(op, s->team)) ||
-        controls(op, &wf_kind_service, from) || op->by_admin || wf_as_admin(op))
+    if (!service_is_restricted(op, from) || controls(op, &wf_kind_service, from) || op->by_admin ||
+        wf_as_admin(op))
         return true;
     return wf_refuse_at(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, "service", 0,
                         "service %s is restricted: only its team, its owners or an admin can move "

@@ -4,6 +4,7 @@
 
 #include "pager/match/signal.h"
 #include "state/auth/grants.h"
+#include "state/core/ownership.h"
 #include "state/core/reader.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/decoys.h"
@@ -65,7 +66,11 @@ void wf_vital_alert_follow(struct wf_op *op, const struct wf_gauge *g)
 
 void wf_vital_alert_changed(struct wf_op *op, const Wf__Vital *before, const Wf__Vital *after)
 {
-    if (after && *after->service)
+    // Whoever only takes their own probe out does not vouch for the metric.
+    bool detaches = before && wf_has_schema(op, WF_SCHEMA_5) &&
+                    op->actor->role != WF__ROLE__ADMIN && !wf_caller_owns(op, &before->base);
+
+    if (after && *after->service && !detaches)
         wf_grant_source(op, WF_GRANT_VITAL, after->name, after->service);
     if (!before || !*before->service)
         return;

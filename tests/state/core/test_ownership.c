@@ -2,6 +2,7 @@
 // Resources that a team owns, and the filter by teams.
 #include "paging_rig.h"
 
+#include "state/auth/grants.h"
 #include "state/core/ownership.h"
 
 // chris owns the team db, and sam is its member. ricardo owns the team ui, and tia is its member.
@@ -239,6 +240,22 @@ static void schema_4_keeps_the_released_rules(void **state)
     ok("sam", "delete_hotline", "'name':'h'");
 }
 
+static void a_probes_owner_takes_over_no_health_metric(void **state)
+{
+    static const char metric[] = "'vital':{'name':'%s','service':'pg','probes':[%s],"
+                                 "'source':'VITAL_SOURCE_AVAILABILITY','bad_below':'9'}";
+
+    (void)state;
+    attach_and_leave();
+    ok("tia", "create_probe", "'probe':{'name':'a','service':'app','url':'https://app.example'}");
+    ok("sam", "create_vital", metric, "one", "'a'");
+    DENIED("tia", "delete_vital", "'name':'one'");
+    ok("sam", "delete_vital", "'name':'one'");
+    ok("sam", "create_vital", metric, "two", "'a','b'");
+    ok("tia", "update_vital", "'vital':{'name':'two','probes':['b']}");
+    assert_string_equal(wf_grant_monitor_maker(&rig.w.s->db, &rig.w.s->arena, "vital/two"), "sam");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -250,6 +267,7 @@ int main(void)
         PAGING_TEST(lists_are_filtered_by_team),
         PAGING_TEST(owners_delete_what_is_attached_to_their_service),
         PAGING_TEST(a_team_takes_only_itself_out_of_a_list),
+        PAGING_TEST(a_probes_owner_takes_over_no_health_metric),
         PAGING_TEST(an_outsider_moves_nothing_away_from_a_restricted_service),
         cmocka_unit_test_setup_teardown(schema_4_keeps_the_released_rules, open_at_schema_4,
                                         rig_close),
