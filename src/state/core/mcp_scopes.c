@@ -62,7 +62,10 @@ static bool covers(const struct wf_principal *who, const char *path)
 
 bool wf_reads_part_of_log(const struct wf_principal *who)
 {
-    return who && !covers(who, WF_METHOD_PATH(Log, ExportLog));
+    for (int i = 0; who && i < who->n_scopes; i++)
+        if (wf_is_mcp_scope(who->scopes[i]))
+            return !covers(who, WF_METHOD_PATH(Log, ExportLog));
+    return false;
 }
 
 enum access { NO_METHOD, REFUSED, COVERED };

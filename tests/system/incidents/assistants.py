@@ -124,6 +124,8 @@ def hidden_events() -> None:
         for token in reader, writer:
             text = call(token, name, arguments)
             check("Zebra" not in text and "firstHandover" not in text, text)
+    brief = cli.ok("brief", INCIDENT["incidentId"], "--json", "--token", new_token("--scope", "IncidentService"))
+    check("Zebra" in brief, "a token without an MCP scope lacks a part of the brief")
     check("nextPageToken" not in data_of(call(reader, "search_events", {"query": "zebra", "pageSize": 1})),
           "the page token reveals a match")
     events = data_of(call(reader, "get_incident_timeline", {"pageSize": 100}))["events"]
