@@ -235,7 +235,7 @@ static void quoted_text_and_names_do_not_change_the_action(void **state)
 static const char *by_bob(const char *then, const char *now, const char *format)
 {
     bob = now;
-    return described(wf_arena_printf(&arena, "'actor':{'name':'bob-ng','kind':1,'role':3},%s",
+    return described(wf_arena_printf(&arena, "'actor':{'name':'bob-ng','kind':1,'role':4},%s",
                                      wf_arena_printf(&arena, format, then)))
         ->description;
 }

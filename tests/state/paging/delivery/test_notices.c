@@ -106,10 +106,9 @@ static void a_refusal_lists_the_resources_that_it_names(void **state)
 {
     (void)state;
     create_schedule();
-    assert_int_equal(ask("tia", "create_override",
-                         "'override':{'schedule':'ops','user':'chris','instead_of':'tia',"
-                         "'offered':true,'starts_at':'%s','ends_at':'%s'}",
-                         at(HOUR), at(2LL * HOUR)),
+    assert_int_equal(ask("tia", "offer_shift",
+                         "'schedule':'ops','to':'chris','starts_at':'%s','ends_at':'%s'", at(HOUR),
+                         at(2LL * HOUR)),
                      WF_FAILED_PRECONDITION);
     const Wf__ErrorDetail *detail = rig.w.result->detail;
     assert_string_equal(detail->reason, "NOT_ON_CALL");

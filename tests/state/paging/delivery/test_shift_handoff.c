@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include "proto/time.h"
 #include "state/wording/delivery_wording.h"
@@ -52,9 +53,11 @@ static int remind(const char *user, const char *times)
 
 static const struct message *got_reminder(int64_t s, const char *user, int64_t starts)
 {
-    char line[200];
-    snprintf(line, sizeof line, "%lld %s NTFY Your shift in ops starts at %.10s", (long long)s,
-             user, at(starts));
+    char line[200], when[64];
+    time_t start = rig.began / 1000 + starts;
+    assert_true(strftime(when, sizeof when, "%a %d %b, %H:%M UTC", gmtime(&start)) > 0);
+    snprintf(line, sizeof line, "%lld %s NTFY Your shift in ops starts %s", (long long)s, user,
+             when);
     const struct message *m = next_message();
     assert_non_null(m);
     assert_has(m->line, line);
