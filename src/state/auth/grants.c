@@ -104,20 +104,6 @@ bool wf_orphaned(struct wf_db *db, const char *id)
     return wf_db_int(db, 0, "SELECT orphan FROM grants WHERE id = ?", "s", id) != 0;
 }
 
-const char *wf_grant_credential(struct wf_op *op, const char *id)
-{
-    return wf_rows_text(
-        &op->s->db, op->arena,
-        wf_db_query(&op->s->db,
-                    "SELECT parent || ' ' || serial || ' ' || maker FROM grants WHERE id = ?", "s",
-                    id));
-}
-
-void wf_grants_revoke_unused_links(struct wf_op *op)
-{
-    wf_db_run(&op->s->db, "UPDATE tokens SET revoked = 1 WHERE opened_ends <> 0", "");
-}
-
 const char *wf_grant_monitor_maker(struct wf_db *db, struct wf_arena *a, const char *key)
 {
     return wf_rows_text(
@@ -523,7 +509,7 @@ static Wf__Orphans *settle(struct wf_op *op)
                   "SELECT 1 FROM grants WHERE " FRESH
                   " AND id IN ('setting/public_url', 'setting/domain')",
                   ""))
-        wf_grants_revoke_unused_links(op);
+        wf_tokens_revoke_unused_links(op);
     // Who has a provider can answer for any contact: he sees the links, and can sign replies.
     if (wf_db_int(db, 0, "SELECT 1 FROM grants WHERE " FRESH " AND kind IN (2, 3)", ""))
         wf_db_run(db, CUT("parent > 'con-' AND parent < 'con.' AND kind = 11"), "");

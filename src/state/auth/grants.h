@@ -81,10 +81,6 @@ void wf_grant_forget_quiet(struct wf_op *op, int64_t number);
 
 // True if the grant with that id is an orphan.
 bool wf_orphaned(struct wf_db *db, const char *id);
-// Returns a text that identifies the credential on which the grant depends, or NULL if there is no such grant.
-const char *wf_grant_credential(struct wf_op *op, const char *id);
-// Revokes all login links and invitations that have not been opened.
-void wf_grants_revoke_unused_links(struct wf_op *op);
 // Returns who has set up the probe, heartbeat or health metric whose alert has that key, or NULL.
 const char *wf_grant_monitor_maker(struct wf_db *db, struct wf_arena *a, const char *key);
 // Checks that the contact may answer, and that nobody who was revoked can have read or signed what

@@ -459,3 +459,8 @@ void wf_token_used(struct wf_op *op, const Wf__TokenUseCommand *c)
         wf_session_renew(op, number);
     }
 }
+
+void wf_tokens_revoke_unused_links(struct wf_op *op)
+{
+    wf_db_run(&op->s->db, "UPDATE tokens SET revoked = 1 WHERE opened_ends <> 0", "");
+}

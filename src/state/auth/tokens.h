@@ -84,4 +84,7 @@ int wf_need_token_role(struct wf_op *op, const char *owner, int asked);
 // Checks that the caller may revoke that token of that owner.
 bool wf_need_reach(struct wf_op *op, const char *id, const char *owner);
 
+// Revokes all login links and invitations that have not been opened.
+void wf_tokens_revoke_unused_links(struct wf_op *op);
+
 #endif

@@ -8,6 +8,7 @@
 #include "pager/secret_loss.h"
 #include "proto/fields.h"
 #include "state/auth/grants.h"
+#include "state/auth/tokens.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
@@ -143,6 +144,16 @@ static const char *list_changes(struct wf_op *op, const struct edit *e)
     return list;
 }
 
+// Identifies the credential on which a grant depends. NULL if there is no such grant.
+static const char *credential_of(struct wf_op *op, const char *id)
+{
+    return wf_rows_text(
+        &op->s->db, op->arena,
+        wf_db_query(&op->s->db,
+                    "SELECT parent || ' ' || serial || ' ' || maker FROM grants WHERE id = ?", "s",
+                    id));
+}
+
 // Unused login links may lead to an old address. Once another credential has replaced that address, revoking the
 // credential that set it no longer ends them, so they end now.
 static void put_grant(struct wf_op *op, const struct edit *e, const char *name)
@@ -150,7 +161,7 @@ static void put_grant(struct wf_op *op, const struct edit *e, const char *name)
     if (!wf_has_schema(op, WF_SCHEMA_5) || op->actor->kind == WF__ACTOR_KIND__NODE)
         return;
     const char *id = wf_grant_id(op->arena, WF_GRANT_SETTING, name);
-    const char *before = wf_grant_credential(op, id);
+    const char *before = credential_of(op, id);
 
     wf_grant_put(
         op, &(struct wf_new_grant){.kind = WF_GRANT_SETTING,
@@ -158,8 +169,8 @@ static void put_grant(struct wf_op *op, const struct edit *e, const char *name)
                                    .what = wf_arena_printf(op->arena, "cluster setting %s", name),
                                    .role = WF__ROLE__ADMIN});
     if (before && wf_word_among(name, "public_url domain") &&
-        *wf_field_text(&e->before.base, name) && strcmp(before, wf_grant_credential(op, id)) != 0)
-        wf_grants_revoke_unused_links(op);
+        *wf_field_text(&e->before.base, name) && strcmp(before, credential_of(op, id)) != 0)
+        wf_tokens_revoke_unused_links(op);
 }
 
 // Checks and stores the change. Returns the settings for the response, or NULL after a refusal.
