@@ -60,7 +60,9 @@ with Cluster() as c:
     diff = cli.ok("apply", "--dry-run", write(TYPED))
     check(not any(line.startswith(("+", "~")) for line in diff.splitlines()), diff)
     shifts = wf("schedule shifts ops --from '1 day' --until '1w 1d'")["shifts"]
-    covered = sum(seconds(s["endsAt"]) - seconds(s["startsAt"]) for s in shifts if s.get("users"))
+    start = datetime.now().timestamp() + 86400  # the list has whole shifts, which may reach beyond this week
+    covered = sum(min(seconds(s["endsAt"]), start + 7 * 86400) - max(seconds(s["startsAt"]), start)
+                  for s in shifts if s.get("users"))
     check(round(covered / 3600) == 64, f"the weekend has {covered} s")
 
     step("phone numbers")
