@@ -45,78 +45,80 @@ static const char *probe_label(struct wf_arena *a, struct wf_bytes name, size_t 
 
 _Static_assert(WF_MARK_ACME == 170 && WF__PAGE_KIND__LOGIN == 540, "the statements have these");
 
+// The first places, by their tables, which proto/kinds.h names. GetKeyRotation lists secrets in this order.
+// clang-format off
+enum { AT_providers, AT_oidc, AT_probe_credentials, AT_primary_secrets, AT_webhook_secrets, AT_mailboxes };
+#define HAS_PLACE(K, Ks, kind, KIND, role, generic, noun, path, max, to, secrets, ...) HAS_##secrets
+#define HAS_SECRETS(table) _Static_assert(AT_##table >= 0, "a key rotation must re-encrypt it");
+#define HAS_NO_SECRETS
+WF_KINDS(HAS_PLACE, )
+// clang-format on
+
 // Every place that stores a result of wf_pager_key_seal(). The test system.key_rotation searches all
 // tables for values that a rotation has missed.
-static const struct place providers = {
-    .name = "provider",
-    .list = "SELECT name, sealed, name, name, 'watchfire provider secret ' || name"
-            " FROM providers WHERE name >= ?1 ORDER BY name",
-    .update = "UPDATE providers SET sealed = ?1 WHERE name = ?2"};
-static const struct place single_sign_on = {
-    .name = "oidc",
-    .list = "SELECT '', sealed, doc, 'single sign-on', 'watchfire oidc set ISSUER --client ID'"
-            " FROM oidc WHERE ?1 = ''",
-    .update = "UPDATE oidc SET sealed = ?1 WHERE ?2 = ''",
-    .label = oidc_label};
-static const struct place probe_credentials = {
-    .name = "probe",
-    .list = "SELECT name, doc, name, name, 'watchfire probe credentials ' || name"
-            " FROM probe_credentials WHERE name >= ?1 ORDER BY name",
-    .update = "UPDATE probe_credentials SET doc = ?1 WHERE name = ?2",
-    .message = &wf__set_probe_credentials_command__descriptor,
-    .label = probe_label};
-static const struct place primary_secrets = {
-    .name = "primary pager",
-    .list = "SELECT pager || ' ' || slot AS k, sealed, 'primary_pager/' || pager, pager,"
-            " 'watchfire primary-pager secret ' || pager || CASE slot WHEN '' THEN ''"
-            " WHEN '*' THEN ' --default-key' ELSE ' --service ' || slot END"
-            " FROM primary_secrets WHERE k >= ?1 ORDER BY k",
-    .update = "UPDATE primary_secrets SET sealed = ?1 WHERE pager || ' ' || slot = ?2",
-    .since = WF_SCHEMA_4};
-static const struct place webhook_secrets = {
-    .name = "webhook",
-    .list = "SELECT webhook || ' ' || slot AS k, sealed, 'webhook/' || webhook, webhook,"
-            " 'watchfire webhook secret ' || webhook || CASE slot WHEN '' THEN ''"
-            " WHEN '/' THEN ' --url-suffix' ELSE ' --header ' || quote(slot) END"
-            " FROM webhook_secrets WHERE k >= ?1 ORDER BY k",
-    .update = "UPDATE webhook_secrets SET sealed = ?1 WHERE webhook || ' ' || slot = ?2"};
-static const struct place mailboxes = {
-    .name = "mailbox",
-    .list = "SELECT name, sealed, 'mailbox/' || name, name, 'watchfire mailbox secret ' || name"
-            " FROM mailboxes WHERE name >= ?1 ORDER BY name",
-    .update = "UPDATE mailboxes SET sealed = ?1 WHERE name = ?2",
-    .since = WF_SCHEMA_4};
-static const struct place s3 = {
-    .name = "s3",
-    .list = "SELECT '', sealed, '" WF_S3_SECRET_SEAL "', 'backup bucket',"
-            " 'watchfire settings s3-secret' FROM settings_secrets WHERE ?1 = ''",
-    .update = "UPDATE settings_secrets SET sealed = ?1 WHERE ?2 = ''"};
-static const struct place ca = {
-    .name = "ca",
-    .list = "SELECT id, sealed_key, '" WF_CA_KEY_LABEL "', '', '' FROM cluster_cas"
-            " WHERE id >= CAST(?1 AS INTEGER) ORDER BY id",
-    .update = "UPDATE cluster_cas SET sealed_key = ?1 WHERE id = CAST(?2 AS INTEGER)"};
-static const struct place acme = {
-    .name = "acme",
-    .list = "SELECT name, part, 'ACME key', '', '' FROM marks WHERE kind = 170 AND name >= ?1"
-            " ORDER BY name",
-    .update = "UPDATE marks SET part = CAST(?1 AS TEXT) WHERE kind = 170 AND name = ?2",
-    .drop = "DELETE FROM marks WHERE kind = 170 AND name = ?1",
-    .message = &wf__acme_record__descriptor,
-    .hex = true};
-static const struct place login_links = {
-    .name = "login link",
-    .list = "SELECT id, doc, 'login link', '', '' FROM pages WHERE contact = 0 AND kind = 540"
-            " AND id >= CAST(?1 AS INTEGER) ORDER BY id",
-    .update = "UPDATE pages SET doc = ?1 WHERE id = CAST(?2 AS INTEGER)",
-    .message = &wf__page__descriptor};
-
-// clang-format off
-#define OF_KIND(K, Ks, kind, KIND, role, generic, noun, path, max, to, secrets, ...) PLACE_##secrets
-#define PLACE_SECRETS(table) &(table),
-#define PLACE_NO_SECRETS
-static const struct place *const places[] = {WF_KINDS(OF_KIND, ) &single_sign_on, &s3, &ca, &acme, &login_links, NULL};
-// clang-format on
+static const struct place places[] = {
+    [AT_providers] = {.name = "provider",
+                      .list =
+                          "SELECT name, sealed, name, name, 'watchfire provider secret ' || name"
+                          " FROM providers WHERE name >= ?1 ORDER BY name",
+                      .update = "UPDATE providers SET sealed = ?1 WHERE name = ?2"},
+    [AT_oidc] =
+        {.name = "oidc",
+         .list = "SELECT '', sealed, doc, 'single sign-on', 'watchfire oidc set ISSUER --client ID'"
+                 " FROM oidc WHERE ?1 = ''",
+         .update = "UPDATE oidc SET sealed = ?1 WHERE ?2 = ''",
+         .label = oidc_label},
+    [AT_probe_credentials] =
+        {.name = "probe",
+         .list = "SELECT name, doc, name, name, 'watchfire probe credentials ' || name"
+                 " FROM probe_credentials WHERE name >= ?1 ORDER BY name",
+         .update = "UPDATE probe_credentials SET doc = ?1 WHERE name = ?2",
+         .message = &wf__set_probe_credentials_command__descriptor,
+         .label = probe_label},
+    [AT_primary_secrets] =
+        {.name = "primary pager",
+         .list = "SELECT pager || ' ' || slot AS k, sealed, 'primary_pager/' || pager, pager,"
+                 " 'watchfire primary-pager secret ' || pager || CASE slot WHEN '' THEN ''"
+                 " WHEN '*' THEN ' --default-key' ELSE ' --service ' || slot END"
+                 " FROM primary_secrets WHERE k >= ?1 ORDER BY k",
+         .update = "UPDATE primary_secrets SET sealed = ?1 WHERE pager || ' ' || slot = ?2",
+         .since = WF_SCHEMA_4},
+    [AT_webhook_secrets] =
+        {.name = "webhook",
+         .list = "SELECT webhook || ' ' || slot AS k, sealed, 'webhook/' || webhook, webhook,"
+                 " 'watchfire webhook secret ' || webhook || CASE slot WHEN '' THEN ''"
+                 " WHEN '/' THEN ' --url-suffix' ELSE ' --header ' || quote(slot) END"
+                 " FROM webhook_secrets WHERE k >= ?1 ORDER BY k",
+         .update = "UPDATE webhook_secrets SET sealed = ?1 WHERE webhook || ' ' || slot = ?2"},
+    [AT_mailboxes] =
+        {.name = "mailbox",
+         .list =
+             "SELECT name, sealed, 'mailbox/' || name, name, 'watchfire mailbox secret ' || name"
+             " FROM mailboxes WHERE name >= ?1 ORDER BY name",
+         .update = "UPDATE mailboxes SET sealed = ?1 WHERE name = ?2",
+         .since = WF_SCHEMA_4},
+    {.name = "s3",
+     .list = "SELECT '', sealed, '" WF_S3_SECRET_SEAL "', 'backup bucket',"
+             " 'watchfire settings s3-secret' FROM settings_secrets WHERE ?1 = ''",
+     .update = "UPDATE settings_secrets SET sealed = ?1 WHERE ?2 = ''"},
+    {.name = "ca",
+     .list = "SELECT id, sealed_key, '" WF_CA_KEY_LABEL "', '', '' FROM cluster_cas"
+             " WHERE id >= CAST(?1 AS INTEGER) ORDER BY id",
+     .update = "UPDATE cluster_cas SET sealed_key = ?1 WHERE id = CAST(?2 AS INTEGER)"},
+    {.name = "acme",
+     .list = "SELECT name, part, 'ACME key', '', '' FROM marks WHERE kind = 170 AND name >= ?1"
+             " ORDER BY name",
+     .update = "UPDATE marks SET part = CAST(?1 AS TEXT) WHERE kind = 170 AND name = ?2",
+     .drop = "DELETE FROM marks WHERE kind = 170 AND name = ?1",
+     .message = &wf__acme_record__descriptor,
+     .hex = true},
+    {.name = "login link",
+     .list = "SELECT id, doc, 'login link', '', '' FROM pages WHERE contact = 0 AND kind = 540"
+             " AND id >= CAST(?1 AS INTEGER) ORDER BY id",
+     .update = "UPDATE pages SET doc = ?1 WHERE id = CAST(?2 AS INTEGER)",
+     .message = &wf__page__descriptor},
+};
+enum { PLACES = sizeof places / sizeof *places };
 
 // Returns a copy of the column that ends with a NUL.
 static struct wf_bytes copy_column(struct wf_arena *a, sqlite3_stmt *q, enum column column)
@@ -183,7 +185,7 @@ void wf_sealed_values_each(struct wf_db *db, struct wf_arena *scratch, wf_sealed
     struct wf_arena_mark start = wf_arena_here(scratch);
     bool more = true;
 
-    for (const struct place *const *at = places, *p; more && (p = *at); at++) {
+    for (const struct place *p = places; more && p < places + PLACES; p++) {
         if (p->since > wf_schema_version(db))
             continue;
         sqlite3_stmt *q = wf_db_query(db, p->list, "s", "");
@@ -228,12 +230,12 @@ static void overwrite(struct wf_op *op, const struct place *p, const Wf__Reencry
 
 bool wf_sealed_value_replace(struct wf_op *op, const Wf__ReencryptedValue *v)
 {
-    const struct place *const *at = places, *p;
+    const struct place *p = places;
     struct wf_bytes values[VALUES_MAX];
 
-    while ((p = *at) && strcmp(p->name, v->place) != 0)
-        at++;
-    if (!p || (v->after.len > 0 ? v->after.len != v->before.len : !p->drop))
+    while (p < places + PLACES && strcmp(p->name, v->place) != 0)
+        p++;
+    if (p == places + PLACES || (v->after.len > 0 ? v->after.len != v->before.len : !p->drop))
         return false;
     if (!wf_has_schema(op, p->since))
         return false;
