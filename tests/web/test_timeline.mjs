@@ -111,6 +111,7 @@ async function timeline({ server, dana, call }) {
   await dana.getByLabel('Team').selectOption('All schedules');
   await dana.getByRole('radio', { name: 'Day' }).check();
   await sees(region(dana, 'Timeline'), '21:00');
+  await press(dana, 'Later'); // a new schedule has no past, and today's shift may be over
   await shift(dana, 'Follow the sun', /Priya Nair/).waitFor();
   await look(dana, 'timeline-day');
 
