@@ -14,7 +14,7 @@ struct form {
 };
 
 #define NOTICE(kind, name, ...) [WF__NOTICE_KIND__##kind] = {.label = name, __VA_ARGS__}
-#define LINK(shown, to)         .button = shown, .path = to
+#define LINK(shown, to)         .button = (shown), .path = (to)
 #define PROFILE                 LINK("Open your profile", "/me")
 #define POSTMORTEM(shown)       LINK(shown, "/i/{id}/review")
 #define CUSTOMERS(shown)        LINK(shown, "/i/{id}?tab=customers"), .heading = "{text}"

@@ -28,7 +28,8 @@ def keys_of(argument, source):
 
 problems, used = [], {"provider/"}  # that alert goes to the provider's test service
 for path, source in SOURCES.items():
-    for argument in re.findall(r"owners_(?:alert|raise|wake)\(\s*op,\s*([^,]*),", "" if path.stem == "owners" else source):
+    calls = "" if path.stem == "owners" else source
+    for argument in re.findall(r"owners_(?:alert|raise|wake)\(\s*op,\s*([^,]*),", calls):
         for key in keys_of(argument, source) or [argument]:
             found = [prefix for prefix in PREFIXES if key.startswith(prefix)]
             used.update(found)

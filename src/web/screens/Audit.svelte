@@ -17,10 +17,7 @@
 
   // The IDs of tokens and sessions are left out, but the search finds them.
   const eventCell = ({ description, code, target }: AuditEntry) => ({
-    text: (code ? capitalise(description) : description).replace(
-      / (?:\(tok-\d+\)|\[tok-\d+\]|with tok-\d+)/g,
-      '',
-    ),
+    text: (code ? capitalise(description) : description).replace(/ (?:\(tok-\d+\)|\[tok-\d+\]|with tok-\d+)/g, ''),
     keywords: `${description} ${target}`,
   });
 
