@@ -22,7 +22,7 @@ static const char *muted(struct wf_op *op, const Wf__Alert *m, const Wf__Alert *
         return "is silenced";
     if (wf_may_be_decoy(op, other))
         return wf_has_schema(op, WF_SCHEMA_5) ? "came from a revoked credential, old settings or "
-                                                "an outsider of a restricted team"
+                                                "a non-member of a restricted team"
                                               : "came from a revoked access or from old settings";
     return other->shadow && !m->shadow ? "is in shadow mode" : NULL;
 }
