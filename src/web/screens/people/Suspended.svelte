@@ -40,8 +40,8 @@
         <li>
           <p class="grow">
             <b><bdi>{capitalise(grant.description)}</bdi></b><small>Created by {nameOf(madeBy)}</small>
+            {#if id.startsWith('setting/')}<small><a href="/cluster/settings">Check or replace</a></small>{/if}
           </p>
-          {#if id.startsWith('setting/')}<a href="/cluster/settings">Check or replace</a>{/if}
           {#if remedy}<small>{remedy}</small>
           {:else}<span>
               <button
