@@ -59,7 +59,8 @@ struct wf_program_words wf_letter_for_program(const struct wf_letter *l)
     if (d->verification_code == 0)
         return (struct wf_program_words){l->words.title, wf_letter_text(l), "", ""};
     const char *code = wf_arena_printf(l->arena, "%u", d->verification_code);
-    const char *text = wf_arena_printf(l->arena, "Your code is %s", code);
+    const char *text = wf_arena_printf(l->arena, "%sYour code is %s",
+                                       l->words.repeat ? "(may be a repeat) " : "", code);
     return (struct wf_program_words){
         text, text, code,
         wf_arena_printf(l->arena, "con-%llu", (unsigned long long)d->page->contact)};

@@ -48,6 +48,12 @@ def verification_codes():
         check(fields == (contact, code), str(fields))
         cli.ok("contact", "verify", contact, code)
 
+    step("a repeated code says so, and is still the last word")
+    c.world.faults["twice"] = [(500, {})]
+    cli.ok("contact", "add", "webhook", "twice")
+    first, second = c.take("twice").text, c.take("twice").text
+    check(second == "(may be a repeat) " + first, second)
+
 
 def waivers():
     step("evidence for every item lets a service advance, with a warning")
