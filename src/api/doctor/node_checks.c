@@ -162,6 +162,9 @@ static void check_backups(struct wf_diagnosis *d, const char *node)
                       "the node's log has the error; " RUNBOOK("backup-failure"));
     else if (!log && !b->state)
         wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node, "it has written no backup yet");
+    else if (b->bucket_unchecked)
+        wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node,
+                       "its credentials may not list the bucket; allow s3:ListBucket");
     if (b->own_disk && !b->bucket)
         wf_doctor_add(d, WF__DOCTOR_CHECK__BACKUPS, "BACKUPS_UNSAFE", false, node,
                       "its backups are on its own disk, and would be lost with it",

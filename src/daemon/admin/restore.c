@@ -366,19 +366,22 @@ static int follow_log(struct restore *r, struct wf_err *err)
 static int check_rivals(struct restore *r, struct wf_err *err)
 {
     const struct wf_backup_name *rival = NULL;
+    char older[WF_RFC3339_SIZE], newer[WF_RFC3339_SIZE];
     wf_unix_ms latest = wf_clock_unix_ms() + WF_CLOCK_SKEW_MS; // that a good clock can have given
     struct wf_backup_file *f;
     while ((rival = wf_backup_shelf_rival(&r->shelf, r->incarnation, latest, rival))) {
         if (open_witness(r, rival, &f, &(bool){false}, &(struct wf_err){0}) != WF_OK)
             continue;
         wf_backup_file_close(f);
-        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NO_BACKUP,
-                              "two clusters ran at the same time, or a clock was wrong. On all "
-                              "machines, move *.%" PRIu64
-                              ".*-*.age out of the folder to restore the newer one. Only if what "
-                              "%s stored as incarnation %" PRIu64
-                              " is the real one, move *.%" PRIu64 ".*-*.age instead",
-                              rival->incarnation, rival->node, rival->incarnation, r->incarnation);
+        return wf_fail_reason(
+            err, WF_FAILED_PRECONDITION, WF_WHY_NO_BACKUP,
+            "two clusters ran at the same time, or a clock was wrong. %s last wrote "
+            "the older cluster's files (*.%" PRIu64 ".*-*.age) at %s, and %s the "
+            "newer cluster's (*.%" PRIu64 ".*-*.age) at %s. Decide which cluster is the real "
+            "one: a trial restore is the newer. Then move the other's files out of the "
+            "folder or prefix, on all machines",
+            rival->node, rival->incarnation, wf_rfc3339(rival->time, older), r->by, r->incarnation,
+            wf_rfc3339(r->until, newer));
     }
     return WF_OK;
 }

@@ -41,7 +41,7 @@ static int list_bucket(struct wf_backup_source *s, struct wf_settings settings, 
     if (rc != WF_OK)
         return rc;
     struct wf_err why;
-    rc = wf_s3_list(s->s3, add_if_backup, s, &why);
+    rc = wf_s3_list(s->s3, "", add_if_backup, s, &why);
     return rc == WF_OK ? rc : wf_fail_reason(err, why.code, WF_WHY_NO_BACKUP, "%s", why.msg);
 }
 

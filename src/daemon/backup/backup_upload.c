@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <pthread.h>
 #include <string.h>
 #include <unistd.h>
@@ -10,6 +11,7 @@
 #include "base/work/set_aside.h"
 #include "daemon/backup/backup_io.h"
 #include "daemon/backup/backup_source.h"
+#include "daemon/backup/bucket_check.h"
 #include "daemon/backup/migration_backup.h"
 #include "daemon/runtime/thread.h"
 
@@ -51,6 +53,9 @@ struct wf_backup_upload {
     struct progress sent;
     uint64_t reach; // the index that a restore from this run's uploads reaches
     int64_t retry_at, retry_ms, trim_at;
+    int64_t check_at, repair_at;
+    bool check_all; // the next check lists the files from before the newest state too
+    bool repaired;  // files were uploaded again, and no check has found them yet
 };
 
 static int64_t now_ms(void)
@@ -90,6 +95,7 @@ static int send_bundle(struct wf_backup_upload *u, struct wf_err *err)
     if (rc != WF_OK && !missing) // an emptied folder gets a new state, and with it a new bundle
         return rc;
     u->sent.bundles = now.bundles;
+    g_strlcpy(u->sent.bundle, missing ? "" : now.bundle, sizeof u->sent.bundle);
     return WF_OK;
 }
 
@@ -187,7 +193,7 @@ static int delete_expired(struct trimming *t, const struct wf_backup_policy *pol
                           struct wf_err *err)
 {
     struct wf_backup_upload *u = t->u;
-    int rc = wf_s3_list(u->s3, note_listed, t, err);
+    int rc = wf_s3_list(u->s3, "", note_listed, t, err);
     wf_backup_shelf_sort(&t->listed);
     if (rc == WF_OK &&
         wf_backup_shelf_trim(&t->listed, &t->own, &u->sent.state, policy, note_expired, t) != WF_OK)
@@ -248,6 +254,101 @@ static void apply_retention(struct wf_backup_upload *u)
     }
 }
 
+// --- checking ---
+
+static struct wf_bucket_expected expected_in_bucket(struct wf_backup_upload *u)
+{
+    const struct wf_backup_name *state = &u->sent.state;
+    struct wf_bucket_expected e = {*state, u->sent.bundle, state->incarnation, state->time};
+    pthread_mutex_lock(&u->lock);
+    for (const struct wf_backup_name *log = u->logs.files; log < u->logs.files + u->logs.n; log++) {
+        e.incarnation = MAX(e.incarnation, log->incarnation);
+        if (log->to > state->to) // it is dated before the state if the clock was set back
+            e.since = MIN(e.since, log->time);
+    }
+    pthread_mutex_unlock(&u->lock);
+    e.since = u->check_all ? 0 : e.since;
+    return e;
+}
+
+// Has the next round of uploads send the missing files.
+static void forget_missing(struct wf_backup_upload *u, const struct wf_bucket_contents *found)
+{
+    u->reach = MIN(u->reach, found->reach);
+    if (!found->has_bundle)
+        u->sent.bundles = 0;
+    if (!found->has_state) {
+        *u->sent.state.node = '\0';
+        u->sent.spared_until = 0;
+        u->reach = 0;
+    }
+}
+
+// Missing files are a failure only if uploading them again has not helped.
+static int repair(struct wf_backup_upload *u, const struct wf_bucket_contents *found,
+                  int64_t interval_ms, struct wf_err *err)
+{
+    const char *missing = !found->has_state         ? "the newest full backup"
+                          : found->reach < u->reach ? "a log file"
+                          : !found->has_bundle      ? "the recovery bundle"
+                                                    : NULL;
+    bool again = u->repaired;
+    u->repaired = missing != NULL;
+    if (missing && now_ms() >= u->repair_at) {
+        wf_log(WF_LOG_WARN, "uploading a backup again that is missing in the bucket", "missing",
+               missing, NULL);
+        forget_missing(u, found);
+        u->repair_at = now_ms() + interval_ms;
+    }
+    if (!missing || !again)
+        return WF_OK;
+    return wf_fail(err, WF_DATA_LOSS,
+                   "%s keeps disappearing from %s: check the bucket's lifecycle rules and clean-up "
+                   "jobs",
+                   missing, u->settings->s3_url);
+}
+
+static int fail_other_writer(const struct wf_backup_upload *u, const struct wf_backup_name *file,
+                             struct wf_err *err)
+{
+    char when[WF_RFC3339_SIZE];
+    return wf_fail(err, WF_FAILED_PRECONDITION,
+                   "%s also has backups of a second cluster (incarnation %" PRIu64
+                   ", last written by %s at %s), so a restore would fail or restore the wrong one. "
+                   "Stop the cluster that is a copy, and move its files away",
+                   u->settings->s3_url, file->incarnation, file->node,
+                   wf_rfc3339(file->time, when));
+}
+
+// A successful upload does not prove that a restore will find the file. After a failure, the check
+// is repeated with each retry.
+static int check_bucket(struct wf_backup_upload *u, struct wf_err *err)
+{
+    int64_t interval_ms = u->config->checks.interval_seconds * INT64_C(1000);
+    struct wf_bucket_contents found;
+    if (!*u->sent.state.node || u->stop_at || now_ms() < u->check_at)
+        return WF_OK;
+    const struct wf_bucket_expected expected = expected_in_bucket(u);
+    int rc = wf_bucket_check(u->s3, &expected, &found, err);
+    u->ages->bucket_unchecked = rc == WF_PERMISSION_DENIED;
+    if (rc == WF_PERMISSION_DENIED) { // credentials that can only write are supported
+        u->check_at = INT64_MAX;
+        return WF_OK;
+    }
+    if (rc == WF_NOT_FOUND)
+        g_strlcat(err->msg, ". The S3 endpoint must not contain the bucket's name",
+                  sizeof err->msg);
+    if (rc != WF_OK)
+        return rc;
+    rc = repair(u, &found, interval_ms, err);
+    u->check_all = *found.other_writer.node != '\0';
+    if (u->check_all)
+        return fail_other_writer(u, &found.other_writer, err);
+    if (rc == WF_OK)
+        u->check_at = now_ms() + interval_ms;
+    return rc;
+}
+
 // --- the thread ---
 
 static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
@@ -265,6 +366,8 @@ static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
         return rc;
     u->sent.state = state;
     u->sent.spared_due = true;
+    u->check_at = 0;
+    u->check_all = true;
     u->reach = MAX(u->reach, state.to);
     wf_log(WF_LOG_INFO, "the state is uploaded", "bucket", u->settings->s3_url, NULL);
     rc = send_logs(u, err);
@@ -318,7 +421,9 @@ static void follow_settings(struct wf_backup_upload *u)
     if (same_bucket(u->settings, now))
         return;
     u->settings = now;
-    u->retry_at = u->retry_ms = u->trim_at = 0;
+    u->retry_at = u->retry_ms = u->trim_at = u->check_at = u->repair_at = 0;
+    u->repaired = false;
+    u->ages->bucket_unchecked = false;
     u->sent.bundles = 0; // uploading it again tests the new settings at once
     g_clear_pointer(&u->s3, wf_s3_close);
     u->ages->bucket = now->s3_url && !u->config->backup->program;
@@ -363,6 +468,8 @@ static void *run(void *arg)
         int rc = wf_is_set_aside(&job) ? wf_fail_set_aside(&err) : catch_up(u, &err);
         if (rc == WF_OK)
             rc = send_spared(u, &err);
+        if (rc == WF_OK)
+            rc = check_bucket(u, &err);
         if (rc != WF_CANCELLED)
             report(u, rc == WF_OK ? NULL : &err);
     }

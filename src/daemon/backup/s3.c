@@ -331,11 +331,13 @@ static int list_page(struct wf_s3 *s3, GString *after, struct listing *l, struct
     return rc;
 }
 
-int wf_s3_list(struct wf_s3 *s3, void (*visit)(void *ctx, const char *name), void *ctx,
-               struct wf_err *err)
+int wf_s3_list(struct wf_s3 *s3, const char *start_after,
+               void (*visit)(void *ctx, const char *name), void *ctx, struct wf_err *err)
 {
     g_autoptr(GString) after = g_string_new(NULL);
     struct listing l = {visit, ctx, 0};
+    if (*start_after)
+        g_string_printf(after, "%s%s", s3->prefix, start_after);
     int rc = list_page(s3, after, &l, err);
     for (unsigned pages = 1; rc == WF_OK && after->len > 0; pages++)
         rc = pages < NAMES_MAX / 1000 && l.keys < NAMES_MAX

@@ -39,9 +39,9 @@ int wf_s3_put(struct wf_s3 *s3, const char *name, int fd, struct wf_err *err);
 int wf_s3_get(struct wf_s3 *s3, const char *name, FILE *out, struct wf_err *err);
 // Deleting a missing object succeeds.
 int wf_s3_delete(struct wf_s3 *s3, const char *name, struct wf_err *err);
-// Calls visit with each name directly below the prefix. Only one page is in memory at a time. Returns
-// RESOURCE_EXHAUSTED after two million names.
-int wf_s3_list(struct wf_s3 *s3, void (*visit)(void *ctx, const char *name), void *ctx,
-               struct wf_err *err);
+// Calls visit with each name directly below the prefix that sorts after start_after, which may be "".
+// Only one page is in memory at a time. Returns RESOURCE_EXHAUSTED after two million names.
+int wf_s3_list(struct wf_s3 *s3, const char *start_after,
+               void (*visit)(void *ctx, const char *name), void *ctx, struct wf_err *err);
 
 #endif
