@@ -8,6 +8,7 @@
 #include "base/work/set_aside.h"
 #include "notify/courier.h"
 #include "port/settings.h"
+#include "state/members/operator_paging.h"
 #include "state/paging.h"
 
 enum { TRIES = 4 }; // in the time of one heartbeat, while they fail
@@ -20,6 +21,8 @@ struct wf_beacon {
     char *url;           // a secret: it is in no log
     uint64_t every_ms, next;
     bool flying, failing;
+    bool had_operator; // with a contact method, at any time since the start
+    bool withheld;
     struct wf_pulse_metrics metric;
 };
 
@@ -52,6 +55,29 @@ static bool is_well(const struct wf_beacon *p)
            wf_state_settled(p->o.reader, wf_board_time(board) - WF_PULSE_LATE_MS);
 }
 
+// Only the missing heartbeat can tell anybody that the operators cannot be paged. A cluster whose
+// operators have yet to add a contact method raises no such alarm.
+static bool must_withhold(struct wf_beacon *p)
+{
+    enum wf_operator_paging paging;
+    struct wf_err err;
+    if (wf_state_operator_paging(p->o.reader, wf_board_time(p->o.port->board), &paging, &err) !=
+        WF_OK)
+        return true;
+    p->had_operator |= paging != WF_OPERATORS_NO_CONTACT;
+    bool withheld = p->had_operator && paging != WF_OPERATORS_PAGEABLE;
+    if (withheld && !p->withheld)
+        wf_log(WF_LOG_WARN, "the external heartbeat stops, because no operator can be paged", "why",
+               paging == WF_OPERATORS_FAILING ? "no working provider sends to their contact methods"
+                                              : "they have no contact method for urgent pages",
+               NULL);
+    else if (!withheld && p->withheld)
+        wf_log(WF_LOG_INFO, "the external heartbeat resumes, because an operator can be paged",
+               NULL);
+    p->withheld = withheld;
+    return withheld;
+}
+
 // A new URL gets its first heartbeat at once.
 static void follow_settings(struct wf_beacon *p)
 {
@@ -82,6 +108,10 @@ void wf_beacon_beat(struct wf_beacon *p)
     follow_settings(p);
     if (!p->url || uv_now(p->o.loop) < p->next || !is_well(p))
         return;
+    if (must_withhold(p)) {
+        p->next = uv_now(p->o.loop) + p->every_ms / TRIES;
+        return;
+    }
     p->next = uv_now(p->o.loop) + p->every_ms;
     p->flying = wf_courier_send(p->courier, &(struct wf_dispatch){.url = p->url},
                                 WF_SOUNDING_WAIT_MS, on_back, p) != NULL;

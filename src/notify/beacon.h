@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The heartbeat to somebody outside. It goes out only while the node has a leader and the cluster
-// does what is due. It runs on the sender's thread, so it stops when that is stuck, too.
+// The heartbeat to somebody outside. It goes out only while the node has a leader, the cluster does
+// what is due, and an operator can be paged. It runs on the sender's thread, so it stops when that is
+// stuck, too.
 #ifndef WF_NOTIFY_BEACON_H
 #define WF_NOTIFY_BEACON_H
 
