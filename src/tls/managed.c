@@ -78,8 +78,10 @@ static bool is_for(const struct entry *e, const char *sni)
 bool wf_managed_claims(struct wf_managed *m, const char *sni)
 {
     const struct entry *slots = m->entries[WF_MANAGED_MAIN];
+    bool named = false;
     pthread_mutex_lock(&m->lock);
-    bool named = is_for(&slots[WF_MANAGED_ISSUED], sni) || is_for(&slots[WF_MANAGED_FORMER], sni);
+    for (int slot = 0; slot < WF_MANAGED_CHALLENGE; slot++)
+        named |= is_for(&slots[slot], sni);
     pthread_mutex_unlock(&m->lock);
     return named && strcasecmp(sni, m->own_host) != 0;
 }

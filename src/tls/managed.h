@@ -13,11 +13,14 @@ struct wf_tls;
 
 // A client whose SNI matches no name gets the certificate of WF_MANAGED_MAIN.
 enum wf_managed_host { WF_MANAGED_MAIN, WF_MANAGED_STATUS_PAGE, WF_MANAGED_HOSTS };
-// FORMER is a certificate for an earlier hostname or from an earlier CA. ISSUED takes precedence.
+enum { WF_MANAGED_OLD_NAMES = 8 };
+// FORMER stands in for ISSUED until that exists: it is from an earlier CA, or for an earlier hostname.
+// The slots from OLD_NAME on are for clients that still ask for an earlier hostname.
 enum wf_managed_slot {
     WF_MANAGED_ISSUED,
     WF_MANAGED_FORMER,
-    WF_MANAGED_CHALLENGE,
+    WF_MANAGED_OLD_NAME,
+    WF_MANAGED_CHALLENGE = WF_MANAGED_OLD_NAME + WF_MANAGED_OLD_NAMES,
     WF_MANAGED_SLOTS
 };
 

@@ -46,7 +46,7 @@ enum phase {
 struct wf_acme_manager {
     struct wf_acme_manager_options o;
     const struct wf_settings *settings; // the snapshot that hostname and issuer are from
-    char *hostname, *former_hostname;   // NULL: none
+    char *hostname;                     // NULL: none
     char *issuer;
     unsigned retry_seconds;
     bool hurry;              // something has changed that may let a failed order succeed
@@ -113,25 +113,42 @@ static void install_certificate(struct wf_acme_manager *m, const Wf__AcmeRecord 
     OPENSSL_cleanse(key, sizeof key);
 }
 
-// Until the hostname has its certificate, serves the one that a change of hostname or CA replaces.
-static void install_former(struct wf_acme_manager *m)
+// Empties the slot, and returns false, if record is NULL or cannot be used.
+static bool fill_slot(struct wf_acme_manager *m, enum wf_managed_slot slot,
+                      const Wf__AcmeRecord *record)
 {
     char key[WF_SECRET_MAX + 1];
     struct wf_keypair pair = {0};
     struct wf_err err;
-    const Wf__AcmeRecord *record = wf_state_acme_valid(m->thread.reader, m->hostname, now(m));
-    bool same_name = record != NULL;
-    if (!record && m->o.host == WF_MANAGED_MAIN)
-        record = wf_state_acme_valid(m->thread.reader, m->former_hostname, now(m));
-    if (!record && m->o.host == WF_MANAGED_MAIN && m->former_hostname)
-        record = wf_state_acme_valid(m->thread.reader, NULL, now(m));
     if (record && decrypt_key(m, record->key, key, &err) == WF_OK)
         (void)wf_keypair_parse(&pair, record->chain, key, record->hostname, &err);
     OPENSSL_cleanse(key, sizeof key);
-    wf_metric_set(m->o.expires_at,
-                  pair.leaf && same_name ? (double)record->not_after_ms / 1000 : 0);
-    wf_managed_set(m->o.certificate, m->o.host, WF_MANAGED_FORMER,
-                   pair.leaf ? record->hostname : NULL, pair);
+    bool usable = record && pair.leaf;
+    wf_managed_set(m->o.certificate, m->o.host, slot, usable ? record->hostname : NULL, pair);
+    return usable;
+}
+
+// Senders keep using an earlier hostname until somebody reconfigures them.
+static void install_old_names(struct wf_acme_manager *m)
+{
+    const Wf__AcmeRecord *records[WF_MANAGED_OLD_NAMES] = {0};
+    size_t n = m->hostname && m->o.host == WF_MANAGED_MAIN
+                   ? wf_state_acme_old_names(m->thread.reader, m->hostname, now(m), records,
+                                             WF_MANAGED_OLD_NAMES)
+                   : 0;
+    for (size_t i = 0; i < WF_MANAGED_OLD_NAMES; i++)
+        fill_slot(m, (enum wf_managed_slot)(WF_MANAGED_OLD_NAME + i), i < n ? records[i] : NULL);
+}
+
+// Until the hostname has its certificate, serves the one that a change of hostname or CA replaces.
+static void install_former(struct wf_acme_manager *m)
+{
+    const Wf__AcmeRecord *record = wf_state_acme_valid(m->thread.reader, m->hostname, now(m));
+    bool same_name = record != NULL;
+    if (!record && m->o.host == WF_MANAGED_MAIN)
+        record = wf_state_acme_valid(m->thread.reader, NULL, now(m));
+    bool usable = fill_slot(m, WF_MANAGED_FORMER, record);
+    wf_metric_set(m->o.expires_at, usable && same_name ? (double)record->not_after_ms / 1000 : 0);
 }
 
 static void refresh(struct wf_acme_manager *m)
@@ -156,6 +173,7 @@ static void refresh(struct wf_acme_manager *m)
     m->jitter_ms = g_random_int_range(0, JITTER_MS);
     if (!*m->stored->chain)
         install_former(m);
+    install_old_names(m);
 }
 
 // --- the worker ----------------------------------------------------------------------------------
@@ -360,8 +378,7 @@ static void switch_to(struct wf_acme_manager *m, char *hostname)
     wf_acme_order_clear(&m->order);
     m->phase = IDLE;
     m->hurry = true;
-    g_free(m->former_hostname);
-    m->former_hostname = m->hostname;
+    g_free(m->hostname);
     m->hostname = hostname;
     g_free(m->issuer);
     m->issuer =
@@ -369,6 +386,7 @@ static void switch_to(struct wf_acme_manager *m, char *hostname)
     wf_arena_reset(&m->stored_arena);
     m->stored = wf_arena_message(&m->stored_arena, &wf__acme_record__descriptor);
     m->applied = UINT64_MAX;
+    install_old_names(m);
     if (hostname) {
         install_former(m);
     } else {
@@ -486,6 +504,5 @@ void wf_acme_manager_free(struct wf_acme_manager *m)
     wf_arena_free(&m->draft_arena);
     g_free(m->issuer);
     g_free(m->hostname);
-    g_free(m->former_hostname);
     free(m);
 }

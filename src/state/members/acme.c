@@ -122,6 +122,25 @@ const Wf__AcmeRecord *wf_state_acme_valid(struct wf_state_reader *r, const char 
     return wf_reader_finish(r, WF_OK, &err) == WF_OK ? best : NULL;
 }
 
+size_t wf_state_acme_old_names(struct wf_state_reader *r, const char *hostname, wf_unix_ms now,
+                               const Wf__AcmeRecord **out, size_t max)
+{
+    size_t n = 0;
+    wf_arena_reset(&r->arena);
+    sqlite3_stmt *q = wf_db_query(r->db, "SELECT part FROM marks WHERE kind = ? ORDER BY n DESC",
+                                  "i", (int64_t)WF_MARK_ACME);
+    while (wf_db_next(r->db, q)) {
+        const Wf__AcmeRecord *record = decode(&r->arena, wf_db_text(q, 0));
+        bool wanted = n < max && !record->status_page && record->not_after_ms > now &&
+                      strcasecmp(record->hostname, hostname) != 0;
+        for (size_t i = 0; i < n; i++)
+            wanted = wanted && strcasecmp(record->hostname, out[i]->hostname) != 0;
+        if (wanted)
+            out[n++] = record;
+    }
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? n : 0;
+}
+
 bool wf_state_acme_has_certificate(struct wf_state_reader *r, const char *issuer)
 {
     bool found = false;

@@ -30,6 +30,10 @@ const Wf__AcmeRecord *wf_state_acme(struct wf_state_reader *r, const char *hostn
 // A hostname of NULL stands for every public hostname that the cluster has had.
 const Wf__AcmeRecord *wf_state_acme_valid(struct wf_state_reader *r, const char *hostname,
                                           wf_unix_ms now);
+// Lists the newest unexpired certificate of each public hostname other than hostname, the newest
+// first. Returns how many there are, at most max.
+size_t wf_state_acme_old_names(struct wf_state_reader *r, const char *hostname, wf_unix_ms now,
+                               const Wf__AcmeRecord **out, size_t max);
 // True if a certificate from that issuer is stored, for any hostname. "" matches every issuer.
 bool wf_state_acme_has_certificate(struct wf_state_reader *r, const char *issuer);
 // Returns a warning if the last order for hostname failed, or else NULL. hostname may be NULL.

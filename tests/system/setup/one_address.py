@@ -15,7 +15,7 @@ from lib import certs, check, step, wait_for
 from local_server import BUILD, Server
 from pebble import NAME, Pebble
 
-STATUS, RENAMED = "status.watchfire.test", "new.watchfire.test"
+STATUS, RENAMED, THIRD = "status.watchfire.test", "new.watchfire.test", "third.watchfire.test"
 WHO_AM_I, SUMMARY = "/watchfire.v1.AccessService/WhoAmI", "/api/v2/summary.json"
 PER_ADDRESS = 40
 server = Server()
@@ -140,7 +140,7 @@ check(home.status == 200 and not is_console(home) and home.headers["Vary"] == "c
 check(is_console(pebble.ask("/", Accept="text/html", **session)), "no dashboard")
 check(pebble.ask("/incidents/9").status == 404 and "form" in pebble.ask("/login").text, "wrong routes")
 
-step("the old hostname is served until the new one has its certificate, also after a restart")
+step("the old hostname is served before and after the new one has its certificate, also after a restart")
 pebble.resolve(RENAMED, ["127.0.0.9"])
 server.cli("site", "update", "status", "--url", "https://" + STATUS)
 configure(RENAMED, "on")
@@ -153,7 +153,17 @@ check(pebble.ask("/healthz").status == 200, "a restart lost the old certificate"
 pebble.resolve(RENAMED, ["127.0.0.1"])
 configure(RENAMED, "on")
 serves("/healthz", name=RENAMED)
-serves("/healthz", 0)
+check(pebble.ask("/healthz").status == 200, "the new certificate ended the old hostname")
+
+step("after another change and a restart, all three hostnames work on both ports")
+pebble.resolve(THIRD, ["127.0.0.1"])
+configure(THIRD, "on")
+serves("/healthz", name=THIRD)
+server.stop()
+server.start()
+for hostname in NAME, RENAMED, THIRD:
+    for port in pebble.port, server.port:
+        serves("/healthz", name=hostname, address=("127.0.0.1", port))
 
 step("removing the hostname closes the port; a busy port is retried")
 configure(None)
