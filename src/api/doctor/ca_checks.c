@@ -33,7 +33,8 @@ static void check_rotation(struct wf_diagnosis *d, const struct wf_ca_state *s)
     else if (s->shown.rotation != WF__CA_ROTATION__UNSPECIFIED && !s->can_advance)
         add(d, "CA_ROTATION_UNFINISHED", "",
             WF_DOCTOR_TEXT(d, "the CA rotation waits for %s", wf_ca_waiting(s, &d->arena)),
-            "see `watchfire ca show`; start a member that is down, or remove it");
+            "see `watchfire ca show`; start a member that is down, or replace it as `watchfire "
+            "cluster status` says");
 }
 
 void wf_doctor_check_ca(struct wf_diagnosis *d)

@@ -34,6 +34,7 @@ struct provider_health {
     const char *problem; // NULL: none
     bool down;           // not only from some regions
     bool untested;
+    const char *fix; // NULL: check the provider's settings
 };
 
 static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
@@ -41,6 +42,7 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
 {
     const char *name = p->name;
     const Wf__Sounding *failed = NULL;
+    const char *regions = NULL, *nodes = NULL; // from which it fails
     bool passed = false, has_node = p->n_nodes == 0 || p->unprobed;
     for (size_t i = 0; i < r->n_soundings; i++) {
         const Wf__Sounding *s = r->soundings[i];
@@ -48,8 +50,12 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
             continue;
         has_node = true;
         passed |= s->state == WF__SOUNDING_STATE__GOOD;
-        if (s->state == WF__SOUNDING_STATE__FAILING || s->state == WF__SOUNDING_STATE__REFUSED)
-            failed = s;
+        if (s->state != WF__SOUNDING_STATE__FAILING && s->state != WF__SOUNDING_STATE__REFUSED)
+            continue;
+        if (!failed || strcmp(failed->region, s->region) != 0) // they are sorted by region
+            regions = regions ? WF_DOCTOR_TEXT(d, "%s, %s", regions, s->region) : s->region;
+        nodes = nodes ? WF_DOCTOR_TEXT(d, "%s, %s", nodes, s->node) : s->node;
+        failed = s;
     }
     for (size_t i = 0; i < r->n_conditions; i++)
         if (r->conditions[i]->failing && strcmp(r->conditions[i]->provider, name) == 0)
@@ -61,8 +67,14 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
     if (!failed)
         return (struct provider_health){.untested = !passed};
     return (struct provider_health){
-        WF_DOCTOR_TEXT(d, "its health check fails from %s: %s", failed->region, failed->failure),
-        .down = !passed};
+        WF_DOCTOR_TEXT(d, "its health check fails from %s: %s", regions, failed->failure),
+        .down = !passed,
+        .fix = passed ? WF_DOCTOR_TEXT(
+                            d,
+                            "other servers reach the provider, so check the firewall, proxy and "
+                            "DNS of %s, and any list of allowed addresses at the provider",
+                            nodes)
+                      : NULL};
 }
 
 static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
@@ -122,13 +134,15 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
                            "no health check has a result; send a test with `watchfire contact "
                            "test CONTACT`");
         if (health[i].problem)
-            wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "PROVIDER_FAILING",
-                          !(working >> p->channel & 1), WF_DOCTOR_TEXT(d, "provider %s", p->name),
-                          health[i].problem,
-                          WF_DOCTOR_TEXT(d,
-                                         "check its settings with `watchfire provider show %s`, "
-                                         "then send a test with `watchfire contact test CONTACT`",
-                                         p->name));
+            wf_doctor_add(
+                d, WF__DOCTOR_CHECK__PROVIDERS, "PROVIDER_FAILING", !(working >> p->channel & 1),
+                WF_DOCTOR_TEXT(d, "provider %s", p->name), health[i].problem,
+                health[i].fix
+                    ? health[i].fix
+                    : WF_DOCTOR_TEXT(d,
+                                     "check its settings with `watchfire provider show %s`, "
+                                     "then send a test with `watchfire contact test CONTACT`",
+                                     p->name));
         check_buttons(d, r, p);
     }
     d->no_provider = !any;

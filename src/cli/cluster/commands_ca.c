@@ -87,8 +87,9 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
                     NULL);
     else if (r->rotation != WF__CA_ROTATION__UNSPECIFIED)
         wf_cli_hint(cli,
-                    "the rotation continues by itself. Start a waiting member that is down, or:\n"
-                    "watchfire cluster remove NAME",
+                    "the rotation continues by itself. Start a waiting member that is down.\n"
+                    "If it is lost, this shows how to replace it:\n"
+                    "watchfire cluster status",
                     NULL);
     return WF_CLI_EXIT_OK;
 }

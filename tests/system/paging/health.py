@@ -65,6 +65,10 @@ def providers():
     way = c.others(c.leader())[-1]
     c.world.cut_off = {node.name for node in c.others(way)}
     shows("provider show webhook", r"(?s)(-1 +failing.*){2}")
+    blocked = sorted(c.others(way), key=lambda node: node.region)
+    said = Cli(c)("doctor")[1]
+    check("fails from %s, %s:" % tuple(node.region for node in blocked) in said and
+          "DNS of %s, %s," % tuple(node.name for node in blocked) in said, said)
     alert, m = c.page("ada"), c.take("ada-hook")
     check(c.ledger(alert, "ATTEMPT")[0]["node"] == way.name, str(c.ledger(alert, "ATTEMPT")))
     c.world.cut_off = set()

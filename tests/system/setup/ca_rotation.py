@@ -5,10 +5,11 @@ import http.client
 import json
 import shutil
 import ssl
+import subprocess
 import threading
 
 from lib import check, step, wait_for
-from local_server import Server
+from local_server import BUILD, Server
 from regions import cli_fails, invite, join, wait_for_voters
 
 
@@ -79,6 +80,8 @@ step("a rotation waits for a member that is down, and resumes")
 fra.stop()
 cli_fails(iad, "not all members", "ca", "add")
 cli_fails(iad, "waits for fra-1", "ca", "drop", "-y")
+advice = subprocess.run([BUILD / "watchfire", "ca", "show"], env=iad.env, capture_output=True, text=True).stderr
+check("cluster status" in advice and "cluster remove" not in advice, "three voters refuse a removal: " + advice)
 fra.start()
 wait_for("the rotation", lambda: ca(iad)["rotation"] == "CA_ROTATION_READY", 60, 0.5)
 for server in fra, iad, syd:
