@@ -50,14 +50,12 @@ const char *wf_opt_in_updating(struct wf_op *op, const ProtobufCMessage *thing,
 
     for (enum wf_shared what = 0; what < WF_SHARED_COUNT; what++) {
         const char *field = settings[what].field;
-        bool off = wf_field_flag(thing, field);
-        bool named = off || (mask && wf_list_contains(mask->paths, mask->n_paths, field));
-        if (!named || !wf_needs_opt_in(&op->s->db, s, what))
+        bool named = mask && !op->bulk && wf_list_contains(mask->paths, mask->n_paths, field);
+        if (!named || wf_field_flag(thing, field) || !wf_needs_opt_in(&op->s->db, s, what))
             continue;
         wf_mark_set(&op->s->db, WF_MARK_NEEDS_OPT_IN, s->name, field, 0);
-        if (!off)
-            allowed = wf_arena_printf(op->arena, "%s%s%s", allowed, *allowed ? " and " : "",
-                                      settings[what].words);
+        allowed = wf_arena_printf(op->arena, "%s%s%s", allowed, *allowed ? " and " : "",
+                                  settings[what].words);
     }
     if (!*allowed)
         return NULL;

@@ -19,7 +19,8 @@ bool wf_stakeholder_gets(struct wf_db *db, const Wf__Stakeholder *s, enum wf_sha
 void wf_opt_in_require(struct wf_op *op, const Wf__Stakeholder *s);
 void wf_opt_in_require_of_all(struct wf_op *op);
 
-// As wf_kind.updating: a setting that the update names applies from now on.
+// As wf_kind.updating: an update opts in to what its mask names and turns on. A change set never
+// opts in, because its mask also names a setting that the file merely omits.
 const char *wf_opt_in_updating(struct wf_op *op, const ProtobufCMessage *thing,
                                const Google__Protobuf__FieldMask *mask);
 

@@ -157,6 +157,37 @@ void wf_outbound_discard(struct wf_op *op, struct wf_subscription s, const char 
     store_status(op, s, status);
 }
 
+void wf_outbound_discard_events(struct wf_op *op, struct wf_subscription s,
+                                bool (*unwanted)(const Wf__Event *e))
+{
+    struct wf_db *db = &op->s->db;
+    int64_t *ids = wf_arena_calloc(op->arena, WF_OUTBOUND_QUEUE_MAX, sizeof *ids);
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT id, seq FROM outbound" OF " AND seq > 0 ORDER BY address, seq",
+                    "is", s.kind, s.name);
+    struct wf_outbound_row row;
+    size_t n = 0;
+
+    while (n < WF_OUTBOUND_QUEUE_MAX && wf_db_next(db, q)) {
+        struct wf_arena_mark mark = wf_arena_here(op->arena);
+        const Wf__Event *e = wf_event_read(db, op->arena, (uint64_t)sqlite3_column_int64(q, 1));
+        if (e && unwanted(e))
+            ids[n++] = sqlite3_column_int64(q, 0);
+        wf_arena_back(op->arena, mark);
+    }
+    wf_db_done(q);
+    if (n == 0)
+        return;
+    Wf__OutboundStatus *status = load_status(db, op->arena, s);
+    for (size_t i = 0; i < n && wf_outbound_read(db, op->arena, ids[i], &row); i++) {
+        wf_db_run(db, "DELETE FROM outbound WHERE id = ?", "i", row.id);
+        wf_db_run(db, "UPDATE outbound SET next_at = ? WHERE id = ?", "ii", op->time,
+                  oldest(db, s, row.address));
+        status->pending--;
+    }
+    store_status(op, s, status);
+}
+
 bool wf_outbound_cancel(struct wf_op *op, struct wf_subscription s, const char *address)
 {
     struct wf_db *db = &op->s->db;

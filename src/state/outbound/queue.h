@@ -39,6 +39,9 @@ bool wf_outbound_begin_test(struct wf_op *op, struct wf_subscription s);
 
 // Discards the deliveries to an address, or to all for NULL.
 void wf_outbound_discard(struct wf_op *op, struct wf_subscription s, const char *address);
+// Discards the deliveries of the events for which unwanted returns true.
+void wf_outbound_discard_events(struct wf_op *op, struct wf_subscription s,
+                                bool (*unwanted)(const Wf__Event *e));
 // Withdraws the deliveries to an address, and keeps the last failure. False if there were none.
 bool wf_outbound_cancel(struct wf_op *op, struct wf_subscription s, const char *address);
 // Ends the pauses before retries, because the settings have changed.

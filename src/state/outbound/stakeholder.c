@@ -75,6 +75,12 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_hours(op, "time_zone", NULL, 0, s->time_zone);
 }
 
+static bool is_internal_postmortem(const Wf__Event *e)
+{
+    return e->what_case == WF__EVENT__WHAT_POSTMORTEM &&
+           e->postmortem->stakeholders_get == WF__POSTMORTEM_VERSION__INTERNAL;
+}
+
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     static const Wf__Stakeholder nobody = WF__STAKEHOLDER__INIT;
@@ -94,6 +100,8 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     // A new stakeholder can have the name and the number of a deleted one.
     if (!before || s->disabled || s->no_links)
         wf_update_links_end(op, s->name);
+    if (s->no_internal_postmortems && !old->no_internal_postmortems)
+        wf_outbound_discard_events(op, subscription(s), is_internal_postmortem);
     bool new_recipient = strcmp(old->chat_provider, s->chat_provider) != 0 ||
                          strcmp(old->chat_channel, s->chat_channel) != 0;
     if (new_recipient || s->disabled)
@@ -162,9 +170,7 @@ void wf_stakeholder_offer(struct wf_op *op, const char *name, const Wf__Event *e
 
     if (!s || e->what_case == WF__EVENT__WHAT_STATUS || !wants(&op->s->db, s, inc))
         return;
-    if (e->what_case == WF__EVENT__WHAT_POSTMORTEM &&
-        e->postmortem->stakeholders_get == WF__POSTMORTEM_VERSION__INTERNAL &&
-        !wf_stakeholder_gets(&op->s->db, s, WF_SHARED_POSTMORTEMS))
+    if (is_internal_postmortem(e) && !wf_stakeholder_gets(&op->s->db, s, WF_SHARED_POSTMORTEMS))
         return;
     if (wf_filter_follow(op, subscription(s), e, inc) || e->what_case != WF__EVENT__WHAT_UPDATED)
         enqueue(op, s, e->seq);

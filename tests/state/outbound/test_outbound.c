@@ -278,6 +278,41 @@ static void a_stakeholder_keeps_what_it_had_at_schema_4(void **state)
     assert_int_equal(published(3, ",'version':1,'notify':1"), 0);
 }
 
+static void opting_out_does_not_replace_the_opt_in(void **state)
+{
+    (void)state;
+    STAKEHOLDER("old", "");
+    ok(NULL, "migrate", "'schema':5");
+    ok("sam", "update_stakeholder",
+       "'stakeholder':{'name':'old','no_links':true,'no_internal_postmortems':true}");
+    // As `watchfire apply` does with a file that omits both settings.
+    ok("sam", "stage_changes",
+       "'name':'file','changes':[{'change':{'config':{'action':'CONFIG_ACTION_UPDATED',"
+       "'stakeholder':"
+       "{'name':'old','manager':'sam','emails':['all@example.com']}}}}]");
+    ok("sam", "apply_changes", "'name':'file','staged':1");
+    assert_false(run_incident());
+    assert_int_equal(published(2, ",'version':1,'notify':1"), 0);
+
+    ok("sam", "update_stakeholder", "'stakeholder':{'name':'old','no_internal_postmortems':true}");
+    ok("sam", "update_stakeholder",
+       "'stakeholder':{'name':'old'},'update_mask':'noInternalPostmortems'");
+    assert_int_equal(published(3, ",'version':1,'notify':1"), WF__POSTMORTEM_VERSION__INTERNAL);
+}
+
+static void opting_out_withdraws_a_queued_internal_postmortem(void **state)
+{
+    (void)state;
+    STAKEHOLDER("partner", "");
+    run_incident();
+    ok("ricardo", "publish_postmortem", "'incident_id':'INC-1','version':1");
+    ok("ricardo", "declare_incident", "'title':'Again','severity':3");
+    assert_string_equal(due(WF_LANE_EMAIL, 2), "incident.postmortem");
+    ok("sam", "update_stakeholder",
+       "'stakeholder':{'name':'partner','no_internal_postmortems':true}");
+    delivers(WF_LANE_EMAIL, 3, "incident.declared");
+}
+
 static void an_address_in_many_subscriptions_gets_one_email(void **state)
 {
     (void)state;
@@ -330,6 +365,10 @@ static void links_end_with_a_suspension_and_stay_ended(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(opting_out_does_not_replace_the_opt_in, open_at_schema_3,
+                                        close_rig),
+        cmocka_unit_test_setup_teardown(opting_out_withdraws_a_queued_internal_postmortem, rig_open,
+                                        close_rig),
         cmocka_unit_test_setup_teardown(a_stakeholder_from_schema_3_needs_each_opt_in,
                                         open_at_schema_3, close_rig),
         cmocka_unit_test_setup_teardown(a_stakeholder_keeps_what_it_had_at_schema_4,
