@@ -208,6 +208,10 @@ def without_the_key(c):
     refusal = c.post(node, "ProviderService/SetProviderSecret", dict(name="sms", secret="x"))
     check("pager.key_file" in str(refusal), str(refusal))
     c.call("ProviderService/UpdateProvider", provider=dict(name="mattermost", regions=[node.region]), updateMask="regions")
+    # A slow restart counts as down for a moment, and pages skip such a node.
+    wait_for("the node to count as up", lambda: all(
+        m.get("health") == "MEMBER_HEALTH_UP" for m in c.call("ClusterService/GetClusterStatus")["members"]) and
+        "the node is down" not in str(c.call("ProviderService/GetProvider", name="sms")), 60)
     alert = c.page("kim")
     check(c.take("@kim.l").node != node.name, "another node sends")
     check("lacks the encryption key" in str(c.ledger(alert, "FAILED")), str(c.ledger(alert, "FAILED")))
