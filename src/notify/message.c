@@ -8,7 +8,7 @@
 #include "notify/gsm.h"
 #include "pager/alert_kind.h"
 #include "proto/time.h"
-#include "wording/self_alerts.h"
+#include "wording/problems.h"
 
 enum { SPOKEN_MAX = 300 };   // of a title: twenty seconds until the call names its keys
 enum { SMS_TITLE_MIN = 70 }; // id, service, severity, and some words of the summary
@@ -126,7 +126,7 @@ const char *wf_message_runbook(struct wf_arena *a, const Wf__Delivery *d, const 
     if (d->page->kind == WF__PAGE_KIND__CLUSTER)
         return own_runbook(a, wf_distress_runbook(d->page->text), link);
     const Wf__Signal *s = d->alert->signal;
-    if (*s->runbook_text && strcmp(s->runbook_text, wf_self_alert_runbook(s->key)) == 0)
+    if (wf_has_own_runbook(s))
         return own_runbook(a, s->runbook_text, link);
     const char *own = *s->runbook_url ? s->runbook_url : s->runbook_text;
     const char *outside = *own ? own : d->service ? d->service->runbook_url : "";

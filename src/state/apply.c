@@ -50,6 +50,7 @@
 #include "state/members/liveness.h"
 #include "state/members/members.h"
 #include "state/members/paths.h"
+#include "state/members/problem_alerts.h"
 #include "state/members/set_aside_alerts.h"
 #include "state/members/settings.h"
 #include "state/members/stand_ins.h"
@@ -337,6 +338,7 @@ bool wf_state_takes(struct wf_state *s, struct wf_bytes command)
     case WF__COMMAND__REQUEST_SEED_SETTINGS:
     case WF__COMMAND__REQUEST_MEMBERS:
     case WF__COMMAND__REQUEST_LIVENESS:
+    case WF__COMMAND__REQUEST_PROBLEMS:
     case WF__COMMAND__REQUEST_AUTOPILOT:
     case WF__COMMAND__REQUEST_RENEW_CLOCK:
     case WF__COMMAND__REQUEST_PROBE_VERDICT:

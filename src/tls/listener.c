@@ -91,6 +91,7 @@ static void greeted(struct conn_owner *o, struct wf_conn *c, enum wf_greeting wh
     bool node = who == WF_GREETING_NODE;
     if (c->reserved && !node) {
         struct wf_err err = {0};
+        wf_metric_add(l->metric.over_address, 1);
         wf_fail(&err, WF_RESOURCE_EXHAUSTED, "the last connections are for links between nodes");
         conn_destroy(c, &err);
         return;

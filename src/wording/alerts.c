@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "wording/rules.h"
-#include "wording/self_alerts.h"
+#include "wording/problems.h"
 
 #define DRILL_MARK "[DRILL] "
 
@@ -122,10 +122,10 @@ static const char *describe_request(struct wf_audience *to, Wf__Alert *m, const 
 
 static const char *title_from_facts(struct wf_audience *to, const Wf__Alert *m)
 {
-    const struct wf_self_alert *own = wf_self_alert_find(m->signal->key);
+    const struct wf_problem *own = wf_problem_by_key(m->signal->key);
     const struct wf_wording_input in = {.stored = m->worded_from->id,
                                         .subject = &m->worded_from->base};
-    const char *title = own ? wf_phrases_apply(to, own->titles, &in) : NULL;
+    const char *title = own ? wf_phrases_apply(to, own->alert.titles, &in) : NULL;
 
     for (size_t i = 0; !own && !title && i < sizeof titles / sizeof *titles; i++)
         if (titles[i].kind == m->kind)

@@ -2,7 +2,7 @@
 // Risks, doctor findings, cluster warnings and owned resources.
 #include <string.h>
 
-#include "wording/risks.h"
+#include "wording/problems.h"
 #include "wording/rules.h"
 
 static const char *describe(struct wf_audience *to, const struct wf_phrase *phrases,
@@ -12,38 +12,22 @@ static const char *describe(struct wf_audience *to, const struct wf_phrase *phra
                             &(struct wf_wording_input){.stored = stored, .subject = subject});
 }
 
-#define RISK(name, of_kind, ...)                                                                   \
-    [WF_RISK_##name] = {#name, .kind = WF__RISK_KIND__##of_kind, __VA_ARGS__}
-
-const struct wf_risk_type wf_risk_types[WF_RISK_CODES] = {
-    RISK(NO_CONTACT_METHOD, UNREACHABLE, "{user:user} has no contact method for urgent pages",
-         "$ has no contact for urgent pages"),
-    RISK(NOT_A_RESPONDER, UNREACHABLE, "{user:user} has left, or lacks the responder role",
-         "$ has left, or is no responder"),
-    RISK(NO_PROVIDER_FOR_USER, UNREACHABLE,
-         "no provider sends to the contact methods of {user:user}",
-         "no provider sends to the contacts of $"),
-    RISK(ONE_PROVIDER, ONE_PROVIDER, "{user:user} depends on one provider, {provider:provider}",
-         "*, $"),
-    RISK(NO_STEPS, GAP, NULL, "the policy has no steps, and pages nobody"),
-    RISK(EMPTY_STEP, GAP, "step {step}: {cause:gap}", "step $: *"),
-    RISK(GAP, GAP, NULL, "*"),
-    RISK(SHIFTS_END, SHIFTS_END, NULL, "*"),
-    RISK(MATCHER, MATCHER, NULL, "*"),
-};
-
 void wf_describe_risk(struct wf_audience *to, Wf__Risk *risk)
 {
     risk->description = risk->text;
-    for (const struct wf_risk_type *t = wf_risk_types; t < wf_risk_types + WF_RISK_CODES; t++) {
-        if (!*risk->code && t->kind == risk->kind &&
-            wf_phrase_apply(to, t->stored, "", risk->text)) {
-            const char *provider = wf_phrase_apply(to, t->stored, "{2}", risk->text);
+    for (const struct wf_problem *t = wf_problems; t < wf_problems + WF_PROBLEM_CODES; t++) {
+        if (!t->risk.stored)
+            continue;
+        if (!*risk->code && t->risk.kind == risk->kind &&
+            wf_phrase_apply(to, t->risk.stored, "", risk->text)) {
+            const char *provider = wf_phrase_apply(to, t->risk.stored, "{2}", risk->text);
             risk->code = t->code;
-            risk->provider = provider && t->kind == WF__RISK_KIND__ONE_PROVIDER ? provider : "";
+            risk->provider =
+                provider && t->risk.kind == WF__RISK_KIND__ONE_PROVIDER ? provider : "";
         }
-        const char *text =
-            strcmp(risk->code, t->code) == 0 ? wf_template_apply(to, t->shown, &risk->base) : NULL;
+        const char *text = strcmp(risk->code, t->code) == 0
+                               ? wf_template_apply(to, t->risk.shown, &risk->base)
+                               : NULL;
         if (text)
             risk->description = text;
     }

@@ -187,6 +187,10 @@ static const struct form notices[] = {
                    "acknowledged",
            .subject = "Contact methods or providers are suspended",
            LINK("Open the dashboard", "/")),
+    NOTICE(PROBLEM, "Problem", .text = "{text} ({id})",
+           .subject = "Watchfire found a problem: {text}", .heading = "{text}",
+           .lead = "The alert has the next step.", LINK("Open the alert", "/alerts/{id}"),
+           .why = "You get this because it affects you, or something that you own."),
 };
 
 // Pages without facts: those that a node has worded itself, and notices from before schema 5. The

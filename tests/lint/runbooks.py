@@ -6,8 +6,8 @@ import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-TABLE = (ROOT / "src/wording/self_alerts.c").read_text()
-PREFIXES = re.findall(r'\{"([a-z/]+)",\s*RUNBOOK', TABLE)
+TABLE = (ROOT / "src/wording/problem_table.inc").read_text()
+PREFIXES = set(re.findall(r'ALERT\("([a-z/]+)"', TABLE))
 INDEX = (ROOT / "docs/runbooks/README.md").read_text()
 SOURCES = {path: path.read_text() for path in (ROOT / "src/state").rglob("*.[ch]")}
 DEFINE = r'#define (\w+)\s+("[^"]*")'
@@ -34,9 +34,9 @@ for path, source in SOURCES.items():
             found = [prefix for prefix in PREFIXES if key.startswith(prefix)]
             used.update(found)
             if not found:
-                problems.append("%s: add the alert %s to src/wording/self_alerts.c" % (path.relative_to(ROOT), key))
+                problems.append("%s: add the alert %s to src/wording/problem_table.inc" % (path.relative_to(ROOT), key))
 problems += ["no code raises the alert " + prefix for prefix in PREFIXES if prefix not in used]
 problems += ["docs/runbooks/README.md lacks the alert " + prefix for prefix in PREFIXES if "`" + prefix not in INDEX]
-problems += ["docs/runbooks/%s.md does not exist" % name for name in re.findall(r'RUNBOOK\("([^"]+)"\)', TABLE)
-             if not (ROOT / "docs/runbooks" / (name + ".md")).exists()]
+problems += ["docs/%s.md does not exist" % name for name in re.findall(r'^PROBLEM\([^"]*"([^"]+)"', TABLE, re.M)
+             if not (ROOT / "docs" / (name + ".md")).exists()]
 sys.exit("\n".join(problems) or None)

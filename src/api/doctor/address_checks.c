@@ -7,8 +7,6 @@
 #include "state/members/acme.h"
 #include "state/site/site_reading.h"
 
-#define GUIDE "see docs/operate/public-hostname.md"
-
 // The gauge is for a node whose own certificate files take precedence over ACME.
 static bool lacks_certificate(struct wf_diagnosis *d, const struct wf_settings *s)
 {
@@ -45,23 +43,23 @@ static void check_status_page(struct wf_diagnosis *d, const struct wf_settings *
     const char *why = g_str_has_prefix(site->url, "http://")
                           ? "it is the local preview, which customers cannot reach"
                           : why_not_served(d, s, host);
-    if (why)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__PUBLIC_URL, "STATUS_PAGE_NOT_SERVED", false, subject,
+    if (!why)
+        wf_doctor_works(d, subject);
+    else
+        wf_doctor_add(d, WF_PROBLEM_STATUS_PAGE_NOT_SERVED, subject,
                       WF_DOCTOR_TEXT(d, "no node serves the status page at %s: %s", host, why),
-                      "give the cluster a public hostname, and point the status page's hostname "
-                      "at the nodes; " GUIDE);
+                      NULL);
 }
 
 void wf_doctor_check_addresses(struct wf_diagnosis *d)
 {
     const struct wf_settings *s = wf_settings_now();
     if (lacks_certificate(d, s))
-        wf_doctor_add(d, WF__DOCTOR_CHECK__CERTIFICATES, "NO_PUBLIC_CERTIFICATE", true, "",
+        wf_doctor_add(d, WF_PROBLEM_NO_PUBLIC_CERTIFICATE, "",
                       WF_DOCTOR_TEXT(
                           d,
                           "%s has no valid certificate, so senders and phones cannot connect to it",
                           s->public_name),
-                      "make port 443 of each address of the hostname reach a running node, and "
-                      "reload one node to order again; " GUIDE);
+                      NULL);
     check_status_page(d, s);
 }

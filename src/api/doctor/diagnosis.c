@@ -9,6 +9,7 @@
 #include "api/core/read.h"
 #include "api/services/rules.h"
 #include "pager/finding_groups.h"
+#include "state/members/problem_alerts.h"
 #include "state/wording/descriptions.h"
 
 // A page token is the prefix of a list, followed by that list's own token.
@@ -19,7 +20,8 @@ static const struct {
              {"services:", wf_doctor_check_services},   {"silences:", wf_doctor_check_silences},
              {"conflicts:", wf_doctor_check_conflicts}, {"holidays:", wf_doctor_check_holidays},
              {"hotlines:", wf_doctor_check_hotlines},   {"mailboxes:", wf_doctor_check_mailboxes},
-             {"primaries:", wf_doctor_check_primaries}, {"risks:", wf_doctor_check_risks}};
+             {"primaries:", wf_doctor_check_primaries}, {"traffic:", wf_doctor_check_traffic},
+             {"risks:", wf_doctor_check_risks}};
 enum { LISTS = sizeof lists / sizeof *lists };
 
 // A call that waits for the node's status.
@@ -30,21 +32,37 @@ struct pending_call {
     wf_doctor_reply *reply;
 };
 
-Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *code,
-                                 bool critical, const char *subject, const char *problem,
-                                 const char *fix)
+Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, enum wf_problem_code code,
+                                 const char *subject, const char *problem, const char *fix)
 {
+    const struct wf_problem *row = &wf_problems[code];
     Wf__DiagnoseResponse *r = &d->response;
     Wf__DoctorFinding *f = wf_arena_message(&d->arena, &wf__doctor_finding__descriptor);
-    f->check = check;
-    f->severity = critical ? WF__DOCTOR_SEVERITY__CRITICAL : WF__DOCTOR_SEVERITY__WARNING;
+    f->code = row->code;
+    f->check = row->check;
+    f->severity = row->severity;
+    f->alerting = row->alerting;
+    f->runbook = row->runbook;
     f->subject = wf_arena_text(&d->arena, subject);
     f->problem = wf_arena_text(&d->arena, problem);
-    f->fix = wf_arena_text(&d->arena, fix);
-    f->code = wf_arena_text(&d->arena, code);
-    wf_state_describe(d->api->reader, &d->arena, &f->base, (struct wf_time_zone){0});
+    f->fix = fix ? wf_arena_text(&d->arena, fix)
+                 : WF_DOCTOR_TEXT(d, "%s; see %s", row->step, row->runbook);
+    wf_state_describe(d->reader, &d->arena, &f->base, (struct wf_time_zone){0});
     r->findings = wf_arena_grow(&d->arena, r->findings, r->n_findings++, f);
     return f;
+}
+
+Wf__DoctorFinding *wf_doctor_critical_if(bool critical, Wf__DoctorFinding *f)
+{
+    f->severity = critical ? WF__DOCTOR_SEVERITY__CRITICAL : WF__DOCTOR_SEVERITY__WARNING;
+    return f;
+}
+
+void wf_doctor_works(struct wf_diagnosis *d, const char *subject)
+{
+    if (!wf_state_has_worked(d->reader, subject))
+        d->working = (const char **)wf_arena_grow(&d->arena, (void *)d->working, d->n_working++,
+                                                  wf_arena_text(&d->arena, subject));
 }
 
 void wf_doctor_skip(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *subject,
@@ -91,8 +109,10 @@ static void diagnose(struct wf_api *api, struct wf_call *call, const struct wf_n
                      Wf__ReadInfo info)
 {
     const Wf__DiagnoseRequest *request = (const void *)wf_call_request(call);
-    struct wf_diagnosis d = {
-        .api = api, .now = wf_api_time(api), .response = WF__DIAGNOSE_RESPONSE__INIT};
+    struct wf_diagnosis d = {.api = api,
+                             .reader = api->reader,
+                             .now = wf_api_time(api),
+                             .response = WF__DIAGNOSE_RESPONSE__INIT};
     struct wf_err err;
     if (!wf_api_arena(call, &d.arena))
         return;

@@ -1,32 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
-// The findings of one Diagnose call, and the checks that add them. Front thread.
+// The findings of one diagnosis, and the checks that add them. Front thread, except for the checks
+// of lists: these also run on the pool, so they use d->reader and only the options of d->api.
 #ifndef WF_API_DIAGNOSIS_H
 #define WF_API_DIAGNOSIS_H
 
 #include "api/core/context.h"
 #include "api/services/reports.h"
 #include "proto/arena.h"
-#include "watchfire/v1/doctor.pb-c.h"
+#include "wording/problems.h"
 
 // A problem that begins within this time is critical.
 enum { WF_DOCTOR_HORIZON_MS = 24 * 3600 * 1000 };
 
 struct wf_diagnosis {
     struct wf_api *api;
+    struct wf_state_reader *reader;
     struct wf_arena arena; // holds the findings and their texts; allocations cannot fail
     wf_unix_ms now;
     Wf__DiagnoseResponse response;
     Wf__MemberReport *reports[WF_MEMBERS_MAX]; // in the order of the status; NULL: none is recent
     bool no_provider;                          // found on this page
+    const char **working;                      // the subjects that work for the first time
+    size_t n_working;
 };
 
 #define WF_DOCTOR_TEXT(d, ...) wf_arena_printf(&(d)->arena, __VA_ARGS__)
 
-// Adds a finding and returns it. The texts are copied. docs/reference/findings.md lists the codes.
-// Findings with the same code and fix form a group, unless the caller sets their cause.
-Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *code,
-                                 bool critical, const char *subject, const char *problem,
-                                 const char *fix);
+// Adds a finding and returns it. The texts are copied. A NULL fix stands for the row's next step and
+// runbook. The caller may set the cause, by which findings share a group and an alert. Otherwise
+// faults are grouped by their code and resource, and other findings by their code and fix.
+Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, enum wf_problem_code code,
+                                 const char *subject, const char *problem, const char *fix);
+// Sets the finding's severity, and returns it.
+Wf__DoctorFinding *wf_doctor_critical_if(bool critical, Wf__DoctorFinding *f);
+// Notes that the subject works, or has worked. See needs_to_have_worked in wording/problems.h.
+void wf_doctor_works(struct wf_diagnosis *d, const char *subject);
 
 // Records that a check could not test the subject. The texts must outlive the response.
 void wf_doctor_skip(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *subject,
@@ -44,6 +52,8 @@ void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answ
 void wf_doctor_check_addresses(struct wf_diagnosis *d);
 // Checks who holds the CA key, the rotation, and the members' renewals.
 void wf_doctor_check_ca(struct wf_diagnosis *d);
+// Checks the backups of this node, whose subject is given.
+void wf_doctor_check_backups(struct wf_diagnosis *d, const char *node);
 // Checks what only this node knows. These findings reach the other members in its report.
 void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answer);
 
@@ -71,6 +81,7 @@ int wf_doctor_check_holidays(struct wf_diagnosis *d, const char **token, struct 
 int wf_doctor_check_hotlines(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_conflicts(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_primaries(struct wf_diagnosis *d, const char **token, struct wf_err *err);
+int wf_doctor_check_traffic(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 
 #endif

@@ -17,7 +17,7 @@ static bool can_verify(struct wf_diagnosis *d, const char *name)
     struct wf_bytes sealed;
     struct wf_err err;
     bool can = d->api->o.pager_key &&
-               wf_state_provider(d->api->reader, name, &p, &sealed, &err) == WF_OK &&
+               wf_state_provider(d->reader, name, &p, &sealed, &err) == WF_OK &&
                wf_pager_key_unseal(d->api->o.pager_key, name, sealed, secret, &err) == WF_OK &&
                *wf_twilio_auth_token(p, secret);
 
@@ -38,14 +38,16 @@ static void check_number(struct wf_diagnosis *d, const Wf__Hotline *h, const cha
         problem = "its provider's secret lacks Twilio's auth token or Telnyx's public key";
     }
     if (*problem)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "HOTLINE_UNUSABLE", true, subject,
+        wf_doctor_add(d, WF_PROBLEM_HOTLINE_UNUSABLE, subject,
                       WF_DOCTOR_TEXT(d, "calls fail, because %s", problem), fix);
     else if (!h->condition->last_call_at)
         wf_doctor_add(
-            d, WF__DOCTOR_CHECK__PROVIDERS, "HOTLINE_UNTESTED", false, subject,
+            d, WF_PROBLEM_HOTLINE_UNTESTED, subject,
             "no call has arrived in the last 30 days, so its number may not work",
             WF_DOCTOR_TEXT(d, "check that the number's voice webhook is %s%s, and call the number",
                            public_url, h->condition->webhook_path));
+    else if (h->condition->n_rings > 0)
+        wf_doctor_works(d, subject);
 }
 
 static void check_people(struct wf_diagnosis *d, const Wf__Hotline *h, const char *subject)
@@ -53,13 +55,11 @@ static void check_people(struct wf_diagnosis *d, const Wf__Hotline *h, const cha
     const Wf__HotlineCondition *c = h->condition;
 
     if (c->n_rings == 0)
-        wf_doctor_add(
-            d, WF__DOCTOR_CHECK__PEOPLE, "HOTLINE_RINGS_NOBODY", true, subject,
-            "nobody can be rung now, so callers can only leave a message",
-            "add a voice contact method for the people in its service's escalation policy");
+        wf_doctor_add(d, WF_PROBLEM_HOTLINE_RINGS_NOBODY, subject,
+                      "nobody can be rung now, so callers can only leave a message", NULL);
     else if (c->n_skips > 0)
         wf_doctor_add(
-            d, WF__DOCTOR_CHECK__PEOPLE, "HOTLINE_SKIPS_PEOPLE", false, subject,
+            d, WF_PROBLEM_HOTLINE_SKIPS_PEOPLE, subject,
             "calls skip people who have no voice contact method",
             WF_DOCTOR_TEXT(d, "run `watchfire hotline show %s`, and ask those people to add one",
                            h->name));
@@ -72,7 +72,7 @@ int wf_doctor_check_hotlines(struct wf_diagnosis *d, const char **token, struct 
 
     request.page_size = HOTLINES_PER_PAGE;
     request.page_token = *token;
-    int rc = wf_state_query(d->api->reader, &request.base, &response, err);
+    int rc = wf_state_query(d->reader, &request.base, &response, err);
     if (rc != WF_OK)
         return rc;
     // The checks use the reader again, so they need a copy.

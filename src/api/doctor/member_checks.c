@@ -74,23 +74,20 @@ static void check_machine(struct wf_diagnosis *d, const struct wf_member_status 
 {
     const char *node = subject_of(d, m);
     if (m->clock_off)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__QUORUM, "CLOCK_SKEW", false, node,
+        wf_doctor_add(d, WF_PROBLEM_CLOCK_SKEW, node,
                       WF_DOCTOR_TEXT(d, "its clock is %" PRId64 " s %s",
                                      imaxabs(m->clock_ahead_ms) / 1000,
                                      m->clock_ahead_ms < 0 ? "behind" : "ahead"),
-                      "check NTP on that machine; see docs/runbooks/clock-skew.md");
+                      NULL);
     if (m->disk_low)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__QUORUM, "DISK_LOW", false, node,
-                      "it is low on disk space",
-                      "free space in its data directory; see docs/runbooks/disk-full.md");
+        wf_doctor_add(d, WF_PROBLEM_DISK_LOW, node, "it is low on disk space", NULL);
     if (seen && seen->health == WF_HEALTH_UDP_IMPAIRED)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__QUORUM, "UDP_BLOCKED", false, node,
+        wf_doctor_add(d, WF_PROBLEM_UDP_BLOCKED, node,
                       "it is reachable by TCP but not by UDP, so failures are detected later",
-                      "open its port for UDP in both directions; see docs/runbooks/network.md");
+                      NULL);
     if (seen && seen->health == WF_HEALTH_ASYMMETRIC && m->connected)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__QUORUM, "NETWORK_ASYMMETRIC", false, node,
-                      "it is cut off from some nodes, or in one direction",
-                      "`watchfire cluster status` shows the regions; see docs/runbooks/network.md");
+        wf_doctor_add(d, WF_PROBLEM_NETWORK_ASYMMETRIC, node,
+                      "it is cut off from some nodes, or in one direction", NULL);
 }
 
 // --- differences ---
@@ -134,9 +131,9 @@ static void check_versions(struct wf_diagnosis *d, const struct wf_node_status *
             s->members[i].connected && *s->members[i].version ? s->members[i].version : NULL;
     struct difference found = compare(d, s, versions);
     if (found.subject)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SETTINGS, "VERSIONS_DIFFER", false, found.subject,
+        wf_doctor_add(d, WF_PROBLEM_VERSIONS_DIFFER, found.subject,
                       WF_DOCTOR_TEXT(d, "the servers run different versions: %s", found.text),
-                      "upgrade the older servers, one at a time");
+                      NULL);
 }
 
 static const char *value_of(const Wf__MemberReport *report, const char *key)
@@ -165,7 +162,7 @@ static void check_setting(struct wf_diagnosis *d, const struct wf_node_status *s
     struct difference found = compare(d, s, values);
     if (found.subject)
         wf_doctor_add(
-            d, check_of_setting(key), "SETTINGS_DIFFER", false, found.subject,
+            d, WF_PROBLEM_SETTINGS_DIFFER, found.subject,
             WF_DOCTOR_TEXT(d, "%s differs between servers: %s", key, found.text),
             WF_DOCTOR_TEXT(d,
                            "remove %s from %s, and set it once with `watchfire settings set`. "
@@ -173,7 +170,8 @@ static void check_setting(struct wf_diagnosis *d, const struct wf_node_status *s
                            key,
                            wf_doctor_is_serve(d)
                                ? "the servers' flags, variables and watchfired.yaml"
-                               : "each server's watchfired.yaml"));
+                               : "each server's watchfired.yaml"))
+            ->check = check_of_setting(key);
 }
 
 void wf_doctor_check_members(struct wf_diagnosis *d, const struct wf_node_ask *answer)

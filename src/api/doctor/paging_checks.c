@@ -24,9 +24,9 @@ static const void *query(struct wf_diagnosis *d, const ProtobufCMessage *request
                          struct wf_err *err)
 {
     ProtobufCMessage *response;
-    if (wf_state_query(d->api->reader, request, &response, err) != WF_OK)
+    if (wf_state_query(d->reader, request, &response, err) != WF_OK)
         return NULL;
-    wf_state_describe(d->api->reader, NULL, response, (struct wf_time_zone){0});
+    wf_state_describe(d->reader, NULL, response, (struct wf_time_zone){0});
     return response;
 }
 
@@ -104,8 +104,7 @@ static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersRespons
                              "use a bot that has no webhook and serves nothing else, "
                              "or run `watchfire provider update %s --one-way`",
                              p->name);
-    wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "BUTTONS_FAILING", false,
-                  WF_DOCTOR_TEXT(d, "provider %s", p->name),
+    wf_doctor_add(d, WF_PROBLEM_BUTTONS_FAILING, WF_DOCTOR_TEXT(d, "provider %s", p->name),
                   WF_DOCTOR_TEXT(d, "its %s (on %s)", failure, nodes), fix);
 }
 
@@ -134,24 +133,25 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
                            "no health check has a result; send a test with `watchfire contact "
                            "test CONTACT`");
         if (health[i].problem)
-            wf_doctor_add(
-                d, WF__DOCTOR_CHECK__PROVIDERS, "PROVIDER_FAILING", !(working >> p->channel & 1),
-                WF_DOCTOR_TEXT(d, "provider %s", p->name), health[i].problem,
-                health[i].fix
-                    ? health[i].fix
-                    : WF_DOCTOR_TEXT(d,
-                                     "check its settings with `watchfire provider show %s`, "
-                                     "then send a test with `watchfire contact test CONTACT`",
-                                     p->name));
+            wf_doctor_critical_if(
+                !(working >> p->channel & 1),
+                wf_doctor_add(
+                    d, WF_PROBLEM_PROVIDER_FAILING, WF_DOCTOR_TEXT(d, "provider %s", p->name),
+                    health[i].problem,
+                    health[i].fix
+                        ? health[i].fix
+                        : WF_DOCTOR_TEXT(d,
+                                         "check its settings with `watchfire provider show %s`, "
+                                         "then send a test with `watchfire contact test CONTACT`",
+                                         p->name)));
         check_buttons(d, r, p);
     }
     d->no_provider = !any;
     if (!any) {
-        Wf__DoctorFinding *f =
-            wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, "NO_PROVIDER", true, "",
-                          "no provider is enabled, so no page can be sent",
-                          r->n_providers ? "run `watchfire provider enable NAME`"
-                                         : "run `watchfire provider create NAME CHANNEL`");
+        Wf__DoctorFinding *f = wf_doctor_add(
+            d, WF_PROBLEM_NO_PROVIDER, "", "no provider is enabled, so no page can be sent",
+            r->n_providers ? "run `watchfire provider enable NAME`"
+                           : "run `watchfire provider create NAME CHANNEL`");
         f->cause = NO_PROVIDER_CAUSE;
     }
     *token = r->next_page_token;
@@ -162,7 +162,7 @@ static void check_self_monitoring_suppressed(struct wf_diagnosis *d,
                                              const struct wf_owner_reach *reach)
 {
     if (reach->silence)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__OWNERS, "OWNERS_UNREACHABLE", true, "",
+        wf_doctor_add(d, WF_PROBLEM_OWNERS_UNREACHABLE, "",
                       WF_DOCTOR_TEXT(d,
                                      "the silence %s suppresses alerts about Watchfire itself, so "
                                      "a lost server or region would page nobody",
@@ -172,7 +172,7 @@ static void check_self_monitoring_suppressed(struct wf_diagnosis *d,
                                      " to it, or run `watchfire silence delete %s`",
                                      reach->silence));
     else if (reach->in_maintenance)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__OWNERS, "OWNERS_UNREACHABLE", true, "",
+        wf_doctor_add(d, WF_PROBLEM_OWNERS_UNREACHABLE, "",
                       "the service " WF_OWNERS_SERVICE
                       " is in maintenance, so a lost server or region would page nobody",
                       "when your work is done, run `watchfire service resume " WF_OWNERS_SERVICE
@@ -183,13 +183,13 @@ int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf
 {
     struct wf_owner_reach owners;
     *token = "";
-    int rc = wf_state_owner_reach(d->api->reader, d->now, &owners, err);
+    int rc = wf_state_owner_reach(d->reader, d->now, &owners, err);
     if (rc == WF_OK && owners.reachable)
         check_self_monitoring_suppressed(d, &owners);
     if (rc != WF_OK || owners.reachable)
         return rc;
     Wf__DoctorFinding *f = wf_doctor_add(
-        d, WF__DOCTOR_CHECK__OWNERS, "OWNERS_UNREACHABLE", true, "",
+        d, WF_PROBLEM_OWNERS_UNREACHABLE, "",
         WF_DOCTOR_TEXT(d, "no %s can be paged, so a lost server or region would page nobody",
                        owners.by_policy ? "person in the self-monitoring policy" : "admin"),
         owners.by_policy
@@ -204,7 +204,7 @@ int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf
 
 // Warns of a period without pages if it overlaps the next 24 hours. Either time may be absent.
 static void check_suppression(struct wf_diagnosis *d, const Google__Protobuf__Timestamp *start,
-                              const Google__Protobuf__Timestamp *end, const char *code,
+                              const Google__Protobuf__Timestamp *end, enum wf_problem_code code,
                               bool critical, const char *subject, const char *problem,
                               const char *fix)
 {
@@ -212,7 +212,7 @@ static void check_suppression(struct wf_diagnosis *d, const Google__Protobuf__Ti
     if (from > d->now + WF_DOCTOR_HORIZON_MS || (end && wf_timestamp_ms(end) <= d->now))
         return;
     Wf__DoctorFinding *f =
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, code, critical, subject, problem, fix);
+        wf_doctor_critical_if(critical, wf_doctor_add(d, code, subject, problem, fix));
     if (from > d->now)
         f->starts_at = wf_arena_time(&d->arena, from);
 }
@@ -224,18 +224,18 @@ static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
     if (s->stage == WF__STAGE__DEACTIVATED || s->stage == WF__STAGE__SUNSET)
         return;
     if (!*s->policy)
-        wf_doctor_add(
-            d, WF__DOCTOR_CHECK__SERVICES, "NO_POLICY", !unreleased, subject,
-            "it has no escalation policy",
-            WF_DOCTOR_TEXT(d, "run `watchfire service update %s --policy POLICY`", s->name));
+        wf_doctor_critical_if(
+            !unreleased,
+            wf_doctor_add(
+                d, WF_PROBLEM_NO_POLICY, subject, "it has no escalation policy",
+                WF_DOCTOR_TEXT(d, "run `watchfire service update %s --policy POLICY`", s->name)));
     if (s->shadow)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "SHADOW_MODE", false, subject,
-                      "it is in shadow mode and pages nobody",
+        wf_doctor_add(d, WF_PROBLEM_SHADOW_MODE, subject, "it is in shadow mode and pages nobody",
                       WF_DOCTOR_TEXT(d, "run `watchfire service live %s`", s->name));
     if (s->maintenance_ends_at)
         check_suppression(
-            d, s->maintenance_starts_at, s->maintenance_ends_at, "IN_MAINTENANCE", false, subject,
-            "it is in maintenance and pages nobody",
+            d, s->maintenance_starts_at, s->maintenance_ends_at, WF_PROBLEM_IN_MAINTENANCE, false,
+            subject, "it is in maintenance and pages nobody",
             WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire service resume %s`",
                            s->name));
 }
@@ -243,12 +243,10 @@ static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
 static int check_runbook(struct wf_diagnosis *d, const Wf__Service *s, struct wf_err *err)
 {
     bool has = s->stage != WF__STAGE__PRODUCTION || *s->runbook_url;
-    int rc = has ? WF_OK : wf_state_has_runbook(d->api->reader, s->name, &has, err);
+    int rc = has ? WF_OK : wf_state_has_runbook(d->reader, s->name, &has, err);
     if (rc == WF_OK && !has)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "NO_RUNBOOK", false,
-                      WF_DOCTOR_TEXT(d, "service %s", s->name),
-                      "it is in production and has no runbook",
-                      "run `watchfire runbook create NAME --service SERVICE --file FILE.md`");
+        wf_doctor_add(d, WF_PROBLEM_NO_RUNBOOK, WF_DOCTOR_TEXT(d, "service %s", s->name),
+                      "it is in production and has no runbook", NULL);
     return rc;
 }
 
@@ -261,10 +259,7 @@ int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct 
     if (!r)
         return (int)err->code;
     if (r->n_services == 0 && !**token)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "NO_SERVICE", true, "",
-                      "there is no service to receive alerts",
-                      "run `watchfire policy create POLICY --step USER`, then `watchfire service "
-                      "create NAME --policy POLICY`");
+        wf_doctor_add(d, WF_PROBLEM_NO_SERVICE, "", "there is no service to receive alerts", NULL);
     int rc = WF_OK;
     for (size_t i = 0; i < r->n_services && rc == WF_OK; i++) {
         check_service(d, r->services[i]);
@@ -278,7 +273,7 @@ static int check_silenced_monitors(struct wf_diagnosis *d, const Wf__Silence *s,
                                    struct wf_err *err)
 {
     Wf__SilencedMonitors *found;
-    int rc = wf_state_silenced(d->api->reader, s, &found, work, err);
+    int rc = wf_state_silenced(d->reader, s, &found, work, err);
     if (rc != WF_OK || !found)
         return rc;
     const char *problem = found->total == 0
@@ -288,8 +283,7 @@ static int check_silenced_monitors(struct wf_diagnosis *d, const Wf__Silence *s,
                                                                 found->n_monitors, found->total),
                                                found->incomplete ? ", and possibly of others" : "");
     Wf__DoctorFinding *f = wf_doctor_add(
-        d, WF__DOCTOR_CHECK__SERVICES, "MONITORS_SILENCED", false,
-        WF_DOCTOR_TEXT(d, "silence %s", s->name), problem,
+        d, WF_PROBLEM_MONITORS_SILENCED, WF_DOCTOR_TEXT(d, "silence %s", s->name), problem,
         WF_DOCTOR_TEXT(
             d,
             "if that is not intended, label them, as in `watchfire heartbeat update NAME "
@@ -305,7 +299,7 @@ static int check_silenced_services(struct wf_diagnosis *d, const Wf__Silence *s,
                                    struct wf_err *err)
 {
     struct wf_silenced_services found;
-    int rc = wf_state_silenced_services(d->api->reader, s, &found, work, err);
+    int rc = wf_state_silenced_services(d->reader, s, &found, work, err);
     if (rc != WF_OK || found.n == 0)
         return rc;
     const char *services =
@@ -314,7 +308,7 @@ static int check_silenced_services(struct wf_diagnosis *d, const Wf__Silence *s,
         : found.n == 1 ? found.first
                        : WF_DOCTOR_TEXT(d, "%s and other services", found.first);
     check_suppression(
-        d, s->starts_at, s->ends_at, "SERVICE_SILENCED", found.any_name,
+        d, s->starts_at, s->ends_at, WF_PROBLEM_SERVICE_SILENCED, found.any_name,
         WF_DOCTOR_TEXT(d, "silence %s", s->name),
         WF_DOCTOR_TEXT(d, "it suppresses every %salert of %s%s", s->n_matchers ? "critical " : "",
                        services, s->n_hours || *s->monthly ? " during its hours" : ""),
@@ -361,8 +355,7 @@ int wf_doctor_check_holidays(struct wf_diagnosis *d, const char **token, struct 
         int last = (int)c->condition->last_year;
         if (c->n_teams > 0 && last != 0 && last < needed)
             wf_doctor_add(
-                d, WF__DOCTOR_CHECK__SCHEDULES, "HOLIDAYS_END", false,
-                WF_DOCTOR_TEXT(d, "holiday_calendar %s", c->name),
+                d, WF_PROBLEM_HOLIDAYS_END, WF_DOCTOR_TEXT(d, "holiday_calendar %s", c->name),
                 WF_DOCTOR_TEXT(d, "its dates end with %d, so later holidays count as working days",
                                last),
                 WF_DOCTOR_TEXT(d, "run `watchfire holidays import %s FILE` with the next years",
@@ -384,12 +377,11 @@ int wf_doctor_check_mailboxes(struct wf_diagnosis *d, const char **token, struct
         const Wf__Mailbox *m = r->mailboxes[i];
         const char *subject = WF_DOCTOR_TEXT(d, "mailbox %s", m->name);
         if (m->condition->state == WF__MAILBOX_STATE__NO_SECRET)
-            wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "MAILBOX_NO_SECRET", true, subject,
+            wf_doctor_add(d, WF_PROBLEM_MAILBOX_NO_SECRET, subject,
                           "it has no password or OAuth2 secret, so its emails page nobody",
                           WF_DOCTOR_TEXT(d, "run `watchfire mailbox secret %s`", m->name));
         else if (m->condition->state == WF__MAILBOX_STATE__FAILING)
-            wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "MAILBOX_UNREADABLE", true, subject,
-                          m->condition->failure,
+            wf_doctor_add(d, WF_PROBLEM_MAILBOX_UNREADABLE, subject, m->condition->failure,
                           WF_DOCTOR_TEXT(d, "check `watchfire mailbox show %s`", m->name));
     }
     *token = r->next_page_token;
@@ -412,10 +404,10 @@ static void add_conflict(struct wf_diagnosis *d, const Wf__Conflict *c)
         c->cover_requested ? "get someone to accept the pending cover request, or " : "",
         c->schedule, c->user, wf_rfc3339(from / 1000 * 1000, starts),
         wf_rfc3339(wf_timestamp_ms(c->ends_at) / 1000 * 1000, ends));
-    Wf__DoctorFinding *f =
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SCHEDULES, away ? "TIME_OFF" : "OWN_BACKUP",
-                      away && from < d->now + WF_DOCTOR_HORIZON_MS,
-                      WF_DOCTOR_TEXT(d, "schedule %s", c->schedule), c->description, fix);
+    Wf__DoctorFinding *f = wf_doctor_critical_if(
+        away && from < d->now + WF_DOCTOR_HORIZON_MS,
+        wf_doctor_add(d, away ? WF_PROBLEM_TIME_OFF : WF_PROBLEM_OWN_BACKUP,
+                      WF_DOCTOR_TEXT(d, "schedule %s", c->schedule), c->description, fix));
     f->description = f->problem;
     f->user = wf_arena_text(&d->arena, c->user);
     if (from > d->now)
@@ -468,8 +460,7 @@ static const char *fix_for(struct wf_diagnosis *d, const Wf__Risk *r)
                               "add CHANNEL ADDRESS --user %s`",
                               r->user);
     case WF__RISK_KIND__SHIFTS_END:
-        return "read in the leader's log why the shifts were not extended; usually tzdata is "
-               "missing";
+        return NULL;
     default:
         return WF_DOCTOR_TEXT(d, "correct the matcher with `watchfire %.*s update`", kind_length,
                               r->where);
@@ -498,14 +489,11 @@ int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_
     for (size_t i = 0; i < r->n_risks; i++) {
         const Wf__Risk *risk = r->risks[i];
         wf_unix_ms from = risk->starts_at ? wf_timestamp_ms(risk->starts_at) : 0;
-        bool matcher = risk->kind == WF__RISK_KIND__MATCHER;
-        bool loses_pages = !matcher && risk->kind != WF__RISK_KIND__ONE_PROVIDER;
-        Wf__DoctorCheck check = matcher       ? WF__DOCTOR_CHECK__SERVICES
-                                : *risk->user ? WF__DOCTOR_CHECK__PEOPLE
-                                              : WF__DOCTOR_CHECK__SCHEDULES;
-        Wf__DoctorFinding *f =
-            wf_doctor_add(d, check, risk->code, loses_pages && from < d->now + WF_DOCTOR_HORIZON_MS,
-                          risk->where, risk->text, fix_for(d, risk));
+        const struct wf_problem *row = wf_problem_by_code(risk->code);
+        Wf__DoctorFinding *f = wf_doctor_critical_if(
+            row->severity == WF__DOCTOR_SEVERITY__CRITICAL && from < d->now + WF_DOCTOR_HORIZON_MS,
+            wf_doctor_add(d, (enum wf_problem_code)(row - wf_problems), risk->where, risk->text,
+                          fix_for(d, risk)));
         if (*risk->user)
             f->description = wf_arena_text(&d->arena, risk->description);
         f->user = wf_arena_text(&d->arena, risk->user);

@@ -22,22 +22,22 @@ static int find_member(const struct survey *v, const char *name)
     return -1;
 }
 
-static const char *code_of(const Wf__PathTest *t)
+static enum wf_problem_code code_of(const Wf__PathTest *t)
 {
     bool address = t->kind == WF__PATH_KIND__ADDRESS;
     if (wf_path_certificate_failed(t))
-        return address ? "CERTIFICATE_INVALID" : "PUBLIC_CERTIFICATE_INVALID";
+        return address ? WF_PROBLEM_CERTIFICATE_INVALID : WF_PROBLEM_PUBLIC_CERTIFICATE_INVALID;
     switch (t->outcome) {
     case WF__PATH_OUTCOME__DNS_FAILED:
-        return "DNS_FAILING";
+        return WF_PROBLEM_DNS_FAILING;
     case WF__PATH_OUTCOME__REJECTED:
-        return "TEST_ALERT_REJECTED";
+        return WF_PROBLEM_TEST_ALERT_REJECTED;
     case WF__PATH_OUTCOME__WRONG_SERVER:
-        return "WRONG_SERVER";
+        return WF_PROBLEM_WRONG_SERVER;
     default:
-        return address                            ? "ADDRESS_UNREACHABLE"
-               : t->kind == WF__PATH_KIND__PUBLIC ? "PUBLIC_PORT_UNREACHABLE"
-                                                  : "PUBLIC_URL_UNREACHABLE";
+        return address                            ? WF_PROBLEM_ADDRESS_UNREACHABLE
+               : t->kind == WF__PATH_KIND__PUBLIC ? WF_PROBLEM_PUBLIC_PORT_UNREACHABLE
+                                                  : WF_PROBLEM_PUBLIC_URL_UNREACHABLE;
     }
 }
 
@@ -62,12 +62,8 @@ static const char *fix_of(const struct survey *v, const Wf__PathTest *t)
 {
     if (wf_path_certificate_failed(t))
         return certificate_fix(v, t);
-    if (t->outcome == WF__PATH_OUTCOME__DNS_FAILED)
-        return "check the hostname's DNS records, and the servers' name servers" RUNBOOK;
-    if (t->outcome == WF__PATH_OUTCOME__REJECTED)
-        return "check /readyz and the log of that server, or the proxy's backends" RUNBOOK;
-    if (t->outcome == WF__PATH_OUTCOME__WRONG_SERVER)
-        return "correct the DNS record, port forwarding or proxy rule that leads there" RUNBOOK;
+    if (t->outcome != WF__PATH_OUTCOME__UNREACHABLE)
+        return NULL;
     return WF_DOCTOR_TEXT(
         v->d, "check that something listens at %s, and that firewalls admit it%s%s" RUNBOOK,
         t->address, t->kind == WF__PATH_KIND__URL ? ", or remove the address from DNS" : "",
@@ -117,10 +113,13 @@ static void add_failure(const struct survey *v, unsigned by, Wf__PathTest t)
     Wf__DoctorCheck check = wf_path_certificate_failed(&t)     ? WF__DOCTOR_CHECK__CERTIFICATES
                             : t.kind == WF__PATH_KIND__ADDRESS ? WF__DOCTOR_CHECK__INTAKE
                                                                : WF__DOCTOR_CHECK__PUBLIC_URL;
-    Wf__DoctorFinding *f = wf_doctor_add(
-        d, check, code_of(&t), certain && (!down || (url && !url_works(d->reports[by]))),
-        url ? WF_DOCTOR_TEXT(d, "url %s", t.url) : WF_DOCTOR_TEXT(d, "node %s", t.server),
-        wf_path_problem(&d->arena, &t, from), fix_of(v, &t));
+    Wf__DoctorFinding *f =
+        wf_doctor_critical_if(certain && (!down || (url && !url_works(d->reports[by]))),
+                              wf_doctor_add(d, code_of(&t),
+                                            url ? WF_DOCTOR_TEXT(d, "url %s", t.url)
+                                                : WF_DOCTOR_TEXT(d, "node %s", t.server),
+                                            wf_path_problem(&d->arena, &t, from), fix_of(v, &t)));
+    f->check = check;
     f->description = f->problem;
     f->cause =
         down ? wf_doctor_down_cause(d, v->s, t.server)

@@ -10,26 +10,26 @@ static void check(struct wf_diagnosis *d, const Wf__PrimaryPager *p)
     size_t keyless = s->n_services_without_key;
 
     if (s->deliveries->suspended)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "PRIMARY_SUSPENDED", false, subject,
+        wf_doctor_add(d, WF_PROBLEM_PRIMARY_SUSPENDED, subject,
                       "the credential that configured it was revoked, so Watchfire pages at once",
                       WF_DOCTOR_TEXT(d,
                                      "check its settings, replace its secrets, and run `watchfire "
                                      "grant adopt primary_pager/%s`",
                                      p->name));
     if (!s->has_webhook_secret)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "PRIMARY_NO_SECRET", false, subject,
+        wf_doctor_add(d, WF_PROBLEM_PRIMARY_NO_SECRET, subject,
                       "it has no webhook secret, so Watchfire also pages for alerts that are "
                       "acknowledged there",
                       WF_DOCTOR_TEXT(d, "run `watchfire primary-pager secret %s`", p->name));
     else if (!s->last_webhook_at)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "PRIMARY_NO_WEBHOOK", false, subject,
+        wf_doctor_add(d, WF_PROBLEM_PRIMARY_NO_WEBHOOK, subject,
                       "no authenticated webhook has arrived from it yet",
                       WF_DOCTOR_TEXT(d,
                                      "point its webhook to /hooks/primary/%s on the public "
                                      "hostname, and send a test event",
                                      p->name));
     if (keyless > 0)
-        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, "PRIMARY_NO_KEY", false, subject,
+        wf_doctor_add(d, WF_PROBLEM_PRIMARY_NO_KEY, subject,
                       WF_DOCTOR_TEXT(d, "it has no integration key for %zu of its services, so %s",
                                      keyless,
                                      p->forward ? "alerts are not forwarded"
@@ -38,9 +38,10 @@ static void check(struct wf_diagnosis *d, const Wf__PrimaryPager *p)
                                      p->name, s->services_without_key[0]));
     if (s->deliveries->failure)
         wf_doctor_add(
-            d, WF__DOCTOR_CHECK__SERVICES, "PRIMARY_FAILING", false, subject,
+            d, WF_PROBLEM_PRIMARY_FAILING, subject,
             WF_DOCTOR_TEXT(d, "the last request to it failed: %s", s->deliveries->failure->detail),
-            "check the vendor's status page, the URL and the integration keys");
+            NULL)
+            ->cause = WF_DOCTOR_TEXT(d, "outbound/primary_pager/%s", p->name);
 }
 
 int wf_doctor_check_primaries(struct wf_diagnosis *d, const char **token, struct wf_err *err)
@@ -49,7 +50,7 @@ int wf_doctor_check_primaries(struct wf_diagnosis *d, const char **token, struct
     ProtobufCMessage *response;
 
     request.page_token = *token;
-    int rc = wf_state_query(d->api->reader, &request.base, &response, err);
+    int rc = wf_state_query(d->reader, &request.base, &response, err);
     if (rc != WF_OK)
         return rc;
     const Wf__ListPrimaryPagersResponse *r = (const void *)response;

@@ -14,6 +14,7 @@
 #include "base/loopback.h"
 #include "pager/match/signal.h"
 #include "port/settings.h"
+#include "proto/downgrade.h"
 
 #define TEXT(r, ...) wf_arena_printf(&(r)->arena, __VA_ARGS__)
 
@@ -396,11 +397,19 @@ static void on_transfer(void *request, CURLcode code)
 
 static void begin(struct wf_rounds *r, const struct wf_node_ask *answer)
 {
-    struct wf_diagnosis d = {
-        .api = r->api, .now = r->began, .response = WF__DIAGNOSE_RESPONSE__INIT};
+    struct wf_diagnosis d = {.api = r->api,
+                             .reader = r->api->reader,
+                             .now = r->began,
+                             .response = WF__DIAGNOSE_RESPONSE__INIT};
     wf_arena_init_sure(&d.arena);
     wf_doctor_check_self(&d, answer);
-    const Wf__DiagnoseResponse *found = wf_arena_clone(&r->arena, &d.response.base);
+    // Older members reject a report with fields that they do not know.
+    const ProtobufCMessageDescriptor *type = d.response.base.descriptor;
+    uint8_t *packed =
+        wf_arena_alloc(&d.arena, protobuf_c_message_get_packed_size(&d.response.base) + 1);
+    size_t len = protobuf_c_message_pack(&d.response.base, packed);
+    len = wf_proto_downgrade(type, packed, len, MAX(r->schema, WF_SCHEMA_4)).len;
+    const Wf__DiagnoseResponse *found = wf_arena_unpack(&r->arena, type, len, packed);
     wf_arena_free(&d.arena);
     Wf__MemberReport *own = wf_report_own(r->api, &r->arena);
     own->diagnosed = true;

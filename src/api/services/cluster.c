@@ -202,8 +202,8 @@ static void reply_with_warnings(struct wf_call *call, Wf__GetClusterStatusRespon
     wf_arena_init(&arena, WF_CALL_MEMORY_MAX);
     for (unsigned i = 0; i < w->n; i++) {
         wf__cluster_warning__init(&details[i]);
-        details[i].code = w->code[i];
-        details[i].node = w->node[i];
+        details[i].code = wf_problems[w->code[i]].code;
+        details[i].node = strncmp(details[i].code, "NODE_", strlen("NODE_")) == 0 ? w->node[i] : "";
         details[i].description =
             wf_describe_cluster_warning(&(struct wf_audience){.arena = &arena}, w->text[i]);
         pointers[i] = &details[i];

@@ -26,36 +26,20 @@
 
 #define SEE_MISLED " (docs/runbooks/quarantined-node.md)"
 
-static void add(struct wf_cluster_warnings *w, enum wf_warning_kind kind, const char *text)
+#define NONE WF_PROBLEM_CODES
+
+static void add_about(struct wf_cluster_warnings *w, const char *node, enum wf_problem_code code,
+                      const char *text)
 {
-    static const char *const codes[WF_WARNING_KINDS] = {
-        [WF_WARNING_NO_LEADER] = "NO_LEADER",
-        [WF_WARNING_STALLED] = "STALLED",
-        [WF_WARNING_SPLIT_BRAIN] = "SPLIT_BRAIN",
-        [WF_WARNING_ONE_WAY] = "NODE_ONE_WAY",
-        [WF_WARNING_ROLLED_BACK] = "NODE_ROLLED_BACK",
-        [WF_WARNING_OLD_CA] = "OLD_CA",
-        [WF_WARNING_NO_CA_HOLDER] = "NO_CA_HOLDER",
-        [WF_WARNING_CA_ROTATION] = "CA_ROTATION_UNFINISHED",
-        [WF_WARNING_DISKS_FULL] = "DISKS_FULL",
-        [WF_WARNING_DISK_LOW] = "DISK_LOW",
-        [WF_WARNING_CLOCK] = "CLOCK_SKEW",
-        [WF_WARNING_ENCRYPTION_KEY] = "WRONG_ENCRYPTION_KEY",
-        [WF_WARNING_LAST_VOTER] = "LAST_VOTER",
-        [WF_WARNING_REGIONS] = "VOTER_PLACEMENT",
-        [WF_WARNING_CERTIFICATE] = "CERTIFICATE_EXPIRING",
-        [WF_WARNING_ADDRESS] = "WRONG_ADDRESS",
-        [WF_WARNING_BACKUPS] = "BACKUPS_UNSAFE",
-        [WF_WARNING_COMPACTION] = "COMPACTION_PENDING",
-        [WF_WARNING_MEMBERSHIP_CHANGE] = "MEMBERSHIP_CHANGE",
-        [WF_WARNING_PUBLIC_URL] = "PUBLIC_URL_UNUSABLE",
-        [WF_WARNING_ACME] = "ACME_FAILING",
-    };
     WF_ASSERT(w->n < WF_WARNINGS_MAX);
-    w->code[w->n] = codes[kind];
-    w->node[w->n] = "";
-    w->kind[w->n] = kind;
+    w->code[w->n] = code;
+    w->node[w->n] = node;
     w->text[w->n++] = text;
+}
+
+static void add(struct wf_cluster_warnings *w, enum wf_problem_code code, const char *text)
+{
+    add_about(w, "", code, text);
 }
 
 bool wf_is_in_future(const struct wf_api *api, wf_unix_ms at)
@@ -109,7 +93,7 @@ static bool warn_of_bucket(const char *node, const struct wf_backup_ages *b,
     snprintf(w->bucket, sizeof w->bucket, "backups are failing on %s: %s", node, b->bucket_error);
     pthread_mutex_unlock(lock);
     if (fails)
-        add(w, WF_WARNING_BACKUPS, w->bucket);
+        add(w, WF_PROBLEM_BACKUPS_UNSAFE, w->bucket);
     return fails;
 }
 
@@ -137,19 +121,19 @@ static void warn_of_backups(const struct wf_node_status *s, const struct wf_back
                        : "%s has no backups: unless it has just started, add a \"backup\" section "
                          "to its configuration",
                  fails ? fails : none);
-        add(w, WF_WARNING_BACKUPS, text);
+        add(w, WF_PROBLEM_BACKUPS_UNSAFE, text);
     }
     if (b && b->own_disk && !b->bucket)
-        add(w, WF_WARNING_BACKUPS,
+        add(w, WF_PROBLEM_BACKUPS_UNSAFE,
             "this node's backups are on its own disk, and would be lost with it: run "
             "`watchfire settings set --s3-url s3://BUCKET/PREFIX`, or set a backup.folder on "
             "another disk");
     else if (b && b->bundle_fails)
-        add(w, WF_WARNING_BACKUPS,
+        add(w, WF_PROBLEM_BACKUPS_UNSAFE,
             "this node cannot store its recovery bundle, which a restore on a new machine needs: "
             "check its log");
     else if (b && b->bucket && !b->bundles)
-        add(w, WF_WARNING_BACKUPS,
+        add(w, WF_PROBLEM_BACKUPS_UNSAFE,
             "the bucket lacks the encryption key and the CA certificate, which a restore needs: "
             "run `watchfired recovery-key`, and set backup.recovery_key");
 }
@@ -178,14 +162,14 @@ static bool warn_of_secret(const struct wf_api *api, const char *node, char text
 }
 
 // Writes a warning if this node refuses by its name the member's certificate that was issued then.
-// Like the next two, returns the warning's code, or NULL.
-static const char *warn_of_name(const struct wf_api *api, const char *name, wf_unix_ms issued,
-                                char text[WF_WARNING_SIZE])
+// Like the next two, returns the warning's code, or NONE.
+static enum wf_problem_code warn_of_name(const struct wf_api *api, const char *name,
+                                         wf_unix_ms issued, char text[WF_WARNING_SIZE])
 {
     char when[WF_RFC3339_SIZE];
     wf_unix_ms until;
     if (!api->o.revoked || !wf_revoked_has_node(api->o.revoked, name, &until) || issued > until)
-        return NULL;
+        return NONE;
     bool new_ones_too = until != INT64_MAX && wf_is_in_future(api, until);
     if (until == INT64_MAX)
         snprintf(text, WF_WARNING_SIZE,
@@ -194,7 +178,7 @@ static const char *warn_of_name(const struct wf_api *api, const char *name, wf_u
         snprintf(text, WF_WARNING_SIZE,
                  "%s" WF_SHUT_OUT "its certificates issued until %s are revoked%s", name,
                  wf_rfc3339(until, when), new_ones_too ? WF_NEW_ONES_TOO : "");
-    return new_ones_too ? "NODE_NAME_REVOKED" : "NODE_REVOKED";
+    return new_ones_too ? WF_PROBLEM_NODE_NAME_REVOKED : WF_PROBLEM_NODE_REVOKED;
 }
 
 // True if a member calls this node's certificate revoked. A node with a leader would know it from the log.
@@ -204,41 +188,43 @@ static bool is_refused(const struct wf_node_ask *answer)
 }
 
 // Writes a warning if this node knows that its own certificate is revoked, or another one says so.
-static const char *warn_of_self(const struct wf_api *api, const struct wf_node_ask *answer,
-                                char text[WF_WARNING_SIZE])
+static enum wf_problem_code warn_of_self(const struct wf_api *api, const struct wf_node_ask *answer,
+                                         char text[WF_WARNING_SIZE])
 {
     const char *name = answer->status.self.name;
-    const char *code = answer->revoked ? warn_of_name(api, name, 0, text) : NULL;
-    if (code || (!answer->revoked && !is_refused(answer)))
+    enum wf_problem_code code = answer->revoked ? warn_of_name(api, name, 0, text) : NONE;
+    if (code != NONE || (!answer->revoked && !is_refused(answer)))
         return code;
     if (answer->revoked)
         snprintf(text, WF_WARNING_SIZE, "%s" WF_SHUT_OUT "its certificate is revoked", name);
     else
         snprintf(text, WF_WARNING_SIZE, "%s" WF_SHUT_OUT "%s refuses its certificate as revoked",
                  name, answer->refused_by);
-    return "NODE_REVOKED";
+    return WF_PROBLEM_NODE_REVOKED;
 }
 
 // Writes a warning if this node and another member take nothing from each other. Only a handshake would
 // show whether a member without a link has a later certificate.
-static const char *warn_of_other(const struct wf_api *api, const struct wf_node_ask *answer,
-                                 const struct wf_member_status *m, char text[WF_WARNING_SIZE])
+static enum wf_problem_code warn_of_other(const struct wf_api *api,
+                                          const struct wf_node_ask *answer,
+                                          const struct wf_member_status *m,
+                                          char text[WF_WARNING_SIZE])
 {
     const char *name = m->member.name;
     if (m->proven) {
         snprintf(text, WF_WARNING_SIZE,
                  "%s" WF_WAS_MISLED "it accepted data from a removed or revoked peer", name);
-        return "NODE_QUARANTINED";
+        return WF_PROBLEM_NODE_QUARANTINED;
     }
-    const char *revoked = m->connected ? NULL : warn_of_name(api, name, m->issued, text);
-    if (revoked)
+    enum wf_problem_code revoked = m->connected ? NONE : warn_of_name(api, name, m->issued, text);
+    if (revoked != NONE)
         return revoked;
     if (m->misled) {
         snprintf(
             text, WF_WARNING_SIZE,
             "%s may have accepted data from a removed or revoked peer, and is ignored" SEE_MISLED,
             name);
-        return "NODE_IGNORED";
+        return WF_PROBLEM_NODE_IGNORED;
     }
     if (m->spurns && !answer->revoked && !is_refused(answer)) {
         snprintf(
@@ -246,18 +232,18 @@ static const char *warn_of_other(const struct wf_api *api, const struct wf_node_
             "%s" WF_RUNS_APART
             "it does not list %s as a member: possible split brain (docs/runbooks/split-brain.md)",
             name, api->o.node);
-        return "NODE_SPLIT_OFF";
+        return WF_PROBLEM_NODE_SPLIT_OFF;
     }
     if (m->accuses) {
         snprintf(text, WF_WARNING_SIZE,
                  "%s reports this node as quarantined; check the other nodes" SEE_MISLED, name);
-        return "NODE_REPORTS_QUARANTINE";
+        return WF_PROBLEM_NODE_REPORTS_QUARANTINE;
     }
     if (!m->stands_still || !m->connected) // a missing link has its own warning
-        return NULL;
+        return NONE;
     snprintf(text, WF_WARNING_SIZE,
              "%s is stalled: unless it is installing a snapshot, check its disk and its log", name);
-    return "NODE_STALLED";
+    return WF_PROBLEM_NODE_STALLED;
 }
 
 // Warns of a member that is trusted, but whose network or disk needs an operator's attention.
@@ -280,8 +266,8 @@ static void warn_of_machine(const struct wf_api *api, const struct wf_member_sta
                  name, wf_rfc3339(at, when));
     else
         return;
-    add(w, m->one_way ? WF_WARNING_ONE_WAY : WF_WARNING_ROLLED_BACK, w->repairs[i]);
-    w->node[w->n - 1] = name;
+    add_about(w, name, m->one_way ? WF_PROBLEM_NODE_ONE_WAY : WF_PROBLEM_NODE_ROLLED_BACK,
+              w->repairs[i]);
 }
 
 static void warn_of_members(const struct wf_api *api, const struct wf_node_ask *answer,
@@ -290,15 +276,13 @@ static void warn_of_members(const struct wf_api *api, const struct wf_node_ask *
     const struct wf_node_status *s = &answer->status;
     for (unsigned i = 0; i < s->n; i++) {
         const struct wf_member_status *m = &s->members[i];
-        const char *code = m->member.id == s->self.id ? warn_of_self(api, answer, text[i])
-                                                      : warn_of_other(api, answer, m, text[i]);
-        if (!code) {
+        enum wf_problem_code code = m->member.id == s->self.id
+                                        ? warn_of_self(api, answer, text[i])
+                                        : warn_of_other(api, answer, m, text[i]);
+        if (code == NONE)
             warn_of_machine(api, m, i, w);
-            continue;
-        }
-        add(w, WF_WARNING_MEMBER, text[i]);
-        w->code[w->n - 1] = code;
-        w->node[w->n - 1] = m->member.name;
+        else
+            add_about(w, m->member.name, code, text[i]);
     }
 }
 
@@ -316,18 +300,19 @@ static void warn_of_voters(const struct wf_node_status *s, struct wf_cluster_war
     unsigned regions, in_touch;
     unsigned total = wf_count_voters(s, &in_touch), most = largest_region(s, &regions);
     if (total > 1 && in_touch < total && in_touch > total / 2 && in_touch - 1 <= total / 2)
-        add(w, WF_WARNING_LAST_VOTER, "losing one more voter would lose the quorum");
+        add(w, WF_PROBLEM_LAST_VOTER, "losing one more voter would lose the quorum");
     if (regions == 1)
-        add(w, WF_WARNING_REGIONS,
+        add(w, WF_PROBLEM_VOTER_PLACEMENT,
             "all voters are in one region: its loss stops the cluster; use three regions or "
             "more");
     else if (regions == 2)
-        add(w, WF_WARNING_REGIONS, "two regions cannot survive the loss of one; use three or more");
+        add(w, WF_PROBLEM_VOTER_PLACEMENT,
+            "two regions cannot survive the loss of one; use three or more");
     else if (regions > 2 && most * 2 >= total)
-        add(w, WF_WARNING_REGIONS,
+        add(w, WF_PROBLEM_VOTER_PLACEMENT,
             "half of the voters or more are in one region: its loss stops the cluster");
     if (total > 1 && total % 2 == 0)
-        add(w, WF_WARNING_REGIONS,
+        add(w, WF_PROBLEM_VOTER_PLACEMENT,
             "an even number of voters tolerates no more failures than one voter fewer");
 }
 
@@ -338,9 +323,9 @@ static void warn_of_links(const struct wf_api *api, struct wf_cluster_warnings *
     const char *acme =
         wf_state_acme_problem(api->reader, wf_settings_now()->public_name, wf_api_time(api));
     if (url)
-        add(w, WF_WARNING_PUBLIC_URL, url);
+        add(w, WF_PROBLEM_PUBLIC_URL_UNUSABLE, url);
     if (acme)
-        add(w, WF_WARNING_ACME, acme);
+        add(w, WF_PROBLEM_ACME_FAILING, acme);
 }
 
 // Spares receive no log, so they compact only when they are promoted.
@@ -358,7 +343,7 @@ static void warn_of_compaction(const struct wf_api *api, const struct wf_node_st
     snprintf(w->compaction, sizeof w->compaction,
              "compaction is pending on %s: redacted text may still be on disk there",
              wf_buf_text(&names));
-    add(w, WF_WARNING_COMPACTION, w->compaction);
+    add(w, WF_PROBLEM_COMPACTION_PENDING, w->compaction);
 }
 
 static void warn_of_ca(const struct wf_api *api, struct wf_cluster_warnings *w)
@@ -370,13 +355,15 @@ static void warn_of_ca(const struct wf_api *api, struct wf_cluster_warnings *w)
         return;
     (void)wf_state_ca(api->reader, &arena, &s, &ignored);
     if (wf_ca_has_no_holder(&s))
-        add(w, WF_WARNING_NO_CA_HOLDER,
+        add(w, WF_PROBLEM_NO_CA_HOLDER,
             "no member holds the CA key, so no server can be invited and no certificate renewed "
             "(docs/operate/offline-ca.md)");
     if (s.shown.rotation != WF__CA_ROTATION__UNSPECIFIED)
-        add(w, WF_WARNING_CA_ROTATION, "a CA rotation is in progress: see `watchfire ca show`");
+        add(w, WF_PROBLEM_CA_ROTATION_UNFINISHED,
+            "a CA rotation is in progress: see `watchfire ca show`");
     else if (api->o.cas && api->o.cas() > 1)
-        add(w, WF_WARNING_OLD_CA,
+        add_about(
+            w, api->o.node, WF_PROBLEM_OLD_CA,
             "this node trusts more than one CA, and each can create admins: remove the old CA "
             "(docs/operate/certificates.md)");
     wf_arena_free(&arena);
@@ -395,45 +382,47 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
         clock_off |= s->members[i].clock_off;
     }
     if (s->leader_id == 0)
-        add(w, WF_WARNING_NO_LEADER, "no leader is known: writes and linearizable reads wait");
+        add(w, WF_PROBLEM_NO_LEADER, "no leader is known: writes and linearizable reads wait");
     else if (s->stalled)
-        add(w, WF_WARNING_STALLED,
+        add_about(
+            w, api->o.node, WF_PROBLEM_STALLED,
             "this node sees no commits, so its data may be out of date: its disk is hung, or too "
             "few voters store entries; check /readyz on each node");
     if (*s->rival)
-        add(w, WF_WARNING_SPLIT_BRAIN,
+        add(w, WF_PROBLEM_SPLIT_BRAIN,
             "quorum was recovered twice, and two clusters are running: the log names the other "
             "one; stop one of them (docs/runbooks/split-brain.md)");
     if (warn_of_foreign(s, text[2]))
-        add(w, WF_WARNING_SPLIT_BRAIN, text[2]);
+        add(w, WF_PROBLEM_SPLIT_BRAIN, text[2]);
     warn_of_members(api, answer, text + 3, w);
     warn_of_ca(api, w);
     if (s->disk_low)
-        add(w, WF_WARNING_DISKS_FULL,
+        add(w, WF_PROBLEM_DISKS_FULL,
             "writes are refused: too few voters have free disk space; free up space on those that "
             "are low");
     else if (disk_low)
-        add(w, WF_WARNING_DISK_LOW,
+        add(w, WF_PROBLEM_DISK_LOW,
             "a member is low on disk space: free up space before the disk is full");
     if (clock_off)
-        add(w, WF_WARNING_CLOCK, "a member's clock is wrong: check NTP on its machine");
-    if (wf_warn_of_key(api, s, text[0], sizeof text[0]) ||
-        warn_of_secret(api, s->self.name, text[0]))
-        add(w, WF_WARNING_ENCRYPTION_KEY, text[0]);
+        add(w, WF_PROBLEM_CLOCK_SKEW, "a member's clock is wrong: check NTP on its machine");
+    const char *keyless = wf_warn_of_key(api, s, text[0], sizeof text[0]);
+    if (keyless || warn_of_secret(api, s->self.name, text[0]))
+        add_about(w, keyless ? keyless : s->self.name, WF_PROBLEM_WRONG_ENCRYPTION_KEY, text[0]);
     warn_of_voters(s, w);
     if (days < 14)
-        add(w, WF_WARNING_CERTIFICATE,
+        add(w, WF_PROBLEM_CERTIFICATE_EXPIRING,
             "the node's certificate expires within 14 days, or its CA does: renew it and send "
             "SIGHUP");
     // This passes by itself when a leader reaches the node there, unless no other one can lead.
     if (*s->self.address && strcmp(s->self.address, api->o.advertise) != 0)
-        add(w, WF_WARNING_ADDRESS,
+        add_about(
+            w, api->o.node, WF_PROBLEM_WRONG_ADDRESS,
             "this node's \"advertise\" is not its address in the membership: correct it in the "
             "configuration, or with watchfire cluster set-address");
     warn_of_backups(s, api->o.backups, text[1], w);
     warn_of_compaction(api, s, w);
     if (s->change_pending &&
         s->leader_id != 0) // after a start, only a leader tells that it is over
-        add(w, WF_WARNING_MEMBERSHIP_CHANGE, "a membership change is in progress");
+        add(w, WF_PROBLEM_MEMBERSHIP_CHANGE, "a membership change is in progress");
     warn_of_links(api, w);
 }

@@ -107,13 +107,13 @@ static const struct wf_member_status *find_outdated(const struct wf_node_status 
     return NULL;
 }
 
-bool wf_warn_of_key(const struct wf_api *api, const struct wf_node_status *s, char *text,
-                    size_t size)
+const char *wf_warn_of_key(const struct wf_api *api, const struct wf_node_status *s, char *text,
+                           size_t size)
 {
     struct wf_key_rotation rotation;
     wf_unix_ms now = wf_api_time(api);
     if (wf_state_key_rotation(api->reader, api->o.node, now, &rotation, NULL) != WF_OK)
-        return false;
+        return NULL;
     uint32_t next = wf_key_number(rotation.next);
     const struct wf_member_status *odd = NULL;
     if (!*rotation.current)
@@ -130,5 +130,5 @@ bool wf_warn_of_key(const struct wf_api *api, const struct wf_node_status *s, ch
                  "%s has %s encryption key, and may be unable to page: give it the others' "
                  "pager.key, and restart it",
                  odd->member.name, odd->pager_key ? "another" : "no");
-    return odd != NULL;
+    return odd ? odd->member.name : NULL;
 }

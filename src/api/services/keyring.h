@@ -14,8 +14,8 @@ struct wf_request;
 #define WF_KEYRING_PATH "/cluster/keys"
 void wf_on_keyring(void *api, struct wf_request *r, const char *const *parts);
 
-// Writes a warning about a member that does not use the cluster's key. False if there is none.
-bool wf_warn_of_key(const struct wf_api *api, const struct wf_node_status *s, char *text,
-                    size_t size);
+// Writes a warning about a member that does not use the cluster's key. Returns its name, or NULL.
+const char *wf_warn_of_key(const struct wf_api *api, const struct wf_node_status *s, char *text,
+                           size_t size);
 
 #endif

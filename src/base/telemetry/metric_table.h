@@ -42,6 +42,7 @@
     GROUP(pulse, WF_PULSE_METRICS, "") \
     GROUP(gasp, WF_GASP_METRICS, "Without a quorum") \
     GROUP(certificate, WF_CERTIFICATE_METRICS, "The node's certificate") \
+    GROUP(problem, WF_PROBLEM_METRICS, "Problems") \
     GROUP(loop, WF_LOOP_METRICS, "Threads")
 
 #define WF_LISTENER_METRICS(X) \
@@ -203,6 +204,9 @@
     X(gauge, failing, "watchfire_outside_heartbeat_failing", "", "1 if the last heartbeat failed; absent without pager.heartbeat_url")
 #define WF_OUTCOME_METRICS(X) \
     X(counter, attempts, "watchfire_page_attempts", "outcome", "Outcomes of attempts: sent, delivered, unreachable, unknown, busy, refused")
+
+#define WF_PROBLEM_METRICS(X) \
+    X(gauge, findings, "watchfire_problems", "code,severity", "Findings of the doctor with that code, as this node sees them; absent: none")
 
 #define WF_CERTIFICATE_METRICS(X) \
     X(gauge, expires_in, "watchfire_certificate_expires_in_seconds", "", "Seconds until the node's certificate expires") \

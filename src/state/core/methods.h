@@ -156,6 +156,8 @@
     LOOK(Doctor, GetServerChecks, VIEWER, wf_get_server_checks, NO_QUERY) \
     HANDLE(Debug, RetryWork, ADMIN, wf_retry_work) \
     HANDLE(Doctor, RunChecks, RESPONDER, wf_run_checks) \
+    WRITE(Doctor, AcceptProblem, RESPONDER, ACCEPT_PROBLEM, accept_problem, wf_problem_accept) \
+    NODE(PROBLEMS, problems, wf_problems_note) \
     HANDLE(Access, WhoAmI, UNSPECIFIED, wf_who_am_i) \
     MAKE(Access, CreateToken, VIEWER, CREATE_TOKEN, create_token, wf_token_create, wf_create_token) \
     READ(Access, ListTokens, VIEWER, wf_allow_list_tokens, query_tokens) \

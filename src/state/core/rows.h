@@ -99,6 +99,11 @@ enum wf_pager_mark {
 
     WF_MARK_SKIPPED = 1820, // see state/core/skips.c
 
+    WF_MARK_WORKED = 1900,   // 1 for a subject of the doctor that has worked, such as "service web"
+    WF_MARK_ACCEPTED = 1901, // by an alert's key: see state/paging/alerts/owners.h
+    WF_MARK_REFUSALS = 1902, // refused requests of a sender that used to work
+    WF_MARK_OLD_KEYS = 1903, // keys that should be rotated
+
     WF_MARK_RESTRICTED = 1260, // 1 for a restricted team
 
     // Of an incident: see state/customers.

@@ -86,6 +86,17 @@ static ProtobufCMessage *answer_of(struct wf_arena *a, const struct wf_kind *k, 
 
 // --- the table ----------------------------------------------------------------------------------
 
+ProtobufCMessage *wf_thing_of_subject(struct wf_op *op, const char *subject)
+{
+    for (int i = 0; i < op->s->hooks->n_kinds; i++) {
+        const struct wf_kind *k = op->s->hooks->kinds[i];
+        size_t n = strlen(word_of(k));
+        if (strncmp(subject, word_of(k), n) == 0 && subject[n] == ' ')
+            return wf_thing_find(&op->s->db, op->arena, k, subject + n + 1);
+    }
+    return NULL;
+}
+
 ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
                                 const char *name)
 {
@@ -602,6 +613,8 @@ void wf_thing_drop(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *
     forget_names(op, k, thing);
     wf_db_run(&op->s->db, "DELETE FROM things WHERE kind = ? AND name = ?", "is", number_of(k),
               wf_field_text(thing, "name"));
+    wf_marks_drop(&op->s->db, WF_MARK_WORKED,
+                  wf_arena_printf(op->arena, "%s %s", word_of(k), wf_field_text(thing, "name")));
     wf_thing_event(op, WF__CONFIG_ACTION__DELETED, thing, sentence);
     if (k->changed)
         k->changed(op, thing, NULL);

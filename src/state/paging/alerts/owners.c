@@ -6,17 +6,19 @@
 
 #include "pager/match/signal.h"
 #include "proto/time.h"
+#include "state/core/due.h"
+#include "state/core/ownership.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/notices.h"
 #include "state/paging/rules/policy.h"
-#include "wording/self_alerts.h"
+#include "wording/problems.h"
 
-// Whose the calls are. No user can have this name.
-#define CALLER "@the cluster"
+#define CALLER WF_OWNERS_CALLER
 
 bool wf_owners_call(const struct wf_alert *a)
 {
@@ -82,12 +84,12 @@ static void claim(struct wf_op *op, const char *key)
 static bool set_facts(struct wf_op *op, Wf__Alert *m, const char *key,
                       const Wf__MessageFacts *facts)
 {
-    const struct wf_self_alert *row = wf_self_alert_find(key);
+    const struct wf_problem *row = wf_problem_by_key(key);
 
-    if (!row || !(m->worded_from = wf_facts_to_store(op, facts)))
+    if (!(m->worded_from = wf_facts_to_store(op, facts)))
         return false;
-    m->kind = row->kind;
-    m->worded_from->id = key + strlen(row->prefix);
+    m->kind = row ? row->alert.kind : WF__ALERT_KIND__SELF_MONITORING;
+    m->worded_from->id = row ? key + strlen(row->alert.prefix) : "";
     return true;
 }
 
@@ -107,50 +109,141 @@ void wf_owners_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *
     wf_db_run(db, "UPDATE alerts SET doc = ? WHERE id = ?", "bi", doc.data, doc.len, number);
 }
 
-void wf_owners_raise(struct wf_op *op, const char *key, bool urgent, const char *summary,
-                     const Wf__MessageFacts *facts)
+int64_t wf_owners_find(struct wf_db *db, const char *key)
 {
-    struct wf_db *db = &op->s->db;
-    struct wf_chosen admins = {0};
-    Wf__Signal s = WF__SIGNAL__INIT;
-    struct wf_alert a;
+    int64_t call = wf_alert_open(db, CALLER, key);
 
-    if (wf_alert_open(db, CALLER, key) != 0)
-        return;
-    claim(op, key);
-    const Wf__Service *service = wf_owners(db, op->arena, &admins);
-    if (strcmp(key, WF_OWNERS_DESERTED WF_OWNERS_SERVICE) == 0 && service) {
-        service = NULL;
-        wf_owners_admins(db, op->arena, &admins);
-    }
-    s.key = key;
-    s.summary = summary;
-    if (wf_has_schema(op, WF_SCHEMA_3)) {
-        s.summary = wf_self_alert_summary(op->arena, key, summary);
-        s.runbook_text = wf_self_alert_runbook(key);
-    }
-    s.source = "Watchfire";
-    s.severity = urgent ? WF__ALERT_SEVERITY__CRITICAL : WF__ALERT_SEVERITY__WARNING;
-    s.ticket = !urgent;
-    op->work++;
-    if (service && (!urgent || wf_alert_open(db, WF_OWNERS_SERVICE, key) != 0 ||
-                    !admins_step_in(op, service, &admins))) {
-        wf_owners_signal(op, &wf_the_pager, service, &s, facts);
-        return;
-    }
-    wf_alert_new(op, CALLER, NULL, wf_alert_fit(op, &s), &a);
-    a.m->urgency = urgent ? WF__URGENCY__HIGH : WF__URGENCY__LOW;
-    set_facts(op, a.m, key, facts);
-    wf_alert_call(op, &a, &wf_the_pager, &admins);
+    return call ? call : wf_alert_open(db, WF_OWNERS_SERVICE, key);
+}
+
+bool wf_is_self_alert(const Wf__Alert *m)
+{
+    if (!m || !*m->signal->key || m->n_routing_key_ids > 0 || m->doubted ||
+        (*m->service && strcmp(m->service, WF_OWNERS_SERVICE) != 0))
+        return false;
+    if (m->worded_from)
+        return m->kind == WF__ALERT_KIND__SELF_MONITORING || m->kind == WF__ALERT_KIND__REGION_LOST;
+    return wf_problem_by_key(m->signal->key) && strcmp(m->signal->source, "Watchfire") == 0;
 }
 
 // Returns the open alert with that key, or NULL.
 static const Wf__Alert *open_alert(struct wf_op *op, const char *key)
 {
-    struct wf_db *db = &op->s->db;
-    int64_t call = wf_alert_open(db, CALLER, key);
+    return wf_alert_read(&op->s->db, op->arena, wf_owners_find(&op->s->db, key));
+}
 
-    return wf_alert_read(db, op->arena, call ? call : wf_alert_open(db, WF_OWNERS_SERVICE, key));
+static void end_acceptance(struct wf_op *op, const char *key)
+{
+    if (!wf_mark(&op->s->db, WF_MARK_ACCEPTED, key, "alert"))
+        return;
+    wf_marks_drop(&op->s->db, WF_MARK_ACCEPTED, key);
+    wf_due_set(op, WF_DUE_ACCEPTED, key, 0);
+}
+
+static bool stays_accepted(struct wf_op *op, const Wf__Signal *s)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!s->ticket && !wf_mark(db, WF_MARK_ACCEPTED, s->key, "urgent"))
+        end_acceptance(op, s->key);
+    if (!wf_mark(db, WF_MARK_ACCEPTED, s->key, "alert"))
+        return false;
+    wf_mark_set(db, WF_MARK_ACCEPTED, s->key, "exists", 1);
+    return true;
+}
+
+static void tell_resource_owners(struct wf_op *op, const Wf__Alert *m, const char *const *subjects,
+                                 size_t n)
+{
+    struct wf_chosen owners = {0};
+
+    for (size_t i = 0; i < n; i++) {
+        const ProtobufCMessage *resource = wf_thing_of_subject(op, subjects[i]);
+        const char *owner = resource ? wf_owner_person(&op->s->db, op->arena, resource) : "";
+        if (strncmp(subjects[i], "user ", strlen("user ")) == 0)
+            owner = subjects[i] + strlen("user ");
+        if (*owner && !wf_alert_person(m, owner))
+            wf_choose(op->arena, &owners, &owner, 1, "");
+    }
+    for (size_t i = 0; i < owners.n; i++, op->work++)
+        wf_notices_assigned(
+            op, owners.user[i],
+            WF_NOTICE(PROBLEM, m->signal->summary, .id = m->id, .text = m->signal->summary));
+}
+
+void wf_owners_open(struct wf_op *op, const Wf__Signal *s, const Wf__MessageFacts *facts,
+                    const char *const *subjects, size_t n_subjects)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_chosen admins = {0};
+    struct wf_alert a;
+
+    if (wf_alert_open(db, CALLER, s->key) != 0 || stays_accepted(op, s))
+        return;
+    claim(op, s->key);
+    const Wf__Service *service = wf_owners(db, op->arena, &admins);
+    if (strcmp(s->key, WF_OWNERS_DESERTED WF_OWNERS_SERVICE) == 0 && service) {
+        service = NULL;
+        wf_owners_admins(db, op->arena, &admins);
+    }
+    op->work++;
+    bool repeat = wf_alert_open(db, WF_OWNERS_SERVICE, s->key) != 0;
+    if (service && (s->ticket || repeat || !admins_step_in(op, service, &admins))) {
+        wf_owners_signal(op, &wf_the_pager, service, s, facts);
+    } else {
+        wf_alert_new(op, CALLER, NULL, wf_alert_fit(op, s), &a);
+        a.m->urgency = s->ticket ? WF__URGENCY__LOW : WF__URGENCY__HIGH;
+        set_facts(op, a.m, s->key, facts);
+        wf_alert_call(op, &a, &wf_the_pager, &admins);
+    }
+    const Wf__Alert *m = !repeat && wf_has_schema(op, WF_SCHEMA_5) ? open_alert(op, s->key) : NULL;
+    if (m && !m->hold)
+        tell_resource_owners(op, m, subjects, n_subjects);
+}
+
+Wf__Signal wf_owners_new_signal(const char *key, bool urgent, const char *summary)
+{
+    Wf__Signal s = WF__SIGNAL__INIT;
+
+    s.key = key;
+    s.summary = summary;
+    s.source = "Watchfire";
+    s.severity = urgent ? WF__ALERT_SEVERITY__CRITICAL : WF__ALERT_SEVERITY__WARNING;
+    s.ticket = !urgent;
+    return s;
+}
+
+// True if an alert with that prefix is open or accepted.
+static bool has_alert_like(struct wf_op *op, const char *prefix)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t open = wf_db_int(db, 0,
+                             "SELECT id FROM open_alerts WHERE owner IN (?1, ?2) AND key >= ?3"
+                             " AND key < ?3 || '~' ORDER BY owner, key, id",
+                             "sss", CALLER, WF_OWNERS_SERVICE, prefix);
+
+    return wf_is_self_alert(wf_alert_read(db, op->arena, open)) ||
+           wf_db_int(db, 0,
+                     "SELECT 1 FROM marks WHERE kind = ?1 AND name >= ?2"
+                     " AND name < ?2 || '~' AND part = 'exists'",
+                     "is", (int64_t)WF_MARK_ACCEPTED, prefix);
+}
+
+void wf_owners_raise(struct wf_op *op, const char *key, bool urgent, const char *summary,
+                     const Wf__MessageFacts *facts)
+{
+    const struct wf_problem *row = wf_problem_by_key(key);
+    const char *subject = wf_self_alert_subject(op->arena, key);
+    Wf__Signal s = wf_owners_new_signal(key, urgent, summary);
+
+    if (row && row->one_alert && wf_has_schema(op, WF_SCHEMA_5) &&
+        has_alert_like(op, row->alert.prefix))
+        return;
+    if (wf_has_schema(op, WF_SCHEMA_3)) {
+        s.summary = wf_self_alert_summary(op->arena, key, summary);
+        s.runbook_text = wf_self_alert_runbook(key);
+    }
+    wf_owners_open(op, &s, facts, &subject, 1);
 }
 
 bool wf_owners_are_quiet(struct wf_op *op, const char *key)
@@ -169,6 +262,7 @@ void wf_owners_wake(struct wf_op *op, const char *key, const char *summary,
     const Wf__Alert *m = open_alert(op, key);
     if (m && !m->acknowledged_at && llabs(op->time - wf_timestamp_ms(m->triggered_at)) < FRESH_MS)
         return;
+    end_acceptance(op, key);
     wf_owners_resolve(op, key, "a newer one takes its place");
     wf_owners_raise(op, key, true, summary, facts);
 }
@@ -178,6 +272,7 @@ void wf_owners_resolve(struct wf_op *op, const char *key, const char *why)
     static const char *const whose[] = {CALLER, WF_OWNERS_SERVICE};
     struct wf_alert a;
 
+    wf_mark_set(&op->s->db, WF_MARK_ACCEPTED, key, "exists", 0);
     for (size_t i = 0; i < sizeof whose / sizeof whose[0]; i++)
         if (wf_alert_load(op, wf_alert_open(&op->s->db, whose[i], key), &a))
             wf_alert_end(op, &a, &wf_the_pager, why);

@@ -5,6 +5,10 @@
 // - Otherwise they are calls to the admins. So is an urgent one if that policy can wake nobody.
 //   So is the one that says that the alerts of that service reach nobody.
 // - A key has one open alert.
+// - From schema 5, the owner of the resource that an alert is about gets a notice.
+// - While a problem is accepted (state/members/problem_alerts.h), its key opens no alert, unless the
+//   problem becomes urgent. WF_MARK_ACCEPTED has the number of its last "alert", whether that was
+//   "urgent", and whether the problem still "exists". WF_DUE_ACCEPTED has the end.
 #ifndef WF_STATE_OWNERS_H
 #define WF_STATE_OWNERS_H
 
@@ -12,11 +16,13 @@
 #include "state/core/facts.h"
 #include "state/paging/alerts/escalation.h"
 
+// The owner of the alerts that go to the admins. No user can have this name.
+#define WF_OWNERS_CALLER "@the cluster"
 // Begins the key of the alert that says that a service reaches nobody (state/paging/alerts/deserted.h).
 #define WF_OWNERS_DESERTED "deserted/"
 
 // Opens the self-monitoring alert with that key, such as "region/fra", unless it is open. The key names a
-// row of wording/self_alerts.c, which says which facts it needs besides the ID in the key; they may be NULL.
+// row of wording/problem_table.inc, which says which facts it needs besides the ID in the key; they may be NULL.
 // The summary is stored for programs, unless the row replaces it from schema 3 on.
 void wf_owners_raise(struct wf_op *op, const char *key, bool urgent, const char *summary,
                      const Wf__MessageFacts *facts);
@@ -25,6 +31,16 @@ static inline void wf_owners_alert(struct wf_op *op, const char *key, bool urgen
 {
     wf_owners_raise(op, key, urgent, summary, NULL);
 }
+// Opens the alert for a complete signal, which is urgent unless it is a ticket. If the alert is new,
+// the owners of the subjects, such as "service web" or "user ada", are told too.
+void wf_owners_open(struct wf_op *op, const Wf__Signal *s, const Wf__MessageFacts *facts,
+                    const char *const *subjects, size_t n_subjects);
+// Returns such a signal.
+Wf__Signal wf_owners_new_signal(const char *key, bool urgent, const char *summary);
+// Returns the number of the open alert with that key, or 0.
+int64_t wf_owners_find(struct wf_db *db, const char *key);
+// True if Watchfire has opened the alert about itself, and no integration has changed it.
+bool wf_is_self_alert(const Wf__Alert *m);
 // Sends such an alert to a given service instead.
 void wf_owners_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                       const Wf__Signal *s, const Wf__MessageFacts *facts);

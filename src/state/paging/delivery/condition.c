@@ -13,7 +13,7 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/soundings.h"
-#include "wording/self_alerts.h"
+#include "wording/problems.h"
 
 // An attempt may end after its provider was deleted, and then finds no row.
 void wf_condition_note(struct wf_op *op, const char *provider, const char *failure)

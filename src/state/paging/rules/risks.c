@@ -20,7 +20,7 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/delivery/contacts.h"
-#include "wording/risks.h"
+#include "wording/problems.h"
 
 static const wf_unix_ms DAY = 86400000, AHEAD = 28 * 86400000LL;
 enum { PEOPLE_EACH = 5 }; // the work that a page of risks allows for a schedule or policy
@@ -39,12 +39,12 @@ struct survey {
 
 // Returns the risk, for its details. A write's response is stored, so it has those and the code only
 // from schema 5.
-static Wf__Risk *add(struct survey *s, enum wf_risk_code code, const char *user,
+static Wf__Risk *add(struct survey *s, enum wf_problem_code code, const char *user,
                      Google__Protobuf__Timestamp *at, const char *text)
 {
     Wf__Risk *r = WF_NEW(s->a, Wf__Risk, wf__risk__init);
 
-    r->kind = wf_risk_types[code].kind;
+    r->kind = wf_problems[code].risk.kind;
     r->where = s->where ? s->where : "";
     r->user = user;
     r->starts_at = at;
@@ -52,7 +52,7 @@ static Wf__Risk *add(struct survey *s, enum wf_risk_code code, const char *user,
     s->risks = wf_arena_grow(s->a, s->risks, s->n++, r);
     if (wf_schema_version(s->db) < WF_SCHEMA_5)
         return WF_NEW(s->a, Wf__Risk, wf__risk__init); // its details are dropped
-    r->code = wf_risk_types[code].code;
+    r->code = wf_problems[code].code;
     return r;
 }
 
@@ -95,7 +95,7 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
     s->work++;
     if (!wf_contacts_reach(s->db, s->a, user, WF__URGENCY__HIGH)) {
         bool responds = wf_user_responds(s->db, user);
-        add(s, responds ? WF_RISK_NO_CONTACT_METHOD : WF_RISK_NOT_A_RESPONDER, user, at,
+        add(s, responds ? WF_PROBLEM_NO_CONTACT_METHOD : WF_PROBLEM_NOT_A_RESPONDER, user, at,
             wf_arena_printf(s->a, "%s %s", user,
                             responds ? "has no contact for urgent pages"
                                      : "has left, or is no responder"));
@@ -106,10 +106,10 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
     if (n == 0)
         n = count_providers(s, channels, &only);
     if (n == 0)
-        add(s, WF_RISK_NO_PROVIDER_FOR_USER, user, at,
+        add(s, WF_PROBLEM_NO_PROVIDER_FOR_USER, user, at,
             wf_arena_printf(s->a, "no provider sends to the contacts of %s", user));
     else if (n == 1 && s->seen.n > known)
-        add(s, WF_RISK_ONE_PROVIDER, user, at,
+        add(s, WF_PROBLEM_ONE_PROVIDER, user, at,
             wf_arena_printf(s->a, "%s depends on one provider, %s", user, only))
             ->provider = only;
 }
@@ -155,9 +155,9 @@ static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
     if (wf_schedule_only_tests(s->db, name))
         return;
     if (wf_shifts_find(s->db, s->a, name, &q, &gaps) > 0)
-        add(s, WF_RISK_GAP, "", gaps[0]->starts_at, "nobody is on call");
+        add(s, WF_PROBLEM_GAP, "", gaps[0]->starts_at, "nobody is on call");
     if (ends < at + WF_SHIFTS_DAYS_LOW * DAY)
-        add(s, WF_RISK_SHIFTS_END, "", wf_arena_time(s->a, ends), "no later shifts are known");
+        add(s, WF_PROBLEM_SHIFTS_END, "", wf_arena_time(s->a, ends), "no later shifts are known");
     of_hours(s, name, at, q.until);
 }
 
@@ -165,13 +165,13 @@ static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
 static void of_policy(struct survey *s, const Wf__Policy *p, wf_unix_ms at)
 {
     if (p && p->n_steps == 0)
-        add(s, WF_RISK_NO_STEPS, "", NULL, "the policy has no steps, and pages nobody");
+        add(s, WF_PROBLEM_NO_STEPS, "", NULL, "the policy has no steps, and pages nobody");
     for (size_t i = 0; p && i < p->n_steps; i++) {
         struct wf_chosen c = {0};
         wf_step_people(s->db, s->a, p->steps[i], at, &c);
         s->work += 1 + c.n / 8;
         if (c.n == 0) {
-            Wf__Risk *r = add(s, WF_RISK_EMPTY_STEP, "", NULL,
+            Wf__Risk *r = add(s, WF_PROBLEM_EMPTY_STEP, "", NULL,
                               wf_arena_printf(s->a, "step %zu: %s", i + 1, c.lacks));
             r->step = (uint32_t)i + 1;
             r->cause = c.lacks;
@@ -297,7 +297,7 @@ static void of_matchers(struct survey *s, const char *const *matchers, size_t n)
     for (size_t i = 0; i < n; i++) {
         const char *warning = wf_matcher_warning(s->a, matchers[i]);
         if (warning)
-            add(s, WF_RISK_MATCHER, "", NULL, wf_arena_cut(s->a, warning, WF_SUMMARY_MAX));
+            add(s, WF_PROBLEM_MATCHER, "", NULL, wf_arena_cut(s->a, warning, WF_SUMMARY_MAX));
     }
 }
 
