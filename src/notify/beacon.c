@@ -8,7 +8,8 @@
 #include "base/work/set_aside.h"
 #include "notify/courier.h"
 #include "port/settings.h"
-#include "state/members/operator_paging.h"
+#include "state/members/problem_alerts.h"
+#include "state/paging/rules/pageable.h"
 #include "state/paging.h"
 
 enum { TRIES = 4 }; // in the time of one heartbeat, while they fail
@@ -59,17 +60,19 @@ static bool is_well(const struct wf_beacon *p)
 // operators have yet to add a contact method raises no such alarm.
 static bool must_withhold(struct wf_beacon *p)
 {
-    enum wf_operator_paging paging;
+    struct wf_operator_paging paging;
     struct wf_err err;
     if (wf_state_operator_paging(p->o.reader, wf_board_time(p->o.port->board), &paging, &err) !=
         WF_OK)
         return true;
-    p->had_operator |= paging != WF_OPERATORS_NO_CONTACT;
-    bool withheld = p->had_operator && paging != WF_OPERATORS_PAGEABLE;
+    p->had_operator |= paging.any.level > WF_PAGEABLE_NO_CONTACT ||
+                       wf_state_has_worked(p->o.reader, WF_SUBJECT_OPERATORS);
+    bool withheld = p->had_operator && paging.any.level < WF_PAGEABLE_UNTESTED;
     if (withheld && !p->withheld)
         wf_log(WF_LOG_WARN, "the external heartbeat stops, because no operator can be paged", "why",
-               paging == WF_OPERATORS_FAILING ? "no working provider sends to their contact methods"
-                                              : "they have no contact method for urgent pages",
+               paging.any.level > WF_PAGEABLE_NO_CONTACT
+                   ? "no working provider sends to their contact methods"
+                   : "they have no contact method for urgent pages",
                NULL);
     else if (!withheld && p->withheld)
         wf_log(WF_LOG_INFO, "the external heartbeat resumes, because an operator can be paged",

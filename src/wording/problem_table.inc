@@ -58,8 +58,8 @@ PROBLEM(MATCHER, SERVICES, WARNING, ADVICE, "reference/routing",
 PROBLEM(OWNERS_UNREACHABLE, OWNERS, CRITICAL, LOW, "operate/monitoring",
     "An urgent alert about the cluster would reach nobody, or a silence or maintenance would suppress it",
     "as an admin, run `watchfire contact add CHANNEL ADDRESS` for a channel that has a provider, and verify it",
-    .needs_to_have_worked = true)
-PROBLEM(OPERATORS_MISS_LOW_URGENCY, OWNERS, WARNING, ADVICE, "operate/monitoring",
+    .needs_network = true)
+PROBLEM(OPERATORS_MISS_LOW_URGENCY, PEOPLE, WARNING, ADVICE, "operate/monitoring",
     "No operator would get a low-urgency alert about the cluster",
     "give an operator an email or push contact method, or a notification rule for low urgency")
 PROBLEM(CONTACTS_SUSPENDED, PEOPLE, WARNING, OWN_ALERT, "runbooks/suspended-contacts",
@@ -100,7 +100,8 @@ PROBLEM(ALERT_UNDELIVERABLE, SERVICES, CRITICAL, OWN_ALERT, "runbooks/undelivera
     "acknowledge or reassign the alert, and find the cause with `watchfire page prove ALERT`",
     .listed_from_alert = true, .about = "service",
     ALERT("deserted/", SELF_MONITORING,
-          TITLES({NULL, "{other_id} of {id:service} is urgent and reaches nobody. Check its escalation "
+          TITLES({NULL, "{other_id} of {id:service} is urgent and reaches nobody. Its page failed at provider {detail}"},
+                 {NULL, "{other_id} of {id:service} is urgent and reaches nobody. Check its escalation "
                         "policy and who is on call"})))
 PROBLEM(UPDATE_UNDELIVERED, PROVIDERS, WARNING, OWN_ALERT, "runbooks/failed-updates",
     "An update for a stakeholder, an outgoing webhook or a primary pager could not be delivered",

@@ -6,6 +6,7 @@
 #include "base/telemetry/metrics.h"
 #include "daemon/runtime/config.h"
 #include "terraform/reference.h"
+#include "wording/problems.h"
 
 static void metric(const char *type, const char *name, const char *label, const char *help)
 {
@@ -56,6 +57,30 @@ static void errors(void)
     WF_REASON_GROUPS(REASONS)
 }
 
+static void problem(const struct wf_problem *p)
+{
+    static const char *const told[][2] = {
+        [WF__DOCTOR_ALERTING__ADVICE] = {"none", "none"},
+        [WF__DOCTOR_ALERTING__LOW] = {"low", "low, if it has worked"},
+        [WF__DOCTOR_ALERTING__URGENT] = {"urgent", "urgent, if it has worked"},
+        [WF__DOCTOR_ALERTING__OWN_ALERT] = {"its own", "its own"}};
+    printf("| `%s` | %s | %s | %s", p->code, p->cause,
+           p->severity == WF__DOCTOR_SEVERITY__CRITICAL ? "critical" : "warning",
+           told[p->alerting][p->needs_to_have_worked]);
+    if (p->alert.prefix)
+        printf(": `%s`", p->alert.prefix);
+    printf(" | %s ([more](%s)) |\n", p->step, p->runbook + strlen("docs/"));
+}
+
+static void findings(void)
+{
+#define HEADING(text)                                                                              \
+    printf("\n## %s\n\n| Code | Cause | Severity | Alert | Next step |\n|---|---|---|---|---|\n",  \
+           text);
+#define PROBLEM(code, ...) problem(&wf_problems[WF_PROBLEM_##code]);
+#include "wording/problem_table.inc"
+}
+
 int main(int argc, char **argv)
 {
     if (argc == 2 && strcmp(argv[1], "metrics") == 0)
@@ -64,6 +89,8 @@ int main(int argc, char **argv)
         configuration();
     else if (argc == 2 && strcmp(argv[1], "errors") == 0)
         errors();
+    else if (argc == 2 && strcmp(argv[1], "findings") == 0)
+        findings();
     else if (argc != 2 || !wf_tf_print_reference(argv[1]))
         return 2;
     return 0;

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# pages.sh [--write] [PROGRAM]: what docs/ says of metrics, configuration, errors and Terraform is what src/ says.
+# pages.sh [--write] [PROGRAM]: what docs/ says of metrics, configuration, errors, problems and Terraform is what src/ says.
 # PROGRAM is built from pages.c, as `doc_pages`. --write corrects the pages.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd) write= bad=0
 [ "${1-}" != --write ] || { write=1 && shift; }
 program=${1:-$root/.build/release/tests/doc_pages}
 [ -x "$program" ] || { echo "$program is missing: cmake --build --preset release --target doc_pages"; exit 1; }
-for page in metrics configuration errors terraform{,-resources,-data-sources}; do
+for page in metrics configuration errors findings terraform{,-resources,-data-sources}; do
   file=$root/docs/reference/$page.md
   # The tables' links are relative to docs/.
   made=$(sed '/^<!-- made/q' "$file" && "$program" $page | sed -E 's#\]\(([a-z]+/)#](../\1#g; s#\]\(\.\./reference/#](#g' &&

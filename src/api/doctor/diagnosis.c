@@ -16,12 +16,14 @@
 static const struct {
     const char *prefix;
     int (*check)(struct wf_diagnosis *d, const char **token, struct wf_err *err);
-} lists[] = {{"providers:", wf_doctor_check_providers}, {"owners:", wf_doctor_check_owners},
-             {"services:", wf_doctor_check_services},   {"silences:", wf_doctor_check_silences},
-             {"conflicts:", wf_doctor_check_conflicts}, {"holidays:", wf_doctor_check_holidays},
-             {"hotlines:", wf_doctor_check_hotlines},   {"mailboxes:", wf_doctor_check_mailboxes},
-             {"primaries:", wf_doctor_check_primaries}, {"traffic:", wf_doctor_check_traffic},
-             {"risks:", wf_doctor_check_risks}};
+} lists[] = {
+    {"providers:", wf_doctor_check_providers}, {"owners:", wf_doctor_check_owners},
+    {"services:", wf_doctor_check_services},   {"silences:", wf_doctor_check_silences},
+    {"conflicts:", wf_doctor_check_conflicts}, {"holidays:", wf_doctor_check_holidays},
+    {"hotlines:", wf_doctor_check_hotlines},   {"mailboxes:", wf_doctor_check_mailboxes},
+    {"primaries:", wf_doctor_check_primaries}, {"traffic:", wf_doctor_check_traffic},
+    {"risks:", wf_doctor_check_risks},         {"responders:", wf_doctor_check_first_responders},
+    {"alerts:", wf_doctor_check_alerts}};
 enum { LISTS = sizeof lists / sizeof *lists };
 
 // A call that waits for the node's status.
@@ -76,6 +78,17 @@ void wf_doctor_skip(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *s
     r->not_checked = wf_arena_grow(&d->arena, r->not_checked, r->n_not_checked++, s);
 }
 
+void wf_doctor_propose(struct wf_api *api, int request_case, const void *request)
+{
+    struct wf_command c;
+    wf_command_by_node(&c, api->o.node, "", request_case, request);
+    c.m.sender = api->o.node;
+    struct wf_ask *ask = wf_ask_command(&c, wf_ask_free, NULL);
+    if (ask)
+        ask->own = true;
+    (void)wf_port_ask(api->o.port, ask);
+}
+
 bool wf_doctor_is_serve(const struct wf_diagnosis *d)
 {
     return d->api->o.reports && wf_peer_reports_options(d->api->o.reports)->serve;
@@ -104,6 +117,16 @@ static int check_lists(struct wf_diagnosis *d, const char *token, struct wf_err 
     return WF_OK;
 }
 
+int wf_doctor_check_lists(struct wf_diagnosis *d, const char *token, struct wf_err *err)
+{
+    int rc = wf_state_problem_alerts(d->reader, &d->arena, &d->alerts, err);
+    if (rc == WF_OK)
+        rc = check_lists(d, token, err);
+    for (size_t i = 0; rc == WF_OK && i < d->response.n_findings; i++)
+        wf_doctor_complete(d, d->response.findings[i]);
+    return rc;
+}
+
 // status is NULL after the first page.
 static void diagnose(struct wf_api *api, struct wf_call *call, const struct wf_node_ask *status,
                      Wf__ReadInfo info)
@@ -117,11 +140,10 @@ static void diagnose(struct wf_api *api, struct wf_call *call, const struct wf_n
     if (!wf_api_arena(call, &d.arena))
         return;
     d.response.read = &info;
+    d.status = status ? &status->status : NULL;
     if (status)
         wf_doctor_check_node(&d, status);
-    if (check_lists(&d, request->page_token, &err) == WF_OK) {
-        for (size_t i = 0; i < d.response.n_findings; i++)
-            d.response.findings[i]->cause = wf_finding_cause(&d.arena, d.response.findings[i]);
+    if (wf_doctor_check_lists(&d, request->page_token, &err) == WF_OK) {
         wf_group_findings(&d.arena, &d.response);
         wf_call_reply(call, &d.response.base);
     } else {

@@ -12,6 +12,11 @@
 // A problem that begins within this time is critical.
 enum { WF_DOCTOR_HORIZON_MS = 24 * 3600 * 1000 };
 
+// Causes that several checks share.
+#define WF_CAUSE_NO_PROVIDER "no-provider"
+#define WF_CAUSE_EGRESS      "egress" // some servers cannot reach providers that others reach
+#define WF_CAUSE_DNS         "path/dns"
+
 struct wf_diagnosis {
     struct wf_api *api;
     struct wf_state_reader *reader;
@@ -22,6 +27,8 @@ struct wf_diagnosis {
     bool no_provider;                          // found on this page
     const char **working;                      // the subjects that work for the first time
     size_t n_working;
+    struct wf_problem_alert *alerts;     // that are open or accepted
+    const struct wf_node_status *status; // NULL after the first page
 };
 
 #define WF_DOCTOR_TEXT(d, ...) wf_arena_printf(&(d)->arena, __VA_ARGS__)
@@ -36,9 +43,29 @@ Wf__DoctorFinding *wf_doctor_critical_if(bool critical, Wf__DoctorFinding *f);
 // Notes that the subject works, or has worked. See needs_to_have_worked in wording/problems.h.
 void wf_doctor_works(struct wf_diagnosis *d, const char *subject);
 
+// Returns the cause of the faults with that code of a resource, of a user, or of "".
+const char *wf_doctor_cause(struct wf_diagnosis *d, enum wf_problem_code code, const char *name);
+// Gives a cause to the finding for the self-monitoring alert with that code and ID, if there is one.
+void wf_doctor_explain_alert(struct wf_diagnosis *d, enum wf_problem_code code, const char *id,
+                             const char *cause);
+// Returns "web" for "service web".
+const char *wf_subject_name(const char *subject);
+
+// Checks one page of the lists, and sets the response's next_page_token. Then completes all findings
+// with their cause, their alert, and how the operators are told.
+int wf_doctor_check_lists(struct wf_diagnosis *d, const char *token, struct wf_err *err);
+void wf_doctor_complete(struct wf_diagnosis *d, Wf__DoctorFinding *f);
+// Returns the open or accepted alert with that key, or NULL.
+struct wf_problem_alert *wf_doctor_alert(const struct wf_diagnosis *d, const char *key);
+// Returns the key of the alert that a complete LOW or URGENT finding opens.
+const char *wf_doctor_alert_key(struct wf_diagnosis *d, const Wf__DoctorFinding *f);
+
 // Records that a check could not test the subject. The texts must outlive the response.
 void wf_doctor_skip(struct wf_diagnosis *d, Wf__DoctorCheck check, const char *subject,
                     const char *reason);
+
+// Proposes a command of this node. The outcome is not needed: the next check finds what is missing.
+void wf_doctor_propose(struct wf_api *api, int request_case, const void *request);
 
 // Asks for the node's status, and then calls reply unless the call is over.
 typedef void wf_doctor_reply(struct wf_api *api, struct wf_call *call,
@@ -60,7 +87,7 @@ void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answ
 // Fills d->reports, which the next two need.
 void wf_doctor_load_reports(struct wf_diagnosis *d, const struct wf_node_ask *answer);
 void wf_doctor_check_members(struct wf_diagnosis *d, const struct wf_node_ask *answer);
-void wf_doctor_check_paths(struct wf_diagnosis *d, const struct wf_node_status *s);
+void wf_doctor_check_paths(struct wf_diagnosis *d, const struct wf_node_ask *answer);
 
 // Returns why there are no results from a member, or about it.
 const char *wf_doctor_why_silent(const struct wf_diagnosis *d, const struct wf_member_status *m);
@@ -83,5 +110,8 @@ int wf_doctor_check_conflicts(struct wf_diagnosis *d, const char **token, struct
 int wf_doctor_check_primaries(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_traffic(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_err *err);
+int wf_doctor_check_first_responders(struct wf_diagnosis *d, const char **token,
+                                     struct wf_err *err);
+int wf_doctor_check_alerts(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 
 #endif

@@ -170,5 +170,5 @@ void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answ
     add_warnings(d, answer, false);
     wf_doctor_check_self(d, answer);
     wf_doctor_check_members(d, answer);
-    wf_doctor_check_paths(d, &answer->status);
+    wf_doctor_check_paths(d, answer);
 }

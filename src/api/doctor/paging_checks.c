@@ -3,21 +3,18 @@
 #include <string.h>
 
 #include "api/doctor/diagnosis.h"
-#include "pager/cluster_settings.h"
 #include "pager/finding_groups.h"
 #include "pager/silenced_text.h"
 #include "pager/time/dates.h"
 #include "proto/time.h"
 #include "state/wording/descriptions.h"
-#include "state/members/paths.h"
+#include "state/paging/rules/pageable.h"
 #include "state/paging/rules/runbook.h"
 #include "state/probes/silenced.h"
 #include "watchfire/v1/provider.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/service.pb-c.h"
 #include "watchfire/v1/silence.pb-c.h"
-
-#define NO_PROVIDER_CAUSE "no-provider"
 
 // Returns the response, which is valid until the next query, or NULL with *err filled.
 static const void *query(struct wf_diagnosis *d, const ProtobufCMessage *request,
@@ -34,7 +31,7 @@ struct provider_health {
     const char *problem; // NULL: none
     bool down;           // not only from some regions
     bool untested;
-    const char *fix; // NULL: check the provider's settings
+    const char *egress_fix; // set if only some nodes cannot reach it
 };
 
 static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
@@ -69,12 +66,13 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
     return (struct provider_health){
         WF_DOCTOR_TEXT(d, "its health check fails from %s: %s", regions, failed->failure),
         .down = !passed,
-        .fix = passed ? WF_DOCTOR_TEXT(
-                            d,
-                            "other servers reach the provider, so check the firewall, proxy and "
-                            "DNS of %s, and any list of allowed addresses at the provider",
-                            nodes)
-                      : NULL};
+        .egress_fix =
+            passed ? WF_DOCTOR_TEXT(
+                         d,
+                         "other servers reach the provider, so check the firewall, proxy and "
+                         "DNS of %s, and any list of allowed addresses at the provider",
+                         nodes)
+                   : NULL};
 }
 
 static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
@@ -138,12 +136,13 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
                 wf_doctor_add(
                     d, WF_PROBLEM_PROVIDER_FAILING, WF_DOCTOR_TEXT(d, "provider %s", p->name),
                     health[i].problem,
-                    health[i].fix
-                        ? health[i].fix
+                    health[i].egress_fix
+                        ? health[i].egress_fix
                         : WF_DOCTOR_TEXT(d,
                                          "check its settings with `watchfire provider show %s`, "
                                          "then send a test with `watchfire contact test CONTACT`",
-                                         p->name)));
+                                         p->name)))
+                ->cause = health[i].egress_fix ? WF_CAUSE_EGRESS : "";
         check_buttons(d, r, p);
     }
     d->no_provider = !any;
@@ -152,53 +151,9 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
             d, WF_PROBLEM_NO_PROVIDER, "", "no provider is enabled, so no page can be sent",
             r->n_providers ? "run `watchfire provider enable NAME`"
                            : "run `watchfire provider create NAME CHANNEL`");
-        f->cause = NO_PROVIDER_CAUSE;
+        f->cause = WF_CAUSE_NO_PROVIDER;
     }
     *token = r->next_page_token;
-    return WF_OK;
-}
-
-static void check_self_monitoring_suppressed(struct wf_diagnosis *d,
-                                             const struct wf_owner_reach *reach)
-{
-    if (reach->silence)
-        wf_doctor_add(d, WF_PROBLEM_OWNERS_UNREACHABLE, "",
-                      WF_DOCTOR_TEXT(d,
-                                     "the silence %s suppresses alerts about Watchfire itself, so "
-                                     "a lost server or region would page nobody",
-                                     reach->silence),
-                      WF_DOCTOR_TEXT(d,
-                                     "add the matcher service!=" WF_OWNERS_SERVICE
-                                     " to it, or run `watchfire silence delete %s`",
-                                     reach->silence));
-    else if (reach->in_maintenance)
-        wf_doctor_add(d, WF_PROBLEM_OWNERS_UNREACHABLE, "",
-                      "the service " WF_OWNERS_SERVICE
-                      " is in maintenance, so a lost server or region would page nobody",
-                      "when your work is done, run `watchfire service resume " WF_OWNERS_SERVICE
-                      "`");
-}
-
-int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf_err *err)
-{
-    struct wf_owner_reach owners;
-    *token = "";
-    int rc = wf_state_owner_reach(d->reader, d->now, &owners, err);
-    if (rc == WF_OK && owners.reachable)
-        check_self_monitoring_suppressed(d, &owners);
-    if (rc != WF_OK || owners.reachable)
-        return rc;
-    Wf__DoctorFinding *f = wf_doctor_add(
-        d, WF_PROBLEM_OWNERS_UNREACHABLE, "",
-        WF_DOCTOR_TEXT(d, "no %s can be paged, so a lost server or region would page nobody",
-                       owners.by_policy ? "person in the self-monitoring policy" : "admin"),
-        owners.by_policy
-            ? "enable a provider for their contact methods, or add a person who can be paged to "
-              "the policy; see docs/operate/monitoring.md"
-            : "as an admin, run `watchfire contact add CHANNEL ADDRESS` for a channel that has a "
-              "provider, and verify it; see docs/operate/monitoring.md");
-    if (d->no_provider)
-        f->cause = NO_PROVIDER_CAUSE;
     return WF_OK;
 }
 
@@ -376,6 +331,8 @@ int wf_doctor_check_mailboxes(struct wf_diagnosis *d, const char **token, struct
     for (size_t i = 0; i < r->n_mailboxes; i++) {
         const Wf__Mailbox *m = r->mailboxes[i];
         const char *subject = WF_DOCTOR_TEXT(d, "mailbox %s", m->name);
+        if (m->condition->polled_at)
+            wf_doctor_works(d, subject);
         if (m->condition->state == WF__MAILBOX_STATE__NO_SECRET)
             wf_doctor_add(d, WF_PROBLEM_MAILBOX_NO_SECRET, subject,
                           "it has no password or OAuth2 secret, so its emails page nobody",
@@ -474,7 +431,8 @@ static const char *cause_for(struct wf_diagnosis *d, const Wf__Risk *r)
         return WF_DOCTOR_TEXT(d, WF_CAUSE_ONE_PROVIDER "%s", r->provider);
     if (r->kind == WF__RISK_KIND__MATCHER)
         return WF_DOCTOR_TEXT(d, "matcher/%s", r->where);
-    return d->no_provider && strcmp(r->code, "NO_PROVIDER_FOR_USER") == 0 ? NO_PROVIDER_CAUSE : "";
+    return d->no_provider && strcmp(r->code, "NO_PROVIDER_FOR_USER") == 0 ? WF_CAUSE_NO_PROVIDER
+                                                                          : "";
 }
 
 int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_err *err)
@@ -498,6 +456,9 @@ int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_
             f->description = wf_arena_text(&d->arena, risk->description);
         f->user = wf_arena_text(&d->arena, risk->user);
         f->cause = cause_for(d, risk);
+        if (row == &wf_problems[WF_PROBLEM_GAP] &&
+            wf_state_is_part_time(d->reader, wf_subject_name(risk->where)))
+            f->alerting = WF__DOCTOR_ALERTING__ADVICE;
         if (from > d->now)
             f->starts_at = wf_arena_time(&d->arena, from);
     }

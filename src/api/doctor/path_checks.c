@@ -184,8 +184,9 @@ static void skip_untested_url(const struct survey *v, const Wf__MemberReport *ow
                            : "the URL has not been tested yet");
 }
 
-void wf_doctor_check_paths(struct wf_diagnosis *d, const struct wf_node_status *s)
+void wf_doctor_check_paths(struct wf_diagnosis *d, const struct wf_node_ask *answer)
 {
+    const struct wf_node_status *s = &answer->status;
     const struct survey v = {d, s};
     // A member's own failure comes first, so that it names the cause of a failure of the URL.
     for (int url = 0; url < 2; url++)

@@ -63,6 +63,14 @@ static void print_group(struct wf_cli *cli, const Wf__DoctorGroup *g)
     if (g->n_effects > EFFECTS_SHOWN)
         fprintf(cli->out, INDENT "- and %zu more\n", g->n_effects - EFFECTS_SHOWN);
     print_line(cli, INDENT "Fix: ", g->fix);
+    if (*g->finding->alert_id) {
+        WF_SCOPED_BUF(alert, WF_COMMAND_MAX);
+        wf_text_fill(&alert,
+                     g->finding->accepted_until ? "{alert_id}, accepted until {accepted_until}"
+                                                : "{alert_id}",
+                     &g->finding->base, &cli->args, cli->printer.now);
+        print_line(cli, INDENT "Alert: ", wf_buf_text(&alert));
+    }
 }
 
 // Prints one line for each subject and reason. Returns their number.
@@ -237,6 +245,15 @@ static const struct wf_cli_command commands[] = {
                       FLAG("now", 0, NULL, BOOL, "make all servers repeat their tests first"),
                       STALE_FLAG),
      .run = run},
+    {.noun = "doctor",
+     .verb = "accept",
+     .summary = "Stop the alerts about a known problem for a time",
+     .service = &wf__doctor_service__descriptor,
+     .method = "AcceptProblem",
+     .params = PARAMS(
+         ARG("ALERT", "alert_id", ALERT, "the problem's self-monitoring alert, \"ALT-42\" or 42"),
+         FLAG("for", 0, "duration", SECONDS, "how long, at most 90d; 0 ends an acceptance (1d)")),
+     .done = "If the problem lasts, its alert opens again at {accepted_until}"},
     {0},
 };
 

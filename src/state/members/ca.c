@@ -374,8 +374,9 @@ void wf_ca_drop(struct wf_op *op, const Wf__DropCaRequest *r)
                   "the old CA is still needed, because the rotation waits for %s: see `watchfire "
                   "ca show`. Start a member that is down, or %s",
                   s.can_advance ? "its next step" : wf_ca_waiting(&s, op->arena),
-                  wf_has_schema(op, WF_SCHEMA_5) ? "replace it as `watchfire cluster status` says"
-                                                 : "remove it with `watchfire cluster remove NAME`");
+                  wf_has_schema(op, WF_SCHEMA_5)
+                      ? "replace it as `watchfire cluster status` says"
+                      : "remove it with `watchfire cluster remove NAME`");
         return;
     }
     (void)WF_ANSWER(op, Wf__DropCaResponse, wf__drop_ca_response__init);

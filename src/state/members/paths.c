@@ -8,11 +8,6 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/owners.h"
-#include "state/paging/delivery/contacts.h"
-#include "state/paging/rules/policy.h"
-#include "state/paging/rules/risks.h"
-#include "state/paging/rules/service.h"
-#include "state/paging/rules/silence.h"
 
 #define SAY(...) wf_arena_printf(op->arena, __VA_ARGS__)
 
@@ -126,55 +121,5 @@ int wf_state_path(struct wf_state_reader *r, const char *node, const char *path,
 
     out->target = cause ? (uint32_t)wf_mark(r->db, WF_MARK_PATH, name, cause) : 0;
     out->stopped = cause && *cause;
-    return wf_reader_finish(r, WF_OK, err);
-}
-
-// Returns true if one of these people has a contact method for urgent pages.
-static bool try_people(struct wf_state_reader *r, const struct wf_chosen *people, bool *reachable)
-{
-    bool has_contact = false;
-
-    for (size_t i = 0; i < people->n && !*reachable; i++)
-        if (wf_contacts_reach(r->db, &r->arena, people->user[i], WF__URGENCY__HIGH)) {
-            has_contact = true;
-            *reachable = !wf_user_unreachable(r->db, &r->arena, people->user[i]);
-        }
-    return has_contact;
-}
-
-static void find_suppression(struct wf_state_reader *r, const Wf__Service *service, wf_unix_ms now,
-                             struct wf_owner_reach *out)
-{
-    Wf__Signal lost = WF__SIGNAL__INIT;
-    struct wf_case c = {r->db, &r->arena, service, &lost, now, .steps = WF_SILENCE_STEPS};
-
-    lost.summary = "Region example is lost";
-    lost.source = "Watchfire";
-    lost.severity = WF__ALERT_SEVERITY__CRITICAL;
-    const Wf__Hold *hold = wf_silence_hold(&c, 0);
-    out->silence = hold ? hold->name : NULL;
-    out->in_maintenance = wf_service_pages_from(service, now) > now;
-}
-
-int wf_state_owner_reach(struct wf_state_reader *r, wf_unix_ms now, struct wf_owner_reach *out,
-                         struct wf_err *err)
-{
-    struct wf_chosen admins = {0};
-
-    wf_arena_reset(&r->arena);
-    *out = (struct wf_owner_reach){0};
-    const Wf__Service *service = wf_owners(r->db, &r->arena, &admins);
-    const Wf__Policy *policy = wf_policy_of(r->db, &r->arena, service);
-    for (size_t i = 0; i < policy->n_steps && !out->reachable; i++) {
-        struct wf_chosen people = {0};
-        wf_step_people(r->db, &r->arena, policy->steps[i], now, &people);
-        out->by_policy |= try_people(r, &people, &out->reachable);
-    }
-    if (service && out->by_policy) {
-        find_suppression(r, service, now, out);
-    } else {
-        wf_owners_admins(r->db, &r->arena, &admins);
-        try_people(r, &admins, &out->reachable);
-    }
     return wf_reader_finish(r, WF_OK, err);
 }

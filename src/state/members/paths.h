@@ -26,14 +26,4 @@ struct wf_path_record {
 int wf_state_path(struct wf_state_reader *r, const char *node, const char *path,
                   struct wf_path_record *out, struct wf_err *err);
 
-// Who gets an urgent alert about the cluster (state/paging/alerts/owners.h).
-struct wf_owner_reach {
-    bool by_policy;      // the people in the owners' escalation policy, and not the admins
-    bool reachable;      // one of them has a contact method for urgent pages, and a provider for it
-    const char *silence; // that suppresses the alert now, or NULL; valid until the next read
-    bool in_maintenance; // of the operators' service, which also suppresses it
-};
-int wf_state_owner_reach(struct wf_state_reader *r, wf_unix_ms now, struct wf_owner_reach *out,
-                         struct wf_err *err);
-
 #endif

@@ -151,7 +151,7 @@ static void prepend(struct wf_arena *a, struct wf_problem_alert **first, Wf__Ale
 {
     struct wf_problem_alert *p = wf_arena_alloc(a, sizeof *p);
 
-    *p = (struct wf_problem_alert){m, accepted_until, *first};
+    *p = (struct wf_problem_alert){m, accepted_until, .next = *first};
     *first = p;
 }
 

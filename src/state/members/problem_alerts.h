@@ -13,9 +13,6 @@ enum {
     WF_WORKING_BATCH = 1000,
 };
 
-// Has worked once an operator or admin has had a contact method for urgent pages.
-#define WF_SUBJECT_OPERATORS "operators"
-
 void wf_problems_note(struct wf_op *op, const Wf__ProblemsCommand *c);
 void wf_problem_accept(struct wf_op *op, const Wf__AcceptProblemRequest *r);
 // Opens the alert with that key again, if its problem still exists.
@@ -25,6 +22,7 @@ void wf_problem_acceptance_ends(struct wf_op *op, const char *key);
 struct wf_problem_alert {
     Wf__Alert *alert;
     wf_unix_ms accepted_until; // 0: it is open
+    const char *cause;         // for the caller
     struct wf_problem_alert *next;
 };
 

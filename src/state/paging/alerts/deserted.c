@@ -6,12 +6,14 @@
 
 #include <string.h>
 
+#include "pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/ownership.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/overrun.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/spool/alone.h"
@@ -393,6 +395,23 @@ static int64_t first(struct wf_op *op, const char *service, int64_t bits)
     return 0;
 }
 
+// Returns the provider and the error of the last failed attempt of the alert's last page, or NULL.
+static const char *last_failure(struct wf_op *op, int64_t number)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Page *p = wf_outbox_read(
+        db, op->arena,
+        wf_db_int(db, 0,
+                  "SELECT max(page) FROM told INDEXED BY told_alive WHERE alert = ? AND live", "i",
+                  number));
+
+    for (size_t i = p && !wf_way_arrived(p) ? p->n_attempts : 0; i-- > 0;)
+        if (*p->attempts[i]->detail)
+            return wf_arena_printf(op->arena, "%s: %s", p->attempts[i]->provider,
+                                   p->attempts[i]->detail);
+    return NULL;
+}
+
 static void tell_owners(struct wf_op *op, const char *key, const char *service, int64_t number,
                         bool news)
 {
@@ -401,11 +420,12 @@ static void tell_owners(struct wf_op *op, const char *key, const char *service, 
                                           "%s of %s is urgent and reaches nobody. See watchfire "
                                           "alert show %s, and watchfire oncall check",
                                           id, service, id);
+    const Wf__MessageFacts *facts = WF_FACTS(.other_id = id, .detail = last_failure(op, number));
 
     if (news && wf_owners_are_quiet(op, key))
-        wf_owners_wake(op, key, summary, WF_FACTS(.other_id = id));
+        wf_owners_wake(op, key, summary, facts);
     else
-        wf_owners_raise(op, key, true, summary, WF_FACTS(.other_id = id));
+        wf_owners_raise(op, key, true, summary, facts);
     wf_db_run(&op->s->db, "UPDATE marks SET n = n - ?3" OF_SERVICE " AND n & ?3", "isi",
               (int64_t)WF_MARK_DESERTED, service, (int64_t)NEWS);
     wf_due_count_rows(op);
