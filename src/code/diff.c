@@ -106,7 +106,8 @@ static void complete(ProtobufCMessage *m, const ProtobufCMessage *now)
             strcmp(f->name, "revision") == 0 ||
             (service && (strcmp(f->name, "stage") == 0 || strcmp(f->name, "checks") == 0)) ||
             (user && (strcmp(f->name, "role") == 0 || strcmp(f->name, "kind") == 0 ||
-                      strcmp(f->name, "shift_reminders") == 0));
+                      strcmp(f->name, "shift_reminders") == 0 ||
+                      strcmp(f->name, "no_low_urgency_fallback") == 0));
         if (stays && !wf_field_is_set(f, m))
             wf_field_share(f, m, now);
     }

@@ -15,7 +15,7 @@ enum { HIDDEN = 1 << 16, SHOWN = 1 << 17 };
 static const struct wf_trait_row presentation[] = {
     {"requests non-requests", "id request_id revision dry_run", .traits = HIDDEN},
     {"requests non-requests", "manager", .traits = WF_TF_KEPT},
-    {"User", "kind role shift_reminders", .traits = WF_TF_KEPT},
+    {"User", "kind role shift_reminders no_low_urgency_fallback", .traits = WF_TF_KEPT},
     {"Service", "team stage checks", .traits = WF_TF_KEPT},
     {"Service", "former_names", .traits = WF_TF_KEPT | WF_TF_NOT_EXPORTED},
     {"Site", "renamed_groups", .traits = WF_TF_KEPT},

@@ -317,6 +317,8 @@ static void no_silence_holds_while_the_time_is_in_doubt(void **state)
 static void nor_do_the_support_hours(void **state)
 {
     (void)state;
+    ok("sam", "update_user", "'user':{'name':'sam','no_low_urgency_fallback':true}");
+    ok("tia", "update_user", "'user':{'name':'tia','no_low_urgency_fallback':true}");
     ok("ada", "update_service",
        "'service':{'name':'web','always_urgent_from':1,'time_zone':'UTC','support_hours':"
        "[{'starts':'09:00','ends':'17:00'}]}},"

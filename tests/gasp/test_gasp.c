@@ -350,7 +350,7 @@ static void nor_one_that_has_become_urgent(void **state)
     heal();
     run(110);
     assert_int_equal(alert(1)->step, 2);
-    assert_true(recorded("no contact for low urgency"));
+    got("0 sam NTFY ALT-1"); // with low urgency
     while (next_message())
         continue;
 }

@@ -141,6 +141,10 @@ static const struct wf_cli_command commands[] = {
          CLEARABLE_FLAG("rule", "user.default_rules", FORM, "none",
                         "default notification rules, such as \"sms high\" or \"voice high 5m\"; "
                         "replaces all rules; none clears them"),
+         FLAG("no-low-fallback", 0, "user.no_low_urgency_fallback", BOOL,
+              "send low-urgency alerts only where a rule says so"),
+         OFF_FLAG("low-fallback", "user.no_low_urgency_fallback",
+                  "without such a rule, use email or a quiet push"),
          CLEARABLE_FLAG("remind", "user.shift_reminders", LIST, "never",
                         "remind them so long before each shift: 1d,1h; or never"),
          FLAG("no-reports", 0, "user.no_reports", BOOL, "do not email reports"),

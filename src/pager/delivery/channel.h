@@ -15,6 +15,15 @@ enum wf_receipt_kind {
     WF_RECEIPT_ACK,      // the person has acknowledged; the message arrives without it
 };
 
+// How well a channel suits a low-urgency alert that no notification rule sends there. Higher is better.
+enum wf_low_urgency_fit {
+    WF_LOW_UNFIT,   // it may wake the person, or posts to a shared chat channel
+    WF_LOW_FLAGGED, // the receiver is told the urgency, and decides
+    WF_LOW_DIRECT_MESSAGE,
+    WF_LOW_QUIET_PUSH,
+    WF_LOW_EMAIL,
+};
+
 enum { WF_THROTTLE_WINDOWS = 3 };
 
 struct wf_channel_info {
@@ -28,6 +37,7 @@ struct wf_channel_info {
     const char *required, *optional;
     const char *secret; // what it is, for help
 
+    enum wf_low_urgency_fit low_urgency;
     enum wf_receipt_kind receipt;
     int throttle
         [WF_THROTTLE_WINDOWS]; // pages in each window of pager/delivery/throttle.h; 0: no such limit

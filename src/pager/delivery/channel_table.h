@@ -10,6 +10,7 @@
 // clang-format off
 #define WF_CHANNELS(X) \
     X(EMAIL, email, .valid = is_email, .address = "email address", .example = "ada@example.com", \
+      .low_urgency = WF_LOW_EMAIL, \
       .label = "Email", .address_label = "Email address", \
       .hint = "Email rarely wakes anybody, so add a second contact method.", \
       .required = "url sender", .secret = "password or OAuth2 client secret", \
@@ -26,29 +27,35 @@
       .required = "account sender", .optional = "vendor url api_key language voice", \
       .secret = CARRIER_SECRET, .receipt = WF_RECEIPT_PICKUP, .throttle = {3, 7, 15}, .spoken = true) \
     X(NTFY, ntfy, .valid = is_key, .address = "topic", .example = KEY_EXAMPLE, \
+      .low_urgency = WF_LOW_QUIET_PUSH, \
       .label = "ntfy", .address_label = "Topic", \
       .hint = "Choose a name that is hard to guess, and subscribe to it in the ntfy app.", \
       .optional = "url account", .secret = "token or password, if any") \
     X(PUSHOVER, pushover, .valid = is_key, .address = "user key", .example = KEY_EXAMPLE, \
+      .low_urgency = WF_LOW_QUIET_PUSH, \
       .label = "Pushover", .address_label = "User key", \
       .hint = "The Pushover app shows the key in its settings.", \
       .optional = "url", .secret = "application token", .receipt = WF_RECEIPT_ACK, .concurrency = 2) \
     X(BARK, bark, .valid = is_key, .address = "device key, or the URL that the app shows", \
+      .low_urgency = WF_LOW_QUIET_PUSH, \
       .label = "Bark", .address_label = "Device key", .example = KEY_EXAMPLE, \
       .hint = "Paste the key, or a whole example URL from the Bark app.", \
       .optional = "url account", .secret = "password, if any") \
     X(SLACK, slack, .valid = is_name, .address = "member ID or channel", .example = "U012AB3CD, or #ops", \
+      .low_urgency = WF_LOW_DIRECT_MESSAGE, \
       .label = "Slack", .address_label = "Member ID", \
       .hint = "Open your Slack profile and choose Copy member ID.", \
       .optional = "url chat_channel incident_channels create_incident_channels incident_channel_prefix", \
       .secret = "bot token or webhook URL", \
       .chat = true, .chat_prefix = "slack:") \
     X(MATTERMOST, mattermost, .valid = is_name, .address = "@name or channel", \
+      .low_urgency = WF_LOW_DIRECT_MESSAGE, \
       .label = "Mattermost", .address_label = "Username", \
       .hint = "Start the name with @.", \
       .example = "@ada, or ops", .optional = "url chat_channel incident_channels", \
       .secret = "bot token or webhook URL", .chat = true, .chat_prefix = "mattermost:") \
     X(WEBHOOK, webhook, .valid = is_name, .address = "a name that the receiver knows", \
+      .low_urgency = WF_LOW_FLAGGED, \
       .label = "Webhook", .address_label = "Recipient", \
       .hint = "The webhook receives this name with each notification.", \
       .example = NAME_EXAMPLE, .optional = "url", .secret = "signing key, if any") \
@@ -57,6 +64,7 @@
       .hint = "The script receives this name with each notification.", \
       .example = NAME_EXAMPLE, .required = "program") \
     X(WEB_PUSH, web_push, .valid = is_label, .address = "device; add it in the console", \
+      .low_urgency = WF_LOW_QUIET_PUSH, \
       .label = "Browser push", .address_label = "Device name", \
       .hint = "Enable notifications in the console on the device itself.", \
       .example = "Work phone", .required = "sender", .optional = "url", .check_needs_url = true) \
@@ -65,6 +73,7 @@
       .example = "ada@example.com", .optional = "chat_channel incident_channels", \
       .secret = "workflow URL", .chat_prefix = "teams:", .chat_pause_ms = 12000, .per_webhook = true) \
     X(TELEGRAM, telegram, .valid = is_chat_id, .address = "chat ID; send /start to the bot to get it", \
+      .low_urgency = WF_LOW_DIRECT_MESSAGE, \
       .label = "Telegram", .address_label = "Chat ID", \
       .hint = "Send /start to your team's bot in Telegram. It replies with your chat ID.", \
       .example = "123456789", .optional = "url chat_channel incident_channels", \
@@ -80,6 +89,7 @@
       .example = "123456789012345678901", .optional = "chat_channel incident_channels", \
       .secret = "webhook URL", .chat_prefix = "google-chat:", .per_webhook = true) \
     X(MATRIX, matrix, .valid = is_room_id, .address = "room ID", \
+      .low_urgency = WF_LOW_DIRECT_MESSAGE, \
       .label = "Matrix", .address_label = "Room ID", \
       .hint = "A room that your team's bot has joined. Element shows the ID in Settings > Advanced.", \
       .example = "!abc123:example.org", .required = "url", .optional = "chat_channel incident_channels", \

@@ -45,6 +45,7 @@ static void put(struct wf_op *op, Wf__User *u)
     defaults.n_default_rules = u->n_default_rules;
     defaults.shift_reminders = u->shift_reminders;
     defaults.n_shift_reminders = u->n_shift_reminders;
+    defaults.no_low_urgency_fallback = u->no_low_urgency_fallback;
     struct wf_bytes doc = wf_row_pack(op->arena, &defaults.base);
     wf_thing_event(
         op, WF__CONFIG_ACTION__UPDATED, &u->base,
@@ -60,8 +61,13 @@ static void put(struct wf_op *op, Wf__User *u)
 
 void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
 {
-    static const char *const fields[] = {"display_name",  "time_zone",       "no_reports",
-                                         "default_rules", "shift_reminders", NULL};
+    static const char *const fields[] = {"display_name",
+                                         "time_zone",
+                                         "no_reports",
+                                         "default_rules",
+                                         "shift_reminders",
+                                         "no_low_urgency_fallback",
+                                         NULL};
     Wf__User *u;
 
     if (!wf_need_message(op, "user", r->user) || !(u = load(op, r->user->name)))

@@ -85,7 +85,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX drills_by ON drills(director)",
         "CREATE TABLE cues(incident INTEGER NOT NULL, number INTEGER NOT NULL, doc BLOB NOT NULL,"
         " PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
-        // defaults: a User that has only default_rules and shift_reminders.
+        // defaults: a User that has only default_rules, shift_reminders and no_low_urgency_fallback.
         "CREATE TABLE users(name TEXT NOT NULL PRIMARY KEY, kind INTEGER NOT NULL,"
         " role INTEGER NOT NULL, display_name TEXT NOT NULL, revision INTEGER NOT NULL,"
         " updated_at INTEGER NOT NULL, written INTEGER NOT NULL, written_at INTEGER NOT NULL,"

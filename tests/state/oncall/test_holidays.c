@@ -40,8 +40,8 @@ static void support_hours_wait_for_the_end_of_the_teams_holidays(void **state)
     ok("ada", "update_service",
        "'service':{'name':'web','team_holidays':true,'support_hours':" DAYTIME "," IN_PRAGUE);
     fire("a");
-    recorded("cannot reach sam");
-    until(JULY(52, 7)); // 21 August
+    got("0 sam NTFY ALT-1"); // with low urgency
+    until(JULY(52, 7));      // 21 August
     got_at(JULY(52, 6), "sam NTFY ALT-1");
 }
 
@@ -54,7 +54,7 @@ static void removing_a_holiday_pages_for_the_alerts_that_wait(void **state)
     ok("ada", "update_service",
        "'service':{'name':'web','team_holidays':true,'support_hours':" DAYTIME "," IN_PRAGUE);
     fire("a");
-    recorded("cannot reach sam");
+    got("0 sam NTFY ALT-1"); // with low urgency
     until(JULY(0, 12));
     assert_null(next_message());
     ok("sam", "delete_holiday_calendar", "'name':'cz'");

@@ -23,6 +23,7 @@
 #include "state/paging/delivery/not_notified.h"
 #include "state/paging/delivery/notified.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/reroute.h"
 #include "state/paging/delivery/overrun.h"
 #include "state/paging/ingest/late.h"
 #include "state/paging/ingest/routing_keys.h"
@@ -366,15 +367,15 @@ enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t a
                                  const Wf__PagedPerson *who, wf_unix_ms now)
 {
     enum wf_pages_fate fate = WF_FATE_FAILED;
-    int64_t page = 0, next;
+    int64_t page = 0, next, ignored = wf_reroute_ignored_channels(db, a, alert, who->user);
 
     while ((next = wf_db_int(db, 0,
                              "SELECT page FROM told INDEXED BY told_alive"
                              " CROSS JOIN contacts c ON c.id = contact"
                              " WHERE alert = ? AND page > ? AND live AND user = ? AND at >= ?"
-                             " ORDER BY page",
-                             "iisi", alert, page, who->user, wf_timestamp_ms(who->paged_at))) !=
-           0) {
+                             " AND NOT ? >> channel & 1 ORDER BY page",
+                             "iisii", alert, page, who->user, wf_timestamp_ms(who->paged_at),
+                             ignored)) != 0) {
         page = next;
         const Wf__Page *p = wf_outbox_read(db, a, page);
         if (p && wf_way_arrived(p))
@@ -388,8 +389,8 @@ enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t a
     }
     return page == 0 || wf_db_int(db, 0,
                                   "SELECT 1 FROM waiting CROSS JOIN contacts c ON c.id = contact"
-                                  " WHERE alert = ? AND user = ?",
-                                  "is", alert, who->user)
+                                  " WHERE alert = ? AND user = ? AND NOT ? >> channel & 1",
+                                  "isi", alert, who->user, ignored)
                ? WF_FATE_OPEN
                : fate;
 }

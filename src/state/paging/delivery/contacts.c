@@ -25,6 +25,7 @@
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/devices.h"
+#include "state/paging/delivery/low_urgency.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/delivery/waiting.h"
@@ -119,7 +120,8 @@ bool wf_contacts_reach(struct wf_db *db, struct wf_arena *a, const char *user, W
 {
     struct wf_arena_mark mark = wf_arena_here(a);
     Wf__Contact *all[WF_CONTACTS_MAX];
-    size_t n = wf_contacts_of(db, a, user, all);
+    size_t n = urgency == WF__URGENCY__LOW ? wf_contacts_with_fallback(db, a, user, all)
+                                           : wf_contacts_of(db, a, user, all);
     bool any = wf_contacts_have_rule((const Wf__Contact *const *)all, n, urgency);
 
     wf_arena_back(a, mark);
@@ -141,13 +143,15 @@ static void put(struct wf_op *op, int action, Wf__Contact *c, const char *what)
               wf_contact_number(c->id));
 }
 
-static void vouch(struct wf_op *op, const Wf__Contact *c)
+// on: the credential that the contact method depends on; NULL: the caller's.
+static void vouch(struct wf_op *op, const Wf__Contact *c, const char *on)
 {
     wf_grant_put(op, &(struct wf_new_grant){
                          .kind = WF_GRANT_CONTACT,
                          .name = c->id,
                          .what = wf_arena_printf(op->arena, "%s of %s", channel_of(c), c->user),
-                         .owner = c->user});
+                         .owner = c->user,
+                         .on = on});
 }
 
 static const char *caller_has(struct wf_op *op, const char *done)
@@ -468,7 +472,7 @@ void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
               c->user, (int64_t)c->channel, c->address, (int64_t)cmd->code);
     wf_device_set(op, number, cmd->request->subscription);
     put(op, WF__CONFIG_ACTION__CREATED, c, caller_has(op, "added"));
-    vouch(op, c);
+    vouch(op, c, NULL);
     wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), op->time + WF_CODE_MS);
     const char *text = wf_arena_printf(
         op->arena, "Your code is %u. Enter it%s: watchfire contact verify %s %u", cmd->code,
@@ -495,12 +499,10 @@ Wf__Contact *wf_contact_check_proposal(struct wf_op *op, const char *user, const
     return c;
 }
 
-bool wf_contact_add_confirmed(struct wf_op *op, Wf__Contact *c)
+static void add_verified(struct wf_op *op, Wf__Contact *c, const char *on)
 {
     int64_t number = (int64_t)op->s->meta.last_seq + 1;
 
-    if (!need_all_rights(op, c) || !need_room(op, c) || !need_own_number(op, c))
-        return false;
     c->id = wf_contact_id(op->arena, number);
     c->verified = true;
     follow_defaults(op, c);
@@ -508,8 +510,43 @@ bool wf_contact_add_confirmed(struct wf_op *op, Wf__Contact *c)
     wf_db_run(&op->s->db, "INSERT INTO contacts VALUES(?, ?, ?, ?, 0, 0, x'')", "isis", number,
               c->user, (int64_t)c->channel, c->address);
     put(op, WF__CONFIG_ACTION__CREATED, c, caller_has(op, "confirmed"));
-    vouch(op, c);
+    vouch(op, c, on);
     wf_alerts_look_for(op, c->user);
+}
+
+static void set_verified(struct wf_op *op, Wf__Contact *c, const char *on)
+{
+    int64_t number = wf_contact_number(c->id);
+
+    c->verified = true;
+    wf_db_run(&op->s->db, "UPDATE contacts SET code = 0, misses = 0 WHERE id = ?", "i", number);
+    wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), 0);
+    changed(op, c, caller_has(op, "verified"));
+    vouch(op, c, on); // who has the code has the address
+}
+
+bool wf_contact_add_confirmed(struct wf_op *op, Wf__Contact *c)
+{
+    if (!need_all_rights(op, c) || !need_room(op, c) || !need_own_number(op, c))
+        return false;
+    add_verified(op, c, NULL);
+    return true;
+}
+
+bool wf_contact_add_invited(struct wf_op *op, Wf__Contact *c, const char *session)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_all(&op->s->db, op->arena, c->user, all);
+
+    for (size_t i = 0; i < n; i++)
+        if (all[i]->channel == c->channel && sqlite3_stricmp(all[i]->address, c->address) == 0) {
+            if (!all[i]->verified)
+                set_verified(op, all[i], session);
+            return true;
+        }
+    if (n == WF_CONTACTS_MAX)
+        return false;
+    add_verified(op, c, session);
     return true;
 }
 
@@ -535,18 +572,12 @@ static bool need_code(struct wf_op *op, const Wf__Contact *c, const char *code)
 void wf_contact_verify(struct wf_op *op, const Wf__VerifyContactRequest *r)
 {
     Wf__Contact *c = load(op, "contact_id", r->contact_id);
-    int64_t number = wf_contact_number(r->contact_id);
 
     if (!c || (!c->verified &&
                (!need_all_rights(op, c) || !need_code(op, c, r->code) || !need_own_number(op, c))))
         return;
-    if (!c->verified) {
-        c->verified = true;
-        wf_db_run(&op->s->db, "UPDATE contacts SET code = 0, misses = 0 WHERE id = ?", "i", number);
-        wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), 0);
-        changed(op, c, caller_has(op, "verified"));
-        vouch(op, c); // who has the code has the address
-    }
+    if (!c->verified)
+        set_verified(op, c, NULL);
     WF_ANSWER(op, Wf__VerifyContactResponse, wf__verify_contact_response__init)->contact = c;
 }
 

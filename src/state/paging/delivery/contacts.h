@@ -34,12 +34,15 @@ Wf__Contact *wf_contact_check_proposal(struct wf_op *op, const char *user,
                                        const Wf__Contact *given);
 // Adds such a copy as verified. False after refusing.
 bool wf_contact_add_confirmed(struct wf_op *op, Wf__Contact *c);
+// Adds c as verified, or verifies the user's contact method with its address, because that session was
+// opened with a link that only this address received. False, without refusing, if the user has no room.
+bool wf_contact_add_invited(struct wf_op *op, Wf__Contact *c, const char *session);
 
 // Lists the usable contacts of a user, oldest first. Returns how many there are.
 size_t wf_contacts_of(struct wf_db *db, struct wf_arena *a, const char *user,
                       Wf__Contact *out[WF_CONTACTS_MAX]);
 
-// True if one of them has a rule for that urgency.
+// True if one of them has a rule for that urgency. wf_contacts_reach() includes the low-urgency fallback.
 bool wf_contacts_reach(struct wf_db *db, struct wf_arena *a, const char *user, Wf__Urgency urgency);
 bool wf_contacts_have_rule(const Wf__Contact *const *all, size_t n, Wf__Urgency urgency);
 

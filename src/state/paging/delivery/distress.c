@@ -5,6 +5,7 @@
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/reroute.h"
 
 static bool is_urgent(const Wf__Contact *c)
 {
@@ -29,6 +30,19 @@ static void tell(struct wf_op *op, const Wf__Contact *to, const Wf__DistressComm
     wf_outbox_send(op, p, subject, op->time);
 }
 
+// True if the person has contact methods for urgent alerts, and all of their channels are failing.
+static bool needs_rerouting(struct wf_op *op, Wf__Contact *const *all, size_t n)
+{
+    bool any = false;
+
+    for (size_t i = 0; i < n && wf_has_schema(op, WF_SCHEMA_5); i++) {
+        if (is_urgent(all[i]) && !wf_channel_is_failing(op, all[i]->channel))
+            return false;
+        any |= is_urgent(all[i]);
+    }
+    return any;
+}
+
 // True if one of them can be paged.
 static bool tell_all(struct wf_op *op, const struct wf_chosen *people, const Wf__DistressCommand *c)
 {
@@ -37,8 +51,9 @@ static bool tell_all(struct wf_op *op, const struct wf_chosen *people, const Wf_
     for (size_t i = 0; i < people->n && op->s->people++ < WF_ENTRY_PEOPLE; i++) {
         Wf__Contact *all[WF_CONTACTS_MAX];
         size_t n = wf_contacts_of(&op->s->db, op->arena, people->user[i], all);
+        bool reroute = needs_rerouting(op, all, n);
         for (size_t k = 0; k < n; k++) {
-            if (is_urgent(all[k]))
+            if (reroute || is_urgent(all[k]))
                 tell(op, all[k], c);
             reached |= is_urgent(all[k]);
         }

@@ -10,7 +10,7 @@
 #include "state/core/due.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/alerts.h"
-#include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/low_urgency.h"
 
 #define REASON(name) WF__NOT_NOTIFIED_REASON__##name
 
@@ -127,7 +127,7 @@ static void read_rules(struct wf_db *db, struct wf_arena *arena, const Wf__Alert
     struct wf_arena_mark mark = wf_arena_here(arena);
     Wf__Contact *own[WF_CONTACTS_MAX];
 
-    for (size_t i = 0, n = wf_contacts_of(db, arena, who->user, own); i < n; i++) {
+    for (size_t i = 0, n = wf_contacts_with_fallback(db, arena, who->user, own); i < n; i++) {
         wf_unix_ms at = wf_contact_next(own[i], m->urgency, wf_timestamp_ms(who->paged_at),
                                         wf_timestamp_ms(who->rules_done_at), 0);
         if (at != INT64_MAX)

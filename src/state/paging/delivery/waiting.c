@@ -12,9 +12,11 @@
 #include "state/core/rows.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/low_urgency.h"
 #include "state/paging/delivery/notified.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/overrun.h"
+#include "state/paging/delivery/reroute.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/covers.h"
@@ -27,6 +29,15 @@
 
 enum { LOW = WF_RANK_LOW, SUMMARY_SHOWN = 80, TOLD_MAX = WF_ALERT_PEOPLE_MAX * WF_CONTACTS_MAX };
 _Static_assert(WF__PAGE_KIND__ALERT == 1 && WF__PAGE_KIND__UPDATE == 2, "the statements say so");
+
+// The column may_pass. It is part of the key, so each of these is found without reading the others.
+enum passing { STAYS, MAY_PASS, FALLBACK };
+_Static_assert(MAY_PASS == 1 && FALLBACK == 2, "the statements say so");
+
+static enum passing passing_if_low(struct wf_op *op, int64_t contact)
+{
+    return wf_low_is_fallback(op, wf_memo_contact(op, wf_due_id(op, contact))) ? FALLBACK : STAYS;
+}
 
 int64_t wf_waiting_rank(const Wf__Alert *m)
 {
@@ -42,8 +53,8 @@ static void look(struct wf_op *op, int64_t contact)
 // True if one more alert of that owner changes nothing for the contact: it is looked at when the
 // minute after its last page is over, and others of the owner wait for that already. That must be no
 // later than the deadline, unless it is 0.
-static bool joins_others(struct wf_op *op, int64_t contact, const char *owner, bool may_pass,
-                         wf_unix_ms deadline)
+static bool joins_others(struct wf_op *op, int64_t contact, const char *owner,
+                         enum passing may_pass, wf_unix_ms deadline)
 {
     return !op->s->alone &&
            wf_db_int(&op->s->db, 0,
@@ -57,7 +68,9 @@ static bool joins_others(struct wf_op *op, int64_t contact, const char *owner, b
 static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const struct wf_alert *a,
                 const char *text, wf_unix_ms meant, wf_unix_ms deadline)
 {
-    bool may_pass = kind == WF__PAGE_KIND__ALERT && a->m->urgency != WF__URGENCY__LOW;
+    enum passing may_pass = kind != WF__PAGE_KIND__ALERT        ? STAYS
+                            : a->m->urgency != WF__URGENCY__LOW ? MAY_PASS
+                                                                : passing_if_low(op, contact);
     const char *owner = a->m->drill ? DRILLS : a->owner;
     bool joins =
         kind == WF__PAGE_KIND__ALERT && joins_others(op, contact, owner, may_pass, deadline);
@@ -244,7 +257,11 @@ static size_t next_contacts(struct wf_op *op, const char *user, int64_t contact,
     " AND NOT EXISTS(SELECT 1 FROM told t WHERE t.alert = x.alert AND t.contact = ?1"              \
     " AND t.at >= x.since AND t.live)"
 
-void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
+// The alert may still wait there as a fallback, from before it became urgent.
+#define NOW_URGENT                                                                                 \
+    " ON CONFLICT DO UPDATE SET may_pass = 1, rank = excluded.rank WHERE may_pass = 2"
+
+static void pass_on_urgent(struct wf_op *op, const Wf__Page *page)
 {
     int64_t next[WF_CONTACTS_MAX];
     size_t n = next_contacts(op, page->user, (int64_t)page->contact, next);
@@ -253,7 +270,7 @@ void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
         wf_db_run(&op->s->db,
                   "INSERT OR IGNORE INTO " WF_WAITING_ROW
                   " SELECT ?1, 1, 1, owner, alert, rank, since, ?2, ?3"
-                  " FROM told x WHERE page = ?4 AND live AND rank < ?5" NEWS,
+                  " FROM told x WHERE page = ?4 AND live AND rank < ?5" NEWS NOW_URGENT,
                   "iisii", next[i], op->time, page->text, (int64_t)page->number, (int64_t)LOW);
         if (wf_due_count_rows(op) > 0)
             look(op, next[i]);
@@ -270,6 +287,34 @@ void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
     }
 }
 
+// Gives the page's low-urgency alerts to that contact, unless it is 0: all, or the self-monitoring alerts.
+static void pass_on_low(struct wf_op *op, const Wf__Page *page, int64_t contact, bool all)
+{
+    if (contact == 0)
+        return;
+    int64_t passing = passing_if_low(op, contact), own = wf_reroute_own_alert(op, page);
+    wf_db_run(&op->s->db,
+              "INSERT OR IGNORE INTO " WF_WAITING_ROW
+              " SELECT ?1, 1, ?6, owner, alert, rank, since, ?2, ?3 FROM told x WHERE page = ?4"
+              " AND live AND rank > ?5 AND (?7 OR alert = ?8 OR " WF_TOLD_OPERATORS ")" NEWS,
+              "iisiiiii", contact, op->time, page->text, (int64_t)page->number, (int64_t)LOW,
+              passing, (int64_t)all, own);
+    if (wf_due_count_rows(op) > 0)
+        look(op, contact);
+}
+
+void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
+{
+    pass_on_urgent(op, page);
+    if (!wf_has_schema(op, WF_SCHEMA_5) ||
+        !wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE page = ? AND rank > ?", "ii",
+                   (int64_t)page->number, (int64_t)LOW))
+        return;
+    pass_on_low(op, page, wf_reroute_low_urgency(op, page, page->passed_on), false);
+    if (passing_if_low(op, (int64_t)page->contact) == FALLBACK)
+        pass_on_low(op, page, wf_reroute_low_urgency(op, page, false), true);
+}
+
 void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c)
 {
     struct wf_db *db = &op->s->db;
@@ -279,11 +324,12 @@ void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c)
     if (n == 0 || op->dry) // a dry run could repeat this work without end
         return;
     for (size_t i = 0; i < n; i++) {
-        wf_db_run(db,
-                  "INSERT OR IGNORE INTO " WF_WAITING_ROW
-                  " SELECT ?1, 1, 1, owner, alert, rank, since, ?2, text"
-                  " FROM waiting x WHERE contact = ?3 AND kind = 1 AND may_pass = 1" NEWS,
-                  "iii", next[i], op->time, contact);
+        wf_db_run(
+            db,
+            "INSERT OR IGNORE INTO " WF_WAITING_ROW
+            " SELECT ?1, 1, 1, owner, alert, rank, since, ?2, text"
+            " FROM waiting x WHERE contact = ?3 AND kind = 1 AND may_pass = 1" NEWS NOW_URGENT,
+            "iii", next[i], op->time, contact);
         if (wf_due_count_rows(op) > 0)
             look(op, next[i]);
     }
@@ -318,15 +364,21 @@ static struct wf_sent sent_or_last(struct wf_op *op, const Wf__Contact *c, Wf__P
     return (struct wf_sent){at, n};
 }
 
+static bool has_low_urgency(struct wf_db *db, const Wf__Page *p)
+{
+    return wf_db_int(db, 0, "SELECT rank FROM told WHERE alert = ? AND page = ?", "ii",
+                     (int64_t)p->alert, (int64_t)p->number) > LOW;
+}
+
 // Lists the contact's last pages for alerts that may have arrived. *backoff is when its failed pages
 // allow the next one.
-static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c,
+static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c, bool skip_low,
                               const char *about[WF_THROTTLE_KEPT], wf_unix_ms *backoff)
 {
     const Wf__PageKind kind = WF__PAGE_KIND__ALERT;
     enum { FAILED_READ = 200 };
     struct wf_db *db = &op->s->db;
-    size_t n = 0, failed = 0, retried = 0;
+    size_t n = 0, failed = 0, retried = 0, skipped = 0;
 
     *backoff = 0;
     if (!wf_has_schema(op, WF_SCHEMA_4))
@@ -336,13 +388,15 @@ static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c,
                                   "SELECT doc, made_at, id IN (SELECT page FROM outbox), subject"
                                   " FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC",
                                   "ii", wf_contact_number(c->id), (int64_t)kind);
-    while (n < WF_THROTTLE_KEPT && failed < FAILED_READ && wf_db_next(db, q) &&
+    while (n < WF_THROTTLE_KEPT && failed + skipped < FAILED_READ && wf_db_next(db, q) &&
            (at[n] = sqlite3_column_int64(q, 1)) >= op->time - WF_THROTTLE_LONGEST_MS) {
         struct wf_arena_mark mark = wf_arena_here(op->arena);
         const Wf__Page *p = wf_row_doc(db, op->arena, &wf__page__descriptor, q);
-        bool lost = p && wf_way_lost(p);
+        bool lost = p && wf_way_lost(p), skip = p && skip_low && has_low_urgency(db, p);
         wf_arena_back(op->arena, mark);
-        if (!lost || (sqlite3_column_int(q, 2) && ++retried > WF_RETRIED_PAGES_EXEMPT))
+        if (skip)
+            skipped++;
+        else if (!lost || (sqlite3_column_int(q, 2) && ++retried > WF_RETRIED_PAGES_EXEMPT))
             about[n++] = wf_arena_text(op->arena, wf_db_text(q, 3));
         else if (++failed == WF_FAILED_PAGES_MINUTE)
             *backoff = at[n] + WF_THROTTLE_MS;
@@ -364,18 +418,21 @@ void wf_waiting_page_failed(struct wf_op *op, const Wf__Page *page)
     "(SELECT min(owner) AS next FROM waiting WHERE contact = ?1 AND kind = 1 AND owner > ?2"
 
 // Counts the services whose alerts wait, up to a storm, without reading each row.
-static int count_services(struct wf_op *op, int64_t contact,
+static int count_services(struct wf_op *op, int64_t contact, bool fallback,
                           const char *names[WF_STORM_SERVICES + 1])
 {
     static const char either[] =
         "SELECT coalesce(min(a.next, b.next), a.next, b.next) FROM " NEXT_OWNER
         " AND may_pass = 0) a, " NEXT_OWNER " AND may_pass = 1) b";
+    static const char fallbacks[] = "SELECT next FROM " NEXT_OWNER " AND may_pass = 2)";
     struct wf_db *db = &op->s->db;
     const char *owner = "";
     int n = 0;
 
     while (n <= WF_STORM_SERVICES &&
-           (owner = wf_rows_text(db, op->arena, wf_db_query(db, either, "is", contact, owner))) &&
+           (owner = wf_rows_text(
+                db, op->arena,
+                wf_db_query(db, fallback ? fallbacks : either, "is", contact, owner))) &&
            owner[0] != '\0')
         names[n++] = owner;
     return n;
@@ -491,6 +548,8 @@ static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *serv
     if (exceeds)
         wf_overrun_exceed(op, p);
     wf_outbox_send(op, p, service, meant);
+    if (!p->passed_on && wf_reroute_at_once(op, p))
+        wf_waiting_pass_on(op, p);
 }
 
 // True if the contact has a small share of a storm: this is its third page in ten minutes, and even
@@ -511,15 +570,18 @@ static bool shares_a_storm(struct wf_op *op, int64_t contact, struct wf_sent sen
 static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t contact)
 {
     const char *names[WF_STORM_SERVICES + 1], *about[WF_THROTTLE_KEPT], *quiet = NULL;
-    int services = count_services(op, contact, names);
-    bool storm = services > WF_STORM_SERVICES;
+    int services = count_services(op, contact, false, names);
+    bool skip_low = services > 0 && wf_low_is_fallback(op, c);
 
+    if (services == 0)
+        services = count_services(op, contact, true, names);
+    bool storm = services > WF_STORM_SERVICES;
     if (services == 0) {
         wf_held_end(op, contact, 0);
         return INT64_MAX;
     }
     wf_unix_ms backoff;
-    struct wf_sent sent = sent_to(op, c, about, &backoff);
+    struct wf_sent sent = sent_to(op, c, skip_low, about, &backoff);
     wf_unix_ms at = wf_throttle(WF__PAGE_KIND__ALERT, c->channel, storm, sent);
     for (int i = 0; i < services && at > op->time; i++) {
         wf_unix_ms own = wf_throttle_quiet(c->channel, storm, sent, about, names[i]);

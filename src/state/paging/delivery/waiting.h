@@ -8,6 +8,9 @@
 //   then the one that this contact has heard of least lately. In a storm one page has all.
 // - An urgent alert that is held back for more than a minute, or whose page has failed, goes to the
 //   person's next contact, too, unless that has had it since.
+//   state/paging/delivery/reroute.h has the rules for self-monitoring and low-urgency alerts.
+// - Alerts that wait as a low-urgency fallback go last. Neither they nor their pages count towards the
+//   limits of other alerts.
 // - A limit does not hold a person's first page past the end of their step (state/paging/delivery/overrun.h).
 // - Who was paged hears who acknowledged and who resolved, but not by a phone call.
 // - An entry that has had its share of people leaves the contacts of a wide alert to the ticks. Until then a
@@ -39,9 +42,9 @@ void wf_waiting_update(struct wf_op *op, const struct wf_alert *a, const Wf__Act
                        const char *sentence);
 void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a);
 
-// Gives the urgent alerts of a page that has failed to the person's next contact.
+// Gives the urgent alerts of a page that has failed to the person's next contact, and reroutes the others.
 void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page);
-// The same for those that wait for a contact, which is held back, disabled or deleted.
+// The same for urgent alerts that wait for a contact, which is held back, disabled or deleted.
 void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c);
 
 // The page cannot have arrived so far. What waits behind it may leave.

@@ -7,6 +7,7 @@
 #include "state/core/due.h"
 #include "state/core/things.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/low_urgency.h"
 #include "state/paging/rules/policy.h"
 
 // A thousand services with their policies and people fit. More are read again and again.
@@ -111,7 +112,7 @@ static const void *read_contacts(struct wf_db *db, struct wf_arena *a, const cha
 {
     struct wf_memo_contacts *c = wf_arena_alloc(a, sizeof *c);
 
-    c->n = wf_contacts_of(db, a, user, (Wf__Contact **)c->all);
+    c->n = wf_contacts_with_fallback(db, a, user, (Wf__Contact **)c->all);
     return c;
 }
 

@@ -36,7 +36,7 @@ struct wf_memo_policy {
 };
 const struct wf_memo_policy *wf_memo_policy(struct wf_op *op, const Wf__Service *service);
 
-// wf_contacts_of() a user.
+// wf_contacts_with_fallback() of a user. A migration clears the memo too.
 struct wf_memo_contacts {
     size_t n;
     const Wf__Contact *all[WF_CONTACTS_MAX];

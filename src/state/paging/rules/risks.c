@@ -20,6 +20,7 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/low_urgency.h"
 #include "wording/problems.h"
 
 static const wf_unix_ms DAY = 86400000, AHEAD = 28 * 86400000LL;
@@ -77,6 +78,8 @@ static int64_t channels_of(struct survey *s, const char *user)
 
     for (size_t i = 0, n = wf_contacts_of(s->db, s->a, user, all); i < n; i++)
         channels |= INT64_C(1) << all[i]->channel;
+    if (channels & wf_channels_quiet())
+        channels &= ~wf_low_only_channels(s->db, s->a, user);
     wf_arena_back(s->a, mark);
     return channels;
 }

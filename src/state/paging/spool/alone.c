@@ -9,6 +9,7 @@
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/waiting.h"
 #include "state/paging/spool/spooled.h"
 
 // --- the copy -----------------------------------------------------------------------------------
@@ -201,9 +202,15 @@ wf_unix_ms wf_alone_turn(struct wf_op *op, int64_t contact, wf_unix_ms allowed)
         db, 0, "SELECT max(min(meant_at), ?, ?) FROM waiting WHERE contact = ? AND kind = 1", "iii",
         alone->news > alone->from ? alone->news : alone->from,
         last && is_own(op, last) ? 0 : allowed, contact);
-    wf_unix_ms busy = wf_db_int(
-        db, 0, "SELECT made_at FROM pages WHERE kind = 1 ORDER BY id DESC LIMIT 1 OFFSET ?", "i",
-        (int64_t)WF_GASP_PAGES_MINUTE - 1);
+    // Low-urgency pages must not use up the node's limit for urgent alerts.
+    int64_t urgent = wf_db_int(
+        db, 0, "SELECT 1 FROM waiting WHERE contact = ? AND kind = 1 AND may_pass < 2 AND rank < ?",
+        "ii", contact, (int64_t)WF_RANK_LOW);
+    wf_unix_ms busy =
+        wf_db_int(db, 0,
+                  "SELECT made_at FROM pages WHERE kind = 1 AND (NOT ? OR EXISTS(SELECT 1 FROM told"
+                  " WHERE page = id AND rank < ?)) ORDER BY id DESC LIMIT 1 OFFSET ?",
+                  "iii", urgent, (int64_t)WF_RANK_LOW, (int64_t)WF_GASP_PAGES_MINUTE - 1);
 
     enum { RECHECK_MS = 250 };
     wf_unix_ms turn = wanted + alone->stagger_ms;

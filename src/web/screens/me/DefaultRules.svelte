@@ -41,6 +41,13 @@
           ...ruleFields,
         ],
       },
+      {
+        kind: 'toggle',
+        key: 'noLowUrgencyFallback',
+        inverted: true,
+        label: 'Send low-urgency alerts even without a rule',
+        hint: 'If no contact method has a low-urgency rule, they go to email, a quiet push, chat or a webhook. Never a call.',
+      },
     ],
     save: async (value, { updateMask }) => (await users.updateUser({ user: value, updateMask })).user,
     reload: async () => (await users.getUser({ name: saved.name })).user,

@@ -148,6 +148,9 @@ static void check_duty(struct model *m, const struct model_alert *a, enum person
 void model_advance(struct model *m, int64_t to)
 {
     m->now = to;
+    if (m->low_since &&
+        to > MAX(m->low_since, MAX(m->low_sent_at, m->phone[CHRIS].arrived_at) + MINUTE) + LATE)
+        model_violate(m, "a low-urgency alert did not notify chris");
     EACH_ALERT (a)
         for (int p = 0; p < PEOPLE; p++)
             if (a->duty[p].why)
@@ -168,6 +171,14 @@ void model_message(struct model *m, const struct model_message *message)
     enum person p = message->to;
     bool critical = false;
 
+    if (message->low) {
+        if (p != CHRIS || !m->low_since)
+            model_violate(m, "%s got an unexpected low-urgency message", model_people[p]);
+        m->low_since = 0;
+        m->low_sent_at = m->now;
+    }
+    if (message->n_alerts == 0) // it uses up no limit of urgent alerts
+        return;
     for (int i = 0; i < message->n_alerts; i++) {
         struct model_alert *a = numbered(m, message->alerts[i]);
         critical |= !a || a->severity == CRITICAL;
@@ -401,6 +412,12 @@ void model_fire(struct model *m, int service, int key, enum severity severity, i
                              .wait_until = m->now + m->service[service].wait - balance,
                              .flapping = balance > 0,
                              .why = "it was their turn"};
+}
+
+void model_fire_low(struct model *m)
+{
+    if (!m->low_since)
+        m->low_since = m->now;
 }
 
 void model_resolve(struct model *m, struct model_alert *a, bool by_person)

@@ -9,6 +9,7 @@
 //     step 3   chris                               10 minutes   push
 //
 // A call for a commander pages ricardo, and blake five minutes later.
+// Nobody has a rule for low urgency, so the low-urgency alerts of a third service skip the SMS steps and go to chris.
 //
 // The docs leave two choices open: which of several alerts leads a group, and exactly when a rate limit or a
 // failing provider ends a step early. The model asks `observe` for these, and accepts only what the docs allow.
@@ -77,6 +78,7 @@ struct model {
         int messages, failed_messages;
         int64_t arrived_at, sent_at, failed_at, exceeded_at; // sent: arrived at the first attempt
     } phone[PEOPLE];
+    int64_t low_since, low_sent_at; // since when a low-urgency alert waits, or 0; its last message
     int64_t command_taken_at;
     struct model_alert alert[MODEL_ALERTS];
     int n_alerts;
@@ -87,6 +89,7 @@ struct model {
 struct model_message {
     enum person to;
     bool first_attempt, arrived;
+    bool low; // it has low-urgency alerts, which are not listed
     int alerts[MODEL_ALERTS], n_alerts;
 };
 
@@ -97,6 +100,7 @@ int model_escalation(const struct model *m, const struct model_alert *a, enum pe
 
 // What happens at m->now. Afterwards, call model_settle() and report the messages.
 void model_fire(struct model *m, int service, int key, enum severity severity, int number);
+void model_fire_low(struct model *m);
 void model_resolve(struct model *m, struct model_alert *a, bool by_person);
 void model_acknowledge(struct model *m, struct model_alert *a, int64_t duration);
 void model_unacknowledge(struct model *m, struct model_alert *a);

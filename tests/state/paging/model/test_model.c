@@ -14,6 +14,7 @@
 
 #include "model.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/delivery/waiting.h"
 
 enum {
     BATCH = 40,
@@ -104,11 +105,15 @@ static const char *deliver(const char *node, const char *provider)
     struct model_message m = {.first_attempt = sent->attempt == 1, .arrived = !failure};
     const char *user = strchr(sent->line, ' ') + 1;
     sqlite3_stmt *q =
-        wf_db_query(&rig.w.s->db, "SELECT alert, owner FROM told WHERE page = ? AND live", "i",
-                    (int64_t)sent->page);
+        wf_db_query(&rig.w.s->db, "SELECT alert, owner, rank FROM told WHERE page = ? AND live",
+                    "i", (int64_t)sent->page);
 
     (void)node;
     while (wf_db_next(&rig.w.s->db, q)) {
+        if (sqlite3_column_int(q, 2) > WF_RANK_LOW) { // also ada's, when the shifts run out
+            m.low |= strcmp(wf_db_text(q, 1), "chores") == 0;
+            continue;
+        }
         assert_true(m.n_alerts < MODEL_ALERTS);
         m.alerts[m.n_alerts++] = sqlite3_column_int(q, 0);
         if (strcmp(wf_db_text(q, 1), "jobs") == 0)
@@ -116,7 +121,7 @@ static const char *deliver(const char *node, const char *provider)
     }
     while (m.to < PEOPLE && !g_str_has_prefix(user, model_people[m.to]))
         m.to++;
-    if (m.n_alerts > 0) {
+    if (m.n_alerts > 0 || m.low) {
         assert_true(m.to < PEOPLE && scene.n_messages < MESSAGES);
         scene.message[scene.n_messages++] = m;
         tell("    -> %s, attempt %u: %s", user, sent->attempt, failure ? failure : "sent");
@@ -209,6 +214,8 @@ static void open_organisation(void)
     ok("ada", "create_service", "'service':{'name':'jobs','policy':'p'}");
     ok("ada", "create_routing_key",
        "'service':'jobs','secret_hash':'AwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwM='");
+    ok("ada", "create_service",
+       "'service':{'name':'chores','policy':'p','urgent_from':'ALERT_SEVERITY_ERROR'}");
     rig.outcome = deliver;
     model = (struct model){.observe = observe};
     scene = (struct scene){.next_ping = NEVER};
@@ -531,6 +538,15 @@ static void configure_services(void)
     }
 }
 
+static void fire_low_urgency(void)
+{
+    tell("chores: a low-urgency alert fires");
+    ok("ada", "trigger_alert",
+       "'service':'chores','signal':{'summary':'slow','severity':'ALERT_SEVERITY_WARNING'}");
+    model_fire_low(&model);
+    settle();
+}
+
 // Each sequence omits some kinds of actions, so that the others meet more often.
 static void act_randomly(int length)
 {
@@ -543,6 +559,8 @@ static void act_randomly(int length)
             choices[n++] = i;
     }
     while (done++ < length && !*model.violation) {
+        if (world_schema >= WF_SCHEMA_5 && done % 4 == 0)
+            fire_low_urgency();
         while (!actions[choices[below(n)]].run(any_alert()))
             continue;
         settle();

@@ -139,7 +139,7 @@ static void support_hours_skip_holidays(void **state)
        "'service':{'name':'web','holidays':['2012-06-30','07-01','2011-07-02'],'support_hours'"
        ":" DAYTIME "," IN_PRAGUE);
     fire("a");
-    assert_int_equal(recorded("cannot reach sam"), 1);
+    got("0 sam NTFY ALT-1"); // with low urgency
     until(2 * 86400 + 3000);
     got("175320 sam NTFY ALT-1");
 }

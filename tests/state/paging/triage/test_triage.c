@@ -214,8 +214,7 @@ static void a_higher_priority_pages_and_a_key_keeps_to_its_service(void **state)
     assert_int_equal(EDIT("RESOLVE", "'alert':1,'signal':{}"), WF_NOT_FOUND);
     ok("ada", "update_service", "'service':{'name':'web','urgent_from':'ALERT_SEVERITY_CRITICAL'}");
     fire("disk");
-    assert_null(next_message());
-    recorded("cannot reach");
+    got("0 sam NTFY ALT-5"); // with low urgency
     assert_int_equal(
         EDIT("SEVERITY", "'alias':'disk','signal':{'severity':'ALERT_SEVERITY_CRITICAL'}"), WF_OK);
     got("0 sam NTFY ALT-5");

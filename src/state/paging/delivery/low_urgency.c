@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/delivery/low_urgency.h"
+
+#include "pager/delivery/channel.h"
+#include "state/auth/access.h"
+#include "state/core/schema.h"
+#include "state/paging/delivery/contacts.h"
+
+bool wf_low_fallback_enabled(struct wf_db *db, struct wf_arena *a, const char *user)
+{
+    const Wf__User *u = wf_schema_version(db) >= WF_SCHEMA_5 ? wf_user_read(db, a, user) : NULL;
+
+    return u && !u->no_low_urgency_fallback;
+}
+
+static void add_implied_rule(struct wf_arena *a, Wf__Contact *c)
+{
+    Wf__ContactRule **rules = wf_arena_calloc(a, c->n_rules + 1, sizeof(Wf__ContactRule *));
+
+    for (size_t i = 0; i < c->n_rules; i++)
+        rules[i] = c->rules[i];
+    rules[c->n_rules] = WF_NEW(a, Wf__ContactRule, wf__contact_rule__init);
+    rules[c->n_rules++]->urgency = WF__URGENCY__LOW;
+    c->rules = rules;
+}
+
+size_t wf_contacts_with_fallback(struct wf_db *db, struct wf_arena *a, const char *user,
+                                 Wf__Contact *out[WF_CONTACTS_MAX])
+{
+    size_t n = wf_contacts_of(db, a, user, out);
+    enum wf_low_urgency_fit best = WF_LOW_UNFIT;
+    Wf__Contact *chosen = NULL;
+
+    if (wf_contacts_have_rule((const Wf__Contact *const *)out, n, WF__URGENCY__LOW))
+        return n;
+    for (size_t i = 0; i < n; i++) {
+        enum wf_low_urgency_fit fit = wf_channel_of(out[i]->channel)->low_urgency;
+        if (fit > best) {
+            best = fit;
+            chosen = out[i];
+        }
+    }
+    if (chosen && wf_low_fallback_enabled(db, a, user))
+        add_implied_rule(a, chosen);
+    return n;
+}
+
+bool wf_low_is_fallback(const struct wf_op *op, const Wf__Contact *c)
+{
+    return c && wf_has_schema(op, WF_SCHEMA_5) && !wf_contacts_have_rule(&c, 1, WF__URGENCY__LOW);
+}
+
+int64_t wf_low_only_channels(struct wf_db *db, struct wf_arena *a, const char *user)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    int64_t owned = 0, urgent = 0;
+
+    for (size_t i = 0, n = wf_contacts_of(db, a, user, all); i < n; i++) {
+        const Wf__Contact *c = all[i];
+        owned |= INT64_C(1) << c->channel;
+        urgent |= (int64_t)wf_contacts_have_rule(&c, 1, WF__URGENCY__HIGH) << c->channel;
+    }
+    int64_t channels = owned & ~urgent & wf_channels_quiet();
+    return channels != 0 && wf_schema_version(db) >= WF_SCHEMA_5 ? channels : 0;
+}

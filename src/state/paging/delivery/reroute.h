@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which alerts avoid a broken channel, and where they go, from schema 5. Every urgent alert moves on
+// after its page has failed (state/paging/delivery/waiting.h). In addition:
+//
+// - A self-monitoring alert moves on immediately if all providers of the channel are known to be failing.
+//   The channel is still tried, because it may have recovered.
+// - A low-urgency alert moves on if it is a self-monitoring alert, or was sent as a fallback
+//   (state/paging/delivery/low_urgency.h). It never becomes a call. Only a self-monitoring alert whose
+//   page has really failed may use an SMS, a script or a shared chat channel that has no rule for it.
+#ifndef WF_STATE_PAGING_DELIVERY_REROUTE_H
+#define WF_STATE_PAGING_DELIVERY_REROUTE_H
+
+#include "state/core/machine.h"
+
+// An SQL condition on a row of `told`: its alert is for the operators (state/paging/alerts/owners.h).
+#define WF_TOLD_OPERATORS "owner IN ('@the cluster', 'watchfire')"
+
+// True if each provider of the channel fails its health checks or has recently failed a message.
+bool wf_channel_is_failing(struct wf_op *op, Wf__Channel channel);
+
+// Returns the number of the page's worst alert if Watchfire raised it about itself, in any service; or 0.
+int64_t wf_reroute_own_alert(struct wf_op *op, const Wf__Page *page);
+
+// True if the new page has a self-monitoring alert, and its channel is failing.
+bool wf_reroute_at_once(struct wf_op *op, const Wf__Page *page);
+
+// Returns the contact method that takes over the page's low-urgency alerts, or 0.
+int64_t wf_reroute_low_urgency(struct wf_op *op, const Wf__Page *page, bool last_resort);
+
+// Returns the channels, as bits, whose messages do not count as having reached the user with the alert:
+// wf_low_only_channels() if it is urgent. Alerts for the operators count on any channel.
+int64_t wf_reroute_ignored_channels(struct wf_db *db, struct wf_arena *a, int64_t alert,
+                                    const char *user);
+
+#endif
