@@ -81,6 +81,9 @@ await withServer(async (server) => {
     const { accounts } = await server.call('ricardo', 'AccountService/ListAccounts', { user: 'noor' });
     return accounts[0].user.timeZone === 'America/New_York';
   });
+  await sees(phone, 'Low urgency: immediately');
+  await sees(phone, 'Verify a contact method for urgent alerts first');
+  await look(phone, 'invited');
   await addWebhookContact(phone, hook, 'noor-pager');
   await button(phone, 'Send me a test page').click();
   await hook.take('test');
@@ -93,9 +96,11 @@ await withServer(async (server) => {
   await button(phone, 'Add rule').click();
   await phone.getByLabel('Channel').selectOption({ label: 'Webhook' });
   await phone.getByLabel('Notify after', { exact: true }).fill('5');
+  await phone.getByLabel('Send low-urgency alerts even without a rule').uncheck();
   await look(phone, 'rules');
   await submit(phone, 'Save rules');
   await sees(phone, /High urgency: after 5/);
+  assert.ok((await server.call('ricardo', 'UserService/GetUser', { name: 'noor' })).user.noLowUrgencyFallback);
   await button(phone, 'Edit: Webhook noor-pager').click();
   await phone.getByLabel('Use the default').uncheck();
   await button(phone, 'Add rule').click();

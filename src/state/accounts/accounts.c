@@ -235,6 +235,14 @@ static Wf__ProposeContactsResponse *proposals_of(struct wf_db *db, struct wf_are
                   : WF_NEW(a, Wf__ProposeContactsResponse, wf__propose_contacts_response__init);
 }
 
+static void store_proposals(struct wf_op *op, const char *user,
+                            const Wf__ProposeContactsResponse *list)
+{
+    struct wf_bytes doc = wf_row_pack(op->arena, &list->base);
+    wf_db_run(&op->s->db, "REPLACE INTO proposed_contacts VALUES(?, coalesce(?, x''))", "sb", user,
+              doc.data, doc.len);
+}
+
 static Wf__Contact *find_address(Wf__Contact *const *all, size_t n, const Wf__Contact *wanted)
 {
     for (size_t i = 0; i < n; i++)
@@ -273,9 +281,7 @@ void wf_contacts_propose(struct wf_op *op, const Wf__ProposeContactsRequest *r)
     }
     if (!wf_fits(op))
         return;
-    struct wf_bytes doc = wf_row_pack(op->arena, &list->base);
-    wf_db_run(&op->s->db, "REPLACE INTO proposed_contacts VALUES(?, coalesce(?, x''))", "sb",
-              r->user, doc.data, doc.len);
+    store_proposals(op, r->user, list);
     record_proposals(op, r->user, WF__ACCESS_ACTION__CREATED, "proposed");
     op->response = &list->base;
 }
@@ -304,6 +310,64 @@ void wf_contacts_confirm(struct wf_op *op, const Wf__ConfirmContactsRequest *r)
     wf_db_run(&op->s->db, "DELETE FROM proposed_contacts WHERE user = ?", "s", user);
     if (answer->n_contacts < proposed->n_contacts)
         record_proposals(op, user, WF__ACCESS_ACTION__REVOKED, "discarded proposed");
+}
+
+// --- accepting an invitation --------------------------------------------------------------------
+
+// Email wakes nobody, so it gets urgent alerts only if the user's default rules say so. It takes no
+// updates, because reminders would otherwise go here instead of to the phone that the user adds next.
+static Wf__Contact *invited_contact(struct wf_op *op, const Wf__User *u, const char *address)
+{
+    Wf__Contact *c = WF_NEW(op->arena, Wf__Contact, wf__contact__init);
+    Wf__ContactRule *low = WF_NEW(op->arena, Wf__ContactRule, wf__contact_rule__init);
+
+    c->user = u->name;
+    c->channel = WF__CHANNEL__EMAIL;
+    c->address = address;
+    c->no_updates = c->own_rules = true;
+    for (size_t i = 0; i < u->n_default_rules; i++)
+        if (u->default_rules[i]->channel == c->channel)
+            c->own_rules = false;
+    low->urgency = WF__URGENCY__LOW;
+    if (!u->no_low_urgency_fallback)
+        c->rules = wf_arena_grow(op->arena, c->rules, c->n_rules++, low);
+    return c;
+}
+
+static void verify_invited_address(struct wf_op *op, const Wf__Session *s)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_login_email email = wf_login_email_of(db, op->arena, s->owner);
+    const Wf__User *u = wf_user_read(db, op->arena, s->owner);
+
+    // Only an emailed link depends on the address, and the inviter never sees such a link.
+    if (!u || !*email.address || !wf_user_responds(db, s->owner) ||
+        !wf_db_int(db, 0, "SELECT 1 FROM grants WHERE id = ? AND parent = ?", "ss", s->id,
+                   email.grant))
+        return;
+    Wf__ProposeContactsResponse *proposed = proposals_of(db, op->arena, s->owner);
+    Wf__Contact *c = invited_contact(op, u, email.address);
+    size_t before = proposed->n_contacts;
+    proposed->n_contacts = 0;
+    for (size_t i = 0; i < before; i++) { // a proposal of the same address keeps its rules
+        Wf__Contact *p = proposed->contacts[i];
+        if (p->channel == c->channel && sqlite3_stricmp(p->address, c->address) == 0)
+            c = p;
+        else
+            proposed->contacts[proposed->n_contacts++] = p;
+    }
+    if (wf_contact_add_invited(op, c, s->id) && proposed->n_contacts < before)
+        store_proposals(op, s->owner, proposed);
+}
+
+void wf_login_open(struct wf_op *op, const Wf__OpenSessionCommand *c)
+{
+    const Wf__Actor node = op->self;
+    const Wf__Session *s = wf_login_open_link(op, c);
+
+    if (s && s->method == WF__LOGIN_METHOD__INVITATION && wf_has_schema(op, WF_SCHEMA_5))
+        verify_invited_address(op, s);
+    op->self = node; // the request ID is remembered under the node's name
 }
 
 // --- reading ------------------------------------------------------------------------------------

@@ -7,6 +7,8 @@
 #include "state/core/machine.h"
 
 void wf_user_invite(struct wf_op *op, const Wf__InviteUserCommand *c);
+// Opens a login link, at any schema. From schema 5, an emailed invitation verifies its address as a contact method.
+void wf_login_open(struct wf_op *op, const Wf__OpenSessionCommand *c);
 // Succeeds without effect for an unknown or suspended address, and beyond the user's rate limit.
 void wf_login_by_email(struct wf_op *op, const Wf__EmailLoginCommand *c);
 // Opens a session, after creating the user or changing their role if the settings say so. Any schema.

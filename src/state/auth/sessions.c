@@ -260,7 +260,7 @@ static bool act_for(struct wf_op *op, const char *name, int kind)
     return wf_need_role(op, WF__ROLE__VIEWER);
 }
 
-static void open_link(struct wf_op *op, const Wf__OpenSessionCommand *c)
+const Wf__Session *wf_login_open_link(struct wf_op *op, const Wf__OpenSessionCommand *c)
 {
     struct wf_db *db = &op->s->db;
     struct wf_user_row owner;
@@ -271,11 +271,11 @@ static void open_link(struct wf_op *op, const Wf__OpenSessionCommand *c)
 
     if (!s || !wf_user_find(db, s->owner, &owner)) {
         wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_TOKEN, "the link was used, or has expired");
-        return;
+        return NULL;
     }
     if (!wf_need_line(op, "browser", c->browser, 1, WF_NAME_MAX) ||
         !wf_need_secret(op, &c->secret_hash) || !act_for(op, owner.name, owner.kind))
-        return;
+        return NULL;
     wf_tokens_drop_expired(op, owner.name, &c->secret_hash);
     wf_db_run(db,
               "UPDATE tokens SET secret_hash = ?, name = ?, expires_at = opened_ends,"
@@ -283,6 +283,7 @@ static void open_link(struct wf_op *op, const Wf__OpenSessionCommand *c)
               "bsi", c->secret_hash.data, c->secret_hash.len, c->browser, number);
     wf_session_renew(op, number);
     announce(op, number, 0);
+    return s;
 }
 
 static void begin_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c)
@@ -324,14 +325,6 @@ static void begin_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c)
 }
 
 // A request id is remembered under the name that it was looked up by: the node's.
-void wf_login_open(struct wf_op *op, const Wf__OpenSessionCommand *c)
-{
-    const Wf__Actor node = op->self;
-
-    open_link(op, c);
-    op->self = node;
-}
-
 void wf_login_begin_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c)
 {
     const Wf__Actor node = op->self;

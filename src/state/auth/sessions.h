@@ -22,7 +22,8 @@
 bool wf_login_issue_link(struct wf_op *op, struct wf_new_token link);
 
 void wf_login_create(struct wf_op *op, const Wf__CreateSessionCommand *c);
-void wf_login_open(struct wf_op *op, const Wf__OpenSessionCommand *c);
+// Returns the link's session, or NULL after refusing. Its owner becomes the actor; the caller restores op->self.
+const Wf__Session *wf_login_open_link(struct wf_op *op, const Wf__OpenSessionCommand *c);
 // May refuse after it has changed the user, so the caller must be able to roll back.
 void wf_login_begin_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c);
 void wf_logins_revoke(struct wf_op *op, const Wf__RevokeSessionsRequest *r);

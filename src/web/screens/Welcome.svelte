@@ -9,12 +9,12 @@
   import Contacts from './me/Contacts.svelte';
   import PhoneLogin from './me/PhoneLogin.svelte';
   import SilentMode from './me/SilentMode.svelte';
-  import { accountOf, adoptTimeZone, isPaged } from './people/accounts';
+  import { accountOf, adoptTimeZone, getsUrgentAlerts, isPaged } from './people/accounts';
   import EditProfile from './people/EditProfile.svelte';
 
   const account = accountOf(),
     sending = new Sending();
-  const verified = $derived($account.data?.contacts.some((contact) => contact.verified && !contact.disabled));
+  const verified = $derived($account.data?.contacts.some(getsUrgentAlerts));
   let tested = $state(false),
     editing = $state(false);
   const paged = $derived(!!$account.data && isPaged($account.data));
@@ -42,7 +42,7 @@
         <p role="status">
           {#if tested}A test page is on its way. If it does not arrive, check “Last message” above.
           {:else if verified}Put your phone on silent first, as it would be at night.
-          {:else}Verify a contact method first.{/if}
+          {:else}Verify a contact method for urgent alerts first.{/if}
         </p>
         <Problem text={sending.error} />
         <div class="actions">

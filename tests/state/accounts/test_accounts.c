@@ -103,6 +103,73 @@ static const void *resource(const struct wf_kind *kind, const char *name)
 
 // --- joining ------------------------------------------------------------------------------------
 
+static int invite_by_email(const char *who, const char *request)
+{
+    ok(who, "invite_user", SECRET ",'request':{%s,'send_email':true}", ++secrets, request);
+    assert_non_null(next_message());
+    return secrets;
+}
+
+static void an_emailed_invitation_verifies_its_address(void **state)
+{
+    (void)state;
+    add_email_provider("ada");
+    int admin = token("ada", ""), link = invite_by_email(WITH(admin), NOOR);
+    assert_int_equal(account("noor")->n_contacts, 0);
+    log_in(link);
+    const Wf__Account *noor = account("noor");
+    assert_int_equal(noor->n_contacts, 1);
+    const Wf__Contact *c = noor->contacts[0];
+    assert_string_equal(c->address, "noor@example.org");
+    assert_true(c->verified && !c->orphaned && c->n_rules == 1);
+    assert_int_equal(c->rules[0]->urgency, WF__URGENCY__LOW);
+    assert_int_equal(noor->risk, WF__RISK_KIND__UNREACHABLE);
+
+    log_in(invite_by_email("ada", "'name':'noor'"));
+    assert_int_equal(account("noor")->n_contacts, 1);
+    contact("ada", "NTFY", "");
+    ok("ada", "revoke_token", "'id':'tok-%d'", admin);
+    assert_true(account("noor")->contacts[0]->orphaned);
+    while (next_message())
+        continue;
+}
+
+static void other_links_verify_no_address(void **state)
+{
+    (void)state;
+    add_email_provider("ada");
+    log_in(invite("ada", NOOR));
+    log_in(request_link("noor@example.org"));
+    invite_by_email("ada", "'name':'noor'");
+    log_in(invite("ada", "'name':'noor'"));
+    int link = invite_by_email("ada", "'name':'noor'");
+    ok("ada", "set_login_email", "'user':'noor','email':'other@example.org'");
+    assert_false(opens(link));
+    log_in(invite_by_email("ada", "'name':'vic','email':'viewer@example.org'"));
+    assert_int_equal(COUNT("contacts"), 0);
+}
+
+static void an_invited_address_keeps_its_proposed_or_pending_rules(void **state)
+{
+    (void)state;
+    add_email_provider("ada");
+    int link = invite_by_email("ada", NOOR);
+    ok("ada", "propose_contacts",
+       "'user':'noor','contacts':[{'channel':'CHANNEL_EMAIL','address':'Noor@example.org',"
+       "'rules':[" AFTER(60) "]}," PHONE "]");
+    log_in(link);
+    assert_int_equal(account("noor")->contacts[0]->rules[0]->after->seconds, 60);
+    assert_int_equal(account("noor")->n_proposed_contacts, 1);
+
+    ok("sam", "create_contact",
+       "'code':123456,'request':{'contact':{'channel':'CHANNEL_EMAIL','address':'s@example.org'}}");
+    assert_non_null(next_message());
+    log_in(invite_by_email("ada", "'name':'sam','email':'s@example.org'"));
+    until(2 * DAY);
+    assert_int_equal(account("sam")->n_contacts, 1);
+    assert_int_equal(account("sam")->contacts[0]->n_rules, 2);
+}
+
 static void an_invitation_works_once_for_a_week(void **state)
 {
     (void)state;
@@ -441,6 +508,9 @@ static void a_large_transfer_takes_several_commands(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(an_emailed_invitation_verifies_its_address),
+        PAGING_TEST(other_links_verify_no_address),
+        PAGING_TEST(an_invited_address_keeps_its_proposed_or_pending_rules),
         PAGING_TEST(an_invitation_works_once_for_a_week),
         PAGING_TEST(a_refused_invitation_creates_no_user),
         PAGING_TEST(emailed_links_are_limited),

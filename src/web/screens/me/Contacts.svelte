@@ -13,7 +13,7 @@
   import When from '../../parts/When.svelte';
   import { param } from '../../shell/router.svelte';
   import { me, myName, nameOf } from '../../shell/who.svelte';
-  import { accountOf, changesAccounts } from '../people/accounts';
+  import { accountOf, changesAccounts, getsUrgentAlerts } from '../people/accounts';
   import { availableChannels, channelIcon, channelName, contacts, describeRules } from './channels';
   import Device from './Device.svelte';
   import { canRingMuted, type Phone } from './phones';
@@ -103,7 +103,7 @@
     {#if mayAdd || (editable && list.length)}
       <footer>
         {#if mayAdd}
-          <button class={{ go: own && !list.length && !proposed }} onclick={() => (adding.value = '1')}><Icon name="plus" />{own ? 'Add' : 'Propose'} contact method</button>
+          <button class={{ go: own && !list.some((contact) => !contact.verified || getsUrgentAlerts(contact)) && !proposed }} onclick={() => (adding.value = '1')}><Icon name="plus" />{own ? 'Add' : 'Propose'} contact method</button>
         {/if}
         {#if list.length || !own}<button onclick={() => (editingDefaults = true)}>Default notification rules</button>{/if}
       </footer>

@@ -2,7 +2,7 @@
 // Accounts, their roles, and whether a page would reach them.
 import { AccountService, type Account } from '$proto/account_pb';
 import { ActorKind, RiskKind, Role } from '$proto/common_pb';
-import { Channel } from '$proto/contact_pb';
+import { Channel, Urgency, type Contact } from '$proto/contact_pb';
 import type { Event } from '$proto/log_pb';
 import { UserService, type User } from '$proto/user_pb';
 import { client } from '../../api/client';
@@ -50,6 +50,9 @@ export const statuses = {
   reachable: { label: 'Reachable', tone: 'ok', icon: 'check' },
   unpaged: { label: 'Not paged', tone: 'dim', icon: 'circle' },
 } as const;
+
+export const getsUrgentAlerts = ({ verified, disabled, rules }: Contact) =>
+  verified && !disabled && rules.some(({ urgency }) => urgency === Urgency.HIGH);
 
 export function statusOf(account: Account): keyof typeof statuses {
   const active = account.contacts.filter((contact) => contact.verified && !contact.disabled);

@@ -8,7 +8,7 @@ import { SettingsService } from '$proto/settings_pb';
 import { client } from '../../api/client';
 import { query } from '../../api/live';
 import { myName } from '../../shell/who.svelte';
-import { accounts } from '../people/accounts';
+import { accounts, getsUrgentAlerts } from '../people/accounts';
 
 export const OWN_SERVICE = 'watchfire'; // receives the alerts about Watchfire itself
 export const TEST_SOURCE = 'Setup checklist';
@@ -30,8 +30,7 @@ export const progress = query(
       emailLogin: found.emailLogin,
       providers: enabled,
       contacts: account.contacts.filter(
-        ({ verified, disabled, channel }) =>
-          verified && !disabled && enabled.some((provider) => provider.channel === channel),
+        (contact) => getsUrgentAlerts(contact) && enabled.some(({ channel }) => channel === contact.channel),
       ),
       schedules,
       services: services.filter(({ name, policy }) => policy && name !== OWN_SERVICE),
