@@ -42,6 +42,10 @@ async function serviceAndIntegration({ server, page, call, field, press, confirm
   await field('Name').fill('Checkout');
   await pick('Escalation policy', 'default');
   await submit('Create service', '/services/checkout');
+  assert.equal(
+    (await call('ServiceService/GetService', { name: 'checkout' })).service.urgentFrom,
+    'ALERT_SEVERITY_ERROR',
+  );
   await page.getByRole('link', { name: 'Create integration' }).click();
   await field('Monitoring tool').selectOption('Datadog');
   const first = await call('ServiceService/ListIntegrationTypes', { pageSize: 5 });

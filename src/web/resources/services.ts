@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import { AlertSeverity } from '$proto/alert_pb';
 import { ServiceSchema, ServiceService, type Service } from '$proto/service_pb';
 import { clock, MINUTE } from '../api/time';
 import { crud, linkTo } from '../forms/resource';
@@ -32,5 +33,6 @@ export default screen<Service>({
     { label: 'Owner', wide: true, cell: ownerCell },
     { label: 'Stage', wide: true, cell: ({ stage }) => (stage ? stageName(stage) : '') },
   ],
+  initial: () => ({ urgentFrom: AlertSeverity.ERROR }),
   fields: async () => (await import('../screens/services/serviceFields')).serviceFields,
 });

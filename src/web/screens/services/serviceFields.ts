@@ -15,6 +15,14 @@ const fromSeverity = (none: string) => [
 const [nameField, idField] = nameFields('Checkout');
 const hasHours = (service: Service) => service.supportHours.length > 0;
 
+export const urgencyField: Field<Service> = {
+  kind: 'choice',
+  key: 'urgentFrom',
+  label: 'High urgency for',
+  choices: fromSeverity('All alerts'),
+  hint: 'Less severe alerts go to email or a quiet push, and do not escalate.',
+};
+
 export const serviceFields: Field<Service>[] = [
   nameField,
   { ...idField, hint: "Used in URLs and the API. To change it later, choose Rename on the service's page." },
@@ -25,6 +33,7 @@ export const serviceFields: Field<Service>[] = [
     to: policies,
     hint: 'Without a policy, alerts page nobody.',
   },
+  urgencyField,
   {
     ...teamOwnerField,
     hint: 'A team or a person who can edit the service. If nobody acknowledges, the person or the team’s owner is paged.',
@@ -47,7 +56,6 @@ export const serviceFields: Field<Service>[] = [
     label: 'Urgency and support hours',
     folded: true,
     fields: [
-      { kind: 'choice', key: 'urgentFrom', label: 'High urgency for', choices: fromSeverity('All alerts') },
       ...hoursFields(
         'supportHours',
         'Support hours',

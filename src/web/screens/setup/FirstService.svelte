@@ -1,6 +1,7 @@
 <!-- Creates a service together with its escalation policy. -->
 <script lang="ts">
   import { Code, ConnectError } from '@connectrpc/connect';
+  import { AlertSeverity } from '$proto/alert_pb';
   import { PolicyService } from '$proto/policy_pb';
   import type { Schedule } from '$proto/schedule_pb';
   import { ServiceSchema, ServiceService, type Service } from '$proto/service_pb';
@@ -12,13 +13,14 @@
   import { teamOwnerField } from '../../forms/owner';
   import { defaultTeam } from '../../shell/teams.svelte';
   import { me } from '../../shell/who.svelte';
+  import { urgencyField } from '../services/serviceFields';
   import { OWN_SERVICE } from './progress';
 
   const { schedule }: { schedule?: Schedule } = $props();
   const services = client(ServiceService);
   let policy = ''; // kept for a second attempt
 
-  async function save({ name, displayName, manager, ownerTeam }: Service) {
+  async function save({ name, displayName, manager, ownerTeam, urgentFrom }: Service) {
     if (name === OWN_SERVICE)
       throw new FieldError('displayName', 'This name is reserved for alerts about Watchfire itself. Choose another.');
     const shared = { name, displayName, manager, ownerTeam };
@@ -34,15 +36,15 @@
             : error;
         },
       );
-    await services.createService({ service: { ...shared, policy } });
+    await services.createService({ service: { ...shared, policy, urgentFrom } });
   }
 
   const [nameField, idField] = nameFields('Checkout');
   const form = new Form<Service>({
     schema: ServiceSchema,
     draft: 'setup/service',
-    fields: [nameField, { ...idField, kinds: ['service' as const, 'policy' as const] }, teamOwnerField],
-    initial: { ownerTeam: defaultTeam() },
+    fields: [nameField, { ...idField, kinds: ['service' as const, 'policy' as const] }, teamOwnerField, urgencyField],
+    initial: { ownerTeam: defaultTeam(), urgentFrom: AlertSeverity.ERROR },
     save,
   });
 </script>
