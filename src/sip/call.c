@@ -123,6 +123,8 @@ static void on_closed(int err, const struct sip_msg *response, void *unused)
 {
     int code = response ? response->scode : 0;
     (void)err, (void)unused;
+    if (response)
+        wf_sip_set_reason(response->reason.p, response->reason.l);
     if (call.phase == CONNECTED)
         wf_sip_hang_up();
     else if (code / 100 == 2 && !call.has_audio)
@@ -159,6 +161,8 @@ static void on_registered(int err, const struct sip_msg *response, void *unused)
     (void)unused;
     if (call.phase != REGISTERING)
         return;
+    if (response)
+        wf_sip_set_reason(response->reason.p, response->reason.l);
     if (!err && code / 100 == 2)
         dial();
     else if (code < 300 || code == 401 || code == 403 || code == 407 || code / 100 == 5)

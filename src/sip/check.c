@@ -28,6 +28,8 @@ static void on_response(int err, const struct sip_msg *response, void *unused)
     if ((code == 401 || code == 407) && !sip_request_loops(&check.loops, response->scode) &&
         sip_auth_authenticate(check.auth, response) == 0 && send_request() == 0)
         return;
+    if (response)
+        wf_sip_set_reason(response->reason.p, response->reason.l);
     wf_sip_report_status(
         !err && is_healthy(code) ? "healthy" : wf_sip_agent_failure(check.agent, response), code);
     re_cancel();

@@ -46,10 +46,21 @@ struct wf_sip_request wf_sip_request_of(const json_t *message)
     };
 }
 
+static char reason[81];
+
+void wf_sip_set_reason(const char *phrase, size_t length)
+{
+    (void)snprintf(reason, sizeof reason, "%.*s", (int)length, length > 0 ? phrase : "");
+    for (char *c = reason; *c; c++)
+        if (*c < ' ' || *c > '~' || *c == '"' || *c == '\\')
+            *c = '?';
+}
+
 // A write fails only if the node has gone, which the next read notices.
 void wf_sip_report_status(const char *status, int code)
 {
-    (void)dprintf(STDIN_FILENO, "{\"status\":\"%s\",\"code\":%d}", status, code);
+    (void)dprintf(STDIN_FILENO, "{\"status\":\"%s\",\"code\":%d,\"reason\":\"%s\"}", status, code,
+                  reason);
 }
 
 void wf_sip_report_key(const char *action)

@@ -8,6 +8,7 @@
 //   {"command": "confirm", "text": "..."}  a key press was stored; without text, it was not
 // To the node:
 //   {"status": "rejected", "code": 486}    "calling", then one result (notify/sip/outcome.c)
+//                                          "reason" has the response's reason phrase
 //   {"key": "acknowledge"}                 or escalate, resolve, stop
 #ifndef WF_SIP_CONTROL_H
 #define WF_SIP_CONTROL_H
@@ -33,6 +34,8 @@ struct wf_sip_request wf_sip_request_of(const json_t *message);
 
 // The node ignores every status after the first result.
 void wf_sip_report_status(const char *status, int code);
+// Sets the reason phrase of the statuses that follow.
+void wf_sip_set_reason(const char *phrase, size_t length);
 void wf_sip_report_key(const char *action);
 
 #endif

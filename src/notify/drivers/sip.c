@@ -55,6 +55,7 @@ static void read_status(const struct wf_dispatch_end *end, struct wf_fate *f)
     struct wf_sip_status s = {.code = (int)json_integer_value(json_object_get(j, "code")),
                               .accepted = json_is_true(json_object_get(j, "accepted"))};
     g_strlcpy(s.word, wf_provider_text(j, "status"), sizeof s.word);
+    g_strlcpy(s.reason, wf_provider_text(j, "reason"), sizeof s.reason);
     wf_sip_outcome(&s, f);
     wf_fate_receipt(f, json_object_get(j, "id"), WF_VOICE_RECEIPT_S);
     json_decref(j);

@@ -57,11 +57,12 @@ static bool has_result(const struct call *c)
     return *c->state.status.word && strcmp(c->state.status.word, "calling") != 0;
 }
 
-static void set_status(struct call *c, const char *word, json_int_t code)
+static void set_status(struct call *c, const char *word, json_int_t code, const char *reason)
 {
     if (!*word || has_result(c))
         return;
     g_strlcpy(c->state.status.word, word, WF_SIP_WORD_SIZE);
+    g_strlcpy(c->state.status.reason, reason, WF_SIP_REASON_SIZE);
     c->state.status.code = code >= 100 && code <= 699 ? (int)code : 0;
     c->state.status.accepted |= !has_result(c);
 }
@@ -76,14 +77,14 @@ static void receive(struct call *c)
         if (n < 0) // ECONNRESET comes once, and before the messages that are still queued
             return;
         if (n == 0) {
-            set_status(c, "crashed", 0);
+            set_status(c, "crashed", 0, "");
             close(c->fd);
             c->fd = -1;
             return;
         }
         json_t *j = json_loadb(text, (size_t)n, 0, NULL);
-        set_status(c, wf_provider_text(j, "status"),
-                   json_integer_value(json_object_get(j, "code")));
+        set_status(c, wf_provider_text(j, "status"), json_integer_value(json_object_get(j, "code")),
+                   wf_provider_text(j, "reason"));
         if (c->state.page != 0)
             g_strlcpy(c->state.key, wf_provider_text(j, "key"), WF_SIP_WORD_SIZE);
         json_decref(j);

@@ -11,12 +11,13 @@
 
 #include "base/limits.h"
 
-enum { WF_SIP_ID_SIZE = 33, WF_SIP_WORD_SIZE = 24 };
+enum { WF_SIP_ID_SIZE = 33, WF_SIP_WORD_SIZE = 24, WF_SIP_REASON_SIZE = 81 };
 
 struct wf_sip_status {
-    char word[WF_SIP_WORD_SIZE]; // empty until the process reports
-    int code;                    // of the SIP response, or 0
-    bool accepted;               // the status is or was "calling"
+    char word[WF_SIP_WORD_SIZE];     // empty until the process reports
+    int code;                        // of the SIP response, or 0
+    bool accepted;                   // the status is or was "calling"
+    char reason[WF_SIP_REASON_SIZE]; // the response's reason phrase, not yet cleaned
 };
 
 // Starts a process, and writes the call's ID. Returns NULL, or the status word of the failure.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "notify/sip/outcome.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "notify/provider_internal.h"
@@ -60,6 +61,33 @@ static bool matches(const struct meaning *m, const struct wf_sip_status *s)
                         (m->code == 0 || m->code == s->code || m->code == s->code / 100));
 }
 
+// True for "blocked," or "D19". Other words may be a phone number, an address, a link or markup.
+static bool is_plain_word(const char *word)
+{
+    enum { DIGITS_MAX = 3 };
+    int letters = 0, digits = 0;
+    for (const char *c = word; *c; c++) {
+        letters += g_ascii_isalpha(*c);
+        digits += g_ascii_isdigit(*c);
+        if (!g_ascii_isalnum(*c) && !strchr(c[1] ? "-_'/()" : ".,:;!)", *c))
+            return false;
+    }
+    return letters > 0 && digits <= DIGITS_MAX;
+}
+
+static void append_reason(const char *reason, struct wf_fate *f)
+{
+    g_auto(GStrv) words = g_strsplit(reason, " ", 0);
+    const char *separator = "; the server says: ";
+    for (char **word = words; *word; word++) {
+        if (!is_plain_word(*word))
+            continue;
+        g_strlcat(f->detail, separator, sizeof f->detail);
+        g_strlcat(f->detail, *word, sizeof f->detail);
+        separator = " ";
+    }
+}
+
 void wf_sip_outcome(const struct wf_sip_status *s, struct wf_fate *f)
 {
     const struct meaning *m = meanings;
@@ -71,6 +99,8 @@ void wf_sip_outcome(const struct wf_sip_status *s, struct wf_fate *f)
     wf_fate_set(f, interrupted ? WF__OUTCOME__BUSY : m->outcome, "%s", m->detail);
     if (s->code >= 300)
         wf_fate_note(f, "SIP %d", s->code);
+    if (s->code >= 300 && m->outcome != WF__OUTCOME__SENT)
+        append_reason(s->reason, f);
     f->recipient_specific = m->cause == RECIPIENT && m->outcome == WF__OUTCOME__REFUSED;
     f->node_specific = m->cause == NODE;
     f->key_expected = strcmp(s->word, "key-pressed") == 0;
