@@ -219,6 +219,33 @@ static bool is_error_code(const char *s)
     return n <= CODE_MAX && !s[n] && strchr(s, '_');
 }
 
+// Fills f and returns true if the error is about one channel. Slack's hooks send the code as plain text.
+static bool is_channel_error(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    static const char *const codes[] = {
+        "is_archived",
+        "channel_is_archived",
+        "channel_not_found",
+        "not_in_channel",
+        "restricted_action_read_only_channel",
+        "api.post.create_post.can_not_post_to_deleted.error", // Mattermost's
+        "api.context.permissions.app_error",
+        "web.incoming_webhook.channel.app_error",
+        NULL};
+    json_t *j = wf_dispatch_end_json(end);
+    const char *code =
+        wf_provider_word(wf_provider_text(j, end->status == 200 ? "error" : "id"), codes);
+    json_decref(j);
+    for (const char *const *c = codes; !code && *c; c++)
+        if (end->body.len == strlen(*c) && memcmp(end->body.data, *c, end->body.len) == 0)
+            code = *c;
+    if (!code || end->status >= 500)
+        return false;
+    wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider says %s", code);
+    f->recipient_specific = true;
+    return true;
+}
+
 // A hook says "ok". Slack's API says HTTP 200 to nearly everything, and the truth in JSON.
 static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
 {
@@ -230,6 +257,8 @@ static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
     static const char *const passing[] = {"internal_error",      "fatal_error",
                                           "service_unavailable", "request_timeout",
                                           "team_added_to_org",   NULL};
+    if (is_channel_error(end, f))
+        return;
     wf_fate_by_status(end, f);
     if (f->outcome != WF__OUTCOME__SENT ||
         (end->body.len == 2 && memcmp(end->body.data, "ok", 2) == 0))
