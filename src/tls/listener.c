@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <netdb.h>
 #include <netinet/in.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -59,6 +60,7 @@ struct wf_listener {
     void (*done)(void *ctx);
     void *done_ctx;
     struct wf_listener_metrics metric;
+    bool public;
 };
 
 static struct wf_listener *listener_of(struct conn_owner *o)
@@ -117,6 +119,13 @@ static const struct wf_conn_proto *shaken(struct conn_owner *o, struct wf_conn *
     return &l->protos[l->n_protos - 1];
 }
 
+static atomic_uint untrusted;
+
+unsigned wf_listeners_take_untrusted(void)
+{
+    return atomic_exchange(&untrusted, 0);
+}
+
 static void failed(struct conn_owner *o, struct wf_conn *c, const struct wf_err *err)
 {
     struct wf_listener *l = listener_of(o);
@@ -126,6 +135,9 @@ static void failed(struct conn_owner *o, struct wf_conn *c, const struct wf_err 
         return;
     }
     wf_metric_add(l->metric.refused, 1);
+    if (!l->public && (wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REFUSED) ||
+                       wf_reason_is(err->reason, WF_WHY_CERTIFICATE_UNKNOWN_CA)))
+        untrusted++;
     if (l->on_refused)
         l->on_refused(l->ctx, c->address, wf_session_refused(c->session), err);
 }
@@ -510,6 +522,7 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
     l->plain = o->plain;
     l->proxies = o->proxies;
     wf_listener_metrics_init(&l->metric, o->metrics, NULL);
+    l->public = o->public;
     if (o->public)
         l->metric.open = l->metric.open_public;
     uv_timer_init(loop, &l->grace);

@@ -80,4 +80,8 @@ void wf_listener_drain(struct wf_listener *l, unsigned grace_ms, void (*done)(vo
 // Closes the listener and its connections at once. Then calls done(ctx) and frees the listener.
 void wf_listener_close(struct wf_listener *l, void (*done)(void *ctx), void *ctx);
 
+// Returns how many handshakes have failed since the last call because one side did not trust the other's CA.
+// It covers all listeners of the process but the public ones. Any thread.
+unsigned wf_listeners_take_untrusted(void);
+
 #endif

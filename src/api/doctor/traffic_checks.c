@@ -1,11 +1,162 @@
 // SPDX-License-Identifier: Apache-2.0
-// The doctor's checks of real traffic.
+#include "api/doctor/traffic_checks.h"
+
+#include <string.h>
+
 #include "api/doctor/diagnosis.h"
+#include "base/text/words.h"
+#include "port/address.h"
+#include "proto/time.h"
+#include "state/members/acme.h"
+#include "state/paging/delivery/chat_refusals.h"
+#include "state/paging/ingest/deleted_keys.h"
+#include "state/probes/probe.h"
+
+enum { DEFAULT_INTERVAL_MS = 60000, FIRST_VERDICT_MS = 300000 };
+
+struct wf_streak_clock wf_traffic_clock(const struct wf_api *api, wf_unix_ms now)
+{
+    return (struct wf_streak_clock){
+        now, api->o.reports ? (int64_t)wf_peer_reports_options(api->o.reports)->interval_ms
+                            : DEFAULT_INTERVAL_MS};
+}
+
+static void report_key(struct wf_diagnosis *d, const struct wf_streak *s)
+{
+    struct wf_deleted_key deleted = wf_state_deleted_key(d->reader, &d->arena, s->name);
+    const Wf__RoutingKey *key = deleted.key;
+    if (!key)
+        return;
+    Wf__DoctorFinding *f = wf_doctor_add(
+        d, WF_PROBLEM_DELETED_KEY_REFUSED, WF_DOCTOR_TEXT(d, "service %s", key->service),
+        WF_DOCTOR_TEXT(
+            d, "a sender still uses the deleted integration key %s, so its alerts are refused",
+            wf_text_or(key->name, key->id)),
+        WF_DOCTOR_TEXT(d,
+                       "give the sender a new key from `watchfire key create`; if the old key was "
+                       "stolen, run `watchfire key delete %s` again",
+                       key->id));
+    // The key may be stolen, so its holder must not be able to wake people repeatedly.
+    bool urgent = deleted.paged && s->fresh;
+    wf_doctor_critical_if(urgent, f)->cause = WF_DOCTOR_TEXT(d, "deleted-key/%s", key->id);
+    f->alerting = urgent ? WF__DOCTOR_ALERTING__URGENT : WF__DOCTOR_ALERTING__LOW;
+}
+
+static void report_hostname(struct wf_diagnosis *d, const struct wf_streak *s)
+{
+    const char *current = wf_settings_now()->public_name;
+    const Wf__AcmeRecord *record = wf_state_acme_valid(d->reader, s->name, d->now);
+    char date[WF_RFC3339_SIZE];
+    if (!current || wf_authority_is(s->name, current) || (record && record->status_page))
+        return;
+    bool urgent = !record || d->now >= record->not_after_ms / 12 * 11 + record->not_before_ms / 12;
+    const char *expiry =
+        record ? WF_DOCTOR_TEXT(d, "expires on %.10s", wf_rfc3339(record->not_after_ms, date))
+               : "has expired";
+    Wf__DoctorFinding *f = wf_doctor_add(
+        d, WF_PROBLEM_OLD_HOSTNAME_IN_USE, "",
+        WF_DOCTOR_TEXT(d, "senders still use the old hostname %s, whose certificate %s", s->name,
+                       expiry),
+        WF_DOCTOR_TEXT(d, "change the URLs of monitoring systems, hotlines and webhooks to %s",
+                       current));
+    wf_doctor_critical_if(urgent, f)->cause = WF_DOCTOR_TEXT(d, "old-hostname/%s", s->name);
+    f->alerting = urgent ? WF__DOCTOR_ALERTING__URGENT : WF__DOCTOR_ALERTING__LOW;
+}
+
+static void report_channel(struct wf_diagnosis *d, const struct wf_streak *s)
+{
+    const char *failure = wf_state_chat_failure(d->reader, &d->arena, s->page);
+    Wf__DoctorFinding *f =
+        wf_doctor_add(d, WF_PROBLEM_CHAT_CHANNEL_FAILING, "",
+                      WF_DOCTOR_TEXT(d, "the chat channel %s refuses posts%s%s", s->name,
+                                     failure ? ": " : "", failure ? failure : ""),
+                      NULL);
+    f->cause = WF_DOCTOR_TEXT(d, "chat-channel/%s", s->name);
+}
+
+// A row has either a function, or a fixed text. Rows with the same cause share an alert.
+static const struct streak_report {
+    enum wf_problem_code code;
+    const char *resource, *cause, *problem;
+    void (*report)(struct wf_diagnosis *d, const struct wf_streak *s);
+} reports[WF_STREAK_KINDS] = {
+    [WF_STREAK_DELETED_KEY] = {.report = report_key},
+    [WF_STREAK_HOSTNAME] = {.report = report_hostname},
+    [WF_STREAK_CHAT] = {.report = report_channel},
+    [WF_STREAK_HEARTBEAT] =
+        {WF_PROBLEM_HEARTBEAT_REFUSED, "heartbeat ",
+         .problem = "its pings are refused, because it was deleted or moved to another service"},
+    [WF_STREAK_HOTLINE] = {WF_PROBLEM_HOTLINE_REFUSED, "hotline ", "hotline-signature",
+                           .problem = "its calls are refused, because their signature is wrong"},
+    [WF_STREAK_HOTLINE_URL] =
+        {WF_PROBLEM_HOTLINE_WRONG_URL, "hotline ", "hotline-signature",
+         .problem = "its calls are refused, because their signature is not for the public URL"},
+    [WF_STREAK_WEBHOOK] =
+        {WF_PROBLEM_PRIMARY_WEBHOOK_REFUSED, "primary_pager ", "primary-webhook",
+         .problem = "its webhooks are refused, because their signature or secret is wrong"},
+    [WF_STREAK_TAKEOVER] =
+        {WF_PROBLEM_PRIMARY_SILENT, "primary_pager ", "primary-webhook",
+         .problem = "Watchfire has taken over an alert, because no webhook arrived from it"},
+    [WF_STREAK_MAILBOX] =
+        {WF_PROBLEM_MAILBOX_SENDER_REFUSED, "mailbox ",
+         .problem = "its latest emails were ignored, because their sender is not allowed"},
+    [WF_STREAK_OLD_CA] = {WF_PROBLEM_OLD_CA_IN_USE, "",
+                          .problem = "TLS handshakes have failed since the old CA was dropped, so "
+                                     "a sender may still depend on its certificate"},
+};
+
+static void check_streaks(struct wf_diagnosis *d, enum wf_streak_kind kind)
+{
+    const struct streak_report *row = &reports[kind];
+    struct wf_streak all[WF_STREAKS_MAX];
+    size_t n = wf_state_streaks(d->reader, &d->arena, kind, wf_traffic_clock(d->api, d->now), all);
+    for (const struct wf_streak *s = all; s < all + n; s++) {
+        if (row->report) {
+            row->report(d, s);
+            continue;
+        }
+        Wf__DoctorFinding *f = wf_doctor_add(
+            d, row->code, WF_DOCTOR_TEXT(d, "%s%s", row->resource, s->name), row->problem, NULL);
+        if (row->cause)
+            f->cause = WF_DOCTOR_TEXT(d, "%s/%s", row->cause, s->name);
+    }
+}
+
+static void check_probe(struct wf_diagnosis *d, const Wf__Probe *p)
+{
+    const Wf__ProbeCondition *c = p->condition;
+    const char *why = wf_probe_why_not_running(c);
+    int64_t patience = FIRST_VERDICT_MS + (p->every ? 2 * wf_duration_ms(p->every) : 0);
+    if (c->verdict == WF__PROBE_VERDICT__WAITING && d->now - wf_timestamp_ms(c->since) > patience)
+        why = "no server has reported a check";
+    if (!why)
+        return;
+    Wf__DoctorFinding *f =
+        wf_doctor_add(d, WF_PROBLEM_PROBE_NOT_RUNNING, WF_DOCTOR_TEXT(d, "probe %s", p->name),
+                      WF_DOCTOR_TEXT(d, "it does not run: %s", why), NULL);
+    // A fault of the servers stops all probes, and must not open an alert for each.
+    f->cause = *c->alert_id ? WF_DOCTOR_TEXT(d, "probe/%s", p->name) : "probes-not-running";
+    if (*c->alert_id)
+        f->alerting = WF__DOCTOR_ALERTING__OWN_ALERT;
+}
 
 int wf_doctor_check_traffic(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
-    (void)d;
-    (void)err;
-    *token = "";
+    Wf__ListProbesRequest request = WF__LIST_PROBES_REQUEST__INIT;
+    ProtobufCMessage *response;
+
+    request.page_size = WF_PAGE_SIZE_MAX;
+    request.page_token = wf_arena_text(&d->arena, *token);
+    for (enum wf_streak_kind kind = WF_STREAK_DELETED_KEY;
+         !*request.page_token && kind < WF_STREAK_KINDS; kind++)
+        check_streaks(d, kind);
+    int rc = wf_state_query(d->reader, &request.base, &response, err);
+    if (rc != WF_OK)
+        return rc;
+    const Wf__ListProbesResponse *list = (const void *)response;
+    for (size_t i = 0; i < list->n_probes; i++)
+        if (list->probes[i]->condition)
+            check_probe(d, list->probes[i]);
+    *token = list->next_page_token;
     return WF_OK;
 }

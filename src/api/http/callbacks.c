@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/http/intake.h"
 #include "api/http/link.h"
 #include "base/text/markup.h"
 #include "notify/telnyx.h"
@@ -52,10 +53,15 @@ static const char *address(struct wf_visit *v, const char *query)
                            wf_exchange_path(v->http->ex), *query ? "?" : "", query);
 }
 
+const char *wf_callbacks_signature(struct wf_visit *v)
+{
+    return wf_request_header(v->http,
+                             is_telnyx(v) ? "telnyx-signature-ed25519" : "x-twilio-signature");
+}
+
 static bool is_signed(struct wf_visit *v, const struct wf_callback *c, const char *key)
 {
-    const char *signature = wf_request_header(v->http, is_telnyx(v) ? "telnyx-signature-ed25519"
-                                                                    : "x-twilio-signature");
+    const char *signature = wf_callbacks_signature(v);
     if (!is_telnyx(v))
         return signature &&
                wf_callback_signed(c, address(v, wf_exchange_query(v->http->ex)), key, signature);
@@ -63,6 +69,24 @@ static bool is_signed(struct wf_visit *v, const struct wf_callback *c, const cha
     wf_unix_ms now = wf_api_time(v->api), other = wf_api_other_time(v->api);
     return wf_telnyx_signed(v->arena, body_of(v), key, stamp, signature, now) ||
            (other != now && wf_telnyx_signed(v->arena, body_of(v), key, stamp, signature, other));
+}
+
+// Twilio signs the URL that it was given. Besides the public URL, an earlier public hostname is accepted.
+static int check_signature(struct wf_visit *v, const struct wf_callback *c, const char *key,
+                           struct wf_err *err)
+{
+    if (is_signed(v, c, key))
+        return WF_OK;
+    const char *signature = wf_callbacks_signature(v), *query = wf_exchange_query(v->http->ex);
+    const char *requested =
+        wf_arena_printf(v->arena, "https://%s%s%s%s", wf_exchange_authority(v->http->ex),
+                        wf_exchange_path(v->http->ex), *query ? "?" : "", query);
+    if (is_telnyx(v) || !signature || !wf_callback_signed(c, requested, key, signature))
+        return wf_fail(err, WF_UNAUTHENTICATED, "Twilio has not signed this");
+    if (wf_intake_old_hostname(v->api, v->http))
+        return WF_OK;
+    return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_BAD_URL,
+                          "the signature is not for the public URL");
 }
 
 // provider must not be in the reader's memory.
@@ -82,9 +106,7 @@ static int check(struct wf_visit *v, const struct wf_callback *c, const char *pr
         return wf_fail(err, WF_UNAUTHENTICATED, "Twilio has not signed this");
     if (wf_pager_key_unseal(v->api->o.pager_key, provider, sealed, token, err) != WF_OK)
         rc = WF_UNAVAILABLE;
-    else if (!is_signed(v, c, wf_twilio_auth_token(p, token)))
-        rc = wf_fail(err, WF_UNAUTHENTICATED, "Twilio has not signed this");
-    else
+    else if ((rc = check_signature(v, c, wf_twilio_auth_token(p, token), err)) == WF_OK)
         wf_visit_signed(v, provider, sealed);
     OPENSSL_cleanse(token, sizeof token);
     return rc;

@@ -11,9 +11,11 @@ struct wf_callback;
 struct wf_visit;
 
 // For begin(): reads the form, and checks that the provider has signed it. The name must not be in
-// the reader's memory.
+// the reader's memory. The reason BAD_URL means that the provider has signed it for another URL.
 int wf_callbacks_verify(struct wf_visit *v, struct wf_callback *c, const char *provider,
                         struct wf_err *err);
+// Returns the header with the signature, or NULL.
+const char *wf_callbacks_signature(struct wf_visit *v);
 // For end(): answers with the error.
 void wf_callbacks_refuse(struct wf_visit *v, const struct wf_err *err);
 

@@ -27,6 +27,8 @@ static int admit(void *ctx, const char *secret, struct wf_err *err)
     int rc = wf_lookup_key(v->api->reader, v->arena, a->hash, &key, err);
     if (key)
         memcpy(&v->sender, a->hash, sizeof v->sender);
+    else if (!v->current) // not again after the node has caught up
+        wf_intake_note_refused_key(v->api, v->http, a->hash, err);
     if (rc == WF_OK)
         rc = wf_state_routing_key(v->api->reader, a->hash, wf_api_time(v->api), &spent, err);
     if (rc != WF_OK)
@@ -65,6 +67,8 @@ static void end(struct wf_visit *v, const struct wf_err *err)
 
     wf_buf_reset(&v->api->scratch);
     int status = wf_helpdesk_answer(result, err, &v->api->scratch);
+    if (!err)
+        wf_intake_note_hostname(v->api, v->http);
     if (err && v->sender != 0 && status < 500)
         wf_intake_note_rejection(v->api, v->http, v->sender, status, err);
     wf_visit_reply(v->api, v->http, status, "application/json");

@@ -8,6 +8,7 @@
 
 #include "api/core/fetches.h"
 #include "api/http/callbacks.h"
+#include "api/http/intake.h"
 #include "base/text/words.h"
 #include "intake/intake.h"
 #include "notify/telnyx.h"
@@ -52,6 +53,13 @@ static int authenticate(struct wf_visit *v, struct wf_callback *form, struct wf_
 
     if (rc == WF_OK)
         rc = wf_callbacks_verify(v, form, wf_arena_text(v->arena, view.hotline->provider), err);
+    if (rc == WF_OK)
+        wf_intake_note_hostname(v->api, v->http);
+    else if (rc == WF_UNAUTHENTICATED && v->current && wf_callbacks_signature(v))
+        wf_intake_count_refusal(v->api,
+                                wf_reason_is(err->reason, WF_WHY_BAD_URL) ? WF_STREAK_HOTLINE_URL
+                                                                          : WF_STREAK_HOTLINE,
+                                v->parts[0]);
     if (rc == WF_OK)
         rc = wf_hotline_read(r, form, v->parts[0], step, v->head.query, err);
     if (rc != WF_OK)

@@ -17,8 +17,12 @@
 #include "base/work/set_aside.h"
 #include "intake/body.h"
 #include "intake/set_aside.h"
+#include "port/address.h"
+#include "state/members/acme.h"
 #include "state/paging.h"
 #include "state/paging/ingest/deleted_keys.h"
+#include "tls/listener.h"
+#include "tls/managed.h"
 
 enum { KEYS = 1024, FRESH_BYTES = 16 };
 static const wf_mono_ns KEY_NS = 1000000000;
@@ -38,6 +42,8 @@ struct wf_intakes {
     struct wf_past_ends pool_past_ends; // belongs to WF_POOL_BODIES
     struct wf_seldom skewed;
     struct wf_rejections rejections;
+    char old_names[WF_MANAGED_OLD_NAMES][WF_ADDRESS_MAX + 1];
+    size_t n_old_names;
 };
 
 struct wf_intakes *wf_intakes_new(void)
@@ -45,8 +51,44 @@ struct wf_intakes *wf_intakes_new(void)
     return calloc(1, sizeof(struct wf_intakes));
 }
 
+static void load_old_names(struct wf_api *api)
+{
+    const Wf__AcmeRecord *records[WF_MANAGED_OLD_NAMES];
+    const struct wf_settings *s = wf_settings_now();
+    struct wf_intakes *all = api->intakes;
+    all->n_old_names = s->public_name && s->acme_directory && !wf_api_fenced(api, NULL)
+                           ? wf_state_acme_old_names(api->reader, s->public_name, wf_api_time(api),
+                                                     records, WF_MANAGED_OLD_NAMES)
+                           : 0;
+    for (size_t i = 0; i < all->n_old_names; i++)
+        snprintf(all->old_names[i], sizeof all->old_names[i], "%s", records[i]->hostname);
+}
+
+const char *wf_intake_old_hostname(struct wf_api *api, const struct wf_request *r)
+{
+    for (size_t i = 0; r->ex && i < api->intakes->n_old_names; i++)
+        if (wf_authority_is(wf_exchange_authority(r->ex), api->intakes->old_names[i]))
+            return api->intakes->old_names[i];
+    return NULL;
+}
+
+void wf_intake_note_hostname(struct wf_api *api, const struct wf_request *r)
+{
+    const char *name = wf_intake_old_hostname(api, r);
+    if (name)
+        wf_rejections_count(&api->intakes->rejections, api, WF_STREAK_HOSTNAME, name, 1);
+}
+
+void wf_intake_count_refusal(struct wf_api *api, enum wf_streak_kind kind, const char *name)
+{
+    wf_rejections_count(&api->intakes->rejections, api, kind, name, 1);
+}
+
 void wf_intakes_tick(struct wf_api *api)
 {
+    load_old_names(api);
+    wf_rejections_count(&api->intakes->rejections, api, WF_STREAK_OLD_CA, "",
+                        wf_listeners_take_untrusted());
     wf_rejections_flush(&api->intakes->rejections, api);
 }
 
@@ -124,7 +166,7 @@ static int admit(void *ctx, const char *routing_key, struct wf_err *err)
     }
     wf_hash_pair(routing_key, strlen(routing_key), "", 0, a->hash);
     int rc = check_key(v->api, a->hash, &a->spent, err);
-    if (rc != WF_OK)
+    if (rc != WF_OK && !v->note)
         wf_intake_note_refused_key(v->api, v->http, a->hash, err);
     if (rc == WF_OK)
         memcpy(&v->sender, a->hash, sizeof v->sender);
@@ -431,6 +473,8 @@ static void answer(struct wf_api *api, struct wf_request *r, uint64_t sender, co
         wf_visit_reply(api, r, status, protocol->type);
         return;
     }
+    if (sender)
+        wf_intake_note_hostname(api, r);
     if (err && sender && err->code != WF_UNAVAILABLE)
         wf_intake_note_rejection(api, r, sender, status, err);
     if (status == 429 || status >= 500)

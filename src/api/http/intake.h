@@ -5,6 +5,7 @@
 
 #include "api/core/visit.h"
 #include "intake/intake.h"
+#include "state/core/streaks.h"
 
 // What a front keeps for these routes; free() it. NULL: out of memory.
 struct wf_intakes *wf_intakes_new(void);
@@ -15,9 +16,17 @@ void wf_intakes_tick(struct wf_api *api);
 void wf_intake_note_rejection(struct wf_api *api, struct wf_request *r, uint64_t sender, int status,
                               const struct wf_err *err);
 
-// Call it when the lookup of a key has failed with err. Reports the request if the key is a deleted service's.
+// Call it once for a request whose key's lookup has failed with err. Reports the request if the key was deleted.
 void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r,
                                 const uint8_t hash[WF_HASH_SIZE], const struct wf_err *err);
+
+// Counts a refused request for a streak. The name must be that of a resource.
+void wf_intake_count_refusal(struct wf_api *api, enum wf_streak_kind kind, const char *name);
+
+// Returns the earlier public hostname to which the request was sent, or NULL.
+const char *wf_intake_old_hostname(struct wf_api *api, const struct wf_request *r);
+// Call it for an authenticated request. Reports it if it was sent to such a hostname.
+void wf_intake_note_hostname(struct wf_api *api, const struct wf_request *r);
 
 // The function of such a row.
 void wf_take_in(void *api, struct wf_request *r, const char *const *parts);

@@ -107,7 +107,7 @@ static int authenticate(struct wf_og_call *c, struct wf_visit *v, bool writes, s
     int rc = wf_og_admit(&c->in, err);
     if (rc == WF_OK)
         memcpy(&v->sender, c->hash, sizeof v->sender);
-    else
+    else if (!v->current) // not again after the node has caught up
         wf_intake_note_refused_key(v->api, v->http, c->hash, err);
     return rc == WF_NOT_FOUND ? admit_token(c, v, writes, err) : rc;
 }

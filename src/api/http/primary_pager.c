@@ -19,11 +19,17 @@ static int authenticate(struct wf_visit *v, Wf__PrimaryPagerType type, struct wf
     char secrets[WF_SECRET_MAX + 1];
     int rc = WF_OK;
 
+    if (sealed.len == 0)
+        return wf_fail(err, WF_UNAVAILABLE, "the primary pager has no webhook secret yet");
     if (wf_pager_key_unseal(v->api->o.pager_key, label, sealed, secrets, err) != WF_OK)
         rc = wf_fail(err, WF_UNAVAILABLE, "this node cannot decrypt the webhook secret");
     else if (!wf_primary_webhook_is_authentic(type, secrets, header, body))
         rc = wf_fail(err, WF_UNAUTHENTICATED, "the webhook is not authentic");
     OPENSSL_cleanse(secrets, sizeof secrets);
+    if (rc == WF_OK)
+        wf_intake_note_hostname(v->api, v->http);
+    else if (rc == WF_UNAUTHENTICATED && v->current && header)
+        wf_intake_count_refusal(v->api, WF_STREAK_WEBHOOK, v->parts[0]);
     return rc;
 }
 

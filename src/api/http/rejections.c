@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/http/rejections.h"
 
+#include <string.h>
+
 #include "api/core/write.h"
+#include "api/doctor/traffic_checks.h"
 #include "base/text/utf8.h"
 #include "proto/time.h"
 
@@ -14,6 +17,8 @@ static struct wf_rejection *slot_for(struct wf_rejections *all, uint64_t sender,
         if (!s->pending && !s->proposed && s->not_before <= now)
             unused = s;
     }
+    if (unused)
+        *unused = (struct wf_rejection){.sender = sender};
     return unused;
 }
 
@@ -23,12 +28,33 @@ void wf_rejections_note(struct wf_rejections *all, struct wf_api *api, uint64_t 
     struct wf_rejection *s = slot_for(all, sender, wf_api_now(api));
     if (!s)
         return;
-    s->sender = sender;
+    s->count++;
     s->at = wf_api_time(api);
     s->route = route;
     s->status = status;
     s->pending = true;
     wf_utf8_copy(s->message, sizeof s->message, err->msg);
+}
+
+void wf_rejections_count(struct wf_rejections *all, struct wf_api *api, enum wf_streak_kind kind,
+                         const char *name, uint32_t count)
+{
+    uint8_t hash[WF_HASH_SIZE];
+    uint64_t id;
+    if (count == 0 || api->o.port->board->schema < WF_SCHEMA_5 ||
+        !wf_state_streak_needs_report(api->reader, kind, name,
+                                      wf_traffic_clock(api, wf_api_time(api))))
+        return;
+    wf_hash_pair(&kind, sizeof kind, name, strlen(name), hash);
+    memcpy(&id, hash, sizeof id);
+    struct wf_rejection *s = slot_for(all, id, wf_api_now(api));
+    if (!s)
+        return;
+    s->kind = kind;
+    s->count += count;
+    s->not_before = 0; // a late report could follow the success that has ended the streak
+    s->pending = true;
+    wf_utf8_copy(s->message, sizeof s->message, name);
 }
 
 static void finish(struct wf_rejections *all, bool failed)
@@ -56,6 +82,13 @@ struct rejection_entry {
 static Wf__KeyRejection *fill(struct rejection_entry *e, struct wf_rejection *s, const char *node)
 {
     wf__key_rejection__init(&e->key);
+    e->key.count = s->count > 0 ? s->count : 1; // 0: a failed proposal is repeated
+    s->count = 0;
+    if (s->kind) {
+        e->key.streak_kind = s->kind;
+        e->key.streak_name = s->message;
+        return &e->key;
+    }
     wf__rejected_request__init(&e->request);
     wf_timestamp_init(&e->at, s->at);
     e->request.at = &e->at;

@@ -9,6 +9,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/streaks.h"
 #include "state/core/things.h"
 #include "state/outbound/filter.h"
 #include "state/paging/alerts/owners.h"
@@ -239,6 +240,10 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_alerts_look(op, old->services[i]);
         if (p && !wf_list_contains(p->services, p->n_services, old->services[i]))
             delete_secret(db, p->name, old->services[i]);
+    }
+    if (!p || p->disabled) {
+        wf_streak_forget(op, WF_STREAK_WEBHOOK, old->name);
+        wf_streak_forget(op, WF_STREAK_TAKEOVER, old->name);
     }
     if (!p) {
         wf_outbound_forget(op, wf_primary_subscription(old->name));

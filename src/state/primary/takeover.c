@@ -9,6 +9,7 @@
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/rows.h"
+#include "state/core/streaks.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/primary/link.h"
 
@@ -211,6 +212,8 @@ static void take_over(struct backup *b, Wf__TakeoverReason reason)
     b->link.reason = reason;
     b->link.taken_at = wf_when(b->op);
     count(b, "takeovers");
+    if (reason == WF__TAKEOVER_REASON__NO_WEBHOOK)
+        wf_streak_add(b->op, WF_STREAK_TAKEOVER, b->pager->name, 1);
     wf_alert_note(b->op, b->a, WF__PAGER_ACTION__TAKEOVER,
                   wf_arena_printf(b->op->arena, "needs the backup for %s: %s",
                                   wf_primary_vendor(b->pager), wf_takeover_words(reason)));

@@ -8,6 +8,7 @@
 #include "state/auth/grants.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/streaks.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/ingest/episodes.h"
@@ -151,6 +152,8 @@ void wf_primary_event(struct wf_op *op, const Wf__PrimaryEventCommand *c)
     if (!p || wf_primary_is_suspended(op, p) || !need_current_secret(op, c))
         return;
     wf_mark_set(&op->s->db, WF_MARK_PRIMARY, p->name, "webhook", op->time);
+    wf_streak_reset(op, WF_STREAK_WEBHOOK, p->name);
+    wf_streak_forget(op, WF_STREAK_TAKEOVER, p->name);
     if (!c->action || c->at_ms < op->time - WF_PRIMARY_EVENT_MS ||
         c->at_ms > op->time + WF_PRIMARY_EARLY_MS)
         return;

@@ -102,4 +102,7 @@ int wf_state_probe(struct wf_state_reader *r, const char *name, struct wf_probe_
 int wf_state_probe_made(struct wf_state_reader *r, const char *name, uint64_t *made,
                         struct wf_err *err);
 
+// Returns why no region checks the target, or NULL if a region does.
+const char *wf_probe_why_not_running(const Wf__ProbeCondition *c);
+
 #endif

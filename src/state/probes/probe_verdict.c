@@ -51,6 +51,18 @@ static bool lacks_credentials(const Wf__ProbeCondition *c)
     return false;
 }
 
+const char *wf_probe_why_not_running(const Wf__ProbeCondition *c)
+{
+    if (c->verdict != WF__PROBE_VERDICT__UNKNOWN || count(c, WF__VOTE__SILENT) < c->n_votes)
+        return NULL;
+    if (lacks_credentials(c))
+        return "its credentials are missing, or cannot be decrypted";
+    for (size_t i = 0; i < c->n_votes; i++)
+        if (strcmp(c->votes[i]->error, "invalid") == 0)
+            return "its URL or options are invalid";
+    return "no server can start its checks";
+}
+
 static const char *summary_of(struct wf_arena *a, const Wf__ProbeCondition *c)
 {
     unsigned failing = count(c, WF__VOTE__FAILS), expiring = count(c, WF__VOTE__EXPIRING);
@@ -250,13 +262,19 @@ void wf_probe_verdict(struct wf_op *op, const Wf__ProbeVerdictCommand *command)
     store(op, p, c);
     if (is_news(op->arena, old, c))
         announce(op, changed, wf_arena_printf(op->arena, "Probe %s is %s", p->name, c->summary));
+    Wf__Signal *signal = wf_probe_signal(op->arena, p, c);
     struct wf_monitor_finding finding = {
         .service = p->service,
-        .signal = wf_probe_signal(op->arena, p, c),
+        .signal = signal,
         .wanted = wf_probe_action(p, c),
         .may_lower = wf_probe_is_sure(c->verdict),
         .late = given->condition->since != NULL, // the leader sets it after a lost quorum
     };
+    const char *why = wf_has_schema(op, WF_SCHEMA_5) && !lacks_credentials(c)
+                          ? wf_probe_why_not_running(c)
+                          : NULL;
+    if (why)
+        signal->summary = wf_arena_printf(op->arena, "%s, because %s", signal->summary, why);
     wf_monitor_alert_follow(op, &finding);
 }
 

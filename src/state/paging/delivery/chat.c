@@ -9,6 +9,7 @@
 #include "state/core/rows.h"
 #include "state/core/things.h"
 #include "state/incident/incident.h"
+#include "state/paging/delivery/chat_refusals.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/incident_channel.h"
 #include "state/paging/delivery/outbox.h"
@@ -775,6 +776,7 @@ void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, con
 
     if (wf_mark(db, WF_MARK_POSTING, room, "") != (int64_t)p->number)
         return; // a late report
+    wf_chat_track_refusals(op, p, room, *provider != '\0');
     // A card keeps its first ID. Matrix, for example, gives each edit an ID that cannot be edited.
     if (*provider && *p->post->message && !wf_is_chat(p->channel))
         message = p->post->message;

@@ -13,6 +13,7 @@
 #include "state/core/key_marks.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/streaks.h"
 #include "state/core/things.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/condition.h"
@@ -276,6 +277,8 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_db_int(db, 0, "SELECT 1 FROM login_providers WHERE name > ''", ""))
         wf_db_run(db, "INSERT OR IGNORE INTO login_providers VALUES(?)", "s", p->name);
     op->s->chat = op->s->chat || wf_channel_of(p->channel)->chat_prefix;
+    if (wf_channel_of(p->channel)->chat_prefix) // it may name other channels now
+        wf_streak_forget(op, WF_STREAK_CHAT, NULL);
     wf_condition_changed(op, before, after);
     if (before && (!after || is_moved(before, p)))
         wf_waiting_again(op, before);

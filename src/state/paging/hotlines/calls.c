@@ -14,6 +14,7 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/schema.h"
+#include "state/core/streaks.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/escalation.h"
@@ -324,6 +325,8 @@ void wf_hotline_report(struct wf_op *op, const Wf__HotlineReport *report)
 
     if (!h || (!c && report->only_if_known))
         return;
+    wf_streak_reset(op, WF_STREAK_HOTLINE, h->name);
+    wf_streak_reset(op, WF_STREAK_HOTLINE_URL, h->name);
     c = c ? c : new_call(op, h, report);
     note_rings(op, c, report);
     bool waiting = c->state == WF__HOTLINE_CALL_STATE__WAITING;

@@ -7,6 +7,7 @@
 #include "state/auth/grants.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
+#include "state/core/streaks.h"
 #include "state/core/things.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/provider.h"
@@ -132,8 +133,13 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
 
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
-    if (!after)
-        wf_hotline_calls_abandon(op, before);
+    const Wf__Hotline *old = before;
+
+    if (after)
+        return;
+    wf_hotline_calls_abandon(op, before);
+    wf_streak_forget(op, WF_STREAK_HOTLINE, old->name);
+    wf_streak_forget(op, WF_STREAK_HOTLINE_URL, old->name);
 }
 
 static const char *problem_of(struct wf_state_reader *r, const Wf__Provider *p)

@@ -3,41 +3,67 @@
 
 #include <stdlib.h>
 
+#include "proto/names.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
+#include "state/core/streaks.h"
 #include "state/paging/alerts/owners.h"
 
 enum { KEPT_MAX = 10000, REPEAT_MS = 86400000 };
+enum { DELETED_ALONE = -1 }; // in alerted_at
+
+static const char *key_id(struct wf_op *op, int64_t number)
+{
+    return wf_arena_printf(op->arena, "key-%lld", (long long)number);
+}
 
 static const char *alert_key(struct wf_op *op, int64_t number)
 {
     return wf_arena_printf(op->arena, "deleted/key-%lld", (long long)number);
 }
 
-static const Wf__RoutingKey *load(struct wf_op *op, int64_t number)
+static struct wf_deleted_key load(struct wf_db *db, struct wf_arena *a, int64_t number)
 {
-    struct wf_db *db = &op->s->db;
+    struct wf_deleted_key deleted = {0};
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT doc, urgent, alerted_at FROM deleted_keys WHERE number = ?", "i", number);
 
-    return wf_rows_doc(
-        db, op->arena, &wf__routing_key__descriptor,
-        wf_db_query(db, "SELECT doc FROM deleted_keys WHERE number = ?", "i", number));
+    while (wf_db_next(db, q)) {
+        deleted.paged = sqlite3_column_int(q, 1);
+        deleted.with_service = sqlite3_column_int64(q, 2) != DELETED_ALONE;
+        deleted.key = wf_row_doc(db, a, &wf__routing_key__descriptor, q);
+    }
+    return deleted;
 }
 
-void wf_deleted_keys_keep(struct wf_op *op, const Wf__Service *service)
+// A number of 0 keeps all keys of the service.
+static void keep(struct wf_op *op, const Wf__Service *service, int64_t number)
 {
     struct wf_db *db = &op->s->db;
     bool paged = !service->shadow && service->stage < WF__STAGE__DEACTIVATED;
 
-    if (!wf_has_schema(op, WF_SCHEMA_4))
-        return;
     // A suspended key may be an attacker's.
     wf_db_run(db,
-              "REPLACE INTO deleted_keys SELECT NULL, k.id, secret_hash, ?, 0, doc"
-              " FROM routing_keys k WHERE service = ? AND NOT EXISTS (SELECT 1 FROM grants g"
+              "REPLACE INTO deleted_keys SELECT NULL, k.id, secret_hash, ?1, ?2, doc"
+              " FROM routing_keys k WHERE service = ?3 AND (?4 = 0 OR (k.id = ?4 AND used_at > 0))"
+              " AND NOT EXISTS (SELECT 1 FROM grants g"
               " WHERE g.id = 'key-' || k.id AND orphan) ORDER BY k.id",
-              "is", (int64_t)paged, service->name);
+              "iisi", (int64_t)paged, (int64_t)(number != 0 ? DELETED_ALONE : 0), service->name,
+              number);
     wf_db_run(db, "DELETE FROM deleted_keys WHERE id <= (SELECT max(id) FROM deleted_keys) - ?",
               "i", (int64_t)KEPT_MAX);
+}
+
+void wf_deleted_keys_keep(struct wf_op *op, const Wf__Service *service)
+{
+    if (wf_has_schema(op, WF_SCHEMA_4))
+        keep(op, service, 0);
+}
+
+void wf_deleted_key_keep(struct wf_op *op, int64_t number, const Wf__Service *service)
+{
+    if (wf_has_schema(op, WF_SCHEMA_5))
+        keep(op, service, number);
 }
 
 static int64_t find(struct wf_op *op, struct wf_bytes first, struct wf_bytes last)
@@ -49,14 +75,21 @@ static int64_t find(struct wf_op *op, struct wf_bytes first, struct wf_bytes las
                      first.data, first.len, last.data, last.len);
 }
 
-void wf_deleted_key_used(struct wf_op *op, struct wf_bytes first, struct wf_bytes last)
+void wf_deleted_key_used(struct wf_op *op, struct wf_bytes first, struct wf_bytes last,
+                         uint32_t count)
 {
     struct wf_db *db = &op->s->db;
     int64_t number = find(op, first, last);
-    const Wf__RoutingKey *deleted = number != 0 ? load(op, number) : NULL;
+    struct wf_deleted_key kept =
+        number != 0 ? load(db, op->arena, number) : (struct wf_deleted_key){0};
+    const Wf__RoutingKey *deleted = kept.key;
 
     if (!deleted)
         return;
+    if (!kept.with_service) {
+        wf_streak_add(op, WF_STREAK_DELETED_KEY, deleted->id, count);
+        return;
+    }
     wf_unix_ms alerted =
         wf_db_int(db, 0, "SELECT alerted_at FROM deleted_keys WHERE number = ?", "i", number);
     if (llabs(op->time - alerted) < REPEAT_MS)
@@ -65,8 +98,7 @@ void wf_deleted_key_used(struct wf_op *op, struct wf_bytes first, struct wf_byte
               number);
     const char *name = *deleted->name ? wf_arena_printf(op->arena, " (%s)", deleted->name) : "";
     wf_owners_raise(
-        op, alert_key(op, number),
-        wf_db_int(db, 0, "SELECT urgent FROM deleted_keys WHERE number = ?", "i", number),
+        op, alert_key(op, number), kept.paged,
         wf_arena_printf(op->arena,
                         "A sender still uses the integration key %s%s of the deleted service %s. "
                         "Its alerts are rejected and page nobody",
@@ -77,6 +109,7 @@ void wf_deleted_key_used(struct wf_op *op, struct wf_bytes first, struct wf_byte
 void wf_deleted_key_forget(struct wf_op *op, int64_t number, const char *why)
 {
     wf_db_run(&op->s->db, "DELETE FROM deleted_keys WHERE number = ?", "i", number);
+    wf_streak_forget(op, WF_STREAK_DELETED_KEY, key_id(op, number));
     wf_owners_resolve(op, alert_key(op, number), why);
 }
 
@@ -90,9 +123,22 @@ void wf_deleted_key_revived(struct wf_op *op, struct wf_bytes hash)
 
 const char *wf_deleted_key_service(struct wf_op *op, int64_t number)
 {
-    const Wf__RoutingKey *deleted = wf_has_schema(op, WF_SCHEMA_4) ? load(op, number) : NULL;
+    struct wf_db *db = &op->s->db;
 
-    return deleted ? deleted->service : NULL;
+    if (!wf_has_schema(op, WF_SCHEMA_4))
+        return NULL;
+    struct wf_deleted_key kept = load(db, op->arena, number);
+    bool known = kept.key && (kept.with_service ||
+                              wf_streak_count(db, WF_STREAK_DELETED_KEY, kept.key->id) > 0);
+    return known ? kept.key->service : NULL;
+}
+
+struct wf_deleted_key wf_state_deleted_key(struct wf_state_reader *r, struct wf_arena *a,
+                                           const char *id)
+{
+    struct wf_deleted_key kept = load(r->db, a, (int64_t)wf_id_number("key-", id));
+
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? kept : (struct wf_deleted_key){0};
 }
 
 bool wf_state_key_was_deleted(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE])

@@ -7,6 +7,7 @@
 #include "pager/match/labels.h"
 #include "proto/time.h"
 #include "pager/time/cron.h"
+#include "state/core/streaks.h"
 #include "state/paging/rules/clocks.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"
@@ -189,6 +190,7 @@ void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbea
                        const Wf__Signal *s)
 {
     set_mark(op, h, "pinged", op->time);
+    wf_streak_forget(op, WF_STREAK_HEARTBEAT, h->name);
     if (h->paused)
         return;
     set_mark(op, h, "state", failed ? WF__HEARTBEAT_STATE__FAILED : WF__HEARTBEAT_STATE__WELL);
@@ -303,6 +305,10 @@ static void changed(struct wf_op *op, const void *before, const void *after)
                patience_ms(op, old) != patience_ms(op, h)) {
         wait_anew(op, h);
     }
+    if (!old)
+        wf_streak_forget(op, WF_STREAK_HEARTBEAT, h->name);
+    else if ((!h || strcmp(old->service, h->service) != 0) && mark(&op->s->db, old, "pinged"))
+        wf_streak_reset(op, WF_STREAK_HEARTBEAT, old->name);
     if (!h)
         wf_marks_drop(&op->s->db, WF_MARK_BEAT, old->name);
     else if (!old || old->paused != h->paused)

@@ -10,6 +10,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/streaks.h"
 #include "state/core/things.h"
 #include "state/core/update.h"
 #include "state/paging/ingest/deleted_keys.h"
@@ -157,6 +158,8 @@ static void note_rejection(struct wf_op *op, const Wf__KeyRejection *r)
     struct wf_db *db = &op->s->db;
     uint8_t last[WF_HASH_SIZE];
 
+    if (r->streak_kind > 0 && r->streak_kind < WF_STREAK_KINDS)
+        wf_streak_add(op, (enum wf_streak_kind)r->streak_kind, r->streak_name, r->count);
     if (!r->request || r->hash_prefix.len != sizeof(uint64_t))
         return;
     memset(last, UINT8_MAX, sizeof last);
@@ -167,7 +170,7 @@ static void note_rejection(struct wf_op *op, const Wf__KeyRejection *r)
     Wf__RoutingKey *key = load(db, op->arena, number);
     if (!key)
         wf_deleted_key_used(op, (struct wf_bytes){r->hash_prefix.data, r->hash_prefix.len},
-                            (struct wf_bytes){last, sizeof last});
+                            (struct wf_bytes){last, sizeof last}, r->count);
     if (!key || (key->last_rejection &&
                  wf_timestamp_ms(key->last_rejection->at) > wf_timestamp_ms(r->request->at)))
         return;

@@ -15,6 +15,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/streaks.h"
 #include "state/core/things.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
@@ -238,6 +239,9 @@ static void take_email(struct wf_op *op, struct wf_mailbox_row *r, const Wf__Mai
     if (c->signal) {
         r->condition->received++;
         r->condition->received_at = wf_arena_time(op->arena, wf_when(op));
+        wf_streak_forget(op, WF_STREAK_MAILBOX, m->name);
+    } else if (c->ignored && r->condition->received > 0) {
+        wf_streak_add(op, WF_STREAK_MAILBOX, m->name, 1);
     }
     r->condition->ignored += c->ignored != 0;
     r->cursor = c->to;
@@ -306,6 +310,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     const Wf__Mailbox *old = before, *m = after;
 
     wf_grant_source(op, WF_GRANT_MAILBOX, (m ? m : old)->name, m ? m->service : NULL);
+    wf_streak_forget(op, WF_STREAK_MAILBOX, (m ? m : old)->name);
     if (old && (!m || m->disabled || strcmp(old->service, m->service) != 0))
         resolve(op, old, unreadable_key(op->arena, old));
     if (!m) {

@@ -17,6 +17,7 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/skips.h"
+#include "state/core/streaks.h"
 #include "state/core/things.h"
 #include "state/paging.h"
 #include "state/paging/alerts/alert_text.h"
@@ -127,8 +128,10 @@ void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *
                      "there is no integration key with that id: see watchfire key list");
         return;
     }
-    if (!wf_need_own_thing(op, &wf_kind_service, "id", service))
+    const void *own = wf_need_own_thing(op, &wf_kind_service, "id", service);
+    if (!own)
         return;
+    wf_deleted_key_keep(op, number, own);
     wf_db_run(db, "DELETE FROM routing_keys WHERE id = ?", "i", number);
     op->s->access++; // fronts remember good keys
     wf_grant_forget(op, WF_GRANT_KEY, id_of(op->arena, number));
@@ -288,12 +291,14 @@ static bool need_items(struct wf_op *op, const Wf__Service *to, const Wf__Intake
             !wf_need_text(op, "key", item->signal->key, 0, WF_ALERT_KEY_MAX))
             return false;
         const char *key = item->signal->key;
-        if (is_ping(item) && !heartbeat_of(op, service, key))
+        if (is_ping(item) && !heartbeat_of(op, service, key)) {
+            wf_streak_add(op, WF_STREAK_HEARTBEAT, key, 1);
             return wf_refuse(
                 op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME,
                 "service %s has no heartbeat \"%s\": create it with watchfire heartbeat "
                 "create",
                 service, wf_signal_line(op->arena, key, WF_USER_NAME_MAX));
+        }
         if (ample)
             continue;
         bool anew = resolved_before(c, i);

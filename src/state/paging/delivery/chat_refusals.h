@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Chat channels that refuse posts, although their provider works.
+#ifndef WF_STATE_CHAT_REFUSALS_H
+#define WF_STATE_CHAT_REFUSALS_H
+
+#include "state/core/machine.h"
+
+// Call it when a post has arrived or is given up. A refusal counts for the channel's streak
+// (state/core/streaks.h), unless the provider was blamed for it.
+void wf_chat_track_refusals(struct wf_op *op, const Wf__Page *p, const char *room, bool arrived);
+
+// Returns why the last attempt of a page failed, or NULL if the page is no longer stored.
+const char *wf_state_chat_failure(struct wf_state_reader *r, struct wf_arena *a, int64_t page);
+
+#endif
