@@ -50,7 +50,16 @@ void wf_serve_describe_self(const struct wf_serve_options *o, struct wf_cluster_
     g_strlcpy(self->address, o->advertise ? o->advertise : address, sizeof self->address);
 }
 
+// The first server's certificate has its advertised host, and the usual names of loopback.
+static bool is_certified(const char *local, const char *advertise)
+{
+    return g_str_has_prefix(local, "127.0.0.1:") || g_str_has_prefix(local, "[::1]:") ||
+           g_str_has_prefix(local, "localhost:") ||
+           strncmp(local, advertise, (size_t)(strrchr(advertise, ':') - advertise) + 1) == 0;
+}
+
 // The local address comes first: it works behind NAT, and after the machine's IP address changes.
+// It is left out if the node's certificate is not valid for it.
 static int write_admin_config(const struct wf_serve_options *o, const char *address,
                               struct wf_err *err)
 {
@@ -59,8 +68,9 @@ static int write_admin_config(const struct wf_serve_options *o, const char *addr
                                        : g_strconcat("127.0.0.1", strrchr(address, ':'), NULL);
     g_autoptr(GString) out = g_string_new(
         "# For watchfire(1). On another machine, copy this directory to ~/.config/watchfire.\n");
-    g_string_append_printf(out, "endpoints: [\"%s\"", local);
-    if (strcmp(local, address) != 0)
+    const char *first = is_certified(local, address) ? local : address;
+    g_string_append_printf(out, "endpoints: [\"%s\"", first);
+    if (strcmp(first, address) != 0)
         g_string_append_printf(out, ", \"%s\"", address);
     g_string_append(out, "] # updated automatically\nca: ca.pem\ncert: user.pem\nkey: user.key\n");
     return wf_file_write(path, out->str, out->len, 0644, false, err);

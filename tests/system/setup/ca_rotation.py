@@ -80,6 +80,7 @@ step("a rotation waits for a member that is down, and resumes")
 fra.stop()
 cli_fails(iad, "not all members", "ca", "add")
 cli_fails(iad, "waits for fra-1", "ca", "drop", "-y")
+cli_fails(iad, "replace it", "ca", "drop", "-y")
 advice = subprocess.run([BUILD / "watchfire", "ca", "show"], env=iad.env, capture_output=True, text=True).stderr
 check("cluster status" in advice and "cluster remove" not in advice, "three voters refuse a removal: " + advice)
 fra.start()

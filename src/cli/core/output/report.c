@@ -26,7 +26,8 @@ static const char NEXT[] = "Next: ", SELF[] = "watchfire: ";
     "watchfire init --ca DIR --add-user NAME --force"
 #define NEW_NODE_CERTIFICATE                                                                       \
     "connect by the node's name; if DNS is down, add it to /etc/hosts. If the\n"                   \
-    "node has moved it needs a new certificate; on the CA's machine:\n"                            \
+    "node has moved, restart `watchfired serve` with its new --advertise. For a node\n"            \
+    "from `watchfire init`, issue a new certificate on the CA's machine:\n"                        \
     "watchfire init --ca DIR --add-node NAME@REGION=HOST:PORT --force"
 #define RENEWAL                                                                                    \
     "renew the node's certificate, copy it there, and reload; on the CA's machine:\n"              \
@@ -50,7 +51,9 @@ static const char *advice_for(const struct wf_client_error *err)
         {WF_WHY_NOT_BEGUN,
          "a new cluster starts when all initial members are running; the nodes' logs and\n"
          "https://HOST:PORT/readyz name any that is missing"},
-        {WF_WHY_RESOLVE_FAILED, NOBODY_THERE},
+        {WF_WHY_RESOLVE_FAILED,
+         "check the hostname in --endpoint, WATCHFIRE_ENDPOINTS or the configuration file;\n"
+         "if DNS is down, add the hostname to /etc/hosts"},
         {WF_WHY_UNKNOWN_INCIDENT, "watchfire incident list shows them"},
         {WF_WHY_UNKNOWN_SITREP, "watchfire sitrep list INCIDENT shows them"},
         {WF_WHY_UNKNOWN_TASK, "watchfire task list INCIDENT shows them"},
