@@ -28,6 +28,12 @@ static bool lacks_inodes(const char *dir, const struct statvfs *fs)
     return false;
 }
 
+bool wf_disk_lacks_inodes(const char *dir)
+{
+    struct statvfs fs;
+    return statvfs(dir, &fs) == 0 && lacks_inodes(dir, &fs);
+}
+
 int wf_disk_free(const char *dir, uint64_t *bytes, struct wf_err *err)
 {
     struct statvfs fs;

@@ -14,6 +14,9 @@
 // if it has no inodes left.
 int wf_disk_free(const char *dir, uint64_t *bytes, struct wf_err *err);
 
+// True if the file system of dir has too few inodes left for a node to start.
+bool wf_disk_lacks_inodes(const char *dir);
+
 // True if errnum says that the disk is full, or a quota is used up.
 bool wf_disk_is_full(int errnum);
 

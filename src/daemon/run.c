@@ -32,6 +32,7 @@
 #include "daemon/runtime/node_dir.h"
 #include "daemon/runtime/privileges.h"
 #include "daemon/runtime/settings.h"
+#include "daemon/runtime/shortage.h"
 #include "daemon/threads/acme_manager.h"
 #include "daemon/threads/checks.h"
 #include "daemon/threads/front.h"
@@ -67,7 +68,9 @@ struct run {
     struct wf_backup *backup; // NULL: the node makes no backups
     struct wf_consensus *consensus;
     struct wf_gossiper *gossiper;
-    int udp; // -1: not bound
+    struct wf_shortage shortage;
+    atomic_bool gossips; // the gossip thread runs, and has not been asked to end
+    int udp;             // -1: not bound
     struct wf_front *fronts[FRONTS_MAX];
     int bound[FRONTS_MAX]; // sockets that root has bound; 0: none
     int bound_public[FRONTS_MAX];
@@ -211,6 +214,12 @@ static void drop_state(const struct run *r)
                "folder", r->dir.state, "why", err.msg, NULL);
 }
 
+static void announce_exit(struct run *r, enum wf_node_condition reason)
+{
+    if (r->gossips)
+        wf_gossiper_announce_exit(r->gossiper, reason);
+}
+
 // End the process. A damaged state is removed first. Any thread; a second one waits for the end.
 static void on_fatal(void *ctx, const struct wf_err *why)
 {
@@ -220,6 +229,8 @@ static void on_fatal(void *ctx, const struct wf_err *why)
     if (wf_reason_is(why->reason, WF_WHY_STATE_DAMAGED))
         drop_state(r);
     wf_log(WF_LOG_ERROR, "cannot continue", "why", why->msg, "reason", why->reason, NULL);
+    if (wf_exit_of(why) == WF_EXIT_DISK_FULL)
+        announce_exit(r, WF_NODE_DISK_FULL);
     if (wf_exit_of(why) == WF_EXIT_REMOVED && wf_lifeboat_seal(&r->lifeboat))
         wf_parking_leave(r->options.path, r->options.argv,
                          false); // for its farewell, which needs no port
@@ -255,6 +266,7 @@ static void on_end_signal(uv_signal_t *s, int number)
     r->ending = true;
     wf_log(WF_LOG_INFO, "stopping", "signal", strsignal(number), NULL);
     sd_notify(0, "STOPPING=1\nSTATUS=handing over");
+    announce_exit(r, WF_NODE_SHUT_DOWN);
     on_word(&r->word);
 }
 
@@ -293,14 +305,18 @@ static void on_status(uv_timer_t *t)
 {
     struct run *r = t->data;
     struct wf_err err;
-    if (wf_node_dir_look(&r->dir, &err) != WF_OK)
+    if (wf_node_dir_look(&r->dir, &err) != WF_OK) {
+        announce_exit(r, WF_NODE_DATA_DELETED);
         on_fatal(r, &err);
+    }
     struct wf_view v;
     char text[sizeof r->last_status];
     wf_board_view(&wf_consensus_hub(r->consensus)->board, &v);
     if (r->ending)
         return;
     wf_settings_keeper_look(&r->settings, wf_consensus_hub(r->consensus)->board.applied);
+    wf_gossiper_set_shortages(
+        r->gossiper, wf_shortage_check(&r->shortage, r->config, r->metrics, uv_now(&r->loop)));
     look_for_state(r, &v);
     show_catch_up(r, &v);
     if (v.ready && !r->was_ready && r->options.ready)
@@ -710,7 +726,9 @@ int wf_run(const struct wf_config *config, const struct wf_run_options *options,
         wf_renewer_start(r->renewer, r->tls, err) != WF_OK)
         on_fatal(r, err); // some threads may run, so an orderly end is not possible
     sd_notify(0, "READY=1");
+    r->gossips = true;
     uv_run(&r->loop, UV_RUN_DEFAULT);
+    r->gossips = false;
     wf_crash_guard_stop();
     bool joined = wf_crew_join(&r->crew);
     if (r->again)

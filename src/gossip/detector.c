@@ -177,6 +177,19 @@ static void watch(struct wf_detector *d, struct gossip_peer *p)
 
 // --- this node's own word -----------------------------------------------------------------------
 
+// There may be no later step to repeat it, so this uses both paths and ignores the rate limit.
+static void announce_exit(struct wf_detector *d)
+{
+    struct wf_gossip_packet m = {.type = WF_PACKET_NEWS};
+
+    for (unsigned i = 0; i < d->t.n; i++) {
+        if (i == d->t.self)
+            continue;
+        emit(d, &d->peers[i], WF_BY_UDP, &m);
+        emit(d, &d->peers[i], WF_BY_LINK, &m);
+    }
+}
+
 static void testify(struct wf_detector *d)
 {
     struct gossip_peer *self = &d->peers[d->t.self];
@@ -190,7 +203,9 @@ static void testify(struct wf_detector *d)
     }
     uint8_t flags = (uint8_t)((detector_is_time(d, d->stalled_until) ? 0 : WF_PACKET_STALLED) |
                               (wf_testimony_enough(&d->t, heard) ? 0 : WF_PACKET_ALONE) |
-                              (d->now < d->fenced_until ? WF_PACKET_FENCED : 0));
+                              (d->now < d->fenced_until ? WF_PACKET_FENCED : 0) |
+                              d->conditions << WF_PACKET_CONDITIONS_SHIFT);
+    bool exits = ((flags & ~self->flags) >> WF_PACKET_CONDITIONS_SHIFT & WF_NODE_EXITS) != 0;
     if (sights != self->sights || flags != self->flags || d->roll != self->roll) {
         d->news = NEWS_TIMES;
         d->news_at = d->now;
@@ -199,6 +214,8 @@ static void testify(struct wf_detector *d)
     self->flags = flags;
     self->roll = d->roll;
     self->said_at = d->now;
+    if (exits)
+        announce_exit(d);
     wf_ratelimit_refill(&d->news_sent, (uint64_t)(d->now / MS), NEWS_PER_S);
     if (d->news > 0 && d->now >= d->news_at && wf_ratelimit_take(&d->news_sent, 1, NEWS_BURST)) {
         tell_all(d, &(struct wf_gossip_packet){.type = WF_PACKET_NEWS});

@@ -54,6 +54,10 @@ void wf_detector_linked(struct wf_detector *d, uint64_t from, wf_mono_ns at);
 void wf_detector_applied(struct wf_detector *d, uint64_t index, const uint8_t digest[WF_HASH_SIZE],
                          bool fenced, wf_mono_ns now);
 
+// Sets what this node reports about itself (base/node_condition.h). The next step sends a new reason
+// for an exit to every member, so the process may end after that step.
+void wf_detector_conditions(struct wf_detector *d, unsigned conditions);
+
 // Does what is due. wall is this machine's own clock. Returns when the next step is due; a step that
 // comes much later makes the node doubt itself.
 wf_mono_ns wf_detector_step(struct wf_detector *d, wf_mono_ns now, wf_unix_ms wall);

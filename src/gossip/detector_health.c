@@ -176,6 +176,7 @@ void wf_detector_view(const struct wf_detector *d, struct wf_gossip_view *out)
                                      .health = p->health,
                                      .health_ms = (uint64_t)((d->now - p->health_at) / MS),
                                      .boot = p->boot,
+                                     .conditions = p->flags >> WF_PACKET_CONDITIONS_SHIFT,
                                      .clock_known = has_clock(p),
                                      .clock_ahead_ms = has_clock(p) ? p->clock - median : 0};
         if (!is_current(d, p))

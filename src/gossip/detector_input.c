@@ -265,6 +265,11 @@ bool wf_detector_receive(struct wf_detector *d, uint64_t from, enum wf_gossip_pa
     return true;
 }
 
+void wf_detector_conditions(struct wf_detector *d, unsigned conditions)
+{
+    d->conditions = conditions;
+}
+
 void wf_detector_linked(struct wf_detector *d, uint64_t from, wf_mono_ns at)
 {
     struct gossip_peer *p = find(d, from);

@@ -68,6 +68,7 @@ struct wf_detector {
     uint8_t turns[WF_MEMBERS_MAX];            // who gets a beat after whom
     int64_t now, wake, slot;
     int64_t stalled_until, fenced_until;
+    unsigned conditions;
     unsigned news; // times that NEWS is still to be sent
     int64_t news_at;
     struct wf_ratelimit news_sent;

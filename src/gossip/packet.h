@@ -17,6 +17,7 @@ enum wf_gossip_type {
 };
 
 enum { WF_PACKET_STALLED = 1, WF_PACKET_ALONE = 2, WF_PACKET_FENCED = 4 }; // flags
+enum { WF_PACKET_CONDITIONS_SHIFT = 3 }; // the other flags are those of base/node_condition.h
 
 struct wf_gossip_packet {
     uint8_t type, flags;

@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
+#include "base/node_condition.h"
 
 // How one node hears another. The numbers travel in packets.
 enum wf_sight {
@@ -47,6 +48,7 @@ struct wf_gossip_seen {
     uint64_t health_ms; // for how long it has had this health
     uint32_t boot;      // 0: never heard
     bool doubts_itself; // it was stalled just now, or hears no majority: it accuses nobody
+    uint8_t conditions; // its last report, also while it is silent: enum wf_node_condition
     bool clock_known;
     int64_t clock_ahead_ms;   // of the median of the members' clocks
     enum wf_agreement digest; // with the majority's, at the last index that could be compared

@@ -147,6 +147,8 @@ void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
         // An admin may have redacted only the summary, so the facts must not bring its text back.
         title = m->redacted ? wf_phrase_apply(to, "*", "{1:summary}", summary + strlen(mark))
                             : title_from_facts(to, m);
+        if (m->kind == WF__ALERT_KIND__REGION_LOST && *m->worded_from->text)
+            m->kind = WF__ALERT_KIND__SELF_MONITORING; // the cause is on the server itself
     } else if (is_own(m) && *m->signal->key) {
         m->kind = starts_with(m->signal->key, "region/") ? WF__ALERT_KIND__REGION_LOST
                                                          : WF__ALERT_KIND__SELF_MONITORING;

@@ -109,6 +109,14 @@ static bool is_certain(const struct wf_gossip_seen *g, Wf__MemberHealth recorded
     return g->health == WF_HEALTH_DOWN || g->health_ms >= STEADY_MS;
 }
 
+// Only the conditions that explain an alert are recorded, so that a quick restart writes nothing.
+static uint32_t conditions_of(const struct wf_gossip_seen *g, const Wf__MemberVerdict *v)
+{
+    if (v->health == WF__MEMBER_HEALTH__DOWN || v->health == WF__MEMBER_HEALTH__SUSPECT)
+        return g->conditions & (WF_NODE_EXITS | WF_NODE_NO_INODES);
+    return v->disk_low ? g->conditions & WF_NODE_NO_INODES : 0;
+}
+
 // Fills in the verdict that belongs on record. True if that is news.
 static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
 {
@@ -145,11 +153,15 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
         v->apart = is_apart(m);
         v->stands_still = m->stands_still && !v->apart && v->health != WF__MEMBER_HEALTH__DOWN;
     }
+    // A leader that has started since the member's exit has not heard the reason.
+    if (g->boot != 0 && wf_state_schema(l->p->state) >= WF_SCHEMA_5)
+        v->conditions = conditions_of(g, v);
     return v->health != was.health || (v->skew_ms != 0) != (was.skew_ms != 0) ||
            v->digest_differs != was.digest_differs || v->disk_low != was.disk_low ||
            v->stands_still != was.stands_still || v->certificate_end != was.certificate_end ||
            v->certificate != was.certificate || v->backups_fail != was.backups_fail ||
-           v->apart != was.apart || v->rolled_back_ms != was.rolled_back_ms;
+           v->apart != was.apart || v->rolled_back_ms != was.rolled_back_ms ||
+           v->conditions != was.conditions;
 }
 
 // True if the record lacked something.

@@ -16,6 +16,7 @@ enum {
     MS = 1000000,
     DATAGRAMS_A_TURN = 256, // a flood keeps no timer waiting
     NOTES_A_TURN = 64,
+    ANNOUNCE_MS = 100,
     SURE_BYTES = 480, // fit 576 with all headers: that beats arrive says nothing of longer packets
 };
 
@@ -33,7 +34,8 @@ struct wf_gossiper {
     struct wf_circle circle; // as the mesh and the detector have it
     struct wf_gossip_view view;
     uint64_t mark;
-    bool fed, changed; // since the last step: an input, a verdict
+    bool fed, changed;                             // since the last step: an input, a verdict
+    atomic_uint shortages, exit_reason, announced; // bits of enum wf_node_condition
 };
 
 // --- packets -------------------------------------------------------------------------------------
@@ -242,11 +244,14 @@ static void on_due(uv_timer_t *t)
 static void turn(void *ctx)
 {
     struct wf_gossiper *g = ctx;
-    if (!g->fed)
+    unsigned exit_reason = g->exit_reason;
+    if (!g->fed && exit_reason == g->announced)
         return;
     g->fed = false;
+    wf_detector_conditions(g->detector, g->shortages | exit_reason);
     wf_mono_ns now = wf_clock_mono_ns();
     wf_mono_ns next = wf_detector_step(g->detector, now, wf_clock_unix_ms());
+    g->announced = exit_reason;
     uv_timer_start(&g->due, on_due, next > now ? (next - now) / MS + 1 : 1, 0);
     if (g->changed)
         show(g);
@@ -326,6 +331,22 @@ int wf_gossiper_open(struct wf_gossiper **out, const struct wf_gossiper_options 
 struct wf_thread *wf_gossiper_thread(struct wf_gossiper *g)
 {
     return &g->thread;
+}
+
+void wf_gossiper_set_shortages(struct wf_gossiper *g, unsigned conditions)
+{
+    if (g)
+        g->shortages = conditions;
+}
+
+void wf_gossiper_announce_exit(struct wf_gossiper *g, enum wf_node_condition reason)
+{
+    if (!g)
+        return;
+    g->exit_reason = reason;
+    wf_thread_wake(&g->thread);
+    for (int ms = 0; ms < ANNOUNCE_MS && g->announced != reason; ms++)
+        uv_sleep(1);
 }
 
 void wf_gossiper_free(struct wf_gossiper *g)

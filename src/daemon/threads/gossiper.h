@@ -25,6 +25,11 @@ struct wf_gossiper_options {
 int wf_gossiper_open(struct wf_gossiper **out, const struct wf_gossiper_options *o,
                      struct wf_err *err);
 struct wf_thread *wf_gossiper_thread(struct wf_gossiper *g);
+// Sets the node's shortages (base/node_condition.h). Like the next function, it may be called from any
+// thread, and does nothing for NULL.
+void wf_gossiper_set_shortages(struct wf_gossiper *g, unsigned conditions);
+// Tells the members why the node exits, and waits up to 100 ms until that is sent.
+void wf_gossiper_announce_exit(struct wf_gossiper *g, enum wf_node_condition reason);
 // Call after the thread has ended.
 void wf_gossiper_free(struct wf_gossiper *g);
 

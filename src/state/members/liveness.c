@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/certificate_end.h"
+#include "base/node_condition.h"
 #include "state/core/audit.h"
 #include "state/core/due.h"
 #include "state/core/reader.h"
@@ -17,6 +18,7 @@
 #define DOWN     WF__MEMBER_HEALTH__DOWN
 
 enum { AGAIN_MS = 25 * 3600 * 1000 }; // a call has ended by then
+enum { RECHECK_MS = 15000 }; // members with one cause recover within this time of each other
 
 static const struct {
     const char *word, *means;
@@ -45,6 +47,7 @@ Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name)
     v.certificate = (uint32_t)wf_mark(&s->db, WF_MARK_MEMBER, name, "which");
     v.backups_fail = wf_mark(&s->db, WF_MARK_MEMBER, name, "backup") != 0;
     v.rolled_back_ms = wf_mark(&s->db, WF_MARK_MEMBER, name, "rolled_back");
+    v.conditions = (uint32_t)wf_mark(&s->db, WF_MARK_MEMBER, name, "conditions");
     return v;
 }
 
@@ -69,6 +72,50 @@ static const char *region_of(struct wf_op *op, const char *name)
         db, op->arena, wf_db_query(db, "SELECT region FROM members WHERE name = ?", "s", name));
 
     return region ? region : "";
+}
+
+// Returns a sentence that says why a member is down, or NULL if that is not known.
+static const char *why_down(struct wf_op *op, const char *name)
+{
+    Wf__MemberVerdict v = wf_liveness_of(op->s, name);
+
+    if (!wf_has_schema(op, WF_SCHEMA_5))
+        return NULL;
+    const char *exit = wf_node_exit_text(v.conditions);
+    if (exit)
+        return SAY("Server %s %s", name, exit);
+    return v.disk_low ? SAY("Server %s is down, and its disk was almost full", name) : NULL;
+}
+
+static const char *with_cause(struct wf_op *op, const char *summary, const char *cause)
+{
+    return cause ? SAY("%s. %s", summary, cause) : summary;
+}
+
+// Lists the members whose mark has that value, by name. Finds none before schema 5.
+static unsigned members_with(struct wf_op *op, const char *part, int64_t value,
+                             const char *names[WF_MEMBERS_MAX])
+{
+    unsigned n = 0;
+
+    if (!wf_has_schema(op, WF_SCHEMA_5))
+        return 0;
+    sqlite3_stmt *q = wf_db_query(
+        &op->s->db,
+        "SELECT name FROM marks WHERE kind = ? AND part = ? AND n = ? ORDER BY name LIMIT ?",
+        "isii", (int64_t)WF_MARK_MEMBER, part, value, (int64_t)WF_MEMBERS_MAX);
+    while (wf_db_next(&op->s->db, q))
+        names[n++] = wf_arena_text(op->arena, wf_db_text(q, 0));
+    return n;
+}
+
+// Call when a shared alert may have ended: the members that remain need an alert again.
+static void recheck_members_with(struct wf_op *op, const char *part, int64_t value)
+{
+    const char *names[WF_MEMBERS_MAX];
+
+    for (unsigned i = members_with(op, part, value, names); i-- > 0;)
+        wf_due_by(op, WF_DUE_MEMBER, names[i], op->time + RECHECK_MS);
 }
 
 // --- regions ------------------------------------------------------------------------------------
@@ -109,9 +156,14 @@ static const char *loss_words(struct wf_op *op, const char *region)
 static void raise_region_alert(struct wf_op *op, const char *region)
 {
     struct region_members r = members_in(op, region);
+    const char *cause = NULL;
 
-    wf_owners_raise(op, SAY("region/%s", region), true, loss_words(op, region),
-                    WF_FACTS(.detail = r.list, .number = (int32_t)r.n));
+    for (unsigned i = 0; i < r.n && !cause; i++)
+        cause = why_down(op, r.name[i]);
+    const char *summary = with_cause(op, loss_words(op, region), cause);
+    wf_owners_raise(op, SAY("region/%s", region), true, summary,
+                    WF_FACTS(.text = cause && r.n > 1 ? summary : cause, .detail = r.list,
+                             .number = (int32_t)r.n));
 }
 
 static void follow_region(struct wf_op *op, const char *region)
@@ -158,6 +210,24 @@ static const char *health_words(struct wf_op *op, const Wf__MemberVerdict *v)
         return SAY("Node %s is asymmetric: some nodes cannot reach it, or only in one direction",
                    v->name);
     return SAY("Node %s is %s%s", v->name, healths[v->health].word, healths[v->health].means);
+}
+
+// A broken link impairs both of its ends. The first member by name gets the alert for all.
+static void raise_network_alert(struct wf_op *op, const Wf__MemberVerdict *v)
+{
+    const char *names[WF_MEMBERS_MAX], *others = NULL;
+    unsigned n = v->health > DOWN ? members_with(op, "health", v->health, names) : 0;
+
+    for (unsigned i = 0; i < n; i++) {
+        int order = strcmp(names[i], v->name);
+        if (order < 0 && !wf_liveness_of(op->s, names[i]).apart)
+            return;
+        if (order > 0)
+            others = others ? SAY("%s, %s", others, names[i]) : names[i];
+    }
+    wf_owners_alert(op, SAY("network/%s", v->name), false,
+                    others ? SAY("%s (also affected: %s)", health_words(op, v), others)
+                           : health_words(op, v));
 }
 
 static const char *clock_words(struct wf_op *op, const Wf__MemberVerdict *v)
@@ -223,18 +293,32 @@ static bool too_few_have_room(struct wf_op *op)
 static void end_disk_alerts(struct wf_op *op, const char *name, const char *why)
 {
     wf_owners_resolve(op, SAY("disk/%s", name), why);
-    if (!too_few_have_room(op))
-        wf_owners_resolve(op, "disks", "most voters have room");
+    if (too_few_have_room(op))
+        return;
+    wf_owners_resolve(op, "disks", "most voters have room");
+    recheck_members_with(op, "disk", true);
 }
 
-static void raise_disk_alerts(struct wf_op *op, const char *name)
+static void raise_disk_alerts(struct wf_op *op, const Wf__MemberVerdict *v)
 {
-    wf_owners_alert(op, SAY("disk/%s", name), false,
-                    SAY("Node %s is short of disk: make room in its data directory", name));
-    if (too_few_have_room(op))
-        wf_owners_alert(op, "disks", true,
-                        "Watchfire refuses writes, as too few voters have room on their disks: see "
-                        "watchfire cluster status");
+    bool refuses = too_few_have_room(op);
+    bool covered = wf_has_schema(op, WF_SCHEMA_5) && (refuses || v->health == DOWN);
+    const char *inodes =
+        v->conditions & WF_NODE_NO_INODES
+            ? SAY("The disk of server %s has no free inodes: delete files, and check with `df -i`",
+                  v->name)
+            : NULL;
+
+    if (!covered)
+        wf_owners_raise(op, SAY("disk/%s", v->name), false,
+                        SAY("Node %s is short of disk: make room in its data directory", v->name),
+                        WF_FACTS(.text = inodes));
+    if (refuses)
+        wf_owners_raise(
+            op, "disks", true,
+            "Watchfire refuses writes, as too few voters have room on their disks: see "
+            "watchfire cluster status",
+            WF_FACTS(.text = inodes ? SAY("Watchfire refuses writes. %s", inodes) : NULL));
 }
 
 static const char *end_words(struct wf_op *op, const Wf__MemberVerdict *v)
@@ -267,6 +351,8 @@ static void follow_troubles(struct wf_op *op, const Wf__MemberVerdict *is,
 
     if (is->disk_low < was->disk_low)
         end_disk_alerts(op, is->name, "the node has room");
+    if (was->health > DOWN && is->health != was->health)
+        recheck_members_with(op, "health", was->health);
     if (is->stands_still < was->stands_still)
         wf_owners_resolve(op, SAY("still/%s", is->name), "the node goes on, or is down");
     if (is->apart < was->apart)
@@ -279,7 +365,8 @@ static void follow_troubles(struct wf_op *op, const Wf__MemberVerdict *is,
                           is->certificate_end > was->certificate_end ? "it is urgent now"
                                                                      : "it is renewed");
     if (is->disk_low > was->disk_low || is->stands_still > was->stands_still ||
-        is->backups_fail > was->backups_fail || is->apart > was->apart || certificate)
+        is->backups_fail > was->backups_fail || is->apart > was->apart || certificate ||
+        (was->conditions & ~is->conditions & WF_NODE_SHUT_DOWN))
         wf_due_by(op, WF_DUE_MEMBER, is->name, op->time + WF_UNWELL_MS);
     if (is->health == UP && is->skew_ms == 0 && !is->disk_low && !is->stands_still &&
         !is->certificate_end && !is->backups_fail && !is->apart)
@@ -337,6 +424,8 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "certificate", v->certificate_end);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "which", v->certificate);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "backup", v->backups_fail);
+        if (wf_has_schema(op, WF_SCHEMA_5))
+            wf_mark_set(db, WF_MARK_MEMBER, v->name, "conditions", v->conditions);
         if (v->rolled_back_ms > m->was.rolled_back_ms && wf_has_schema(op, WF_SCHEMA_4))
             wf_mark_set(db, WF_MARK_MEMBER, v->name, "rolled_back", v->rolled_back_ms);
     }
@@ -352,12 +441,27 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
     }
 }
 
+// Returns true, and sets the timer, if the member was shut down and may still return in time.
+static bool await_return(struct wf_op *op, const Wf__MemberVerdict *v)
+{
+    if (!(v->conditions & WF_NODE_SHUT_DOWN) || v->apart)
+        return false;
+    wf_unix_ms since = wf_mark(&op->s->db, WF_MARK_MEMBER, v->name, "down_at");
+    // The cluster's time may have been set back.
+    if (op->time < since || op->time >= since + WF_SHUTDOWN_GRACE_MS)
+        return false;
+    wf_due_set(op, WF_DUE_MEMBER, v->name, since + WF_SHUTDOWN_GRACE_MS);
+    return true;
+}
+
 void wf_liveness_fall_due(struct wf_op *op, const char *name)
 {
     Wf__MemberVerdict v = wf_liveness_of(op->s, name);
     const char *region = region_of(op, name);
 
     follow_region(op, region); // it may have a new member
+    if (await_return(op, &v))
+        return;
     if (v.apart)
         wf_owners_alert(
             op, SAY("apart/%s", name), true,
@@ -368,9 +472,9 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
         raise_region_alert(op, region);
     else if (v.health == DOWN)
         wf_owners_alert(op, SAY("node/%s", name), role_of(op, name) == WF__MEMBER_ROLE__VOTER,
-                        health_words(op, &v));
+                        with_cause(op, health_words(op, &v), why_down(op, name)));
     else if (v.health != UP && !v.apart)
-        wf_owners_alert(op, SAY("network/%s", name), false, health_words(op, &v));
+        raise_network_alert(op, &v);
     if (v.skew_ms != 0)
         wf_owners_alert(op, SAY("clock/%s", name), false, clock_words(op, &v));
     if (v.stands_still && (v.health == UP || v.health == WF__MEMBER_HEALTH__UDP_IMPAIRED))
@@ -383,7 +487,7 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
         wf_owners_alert(op, SAY("backup/%s", name), false,
                         SAY("The backups of node %s fail: its log says why", name));
     if (v.disk_low)
-        raise_disk_alerts(op, name);
+        raise_disk_alerts(op, &v);
     wf_due_set(op, WF_DUE_MEMBER, name, op->time + AGAIN_MS);
 }
 
@@ -391,8 +495,11 @@ void wf_liveness_forget(struct wf_op *op, const char *name)
 {
     static const char *const kinds[] = {"node",        "network", "clock", "still",
                                         "certificate", "backup",  "apart"};
+    Wf__MemberHealth health = wf_liveness_of(op->s, name).health;
 
     wf_marks_drop(&op->s->db, WF_MARK_MEMBER, name);
+    if (health > DOWN)
+        recheck_members_with(op, "health", health);
     wf_due_set(op, WF_DUE_MEMBER, name, 0);
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         wf_owners_resolve(op, SAY("%s/%s", kinds[i], name), "the node was removed");

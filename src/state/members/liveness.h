@@ -4,6 +4,8 @@
 // - Each change is an event. A region whose members are all down is lost, and that is one event.
 // - The owners (state/paging/alerts/owners.h) get an alert when a verdict has lasted for WF_UNWELL_MS, and again
 //   each day. It is urgent for a lost region or voter, and ends with its cause.
+// - From schema 5, a member that was shut down has WF_SHUTDOWN_GRACE_MS instead, and an alert names the
+//   cause that the member has reported. Members with the same network or disk trouble share one alert.
 // - A digest that differs is an alert at once. It stays open, since the node mends itself and
 //   somebody should still find out why.
 // - Spares have no verdicts: their nodes need not run yet.
@@ -12,7 +14,8 @@
 
 #include "state/core/machine.h"
 
-enum { WF_UNWELL_MS = 30000 }; // a restart wakes nobody
+enum { WF_UNWELL_MS = 30000 };                 // a restart wakes nobody
+enum { WF_SHUTDOWN_GRACE_MS = 5 * 60 * 1000 }; // nor does a reboot
 
 void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c);
 void wf_liveness_fall_due(struct wf_op *op, const char *name);

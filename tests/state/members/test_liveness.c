@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/node_condition.h"
 #include "paging_rig.h"
 
 #define IS(name, health) "{'name':'" name "','health':'MEMBER_HEALTH_" #health "'}"
@@ -71,6 +72,68 @@ static void a_restart_wakes_nobody_and_a_spare_is_not_missed(void **state)
     until(1000);
     assert_int_equal(recorded(" is down"), 1);
     assert_int_equal(recorded("Node syd is up"), 1);
+}
+
+static void exits(const char *name, unsigned conditions)
+{
+    ok(NULL, "liveness", "'members':[{'name':'%s','health':'MEMBER_HEALTH_DOWN','conditions':%u}]",
+       name, conditions);
+}
+
+static void a_shutdown_gets_five_minutes(void **state)
+{
+    (void)state;
+    contact("ada", "SMS", AFTER(0));
+    exits("syd", WF_NODE_SHUT_DOWN);
+    until(299);
+    find(IS("syd", UP));
+    until(1000);
+    exits("syd", WF_NODE_SHUT_DOWN);
+    until(1310);
+    got("1300 ada SMS ALT-1");
+    assert_string_equal(alert(1)->signal->key, "region/syd");
+    assert_non_null(strstr(alert(1)->signal->summary, "syd was shut down"));
+}
+
+static void a_crash_after_the_restart_ends_the_grace(void **state)
+{
+    (void)state;
+    contact("ada", "SMS", AFTER(0));
+    exits("syd", WF_NODE_SHUT_DOWN);
+    until(60);
+    exits("syd", 0);
+    until(100);
+    got("90 ada SMS ALT-1");
+}
+
+static void a_full_disk_gets_no_grace_and_one_alert(void **state)
+{
+    (void)state;
+    members("3332");
+    contact("ada", "SMS", AFTER(0));
+    ok(NULL, "liveness", "'members':[{'name':'syd','health':3,'disk_low':true,'conditions':%u}]",
+       WF_NODE_DISK_FULL);
+    until(40);
+    got("30 ada SMS ALT-1");
+    assert_string_equal(alert(1)->signal->key, "node/syd");
+    assert_non_null(strstr(alert(1)->signal->summary, "its disk is full"));
+    assert_int_equal(recorded("ALT-2"), 0);
+}
+
+static void both_ends_of_a_broken_link_share_one_alert(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", "{'urgency':'URGENCY_LOW'}");
+    find(IS("iad", ASYMMETRIC) "," IS("syd", ASYMMETRIC));
+    until(100);
+    assert_string_equal(alert(1)->signal->key, "network/iad");
+    assert_non_null(strstr(alert(1)->signal->summary, "also affected: syd"));
+    assert_int_equal(recorded("ALT-2"), 0);
+    find(IS("iad", UP));
+    until(200);
+    assert_false(is_open(1));
+    assert_string_equal(alert(2)->signal->key, "network/syd");
+    drain();
 }
 
 static void a_spare_that_runs_apart_wakes_the_owners(void **state)
@@ -149,12 +212,14 @@ static void short_disks_wake_the_owners_once_writes_are_refused(void **state)
     assert_int_equal(recorded("refuses writes"), 0);
     find(LOW("iad"));
     until(130);
-    assert_string_equal(alert(4)->signal->key, "disks");
-    assert_int_equal(alert(4)->urgency, WF__URGENCY__HIGH);
+    assert_string_equal(alert(3)->signal->key, "disks");
+    assert_int_equal(alert(3)->urgency, WF__URGENCY__HIGH);
     find(IS("syd-2", UP));
-    assert_true(!is_open(2) && is_open(4));
+    assert_true(!is_open(2) && is_open(3));
     find(IS("fra", UP));
-    assert_true(!is_open(1) && is_open(3) && !is_open(4));
+    assert_true(!is_open(1) && !is_open(3));
+    until(200);
+    assert_string_equal(alert(4)->signal->key, "disk/iad");
     drain();
 }
 
@@ -258,6 +323,10 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_lost_region_is_one_event_and_one_page),
         PAGING_TEST(a_restart_wakes_nobody_and_a_spare_is_not_missed),
+        PAGING_TEST(a_shutdown_gets_five_minutes),
+        PAGING_TEST(a_crash_after_the_restart_ends_the_grace),
+        PAGING_TEST(a_full_disk_gets_no_grace_and_one_alert),
+        PAGING_TEST(both_ends_of_a_broken_link_share_one_alert),
         PAGING_TEST(a_spare_that_runs_apart_wakes_the_owners),
         PAGING_TEST(the_service_watchfire_gets_the_alerts_each_day),
         PAGING_TEST(admins_are_woken_if_the_service_watchfire_can_wake_nobody),

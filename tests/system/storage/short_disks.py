@@ -21,8 +21,8 @@ with PlantedCluster() as c:
     for node in fra, iad:
         flag(node, "short").touch()
     wait_for("ada's page", lambda: any("refuses writes" in page["title"] for page in pager.pages("ada")), 90)
-    wait_for("three alerts", lambda: open_keys() == {"disks", "disk/fra-1", "disk/iad-1"})
+    wait_for("one alert", lambda: open_keys() == {"disks"})
 
     step("one has room again")
     flag(iad, "short").unlink()
-    wait_for("two of them to end", lambda: open_keys() == {"disk/fra-1"}, 40)
+    wait_for("the other disk's own alert", lambda: open_keys() == {"disk/fra-1"}, 40)
