@@ -3,6 +3,7 @@
 #include <glib.h>
 
 #include "api/doctor/diagnosis.h"
+#include "api/doctor/path_results.h"
 #include "port/address.h"
 #include "state/members/acme.h"
 #include "state/site/site_reading.h"
@@ -60,6 +61,7 @@ void wf_doctor_check_addresses(struct wf_diagnosis *d)
                           d,
                           "%s has no valid certificate, so senders and phones cannot connect to it",
                           s->public_name),
-                      NULL);
+                      NULL)
+            ->cause = WF_CAUSE_PUBLIC_HOSTNAME;
     check_status_page(d, s);
 }

@@ -6,10 +6,12 @@
 
 #include "api/doctor/crash_checks.h"
 #include "api/doctor/diagnosis.h"
+#include "api/doctor/path_results.h"
 #include "api/services/cluster_warnings.h"
 #include "api/services/public_url.h"
 #include "markdown/renderer.h"
 #include "port/settings.h"
+#include "state/members/acme.h"
 
 enum { EXPIRY_WARNING_MS = 14 * 24 * 3600 * 1000 };
 
@@ -20,11 +22,6 @@ const char *wf_doctor_down_cause(struct wf_diagnosis *d, const struct wf_node_st
 {
     unsigned in_touch, voters = wf_count_voters(s, &in_touch);
     return in_touch > voters / 2 ? WF_DOCTOR_TEXT(d, "down/%s", member) : "no-quorum";
-}
-
-static bool is_unreachable(const struct wf_node_status *s, const struct wf_member_status *m)
-{
-    return !m->connected && m->member.id != s->self.id && m->member.role != WF_SPARE;
 }
 
 static const char *replacement_fix(struct wf_diagnosis *d, const struct wf_member *m)
@@ -42,8 +39,23 @@ static const char *replacement_fix(struct wf_diagnosis *d, const struct wf_membe
         replace);
 }
 
-static void check_quorum(struct wf_diagnosis *d, const struct wf_node_status *s)
+static void add_unreachable(struct wf_diagnosis *d, const struct wf_node_ask *answer,
+                            const struct wf_member *m)
 {
+    unsigned conditions = wf_member_conditions(answer, m->name);
+    const char *exit = wf_node_exit_text(conditions);
+    const char *problem = WF_DOCTOR_TEXT(d, "%s cannot reach it at %s", d->api->o.node, m->address);
+    Wf__DoctorFinding *f = wf_doctor_add(
+        d, WF_PROBLEM_NODE_UNREACHABLE, WF_DOCTOR_TEXT(d, "node %s", m->name),
+        exit ? WF_DOCTOR_TEXT(d, "%s: it %s", problem, exit) : problem,
+        conditions & WF_NODE_DISK_FULL ? "free space in its data directory; " RUNBOOK("disk-full")
+                                       : replacement_fix(d, m));
+    f->cause = wf_doctor_down_cause(d, &answer->status, m->name);
+}
+
+static void check_quorum(struct wf_diagnosis *d, const struct wf_node_ask *answer)
+{
+    const struct wf_node_status *s = &answer->status;
     unsigned in_touch, voters = wf_count_voters(s, &in_touch);
     bool quorum = in_touch > voters / 2;
     if (!quorum || s->leader_id == 0) {
@@ -55,15 +67,9 @@ static void check_quorum(struct wf_diagnosis *d, const struct wf_node_status *s)
             NULL);
         f->cause = "no-quorum";
     }
-    for (const struct wf_member_status *m = s->members; m < s->members + s->n; m++) {
-        if (!is_unreachable(s, m))
-            continue;
-        Wf__DoctorFinding *f = wf_doctor_add(
-            d, WF_PROBLEM_NODE_UNREACHABLE, WF_DOCTOR_TEXT(d, "node %s", m->member.name),
-            WF_DOCTOR_TEXT(d, "%s cannot reach it at %s", d->api->o.node, m->member.address),
-            replacement_fix(d, &m->member));
-        f->cause = wf_doctor_down_cause(d, s, m->member.name);
-    }
+    for (const struct wf_member_status *m = s->members; m < s->members + s->n; m++)
+        if (wf_member_is_down(answer, m->member.name))
+            add_unreachable(d, answer, &m->member);
 }
 
 // Adds the warnings that are about this node (own), or the others.
@@ -79,8 +85,16 @@ static void add_warnings(struct wf_diagnosis *d, const struct wf_node_ask *answe
             continue;
         Wf__DoctorFinding *f = wf_doctor_add(
             d, w.code[i], *node ? WF_DOCTOR_TEXT(d, "node %s", node) : "", w.text[i], NULL);
+        if (w.code[i] == WF_PROBLEM_ACME_FAILING &&
+            !wf_state_acme_valid(d->reader, wf_settings_now()->public_name, d->now)) {
+            f->alerting = WF__DOCTOR_ALERTING__LOW;
+            f->cause = WF_CAUSE_PUBLIC_HOSTNAME;
+        }
+        if (w.code[i] == WF_PROBLEM_NODE_STALLED && wf_member_is_down(answer, node))
+            f->cause = wf_doctor_down_cause(d, s, node);
         for (unsigned k = 0; w.code[i] == WF_PROBLEM_LAST_VOTER && k < s->n; k++)
-            if (is_unreachable(s, &s->members[k]) && s->members[k].member.role == WF_VOTER)
+            if (wf_member_is_down(answer, s->members[k].member.name) &&
+                s->members[k].member.role == WF_VOTER)
                 f->cause = wf_doctor_down_cause(d, s, s->members[k].member.name);
     }
 }
@@ -166,7 +180,7 @@ void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answ
 void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answer)
 {
     wf_doctor_load_reports(d, answer);
-    check_quorum(d, &answer->status);
+    check_quorum(d, answer);
     add_warnings(d, answer, false);
     wf_doctor_check_self(d, answer);
     wf_doctor_check_members(d, answer);

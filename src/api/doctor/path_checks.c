@@ -11,6 +11,7 @@
 struct survey {
     struct wf_diagnosis *d;
     const struct wf_node_status *s;
+    struct wf_path_evidence evidence;
 };
 
 // Returns the member's index, or -1.
@@ -41,6 +42,14 @@ static enum wf_problem_code code_of(const Wf__PathTest *t)
     }
 }
 
+// True if the member is shut out because of its CA. It then cannot ask for a renewal either.
+static bool has_other_ca(const struct survey *v, const Wf__PathTest *t)
+{
+    return t->kind == WF__PATH_KIND__ADDRESS &&
+           t->outcome == WF__PATH_OUTCOME__CERTIFICATE_UNTRUSTED &&
+           wf_member_is_down(v->evidence.node, t->server);
+}
+
 static const char *certificate_fix(const struct survey *v, const Wf__PathTest *t)
 {
     int i = find_member(v, t->server);
@@ -50,6 +59,10 @@ static const char *certificate_fix(const struct survey *v, const Wf__PathTest *t
                      "trust a private CA, set checks.ca to it" RUNBOOK
                    : "install a valid certificate for the public hostname; with ACME, `watchfire "
                      "cluster status` shows why the order fails" RUNBOOK;
+    if (has_other_ca(v, t))
+        return "the two servers trust different CAs. If one was restored from a snapshot from "
+               "before a CA rotation, it cannot renew its certificate: replace that server; see "
+               "docs/operate/membership.md";
     if (i >= 0 && v->d->reports[i] ? v->d->reports[i]->serve : wf_doctor_is_serve(v->d))
         return "run `watchfire cluster renew`" RUNBOOK;
     return WF_DOCTOR_TEXT(v->d,
@@ -88,6 +101,20 @@ static bool url_works(const Wf__MemberReport *report)
     return false;
 }
 
+// Only a path that has worked gets an alert from state/members/paths.h. Senders may not need a
+// path that a firewall closes only for some servers, or a public port behind a working URL.
+static void note_never_worked(const struct survey *v, const Wf__MemberReport *by,
+                              const Wf__PathTest *t, Wf__DoctorFinding *f)
+{
+    bool harmless = wf_path_passes_elsewhere(&v->evidence, t) ||
+                    (t->kind == WF__PATH_KIND__PUBLIC && url_works(by));
+    f->alerting = harmless ? WF__DOCTOR_ALERTING__ADVICE : WF__DOCTOR_ALERTING__LOW;
+    if (!harmless)
+        f->description = WF_DOCTOR_TEXT(v->d, "this address has never worked: %s", f->problem);
+    if (!harmless && t->kind != WF__PATH_KIND__ADDRESS)
+        f->cause = WF_CAUSE_PUBLIC_HOSTNAME;
+}
+
 // Adds one finding for all members that have the failure t, unless an earlier one than `by` has it.
 static void add_failure(const struct survey *v, unsigned by, Wf__PathTest t)
 {
@@ -95,7 +122,7 @@ static void add_failure(const struct survey *v, unsigned by, Wf__PathTest t)
     const char *from = NULL;
     bool url = t.kind == WF__PATH_KIND__URL;
     int member = find_member(v, t.server);
-    bool down = member >= 0 && !v->s->members[member].connected && !wf_path_certificate_failed(&t);
+    bool down = wf_member_is_down(v->evidence.node, t.server) && !wf_path_certificate_failed(&t);
     if (!url && (member < 0 || (down && t.outcome == WF__PATH_OUTCOME__UNREACHABLE)))
         return; // it was removed, or NODE_UNREACHABLE says the same
     for (unsigned i = 0; i < v->s->n; i++) {
@@ -121,9 +148,24 @@ static void add_failure(const struct survey *v, unsigned by, Wf__PathTest t)
                                             wf_path_problem(&d->arena, &t, from), fix_of(v, &t)));
     f->check = check;
     f->description = f->problem;
-    f->cause =
-        down ? wf_doctor_down_cause(d, v->s, t.server)
-             : WF_DOCTOR_TEXT(d, "path/%s", wf_path_cause(&d->arena, &t, d->reports, v->s->n, 0));
+    f->cause = down ? wf_doctor_down_cause(d, v->s, t.server)
+                    : WF_DOCTOR_TEXT(d, "path/%s", wf_path_cause(&d->arena, &v->evidence, &t).key);
+    if (!t.worked_before && !wf_member_is_down(v->evidence.node, t.server))
+        note_never_worked(v, d->reports[by], &t, f);
+}
+
+// It has the cause of the paths that it breaks, and so shares their alert.
+static void check_connections(const struct survey *v, const char *name)
+{
+    struct wf_diagnosis *d = v->d;
+    if (!(wf_member_conditions(v->evidence.node, name) & WF_NODE_NO_DESCRIPTORS) ||
+        wf_member_is_down(v->evidence.node, name))
+        return;
+    Wf__DoctorFinding *f = wf_doctor_add(
+        d, WF_PROBLEM_CONNECTIONS_EXHAUSTED, WF_DOCTOR_TEXT(d, "node %s", name),
+        "it refuses connections, because it has too many open connections or file descriptors",
+        NULL);
+    f->cause = WF_DOCTOR_TEXT(d, "path/address/%s", name);
 }
 
 // Returns a test that has reached a result, or else another one, or NULL.
@@ -187,7 +229,9 @@ static void skip_untested_url(const struct survey *v, const Wf__MemberReport *ow
 void wf_doctor_check_paths(struct wf_diagnosis *d, const struct wf_node_ask *answer)
 {
     const struct wf_node_status *s = &answer->status;
-    const struct survey v = {d, s};
+    const struct survey v = {d, s, {answer, d->reports, 0}};
+    for (unsigned i = 0; i < s->n; i++)
+        check_connections(&v, s->members[i].member.name);
     // A member's own failure comes first, so that it names the cause of a failure of the URL.
     for (int url = 0; url < 2; url++)
         for (unsigned i = 0; i < s->n; i++)

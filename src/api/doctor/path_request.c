@@ -138,6 +138,14 @@ static bool is_untrusted(long verify_result)
            verify_result == X509_V_ERR_CERT_SIGNATURE_FAILURE;
 }
 
+// libcurl reports a silent name server as an ordinary timeout.
+static bool timed_out_in_lookup(const struct wf_path_request *r, CURLcode code)
+{
+    curl_off_t resolved_us = 0;
+    curl_easy_getinfo(r->curl, CURLINFO_NAMELOOKUP_TIME_T, &resolved_us);
+    return code == CURLE_OPERATION_TIMEDOUT && resolved_us == 0;
+}
+
 static Wf__PathOutcome outcome_of(struct wf_path_request *r, CURLcode code)
 {
     long verify_result = 0, os_error = 0;
@@ -150,7 +158,13 @@ static Wf__PathOutcome outcome_of(struct wf_path_request *r, CURLcode code)
         g_strlcpy(r->error, X509_verify_cert_error_string(verify_result), sizeof r->error);
         code = CURLE_PEER_FAILED_VERIFICATION;
     }
+    if (timed_out_in_lookup(r, code)) {
+        g_strlcpy(r->error, "the name servers do not answer", sizeof r->error);
+        code = CURLE_COULDNT_RESOLVE_HOST;
+    }
     switch (code) {
+    case CURLE_COULDNT_RESOLVE_HOST:
+        return WF__PATH_OUTCOME__DNS_FAILED;
     case CURLE_OUT_OF_MEMORY:
         return WF__PATH_OUTCOME__NOT_CHECKED;
     case CURLE_PEER_FAILED_VERIFICATION:

@@ -3,6 +3,32 @@
 
 #include <string.h>
 
+static const struct wf_member_status *find_member(const struct wf_node_ask *node, const char *name)
+{
+    for (unsigned i = 0; i < node->status.n; i++)
+        if (strcmp(node->status.members[i].member.name, name) == 0)
+            return &node->status.members[i];
+    return NULL;
+}
+
+unsigned wf_member_conditions(const struct wf_node_ask *node, const char *name)
+{
+    const struct wf_member_status *m = find_member(node, name);
+    const struct wf_gossip_seen *seen = m ? wf_gossip_find(&node->gossip, m->member.id) : NULL;
+    return seen ? seen->conditions : 0;
+}
+
+bool wf_member_is_down(const struct wf_node_ask *node, const char *name)
+{
+    const struct wf_member_status *m = find_member(node, name);
+    if (!m || m->member.role == WF_SPARE || m->member.id == node->status.self.id)
+        return false;
+    const struct wf_gossip_seen *seen = wf_gossip_find(&node->gossip, m->member.id);
+    return !m->connected ||
+           (seen && (seen->health == WF_HEALTH_DOWN || seen->health == WF_HEALTH_SUSPECT ||
+                     (seen->conditions & WF_NODE_EXITS)));
+}
+
 bool wf_path_failed(const Wf__PathTest *t)
 {
     return t->outcome >= WF__PATH_OUTCOME__DNS_FAILED;
@@ -25,13 +51,12 @@ bool wf_path_same(const Wf__PathTest *a, const Wf__PathTest *b)
            (!*a->address || !*b->address || strcmp(a->address, b->address) == 0);
 }
 
-static bool passes_elsewhere(const Wf__PathTest *t, Wf__MemberReport *const *reports, size_t n,
-                             wf_unix_ms since)
+bool wf_path_passes_elsewhere(const struct wf_path_evidence *e, const Wf__PathTest *t)
 {
-    for (size_t i = 0; i < n; i++)
-        for (size_t k = 0; reports[i] && k < reports[i]->n_tests; k++) {
-            const Wf__PathTest *other = reports[i]->tests[k];
-            if (reports[i]->tested_ms >= since && other->outcome == WF__PATH_OUTCOME__OK &&
+    for (size_t i = 0; i < e->node->status.n; i++)
+        for (size_t k = 0; e->reports[i] && k < e->reports[i]->n_tests; k++) {
+            const Wf__PathTest *other = e->reports[i]->tests[k];
+            if (e->reports[i]->tested_ms >= e->since && other->outcome == WF__PATH_OUTCOME__OK &&
                 strcmp(other->from, t->from) != 0 && strcmp(other->from, t->server) != 0 &&
                 wf_path_same(t, other))
                 return true;
@@ -39,18 +64,83 @@ static bool passes_elsewhere(const Wf__PathTest *t, Wf__MemberReport *const *rep
     return false;
 }
 
-const char *wf_path_cause(struct wf_arena *a, const Wf__PathTest *t,
-                          Wf__MemberReport *const *reports, size_t n, wf_unix_ms since)
+// True if the server runs, but no node can connect to that port.
+static bool is_closed(const struct wf_path_evidence *e, const char *server, Wf__PathKind port)
 {
-    if (passes_elsewhere(t, reports, n, since))
-        return wf_arena_printf(a, "from/%s", t->from);
-    if (t->kind == WF__PATH_KIND__ADDRESS)
-        return wf_arena_printf(a, "address/%s", t->server);
-    if (wf_path_certificate_failed(t))
-        return "public-certificate";
+    for (size_t i = 0; i < e->node->status.n; i++)
+        for (size_t k = 0; e->reports[i] && k < e->reports[i]->n_tests; k++) {
+            const Wf__PathTest *t = e->reports[i]->tests[k];
+            if (t->kind == port && t->outcome == WF__PATH_OUTCOME__UNREACHABLE &&
+                strcmp(t->server, server) == 0)
+                return !wf_member_is_down(e->node, server) && !wf_path_passes_elsewhere(e, t);
+        }
+    return false;
+}
+
+static bool is_closed_on_several(const struct wf_path_evidence *e, Wf__PathKind port)
+{
+    unsigned n = 0;
+    for (size_t i = 0; i < e->node->status.n; i++)
+        n += is_closed(e, e->node->status.members[i].member.name, port);
+    return n > 1;
+}
+
+static struct wf_path_cause closed_port(struct wf_arena *a, const struct wf_path_evidence *e,
+                                        const Wf__PathTest *t)
+{
+    bool address =
+        t->kind == WF__PATH_KIND__ADDRESS || is_closed(e, t->server, WF__PATH_KIND__ADDRESS);
+    if (address && is_closed_on_several(e, WF__PATH_KIND__ADDRESS))
+        return (struct wf_path_cause){"addresses", "several servers accept no new connections"};
+    if (!address && is_closed_on_several(e, WF__PATH_KIND__PUBLIC))
+        return (struct wf_path_cause){"url", "the public port is closed on several servers"};
+    // The text of a URL's test has only the server's IP address.
+    return (struct wf_path_cause){
+        wf_arena_printf(a, "%s/%s", address ? "address" : "public", t->server),
+        t->kind == WF__PATH_KIND__URL ? wf_arena_printf(a, "a port of %s is closed", t->server)
+                                      : NULL};
+}
+
+static struct wf_path_cause cause_by_tests(struct wf_arena *a, const struct wf_path_evidence *e,
+                                           const Wf__PathTest *t)
+{
+    const char *key;
     if (t->outcome == WF__PATH_OUTCOME__DNS_FAILED)
-        return "dns";
-    return *t->server ? wf_arena_printf(a, "public/%s", t->server) : "url";
+        return (struct wf_path_cause){"dns", "DNS lookups fail"};
+    if (wf_path_passes_elsewhere(e, t))
+        key = wf_arena_printf(a, "from/%s", t->from);
+    else if (t->outcome == WF__PATH_OUTCOME__UNREACHABLE && *t->server)
+        return closed_port(a, e, t);
+    else if (t->kind == WF__PATH_KIND__ADDRESS)
+        key = wf_arena_printf(a, "address/%s", t->server);
+    else if (wf_path_certificate_failed(t))
+        key = "public-certificate";
+    else
+        key = *t->server ? wf_arena_printf(a, "public/%s", t->server) : "url";
+    return (struct wf_path_cause){.key = key};
+}
+
+// Returns the end of the path that has failed the test for lack of descriptors, or NULL.
+static const char *exhausted_end(const struct wf_path_evidence *e, const Wf__PathTest *t)
+{
+    bool unreachable = t->outcome == WF__PATH_OUTCOME__UNREACHABLE;
+    if (unreachable && (wf_member_conditions(e->node, t->server) & WF_NODE_NO_DESCRIPTORS))
+        return t->server;
+    if ((unreachable || t->outcome == WF__PATH_OUTCOME__DNS_FAILED) &&
+        (wf_member_conditions(e->node, t->from) & WF_NODE_NO_DESCRIPTORS))
+        return t->from;
+    return NULL;
+}
+
+struct wf_path_cause wf_path_cause(struct wf_arena *a, const struct wf_path_evidence *e,
+                                   const Wf__PathTest *t)
+{
+    const char *server = exhausted_end(e, t);
+    if (!server)
+        return cause_by_tests(a, e, t);
+    return (struct wf_path_cause){
+        wf_arena_printf(a, "address/%s", server),
+        wf_arena_printf(a, "%s has too many open connections or file descriptors", server)};
 }
 
 const char *wf_path_problem(struct wf_arena *a, const Wf__PathTest *t, const char *from)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "api/doctor/diagnosis.h"
 #include "api/doctor/path_results.h"
 #include "pager/match/signal.h"
 #include "proto/arena.h"
@@ -24,7 +25,7 @@ struct look {
     struct wf_path_watch *watch;
     struct wf_api *api;
     struct wf_arena *arena;
-    const struct wf_node_status *status;
+    const struct wf_node_ask *node;
     Wf__MemberReport *own;
     uint64_t now_ms;
     GHashTable *streaks; // those that continue
@@ -52,15 +53,22 @@ static Wf__PathChange *add_change(struct look *l, const char *path, uint32_t tar
 
 static void explain(struct look *l, Wf__PathChange *c, const Wf__PathTest *t, wf_unix_ms since)
 {
+    const struct wf_node_status *s = &l->node->status;
     Wf__MemberReport *reports[WF_MEMBERS_MAX];
-    for (unsigned i = 0; i < l->status->n; i++)
-        reports[i] = wf_peer_reports_get(l->api->o.reports, l->arena,
-                                         l->status->members[i].member.name, true);
-    c->cause = wf_path_cause(l->arena, t, reports, l->status->n, since);
-    c->summary = wf_signal_line(l->arena,
-                                wf_arena_printf(l->arena, "Alerts may not reach Watchfire: %s",
-                                                wf_path_problem(l->arena, t, t->from)),
-                                SUMMARY_MAX);
+    for (unsigned i = 0; i < s->n; i++)
+        reports[i] =
+            s->members[i].member.id == s->self.id
+                ? l->own
+                : wf_peer_reports_get(l->api->o.reports, l->arena, s->members[i].member.name, true);
+    struct wf_path_cause cause =
+        wf_path_cause(l->arena, &(struct wf_path_evidence){l->node, reports, since}, t);
+    const char *text = wf_path_problem(l->arena, t, t->from);
+    if (cause.explanation)
+        text = wf_arena_printf(l->arena, "%s. %s", cause.explanation, text);
+    c->cause = cause.key;
+    c->summary = wf_signal_line(
+        l->arena, wf_arena_printf(l->arena, "Alerts may not reach Watchfire: %s", text),
+        SUMMARY_MAX);
 }
 
 static const struct streak *extend(struct look *l, const char *path, enum sight sight)
@@ -100,13 +108,10 @@ static bool judge(struct look *l, const char *path, enum sight sight, const Wf__
     return known;
 }
 
-// A NULL name asks about any member.
-static bool is_down(const struct look *l, const char *name)
+static bool is_any_down(const struct look *l)
 {
-    for (const struct wf_member_status *m = l->status->members;
-         m < l->status->members + l->status->n; m++)
-        if (!m->connected && m->member.role != WF_SPARE &&
-            (!name || strcmp(m->member.name, name) == 0))
+    for (unsigned i = 0; i < l->node->status.n; i++)
+        if (wf_member_is_down(l->node, l->node->status.members[i].member.name))
             return true;
     return false;
 }
@@ -117,7 +122,7 @@ static enum sight sight_of(const struct look *l, const Wf__PathTest *t)
         return UNTESTED;
     if (t->outcome == WF__PATH_OUTCOME__OK)
         return WORKS;
-    return wf_path_failed(t) && !is_down(l, t->server) ? FAILS : UNCLEAR;
+    return wf_path_failed(t) && !wf_member_is_down(l->node, t->server) ? FAILS : UNCLEAR;
 }
 
 static void judge_member(struct look *l, const char *name, Wf__PathKind kind, const char *prefix)
@@ -131,6 +136,18 @@ static void judge_member(struct look *l, const char *name, Wf__PathKind kind, co
         t->worked_before = known;
 }
 
+// True if every address of the URL fails because its member was shut down.
+static bool is_url_shut_down(const struct look *l)
+{
+    for (size_t i = 0; i < l->own->n_tests; i++) {
+        const Wf__PathTest *t = l->own->tests[i];
+        if (t->kind == WF__PATH_KIND__URL && t->outcome != WF__PATH_OUTCOME__DISABLED &&
+            !(wf_path_failed(t) && (wf_member_conditions(l->node, t->server) & WF_NODE_SHUT_DOWN)))
+            return false;
+    }
+    return true;
+}
+
 static void judge_url(struct look *l)
 {
     const Wf__PathTest *first[FAILS + 1] = {0};
@@ -140,9 +157,11 @@ static void judge_url(struct look *l)
     enum sight rest = first[UNCLEAR] ? UNCLEAR : first[WORKS] ? WORKS : UNTESTED;
     enum sight all = first[FAILS] ? FAILS : rest;
     enum sight any = first[WORKS] ? WORKS : all;
-    bool any_known = judge(l, "url", any, first[any]);
+    // A member that was shut down has no alert yet, but senders that have no other address cannot wait.
+    bool cut_off = any == UNCLEAR && is_url_shut_down(l);
+    bool any_known = judge(l, "url", cut_off ? FAILS : any, first[any]);
     // While other addresses work, one whose member is not known may be that of a member that is down.
-    bool excused = all == FAILS && any == WORKS && !*first[FAILS]->server && is_down(l, NULL);
+    bool excused = all == FAILS && any == WORKS && !*first[FAILS]->server && is_any_down(l);
     bool all_known = judge(l, "addresses", excused ? UNCLEAR : all, first[all]);
     for (size_t i = 0; i < l->own->n_tests; i++)
         if (l->own->tests[i]->kind == WF__PATH_KIND__URL)
@@ -154,27 +173,21 @@ static GHashTable *new_streaks(void)
     return g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
 }
 
-// The outcome is not needed: the next look finds what the record still lacks.
 static void propose(struct look *l)
 {
-    struct wf_command c;
     struct wf_view view;
     wf_board_view(l->api->o.port->board, &view);
     if (l->command.n_changes == 0 || !view.ready)
         return;
     l->command.node = l->api->o.node;
-    wf_command_by_node(&c, l->api->o.node, "", WF__COMMAND__REQUEST_PATHS, &l->command);
-    c.m.sender = l->api->o.node;
-    struct wf_ask *ask = wf_ask_command(&c, wf_ask_free, NULL);
-    if (ask)
-        ask->own = true;
-    (void)wf_port_ask(l->api->o.port, ask);
+    wf_doctor_propose(l->api, WF__COMMAND__REQUEST_PATHS, &l->command);
 }
 
 bool wf_path_watch_look(struct wf_path_watch *w, struct wf_api *api, struct wf_arena *a,
-                        const struct wf_node_status *status, Wf__MemberReport *own, uint64_t now_ms)
+                        const struct wf_node_ask *node, Wf__MemberReport *own, uint64_t now_ms)
 {
-    struct look l = {w, api, a, status, own, now_ms, new_streaks(), WF__PATHS_COMMAND__INIT, false};
+    const struct wf_node_status *status = &node->status;
+    struct look l = {w, api, a, node, own, now_ms, new_streaks(), WF__PATHS_COMMAND__INIT, false};
     if (!w->streaks)
         w->streaks = new_streaks();
     for (unsigned i = 0; i < status->n; i++) {

@@ -360,8 +360,9 @@ static void publish(struct wf_rounds *r)
     own->n_tests = r->n_tests;
     own->tested_ms = r->began;
     own->completed = r->request;
-    bool hurry = r->schema >= WF_SCHEMA_4 &&
-                 wf_path_watch_look(&r->watch, r->api, &r->arena, r->status, own, r->began_ms);
+    bool hurry =
+        r->schema >= WF_SCHEMA_4 &&
+        wf_path_watch_look(&r->watch, r->api, &r->arena, wf_node_ask_of(r->ask), own, r->began_ms);
     r->retry_ms = r->unsettled ? MIN(MAX(2 * r->retry_ms, FIRST_RETRY_MS), interval) : 0;
     r->next_ms =
         r->began_ms + MIN(r->unsettled ? r->retry_ms : interval, hurry ? interval / 4 : interval);

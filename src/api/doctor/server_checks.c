@@ -17,7 +17,8 @@ static void count(Wf__TestCount *c, bool passed)
 // An advertised address has no count for connecting, so its alert fails instead.
 static void count_test(Wf__ServerChecks *server, const Wf__PathTest *t)
 {
-    bool connected = t->outcome != WF__PATH_OUTCOME__UNREACHABLE;
+    bool connected =
+        t->outcome != WF__PATH_OUTCOME__UNREACHABLE && t->outcome != WF__PATH_OUTCOME__DNS_FAILED;
     if (t->outcome != WF__PATH_OUTCOME__OK && !wf_path_failed(t))
         return;
     if (t->kind == WF__PATH_KIND__PUBLIC)

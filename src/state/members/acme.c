@@ -63,7 +63,8 @@ static const char *describe_failure(struct wf_arena *a, const Wf__AcmeRecord *re
 static void update_alerts(struct wf_op *op, const Wf__AcmeRecord *record)
 {
     bool site = record->status_page;
-    if (site && !*record->chain)
+    // A hostname that never had a certificate is a finding, whose alert ends when the name is corrected.
+    if (!*record->chain && (site || wf_has_schema(op, WF_SCHEMA_5)))
         return;
     if (record->attempts == 0) {
         wf_owners_resolve(op, site ? STATUS_PAGE_FAILING_KEY : FAILING_KEY,

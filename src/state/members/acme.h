@@ -5,7 +5,8 @@
 // - The owners get an alert after WF_ACME_ALERT_ATTEMPTS failed orders in a row, and an urgent alert
 //   when orders fail in the last twelfth of the certificate's lifetime. A success resolves both.
 // - The status page's certificate has alerts of its own, and only once it has been issued: its
-//   hostname may lead elsewhere on purpose.
+//   hostname may lead elsewhere on purpose. From schema 5, the public hostname's first orders also
+//   open no alert here, because the doctor's findings open one.
 #ifndef WF_STATE_ACME_H
 #define WF_STATE_ACME_H
 
