@@ -177,6 +177,27 @@ void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answ
     check_parser(d, node);
 }
 
+// A backup needs room in the data directory, so the alert about a low disk also stands for its failure.
+static void blame_disk(struct wf_diagnosis *d, const char *member)
+{
+    const char *subject = WF_DOCTOR_TEXT(d, "node %s", member);
+    Wf__DoctorFinding **first = NULL, **all = d->response.findings;
+    for (Wf__DoctorFinding **at = all; at < all + d->response.n_findings; at++) {
+        Wf__DoctorFinding *f = *at;
+        bool disk = strcmp(f->code, wf_problems[WF_PROBLEM_DISK_LOW].code) == 0;
+        bool backup =
+            f->check == WF__DOCTOR_CHECK__BACKUPS && f->alerting == WF__DOCTOR_ALERTING__LOW;
+        if (!(disk || backup) || strcmp(f->subject, subject) != 0)
+            continue;
+        f->cause = WF_DOCTOR_TEXT(d, "disk/%s", member);
+        first = first ? first : at;
+        if (disk) { // the first finding names the group
+            *at = *first;
+            *first = f;
+        }
+    }
+}
+
 void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answer)
 {
     wf_doctor_load_reports(d, answer);
@@ -184,5 +205,8 @@ void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answ
     add_warnings(d, answer, false);
     wf_doctor_check_self(d, answer);
     wf_doctor_check_members(d, answer);
+    for (unsigned i = 0; i < answer->status.n; i++)
+        if (answer->status.members[i].disk_low)
+            blame_disk(d, answer->status.members[i].member.name);
     wf_doctor_check_paths(d, answer);
 }

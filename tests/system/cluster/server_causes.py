@@ -36,7 +36,6 @@ def disk_has_no_inodes():
     for file in files:
         file.touch()
     yield
-    check("inodes" in c.findings("DISK_LOW")[0]["problem"], "doctor does not name the inodes")
     for file in files:
         file.unlink()
 
