@@ -27,6 +27,27 @@ struct wf_beacon {
     struct wf_pulse_metrics metric;
 };
 
+static pthread_mutex_t failure_lock = PTHREAD_MUTEX_INITIALIZER;
+static char last_failure[200] = "the node's log has the error";
+
+const char *wf_beacon_failure(struct wf_arena *a)
+{
+    pthread_mutex_lock(&failure_lock);
+    const char *text = wf_arena_text(a, last_failure);
+    pthread_mutex_unlock(&failure_lock);
+    return text;
+}
+
+static void note_failure(const struct wf_dispatch_end *end)
+{
+    pthread_mutex_lock(&failure_lock);
+    if (end->failure)
+        g_strlcpy(last_failure, end->failure, sizeof last_failure);
+    else
+        g_snprintf(last_failure, sizeof last_failure, "HTTP %u", (unsigned)end->status);
+    pthread_mutex_unlock(&failure_lock);
+}
+
 static void on_back(void *beacon, const struct wf_dispatch_end *end)
 {
     struct wf_beacon *p = beacon;
@@ -38,8 +59,10 @@ static void on_back(void *beacon, const struct wf_dispatch_end *end)
     else if (!failed && p->failing)
         wf_log(WF_LOG_INFO, "pager.heartbeat_url accepts the heartbeat again", NULL);
     wf_metric_add(failed ? p->metric.failures : p->metric.sent, 1);
-    if (failed)
+    if (failed) {
+        note_failure(end);
         p->next = uv_now(p->o.loop) + p->every_ms / TRIES;
+    }
     p->failing = failed;
     wf_metric_set(p->metric.failing, failed);
     p->flying = false;

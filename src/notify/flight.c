@@ -210,7 +210,7 @@ static const char *describe_failure(const struct wf_flight *f, CURLcode code)
         return "the mail server offers no login method for this kind of secret: see "
                "docs/guides/providers.md";
     case CURLE_PEER_FAILED_VERIFICATION:
-        return "the provider's certificate is not believed: see pager.provider_ca";
+        return "the provider's certificate is not trusted: see pager.provider_ca";
     default:
         return curl_easy_strerror(code);
     }

@@ -316,6 +316,15 @@ static bool is_working(const struct page *p)
     return !p->waiting && !p->resolved;
 }
 
+// Self-monitoring names a page of the manual, which each node serves.
+static bool has_manual_page(const Wf__Signal *s)
+{
+    return g_regex_match_simple("^docs/[a-z]{1,20}/[a-zA-Z-]{1,100}\\.md$", s->runbook_text, 0,
+                                0) &&
+           (g_str_has_prefix(s->runbook_text, "docs/runbooks/") ||
+            g_str_has_prefix(s->key, "problem/"));
+}
+
 static void put_facts(struct page *p)
 {
     const Wf__Alert *a = p->alert;
@@ -337,7 +346,7 @@ static void put_facts(struct page *p)
     if (!is_working(p))
         wf_link_put_last_change(p->out, p->v, room(p, LINE / 2));
     put_people(p);
-    if (*a->signal->runbook_text && !g_str_has_prefix(a->signal->runbook_text, "docs/runbooks/"))
+    if (*a->signal->runbook_text && !has_manual_page(a->signal))
         put(p, "<dt>Runbook<dd>", a->signal->runbook_text, LINE, "");
     wf_buf_puts(p->out, "</dl>\n");
 }
@@ -498,8 +507,7 @@ static void put_actions(struct page *p)
     bool commander = (can_respond(p) || p->page->reminder) && !p->resolved;
 
     wf_buf_puts(p->out, "<div class=\"actions\">");
-    // Self-monitoring names a runbook that each node serves.
-    if (g_regex_match_simple("^docs/runbooks/[a-zA-Z-]{1,100}\\.md$", s->runbook_text, 0, 0))
+    if (has_manual_page(s))
         wf_standalone_put(p->out, "<a class=\"button compact\" href=\"/", s->runbook_text, LINE,
                           "\">Runbook</a>\n");
     else

@@ -95,6 +95,10 @@ PROBLEM(FIRST_RESPONDER_UNREACHABLE, SERVICES, CRITICAL, URGENT, "runbooks/undel
     "A service's alert would no longer reach its first responder",
     "correct the contact method, provider, schedule or policy",
     .needs_network = true)
+PROBLEM(PAGE_FAILED, SERVICES, CRITICAL, URGENT, "runbooks/undeliverable",
+    "The last page to a service's first responder failed, although the provider passes its health check",
+    "correct the contact method or the provider, and have the responder run `watchfire contact test CONTACT`",
+    .needs_network = true, .waits_longer = true)
 PROBLEM(ALERT_UNDELIVERABLE, SERVICES, CRITICAL, OWN_ALERT, "runbooks/undeliverable",
     "An open urgent alert reaches nobody",
     "acknowledge or reassign the alert, and find the cause with `watchfire page prove ALERT`",
@@ -456,7 +460,7 @@ PROBLEM(NO_OUTSIDE_HEARTBEAT, HEARTBEAT, WARNING, ADVICE, "operate/monitoring",
     "run `watchfire settings set --heartbeat-url URL` with an outside monitor's ping URL")
 PROBLEM(OUTSIDE_HEARTBEAT_FAILING, HEARTBEAT, WARNING, LOW, "operate/monitoring",
     "A server's last external heartbeat failed",
-    "check pager.heartbeat_url; the node's log has the error",
+    "check the monitor, and set its URL with `watchfire settings set --heartbeat-url URL`",
     .needs_network = true)
 #include "wording/rows_low.inc"
 #include "wording/rows_backups.inc"

@@ -14,7 +14,7 @@ enum {
 
 // What the findings of one cause add up to.
 struct cause {
-    bool fault, urgent;
+    bool fault, urgent, waits_longer;
     bool has_own_alert, local; // local: the network cannot explain one of them
     const char *subjects[WF_PROBLEM_SUBJECTS_MAX];
     size_t n_subjects;
@@ -50,16 +50,17 @@ static void add_finding(struct decision *x, const Wf__DoctorFinding *f)
     add_subject(c, f->subject);
     if (*f->user)
         add_subject(c, WF_DOCTOR_TEXT(x->d, "user %s", f->user));
+    c->waits_longer |= row && row->waits_longer;
     c->local |= !row || !row->needs_network;
 }
 
-static bool has_lasted(struct decision *x, const char *change, const char *name)
+static bool has_lasted(struct decision *x, const char *change, const char *name, bool twice)
 {
     char *key = g_strconcat(change, " ", name, NULL);
     const uint64_t *before = x->before ? g_hash_table_lookup(x->before, key) : NULL;
     uint64_t since = before ? *before : x->now_ms;
     g_hash_table_replace(x->streaks, key, g_memdup2(&since, sizeof since));
-    return x->now_ms - since >= x->lasting_ms;
+    return x->now_ms - since >= x->lasting_ms * (twice ? 2 : 1);
 }
 
 // An accepted or a less urgent problem explains nothing, because it would hide the other problem.
@@ -121,7 +122,7 @@ static void decide(struct decision *x, const Wf__DoctorGroup *g)
         return;
     if (p && (c->urgent != p->alert->signal->ticket || (p->accepted_until && !c->urgent)))
         return; // its alert has the right urgency
-    if (!has_lasted(x, p ? "change" : "open", g->cause) ||
+    if (!has_lasted(x, p ? "change" : "open", g->cause, c->waits_longer) ||
         command->n_lasting == WF_PROBLEMS_BATCH ||
         (!p && x->n_alerts + command->n_lasting >= (c->urgent ? 2 * ALERTS_MAX : ALERTS_MAX)))
         return;
@@ -158,7 +159,7 @@ Wf__ProblemsCommand wf_lasting_problems(GHashTable **streaks, struct wf_diagnosi
     for (const struct wf_problem_alert *p = d->alerts; p; p = p->next) {
         const char *key = p->alert->signal->key;
         if (follows_findings(key) && !g_hash_table_contains(keys, key) &&
-            has_lasted(&x, "resolve", key) && c->n_ended < WF_PROBLEMS_BATCH)
+            has_lasted(&x, "resolve", key, false) && c->n_ended < WF_PROBLEMS_BATCH)
             c->ended =
                 wf_arena_grow(&d->arena, c->ended, c->n_ended++, wf_arena_text(&d->arena, key));
     }

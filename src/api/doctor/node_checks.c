@@ -10,6 +10,7 @@
 #include "api/services/cluster_warnings.h"
 #include "api/services/public_url.h"
 #include "markdown/renderer.h"
+#include "notify/beacon.h"
 #include "port/settings.h"
 #include "state/members/acme.h"
 
@@ -142,7 +143,9 @@ static void check_heartbeat(struct wf_diagnosis *d, const char *node)
             "it sends no outside heartbeat, so nobody is told if all of Watchfire is down", NULL);
     else if (failing > 0)
         wf_doctor_add(d, WF_PROBLEM_OUTSIDE_HEARTBEAT_FAILING, node,
-                      "its last outside heartbeat failed", NULL);
+                      WF_DOCTOR_TEXT(d, "its last external heartbeat failed: %s",
+                                     wf_beacon_failure(&d->arena)),
+                      NULL);
 }
 
 static void check_parser(struct wf_diagnosis *d, const char *node)

@@ -31,7 +31,7 @@ struct provider_health {
     const char *problem; // NULL: none
     bool down;           // not only from some regions
     bool untested;
-    const char *egress_fix; // set if only some nodes cannot reach it
+    const char *blocked; // the nodes that cannot reach it, if others can
 };
 
 static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
@@ -65,14 +65,30 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
         return (struct provider_health){.untested = !passed};
     return (struct provider_health){
         WF_DOCTOR_TEXT(d, "its health check fails from %s: %s", regions, failed->failure),
-        .down = !passed,
-        .egress_fix =
-            passed ? WF_DOCTOR_TEXT(
-                         d,
-                         "other servers reach the provider, so check the firewall, proxy and "
-                         "DNS of %s, and any list of allowed addresses at the provider",
-                         nodes)
-                   : NULL};
+        .down = !passed, .blocked = passed ? nodes : NULL};
+}
+
+static Wf__DoctorFinding *add_failing(struct wf_diagnosis *d, const char *name,
+                                      const struct provider_health *health)
+{
+    Wf__DoctorFinding *f = wf_doctor_add(
+        d, WF_PROBLEM_PROVIDER_FAILING, WF_DOCTOR_TEXT(d, "provider %s", name), health->problem,
+        WF_DOCTOR_TEXT(d,
+                       "check its settings with `watchfire provider show %s`, "
+                       "then send a test with `watchfire contact test CONTACT`",
+                       name));
+    if (health->blocked) {
+        f->cause = WF_CAUSE_EGRESS;
+        f->description = WF_DOCTOR_TEXT(
+            d, "%s. Other servers reach it, so outbound traffic from %s may be blocked",
+            f->description, health->blocked);
+        f->fix =
+            WF_DOCTOR_TEXT(d,
+                           "other servers reach the provider, so check the firewall, proxy and "
+                           "DNS of %s, and any list of allowed addresses at the provider",
+                           health->blocked);
+    }
+    return f;
 }
 
 static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
@@ -131,18 +147,8 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
                            "no health check has a result; send a test with `watchfire contact "
                            "test CONTACT`");
         if (health[i].problem)
-            wf_doctor_critical_if(
-                !(working >> p->channel & 1),
-                wf_doctor_add(
-                    d, WF_PROBLEM_PROVIDER_FAILING, WF_DOCTOR_TEXT(d, "provider %s", p->name),
-                    health[i].problem,
-                    health[i].egress_fix
-                        ? health[i].egress_fix
-                        : WF_DOCTOR_TEXT(d,
-                                         "check its settings with `watchfire provider show %s`, "
-                                         "then send a test with `watchfire contact test CONTACT`",
-                                         p->name)))
-                ->cause = health[i].egress_fix ? WF_CAUSE_EGRESS : "";
+            wf_doctor_critical_if(!(working >> p->channel & 1),
+                                  add_failing(d, p->name, &health[i]));
         check_buttons(d, r, p);
     }
     d->no_provider = !any;

@@ -78,6 +78,16 @@ int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf
     return WF_OK;
 }
 
+static const char *problem_of(struct wf_diagnosis *d, const struct wf_pageable *p)
+{
+    if (p->provider)
+        return WF_DOCTOR_TEXT(d, "it cannot page its first responder through provider %s%s%s",
+                              p->provider, p->failure ? ": " : "", p->failure ? p->failure : "");
+    if (p->user)
+        return "it cannot page its first responder";
+    return p->schedule ? "it has nobody on call" : "it has no escalation policy that pages anybody";
+}
+
 static void check_first_responder(void *ctx, const char *service, const struct wf_pageable *p)
 {
     struct wf_diagnosis *d = ctx;
@@ -88,17 +98,11 @@ static void check_first_responder(void *ctx, const char *service, const struct w
     if (p->level >= WF_PAGEABLE_UNTESTED)
         return;
     wf_doctor_explain_alert(d, WF_PROBLEM_ALERT_UNDELIVERABLE, service, cause_of(d, p));
-    if (!wf_state_has_worked(d->reader, subject))
-        return;
-    wf_doctor_add(d, WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE, subject,
-                  p->provider
-                      ? WF_DOCTOR_TEXT(d, "it cannot page its first responder through provider %s",
-                                       p->provider)
-                  : p->user     ? "it cannot page its first responder"
-                  : p->schedule ? "it has nobody on call"
-                                : "it has no escalation policy that pages anybody",
-                  NULL)
-        ->cause = cause_of(d, p);
+    if (wf_state_has_worked(d->reader, subject))
+        wf_doctor_add(d,
+                      p->failure ? WF_PROBLEM_PAGE_FAILED : WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE,
+                      subject, problem_of(d, p), NULL)
+            ->cause = cause_of(d, p);
 }
 
 int wf_doctor_check_first_responders(struct wf_diagnosis *d, const char **token, struct wf_err *err)

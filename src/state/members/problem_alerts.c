@@ -105,7 +105,9 @@ void wf_problem_accept(struct wf_op *op, const Wf__AcceptProblemRequest *r)
     if (!a.m->resolved_at && ms == 0)
         return;
     wf_cluster_event(op, WF__CLUSTER_ACTION__PROBLEM_ACCEPTED, "", a.m->id, sentence);
-    wf_due_set(op, WF_DUE_ACCEPTED, key, op->time + ms);
+    wf_due_set(op, WF_DUE_ACCEPTED, key, ms > 0 ? op->time + ms : 0);
+    if (ms == 0)
+        wf_problem_acceptance_ends(op, key);
     if (a.m->resolved_at)
         return;
     wf_mark_set(db, WF_MARK_ACCEPTED, key, "alert", a.number);

@@ -48,6 +48,7 @@ def add_contact(user):
 monitor, phones = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Monitor), Phones("127.0.0.1")
 threading.Thread(target=monitor.serve_forever, daemon=True).start()
 FLAGS = "--set", "pager.heartbeat_seconds=1", "--set", "pager.provider_probe_seconds=1"
+FLAGS += "--set", "checks.interval_seconds=2"
 server = Server().start("--admin", "ada", *FLAGS)
 
 step("a new cluster sends it before any operator has a contact method")
@@ -81,10 +82,24 @@ phones.status = lambda page: 204
 server.cli("contact", "test", contact)
 beats()
 
+step("repeated server errors count as well")
+server.cli("alert", "resolve", "1")
+server.cli("contact", "delete", contact, "-y")
+contact = add_contact("ada")
+beats()
+phones.status = lambda page: 500
+server.cli("alert", "trigger", "shop", "Search is down")
+stops("no working provider")
+phones.status = lambda page: 204
+beats()
+
 step("it stops when the last operator's contact method is deleted; other responders do not count")
 server.cli("user", "set", "bob", "responder")
 add_contact("bob")
 server.cli("contact", "delete", contact, "-y")
+stops("no contact method")
+server.stop()
+server.start(*FLAGS)
 stops("no contact method")
 
 step("a person in the self-monitoring policy counts")

@@ -165,10 +165,11 @@ static void tell_resource_owners(struct wf_op *op, const Wf__Alert *m, const cha
         if (*owner && !wf_alert_person(m, owner))
             wf_choose(op->arena, &owners, &owner, 1, "");
     }
+    const struct wf_notice *notice =
+        WF_NOTICE(PROBLEM, m->signal->summary, .id = m->id, .text = m->signal->summary);
     for (size_t i = 0; i < owners.n; i++, op->work++)
-        wf_notices_assigned(
-            op, owners.user[i],
-            WF_NOTICE(PROBLEM, m->signal->summary, .id = m->id, .text = m->signal->summary));
+        if (!wf_notices_assigned(op, owners.user[i], notice) && !m->signal->ticket)
+            wf_notices_tell(op, owners.user[i], WF__PAGE_KIND__REMINDER, notice);
 }
 
 void wf_owners_open(struct wf_op *op, const Wf__Signal *s, const Wf__MessageFacts *facts,

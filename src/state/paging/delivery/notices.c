@@ -139,20 +139,19 @@ static bool takes_assignments(const Wf__Contact *c)
            (!channel->reply_codes || wf_contacts_have_rule(&c, 1, WF__URGENCY__LOW));
 }
 
-void wf_notices_assigned(struct wf_op *op, const char *user, const struct wf_notice *notice)
+bool wf_notices_assigned(struct wf_op *op, const char *user, const struct wf_notice *notice)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
     const Wf__Contact *to = NULL;
 
     if (!wf_has_schema(op, WF_SCHEMA_4) || strcmp(user, op->actor->name) == 0)
-        return;
+        return false;
     size_t n = wf_contacts_of(&op->s->db, op->arena, user, all);
     for (size_t i = 0; i < n && !to; i++)
         to = wf_channel_of(all[i]->channel)->quiet ? all[i] : NULL;
     for (size_t i = 0; i < n && !to; i++)
         to = takes_assignments(all[i]) ? all[i] : NULL;
-    if (to)
-        wf_outbox_notice(op, to, WF__PAGE_KIND__REMINDER, "", notice);
+    return to && wf_outbox_notice(op, to, WF__PAGE_KIND__REMINDER, "", notice);
 }
 
 static void tell(struct wf_op *op, const Wf__Shift *people, const struct wf_notice *notice)

@@ -32,6 +32,7 @@ void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *s
 void wf_notices_warn(struct wf_op *op, const char *user, const struct wf_notice *notice);
 // Tells a user of an assignment, unless they are the caller. It must not wake them, so it
 // prefers email, is never a call, and is an SMS only to a number that takes low-urgency pages.
-void wf_notices_assigned(struct wf_op *op, const char *user, const struct wf_notice *notice);
+// False if nothing was sent.
+bool wf_notices_assigned(struct wf_op *op, const char *user, const struct wf_notice *notice);
 
 #endif

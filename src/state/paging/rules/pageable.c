@@ -20,19 +20,23 @@
 enum {
     PAGES_READ = 8,           // to get past those whose first attempt is still in flight
     RECEIPT_MS = 3600 * 1000, // a provider may report a failure this long after accepting a page
-    WEEK_MS = 7 * 24 * 3600 * 1000,
+    DAY_MS = 24 * 3600 * 1000,
+    WEEK_MS = 7 * DAY_MS,
     PAGE_WORK = 1000, // services; a person counts as two
 };
 
-// Returns the contact method's latest page that has a result, without an attempt in flight; or NULL.
+#define LATEST "SELECT max(id) FROM pages WHERE contact = ?1 AND id < ?4 AND kind = "
+
+// Returns the contact method's latest page or test that has a result, without an attempt in flight; or NULL.
 static const Wf__Page *last_result(struct wf_state_reader *r, const Wf__Contact *c)
 {
     int64_t id = INT64_MAX;
 
     for (int i = 0; i < PAGES_READ && id != 0; i++) {
         id = wf_db_int(r->db, 0,
-                       "SELECT max(id) FROM pages WHERE contact = ? AND kind = ? AND id < ?", "iii",
-                       wf_contact_number(c->id), (int64_t)WF__PAGE_KIND__ALERT, id);
+                       "SELECT max(coalesce((" LATEST "?2), 0), coalesce((" LATEST "?3), 0))",
+                       "iiii", wf_contact_number(c->id), (int64_t)WF__PAGE_KIND__ALERT,
+                       (int64_t)WF__PAGE_KIND__TEST, id);
         Wf__Page *page = id != 0 ? wf_outbox_read(r->db, &r->arena, id) : NULL;
         if (!page || page->n_attempts == 0)
             continue;
@@ -43,21 +47,25 @@ static const Wf__Page *last_result(struct wf_state_reader *r, const Wf__Contact 
     return NULL;
 }
 
-// True if the provider has failed to deliver the page, and has delivered nothing since.
-static bool failed_last(struct wf_state_reader *r, const char *provider, const Wf__Page *page)
+// Returns the error with which the provider failed to deliver the page, or NULL if it has delivered
+// something since. If only this recipient was refused, other people's messages prove nothing for a day.
+static const char *failure_of(struct wf_state_reader *r, const char *provider, const Wf__Page *page)
 {
-    bool tried = false;
+    const char *failure = NULL;
 
     // A timeout or HTTP 500 leaves the result open, so it counts only when it is repeated.
     if (!page || !(wf_way_lost(page) || (page->n_attempts > 1 && !wf_way_left(page))))
-        return false;
+        return NULL;
     for (size_t i = 0; i < page->n_attempts; i++)
-        tried |= strcmp(page->attempts[i]->provider, provider) == 0;
-    return tried && wf_db_int(r->db, 0,
-                              "SELECT succeeded_at < ? + failing * ? FROM conditions"
-                              " WHERE provider = ?",
-                              "iis", wf_outbox_answerable(r->db, page) - WF_ANSWER_MS,
-                              (int64_t)RECEIPT_MS, provider);
+        if (strcmp(page->attempts[i]->provider, provider) == 0)
+            failure = page->attempts[i]->detail;
+    bool stands =
+        failure && wf_db_int(r->db, 0,
+                             "SELECT succeeded_at < ?1 + iif(failed_at < ?1, ?2, failing * ?3)"
+                             " FROM conditions WHERE provider = ?4",
+                             "iiis", wf_outbox_answerable(r->db, page) - WF_ANSWER_MS,
+                             (int64_t)DAY_MS, (int64_t)RECEIPT_MS, provider);
+    return stands ? failure : NULL;
 }
 
 // One running node without a failed health check is enough, because a page moves between nodes.
@@ -101,10 +109,12 @@ static void try_contact(struct wf_state_reader *r, const Wf__Contact *c, struct 
     while (best->level != WF_PAGEABLE_YES && wf_db_next(r->db, q)) {
         Wf__Provider *p =
             (Wf__Provider *)wf_thing_find(r->db, &r->arena, &wf_kind_provider, wf_db_text(q, 0));
-        if (p)
-            keep_best(best, (struct wf_pageable){failed_last(r, p->name, page) ? WF_PAGEABLE_FAILING
-                                                                               : health_of(r, p),
-                                                 .user = c->user, .provider = p->name});
+        if (!p)
+            continue;
+        struct wf_pageable result = {health_of(r, p), .user = c->user, .provider = p->name};
+        if (result.level != WF_PAGEABLE_FAILING && (result.failure = failure_of(r, p->name, page)))
+            result.level = WF_PAGEABLE_FAILING;
+        keep_best(best, result);
     }
     wf_db_done(q);
 }

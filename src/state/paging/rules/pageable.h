@@ -30,6 +30,7 @@ enum wf_pageable_level {
 struct wf_pageable {
     enum wf_pageable_level level;
     const char *user, *provider, *schedule;
+    const char *failure; // of the last page, if only that counts against the provider
 };
 
 struct wf_operator_paging {

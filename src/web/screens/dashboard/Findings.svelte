@@ -61,6 +61,11 @@
                 {:else if !actions.length}<a class="button compact" href="/cluster">Open cluster</a>{/if}
               </span>
             {/if}
+            {#if row.finding?.alertId}
+              {#await import('./ProblemAlert.svelte') then { default: ProblemAlert }}
+                <ProblemAlert finding={row.finding} title={row.title()} />
+              {/await}
+            {/if}
             {#if group && open[key]}
               <div class="effects" data-technical>
                 {#each group.effects as effect (effect)}<small>{capitalise(effect)}</small>{/each}

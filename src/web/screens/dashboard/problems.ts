@@ -20,6 +20,7 @@ export interface Row {
   note: () => string;
   actions: Action[];
   group?: DoctorGroup; // of a finding about the servers
+  finding?: DoctorFinding; // whose alert is shown
 }
 
 const UNREACHABLE: Record<string, string | undefined> = {
@@ -43,6 +44,7 @@ const TITLES: Record<string, string | undefined> = {
   MONITORS_SILENCED: 'Probes or heartbeats are silenced by',
   MATCHER: 'Check the matchers of',
   PROVIDER_FAILING: 'Notifications fail through',
+  FIRST_RESPONDER_UNREACHABLE: 'The first responder cannot be paged for',
   BUTTONS_FAILING: 'Buttons do not work in',
 };
 
@@ -103,6 +105,7 @@ export const unreachableRows = (all: DoctorFinding[]) =>
       key: user,
       urgent: true,
       icon: 'mute',
+      finding: list[0],
       title: () => `${own ? 'You' : isolate(nameOf(user))}${onCall} cannot be paged`,
       note: () => joined(some(distinct(list, 'subject'), subjectName), from(list[0]), UNREACHABLE[code]),
       actions: offered(
@@ -141,13 +144,14 @@ function resourceRow(list: DoctorFinding[]): Row {
     key: `${code} ${first.subject}`,
     urgent,
     icon: code === 'GAP' ? 'calendar' : 'warning',
+    finding: first,
     title: () => (TITLES[code] ? `${TITLES[code]} ${some(subjects, subjectName)}` : capitalise(description)),
     note: () =>
       joined(
         urgent ? 'Critical' : 'Warning',
         from(first),
         first.user && list.length > 1 && `${list.length - 1} more`,
-        list.length === 1 && /FAILING|MATCHER/.test(code) && capitalise(problem),
+        list.length === 1 && TITLES[code] && /FAILING|MATCHER/.test(code) && capitalise(problem),
       ),
     actions: offered(
       code === 'NO_PROVIDER' && me.admin && ['Add provider', '/providers/new'],
@@ -193,5 +197,6 @@ export const serverRows = (groups: DoctorGroup[]) =>
             )
           : [],
         group,
+        finding: group.finding,
       };
     });

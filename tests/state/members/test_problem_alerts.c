@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+// The alerts of lasting problems, and their acceptance.
+#include <string.h>
+
+#include "paging_rig.h"
+
+#define LOW_RULE "{'urgency':'URGENCY_LOW'}"
+
+static void lasts(const char *key, bool urgent)
+{
+    ok(NULL, "problems",
+       "'lasting':[{'key':'%s','urgent':%s,'summary':'It fails','subjects':['service db']}]", key,
+       urgent ? "true" : "false");
+}
+
+static int accept_for(const char *who, int number, int seconds)
+{
+    return ask(who, "accept_problem", "'alert_id':'ALT-%d','duration':'%ds'", number, seconds);
+}
+
+static void skip_messages(void)
+{
+    while (next_message())
+        continue;
+}
+
+static void begin_with_problem(const char *key, bool urgent)
+{
+    contact("ada", "NTFY", AFTER(0) "," LOW_RULE);
+    lasts(key, urgent);
+    until(1);
+    got("0 ada NTFY ALT-1");
+}
+
+static void a_problem_has_one_alert_until_it_ends(void **state)
+{
+    (void)state;
+    begin_with_problem("problem/x", true);
+    lasts("problem/x", true);
+    until(100);
+    got("nothing");
+    ok(NULL, "problems", "'ended':['problem/x']");
+    assert_non_null(alert(1)->resolved_at);
+}
+
+static void the_owner_of_the_resource_is_told_once(void **state)
+{
+    (void)state;
+    contact("ada", "SMS", AFTER(0));
+    ok("sam", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'",
+       contact("sam", "SMS", ""));
+    ok("sam", "create_service", "'service':{'name':'db'}");
+    lasts("problem/x", true);
+    lasts("problem/x", true);
+    until(100);
+    unsigned notices = 0;
+    for (const struct message *m; (m = next_message());)
+        notices += strstr(m->line, "sam SMS It fails") != NULL;
+    assert_int_equal(notices, 1);
+}
+
+static void an_accepted_problem_returns_after_its_time(void **state)
+{
+    (void)state;
+    begin_with_problem("problem/x", true);
+    assert_int_equal(accept_for("ada", 1, 999), WF_OK);
+    assert_non_null(alert(1)->resolved_at);
+    ok(NULL, "problems", "'ended':['problem/x']");
+    lasts("problem/x", true);
+    until(1100);
+    got("1000 ada NTFY ALT-2");
+    assert_string_equal(alert(2)->signal->key, "problem/x");
+}
+
+static void an_accepted_problem_that_has_ended_does_not_return(void **state)
+{
+    (void)state;
+    begin_with_problem("problem/x", true);
+    assert_int_equal(accept_for("ada", 1, 999), WF_OK);
+    ok(NULL, "problems", "'ended':['problem/x']");
+    until(2000);
+    assert_int_equal(recorded("ALT-2"), 0);
+}
+
+static void an_acceptance_ends_when_the_problem_becomes_urgent(void **state)
+{
+    (void)state;
+    begin_with_problem("problem/x", false);
+    assert_int_equal(accept_for("ada", 1, 999), WF_OK);
+    until(100);
+    lasts("problem/x", true);
+    until(2000);
+    got("100 ada NTFY ALT-2");
+    assert_int_equal(alert(2)->urgency, WF__URGENCY__HIGH);
+}
+
+static void only_operators_accept_and_only_problems(void **state)
+{
+    (void)state;
+    begin_with_problem("problem/x", true);
+    assert_int_equal(accept_for("sam", 1, 60), WF_PERMISSION_DENIED);
+    assert_int_equal(accept_for("vic", 1, 60), WF_PERMISSION_DENIED);
+    assert_int_equal(accept_for("ada", 1, 91 * 86400), WF_INVALID_ARGUMENT);
+    contact("sam", "SMS", AFTER(0));
+    steps(STEP("sam", 600));
+    ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
+    assert_int_equal(accept_for("sam", 1, 60), WF_OK);
+    fire("problem/y");
+    assert_int_equal(accept_for("ada", 2, 60), WF_NOT_FOUND);
+    until(2);
+    skip_messages();
+}
+
+static void failing_backups_of_several_servers_are_one_alert(void **state)
+{
+    (void)state;
+    begin_with_problem("backup/fra", false);
+    ok(NULL, "liveness",
+       "'members':[{'name':'iad','health':'MEMBER_HEALTH_UP','backups_fail':true}]");
+    until(1000);
+    assert_int_equal(recorded("ALT-2"), 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_problem_has_one_alert_until_it_ends),
+        PAGING_TEST(the_owner_of_the_resource_is_told_once),
+        PAGING_TEST(an_accepted_problem_returns_after_its_time),
+        PAGING_TEST(an_accepted_problem_that_has_ended_does_not_return),
+        PAGING_TEST(an_acceptance_ends_when_the_problem_becomes_urgent),
+        PAGING_TEST(only_operators_accept_and_only_problems),
+        PAGING_TEST(failing_backups_of_several_servers_are_one_alert),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
