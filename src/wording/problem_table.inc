@@ -71,8 +71,8 @@ PROBLEM(CONTACTS_SUSPENDED, PEOPLE, WARNING, OWN_ALERT, "runbooks/suspended-cont
           "revoked. Pages still arrive, but cannot be acknowledged"))
 
 HEADING("Sending pages and updates")
-PROBLEM(NO_PROVIDER, PROVIDERS, CRITICAL, ADVICE, "guides/providers",
-    "No provider is enabled",
+PROBLEM(NO_PROVIDER, PROVIDERS, CRITICAL, LOW, "guides/providers",
+    "No provider is enabled. Only advice until an operator has a contact method",
     "run `watchfire provider create NAME CHANNEL`")
 PROBLEM(PROVIDER_FAILING, PROVIDERS, CRITICAL, LOW, "runbooks/undeliverable",
     "A provider's last notification or its health check failed. A warning while another provider of its channel "
@@ -105,6 +105,8 @@ PROBLEM(ALERT_UNDELIVERABLE, SERVICES, CRITICAL, OWN_ALERT, "runbooks/undelivera
     .listed_from_alert = true, .about = "service",
     ALERT("deserted/", SELF_MONITORING,
           TITLES({NULL, "{other_id} of {id:service} is urgent and reaches nobody. Its page failed at provider {detail}"},
+                 {NULL, "{other_id} of {id:service} is urgent and reaches nobody: {user:user} has no contact method "
+                        "for urgent pages"},
                  {NULL, "{other_id} of {id:service} is urgent and reaches nobody. Check its escalation "
                         "policy and who is on call"})))
 PROBLEM(UPDATE_UNDELIVERED, PROVIDERS, WARNING, OWN_ALERT, "runbooks/failed-updates",

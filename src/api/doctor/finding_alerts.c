@@ -69,23 +69,30 @@ int wf_doctor_check_alerts(struct wf_diagnosis *d, const char **token, struct wf
     return WF_OK;
 }
 
+static const struct wf_problem_alert *any_alert_of(const struct wf_diagnosis *d,
+                                                   const struct wf_problem *row)
+{
+    const struct wf_problem_alert *p = d->alerts;
+    while (p && !g_str_has_prefix(p->alert->signal->key, row->alert.prefix))
+        p = p->next;
+    return p;
+}
+
 const char *wf_doctor_alert_key(struct wf_diagnosis *d, const Wf__DoctorFinding *f)
 {
     const struct wf_problem *row = wf_problem_by_code(f->code);
     if (!row || !row->alert.prefix || row->alerting == WF__DOCTOR_ALERTING__OWN_ALERT)
         return WF_DOCTOR_TEXT(d, WF_PROBLEM_KEY "%s", f->cause);
-    for (const struct wf_problem_alert *p = d->alerts; p; p = p->next)
-        if (g_str_has_prefix(p->alert->signal->key, row->alert.prefix))
-            return p->alert->signal->key;
-    return WF_DOCTOR_TEXT(d, "%s%s", row->alert.prefix, wf_subject_name(f->subject));
+    const struct wf_problem_alert *p = any_alert_of(d, row);
+    return p ? p->alert->signal->key
+             : WF_DOCTOR_TEXT(d, "%s%s", row->alert.prefix, wf_subject_name(f->subject));
 }
 
 // Returns the alert that says that a member takes no part in the cluster, or NULL.
 static struct wf_problem_alert *alert_of_member(struct wf_diagnosis *d, const char *name)
 {
-    static const enum wf_problem_code codes[] = {WF_PROBLEM_NODE_UNREACHABLE,
-                                                 WF_PROBLEM_NODE_STALLED, WF_PROBLEM_NODE_SPLIT_OFF,
-                                                 WF_PROBLEM_NETWORK_ASYMMETRIC};
+    static const enum wf_problem_code codes[] = {
+        WF_PROBLEM_NODE_UNREACHABLE, WF_PROBLEM_NODE_STALLED, WF_PROBLEM_NODE_SPLIT_OFF};
     struct wf_problem_alert *p = NULL;
     for (unsigned i = 0; d->status && i < d->status->n; i++)
         if (strcmp(d->status->members[i].member.name, name) == 0)
@@ -105,6 +112,11 @@ own_alert(struct wf_diagnosis *d, const struct wf_problem *row, const Wf__Doctor
         p = alert_of(d, row, wf_subject_name(f->subject));
     if (!p && row->check == WF__DOCTOR_CHECK__QUORUM)
         p = alert_of_member(d, wf_subject_name(f->subject));
+    if (!p && (row == &wf_problems[WF_PROBLEM_NODE_ONE_WAY] ||
+               row == &wf_problems[WF_PROBLEM_NODE_UNREACHABLE]))
+        p = alert_of(d, &wf_problems[WF_PROBLEM_NETWORK_ASYMMETRIC], wf_subject_name(f->subject));
+    if (!p && !*f->subject && row->alert.prefix && f->alerting == WF__DOCTOR_ALERTING__OWN_ALERT)
+        p = any_alert_of(d, row);
     return p && f->alerting == WF__DOCTOR_ALERTING__URGENT && p->alert->signal->ticket ? NULL : p;
 }
 
@@ -141,6 +153,9 @@ void wf_doctor_complete(struct wf_diagnosis *d, Wf__DoctorFinding *f)
         f->alerting = WF__DOCTOR_ALERTING__OWN_ALERT;
     else if (fault)
         p = wf_doctor_alert(d, wf_doctor_alert_key(d, f));
+    for (const struct wf_problem_alert *other = d->alerts; other && !p; other = other->next)
+        if (g_strcmp0(other->cause, f->cause) == 0)
+            p = other;
     f->alert_id = p ? p->alert->id : "";
     if (p && p->accepted_until)
         f->accepted_until = wf_arena_time(&d->arena, p->accepted_until);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/text/words.h"
 #include "pager/finding_groups.h"
 #include "pager/match/signal.h"
 #include "state/members/problem_alerts.h"
@@ -16,6 +17,7 @@ enum {
 struct cause {
     bool fault, urgent, waits_longer;
     bool has_own_alert, local; // local: the network cannot explain one of them
+    const Wf__DoctorFinding *first_urgent;
     const char *subjects[WF_PROBLEM_SUBJECTS_MAX];
     size_t n_subjects;
 };
@@ -47,6 +49,8 @@ static void add_finding(struct decision *x, const Wf__DoctorFinding *f)
     c->has_own_alert |= f->alerting == WF__DOCTOR_ALERTING__OWN_ALERT;
     c->fault |= f->alerting != WF__DOCTOR_ALERTING__OWN_ALERT;
     c->urgent |= f->alerting == WF__DOCTOR_ALERTING__URGENT;
+    if (c->urgent && !c->first_urgent)
+        c->first_urgent = f;
     add_subject(c, f->subject);
     if (*f->user)
         add_subject(c, WF_DOCTOR_TEXT(x->d, "user %s", f->user));
@@ -82,26 +86,45 @@ static bool is_explained(struct decision *x, const struct cause *c)
     return c->has_own_alert;
 }
 
+// Capitalises the text, unless it begins with a user's, server's or host's name.
+static const char *as_sentence(struct wf_arena *a, const Wf__DoctorFinding *f, const char *text)
+{
+    const char *name = wf_text_or(f->user, wf_subject_name(f->subject));
+    char *copy = wf_arena_text(a, text);
+    size_t word = strspn(copy, "abcdefghijklmnopqrstuvwxyz");
+    if (copy[word] == ' ' && !(word == strlen(name) && g_str_has_prefix(copy, name)))
+        copy[0] = g_ascii_toupper(copy[0]);
+    return copy;
+}
+
+// The cause, and for an urgent problem also why it is urgent.
+static const char *summary_of(struct wf_arena *a, const Wf__DoctorGroup *g, const struct cause *c)
+{
+    const Wf__DoctorFinding *f = g->finding;
+    const char *name = wf_arena_printf(a, "%s ", wf_subject_name(f->subject));
+    const char *text =
+        as_sentence(a, f, g_str_has_prefix(f->description, name) ? f->description : g->summary);
+    char when[WF_RFC3339_SIZE];
+    if (g->starts_at)
+        text =
+            wf_arena_printf(a, "%s from %s", text, wf_rfc3339(g->starts_at->seconds * 1000, when));
+    if (c->urgent && f->alerting != WF__DOCTOR_ALERTING__URGENT)
+        text = wf_arena_printf(a, "%s. %s", text,
+                               as_sentence(a, c->first_urgent, c->first_urgent->description));
+    g_autofree char *valid = g_utf8_make_valid(text, -1);
+    return wf_signal_line(a, valid, WF_SUMMARY_MAX);
+}
+
 static Wf__LastingProblem *describe(struct wf_arena *a, const Wf__DoctorGroup *g, struct cause *c)
 {
     Wf__LastingProblem *p = wf_arena_message(a, &wf__lasting_problem__descriptor);
-    char when[WF_RFC3339_SIZE];
-    g_autofree char *valid = g_utf8_make_valid(g->summary, -1);
-    char *summary = wf_signal_line(
-        a,
-        g->starts_at ? wf_arena_printf(a, "%s from %s", valid,
-                                       wf_rfc3339(g->starts_at->seconds * 1000, when))
-                     : valid,
-        WF_SUMMARY_MAX);
-    if (!*g->finding->user) // a name keeps its case
-        summary[0] = g_ascii_toupper(summary[0]);
     const char *details = wf_arena_printf(a, "Next step: %s\n", g->fix);
     for (size_t i = 0; i < MIN(g->n_effects, EFFECTS_SHOWN); i++)
         details = wf_arena_printf(a, "%s\n- %s", details, g->effects[i]);
     if (g->n_effects > EFFECTS_SHOWN)
         details = wf_arena_printf(a, "%s\n- and %zu more", details, g->n_effects - EFFECTS_SHOWN);
     g_autofree char *valid_details = g_strchomp(g_utf8_make_valid(details, -1));
-    p->summary = summary;
+    p->summary = summary_of(a, g, c);
     p->details = wf_arena_text(a, valid_details);
     p->urgent = c->urgent;
     p->runbook = g->finding->runbook;

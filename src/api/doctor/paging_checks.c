@@ -8,6 +8,7 @@
 #include "pager/time/dates.h"
 #include "proto/time.h"
 #include "state/wording/descriptions.h"
+#include "state/members/problem_alerts.h"
 #include "state/paging/rules/pageable.h"
 #include "state/paging/rules/runbook.h"
 #include "state/probes/silenced.h"
@@ -158,6 +159,8 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
             r->n_providers ? "run `watchfire provider enable NAME`"
                            : "run `watchfire provider create NAME CHANNEL`");
         f->cause = WF_CAUSE_NO_PROVIDER;
+        if (!wf_state_has_worked(d->reader, WF_SUBJECT_OPERATORS))
+            f->alerting = WF__DOCTOR_ALERTING__ADVICE;
     }
     *token = r->next_page_token;
     return WF_OK;

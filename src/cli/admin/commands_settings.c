@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/admin/domain_removal.h"
 #include "cli/cluster/overrides.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"
@@ -38,7 +39,8 @@ static int send_set(struct wf_cli *cli, ProtobufCMessage *request)
         wf__cluster_settings__init(r->settings);
     if (r->settings)
         trim_slash(r->settings->public_url);
-    return wf_cli_send(cli, request, show_change);
+    int code = wf_cli_confirm_domain_removal(cli);
+    return code == WF_CLI_EXIT_OK ? wf_cli_send(cli, request, show_change) : code;
 }
 
 static int send_secret(struct wf_cli *cli, ProtobufCMessage *request)

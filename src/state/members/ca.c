@@ -9,6 +9,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/streaks.h"
 #include "state/core/schema.h"
 
 enum { PEM_MAX = 8192 };
@@ -383,6 +384,7 @@ void wf_ca_drop(struct wf_op *op, const Wf__DropCaRequest *r)
     if (s.shown.rotation == WF__CA_ROTATION__DROPPING)
         return;
     set_rotation(op, WF__CA_ROTATION__DROPPING);
+    wf_streak_reset(op, WF_STREAK_OLD_CA, "");
     advance(op);
     wf_cluster_event(
         op, WF__CLUSTER_ACTION__CA_DROPPED, "", s.old->shown->fingerprint,

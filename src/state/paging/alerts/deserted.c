@@ -412,6 +412,15 @@ static const char *last_failure(struct wf_op *op, int64_t number)
     return NULL;
 }
 
+// Returns the alert's first person if they have no contact method for it, or NULL.
+static const char *person_without_contact(struct wf_op *op, int64_t number)
+{
+    const Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, number);
+    const char *user = m && m->n_people > 0 ? m->people[0]->user : NULL;
+
+    return user && !wf_contacts_reach(&op->s->db, op->arena, user, WF__URGENCY__HIGH) ? user : NULL;
+}
+
 static void tell_owners(struct wf_op *op, const char *key, const char *service, int64_t number,
                         bool news)
 {
@@ -420,7 +429,9 @@ static void tell_owners(struct wf_op *op, const char *key, const char *service, 
                                           "%s of %s is urgent and reaches nobody. See watchfire "
                                           "alert show %s, and watchfire oncall check",
                                           id, service, id);
-    const Wf__MessageFacts *facts = WF_FACTS(.other_id = id, .detail = last_failure(op, number));
+    const Wf__MessageFacts *facts =
+        WF_FACTS(.other_id = id, .user = person_without_contact(op, number),
+                 .detail = last_failure(op, number));
 
     if (news && wf_owners_are_quiet(op, key))
         wf_owners_wake(op, key, summary, facts);

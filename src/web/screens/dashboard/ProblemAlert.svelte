@@ -15,8 +15,8 @@
 </script>
 
 <div class="row wrap">
-  <a href="/alerts/{finding.alertId}">{finding.alertId}</a>
-  <a href="/{finding.runbook}" target="_blank">Runbook</a>
+  <a class="button compact" href="/alerts/{finding.alertId}">Open {finding.alertId}</a>
+  <a class="button compact" href="/{finding.runbook}" target="_blank">Runbook</a>
   {#if finding.acceptedUntil}<span>Accepted until {local(moment(finding.acceptedUntil))}</span>{/if}
   {#if me.responds}
     <button class="compact" onclick={() => ([asking, hours] = [true, 24])}>
