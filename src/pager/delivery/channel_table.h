@@ -55,7 +55,6 @@
       .example = "@ada, or ops", .optional = "url chat_channel incident_channels", \
       .secret = "bot token or webhook URL", .chat = true, .chat_prefix = "mattermost:") \
     X(WEBHOOK, webhook, .valid = is_name, .address = "a name that the receiver knows", \
-      .low_urgency = WF_LOW_FLAGGED, \
       .label = "Webhook", .address_label = "Recipient", \
       .hint = "The webhook receives this name with each notification.", \
       .example = NAME_EXAMPLE, .optional = "url", .secret = "signing key, if any") \

@@ -48,4 +48,4 @@ with InitCluster() as c:
     merged = wait_for("the merge", lambda: len(found := alerts()) == 4 and found, 90)
     check(merged["s0"]["policy"] == "s4" and merged["s1"]["urgency"] == "URGENCY_LOW", str(merged))
     check(merged["s2"]["hold"]["kind"] == "HOLD_KIND_WAIT", str(merged))
-    check({page["to"] for page in pager.pages() if page["urgent"]} == {"inside", "short-wait"}, str(pager.pages()))
+    check({page["to"] for page in pager.pages()} == {"inside", "short-wait"}, str(pager.pages()))

@@ -46,7 +46,7 @@
         key: 'noLowUrgencyFallback',
         inverted: true,
         label: 'Send low-urgency alerts even without a rule',
-        hint: 'If no contact method has a low-urgency rule, they go to email, a quiet push, chat or a webhook. Never a call.',
+        hint: 'If no contact method has a low-urgency rule, they go to email, a quiet push or chat. Never a call.',
       },
     ],
     save: async (value, { updateMask }) => (await users.updateUser({ user: value, updateMask })).user,
