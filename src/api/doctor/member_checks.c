@@ -79,7 +79,10 @@ static void check_machine(struct wf_diagnosis *d, const struct wf_member_status 
                                      imaxabs(m->clock_ahead_ms) / 1000,
                                      m->clock_ahead_ms < 0 ? "behind" : "ahead"),
                       NULL);
-    if (m->disk_low)
+    if (m->disk_low && seen && (seen->conditions & WF_NODE_NO_INODES))
+        wf_doctor_add(d, WF_PROBLEM_DISK_LOW, node, "its disk has no free inodes",
+                      "delete files, and check with `df -i`; see docs/runbooks/disk-full.md");
+    else if (m->disk_low)
         wf_doctor_add(d, WF_PROBLEM_DISK_LOW, node, "it is low on disk space", NULL);
     if (seen && seen->health == WF_HEALTH_UDP_IMPAIRED)
         wf_doctor_add(d, WF_PROBLEM_UDP_BLOCKED, node,

@@ -36,6 +36,7 @@ def disk_has_no_inodes():
     for file in files:
         file.touch()
     yield
+    check("inodes" in c.findings("DISK_LOW")[0]["problem"], "doctor does not name the inodes")
     for file in files:
         file.unlink()
 

@@ -94,7 +94,7 @@ step("when the acceptance ends, the self-monitoring policy and its silences appl
 cli("policy", "create", "ops", "--step", "eve 5m")
 cli("settings", "set", "--self-monitoring-policy", "ops")
 cli("silence", "create", "work", "--service", "watchfire", "--until", "1h", "-y")
-cli("cluster", "accept-problem", alert["id"], "--for", "0")
+cli("cluster", "accept-problem", alert["id"], "--for", "1s")
 check(only_alert("problem/user/bob", "HIGH")["state"] == "ALERT_STATE_SILENCED", "the silence was ignored")
 cli("silence", "delete", "work", "-y")
 wait_for("the page", lambda: told("eve", "bob has no contact method"), 90)
