@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Removing the domain closes the public port at once, so `settings set` asks first.
+// Removing the domain closes the public port at once, so `settings set` asks at a terminal, and
+// otherwise warns.
 #ifndef WF_CLI_DOMAIN_REMOVAL_H
 #define WF_CLI_DOMAIN_REMOVAL_H
 

@@ -82,10 +82,8 @@ check(found["severity"].endswith("WARNING"), str(found))
 step("both findings end when the senders stop")
 wait_for("their end", lambda: not finding("OLD_HOSTNAME_IN_USE") and not finding("OLD_CA_IN_USE"), 120, 1)
 
-step("removing the domain needs a confirmation, unless there is none")
-for nothing in "none", "":
-    asked = run("settings", "set", "--domain", nothing)
-    check(asked.returncode == 2 and NEW in asked.stderr, asked.stderr)
-server.cli("settings", "set", "--domain", "none", "-y")
-server.cli("settings", "set", "--domain", "none", "--log-level", "warn")
+step("a script that removes the domain is warned, unless there is none")
+for warned in True, False:
+    removal = run("settings", "set", "--domain", "none")
+    check(removal.returncode == 0 and (NEW + " stops working" in removal.stderr) == warned, removal.stderr)
 server.stop()

@@ -10,10 +10,10 @@
 #ifndef WF_STATE_PAGING_DELIVERY_REROUTE_H
 #define WF_STATE_PAGING_DELIVERY_REROUTE_H
 
-#include "state/core/machine.h"
+#include "state/paging/alerts/owners.h"
 
 // An SQL condition on a row of `told`: its alert is for the operators (state/paging/alerts/owners.h).
-#define WF_TOLD_OPERATORS "owner IN ('@the cluster', 'watchfire')"
+#define WF_TOLD_OPERATORS "owner IN ('" WF_OWNERS_CALLER "', '" WF_OWNERS_SERVICE "')"
 
 // True if each provider of the channel fails its health checks or has recently failed a message.
 bool wf_channel_is_failing(struct wf_op *op, Wf__Channel channel);
