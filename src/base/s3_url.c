@@ -13,7 +13,7 @@ bool wf_s3_is_url(const char *text)
 }
 
 // No allowed character needs percent-encoding, so all servers and versions of libcurl sign the same path.
-static bool is_path(const char *path)
+bool wf_s3_is_path(const char *path)
 {
     while (*path) {
         size_t n = strspn(path, WORD ".");
@@ -28,21 +28,10 @@ const char *wf_s3_url_problem(const char *url)
 {
     const char *path = wf_s3_is_url(url) ? url + strlen(WF_S3_SCHEME) : "";
     size_t bucket = strcspn(path, "/");
-    if (bucket >= BUCKET_MIN && bucket <= BUCKET_MAX && strlen(url) <= URL_MAX && is_path(path))
+    if (bucket >= BUCKET_MIN && bucket <= BUCKET_MAX && strlen(url) <= URL_MAX &&
+        wf_s3_is_path(path))
         return NULL;
     return "must be s3://BUCKET or s3://BUCKET/PREFIX, with only letters, digits and . - _ /";
-}
-
-const char *wf_s3_endpoint_problem(const char *endpoint)
-{
-    const char *host = strncmp(endpoint, "https://", 8) == 0  ? endpoint + 8
-                       : strncmp(endpoint, "http://", 7) == 0 ? endpoint + 7
-                                                              : "";
-    size_t n = strspn(host, WORD ".:[]");
-    if (n > 0 && strlen(endpoint) <= URL_MAX &&
-        (!host[n] || (host[n] == '/' && is_path(host + n + 1))))
-        return NULL;
-    return "must be a URL such as https://s3.example.org, without the bucket";
 }
 
 const char *wf_s3_region_problem(const char *region)

@@ -10,9 +10,11 @@
 // True if text begins with s3://. text may be NULL.
 bool wf_s3_is_url(const char *text);
 
+// True for a relative path that a request can use without encoding, including "".
+bool wf_s3_is_path(const char *path);
+
 // Each returns NULL for a valid value, or the end of a sentence that begins with the value.
 const char *wf_s3_url_problem(const char *url);
-const char *wf_s3_endpoint_problem(const char *endpoint);
 const char *wf_s3_region_problem(const char *region);
 
 #endif

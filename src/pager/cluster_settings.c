@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/s3_url.h"
 #include "base/text/words.h"
 #include "pager/match/signal.h"
 
@@ -65,11 +66,18 @@ static bool is_directory(const char *url)
     return path_of(url) && strncmp(url, "https://", strlen("https://")) == 0;
 }
 
-static bool is_endpoint(const char *url)
+const char *wf_s3_endpoint_problem(const char *url)
 {
     const char *path = path_of(url);
 
-    return path && strspn(url, LOWER) == strcspn(url, ":") && (!*path || strcmp(path, "/") == 0);
+    if (path && strspn(url, LOWER) == strcspn(url, ":") && (!*path || wf_s3_is_path(path + 1)))
+        return NULL;
+    return "must be a URL such as https://s3.example.org, without the bucket";
+}
+
+static bool is_endpoint(const char *url)
+{
+    return !wf_s3_endpoint_problem(url) && strlen(path_of(url)) <= strlen("/");
 }
 
 static bool is_hostname(const char *name)

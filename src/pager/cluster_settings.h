@@ -14,6 +14,10 @@
 // An empty value is valid.
 const char *wf_setting_problem(const char *field, const char *value);
 
+// Returns NULL for a valid S3 endpoint, or the end of a sentence that begins with the URL. A node's
+// configuration may add a path, for a server behind a proxy. The cluster's setting may not.
+const char *wf_s3_endpoint_problem(const char *url);
+
 // True for an HTTPS URL without a path, which a proxy's URL must be.
 bool wf_is_https_origin(const char *url);
 

@@ -16,6 +16,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/s3_url.h"
+#include "pager/cluster_settings.h"
 #include "daemon/backup/s3_reply.h"
 #include "notify/transfers.h"
 

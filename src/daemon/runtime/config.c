@@ -16,6 +16,7 @@
 #include "base/loopback.h"
 #include "base/networks.h"
 #include "base/s3_url.h"
+#include "pager/cluster_settings.h"
 #include "base/seal.h"
 #include "base/text/name.h"
 #include "base/text/value.h"
