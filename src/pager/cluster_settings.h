@@ -6,9 +6,10 @@
 
 #include <stdbool.h>
 
-#define WF_SETTINGS_NAME  "cluster"
-#define WF_OWNERS_SERVICE "watchfire"   // gets the alerts about the cluster itself
-#define WF_S3_SECRET_SEAL "settings/s3" // the name for wf_pager_key_seal()
+#define WF_SETTINGS_NAME     "cluster"
+#define WF_OWNERS_SERVICE    "watchfire"   // gets the alerts about the cluster itself
+#define WF_S3_SECRET_SEAL    "settings/s3" // the name for wf_pager_key_seal()
+#define WF_RECOVERY_KEY_SEAL "settings/recovery"
 
 // Returns what a text field of ClusterSettings must be, if value is not that; otherwise NULL.
 // An empty value is valid.

@@ -7,6 +7,7 @@
 #define WF_PORT_SETTINGS_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 // Each text is NULL if it is not set. X(member, configuration key)
 #define WF_SETTINGS_TEXTS(X)                                                                       \
@@ -20,6 +21,7 @@
     X(proxy_url, "http.proxy_url")                                                                 \
     X(heartbeat_url, "pager.heartbeat_url")                                                        \
     X(log_level, "log.level")                                                                      \
+    X(backup_key, "backup.key")                                                                    \
     X(s3_url, "backup.s3_url")                                                                     \
     X(s3_endpoint, "backup.s3_endpoint")                                                           \
     X(s3_region, "backup.s3_region")                                                               \
@@ -38,7 +40,9 @@ struct wf_settings {
 #define WF_SETTINGS_MEMBER_(member, key) const char *member;
     WF_SETTINGS_TEXTS(WF_SETTINGS_MEMBER_)
 #undef WF_SETTINGS_MEMBER_
-    const char *console_url; // base of links to the console in notifications
+    const char *console_url;  // base of links to the console in notifications
+    const char *recovery_key; // belongs to backup_key
+    bool uploads_suspended;   // revoked credentials have set both the backup key and the bucket
     // Where each text comes from. A listener that a flag switches off is NULL and WF_SETTING_LOCAL.
     struct {
 #define WF_SETTINGS_SOURCE_(member, key) enum wf_setting_source member;
@@ -53,5 +57,9 @@ const struct wf_settings *wf_settings_now(void);
 // Makes a copy of settings the current snapshot. Returns false, and keeps the current snapshot, if
 // nothing differs. One thread at a time.
 bool wf_settings_publish(const struct wf_settings *settings);
+
+// The log index up to which the current snapshot includes the cluster's changes. UINT64_MAX until it is first set.
+uint64_t wf_settings_index(void);
+void wf_settings_set_index(uint64_t index);
 
 #endif

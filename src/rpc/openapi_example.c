@@ -68,6 +68,9 @@ static const struct {
     {"SetProbeCredentialsRequest", "{'username':'probe','password':'SECRET'}"},
     {"SetProviderSecretRequest", "{'secret':'SECRET'}"},
     {"SetRetentionRequest", "{'days':3650}"},
+    {"SetBackupKeyRequest",
+     "{'backupKey':'age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwj',"
+     "'recoveryKey':'6a804773-9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08'}"},
     {"SetS3SecretRequest", "{'secret':'SECRET'}"},
     {"SetWebhookSecretRequest", "{'secret':'SECRET'}"},
     {"StartDrillRequest",

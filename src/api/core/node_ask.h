@@ -62,7 +62,8 @@ struct wf_backup_ages {
     _Atomic bool bundle_fails; // backup.recovery_key is set, but the last bundle was not stored
     _Atomic wf_unix_ms migration_fails; // since then a pre-migration backup waits for its target
     _Atomic wf_unix_ms migration_lost;  // when such a backup was lost; 0: not recently
-    bool bundles;                       // backup.recovery_key is set
+    _Atomic bool bundles;               // the node has a recovery key
+    _Atomic(const char *) state_key;    // the public key of the newest state; NULL: there is none
     pthread_mutex_t lock;               // guards bucket_error
     char bucket_error[400];             // "" unless uploads fail
 };

@@ -212,7 +212,8 @@ static int prepare_answer(struct wf_visit *v, const Wf__JoinToken *t, const char
     r.certificate = wf_buf_text(&certificate);
     r.ca = wf_buf_text(&ca);
     r.pager_key = wf_buf_text(&pager_key);
-    r.backup_key = e->backup_key;
+    const struct wf_settings *now = wf_settings_now();
+    r.backup_key = now->source.backup_key == WF_SETTING_CLUSTER ? now->backup_key : e->backup_key;
     r.n_settings = e->n_settings;
     r.settings = wf_settings_to_inherit(v->api->reader, v->arena, e->settings, &r.n_settings);
     struct wf_bytes *answer =

@@ -174,6 +174,8 @@ bool wf_leads_to_this_node(const struct wf_api *api, const char *url)
 
 static bool is_secret(const char *key, const char *value)
 {
+    if (strcmp(key, "backup.key") == 0) // a public key
+        return false;
     return g_regex_match_simple("secret|key|token|password|heartbeat_url", key, 0, 0) ||
            (strstr(value, "://") && strchr(value, '@'));
 }
@@ -189,7 +191,7 @@ static const char *fingerprint(const struct wf_api *api, struct wf_arena *a, con
 static void add_setting(const struct wf_api *api, struct wf_arena *a, Wf__MemberReport *r,
                         const char *key, const char *value)
 {
-    if (g_str_has_suffix(key, ".listen"))
+    if (g_str_has_suffix(key, ".listen") || (!value && strcmp(key, "backup.key") == 0))
         return;
     Wf__ReportedSetting *s = wf_arena_message(a, &wf__reported_setting__descriptor);
     s->key = key;

@@ -10,6 +10,7 @@
 #include "api/core/write.h"
 #include "api/services/rules.h"
 #include "base/loopback.h"
+#include "base/recovery_key.h"
 #include "pager/cluster_settings.h"
 #include "proto/fields.h"
 #include "proto/wire.h"
@@ -106,6 +107,7 @@ const char **wf_settings_to_inherit(struct wf_state_reader *r, struct wf_arena *
     for (size_t i = 0; i < given; i++)
         if (!(*c->domain && g_str_has_prefix(all[i], "public.")) &&
             !(*c->public_url && g_str_has_prefix(all[i], "pager.public_url=")) &&
+            !(*c->backup_key && g_str_has_prefix(all[i], "backup.recovery_key=")) &&
             !(*c->s3_url && g_str_has_prefix(all[i], "backup.s3_")) &&
             !(*c->heartbeat_url && g_str_has_prefix(all[i], "pager.heartbeat_url=")))
             kept[(*n)++] = all[i];
@@ -126,7 +128,8 @@ static unsigned overridden(const Wf__ClusterSettings *c)
     set |= (unsigned)(IS_LOCAL(own, member) && g_strcmp0(own->member, shared.member) != 0)         \
            << AT_##member;
     WF_SETTINGS_TEXTS(COMPARE)
-    set &= ~(1U << AT_public_listen | 1U << AT_http_listen | 1U << AT_s3_secret_access_key);
+    set &= ~(1U << AT_public_listen | 1U << AT_http_listen | 1U << AT_s3_secret_access_key |
+             1U << AT_backup_key);
     return set |
            (unsigned)(c->behind_proxy && IS_LOCAL(own, http_listen) && !IS_LOCAL(own, proxy_url))
                << AT_http_listen;
@@ -252,11 +255,12 @@ static void propose(struct wf_api *api, struct wf_call *call, const struct wf_pr
                     const ProtobufCMessage *body, unsigned set)
 {
     wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
-                  &(struct wf_write_extra){.body = body,
-                                           .secret = body->descriptor ==
-                                                     &wf__set_s3_secret_command__descriptor,
-                                           .finish = finish,
-                                           .extra = g_memdup2(&set, sizeof set)});
+                  &(struct wf_write_extra){
+                      .body = body,
+                      .secret = body->descriptor == &wf__set_s3_secret_command__descriptor ||
+                                body->descriptor == &wf__set_backup_key_command__descriptor,
+                      .finish = finish,
+                      .extra = g_memdup2(&set, sizeof set)});
 }
 
 void wf_update_settings(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
@@ -279,6 +283,26 @@ void wf_set_s3_secret(struct wf_api *api, struct wf_call *call, const struct wf_
         propose(api, call, who, &c.base,
                 (unsigned)IS_LOCAL(wf_settings_now(), s3_secret_access_key)
                     << AT_s3_secret_access_key);
+}
+
+void wf_set_backup_key(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    const Wf__SetBackupKeyRequest *r = (const void *)wf_call_request(call);
+    Wf__SetBackupKeyCommand c = WF__SET_BACKUP_KEY_COMMAND__INIT;
+    uint8_t sealed[WF_SEALED_SECRET_MAX];
+    struct wf_err err;
+    c.backup_key = r->backup_key;
+    c.sealed.data = sealed;
+    if (wf_seal_check_key(r->backup_key) != WF_OK ||
+        !wf_recovery_key_matches(r->recovery_key, r->backup_key))
+        wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
+                       "backup_key and recovery_key must be the two values that `watchfired "
+                       "recovery-key` prints for one secret key");
+    else if (wf_api_encrypt_secret(api, WF_SECRET_LINE, WF_RECOVERY_KEY_SEAL, r->recovery_key,
+                                   &c.sealed, &err) != WF_OK)
+        wf_api_fail(api, call, &err);
+    else
+        propose(api, call, who, &c.base, 0);
 }
 
 void wf_import_settings(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: the cluster's settings.
+#include <errno.h>
+#include <openssl/crypto.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/admin/domain_removal.h"
+#include "base/recovery_key.h"
 #include "cli/cluster/overrides.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"
@@ -52,6 +55,65 @@ static int send_secret(struct wf_cli *cli, ProtobufCMessage *request)
     return wf_cli_report_local(cli, &err);
 }
 
+// Prints the key before the cluster uses it, so that a lost response cannot lose the key.
+static int create_backup_key(struct wf_cli *cli, char secret[WF_BECH32_MAX], struct wf_err *err)
+{
+    char public_key[WF_BECH32_MAX];
+    FILE *out = cli->printer.format == WF_PRINT_HUMAN ? cli->out : cli->err;
+    int rc = wf_seal_new_keys(public_key, secret, err);
+    if (rc != WF_OK)
+        return rc;
+    if (!cli->quiet)
+        wf_cli_say(cli, "", "The new backup key, which is shown only now:");
+    if (fprintf(out, "%s\n", secret) < 0 || fflush(out) != 0)
+        return wf_fail_errno(err, errno, "nothing was changed: cannot print the new key");
+    return WF_OK;
+}
+
+// Derives the request's values, so that the secret key stays on this machine.
+static int fill_backup_key(struct wf_cli *cli, Wf__SetBackupKeyRequest *request,
+                           char public_key[WF_BECH32_MAX], char recovery_key[WF_RECOVERY_KEY_SIZE],
+                           struct wf_err *err)
+{
+    char created[WF_BECH32_MAX];
+    bool existing = wf_cli_args_get(&cli->args, "import") != NULL;
+    int rc = existing ? wf_cli_read_secret(cli, &request->base, "backup_key", err)
+                      : create_backup_key(cli, created, err);
+    if (rc == WF_OK)
+        rc = wf_recovery_key_derive(existing ? request->backup_key : created, public_key,
+                                    recovery_key, err);
+    OPENSSL_cleanse(created, sizeof created);
+    return rc;
+}
+
+static int send_backup_key(struct wf_cli *cli, ProtobufCMessage *request)
+{
+    char public_key[WF_BECH32_MAX], recovery_key[WF_RECOVERY_KEY_SIZE];
+    Wf__SetBackupKeyRequest derived = *(Wf__SetBackupKeyRequest *)request;
+    ProtobufCMessage *response = NULL;
+    struct wf_err err;
+    int code = wf_cli_confirm(cli);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    if (fill_backup_key(cli, (void *)request, public_key, recovery_key, &err) != WF_OK)
+        return wf_cli_report_local(cli, &err);
+    derived.backup_key = public_key;
+    derived.recovery_key = recovery_key;
+    code = wf_cli_call(cli, &derived.base, &response);
+    if (code != WF_CLI_EXIT_OK)
+        fprintf(cli->err, "This key is in use only if `watchfire settings` shows\n%s\n",
+                public_key);
+    else if (cli->printer.format != WF_PRINT_HUMAN)
+        code = wf_cli_show(cli, response);
+    else if (!cli->quiet)
+        wf_cli_say(cli, "",
+                   "All servers now back up to this key. Store it away from the servers, and keep "
+                   "the old key for earlier backups. In a minute, test it with `watchfired restore "
+                   "--check`.");
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
 static int show_import(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     int code = wf_cli_show(cli, response);
@@ -96,6 +158,12 @@ static const struct wf_cli_command commands[] = {
      .summary = "Set the S3 secret access key, from standard input",
      .params = PARAMS(FLAG("clear", 0, NULL, BOOL, "remove it")), .view = "settings",
      .send = send_secret},
+    {SETTINGS_CALL("SetBackupKey"), .verb = "backup-key",
+     .summary = "Replace the backup key on all servers, and print it",
+     .params = PARAMS(FLAG("import", 0, NULL, BOOL, "use the secret key on standard input")),
+     .warning = "Only the new key will restore new backups. It will also open the provider secrets "
+                "and a replicated CA key.",
+     .traits = WF_CLI_CONFIRM, .view = "settings", .send = send_backup_key},
     {SETTINGS_CALL("ImportSettings"), .verb = "import",
      .summary = "Copy a node's own values into the cluster's settings",
      .params = PARAMS(FLAG("node", 0, NULL, STRING, "the node's HOST:PORT (any node)")),

@@ -448,12 +448,10 @@ static int change_backup_key(struct init *in)
         return rc;
     put_backup_key(in);
     fprintf(in->cli->err,
-            "Next: change `key` in the section `backup` of each node's watchfired.yaml to\n"
-            "      %s\n"
-            "      on the machines AND in %s/nodes, which a restore copies.\n"
-            "      Restart one node after the other. Keep the old key, too: backups that\n"
-            "      were made before need it.\n",
-            in->d.cluster.backup_key, in->d.path);
+            "Next: give the key to `watchfire settings backup-key --import`, which changes it\n"
+            "      on all servers. Keep the old key for earlier backups. The public key is\n"
+            "      %s\n",
+            in->d.cluster.backup_key);
     return WF_OK;
 }
 

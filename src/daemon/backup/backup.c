@@ -18,6 +18,7 @@
 #include "base/work/set_aside.h"
 #include "base/work/task.h"
 #include "daemon/backup/backup_io.h"
+#include "daemon/backup/backup_keys.h"
 #include "daemon/backup/backup_program.h"
 #include "daemon/backup/backup_shelf.h"
 #include "daemon/backup/backup_upload.h"
@@ -46,6 +47,8 @@ struct wf_backup {
     _Atomic uint64_t state_size; // of the newest state
     uint64_t logged;             // the last stored index; the log thread's, as is look_at
     wf_mono_ns look_at;
+    const char
+        *followed_key;  // the log thread's: the backup key for which a state was last requested
     struct last_state { // the state thread's
         uint64_t bytes, index, seq;
         wf_mono_ns at;
@@ -229,8 +232,19 @@ static int publish(const struct wf_backup *b, const char *draft, const char *nam
     return rc;
 }
 
+// Returns the public key for a backup that ends at this index. The settings follow the state with a
+// delay, during which a node that has just caught up would encrypt to a key that was replaced.
+static const char *key_at(struct wf_backup *b, uint64_t index)
+{
+    enum { PAUSE_MS = 20, PATIENCE_MS = 2000 };
+    for (int waited = 0; wf_settings_index() < index && waited < PATIENCE_MS; waited += PAUSE_MS)
+        if (!wf_backup_feed_wait(&b->feed, PAUSE_MS, SIZE_MAX, false))
+            break;
+    return wf_backup_keys_now(b->config->backup).public_key;
+}
+
 // Encrypt a backup, read it back and hand it over.
-static int store(struct wf_backup *b, const struct wf_backup_label *label,
+static int store(struct wf_backup *b, const char *key, const struct wf_backup_label *label,
                  const struct wf_backup_body *body, struct wf_err *err)
 {
     const struct wf_config_backup *c = b->config->backup;
@@ -244,7 +258,7 @@ static int store(struct wf_backup *b, const struct wf_backup_label *label,
     struct wf_tls *tls = signer(b);
     int rc = make_room(b, dir, body->size, err);
     if (rc == WF_OK)
-        rc = wf_backup_write_checked(draft, c->key, tls, label, body, err);
+        rc = wf_backup_write_checked(draft, key, tls, label, body, err);
     if (rc == WF_OK) {
         rc = publish(b, draft, name, body->size, err);
         if (rc != WF_OK || c->program)
@@ -281,7 +295,8 @@ static int write_bundle(struct wf_backup *b, bool always, struct wf_err *err)
 static void store_bundle(struct wf_backup *b, bool always)
 {
     struct wf_err err;
-    if (!b->config->backup->recovery_key)
+    b->feed.ages.bundles = wf_backup_keys_now(b->config->backup).recovery_key != NULL;
+    if (!b->feed.ages.bundles)
         return;
     pthread_mutex_lock(&b->bundle_lock);
     bool fails = write_bundle(b, always, &err) != WF_OK;
@@ -448,11 +463,14 @@ static int look_first(struct wf_backup *b, const struct wf_backup_label *label,
 static int store_image(struct wf_backup *b, const struct wf_backup_label *label,
                        const struct wf_backup_body *body, struct wf_err *err)
 {
+    const char *key = key_at(b, label->to.index);
     store_bundle(b, true);
     deliver_migration_backup(b, label->time);
-    int rc = store(b, label, body, err);
+    int rc = store(b, key, label, body, err);
     if (rc == WF_OK && !b->config->backup->program) // the program manages its own files
         rc = tidy(b, label, body->size, err);
+    if (rc == WF_OK)
+        b->feed.ages.state_key = key;
     return rc;
 }
 
@@ -589,9 +607,18 @@ static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struc
     rc = wf_backup_body_of_log((struct wf_bytes){run->records.data, run->records.len}, &buffer,
                                &label, &body, err);
     if (rc == WF_OK)
-        rc = store(b, &label, &body, err);
+        rc = store(b, key_at(b, label.to.index), &label, &body, err);
     b->logged = rc == WF_OK ? run->to.index : b->logged;
     return rc;
+}
+
+// A restore uses one key, so logs under a new key need a new state.
+static void follow_key(struct wf_backup *b)
+{
+    const char *key = wf_backup_keys_now(b->config->backup).public_key;
+    if (strcmp(key, b->followed_key) != 0)
+        wf_backup_feed_want_state(&b->feed);
+    b->followed_key = key;
 }
 
 static int back_up_log(struct wf_backup *b, const struct wf_backup_run *run, struct wf_err *err)
@@ -626,6 +653,7 @@ static void *make_logs(void *arg)
         b->feed.log_since = wf_clock_mono_ns();
         int rc = back_up_log(b, &run, &err);
         b->feed.log_since = 0;
+        follow_key(b);
         if (rc != WF_OK && !b->feed.ages.log_fails)
             note_failure(b, "the log", &err);
         b->feed.ages.log_fails = rc != WF_OK;
@@ -662,7 +690,9 @@ int wf_backup_new(struct wf_backup **out, const struct wf_config *config, const 
     pthread_mutex_init(&b->lock, NULL);
     pthread_mutex_init(&b->bundle_lock, NULL);
     wf_backup_feed_init(&b->feed);
-    b->feed.ages.bundles = config->backup->recovery_key != NULL;
+    const struct wf_backup_keys keys = wf_backup_keys_now(config->backup);
+    b->followed_key = keys.public_key;
+    b->feed.ages.bundles = keys.recovery_key != NULL;
     b->upload = wf_backup_upload_new(config, &b->feed.ages, &b->metric);
     b->feed.ages.since = wf_clock_unix_ms();
     wf_backup_metrics_init(&b->metric, metrics, NULL);

@@ -10,6 +10,7 @@
 
 #include "base/work/set_aside.h"
 #include "daemon/backup/backup_io.h"
+#include "daemon/backup/backup_keys.h"
 #include "daemon/backup/backup_source.h"
 #include "daemon/backup/bucket_check.h"
 #include "daemon/backup/migration_backup.h"
@@ -351,6 +352,12 @@ static int check_bucket(struct wf_backup_upload *u, struct wf_err *err)
 
 // --- the thread ---
 
+// True while the folder's newest state is encrypted to a key that has been replaced.
+static bool has_outdated_key(const struct wf_backup_upload *u)
+{
+    return g_strcmp0(u->ages->state_key, wf_backup_keys_now(u->config->backup).public_key) != 0;
+}
+
 static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
 {
     char name[WF_BACKUP_NAME_MAX];
@@ -400,8 +407,8 @@ static void report(struct wf_backup_upload *u, const struct wf_err *err)
 
 static bool same_bucket(const struct wf_settings *a, const struct wf_settings *b)
 {
-    return a && g_strcmp0(a->s3_url, b->s3_url) == 0 &&
-           g_strcmp0(a->s3_endpoint, b->s3_endpoint) == 0 &&
+    return a && a->uploads_suspended == b->uploads_suspended &&
+           g_strcmp0(a->s3_url, b->s3_url) == 0 && g_strcmp0(a->s3_endpoint, b->s3_endpoint) == 0 &&
            g_strcmp0(a->s3_region, b->s3_region) == 0 &&
            g_strcmp0(a->s3_access_key_id, b->s3_access_key_id) == 0 &&
            g_strcmp0(a->s3_secret_access_key, b->s3_secret_access_key) == 0;
@@ -424,6 +431,8 @@ static void follow_settings(struct wf_backup_upload *u)
     u->retry_at = u->retry_ms = u->trim_at = u->check_at = u->repair_at = 0;
     u->repaired = false;
     u->ages->bucket_unchecked = false;
+    if (now->uploads_suspended) // the logs of the pause must not be sent afterwards
+        g_clear_pointer(&u->address, g_free);
     u->sent.bundles = 0; // uploading it again tests the new settings at once
     g_clear_pointer(&u->s3, wf_s3_close);
     u->ages->bucket = now->s3_url && !u->config->backup->program;
@@ -431,6 +440,11 @@ static void follow_settings(struct wf_backup_upload *u)
         wf_log(WF_LOG_WARN, "this node ignores backup.s3_url, because it has backup.program", NULL);
     if (!u->ages->bucket) {
         report(u, NULL);
+    } else if (now->uploads_suspended) {
+        wf_fail(&err, WF_PERMISSION_DENIED,
+                "uploads are paused, because a revoked credential has set both the backup key and "
+                "the bucket: see `watchfire grant list`");
+        report(u, &err);
     } else if (wf_s3_open(&u->s3, now, &hooks, &err) != WF_OK) {
         report(u, &err);
     } else if (g_strcmp0(u->address, wf_s3_address(u->s3)) != 0) {
@@ -462,7 +476,7 @@ static void *run(void *arg)
         await_work(u);
         last = u->stop_at != 0;
         follow_settings(u);
-        if (!u->s3 || now_ms() < u->retry_at)
+        if (!u->s3 || now_ms() < u->retry_at || has_outdated_key(u))
             continue;
         WF_WORKING_WITHIN(&job, WF_HANG_NEVER);
         int rc = wf_is_set_aside(&job) ? wf_fail_set_aside(&err) : catch_up(u, &err);

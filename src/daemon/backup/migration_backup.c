@@ -14,6 +14,7 @@
 #include "base/version.h"
 #include "daemon/backup/backup_io.h"
 #include "daemon/backup/backup_program.h"
+#include "daemon/backup/backup_keys.h"
 #include "daemon/backup/backup_write.h"
 #include "replication/io/env.h"
 
@@ -102,7 +103,8 @@ static int write_waiting(const struct wf_config *config, const struct wf_backup_
     if (rc == WF_OK)
         rc = wf_disk_need(scratch_dir, body.size, WF_DISK_LOW, "a backup", err);
     if (rc == WF_OK)
-        rc = wf_backup_write_checked(draft, config->backup->key, tls, &label, &body, err);
+        rc = wf_backup_write_checked(draft, wf_backup_keys_now(config->backup).public_key, tls,
+                                     &label, &body, err);
     if (rc == WF_OK)
         rc = spare(config->data_dir, &name, err);
     if (rc == WF_OK)

@@ -9,37 +9,14 @@
 
 #include "base/assert.h"
 #include "base/file.h"
+#include "daemon/backup/backup_keys.h"
 #include "notify/key_files.h"
 
 #define GROUP       "recovery"
 #define NAME_PREFIX "recovery."
 #define NAME_SUFFIX ".age"
 
-enum { FINGERPRINT_DIGITS = 8, MAC_LINE = WF_HASH_HEX_SIZE, NAME_DIGITS = 16 };
-
-// --- the recovery key ---
-
-static void fingerprint(const char *public_key, char out[WF_HASH_HEX_SIZE])
-{
-    uint8_t hash[WF_HASH_SIZE];
-    g_autofree char *lower = g_ascii_strdown(public_key, -1);
-    wf_hash_pair(lower, strlen(lower), "", 0, hash);
-    wf_hex(hash, FINGERPRINT_DIGITS / 2, out);
-}
-
-int wf_recovery_key_derive(const char *secret_key, char public_key[WF_BECH32_MAX],
-                           char recovery_key[WF_RECOVERY_KEY_SIZE], struct wf_err *err)
-{
-    uint8_t key[WF_HASH_SIZE];
-    int rc = wf_seal_derive(secret_key, "watchfire recovery key 1", public_key, key, err);
-    if (rc != WF_OK)
-        return rc;
-    fingerprint(public_key, recovery_key);
-    recovery_key[FINGERPRINT_DIGITS] = '-';
-    wf_hex(key, sizeof key, recovery_key + FINGERPRINT_DIGITS + 1);
-    OPENSSL_cleanse(key, sizeof key);
-    return WF_OK;
-}
+enum { MAC_LINE = WF_HASH_HEX_SIZE, NAME_DIGITS = 16 };
 
 static void authenticate(const char *recovery_key, const char *text, size_t len,
                          char out[WF_HASH_HEX_SIZE])
@@ -91,12 +68,6 @@ static int export_encryption_key(GKeyFile *file, const struct wf_config *config,
 static int describe(GKeyFile *file, const struct wf_config *config, const char *const *settings,
                     struct wf_err *err)
 {
-    char expected[WF_HASH_HEX_SIZE];
-    fingerprint(config->backup->key, expected);
-    if (!g_str_has_prefix(config->backup->recovery_key, expected))
-        return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "backup.recovery_key belongs to another backup.key: run `watchfired "
-                       "recovery-key` with the current backup key");
     if (!config->cluster.id)
         return wf_fail(err, WF_FAILED_PRECONDITION, "cluster.id is not set");
     g_key_file_set_string(file, GROUP, "cluster_name", config->cluster.name);
@@ -129,17 +100,22 @@ int wf_recovery_bundle_make(const struct wf_config *config, const char *const *s
 {
     char mac[WF_HASH_HEX_SIZE];
     g_autoptr(GKeyFile) file = g_key_file_new();
+    const struct wf_backup_keys keys = wf_backup_keys_now(config->backup);
+    if (!keys.recovery_key || !wf_recovery_key_matches(keys.recovery_key, keys.public_key))
+        return wf_fail(err, WF_FAILED_PRECONDITION,
+                       "backup.recovery_key belongs to another backup.key: replace both with "
+                       "`watchfire settings backup-key`");
     int rc = describe(file, config, settings, err);
     if (rc != WF_OK)
         return rc;
     g_autofree char *content = g_key_file_to_data(file, NULL, NULL);
-    authenticate(config->backup->recovery_key, content, strlen(content), mac);
+    authenticate(keys.recovery_key, content, strlen(content), mac);
     snprintf(name, WF_BACKUP_NAME_MAX, NAME_PREFIX "%s.%.*s" NAME_SUFFIX, config->node.name,
              NAME_DIGITS, mac);
     g_autofree char *dated = g_strdup_printf("%stime=%" PRId64 "\n", content, wf_clock_unix_ms());
-    authenticate(config->backup->recovery_key, dated, strlen(dated), mac);
+    authenticate(keys.recovery_key, dated, strlen(dated), mac);
     g_autofree char *text = g_strconcat(mac, "\n", dated, NULL);
-    return encrypt(config->backup->key, text, out, err);
+    return encrypt(keys.public_key, text, out, err);
 }
 
 // --- reading ---

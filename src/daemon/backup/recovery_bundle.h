@@ -10,12 +10,11 @@
 
 #include <glib.h>
 
-#include "base/seal.h"
+#include "base/recovery_key.h"
 #include "daemon/backup/backup_format.h"
 #include "daemon/runtime/config.h"
 
 enum {
-    WF_RECOVERY_KEY_SIZE = 8 + 1 + 64 + 1, // the public key's fingerprint, "-", the key, NUL
     WF_RECOVERY_BUNDLE_MAX = WF_SEAL_HEAD + WF_SEAL_CHUNK + WF_SEAL_TAG,
 };
 
@@ -29,11 +28,7 @@ struct wf_recovery_bundle {
 
 void wf_recovery_bundle_free(struct wf_recovery_bundle *b);
 
-// Derives the values of backup.key and backup.recovery_key. Reason: WRONG_KEY.
-int wf_recovery_key_derive(const char *secret_key, char public_key[WF_BECH32_MAX],
-                           char recovery_key[WF_RECOVERY_KEY_SIZE], struct wf_err *err);
-
-// Reads the node's files, and appends the encrypted bundle to out. Requires backup.recovery_key. settings ends
+// Reads the node's files, and appends the encrypted bundle to out. Requires a recovery key. settings ends
 // with NULL, or is NULL. The file's name changes with its content, but not with its time.
 int wf_recovery_bundle_make(const struct wf_config *config, const char *const *settings,
                             char name[WF_BACKUP_NAME_MAX], struct wf_buf *out, struct wf_err *err);

@@ -116,7 +116,7 @@
 
 #define WF_CONFIG_BACKUP(X) \
     X(backup, text, key, NEEDED, \
-      "The public key from `watchfire init`. Without this section the node takes no backups (docs/operate/backups.md).", \
+      "The public backup key, until `watchfire settings backup-key` sets a key for the whole cluster. Without this section the node takes no backups (docs/operate/backups.md).", \
       .rule = bad_public_key, .value = "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwj") \
     X(backup, text, folder, OPTIONAL, \
       "The backup folder. Default: `backups` in the data directory, where a disk failure loses them too.", \
@@ -125,7 +125,7 @@
       "Instead of a folder: a shell command that receives each file on standard input.", \
       .value = "\"rclone rcat store:watchfire/$WATCHFIRE_BACKUP\"") \
     X(backup, text, recovery_key, OPTIONAL, \
-      "Makes the node store a [recovery bundle](reference/backups.md#recovery-bundle), so that the backup key alone restores the cluster. Secret. `watchfired serve` sets it for a new cluster, and `watchfired recovery-key` prints it.", \
+      "Makes the node store a [recovery bundle](reference/backups.md#recovery-bundle), so that the backup key alone restores the cluster. Secret. `watchfired serve` sets it for a new cluster, and `watchfired recovery-key` prints it. `watchfire settings backup-key` overrides it.", \
       .rule = bad_recovery_key, .value = "5d41c0a7-9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08") \
     X(backup, text, s3_url, OPTIONAL, \
       "Also uploads the folder's backups to this [S3 bucket](operate/backups.md) and prefix. A node with `program` ignores it. The `s3_` keys are read again on SIGHUP.", \

@@ -5,6 +5,7 @@
 #include <openssl/crypto.h>
 
 #include "api/services/settings.h"
+#include "base/recovery_key.h"
 #include "daemon/runtime/overlay.h"
 #include "pager/cluster_settings.h"
 #include "proto/command.h"
@@ -21,8 +22,28 @@ static void log_changes(const struct wf_settings *before, const struct wf_settin
         wf_log(WF_LOG_INFO, "settings changed", "keys", keys->str + 1, NULL);
 }
 
+// Every node's file has a backup key, so here the cluster's value wins.
+static void choose_backup_key(const struct wf_settings_keeper *k, struct wf_arena *a,
+                              const char *cluster_key, const struct wf_backup_key_state *stored,
+                              struct wf_settings *s)
+{
+    char secret[WF_SECRET_MAX + 1];
+    struct wf_err err; // doctor reports that the node stores no bundle
+    if (!*cluster_key) {
+        s->recovery_key = k->config->backup ? k->config->backup->recovery_key : NULL;
+        return;
+    }
+    s->backup_key = cluster_key;
+    s->source.backup_key = WF_SETTING_CLUSTER;
+    s->uploads_suspended = stored->suspended && stored->bucket_suspended;
+    if (wf_pager_key_unseal(k->key, WF_RECOVERY_KEY_SEAL, stored->sealed, secret, &err) == WF_OK &&
+        wf_recovery_key_matches(secret, cluster_key))
+        s->recovery_key = wf_arena_text(a, secret);
+    OPENSSL_cleanse(secret, sizeof secret);
+}
+
 static void publish(struct wf_settings_keeper *k, const Wf__ClusterSettings *cluster,
-                    struct wf_bytes sealed)
+                    struct wf_bytes sealed, const struct wf_backup_key_state *backup)
 {
     const struct wf_settings *before = wf_settings_now();
     char secret[WF_SECRET_MAX + 1];
@@ -31,6 +52,7 @@ static void publish(struct wf_settings_keeper *k, const Wf__ClusterSettings *clu
     wf_arena_init_sure(&a);
     bool opened = wf_pager_key_unseal(k->key, WF_S3_SECRET_SEAL, sealed, secret, &err) == WF_OK;
     struct wf_overlay o = wf_overlay(&a, k->config, cluster, opened ? secret : "");
+    choose_backup_key(k, &a, cluster->backup_key, backup, &o.settings);
     if (!opened && o.settings.source.s3_secret_access_key != WF_SETTING_LOCAL)
         o.unusable = wf_arena_printf(&a, "%s%sbackup.s3_secret_access_key (%s)",
                                      o.unusable ? o.unusable : "", o.unusable ? ", " : "", err.msg);
@@ -52,10 +74,17 @@ static void refresh(struct wf_settings_keeper *k)
 {
     struct wf_bytes sealed;
     struct wf_err err; // a damaged state stops the node elsewhere
-    const Wf__ClusterSettings *cluster = wf_state_settings(k->reader, &sealed, &err);
-    k->stale = !cluster || (k->key && !wf_pager_key_opens(k->key, sealed));
+    struct wf_backup_key_state backup;
+    struct wf_arena a;
+    wf_arena_init_sure(&a);
+    const Wf__ClusterSettings *cluster = wf_state_backup_key(k->reader, &a, &backup, &err) == WF_OK
+                                             ? wf_state_settings(k->reader, &sealed, &err)
+                                             : NULL;
+    k->stale = !cluster || (k->key && !(wf_pager_key_opens(k->key, sealed) &&
+                                        wf_pager_key_opens(k->key, backup.sealed)));
     if (cluster)
-        publish(k, cluster, sealed);
+        publish(k, cluster, sealed, &backup);
+    wf_arena_free(&a);
 }
 
 // The configuration accepts a few values that the cluster does not. They must not cost the others.
@@ -92,7 +121,7 @@ void wf_settings_keeper_init(struct wf_settings_keeper *k, const struct wf_confi
     static const Wf__ClusterSettings none = WF__CLUSTER_SETTINGS__INIT;
     k->config = config;
     wf_buf_init(&k->seed, WF_COMMAND_MAX);
-    publish(k, &none, (struct wf_bytes){NULL, 0});
+    publish(k, &none, (struct wf_bytes){NULL, 0}, &(struct wf_backup_key_state){0});
 }
 
 int wf_settings_keeper_open(struct wf_settings_keeper *k, const struct wf_state *state,
@@ -100,6 +129,7 @@ int wf_settings_keeper_open(struct wf_settings_keeper *k, const struct wf_state 
 {
     bool founds = k->config->origins.serve && k->config->bootstrap && wf_state_last_seq(state) == 0;
     k->key = key;
+    wf_settings_set_index(wf_state_applied(state));
     int rc = founds ? prepare_seed(k, err) : WF_OK;
     if (rc == WF_OK)
         rc = wf_state_reader_open(&k->reader, state, err);
@@ -113,6 +143,7 @@ void wf_settings_keeper_look(struct wf_settings_keeper *k, uint64_t applied)
     if (applied != k->applied || k->stale)
         refresh(k);
     k->applied = applied;
+    wf_settings_set_index(applied);
 }
 
 void wf_settings_keeper_reload(struct wf_settings_keeper *k, struct wf_config *config)

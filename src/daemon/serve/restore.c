@@ -120,7 +120,8 @@ int wf_serve_print_recovery_key(struct wf_err *err)
         rc = wf_recovery_key_derive(key, public_key, recovery_key, err);
     OPENSSL_cleanse(key, sizeof key);
     if (rc == WF_OK)
-        printf("# Put this into watchfired.yaml on each server, and restart them one at a time.\n"
+        printf("# `watchfire settings backup-key --import` sets these values on all servers.\n"
+               "# After its first use, servers ignore the values in watchfired.yaml.\n"
                "# The backup key then also opens the encryption key, and so all provider secrets.\n"
                "backup:\n  key: '%s'\n  recovery_key: '%s'\n",
                public_key, recovery_key);

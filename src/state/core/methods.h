@@ -115,6 +115,7 @@
     LOOK(Settings, GetSettings, VIEWER, wf_get_settings, wf_query_settings) \
     MAKE(Settings, UpdateSettings, ADMIN, UPDATE_SETTINGS, update_settings, wf_settings_update, wf_update_settings) \
     MAKE(Settings, SetS3Secret, ADMIN, SET_S3_SECRET, set_s3_secret, wf_settings_set_s3_secret, wf_set_s3_secret) \
+    MAKE(Settings, SetBackupKey, ADMIN, SET_BACKUP_KEY, set_backup_key, wf_settings_set_backup_key, wf_set_backup_key) \
     MAKE(Settings, ImportSettings, ADMIN, IMPORT_SETTINGS, import_settings, wf_settings_import, wf_import_settings) \
     NODE(SEED_SETTINGS, seed_settings, wf_settings_seed) \
     NODE(OUTBOUND_RESULT, outbound_result, wf_outbound_result) \

@@ -99,8 +99,13 @@ static const struct place places[] = {
          .since = WF_SCHEMA_4},
     {.name = "s3",
      .list = "SELECT '', sealed, '" WF_S3_SECRET_SEAL "', 'backup bucket',"
-             " 'watchfire settings s3-secret' FROM settings_secrets WHERE ?1 = ''",
-     .update = "UPDATE settings_secrets SET sealed = ?1 WHERE ?2 = ''"},
+             " 'watchfire settings s3-secret' FROM settings_secrets WHERE id = 1 AND ?1 = ''",
+     .update = "UPDATE settings_secrets SET sealed = ?1 WHERE id = 1 AND ?2 = ''"},
+    {.name = "backup key",
+     .list = "SELECT '', sealed, '" WF_RECOVERY_KEY_SEAL "', 'recovery key',"
+             " 'watchfire settings backup-key' FROM settings_secrets WHERE id = 2 AND ?1 = ''",
+     .update = "UPDATE settings_secrets SET sealed = ?1 WHERE id = 2 AND ?2 = ''",
+     .since = WF_SCHEMA_5},
     {.name = "ca",
      .list = "SELECT id, sealed_key, '" WF_CA_KEY_LABEL "', '', '' FROM cluster_cas"
              " WHERE id >= CAST(?1 AS INTEGER) ORDER BY id",

@@ -3,15 +3,18 @@
 
 #include <string.h>
 
+#include "base/text/bech32.h"
 #include "base/text/words.h"
 #include "pager/cluster_settings.h"
 #include "pager/secret_loss.h"
 #include "proto/fields.h"
 #include "state/auth/grants.h"
+#include "state/auth/session_terms.h"
 #include "state/auth/tokens.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/core/schema.h"
 #include "state/core/things.h"
 #include "state/core/update.h"
 
@@ -62,7 +65,7 @@ struct edit {
     Wf__ClusterSettings before, *after;
     struct wf_bytes sealed;
     uint32_t changed; // bits of fields
-    bool new_secret;
+    bool new_secret, new_backup_key;
 };
 
 static void begin(struct wf_op *op, struct edit *e)
@@ -136,7 +139,7 @@ static bool set_owners(struct wf_op *op, const char *name)
 
 static const char *list_changes(struct wf_op *op, const struct edit *e)
 {
-    const char *list = e->new_secret ? "S3 secret" : "";
+    const char *list = e->new_secret ? "S3 secret" : e->new_backup_key ? "backup key" : "";
 
     for (unsigned i = 0; fields[i]; i++)
         if (e->changed >> i & 1)
@@ -179,7 +182,8 @@ static Wf__ClusterSettings *commit(struct wf_op *op, struct edit *e)
     Wf__ClusterSettings *s = e->after;
     const char *policy = s->self_monitoring_policy;
 
-    if (!check(op, e) || !wf_need_change(op, e->changed != 0 || e->new_secret, "the cluster") ||
+    if (!check(op, e) ||
+        !wf_need_change(op, e->changed != 0 || e->new_secret || e->new_backup_key, "the cluster") ||
         (strcmp(policy, e->before.self_monitoring_policy) != 0 && !set_owners(op, policy)))
         return NULL;
     if (!e->new_secret && wf_loses_secrets(&e->before.base, &s->base))
@@ -197,6 +201,8 @@ static Wf__ClusterSettings *commit(struct wf_op *op, struct edit *e)
             put_grant(op, e, fields[i]);
     if (e->new_secret)
         put_grant(op, e, "s3_secret");
+    if (e->new_backup_key)
+        put_grant(op, e, "backup_key");
     Wf__ClusterSettings *shown = wf_arena_alloc(op->arena, sizeof *shown);
     *shown = *s;
     shown->self_monitoring_policy = policy;
@@ -243,6 +249,25 @@ void wf_settings_set_s3_secret(struct wf_op *op, const Wf__SetS3SecretCommand *c
         need_rights(op) && take_secret(op, &e, c->sealed) ? commit(op, &e) : NULL;
     if (s)
         WF_ANSWER(op, Wf__SetS3SecretResponse, wf__set_s3_secret_response__init)->settings = s;
+}
+
+void wf_settings_set_backup_key(struct wf_op *op, const Wf__SetBackupKeyCommand *c)
+{
+    struct edit e;
+
+    if (!need_rights(op) || !wf_need_lasting(op, "replace the backup key") ||
+        !wf_need_line(op, "backup_key", c->backup_key, 1, WF_BECH32_MAX - 1) ||
+        !wf_need_range(op, "sealed", c->sealed.len, 1, WF_SECRET_MAX + SEAL_BYTES))
+        return;
+    begin(op, &e);
+    e.after->backup_key = c->backup_key;
+    e.new_backup_key = true;
+    Wf__ClusterSettings *s = commit(op, &e);
+    if (!s)
+        return;
+    wf_db_run(&op->s->db, "REPLACE INTO settings_secrets VALUES(2, '', ?)", "b", c->sealed.data,
+              c->sealed.len);
+    WF_ANSWER(op, Wf__SetBackupKeyResponse, wf__set_backup_key_response__init)->settings = s;
 }
 
 static Wf__ClusterSettings *import(struct wf_op *op, const Wf__ImportSettingsCommand *c)
@@ -323,6 +348,26 @@ const Wf__ClusterSettings *wf_state_settings(struct wf_state_reader *r, struct w
     const Wf__ClusterSettings *s = wf_settings_read(r->db, &r->arena, sealed);
 
     return wf_reader_end(r, begun, WF_OK, err) == WF_OK ? s : NULL;
+}
+
+int wf_state_backup_key(struct wf_state_reader *r, struct wf_arena *a,
+                        struct wf_backup_key_state *out, struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+
+    *out = (struct wf_backup_key_state){0};
+    if (wf_schema_version(r->db) < WF_SCHEMA_5)
+        return wf_reader_end(r, begun, WF_OK, err);
+    sqlite3_stmt *q = wf_db_query(r->db, "SELECT sealed FROM settings_secrets WHERE id = 2", "");
+    if (wf_db_next(r->db, q)) {
+        out->sealed.len = (size_t)sqlite3_column_bytes(q, 0);
+        out->sealed.data = wf_arena_copy(a, sqlite3_column_blob(q, 0), out->sealed.len);
+    }
+    wf_db_done(q);
+    out->suspended = wf_orphaned(r->db, "setting/backup_key");
+    out->bucket_suspended =
+        wf_orphaned(r->db, "setting/s3_url") || wf_orphaned(r->db, "setting/s3_endpoint");
+    return wf_reader_end(r, begun, WF_OK, err);
 }
 
 const Wf__ClusterSettings *wf_state_login_settings(struct wf_state_reader *r, struct wf_err *err)

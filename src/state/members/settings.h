@@ -6,6 +6,7 @@
 // - The S3 secret is removed when the endpoint changes, or when the bucket is unset.
 // - self_monitoring_policy is not stored. It is the policy of the owners' service.
 // - From schema 5 each changed value is a grant, so that revoking a credential lists what it has set.
+// - The backup key and its recovery key change together, and never with a temporary credential.
 // - A node may seed the settings only before the cluster has recorded its first members.
 #ifndef WF_STATE_MEMBERS_SETTINGS_H
 #define WF_STATE_MEMBERS_SETTINGS_H
@@ -18,6 +19,7 @@ Wf__ClusterSettings *wf_settings_read(struct wf_db *db, struct wf_arena *a,
 
 void wf_settings_update(struct wf_op *op, const Wf__UpdateSettingsRequest *r);
 void wf_settings_set_s3_secret(struct wf_op *op, const Wf__SetS3SecretCommand *c);
+void wf_settings_set_backup_key(struct wf_op *op, const Wf__SetBackupKeyCommand *c);
 void wf_settings_import(struct wf_op *op, const Wf__ImportSettingsCommand *c);
 void wf_settings_seed(struct wf_op *op, const Wf__ImportSettingsCommand *c);
 
@@ -35,5 +37,15 @@ const Wf__ClusterSettings *wf_state_settings(struct wf_state_reader *r, struct w
 
 // The same, with "" for a public URL or domain that a revoked credential has set.
 const Wf__ClusterSettings *wf_state_login_settings(struct wf_state_reader *r, struct wf_err *err);
+
+struct wf_backup_key_state {
+    struct wf_bytes sealed; // the recovery key; empty if the cluster has no backup key
+    bool suspended;         // a revoked credential has set the backup key
+    bool bucket_suspended;  // or the S3 URL or endpoint
+};
+
+// Fills *out, in an arena that cannot fail.
+int wf_state_backup_key(struct wf_state_reader *r, struct wf_arena *a,
+                        struct wf_backup_key_state *out, struct wf_err *err);
 
 #endif

@@ -33,7 +33,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"ClusterChanged", .names = "node detail"},
     {"ClusterSettings",
      .settings = "public_url domain acme_directory acme_email s3_url s3_endpoint",
-     .names = "name proxy_listen s3_region s3_access_key_id log_level",
+     .names = "name proxy_listen s3_region s3_access_key_id log_level backup_key",
      .unstored = "heartbeat_url self_monitoring_policy"},
     {"CommandRotation", .names = "users next asked"},
     {"ComponentStates", .names = "degraded partial_outage major_outage"},

@@ -177,6 +177,7 @@ const struct wf_cli_group wf_cli_groups[] = {
                      "set --public-url https://page.example.org --log-level debug\n"
                      "set --log-level none\n"
                      "s3-secret\n"
+                     "backup-key\n"
                      "import", NULL},
         {"autopilot", "show", NULL},
         {"ca", "show\nshare\nadd\ndrop", NULL},

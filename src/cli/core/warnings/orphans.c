@@ -71,7 +71,8 @@ static void show_choices(struct wf_cli *cli, const Wf__Orphans *o)
     if (settings)
         fputs("  watchfire settings show\n  # watchfire settings set --FLAG VALUE\n"
               "Suspended settings stay in effect, also for backups and the links in pages.\n"
-              "Only login links avoid a suspended public_url or domain.\n",
+              "Only login links avoid a suspended public_url or domain.\n"
+              "Replace a suspended backup_key first: watchfire settings backup-key\n",
               cli->err);
     if (roles)
         fputs("Remove unknown users, which also deletes their contact methods:\n"
