@@ -48,6 +48,15 @@ struct wf_node_ask *wf_node_ask_of(struct wf_ask *ask);
 // Returns the role as the api and the record name it.
 Wf__MemberRole wf_member_role(enum wf_role role);
 
+// Whether a node knows that its bucket has what a restore needs.
+enum wf_bucket_status {
+    WF_BUCKET_PENDING, // the files are still to be uploaded or listed
+    WF_BUCKET_WATCHED, // a restored cluster waits to see whether its original still runs
+    WF_BUCKET_DENIED,  // the credentials may not list the bucket
+    WF_BUCKET_SET_ASIDE,
+    WF_BUCKET_COMPLETE,
+};
+
 // The ages of the backups that a node makes. The backup threads write them; any thread may read.
 struct wf_backup_ages {
     wf_unix_ms since;                // start of the backups
@@ -58,7 +67,7 @@ struct wf_backup_ages {
     _Atomic bool own_disk;           // the backups are on the disk that they should protect
     _Atomic bool bucket;             // the node is set to upload them to S3
     _Atomic wf_unix_ms bucket_fails; // since then each upload has failed; 0: the last one is good
-    _Atomic bool bucket_unchecked;   // the credentials may not list the bucket
+    _Atomic enum wf_bucket_status bucket_status;
     _Atomic bool bundle_fails; // backup.recovery_key is set, but the last bundle was not stored
     _Atomic wf_unix_ms migration_fails; // since then a pre-migration backup waits for its target
     _Atomic wf_unix_ms migration_lost;  // when such a backup was lost; 0: not recently

@@ -29,7 +29,7 @@ void wf_doctor_check_backups(struct wf_diagnosis *d, const char *node)
         wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node, "its backups are failing", NULL);
     else if (!log && !b->state)
         wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node, "it has written no backup yet");
-    else if (b->bucket_unchecked)
+    else if (b->bucket_status == WF_BUCKET_DENIED)
         wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node,
                        "its credentials may not list the bucket; allow s3:ListBucket");
     if (b->own_disk && !b->bucket)

@@ -18,6 +18,7 @@
 #include "daemon/admin/founders.h"
 #include "daemon/backup/backup_file.h"
 #include "daemon/backup/backup_shelf.h"
+#include "daemon/backup/prefix_guard.h"
 #include "daemon/consensus/access_watch.h"
 #include "daemon/runtime/credentials.h"
 #include "daemon/runtime/node_dir.h"
@@ -697,6 +698,8 @@ static int found(struct restore *r, const char *without, bool configured, struct
         rc = wf_begin_check_founders(r->config, r->tls, info.digest, r->begins, err);
     if (rc == WF_OK && !r->o->trial)
         rc = wf_founders_check_others(r->config, r->tls, r->state, err);
+    if (rc == WF_OK && !r->o->trial)
+        rc = wf_prefix_guard_prepare(r->o->source, r->dir.path, err);
     if (rc == WF_OK)
         wf_founders_revive(r->config->bootstrap, r->state);
     if (rc == WF_OK)

@@ -270,13 +270,20 @@ static int store(struct wf_backup *b, const char *key, const struct wf_backup_la
 
 // --- the recovery bundle -------------------------------------------------------------------------
 
+static bool has_bundle(const struct wf_backup *b, const char *name)
+{
+    const struct wf_config_backup *c = b->config->backup;
+    g_autofree char *path = c->program ? NULL : g_build_filename(c->folder, name, NULL);
+    return strcmp(name, b->bundle) == 0 && (!path || access(path, F_OK) == 0);
+}
+
 static int write_bundle(struct wf_backup *b, bool always, struct wf_err *err)
 {
     const struct wf_config_backup *c = b->config->backup;
     char name[WF_BACKUP_NAME_MAX], draft[PATH_SIZE];
     WF_SCOPED_BUF(file, WF_RECOVERY_BUNDLE_MAX);
     int rc = wf_recovery_bundle_make(b->config, b->settings, name, &file, err);
-    if (rc != WF_OK || (!always && strcmp(name, b->bundle) == 0))
+    if (rc != WF_OK || (!always && has_bundle(b, name)))
         return rc;
     snprintf(draft, sizeof draft, "%s/backup-%s.recovery.new",
              c->program ? b->scratch_dir : c->folder, b->config->node.name);
@@ -290,7 +297,7 @@ static int write_bundle(struct wf_backup *b, bool always, struct wf_err *err)
     return rc;
 }
 
-// Stores the bundle if it has changed. Each state also stores it, because storage may expire old files.
+// Stores the bundle if it has changed or is gone. Each state also stores it, because storage may expire old files.
 // Backups continue without a bundle.
 static void store_bundle(struct wf_backup *b, bool always)
 {
@@ -469,8 +476,10 @@ static int store_image(struct wf_backup *b, const struct wf_backup_label *label,
     int rc = store(b, key, label, body, err);
     if (rc == WF_OK && !b->config->backup->program) // the program manages its own files
         rc = tidy(b, label, body->size, err);
-    if (rc == WF_OK)
+    if (rc == WF_OK && g_strcmp0(key, b->feed.ages.state_key) != 0) {
+        b->feed.ages.bucket_status = WF_BUCKET_PENDING;
         b->feed.ages.state_key = key;
+    }
     return rc;
 }
 
@@ -693,7 +702,7 @@ int wf_backup_new(struct wf_backup **out, const struct wf_config *config, const 
     const struct wf_backup_keys keys = wf_backup_keys_now(config->backup);
     b->followed_key = keys.public_key;
     b->feed.ages.bundles = keys.recovery_key != NULL;
-    b->upload = wf_backup_upload_new(config, &b->feed.ages, &b->metric);
+    b->upload = wf_backup_upload_new(config, &b->feed, &b->metric);
     b->feed.ages.since = wf_clock_unix_ms();
     wf_backup_metrics_init(&b->metric, metrics, NULL);
     wf_metric_ask(b->metric.state_age, age_s, (void *)&b->feed.ages.state);

@@ -29,6 +29,7 @@ void wf_backup_feed_init(struct wf_backup_feed *f)
 
 void wf_backup_feed_destroy(struct wf_backup_feed *f)
 {
+    g_clear_pointer(&f->members, g_hash_table_unref);
     wf_state_image_end(f->pin);
     wf_state_image_end(f->spent);
     wf_state_image_end(f->migration.pin);
@@ -143,6 +144,29 @@ static void look_at_migration(struct wf_backup_feed *f)
         pthread_cond_broadcast(&f->change);
 }
 
+static void note_name(void *members, const char *name)
+{
+    g_hash_table_add(members, g_strdup(name));
+}
+
+static void note_member(void *members, const Wf__Member *m)
+{
+    note_name(members, m->name);
+}
+
+static void look_at_members(struct wf_backup_feed *f, struct wf_state *state)
+{
+    uint64_t incarnation, configuration;
+    struct wf_err err;
+    wf_state_membership(state, &incarnation, &configuration);
+    if (!f->members)
+        f->members = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    if (configuration != f->configuration &&
+        wf_state_each_member(state, note_member, f->members, &err) == WF_OK &&
+        wf_state_each_removed(state, note_name, f->members, &err) == WF_OK)
+        f->configuration = configuration;
+}
+
 void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
                          const struct wf_backup_moment *now, bool current)
 {
@@ -152,6 +176,9 @@ void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
     struct wf_state_image *spent = f->spent;
     f->now = *now;
     f->spent = NULL;
+    if (current)
+        look_at_members(f, state);
+    f->current = current;
     look_at_migration(f);
     if (f->wanted && current && !f->migration.happened &&
         wf_state_image_begin(state, &f->pin, &err) == WF_OK) {
@@ -252,6 +279,14 @@ bool wf_backup_feed_position(struct wf_backup_feed *f, uint64_t *index, uint64_t
     *seq = f->last.seq;
     pthread_mutex_unlock(&f->lock);
     return complete;
+}
+
+bool wf_backup_feed_knows(struct wf_backup_feed *f, const char *node)
+{
+    pthread_mutex_lock(&f->lock);
+    bool known = f->members && g_hash_table_contains(f->members, node);
+    pthread_mutex_unlock(&f->lock);
+    return known;
 }
 
 void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out)

@@ -5,6 +5,7 @@
 #ifndef WF_DAEMON_BACKUP_FEED_H
 #define WF_DAEMON_BACKUP_FEED_H
 
+#include <glib.h>
 #include <pthread.h>
 #include <stdbool.h>
 
@@ -49,6 +50,9 @@ struct wf_backup_feed {
     struct wf_state_image *pin, *spent;
     struct wf_backup_moment now, pinned_at;
     struct wf_backup_migration migration;
+    GHashTable *members;        // the names of current and removed members
+    uint64_t configuration;     // the membership that they are from
+    _Atomic bool current;       // as of the last look; needs no lock
     struct wf_backup_ages ages; // needs no lock
     // When the storing of the current state and the current log started, by wf_clock_mono_ns(). 0:
     // nothing is being stored, or a warning was given.
@@ -97,6 +101,8 @@ int wf_backup_feed_take_migration(struct wf_backup_feed *f, struct wf_backup_mig
 void wf_backup_feed_want_state(struct wf_backup_feed *f);
 // Get the newest index and event. Returns false if the log has a gap.
 bool wf_backup_feed_position(struct wf_backup_feed *f, uint64_t *index, uint64_t *seq);
+// True if the cluster has or had a member of that name.
+bool wf_backup_feed_knows(struct wf_backup_feed *f, const char *node);
 // Take the collected records, possibly none. The caller frees out->records.
 void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out);
 // Wait for a pinned state. *at is the moment when it was pinned. Returns NULL at the end, and

@@ -55,6 +55,25 @@ int wf_backup_name_read(const char *text, struct wf_backup_name *name)
     return wf_name_ok(name->node) && strcmp(again, text) == 0 ? WF_OK : WF_INVALID_ARGUMENT;
 }
 
+static const char marker_ending[sizeof ".log.age"] = ".running";
+
+void wf_backup_marker_write(const struct wf_backup_name *name, char out[WF_BACKUP_NAME_MAX])
+{
+    WF_ASSERT(name->kind == WF_BACKUP_LOG);
+    wf_backup_name_write(name, out);
+    memcpy(out + strlen(out) - strlen(marker_ending), marker_ending, sizeof marker_ending);
+}
+
+int wf_backup_marker_read(const char *text, struct wf_backup_name *name)
+{
+    char log[WF_BACKUP_NAME_MAX];
+    const char *ending = strrchr(text, '.');
+    if (!ending || strcmp(ending, marker_ending) != 0 || strlen(text) >= sizeof log)
+        return WF_INVALID_ARGUMENT;
+    snprintf(log, sizeof log, "%.*s%s", (int)(ending - text), text, endings[WF_BACKUP_LOG]);
+    return wf_backup_name_read(log, name);
+}
+
 // --- labels --------------------------------------------------------------------------------------
 
 static void put_place(struct wf_buf *b, const struct wf_backup_place *p)

@@ -37,6 +37,11 @@ void wf_backup_name_write(const struct wf_backup_name *name, char out[WF_BACKUP_
 // Returns INVALID_ARGUMENT if text is not the name of a backup.
 int wf_backup_name_read(const char *text, struct wf_backup_name *name);
 
+// The same for a marker: an empty object that shows that a node still runs (prefix_guard.h). Its name is
+// that of a log, with the ending ".running".
+void wf_backup_marker_write(const struct wf_backup_name *name, char out[WF_BACKUP_NAME_MAX]);
+int wf_backup_marker_read(const char *text, struct wf_backup_name *name);
+
 // --- labels --------------------------------------------------------------------------------------
 
 // A place in the log, with the digest of the state there.

@@ -29,14 +29,15 @@ static void add_if_backup(void *ctx, const char *name)
 {
     struct wf_backup_source *s = ctx;
     struct wf_backup_name file;
-    if (wf_backup_name_read(name, &file) == WF_OK || wf_recovery_bundle_is_name(name) ||
-        g_strcmp0(name, s->state) == 0)
+    if (wf_backup_name_read(name, &file) == WF_OK || wf_backup_marker_read(name, &file) == WF_OK ||
+        wf_recovery_bundle_is_name(name) || g_strcmp0(name, s->state) == 0)
         g_ptr_array_add(s->names, g_strdup(name));
 }
 
 static int list_bucket(struct wf_backup_source *s, struct wf_settings settings, struct wf_err *err)
 {
     settings.s3_url = s->location;
+    s->listed_at = wf_clock_unix_ms();
     int rc = wf_s3_open(&s->s3, &settings, NULL, err);
     if (rc != WF_OK)
         return rc;

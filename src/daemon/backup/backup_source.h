@@ -10,9 +10,10 @@
 struct wf_backup_source {
     char *location;       // the folder, or s3://BUCKET/PREFIX
     char *state;          // the name of one state that was asked for; NULL: the newest, and its log
-    GPtrArray *names;     // of the files; for a bucket, only of backups and recovery bundles
+    GPtrArray *names;     // of the files; for a bucket, only of backups, markers and bundles
     struct wf_s3 *s3;     // NULL: a folder
     GPtrArray *downloads; // their paths
+    wf_unix_ms listed_at;
 };
 
 // Lists from, which is a folder or an S3 URL, and may end with the name of a state. settings has the endpoint,

@@ -14,16 +14,22 @@
 #include "daemon/backup/backup_source.h"
 #include "daemon/backup/bucket_check.h"
 #include "daemon/backup/migration_backup.h"
+#include "daemon/backup/prefix_guard.h"
 #include "daemon/runtime/thread.h"
 
 enum {
     POLL_MS = 1000, // for changed settings
     RETRY_MIN_MS = 1000,
     RETRY_MAX_MS = 30000,
+    WATCH_POLL_MS = 5000,
     LAST_UPLOADS_MS = 2000,
     DENIED_PAUSE_MS = 24 * 3600 * 1000, // listing a bucket that only grows is not free
     LISTED_MAX = 50000, // log files, and states, that one round of retention holds in memory
 };
+
+// Listings are a job of their own, so that their crashes do not stop uploads.
+static const struct wf_work upload_job = {.kind = WF_WORK_PAGING_JOB, .name = "backup-upload"},
+                            listing_job = {.kind = WF_WORK_JOB, .name = "bucket-check"};
 
 // What the node has stored in this run, or what the bucket has of that.
 struct progress {
@@ -36,6 +42,7 @@ struct progress {
 
 struct wf_backup_upload {
     const struct wf_config *config;
+    struct wf_backup_feed *feed;
     struct wf_backup_ages *ages;
     const struct wf_backup_metrics *metrics;
     pthread_t thread;
@@ -57,6 +64,10 @@ struct wf_backup_upload {
     int64_t check_at, repair_at;
     bool check_all; // the next check lists the files from before the newest state too
     bool repaired;  // files were uploaded again, and no check has found them yet
+    struct wf_prefix_guard guard;
+    bool owns_prefix;                // the guard has allowed uploads, and a state has arrived
+    int64_t marker_at;               // when a marker is due, unless a log is uploaded first
+    char marker[WF_BACKUP_NAME_MAX]; // the last one, or ""
 };
 
 static int64_t now_ms(void)
@@ -93,10 +104,10 @@ static int send_bundle(struct wf_backup_upload *u, struct wf_err *err)
     if (now.bundles == u->sent.bundles)
         return WF_OK;
     int rc = put(u, now.bundle, &missing, err);
-    if (rc != WF_OK && !missing) // an emptied folder gets a new state, and with it a new bundle
+    if (rc != WF_OK && !missing) // the log thread stores it again
         return rc;
     u->sent.bundles = now.bundles;
-    g_strlcpy(u->sent.bundle, missing ? "" : now.bundle, sizeof u->sent.bundle);
+    g_strlcpy(u->sent.bundle, now.bundle, sizeof u->sent.bundle);
     return WF_OK;
 }
 
@@ -124,10 +135,32 @@ static int send_logs(struct wf_backup_upload *u, struct wf_err *err)
         rc = put(u, name, &missing, err);
         if (missing)
             return WF_OK;
-        if (rc == WF_OK)
+        if (rc == WF_OK) {
             u->reach = log.to;
+            u->marker_at = now_ms() + WF_MARKER_INTERVAL_MS;
+        }
     }
     return rc;
+}
+
+// Shows a restored copy that this cluster still runs. Backups do not depend on markers, and credentials need
+// not allow deletions, so failures are left to the uploads and checks.
+static void send_marker(struct wf_backup_upload *u)
+{
+    struct wf_backup_name marker = u->sent.state;
+    char name[WF_BACKUP_NAME_MAX];
+    struct wf_err ignored;
+    if (!*marker.node || !u->feed->current || u->stop_at || now_ms() < u->marker_at)
+        return;
+    u->marker_at = now_ms() + WF_MARKER_INTERVAL_MS;
+    marker.kind = WF_BACKUP_LOG;
+    marker.time = wf_clock_unix_ms();
+    wf_backup_marker_write(&marker, name);
+    if (wf_s3_put_empty(u->s3, name, &ignored) != WF_OK)
+        return;
+    if (*u->marker && now_ms() >= u->trim_at)
+        (void)wf_s3_delete(u->s3, u->marker, &ignored);
+    g_strlcpy(u->marker, name, sizeof u->marker);
 }
 
 // Keeps the log current during slow work. A failure is repeated, and reported, after that work.
@@ -135,6 +168,7 @@ static void send_logs_meanwhile(void *ctx)
 {
     struct wf_err ignored;
     (void)send_logs(ctx, &ignored);
+    send_marker(ctx);
 }
 
 // Sends the pre-migration backups, which newer states may have overtaken.
@@ -175,6 +209,9 @@ static void note_listed(void *ctx, const char *name)
 {
     struct trimming *t = ctx;
     struct wf_backup_name file;
+    if (wf_backup_marker_read(name, &file) == WF_OK && t->expired->len < LISTED_MAX &&
+        strcmp(file.node, t->u->sent.state.node) == 0 && strcmp(name, t->u->marker) != 0)
+        g_ptr_array_add(t->expired, g_strdup(name));
     if (wf_backup_name_read(name, &file) != WF_OK || strcmp(file.node, t->u->sent.state.node) != 0)
         return;
     if (file.kind == WF_BACKUP_LOG
@@ -194,6 +231,9 @@ static int delete_expired(struct trimming *t, const struct wf_backup_policy *pol
                           struct wf_err *err)
 {
     struct wf_backup_upload *u = t->u;
+    if (wf_is_set_aside(&listing_job))
+        return wf_fail_set_aside(err);
+    WF_WORKING_WITHIN(&listing_job, WF_HANG_NEVER);
     int rc = wf_s3_list(u->s3, "", note_listed, t, err);
     wf_backup_shelf_sort(&t->listed);
     if (rc == WF_OK &&
@@ -260,10 +300,12 @@ static void apply_retention(struct wf_backup_upload *u)
 static struct wf_bucket_expected expected_in_bucket(struct wf_backup_upload *u)
 {
     const struct wf_backup_name *state = &u->sent.state;
-    struct wf_bucket_expected e = {*state, u->sent.bundle, state->incarnation, state->time};
+    struct wf_bucket_expected e = {*state,      u->sent.bundle, state->incarnation,
+                                   state->time, state->to,      u->feed};
     pthread_mutex_lock(&u->lock);
     for (const struct wf_backup_name *log = u->logs.files; log < u->logs.files + u->logs.n; log++) {
         e.incarnation = MAX(e.incarnation, log->incarnation);
+        e.reach = MAX(e.reach, log->to);
         if (log->to > state->to) // it is dated before the state if the clock was set back
             e.since = MIN(e.since, log->time);
     }
@@ -321,6 +363,17 @@ static int fail_other_writer(const struct wf_backup_upload *u, const struct wf_b
                    wf_rfc3339(file->time, when));
 }
 
+static int fail_unrelated(const struct wf_backup_upload *u, const struct wf_backup_name *file,
+                          struct wf_err *err)
+{
+    char when[WF_RFC3339_SIZE];
+    return wf_fail(err, WF_FAILED_PRECONDITION,
+                   "%s also has backups of an unrelated cluster (last written by %s at %s), which "
+                   "can make a restore fail. Give each cluster its own prefix with `watchfire "
+                   "settings set --s3-url`",
+                   u->settings->s3_url, file->node, wf_rfc3339(file->time, when));
+}
+
 // A successful upload does not prove that a restore will find the file. After a failure, the check
 // is repeated with each retry.
 static int check_bucket(struct wf_backup_upload *u, struct wf_err *err)
@@ -329,10 +382,15 @@ static int check_bucket(struct wf_backup_upload *u, struct wf_err *err)
     struct wf_bucket_contents found;
     if (!*u->sent.state.node || u->stop_at || now_ms() < u->check_at)
         return WF_OK;
+    if (wf_is_set_aside(&listing_job)) {
+        u->ages->bucket_status = WF_BUCKET_SET_ASIDE;
+        return WF_OK;
+    }
+    WF_WORKING_WITHIN(&listing_job, WF_HANG_NEVER);
     const struct wf_bucket_expected expected = expected_in_bucket(u);
     int rc = wf_bucket_check(u->s3, &expected, &found, err);
-    u->ages->bucket_unchecked = rc == WF_PERMISSION_DENIED;
     if (rc == WF_PERMISSION_DENIED) { // credentials that can only write are supported
+        u->ages->bucket_status = WF_BUCKET_DENIED;
         u->check_at = INT64_MAX;
         return WF_OK;
     }
@@ -342,9 +400,12 @@ static int check_bucket(struct wf_backup_upload *u, struct wf_err *err)
     if (rc != WF_OK)
         return rc;
     rc = repair(u, &found, interval_ms, err);
-    u->check_all = *found.other_writer.node != '\0';
-    if (u->check_all)
+    u->check_all = *found.other_writer.node || *found.unrelated.node;
+    u->ages->bucket_status = u->repaired || u->check_all ? WF_BUCKET_PENDING : WF_BUCKET_COMPLETE;
+    if (*found.other_writer.node)
         return fail_other_writer(u, &found.other_writer, err);
+    if (*found.unrelated.node)
+        return fail_unrelated(u, &found.unrelated, err);
     if (rc == WF_OK)
         u->check_at = now_ms() + interval_ms;
     return rc;
@@ -352,10 +413,11 @@ static int check_bucket(struct wf_backup_upload *u, struct wf_err *err)
 
 // --- the thread ---
 
-// True while the folder's newest state is encrypted to a key that has been replaced.
-static bool has_outdated_key(const struct wf_backup_upload *u)
+// False until the folder has a state under the current backup key. Nothing is uploaded meanwhile, because the
+// previous key may be an attacker's.
+static bool has_usable_state(struct wf_backup_upload *u)
 {
-    return g_strcmp0(u->ages->state_key, wf_backup_keys_now(u->config->backup).public_key) != 0;
+    return g_strcmp0(u->ages->state_key, wf_backup_keys_now(u->config->backup).public_key) == 0;
 }
 
 static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
@@ -372,6 +434,9 @@ static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
     if (rc != WF_OK)
         return rc;
     u->sent.state = state;
+    u->owns_prefix = true;
+    wf_prefix_guard_reset(&u->guard);
+    u->marker_at = now_ms() + WF_MARKER_INTERVAL_MS;
     u->sent.spared_due = true;
     u->check_at = 0;
     u->check_all = true;
@@ -380,6 +445,37 @@ static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
     rc = send_logs(u, err);
     apply_retention(u);
     return rc;
+}
+
+static int ask_guard(struct wf_backup_upload *u, bool *is_free, struct wf_err *err)
+{
+    const struct wf_prefix_request request = {u->s3, u->settings->s3_url, u->config->data_dir,
+                                              stored(u).state.incarnation,
+                                              !wf_is_set_aside(&listing_job)};
+    WF_WORKING_WITHIN(&listing_job, WF_HANG_NEVER);
+    int rc = wf_prefix_guard_ask(&u->guard, &request, is_free, err);
+    u->ages->bucket_status = *is_free ? WF_BUCKET_PENDING : WF_BUCKET_WATCHED;
+    if (!*is_free)
+        u->retry_at = now_ms() + WATCH_POLL_MS;
+    return rc;
+}
+
+static int upload_and_check(struct wf_backup_upload *u, struct wf_err *err)
+{
+    bool is_free = u->owns_prefix;
+    if (wf_is_set_aside(&upload_job))
+        return wf_fail_set_aside(err);
+    WF_WORKING_WITHIN(&upload_job, WF_HANG_NEVER);
+    int rc = is_free ? WF_OK : ask_guard(u, &is_free, err);
+    if (!is_free)
+        return rc;
+    rc = catch_up(u, err);
+    if (rc == WF_OK)
+        rc = send_spared(u, err);
+    if (rc != WF_OK)
+        return rc;
+    send_marker(u);
+    return check_bucket(u, err);
 }
 
 // err is NULL after a success.
@@ -430,7 +526,8 @@ static void follow_settings(struct wf_backup_upload *u)
     u->settings = now;
     u->retry_at = u->retry_ms = u->trim_at = u->check_at = u->repair_at = 0;
     u->repaired = false;
-    u->ages->bucket_unchecked = false;
+    u->ages->bucket_status = WF_BUCKET_PENDING;
+    wf_prefix_guard_reset(&u->guard);
     if (now->uploads_suspended) // the logs of the pause must not be sent afterwards
         g_clear_pointer(&u->address, g_free);
     u->sent.bundles = 0; // uploading it again tests the new settings at once
@@ -451,6 +548,8 @@ static void follow_settings(struct wf_backup_upload *u)
         g_free(u->address);
         u->address = g_strdup(wf_s3_address(u->s3));
         u->sent = (struct progress){.bundles = 0};
+        u->owns_prefix = false;
+        *u->marker = '\0';
         u->reach = 0;
     }
 }
@@ -467,7 +566,6 @@ static void await_work(struct wf_backup_upload *u)
 
 static void *run(void *arg)
 {
-    static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "backup-upload"};
     struct wf_backup_upload *u = arg;
     struct wf_err err;
     pthread_setname_np(pthread_self(), "wf-backup-s3");
@@ -476,14 +574,9 @@ static void *run(void *arg)
         await_work(u);
         last = u->stop_at != 0;
         follow_settings(u);
-        if (!u->s3 || now_ms() < u->retry_at || has_outdated_key(u))
+        if (!u->s3 || now_ms() < u->retry_at || !has_usable_state(u))
             continue;
-        WF_WORKING_WITHIN(&job, WF_HANG_NEVER);
-        int rc = wf_is_set_aside(&job) ? wf_fail_set_aside(&err) : catch_up(u, &err);
-        if (rc == WF_OK)
-            rc = send_spared(u, &err);
-        if (rc == WF_OK)
-            rc = check_bucket(u, &err);
+        int rc = upload_and_check(u, &err);
         if (rc != WF_CANCELLED)
             report(u, rc == WF_OK ? NULL : &err);
     }
@@ -526,12 +619,13 @@ void wf_backup_upload_add(struct wf_backup_upload *u, const char *name)
 }
 
 struct wf_backup_upload *wf_backup_upload_new(const struct wf_config *config,
-                                              struct wf_backup_ages *ages,
+                                              struct wf_backup_feed *feed,
                                               const struct wf_backup_metrics *metrics)
 {
     struct wf_backup_upload *u = g_new0(struct wf_backup_upload, 1);
     u->config = config;
-    u->ages = ages;
+    u->feed = feed;
+    u->ages = &feed->ages;
     u->metrics = metrics;
     pthread_mutex_init(&u->lock, NULL);
     pthread_cond_init(&u->wake, NULL);
@@ -560,6 +654,7 @@ void wf_backup_upload_free(struct wf_backup_upload *u)
     wf_backup_shelf_free(&u->logs);
     pthread_cond_destroy(&u->wake);
     pthread_mutex_destroy(&u->lock);
+    wf_prefix_guard_reset(&u->guard);
     g_free(u->address);
     g_free(u);
 }

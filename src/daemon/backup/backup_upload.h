@@ -5,15 +5,15 @@
 #ifndef WF_DAEMON_BACKUP_UPLOAD_H
 #define WF_DAEMON_BACKUP_UPLOAD_H
 
-#include "api/core/node_ask.h"
 #include "base/telemetry/metrics.h"
+#include "daemon/backup/backup_feed.h"
 #include "daemon/runtime/config.h"
 
 struct wf_backup_upload;
 
-// Main thread. The arguments must outlive the uploader, which reports in ages and counts in metrics.
+// Main thread. The arguments must outlive the uploader, which reports in feed->ages and counts in metrics.
 struct wf_backup_upload *wf_backup_upload_new(const struct wf_config *config,
-                                              struct wf_backup_ages *ages,
+                                              struct wf_backup_feed *feed,
                                               const struct wf_backup_metrics *metrics);
 int wf_backup_upload_start(struct wf_backup_upload *u, struct wf_err *err);
 // Uploads what it can in a few seconds. Returns false if the thread is stuck; u may then not be freed.

@@ -33,6 +33,18 @@ static void note_incarnation(struct listing *l, const struct wf_backup_name *fil
         keep_latest(&l->older, file);
 }
 
+// Files before the node's state do no harm, because a restore starts from the highest index. A node
+// without a quorum may have missed that a member joined.
+static bool is_unrelated(const struct wf_bucket_expected *e, const struct wf_backup_name *file)
+{
+    if (file->incarnation != e->incarnation || !e->feed->current ||
+        (file->to < e->state.to && file->time <= e->state.time))
+        return false;
+    if (strcmp(file->node, e->state.node) != 0)
+        return !wf_backup_feed_knows(e->feed, file->node);
+    return file->to > (file->kind == WF_BACKUP_STATE ? e->state.to : e->reach);
+}
+
 static void note_name(void *ctx, const char *name)
 {
     struct listing *l = ctx;
@@ -43,6 +55,8 @@ static void note_name(void *ctx, const char *name)
     if (wf_backup_name_read(name, &file) != WF_OK)
         return;
     note_incarnation(l, &file);
+    if (is_unrelated(l->expected, &file))
+        keep_latest(&l->contents->unrelated, &file);
     if (strcmp(file.node, state->node) != 0 || file.incarnation < state->incarnation)
         return;
     if (file.kind == WF_BACKUP_STATE)

@@ -4,7 +4,7 @@
 #ifndef WF_DAEMON_BUCKET_CHECK_H
 #define WF_DAEMON_BUCKET_CHECK_H
 
-#include "daemon/backup/backup_format.h"
+#include "daemon/backup/backup_feed.h"
 #include "daemon/backup/s3.h"
 
 // What the node has uploaded.
@@ -13,6 +13,8 @@ struct wf_bucket_expected {
     const char *bundle;          // "": none
     uint64_t incarnation;        // of the node's newest file
     wf_unix_ms since;            // files dated earlier need not be listed; 0: list all
+    uint64_t reach;              // the highest index that the node has stored
+    struct wf_backup_feed *feed; // knows the cluster's members
 };
 
 struct wf_bucket_contents {
@@ -21,6 +23,8 @@ struct wf_bucket_contents {
     // The latest file of a cluster that has run beside this one, such as a restored copy. A restore
     // would refuse such a bucket, or restore the other cluster. Its node is "" if there is none.
     struct wf_backup_name other_writer;
+    // Likewise, the latest file of an unrelated cluster with the same incarnation.
+    struct wf_backup_name unrelated;
 };
 
 // Returns the errors of wf_s3_list().

@@ -280,6 +280,11 @@ int wf_s3_put(struct wf_s3 *s3, const char *name, int fd, struct wf_err *err)
     return rc == WF_OK ? rc : wf_wrap(err, rc, "cannot upload to %s", s3->location);
 }
 
+int wf_s3_put_empty(struct wf_s3 *s3, const char *name, struct wf_err *err)
+{
+    return put_bytes(s3, name, NULL, -1, 0, err);
+}
+
 // --- other operations ---
 
 int wf_s3_get(struct wf_s3 *s3, const char *name, FILE *out, struct wf_err *err)

@@ -35,6 +35,7 @@ const char *wf_s3_address(const struct wf_s3 *s3);
 
 // Stores the content of an open file. Needs only the permission s3:PutObject.
 int wf_s3_put(struct wf_s3 *s3, const char *name, int fd, struct wf_err *err);
+int wf_s3_put_empty(struct wf_s3 *s3, const char *name, struct wf_err *err);
 // Writes an object to out, which must be an empty file.
 int wf_s3_get(struct wf_s3 *s3, const char *name, FILE *out, struct wf_err *err);
 // Deleting a missing object succeeds.
