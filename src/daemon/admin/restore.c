@@ -16,6 +16,7 @@
 #include "base/s3_url.h"
 #include "daemon/admin/begin.h"
 #include "daemon/admin/founders.h"
+#include "daemon/admin/undone_rotations.h"
 #include "daemon/backup/backup_file.h"
 #include "daemon/backup/backup_shelf.h"
 #include "daemon/backup/prefix_guard.h"
@@ -702,6 +703,8 @@ static int found(struct restore *r, const char *without, bool configured, struct
         rc = wf_prefix_guard_prepare(r->o->source, r->dir.path, err);
     if (rc == WF_OK)
         wf_founders_revive(r->config->bootstrap, r->state);
+    if (rc == WF_OK)
+        rc = wf_note_undone_rotations(r->state, r->config, r->o->bundles, r->until, err);
     if (rc == WF_OK)
         rc = wf_state_lose_time(r->state, r->begins, err);
     if (rc == WF_OK)

@@ -24,9 +24,10 @@ struct wf_restore_options {
     // wf_founders_find()). If configured is true, it starts with the members of config->bootstrap instead.
     const char *without;
     bool configured;
-    bool expired;    // a signature counts although its certificate has ended
-    const char *key; // NULL: ask for the backup key
-    bool trial;      // do not ask whether the old cluster is running
+    bool expired;          // a signature counts although its certificate has ended
+    const char *key;       // NULL: ask for the backup key
+    bool trial;            // do not ask whether the old cluster is running
+    const GArray *bundles; // the recovery bundles, if the caller has read them
     // For a node that has no certificate yet; otherwise NULL. Called when the backups are verified and
     // replayed, before the log is created. The caller then prints the result.
     int (*replayed)(void *ctx, const struct wf_restored *restored, struct wf_err *err);

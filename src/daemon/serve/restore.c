@@ -353,6 +353,7 @@ static int fill_directory(struct restore *r, struct wf_err *err)
                                                .expired = r->o->expired,
                                                .key = r->key,
                                                .trial = r->o->check,
+                                               .bundles = r->bundles,
                                                .replayed = on_replayed,
                                                .ctx = r};
     int rc = open_source(r, err);
@@ -476,7 +477,8 @@ static void report_restore(const struct restore *r)
            "  4. Repeat the revocations and redactions that were made after the backup.\n",
            dir);
     if (r->old_members->len > 0)
-        printf("  5. Keep the old servers off; they would run as a second cluster:\n%s",
+        printf("  5. Keep the old servers off; they would run as a second cluster:\n%s"
+               "     Their files still hold keys: `watchfire doctor` says which to replace.\n",
                r->old_members->str);
 }
 

@@ -11,6 +11,7 @@
 #include "state/core/rows.h"
 #include "state/core/streaks.h"
 #include "state/core/schema.h"
+#include "state/members/old_keys.h"
 
 enum { PEM_MAX = 8192 };
 
@@ -240,6 +241,7 @@ static void retire(struct wf_op *op, const struct wf_ca *ca)
 {
     wf_db_run(&op->s->db, "UPDATE cluster_cas SET retired = 1, sealed_key = NULL WHERE id = ?", "i",
               (int64_t)ca->shown->id);
+    wf_old_keys_replaced(op, WF_OLD_CA, ca->shown->id);
 }
 
 static void advance(struct wf_op *op)

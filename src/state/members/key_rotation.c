@@ -11,6 +11,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/schema.h"
+#include "state/members/old_keys.h"
 
 static int64_t get(struct wf_db *db, const char *name, const char *of)
 {
@@ -187,6 +188,7 @@ static void reencrypt(struct wf_op *op, const Wf__Reencryption *r)
         return;
     const char *fingerprint = wf_arena_cut(op->arena, current, WF_KEY_FINGERPRINT);
     set(op, "finished", "", op->time);
+    wf_old_keys_replaced(op, WF_OLD_ENCRYPTION_KEY, get(&op->s->db, "rotation", ""));
     wf_cluster_event(op, WF__CLUSTER_ACTION__KEY_ROTATED, "", fingerprint,
                      wf_arena_printf(op->arena,
                                      "The encryption key was rotated; its fingerprint is %s",

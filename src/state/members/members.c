@@ -14,6 +14,7 @@
 #include "state/core/rows.h"
 #include "state/members/invitations.h"
 #include "state/members/liveness.h"
+#include "state/members/old_keys.h"
 #include "state/members/paths.h"
 #include "state/members/set_aside_alerts.h"
 #include "state/members/stand_ins.h"
@@ -396,6 +397,7 @@ static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool ane
         wf_stand_ins_forget(op, gone[i]);
         wf_liveness_forget(op, gone[i]);
         wf_paths_forget(op, gone[i]);
+        wf_old_keys_note_removal(op, gone[i], anew && c->restored);
         wf_set_aside_forget(op, gone[i]);
     }
 }
