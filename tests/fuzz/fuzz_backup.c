@@ -16,9 +16,12 @@ static void read_name(const uint8_t *data, size_t size)
     size_t n = size < sizeof text ? size : sizeof text - 1;
     memcpy(text, data, n);
     text[n] = '\0';
-    if (wf_backup_name_read(text, &name) != WF_OK)
+    if (wf_backup_name_read(text, &name) == WF_OK)
+        wf_backup_name_write(&name, again);
+    else if (wf_backup_marker_read(text, &name) == WF_OK)
+        wf_backup_marker_write(&name, again);
+    else
         return;
-    wf_backup_name_write(&name, again);
     WF_ASSERT(strcmp(text, again) == 0 && !strchr(text, '/'));
 }
 
