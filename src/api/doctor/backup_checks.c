@@ -1,6 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 // The doctor's checks of this node's backups.
+#include <string.h>
+
 #include "api/doctor/diagnosis.h"
+#include "port/settings.h"
+#include "state/members/settings.h"
+
+// Returns why the node does not know that its backups would restore, or NULL.
+static const char *why_unchecked(const struct wf_backup_ages *b)
+{
+    static const char *const reasons[] = {
+        [WF_BUCKET_PENDING] = "its bucket has not been checked yet",
+        [WF_BUCKET_WATCHED] =
+            "it was restored, and waits to see that no other cluster uses the prefix",
+        [WF_BUCKET_DENIED] = "its credentials may not list the bucket; allow s3:ListBucket",
+        [WF_BUCKET_SET_ASIDE] = "it has set bucket checks aside after crashes",
+        [WF_BUCKET_COMPLETE] = NULL,
+    };
+    const char *key = wf_settings_now()->backup_key, *used = b->state_key;
+    if (!b->state)
+        return "it has written no backup yet";
+    if (key && used && strcmp(key, used) != 0)
+        return "it has no full backup for the new backup key yet";
+    return b->bucket ? reasons[b->bucket_status] : NULL;
+}
+
+static void check_key(struct wf_diagnosis *d)
+{
+    struct wf_backup_key_state key;
+    struct wf_err ignored; // the checks of the lists report a state that cannot be read
+    if (wf_state_backup_key(d->reader, &d->arena, &key, &ignored) == WF_OK && key.suspended)
+        wf_doctor_add(d, WF_PROBLEM_BACKUP_KEY_SUSPENDED, "",
+                      "a revoked credential has set the backup key, so you may be unable to "
+                      "decrypt new backups",
+                      NULL)
+            ->cause = wf_problems[WF_PROBLEM_BACKUPS_UNSAFE].code; // it can pause the uploads
+}
 
 void wf_doctor_check_backups(struct wf_diagnosis *d, const char *node)
 {
@@ -11,6 +46,8 @@ void wf_doctor_check_backups(struct wf_diagnosis *d, const char *node)
             ->alerting = WF__DOCTOR_ALERTING__ADVICE;
         return;
     }
+    check_key(d);
+    const char *unchecked = why_unchecked(b);
     wf_unix_ms log = b->log;
     pthread_mutex_t *lock = (pthread_mutex_t *)&b->lock;
     pthread_mutex_lock(lock);
@@ -27,11 +64,8 @@ void wf_doctor_check_backups(struct wf_diagnosis *d, const char *node)
     else if (b->state_fails || b->log_fails ||
              wf_clock_unix_ms() - (log ? log : b->since) > WF_BACKUP_LATE_MS)
         wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node, "its backups are failing", NULL);
-    else if (!log && !b->state)
-        wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node, "it has written no backup yet");
-    else if (b->bucket_status == WF_BUCKET_DENIED)
-        wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node,
-                       "its credentials may not list the bucket; allow s3:ListBucket");
+    else if (unchecked)
+        wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node, unchecked);
     if (b->own_disk && !b->bucket)
         wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node,
                       "its backups are on its own disk, and would be lost with it",
@@ -46,6 +80,6 @@ void wf_doctor_check_backups(struct wf_diagnosis *d, const char *node)
         wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node,
                       "its bucket lacks the encryption key and the CA certificate, which a restore "
                       "needs",
-                      "run `watchfired recovery-key`, and set backup.recovery_key")
+                      "give your backup key to `watchfire settings backup-key --import`")
             ->alerting = WF__DOCTOR_ALERTING__ADVICE;
 }

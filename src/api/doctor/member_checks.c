@@ -163,7 +163,14 @@ static void check_setting(struct wf_diagnosis *d, const struct wf_node_status *s
     for (unsigned i = 0; i < s->n; i++)
         values[i] = value_of(d->reports[i], key);
     struct difference found = compare(d, s, values);
-    if (found.subject)
+    if (found.subject && strcmp(key, "backup.key") == 0)
+        wf_doctor_add(d, WF_PROBLEM_BACKUP_KEYS_DIFFER, found.subject,
+                      WF_DOCTOR_TEXT(d,
+                                     "the servers have different backup keys, so a restore can "
+                                     "fail with each of them: %s",
+                                     found.text),
+                      NULL);
+    else if (found.subject)
         wf_doctor_add(
             d, WF_PROBLEM_SETTINGS_DIFFER, found.subject,
             WF_DOCTOR_TEXT(d, "%s differs between servers: %s", key, found.text),

@@ -135,7 +135,7 @@ static void warn_of_backups(const struct wf_node_status *s, const struct wf_back
     else if (b && b->bucket && !b->bundles)
         add(w, WF_PROBLEM_BACKUPS_UNSAFE,
             "the bucket lacks the encryption key and the CA certificate, which a restore needs: "
-            "run `watchfired recovery-key`, and set backup.recovery_key");
+            "give your backup key to `watchfire settings backup-key --import`");
 }
 
 // Names an enabled provider whose secret this node cannot open. All nodes may have the same wrong key.
