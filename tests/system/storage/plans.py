@@ -11,8 +11,7 @@ from lib import Cluster, check
 GROWING = set("events requests alerts pages ledger paged marks sitreps status_posts bulletins corrections quiet".split())
 MAY_WALK = {
     "SELECT seq, hash FROM events ORDER BY seq DESC LIMIT 1": "one row",
-    "SELECT made_at FROM pages WHERE kind = 1 AND (NOT ? OR EXISTS(SELECT 1 FROM told WHERE page = id AND rank < ?))"
-    " ORDER BY id DESC LIMIT 1 OFFSET ?": "only in a private copy, which is small",
+    "SELECT made_at FROM pages WHERE kind = 1 ORDER BY id DESC LIMIT 1 OFFSET ?": "only in a private copy, which is small",
     "UPDATE pages SET made_at = made_at - ? WHERE made_at > ?": "once, when the cluster's time is set back",
     "UPDATE requests SET at = at - ? WHERE at > ?": "the same",
 }

@@ -206,11 +206,17 @@ wf_unix_ms wf_alone_turn(struct wf_op *op, int64_t contact, wf_unix_ms allowed)
     int64_t urgent = wf_db_int(
         db, 0, "SELECT 1 FROM waiting WHERE contact = ? AND kind = 1 AND may_pass < 2 AND rank < ?",
         "ii", contact, (int64_t)WF_RANK_LOW);
-    wf_unix_ms busy =
-        wf_db_int(db, 0,
-                  "SELECT made_at FROM pages WHERE kind = 1 AND (NOT ? OR EXISTS(SELECT 1 FROM told"
-                  " WHERE page = id AND rank < ?)) ORDER BY id DESC LIMIT 1 OFFSET ?",
-                  "iii", urgent, (int64_t)WF_RANK_LOW, (int64_t)WF_GASP_PAGES_MINUTE - 1);
+    wf_unix_ms busy = wf_db_int(
+        db, 0, "SELECT made_at FROM pages WHERE kind = 1 ORDER BY id DESC LIMIT 1 OFFSET ?", "i",
+        (int64_t)WF_GASP_PAGES_MINUTE - 1);
+    if (busy != 0 && urgent)
+        busy = wf_db_int(
+            db, 0,
+            "SELECT made_at FROM pages WHERE id > (SELECT max(id) FROM pages) - ? AND kind = 1"
+            " AND EXISTS(SELECT 1 FROM told WHERE page = id AND rank < ?)"
+            " ORDER BY id DESC LIMIT 1 OFFSET ?",
+            "iii", 20 * (int64_t)WF_GASP_PAGES_MINUTE, (int64_t)WF_RANK_LOW,
+            (int64_t)WF_GASP_PAGES_MINUTE - 1);
 
     enum { RECHECK_MS = 250 };
     wf_unix_ms turn = wanted + alone->stagger_ms;
