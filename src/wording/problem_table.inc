@@ -236,6 +236,41 @@ PROBLEM(PROBE_REGION_IMPAIRED, REGIONS, WARNING, OWN_ALERT, "runbooks/network",
           "Region * is vantage-impaired: it cannot reach its canaries or most targets, so its probe "
           "results are ignored"))
 
+HEADING("Real traffic")
+PROBLEM(DELETED_KEY_REFUSED, SERVICES, CRITICAL, URGENT, "runbooks/deleted-key",
+    "A sender still uses an integration key that was deleted. It is urgent only once for each key",
+    "give the sender a new key, or turn it off")
+PROBLEM(HEARTBEAT_REFUSED, SERVICES, WARNING, LOW, "runbooks/refused-traffic",
+    "A job still pings a heartbeat that was deleted, or moved to another service",
+    "remove the ping from the job, create the heartbeat again, or use a key of its service")
+PROBLEM(OLD_HOSTNAME_IN_USE, PUBLIC_URL, WARNING, LOW, "runbooks/refused-traffic",
+    "Senders still use an earlier public hostname. It becomes urgent shortly before that certificate expires",
+    "change the senders' URLs")
+PROBLEM(OLD_CA_IN_USE, CERTIFICATES, WARNING, LOW, "runbooks/refused-traffic",
+    "TLS handshakes fail over a certificate, within a week after a CA was dropped",
+    "give senders the output of `watchfire ca show -q`, and issue their certificates again")
+PROBLEM(HOTLINE_REFUSED, PROVIDERS, WARNING, LOW, "runbooks/refused-traffic",
+    "Calls to a hotline that used to work have a wrong signature",
+    "check its provider's secret and the number's webhook URL, then call the number")
+PROBLEM(HOTLINE_WRONG_URL, PROVIDERS, CRITICAL, URGENT, "runbooks/refused-traffic",
+    "Twilio signs a hotline's calls for another URL than the public URL",
+    "make the number's webhook URL start with the public URL, then call the number")
+PROBLEM(PRIMARY_WEBHOOK_REFUSED, SERVICES, WARNING, LOW, "runbooks/refused-traffic",
+    "A primary pager's webhooks used to work, and now have a wrong signature or secret",
+    "store the webhook's current secret, and send a test event")
+PROBLEM(PRIMARY_SILENT, SERVICES, WARNING, LOW, "runbooks/refused-traffic",
+    "Watchfire took over an alert for lack of a webhook, and no webhook has arrived since",
+    "check that the vendor receives the alerts, and that its webhook is enabled")
+PROBLEM(MAILBOX_SENDER_REFUSED, SERVICES, WARNING, LOW, "runbooks/refused-traffic",
+    "A mailbox that has had alerts now gets emails only from senders that it does not allow",
+    "read its newest emails, and allow their sender if it is yours")
+PROBLEM(CHAT_CHANNEL_FAILING, PROVIDERS, WARNING, LOW, "runbooks/refused-traffic",
+    "One chat channel refuses posts, although its provider works",
+    "unarchive the channel, invite the bot, or choose another channel")
+PROBLEM(PROBE_NOT_RUNNING, SERVICES, WARNING, LOW, "runbooks/probe-not-running",
+    "No region checks a probe's target",
+    "correct the probe, or pause it")
+
 HEADING("Addresses and certificates")
 PROBLEM(ADDRESS_UNREACHABLE, INTAKE, CRITICAL, OWN_ALERT, "runbooks/broken-path",
     "A server does not accept new connections at its advertised address",
@@ -432,6 +467,21 @@ PROBLEM(BACKUPS_UNSAFE, BACKUPS, WARNING, LOW, "runbooks/backup-failure",
     "the node's log has the error",
     .needs_network = true, .one_alert = true,
     ALERT("backup/", SELF_MONITORING, "Backups of node * are failing: check its log"))
+PROBLEM(BACKUP_KEYS_DIFFER, BACKUPS, WARNING, LOW, "runbooks/backup-failure",
+    "The servers encrypt their backups to different keys",
+    "run `watchfire settings backup-key`, which sets one key on all servers")
+PROBLEM(BACKUP_KEY_SUSPENDED, BACKUPS, WARNING, LOW, "runbooks/backup-failure",
+    "A revoked credential has set the backup key",
+    "replace it with `watchfire settings backup-key`. If you have the key and trust it, run `watchfire grant adopt setting/backup_key`")
+PROBLEM(REMOVED_SERVER_HAS_KEYS, CERTIFICATES, WARNING, LOW, "runbooks/old-keys",
+    "A server that had the CA key was removed, and the CA or the encryption key was not rotated since",
+    "run `watchfire cluster rotate-key`, then `watchfire ca add` and `watchfire ca drop`")
+PROBLEM(ROTATION_UNDONE, CERTIFICATES, WARNING, LOW, "runbooks/old-keys",
+    "A restore has undone a rotation of the CA or the encryption key",
+    "run `watchfire cluster rotate-key`, then `watchfire ca add` and `watchfire ca drop`")
+PROBLEM(CONNECTIONS_EXHAUSTED, INTAKE, WARNING, LOW, "runbooks/broken-path",
+    "A server refuses connections, because it is out of file descriptors or one address has too many connections",
+    "find the client that leaks connections with `ss -tn` on that server, or raise LimitNOFILE= of its service")
 PROBLEM(WORK_SET_ASIDE, CRASHES, CRITICAL, OWN_ALERT, "runbooks/crashes",
     "A server has [set work aside](crashes.md) that crashed it twice",
     "report the bug with `watchfire debug`, remove the cause, and run `watchfire cluster retry`",
@@ -464,7 +514,3 @@ PROBLEM(OUTSIDE_HEARTBEAT_FAILING, HEARTBEAT, WARNING, LOW, "operate/monitoring"
     "A server's last external heartbeat failed",
     "check the monitor, and set its URL with `watchfire settings set --heartbeat-url URL`",
     .needs_network = true)
-#include "wording/rows_low.inc"
-#include "wording/rows_backups.inc"
-#include "wording/rows_traffic.inc"
-#include "wording/rows_causes.inc"
