@@ -177,7 +177,8 @@ static void list_in_effect(struct wf_arena *a, Wf__GetSettingsResponse *r)
     const char *const values[] = {WF_SETTINGS_TEXTS(VALUE)};
     const enum wf_setting_source origin_of[] = {WF_SETTINGS_TEXTS(SOURCE)};
     for (unsigned i = 0; i < N_KEYS; i++) {
-        if (origin_of[i] == WF_SETTING_UNSET)
+        // Every file has a backup key, which overrides nothing.
+        if (origin_of[i] == WF_SETTING_UNSET || (i == AT_backup_key && IS_LOCAL(s, backup_key)))
             continue;
         Wf__NodeSetting *row = wf_arena_message(a, &wf__node_setting__descriptor);
         row->key = keys[i];
