@@ -120,7 +120,7 @@ static struct wf_path_cause cause_by_tests(struct wf_arena *a, const struct wf_p
     return (struct wf_path_cause){.key = key};
 }
 
-// Returns the end of the path that has failed the test for lack of descriptors, or NULL.
+// Returns the end of the path that has failed the test for lack of descriptors, or "".
 static const char *exhausted_end(const struct wf_path_evidence *e, const Wf__PathTest *t)
 {
     bool unreachable = t->outcome == WF__PATH_OUTCOME__UNREACHABLE;
@@ -129,14 +129,14 @@ static const char *exhausted_end(const struct wf_path_evidence *e, const Wf__Pat
     if ((unreachable || t->outcome == WF__PATH_OUTCOME__DNS_FAILED) &&
         (wf_member_conditions(e->node, t->from) & WF_NODE_NO_DESCRIPTORS))
         return t->from;
-    return NULL;
+    return "";
 }
 
 struct wf_path_cause wf_path_cause(struct wf_arena *a, const struct wf_path_evidence *e,
                                    const Wf__PathTest *t)
 {
     const char *server = exhausted_end(e, t);
-    if (!server)
+    if (!*server)
         return cause_by_tests(a, e, t);
     return (struct wf_path_cause){
         wf_arena_printf(a, "address/%s", server),
