@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/doctor/diagnosis.h"
+#include "api/doctor/path_results.h"
 #include "base/text/words.h"
 #include "port/address.h"
 #include "proto/time.h"
@@ -60,6 +61,10 @@ static void report_hostname(struct wf_diagnosis *d, const struct wf_streak *s)
         WF_DOCTOR_TEXT(d, "change the URLs of monitoring systems, hotlines and webhooks to %s",
                        current));
     wf_doctor_critical_if(urgent, f)->cause = WF_DOCTOR_TEXT(d, "old-hostname/%s", s->name);
+    // The new hostname may be mistyped, and senders cannot move to it yet.
+    if (!urgent && wf_settings_now()->acme_directory &&
+        !wf_state_acme_valid(d->reader, current, d->now))
+        f->cause = WF_CAUSE_PUBLIC_HOSTNAME;
     f->alerting = urgent ? WF__DOCTOR_ALERTING__URGENT : WF__DOCTOR_ALERTING__LOW;
 }
 
