@@ -101,17 +101,28 @@ static bool url_works(const Wf__MemberReport *report)
     return false;
 }
 
+static bool url_has_worked(const Wf__MemberReport *report)
+{
+    for (size_t i = 0; i < report->n_tests; i++)
+        if (report->tests[i]->kind == WF__PATH_KIND__URL && report->tests[i]->worked_before)
+            return true;
+    return url_works(report);
+}
+
 // Only a path that has worked gets an alert from state/members/paths.h. Senders may not need a
 // path that a firewall closes only for some servers, or a public port behind a working URL.
 static void note_never_worked(const struct survey *v, const Wf__MemberReport *by,
                               const Wf__PathTest *t, Wf__DoctorFinding *f)
 {
     bool harmless = wf_path_passes_elsewhere(&v->evidence, t) ||
-                    (t->kind == WF__PATH_KIND__PUBLIC && url_works(by));
+                    (t->kind == WF__PATH_KIND__PUBLIC && url_has_worked(by));
     f->alerting = harmless ? WF__DOCTOR_ALERTING__ADVICE : WF__DOCTOR_ALERTING__LOW;
     if (!harmless)
         f->description = WF_DOCTOR_TEXT(v->d, "this address has never worked: %s", f->problem);
-    if (!harmless && t->kind != WF__PATH_KIND__ADDRESS)
+    // A public port is dialled by its server's name, so a failed lookup is not the hostname's fault.
+    if (!harmless &&
+        (t->kind == WF__PATH_KIND__URL ||
+         (t->kind == WF__PATH_KIND__PUBLIC && t->outcome != WF__PATH_OUTCOME__DNS_FAILED)))
         f->cause = WF_CAUSE_PUBLIC_HOSTNAME;
 }
 
