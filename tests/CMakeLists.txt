@@ -94,6 +94,9 @@ target_link_libraries(test_proto_pack PRIVATE wf_test_service) # has fields of e
 target_link_libraries(test_api_comments PRIVATE wf_terraform_plugin)
 target_link_options(test_api_comments PRIVATE -Wl,--wrap=wf_schema_embedded)
 
+# Skips the time for which a problem must last.
+target_link_options(test_api_problem_codes PRIVATE -Wl,--wrap=uv_now)
+
 # These check formatted text, and render it without a parser process.
 foreach(test markdown_markdown api_updates notify_email postmortem_document replies_link_page site_render)
   target_link_libraries(test_${test} PRIVATE wf_commonmark)

@@ -57,6 +57,8 @@ static void answer_node(struct world *w, struct wf_node_ask *n)
         wf_ask_set_err(&n->ask, &err);
     } else if (n->kind == WF_ASK_STATUS && w->status) {
         n->status = *w->status;
+        if (w->gossip)
+            n->gossip = *w->gossip;
     }
 }
 

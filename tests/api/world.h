@@ -32,6 +32,7 @@ struct world {
     int member_code;                     // what changes of members come to
     void (*at_work)(bool on);            // told when the api is, and the node is not; or NULL
     const struct wf_node_status *status; // what is told of the node, by who set it; NULL: nothing
+    const struct wf_gossip_view *gossip; // returned with the status; may be NULL
 };
 
 // What the disk has free. In place of the real one for all tests of the api.

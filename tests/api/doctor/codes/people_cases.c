@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+// Problems of people, schedules and rules.
+#include "api/jobs/jobs.h"
+#include "base/limits/schedules.h"
+#include "cases.h"
+
+static const char *schedule_from(const char *start)
+{
+    return TEXT(
+        "{'schedule':{'name':'ops','timeZone':'UTC','layers':[{'name':'all','users':['ada'],"
+        "'unit':'TURN_UNIT_WEEK','length':1,'firstHandover':'%.16s'}]}}",
+        start);
+}
+
+static void add_schedule(void)
+{
+    call("ScheduleService/CreateSchedule", "%s", schedule_from(time_in(-DAY_MS)));
+}
+
+static void set_steps(const char *steps)
+{
+    call("PolicyService/UpdatePolicy", "{'policy':{'name':'p','steps':[%s]},'updateMask':'steps'}",
+         steps);
+}
+
+// The first responder stays reachable, so that a fault of the second one has low urgency.
+static void make_ada_second(void)
+{
+    set_steps("{'users':['ricardo']},{'users':['ada']}");
+}
+
+static void shifts_end(bool broken)
+{
+    if (broken) {
+        world_pass(cluster.world, WF_SHIFTS_DAYS * DAY_MS);
+        return;
+    }
+    wf_plans_job.tick(cluster.world->api, wf_arena_calloc(&cluster.arena, 1, wf_plans_job.size));
+    while (cluster.world->api->jobs > 0)
+        uv_run(cluster.world->loop, UV_RUN_ONCE);
+    world_turn(cluster.world);
+}
+
+static void add_team(void)
+{
+    call("TeamService/CreateTeam", "{'team':{'name':'web'}}");
+}
+
+static void holidays_end(bool broken)
+{
+    call(TEXT("HolidayCalendarService/%sHolidayCalendar", broken ? "Create" : "Update"),
+         "{'holidayCalendar':{'name':'de','teams':['web'],'holidays':[{'date':'%.10s','name':'A'}]}"
+         "}",
+         time_in((broken ? -366 : 366) * DAY_MS));
+}
+
+static void time_off(bool broken)
+{
+    if (broken)
+        call("ScheduleService/RequestTimeOff", "{'user':'ada','startsAt':'%s','endsAt':'%s'}",
+             time_in(2 * DAY_MS), time_in(3 * DAY_MS));
+    else
+        call("ScheduleService/CreateOverride",
+             "{'override':{'schedule':'ops','user':'ricardo','insteadOf':'ada',"
+             "'startsAt':'%s','endsAt':'%s'}}",
+             time_in(DAY_MS), time_in(4 * DAY_MS));
+}
+
+static void own_backup(bool broken)
+{
+    set_steps(TEXT("{'schedules':['ops']},{'users':['%s']}", broken ? "ada" : "ricardo"));
+}
+
+static void no_steps(bool broken)
+{
+    set_steps(broken ? "" : "{'users':['ada']}");
+}
+
+static void empty_step(bool broken)
+{
+    if (broken)
+        set_steps("{'users':['ada']},{'teams':['web']}");
+    else
+        call("TeamService/UpdateTeam", "{'team':{'name':'web','members':['ricardo']}}");
+}
+
+static void gap(bool broken)
+{
+    call("ScheduleService/UpdateSchedule", "%s", schedule_from(time_in(broken ? DAY_MS : -DAY_MS)));
+}
+
+static void no_contact_method(bool broken)
+{
+    disable_contact(cluster.ada_sms, broken);
+    disable_contact(cluster.ada_voice, broken);
+}
+
+static void not_a_responder(bool broken)
+{
+    call("AccessService/GrantRole", "{'name':'ada','kind':'ACTOR_KIND_USER','role':'ROLE_%s'}",
+         broken ? "VIEWER" : "RESPONDER");
+}
+
+static void no_voice_provider(bool broken)
+{
+    disable_provider("voice", broken);
+}
+
+static void no_provider_for_user(bool broken)
+{
+    disable_contact(cluster.ada_sms, broken);
+    no_voice_provider(broken);
+}
+
+static void matcher(bool broken)
+{
+    call(broken ? "SilenceService/CreateSilence" : "SilenceService/UpdateSilence",
+         "{'silence':{'name':'db','matchers':['host=~%s'],'endsAt':'%s'}}",
+         broken ? "/db/" : "db.*", time_in(DAY_MS));
+}
+
+static void no_admin_email(bool broken)
+{
+    disable_contact(cluster.admin_email, broken);
+}
+
+static void owners_unreachable(bool broken)
+{
+    disable_contact(cluster.admin_sms, broken);
+    no_admin_email(broken);
+}
+
+static void contacts_suspended(bool broken)
+{
+    if (broken) {
+        call_with_token("ProviderService/SetProviderSecret", "{'name':'sms','secret':'new'}");
+        revoke_token();
+    } else {
+        call("AccessService/AdoptGrants", "{'ids':['secret/sms']}");
+    }
+}
+
+const struct problem_case people_cases[] = {
+    CASE(SHIFTS_END, LOW, shifts_end, "schedule ops", add_schedule),
+    CASE(HOLIDAYS_END, ADVICE, holidays_end, "holiday_calendar de", add_team),
+    CASE(TIME_OFF, ADVICE, time_off, "ada is on call in ops", add_schedule),
+    CASE(OWN_BACKUP, ADVICE, own_backup, "ada is their own backup", add_schedule),
+    CASE(NO_STEPS, ADVICE, no_steps, "policy p"),
+    CASE(EMPTY_STEP, ADVICE, empty_step, "step 2", add_team),
+    CASE(GAP, LOW, gap, "schedule ops", add_schedule),
+    CASE(NO_CONTACT_METHOD, LOW, no_contact_method, "ada", make_ada_second),
+    CASE(NOT_A_RESPONDER, LOW, not_a_responder, "ada", make_ada_second),
+    CASE(NO_PROVIDER_FOR_USER, LOW, no_provider_for_user, "ada", make_ada_second),
+    CASE(FIRST_RESPONDER_UNREACHABLE, URGENT, no_contact_method, "service runtime"),
+    CASE(ONE_PROVIDER, ADVICE, no_voice_provider, "ada depends on one provider, sms"),
+    CASE(MATCHER, ADVICE, matcher, "slashes"),
+    CASE(OWNERS_UNREACHABLE, LOW, owners_unreachable, "no admin can be paged"),
+    CASE(OPERATORS_MISS_LOW_URGENCY, ADVICE, no_admin_email, "low-urgency"),
+    CASE(CONTACTS_SUSPENDED, OWN_ALERT, contacts_suspended, "suspended"),
+    {0},
+};
