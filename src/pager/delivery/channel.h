@@ -17,7 +17,8 @@ enum wf_receipt_kind {
 
 // How well a channel suits a low-urgency alert that no notification rule sends there. Higher is better.
 enum wf_low_urgency_fit {
-    WF_LOW_UNFIT, // it may wake the person, or posts to a shared chat channel
+    WF_LOW_UNFIT,   // it may wake the person, or posts to a shared chat channel
+    WF_LOW_PROGRAM, // is told the urgency, but may ignore it
     WF_LOW_DIRECT_MESSAGE,
     WF_LOW_QUIET_PUSH,
     WF_LOW_EMAIL,

@@ -55,10 +55,12 @@
       .example = "@ada, or ops", .optional = "url chat_channel incident_channels", \
       .secret = "bot token or webhook URL", .chat = true, .chat_prefix = "mattermost:") \
     X(WEBHOOK, webhook, .valid = is_name, .address = "a name that the receiver knows", \
+      .low_urgency = WF_LOW_PROGRAM, \
       .label = "Webhook", .address_label = "Recipient", \
       .hint = "The webhook receives this name with each notification.", \
       .example = NAME_EXAMPLE, .optional = "url", .secret = "signing key, if any") \
     X(EXEC, exec, .valid = is_name, .address = "a name that the program knows", \
+      .low_urgency = WF_LOW_PROGRAM, \
       .label = "Script", .address_label = "Recipient", \
       .hint = "The script receives this name with each notification.", \
       .example = NAME_EXAMPLE, .required = "program") \

@@ -67,6 +67,7 @@ wait_for("the metric", lambda: metric("NO_POLICY") == [("critical", "1")], 60, 0
 step("a second responder who can no longer be paged has low urgency")
 cli("contact", "delete", contacts["eve"], "-y")
 only_alert("problem/user/eve", "LOW")
+check(not wait_for("its message", lambda: told("ada", "eve has no contact method"), 60)[0]["urgent"], "it is urgent")
 add_contact("eve")
 resolves()
 

@@ -23,6 +23,7 @@
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/late.h"
+#include "state/paging/delivery/low_urgency.h"
 #include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
@@ -135,7 +136,7 @@ size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_ch
                         bool needed, wf_unix_ms meant)
 {
     for (size_t i = 0; i < c->n; i++) {
-        const struct wf_memo_contacts *own = wf_memo_contacts(op, c->user[i]);
+        const struct wf_memo_contacts *own = wf_contacts_for_alert(op, a->m, c->user[i]);
         Wf__PagedPerson *p = wf_alert_add_person(op, a->m, c->user[i]);
         p->why = c->why[i];
         p->paged_at = wf_arena_time(op->arena, meant);
@@ -171,7 +172,7 @@ static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__P
 {
     wf_unix_ms paged = wf_timestamp_ms(p->paged_at), done = wf_timestamp_ms(p->rules_done_at);
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
+    const struct wf_memo_contacts *own = wf_contacts_for_alert(op, a->m, p->user);
     wf_unix_ms next = INT64_MAX;
 
     if (!p->unreachable && !wf_contacts_have_rule(own->all, own->n, a->m->urgency))

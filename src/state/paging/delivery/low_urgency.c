@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/delivery/low_urgency.h"
 
+#include <string.h>
+
 #include "pager/delivery/channel.h"
 #include "state/auth/access.h"
 #include "state/core/schema.h"
+#include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
 
 bool wf_low_fallback_enabled(struct wf_db *db, struct wf_arena *a, const char *user)
@@ -24,11 +27,11 @@ static void add_implied_rule(struct wf_arena *a, Wf__Contact *c)
     c->rules = rules;
 }
 
-size_t wf_contacts_with_fallback(struct wf_db *db, struct wf_arena *a, const char *user,
-                                 Wf__Contact *out[WF_CONTACTS_MAX])
+// best: the fit that a fallback must exceed.
+static size_t with_fallback(struct wf_db *db, struct wf_arena *a, const char *user,
+                            enum wf_low_urgency_fit best, Wf__Contact *out[WF_CONTACTS_MAX])
 {
     size_t n = wf_contacts_of(db, a, user, out);
-    enum wf_low_urgency_fit best = WF_LOW_UNFIT;
     Wf__Contact *chosen = NULL;
 
     if (wf_contacts_have_rule((const Wf__Contact *const *)out, n, WF__URGENCY__LOW))
@@ -43,6 +46,34 @@ size_t wf_contacts_with_fallback(struct wf_db *db, struct wf_arena *a, const cha
     if (chosen && wf_low_fallback_enabled(db, a, user))
         add_implied_rule(a, chosen);
     return n;
+}
+
+size_t wf_contacts_with_fallback(struct wf_db *db, struct wf_arena *a, const char *user,
+                                 Wf__Contact *out[WF_CONTACTS_MAX])
+{
+    return with_fallback(db, a, user, WF_LOW_PROGRAM, out);
+}
+
+size_t wf_operator_contacts(struct wf_db *db, struct wf_arena *a, const char *user,
+                            Wf__Contact *out[WF_CONTACTS_MAX])
+{
+    return with_fallback(db, a, user, WF_LOW_UNFIT, out);
+}
+
+bool wf_low_is_for_operators(const Wf__Alert *m)
+{
+    return m->urgency == WF__URGENCY__LOW &&
+           (strcmp(m->service, WF_OWNERS_SERVICE) == 0 || wf_is_self_alert(m));
+}
+
+const struct wf_memo_contacts *wf_contacts_for_alert(struct wf_op *op, const Wf__Alert *m,
+                                                     const char *user)
+{
+    if (!wf_low_is_for_operators(m))
+        return wf_memo_contacts(op, user);
+    struct wf_memo_contacts *own = wf_arena_alloc(op->arena, sizeof *own);
+    own->n = wf_operator_contacts(&op->s->db, op->arena, user, (Wf__Contact **)own->all);
+    return own;
 }
 
 bool wf_low_is_fallback(const struct wf_op *op, const Wf__Contact *c)

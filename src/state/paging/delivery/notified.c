@@ -8,6 +8,7 @@
 #include "state/core/due.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/waiting.h"
+#include "state/paging/delivery/low_urgency.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/spool/spooled.h"
 
@@ -18,7 +19,7 @@ enum {
 
 void wf_notified_assign(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p)
 {
-    const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
+    const struct wf_memo_contacts *own = wf_contacts_for_alert(op, a->m, p->user);
     wf_unix_ms assigned = wf_timestamp_ms(p->paged_at), due = INT64_MAX;
     bool counts = !a->m->shadow && !a->m->drill;
 

@@ -57,7 +57,7 @@ static int preference(struct wf_op *op, const Wf__Contact *c, bool fallback, boo
 
     if (channel->spoken || !(has_rule || fallback))
         return 0;
-    if (has_rule || channel->low_urgency != WF_LOW_UNFIT)
+    if (has_rule || channel->low_urgency > WF_LOW_PROGRAM)
         return (wf_channel_is_failing(op, c->channel) ? 0 : HEALTHY) +
                (has_rule ? HAS_RULE : QUIET) + (int)channel->low_urgency;
     if (!last_resort)

@@ -10,6 +10,7 @@
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/low_urgency.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/soundings.h"
 #include "state/paging/rules/policy.h"
@@ -165,9 +166,12 @@ int wf_state_operator_paging(struct wf_state_reader *r, wf_unix_ms now,
     const Wf__Policy *policy = wf_policy_of(r->db, &r->arena, service);
     for (size_t i = 0; i < policy->n_steps; i++)
         wf_step_people(r->db, &r->arena, policy->steps[i], now, &people);
-    for (size_t i = 0; i < people.n && !out->takes_low_urgency; i++)
+    for (size_t i = 0; i < people.n && !out->takes_low_urgency; i++) {
+        Wf__Contact *all[WF_CONTACTS_MAX];
+        size_t n = wf_operator_contacts(r->db, &r->arena, people.user[i], all);
         out->takes_low_urgency =
-            wf_contacts_reach(r->db, &r->arena, people.user[i], WF__URGENCY__LOW);
+            wf_contacts_have_rule((const Wf__Contact *const *)all, n, WF__URGENCY__LOW);
+    }
     try_people(r, &people, &out->first);
     out->any = out->first;
     if (service)
