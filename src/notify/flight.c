@@ -199,9 +199,15 @@ void wf_flight_free(struct wf_flight *f)
 // libcurl's own message may quote the address, so only the name of its code is passed on.
 static const char *describe_failure(const struct wf_flight *f, CURLcode code)
 {
+    curl_off_t looked_up = 0;
+    curl_easy_getinfo(f->curl, CURLINFO_NAMELOOKUP_TIME_T, &looked_up);
     switch (code) {
+    case CURLE_COULDNT_RESOLVE_HOST:
+        return "DNS could not resolve the host name";
     case CURLE_OPERATION_TIMEDOUT:
     case CURLE_ABORTED_BY_CALLBACK:
+        if (!f->end.left && looked_up == 0)
+            return "the provider was not reached in time: DNS did not answer";
         return f->end.left ? "the provider has not answered in time"
                            : "the provider was not reached in time";
     case CURLE_USE_SSL_FAILED:

@@ -34,7 +34,7 @@ static void check_key(struct wf_diagnosis *d)
                       "a revoked credential has set the backup key, so you may be unable to "
                       "decrypt new backups",
                       NULL)
-            ->cause = wf_problems[WF_PROBLEM_BACKUPS_UNSAFE].code; // it can pause the uploads
+            ->cause = wf_doctor_cause(d, WF_PROBLEM_BACKUPS_UNSAFE, ""); // it can pause the uploads
 }
 
 void wf_doctor_check_backups(struct wf_diagnosis *d, const char *node)

@@ -42,7 +42,7 @@ static void add_old_keys(struct wf_diagnosis *d, enum wf_problem_code code,
         fix = "run `watchfire cluster rotate-key`; see docs/runbooks/old-keys.md";
     else if (!old->held[WF_OLD_ENCRYPTION_KEY] && !old->restored[WF_OLD_ENCRYPTION_KEY])
         fix = "run `watchfire ca add` and `watchfire ca drop`; see docs/runbooks/old-keys.md";
-    wf_doctor_add(d, code, "", problem, fix)->cause = "OLD_KEYS";
+    wf_doctor_add(d, code, "", problem, fix)->cause = "old-keys";
 }
 
 static void check_old_keys(struct wf_diagnosis *d)

@@ -22,6 +22,12 @@ static const char *cause_of(struct wf_diagnosis *d, const struct wf_pageable *p)
     }
 }
 
+// A provider that fails its health check is the one critical finding, and its effects are warnings.
+static void set_cause(struct wf_diagnosis *d, Wf__DoctorFinding *f, const struct wf_pageable *p)
+{
+    wf_doctor_critical_if(!p->provider || p->failure, f)->cause = cause_of(d, p);
+}
+
 static void check_self_monitoring_suppressed(struct wf_diagnosis *d,
                                              const struct wf_operator_paging *reach)
 {
@@ -74,7 +80,7 @@ int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf
     if (!wf_state_has_worked(d->reader, WF_SUBJECT_OPERATORS))
         f->alerting = WF__DOCTOR_ALERTING__ADVICE;
     if (f->alerting != WF__DOCTOR_ALERTING__ADVICE || d->no_provider || p.first.provider)
-        f->cause = cause_of(d, &p.first);
+        set_cause(d, f, &p.first);
     return WF_OK;
 }
 
@@ -99,10 +105,12 @@ static void check_first_responder(void *ctx, const char *service, const struct w
         return;
     wf_doctor_explain_alert(d, WF_PROBLEM_ALERT_UNDELIVERABLE, service, cause_of(d, p));
     if (wf_state_has_worked(d->reader, subject))
-        wf_doctor_add(d,
-                      p->failure ? WF_PROBLEM_PAGE_FAILED : WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE,
-                      subject, problem_of(d, p), NULL)
-            ->cause = cause_of(d, p);
+        set_cause(d,
+                  wf_doctor_add(d,
+                                p->failure ? WF_PROBLEM_PAGE_FAILED
+                                           : WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE,
+                                subject, problem_of(d, p), NULL),
+                  p);
 }
 
 int wf_doctor_check_first_responders(struct wf_diagnosis *d, const char **token, struct wf_err *err)

@@ -483,7 +483,7 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
     if (v.certificate_end)
         wf_owners_alert(op, SAY("certificate/%s", name), v.certificate_end >= WF_ENDS_NOW,
                         end_words(op, &v));
-    if (v.backups_fail)
+    if (v.backups_fail && !(v.disk_low && wf_has_schema(op, WF_SCHEMA_5)))
         wf_owners_alert(op, SAY("backup/%s", name), false,
                         SAY("The backups of node %s fail: its log says why", name));
     if (v.disk_low)
