@@ -253,7 +253,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(
          ARG("ALERT", "alert_id", ALERT, "the problem's self-monitoring alert, \"ALT-42\" or 42"),
          FLAG("for", 0, "duration", SECONDS, "how long, at most 90d (1d)")),
-     .done = "If the problem lasts, its alert opens again at {accepted_until}"},
+     .done = "The alert is resolved. If the problem lasts, a new alert opens at {accepted_until}"},
     {0},
 };
 

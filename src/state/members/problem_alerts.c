@@ -10,6 +10,7 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/owners.h"
+#include "state/paging/alerts/quiet.h"
 
 enum { KEY_MAX = 512, DAY_S = 86400, ACCEPTED_MAX_S = 90 * DAY_S, LISTED_MAX = 500 };
 
@@ -105,16 +106,17 @@ void wf_problem_accept(struct wf_op *op, const Wf__AcceptProblemRequest *r)
     if (!a.m->resolved_at && ms == 0)
         return;
     wf_cluster_event(op, WF__CLUSTER_ACTION__PROBLEM_ACCEPTED, "", a.m->id, sentence);
-    wf_due_set(op, WF_DUE_ACCEPTED, key, ms > 0 ? op->time + ms : 0);
-    if (ms == 0)
+    if (ms == 0) {
         wf_problem_acceptance_ends(op, key);
-    if (a.m->resolved_at)
         return;
+    }
+    wf_due_set(op, WF_DUE_ACCEPTED, key, op->time + ms);
     wf_mark_set(db, WF_MARK_ACCEPTED, key, "alert", a.number);
     wf_mark_set(db, WF_MARK_ACCEPTED, key, "urgent", !a.m->signal->ticket);
-    wf_mark_set(db, WF_MARK_ACCEPTED, key, "exists", 1);
-    wf_alert_end(op, &a, op->actor,
-                 wf_arena_printf(op->arena, "its problem is accepted for %s", WF_SPAN(ms)));
+    if (!a.m->resolved_at)
+        wf_alert_end(op, &a, op->actor,
+                     wf_arena_printf(op->arena, "its problem is accepted for %s", WF_SPAN(ms)));
+    wf_quiet_accepted(op, &a);
 }
 
 // Retention may delete the alert before its acceptance ends, and a redaction may remove its key.
@@ -137,12 +139,10 @@ static Wf__Alert *accepted_alert(struct wf_db *db, struct wf_arena *a, const cha
 
 void wf_problem_acceptance_ends(struct wf_op *op, const char *key)
 {
-    struct wf_db *db = &op->s->db;
-    const Wf__Alert *m =
-        wf_mark(db, WF_MARK_ACCEPTED, key, "exists") ? accepted_alert(db, op->arena, key) : NULL;
+    const Wf__Alert *m = accepted_alert(&op->s->db, op->arena, key);
 
-    wf_marks_drop(db, WF_MARK_ACCEPTED, key);
-    if (m && !op->s->alone) // without a quorum, nobody knows whether it still exists
+    wf_owners_end_acceptance(op, key);
+    if (!op->s->alone) // without a quorum, nobody knows whether it still exists
         wf_owners_open(op, m->signal, m->redacted ? NULL : m->worded_from, NULL, 0);
 }
 
@@ -172,8 +172,8 @@ int wf_state_problem_alerts(struct wf_state_reader *r, struct wf_arena *a,
         if (wf_is_self_alert(m))
             prepend(a, first, m, 0);
     }
-    q = wf_db_query(r->db, "SELECT name FROM marks WHERE kind = ? AND part = 'exists' LIMIT ?",
-                    "ii", (int64_t)WF_MARK_ACCEPTED, (int64_t)LISTED_MAX);
+    q = wf_db_query(r->db, "SELECT name FROM marks WHERE kind = ? AND part = 'alert' LIMIT ?", "ii",
+                    (int64_t)WF_MARK_ACCEPTED, (int64_t)LISTED_MAX);
     while (wf_db_next(r->db, q)) {
         const char *key = wf_arena_text(a, wf_db_text(q, 0));
         prepend(a, first, accepted_alert(r->db, a, key), wf_due_at(r->db, WF_DUE_ACCEPTED, key));

@@ -15,10 +15,10 @@ enum {
 
 void wf_problems_note(struct wf_op *op, const Wf__ProblemsCommand *c);
 void wf_problem_accept(struct wf_op *op, const Wf__AcceptProblemRequest *r);
-// Opens the alert with that key again, if its problem still exists.
+// Opens the alert with that key again.
 void wf_problem_acceptance_ends(struct wf_op *op, const char *key);
 
-// A self-monitoring alert that is open, or whose problem exists and is accepted.
+// A self-monitoring alert that is open, or whose problem is accepted.
 struct wf_problem_alert {
     Wf__Alert *alert;
     wf_unix_ms accepted_until; // 0: it is open

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "paging_rig.h"
+#include "thief.h"
 
 #define LOW_RULE "{'urgency':'URGENCY_LOW'}"
 
@@ -65,7 +66,6 @@ static void an_accepted_problem_returns_after_its_time(void **state)
     begin_with_problem("problem/x", true);
     assert_int_equal(accept_for("ada", 1, 999), WF_OK);
     assert_non_null(alert(1)->resolved_at);
-    ok(NULL, "problems", "'ended':['problem/x']");
     lasts("problem/x", true);
     until(1100);
     got("1000 ada NTFY ALT-2");
@@ -121,6 +121,44 @@ static void failing_backups_of_several_servers_are_one_alert(void **state)
     assert_int_equal(recorded("ALT-2"), 0);
 }
 
+static void the_next_outage_is_not_accepted(void **state)
+{
+    (void)state;
+    begin_with_problem("problem/x", true);
+    assert_int_equal(accept_for("ada", 1, 999), WF_OK);
+    ok(NULL, "problems", "'ended':['problem/x']");
+    until(100);
+    lasts("problem/x", true);
+    until(2000);
+    got("100 ada NTFY ALT-2");
+}
+
+static void revoking_a_credential_ends_its_acceptance(void **state)
+{
+    (void)state;
+    steal();
+    begin_with_problem("problem/x", true);
+    steps(STEP("tia", 600));
+    ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
+    assert_int_equal(accept_for(THIEF, 1, 9999), WF_OK);
+    revoke_at(100);
+    until(101);
+    got("100 ada NTFY ALT-2");
+}
+
+static void a_users_alert_cannot_pose_as_a_problem(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", AFTER(0));
+    steps(STEP("sam", 600));
+    ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
+    ok("tia", "trigger_alert",
+       "'service':'watchfire','signal':{'key':'deserted/web','summary':'x','source':'Watchfire'}");
+    until(1);
+    skip_messages();
+    assert_int_equal(accept_for("ada", 1, 60), WF_NOT_FOUND);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -131,6 +169,9 @@ int main(void)
         PAGING_TEST(an_acceptance_ends_when_the_problem_becomes_urgent),
         PAGING_TEST(only_operators_accept_and_only_problems),
         PAGING_TEST(failing_backups_of_several_servers_are_one_alert),
+        PAGING_TEST(the_next_outage_is_not_accepted),
+        PAGING_TEST(revoking_a_credential_ends_its_acceptance),
+        PAGING_TEST(a_users_alert_cannot_pose_as_a_problem),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -13,6 +13,7 @@
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/quiet.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/rules/policy.h"
@@ -123,7 +124,9 @@ bool wf_is_self_alert(const Wf__Alert *m)
         return false;
     if (m->worded_from)
         return m->kind == WF__ALERT_KIND__SELF_MONITORING || m->kind == WF__ALERT_KIND__REGION_LOST;
-    return wf_problem_by_key(m->signal->key) && strcmp(m->signal->source, "Watchfire") == 0;
+    // From before schema 5. In a service, any responder could have chosen that key and source.
+    return !*m->service && wf_problem_by_key(m->signal->key) &&
+           strcmp(m->signal->source, "Watchfire") == 0;
 }
 
 // Returns the open alert with that key, or NULL.
@@ -132,10 +135,14 @@ static const Wf__Alert *open_alert(struct wf_op *op, const char *key)
     return wf_alert_read(&op->s->db, op->arena, wf_owners_find(&op->s->db, key));
 }
 
-static void end_acceptance(struct wf_op *op, const char *key)
+void wf_owners_end_acceptance(struct wf_op *op, const char *key)
 {
-    if (!wf_mark(&op->s->db, WF_MARK_ACCEPTED, key, "alert"))
+    const struct wf_alert accepted = {.number =
+                                          wf_mark(&op->s->db, WF_MARK_ACCEPTED, key, "alert")};
+
+    if (accepted.number == 0)
         return;
+    wf_quiet_forget(op, &accepted);
     wf_marks_drop(&op->s->db, WF_MARK_ACCEPTED, key);
     wf_due_set(op, WF_DUE_ACCEPTED, key, 0);
 }
@@ -145,11 +152,8 @@ static bool stays_accepted(struct wf_op *op, const Wf__Signal *s)
     struct wf_db *db = &op->s->db;
 
     if (!s->ticket && !wf_mark(db, WF_MARK_ACCEPTED, s->key, "urgent"))
-        end_acceptance(op, s->key);
-    if (!wf_mark(db, WF_MARK_ACCEPTED, s->key, "alert"))
-        return false;
-    wf_mark_set(db, WF_MARK_ACCEPTED, s->key, "exists", 1);
-    return true;
+        wf_owners_end_acceptance(op, s->key);
+    return wf_mark(db, WF_MARK_ACCEPTED, s->key, "alert") != 0;
 }
 
 static void tell_resource_owners(struct wf_op *op, const Wf__Alert *m, const char *const *subjects,
@@ -226,7 +230,7 @@ static bool has_alert_like(struct wf_op *op, const char *prefix)
     return wf_is_self_alert(wf_alert_read(db, op->arena, open)) ||
            wf_db_int(db, 0,
                      "SELECT 1 FROM marks WHERE kind = ?1 AND name >= ?2"
-                     " AND name < ?2 || '~' AND part = 'exists'",
+                     " AND name < ?2 || '~'",
                      "is", (int64_t)WF_MARK_ACCEPTED, prefix);
 }
 
@@ -263,7 +267,6 @@ void wf_owners_wake(struct wf_op *op, const char *key, const char *summary,
     const Wf__Alert *m = open_alert(op, key);
     if (m && !m->acknowledged_at && llabs(op->time - wf_timestamp_ms(m->triggered_at)) < FRESH_MS)
         return;
-    end_acceptance(op, key);
     wf_owners_resolve(op, key, "a newer one takes its place");
     wf_owners_raise(op, key, true, summary, facts);
 }
@@ -273,7 +276,7 @@ void wf_owners_resolve(struct wf_op *op, const char *key, const char *why)
     static const char *const whose[] = {CALLER, WF_OWNERS_SERVICE};
     struct wf_alert a;
 
-    wf_mark_set(&op->s->db, WF_MARK_ACCEPTED, key, "exists", 0);
+    wf_owners_end_acceptance(op, key);
     for (size_t i = 0; i < sizeof whose / sizeof whose[0]; i++)
         if (wf_alert_load(op, wf_alert_open(&op->s->db, whose[i], key), &a))
             wf_alert_end(op, &a, &wf_the_pager, why);

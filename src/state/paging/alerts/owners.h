@@ -7,8 +7,8 @@
 // - A key has one open alert.
 // - From schema 5, the owner of the resource that an alert is about gets a notice.
 // - While a problem is accepted (state/members/problem_alerts.h), its key opens no alert, unless the
-//   problem becomes urgent. WF_MARK_ACCEPTED has the number of its last "alert", whether that was
-//   "urgent", and whether the problem still "exists". WF_DUE_ACCEPTED has the end.
+//   problem becomes urgent. The acceptance ends with the problem, or at WF_DUE_ACCEPTED.
+//   WF_MARK_ACCEPTED has the number of its last "alert", and whether that was "urgent".
 #ifndef WF_STATE_OWNERS_H
 #define WF_STATE_OWNERS_H
 
@@ -35,7 +35,9 @@ static inline void wf_owners_alert(struct wf_op *op, const char *key, bool urgen
 // the owners of the subjects, such as "service web" or "user ada", are told too.
 void wf_owners_open(struct wf_op *op, const Wf__Signal *s, const Wf__MessageFacts *facts,
                     const char *const *subjects, size_t n_subjects);
-// Returns such a signal.
+// Lets the key open an alert again.
+void wf_owners_end_acceptance(struct wf_op *op, const char *key);
+// Returns a signal for wf_owners_open().
 Wf__Signal wf_owners_new_signal(const char *key, bool urgent, const char *summary);
 // Returns the number of the open alert with that key, or 0.
 int64_t wf_owners_find(struct wf_db *db, const char *key);

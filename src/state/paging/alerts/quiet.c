@@ -15,6 +15,7 @@
 #define ACKNOWLEDGED ""
 #define SHAPED       " shaped " // and the number of its grant
 #define STEERED      " steered"
+#define ACCEPTED     " accepted"
 
 // Returns 0 if the grant has no alert.
 static int64_t first_of(struct wf_op *op, int64_t grant)
@@ -63,6 +64,11 @@ void wf_quiet_put(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *b
         put(op, a, STEERED, by, on);
     else if (*m->service && strcmp(m->acknowledged_by, by->name) == 0)
         put(op, a, ACKNOWLEDGED, by, on);
+}
+
+void wf_quiet_accepted(struct wf_op *op, const struct wf_alert *a)
+{
+    put(op, a, ACCEPTED, op->actor, NULL);
 }
 
 static const char *shaped(struct wf_op *op, int64_t grant)
@@ -189,7 +195,14 @@ void wf_quiet_fall_due(struct wf_op *op, const char *number)
         return;
     do {
         bool there = wf_alert_load(op, alert, &a);
-        if (there && *a.m->service)
+        const char *accepted = wf_rows_text(
+            &op->s->db, op->arena,
+            wf_db_query(&op->s->db,
+                        "SELECT name FROM marks WHERE kind = ? AND part = 'alert' AND n = ?", "ii",
+                        (int64_t)WF_MARK_ACCEPTED, alert));
+        if (accepted)
+            wf_due_by(op, WF_DUE_ACCEPTED, accepted, op->time);
+        else if (there && *a.m->service)
             end_for_service(op, &a, grant, by);
         else if (there)
             end_answer(op, &a, by);

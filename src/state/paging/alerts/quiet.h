@@ -3,6 +3,7 @@
 //
 // - What it has acknowledged, snoozed or merged pages again, and so does a call that it has answered.
 // - What it has escalated or reassigned begins at the first step, unless somebody has acknowledged it.
+// - A problem that it has accepted opens its alert again.
 // - What it has shaped is doubted (state/paging/alerts/decoys.h).
 //
 // All that one actor has made quiet with one access shares one grant (state/auth/grants.h). So a revocation or
@@ -15,6 +16,8 @@
 // Call it after an answer or a reassignment. It does nothing if that keeps no page back.
 // on: the routing key or contact; NULL: the caller's access.
 void wf_quiet_put(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by, const char *on);
+// The caller has accepted the problem of this resolved alert.
+void wf_quiet_accepted(struct wf_op *op, const struct wf_alert *a);
 // The caller has shaped the alert.
 void wf_quiet_shaped(struct wf_op *op, const struct wf_alert *a);
 // True if any caller has.
