@@ -189,7 +189,8 @@ static const struct form notices[] = {
            LINK("Open the dashboard", "/")),
     NOTICE(PROBLEM, "Problem", .text = "{text} ({id})",
            .subject = "Watchfire found a problem: {text}", .heading = "{text}",
-           .lead = "The alert has the next step.", LINK("Open the alert", "/alerts/{id}"),
+           .lead = "The operators were told too. The alert has the next step.",
+           LINK("Open the alert", "/alerts/{id}"),
            .why = "You get this because it affects you, or something that you own."),
 };
 

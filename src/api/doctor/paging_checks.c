@@ -75,9 +75,10 @@ static Wf__DoctorFinding *add_failing(struct wf_diagnosis *d, const char *name,
     Wf__DoctorFinding *f = wf_doctor_add(
         d, WF_PROBLEM_PROVIDER_FAILING, WF_DOCTOR_TEXT(d, "provider %s", name), health->problem,
         WF_DOCTOR_TEXT(d,
-                       "check its settings with `watchfire provider show %s`, "
-                       "then send a test with `watchfire contact test CONTACT`",
-                       name));
+                       "check its settings with `watchfire provider show %s`, and "
+                       "replace a revoked secret with `watchfire provider secret %s`; see "
+                       "docs/runbooks/undeliverable.md",
+                       name, name));
     if (health->blocked) {
         f->cause = WF_CAUSE_EGRESS;
         f->description = WF_DOCTOR_TEXT(

@@ -12,7 +12,8 @@ static const char *cause_of(struct wf_diagnosis *d, const struct wf_pageable *p)
         return WF_CAUSE_NO_PROVIDER;
     switch (p->level) {
     case WF_PAGEABLE_FAILING:
-        return wf_doctor_cause(d, WF_PROBLEM_PROVIDER_FAILING, p->provider);
+        return p->only_recipient ? wf_doctor_cause(d, WF_PROBLEM_PAGE_FAILED, p->user)
+                                 : wf_doctor_cause(d, WF_PROBLEM_PROVIDER_FAILING, p->provider);
     case WF_PAGEABLE_NO_PROVIDER:
         return wf_doctor_cause(d, WF_PROBLEM_NO_PROVIDER_FOR_USER, p->user);
     case WF_PAGEABLE_NO_CONTACT:
@@ -87,8 +88,9 @@ int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf
 static const char *problem_of(struct wf_diagnosis *d, const struct wf_pageable *p)
 {
     if (p->provider)
-        return WF_DOCTOR_TEXT(d, "it cannot page its first responder through provider %s%s%s",
-                              p->provider, p->failure ? ": " : "", p->failure ? p->failure : "");
+        return WF_DOCTOR_TEXT(d, "it cannot page its first responder %s through provider %s%s%s",
+                              p->user, p->provider, p->failure ? ": " : "",
+                              p->failure ? p->failure : "");
     if (p->user)
         return "it cannot page its first responder";
     return p->schedule ? "it has nobody on call" : "it has no escalation policy that pages anybody";

@@ -4,6 +4,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "proto/time.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/core/things.h"
@@ -21,6 +22,7 @@
 enum {
     PAGES_READ = 8,           // to get past those whose first attempt is still in flight
     RECEIPT_MS = 3600 * 1000, // a provider may report a failure this long after accepting a page
+    SETUP_MS = 10 * 60 * 1000,
     DAY_MS = 24 * 3600 * 1000,
     WEEK_MS = 7 * DAY_MS,
     PAGE_WORK = 1000, // services; a person counts as two
@@ -75,11 +77,12 @@ static enum wf_pageable_level health_of(struct wf_state_reader *r, Wf__Provider 
     enum wf_pageable_level best = WF_PAGEABLE_FAILING;
     Wf__Sounding **checks;
 
+    wf_unix_ms sent = wf_db_int(r->db, 0, "SELECT succeeded_at FROM conditions WHERE provider = ?",
+                                "s", provider->name);
     if (!wf_is_probed(provider))
-        return wf_db_int(r->db, 0, "SELECT succeeded_at FROM conditions WHERE provider = ?", "s",
-                         provider->name)
-                   ? WF_PAGEABLE_YES
-                   : WF_PAGEABLE_UNTESTED;
+        return sent != 0 ? WF_PAGEABLE_YES : WF_PAGEABLE_UNTESTED;
+    // A new provider may deliver a verification code before its first health check.
+    int64_t age = sent - wf_timestamp_ms(provider->updated_at);
     size_t n = wf_soundings_read(r, &provider, 1, &checks);
     if (n == 0 && provider->n_nodes == 0) // no member is recorded yet
         return WF_PAGEABLE_UNTESTED;
@@ -88,7 +91,7 @@ static enum wf_pageable_level health_of(struct wf_state_reader *r, Wf__Provider 
             return WF_PAGEABLE_YES;
         if (checks[i]->state == WF__SOUNDING_STATE__UNKNOWN &&
             !wf_liveness_is_down(r->db, checks[i]->node))
-            best = WF_PAGEABLE_UNTESTED;
+            best = age >= 0 && age < SETUP_MS ? WF_PAGEABLE_YES : WF_PAGEABLE_UNTESTED;
     }
     return best;
 }
@@ -115,6 +118,9 @@ static void try_contact(struct wf_state_reader *r, const Wf__Contact *c, struct 
         struct wf_pageable result = {health_of(r, p), .user = c->user, .provider = p->name};
         if (result.level != WF_PAGEABLE_FAILING && (result.failure = failure_of(r, p->name, page)))
             result.level = WF_PAGEABLE_FAILING;
+        result.only_recipient =
+            result.failure &&
+            !wf_db_int(r->db, 0, "SELECT failing FROM conditions WHERE provider = ?", "s", p->name);
         keep_best(best, result);
     }
     wf_db_done(q);

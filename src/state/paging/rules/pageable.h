@@ -31,6 +31,7 @@ struct wf_pageable {
     enum wf_pageable_level level;
     const char *user, *provider, *schedule;
     const char *failure; // of the last page, if only that counts against the provider
+    bool only_recipient; // that failure was not the provider's
 };
 
 struct wf_operator_paging {

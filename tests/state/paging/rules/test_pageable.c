@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether a service's first responder can be paged.
+#include "paging_rig.h"
+#include "state/paging/rules/pageable.h"
+
+static void keep(void *out, const char *service, const struct wf_pageable *result)
+{
+    assert_string_equal(service, "web");
+    *(struct wf_pageable *)out = *result;
+}
+
+static struct wf_pageable first_responder(void)
+{
+    struct wf_pageable result = {0};
+    const char *after = "";
+    assert_int_equal(
+        wf_state_first_responders(rig.w.r, rig.w.now, &after, keep, &result, &rig.w.err), WF_OK);
+    return result;
+}
+
+static void a_delivered_code_proves_a_new_provider(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 600));
+    assert_int_equal(first_responder().level, WF_PAGEABLE_NO_CONTACT);
+    contact("sam", "SMS", AFTER(0));
+    assert_int_equal(first_responder().level, WF_PAGEABLE_YES);
+}
+
+static const char *no_outcome(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return NULL;
+}
+
+static void a_refused_recipient_is_not_the_providers_failure(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 600));
+    contact("sam", "SMS", AFTER(0));
+    until(100);
+    rig.outcome = no_outcome;
+    fire("a");
+    until(101);
+    unsigned page = got("100 sam SMS ALT-1")->page;
+    ok(NULL, "outcome",
+       "'page':%u,'attempt':1,'outcome':'OUTCOME_REFUSED','detail':'unknown number',"
+       "'recipient_specific':true",
+       page);
+    act("sam", "resolve", 1);
+    rig.outcome = NULL;
+    contact("tia", "SMS", AFTER(0)); // her code gets through
+    struct wf_pageable result = first_responder();
+    assert_true(result.only_recipient);
+    assert_string_equal(result.failure, "unknown number");
+    assert_true(recorded("unknown number") && recorded("no provider is left"));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_delivered_code_proves_a_new_provider),
+        PAGING_TEST(a_refused_recipient_is_not_the_providers_failure),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
