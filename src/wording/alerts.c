@@ -147,8 +147,6 @@ void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
         // An admin may have redacted only the summary, so the facts must not bring its text back.
         title = m->redacted ? wf_phrase_apply(to, "*", "{1:summary}", summary + strlen(mark))
                             : title_from_facts(to, m);
-        if (m->kind == WF__ALERT_KIND__REGION_LOST && *m->worded_from->text)
-            m->kind = WF__ALERT_KIND__SELF_MONITORING; // the cause is on the server itself
     } else if (is_own(m) && *m->signal->key) {
         m->kind = starts_with(m->signal->key, "region/") ? WF__ALERT_KIND__REGION_LOST
                                                          : WF__ALERT_KIND__SELF_MONITORING;
@@ -164,7 +162,10 @@ void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
         title = wf_phrase_apply(to, "The test of provider $: *",
                                 "The test of provider {1:provider}: {2:test_failure}", summary);
     }
-    m->kind_label = label_of(m->kind);
+    // A region that is lost through a fault of its server names that fault instead of its members.
+    bool server_fault =
+        m->kind == WF__ALERT_KIND__REGION_LOST && m->worded_from && !*m->worded_from->detail;
+    m->kind_label = label_of(server_fault ? WF__ALERT_KIND__SELF_MONITORING : m->kind);
     if (title && *mark)
         title = wf_arena_printf(to->arena, "%s%s", mark, title);
     m->title = title && strcmp(title, summary) != 0 ? title : "";

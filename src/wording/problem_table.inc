@@ -364,7 +364,7 @@ PROBLEM(REGION_LOST, QUORUM, WARNING, OWN_ALERT, "runbooks/node-down",
     "All servers of a region are down. Only an alert: `doctor` lists each server as `NODE_UNREACHABLE`",
     "start the servers, repair the network, or replace the servers",
     ALERT("region/", REGION_LOST,
-          TITLES({NULL, "{text}"},
+          TITLES({NULL, "{!detail}{text}"},
                  {NULL, "{?number=1}Watchfire has lost the region {id}: {detail} is down"},
                  {NULL, "Watchfire has lost the region {id}: {detail} are down"})))
 PROBLEM(NODE_STALLED, QUORUM, CRITICAL, OWN_ALERT, "runbooks/node-down",

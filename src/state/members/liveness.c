@@ -162,8 +162,8 @@ static void raise_region_alert(struct wf_op *op, const char *region)
         cause = why_down(op, r.name[i]);
     const char *summary = with_cause(op, loss_words(op, region), cause);
     wf_owners_raise(op, SAY("region/%s", region), true, summary,
-                    WF_FACTS(.text = cause && r.n > 1 ? summary : cause, .detail = r.list,
-                             .number = (int32_t)r.n));
+                    WF_FACTS(.text = cause && r.n > 1 ? summary : cause,
+                             .detail = cause ? NULL : r.list, .number = (int32_t)r.n));
 }
 
 static void follow_region(struct wf_op *op, const char *region)
