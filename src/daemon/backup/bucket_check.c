@@ -82,7 +82,7 @@ int wf_bucket_check(struct wf_s3 *s3, const struct wf_bucket_expected *expected,
         wf_backup_name_write(&before, after);
     if (wf_backup_shelf_add(&l.chain, &expected->state) != WF_OK)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
-    int rc = wf_s3_list(s3, after, note_name, &l, err);
+    int rc = wf_s3_list_nonempty(s3, after, note_name, &l, err);
     wf_backup_shelf_sort(&l.chain);
     out->reach = l.too_many_logs ? UINT64_MAX : wf_backup_shelf_reach(&l.chain, l.chain.files)->to;
     wf_backup_shelf_free(&l.chain);

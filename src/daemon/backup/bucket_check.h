@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lists a bucket to find out whether it still has what a restore from one node's uploads needs. It
-// reads only names. Calls block.
+// reads only names, and an empty file counts as missing. Calls block.
 #ifndef WF_DAEMON_BUCKET_CHECK_H
 #define WF_DAEMON_BUCKET_CHECK_H
 

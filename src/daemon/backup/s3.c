@@ -307,6 +307,7 @@ struct listing {
     void (*visit)(void *ctx, const char *name);
     void *ctx;
     size_t keys;
+    bool skip_empty;
 };
 
 // Visits the page after the key in after, and sets after to where the next page starts, or to "".
@@ -326,7 +327,8 @@ static int list_page(struct wf_s3 *s3, GString *after, struct listing *l, struct
         if (strchr(key, '+') || !g_str_has_prefix(key, s3->prefix))
             continue;
         next = key;
-        if (!strchr(key + strlen(s3->prefix), '/'))
+        if (!strchr(key + strlen(s3->prefix), '/') &&
+            !(l->skip_empty && g_hash_table_contains(r.reply.empty, key)))
             l->visit(l->ctx, key + strlen(s3->prefix));
     }
     if (rc == WF_OK && r.reply.truncated && strcmp(next, after->str) == 0)
@@ -337,11 +339,9 @@ static int list_page(struct wf_s3 *s3, GString *after, struct listing *l, struct
     return rc;
 }
 
-int wf_s3_list(struct wf_s3 *s3, const char *start_after,
-               void (*visit)(void *ctx, const char *name), void *ctx, struct wf_err *err)
+static int list(struct wf_s3 *s3, const char *start_after, struct listing l, struct wf_err *err)
 {
     g_autoptr(GString) after = g_string_new(NULL);
-    struct listing l = {visit, ctx, 0};
     if (*start_after)
         g_string_printf(after, "%s%s", s3->prefix, start_after);
     int rc = list_page(s3, after, &l, err);
@@ -351,6 +351,18 @@ int wf_s3_list(struct wf_s3 *s3, const char *start_after,
                  : wf_fail(err, WF_RESOURCE_EXHAUSTED,
                            "it has more than %d objects: delete old log files", NAMES_MAX);
     return rc == WF_OK ? rc : wf_wrap(err, rc, "cannot list %s", s3->location);
+}
+
+int wf_s3_list(struct wf_s3 *s3, const char *start_after,
+               void (*visit)(void *ctx, const char *name), void *ctx, struct wf_err *err)
+{
+    return list(s3, start_after, (struct listing){visit, ctx, .skip_empty = false}, err);
+}
+
+int wf_s3_list_nonempty(struct wf_s3 *s3, const char *start_after,
+                        void (*visit)(void *ctx, const char *name), void *ctx, struct wf_err *err)
+{
+    return list(s3, start_after, (struct listing){visit, ctx, .skip_empty = true}, err);
 }
 
 // --- settings ---

@@ -44,5 +44,8 @@ int wf_s3_delete(struct wf_s3 *s3, const char *name, struct wf_err *err);
 // Only one page is in memory at a time. Returns RESOURCE_EXHAUSTED after two million names.
 int wf_s3_list(struct wf_s3 *s3, const char *start_after,
                void (*visit)(void *ctx, const char *name), void *ctx, struct wf_err *err);
+// The same without the objects whose size is 0.
+int wf_s3_list_nonempty(struct wf_s3 *s3, const char *start_after,
+                        void (*visit)(void *ctx, const char *name), void *ctx, struct wf_err *err);
 
 #endif

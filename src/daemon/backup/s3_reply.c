@@ -15,6 +15,7 @@ struct parser {
     struct wf_s3_reply *reply;
     GString *text; // since the last tag
     unsigned depth, elements;
+    bool empty; // the object that is being read
 };
 
 static void on_start(GMarkupParseContext *context, const char *name, const char **attributes,
@@ -57,6 +58,11 @@ static void on_end(GMarkupParseContext *context, const char *name, void *ctx, GE
     const char *text = p->text->str;
     if (parent && strcmp(parent->data, "Contents") == 0 && strcmp(name, "Key") == 0)
         g_ptr_array_add(r->keys, g_strdup(text));
+    p->empty |= strcmp(name, "Size") == 0 && strcmp(text, "0") == 0;
+    if (strcmp(name, "Contents") == 0 && p->empty && r->keys->len > 0) {
+        g_hash_table_add(r->empty, r->keys->pdata[r->keys->len - 1]);
+        p->empty = false;
+    }
     if (!parent || parent->next)
         return;
     if (strcmp(name, "IsTruncated") == 0)
@@ -90,7 +96,8 @@ bool wf_s3_reply_parse(struct wf_bytes xml, struct wf_s3_reply *out)
 {
     static const GMarkupParser callbacks = {
         .start_element = on_start, .end_element = on_end, .text = on_text};
-    *out = (struct wf_s3_reply){.keys = g_ptr_array_new_with_free_func(g_free)};
+    *out = (struct wf_s3_reply){.keys = g_ptr_array_new_with_free_func(g_free),
+                                .empty = g_hash_table_new(NULL, NULL)};
     g_autoptr(GString) text = g_string_new(NULL);
     struct parser p = {.reply = out, .text = text};
     g_autoptr(GMarkupParseContext) context =
@@ -107,6 +114,7 @@ void wf_s3_reply_free(struct wf_s3_reply *reply)
     g_free(reply->code);
     g_free(reply->message);
     g_free(reply->upload_id);
+    g_clear_pointer(&reply->empty, g_hash_table_unref);
     if (reply->keys)
         g_ptr_array_unref(reply->keys);
     *reply = (struct wf_s3_reply){0};

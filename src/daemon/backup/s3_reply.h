@@ -13,8 +13,9 @@ struct wf_s3_reply {
     char *root;           // the name of the root element, such as "ListBucketResult" or "Error"
     char *code, *message; // of an error; printable ASCII
     char *upload_id;
-    GPtrArray *keys; // of a listing
-    bool truncated;  // the listing has another page
+    GPtrArray *keys;   // of a listing
+    GHashTable *empty; // the set of those keys whose size is 0
+    bool truncated;    // the listing has another page
 };
 
 // Returns false unless xml is well-formed, and within limits on nesting, the number of elements and the length of

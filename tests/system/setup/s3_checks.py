@@ -69,6 +69,12 @@ comes_back(s3.names("prod", ".log.age")[-2:-1])
 comes_back([name for name in s3.names("prod") if name.startswith("recovery.")])
 comes_back(s3.names("prod", ".state.age")[-1:])
 
+step("so is a full backup that has become empty")
+state = "/prod/" + s3.names("prod", ".state.age")[-1]
+s3.request("PUT", state)
+wait_for("its upload", lambda: s3.request("GET", state)[1], 90, 0.3)
+check_restore()
+
 step("an emptied prefix is filled again")
 delete(s3.names("prod"))
 wait_for("a complete restore", lambda: re.search(r"Services +2\n", restore(copy, "--check").stdout), 90, 2)
