@@ -19,8 +19,11 @@ if(TARGET watchfired)
   set_tests_properties(system.artifacts system.service system.ntfy system.deploy_helm system.deploy_compose
     system.terraform_team system.terraform_kinds system.terraform_failover
     system.s3_backups system.s3_checks system.s3_restore system.s3_rehearsal system.backup_key
-    system.packaged_unit system.mailboxes
+    system.packaged_unit system.mailboxes system.breakages_backups system.breakages_senders
     PROPERTIES SKIP_RETURN_CODE 77)
+
+  # Each of these runs several clusters at once.
+  set_tests_properties(system.breakages_servers system.breakages_network PROPERTIES PROCESSORS 3)
 
   # For tests/sanitized.txt: the path tests of doctor_faults.py, without its many faults.
   if(WF_SANITIZE)

@@ -22,9 +22,13 @@ for variable in list(os.environ):
         del os.environ[variable]
 
 
+def seaweedfs():
+    return conda_tool("weed", "seaweedfs=4.18")
+
+
 class S3:
     def __init__(self):
-        self.weed = conda_tool("weed", "seaweedfs=4.18")
+        self.weed = seaweedfs()
         self.home = pathlib.Path(procs.directory("wf-s3-"))
         self.ports = procs.free_ports(8)
         self.endpoint = "http://127.0.0.1:%d" % self.ports[0]
