@@ -101,8 +101,8 @@ static void the_first_goes_last(void **state)
     assert_int_equal(wf_crew_start(&crew, &word, metrics, &err), WF_OK);
     for (int i = 0; i < ITEMS; i++)
         assert_int_equal(wf_thread_send(&sailors[1].thread, malloc(1)), WF_OK);
-    assert_false(wf_crew_leave(&crew));
-    uv_run(loop, UV_RUN_DEFAULT);
+    if (!wf_crew_leave(&crew)) // the threads may finish every step during this call
+        uv_run(loop, UV_RUN_DEFAULT);
     wf_crew_join(&crew);
     assert_int_equal(sailors[1].items, ITEMS);
     // a is the one on which b and c rely.
