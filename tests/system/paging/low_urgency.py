@@ -5,13 +5,25 @@ import pathlib
 import re
 
 from lib import Cli, InitCluster, check, step, wait_for
-from harness.pages import Pager
+from harness.pages import Pager, Phones
 
 
 def fire(service, severity):
     event = dict(routing_key=f"{service:032d}", event_action="trigger", dedup_key=severity,
                  payload=dict(summary="slow", severity=severity))
     pager.post("/v2/enqueue", event, pager.connect(c.nodes[0], 60))
+
+
+def pushed(user, words):
+    return [m for m in push.arrived if m["topic"] == user and re.search(words, m["title"] + m["message"])]
+
+
+def add_person(user):
+    """Their webhook is older than their push, but is no fallback."""
+    pager.person(user)
+    contact = cli.ok("contact", "add", "ntfy", user, "--user", user, "-q").strip()
+    message = wait_for("the code", lambda: pushed(user, r"code is \d{6}"))[0]
+    cli.ok("contact", "verify", contact, re.search(r"code is (\d{6})", str(message))[1])
 
 
 def opted_out():
@@ -24,9 +36,11 @@ with InitCluster() as c:
         config.write_text(config.read_text().replace("pager:\n", "pager:\n  last_gasp_seconds: 6\n"))
     c.start()
     pager, cli = Pager(c), Cli(c)
-    pager.person("quiet")
+    push = Phones("127.0.0.1")
+    cli.ok("provider", "create", "push", "ntfy", "--url", "http://%s:%d" % push.server_address)
+    add_person("quiet")
     for number, user in enumerate(("ada", "bob")):
-        pager.person(user)
+        add_person(user)
         pager.service(number, ("quiet", 3600), (user, 3600))
         cli.ok("service", "update", f"s{number}", "--urgent-from", "error")
 
@@ -41,9 +55,9 @@ with InitCluster() as c:
     preview = cli.ok("simulate", "--service", "s0", "--severity", "warning")
     check(re.search(r"quiet +yes +step 1.*\n.* ada +step 2", preview), preview)
     fire(0, "warning")
-    page = wait_for("a message to ada", lambda: pager.pages("ada"))[0]
-    check(not page["urgent"], str(page))
-    log = cli("page", "prove", page["alert"]["id"])[1]
+    page = wait_for("a message to ada", lambda: pushed("ada", "slow"))[0]
+    check(page["priority"] <= 3, str(page))
+    log = cli("page", "prove", "ALT-1")[1]
     check("cannot page quiet" in log and "assigned to ada" in log, log)
 
     step("one server does the same alone")
@@ -51,6 +65,7 @@ with InitCluster() as c:
     for node in c.nodes[1:]:
         node.process.kill()
     fire(1, "warning")
-    page = wait_for("a message to bob", lambda: pager.pages("bob"), 90)[0]
-    check(page["no_quorum"] and not page["urgent"], str(page))
-    check(not pager.pages("quiet"), "the person who opted out was notified")
+    page = wait_for("a message to bob", lambda: pushed("bob", "slow"), 90)[0]
+    check("no quorum" in str(page) and page["priority"] <= 3, str(page))
+    check(not pushed("quiet", "slow"), "the person who opted out was notified")
+    check(not pager.pages(), "a webhook was used as a fallback")
