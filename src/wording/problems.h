@@ -33,9 +33,9 @@ struct wf_problem {
 
     bool needs_to_have_worked; // otherwise URGENT becomes LOW, and LOW becomes ADVICE
     bool needs_network;        // a DNS failure explains it, so that it needs no alert of its own
-    bool waits_longer; // must last twice as long, because ALERT_UNDELIVERABLE may come to report it
-    bool listed_from_alert;  // the doctor has no check for it, and lists its open alerts
-    bool listed_from_status; // the doctor has no check for it, and lists its cluster warnings
+    bool waits_longer;         // because ALERT_UNDELIVERABLE may come to report it
+    bool listed_from_alert;    // the doctor has no check for it, and lists its open alerts
+    bool listed_from_status;   // the doctor has no check for it, and lists its cluster warnings
 
     // The state machine uses the rest, and the runbook of a row with an alert. Only the titles and
     // risk.shown can change without a new schema version.

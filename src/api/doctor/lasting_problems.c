@@ -58,13 +58,14 @@ static void add_finding(struct decision *x, const Wf__DoctorFinding *f)
     c->local |= !row || !row->needs_network;
 }
 
-static bool has_lasted(struct decision *x, const char *change, const char *name, bool twice)
+static bool has_lasted(struct decision *x, const char *change, const char *name, bool longer)
 {
     char *key = g_strconcat(change, " ", name, NULL);
     const uint64_t *before = x->before ? g_hash_table_lookup(x->before, key) : NULL;
     uint64_t since = before ? *before : x->now_ms;
     g_hash_table_replace(x->streaks, key, g_memdup2(&since, sizeof since));
-    return x->now_ms - since >= x->lasting_ms * (twice ? 2 : 1);
+    // By default 158 s: an alert whose page keeps being retried counts as undeliverable after 155 s.
+    return x->now_ms - since >= (longer ? x->lasting_ms * 7 / 3 : x->lasting_ms);
 }
 
 // An accepted or a less urgent problem explains nothing, because it would hide the other problem.
