@@ -84,6 +84,6 @@ wait_for("their end", lambda: not finding("OLD_HOSTNAME_IN_USE") and not finding
 
 step("a script that removes the domain is warned, unless there is none")
 for warned in True, False:
-    removal = run("settings", "set", "--domain", "none")
+    removal = run("settings", "set", "--domain", "none", "--log-level", "debug" if warned else "warn")
     check(removal.returncode == 0 and (NEW + " stops working" in removal.stderr) == warned, removal.stderr)
 server.stop()

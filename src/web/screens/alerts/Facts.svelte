@@ -88,7 +88,9 @@
         {#each ids as id (id)}<a href="/alerts/{numberOf(id)}">{id}</a>{/each}
       </dd>{/if}
   {/each}
-  {#if /^docs\/[a-z]+\/[a-zA-Z-]+\.md$/.test(signal.runbookText) && /^problem\/|docs\/runbooks\//.test(signal.key + signal.runbookText)}<dt>Runbook</dt>
+  {#if /^docs\/[a-z]+\/[a-zA-Z-]+\.md$/.test(signal.runbookText) && /^problem\/|docs\/runbooks\//.test(signal.key + signal.runbookText)}<dt>
+      Runbook
+    </dt>
     <dd><a href="/{signal.runbookText}" target="_blank">Open the runbook</a></dd>
   {:else if signal.runbookText}<dt>Runbook</dt>
     <dd><bdi>{signal.runbookText}</bdi></dd>{/if}
