@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // DoctorService.Diagnose. The first page checks the members. Every page then checks at most one page
-// of each remaining list, so that a large configuration does not block the thread.
+// of each remaining list, so that a large configuration does not block a thread. Later pages are
+// read on the pool, because alerts arrive on the loop.
 #include "api/doctor/diagnosis.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/core/read.h"
+#include "api/core/pool_call.h"
 #include "api/services/rules.h"
 #include "pager/finding_groups.h"
 #include "state/members/problem_alerts.h"
@@ -127,11 +128,9 @@ int wf_doctor_check_lists(struct wf_diagnosis *d, const char *token, struct wf_e
     return rc;
 }
 
-// status is NULL after the first page.
-static void diagnose(struct wf_api *api, struct wf_call *call, const struct wf_node_ask *status,
-                     Wf__ReadInfo info)
+static void first_page(struct wf_api *api, struct wf_call *call, const struct wf_node_ask *status,
+                       Wf__ReadInfo info)
 {
-    const Wf__DiagnoseRequest *request = (const void *)wf_call_request(call);
     struct wf_diagnosis d = {.api = api,
                              .reader = api->reader,
                              .now = wf_api_time(api),
@@ -140,10 +139,9 @@ static void diagnose(struct wf_api *api, struct wf_call *call, const struct wf_n
     if (!wf_api_arena(call, &d.arena))
         return;
     d.response.read = &info;
-    d.status = status ? &status->status : NULL;
-    if (status)
-        wf_doctor_check_node(&d, status);
-    if (wf_doctor_check_lists(&d, request->page_token, &err) == WF_OK) {
+    d.status = &status->status;
+    wf_doctor_check_node(&d, status);
+    if (wf_doctor_check_lists(&d, "", &err) == WF_OK) {
         wf_group_findings(&d.arena, &d.response);
         wf_call_reply(call, &d.response.base);
     } else {
@@ -181,13 +179,46 @@ void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const Wf__R
     }
 }
 
+struct later_page {
+    struct wf_pool_call base;
+    const char *token; // in the request
+    wf_unix_ms now;
+};
+
+static int read_later_page(struct wf_pool_job *job, struct wf_state_reader *reader,
+                           struct wf_arena *unused)
+{
+    struct later_page *p = (struct later_page *)job;
+    struct wf_diagnosis d = {.api = p->base.api,
+                             .reader = reader,
+                             .now = p->now,
+                             .response = WF__DIAGNOSE_RESPONSE__INIT};
+    (void)unused;
+    wf_arena_init_sure(&d.arena);
+    d.response.read = &p->base.info.m;
+    int rc = wf_doctor_check_lists(&d, p->token, &job->err);
+    if (rc == WF_OK) {
+        wf_group_findings(&d.arena, &d.response);
+        wf_call_encode(p->base.call, &d.response.base, &p->base.response);
+    }
+    wf_arena_free(&d.arena);
+    return rc;
+}
+
 void wf_diagnose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                  const Wf__ReadInfo *info)
 {
     const Wf__DiagnoseRequest *request = (const void *)wf_call_request(call);
-    (void)who;
-    if (*request->page_token)
-        diagnose(api, call, NULL, *info);
-    else
-        wf_doctor_with_status(api, call, info, diagnose);
+    if (!*request->page_token) {
+        wf_doctor_with_status(api, call, info, first_page);
+        return;
+    }
+    struct later_page *p = calloc(1, sizeof *p);
+    if (p) {
+        p->base.job.run = read_later_page;
+        p->base.job.done = wf_pool_call_done;
+        p->now = wf_api_time(api);
+        p->token = request->page_token;
+    }
+    wf_pool_call_submit(api, WF_POOL_SCANS, p ? &p->base : NULL, call, who, info);
 }

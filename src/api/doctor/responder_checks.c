@@ -19,7 +19,9 @@ static const char *cause_of(struct wf_diagnosis *d, const struct wf_pageable *p)
     case WF_PAGEABLE_NO_CONTACT:
         return wf_doctor_cause(d, WF_PROBLEM_NO_CONTACT_METHOD, p->user);
     default:
-        return p->schedule ? wf_doctor_cause(d, WF_PROBLEM_GAP, p->schedule) : "";
+        if (p->schedule)
+            return wf_doctor_cause(d, WF_PROBLEM_GAP, p->schedule);
+        return p->policy && *p->policy ? wf_doctor_cause(d, WF_PROBLEM_EMPTY_STEP, p->policy) : "";
     }
 }
 
@@ -117,5 +119,7 @@ static void check_first_responder(void *ctx, const char *service, const struct w
 
 int wf_doctor_check_first_responders(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
-    return wf_state_first_responders(d->reader, d->now, token, check_first_responder, d, err);
+    enum { FIRST_PAGE = 500, LATER_PAGE = 3000 }; // the first may be read on the loop
+    return wf_state_first_responders(d->reader, d->now, token, d->status ? FIRST_PAGE : LATER_PAGE,
+                                     check_first_responder, d, err);
 }

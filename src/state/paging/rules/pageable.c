@@ -25,7 +25,6 @@ enum {
     SETUP_MS = 10 * 60 * 1000,
     DAY_MS = 24 * 3600 * 1000,
     WEEK_MS = 7 * DAY_MS,
-    PAGE_WORK = 1000, // services; a person counts as two
 };
 
 #define LATEST "SELECT max(id) FROM pages WHERE contact = ?1 AND id < ?4 AND kind = "
@@ -218,6 +217,7 @@ static struct wf_pageable *first_responder(struct wf_state_reader *r, const Wf__
     struct wf_chosen people = {0};
     bool has_schedule = false;
 
+    best->policy = policy->name;
     for (size_t i = 0; i < policy->n_steps && people.n == 0; i++) {
         const Wf__PolicyStep *step = policy->steps[i];
         wf_step_people(r->db, &r->arena, step, now, &people);
@@ -231,14 +231,15 @@ static struct wf_pageable *first_responder(struct wf_state_reader *r, const Wf__
 }
 
 int wf_state_first_responders(struct wf_state_reader *r, wf_unix_ms now, const char **after,
-                              wf_first_responder_fn *each, void *ctx, struct wf_err *err)
+                              size_t budget, wf_first_responder_fn *each, void *ctx,
+                              struct wf_err *err)
 {
     g_autoptr(GHashTable) by_policy = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     bool begun = wf_reader_begin(r);
     const char *name = *after;
 
     for (size_t work = 0;
-         work < PAGE_WORK && (name = wf_thing_after(r->db, &r->arena, &wf_kind_service, name));
+         work < budget && (name = wf_thing_after(r->db, &r->arena, &wf_kind_service, name));
          work++) {
         const Wf__Service *s =
             (Wf__Service *)wf_thing_find(r->db, &r->arena, &wf_kind_service, name);

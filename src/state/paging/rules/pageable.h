@@ -29,7 +29,7 @@ enum wf_pageable_level {
 // The best result for some people. The names explain it, and may be NULL.
 struct wf_pageable {
     enum wf_pageable_level level;
-    const char *user, *provider, *schedule;
+    const char *user, *provider, *schedule, *policy;
     const char *failure; // of the last page, if only that counts against the provider
     bool only_recipient; // that failure was not the provider's
 };
@@ -49,10 +49,12 @@ int wf_state_operator_paging(struct wf_state_reader *r, wf_unix_ms now,
 
 // Calls each for one page of the services whose critical alerts are meant to page now, with the result
 // for the first step that has people. *after is a service's name or "", and becomes "" at the end.
+// A service takes one of the budget, and a person two.
 typedef void wf_first_responder_fn(void *ctx, const char *service,
                                    const struct wf_pageable *result);
 int wf_state_first_responders(struct wf_state_reader *r, wf_unix_ms now, const char **after,
-                              wf_first_responder_fn *each, void *ctx, struct wf_err *err);
+                              size_t budget, wf_first_responder_fn *each, void *ctx,
+                              struct wf_err *err);
 
 // Calls each with the subjects of the users who can be paged and of the schedules without a gap, unless
 // the state records that they have worked.

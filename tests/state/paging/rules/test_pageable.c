@@ -14,7 +14,8 @@ static struct wf_pageable first_responder(void)
     struct wf_pageable result = {0};
     const char *after = "";
     assert_int_equal(
-        wf_state_first_responders(rig.w.r, rig.w.now, &after, keep, &result, &rig.w.err), WF_OK);
+        wf_state_first_responders(rig.w.r, rig.w.now, &after, 100, keep, &result, &rig.w.err),
+        WF_OK);
     return result;
 }
 
