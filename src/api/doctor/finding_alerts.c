@@ -110,6 +110,9 @@ own_alert(struct wf_diagnosis *d, const struct wf_problem *row, const Wf__Doctor
     const struct wf_problem_alert *p = wf_doctor_alert(d, f->cause);
     if (!p && row->alert.prefix && f->alerting == WF__DOCTOR_ALERTING__OWN_ALERT)
         p = alert_of(d, row, wf_subject_name(f->subject));
+    if (!p && *f->subject) // a resource that is set aside also fails its checks
+        p = alert_of(d, &wf_problems[WF_PROBLEM_WORK_SET_ASIDE],
+                     g_strdelimit(wf_arena_text(&d->arena, f->subject), " ", '/'));
     if (!p && row->check == WF__DOCTOR_CHECK__QUORUM)
         p = alert_of_member(d, wf_subject_name(f->subject));
     if (!p && (row == &wf_problems[WF_PROBLEM_NODE_ONE_WAY] ||
