@@ -365,8 +365,8 @@ int main(int argc, char **argv)
     struct args a;
     struct wf_err err;
     wf_streams_open();
-    // libuv has four threads. An API worker's queues take six more, so that no image waits for them.
-    setenv("UV_THREADPOOL_SIZE", "10", 0);
+    // libuv has four threads. An API worker's queues take seven more, so that no image waits for them.
+    setenv("UV_THREADPOOL_SIZE", "11", 0);
     // SQLite would count its memory under one lock for all threads, and nobody reads the count.
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (argc > 1 && strcmp(argv[1], "serve") == 0)

@@ -236,6 +236,11 @@ static int put_result(struct wf_op *op, struct wf_err *err)
     if (op->response && op->result.code == WF_OK) {
         struct wf_bytes response = wf_arena_pack(op->arena, op->response);
         op->result.response = (ProtobufCBinaryData){response.len, (uint8_t *)response.data};
+        struct wf_change_order *plan = op->s->planning;
+        const ProtobufCMessage *report =
+            plan ? wf_field_message(op->response, "shift_report") : NULL;
+        if (report)
+            plan->shift_report = wf_arena_clone(plan->arena, report);
     }
     return wf_wire_pack(&op->s->results, &op->result.base) == WF_OK ? WF_OK : no_memory(err);
 }
@@ -364,6 +369,15 @@ bool wf_state_revokes(struct wf_state *s, struct wf_bytes command, char node[WF_
            wf_revocation_names(&op, op.cmd->revoke_certificate, node, serial);
 }
 
+static bool need_caller(struct wf_op *op)
+{
+    if (!wf_need_caller(op))
+        return false;
+    if (op->s->planning && op->s->planning->caller) // only on a scratch copy
+        wf_act_as(op, op->s->planning->caller);
+    return true;
+}
+
 // *kept: the bytes that are remembered of it.
 static int answer(struct wf_op *op, size_t *kept, struct wf_err *err)
 {
@@ -378,7 +392,7 @@ static int answer(struct wf_op *op, size_t *kept, struct wf_err *err)
         return put_result(op, err);
     }
     // First, since the answer to an earlier request may show what its caller must not see by now.
-    if (!wf_need_caller(op) || !may_ask(op, rule)) {
+    if (!need_caller(op) || !may_ask(op, rule)) {
         wf_audit_refused(op, wf_target_of(request_of(op)));
         return put_result(op, err);
     }

@@ -34,22 +34,6 @@ static int use_scratch_file(struct wf_state *s, const char *dir, struct wf_err *
     return wf_schema_prepare(&s->db, err);
 }
 
-// Copies the tables that a change set needs and wf_cargo_copy() leaves out.
-static void copy_plans_and_changes(struct wf_db *to, struct wf_db *from)
-{
-    sqlite3_stmt *q = wf_db_query(from, "SELECT schedule, ends_at, doc FROM plans", "");
-
-    while (wf_db_next(from, q))
-        wf_db_run(to, "INSERT INTO plans VALUES(?, ?, 0, ?)", "sib", wf_db_text(q, 0),
-                  (int64_t)sqlite3_column_int64(q, 1), sqlite3_column_blob(q, 2),
-                  (size_t)sqlite3_column_bytes(q, 2));
-    q = wf_db_query(from, "SELECT owner, name, staged, doc FROM staged", "");
-    while (wf_db_next(from, q))
-        wf_db_run(to, "INSERT INTO staged VALUES(NULL, ?, ?, ?, ?)", "ssib", wf_db_text(q, 0),
-                  wf_db_text(q, 1), (int64_t)sqlite3_column_int64(q, 2), sqlite3_column_blob(q, 3),
-                  (size_t)sqlite3_column_bytes(q, 3));
-}
-
 // Leaves the copy in a transaction, which is never committed.
 static int copy_state(struct wf_state *s, struct wf_state_reader *r, struct wf_err *err)
 {
@@ -64,8 +48,7 @@ static int copy_state(struct wf_state *s, struct wf_state_reader *r, struct wf_e
     if (schema > wf_schema_version(&s->db))
         wf_schema_raise(&s->db, schema);
     wf_db_run(&s->db, "BEGIN", "");
-    rc = wf_cargo_copy(&s->db, r->db, &r->arena, err);
-    copy_plans_and_changes(&s->db, r->db);
+    rc = wf_cargo_copy(&s->db, r->db, WF_CARGO_FOR_PLANS, &r->arena, err);
     wf_state_load(s);
     return rc;
 }
@@ -92,23 +75,37 @@ static int simulate(struct wf_state *s, struct wf_bytes command, struct wf_chang
     return WF_OK;
 }
 
+int wf_state_scratch_copy(struct wf_state **out, struct wf_state_reader *r,
+                          struct wf_change_order *planning, wf_unix_ms now, struct wf_err *err)
+{
+    struct wf_state *s;
+    int rc = wf_state_open(&s, NULL, err);
+
+    if (rc != WF_OK)
+        return rc;
+    bool begun = wf_reader_begin(r);
+    if ((rc = wf_reader_end(r, begun, copy_state(s, r, err), err)) != WF_OK) {
+        wf_state_close(s);
+        return rc;
+    }
+    s->planning = planning;
+    s->meta.time = now > s->meta.time ? now : s->meta.time;
+    *out = s;
+    return WF_OK;
+}
+
 int wf_state_plan_changes(struct wf_state_reader *r, struct wf_bytes command, wf_unix_ms now,
                           const struct wf_state_limit *limit, struct wf_change_plan *out,
                           struct wf_err *err)
 {
     struct wf_change_order planning = {.arena = &r->arena, .limit = limit};
     struct wf_state *s;
-    int rc = wf_state_open(&s, NULL, err);
+    int rc = wf_state_scratch_copy(&s, r, &planning, now, err);
 
     *out = (struct wf_change_plan){0};
     if (rc != WF_OK)
         return rc;
-    bool begun = wf_reader_begin(r);
-    rc = wf_reader_end(r, begun, copy_state(s, r, err), err);
-    s->planning = &planning;
-    s->meta.time = now > s->meta.time ? now : s->meta.time;
-    if (rc == WF_OK)
-        rc = simulate(s, command, out, err);
+    rc = simulate(s, command, out, err);
     wf_state_close(s);
     return rc;
 }

@@ -18,4 +18,9 @@ int wf_state_plan_changes(struct wf_state_reader *r, struct wf_bytes command, wf
                           const struct wf_state_limit *limit, struct wf_change_plan *out,
                           struct wf_err *err);
 
+// Opens such a copy at that time, for wf_apply_command(). planning must last until wf_state_close().
+struct wf_change_order;
+int wf_state_scratch_copy(struct wf_state **out, struct wf_state_reader *r,
+                          struct wf_change_order *planning, wf_unix_ms now, struct wf_err *err);
+
 #endif

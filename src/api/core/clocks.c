@@ -27,7 +27,7 @@ Wf__ZoneClock *wf_clock_read(const char *name, wf_unix_ms now, struct wf_zone_cl
     return &c->m;
 }
 
-Wf__ZoneClock *wf_clock_for(struct wf_api *api, const ProtobufCMessage *request,
+Wf__ZoneClock *wf_clock_for(wf_unix_ms now, const ProtobufCMessage *request,
                             struct wf_zone_clock *c)
 {
     const ProtobufCMessage *thing = wf_field_message(request, "silence");
@@ -37,5 +37,5 @@ Wf__ZoneClock *wf_clock_for(struct wf_api *api, const ProtobufCMessage *request,
     thing = thing ? thing : wf_field_message(request, "maintenance");
     thing = thing ? thing : wf_field_message(request, "schedule");
     thing = thing ? thing : wf_field_message(request, "stakeholder");
-    return thing ? wf_clock_read(wf_field_text(thing, "time_zone"), wf_api_time(api), c) : NULL;
+    return thing ? wf_clock_read(wf_field_text(thing, "time_zone"), now, c) : NULL;
 }

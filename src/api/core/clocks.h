@@ -17,7 +17,7 @@ struct wf_zone_clock {
 
 // Returns the clock for the silence or service in a request or a change. NULL if there is none, or
 // this node does not know its zone.
-Wf__ZoneClock *wf_clock_for(struct wf_api *api, const ProtobufCMessage *request,
+Wf__ZoneClock *wf_clock_for(wf_unix_ms now, const ProtobufCMessage *request,
                             struct wf_zone_clock *c);
 
 // Returns the clock of the time zone with that name, or NULL if this node does not know the zone.

@@ -20,13 +20,15 @@ enum wf_pool_kind {
     WF_POOL_SEARCHES, // the event log's search and its index
     WF_POOL_REPORTS,  // reports and plans
     WF_POOL_FILES,    // files that a parser process reads
+    WF_POOL_PREVIEWS, // dry runs, for which a person waits before each change
     WF_POOL_KINDS
 };
 
 // True for the queues whose jobs can take seconds, so that only a few may wait.
 static inline bool wf_pool_is_slow(enum wf_pool_kind kind)
 {
-    return kind == WF_POOL_SEARCHES || kind == WF_POOL_REPORTS || kind == WF_POOL_FILES;
+    return kind == WF_POOL_SEARCHES || kind == WF_POOL_REPORTS || kind == WF_POOL_FILES ||
+           kind == WF_POOL_PREVIEWS;
 }
 
 // The owner embeds a job, sets run and done, and keeps it until done() or wf_pool_cancel().

@@ -38,10 +38,11 @@ bool wf_pool_call_submit(struct wf_api *api, enum wf_pool_kind kind, struct wf_p
         call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
         "%s has reached its share of waiting %s on this node: try again when they finish",
         who->name,
-        kind == WF_POOL_REPORTS ? "reports"
-        : kind == WF_POOL_FILES ? "files"
-        : kind == WF_POOL_LISTS ? "reads"
-                                : "searches");
+        kind == WF_POOL_REPORTS    ? "reports"
+        : kind == WF_POOL_FILES    ? "files"
+        : kind == WF_POOL_PREVIEWS ? "dry runs"
+        : kind == WF_POOL_LISTS    ? "reads"
+                                   : "searches");
     return false;
 }
 

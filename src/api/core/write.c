@@ -376,7 +376,7 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
         c.caller.good_at = 0;
     wf_date_command(&c.m, wf_api_date(api, wf_call_http(call)));
     struct wf_zone_clock clock;
-    c.m.clock = wf_clock_for(api, x->body, &clock);
+    c.m.clock = wf_clock_for(wf_api_time(api), x->body, &clock);
     c.m.request_id =
         x->request_id ? x->request_id : wf_field_text(wf_call_request(call), "request_id");
     if (!*c.m.request_id) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // StageChanges. This file takes as many changes as fit in a command, and adds to each what the
 // front adds to its own request.
+#include "api/services/changes.h"
+
 #include <glib.h>
 
 #include "api/core/clocks.h"
@@ -45,8 +47,7 @@ static Wf__Change *with_newer_fields(struct wf_arena *a, const Wf__Change *given
     return c;
 }
 
-static int plan_schedule(struct wf_api *api, Wf__StagedChange *s, int client_schema,
-                         struct wf_arena *a, struct wf_err *err)
+static int plan_schedule(const struct wf_staging *g, Wf__StagedChange *s, struct wf_err *err)
 {
     const Wf__ConfigChanged *c = s->change->config;
     Wf__GetScheduleRequest get = WF__GET_SCHEDULE_REQUEST__INIT;
@@ -54,30 +55,29 @@ static int plan_schedule(struct wf_api *api, Wf__StagedChange *s, int client_sch
     ProtobufCMessage *found = NULL;
     get.name = before.name;
     before.revision = 0;
-    int rc = wf_state_query(api->reader, &get.base, &found, err);
+    int rc = wf_state_query(g->reader, &get.base, &found, err);
     if (rc == WF_OK && c->action == WF__CONFIG_ACTION__UPDATED)
         before = *((Wf__GetScheduleResponse *)found)->schedule;
-    if (client_schema != 0 &&
-        !(s->change = with_newer_fields(a, s->change, &before, client_schema)))
+    if (g->client_schema != 0 &&
+        !(s->change = with_newer_fields(g->arena, s->change, &before, g->client_schema)))
         return no_memory(err);
     if (rc == WF_OK || rc == WF_NOT_FOUND)
-        rc = wf_plan_change(s->change->config->schedule, &before, wf_api_time(api), a, &s->plan,
-                            err);
+        rc = wf_plan_change(s->change->config->schedule, &before, g->now, g->arena, &s->plan, err);
     return rc == WF_OK ? rc : wf_wrap(err, rc, "schedule %.63s", get.name);
 }
 
-static int add_plan(struct wf_api *api, Wf__StagedChange *s, int client_schema, struct wf_arena *a,
-                    struct wf_err *err)
+static int add_plan(const struct wf_staging *g, Wf__StagedChange *s, struct wf_err *err)
 {
     const Wf__ConfigChanged *c = s->change->config;
     struct wf_zone_clock clock;
     if (!c || (c->action != WF__CONFIG_ACTION__CREATED && c->action != WF__CONFIG_ACTION__UPDATED))
         return WF_OK;
     if (c->thing_case == WF__CONFIG_CHANGED__THING_SCHEDULE)
-        return plan_schedule(api, s, client_schema, a, err);
+        return plan_schedule(g, s, err);
     if (c->thing_case == WF__CONFIG_CHANGED__THING_USER)
         return check_user(c->user, err);
-    if (wf_clock_for(api, &c->base, &clock) && !(s->clock = wf_arena_clone(a, &clock.m.base)))
+    if (wf_clock_for(g->now, &c->base, &clock) &&
+        !(s->clock = wf_arena_clone(g->arena, &clock.m.base)))
         return no_memory(err);
     return WF_OK;
 }
@@ -105,23 +105,24 @@ static size_t work_of(const Wf__ConfigChanged *c, GHashTable *zones)
            (t ? work_of_layers(t->layers, t->n_layers) : 0);
 }
 
-static int fill(struct wf_api *api, const Wf__StageChangesRequest *r, int client_schema,
-                struct wf_arena *a, Wf__StageChangesCommand *c, struct wf_err *err)
+int wf_staging_fill(const struct wf_staging *g, Wf__Change *const *changes, size_t n,
+                    Wf__StageChangesCommand *c, struct wf_err *err)
 {
     g_autoptr(GHashTable) zones =
         g_hash_table_new_full(NULL, NULL, (GDestroyNotify)g_time_zone_unref, NULL);
-    size_t bytes = 0, work = 0, n = r->n_changes < MOST ? r->n_changes : MOST;
-    Wf__StagedChange *all = wf_arena_calloc(a, n + 1, sizeof *all);
-    c->changes = wf_arena_calloc(a, n + 1, sizeof *c->changes);
+    size_t bytes = 0, work = 0;
+    n = MIN(n, MOST);
+    Wf__StagedChange *all = wf_arena_calloc(g->arena, n + 1, sizeof *all);
+    c->changes = wf_arena_calloc(g->arena, n + 1, sizeof *c->changes);
     if (!all || !c->changes)
         return no_memory(err);
     for (size_t i = 0; i < n; i++) {
-        work += work_of(r->changes[i]->config, zones);
+        work += work_of(changes[i]->config, zones);
         if (i > 0 && work > MOST)
             break;
         wf__staged_change__init(&all[i]);
-        all[i].change = r->changes[i];
-        int rc = add_plan(api, &all[i], client_schema, a, err);
+        all[i].change = changes[i];
+        int rc = add_plan(g, &all[i], err);
         if (rc != WF_OK)
             return rc;
         bytes += TAG + wf__staged_change__get_packed_size(&all[i]);
@@ -143,7 +144,9 @@ static void stage(struct wf_api *api, struct wf_call *call, const struct wf_prin
     c.name = r->name;
     c.staged = r->staged;
     wf_arena_init(&arena, WF_CALL_MEMORY_MAX);
-    if (fill(api, r, wf_call_client_schema(call), &arena, &c, &err) == WF_OK)
+    const struct wf_staging g = {api->reader, wf_api_time(api), wf_call_client_schema(call),
+                                 &arena};
+    if (wf_staging_fill(&g, r->changes, r->n_changes, &c, &err) == WF_OK)
         wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
                       &(struct wf_write_extra){.body = &c.base});
     else

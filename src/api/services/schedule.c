@@ -271,6 +271,25 @@ static bool merge(Wf__Schedule *s, const Wf__UpdateScheduleRequest *q)
     return any;
 }
 
+int wf_plan_request(struct wf_state_reader *reader, const ProtobufCMessage *request, wf_unix_ms now,
+                    struct wf_arena *a, Wf__SchedulePlan **out, struct wf_err *err)
+{
+    const Wf__Schedule *given = (const void *)wf_field_message(request, "schedule");
+    Wf__GetScheduleRequest get = WF__GET_SCHEDULE_REQUEST__INIT;
+    ProtobufCMessage *found;
+    if (!given)
+        return WF_OK;
+    if (request->descriptor != &wf__update_schedule_request__descriptor)
+        return wf_plan_change(given, NULL, now, a, out, err);
+    get.name = given->name;
+    int rc = wf_state_query(reader, &get.base, &found, err);
+    if (rc != WF_OK)
+        return rc == WF_NOT_FOUND ? WF_OK : rc;
+    const Wf__Schedule *before = ((Wf__GetScheduleResponse *)found)->schedule;
+    Wf__Schedule s = *before;
+    return merge(&s, (const void *)request) ? wf_plan_change(&s, before, now, a, out, err) : WF_OK;
+}
+
 // The shifts must be planned with what an older client's layers keep.
 static const Wf__UpdateScheduleRequest *with_newer_fields(struct wf_arena *a,
                                                           const Wf__UpdateScheduleRequest *q,

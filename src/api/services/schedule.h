@@ -17,6 +17,11 @@ struct wf_api;
 int wf_plan_change(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms now,
                    struct wf_arena *a, Wf__SchedulePlan **out, struct wf_err *err);
 
+// The same for a request to create or update a schedule. For other requests, *out stays as it is.
+struct wf_state_reader;
+int wf_plan_request(struct wf_state_reader *reader, const ProtobufCMessage *request, wf_unix_ms now,
+                    struct wf_arena *a, Wf__SchedulePlan **out, struct wf_err *err);
+
 // Proposes the shifts that follow the schedule's stored plan.
 void wf_plan_extend(struct wf_api *api, const Wf__Schedule *s, const Wf__SchedulePlan *old);
 

@@ -208,6 +208,7 @@
     MAKE(Config, StageChanges, RESPONDER, STAGE_CHANGES, stage_changes, wf_changes_stage, wf_stage_changes) \
     WRITE(Config, ApplyChanges, RESPONDER, APPLY_CHANGES, apply_changes, wf_changes_apply) \
     LOOK(Config, PlanChanges, ADMIN, wf_plan_changes, NO_QUERY) \
+    LOOK(Preview, PreviewChanges, VIEWER, wf_preview_changes, NO_QUERY) \
     LOOK(Config, PreviewImport, ADMIN, wf_preview_import, NO_QUERY) \
     READ(Config, ListDependents, VIEWER, NULL, wf_query_dependents_and_keys) \
     READ(Name, GetDisplayNames, VIEWER, NULL, wf_query_display_names) \

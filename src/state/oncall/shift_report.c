@@ -341,24 +341,35 @@ static void compare_overrides(const struct wf_op *op, struct wf_arena *a, Wf__Sc
     }
 }
 
+Wf__ScheduleImpact *wf_shift_impact(const struct wf_op *op, struct wf_arena *a,
+                                    const struct wf_coverage *before,
+                                    const struct wf_coverage *after, struct wf_period *differing)
+{
+    Wf__ScheduleImpact *m = WF_NEW(a, Wf__ScheduleImpact, wf__schedule_impact__init);
+
+    if (!before->exists && !after->exists)
+        return m;
+    m->compared = WF_NEW(a, Wf__TimeSpan, wf__time_span__init);
+    m->compared->starts_at = wf_arena_time(a, op->time);
+    m->compared->ends_at = wf_arena_time(a, MIN(before->ends, after->ends));
+    compare_shifts(a, m, before, after, differing);
+    compare_overrides(op, a, m, before, after);
+    m->n_never_on_call = list_users(a, after, after->never_on_call, &m->never_on_call);
+    return m;
+}
+
 // Returns NULL if there is nothing to report.
 static Wf__ScheduleImpact *compare(struct wf_op *op, struct wf_watched *w,
                                    const struct wf_coverage *after)
 {
-    struct wf_arena *a = &op->impacts->arena;
-    Wf__ScheduleImpact *m = WF_NEW(a, Wf__ScheduleImpact, wf__schedule_impact__init);
+    Wf__ScheduleImpact *m =
+        wf_shift_impact(op, &op->impacts->arena, w->before, after, &op->impacts->changes.period);
 
-    if (!w->before->exists && !after->exists)
+    if (!m->compared)
         return NULL;
     m->schedule = w->name;
-    m->compared = WF_NEW(a, Wf__TimeSpan, wf__time_span__init);
-    m->compared->starts_at = wf_arena_time(a, op->time);
-    m->compared->ends_at = wf_arena_time(a, MIN(w->before->ends, after->ends));
-    compare_shifts(a, m, w->before, after, &op->impacts->changes.period);
     w->after = after;
     w->differs = m->n_users > 0;
-    compare_overrides(op, a, m, w->before, after);
-    m->n_never_on_call = list_users(a, after, after->never_on_call, &m->never_on_call);
     return m->n_users + m->n_overrides + m->n_never_on_call > 0 ? m : NULL;
 }
 

@@ -30,4 +30,10 @@ void wf_shift_report_prepare(struct wf_op *op);
 // there is a response, and frees what was recorded.
 void wf_shift_report_finish(struct wf_op *op);
 
+// Compares two evaluations of a schedule from op's time on, and widens *differing to the periods in
+// which other people are on call. The result is in a, and has no schedule name.
+Wf__ScheduleImpact *wf_shift_impact(const struct wf_op *op, struct wf_arena *a,
+                                    const struct wf_coverage *before,
+                                    const struct wf_coverage *after, struct wf_period *differing);
+
 #endif

@@ -41,7 +41,7 @@ int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_al
     if (wf_schema_version(r->db) > s->schema)
         wf_schema_raise(db, wf_schema_version(r->db));
     wf_db_run(db, "BEGIN", "");
-    rc = wf_cargo_copy(db, r->db, &r->arena, err);
+    rc = wf_cargo_copy(db, r->db, WF_CARGO_FOR_PAGING, &r->arena, err);
     rc = wf_reader_end(r, begun, rc, err);
     wf_db_run(db,
               "UPDATE request_callers SET bytes = (SELECT coalesce(sum(bytes), 0) FROM requests "

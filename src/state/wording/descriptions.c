@@ -10,6 +10,7 @@
 #include "state/core/reader.h"
 #include "state/paging/delivery/not_notified.h"
 #include "wording/alerts.h"
+#include "wording/consequences.h"
 
 struct walk {
     struct wf_audience *to;
@@ -85,6 +86,8 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
         contact->last_result_description = wf_describe_delivery(w->to, contact->last_result);
     else if (type == &wf__risk__descriptor)
         wf_describe_risk(w->to, (Wf__Risk *)m);
+    else if (type == &wf__consequence__descriptor)
+        wf_describe_consequence(w->to, (Wf__Consequence *)m);
     else if (type == &wf__conflict__descriptor)
         wf_describe_conflict(w->to, (Wf__Conflict *)m);
     else if (type == &wf__doctor_finding__descriptor)

@@ -102,7 +102,7 @@ int wf_state_hotline_call(struct wf_state_reader *r, const char *id, const Wf__H
                          *out ? WF_OK : wf_fail(err, WF_NOT_FOUND, "there is no such call"), err);
 }
 
-static bool takes_calls(const Wf__Provider *p)
+bool wf_hotline_takes_calls(const Wf__Provider *p)
 {
     return p->channel == WF__CHANNEL__VOICE &&
            (p->vendor == WF__VENDOR__UNSPECIFIED || p->vendor == WF__VENDOR__TWILIO ||
@@ -118,7 +118,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
 
     wf_need_line(op, "service", h->service, 1, WF_USER_NAME_MAX);
     wf_need_line(op, "provider", h->provider, 1, WF_USER_NAME_MAX);
-    if (p && !takes_calls(p))
+    if (p && !wf_hotline_takes_calls(p))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "provider", 0,
                         "provider %s cannot take calls: choose a Twilio or Telnyx voice provider",
                         wf_named(op, "provider", p->name));
@@ -145,7 +145,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 
 static const char *problem_of(struct wf_state_reader *r, const Wf__Provider *p)
 {
-    if (!p || !takes_calls(p))
+    if (!p || !wf_hotline_takes_calls(p))
         return "its provider is not a Twilio or Telnyx voice provider";
     if (p->disabled)
         return "its provider is disabled";

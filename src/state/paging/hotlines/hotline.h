@@ -25,4 +25,7 @@ int wf_state_hotline(struct wf_state_reader *r, const char *name, const char *ca
 int wf_state_hotline_call(struct wf_state_reader *r, const char *id, const Wf__HotlineCall **out,
                           struct wf_err *err);
 
+// True for the kinds of providers that can deliver incoming calls.
+bool wf_hotline_takes_calls(const Wf__Provider *p);
+
 #endif

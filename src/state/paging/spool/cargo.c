@@ -228,15 +228,27 @@ const char *wf_cargo_table(size_t i)
     return i < sizeof parts / sizeof *parts ? parts[i].table : NULL;
 }
 
-static bool copy_table(sqlite3 *to, sqlite3 *from, struct wf_arena *a, const char *table,
-                       struct wf_buf *alerts, struct wf_buf *incidents)
+static const char *rows_of(const char *table, enum wf_cargo_purpose purpose)
 {
-    const char *rows = "1", *values = "?";
-    sqlite3_stmt *get = NULL, *put = NULL;
+    static const char *const for_plans[][2] = {
+        {"plans", "1"},       {"staged", "1"},      {"settings_secrets", "1"},
+        {"group_teams", "1"}, {"user_groups", "1"}, {"requests", "0"}};
 
+    for (size_t i = 0; i < sizeof for_plans / sizeof *for_plans; i++)
+        if (purpose == WF_CARGO_FOR_PLANS && strcmp(for_plans[i][0], table) == 0)
+            return for_plans[i][1];
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
         if (strcmp(parts[i].table, table) == 0)
-            rows = parts[i].rows;
+            return parts[i].rows;
+    return "1";
+}
+
+static bool copy_table(sqlite3 *to, sqlite3 *from, struct wf_arena *a, const char *table,
+                       const char *rows, struct wf_buf *alerts, struct wf_buf *incidents)
+{
+    const char *values = "?";
+    sqlite3_stmt *get = NULL, *put = NULL;
+
     int rc = sqlite3_prepare_v2(from, wf_arena_printf(a, "SELECT * FROM %s WHERE %s", table, rows),
                                 -1, &get, NULL);
     int n = sqlite3_column_count(get);
@@ -258,7 +270,8 @@ static bool copy_table(sqlite3 *to, sqlite3 *from, struct wf_arena *a, const cha
     return rc == SQLITE_DONE;
 }
 
-int wf_cargo_copy(struct wf_db *to, struct wf_db *from, struct wf_arena *a, struct wf_err *err)
+int wf_cargo_copy(struct wf_db *to, struct wf_db *from, enum wf_cargo_purpose purpose,
+                  struct wf_arena *a, struct wf_err *err)
 {
     WF_SCOPED_BUF(alerts, SIZE_MAX / 2);
     WF_SCOPED_BUF(incidents, SIZE_MAX / 2);
@@ -278,14 +291,15 @@ int wf_cargo_copy(struct wf_db *to, struct wf_db *from, struct wf_arena *a, stru
            "SELECT id, commander, 256 + length(i.doc) + coalesce(length(d.doc), 0) FROM incidents i"
            " LEFT JOIN drills d ON incident = id WHERE id IN (" INCIDENTS ")",
            WF_COPY_INCIDENT_BYTES, &incidents);
-    if (alerts.len > 0)
+    if (alerts.len > 0 && purpose == WF_CARGO_FOR_PAGING)
         wf_log(
             WF_LOG_WARN,
             "too many alerts are open: without a quorum, the oldest of the fullest services wait",
             "alerts", wf_log_u(alerts.len / sizeof(struct piece)), NULL);
     sqlite3_stmt *q = wf_db_query(from, "SELECT name FROM sqlite_schema WHERE type = 'table'", "");
     while (rc == WF_OK && wf_db_next(from, q))
-        if (!copy_table(to->conn, from->conn, a, wf_db_text(q, 0), &alerts, &incidents))
+        if (!copy_table(to->conn, from->conn, a, wf_db_text(q, 0),
+                        rows_of(wf_db_text(q, 0), purpose), &alerts, &incidents))
             rc = wf_fail(err, WF_UNAVAILABLE, "the table %s cannot be copied", wf_db_text(q, 0));
     wf_db_done(q);
     return rc;

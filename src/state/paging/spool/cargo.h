@@ -11,8 +11,12 @@
 #include "proto/arena.h"
 #include "state/core/db.h"
 
+// A copy for plans (state/change_plan.h) also has what changes of the configuration need.
+enum wf_cargo_purpose { WF_CARGO_FOR_PAGING, WF_CARGO_FOR_PLANS };
+
 // Copies the rows. Requires that both have the same tables, and are in a transaction.
-int wf_cargo_copy(struct wf_db *to, struct wf_db *from, struct wf_arena *a, struct wf_err *err);
+int wf_cargo_copy(struct wf_db *to, struct wf_db *from, enum wf_cargo_purpose purpose,
+                  struct wf_arena *a, struct wf_err *err);
 
 // Returns the name of table i in the list of cargo.c, or NULL after the last. Tests check that the
 // list has every table.

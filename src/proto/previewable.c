@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "proto/previewable.h"
+
+#include <string.h>
+
+#include "proto/kinds.h"
+#include "watchfire/v1/access.pb-c.h"
+#include "watchfire/v1/log.pb-c.h"
+
+#define ROW(Service, Method, name, ...)                                                            \
+    {.method = #Service "Service/" #Method,                                                        \
+     .request = &wf__##name##_request__descriptor,                                                 \
+     __VA_ARGS__},
+#define KIND(Kind, Kinds, kind, ...)                                                               \
+    ROW(Kind, Create##Kind, create_##kind, )                                                       \
+    ROW(Kind, Update##Kind, update_##kind, )                                                       \
+    ROW(Kind, Delete##Kind, delete_##kind, )
+
+// clang-format off
+static const struct wf_previewable rows[] = {
+    WF_KINDS(KIND, )
+    ROW(Access, GrantRole, grant_role, )
+    ROW(Access, RevokeRole, revoke_role, )
+    ROW(User, UpdateUser, update_user, )
+    ROW(Contact, UpdateContact, update_contact, .personal = true)
+    ROW(Contact, DeleteContact, delete_contact, .personal = true)
+    ROW(Schedule, CreateOverride, create_override, )
+    ROW(Schedule, DeleteOverride, delete_override, )
+    ROW(Service, RenameService, rename_service, )
+    ROW(Service, AdvanceService, advance_service, )
+    ROW(Service, UpdateRoutingKey, update_routing_key, )
+    ROW(Service, DeleteRoutingKey, delete_routing_key, )
+    ROW(Settings, UpdateSettings, update_settings, )
+    ROW(Settings, SetS3Secret, set_s3_secret, )
+    ROW(Provider, SetProviderSecret, set_provider_secret, )
+    ROW(Mailbox, SetMailboxSecret, set_mailbox_secret, )
+    ROW(Webhook, SetWebhookSecret, set_webhook_secret, )
+    ROW(PrimaryPager, SetPrimaryPagerSecret, set_primary_pager_secret, )
+};
+// clang-format on
+
+const struct wf_previewable *wf_previewable_method(const char *method)
+{
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        if (strcmp(rows[i].method, method) == 0)
+            return &rows[i];
+    return NULL;
+}
+
+const struct wf_previewable *wf_previewable_request(const ProtobufCMessageDescriptor *request)
+{
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        if (rows[i].request == request)
+            return &rows[i];
+    return NULL;
+}
