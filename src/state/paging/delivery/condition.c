@@ -12,6 +12,7 @@
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/provider.h"
 #include "state/paging/delivery/soundings.h"
 #include "wording/problems.h"
 
@@ -153,6 +154,7 @@ int wf_query_provider(struct wf_state_reader *r, const Wf__GetProviderRequest *q
     if (rc != WF_OK)
         return rc;
     answer->condition = condition_of(r, answer->provider->name);
+    answer->no_secret = wf_provider_secret(r->db, &r->arena, answer->provider->name).len == 0;
     answer->n_soundings = wf_soundings_read(r, &answer->provider, 1, &answer->soundings);
     return WF_OK;
 }
