@@ -1,16 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { Screen } from '../shell/screens';
-import type { SectionId } from '../shell/sections';
+import type { Listing, Screen } from '../shell/screens';
 
 // The routes of a declared resource: its list, and the screens below it.
-export const resourceRoutes = (
-  path: string,
-  section: SectionId,
-  title: string,
-  order: number,
-  load: Screen['load'],
-  key?: string,
-): Screen[] => [
-  { path, load, section, title, order, key },
-  ...['/*', '/*/edit'].map((rest) => ({ path: path + rest, load, section })),
+export const resourceRoutes = (path: string, load: Screen['load'], listing?: Listing): Screen[] => [
+  { path, load, ...listing },
+  ...['/*', '/*/edit'].map((rest) => ({ path: path + rest, load })),
 ];

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { ChecklistSchema, ChecklistService, type Checklist, type ChecklistPoint } from '$proto/checklist_pb';
-import { count, word } from '../api/words';
+import { word } from '../api/words';
 import { idFor, slug } from '../forms/ids';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
@@ -23,7 +23,7 @@ function setStage(checklist: Checklist, stage: string) {
 
 export default screen<Checklist>({
   schema: ChecklistSchema,
-  title: 'Checklists',
+  title: 'Lifecycle',
   about:
     'A service must complete a checklist to enter its lifecycle stage. Production has a built-in checklist until you create your own.',
   deleting: 'Services can then enter the stage freely. Production returns to its built-in checklist.',
@@ -36,12 +36,7 @@ export default screen<Checklist>({
     'listChecklists',
   ),
   mayCreate: () => me.admin,
-  columns: [
-    {
-      label: 'Items',
-      cell: ({ points }) => ({ text: count(points.length, 'item'), note: points.map(({ text }) => text).join(' · ') }),
-    },
-  ],
+  columns: [], // the lifecycle view lists the checklists
   fields: [
     {
       kind: 'choice',

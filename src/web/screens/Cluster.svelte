@@ -16,7 +16,6 @@
   import Providers from './cluster/Providers.svelte';
   import { checks, isUp, PLAN_KEY, status, type Intent } from './cluster/servers';
   import Servers from './cluster/Servers.svelte';
-  import Tabs from './cluster/Tabs.svelte';
   import Tiles from './cluster/Tiles.svelte';
   import { findings } from './dashboard/findings';
   import Findings from './dashboard/Findings.svelte';
@@ -83,15 +82,20 @@
     {/if}
     {#if me.admin}<button onclick={() => ask({ kind: 'add' })}><Icon name="plus" />Add a server</button>{/if}
   </PageHead>
-  <Tabs />
   <Problem text={$status.error || $checks.error || sending.error} />
   {#if $status.data}
     {const s = $derived($status.data)}
-    {#if s.fenceReason}<div class="notice fire"><Icon name="warning" /><p>{capitalise(s.fenceReason)}</p></div>{/if}
+    {#if s.fenceReason}<div class="notice fire">
+        <Icon name="warning" />
+        <p>{capitalise(s.fenceReason)}</p>
+      </div>{/if}
     <!-- The findings include these warnings, but a node that serves no reads has only its status. -->
     {#if s.fenceReason || $findings.error}
       {#each s.warningDetails as { description }, i (i)}
-        <div class="notice warn"><Icon name="warning" /><p>{capitalise(description)}</p></div>
+        <div class="notice warn">
+          <Icon name="warning" />
+          <p>{capitalise(description)}</p>
+        </div>
       {/each}
     {/if}
     <Tiles status={s} {servers} />
@@ -122,7 +126,10 @@
             {#each $findings.data.notChecked as { check, subject, reason }, i (i)}
               <li>
                 <span>
-                  <b>{word(DoctorCheck[check]).replace('url', 'URL')}{subject && `: ${subject.replace(/^provider (.+)/, (_, id) => resourceName('provider', id))}`}</b>
+                  <b>
+                    {word(DoctorCheck[check]).replace('url', 'URL')}{subject &&
+                      `: ${subject.replace(/^provider (.+)/, (_, id) => resourceName('provider', id))}`}
+                  </b>
                   <small>{capitalise(reason).replaceAll('`', '')}</small>
                 </span>
               </li>
@@ -137,9 +144,13 @@
     <Providers {regions} {up} />
 
     <details class="fold card" bind:open={exporting}>
-      <summary><h2 class="grow">Escalation policies and routes as YAML</h2><Icon name="down" /></summary>
+      <summary>
+        <h2 class="grow">Escalation policies and routes as YAML</h2>
+        <Icon name="down" />
+      </summary>
       {#if exporting}
-        {#await import('./cluster/Export.svelte') then { default: Export }}<Export />{:catch}{@render notLoaded()}{/await}
+        {#await import('./cluster/Export.svelte') then { default: Export }}<Export
+          />{:catch}{@render notLoaded()}{/await}
       {/if}
     </details>
   {/if}

@@ -12,6 +12,7 @@
   import { address, go } from './router.svelte';
   import { screenAt, screens } from './screens';
   import { permitted } from './sections';
+  import Tabs from './Tabs.svelte';
   import { me } from './who.svelte';
 
   let content: HTMLElement;
@@ -32,11 +33,18 @@
       .filter(permitted)
       .map(
         ({ title, key, path }) =>
-          !!title && { label: `Go to ${title}`, key: key && `g ${key}`, place: true, run: () => go(path) },
+          !!title && { label: `Go to ${title}`, key: key && `g ${key}`, place: path, run: () => go(path) },
       ),
     { label: 'Show keyboard shortcuts', key: '?', run: () => show(help) },
   ]);
   $effect(() => void document.body.classList.toggle('keyless', !keys.on));
+
+  // Tab then continues behind the section's tabs.
+  function skip(): void {
+    const target = content.querySelector('main') ?? content;
+    target.tabIndex = -1;
+    target.focus();
+  }
 
   function onkeydown(event: KeyboardEvent) {
     if (event.key === 'Control' || event.key === 'Meta') void palette();
@@ -49,12 +57,13 @@
 <svelte:window {onkeydown} />
 
 <div class="app">
-  <Navigation screen={here?.screen} onsearch={() => show(palette)} onskip={() => content.focus()} />
+  <Navigation screen={here?.screen} onsearch={() => show(palette)} onhelp={() => show(help)} onskip={skip} />
   <div class="content" tabindex="-1" bind:this={content} {@attach keepFocus}>
     <Outage />
     {#if section !== '/' && section !== '/alerts'}<Paged />{/if}
     <Reminders />
     <Offer />
+    {#if here?.screen.title && permitted(here.screen)}<Tabs screen={here.screen} />{/if}
     {#key `${address.path} ${$zone}`}
       {#if !here}
         <main class="page">

@@ -8,7 +8,7 @@ export interface Action {
   run: () => unknown;
   key?: string; // "a", or "g a" for one after the other
   cli?: string; // the same at a terminal, without "watchfire": "ack 7"
-  place?: boolean; // it leads to a screen
+  place?: string; // the path of the screen that it opens
 }
 
 type Source = () => (Action | false | undefined)[];
@@ -41,7 +41,9 @@ function move(by: number) {
 let before = '';
 
 export function press(event: KeyboardEvent) {
-  const typing = (event.target as Element).closest('input:not([type=checkbox], [type=radio]), textarea, select, dialog');
+  const typing = (event.target as Element).closest(
+    'input:not([type=checkbox], [type=radio]), textarea, select, dialog',
+  );
   if (!keys.on || typing || event.ctrlKey || event.metaKey || event.altKey) return;
   const key = before === 'g' ? `g ${event.key}` : event.key;
   before = key;

@@ -1,7 +1,7 @@
 <!-- The search box and filters above the alert list. -->
 <script lang="ts">
   import Picker from '../../forms/Picker.svelte';
-  import { services, teams, users } from '../../forms/sources';
+  import { services, users } from '../../forms/sources';
   import Icon from '../../parts/Icon.svelte';
   import { offer } from '../../shell/actions.svelte';
   import { param } from '../../shell/router.svelte';
@@ -10,7 +10,6 @@
   const text = param('q'),
     severity = param('severity');
   const filters = [
-    { title: 'Team', chosen: param('team'), source: teams },
     { title: 'Service', chosen: param('service'), source: services },
     { title: 'Assigned to', chosen: param('assignee'), source: users },
     { title: 'Incident', chosen: param('incident') },

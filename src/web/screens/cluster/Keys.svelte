@@ -3,7 +3,6 @@
   import PageHead from '../../parts/PageHead.svelte';
   import Authority from './Authority.svelte';
   import EncryptionKey from './EncryptionKey.svelte';
-  import Tabs from './Tabs.svelte';
 </script>
 
 <main class="page">
@@ -11,7 +10,6 @@
     title="Keys and CA"
     text="After you remove a server, rotate the encryption key and then the CA. No server restarts."
   />
-  <Tabs />
   <EncryptionKey />
   <Authority />
 </main>

@@ -6,7 +6,6 @@
   import Problem from '../../parts/Problem.svelte';
   import { settings } from './clusterSettings';
   import SettingsForm from './SettingsForm.svelte';
-  import Tabs from './Tabs.svelte';
 
   const sources = {
     [SettingSource.UNSPECIFIED]: '',
@@ -18,7 +17,6 @@
 
 <main class="page">
   <PageHead title="Cluster settings" text="Every server follows a change within a second, without a restart." />
-  <Tabs />
   <Problem text={$settings.error} />
   {#if $settings.data?.settings}
     {const { node, inEffect, overridden } = $derived($settings.data)}

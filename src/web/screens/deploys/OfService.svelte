@@ -58,8 +58,11 @@
     <footer><button class="compact" onclick={showMore}>Show older deploys</button></footer>
   {/if}
 </section>
-<section class="card">
-  <header><h2>Report deploys from CI</h2></header>
+<details class="fold card">
+  <summary>
+    <h2 class="grow">Report deploys from CI</h2>
+    <Icon name="down" />
+  </summary>
   <div class="body stack tight">
     <p>
       Store a key of one of this service’s <a href="/services/{service}?view=overview">integrations</a> as a secret of your
@@ -67,7 +70,7 @@
     </p>
     <div data-technical><Snippet title="Shell" text={snippet} /></div>
   </div>
-</section>
+</details>
 
 {#if reporting}
   <Dialog title="Report a change" verb="Report change" {submit} onclose={() => (reporting = false)}>

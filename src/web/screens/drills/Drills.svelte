@@ -5,10 +5,8 @@
   import { duration, local, moment, span } from '../../api/time';
   import List from '../../forms/List.svelte';
   import type { Column } from '../../forms/resource';
-  import Icon from '../../parts/Icon.svelte';
-  import PageHead from '../../parts/PageHead.svelte';
   import { resourceName } from '../../shell/names.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { nameOf } from '../../shell/who.svelte';
 
   async function page(pageToken: string) {
     const { drills, nextPageToken } = await client(DrillService).listDrills({ pageToken });
@@ -39,14 +37,6 @@
   ];
 </script>
 
-{#snippet create(go: boolean)}
-  {#if me.commands}<a class={['button', { go }]} href="/drills/new"><Icon name="plus" />Create drill</a>{/if}
-{/snippet}
-
-<main class="page">
-  <PageHead title="Drills">{@render create(true)}</PageHead>
-  <List plural="drills" {page} {columns} concerns={(event) => !!event.incidentId}>
-    {#snippet empty()}<p>A drill is a practice incident that follows a scenario.</p>
-      {@render create(false)}{/snippet}
-  </List>
-</main>
+<List plural="drills" {page} {columns} concerns={(event) => !!event.incidentId}>
+  {#snippet empty()}<p>A drill is a practice incident that follows a scenario.</p>{/snippet}
+</List>

@@ -87,7 +87,13 @@ const fields: Field<Schedule>[] = [
     label: 'Notify people at each handoff',
     hint: 'The message lists open and snoozed alerts, active silences and the handoff note.',
   },
-  { kind: 'toggle', key: 'commanders', label: 'Part of the commander rotation', when: () => me.admin },
+  {
+    kind: 'toggle',
+    key: 'commanders',
+    label: 'Part of the commander rotation',
+    hint: 'When an incident needs a commander, Watchfire pages whoever is on call here.',
+    when: () => me.admin,
+  },
   {
     kind: 'section',
     label: 'Owner and chat',

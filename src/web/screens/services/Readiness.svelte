@@ -5,14 +5,18 @@
   import { localDate, moment } from '../../api/time';
   import { changes, count } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
+  import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { offer } from '../../shell/actions.svelte';
   import { resourceName } from '../../shell/names.svelte';
+  import { mayChange } from '../../shell/teams.svelte';
   import Checklist from './Checklist.svelte';
   import { services, stageName, stages } from './stages';
 
-  const { name, manages }: { name: string; manages: boolean } = $props();
+  const { name, onclose }: { name: string; onclose: () => void } = $props();
+  const saved = query(() => services.getService({ name }), changes('service'));
+  const manages = $derived(mayChange($saved.data?.service));
   const answer = query(
     async () => {
       const ahead = await services.getReadiness({ name }),
@@ -44,29 +48,39 @@
   ]);
 </script>
 
-<Problem text={$answer.error || sending.error} />
-{#if $answer.data}
-  <section class="card">
-    <header class="wrap">
-      <div class="grow">
-        <h2>{stageName(stage)}{stage ? ` since ${localDate(moment($answer.data.entry.since))}` : ''}</h2>
-        {#if due}<small>{count(due.open, 'item is', 'items are')} missing for {stageName(due.stage)}.</small>{/if}
-      </div>
-      <div class="actions">
-        {#if manages}<button onclick={choose}>Change stage</button>{/if}
-        {#if mayAdvance}<button class="go" aria-disabled={sending.busy} onclick={advance}>
-            Advance to {stageName(stage + 1)}
-          </button>{/if}
-      </div>
-    </header>
-    <ol class="body" aria-label="Stages">
-      {#each stages as one (one)}<li class={{ passed: one < stage }} aria-current={one === stage ? 'step' : undefined}>
-          {stageName(one)}
-        </li>{/each}
-    </ol>
-  </section>
-  {#each $answer.data.lists as list (list.stage)}<Checklist {list} {manages} />{/each}
-{/if}
+<section class="stack first" aria-label="Chosen service">
+  <div class="row" tabindex="-1" {@attach (heading) => heading.focus()}>
+    <h2 class="title grow"><bdi>{resourceName('service', name)}</bdi></h2>
+    <a class="button compact" href="/services/{encodeURIComponent(name)}">Open service</a>
+    <button class="square plain" aria-label="Close" onclick={onclose}><Icon name="x" /></button>
+  </div>
+  <Problem text={$answer.error || sending.error} />
+  {#if $answer.data}
+    <section class="card">
+      <header class="wrap">
+        <div class="grow">
+          <h2>{stageName(stage)}{stage ? ` since ${localDate(moment($answer.data.entry.since))}` : ''}</h2>
+          {#if due}<small>{count(due.open, 'item is', 'items are')} missing for {stageName(due.stage)}.</small>{/if}
+        </div>
+        <div class="actions">
+          {#if manages}<button onclick={choose}>Change stage</button>{/if}
+          {#if mayAdvance}<button class="go" aria-disabled={sending.busy} onclick={advance}>
+              Advance to {stageName(stage + 1)}
+            </button>{/if}
+        </div>
+      </header>
+      <ol class="body" aria-label="Stages">
+        {#each stages as one (one)}<li
+            class={{ passed: one < stage }}
+            aria-current={one === stage ? 'step' : undefined}
+          >
+            {stageName(one)}
+          </li>{/each}
+      </ol>
+    </section>
+    {#each $answer.data.lists as list (list.stage)}<Checklist {list} {manages} />{/each}
+  {/if}
+</section>
 
 {#if target}
   <Dialog
@@ -86,12 +100,12 @@
 {/if}
 
 <style>
-  .grow {
+  header .grow {
     flex-basis: 14rem;
   }
   ol {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(6rem, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(max(6rem, 30%), 1fr));
     gap: 0.75rem 0.25rem;
     color: var(--ink-2);
     font-size: var(--small);

@@ -144,7 +144,7 @@ export const serviceFields: Field<Service>[] = [
       {
         kind: 'reference',
         key: 'team',
-        label: 'Team',
+        label: 'Report under another team',
         to: teams,
         placeholder: 'The owner team',
         hint: "Lists the service in this team's reports and filters, and posts its alerts in the team's chat channel. It does not let members edit the service.",

@@ -1,0 +1,8 @@
+// SPDX-License-Identifier: Apache-2.0
+import type { Screen } from '../shell/screens';
+
+export default [
+  { path: '/reports', load: () => import('../screens/Reports.svelte'), title: 'Alerts and pages', key: 'r' },
+  { path: '/reports/alerts', load: () => import('../screens/reports/ReportAlerts.svelte') },
+  { path: '/reports/hours', load: () => import('../screens/hours/Hours.svelte'), title: 'On-call hours' },
+] satisfies Screen[];

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// The search also finds a screen by what it holds, by its names in earlier releases, and by other pagers' words.
+
+const NAMES: Record<string, string[] | undefined> = {
+  '/': ['Now', 'Home', 'Paging readiness', 'Page someone'],
+  '/me': ['Me', 'Contact methods', 'Notification rules', 'API tokens', 'Sessions', 'Time zone', 'Log out'],
+  '/alerts': ['Notification log', 'Ledger'],
+  '/silences': ['Mute alerts', 'Maintenance windows'],
+  '/incidents': ['Rooms', 'Sitreps', 'Status updates', 'Tasks', 'Vendor tickets'],
+  '/postmortems': ['Postmortems', 'Reviews', 'Retrospectives'],
+  '/actions': ['Follow-ups', 'Tasks'],
+  '/oncall': ['On-call', 'Oncall', 'Change shifts', 'Cover requests', 'Swaps', 'Overrides', 'Take over', 'Handoffs'],
+  '/schedules': ['Rotations'],
+  '/time-off': ['Vacation', 'Absences'],
+  '/holidays': ['Holiday calendars'],
+  '/people': ['Users', 'Invite people', 'Roles', 'Service accounts'],
+  '/services': ['Dependencies', 'Deploys', 'Alert rules'],
+  '/integrations': ['Integration keys', 'Routing keys', 'Intake'],
+  '/health-metrics': ['Vitals'],
+  '/services/lifecycle/board': ['Lifecycle board', 'Readiness', 'Stages'],
+  '/routes': ['Alert rules', 'Routing rules'],
+  '/status-page': ['Status site', 'Components', 'Subscribers', 'Mirror'],
+  '/reports': ['Reports', 'Analytics', 'MTTA', 'MTTR'],
+  '/reports/hours': ['Reports', 'Payroll', 'Compensation'],
+  '/providers': ['Settings', 'Notifications', 'SMS', 'Voice', 'Email', 'Push', 'Slack'],
+  '/backup-pager': ['Primary pagers'],
+  '/settings/sso': ['Access', 'SSO', 'OIDC'],
+  '/settings/audit': ['Access', 'Event log'],
+  '/settings/import': ['Migration'],
+  '/cluster': ['Cluster', 'Nodes', 'Regions', 'Findings', 'Doctor', 'Export YAML'],
+  '/cluster/settings': ['Public URL', 'Backups', 'Self-monitoring policy', 'Operators', 'External heartbeat'],
+  '/cluster/keys': ['Certificates', 'Encryption key'],
+  '/setup': ['Set up Watchfire', 'Getting started', 'Before you go live', 'Test page'],
+};
+
+const spaced = (text: string): string => ` ${text.toLowerCase().replaceAll('-', ' ')}`;
+
+// The screen's first other name in which each search word begins a word.
+export const otherName = (path: string, words: string[]): string | undefined =>
+  NAMES[path]?.find((name) => words.every((word) => spaced(name).includes(spaced(word))));
