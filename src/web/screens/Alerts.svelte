@@ -19,45 +19,30 @@
   import BulkBar from './alerts/BulkBar.svelte';
   import Filters from './alerts/Filters.svelte';
   import PagingElsewhere from './alerts/PagingElsewhere.svelte';
-  import {
-    clearFilters,
-    currentFilter,
-    isFiltered,
-    linkWith,
-    search,
-    type Filter,
-    type Results,
-  } from './alerts/search';
+  import { clearFilters, currentFilter, isFiltered, linkWith, search, type Filter, type Results } from './alerts/search';
   import Table from './alerts/Table.svelte';
 
   const TYPING_MS = 100; // the least time between two searches
-  const panel = param('alert'),
-    tab = param('state');
+  const panel = param('alert'), tab = param('state');
   const filterText = $derived(JSON.stringify(currentFilter())); // opening the panel must not restart the search
   const filter = $derived(JSON.parse(filterText) as Filter);
   const selected = new SvelteSet<string>();
   const selecting = new Sending();
   let answer = $state.raw<Answer<Results>>({});
-  let pages = $state(1),
-    loading = $state(true),
-    creating = $state(false);
-  let reload = () => {},
-    searchedAt = 0;
+  let pages = $state(1), loading = $state(true), creating = $state(false);
+  let reload = () => {}, searchedAt = 0;
 
   $effect(() => {
     const wanted = filter;
     const results = query(() => search(wanted, pages), concernsAlerts, ALONE_MS);
     let unsubscribe = () => {};
-    const timer = setTimeout(
-      () => {
-        searchedAt = performance.now();
-        unsubscribe = results.subscribe((latest) => {
-          loading = !latest.data && !latest.error;
-          if (!loading) answer = latest;
-        });
-      },
-      searchedAt + TYPING_MS - performance.now(),
-    );
+    const timer = setTimeout(() => {
+      searchedAt = performance.now();
+      unsubscribe = results.subscribe((latest) => {
+        loading = !latest.data && !latest.error;
+        if (!loading) answer = latest;
+      });
+    }, searchedAt + TYPING_MS - performance.now());
     ({ reload } = results);
     loading = true;
     pages = 1;
@@ -68,34 +53,19 @@
     };
   });
 
-  const { triggered, acknowledged, silenced, unfiltered } = $derived(
-    answer.data?.counts ?? { triggered: 0, acknowledged: 0, silenced: 0, unfiltered: 0 },
-  );
-  const tabs = $derived([
-    ['', 'Open', triggered + acknowledged + silenced],
-    ['triggered', 'Triggered', triggered],
-    ['acknowledged', 'Acknowledged', acknowledged],
-    ['silenced', 'Silenced', silenced],
-    ['resolved', 'Resolved', 0],
-  ] as const);
+  const { triggered, acknowledged, silenced, unfiltered } = $derived(answer.data?.counts ?? { triggered: 0, acknowledged: 0, silenced: 0, unfiltered: 0 });
+  const tabs = $derived([['', 'Open', triggered + acknowledged + silenced], ['triggered', 'Triggered', triggered],
+    ['acknowledged', 'Acknowledged', acknowledged], ['silenced', 'Silenced', silenced], ['resolved', 'Resolved', 0]] as const);
   const total = $derived(tabs[filter.state][2]);
   const resolved = $derived(filter.state === AlertState.RESOLVED);
   const selectable = $derived(me.responds && !resolved);
 
   // The ids are fixed now, so an alert that triggers later is not resolved unseen.
-  const selectAll = () =>
-    selecting.run(async () => {
-      const asked = filter;
-      const { alertIds } = await alerts.listAlerts({
-        ...asked,
-        open: true,
-        problemsFirst: true,
-        foldMerged: true,
-        allIds: true,
-        pageSize: 1,
-      });
-      if (asked === filter) for (const id of alertIds) selected.add(id);
-    });
+  const selectAll = () => selecting.run(async () => {
+    const asked = filter;
+    const { alertIds } = await alerts.listAlerts({ ...asked, open: true, problemsFirst: true, foldMerged: true, allIds: true, pageSize: 1 });
+    if (asked === filter) for (const id of alertIds) selected.add(id);
+  });
 
   function showMore() {
     pages++;
@@ -111,12 +81,7 @@
 <main>
   <div class={{ split: panel.value }}>
     <div class="page">
-      <PageHead
-        title="Alerts"
-        text={myTeams.on && !filter.teams.length && !filter.team
-          ? '“My teams” does not apply to a chosen service or incident.'
-          : ''}
-      >
+      <PageHead title="Alerts" text={myTeams.on && !filter.teams.length && !filter.team ? '“My teams” does not apply to a chosen service or incident.' : ''}>
         <TeamFilter />
         {#if me.responds}<button onclick={() => (creating = true)}><Icon name="plus" />Create alert</button>{/if}
       </PageHead>
@@ -134,25 +99,12 @@
         {const { list, folded, more, incomplete } = $derived(answer.data)}
         <div class="card" aria-busy={loading}>
           {#if list.length}
-            {#if selectable}<header class="narrow">
-                <button class="link" onclick={selectAll}>Select all {total}</button>
-              </header>{/if}
-            <Table
-              {list}
-              {folded}
-              selection={selectable ? { selected, total, selectAll } : undefined}
-              current={panel.value}
-              href={(alert) => linkWith({ alert })}
-            />
+            {#if selectable}<header class="narrow"><button class="link" onclick={selectAll}>Select all {total}</button></header>{/if}
+            <Table {list} {folded} selection={selectable ? { selected, total, selectAll } : undefined} current={panel.value} href={(alert) => linkWith({ alert })} />
           {:else if filter.teams.length && !isFiltered()}
             <NoneInMyTeams plural="open alerts" />
           {:else if isFiltered()}
-            <Empty
-              title="No alerts match{filter.teams.length ? ' in your teams' : ''}"
-              text={unfiltered
-                ? `Your search and filters hide ${count(unfiltered, 'open alert')}.`
-                : 'No alert is open.'}
-            >
+            <Empty title="No alerts match{filter.teams.length ? ' in your teams' : ''}" text={unfiltered ? `Your search and filters hide ${count(unfiltered, 'open alert')}.` : 'No alert is open.'}>
               <button onclick={clearFilters}>Clear search and filters</button>
             </Empty>
           {:else}
@@ -162,33 +114,21 @@
           {/if}
           {#if list.length || more || incomplete}
             <footer>
-              <span role="status">
-                {resolved ? count(list.length, 'resolved alert') : `${list.length} of ${count(total, 'alert')}`}
-              </span>
-              {#if incomplete}<span class="warn">
-                  Older alerts were not searched. Choose a service to narrow the search.
-                </span>{/if}
+              <span role="status">{resolved ? count(list.length, 'resolved alert') : `${list.length} of ${count(total, 'alert')}`}</span>
+              {#if incomplete}<span class="warn">Older alerts were not searched. Choose a service to narrow the search.</span>{/if}
               {#if more}<button class="compact end" onclick={showMore}>Show more</button>{/if}
             </footer>
           {/if}
         </div>
       {/if}
-      {#if selectable}<BulkBar
-          {selected}
-          {total}
-          {selectAll}
-          list={answer.data?.list ?? []}
-          ondone={() => reload()}
-        />{/if}
+      {#if selectable}<BulkBar {selected} {total} {selectAll} list={answer.data?.list ?? []} ondone={() => reload()} />{/if}
     </div>
     {#if panel.value}
       <section class="panel" aria-label="Alert details">
         {#await import('./alerts/Detail.svelte') then { default: Detail }}
           {#key panel.value}<Detail name={panel.value} onclose={closePanel} shortcuts={!selected.size} />{/key}
         {:catch}
-          <p>
-            The alert could not be loaded. <a href="/alerts/{encodeURIComponent(panel.value)}" target="_self">Reload</a>
-          </p>
+          <p>The alert could not be loaded. <a href="/alerts/{encodeURIComponent(panel.value)}" target="_self">Reload</a></p>
         {/await}
       </section>
     {/if}
@@ -196,76 +136,27 @@
 </main>
 
 {#if creating}
-  {#await import('./alerts/CreateAlert.svelte') then { default: CreateAlert }}<CreateAlert
-      onclose={() => (creating = false)}
-    />{/await}
+  {#await import('./alerts/CreateAlert.svelte') then { default: CreateAlert }}<CreateAlert onclose={() => (creating = false)} />{/await}
 {/if}
 
 <style>
-  .page {
-    gap: 1rem;
-  }
-  .split {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) 25rem;
-    flex: 1;
-  }
-  .panel {
-    position: sticky;
-    top: 0;
-    height: 100dvh;
-    overflow: auto;
-    border-left: 1px solid var(--line);
-    background: var(--paper);
-  }
-  .panel > :global(:not(dialog)) {
-    padding: 1rem var(--pad);
-  }
-  .panel > :global(* + :not(dialog)) {
-    border-top: 1px solid var(--line);
-  }
+  .page { gap: 1rem; }
+  .split { display: grid; grid-template-columns: minmax(0, 1fr) 25rem; flex: 1; }
+  .panel { position: sticky; top: 0; height: 100dvh; overflow: auto; border-left: 1px solid var(--line); background: var(--paper); }
+  .panel > :global(:not(dialog)) { padding: 1rem var(--pad); }
+  .panel > :global(* + :not(dialog)) { border-top: 1px solid var(--line); }
   @media (min-width: 85rem) {
-    .split .page {
-      padding-right: 1.5rem;
-      padding-bottom: 1rem;
-    }
-    .split:has(:global(tbody :checked)) .panel :global(.go) {
-      border-color: var(--line-2);
-      background: var(--paper);
-      color: var(--ink);
-    }
+    .split .page { padding-right: 1.5rem; padding-bottom: 1rem; }
+    .split:has(:global(tbody :checked)) .panel :global(.go) { border-color: var(--line-2); background: var(--paper); color: var(--ink); }
   }
   @media (max-width: 84.99rem) {
-    .split {
-      display: block;
-    }
-    .panel {
-      position: fixed;
-      inset: 0 0 0 auto;
-      z-index: 8;
-      width: min(100%, 28rem);
-      box-shadow: var(--float);
-    }
+    .split { display: block; }
+    .panel { position: fixed; inset: 0 0 0 auto; z-index: 8; width: min(100%, 28rem); box-shadow: var(--float); }
   }
-  .card > header {
-    min-height: var(--touch);
-    font-size: var(--small);
-  }
+  .card > header { min-height: var(--touch); font-size: var(--small); }
   @media (max-width: 47.99rem) {
-    .page {
-      gap: 0.75rem;
-      padding-bottom: 5rem;
-    }
-    .panel {
-      padding-bottom: 4.5rem;
-    }
-    .panel :global(.respond) {
-      position: fixed;
-      inset: auto 0 0 auto;
-      width: min(100%, 28rem);
-      padding: 0.75rem;
-      border-top: 1px solid var(--line-2);
-      background: var(--paper);
-    }
+    .page { gap: .75rem; padding-bottom: 5rem; }
+    .panel { padding-bottom: 4.5rem; }
+    .panel :global(.respond) { position: fixed; inset: auto 0 0 auto; width: min(100%, 28rem); padding: .75rem; border-top: 1px solid var(--line-2); background: var(--paper); }
   }
 </style>

@@ -85,17 +85,11 @@
   <Problem text={$status.error || $checks.error || sending.error} />
   {#if $status.data}
     {const s = $derived($status.data)}
-    {#if s.fenceReason}<div class="notice fire">
-        <Icon name="warning" />
-        <p>{capitalise(s.fenceReason)}</p>
-      </div>{/if}
+    {#if s.fenceReason}<div class="notice fire"><Icon name="warning" /><p>{capitalise(s.fenceReason)}</p></div>{/if}
     <!-- The findings include these warnings, but a node that serves no reads has only its status. -->
     {#if s.fenceReason || $findings.error}
       {#each s.warningDetails as { description }, i (i)}
-        <div class="notice warn">
-          <Icon name="warning" />
-          <p>{capitalise(description)}</p>
-        </div>
+        <div class="notice warn"><Icon name="warning" /><p>{capitalise(description)}</p></div>
       {/each}
     {/if}
     <Tiles status={s} {servers} />
@@ -126,10 +120,7 @@
             {#each $findings.data.notChecked as { check, subject, reason }, i (i)}
               <li>
                 <span>
-                  <b>
-                    {word(DoctorCheck[check]).replace('url', 'URL')}{subject &&
-                      `: ${subject.replace(/^provider (.+)/, (_, id) => resourceName('provider', id))}`}
-                  </b>
+                  <b>{word(DoctorCheck[check]).replace('url', 'URL')}{subject && `: ${subject.replace(/^provider (.+)/, (_, id) => resourceName('provider', id))}`}</b>
                   <small>{capitalise(reason).replaceAll('`', '')}</small>
                 </span>
               </li>
@@ -144,13 +135,9 @@
     <Providers {regions} {up} />
 
     <details class="fold card" bind:open={exporting}>
-      <summary>
-        <h2 class="grow">Escalation policies and routes as YAML</h2>
-        <Icon name="down" />
-      </summary>
+      <summary><h2 class="grow">Escalation policies and routes as YAML</h2><Icon name="down" /></summary>
       {#if exporting}
-        {#await import('./cluster/Export.svelte') then { default: Export }}<Export
-          />{:catch}{@render notLoaded()}{/await}
+        {#await import('./cluster/Export.svelte') then { default: Export }}<Export />{:catch}{@render notLoaded()}{/await}
       {/if}
     </details>
   {/if}

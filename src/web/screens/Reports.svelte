@@ -22,8 +22,7 @@
   const INCIDENTS = 10;
   const team = param('team');
   const period = $derived(chosenPeriod(PRESETS, `${param('weeks', '8').value}w`)); // links from 0.2.0 have `weeks`
-  const past = $derived(period.until <= clock()),
-    daily = $derived(isDaily(period));
+  const past = $derived(period.until <= clock()), daily = $derived(isDaily(period));
 
   const scope = $derived(team.value ? { team: team.value } : { teams: myTeams.filter });
   const linkTo = $derived(linksOf(period, scope));
@@ -32,8 +31,7 @@
   const answer = $derived(query(readReport.bind(null, period, scope), () => false, 5 * MINUTE));
   const data = $derived($answer.data);
 
-  const move = (direction: number) =>
-    (direction < 0 || past) && setParams({ range: '', ...datesOf(neighbour(period, direction)) });
+  const move = (direction: number) => (direction < 0 || past) && setParams({ range: '', ...datesOf(neighbour(period, direction)) });
   const exporting = new Sending();
   const save = () => data && exporting.run(async () => exportCsv(await withAllRows(data.report, period, scope), daily));
 
@@ -45,10 +43,7 @@
 </script>
 
 <main class="page">
-  <PageHead
-    title="Reports"
-    text={data ? `${periodLabel(period)}, ${data.report.timeZone}` : $answer.error ? '' : 'Loading…'}
-  >
+  <PageHead title="Reports" text={data ? `${periodLabel(period)}, ${data.report.timeZone}` : $answer.error ? '' : 'Loading…'}>
     <TeamFilter />
     <button aria-disabled={!data || exporting.busy} onclick={save}>Export CSV</button>
   </PageHead>
@@ -63,18 +58,8 @@
     <dl class="card body stats">
       {@render stat('Pages', 'pages', total.pages, `${total.escalated} escalated, ${total.late} late`)}
       {@render stat('Off-hours', 'after_hours', total.afterHours, `${total.sleepingHours} at night`)}
-      {@render stat(
-        'MTTA',
-        'acknowledged',
-        total.timeToAcknowledge && duration(span(total.timeToAcknowledge)),
-        `${total.acknowledged} acknowledged`,
-      )}
-      {@render stat(
-        'MTTR',
-        'resolved',
-        total.timeToResolve && duration(span(total.timeToResolve)),
-        `${total.resolved} resolved`,
-      )}
+      {@render stat('MTTA', 'acknowledged', total.timeToAcknowledge && duration(span(total.timeToAcknowledge)), `${total.acknowledged} acknowledged`)}
+      {@render stat('MTTR', 'resolved', total.timeToResolve && duration(span(total.timeToResolve)), `${total.resolved} resolved`)}
       {@render stat('No action needed', 'no_action', total.noAction, `of ${total.resolvedByPeople} resolved manually`)}
     </dl>
     <Trends {report} {daily} lastDay={datesOf(period).to} {linkTo} />
@@ -82,17 +67,10 @@
     <Figures title="Teams" of="team" rows={report.teams} {daily} {linkTo} />
     <Figures title="People" of="user" rows={report.people} {daily} {linkTo} />
     <Figures title="Services" of="service" rows={report.services} {daily} {linkTo} />
-    {#if report.nextPageToken}<p class="dim">
-        Each table has the 2,000 rows with the most pages. Choose a team or export the CSV to see the others.
-      </p>{/if}
+    {#if report.nextPageToken}<p class="dim">Each table has the 2,000 rows with the most pages. Choose a team or export the CSV to see the others.</p>{/if}
     {#if incidents.length && !team.value && !myTeams.on}
       <section class="card">
-        <header>
-          <h2>Incidents</h2>
-          <span class="count">{incidents.length}</span><a class="see" href="/incidents">
-            All incidents<Icon name="right" />
-          </a>
-        </header>
+        <header><h2>Incidents</h2><span class="count">{incidents.length}</span><a class="see" href="/incidents">All incidents<Icon name="right" /></a></header>
         <Table items={incidents.slice(0, INCIDENTS)} columns={incidentColumns} />
       </section>
     {/if}
@@ -102,19 +80,11 @@
 {#snippet stat(label: string, figure: string, value: string | number | undefined, note: string)}
   <div>
     <dt>{label}</dt>
-    <dd>
-      <b>
-        {#if value}<a href={linkTo(figure)} aria-label="{label}: {value}">{value}</a>{:else}{value ?? '–'}{/if}
-      </b> <small>{note}</small>
-    </dd>
+    <dd><b>{#if value}<a href={linkTo(figure)} aria-label="{label}: {value}">{value}</a>{:else}{value ?? '–'}{/if}</b> <small>{note}</small></dd>
   </div>
 {/snippet}
 
 <style>
-  .stats dd {
-    display: block;
-  }
-  .stats b {
-    font-size: var(--head);
-  }
+  .stats dd { display: block; }
+  .stats b { font-size: var(--head); }
 </style>

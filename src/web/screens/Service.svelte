@@ -27,105 +27,56 @@
 
   let { name }: { name: string } = $props();
   const answer = query(() => services.getService({ name }), changes('service'));
-  const open = query(
-    () => client(AlertService).listAlerts({ service: name, open: true, foldMerged: true }),
-    ({ what }) => what.case === 'pager',
-  );
+  const open = query(() => client(AlertService).listAlerts({ service: name, open: true, foldMerged: true }), ({ what }) => what.case === 'pager');
   const service = $derived($answer.data?.service);
   const alerts = $derived($open.data?.alerts ?? []);
   const triggered = $derived(alerts.filter(({ state }) => state === AlertState.TRIGGERED).length);
   const manages = $derived(mayChange(service));
-  const facts = $derived(
-    service && [
-      ownerOf(service) && `Owner: ${ownerOf(service)}`,
-      service.team && service.team !== service.ownerTeam && `For team ${teamTitle(service.team)}`,
-      service.stage && stageName(service.stage),
-    ],
-  );
+  const facts = $derived(service && [ownerOf(service) && `Owner: ${ownerOf(service)}`,
+    service.team && service.team !== service.ownerTeam && `For team ${teamTitle(service.team)}`, service.stage && stageName(service.stage)]);
 
-  const view = param('view'),
-    ending = new Sending();
+  const view = param('view'), ending = new Sending();
   const tabs = { overview: 'Overview', alerts: 'Activity', runbooks: 'Runbooks', rules: 'Alert rules' };
   const formerTabs: Record<string, string> = { deploys: 'alerts', dependencies: 'rules' }; // of 0.2.0 and 0.3.0
   const tab = $derived(view.value in tabs ? view.value : (formerTabs[view.value] ?? 'overview'));
   $effect(() => void (view.value === 'readiness' && go(lifecyclePath(name), true)));
   const alertColumns: Column<Alert>[] = [
-    {
-      label: 'Alert',
-      cell: (alert) => ({ text: summaryOf(alert) ?? '', note: alert.id, href: `/alerts/${alert.id}` }),
-    },
-    {
-      label: 'Status',
-      cell: ({ state }) => ({ text: word(AlertState[state]), tone: state === AlertState.TRIGGERED ? 'fire' : 'dim' }),
-    },
+    { label: 'Alert', cell: (alert) => ({ text: summaryOf(alert) ?? '', note: alert.id, href: `/alerts/${alert.id}` }) },
+    { label: 'Status', cell: ({ state }) => ({ text: word(AlertState[state]), tone: state === AlertState.TRIGGERED ? 'fire' : 'dim' }) },
     { label: 'Source', cell: ({ signal }) => signal?.source ?? '' },
   ];
-  let planning = $state(false),
-    renaming = $state(false);
+  let planning = $state(false), renaming = $state(false);
 
-  offer(() => [
-    manages && {
-      label: 'Start maintenance',
-      cli: `service maintenance ${name} --until 1h`,
-      run: () => (planning = true),
-    },
-    manages && { label: 'Rename service', cli: `service rename ${name} NAME`, run: () => (renaming = true) },
-  ]);
+  offer(() => [manages && { label: 'Start maintenance', cli: `service maintenance ${name} --until 1h`, run: () => (planning = true) },
+    manages && { label: 'Rename service', cli: `service rename ${name} NAME`, run: () => (renaming = true) }]);
 </script>
 
 <main class="page">
-  <PageHead
-    title={service ? service.displayName || name : resourceName('service', name)}
-    text={facts?.filter(Boolean).join(' · ')}
-    parent={['Services', '/services']}
-  >
+  <PageHead title={service ? service.displayName || name : resourceName('service', name)} text={facts?.filter(Boolean).join(' · ')} parent={['Services', '/services']}>
     {#if service?.stage}<a class="button" href={lifecyclePath(name)}>Lifecycle</a>{/if}
     {#if service && manages}<button onclick={() => (renaming = true)}>Rename</button>{/if}
-    {#if service && manages}<button onclick={() => (planning = true)}>
-        <Icon name="mute" />Start maintenance
-      </button>{/if}
+    {#if service && manages}<button onclick={() => (planning = true)}><Icon name="mute" />Start maintenance</button>{/if}
     {#if service}<TestAlert service={name} />{/if}
   </PageHead>
   {#if service}
     <nav class="tabs" aria-label="Service">
       {#each Object.entries(tabs) as [id, title] (id)}
         <a class="tab" href="/services/{name}?view={id}" aria-current={id === tab ? 'page' : undefined}>
-          {title}{#if id === 'alerts' && alerts.length}<span class="count">
-              {alerts.length}{$open.data?.nextPageToken && '+'}
-            </span>{/if}
+          {title}{#if id === 'alerts' && alerts.length}<span class="count">{alerts.length}{$open.data?.nextPageToken && '+'}</span>{/if}
         </a>
       {/each}
       <a class="tab" href="/services/{name}/edit">Settings</a>
     </nav>
     {#if triggered}
-      <div class="notice fire">
-        <Icon name="bell" />
-        <p>
-          <a class="link" href="/alerts?service={name}">
-            {$open.data?.nextPageToken && 'At least '}{count(triggered, 'triggered alert')}
-          </a>
-        </p>
-      </div>
+      <div class="notice fire"><Icon name="bell" /><p><a class="link" href="/alerts?service={name}">{$open.data?.nextPageToken && 'At least '}{count(triggered, 'triggered alert')}</a></p></div>
     {/if}
-    {#if service.shadow}<div class="notice warn">
-        <Icon name="warning" />
-        <p><b>Shadow mode.</b> Alerts escalate but page nobody.</p>
-      </div>{:else}<Backup service={name} />{/if}
+    {#if service.shadow}<div class="notice warn"><Icon name="warning" /><p><b>Shadow mode.</b> Alerts escalate but page nobody.</p></div>{:else}<Backup service={name} />{/if}
     {#if moment(service.maintenanceEndsAt) > $now}
       {const starts = $derived(moment(service.maintenanceStartsAt))}
       <div class="notice warn">
         <Icon name="mute" />
-        <p>
-          <b>
-            Maintenance {starts > $now ? `from ${local(starts)} ` : ''}until {local(moment(service.maintenanceEndsAt))}.
-          </b> New alerts page nobody during that time.
-        </p>
-        {#if manages}<button
-            class="compact"
-            onclick={() => ending.run(async () => (await import('./services/tabs')).setMaintenance(name))}
-          >
-            End maintenance
-          </button>{/if}
+        <p><b>Maintenance {starts > $now ? `from ${local(starts)} ` : ''}until {local(moment(service.maintenanceEndsAt))}.</b> New alerts page nobody during that time.</p>
+        {#if manages}<button class="compact" onclick={() => ending.run(async () => (await import('./services/tabs')).setMaintenance(name))}>End maintenance</button>{/if}
       </div>
     {/if}
   {/if}
@@ -138,10 +89,7 @@
   {:else if service && tab === 'alerts'}
     <Problem text={$open.error} />
     <section class="card">
-      <header>
-        <h2>Open alerts</h2>
-        <a class="see" href="/alerts?service={name}">Open in Alerts</a>
-      </header>
+      <header><h2>Open alerts</h2><a class="see" href="/alerts?service={name}">Open in Alerts</a></header>
       {#if alerts.length}<Table items={alerts} columns={alertColumns} />
       {:else if $open.data}<p class="body dim">No open alerts.</p>{/if}
     </section>
@@ -167,14 +115,6 @@
 {/if}
 
 <style>
-  .tabs {
-    flex-wrap: wrap;
-    row-gap: 0;
-  }
-  @media (max-width: 47.99rem) {
-    .tabs {
-      justify-content: space-between;
-      column-gap: 0.25rem;
-    }
-  }
+  .tabs { flex-wrap: wrap; row-gap: 0; }
+  @media (max-width: 47.99rem) { .tabs { justify-content: space-between; column-gap: .25rem; } }
 </style>

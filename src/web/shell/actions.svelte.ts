@@ -41,9 +41,7 @@ function move(by: number) {
 let before = '';
 
 export function press(event: KeyboardEvent) {
-  const typing = (event.target as Element).closest(
-    'input:not([type=checkbox], [type=radio]), textarea, select, dialog',
-  );
+  const typing = (event.target as Element).closest('input:not([type=checkbox], [type=radio]), textarea, select, dialog');
   if (!keys.on || typing || event.ctrlKey || event.metaKey || event.altKey) return;
   const key = before === 'g' ? `g ${event.key}` : event.key;
   before = key;
