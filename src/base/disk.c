@@ -64,9 +64,9 @@ int wf_disk_need(const char *path, uint64_t bytes, uint64_t reserve, const char 
     if (rc != WF_OK || bytes == 0 || free_bytes >= bytes + reserve)
         return rc;
     return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_ROOM,
-                          "this node has too little disk space for %s: %" PRIu64
+                          "this server has too little disk space for %s: %" PRIu64
                           " MiB are free at %s, and %" PRIu64
-                          " MiB are needed; free up space, or use another node",
+                          " MiB are needed; free up space, or use another server",
                           something, free_bytes >> 20, path, ((bytes + reserve) >> 20) + 1);
 }
 

@@ -10,25 +10,25 @@
 #define WF_REASON_GROUPS(GROUP) \
     GROUP(WF_REASONS_THE_STATE_MACHINE, "Commands and queries", "") \
     GROUP(WF_REASONS_THE_PAGER, "The pager", "") \
-    GROUP(WF_REASONS_THE_FRONT, "Authentication and node capacity", "") \
+    GROUP(WF_REASONS_THE_FRONT, "Authentication and server capacity", "") \
     GROUP(WF_REASONS_THE_CLUSTER, "The cluster", "") \
-    GROUP(WF_REASONS_CONNECTIONS, "Connections", "Connection errors, seen by a client or a node before any request. The node that received the connection\nlogs the same reason.") \
+    GROUP(WF_REASONS_CONNECTIONS, "Connections", "Connection errors, seen by a client or a server before any request. The server that received the connection\nlogs the same reason.") \
     GROUP(WF_REASONS_ON_ONE_MACHINE, "On one machine", "Reasons for which `watchfired` exits (see the [runbooks](runbooks/README.md) for exit codes), and errors that\n`watchfire` detects locally. No API call returns these.") \
-    GROUP(WF_REASONS_BETWEEN_NODES, "Between nodes", "A node that refuses a peer's connection logs the reason as `peer refused`, at most once an hour. If a peer's\naddress leads to a different node, it retries with a backoff of up to 15 seconds.")
+    GROUP(WF_REASONS_BETWEEN_NODES, "Between servers", "A server that refuses a peer's connection logs the reason as `peer refused`, at most once an hour. If a peer's\naddress leads to a different server, it retries with a backoff of up to 15 seconds.")
 
 #define WF_REASONS_THE_STATE_MACHINE(X) \
     X(ACCESS_CHANGED, "UNAVAILABLE", \
-      "a certificate was revoked while the request was in progress, through a node that did not know of it yet; nothing was done", \
+      "a certificate was revoked while the request was in progress, through a server that did not know of it yet; nothing was done", \
       "try again; `watchfire` and the client library retry automatically") \
     X(ALREADY_HOLDER, "FAILED_PRECONDITION", \
       "that user already holds the role", \
       "no action is needed") \
     X(BAD_NAME, "INVALID_ARGUMENT", \
-      "not the name of a user, node, region or service", \
+      "not the name of a user, server, region or service", \
       "1 to 63 lower-case letters, digits, `-`, `_`, `.`; scopes as `IncidentService`") \
     X(BAD_PLAN, "FAILED_PRECONDITION", \
-      "the receiving node computed shifts that do not match the schedule: its clock or version is wrong", \
-      "use another node, and check the first node") \
+      "the receiving server computed shifts that do not match the schedule: its clock or version is wrong", \
+      "use another server, and check the first server") \
     X(BAD_RULE, "INVALID_ARGUMENT", \
       "a schedule has an invalid time or unit", \
       "write times like `2026-12-07T09:00` and `09:00`") \
@@ -51,7 +51,7 @@
       "an incident must always have a commander", \
       "offer it to somebody") \
     X(COMMAND_NEWER, "FAILED_PRECONDITION", \
-      "the log has a command of a newer version; the node stops", \
+      "the log has a command of a newer version; the server stops", \
       "install the newer `watchfired`") \
     X(DAY_WRITTEN, "RESOURCE_EXHAUSTED", \
       "this user has reached the daily write limit: 4 GiB, a viewer 1 MiB; nothing was done. Tokens with fewer rights than their owner are counted separately, by their role", \
@@ -75,8 +75,8 @@
       "nobody could administer the cluster any more", \
       "make somebody else admin first") \
     X(QUORUM_NEEDS_IT, "FAILED_PRECONDITION", \
-      "a node's revocation would reach into the future and take the quorum, so nobody could replace the node", \
-      "if the nodes' clocks are right, add `--time-is-right`; else set them first") \
+      "a server's revocation would reach into the future and take the quorum, so nobody could replace the server", \
+      "if the servers' clocks are right, add `--time-is-right`; else set them first") \
     X(MALFORMED, "INVALID_ARGUMENT", \
       "not a message of that type", \
       "regenerate the client from the protocol") \
@@ -84,7 +84,7 @@
       "the display name has parentheses or invisible characters; or the name clashes with another user's name or display name, or is reserved for the system or an integration key", \
       "choose another name") \
     X(NODES_ONLY, "PERMISSION_DENIED", \
-      "only nodes may send this command", \
+      "only servers may send this command", \
       "none") \
     X(NAME_EXISTS, "ALREADY_EXISTS", \
       "a resource of that kind already has that name", \
@@ -156,7 +156,7 @@
       "the role is offered already; the message says to whom and until when", \
       "wait, or withdraw that offer (`watchfire ic withdraw INC-1`, `watchfire role withdraw INC-1 ROLE`)") \
     X(OLD_TIME_ZONES, "FAILED_PRECONDITION", \
-      "internal: the node's tzdata is older than the one that a schedule was computed with", \
+      "internal: the server's tzdata is older than the one that a schedule was computed with", \
       "install the newer `tzdata` on it") \
     X(ON_CALL, "FAILED_PRECONDITION", \
       "the caller is already on call", \
@@ -195,17 +195,17 @@
       "the snapshot is not a Watchfire state", \
       "fetch it again") \
     X(STATE_DAMAGED, "DATA_LOSS", \
-      "the state on the node's disk is damaged: the node exits and rebuilds it", \
-      "ask another node") \
+      "the state on the server's disk is damaged: the server exits and rebuilds it", \
+      "ask another server") \
     X(IMAGE_DAMAGED, "DATA_LOSS", \
       "the snapshot is damaged", \
       "fetch it again") \
     X(SKIPPED, "FAILED_PRECONDITION", \
-      "the same request has crashed the nodes, and an admin has skipped it", \
+      "the same request has crashed the servers, and an admin has skipped it", \
       "install a fixed version, then run `watchfire cluster unskip` ([Parked node](runbooks/parked-node.md))") \
     X(UPGRADE_PENDING, "FAILED_PRECONDITION", \
-      "the request uses a feature that needs every node to run the new version", \
-      "finish the upgrade first: `watchfire cluster status` shows each node's version") \
+      "the request uses a feature that needs every server to run the new version", \
+      "finish the upgrade first: `watchfire cluster status` shows each server's version") \
     X(SCHEMA_REACHED, "ALREADY_EXISTS", \
       "internal: the state already has that schema version", \
       "nothing") \
@@ -259,7 +259,7 @@
       "use a known one, or a newer server") \
     X(UNKNOWN_FIELD, "INVALID_ARGUMENT", \
       "a request, or its `update_mask`, has a field that this version does not know; `field` has its path, in binary with its number", \
-      "spell it as the protocol does; ask a newer node, or with an older client") \
+      "spell it as the protocol does; ask a newer server, or with an older client") \
     X(REDACTION_RUNNING, "FAILED_PRECONDITION", \
       "another redaction has not finished", \
       "wait for it: `watchfire log redactions`") \
@@ -374,9 +374,9 @@
       "use that form") \
     X(CROSS_SITE, "PERMISSION_DENIED", \
       "a page of another site has made the request, or one with a cookie has no `origin` header", \
-      "use the console at the node's own address; a proxy must keep the `host` header") \
+      "use the console at the server's own address; a proxy must keep the `host` header") \
     X(DRAINING, "UNAVAILABLE", \
-      "the node is stopping, or the connection has reached its maximum age (an hour): watch streams end", \
+      "the server is stopping, or the connection has reached its maximum age (an hour): watch streams end", \
       "watch again after the last seq, as the client library does automatically") \
     X(NO_CREDENTIALS, "UNAUTHENTICATED", \
       "no client certificate, token or session", \
@@ -388,35 +388,35 @@
       "the token's scopes do not cover this API service, or the scopes of the token that it would create", \
       "use another token, or name scopes that it has") \
     X(NODE, "PERMISSION_DENIED", \
-      "a node's certificate asked for more than the cluster's status", \
+      "a server's certificate asked for more than the cluster's status", \
       "use a user's certificate or a token") \
     X(NO_TIME_ZONES, "UNAVAILABLE", \
-      "the node has no time zone database to read a schedule with; nothing was done", \
-      "install `tzdata` there, or ask another node") \
+      "the server has no time zone database to read a schedule with; nothing was done", \
+      "install `tzdata` there, or ask another server") \
     X(UNKNOWN_TIME_ZONE, "INVALID_ARGUMENT", \
       "no place of that name in the time zone database", \
       "write it like `Europe/Prague`") \
     X(NO_MEMORY, "RESOURCE_EXHAUSTED", \
-      "the node is out of memory; nothing was done", \
-      "try again later, or another node") \
+      "the server is out of memory; nothing was done", \
+      "try again later, or another server") \
     X(ANSWERS_UNREAD, "RESOURCE_EXHAUSTED", \
       "too many unread responses are queued for this client or its address", \
       "read them, or ask for less at a time") \
     X(QUEUE_FULL, "RESOURCE_EXHAUSTED", \
-      "the node is at capacity", \
-      "try again later, or another node") \
+      "the server is at capacity", \
+      "try again later, or another server") \
     X(SET_ASIDE, "UNAVAILABLE", \
       "such requests have crashed this server, or it is in safe mode", \
       "run `watchfire doctor`; the server accepts them again within about an hour") \
     X(UNKNOWN_CALLERS, "UNAVAILABLE", \
-      "this node, which may lag, does not know the caller and looks up too many such callers already", \
+      "this server, which may lag, does not know the caller and looks up too many such callers already", \
       "try again in a second, or at the leader") \
     X(SLOW_SUBSCRIBER, "ABORTED", \
       "a watch stream was not read while events waited", \
       "resume after the seq the message names") \
     X(TOO_MANY_WATCHES, "RESOURCE_EXHAUSTED", \
-      "this caller (for health checks, its address) has reached its share of the node's watch streams", \
-      "close some, or watch another node")
+      "this caller (for health checks, its address) has reached its share of the server's watch streams", \
+      "close some, or watch another server")
 
 #define WF_REASONS_THE_CLUSTER(X) \
     X(BAD_ADDRESS, "INVALID_ARGUMENT", \
@@ -426,16 +426,16 @@
       "a member becomes STANDBY or VOTER, nothing else", \
       "choose one of these, or remove the member") \
     X(BEHIND, "UNAVAILABLE", \
-      "the node is lagging, or has not caught up since it started and cannot check permissions; nothing was changed. Watch streams close with this reason", \
-      "use another node or a stale read; the client library resumes a watch on another node automatically") \
+      "the server is lagging, or has not caught up since it started and cannot check permissions; nothing was changed. Watch streams close with this reason", \
+      "use another server or a stale read; the client library resumes a watch on another server automatically") \
     X(CHANGE_PENDING, "FAILED_PRECONDITION", \
       "another membership change is in progress", \
       "wait until it is done") \
     X(DISK_LOW, "RESOURCE_EXHAUSTED", \
       "too few voters have free disk space, so writes are refused; reads still work", \
-      "free up space on the nodes that `cluster status` shows as low; writes then resume automatically") \
+      "free up space on the servers that `cluster status` shows as low; writes then resume automatically") \
     X(FENCED, "UNAVAILABLE", \
-      "the node is fenced: its state is suspect or being replaced; nothing was changed", \
+      "the server is fenced: its state is suspect or being replaced; nothing was changed", \
       "ask another") \
     X(IMAGE_PENDING, "FAILED_PRECONDITION", \
       "a snapshot is already in progress", \
@@ -462,7 +462,7 @@
       "the new voter has made no progress for a while", \
       "is it running, and does it reach the leader?") \
     X(NOT_BEGUN, "UNAVAILABLE", \
-      "the node has no users yet: it has just been created or has just joined", \
+      "the server has no users yet: it has just been created or has just joined", \
       "try again in a moment; a new cluster starts when all initial members are running") \
     X(NOT_ESTABLISHED, "UNAVAILABLE", \
       "the leader is new and has committed nothing yet", \
@@ -475,18 +475,18 @@
       "try again; if it persists, see [Lost quorum](runbooks/lost-quorum.md)") \
     X(NO_MAJORITY, "FAILED_PRECONDITION", \
       "too few voters of the new membership are reachable", \
-      "make the new member STANDBY first, bring nodes back, or remove dead ones") \
+      "make the new member STANDBY first, bring servers back, or remove dead ones") \
     X(NO_QUORUM, "UNAVAILABLE", \
       "the server has confirmed that it has no quorum; this attempt changed nothing. Only requests with the header `watchfire-interactive` get this reason", \
       "use another server or a stale read, or see [Lost quorum](runbooks/lost-quorum.md)") \
     X(NO_ROOM, "RESOURCE_EXHAUSTED", \
-      "the node has too little disk space to write a backup or a snapshot", \
-      "free up space, or ask another node") \
+      "the server has too little disk space to write a backup or a snapshot", \
+      "free up space, or ask another server") \
     X(NO_TARGET, "FAILED_PRECONDITION", \
       "no other voter answers", \
       "start one") \
     X(STOPPING, "UNAVAILABLE", \
-      "the node is stopping", \
+      "the server is stopping", \
       "ask another") \
     X(TOO_FEW_VOTERS, "FAILED_PRECONDITION", \
       "the remaining voters could not tolerate a failure", \
@@ -498,17 +498,17 @@
       "leadership is being transferred", \
       "ask the next leader") \
     X(NOT_TAKEN, "FAILED_PRECONDITION", \
-      "the leader does not know this command, or does not accept it from other nodes", \
-      "upgrade the older nodes first") \
+      "the leader does not know this command, or does not accept it from other servers", \
+      "upgrade the older servers first") \
     X(UNKNOWN_OUTCOME, "UNAVAILABLE, INTERNAL, RESOURCE_EXHAUSTED", \
       "the outcome is unknown", \
       "repeat it with the same request id") \
     X(VERIFY_RUNNING, "RESOURCE_EXHAUSTED", \
-      "the node is checking its log for this caller already", \
+      "the server is checking its log for this caller already", \
       "try again when it is done") \
     X(BACKUP_RUNNING, "RESOURCE_EXHAUSTED", \
-      "the node is making a backup already", \
-      "try again when it is done, or ask another node")
+      "the server is making a backup already", \
+      "try again when it is done, or ask another server")
 
 #define WF_REASONS_CONNECTIONS(X) \
     X(CERTIFICATE_EXPIRED, "UNAUTHENTICATED, FAILED_PRECONDITION", \
@@ -518,8 +518,8 @@
       "the local certificate does not verify against the configured CA", \
       "take both from the same cluster") \
     X(CERTIFICATE_NOT_NODE, "UNAUTHENTICATED", \
-      "a node's certificate is needed, and this is somebody else's", \
-      "give the node its own certificate") \
+      "a server's certificate is needed, and this is somebody else's", \
+      "give the server its own certificate") \
     X(CERTIFICATE_NOT_YET_VALID, "UNAUTHENTICATED", \
       "the certificate is dated more than five seconds ahead of the cluster's time", \
       "correct the clock of the issuing machine, and issue the certificate again") \
@@ -527,8 +527,8 @@
       "the certificate is of another cluster", \
       "use this cluster's certificate") \
     X(CERTIFICATE_OTHER_NAME, "UNAUTHENTICATED", \
-      "the certificate is not for the host or the node that was dialled", \
-      "is it the right address? A node that moved needs a [new certificate](operate/membership.md#move-a-node)") \
+      "the certificate is not for the host or the server that was dialled", \
+      "is it the right address? A server that moved needs a [new certificate](operate/membership.md#move-a-node)") \
     X(CERTIFICATE_REFUSED, "UNAUTHENTICATED", \
       "the other side refused our certificate; the message says why", \
       "follow the advice for the reason in the message") \
@@ -536,7 +536,7 @@
       "a client certificate is required", \
       "show one") \
     X(CERTIFICATE_REVOKED, "UNAUTHENTICATED", \
-      "an admin revoked the certificate (`watchfire cluster revoked` lists them), or `refuse_nodes` in the configuration of the node that was called names it; its open connections are closed", \
+      "an admin revoked the certificate (`watchfire cluster revoked` lists them), or `refuse_nodes` in the configuration of the server that was called names it; its open connections are closed", \
       "issue a new certificate with `watchfire init --ca`") \
     X(CERTIFICATE_UNKNOWN_CA, "UNAUTHENTICATED", \
       "the certificate is not from the CA that is trusted", \
@@ -568,20 +568,20 @@
       "another process listens on the port", \
       "stop it, or choose another port") \
     X(BACKUP_OTHER_VERSION, "FAILED_PRECONDITION", \
-      "replaying two nodes' backup logs gives a different state here than it did on those nodes", \
+      "replaying two servers' backup logs gives a different state here than it did on those servers", \
       "restore with the version of `watchfired` that the cluster ran, or a state without its log") \
     X(BACKUP_EXPIRED, "PERMISSION_DENIED", \
       "the certificate that signed this backup has expired", \
       "add `--expired`, if no holder of an old key could write to the folder") \
     X(BACKUP_UNSIGNED, "PERMISSION_DENIED", \
-      "no node of this cluster has made this backup", \
+      "no server of this cluster has made this backup", \
       "add the CA of that time to `tls.ca`, or use another file") \
     X(BROKEN_CHAIN, "DATA_LOSS", \
       "the event log, or an export of it, does not verify", \
-      "ask another node; keep the file") \
+      "ask another server; keep the file") \
     X(CLUSTER_RUNNING, "FAILED_PRECONDITION", \
       "a known member was bootstrapped or restored on an empty disk; or `recover --force` was used while other members may be running", \
-      "start without `--bootstrap`, and give a wiped node a new name; stop the other members before recovering") \
+      "start without `--bootstrap`, and give a wiped server a new name; stop the other members before recovering") \
     X(CONFIG, "INVALID_ARGUMENT, FAILED_PRECONDITION", \
       "the configuration is wrong; the message says where", \
       "correct it") \
@@ -601,94 +601,94 @@
       "the log is of a newer version", \
       "install the newer `watchfired`") \
     X(NOT_A_MEMBER, "FAILED_PRECONDITION", \
-      "the cluster to join does not know this node", \
+      "the cluster to join does not know this server", \
       "[invite or add it](operate/membership.md#add-a-node)") \
     X(NOT_EMPTY, "FAILED_PRECONDITION", \
-      "the data directory holds a node already", \
+      "the data directory holds a server already", \
       "start without `--bootstrap`, restore into an empty one") \
     X(NO_BACKUP, "NOT_FOUND", \
       "the folder has no backup", \
       "copy another region's there, or name another folder") \
     X(NO_STATE, "DATA_LOSS", \
       "`watchfired verify` found a whole log and no state", \
-      "start the node: it rebuilds its state") \
+      "start the server: it rebuilds its state") \
     X(NO_DATA, "FAILED_PRECONDITION, NOT_FOUND", \
       "the data directory is empty", \
       "use `--bootstrap`, or configure `join`") \
     X(NO_SUMS, "FAILED_PRECONDITION", \
       "the snapshot predates page checksums", \
-      "replace the node: a new name and an empty data directory") \
+      "replace the server: a new name and an empty data directory") \
     X(OTHER_TABLES, "FAILED_PRECONDITION", \
       "the state was written by a version with different tables", \
       "for data from [before 0.1.0](reference/compatibility.md#versions), run [`watchfired convert`](operate/converting.md)") \
     X(OTHER_STATE, "DATA_LOSS", \
-      "replaying an entry of a backup's log gives a different state than it did on that node", \
-      "no action is needed: the restore continues with other nodes' logs, if it has them") \
+      "replaying an entry of a backup's log gives a different state than it did on that server", \
+      "no action is needed: the restore continues with other servers' logs, if it has them") \
     X(PERMISSIONS, "PERMISSION_DENIED, INTERNAL", \
       "a file or directory has the wrong owner or mode", \
       "as the message says") \
     X(REMOVED, "FAILED_PRECONDITION", \
-      "the node was removed from its cluster", \
+      "the server was removed from its cluster", \
       "add it under a new name with an empty data directory") \
     X(TLS, "FAILED_PRECONDITION", \
       "certificate, key or CA are missing or do not fit", \
       "as the message says") \
     X(TWO_STORIES, "FAILED_PRECONDITION", \
-      "the backups of two nodes have conflicting histories", \
-      "leave out the backups of the node that was offline during a removal or revocation: see [Restore](runbooks/restore.md)") \
+      "the backups of two servers have conflicting histories", \
+      "leave out the backups of the server that was offline during a removal or revocation: see [Restore](runbooks/restore.md)") \
     X(UNREADABLE_LOG, "DATA_LOSS", \
       "the raft log cannot be read", \
-      "start once more, and else replace the node") \
+      "start once more, and else replace the server") \
     X(WRONG_KEY, "PERMISSION_DENIED, INVALID_ARGUMENT, CANCELLED", \
       "the backup key is missing, mistyped or wrong", \
       "[backups](operate/backups.md)") \
     X(WRONG_IDENTITY, "FAILED_PRECONDITION", \
-      "the data directory belongs to another node or cluster", \
+      "the data directory belongs to another server or cluster", \
       "as the message says")
 
 #define WF_REASONS_BETWEEN_NODES(X) \
     X(LEFT_BEHIND, "PERMISSION_DENIED", \
-      "a node proved that it recovered quorum without this node, which exits if that node is a member", \
+      "a server proved that it recovered quorum without this server, which exits if that server is a member", \
       "wipe its data directory, then [replace it](operate/membership.md#replace-a-node); or see [Lost quorum](runbooks/lost-quorum.md)") \
     X(MISLED, "FAILED_PRECONDITION", \
-      "this node is quarantined: two members report that it accepted data from a removed or revoked peer", \
+      "this server is quarantined: two members report that it accepted data from a removed or revoked peer", \
       "keep its disk and replace it: see [the runbook](runbooks/quarantined-node.md)") \
     X(NEWER_INCARNATION, "PERMISSION_DENIED", \
-      "a node says, without proof, that quorum was recovered without this one", \
-      "if that is true, this node exits once it receives the proof. Otherwise wipe the other node, and join it through a member's address") \
+      "a server says, without proof, that quorum was recovered without this one", \
+      "if that is true, this server exits once it receives the proof. Otherwise wipe the other server, and join it through a member's address") \
     X(NOT_FOR_US, "PERMISSION_DENIED", \
-      "a peer expects a different node at this address", \
+      "a peer expects a different server at this address", \
       "correct the address of the member it looks for") \
     X(OLD_INCARNATION, "PERMISSION_DENIED", \
-      "quorum was recovered without that node", \
+      "quorum was recovered without that server", \
       "wipe its data directory, then [replace it](operate/membership.md#replace-a-node)") \
     X(OTHER_CLUSTER, "PERMISSION_DENIED", \
-      "the node has another `cluster.id`", \
+      "the server has another `cluster.id`", \
       "look at its configuration and data directory") \
     X(OTHER_ORIGIN, "PERMISSION_DENIED", \
-      "that node was bootstrapped with different initial members, or was restored from other files", \
-      "compare `bootstrap.members`, or the output of `restore`, on all initial members; move the wrong node's data aside and start it like the others, or add it under a new name if they are already running") \
+      "that server was bootstrapped with different initial members, or was restored from other files", \
+      "compare `bootstrap.members`, or the output of `restore`, on all initial members; move the wrong server's data aside and start it like the others, or add it under a new name if they are already running") \
     X(RECOVERED_EARLIER, "PERMISSION_DENIED", \
-      "a node has signed that it recovered quorum, before this cluster did", \
+      "a server has signed that it recovered quorum, before this cluster did", \
       "if its log and `cluster status` report two clusters, stop one ([Split brain](runbooks/split-brain.md))") \
     X(STRANGER, "PERMISSION_DENIED", \
       "the peer is not a known member, so its messages are ignored", \
       "nothing, if it was removed or is being added; otherwise find out who has its certificate") \
     X(TURNED_AWAY, "PERMISSION_DENIED", \
-      "a member repeatedly closes this node's connections", \
+      "a member repeatedly closes this server's connections", \
       "look into that member's log, which says why") \
     X(TWO_MACHINES, "ALREADY_EXISTS", \
       "two machines claim to be the same member; the second is refused", \
       "stop the one that runs on a copy of the data directory, empty that, and add it under a new name. If you know of no copy, somebody [has the member's key](runbooks/stolen-node-key.md)") \
     X(WIRE_VERSION, "PERMISSION_DENIED", \
-      "the nodes' versions are incompatible", \
+      "the servers' versions are incompatible", \
       "upgrade the older one") \
     X(WRONG_ID, "PERMISSION_DENIED", \
       "another member answers at this address, or one with an older data directory", \
       "correct the address") \
     X(WRONG_NAME, "PERMISSION_DENIED", \
-      "the certificate does not belong to the member that the node says it is", \
-      "give the node its own certificate")
+      "the certificate does not belong to the member that the server says it is", \
+      "give the server its own certificate")
 // clang-format on
 
 #endif

@@ -441,7 +441,7 @@ int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *re
         return WF_OK;
     wf_metric_add(g->metric.refused, rc == WF_RESOURCE_EXHAUSTED);
     return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_NO_LEADER,
-                          "this node has no working cluster, and %s: try another node",
+                          "this server has no working cluster, and %s: try another server",
                           rc == WF_NOT_FOUND ? "does not know what the request names"
                                              : "no room for the request in its spool");
 }

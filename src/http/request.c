@@ -55,7 +55,7 @@ static int arm(struct wf_request *r, struct wf_err *err)
     if (at == UINT64_MAX)
         return WF_OK;
     if (wf_deadlines_add(&r->all->deadlines, &r->deadline, at) != WF_OK)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "the node is out of memory");
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "the server is out of memory");
     arm_timer(r->all);
     return WF_OK;
 }
@@ -163,7 +163,7 @@ static int collect(struct wf_request *r, const uint8_t *data, size_t len, struct
     if (len > r->body_max - r->body.len)
         return too_long(r, err);
     if (wf_buf_append(&r->body, data, len) != WF_OK)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "the node is out of memory");
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "the server is out of memory");
     wf_request_hold(r, WF_CALL_COST + r->body.len);
     return WF_OK;
 }

@@ -128,7 +128,7 @@ static Wf__IntakeAction read_alarm(struct wf_intake *in, const json_t *alarm, Wf
 
 static int not_reached(struct wf_err *err)
 {
-    return wf_fail(err, WF_UNAVAILABLE, "this node gets no answer from SNS: try again");
+    return wf_fail(err, WF_UNAVAILABLE, "this server gets no answer from SNS: try again");
 }
 
 // A message that could not be checked may page, but not end a page.

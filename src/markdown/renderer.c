@@ -151,7 +151,7 @@ void wf_markdown_renderer_start(void)
     wakeups = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     wf_markdown_cache_accept(wake);
     if (wakeups < 0 || wf_task_detach(run, NULL) != 0)
-        set_failure("the node was out of threads or file descriptors at startup");
+        set_failure("the server was out of threads or file descriptors at startup");
 }
 
 void wf_markdown_renderer_forget(void)

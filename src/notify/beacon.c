@@ -28,7 +28,7 @@ struct wf_beacon {
 };
 
 static pthread_mutex_t failure_lock = PTHREAD_MUTEX_INITIALIZER;
-static char last_failure[200] = "the node's log has the error";
+static char last_failure[200] = "the server's log has the error";
 
 const char *wf_beacon_failure(struct wf_arena *a)
 {

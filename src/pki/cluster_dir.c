@@ -143,7 +143,7 @@ static int copy_pager_key(struct wf_cluster_dir *d, const char *sub)
     snprintf(path, sizeof path, "%s/pager.key", d->path);
     if (access(path, F_OK) != 0)
         return wf_fail(d->err, WF_NOT_FOUND,
-                       "%s is missing: copy it from a node. If no node has one:\n(umask 077; "
+                       "%s is missing: copy it from a server. If no server has one:\n(umask 077; "
                        "openssl rand -hex 32 >%s)",
                        path, path);
     return copy_file(d, sub, "pager.key", path, 0600);
@@ -440,12 +440,12 @@ static int take_after(struct wf_cluster_dir *d, yaml_document_t *doc, const char
     const char *key = text_of(doc, "pager", "key_file");
     char path[2 * PATH_SIZE];
     if (strcmp(name, d->cluster.name) != 0)
-        return wf_fail(d->err, WF_INVALID_ARGUMENT, "the node in %s is of cluster %s, not of %s",
+        return wf_fail(d->err, WF_INVALID_ARGUMENT, "the server in %s is of cluster %s, not of %s",
                        folder, name, d->cluster.name);
     if (strlen(id) != sizeof d->cluster.id - 1 || !*key)
-        return wf_fail(d->err, WF_INVALID_ARGUMENT,
-                       "%s/watchfired.yaml lacks cluster.id or pager.key_file: take another node's",
-                       folder);
+        return wf_fail(
+            d->err, WF_INVALID_ARGUMENT,
+            "%s/watchfired.yaml lacks cluster.id or pager.key_file: take another server's", folder);
     strcpy(d->cluster.id, id);
     snprintf(d->cluster.backup_key, sizeof d->cluster.backup_key, "%s",
              text_of(doc, "backup", "key"));

@@ -48,7 +48,7 @@ int wf_renewal_prepare(const struct wf_tls_options *files, struct wf_buf *certif
                   : wf_fail(err, WF_FAILED_PRECONDITION, "cannot read %s", files->cert_file);
     if (rc == WF_OK && wf_pem_ensure_key(next_of(files->key_file, next), public_key, err) != WF_OK)
         rc = wf_wrap(err, WF_FAILED_PRECONDITION,
-                     "the node needs write access to the directory of tls.key and tls.cert");
+                     "the server needs write access to the directory of tls.key and tls.cert");
     pthread_mutex_unlock(&files_lock);
     X509_free(cert);
     return rc;
@@ -95,7 +95,7 @@ static int validate(const struct wf_tls_options *files, const char *node, wf_uni
 {
     struct wf_tls *tls = NULL;
     if (wf_tls_load(&tls, files, err) != WF_OK)
-        return wf_wrap(err, WF_INVALID_ARGUMENT, "the node keeps its old certificate");
+        return wf_wrap(err, WF_INVALID_ARGUMENT, "the server keeps its old certificate");
     bool usable = is_node(wf_tls_identity(tls), node) && !wf_tls_is_revoked(tls);
     *expires = wf_tls_expires(tls);
     bool early = wf_pki_is_early(wf_tls_certificate(tls), wf_revoked_time(files->revoked, false));
@@ -106,7 +106,7 @@ static int validate(const struct wf_tls_options *files, const char *node, wf_uni
                        "that issued it");
     return usable ? WF_OK
                   : wf_fail(err, WF_INVALID_ARGUMENT,
-                            "the new certificate is revoked, or is not for node %s", node);
+                            "the new certificate is revoked, or is not for server %s", node);
 }
 
 int wf_renewal_install(const struct wf_tls_options *files, const char *node,

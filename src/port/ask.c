@@ -14,7 +14,7 @@ static struct wf_err no_memory;
 static void make_no_memory(void)
 {
     wf_fail_reason(&no_memory, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME,
-                   "the node is out of memory and cannot report the outcome: the command may or "
+                   "the server is out of memory and cannot report the outcome: the command may or "
                    "may not have been written; repeat it with the same request id");
 }
 

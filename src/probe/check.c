@@ -108,7 +108,7 @@ static void on_timeout(uv_timer_t *t)
     struct wf_check *k = t->data;
     WF_WORKING_ON(&k->work);
     if (wf_check_elapsed_us(k) / 1000 > k->spec.timeout_ms + WF_CHECK_LATE_MS)
-        wf_check_fail(&k->result, WF_CHECK_LOCAL, "the node stood still");
+        wf_check_fail(&k->result, WF_CHECK_LOCAL, "the Watchfire server stood still");
     else if (wf_check_next_server(k))
         return;
     wf_check_fail(&k->result, k->waiting, "%s within %u ms", words[k->waiting], k->spec.timeout_ms);
@@ -205,7 +205,7 @@ struct wf_check *wf_check_start(struct wf_checker *c, const struct wf_check_spec
     uv_timer_start(&k->timer, on_timeout, spec->timeout_ms, 0);
     if (!copy_spec(k) || !begin(k)) {
         wf_check_hang_up(k);
-        wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+        wf_check_stop(k, WF_CHECK_LOCAL, "the Watchfire server is out of memory");
     }
     return k;
 }

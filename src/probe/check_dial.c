@@ -67,12 +67,12 @@ static curl_socket_t on_socket(void *check, curlsocktype purpose, struct curl_so
         wf_check_fail(&k->unmet, WF_CHECK_FORBIDDEN,
                       "the address is closed to probes: see probes.allow");
     else if (v6 && !has_route(a))
-        wf_check_fail(&k->unmet, WF_CHECK_LOCAL, "the node has no route for IPv6");
+        wf_check_fail(&k->unmet, WF_CHECK_LOCAL, "the Watchfire server has no route for IPv6");
     else if ((fd = socket(a->family, type, !icmp ? 0 : v6 ? IPPROTO_ICMPV6 : IPPROTO_ICMP)) < 0)
         wf_check_fail(&k->unmet, WF_CHECK_LOCAL,
                       icmp && errno == EACCES
-                          ? "the node may not ping: see net.ipv4.ping_group_range"
-                          : "the node gets no socket");
+                          ? "the Watchfire server may not ping: see net.ipv4.ping_group_range"
+                          : "the Watchfire server gets no socket");
     k->tried = k->tried || fd >= 0;
     k->sockets[v6] = fd;
     return fd;
@@ -243,7 +243,7 @@ static void not_connected(struct wf_check *k)
     else if (!k->tried)
         wf_check_stop(k, WF_CHECK_NAME, "the host has no address of that family");
     else if (error == EADDRNOTAVAIL || error == ENOBUFS)
-        wf_check_stop(k, WF_CHECK_LOCAL, "the node has no port left");
+        wf_check_stop(k, WF_CHECK_LOCAL, "the Watchfire server has no port left");
     else if (error == ENETUNREACH || error == EHOSTUNREACH || error == EACCES || error == EPERM)
         wf_check_stop(k, WF_CHECK_UNREACHABLE, "no route leads to the host");
     else if (error != ETIMEDOUT)
@@ -275,7 +275,7 @@ void wf_check_broken(struct wf_check *k, CURLcode code)
     else if (code == CURLE_PEER_FAILED_VERIFICATION)
         not_believed(k);
     else if (strncmp(k->error, no_thread, sizeof no_thread - 1) == 0)
-        wf_check_stop(k, WF_CHECK_LOCAL, "the node gets no thread to look up the name");
+        wf_check_stop(k, WF_CHECK_LOCAL, "the Watchfire server gets no thread to look up the name");
     else if (code == CURLE_COULDNT_RESOLVE_HOST)
         wf_check_stop(k, WF_CHECK_NAME, "the name does not resolve");
     else if (code == CURLE_TOO_MANY_REDIRECTS)

@@ -38,7 +38,7 @@ static bool start_search(struct wf_check *k)
         return true;
     bool typed = curl_easy_header(k->curl, "Content-Type", 0, CURLH_HEADER, -1, &type) == CURLHE_OK;
     k->search = wf_body_search_new(&k->spec, typed ? type->value : "");
-    return k->search || wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+    return k->search || wf_check_stop(k, WF_CHECK_LOCAL, "the Watchfire server is out of memory");
 }
 
 static void too_large(struct wf_check *k)
@@ -63,7 +63,7 @@ static size_t on_body(char *data, size_t size, size_t n, void *check)
         wf_body_search_feed(k->search, (struct wf_bytes){(const uint8_t *)data, len});
     else if (k->spec.kind == WF_CHECK_GRPC &&
              wf_buf_append(&k->in, data, len < room ? len : room) != WF_OK)
-        wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+        wf_check_stop(k, WF_CHECK_LOCAL, "the Watchfire server is out of memory");
     return k->result.error ? 0 : n;
 }
 
@@ -212,7 +212,7 @@ void wf_check_request_undecoded(struct wf_check *k)
     if (ask(k))
         return;
     wf_check_hang_up(k);
-    wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+    wf_check_stop(k, WF_CHECK_LOCAL, "the Watchfire server is out of memory");
 }
 
 void wf_check_answered(struct wf_check *k)

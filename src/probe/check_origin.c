@@ -90,5 +90,5 @@ void wf_check_leave_origin(struct wf_check *k)
     if (k->spec.target && drop_origin_headers(k) && wf_check_request(k))
         return;
     wf_check_hang_up(k);
-    wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+    wf_check_stop(k, WF_CHECK_LOCAL, "the Watchfire server is out of memory");
 }

@@ -68,7 +68,7 @@ static void ask_again(struct wf_check *k, bool datagrams)
     if (ask_dns(k))
         return;
     wf_check_hang_up(k);
-    wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+    wf_check_stop(k, WF_CHECK_LOCAL, "the Watchfire server is out of memory");
 }
 
 bool wf_check_next_server(struct wf_check *k)
@@ -153,7 +153,7 @@ static void exchange_bytes(struct wf_check *k)
         if (wf_buf_append(&k->in, data, n) == WF_OK)
             hear_stream(k, n);
         else
-            wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+            wf_check_stop(k, WF_CHECK_LOCAL, "the Watchfire server is out of memory");
     }
     if (code == CURLE_AGAIN || k->result.total_us)
         return;
@@ -192,7 +192,7 @@ void wf_check_connected(struct wf_check *k)
         if (k->fd >= 0)
             close(k->fd);
         free(p);
-        wf_check_stop(k, WF_CHECK_LOCAL, "the node gets no socket");
+        wf_check_stop(k, WF_CHECK_LOCAL, "the Watchfire server gets no socket");
         return;
     }
     k->poll = p;

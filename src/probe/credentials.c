@@ -46,7 +46,7 @@ static const char *header_error(const Wf__SetProbeCredentialsRequest *r)
 static const char *certificate_error(const char *pem)
 {
     SSL_CTX *ctx = SSL_CTX_new(TLS_client_method());
-    const char *error = ctx ? wf_client_certificate_use(ctx, pem) : "the node is out of memory";
+    const char *error = ctx ? wf_client_certificate_use(ctx, pem) : "the server is out of memory";
     SSL_CTX_free(ctx);
     return error;
 }
@@ -90,7 +90,7 @@ static int encrypt_text(const struct wf_pager_key *key, const char *text, struct
         OPENSSL_cleanse(part, sizeof part);
         if (c->parts[i].len == 0)
             return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                                  "the node is out of memory: try again");
+                                  "the server is out of memory: try again");
     }
     return WF_OK;
 }
@@ -121,8 +121,9 @@ int wf_probe_credentials_encrypt(const struct wf_pager_key *key,
     if (!*out->description)
         return WF_OK;
     if (!key)
-        return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "this node has no encryption key: set pager.key_file, or use another node");
+        return wf_fail(
+            err, WF_FAILED_PRECONDITION,
+            "this server has no encryption key: set pager.key_file, or use another server");
     WF_SCOPED_BUF(text, WF_PROBE_CREDENTIALS_MAX);
     int rc = write_text(request, arena, &text, err);
     if (rc == WF_OK)

@@ -148,7 +148,7 @@ void wf_client_reply_headers(struct wf_client_reply *r, int status, const struct
     if (status != 200 || !is_grpc(find(h, n, "content-type"))) {
         r->has_status = true;
         wf_fail(&r->err, status == 200 ? WF_UNKNOWN : code_of_http(status),
-                "the answer is not gRPC but HTTP status %d: is this a Watchfire node?", status);
+                "the answer is not gRPC but HTTP status %d: is this a Watchfire server?", status);
         return;
     }
     const char *encoding = find(h, n, "grpc-encoding");

@@ -340,7 +340,7 @@ bool wf_rpc_server_begin_in(struct wf_rpc_server *s, struct wf_requests *request
     struct wf_call *call =
         wf_request_new(requests, ex, codec->framed ? &framed : &bare, sizeof *call);
     if (!call) {
-        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "the node is out of memory");
+        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "the server is out of memory");
         wf_route_refuse(ex, wf_http_status(err.code), &err);
         return true;
     }

@@ -241,7 +241,8 @@ static void add_provider(struct wf_tf_catalog *c)
     c->provider.name = "watchfire";
     c->provider.description =
         "Omitted arguments come from the environment, and then from the CLI's configuration file.";
-    add_attribute(c, list, "endpoints", 0, "All nodes, as HOST:PORT. Default: WATCHFIRE_ENDPOINTS.")
+    add_attribute(c, list, "endpoints", 0,
+                  "All servers, as HOST:PORT. Default: WATCHFIRE_ENDPOINTS.")
         ->list = true;
     add_attribute(c, list, "ca_file", 0, "The CA certificate's path. Default: WATCHFIRE_CA.");
     add_attribute(c, list, "token", WF_TF_SENSITIVE, "An API token. Default: WATCHFIRE_TOKEN.");

@@ -87,7 +87,7 @@ PROBLEM(PROVIDER_TEST_FAILED, PROVIDERS, WARNING, OWN_ALERT, "runbooks/undeliver
                         "a contact method on its channel"},
                  {NULL, "The test of provider {id:provider}: {detail}"})))
 PROBLEM(BUTTONS_FAILING, PROVIDERS, WARNING, LOW, "reference/providers",
-    "A provider sends pages, but a node cannot fetch its Telegram button presses, or cannot keep its [Socket Mode"
+    "A provider sends pages, but a server cannot fetch its Telegram button presses, or cannot keep its [Socket Mode"
     " connection](slack.md#health) to Slack",
     "check the bot's, app's or modem's settings",
     .needs_network = true)
@@ -125,7 +125,7 @@ PROBLEM(STATUS_PAGE_FAILING, PUBLIC_URL, WARNING, OWN_ALERT, "runbooks/status-pa
           TITLES({"mail", "Email to status page subscribers fails (provider {other_id:provider})"})))
 PROBLEM(STATUS_PAGE_NOT_SERVED, PUBLIC_URL, WARNING, LOW, "operate/public-hostname",
     "The status page has no listener, or its hostname has no certificate",
-    "give the cluster a public hostname, and point the status page's hostname at the nodes",
+    "give the cluster a public hostname, and point the status page's hostname at the servers",
     .needs_to_have_worked = true)
 PROBLEM(PRIMARY_NO_SECRET, SERVICES, WARNING, ADVICE, "guides/backup-pager",
     "A [primary pager](../guides/backup-pager.md) has no webhook secret",
@@ -308,7 +308,7 @@ PROBLEM(PUBLIC_URL_UNUSABLE, PUBLIC_URL, WARNING, ADVICE, "operate/public-hostna
     "Pages carry no link that a phone can open",
     "run `watchfire settings set` with --domain or --public-url")
 PROBLEM(CERTIFICATE_EXPIRING, CERTIFICATES, CRITICAL, OWN_ALERT, "runbooks/certificate-expiry",
-    "The node's certificate or its CA expires within 14 days",
+    "The server's certificate or its CA expires within 14 days",
     "run `watchfire cluster renew`",
     ALERT("certificate/", SELF_MONITORING))
 PROBLEM(PUBLIC_CERTIFICATE_EXPIRING, CERTIFICATES, CRITICAL, OWN_ALERT, "runbooks/certificate-expiry",
@@ -317,7 +317,7 @@ PROBLEM(PUBLIC_CERTIFICATE_EXPIRING, CERTIFICATES, CRITICAL, OWN_ALERT, "runbook
     ALERT("certificate/", SELF_MONITORING))
 PROBLEM(NO_PUBLIC_CERTIFICATE, CERTIFICATES, CRITICAL, LOW, "operate/public-hostname",
     "The public hostname has no valid certificate from ACME",
-    "make port 443 of each address of the hostname reach a running node, and reload one node to order again",
+    "make port 443 of each address of the hostname reach a running server, and reload one server to order again",
     .needs_network = true)
 PROBLEM(ACME_FAILING, CERTIFICATES, WARNING, OWN_ALERT, "runbooks/certificate-expiry",
     "The public certificate could not be ordered",
@@ -326,7 +326,7 @@ PROBLEM(ACME_FAILING, CERTIFICATES, WARNING, OWN_ALERT, "runbooks/certificate-ex
     ALERT("acme/", SELF_MONITORING))
 PROBLEM(RENEWAL_FAILING, CERTIFICATES, WARNING, LOW, "runbooks/certificate-expiry",
     "A member cannot renew a certificate, or cannot update the CAs that it trusts",
-    "correct this, and the node tries again")
+    "correct this, and the server tries again")
 PROBLEM(CA_NOT_SHARED, CERTIFICATES, WARNING, ADVICE, "operate/certificates",
     "The CA key is on one server, and nobody chose that",
     "run `watchfire ca share`, or `watchfire ca keep server` to leave the key there")
@@ -337,19 +337,19 @@ PROBLEM(CA_ROTATION_UNFINISHED, CERTIFICATES, WARNING, ADVICE, "operate/certific
     "A CA rotation waits for a member, or for `watchfire ca drop`",
     "give your senders the output of `watchfire ca show -q`, then run `watchfire ca drop`")
 PROBLEM(OLD_CA, CERTIFICATES, WARNING, ADVICE, "operate/certificates",
-    "The node trusts more than one CA",
+    "The server trusts more than one CA",
     "finish the CA change",
     .listed_from_status = true)
 
 HEADING("The quorum")
 PROBLEM(NO_QUORUM, QUORUM, CRITICAL, OWN_ALERT, "runbooks/lost-quorum",
-    "The node cannot reach a majority of the voters",
-    "keep the remaining nodes running, and start or reconnect the others")
+    "The server cannot reach a majority of the voters",
+    "keep the remaining servers running, and start or reconnect the others")
 PROBLEM(NO_LEADER, QUORUM, CRITICAL, OWN_ALERT, "runbooks/lost-quorum",
-    "The node knows no leader",
-    "keep the remaining nodes running, and start or reconnect the others")
+    "The server knows no leader",
+    "keep the remaining servers running, and start or reconnect the others")
 PROBLEM(STALLED, QUORUM, CRITICAL, OWN_ALERT, "runbooks/damaged-disk",
-    "The node sees no commits",
+    "The server sees no commits",
     "check the servers' disks",
     .listed_from_status = true)
 PROBLEM(SPLIT_BRAIN, QUORUM, CRITICAL, URGENT, "runbooks/split-brain",
@@ -357,8 +357,8 @@ PROBLEM(SPLIT_BRAIN, QUORUM, CRITICAL, URGENT, "runbooks/split-brain",
     "compare the two clusters before you stop one",
     .listed_from_status = true)
 PROBLEM(NODE_UNREACHABLE, QUORUM, WARNING, OWN_ALERT, "runbooks/node-down",
-    "The node cannot reach another member",
-    "start the node, repair the network, or replace the node",
+    "The server cannot reach another member",
+    "start the server, repair the network, or replace the server",
     ALERT("node/", SELF_MONITORING))
 PROBLEM(REGION_LOST, QUORUM, WARNING, OWN_ALERT, "runbooks/node-down",
     "All servers of a region are down. Only an alert: `doctor` lists each server as `NODE_UNREACHABLE`",
@@ -373,7 +373,7 @@ PROBLEM(NODE_STALLED, QUORUM, CRITICAL, OWN_ALERT, "runbooks/node-down",
     .listed_from_status = true,
     ALERT("still/", SELF_MONITORING, "Node * is stalled: check its disk and its log"))
 PROBLEM(NODE_SPLIT_OFF, QUORUM, CRITICAL, OWN_ALERT, "runbooks/split-brain",
-    "A member does not list the answering node as a member",
+    "A member does not list the answering server as a member",
     "compare `watchfire cluster status` on the servers before you stop any",
     .listed_from_status = true,
     ALERT("apart/", SELF_MONITORING,
@@ -396,11 +396,11 @@ PROBLEM(NODE_IGNORED, QUORUM, CRITICAL, URGENT, "runbooks/quarantined-node",
     "run `watchfire cluster status` on the other servers",
     .listed_from_status = true)
 PROBLEM(NODE_REPORTS_QUARANTINE, QUORUM, CRITICAL, LOW, "runbooks/quarantined-node",
-    "A member reports the answering node as quarantined",
+    "A member reports the answering server as quarantined",
     "run `watchfire cluster status` on the other servers",
     .listed_from_status = true)
 PROBLEM(NODE_ONE_WAY, QUORUM, WARNING, LOW, "runbooks/network",
-    "A member connects to the answering node, but cannot be reached at its address",
+    "A member connects to the answering server, but cannot be reached at its address",
     "let the other servers connect to it",
     .listed_from_status = true)
 PROBLEM(NODE_ROLLED_BACK, QUORUM, WARNING, LOW, "runbooks/damaged-disk",
@@ -416,16 +416,16 @@ PROBLEM(NETWORK_ASYMMETRIC, QUORUM, WARNING, OWN_ALERT, "runbooks/network",
     "`watchfire cluster status` shows the regions",
     ALERT("network/", SELF_MONITORING))
 PROBLEM(WRONG_ADDRESS, QUORUM, WARNING, LOW, "operate/membership",
-    "The node's advertised address is not its address in the membership",
+    "The server's advertised address is not its address in the membership",
     "run `watchfire cluster set-address NAME HOST:PORT`",
     .listed_from_status = true)
 PROBLEM(LAST_VOTER, QUORUM, WARNING, ADVICE, "runbooks/node-down",
     "Losing one more voter would lose the quorum",
-    "bring the missing voters back before you restart any node",
+    "bring the missing voters back before you restart any server",
     .listed_from_status = true)
 PROBLEM(VOTER_PLACEMENT, REGIONS, WARNING, ADVICE, "operate/membership",
     "The voters are in too few regions, or their number is even",
-    "add a node with `watchfire cluster invite NAME@REGION=HOST:PORT`",
+    "add a server with `watchfire cluster invite NAME@REGION=HOST:PORT`",
     .listed_from_status = true)
 PROBLEM(MEMBERSHIP_CHANGE, QUORUM, WARNING, ADVICE, "operate/membership",
     "A membership change is in progress",
@@ -456,15 +456,15 @@ PROBLEM(STATE_DIFFERED, QUORUM, WARNING, OWN_ALERT, "runbooks/damaged-disk",
           "The state of node * differs from that of the other nodes: check its log"))
 PROBLEM(COMPACTION_PENDING, QUORUM, WARNING, ADVICE, "operate/redaction",
     "Redacted text may still be on a member's disk",
-    "start the node if it is down; otherwise wait, or check its log",
+    "start the server if it is down; otherwise wait, or check its log",
     .listed_from_status = true)
 PROBLEM(WRONG_ENCRYPTION_KEY, PROVIDERS, CRITICAL, LOW, "operate/encryption-key",
-    "A node lacks the cluster's current encryption key, or does not decrypt a provider's secret",
-    "give all nodes the same pager.key, or run `watchfire provider secret NAME`",
+    "A server lacks the cluster's current encryption key, or does not decrypt a provider's secret",
+    "give all servers the same pager.key, or run `watchfire provider secret NAME`",
     .listed_from_status = true)
 PROBLEM(BACKUPS_UNSAFE, BACKUPS, WARNING, LOW, "runbooks/backup-failure",
     "Backups fail, or would not restore. Only advice if they are not set up, or are on the server's own disk",
-    "the node's log has the error",
+    "the server's log has the error",
     .needs_network = true, .one_alert = true,
     ALERT("backup/", SELF_MONITORING, "Backups of node * are failing: check its log"))
 PROBLEM(BACKUP_KEYS_DIFFER, BACKUPS, WARNING, LOW, "runbooks/backup-failure",
@@ -500,7 +500,7 @@ PROBLEM(PARSER_FAILING, SETTINGS, WARNING, LOW, "reference/parser",
     "install the same version of watchfire beside watchfired")
 PROBLEM(PARSER_UNCONFINED, SETTINGS, WARNING, ADVICE, "reference/parser",
     "A server's parser process runs without a seccomp filter",
-    "run the node without an emulator, on a kernel with seccomp")
+    "run the server without an emulator, on a kernel with seccomp")
 PROBLEM(SETTINGS_DIFFER, SETTINGS, WARNING, ADVICE, "operate/settings",
     "A setting differs between servers. The subject is a server with the rarest value",
     "remove the servers' own values, and run `watchfire settings set`")
@@ -508,7 +508,7 @@ PROBLEM(VERSIONS_DIFFER, SETTINGS, WARNING, ADVICE, "operate/upgrading",
     "The servers run different versions",
     "upgrade the older servers, one at a time")
 PROBLEM(NO_OUTSIDE_HEARTBEAT, HEARTBEAT, WARNING, ADVICE, "operate/monitoring",
-    "A node sends no heartbeat to an outside monitor",
+    "A server sends no external heartbeat",
     "run `watchfire settings set --heartbeat-url URL` with an outside monitor's ping URL")
 PROBLEM(OUTSIDE_HEARTBEAT_FAILING, HEARTBEAT, WARNING, LOW, "operate/monitoring",
     "A server's last external heartbeat failed",

@@ -568,7 +568,7 @@ static void a_search_that_has_not_seen_everything_says_so(void **state)
     assert_int_equal(RUN(NULL, "log", "search", "mail"), 0);
     assert_string_equal(out, "none\n");
     assert_non_null(
-        strstr(errors, "results may be incomplete: the node has indexed events up to 2000"));
+        strstr(errors, "results may be incomplete: the server has indexed events up to 2000"));
 }
 
 static void a_watch_counts(void **state)
@@ -678,7 +678,7 @@ static void a_member_that_is_down_is_not_waited_for_without_end(void **state)
     gru.down = true;
     assert_int_equal(RUN(NULL, "cluster", "promote", "gru-1", "--timeout", "3s"),
                      WF_CLI_EXIT_UNREACHABLE);
-    assert_non_null(strstr(errors, "gru-1 does not answer yet: is its node running?\n"));
+    assert_non_null(strstr(errors, "gru-1 does not answer yet: is its server running?\n"));
     assert_non_null(strstr(errors, "gru-1 has not answered for 3 s"));
     assert_string_equal(out, "");
     assert_int_equal(gru.assigned, 0);

@@ -56,7 +56,7 @@ await withServer(async (server) => {
   step("a modem's form saves its nodes");
   const [{ node }] = (await callAs(page, 'ProviderService/GetProvider', { name: 'bark' })).soundings;
   await goTo(page, '/providers/new?type=modem');
-  await field('Nodes with a modem').fill(node);
+  await field('Servers with a modem').fill(node);
   await submit('Create provider', '/providers/sms-modem');
   assert.deepEqual((await callAs(page, 'ProviderService/GetProvider', { name: 'sms-modem' })).provider.nodes, [node]);
   await page.getByLabel('Send to').fill('+15551230100');

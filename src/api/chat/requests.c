@@ -57,7 +57,7 @@ static int admit(struct wf_visit *v, const Wf__Provider *p, struct wf_bytes seal
                  struct wf_err *err)
 {
     if (!(v->note = wf_arena_text(&v->http->arena, p->name)))
-        return wf_fail(err, WF_UNAVAILABLE, "this node lacks memory");
+        return wf_fail(err, WF_UNAVAILABLE, "this server lacks memory");
     v->sender = UINT64_MAX - p->channel;
     wf_visit_signed(v, p->name, sealed);
     return WF_OK;
@@ -162,7 +162,7 @@ static int begin_button(struct wf_visit *v, struct wf_err *err)
     const Wf__Delivery *d = NULL;
     struct wf_chat_input in;
     if (!body || !v->api->o.pager_key)
-        return wf_fail(err, WF_UNAVAILABLE, "this node lacks memory, or the encryption key");
+        return wf_fail(err, WF_UNAVAILABLE, "this server lacks memory, or the encryption key");
     Wf__Channel chat = chat_of_button(body, socket != NULL);
     int rc = wf_chat_input_read(&in, v->arena, chat, body, err);
     if (rc == WF_OK && in.source != WF_CHAT_ALERT_BUTTON)
@@ -240,7 +240,7 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
     struct wf_chat_input in;
     Wf__ChatCommand *c = &in.command;
     if (!body || !v->api->o.pager_key)
-        return wf_fail(err, WF_UNAVAILABLE, "this node lacks memory, or the encryption key");
+        return wf_fail(err, WF_UNAVAILABLE, "this server lacks memory, or the encryption key");
     int rc = provider ? check_sender(v, provider, body, err) : find_signer(v, body, err);
     if (rc == WF_OK)
         rc = wf_chat_input_read(&in, v->arena, chat_of(v), body, err);
@@ -275,7 +275,7 @@ static void end_command(struct wf_visit *v, const struct wf_err *err)
     }
     bool busy = err->code != WF_NOT_FOUND && err->code != WF_UNAUTHENTICATED;
     wf_request_reply_text(v->http, busy ? 503 : 403,
-                          busy ? "the node cannot check this now: try again\n"
+                          busy ? "the server cannot check this now: try again\n"
                                : "the provider takes no commands, or this is not signed\n");
 }
 

@@ -88,7 +88,7 @@ bool wf_api_arena(struct wf_call *call, struct wf_arena *a)
     if (wf_arena_try_sure(a))
         return true;
     wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                   "the node is out of memory: try again");
+                   "the server is out of memory: try again");
     return false;
 }
 
@@ -105,7 +105,7 @@ int wf_api_ask_at(struct wf_api *api, struct wf_port *port, struct wf_call *call
     wf_metric_add(api->m.queue_full, 1);
     wf_call_refuse(
         call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
-        "too many requests are in progress on this node: nothing was changed, try again later");
+        "too many requests are in progress on this server: nothing was changed, try again later");
     return WF_RESOURCE_EXHAUSTED;
 }
 
@@ -115,7 +115,7 @@ bool wf_api_fenced(const struct wf_api *api, struct wf_err *err)
     wf_board_view(api->o.port->board, &view);
     if (view.fenced)
         wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_FENCED,
-                       "this node is fenced and serves no requests: try another node");
+                       "this server is fenced and serves no requests: try another server");
     return view.fenced;
 }
 
@@ -211,8 +211,8 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
         wf_spools_call(api, rule->command_case, NULL))
         return WF_OK;
     return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_BEHIND,
-                          "this node has not caught up since it started, so it cannot check "
-                          "permissions: try another node, or try again in a moment");
+                          "this server has not caught up since it started, so it cannot check "
+                          "permissions: try another server, or try again in a moment");
 }
 
 // True if a person would wait in vain for the call.
@@ -311,7 +311,7 @@ static bool look_again(struct wf_api *api, struct wf_call *call, const struct wf
         return false; // it has lost its state
     if (!view.begun) {
         wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_NOT_BEGUN,
-                       "this node has no users yet because it has just been created or has just "
+                       "this server has no users yet because it has just been created or has just "
                        "joined; try again in a moment");
         return false;
     }
@@ -319,7 +319,7 @@ static bool look_again(struct wf_api *api, struct wf_call *call, const struct wf
         return false;
     if (!wf_ratelimit_take(&api->looks, 1, WF_SECOND_LOOKS)) {
         wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_UNKNOWN_CALLERS,
-                       "this node is already looking up too many unknown callers: try again in a "
+                       "this server is already looking up too many unknown callers: try again in a "
                        "second, or at %s",
                        view.leader);
         return false;

@@ -222,7 +222,7 @@ static int permit_node(const struct wf_rule *rule, const struct wf_principal *wh
         rule->role == WF__ROLE__UNSPECIFIED)
         return WF_OK;
     return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_NODE,
-                          "%s is a node, and its certificate can only read the cluster's status: "
+                          "%s is a server, and its certificate can only read the cluster's status: "
                           "use a user's certificate or a token",
                           who->name);
 }

@@ -36,7 +36,7 @@ bool wf_pool_call_submit(struct wf_api *api, enum wf_pool_kind kind, struct wf_p
     wf_metric_add(api->m.queue_full, 1);
     wf_call_refuse(
         call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
-        "%s has reached its share of waiting %s on this node: try again when they finish",
+        "%s has reached its share of waiting %s on this server: try again when they finish",
         who->name,
         kind == WF_POOL_REPORTS    ? "reports"
         : kind == WF_POOL_FILES    ? "files"

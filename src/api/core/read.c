@@ -230,7 +230,7 @@ static int query_cached(struct source *s, const ProtobufCMessage *request, struc
         wf_buf_reset(s->out);
         return wf_buf_append(s->out, a->answer.data, a->answer.len) == WF_OK
                    ? WF_OK
-                   : wf_fail(err, WF_RESOURCE_EXHAUSTED, "the node is out of memory");
+                   : wf_fail(err, WF_RESOURCE_EXHAUSTED, "the server is out of memory");
     }
     int rc = query(s, request, err);
     if (rc == WF_OK && a && !wf_reader_used_time(s->reader))
@@ -293,7 +293,7 @@ static int add_spool_to_brief(struct wf_api *api, const ProtobufCMessage *reques
 static int state_is_replaced(struct wf_err *err)
 {
     return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_FENCED,
-                          "this node's state is being replaced: try another node");
+                          "this server's state is being replaced: try another server");
 }
 
 // A read on the pool.
@@ -633,7 +633,7 @@ void wf_read(struct wf_api *api, struct wf_call *call, const struct wf_rule *rul
     } else if (join(api, call, rule) != WF_OK) {
         wf_metric_add(api->m.queue_full, 1);
         wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
-                       "too many reads are waiting on this node: try again later");
+                       "too many reads are waiting on this server: try again later");
     }
 }
 
@@ -649,7 +649,7 @@ void wf_reads_flush(struct wf_api *api)
         return;
     struct wf_err err;
     wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
-                   "too many requests are in progress on this node: try again later");
+                   "too many requests are in progress on this server: try again later");
     wf_metric_add(api->m.queue_full, 1);
     for (unsigned i = 0; i < b->n; i++) {
         wf_api_fail(api, b->waiting[i].call, &err);

@@ -18,10 +18,10 @@ int wf_api_encrypt_secret(const struct wf_api *api, enum wf_secret_form form, co
                               "the secret must be one line");
     if (!api->o.pager_key)
         return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "node %s has no encryption key: set pager.key_file, or use another node",
+                       "server %s has no encryption key: set pager.key_file, or use another server",
                        api->o.node);
     out->len = wf_pager_key_seal(api->o.pager_key, label, secret, out->data);
     return out->len ? WF_OK
                     : wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                                     "the node is out of memory: try again");
+                                     "the server is out of memory: try again");
 }

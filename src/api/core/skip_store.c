@@ -46,7 +46,7 @@ static int load(struct wf_skip_store *s, struct wf_err *err)
     }
     if (!file)
         return wf_fail(err, WF_DATA_LOSS,
-                       "%s is damaged: copy it from another member, and restart this node",
+                       "%s is damaged: copy it from another member, and restart this server",
                        s->path);
     s->file = *file;
     return WF_OK;
@@ -119,11 +119,11 @@ static int prepare(struct wf_skip_store *s, const Wf__SkipOrder *order, uint64_t
 {
     const Wf__SkipOrder *committed = find(s->file, order->index);
     if (applied >= order->index)
-        return wf_fail(err, WF_FAILED_PRECONDITION, "this node has already applied entry %" PRIu64,
-                       order->index);
+        return wf_fail(err, WF_FAILED_PRECONDITION,
+                       "this server has already applied entry %" PRIu64, order->index);
     if (s->file.prepared || (committed && committed->n_work >= order->n_work))
         return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "this node has another order: run `watchfire cluster skip` again");
+                       "this server has another order: run `watchfire cluster skip` again");
     int rc = set_prepared(s, order, err);
     s->restart = rc == WF_OK && (!s->parked || s->n_members == 0);
     return rc;
@@ -153,14 +153,14 @@ static int take_step(struct wf_skip_store *s, Wf__SkipStep step, const Wf__SkipO
         return aborts ? wf_fail(err, WF_FAILED_PRECONDITION, "the order is already committed")
                       : WF_OK;
     if (s->restart)
-        return wf_fail(err, WF_UNAVAILABLE, "this node is restarting: try again in a moment");
+        return wf_fail(err, WF_UNAVAILABLE, "this server is restarting: try again in a moment");
     if (step == WF__SKIP_STEP__PREPARE)
         return prepared ? WF_OK : prepare(s, order, applied, err);
     if (!prepared)
-        return aborts
-                   ? WF_OK
-                   : wf_fail(err, WF_FAILED_PRECONDITION,
-                             "this node has not prepared the order: use `watchfire cluster skip`");
+        return aborts ? WF_OK
+                      : wf_fail(
+                            err, WF_FAILED_PRECONDITION,
+                            "this server has not prepared the order: use `watchfire cluster skip`");
     int rc = aborts ? set_prepared(s, NULL, err) : commit(s, err);
     s->restart = rc == WF_OK;
     return rc;

@@ -147,7 +147,7 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     const struct wf_identity *peer = wf_request_peer(v->http);
     struct wf_pulse member = {0};
     if (peer->kind != WF_ID_NODE || !v->api->o.spool)
-        return wf_fail(err, WF_PERMISSION_DENIED, "only nodes may transfer a spool");
+        return wf_fail(err, WF_PERMISSION_DENIED, "only servers may transfer a spool");
     hear_oustings(v, wf_giver_of(peer));
     Wf__SpoolCommand *c = wf_backlog_unpack(v->arena, &wf__spool_command__descriptor,
                                             v->http->body.data, v->http->body.len);

@@ -149,10 +149,11 @@ int wf_turns_wait(struct wf_turns *t, struct wf_call *call, const char *who,
     if (!w) {
         if (c && c->cost == 0)
             free(c);
-        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
-                              "%s has reached its share of waiting requests on this node: nothing "
-                              "was changed, try again later",
-                              who);
+        return wf_fail_reason(
+            err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+            "%s has reached its share of waiting requests on this server: nothing "
+            "was changed, try again later",
+            who);
     }
     *w = (struct waiting){.call = wf_call_ref(call), .cost = cost, .shown = *shown};
     c->cost += cost;

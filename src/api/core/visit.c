@@ -131,7 +131,7 @@ static int unavailable(struct wf_err *err)
 {
     return wf_fail(
         err, WF_UNAVAILABLE,
-        "this node cannot get an answer from its cluster: try again, or at another node");
+        "this server cannot get an answer from its cluster: try again, or at another server");
 }
 
 static bool may_spool(const struct wf_visit *v)
@@ -227,7 +227,7 @@ static void reply(struct wf_request *r, int status, const char *type, const stru
     wf_request_set_header(r, "cache-control", "no-store");
     wf_request_set_header(r, "x-content-type-options", "nosniff");
     if (b->failed || (r->ex && b->len > WF_RESPONSE_SMALL && !wf_exchange_room(r->ex, b->len)))
-        wf_request_reply_error(r, 503, "the node has no room for the answer: try again");
+        wf_request_reply_error(r, 503, "the server has no room for the answer: try again");
     else
         wf_request_reply(r, status, type, b->data, b->len);
 }
@@ -487,7 +487,7 @@ static void begin(struct wf_visit *v)
     } else if (!hold(v) || (v->pool && !submit_work(v))) {
         wf_metric_add(v->api->m.queue_full, 1);
         wf_fail_reason(&v->err, unsure ? WF_UNAVAILABLE : WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
-                       "too many of your requests wait at this node: try again later");
+                       "too many of your requests wait at this server: try again later");
         finish(v);
     } else if (v->pool) {
         return;
@@ -555,7 +555,7 @@ void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *p
     struct wf_visit *v = calloc(1, sizeof *v);
     if (!v || !copy_head(r, &v->head)) {
         free(v);
-        wf_request_reply_error(r, 503, "the node is out of memory: try again");
+        wf_request_reply_error(r, 503, "the server is out of memory: try again");
         return;
     }
     v->parts = parts;

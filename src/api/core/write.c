@@ -189,9 +189,9 @@ static void answer(struct wf_api *api, const struct write *w, const struct wf_as
         return;
     }
     if (ask->unsynced && w->wakes) {
-        wf_call_refuse(
-            w->call, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME,
-            "the alert is not stored on any disk: this node pages for it unless it restarts first");
+        wf_call_refuse(w->call, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME,
+                       "the alert is not stored on any disk: this server pages for it unless it "
+                       "restarts first");
         return;
     }
     if (ask->port == api->o.spool)
@@ -419,7 +419,7 @@ static int check_schema(struct wf_api *api, const struct wf_rule *rule,
         return WF_OK;
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
                           "%s needs schema version %d and the cluster is at %d: finish the upgrade "
-                          "first (`watchfire cluster status` shows each node's version)",
+                          "first (`watchfire cluster status` shows each server's version)",
                           d.newer, d.needs, schema);
 }
 
@@ -428,10 +428,11 @@ static int check_key(const struct wf_api *api, const struct wf_write_extra *x, s
 {
     if (!x->secret || !api->o.pager_key || !api->o.pager_key->behind)
         return WF_OK;
-    return wf_fail(err, WF_UNAVAILABLE,
-                   "node %s lacks the current encryption key: use another node. If all nodes have "
-                   "lost the key, run `watchfire cluster rotate-key`",
-                   api->o.node);
+    return wf_fail(
+        err, WF_UNAVAILABLE,
+        "server %s lacks the current encryption key: use another server. If all servers have "
+        "lost the key, run `watchfire cluster rotate-key`",
+        api->o.node);
 }
 
 // A runbook's own limit is lower, and is the one that its author needs to know.

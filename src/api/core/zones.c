@@ -19,8 +19,8 @@ int wf_zones_version(char out[WF_ZONES_VERSION_SIZE], struct wf_err *err)
         fclose(f);
     return found ? WF_OK
                  : wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_NO_TIME_ZONES,
-                                  "node without time zones (%s): install tzdata there, or ask "
-                                  "another node",
+                                  "server without time zones (%s): install tzdata there, or ask "
+                                  "another server",
                                   path);
 }
 

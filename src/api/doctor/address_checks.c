@@ -50,7 +50,7 @@ static void check_status_page(struct wf_diagnosis *d, const struct wf_settings *
     }
     Wf__DoctorFinding *f = wf_doctor_add(
         d, WF_PROBLEM_STATUS_PAGE_NOT_SERVED, subject,
-        WF_DOCTOR_TEXT(d, "no node serves the status page at %s: %s", host, why), NULL);
+        WF_DOCTOR_TEXT(d, "no server serves the status page at %s: %s", host, why), NULL);
     f->description = WF_DOCTOR_TEXT(d, "the status page is not served at %s: %s", host, why);
 }
 

@@ -168,7 +168,7 @@ void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const Wf__R
     struct pending_call *p = malloc(sizeof *p);
     if (!p) {
         wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                       "the node is out of memory: try again");
+                       "the server is out of memory: try again");
         return;
     }
     *p = (struct pending_call){.api = api, .call = wf_call_ref(call), .reply = reply};

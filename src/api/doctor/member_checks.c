@@ -90,7 +90,7 @@ static void check_machine(struct wf_diagnosis *d, const struct wf_member_status 
                       NULL);
     if (seen && seen->health == WF_HEALTH_ASYMMETRIC && m->connected)
         wf_doctor_add(d, WF_PROBLEM_NETWORK_ASYMMETRIC, node,
-                      "it is cut off from some nodes, or in one direction", NULL);
+                      "it is cut off from some servers, or in one direction", NULL);
 }
 
 // --- differences ---

@@ -36,7 +36,7 @@ static const char *replacement_fix(struct wf_diagnosis *d, const struct wf_membe
                              m->region, m->name)
             : WF_DOCTOR_TEXT(d, "`watchfire cluster replace %s NEW --dir DIR`", m->name);
     return WF_DOCTOR_TEXT(
-        d, "start the node or repair the network; if it is lost, run %s; " RUNBOOK("node-down"),
+        d, "start the server or repair the network; if it is lost, run %s; " RUNBOOK("node-down"),
         replace);
 }
 
@@ -140,7 +140,7 @@ static void check_heartbeat(struct wf_diagnosis *d, const char *node)
     if (isnan(failing))
         wf_doctor_add(
             d, WF_PROBLEM_NO_OUTSIDE_HEARTBEAT, node,
-            "it sends no outside heartbeat, so nobody is told if all of Watchfire is down", NULL);
+            "it sends no external heartbeat, so nobody is told if all of Watchfire is down", NULL);
     else if (failing > 0)
         wf_doctor_add(d, WF_PROBLEM_OUTSIDE_HEARTBEAT_FAILING, node,
                       WF_DOCTOR_TEXT(d, "its last external heartbeat failed: %s",

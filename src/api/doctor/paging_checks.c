@@ -61,7 +61,7 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
                 WF_DOCTOR_TEXT(d, "its last notification failed: %s", r->conditions[i]->failure),
                 .down = true};
     if (!has_node)
-        return (struct provider_health){"none of its nodes is in the cluster", .down = true};
+        return (struct provider_health){"none of its servers is in the cluster", .down = true};
     if (!failed)
         return (struct provider_health){.untested = !passed};
     return (struct provider_health){
@@ -109,7 +109,7 @@ static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersRespons
         return;
     const char *fix =
         p->vendor == WF__VENDOR__GAMMU
-            ? "stop other programs that use the modem, and try `gammu getallsms` on that node"
+            ? "stop other programs that use the modem, and try `gammu getallsms` on that server"
         : p->channel == WF__CHANNEL__SLACK
             ? WF_DOCTOR_TEXT(d,
                              "enable Socket Mode in the Slack app, set its app-level token with "

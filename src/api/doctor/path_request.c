@@ -177,7 +177,7 @@ static Wf__PathOutcome outcome_of(struct wf_path_request *r, CURLcode code)
         if (*r->address != '[' ||
             (os_error != ENETUNREACH && os_error != EADDRNOTAVAIL && os_error != EAFNOSUPPORT))
             return WF__PATH_OUTCOME__UNREACHABLE;
-        g_strlcpy(r->error, "the testing node has no IPv6 route", sizeof r->error);
+        g_strlcpy(r->error, "the testing server has no IPv6 route", sizeof r->error);
         return WF__PATH_OUTCOME__DISABLED;
     default:
         return WF__PATH_OUTCOME__UNREACHABLE;

@@ -75,10 +75,10 @@ int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf
     Wf__DoctorFinding *f = wf_doctor_add(
         d, WF_PROBLEM_OWNERS_UNREACHABLE, "",
         WF_DOCTOR_TEXT(d, "no %s can be paged, so a lost server or region would page nobody",
-                       p.by_policy ? "person in the self-monitoring policy" : "admin"),
+                       p.by_policy ? "operator" : "admin"),
         p.by_policy
             ? "enable a provider for their contact methods, or add a person who can be paged to "
-              "the policy; see docs/operate/monitoring.md"
+              "the operators' escalation policy; see docs/operate/monitoring.md"
             : NULL);
     if (!wf_state_has_worked(d->reader, WF_SUBJECT_OPERATORS))
         f->alerting = WF__DOCTOR_ALERTING__ADVICE;

@@ -156,7 +156,7 @@ static void send_test(struct wf_rounds *r, Wf__PathTest *t, const char *address)
         .body = {(const uint8_t *)body, strlen(body)},
         .trust = t->kind == WF__PATH_KIND__ADDRESS ? WF_PATH_CLUSTER_CA : WF_PATH_PUBLIC_CA};
     if (!start_job(r, job))
-        conclude(r, t, WF__PATH_OUTCOME__NOT_CHECKED, "the testing node is out of memory");
+        conclude(r, t, WF__PATH_OUTCOME__NOT_CHECKED, "the testing server is out of memory");
 }
 
 // Returns the member whose proof is in the response, or NULL. *unknown: the secret of a member that
@@ -199,7 +199,7 @@ static void take_result(struct wf_rounds *r, struct job *job)
     else if (member && (t->kind == WF__PATH_KIND__URL || strcmp(member, t->server) == 0))
         conclude(r, t, WF__PATH_OUTCOME__OK, "");
     else if (member)
-        conclude(r, t, WF__PATH_OUTCOME__WRONG_SERVER, TEXT(r, "node %s answers there", member));
+        conclude(r, t, WF__PATH_OUTCOME__WRONG_SERVER, TEXT(r, "server %s answers there", member));
     else if (unknown && strstr(response, WF_TEST_ALERT_PROOF))
         conclude(r, t, WF__PATH_OUTCOME__NOT_CHECKED,
                  "the response cannot be verified, because a member's report is missing");
@@ -331,7 +331,7 @@ static void start_lookup(struct wf_rounds *r, const char *url)
                  disabled);
     else if (!(r->lookup = wf_host_lookup_start(g_uri_get_host(uri))))
         conclude(r, add_test(r, WF__PATH_KIND__URL, "", r->url), WF__PATH_OUTCOME__NOT_CHECKED,
-                 "the testing node cannot start a thread");
+                 "the testing server cannot start a thread");
 }
 
 // --- a round ---

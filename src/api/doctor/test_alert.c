@@ -40,7 +40,7 @@ int wf_test_alert_accept(struct wf_visit *v, const char *nonce, struct wf_err *e
     struct wf_view view;
     wf_board_view(v->api->o.port->board, &view);
     if (!view.begun) // it knows no integration key
-        return wf_fail(err, WF_UNAVAILABLE, "the node has no state");
+        return wf_fail(err, WF_UNAVAILABLE, "the server has no state");
     v->note = wf_test_alert_proof(&v->http->arena, wf_peer_reports_secret(v->api->o.reports),
                                   nonce ? nonce : "");
     return v->note ? WF_OK : wf_fail(err, WF_INTERNAL, "out of memory");

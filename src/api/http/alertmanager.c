@@ -151,7 +151,7 @@ static int begin_reading(struct wf_visit *v, struct wf_err *err)
 {
     const struct wf_principal *who;
     int rc = identify(v, &who, err);
-    return rc == WF_OK && !v->current ? wf_fail(err, WF_NOT_FOUND, "the node must catch up") : rc;
+    return rc == WF_OK && !v->current ? wf_fail(err, WF_NOT_FOUND, "the server must catch up") : rc;
 }
 
 static int begin_list(struct wf_visit *v, struct wf_err *err)

@@ -102,7 +102,8 @@ static void end(struct wf_visit *v, const struct wf_err *err)
         wf_request_reply_text(
             v->http, 403, "this calendar is revoked or unknown: see watchfire calendar create\n");
     else
-        wf_request_reply_text(v->http, 503, "this node cannot show the calendar now: try again\n");
+        wf_request_reply_text(v->http, 503,
+                              "this server cannot show the calendar now: try again\n");
 }
 
 void wf_on_calendar(void *api, struct wf_request *r, const char *const *parts)

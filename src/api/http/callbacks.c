@@ -39,7 +39,7 @@ static int read_form(struct wf_visit *v, struct wf_callback *c, struct wf_err *e
 {
     if (!wf_settings_now()->public_url || !v->api->o.pager_key)
         return wf_fail(err, WF_UNAVAILABLE,
-                       "this node lacks pager.public_url or the encryption key");
+                       "this server lacks pager.public_url or the encryption key");
     c->arena = v->arena;
     c->n = 0;
     return is_json(v) ? WF_OK : wf_callback_read(c, v->arena, body_of(v), err);

@@ -47,7 +47,7 @@ static void reply_unpacked(struct wf_request *r, const struct wf_console_file *f
     if (plain && inflateInit2(&z, GZIP_WINDOW) == Z_OK && inflate(&z, Z_FINISH) == Z_STREAM_END)
         wf_request_reply(r, 200, file->type, plain, file->plain_len);
     else
-        wf_request_reply_text(r, 503, "the node is out of memory: try again\n");
+        wf_request_reply_text(r, 503, "the server is out of memory: try again\n");
     inflateEnd(&z);
     free(plain);
 }

@@ -186,7 +186,7 @@ static int keep_news(const struct admission *a, struct wf_state_reader *reader,
     for (size_t i = 0; i < in->n_items; i++)
         left_out = left_out || in->items[i]->action == WF__INTAKE_ACTION__RENEW;
     return rc == WF_OK && left_out && !a->visit->current
-               ? wf_fail(err, WF_NOT_FOUND, "the node must catch up")
+               ? wf_fail(err, WF_NOT_FOUND, "the server must catch up")
                : rc;
 }
 

@@ -24,7 +24,7 @@ int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err
 {
     const struct wf_pager_key *key = v->api->o.pager_key;
     if (!key)
-        return wf_fail(err, WF_UNAVAILABLE, "this node does not have the pager's key");
+        return wf_fail(err, WF_UNAVAILABLE, "this server does not have the pager's key");
     uint64_t page = wf_page_token_number(v->parts[0]);
     int rc = wf_state_delivery(v->api->reader, page, out, err);
     // Even a node that has caught up lacks a page that is still in another node's spool. The
@@ -33,7 +33,8 @@ int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err
         return wf_fail(err, WF_UNAVAILABLE, "this page has not reached the cluster yet");
     bool unsigned_link = rc == WF_OK && !wf_page_token_ok(key, v->parts[0], (*out)->page->key);
     if (unsigned_link && key->behind)
-        return wf_fail(err, WF_UNAVAILABLE, "this node has not fetched the new encryption key yet");
+        return wf_fail(err, WF_UNAVAILABLE,
+                       "this server has not fetched the new encryption key yet");
     if (rc == WF_NOT_FOUND || unsigned_link)
         return wf_fail(err, WF_NOT_FOUND, "no page has this link");
     if (rc == WF_OK)

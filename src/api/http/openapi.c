@@ -11,7 +11,7 @@
 // exits.
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 
-static const char no_memory[] = "the node is out of memory: try again\n";
+static const char no_memory[] = "the server is out of memory: try again\n";
 
 static const char *document(void)
 {

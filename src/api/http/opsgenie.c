@@ -208,7 +208,7 @@ static int begin_edit(struct wf_visit *v, struct wf_err *err)
     if (v->api->o.port->board->schema < WF_SCHEMA_3)
         return wf_fail_reason(
             err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
-            "this request needs all nodes on the new version: finish the upgrade first");
+            "this request needs all servers on the new version: finish the upgrade first");
     wf_own_key_mask_edit(&c.in, v->api->reader, v->api->o.port->board->schema, &command);
     command.key_hash = (ProtobufCBinaryData){sizeof c.hash, c.hash};
     v->note = wf_arena_text(&v->http->arena, c.in.key);
@@ -224,7 +224,7 @@ static int begin_read(struct wf_visit *v, struct wf_err *err)
     if (rc != WF_OK)
         return rc;
     if (!v->current)
-        return wf_fail(err, WF_NOT_FOUND, "the node must catch up");
+        return wf_fail(err, WF_NOT_FOUND, "the server must catch up");
     return v->worked ? wf_visit_outcome(v, err) : offload(v, &c, err);
 }
 

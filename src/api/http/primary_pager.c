@@ -22,7 +22,7 @@ static int authenticate(struct wf_visit *v, Wf__PrimaryPagerType type, struct wf
     if (sealed.len == 0)
         return wf_fail(err, WF_UNAVAILABLE, "the primary pager has no webhook secret yet");
     if (wf_pager_key_unseal(v->api->o.pager_key, label, sealed, secrets, err) != WF_OK)
-        rc = wf_fail(err, WF_UNAVAILABLE, "this node cannot decrypt the webhook secret");
+        rc = wf_fail(err, WF_UNAVAILABLE, "this server cannot decrypt the webhook secret");
     else if (!wf_primary_webhook_is_authentic(type, secrets, header, body))
         rc = wf_fail(err, WF_UNAUTHENTICATED, "the webhook is not authentic");
     OPENSSL_cleanse(secrets, sizeof secrets);

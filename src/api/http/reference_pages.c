@@ -16,10 +16,10 @@
 #define TABLE_END "</table></div>\n"
 
 static const char introduction[] =
-    "<p>Call a method at any node with a POST request and a JSON body. The examples need the "
-    "node's address and an API token from your profile:</p>"
+    "<p>Call a method at any server with a POST request and a JSON body. The examples need the "
+    "server's address and an API token from your profile:</p>"
     "<pre tabindex=\"0\"><code>URL=https://watchfire.example.org\nTOKEN=wf_...</code></pre>"
-    "<p>If the node's certificate comes from the cluster's CA, add <code>--cacert ca.pem</code>. "
+    "<p>If the server's certificate comes from the cluster's CA, add <code>--cacert ca.pem</code>. "
     "Responses omit fields that have their default value. A failed call returns an "
     "<a href=\"/docs/api/ApiError\">ApiError</a> with a "
     "<a href=\"/docs/reference/errors.md\">reason</a>.</p>"

@@ -78,7 +78,7 @@ void wf_on_site_file(void *api, struct wf_request *r, const char *const *parts)
     const char *has = wf_request_header(r, "if-none-match");
     bool same = found && has && strstr(has, f->etag);
     if (!same && f->body.len > WF_RESPONSE_SMALL && !wf_exchange_room(r->ex, f->body.len)) {
-        wf_request_reply_text(r, 503, "the node has no room for the answer: try again\n");
+        wf_request_reply_text(r, 503, "the server has no room for the answer: try again\n");
         wf_edition_unref(e);
         return;
     }
@@ -155,7 +155,7 @@ static int begin_subscribe(struct wf_visit *v, struct wf_err *err)
     const char *groups[WF_LIST_MAX];
     const Wf__Site *site;
     if (!v->api->o.pager_key)
-        return wf_fail(err, WF_UNAVAILABLE, "this node does not have the pager's key");
+        return wf_fail(err, WF_UNAVAILABLE, "this server does not have the pager's key");
     c.address = WF_HOST_ASCII(g_strstrip(wf_arena_text(v->arena, field(v, "address"))));
     int rc = wf_state_subscribable(v->api->reader, c.address, wf_api_time(v->api), &site, err);
     if (rc != WF_OK)
@@ -208,7 +208,7 @@ static int begin_link(struct wf_visit *v, struct wf_err *err)
     Wf__SubscriptionCommand c = WF__SUBSCRIPTION_COMMAND__INIT;
     const Wf__Subscriber *s;
     if (!v->api->o.pager_key)
-        return wf_fail(err, WF_UNAVAILABLE, "this node does not have the pager's key");
+        return wf_fail(err, WF_UNAVAILABLE, "this server does not have the pager's key");
     c.subscriber = wf_page_token_number(v->parts[0]);
     c.confirm = wf_request_route(v->http)->with != NULL;
     int rc = wf_state_subscriber(v->api->reader, c.subscriber, &s, &c.key, err);

@@ -31,13 +31,14 @@ static int look_up(struct wf_visit *v, struct wf_incident_updates *u, struct wf_
     if (!wf_update_token_parse(v->parts[0], &holder, &seq))
         return wf_fail(err, WF_INVALID_ARGUMENT, "the link is incomplete");
     if (!key)
-        return wf_fail(err, WF_UNAVAILABLE, "this node does not have the encryption key");
+        return wf_fail(err, WF_UNAVAILABLE, "this server does not have the encryption key");
     int rc = wf_state_update_link(v->api->reader, holder, seq, u, &ended, err);
     if (rc != WF_OK)
         return rc;
     if (!wf_update_token_ok(v->arena, key, v->parts[0], u->stakeholder, u->event))
-        return key->behind ? wf_fail(err, WF_UNAVAILABLE, "this node lacks the new encryption key")
-                           : wf_fail(err, WF_NOT_FOUND, "no update has this link");
+        return key->behind
+                   ? wf_fail(err, WF_UNAVAILABLE, "this server lacks the new encryption key")
+                   : wf_fail(err, WF_NOT_FOUND, "no update has this link");
     v->sender = holder | SENDER_BIT;
     if (wf_api_expiry_time(v->api) >= expiry_of(u->event))
         return wf_fail(err, WF_FAILED_PRECONDITION, "the link has expired");

@@ -224,7 +224,7 @@ static void back_off(struct wf_telegram_bot *bot, const struct wf_dispatch_end *
     if (++bot->failures != FAILURES_SHOWN)
         return;
     const char *why = end->status == 409
-                          ? "the bot has a webhook, or another program or node polls it"
+                          ? "the bot has a webhook, or another program or server polls it"
                           : wf_text_or(f.detail, "Telegram's response is invalid");
     wf_log(WF_LOG_WARN, "cannot fetch button presses from Telegram", "provider", bot->provider,
            "why", why, NULL);

@@ -111,7 +111,7 @@ static void serve(struct wf_api *api, struct wf_request *r, const struct wf_prin
     else
         status = wf_mcp_answer(&request, &out);
     if (out.failed)
-        wf_request_reply_error(r, 503, "the node is out of memory: try again");
+        wf_request_reply_error(r, 503, "the server is out of memory: try again");
     else if (!r->over)
         wf_request_reply(r, status, "application/json", out.data, out.len);
 }

@@ -242,6 +242,6 @@ char *wf_mcp_tool_request(const struct wf_mcp_tool *tool, json_t *arguments, boo
         json_object_set_new(request, "read", json_pack("{s:b}", "stale", true));
     char *text = schema ? json_dumps(request, JSON_COMPACT) : NULL;
     if (!text)
-        wf_fail(err, WF_RESOURCE_EXHAUSTED, "the node is out of memory: try again");
+        wf_fail(err, WF_RESOURCE_EXHAUSTED, "the server is out of memory: try again");
     return text;
 }

@@ -93,9 +93,10 @@ void wf_create_token(struct wf_api *api, struct wf_call *call, const struct wf_p
     for (size_t i = 0; i < c.request->n_scopes; i++) {
         if (api->o.port->board->schema >= WF_SCHEMA_4 || !wf_is_mcp_scope(c.request->scopes[i]))
             continue;
-        wf_call_refuse(call, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
-                       "the scope %s needs all nodes on the new version: finish the upgrade first",
-                       c.request->scopes[i]);
+        wf_call_refuse(
+            call, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
+            "the scope %s needs all servers on the new version: finish the upgrade first",
+            c.request->scopes[i]);
         return;
     }
     char *secret = malloc(WF_TOKEN_TEXT + 1);

@@ -73,5 +73,5 @@ void wf_get_client_config(struct wf_api *api, struct wf_call *call, const struct
         wf_call_reply(call, &response.base);
     else
         wf_call_refuse(call, WF_FAILED_PRECONDITION, WF_WHY_NONE,
-                       "this node cannot read its CA certificate: check tls.ca");
+                       "this server cannot read its CA certificate: check tls.ca");
 }

@@ -21,7 +21,7 @@ int wf_authority_load(const struct wf_ca *ca, const struct wf_pager_key *key, co
             "the key of the old CA is lost: finish the rotation with `watchfire ca drop`");
     if (wf_pager_key_unseal(key, WF_CA_KEY_LABEL, ca->sealed_key, pem, err) != WF_OK)
         return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "the node's encryption key does not decrypt the CA key: give it the "
+                       "the server's encryption key does not decrypt the CA key: give it the "
                        "cluster's pager.key");
     *out = (struct wf_pki_pair){wf_keypair_parse_key(pem), wf_pem_cert(ca->shown->certificate)};
     OPENSSL_cleanse(pem, sizeof pem);
@@ -37,7 +37,7 @@ static int seal(struct wf_arena *a, EVP_PKEY *secret, const struct wf_pager_key 
     WF_SCOPED_BUF(pem, WF_SECRET_MAX);
     if (!key)
         return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "the node has no encryption key for the CA key: set pager.key_file");
+                       "the server has no encryption key for the CA key: set pager.key_file");
     int rc = wf_pki_key_pem(secret, &pem, err);
     if (rc != WF_OK)
         return rc;
@@ -88,7 +88,7 @@ int wf_authority_interim(struct wf_state_reader *reader, const struct wf_ca_stat
         (!wf_pki_has_issued(ca->cert, cert) && !wf_authority_issuer(s, cert)))
         return wf_fail(err, WF_FAILED_PRECONDITION, "the certificate was issued by another CA");
     if (reader && wf_state_read_shut_out_at(reader, id.name, id.serial, terms.start) != 0)
-        return wf_fail(err, WF_PERMISSION_DENIED, "node %s was revoked or removed", id.name);
+        return wf_fail(err, WF_PERMISSION_DENIED, "server %s was revoked or removed", id.name);
     int rc = wf_pki_resign(ca, cert, &terms, err);
     if (rc == WF_OK)
         rc = wf_pki_cert_pem(cert, out, err);

@@ -176,7 +176,7 @@ static void on_written(uv_work_t *work, int status)
     (void)status; // the work is never cancelled
     unpin(b);
     if (b->rc != WF_OK) {
-        wf_wrap(&b->err, b->rc, "cannot write the backup on this node");
+        wf_wrap(&b->err, b->rc, "cannot write the backup on this server");
         wf_api_fail(b->api, b->call, &b->err);
     } else {
         wf_call_on_writable(b->call, on_writable);
@@ -311,8 +311,8 @@ static bool take_turn(struct backup *b, struct wf_err *err)
     b->api->backing_up = true;
     if (!b->running)
         wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_BACKUP_RUNNING,
-                       "this node is making a backup already: try again when it is done, or ask "
-                       "another node");
+                       "this server is making a backup already: try again when it is done, or ask "
+                       "another server");
     return b->running;
 }
 

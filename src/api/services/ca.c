@@ -55,10 +55,11 @@ static int load_previous(const struct wf_api *api, const struct wf_ca_state *s,
     previous->cert = e ? wf_pem_load_issuer(e->files.ca_file, e->files.cert_file) : NULL;
     return previous->cert
                ? WF_OK
-               : wf_fail(err, WF_FAILED_PRECONDITION,
-                         "node %s cannot find the issuer of its certificate in tls.ca: ask another "
-                         "node",
-                         api->o.node);
+               : wf_fail(
+                     err, WF_FAILED_PRECONDITION,
+                     "server %s cannot find the issuer of its certificate in tls.ca: ask another "
+                     "server",
+                     api->o.node);
 }
 
 static int create_ca(const struct wf_api *api, struct wf_arena *a, Wf__AddCaCommand *c,

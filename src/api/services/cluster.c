@@ -311,7 +311,7 @@ static void on_voters_known(struct wf_ask *ask)
         wf_call_refuse(
             q->call, WF_FAILED_PRECONDITION, WF_WHY_QUORUM_NEEDS_IT,
             "nothing was revoked: the cluster's time was once %s, so %s could have no new "
-            "certificate until then, and the quorum needs it. If the nodes' clocks are right "
+            "certificate until then, and the quorum needs it. If the servers' clocks are right "
             "now, add --time-is-right; if not, set them first",
             wf_rfc3339(wf_state_reach(q->api->reader, q->name), until), q->name);
     else if (!wf_call_over(q->call))
@@ -452,7 +452,7 @@ static void change(struct wf_api *api, struct wf_call *call, const struct wf_pri
             wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
         else
             wf_fail_reason(&err, WF_FAILED_PRECONDITION, WF_WHY_NOT_LEADER,
-                           "this node is not the leader; ask the leader");
+                           "this server is not the leader; ask the leader");
         wf_api_fail(api, call, &err);
         free(c);
         return;
@@ -505,7 +505,7 @@ static void on_new_leader(struct wf_ask *ask)
     } else {
         struct wf_err err;
         wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME,
-                       "leadership was transferred, but this node does not know the new leader "
+                       "leadership was transferred, but this server does not know the new leader "
                        "yet: see watchfire cluster status");
         wf_api_fail(q->api, q->call, &err);
     }

@@ -39,10 +39,10 @@ static int load_ca(const struct wf_api *api, struct wf_arena *arena, struct wf_c
         return WF_OK;
     // With the reason CONFIG, the CLI would look for another node.
     if (rc == WF_PERMISSION_DENIED || (rc == WF_NOT_FOUND && s->newest))
-        return wf_fail(err, WF_FAILED_PRECONDITION, "node %s cannot use the CA key: %s",
+        return wf_fail(err, WF_FAILED_PRECONDITION, "server %s cannot use the CA key: %s",
                        api->o.node, why.msg);
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CONFIG,
-                          "node %s does not hold the CA key: %s", api->o.node, why.msg);
+                          "server %s does not hold the CA key: %s", api->o.node, why.msg);
 }
 
 // Returns NULL if the body is empty or is not such a message.
@@ -128,7 +128,7 @@ static void finish_invite(struct wf_api *api, struct wf_call *call, struct wf_by
 {
     wf_reply_with_secret(
         api, call, response, token, !repeated,
-        "the token of this request cannot be shown again: invite the node again with "
+        "the token of this request cannot be shown again: invite the server again with "
         "a new request id");
 }
 
@@ -272,7 +272,7 @@ static int check_renewable(const struct wf_api *api, struct wf_err *err)
 {
     const struct wf_enrollment *e = api->o.enrollment;
     if (!e)
-        return wf_fail(err, WF_FAILED_PRECONDITION, "this node has no certificate files");
+        return wf_fail(err, WF_FAILED_PRECONDITION, "this server has no certificate files");
     if (wf_pem_is_revoked(e->files.cert_file, api->o.revoked))
         return wf_fail(err, WF_FAILED_PRECONDITION,
                        "the certificate of %s is revoked: see docs/runbooks/stolen-node-key.md",
@@ -362,9 +362,9 @@ void wf_on_renewal(void *api, struct wf_request *r, const char *const *parts)
     (void)parts;
     if (peer->kind != WF_ID_NODE)
         rc = wf_fail(&err, WF_PERMISSION_DENIED,
-                     "this path is for nodes: use `watchfire cluster renew`");
+                     "this path is for servers: use `watchfire cluster renew`");
     else if (!is_member(api, peer))
-        rc = wf_fail(&err, WF_PERMISSION_DENIED, "node %s is not a member of the cluster",
+        rc = wf_fail(&err, WF_PERMISSION_DENIED, "server %s is not a member of the cluster",
                      peer->name);
     else if (strcmp(wf_request_route(r)->path, WF_RENEWAL_PREPARE_PATH) == 0)
         rc = prepare(api, &err);
@@ -389,16 +389,16 @@ static int extend(struct wf_api *api, struct wf_arena *arena, const char *pem, s
     WF_SCOPED_PAIR(ca);
     WF_SCOPED_BUF(interim, WF_PEM_MAX);
     if (!cert || wf_certificate_identity(cert, &id, NULL) != WF_OK)
-        return wf_fail(err, WF_INVALID_ARGUMENT, "the body has no certificate of a node");
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the body has no certificate of a server");
     if (!wf_pki_has_expired(cert, now) && !wf_pki_is_early(cert, now))
         return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "the certificate is valid by this node's clock");
+                       "the certificate is valid by this server's clock");
     int rc = load_ca(api, arena, &s, &ca, err);
     if (rc != WF_OK)
         return rc;
     const Wf__MemberCertificate *m = wf_ca_member(&s, id.name);
     if (!m || (api->o.revoked && wf_revoked_has(api->o.revoked, cert, &id)))
-        return wf_fail(err, WF_PERMISSION_DENIED, "node %s was revoked or removed", id.name);
+        return wf_fail(err, WF_PERMISSION_DENIED, "server %s was revoked or removed", id.name);
     if (strcmp(m->serial, id.serial) != 0)
         return wf_fail(err, WF_FAILED_PRECONDITION, "this is not the latest certificate of %s",
                        id.name);

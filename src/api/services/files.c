@@ -8,8 +8,8 @@
 static int parser_failed(struct wf_pool_call *c, const char *why)
 {
     return wf_fail_reason(&c->job.err, WF_FAILED_PRECONDITION, WF_WHY_CONFIG,
-                          "node %s cannot read the file, because its parser process failed (%s): "
-                          "run `watchfire doctor`, or use another node",
+                          "server %s cannot read the file, because its parser process failed (%s): "
+                          "run `watchfire doctor`, or use another server",
                           c->api->o.node, why);
 }
 
@@ -40,7 +40,7 @@ int wf_parse_file(struct wf_pool_call *c, enum wf_document_kind kind, wf_unix_ms
     wf_arena_init(&out->arena, 4 * (size_t)WF_PARSER_FRAME_MAX);
     wf_buf_put_u64(&request, (uint64_t)now);
     if (wf_wire_pack(&request, wf_call_request(c->call)) != WF_OK)
-        return parser_failed(c, "the node is out of memory");
+        return parser_failed(c, "the server is out of memory");
     enum wf_parse_outcome outcome =
         wf_parser_ask(&parser, (struct wf_bytes){request.data, request.len}, &out->response);
     wf_parser_close(&parser);

@@ -27,7 +27,7 @@ struct forward {
 static void refuse_for_now(struct wf_call *call, const char *why)
 {
     wf_call_refuse(call, WF_UNAVAILABLE, WF_WHY_NO_LEADER,
-                   "this node cannot forward the change to the leader: %s. Try again in a moment",
+                   "this server cannot forward the change to the leader: %s. Try again in a moment",
                    why);
 }
 

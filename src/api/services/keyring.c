@@ -18,8 +18,8 @@ void wf_rotate_key(struct wf_api *api, struct wf_call *call, const struct wf_pri
 {
     if (!api->o.pager_key && api->o.port->board->schema >= WF_SCHEMA_4)
         wf_call_refuse(call, WF_FAILED_PRECONDITION, WF_WHY_CONFIG,
-                       "node %s has no encryption key to rotate: set pager.key_file, or use "
-                       "another node",
+                       "server %s has no encryption key to rotate: set pager.key_file, or use "
+                       "another server",
                        api->o.node);
     else
         wf_write(api, call, wf_rule_find(wf_call_method(call)->path), who);

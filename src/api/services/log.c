@@ -93,7 +93,7 @@ static int export_admit(struct wf_api *api, struct export *x, const char *who, s
     if (!x->by)
         return wf_fail_reason(
             err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
-            "%s has reached its share of exports on this node: try again when they finish", who);
+            "%s has reached its share of exports on this server: try again when they finish", who);
     return WF_OK;
 }
 
@@ -249,8 +249,9 @@ void wf_verify_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
     while (*place && strcmp((*place)->share, who->share) != 0)
         place = &(*place)->next;
     if (*place) {
-        wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_VERIFY_RUNNING,
-                       "this node is checking its log for you already: try again when it is done");
+        wf_fail_reason(
+            &err, WF_RESOURCE_EXHAUSTED, WF_WHY_VERIFY_RUNNING,
+            "this server is checking its log for you already: try again when it is done");
         wf_api_fail(api, call, &err);
         return;
     }

@@ -126,9 +126,10 @@ int wf_login_link_generate(struct wf_login_link *out, const char *origin, const 
 int wf_login_link_encrypt(struct wf_login_link *link, const struct wf_api *api, struct wf_err *err)
 {
     if (!api->o.pager_key)
-        return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "node %s cannot email links without the encryption key: set pager.key_file",
-                       api->o.node);
+        return wf_fail(
+            err, WF_FAILED_PRECONDITION,
+            "server %s cannot email links without the encryption key: set pager.key_file",
+            api->o.node);
     link->encrypted_len =
         wf_pager_key_seal(api->o.pager_key, WF_LOGIN_LINK_CONTEXT, link->url, link->encrypted);
     OPENSSL_cleanse(link->url, sizeof link->url);

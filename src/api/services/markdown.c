@@ -31,7 +31,7 @@ static int render(struct wf_pool_job *job, struct wf_state_reader *reader, struc
     const char *joined = wf_buf_cstr(&all);
     if (!joined)
         return wf_fail_reason(&job->err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                              "the node has no memory to render the text: try again");
+                              "the server has no memory to render the text: try again");
     for (size_t i = 0; i < request->n_texts; i++)
         html[i] = joined + starts[i];
     response.n_html = request->n_texts;

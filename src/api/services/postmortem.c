@@ -12,7 +12,7 @@
 static int no_memory(struct wf_err *err)
 {
     return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                          "the node has no memory for the document: try again");
+                          "the server has no memory for the document: try again");
 }
 
 // Returns the response in the arena, or NULL after setting err.

@@ -129,10 +129,10 @@ static void send_test(struct test *t, Wf__Delivery *d)
            NULL);
     if (!t->driver)
         wf_fate_set(&f, WF__OUTCOME__UNREACHABLE,
-                    "this node does not know the channel: upgrade it");
+                    "this server does not know the channel: upgrade it");
     else if (!wf_way_allows(d->provider, api->o.node))
         wf_fate_set(&f, WF__OUTCOME__UNREACHABLE,
-                    "this node has no modem: connect to %s for this test, or test an SMS contact "
+                    "this server has no modem: connect to %s for this test, or test an SMS contact "
                     "method in your profile",
                     d->provider->nodes[0]);
     else if (wf_pager_key_unseal(l.key, d->provider->name, sealed, t->secret, &err) != WF_OK)
@@ -143,7 +143,7 @@ static void send_test(struct test *t, Wf__Delivery *d)
     unsigned ms =
         d->provider->vendor == WF__VENDOR__GAMMU ? MODEM_MS : WF_ATTEMPT_MS - WF_OUTCOME_MS;
     if (!f.outcome && !(courier && wf_courier_send(courier, &e, ms, on_answer, t)))
-        wf_fate_set(&f, WF__OUTCOME__UNREACHABLE, "the node is out of memory or threads");
+        wf_fate_set(&f, WF__OUTCOME__UNREACHABLE, "the server is out of memory or threads");
     if (f.outcome)
         finish(t, &f, (struct wf_bytes){NULL, 0});
 }
@@ -175,7 +175,7 @@ void wf_test_provider(struct wf_api *api, struct wf_call *call, const struct wf_
     if (!t) {
         wf_call_refuse(
             call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
-            "too many provider tests are running on this node: try again in a few seconds");
+            "too many provider tests are running on this server: try again in a few seconds");
         return;
     }
     if (!wf_api_arena(call, &t->arena)) {

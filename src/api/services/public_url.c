@@ -27,8 +27,8 @@ const char *wf_public_url_problem(const char *public_url, bool has_key)
         return "there is no public URL, so pages have no link to acknowledge or read a runbook "
                "without a login (buttons work in Slack's Socket Mode and in Telegram): " FIX;
     if (!has_key)
-        return "pages have no acknowledge link because this node has no encryption key: set "
-               "pager.key_file to a file with mode 0600, and restart the node; its log has the "
+        return "pages have no acknowledge link because this server has no encryption key: set "
+               "pager.key_file to a file with mode 0600, and restart the server; its log has the "
                "cause";
     if (!g_uri_split_network(public_url, G_URI_FLAGS_NONE, NULL, &host, NULL, NULL) ||
         is_local(host))

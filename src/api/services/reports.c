@@ -259,7 +259,7 @@ void wf_on_report(void *ctx, struct wf_request *r, const char *const *parts)
                                     (struct wf_bytes){r->body.data, r->body.len})) {
         wf_request_reply_text(r, 400, "the body is not a member's report\n");
     } else if (!wf_arena_try_sure(&a)) {
-        wf_request_reply_text(r, 503, "the node is out of memory: try again\n");
+        wf_request_reply_text(r, 503, "the server is out of memory: try again\n");
     } else {
         struct wf_bytes own = wf_arena_pack(&a, &wf_report_own(api, &a)->base);
         wf_request_reply(r, 200, "application/proto", own.data, own.len);

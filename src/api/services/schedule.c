@@ -111,7 +111,7 @@ static int plan_layer(struct planned *p, const struct horizon *h, const Wf__Laye
     p->handovers += out->n_minutes;
     if (!out->minutes)
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                              "the node is out of memory: nothing was done; try again, or ask "
+                              "the server is out of memory: nothing was done; try again, or ask "
                               "another");
     return p->handovers <= p->handovers_max
                ? WF_OK
@@ -226,7 +226,7 @@ int wf_plan_change(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms
     planned_free(&p);
     return *out ? WF_OK
                 : wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                                 "the node is out of memory: try again");
+                                 "the server is out of memory: try again");
 }
 
 // Propose the request with the plan for the schedule as it will be; NULL: without.
@@ -360,7 +360,7 @@ void wf_plan_extend(struct wf_api *api, const Wf__Schedule *s, const Wf__Schedul
         from = minute(now - HOUR);
     else if (rc == WF_OK && strcmp(version, old->time_zones) < 0)
         rc = wf_fail(&err, WF_FAILED_PRECONDITION,
-                     "it uses tzdata %s, but this node has %s: install the newer tzdata",
+                     "it uses tzdata %s, but this server has %s: install the newer tzdata",
                      old->time_zones, version);
     wf_unix_ms until = minute(now + WF_SHIFTS_DAYS * DAY);
     if (rc == WF_OK && until <= (wf_unix_ms)old->ends * WF_MINUTE_MS)

@@ -312,7 +312,7 @@ void wf_import_settings(struct wf_api *api, struct wf_call *call, const struct w
     struct wf_arena a;
     if (IS_LOCAL(own, s3_secret_access_key) && !api->o.pager_key) {
         wf_call_refuse(call, WF_FAILED_PRECONDITION, WF_WHY_NONE,
-                       "node %s has no encryption key: set pager.key_file, or use another node",
+                       "server %s has no encryption key: set pager.key_file, or use another server",
                        api->o.node);
         return;
     }

@@ -22,10 +22,10 @@ static int check_caller(const struct wf_api *api, const struct wf_principal *who
                               "skipping can block any request or page: use a certificate, or an "
                               "admin's token that has no scopes");
     if (!api->o.skips)
-        return wf_fail(err, WF_FAILED_PRECONDITION, "this node has no data directory");
+        return wf_fail(err, WF_FAILED_PRECONDITION, "this server has no data directory");
     if (api->o.skips->restart)
         return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_STOPPING,
-                              "this node is restarting: try again in a moment");
+                              "this server is restarting: try again in a moment");
     return WF_OK;
 }
 
@@ -106,7 +106,7 @@ static int take_step(struct wf_api *api, Wf__SkipStep step, const Wf__SkipOrder 
     wf_board_view(board, &view);
     if (step == WF__SKIP_STEP__PREPARE && view.ready && board->applied < order->index)
         return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "this node has a working leader, so it does not park: try again once "
+                       "this server has a working leader, so it does not park: try again once "
                        "the cluster has stopped");
     return wf_skip_store_step(api->o.skips, step, order, board->applied, err);
 }

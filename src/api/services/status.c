@@ -19,7 +19,7 @@ static bool need_share(struct wf_api *api, struct wf_call *call, struct wf_ratel
     if (wf_ratelimit_take(own, strnlen(body, WF_BODY_MAX), WF_DRAFT_BURST))
         return true;
     wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
-                   "a node checks %d bytes of texts a second for one caller: nothing happened, "
+                   "a server checks %d bytes of texts a second for one caller: nothing happened, "
                    "try again in a moment",
                    WF_DRAFT_RATE);
     return false;

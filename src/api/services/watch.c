@@ -372,7 +372,7 @@ static int admit(struct wf_api *api, const Wf__WatchEventsRequest *q, struct wf_
 {
     if (api->draining)
         return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_DRAINING,
-                              "the node is stopping: watch another");
+                              "the server is stopping: watch another");
     if (q->after_hash.len != 0 && q->after_hash.len != WF_HASH_SIZE)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
                               "after_hash has %zu bytes, must have none or %d", q->after_hash.len,
@@ -398,8 +398,8 @@ void wf_watch_events(struct wf_api *api, struct wf_call *call, const struct wf_p
         rc = look_up_end(api, &err);
     if (rc == WF_OK && !(s->by = wf_streams_enter(&api->watches->callers, who->share)))
         rc = wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY_WATCHES,
-                            "%s has reached its share of watch streams on this node: close some, "
-                            "or watch another node",
+                            "%s has reached its share of watch streams on this server: close some, "
+                            "or watch another server",
                             who->name);
     if (rc != WF_OK) {
         wf_api_fail(api, call, &err);
@@ -468,6 +468,6 @@ void wf_watches_end(struct wf_api *api)
 {
     struct wf_err err;
     wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_DRAINING,
-                   "the node is stopping: resume at another after the last seq seen");
+                   "the server is stopping: resume at another after the last seq seen");
     end_all(api, &err);
 }

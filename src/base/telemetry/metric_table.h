@@ -19,7 +19,7 @@
     GROUP(rpc, WF_RPC_METRICS, "Calls") \
     GROUP(rpc_code, WF_RPC_CODE_METRICS, "") \
     GROUP(api, WF_API_METRICS, "Reads, watches and refusals") \
-    GROUP(consensus, WF_CONSENSUS_METRICS, "Writes, as this node's clients see them") \
+    GROUP(consensus, WF_CONSENSUS_METRICS, "Writes, as this server's clients see them") \
     GROUP(node, WF_NODE_METRICS, "Raft") \
     GROUP(peer, WF_PEER_METRICS, "Links to the other members") \
     GROUP(lag, WF_LAG_METRICS, "") \
@@ -35,13 +35,13 @@
     GROUP(lookout, WF_LOOKOUT_METRICS, "Probes") \
     GROUP(checked, WF_CHECKED_METRICS, "") \
     GROUP(judged, WF_JUDGED_METRICS, "") \
-    GROUP(outbox, WF_OUTBOX_METRICS, "Pages that this node sends") \
+    GROUP(outbox, WF_OUTBOX_METRICS, "Pages that this server sends") \
     GROUP(outcome, WF_OUTCOME_METRICS, "") \
     GROUP(sounder, WF_SOUNDER_METRICS, "") \
     GROUP(slack, WF_SLACK_METRICS, "") \
     GROUP(pulse, WF_PULSE_METRICS, "") \
     GROUP(gasp, WF_GASP_METRICS, "Without a quorum") \
-    GROUP(certificate, WF_CERTIFICATE_METRICS, "The node's certificate") \
+    GROUP(certificate, WF_CERTIFICATE_METRICS, "The server's certificate") \
     GROUP(problem, WF_PROBLEM_METRICS, "Problems") \
     GROUP(loop, WF_LOOP_METRICS, "Threads")
 
@@ -83,7 +83,7 @@
     X(counter, queue_full, "watchfire_limit_hits", "limit=\"asks\"", "Times a limit was hit")
 
 #define WF_CONSENSUS_METRICS(X) \
-    X(histogram, commit_seconds, "watchfire_commit_seconds", "", "From the proposal of a command to its result, on this node", 1e-4, 10) \
+    X(histogram, commit_seconds, "watchfire_commit_seconds", "", "From the proposal of a command to its result, on this server", 1e-4, 10) \
     X(counter, links_dropped, "watchfire_raft_links_dropped", "", "Links of peers closed because too many were waiting") \
     X(gauge, inbox_depth, "watchfire_queue_depth", "queue=\"inbox\"", "Waiting items")
 
@@ -94,14 +94,14 @@
     X(counter, limit, "watchfire_raft_queue_full", "", "Commands and reads refused because a queue was full") \
     X(counter, disk_low, "watchfire_raft_disk_low", "", "Commands refused because too few voters had room on their disks") \
     X(counter, images, "watchfire_raft_images", "", "Snapshots taken") \
-    X(counter, changes, "watchfire_raft_membership_changes", "", "Membership changes that this node carried out as leader") \
+    X(counter, changes, "watchfire_raft_membership_changes", "", "Membership changes that this server carried out as leader") \
     X(histogram, commit_seconds, "watchfire_raft_commit_seconds", "", "Time from proposing an entry to applying it, on the leader", 0.0001, 10) \
     X(gauge, term, "watchfire_raft_term", "", "Current raft term") \
     X(gauge, commit, "watchfire_raft_commit_index", "", "Highest index known committed") \
     X(gauge, applied, "watchfire_raft_applied_index", "", "Highest index applied") \
     X(gauge, last, "watchfire_raft_last_index", "", "Last index in the log") \
     X(gauge, leader, "watchfire_raft_leader", "", "1 on the leader") \
-    X(gauge, fenced, "watchfire_raft_fenced", "", "1 while this node is fenced because its state diverged") \
+    X(gauge, fenced, "watchfire_raft_fenced", "", "1 while this server is fenced because its state diverged") \
     X(gauge, waiting, "watchfire_queue_depth", "queue=\"proposals\"", "Waiting items") \
     X(gauge, in_flight, "watchfire_queue_depth", "queue=\"entries\"", "Waiting items") \
     X(gauge, reading, "watchfire_queue_depth", "queue=\"reads\"", "Waiting items") \
@@ -121,7 +121,7 @@
     X(gauge, up, "watchfire_peer_up", "peer", "Whether the link to the peer is up")
 #define WF_LAG_METRICS(X) \
     X(gauge, bytes, "watchfire_peer_lag_bytes", "peer", "Bytes of log a member is behind, as the leader knows; -1: not known") \
-    X(gauge, misled, "watchfire_peer_misled", "peer", "1 while this node ignores the member because it is quarantined")
+    X(gauge, misled, "watchfire_peer_misled", "peer", "1 while this server ignores the member because it is quarantined")
 
 #define WF_MESH_METRICS(X) \
     X(counter, sent, "watchfire_gossip_sent_bytes", "", "Bytes of datagrams sent, without the headers of UDP and IP") \
@@ -130,15 +130,15 @@
     X(counter, dropped, "watchfire_gossip_datagrams_dropped", "", "Datagrams without effect: repeated, damaged, forged, without a cookie, or above a limit") \
     X(counter, handshakes, "watchfire_gossip_handshakes", "", "DTLS handshakes done") \
     X(counter, refused, "watchfire_gossip_handshakes_refused", "", "DTLS handshakes that one side has refused") \
-    X(gauge, associated, "watchfire_gossip_associations", "", "Members with which this node has a DTLS association")
+    X(gauge, associated, "watchfire_gossip_associations", "", "Members with which this server has a DTLS association")
 #define WF_GOSSIP_METRICS(X) \
-    X(gauge, boot, "watchfire_gossip_boot", "", "The boot counter: how often this node has started") \
-    X(gauge, doubts, "watchfire_gossip_self_doubt", "", "1 while this node distrusts its own failure detector") \
+    X(gauge, boot, "watchfire_gossip_boot", "", "The boot counter: how often this server has started") \
+    X(gauge, doubts, "watchfire_gossip_self_doubt", "", "1 while this server distrusts its own failure detector") \
     X(counter, by_link, "watchfire_gossip_link_bytes", "", "Bytes of gossip sent over the TLS links") \
     X(counter, notes_dropped, "watchfire_gossip_notes_dropped", "", "Gossip messages that no thread consumed") \
     X(counter, hastened, "watchfire_gossip_leader_down", "", "Pre-votes started early because gossip reported the leader down")
 #define WF_GOSSIP_PEER_METRICS(X) \
-    X(gauge, verdict, "watchfire_member_verdict", "peer", "This node's verdict on a member: 0 unknown, 1 up, 2 suspect, 3 down, 4 udp-impaired, 5 asymmetric") \
+    X(gauge, verdict, "watchfire_member_verdict", "peer", "This server's verdict on a member: 0 unknown, 1 up, 2 suspect, 3 down, 4 udp-impaired, 5 asymmetric") \
     X(gauge, ahead, "watchfire_member_clock_ahead_seconds", "peer", "How far its clock is ahead of the median of all members' clocks") \
     X(gauge, agrees, "watchfire_member_digest_agrees", "peer", "1: its state matches the majority's, 0: it differs; absent: not compared")
 #define WF_GOSSIP_SIGHT_METRICS(X) \
@@ -164,7 +164,7 @@
 
 #define WF_DISK_METRICS(X) \
     X(gauge, free_bytes, "watchfire_disk_free_bytes", "", "Free bytes of the file system that the data directory is on") \
-    X(gauge, is_low, "watchfire_disk_low", "", "1 while the node is low on disk space")
+    X(gauge, is_low, "watchfire_disk_low", "", "1 while the server is low on disk space")
 
 #define WF_BACKUP_METRICS(X) \
     X(gauge, state_age, "watchfire_backup_state_age_seconds", "", "Age of the newest good backup of the state; -1: there is none") \
@@ -172,25 +172,25 @@
     X(counter, failures, "watchfire_backup_failures", "", "Backups that failed")
 
 #define WF_LOOKOUT_METRICS(X) \
-    X(histogram, seconds, "watchfire_probe_duration_seconds", "", "This node's checks that passed", 0.001, 30) \
+    X(histogram, seconds, "watchfire_probe_duration_seconds", "", "This server's checks that passed", 0.001, 30) \
     X(counter, postponed, "watchfire_probe_checks_postponed", "", "Times a check had to wait, because too many were in progress") \
-    X(gauge, impaired, "watchfire_probe_vantage_impaired", "", "1 while this node does not vote on probes") \
-    X(counter, bad_notes, "watchfire_probe_bad_notes", "", "Unreadable probe results from other nodes") \
+    X(gauge, impaired, "watchfire_probe_vantage_impaired", "", "1 while this server does not vote on probes") \
+    X(counter, bad_notes, "watchfire_probe_bad_notes", "", "Unreadable probe results from other servers") \
     X(counter, stranded, "watchfire_probe_verdicts_stranded", "", "Verdicts that page and did not get into the log in time")
 #define WF_CHECKED_METRICS(X) \
-    X(counter, checks, "watchfire_probe_checks", "class", "This node's checks: ok, refused, timeout and so on")
+    X(counter, checks, "watchfire_probe_checks", "class", "This server's checks: ok, refused, timeout and so on")
 #define WF_JUDGED_METRICS(X) \
-    X(gauge, probes, "watchfire_probes", "verdict", "Probes by this node's own count of the votes, also without a quorum")
+    X(gauge, probes, "watchfire_probes", "verdict", "Probes by this server's own count of the votes, also without a quorum")
 #define WF_GASP_METRICS(X) \
-    X(gauge, paging, "watchfire_last_gasp", "", "1 while this node is in degraded mode") \
-    X(gauge, parked, "watchfire_parked", "", "1 while a poison entry or a full disk keeps this node out of its cluster") \
+    X(gauge, paging, "watchfire_last_gasp", "", "1 while this server is in degraded mode") \
+    X(gauge, parked, "watchfire_parked", "", "1 while a poison entry or a full disk keeps this server out of its cluster") \
     X(gauge, items, "watchfire_spool_items", "", "Spooled alerts, alert actions and pages that are not committed yet") \
     X(counter, refused, "watchfire_spool_refused", "", "Commands for which the spool had no room") \
     X(counter, outcomes, "watchfire_last_gasp_outcomes", "", "Outcomes of delivery attempts in degraded mode")
 
 #define WF_OUTBOX_METRICS(X) \
-    X(gauge, held, "watchfire_outbox_attempts", "", "Delivery attempts in progress on this node, including those awaiting a receipt") \
-    X(gauge, key, "watchfire_pager_key", "", "The fingerprint of the encryption key as a number; 0: the node has none")
+    X(gauge, held, "watchfire_outbox_attempts", "", "Delivery attempts in progress on this server, including those awaiting a receipt") \
+    X(gauge, key, "watchfire_pager_key", "", "The fingerprint of the encryption key as a number; 0: the server has none")
 #define WF_SOUNDER_METRICS(X) \
     X(counter, probes, "watchfire_provider_probes", "", "Provider health checks") \
     X(counter, failures, "watchfire_provider_probe_failures", "", "Provider health checks that failed")
@@ -206,10 +206,10 @@
     X(counter, attempts, "watchfire_page_attempts", "outcome", "Outcomes of attempts: sent, delivered, unreachable, unknown, busy, refused")
 
 #define WF_PROBLEM_METRICS(X) \
-    X(gauge, findings, "watchfire_problems", "code,severity", "Findings of the doctor with that code, as this node sees them; absent: none")
+    X(gauge, findings, "watchfire_problems", "code,severity", "Problems with that code, as this server sees them; absent: none")
 
 #define WF_CERTIFICATE_METRICS(X) \
-    X(gauge, expires_in, "watchfire_certificate_expires_in_seconds", "", "Seconds until the node's certificate expires") \
+    X(gauge, expires_in, "watchfire_certificate_expires_in_seconds", "", "Seconds until the server's certificate expires") \
     X(gauge, public_expires_at, "watchfire_public_certificate_expires_at_seconds", "", "When the public certificate expires, in seconds since 1970; absent without one") \
     X(counter, reload_failures, "watchfire_certificate_reload_failures", "", "Times SIGHUP could not load the certificates")
 

@@ -76,7 +76,7 @@ static int show_finished(struct wf_cli *cli, const ProtobufCMessage *response)
         print_field(cli, "Still in use in", last.job->remaining[i]);
     if (code == WF_CLI_EXIT_OK)
         wf_cli_hint(cli,
-                    "`watchfire cluster status` warns until every node has compacted its files. "
+                    "`watchfire cluster status` warns until every server has compacted its files. "
                     "Earlier backups and sent messages still hold the text.",
                     response);
     protobuf_c_message_free_unpacked(list, NULL);

@@ -84,7 +84,7 @@ static const struct wf_cli_command commands[] = {
          FLAG("no-secret", 0, NULL, BOOL, "a public client, without a secret")),
      VIEW("oidc", "issuer"),
      .done = "People can log in at {oidc.issuer}",
-     .next = "allow redirects to https://HOST:PORT/login/oidc/callback for each node",
+     .next = "allow redirects to https://HOST:PORT/login/oidc/callback for each server",
      .send = wf_cli_send_oidc},
     {.noun = "oidc",
      .verb = "remove",

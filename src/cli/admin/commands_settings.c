@@ -119,7 +119,7 @@ static int show_import(struct wf_cli *cli, const ProtobufCMessage *response)
     int code = wf_cli_show(cli, response);
     if (cli->printer.format == WF_PRINT_HUMAN && !wf_cli_args_get(&cli->args, "dry-run"))
         wf_cli_hint(cli,
-                    "remove these keys from every node's watchfired.yaml and flags, or they "
+                    "remove these keys from every server's watchfired.yaml and flags, or they "
                     "override later changes",
                     response);
     return code;
@@ -127,11 +127,11 @@ static int show_import(struct wf_cli *cli, const ProtobufCMessage *response)
 
 static const struct wf_cli_command commands[] = {
     {SETTINGS_CALL("GetSettings"), .verb = "show", .alias = "get",
-     .summary = "Show the settings, and what is in effect on one node",
-     .params = PARAMS(FLAG("node", 0, NULL, STRING, "ask the node at HOST:PORT"), STALE_FLAG),
+     .summary = "Show the settings, and what is in effect on one server",
+     .params = PARAMS(FLAG("node", 0, NULL, STRING, "ask the server at HOST:PORT"), STALE_FLAG),
      .traits = WF_CLI_ALONE | WF_CLI_AT_NODE},
     {SETTINGS_CALL("UpdateSettings"), .verb = "set", .alias = "update edit",
-     .summary = "Change settings on all nodes; the value none unsets",
+     .summary = "Change settings on all servers; the value none unsets",
      .params = PARAMS(
          SETTING("public-url", "public_url", "base of the links in pages (the domain)"),
          SETTING("domain", "domain", "obtain a certificate for it; accepts the ACME CA's terms"),
@@ -144,7 +144,7 @@ static const struct wf_cli_command commands[] = {
               "a proxy at the public URL terminates TLS"),
          OFF_FLAG("no-proxy", "settings.behind_proxy", "there is no such proxy"),
          SETTING("proxy-listen", "proxy_listen",
-                 "where nodes listen for it: all, advertised or loopback (all)"),
+                 "where servers listen for it: all, advertised or loopback (all)"),
          SETTING("s3-url", "s3_url", "where backups go: s3://BUCKET/PREFIX"),
          SETTING("s3-endpoint", "s3_endpoint", "the S3 server's URL (AWS)"),
          SETTING("s3-region", "s3_region", "the bucket's region"),
@@ -165,14 +165,15 @@ static const struct wf_cli_command commands[] = {
                 "and a replicated CA key.",
      .traits = WF_CLI_CONFIRM, .view = "settings", .send = send_backup_key},
     {SETTINGS_CALL("ImportSettings"), .verb = "import",
-     .summary = "Copy a node's own values into the cluster's settings",
-     .params = PARAMS(FLAG("node", 0, NULL, STRING, "the node's HOST:PORT (any node)")),
+     .summary = "Copy a server's own values into the cluster's settings",
+     .params = PARAMS(FLAG("node", 0, NULL, STRING, "the server's HOST:PORT (any server)")),
      .traits = WF_CLI_AT_NODE, .show = show_import},
     {0},
 };
 
 const struct wf_cli_part wf_cli_settings = {
-    .nouns = NOUNS({"settings", NULL, "Public URL, backup target and other settings of all nodes"}),
+    .nouns =
+        NOUNS({"settings", NULL, "Public URL, backup target and other settings of all servers"}),
     .commands = commands,
     .tables =
         TABLES({&wf__node_setting__descriptor,

@@ -106,7 +106,7 @@ static int check_none_applied(struct skip *s)
             !has_committed(s, node->status))
             return wf_fail(&s->err, WF_ABORTED,
                            "%s has already applied entry %" PRIu64 ", so nothing in it can be "
-                           "skipped. Repair or replace the parked nodes: see " RUNBOOK,
+                           "skipped. Repair or replace the parked servers: see " RUNBOOK,
                            node->name, s->order.index);
     }
     return check_all_answer(s);
@@ -241,7 +241,7 @@ static int report(struct skip *s, int rc)
     if (s->survey.n == 0 && s->survey.error.code != WF_CLIENT_OK)
         return wf_cli_report_call(cli, &s->survey.error, NULL);
     if (s->survey.n == 0)
-        wf_fail(&s->err, WF_FAILED_PRECONDITION, "the node knows no members: try another node");
+        wf_fail(&s->err, WF_FAILED_PRECONDITION, "the server knows no members: try another server");
     if (rc == WF_ABORTED)
         abort_all(s);
     (void)wf_cli_report_local(cli, &s->err);
@@ -299,7 +299,7 @@ static const struct wf_cli_command commands[] = {
              "unskip"),
      .done = "All members have applied the rest of entry {order.index}",
      .next = "watchfire cluster status\n"
-             "watchfire cluster unskip   # once all nodes run a fixed version",
+             "watchfire cluster unskip   # once all servers run a fixed version",
      .run = run},
     {.noun = "cluster",
      .verb = "unskip",
@@ -307,7 +307,7 @@ static const struct wf_cli_command commands[] = {
      .service = &wf__cluster_service__descriptor,
      .method = "UnskipWork",
      .params = (const struct wf_cli_param[]){{0}},
-     CONFIRM("unless all nodes run a fixed version, the skipped work can crash them again"),
+     CONFIRM("unless all servers run a fixed version, the skipped work can crash them again"),
      .done = "Nothing is skipped any more. Skipped timers run within a minute"},
     {0},
 };

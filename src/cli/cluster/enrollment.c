@@ -81,7 +81,7 @@ static int invite_at_ca_holder(struct wf_cli *cli, const ProtobufCMessage *reque
         return code;
     wf_cli_say(
         cli, "watchfire: ",
-        "no reachable node holds the CA key. Start the server that `watchfire ca show` names. If "
+        "no reachable server holds the CA key. Start the server that `watchfire ca show` names. If "
         "the key is offline or lost, see docs/operate/offline-ca.md");
     return WF_CLI_EXIT_REFUSED;
 }

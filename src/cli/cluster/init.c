@@ -141,7 +141,7 @@ static void put_backup_key(struct init *in)
     fprintf(in->cli->err,
             "The backup key, which is shown only now:\n\n"
             "      %s\n\n"
-            "Store it where on-call staff can find it, but not on a node. Only this key\n"
+            "Store it where on-call staff can find it, but not on a server. Only this key\n"
             "decrypts the automatic backups.\n",
             in->backup_secret);
     OPENSSL_cleanse(in->backup_secret, sizeof in->backup_secret);
@@ -166,7 +166,7 @@ static void put_beginning(const struct init *in)
     wf_text_quote(&dir, in->d.path);
     const char *quoted = wf_buf_cstr(&dir);
     fprintf(in->cli->err,
-            "Keep %s/ca/ca.key safe: it can impersonate any user or node.\n"
+            "Keep %s/ca/ca.key safe: it can impersonate any user or server.\n"
             "Keep %s/pager.key, too: no backup has it, and a restore needs it.\n"
             "Next: copy each nodes/NAME to its machine as /etc/watchfire, and there, as root,\n"
             "      the first time:\n"
@@ -221,7 +221,7 @@ static int protect_ca(struct init *in)
         wf_cluster_file_load(&old, path, &none) == WF_OK ? old.name : in->d.cluster.name;
     snprintf(text, sizeof text,
              "%s has the only key of the CA of cluster %s. Without it that cluster cannot issue "
-             "certificates, and each of its nodes and users is locked out when their certificate "
+             "certificates, and each of its servers and users is locked out when their certificate "
              "expires.",
              in->d.path, name);
     wf_cli_say(in->cli, "", text);
@@ -268,7 +268,7 @@ static int init_fresh(struct init *in)
     if (like)
         fprintf(in->cli->err,
                 "%s has the cluster's id, encryption key and backup key, and a new CA.\n"
-                "Next: if the nodes run, docs/runbooks/stolen-ca-key.md; if their disks\n"
+                "Next: if the servers run, docs/runbooks/stolen-ca-key.md; if their disks\n"
                 "      are lost, docs/runbooks/restore.md\n",
                 in->d.path);
     else
@@ -372,7 +372,7 @@ static void put_nodes(const struct init *in, const struct wf_cluster_file *befor
                     "      and there, as root:\n"
                     "      " WF_INIT_OWNER "\n      " WF_INIT_START
                     "\nNext: add %s to `endpoints` in the users' config.yaml:\n"
-                    "      the CLI needs a listed node that is up\n",
+                    "      the CLI needs a listed server that is up\n",
                     m->name, m->region, m->address, m->name, m->address);
         else
             put_copying(in, m->name, strcmp(old->address, m->address) != 0);
@@ -403,7 +403,7 @@ static int change_nodes(struct init *in)
     if (rc == WF_OK && in->d.cluster.n_members == 0)
         rc = wf_fail(
             in->d.err, WF_INVALID_ARGUMENT,
-            "cannot remove the last node: new users and nodes need an address to connect to");
+            "cannot remove the last server: new users and servers need an address to connect to");
     if (rc != WF_OK || added + removed == 0)
         return rc;
     unsigned first = in->d.cluster.n_members - added; // new nodes are last

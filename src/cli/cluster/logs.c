@@ -122,7 +122,7 @@ static int take_records(struct wf_cli *cli, void *ctx, const ProtobufCMessage *m
     struct wf_event_chain *chain = &record->chain;
     if (!m && chain->seq < record->promised)
         return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_BROKEN_CHAIN,
-                              "the node sent events up to %" PRIu64 " of %" PRIu64, chain->seq,
+                              "the server sent events up to %" PRIu64 " of %" PRIu64, chain->seq,
                               record->promised);
     if (!m)
         return wf_event_chain_finish(chain, err);

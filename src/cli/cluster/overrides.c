@@ -16,8 +16,8 @@ void wf_cli_warn_of_overrides(struct wf_cli *cli, const ProtobufCMessage *respon
     if (keys->len == 0)
         return;
     g_autofree char *text = g_strdup_printf(
-        "node %s overrides the cluster's settings with its own %s. To follow the cluster, remove "
-        "that from the node's watchfired.yaml and send SIGHUP, or from its flags and restart it.",
+        "server %s overrides the cluster's settings with its own %s. To follow the cluster, remove "
+        "that from the server's watchfired.yaml and send SIGHUP, or from its flags and restart it.",
         wf_field_text(response, "node"), keys->str);
     wf_cli_say(cli, "warning: ", text);
 }

@@ -285,10 +285,11 @@ static void give_up(struct promotion *p, const member *m)
         snprintf(err.message, sizeof err.message, "gave up after %u s: %s", seconds, p->why);
     } else if (m && !m->connected) {
         snprintf(err.reason, sizeof err.reason, "%s", wf_reason_name(WF_WHY_NOT_ANSWERING));
-        snprintf(err.message, sizeof err.message,
-                 "%s has not answered for %u s: is its node running, and does it reach the others? "
-                 "When it is up, repeat this command to resume",
-                 p->name, seconds);
+        snprintf(
+            err.message, sizeof err.message,
+            "%s has not answered for %u s: is its server running, and does it reach the others? "
+            "When it is up, repeat this command to resume",
+            p->name, seconds);
     } else {
         snprintf(err.reason, sizeof err.reason, "%s", wf_reason_name(WF_WHY_NOT_CAUGHT_UP));
         snprintf(err.message, sizeof err.message,
@@ -303,7 +304,7 @@ static void doubt(struct promotion *p, const status *s)
 {
     p->doubted = true;
     if (!p->is->prepare) {
-        tell(p, "does not answer yet: is its node running?");
+        tell(p, "does not answer yet: is its server running?");
         return;
     }
     wf_progress_end(&p->bar);

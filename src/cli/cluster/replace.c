@@ -211,10 +211,11 @@ static int look(struct replacement *r)
         wf_cli_say(r->cli, "Note: ", wf_buf_text(&text));
     }
     if (code == WF_CLI_EXIT_OK && !r->done && !((const status *)response)->quorum)
-        wf_cli_say(r->cli, "Warning: ",
-                   "the node that answered sees no quorum. Waiting, because a replacement needs a "
-                   "quorum. For recovery steps:\n"
-                   "watchfire cluster status");
+        wf_cli_say(
+            r->cli, "Warning: ",
+            "the server that answered sees no quorum. Waiting, because a replacement needs a "
+            "quorum. For recovery steps:\n"
+            "watchfire cluster status");
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }
@@ -237,7 +238,7 @@ int wf_cli_run_replace(struct wf_cli *cli)
     struct wf_err err;
     if (!wf_name_ok(name) || strcmp(name, r.old) == 0) {
         wf_fail(&err, WF_INVALID_ARGUMENT,
-                "\"%s\" is not a valid name for the new node: it must differ from %s, and "
+                "\"%s\" is not a valid name for the new server: it must differ from %s, and "
                 "be " WF_NAME_RULE,
                 name, r.old);
         return wf_cli_report_local(cli, &err);

@@ -159,8 +159,8 @@ static bool warn_of_quorum(struct wf_cli *cli, const ProtobufCMessage *status, c
     snprintf(text, sizeof text,
              "%sthe cluster will lose its quorum.\n"
              "The voters that are up are not a majority without %s.\n"
-             "Writes and node replacements will fail.",
-             r->serial[0] ? "if the node still uses it, " : "", r->name);
+             "Writes and server replacements will fail.",
+             r->serial[0] ? "if the server still uses it, " : "", r->name);
     wf_cli_say(cli, "Warning: ", text);
     if (absent) {
         WF_SCOPED_BUF(commands, 4096);
@@ -261,16 +261,17 @@ static void warn_of_clocks(struct wf_cli *cli, const ProtobufCMessage *status, c
 {
     const Wf__GetClusterStatusResponse *s = (const void *)status;
     if (wf_cli_compare_clock(cli, s->time) > 0)
-        wf_cli_say(cli, "Warning: ",
-                   "the cluster's time is ahead of this machine's. If the nodes' clocks are wrong, "
-                   "this also revokes certificates issued later. Set the clocks first, or revoke "
-                   "each stolen certificate by its file.");
+        wf_cli_say(
+            cli, "Warning: ",
+            "the cluster's time is ahead of this machine's. If the servers' clocks are wrong, "
+            "this also revokes certificates issued later. Set the clocks first, or revoke "
+            "each stolen certificate by its file.");
     else if (r->kind == WF__ACTOR_KIND__NODE && !r->time_is_right &&
              wf_cli_compare_clock(cli, s->set_back_from) > 0)
         wf_cli_say(
             cli, "Warning: ",
-            "the nodes' clocks had been ahead, so this also revokes certificates issued later. "
-            "That cannot be undone. If the node is to get a new one, add --time-is-right.");
+            "the servers' clocks had been ahead, so this also revokes certificates issued later. "
+            "That cannot be undone. If the server is to get a new one, add --time-is-right.");
     if (r->time_is_right)
         wf_cli_say(cli, "Note: ",
                    "a certificate that was made while the CA's clock was ahead is NOT covered, by "
@@ -309,12 +310,12 @@ static void doubt_time(struct wf_cli *cli, const Wf__RevokedCertificate *c)
     snprintf(text, sizeof text, "this covers certificates issued until %s. %s",
              wf_rfc3339(wf_timestamp_ms(c->revoked_at), until),
              side < 0 ? "This machine's clock is later than that. If it is right, newer "
-                        "certificates are NOT revoked: fix the nodes' clocks, and revoke again."
+                        "certificates are NOT revoked: fix the servers' clocks, and revoke again."
              : c->kind == WF__ACTOR_KIND__NODE
                  ? "This machine's clock is earlier than that, so a new certificate may be "
-                   "refused, too. Nothing shortens a node's revocation: replace the node."
+                   "refused, too. Nothing shortens a server's revocation: replace the server."
                  : "This machine's clock is earlier than that, so a new certificate may be "
-                   "refused, too. If the nodes' clocks had been ahead and are right now, "
+                   "refused, too. If the servers' clocks had been ahead and are right now, "
                    "revoke again with --time-is-right.");
     wf_cli_say(cli, "Warning: ", text);
 }
@@ -415,7 +416,7 @@ static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
     bool node = r->certificate->kind == WF__ACTOR_KIND__NODE;
     char of_node[800];
     snprintf(of_node, sizeof of_node,
-             "take that node out of your load balancer, and stop it a minute later.\n"
+             "take that server out of your load balancer, and stop it a minute later.\n"
              "Replace it: watchfire cluster invite NEW@REGION=HOST:PORT, then\n"
              "watchfire cluster remove {certificate.name}. With an offline CA:\n"
              "watchfire cluster replace {certificate.name} NEW --dir DIR --address HOST:PORT\n"

@@ -62,7 +62,7 @@ int wf_cli_show_key_status(struct wf_cli *cli, const ProtobufCMessage *response)
             "If a removed server had the CA key, its files still give admin access: run "
             "`watchfire ca add`, then `watchfire ca drop` (docs/operate/encryption-key.md).",
             response);
-    show_secrets(cli, r, true, "No node can decrypt these secrets. Set them again:");
+    show_secrets(cli, r, true, "No server can decrypt these secrets. Set them again:");
     show_secrets(cli, r, false,
                  "A removed server's files still have these secrets. If the files left your "
                  "control, change each secret at its vendor, and set the new value:");

@@ -128,9 +128,10 @@ static void put_status(struct wf_cli *cli, const status *s)
         warn_of_silent(cli, s);
     warn_of_health(cli, s, WF__MEMBER_HEALTH__UDP_IMPAIRED,
                    "reachable over TLS only; if this persists, open the port for UDP");
-    warn_of_health(cli, s, WF__MEMBER_HEALTH__ASYMMETRIC,
-                   "unreachable from some nodes, or in one direction; check routes and firewalls. "
-                   "If one has moved: watchfire cluster set-address NAME HOST:PORT");
+    warn_of_health(
+        cli, s, WF__MEMBER_HEALTH__ASYMMETRIC,
+        "unreachable from some servers, or in one direction; check routes and firewalls. "
+        "If one has moved: watchfire cluster set-address NAME HOST:PORT");
     for (size_t i = 0; i < s->n_warnings; i++)
         put_warning(cli,
                     i < s->n_warning_details ? s->warning_details[i]->description : s->warnings[i]);
@@ -234,7 +235,7 @@ static void put_way_in(struct wf_cli *cli, const status *s, const char *name,
     } else
         wf_buf_printf(&hint,
                       "only if the machine of %s is still yours, start it; it needs\n"
-                      "a later certificate, and no node's refuse_nodes may name it:\n"
+                      "a later certificate, and no server's refuse_nodes may name it:\n"
                       "watchfire init --ca DIR --renew %s",
                       name, name);
     wf_cli_hint(cli, wf_buf_text(&hint), NULL);
@@ -286,8 +287,8 @@ static void put_lost(const struct answers *a, const status *s, bool left_out)
         &hint,
         hint.len > 0 || left_out
             ? "if they are gone for good: docs/runbooks/lost-quorum.md"
-            : "fix the network between the nodes: they are running but cannot reach each other");
-    wf_buf_puts(&hint, "\ndo not stop any node: running nodes page in degraded mode");
+            : "fix the network between the servers: they are running but cannot reach each other");
+    wf_buf_puts(&hint, "\ndo not stop any server: running servers page in degraded mode");
     const char *text = wf_buf_cstr(&hint);
     if (text)
         wf_cli_hint(a->cli, text, NULL);
@@ -358,7 +359,7 @@ static int show(const struct answers *a, bool all)
         any_silent = any_silent || is_silent(s->members[i]);
     if (lacks_codes(s) && (lost || any_silent))
         wf_cli_hint(cli,
-                    "this node runs an older version: for advice, run that version's\n"
+                    "this server runs an older version: for advice, run that version's\n"
                     "watchfire cluster status, or see docs/runbooks/README.md",
                     NULL);
     else if (lost)

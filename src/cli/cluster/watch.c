@@ -105,7 +105,7 @@ static void on_interrupted(void *ctx, const struct wf_client_error *err)
     if (wf_reason_is(err->reason, WF_WHY_DRAINING))
         return; // the connection is old, or its node stops as planned
     w->lost = true;
-    wf_cli_aside(cli, "%s; looking for another node", err->message);
+    wf_cli_aside(cli, "%s; looking for another server", err->message);
 }
 
 static void on_closed(void *ctx, const struct wf_client_error *err)

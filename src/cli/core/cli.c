@@ -277,7 +277,7 @@ static void tell_incomplete(struct wf_cli *cli, const ProtobufCMessage *response
     if (!r->incomplete)
         return;
     snprintf(text, sizeof text,
-             "results may be incomplete: the node has indexed events up to %" PRIu64
+             "results may be incomplete: the server has indexed events up to %" PRIu64
              " so far, or the search took too long; search again in a moment, or for words that "
              "are less common",
              r->indexed_seq);

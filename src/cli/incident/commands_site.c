@@ -66,7 +66,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("SITE", "site.name", STRING, "permanent name: \"status\""),
                       ARG("URL", "site.url", STRING, "\"https://status.example.net\""), SITE_FLAGS),
      .run = wf_cli_run_site,
-     .done = "Nodes with public.listen serve {site.url}",
+     .done = "Servers with public.listen serve {site.url}",
      .next = "watchfire site show {site.name}"},
     {.noun = "site",
      UPDATE_VERB("site", "name"),

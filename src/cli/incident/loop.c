@@ -141,7 +141,7 @@ static int converse(struct wf_cli *cli, ProtobufCMessage *request)
                              (const void *)response);
         } else if (s.epoch != 0 &&
                    (rc == WF_CLIENT_UNAVAILABLE || rc == WF_CLIENT_DEADLINE_EXCEEDED)) {
-            wf_cli_grumble(cli, "no node is reachable; retrying");
+            wf_cli_grumble(cli, "no server is reachable; retrying");
             sleep(LOOK_S);
         } else {
             code = wf_cli_report_call(cli, &err, NULL);

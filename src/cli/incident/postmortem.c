@@ -127,7 +127,7 @@ static int read_old(struct wf_cli *cli, Wf__UpdatePostmortemRequest *r,
     if (code != WF_CLI_EXIT_OK)
         return code;
     if (!(*old)->postmortem) {
-        wf_fail(&err, WF_INTERNAL, "the node's answer has no post-mortem");
+        wf_fail(&err, WF_INTERNAL, "the server's answer has no post-mortem");
         return wf_cli_report_local(cli, &err);
     }
     r->postmortem->revision = (*old)->postmortem->revision;

@@ -211,7 +211,7 @@ int wf_cli_run_call(struct wf_cli *cli)
     if (code == WF_CLI_EXIT_UNREACHABLE)
         wf_cli_hint(
             cli,
-            "phone them directly; any node lists their numbers: watchfire contact list --stale",
+            "phone them directly; any server lists their numbers: watchfire contact list --stale",
             NULL);
     return code;
 }

@@ -149,10 +149,10 @@ static const char *advice_for(const Wf__Probe *p)
     static const struct {
         const char *error, *scheme, *advice;
     } known[] = {
-        {"no-credentials", "", "a node cannot decrypt the credentials: check its pager.key_file"},
-        {"local", "icmp:", "the node could not ping: is its group in net.ipv4.ping_group_range?"},
+        {"no-credentials", "", "a server cannot decrypt the credentials: check its pager.key_file"},
+        {"local", "icmp:", "the server could not ping: is its group in net.ipv4.ping_group_range?"},
         {"local", "",
-         "the node could not start the check: check its IPv6 route and socket limit, and run "
+         "the server could not start the check: check its IPv6 route and socket limit, and run "
          "`watchfire doctor` to see whether the probe is set aside"},
         {"forbidden", "",
          "the address is closed to probes: see probes.allow in docs/guides/probe-checks.md"},

@@ -18,10 +18,10 @@
         FLAG("sender", 0, "provider.sender", STRING,                                               \
              "the number or address that messages come from; for web-push, your email address"),   \
         FLAG("program", 0, "provider.program", STRING,                                             \
-             "for exec: its name in the nodes' pager.programs"),                                   \
+             "for exec: its name in the servers' pager.programs"),                                 \
         CLEARABLE_FLAG("modem-node", "provider.nodes", LIST, "none",                               \
-                       "sms with --vendor gammu: the nodes that have a modem, or none"),           \
-        FLAG("region", 0, "provider.regions", LIST, "nodes of these regions send first"),          \
+                       "sms with --vendor gammu: the servers that have a modem, or none"),         \
+        FLAG("region", 0, "provider.regions", LIST, "servers of these regions send first"),        \
         FLAG("rank", 0, "provider.rank", NUMBER,                                                   \
              "providers with a lower number are tried first (0)"),                                 \
         FLAG("unprobed", 0, "provider.unprobed", BOOL, "disable provider health checks"),          \
@@ -39,7 +39,7 @@
         CLEARABLE_FLAG("test-service", "provider.test_service", STRING, "none",                    \
                        "the service to alert when that test page fails"),                          \
         FLAG("max-concurrency", 0, "provider.max_concurrency", NUMBER,                             \
-             "requests that a node sends at once (0: the service's limit, or 16)"),                \
+             "requests that a server sends at once (0: the service's limit, or 16)"),              \
         CLEARABLE_FLAG("language", "provider.language", STRING, "auto",                            \
                        "voice: the language of alerts, such as de-DE; or auto"),                   \
         CLEARABLE_FLAG("voice", "provider.voice", STRING, "default",                               \

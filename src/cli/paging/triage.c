@@ -98,7 +98,7 @@ static int find(struct job *j, Wf__ListAlertsRequest *q)
         return code;
     j->found = keep(j, response);
     if (!j->found->counts) {
-        wf_cli_say(j->cli, "watchfire: ", "this node is too old to filter alerts: use their ids");
+        wf_cli_say(j->cli, "watchfire: ", "this server is too old to filter alerts: use their ids");
         return WF_CLI_EXIT_REFUSED;
     }
     if (j->found->incomplete)

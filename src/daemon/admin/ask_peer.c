@@ -66,7 +66,7 @@ static void on_open(void *ctx)
     static const struct wf_header headers[] = {{"content-type", "application/proto"}};
     q->peer = *wf_http_client_peer(q->client);
     if (q->call->node && strcmp(q->call->node, q->peer.name) != 0) {
-        wf_fail(&q->err, WF_FAILED_PRECONDITION, "node %s answers at its address", q->peer.name);
+        wf_fail(&q->err, WF_FAILED_PRECONDITION, "server %s answers at its address", q->peer.name);
         wf_http_client_close(q->client);
     } else if (!wf_http_client_request(q->client, "POST", q->call->path, headers, 1, q->request,
                                        q->request_len, &response_events, q)) {
@@ -102,7 +102,7 @@ static void name_peer(Wf__GetClusterStatusResponse *s, const struct wf_identity 
 {
     if (s->node != protobuf_c_empty_string)
         free((void *)(uintptr_t)s->node);
-    s->node = wf_need(strdup(peer->name), "a node's name");
+    s->node = wf_need(strdup(peer->name), "a server's name");
 }
 
 static int read_answer(struct question *q, ProtobufCMessage **out, struct wf_err *err)

@@ -247,11 +247,12 @@ static int check_place(const struct wf_config *config, const status *s, const ch
             joined = s->members[i]->name;
     }
     if (joined)
-        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
-                              "the cluster is running and %s, which is not in bootstrap.members, "
-                              "has joined it: \"watchfire cluster add\" this node under a new name "
-                              "and start it with \"join\" in its configuration instead of %s",
-                              joined, instead);
+        return wf_fail_reason(
+            err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
+            "the cluster is running and %s, which is not in bootstrap.members, "
+            "has joined it: \"watchfire cluster add\" this server under a new name "
+            "and start it with \"join\" in its configuration instead of %s",
+            joined, instead);
     if (!self && s->n_members > 0)
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
                               "the cluster is running without %s: \"watchfire cluster add %s ...\" "
@@ -260,7 +261,7 @@ static int check_place(const struct wf_config *config, const status *s, const ch
     if (self && self->heard_ago)
         return wf_fail_reason(
             err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
-            "the cluster is running and knows a node %s that had data; this one has none and may "
+            "the cluster is running and knows a server %s that had data; this one has none and may "
             "not take its place: \"watchfire cluster replace %s NEW --dir DIR\", with a new name "
             "and the directory of watchfire init, prints the next steps",
             name, name);
@@ -287,12 +288,13 @@ static int check_no_leader(const char *address, const status *s, struct wf_err *
 {
     if (*s->leader == '\0')
         return WF_OK;
-    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
-                          "the cluster is running: %s at %s follows its leader %.40s. Nothing has "
-                          "to be restored: \"watchfire cluster replace\" gives it a new node in "
-                          "place of this one. To abandon it anyway, stop its nodes first. If that "
-                          "machine is not yours, add \"refuse_nodes: [%s]\" to the configuration",
-                          s->node, address, s->leader, s->node);
+    return wf_fail_reason(
+        err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
+        "the cluster is running: %s at %s follows its leader %.40s. Nothing has "
+        "to be restored: \"watchfire cluster replace\" gives it a new server in "
+        "place of this one. To abandon it anyway, stop its servers first. If that "
+        "machine is not yours, add \"refuse_nodes: [%s]\" to the configuration",
+        s->node, address, s->leader, s->node);
 }
 
 int wf_begin_check_gone(const struct wf_config *config, struct wf_tls *tls, const char *address,
@@ -426,7 +428,7 @@ static int take_place(const struct wf_config *config, const struct wf_node_dir *
     if (self->heard_ago || self->role == WF__MEMBER_ROLE__VOTER)
         return wf_fail_reason(
             err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
-            "a node %s with data is known to %s; this one has none and may not "
+            "a server %s with data is known to %s; this one has none and may not "
             "take its place: replace it under a new name; `watchfire cluster status` prints the "
             "commands",
             config->node.name, address);
@@ -472,17 +474,18 @@ int wf_begin(const struct wf_config *config, const struct wf_node_dir *dir, stru
 {
     if (dir->has_log && bootstrap)
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NOT_EMPTY,
-                              "%s holds a node already: start without --bootstrap", dir->path);
+                              "%s holds a server already: start without --bootstrap", dir->path);
     if (dir->has_log)
         return WF_OK;
     if (bootstrap)
         return found(config, dir, tls, err);
     if (config->join)
         return join(config, dir, tls, err);
-    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NO_DATA,
-                          "%s has no log.db. If a node has run here, replace it: watchfire cluster "
-                          "replace OLD NEW. To create a new cluster, start every initial member "
-                          "once with --bootstrap; to join one, add \"join: {endpoints: [...]}\" to "
-                          "the configuration; to restore one, see \"watchfired restore\"",
-                          dir->path);
+    return wf_fail_reason(
+        err, WF_FAILED_PRECONDITION, WF_WHY_NO_DATA,
+        "%s has no log.db. If a server has run here, replace it: watchfire cluster "
+        "replace OLD NEW. To create a new cluster, start every initial member "
+        "once with --bootstrap; to join one, add \"join: {endpoints: [...]}\" to "
+        "the configuration; to restore one, see \"watchfired restore\"",
+        dir->path);
 }

@@ -100,7 +100,7 @@ void wf_founders_tell_of_rest(const struct wf_config_bootstrap *b, struct wf_sta
     struct rest r = {b, false};
     (void)wf_state_each_member(backup, tell_of, &r, &(struct wf_err){0}); // it was read before
     if (r.any)
-        printf("Old nodes that come back can run as a second cluster. Remove them from\n"
+        printf("Old servers that come back can run as a second cluster. Remove them from\n"
                "clients' endpoints, monitoring, DNS and load balancers now. For each:\n"
                "  watchfire init --ca DIR --remove-node OLD   # where the CA is\n"
                "Later, add others in their place:\n"

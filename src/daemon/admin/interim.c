@@ -106,7 +106,7 @@ static int obtain(struct attempt *a, bool expired)
     g_autofree char *log = g_build_filename(a->config->data_dir, "log.db", NULL);
     a->ca.chain = "";
     if (access(log, F_OK) != 0)
-        return wf_fail(&a->why, WF_NOT_FOUND, "the node has no data");
+        return wf_fail(&a->why, WF_NOT_FOUND, "the server has no data");
     if (wf_node_dir_open(&dir, a->config->data_dir, &a->why) == WF_OK &&
         wf_node_dir_open_state(&dir, &state, &a->why) == WF_OK &&
         wf_state_reader_open(&a->reader, state, &a->why) == WF_OK &&

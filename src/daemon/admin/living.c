@@ -61,7 +61,7 @@ static void note_failure(struct sight *seen, const char *address, const struct w
 {
     bool nobody = wf_reason_is(err->reason, WF_WHY_CONNECT_FAILED);
     if (wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REVOKED)) {
-        printf("%s: a node that was removed, revoked or refused is there (%s)\n", address,
+        printf("%s: a server that was removed, revoked or refused is there (%s)\n", address,
                err->msg);
         return;
     }
@@ -100,15 +100,16 @@ static int judge(const struct sight *seen, struct wf_err *err)
     if (seen->running > 0)
         return wf_fail_reason(
             err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
-            "%u other node%s of the cluster run%s (%s), and this node would continue without them: "
-            "nothing was changed. Stop those nodes, or add --leave-behind if you cannot",
+            "%u other server%s of the cluster run%s (%s), and this server would continue without "
+            "them: "
+            "nothing was changed. Stop those servers, or add --leave-behind if you cannot",
             seen->running, seen->running == 1 ? "" : "s", seen->running == 1 ? "s" : "",
             seen->first);
     if (seen->unclear && wf_reason_is(seen->why.reason, WF_WHY_CERTIFICATE_REFUSED))
         return wf_fail_reason(
             err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
-            "others run and refuse this node's certificate (%.300s): nothing was changed. Renew "
-            "the certificate and start this node: quorum is probably not lost. --leave-behind "
+            "others run and refuse this server's certificate (%.300s): nothing was changed. Renew "
+            "the certificate and start this server: quorum is probably not lost. --leave-behind "
             "continues without them, and they exit permanently",
             seen->why.msg);
     if (seen->unclear)

@@ -52,7 +52,7 @@ static int open_store(struct offline *o, struct wf_err *err)
 {
     if (!o->dir.has_log)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_DATA,
-                              "%s has no log.db, and so holds no node", o->dir.path);
+                              "%s has no log.db, and so holds no server", o->dir.path);
     int rc = wf_log_store_sqlite_open(&o->store, o->dir.path, &o->loop, NULL, err);
     if (rc != WF_OK)
         return rc;
@@ -138,9 +138,9 @@ static bool tell_fence(const struct offline *o)
     struct wf_fence fence;
     o->store->fence(o->store->ctx, &fence);
     if (fence.ended[0] != '\0')
-        printf("Warning: this node has shut down permanently: %s.\n", fence.why);
+        printf("Warning: this server has shut down permanently: %s.\n", fence.why);
     else if (fence.why[0] != '\0')
-        printf("Warning: this node has fenced itself, and does not use this state:\n  %s\n",
+        printf("Warning: this server has fenced itself, and does not use this state:\n  %s\n",
                fence.why);
     return fence.why[0] != '\0';
 }
@@ -216,7 +216,7 @@ static int verify_image(const struct offline *o, struct wf_err *err)
 {
     char advice[sizeof err->msg];
     snprintf(advice, sizeof advice,
-             "Start the node, and take a new snapshot:\n"
+             "Start the server, and take a new snapshot:\n"
              "  watchfire cluster snapshot --node %s",
              o->config->advertise);
     int rc = check_image(o, advice, err);
@@ -232,7 +232,7 @@ static int need_state(struct offline *o, struct wf_err *err)
         return rc;
     bool missing = wf_reason_is(err->reason, WF_WHY_NO_STATE);
     rc = check_image(o,
-                     "So is the state. Start the node, and the leader sends both. Without a "
+                     "So is the state. Start the server, and the leader sends both. Without a "
                      "leader, restore a backup",
                      err);
     if (rc != WF_OK)
@@ -241,10 +241,10 @@ static int need_state(struct offline *o, struct wf_err *err)
         return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_NO_STATE,
                               "%s/state.db is missing or empty, so the events were not checked. "
                               "The log is intact: %" PRIu64 " records up to index %" PRIu64
-                              ". The node rebuilds its state when it starts",
+                              ". The server rebuilds its state when it starts",
                               o->dir.state, o->records, o->last_index);
     return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_STATE_DAMAGED,
-                          "the state is damaged. Remove it, and the node rebuilds it:\n"
+                          "the state is damaged. Remove it, and the server rebuilds it:\n"
                           "  rm -r %s",
                           o->dir.state);
 }
@@ -288,7 +288,7 @@ int wf_offline_convert(const char *from, const char *to, bool force, struct wf_e
     if (r.dropped > 0)
         printf("Warning: dropped %" PRIu64 " of the Raft log entries, which were not applied.\n",
                r.dropped);
-    printf("Copy the file to each node in bootstrap.members. There, with an empty data_dir:\n"
+    printf("Copy the file to each server in bootstrap.members. There, with an empty data_dir:\n"
            "  watchfired restore --config FILE --bootstrap --from %s\n",
            to);
     return WF_OK;
@@ -315,7 +315,7 @@ static void tell_of_backups(const struct offline *o, const struct wf_recover_rep
     const struct wf_backup_name *last =
         wf_backup_shelf_reach(&shelf, wf_backup_shelf_newest(&shelf, WF_BACKUP_STATE, NULL, NULL));
     if (last && last->incarnation >= report->identity.incarnation && last->to > report->last_index)
-        printf("Warning: the backups of %s reach index %" PRIu64 ", and this node only %" PRIu64
+        printf("Warning: the backups of %s reach index %" PRIu64 ", and this server only %" PRIu64
                ".\n"
                "A restore loses less than a recovery: see docs/runbooks/restore.md.\n",
                last->node, last->to, report->last_index);
@@ -343,7 +343,7 @@ static void tell_of_spool(const struct offline *o)
     if (n > 0)
         printf(
             "Warning: its spool has alerts or alert actions that the cluster may lack. They are\n"
-            "lost if you recover another node. To see them:\n"
+            "lost if you recover another server. To see them:\n"
             "  strings %s\n",
             path);
 }
@@ -358,8 +358,8 @@ static int drop_fenced_state(struct offline *o, struct wf_err *err)
         return WF_OK;
     if (fence.ended[0] != '\0')
         printf(
-            "This node had shut down: %s. It is now a separate cluster.\n"
-            "If the others are running, stop one cluster. A recovered node that is still alone "
+            "This server had shut down: %s. It is now a separate cluster.\n"
+            "If the others are running, stop one cluster. A recovered server that is still alone "
             "exits when it meets this one.\n"
             "Once started, it acts as the cluster: it pages, pings heartbeats, publishes the "
             "status page and\n"
@@ -367,7 +367,7 @@ static int drop_fenced_state(struct offline *o, struct wf_err *err)
             "\"backup\" and \"pager.programs\" out of its configuration first.\n",
             fence.why);
     else
-        printf("The state of this node was fenced (%s).\n", fence.why);
+        printf("The state of this server was fenced (%s).\n", fence.why);
     printf("Its state is rebuilt from its log.\n");
     int rc = wf_node_dir_drop_state(&o->dir, err);
     return rc == WF_OK ? o->store->set_fence(o->store->ctx, &(struct wf_fence){0}, err) : rc;
@@ -391,7 +391,7 @@ static int recover(struct offline *o, const struct wf_recover_report *report, st
         printf("%s is now the only voter. Start it; then replace each of the others:\n"
                "  watchfire cluster invite NEW@REGION=HOST:PORT\n"
                "  watchfire cluster replace OLD NEW --dir DIR   # instead, with an offline CA\n"
-               "What was revoked or removed while this node was cut off is valid again.\n"
+               "What was revoked or removed while this server was cut off is valid again.\n"
                "Check these lists, and revoke it again:\n"
                "  watchfire cluster revoked; watchfire token list; watchfire user list\n"
                "  watchfire session list --all; watchfire key list\n"
@@ -413,7 +413,7 @@ static int check_clock(const struct wf_state *state, struct wf_err *err)
         return WF_OK;
     return wf_fail(err, WF_FAILED_PRECONDITION,
                    "this machine's clock says %s, but its last entry is dated %s: set the clock. "
-                   "If it is right, stop the other nodes and add --leave-behind",
+                   "If it is right, stop the other servers and add --leave-behind",
                    wf_rfc3339(wf_clock_unix_ms(), now), wf_rfc3339(view.time, last));
 }
 
@@ -438,7 +438,7 @@ static int check_rebuild(struct offline *o, uint64_t image_index, struct wf_err 
         rc = load(o, err);
     if (rc == WF_OK)
         rc = check_image(o,
-                         "This node needs it to rebuild its state. Recover another survivor, or "
+                         "This server needs it to rebuild its state. Recover another survivor, or "
                          "restore a backup: see docs/runbooks/restore.md",
                          err);
     return rc;
@@ -470,7 +470,7 @@ int wf_offline_recover(const struct wf_config *config, enum wf_recovery how, str
     if (rc == WF_OK && how != WF_INSPECT)
         rc = recover(&o, &report, err);
     else if (rc == WF_OK)
-        printf("Of the nodes that are left, recover the one whose last entry has the highest\n"
+        printf("Of the servers that are left, recover the one whose last entry has the highest\n"
                "term, and among those the highest index; only that one.\n");
     close_all(&o);
     return rc;

@@ -161,7 +161,7 @@ static void check_self(struct pass *p, const struct wf_pki_pair *ca)
                  ? wf_renewal_renew(p->files, ca, p->ca->chain, name, p->config->advertise, p->now,
                                     days, &err)
                  : wf_fail(&err, WF_FAILED_PRECONDITION, "it was issued by another CA");
-    if (!succeeded(p, rc, "cannot renew the node's certificate", &err))
+    if (!succeeded(p, rc, "cannot renew the server's certificate", &err))
         return;
     wf_log(WF_LOG_INFO, "certificate renewed", "of", name, NULL);
     p->r->o.enrollment->reload();
@@ -268,7 +268,7 @@ static int check_cas(const struct pass *p, const struct wf_ca *issuer, struct wf
     const struct wf_ca *other = issuer == p->ca->newest ? p->ca->old : p->ca->newest;
     if (!issuer)
         return wf_fail(err, WF_FAILED_PRECONDITION,
-                       "the node's certificate is of another CA than the replicated CA. Run "
+                       "the server's certificate is of another CA than the replicated CA. Run "
                        "`watchfire ca add`, then `watchfire ca drop`");
     if (!other || p->r->dir)
         return WF_OK;
@@ -281,7 +281,7 @@ static int check_cas(const struct pass *p, const struct wf_ca *issuer, struct wf
         return WF_OK;
     return wf_fail(
         err, WF_FAILED_PRECONDITION,
-        "the old CA has not signed the new CA. Add the new CA to %s, and reload the node",
+        "the old CA has not signed the new CA. Add the new CA to %s, and reload the server",
         p->files->ca_file);
 }
 

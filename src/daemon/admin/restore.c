@@ -247,8 +247,8 @@ static int judge(struct restore *r, const char *node, const struct wf_backup_pla
                               theirs->index, r->folder);
     return wf_fail_reason(
         err, WF_DATA_LOSS, WF_WHY_OTHER_STATE,
-        "the log of %s from entry %" PRIu64
-        " on: it gave a different state there than here. That node's state was damaged; or it ran "
+        "the log of %s from entry %" PRIu64 " on: it gave a different state there than here. That "
+                                            "server's state was damaged; or it ran "
         "another version of watchfired, and a restore with that version can continue",
         node, theirs->index);
 }
@@ -358,7 +358,7 @@ static int follow_log(struct restore *r, struct wf_err *err)
     r->has_gap = wf_state_applied(r->state) < end;
     if (rc == WF_OK && r->has_gap)
         printf("The log in %s continues after a missing or damaged part.\n"
-               "Copy that folder now: the restored node will remove its old logs.\n",
+               "Copy that folder now: the restored server will remove its old logs.\n",
                r->folder);
     return rc;
 }
@@ -495,7 +495,7 @@ static int check_stories(struct restore *r, const struct wf_backup_shelf *shelf,
                 err, WF_FAILED_PRECONDITION, WF_WHY_TWO_STORIES,
                 "the backups of %s in %s conflict with those of %s. One of the two accepted data "
                 "from a removed or revoked peer, or its state was damaged. On all machines, move "
-                "that node's files (*.NAME.*.age) out of each folder. docs/runbooks/restore.md "
+                "that server's files (*.NAME.*.age) out of each folder. docs/runbooks/restore.md "
                 "helps to choose",
                 file->node, r->folder, r->by);
     }
@@ -738,17 +738,18 @@ static int prepare(struct restore *r, bool configured, struct wf_err *err)
 {
     int rc = wf_node_dir_open(&r->dir, r->config->data_dir, err);
     if (rc == WF_OK && r->dir.has_log)
-        rc = wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NOT_EMPTY,
-                            "%s holds a node already. If its data is not needed, move it aside, as "
-                            "root: cd %s && mv log.* state images $(mktemp -d old.XXXX)",
-                            r->dir.path, r->dir.path);
+        rc = wf_fail_reason(
+            err, WF_FAILED_PRECONDITION, WF_WHY_NOT_EMPTY,
+            "%s holds a server already. If its data is not needed, move it aside, as "
+            "root: cd %s && mv log.* state images $(mktemp -d old.XXXX)",
+            r->dir.path, r->dir.path);
     if (rc == WF_OK && configured && !r->config->bootstrap)
         rc = wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
                             "--bootstrap needs the section \"bootstrap\" with the initial members");
     if (rc == WF_OK && !r->config->cluster.id)
         rc = wf_fail_reason(
             err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
-            "restoring needs cluster.id in the configuration, the same on all nodes");
+            "restoring needs cluster.id in the configuration, the same on all servers");
     if (rc == WF_OK)
         rc = r->o->replayed ? wf_credentials_load_anonymous(r->config, &r->revoked, &r->tls, err)
                             : wf_credentials_load_offline(r->config, &r->revoked, &r->tls, err);

@@ -195,14 +195,14 @@ static int read_label(struct wf_backup_file *f, struct wf_tls *tls, struct wf_er
     struct wf_err why;
     rc = wf_signed_read(tls, letter, n, &words, &len, &f->by, &why);
     if (rc != WF_OK && wf_reason_is(why.reason, WF_WHY_CERTIFICATE_EXPIRED))
-        return wf_fail_reason(
-            err, WF_PERMISSION_DENIED, WF_WHY_BACKUP_EXPIRED,
-            "its node's certificate has expired, or is not valid yet. Add --expired to accept it, "
-            "if no holder of an old key could write to the folder");
+        return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_BACKUP_EXPIRED,
+                              "its server's certificate has expired, or is not valid yet. Add "
+                              "--expired to accept it, "
+                              "if no holder of an old key could write to the folder");
     if (rc != WF_OK)
         return wf_fail_reason(
             err, WF_PERMISSION_DENIED, WF_WHY_BACKUP_UNSIGNED,
-            "no node of this cluster has signed it, by tls.ca of the configuration: %s", why.msg);
+            "no server of this cluster has signed it, by tls.ca of the configuration: %s", why.msg);
     f->at = 4 + n;
     return wf_backup_label_read(words, len, &f->label) == WF_OK
                ? WF_OK

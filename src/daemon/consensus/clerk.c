@@ -164,10 +164,10 @@ void wf_clerk_take(void *clerk, struct wf_ask *ask)
 {
     struct wf_clerk *c = clerk;
     if (c->stopping && !ask->release)
-        refuse(ask, WF_UNAVAILABLE, WF_WHY_STOPPING, "the node is stopping: ask another");
+        refuse(ask, WF_UNAVAILABLE, WF_WHY_STOPPING, "the server is stopping: ask another");
     else if (!c->standing->node && !ask->release) // parked
         refuse(ask, WF_UNAVAILABLE, WF_WHY_NO_LEADER, c->standing->board->view.reason);
     else if (take(c, ask) != WF_OK)
         refuse(ask, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-               "the node is out of memory: nothing was done; try again, or ask another");
+               "the server is out of memory: nothing was done; try again, or ask another");
 }

@@ -392,7 +392,7 @@ static int check_all(const struct check *k)
         return complain(k, "public", "name", 0, "", "is required");
     if (n > 0 && strncasecmp(own, c->public->name, n) == 0 && own[n] == ':')
         return complain(k, "public", "name", 0, c->public->name,
-                        "is this node's own name, at which clients expect the cluster's "
+                        "is this server's own name, at which clients expect the cluster's "
                         "certificate: take a second name");
     if (n > 0 &&
         (!c->public->cert != !c->public->key || (!c->public->cert && !c->public->acme_directory)))

@@ -29,10 +29,10 @@
 
 #define WF_CONFIG_TOP(X) \
     X(top, text, listen, NEEDED, \
-      "The node's port: TCP with TLS for the API, console and peers, and UDP with DTLS for gossip. `[::]:PORT` listens on all addresses, including IPv4. Avoid the hostname: Debian maps it to `127.0.1.1`, which peers cannot reach, and the node would not start during a DNS outage. Port 0 lets the kernel choose, and requires `advertise`.", \
+      "The server's port: TCP with TLS for the API, console and peers, and UDP with DTLS for gossip. `[::]:PORT` listens on all addresses, including IPv4. Avoid the hostname: Debian maps it to `127.0.1.1`, which peers cannot reach, and the server would not start during a DNS outage. Port 0 lets the kernel choose, and requires `advertise`.", \
       .rule = bad_listen, .host = true, .value = "\"[::]:7411\"") \
     X(top, text, advertise, OPTIONAL, \
-      "The address at which peers and clients reach this node. Default: `listen`. Change it when the node moves.", \
+      "The address at which peers and clients reach this server. Default: `listen`. Change it when the server moves.", \
       .rule = bad_address, .host = true, .value = "\"fra-1.example.org:7411\"") \
     X(top, text, data_dir, NEEDED, \
       "Created at the first start with mode 0700; rejected if other users can read it. The systemd unit can write only below `/var/lib/watchfire`.", \
@@ -41,8 +41,8 @@
       "The user to switch to when started as root, after binding the port. systemd does not need it; `watchfire init` sets `watchfire` so that a manual start creates files with the same owner.", \
       .value = "watchfire") \
     X(top, texts, refuse_nodes, OPTIONAL, \
-      "Nodes that this one neither hears nor calls, whatever the log says: names, or serial numbers of single " \
-      "certificates. For a [stolen node key](runbooks/stolen-node-key.md) that cannot be revoked. Read again on SIGHUP.", \
+      "Servers that this one neither hears nor calls, whatever the log says: names, or serial numbers of single " \
+      "certificates. For a [stolen server key](runbooks/stolen-node-key.md) that cannot be revoked. Read again on SIGHUP.", \
       .rule = bad_node, .value = "[syd-1]")
 
 #define WF_CONFIG_CLUSTER(X) \
@@ -50,15 +50,15 @@
       "The cluster's name, as it appears in all certificates.", \
       .rule = bad_name, .value = "acme") \
     X(cluster, text, id, OPTIONAL, \
-      "32 random hexadecimal digits that identify the cluster, the same on all members. Required to bootstrap. A joining node may omit it; if set, the node refuses to join any other cluster.", \
+      "32 random hexadecimal digits that identify the cluster, the same on all members. Required to bootstrap. A joining server may omit it; if set, the server refuses to join any other cluster.", \
       .rule = bad_id, .value = "5b1f9c0d7e3a4c1c9f0f6a8be2d47c31")
 
 #define WF_CONFIG_NODE(X) \
     X(node, text, name, NEEDED, \
-      "This node's name, as in its certificate. It cannot be reused for another machine or disk.", \
+      "This server's name, as in its certificate. It cannot be reused for another machine or disk.", \
       .rule = bad_name, .value = "fra-1") \
     X(node, text, region, NEEDED, \
-      "The node's failure domain. Place voters in three or more regions.", \
+      "The server's failure domain. Place voters in three or more regions.", \
       .rule = bad_name, .value = "fra")
 
 #define WF_CONFIG_TLS(X) \
@@ -66,7 +66,7 @@
       "The cluster's CA certificate, in PEM.", \
       .path = true, .value = "ca.pem") \
     X(tls, text, cert, NEEDED, \
-      "The node's certificate, in PEM, leaf first, with the URI `spiffe://CLUSTER/node/NAME`.", \
+      "The server's certificate, in PEM, leaf first, with the URI `spiffe://CLUSTER/node/NAME`.", \
       .path = true, .value = "fra-1.pem") \
     X(tls, text, key, NEEDED, \
       "PEM. The key of that certificate.", \
@@ -80,7 +80,7 @@
 
 #define WF_CONFIG_BOOTSTRAP(X) \
     X(bootstrap, members, members, NEEDED, \
-      "The initial members, this node among them, in the same order on all of them. Only read with `--bootstrap`, by the first start and by `watchfired restore`.", \
+      "The initial members, this server among them, in the same order on all of them. Only read with `--bootstrap`, by the first start and by `watchfired restore`.", \
       .value = "[{name: fra-1, region: fra, address: \"fra-1.example.org:7411\"}]") \
     X(bootstrap, texts, admins, NEEDED, \
       "The initial admins.", \
@@ -88,12 +88,12 @@
 
 #define WF_CONFIG_JOIN(X) \
     X(join, texts, endpoints, NEEDED, \
-      "Members to contact, as `host:port`. A running node also searches these addresses and `bootstrap.members` for members that have moved. Listing an address does not make it a member.", \
+      "Members to contact, as `host:port`. A running server also searches these addresses and `bootstrap.members` for members that have moved. Listing an address does not make it a member.", \
       .rule = bad_address, .host = true, .value = "[\"iad-1.example.org:7411\"]")
 
 #define WF_CONFIG_RAFT(X) \
     X(raft, number, election_timeout_ms, OPTIONAL, \
-      "How long a leader may be silent; a follower then waits up to as long again before it starts an election. Use about six times the longest round trip between regions (500 for 80 ms), which tolerates 10 % packet loss. Pre-vote makes an early election harmless. Use the same value on all nodes.", \
+      "How long a leader may be silent; a follower then waits up to as long again before it starts an election. Use about six times the longest round trip between regions (500 for 80 ms), which tolerates 10 % packet loss. Pre-vote makes an early election harmless. Use the same value on all servers.", \
       .low = 50, .high = 600000, .standard = 1000) \
     X(raft, number, heartbeat_ms, OPTIONAL, \
       "At most half of the election time-out. The longest round trip is a good value.", \
@@ -104,7 +104,7 @@
       "Threads that speak TLS and HTTP with clients. One is enough for tens of thousands of calls a second.", \
       .low = 1, .high = 64, .standard = 1) \
     X(front, number, memory_mib, OPTIONAL, \
-      "Above this resident memory, or three quarters of what the machine or container has, the node repeatedly closes half the connections of the busiest addresses.", \
+      "Above this resident memory, or three quarters of what the machine or container has, the server repeatedly closes half the connections of the busiest addresses.", \
       .low = 32, .high = 1000000, .standard = WF_MEMORY_MIB) \
     X(front, number, connections_per_address, OPTIONAL, \
       "Connections that one address (IPv6: one /48) may have at each API worker. The default is a quarter of all, and there are never more than are left for other addresses.", \
@@ -116,7 +116,7 @@
 
 #define WF_CONFIG_BACKUP(X) \
     X(backup, text, key, NEEDED, \
-      "The public backup key, until `watchfire settings backup-key` sets a key for the whole cluster. Without this section the node takes no backups (docs/operate/backups.md).", \
+      "The public backup key, until `watchfire settings backup-key` sets a key for the whole cluster. Without this section the server takes no backups (docs/operate/backups.md).", \
       .rule = bad_public_key, .value = "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwj") \
     X(backup, text, folder, OPTIONAL, \
       "The backup folder. Default: `backups` in the data directory, where a disk failure loses them too.", \
@@ -125,10 +125,10 @@
       "Instead of a folder: a shell command that receives each file on standard input.", \
       .value = "\"rclone rcat store:watchfire/$WATCHFIRE_BACKUP\"") \
     X(backup, text, recovery_key, OPTIONAL, \
-      "Makes the node store a [recovery bundle](reference/backups.md#recovery-bundle), so that the backup key alone restores the cluster. Secret. `watchfired serve` sets it for a new cluster, and `watchfired recovery-key` prints it. `watchfire settings backup-key` overrides it.", \
+      "Makes the server store a [recovery bundle](reference/backups.md#recovery-bundle), so that the backup key alone restores the cluster. Secret. `watchfired serve` sets it for a new cluster, and `watchfired recovery-key` prints it. `watchfire settings backup-key` overrides it.", \
       .rule = bad_recovery_key, .value = "5d41c0a7-9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08") \
     X(backup, text, s3_url, OPTIONAL, \
-      "Also uploads the folder's backups to this [S3 bucket](operate/backups.md) and prefix. A node with `program` ignores it. The `s3_` keys are read again on SIGHUP.", \
+      "Also uploads the folder's backups to this [S3 bucket](operate/backups.md) and prefix. A server with `program` ignores it. The `s3_` keys are read again on SIGHUP.", \
       .rule = wf_s3_url_problem, .value = "\"s3://acme-backups/watchfire\"") \
     X(backup, text, s3_endpoint, OPTIONAL, \
       "The URL of an S3-compatible server. Default: `AWS_ENDPOINT_URL`, or else AWS.", \
@@ -155,28 +155,28 @@
 
 #define WF_CONFIG_PAGER(X) \
     X(pager, text, key_file, OPTIONAL, \
-      "The encryption key, which `watchfire init` has made; the same on all nodes. Without it the node sends nothing through a provider that has a secret, and its pages have no links (docs/operate/encryption-key.md).", \
+      "The encryption key, which `watchfire init` has made; the same on all servers. Without it the server sends nothing through a provider that has a secret, and its pages have no links (docs/operate/encryption-key.md).", \
       .path = true, .value = "pager.key") \
     X(pager, text, public_url, OPTIONAL, \
       "Where phones and providers reach the cluster. Links in pages begin with it, so keep it short. Without it pages have no links, and only calls over SIP take key presses.", \
       .rule = bad_public_url, .host = true, .value = "\"https://page.example.org\"") \
     X(pager, number, last_gasp_seconds, OPTIONAL, \
-      "How long the cluster may stall before the node enters [degraded mode](operate/degraded-mode.md). If unset, a confirmed loss of the quorum starts it within seconds. Use the same value on all nodes.", \
+      "How long the cluster may stall before the server enters [degraded mode](operate/degraded-mode.md). If unset, a confirmed loss of the quorum starts it within seconds. Use the same value on all servers.", \
       .low = 3, .high = 300, .standard = WF_GASP_MS / 1000) \
     X(pager, texts, public_addresses, OPTIONAL, \
-      "Alternative `host:port` addresses of the other nodes, for when the network between members fails. A node without a quorum transfers its spool there.", \
+      "Alternative `host:port` addresses of the other servers, for when the network between members fails. A server without a quorum transfers its spool there.", \
       .rule = bad_address, .host = true, .value = "[\"iad-1.example.com:443\"]") \
     X(pager, text, heartbeat_url, OPTIONAL, \
-      "The node asks for this address while the cluster works, so that [somebody outside](operate/monitoring.md#external-heartbeat) " \
+      "The server asks for this address while the cluster works, so that [somebody outside](operate/monitoring.md#external-heartbeat) " \
       "notices when it does not. `{region}` and `{node}` stand for its own.", \
       .rule = bad_web_url, .host = true, .value = "\"https://hc-ping.com/PING_KEY/watchfire-{region}\"") \
     X(pager, number, heartbeat_seconds, OPTIONAL, \
       "Interval between these heartbeats.", .low = 1, .high = 3600, .standard = 60) \
     X(pager, number, provider_probe_seconds, OPTIONAL, \
-      "Between two [probes of a provider](guides/providers.md#health-checks) by this node.", \
+      "Between two [probes of a provider](guides/providers.md#health-checks) by this server.", \
       .low = 1, .high = 600, .standard = 60) \
     X(pager, text, programs, OPTIONAL, \
-      "The folder of the programs that `exec` providers may run. Without it the node runs none.", \
+      "The folder of the programs that `exec` providers may run. Without it the server runs none.", \
       .path = true, .value = "/etc/watchfire/programs") \
     X(pager, text, provider_ca, OPTIONAL, \
       "PEM. CAs to trust for providers, in addition to those of the system.", \
@@ -185,7 +185,7 @@
 #define WF_CONFIG_PUBLIC(X) \
     X(public, text, name, OPTIONAL, \
       "The host name that [phones and monitoring systems use](operate/public-hostname.md). Who asks for it at " \
-      "`listen` gets the public certificate, so it must be no name by which the command line or nodes come. Default: the cluster's domain.", \
+      "`listen` gets the public certificate, so it must be no name by which the command line or servers come. Default: the cluster's domain.", \
       .host = true, .value = "page.example.org") \
     X(public, text, cert, OPTIONAL, \
       "PEM. A public CA's certificate for that name, leaf first. Read again on SIGHUP.", \
@@ -232,10 +232,10 @@
 
 #define WF_CONFIG_CHECKS(X) \
     X(checks, number, interval_seconds, OPTIONAL, \
-      "Interval between the [test alerts](reference/path-tests.md) that this node sends to the other nodes. A path must fail for this long before it pages.", \
+      "Interval between the [test alerts](reference/path-tests.md) that this server sends to the other servers. A path must fail for this long before it pages.", \
       .low = 1, .high = 3600, .standard = 60) \
     X(checks, text, public, OPTIONAL, \
-      "Whether this node tests the public hostname and URL: `on`, `off`, or `auto`, which skips loopback and reserved names such as `example.org` and `.test`.", \
+      "Whether this server tests the public hostname and URL: `on`, `off`, or `auto`, which skips loopback and reserved names such as `example.org` and `.test`.", \
       .rule = bad_auto_switch, .value = "auto") \
     X(checks, text, ca, OPTIONAL, \
       "PEM. CAs to trust for the public hostname, in addition to those of the system, `pager.provider_ca`, `probes.ca` and `public.acme_ca`.", \

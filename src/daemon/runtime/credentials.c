@@ -47,7 +47,7 @@ int wf_credentials_load(const struct wf_config *config, struct wf_revoked *revok
         char uri[200];
         wf_identity_format(id, uri);
         rc = wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_TLS,
-                            "%s is the certificate of %s, not of node %s of cluster %s",
+                            "%s is the certificate of %s, not of server %s of cluster %s",
                             config->tls.cert, uri, config->node.name, config->cluster.name);
         wf_tls_unref(t);
         return rc;

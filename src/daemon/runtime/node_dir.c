@@ -98,8 +98,8 @@ int wf_node_dir_look(struct wf_node_dir *d, struct wf_err *err)
         if (is_other(d, i, path))
             return wf_fail_reason(
                 err, WF_DATA_LOSS, WF_WHY_DISK_FAILED,
-                "%s was removed, moved or replaced while the node ran: new writes would be lost; "
-                "put %s back as it was, or replace this node by a new member",
+                "%s was removed, moved or replaced while the server ran: new writes would be lost; "
+                "put %s back as it was, or replace this server by a new member",
                 path, d->path);
     }
     return WF_OK;

@@ -170,7 +170,7 @@ int wf_serve_check_peers(const struct wf_serve_options *o, const char *self, str
             return wf_fail_reason(
                 err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
                 "%s is empty, but peer %s is running: refusing to create a second cluster. "
-                "Mount this node's disk, or join under a new name with --join",
+                "Mount this server's disk, or join under a new name with --join",
                 o->dir, *peer);
     }
     return WF_OK;

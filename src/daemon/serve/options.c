@@ -47,8 +47,8 @@ static int read_flags(struct wf_serve_options *o, char **argv, struct wf_err *er
         {"dir", 0, 0, text, &o->dir, "Keys and data (~/.local/share/watchfire)", "DIR"},
         {"listen", 0, 0, text, &o->listen, "TLS port for the API and peers ([::]:7411)", "HOST:PORT"},
         {"advertise", 0, 0, text, &o->advertise, "Address for peers (this machine's IP)", "HOST:PORT"},
-        {"name", 0, 0, text, &o->name, "Node name (the hostname)", "NAME"},
-        {"region", 0, 0, text, &o->region, "Region of this node (local)", "NAME"},
+        {"name", 0, 0, text, &o->name, "Server name (the hostname)", "NAME"},
+        {"region", 0, 0, text, &o->region, "Region of this server (local)", "NAME"},
         {"cluster", 0, 0, text, &o->cluster, "Name of a new cluster (watchfire)", "NAME"},
         {"admin", 0, 0, text, &o->admin, "First admin of a new cluster (admin)", "NAME"},
         {"ca-storage", 0, 0, text, &o->ca_storage, "Replicate a new cluster's CA key, or not (cluster)", "cluster|server"},
@@ -142,10 +142,11 @@ static int check(struct wf_serve_options *o, struct wf_err *err)
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "--ca-storage must be cluster or server, not \"%.40s\"", o->ca_storage);
     if (rc == WF_OK && o->advertise && is_wildcard(o->advertise))
-        return wf_fail(err, WF_INVALID_ARGUMENT,
-                       "other nodes cannot connect to --advertise %s: give this machine's hostname "
-                       "or IP address",
-                       o->advertise);
+        return wf_fail(
+            err, WF_INVALID_ARGUMENT,
+            "other servers cannot connect to --advertise %s: give this machine's hostname "
+            "or IP address",
+            o->advertise);
     if (rc == WF_OK && o->listen && g_strcmp0(o->listen, o->http_listen) == 0)
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "--listen and --http-listen are both %s: give them different ports",

@@ -73,7 +73,7 @@ int wf_serve_restore_parse(struct wf_serve_restore_options *o, char **argv, stru
         parser,
         "--dir, --name, --region, --advertise, --listen, --admin and --set are as for serve.\n"
         "S3 credentials come from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.\n"
-        "Nodes that still have their keys can instead use --config FILE, with --from and\n"
+        "Servers that still have their keys can instead use --config FILE, with --from and\n"
         "--without, --bootstrap or --inspect: see `watchfired --help`.");
     g_option_context_set_ignore_unknown_options(parser, TRUE);
     g_option_context_add_main_entries(parser, flags, NULL);

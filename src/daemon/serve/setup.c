@@ -68,7 +68,7 @@ static int check_empty(const struct setup *s, struct wf_err *err)
             return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NOT_EMPTY,
                                   "%s is not empty (it contains %s) and has no " WF_SERVE_CONFIG
                                   ". Nothing was changed. Choose an empty directory with --dir, or "
-                                  "start an existing node with `watchfired --config FILE`",
+                                  "start an existing server with `watchfired --config FILE`",
                                   s->o->dir, name);
     return WF_OK;
 }
@@ -175,7 +175,7 @@ static int create_cluster(struct setup *s)
     if (s->o->existing)
         return wf_fail_reason(
             s->err, WF_FAILED_PRECONDITION, WF_WHY_NO_DATA,
-            "%s is empty, and %s. Mount this node's disk, or join with --join TOKEN", s->o->dir,
+            "%s is empty, and %s. Mount this server's disk, or join with --join TOKEN", s->o->dir,
             "--existing (WATCHFIRED_EXISTING) or an empty --join (WATCHFIRED_JOIN) rules out a new "
             "cluster");
     int rc = mark(s, CREATING);
@@ -243,7 +243,7 @@ static int restart(struct setup *s)
     if (lacks(s, log))
         return wf_fail_reason(
             s->err, WF_FAILED_PRECONDITION, WF_WHY_NO_DATA,
-            "node %s has a configuration, but %s is missing. Mount its disk, restore a backup "
+            "server %s has a configuration, but %s is missing. Mount its disk, restore a backup "
             "with `watchfired restore`, or join under a new name in an empty directory",
             s->config->node.name, log);
     return has(s, CREATING) ? unmark(s, CREATING) : WF_OK;

@@ -60,7 +60,7 @@ static void take_ask(void *ctx, struct wf_ask *ask)
     struct wf_err err;
     wf_gasp_set_time(b->gasp, time_of(b));
     int rc = b->thread.asked ? wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_STOPPING,
-                                              "the node is stopping: ask another")
+                                              "the server is stopping: ask another")
                              : wf_gasp_take(b->gasp, ask->command, &result, &err);
     if (rc != WF_OK) {
         wf_ask_set_err(ask, &err);

@@ -65,7 +65,7 @@ static int check_majority(const struct wf_node *n, uint64_t id, int role, bool a
     if (NODE_ON(n, M9) && live <= after / 2)
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NO_MAJORITY,
                               "only %u of the %u voters that would result are answering: bring "
-                              "nodes back, or remove dead ones first",
+                              "servers back, or remove dead ones first",
                               live, after);
     return WF_OK;
 }
@@ -86,17 +86,17 @@ static int check_voters(const struct wf_node *n, uint64_t id, int role, bool ahe
 }
 
 static const char fenced_text[] =
-    "this node is the leader but is fenced, and is transferring leadership; try another node";
+    "this server is the leader but is fenced, and is transferring leadership; try another server";
 
 static int check_free(const struct wf_node *n, struct wf_err *err)
 {
     struct raft *r = node_raft(n);
 
     if (n->dead || n->stopping)
-        return wf_fail(err, WF_UNAVAILABLE, "this node is stopping");
+        return wf_fail(err, WF_UNAVAILABLE, "this server is stopping");
     if (!node_leads(n))
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NOT_LEADER,
-                              "this node is not the leader; ask the leader");
+                              "this server is not the leader; ask the leader");
     if (n->fenced)
         return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_FENCED, "%s", fenced_text);
     if (n->membership->change.kind != CHANGE_NONE || wf_raft_change_pending(r))
@@ -277,7 +277,7 @@ static void catch_up(struct wf_node *n)
     if (now - c->progress_ms > CATCH_UP_PATIENCE_MS) {
         wf_fail_reason(&err, WF_DEADLINE_EXCEEDED, WF_WHY_NOT_CAUGHT_UP,
                        "the member has made no progress for %d s (it has %llu of %llu): is it "
-                       "running, and does it reach this node?",
+                       "running, and does it reach this server?",
                        CATCH_UP_PATIENCE_MS / 1000, (unsigned long long)match,
                        (unsigned long long)last);
         finish(n, &err);

@@ -384,18 +384,18 @@ static const char *text_of(enum wf_reason reason)
                "memory: the command may or may not have been written; repeat it with the same "
                "request id";
     if (reason == WF_WHY_QUEUE_FULL)
-        return "too many commands are waiting on this node: nothing was written; try again later";
+        return "too many commands are waiting on this server: nothing was written; try again later";
     if (reason == WF_WHY_DISK_LOW)
         return "too few voters have free disk space: nothing was written; free up space (cluster "
-               "status names the nodes), and writes resume automatically";
+               "status names the servers), and writes resume automatically";
     if (reason == WF_WHY_NOT_TAKEN)
-        return "the leader does not accept this command from another node: nothing was written; "
-               "where nodes run different versions, upgrade the older ones first";
+        return "the leader does not accept this command from another server: nothing was written; "
+               "where servers run different versions, upgrade the older ones first";
     if (reason == WF_WHY_TOO_LONG)
         return "the command is too long";
     if (reason == WF_WHY_FENCED)
-        return "this node is fenced: nothing was written; try another node";
-    return "this node is stopping: nothing was written; try another node";
+        return "this server is fenced: nothing was written; try another server";
+    return "this server is stopping: nothing was written; try another server";
 }
 
 void propose_deliver(struct wf_node *n)

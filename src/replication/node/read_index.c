@@ -316,13 +316,13 @@ void read_tick(struct wf_node *n)
 static const char *text_of(enum wf_reason reason)
 {
     if (reason == WF_WHY_QUEUE_FULL)
-        return "too many reads are waiting on this node; try again later";
+        return "too many reads are waiting on this server; try again later";
     if (reason == WF_WHY_FENCED)
-        return "this node is fenced and serves no requests; try another node";
+        return "this server is fenced and serves no requests; try another server";
     if (reason == WF_WHY_STOPPING)
-        return "this node is stopping; try another node";
+        return "this server is stopping; try another server";
     if (reason == WF_WHY_BEHIND)
-        return "this node is too far behind the others; try another node, or read stale";
+        return "this server is too far behind the others; try another server, or read stale";
     return "no majority answered in time; try again, or read stale";
 }
 

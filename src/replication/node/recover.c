@@ -77,7 +77,7 @@ int wf_recover_force(struct wf_log_store *store, const struct wf_recover_report 
             member = &seen->members[i];
     if (!member)
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NOT_A_MEMBER,
-                              "the last membership in this log does not have this node (%s): it "
+                              "the last membership in this log does not have this server (%s): it "
                               "was removed; recover on a member",
                               seen->identity.name);
     struct wf_member self = *member;

@@ -35,7 +35,7 @@ static void fail(struct wf_node *n, const char *why)
     struct wf_err err;
 
     wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_TRANSFER_FAILED,
-                   "leadership was not transferred: %s; this node is still the leader, try again",
+                   "leadership was not transferred: %s; this server is still the leader, try again",
                    why);
     finish(n, &err);
 }
@@ -84,10 +84,10 @@ static int check(struct wf_node *n, const char *name, uint64_t *id, struct wf_er
     struct wf_member m;
 
     if (n->dead || n->stopping)
-        return wf_fail(err, WF_UNAVAILABLE, "this node is stopping");
+        return wf_fail(err, WF_UNAVAILABLE, "this server is stopping");
     if (!node_leads(n))
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NOT_LEADER,
-                              "this node is not the leader; ask the leader");
+                              "this server is not the leader; ask the leader");
     if (n->membership->transfer.active || wf_raft_transferring(node_raft(n)))
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_TRANSFER_PENDING,
                               "leadership is being transferred already");
@@ -224,5 +224,5 @@ bool transfer_heeds(struct wf_node *n, uint64_t from, const struct wf_msg *m)
 void transfer_abort(struct wf_node *n)
 {
     if (n->membership->transfer.active)
-        fail(n, "this node is stopping");
+        fail(n, "this server is stopping");
 }

@@ -119,7 +119,7 @@ static void the_heartbeat_must_exist_and_succeed(void **state)
 {
     struct world *w = *state;
     struct wf_pulse_metrics metrics;
-    assert_has(diagnose(w), "no outside heartbeat");
+    assert_has(diagnose(w), "no external heartbeat");
     wf_pulse_metrics_init(&metrics, w->metrics, NULL);
     assert_null(strstr(findings(w), "HEARTBEAT"));
     wf_metric_set(metrics.failing, 1);

@@ -50,7 +50,7 @@ static void who_watches_a_region_that_is_cut_off_is_told_where_it_goes_on(void *
     assert_non_null(strstr(out, "  6  -  on it\n"));
     fake_node_stop(a);
     fake_node_stop(b);
-    assert_string_equal(errors, "(fra-1 has heard nothing; looking for another node)\n"
+    assert_string_equal(errors, "(fra-1 has heard nothing; looking for another server)\n"
                                 "(watching by iad-1, from event 5 on)\n");
 }
 

@@ -148,7 +148,7 @@ with Clocked() as c:
     check(code != 0 and "undone" in text, "no warning before the question: " + text)
     cli.ok("cluster", "revoke", "--node", lost.name, "-y")
     text = cli("cluster", "revoke", "--node", lost.name, "-y", "--time-is-right")[2]
-    check("replace the node" in " ".join(text.split()) and "--renew" not in text, text)
+    check("replace the server" in " ".join(text.split()) and "--renew" not in text, text)
     wait_for("the advice", lambda: "a new certificate does not help " + lost.name in status())
 
     step("with the flag the quorum goes; the revoked node says why")

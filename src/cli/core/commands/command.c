@@ -13,7 +13,7 @@ const struct wf_cli_param wf_cli_global_flags[] = {
     FLAG("yaml", 0, NULL, BOOL, "print the result as YAML"),
     FLAG("quiet", 'q', NULL, BOOL, "print only the id"),
     FLAG("yes", 'y', NULL, BOOL, "do not ask for confirmation"),
-    FLAG("endpoint", 'e', NULL, LIST, "host:port of a node; may be repeated"),
+    FLAG("endpoint", 'e', NULL, LIST, "host:port of a server; may be repeated"),
     FLAG("token", 0, NULL, STRING, "bearer token; @FILE reads it from a file"),
     FLAG("ca", 0, NULL, STRING, "the cluster's CA certificate"),
     FLAG("cert", 0, NULL, STRING, "your certificate"),

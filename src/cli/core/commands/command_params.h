@@ -74,7 +74,8 @@
     FLAG("epoch", 0, "command_epoch", NUMBER,                                                      \
          "fail unless the commander's epoch is this number (not checked)")
 #define STALE_FLAG                                                                                 \
-    FLAG("stale", 0, "read.stale", BOOL, "read from one node without a quorum; may be out of date")
+    FLAG("stale", 0, "read.stale", BOOL,                                                           \
+         "read from one server without a quorum; may be out of date")
 #define FILE_FLAG FLAG("file", 'f', NULL, STRING, "read the text from FILE (\"-\": standard input)")
 #define PAGE_FLAGS                                                                                 \
     LIMIT_FLAG, FLAG("page", 0, "page_token", STRING, "page token from the previous output"),      \

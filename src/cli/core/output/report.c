@@ -13,10 +13,10 @@ enum { LINE_MAX_BYTES = 64 * 1024 };
 static const wf_mono_ns GRUMBLE_NS = 2000000000;
 static const char NEXT[] = "Next: ", SELF[] = "watchfire: ";
 #define NOBODY_THERE                                                                               \
-    "is watchfired running there? Set the nodes to contact with --endpoint,\n"                     \
+    "is watchfired running there? Set the servers to contact with --endpoint,\n"                   \
     "WATCHFIRE_ENDPOINTS or the configuration file"
 #define PARKED                                                                                     \
-    "that node runs and pages by itself; its log says what it needs.\n"                            \
+    "that server runs and pages by itself; its log says what it needs.\n"                          \
     "See \"When Watchfire itself is the fault\" in docs/operate/degraded-mode.md"
 #define ANOTHER_TOKEN                                                                              \
     "create another, with a certificate or as an admin: watchfire token create NAME"
@@ -25,15 +25,15 @@ static const char NEXT[] = "Next: ", SELF[] = "watchfire: ";
     "issue a new certificate, on the CA's machine:\n"                                              \
     "watchfire init --ca DIR --add-user NAME --force"
 #define NEW_NODE_CERTIFICATE                                                                       \
-    "connect by the node's name; if DNS is down, add it to /etc/hosts. If the\n"                   \
-    "node has moved, restart `watchfired serve` with its new --advertise. For a node\n"            \
+    "connect by the server's name; if DNS is down, add it to /etc/hosts. If the\n"                 \
+    "server has moved, restart `watchfired serve` with its new --advertise. For a server\n"        \
     "from `watchfire init`, issue a new certificate on the CA's machine:\n"                        \
     "watchfire init --ca DIR --add-node NAME@REGION=HOST:PORT --force"
 #define RENEWAL                                                                                    \
-    "renew the node's certificate, copy it there, and reload; on the CA's machine:\n"              \
+    "renew the server's certificate, copy it there, and reload; on the CA's machine:\n"            \
     "watchfire init --ca DIR --renew NAME"
 
-#define STATUS_TELLS "watchfire cluster status shows what a node sees"
+#define STATUS_TELLS "watchfire cluster status shows what a server sees"
 static const char SEE_STATUS[] = STATUS_TELLS "; reads work with --stale";
 
 // Returns advice for a person, as commands of this program, or NULL. If a call got no answer or the
@@ -51,7 +51,7 @@ static const char *advice_for(const struct wf_client_error *err)
         {WF_WHY_NO_QUORUM, "page, ack and reads with --stale still work; watchfire cluster status\n"
                            "shows which servers are missing"},
         {WF_WHY_NOT_BEGUN,
-         "a new cluster starts when all initial members are running; the nodes' logs and\n"
+         "a new cluster starts when all initial members are running; the servers' logs and\n"
          "https://HOST:PORT/readyz name any that is missing"},
         {WF_WHY_RESOLVE_FAILED,
          "check the hostname in --endpoint, WATCHFIRE_ENDPOINTS or the configuration file;\n"
@@ -65,7 +65,7 @@ static const char *advice_for(const struct wf_client_error *err)
         {WF_WHY_TOKEN_EXPIRED, ANOTHER_TOKEN},
         {WF_WHY_TOKEN_REVOKED, ANOTHER_TOKEN},
         {WF_WHY_CERTIFICATE_REFUSED,
-         "if the certificate is new, check the clocks of the nodes first, and ask an\n"
+         "if the certificate is new, check the clocks of the servers first, and ask an\n"
          "admin to check `watchfire cluster revoked`; otherwise\n" NEW_CERTIFICATE},
         {WF_WHY_CERTIFICATE_REVOKED, NEW_CERTIFICATE},
         {WF_WHY_CERTIFICATE_OTHER_NAME, NEW_NODE_CERTIFICATE},
@@ -85,7 +85,7 @@ static const char *advice_for(const struct wf_client_error *err)
     if (err->code == WF_CLIENT_UNAUTHENTICATED)
         return "provide a certificate (--cert, --key) or a token (--token)";
     if (err->code == WF_CLIENT_UNIMPLEMENTED)
-        return "the node may be older than this CLI: watchfire cluster status shows its version";
+        return "the server may be older than this CLI: watchfire cluster status shows its version";
     if (err->code == WF_CLIENT_UNAVAILABLE || err->code == WF_CLIENT_DEADLINE_EXCEEDED)
         return SEE_STATUS;
     return NULL;

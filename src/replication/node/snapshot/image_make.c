@@ -192,10 +192,10 @@ int wf_node_image(struct wf_node *n, wf_change_cb cb, void *ctx)
     if (!a)
         return WF_RESOURCE_EXHAUSTED;
     if (n->dead || n->stopping)
-        wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_STOPPING, "this node is stopping");
+        wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_STOPPING, "this server is stopping");
     else if (n->fenced)
         wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_FENCED,
-                       "this node is fenced, so its state cannot be saved");
+                       "this server is fenced, so its state cannot be saved");
     else if (n->images->wanted || n->images->job.running)
         wf_fail_reason(&err, WF_FAILED_PRECONDITION, WF_WHY_IMAGE_PENDING,
                        "a snapshot is already in progress");
@@ -222,7 +222,7 @@ void image_make_abort(struct wf_node *n)
 {
     struct wf_err err;
 
-    wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_STOPPING, "this node is stopping");
+    wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_STOPPING, "this server is stopping");
     answer(n, &err);
 }
 
