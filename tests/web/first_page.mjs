@@ -1,21 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 // From an empty server to an acknowledged page, with a browser only. A mock ntfy server plays the phone.
 import assert from 'node:assert/strict';
-import { look, PHONE, receiver, sees, step } from './harness.mjs';
+import { look, navigate, PHONE, receiver, sees, step } from './harness.mjs';
+import { shownText } from './plain_text.mjs';
+
+const CLICKS_MAX = 10; // from the login link to the acknowledgement; typing into a field is not counted
+const CLUSTER_WORDS = /\b(cluster|node|voter|quorum|region|leader|raft|standby|replica|operator)s?\b/i;
 
 export async function firstPage(server) {
   const ntfy = await receiver();
-  const page = await server.login();
-  const click = (role, name, within = page) =>
-    within.getByRole(role, { name }).filter({ visible: true }).first().click();
+  const page = await server.stranger();
+  const clicked = [];
+  let paged = false;
+  async function click(role, name, within = page) {
+    const target = within.getByRole(role, { name }).filter({ visible: true }).first();
+    await target.waitFor();
+    if (!paged) assert.doesNotMatch(await shownText(target.page()), CLUSTER_WORDS);
+    clicked.push(name);
+    await target.click();
+  }
   const checklist = page.getByRole('region', { name: 'Checklist' });
   const phone = await server.stranger({ viewport: PHONE });
 
   step('the empty dashboard leads to the checklist');
+  await page.goto(server.loginLink);
+  await click('button', 'Log in as');
   await sees(page, 'Watchfire cannot page anyone yet');
   await look(page, 'dashboard-empty');
   await click('link', 'Set up Watchfire');
-  await sees(page, '0 of 8 steps done');
+  await sees(page, '0 of 5 steps done');
 
   step('name and email');
   await page.getByLabel('Full name').fill('Maria Keller');
@@ -25,40 +38,23 @@ export async function firstPage(server) {
   await sees(page, 'Maria Keller, maria@example.org');
 
   step('provider');
-  await click('link', 'Add provider', checklist);
-  await page.getByRole('radio', { name: 'ntfy' }).check();
+  await look(page, 'setup-provider');
+  await click('link', 'Use ntfy', checklist);
   await page.getByLabel('URL').fill(ntfy.url);
   await click('button', 'Create provider');
-  await sees(page, '2 of 8 steps done');
+  await sees(page, '2 of 5 steps done');
 
   step('contact method');
-  await click('button', 'Add contact method');
   await page.getByLabel('Topic').fill('my-phone');
-  await page.keyboard.press('Enter');
+  await click('button', 'Send code');
   await page.getByRole('textbox', { name: /code/i }).fill((await ntfy.take(() => true)).message.match(/\b\d{6}\b/)[0]);
-  await page.keyboard.press('Enter');
-  await sees(page, '3 of 8 steps done');
-  await click('button', 'Close', page.getByRole('dialog', { name: 'Test on your muted phone' }));
-
-  step('no team yet, and a schedule');
-  await click('link', 'Invite people', checklist);
-  await click('button', 'Cancel');
-  await click('link', 'Back to setup');
-  await click('button', 'Skip for now');
-  await click('link', 'Create schedule', checklist);
-  await page.getByLabel('Name', { exact: true }).first().fill('Primary');
-  await click('button', 'Create schedule');
-  await sees(page, '5 of 8 steps done');
+  await click('button', 'Verify');
+  await sees(page, '3 of 5 steps done');
 
   step('service');
   await page.getByLabel('Name', { exact: true }).fill('Checkout');
   await look(page, 'setup');
   await click('button', 'Create service');
-
-  step('operators');
-  await sees(page, 'Now Maria Keller');
-  await look(page, 'setup-operators');
-  await click('button', 'Save operators');
 
   step('the test page is an alert of the service; it is acknowledged on the phone, without a login, and ends');
   await sees(checklist, 'Pages now');
@@ -69,6 +65,8 @@ export async function firstPage(server) {
   const { actions } = await ntfy.take((push) => JSON.stringify(push).includes('Test page from Maria Keller'));
   await phone.goto(actions.find(({ label }) => label === 'Open').url);
   await click('button', 'Acknowledge', phone);
+  paged = true;
+  assert.ok(clicked.length <= CLICKS_MAX, clicked.join(', '));
   await sees(page, 'The page arrived, and the response to it came back');
   await sees(page, 'Test alert resolved');
   const { findings } = await server.call('ricardo', 'DoctorService/Diagnose');
@@ -76,6 +74,29 @@ export async function firstPage(server) {
     findings.filter(({ check }) => check === 'DOCTOR_CHECK_OWNERS'),
     [],
   );
+  await look(page, 'setup-paged');
+
+  step('the muted phone, no team yet, and a schedule that the policy pages first');
+  await click('link', 'Test on your muted phone');
+  await click('button', 'Close', page.getByRole('dialog', { name: 'Test on your muted phone' }));
+  await navigate(page, 'Settings', 'Setup');
+  await click('link', 'Invite people', checklist);
+  await click('button', 'Cancel');
+  await click('link', 'Back to setup');
+  await click('button', 'Skip for now');
+  await click('link', 'Create schedule', checklist);
+  await page.getByLabel('Name', { exact: true }).first().fill('Primary');
+  await click('button', 'Create schedule');
+  await sees(page, 'Alerts do not reach Primary yet');
+  await look(page, 'setup-schedule');
+  await click('button', 'Add to escalation policy');
+  await sees(page, '8 of 8 steps done');
+  const { policy } = await server.call('ricardo', 'PolicyService/GetPolicy', { name: 'checkout' });
+  assert.deepEqual(
+    policy.steps.map(({ schedules, users }) => schedules ?? users),
+    [['primary'], ['ricardo']],
+  );
+  await sees(page, 'All admins: Maria Keller');
   await page.reload();
   await sees(page, '8 of 8 steps done');
   await look(page, 'setup-done');
@@ -96,6 +117,6 @@ export async function firstPage(server) {
   await click('button', 'Acknowledge my alert');
   await sees(page, 'Acknowledged by you');
   await sees(page, 'No triggered alerts');
-  assert.doesNotMatch(await page.getByRole('region', { name: 'Paging readiness' }).innerText(), /Critical/);
+  assert.doesNotMatch(await page.getByRole('region', { name: 'Problems' }).innerText(), /Critical/);
   return page;
 }

@@ -21,6 +21,7 @@
   import FollowUps from './dashboard/FollowUps.svelte';
   import OnCallNow from './dashboard/OnCallNow.svelte';
   import OpenIncidents from './dashboard/OpenIncidents.svelte';
+  import { lackedAtFirst } from './dashboard/problems';
 
   let paging = $state(false);
   // Only triggered alerts come before the people who cannot be paged.
@@ -29,6 +30,9 @@
   const subjects = $derived(myTeams.on ? subjectsOf(myTeams.filter) : undefined);
   const hide = ({ subject, user }: DoctorFinding) =>
     !!$subjects?.data && /^(schedule|policy) /.test(subject) && user !== me.name && !$subjects.data.includes(subject);
+  const unfinished = $derived(me.admin && !!$findings.data?.all.some(needsSetup));
+  // What every new server lacks can wait until it has paged someone.
+  const untouched = $derived(unfinished && $findings.data!.all.every((one) => needsSetup(one) || lackedAtFirst(one)));
   const duty = $derived.by(() => {
     if (!$myShift.data) return '';
     const start = moment($myShift.data.startsAt);
@@ -36,7 +40,16 @@
   });
 </script>
 
-{#snippet unreachablePeople()}<Findings title="People who cannot be paged" show="people" {hide} />{/snippet}
+{#snippet obstacles()}
+  {#if unfinished}
+    <section class="card">
+      <Empty title="Watchfire cannot page anyone yet" text="A short checklist takes you to a test page on your phone.">
+        <a class="button go" href="/setup">Set up Watchfire</a>
+      </Empty>
+    </section>
+  {/if}
+  <Findings title="People who cannot be paged" show="people" {hide} />
+{/snippet}
 
 <main class="page">
   <PageHead title="Dashboard" text="{localDate($now)}, {local($now)}{duty}">
@@ -54,32 +67,22 @@
   {/if}
   <div class="columns">
     <div class="stack">
-      {#if !burning}{@render unreachablePeople()}{/if}
+      {#if !burning}{@render obstacles()}{/if}
       <Alerts />
-      {#if burning}{@render unreachablePeople()}{/if}
+      {#if burning}{@render obstacles()}{/if}
       {#if $overview.data}<OpenIncidents overview={$overview.data} />{/if}
-      {#if me.admin && $findings.data?.all.some(needsSetup)}
-        <section class="card">
-          <Empty
-            title="Watchfire cannot page anyone yet"
-            text="A short checklist takes you to a test page on your phone."
-          >
-            <a class="button go" href="/setup">Set up Watchfire</a>
-          </Empty>
-        </section>
-      {/if}
       {#if $overview.data?.health.length}
         <section class="card">
           <header><h2>Health metrics</h2></header>
           <div class="body"><Health readings={$overview.data.health} /></div>
         </section>
       {/if}
-      <Findings title="Paging readiness" show="others" {hide} />
+      {#if $findings.error || ($findings.data && !untouched)}<Findings title="Problems" show="others" {hide} />{/if}
     </div>
     <div class="stack">
       <OnCallNow />
       {#if $overview.data}<FollowUps overview={$overview.data} />{/if}
-      {#if $link.regions && $link.state !== 'offline'}
+      {#if $link.regions > 1 && $link.state !== 'offline'}
         <a class="card body row" href="/cluster">
           <h2 class="grow">Watchfire regions</h2>
           <span class={['status', $link.regionsUp < $link.regions ? 'fire' : 'ok']}>

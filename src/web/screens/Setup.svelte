@@ -1,4 +1,4 @@
-<!-- The checklist from an empty server to a test page. -->
+<!-- The checklist from an empty server to a test page, and then to a team that is on call. -->
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { ActorKind, Role } from '$proto/common_pb';
@@ -8,16 +8,20 @@
   import Problem from '../parts/Problem.svelte';
   import { resourceName } from '../shell/names.svelte';
   import { setup } from '../shell/Reminders.svelte';
+  import { param, setParams } from '../shell/router.svelte';
   import { teamsLoaded } from '../shell/teams.svelte';
   import { me, people } from '../shell/who.svelte';
   import { findings, needsSetup } from './dashboard/findings';
   import Findings from './dashboard/Findings.svelte';
   import Contacts from './me/Contacts.svelte';
+  import { canRingMuted } from './me/phones';
+  import FirstProvider from './setup/FirstProvider.svelte';
   import FirstService from './setup/FirstService.svelte';
   import Identity from './setup/Identity.svelte';
   import Operators from './setup/Operators.svelte';
   import { progress, testPage } from './setup/progress';
   import TestPage from './setup/TestPage.svelte';
+  import UseSchedule from './setup/UseSchedule.svelte';
 
   interface Step {
     title: string;
@@ -51,7 +55,7 @@
     return operatorsChosen || $testPage.data ? `All admins: ${admins}` : '';
   });
 
-  const steps: Step[] = $derived([
+  const firstSteps: Step[] = $derived([
     {
       title: 'Add your name and email',
       hint: 'So that your team knows who invites them, and you can log in again.',
@@ -60,10 +64,10 @@
       form: identityForm,
     },
     {
-      title: 'Connect a provider',
-      hint: 'A provider delivers pages by push, SMS, phone call, email or chat. ntfy needs no account.',
+      title: 'Choose how pages are sent',
+      hint: 'A provider delivers pages by push, SMS, phone call, email or chat.',
       result: names(data?.providers),
-      link: ['Add provider', '/providers/new?next=/setup'],
+      form: providerForm,
     },
     {
       title: 'Add your contact method',
@@ -71,6 +75,20 @@
       result: names(data?.contacts.map(({ address }) => ({ name: address }))),
       form: contactForm,
     },
+    {
+      title: 'Create a service',
+      hint: 'A service receives alerts from your monitoring.',
+      result: names(data?.services),
+      form: serviceForm,
+    },
+    {
+      title: 'Send a test page',
+      hint: 'A real alert goes through your service and its policy. Acknowledge it on your phone to finish.',
+      result: passed ? 'The page arrived' : '',
+      form: testForm,
+    },
+  ]);
+  const laterSteps: Step[] = $derived([
     {
       title: 'Invite your team',
       hint: 'Each person adds and tests their own contact method.',
@@ -82,14 +100,11 @@
       title: 'Create an on-call schedule',
       hint: 'A schedule rotates who is paged first.',
       optional: true,
-      result: names(data?.schedules),
-      link: ['Create schedule', '/oncall/new?next=/setup'],
-    },
-    {
-      title: 'Create a service',
-      hint: 'A service receives alerts from your monitoring.',
-      result: names(data?.services),
-      form: serviceForm,
+      result: data?.policyWithoutSchedule ? '' : names(data?.schedules),
+      form: scheduleForm,
+      link: data?.policyWithoutSchedule
+        ? undefined
+        : ['Create schedule', `/oncall/new?next=${encodeURIComponent('/setup?all=1')}`],
     },
     {
       title: 'Choose who is paged about Watchfire',
@@ -97,31 +112,42 @@
       result: operators,
       form: operatorsForm,
     },
-    {
-      title: 'Send a test page',
-      hint: 'A real alert goes through your service and its policy. Acknowledge it on your phone to finish.',
-      result: passed ? 'The page arrived' : '',
-      form: testForm,
-    },
   ]);
+  // Until a test page has arrived, the screen shows only what leads to that page.
+  const showAll = param('all');
+  let everPassed = $state(recall('setup passed', false));
+  const extended: boolean = $derived(passed || everPassed || !!showAll.value);
+  const steps: Step[] = $derived(extended ? [...firstSteps, ...laterSteps] : firstSteps);
 
   const skipped = $state(recall<string[]>('setup skipped', []));
   const finished = ({ title, result }: Step) => !!result || skipped.includes(title);
   const done = $derived(steps.filter(finished).length);
-  const next = $derived(steps.findIndex((step, i) => !finished(step) || i === steps.length - 1));
-  // Moving on would close the test on the muted phone, which follows a contact method's verification.
+  const next = $derived(steps.findIndex((step) => !finished(step)));
+  // Moving on would close a contact method's dialog.
   let held = $state<number>();
-  const current = $derived(held ?? next);
+  const current: number = $derived(held ?? next);
   const hold = (open: boolean): void => void (held = open ? untrack(() => current) : undefined);
+
+  // The result of the test stays in view until the admin begins the later steps.
+  const isOpen = (step: Step, i: number): boolean =>
+    i === current || (step.form === testForm && passed && (current < 0 || current === firstSteps.length));
+
+  // The provider form returns with ?contact, and the next dialog opens without a click.
+  $effect(() => {
+    if (param('contact').value && steps[current]?.form === contactForm) setParams({ contact: '', add: '1' });
+  });
 
   const nextSteps = $derived(
     data?.services.length
       ? ([
+          ...(data.contacts.some(({ channel }) => canRingMuted(channel))
+            ? [['mute', 'Test on your muted phone', '/me?muted=1'] as const]
+            : []),
           ['key', 'Connect your monitoring', `/integrations/new?service=${data.services[0].name}&next=/setup`],
           ...(data.emailLogin
             ? []
             : [['mail', 'Add an email provider, for login links', '/providers/new?type=email&next=/setup'] as const]),
-          ['pulse', 'Create a probe', '/probes/new'],
+          ['pulse', 'Monitor a website or job', '/monitors'],
           ['globe', 'Publish a status page', '/status-page'],
         ] as const)
       : [],
@@ -130,7 +156,9 @@
   $effect(() => keep('setup skipped', skipped));
   $effect(() => keep('setup operators', operatorsChosen));
   $effect(() => {
-    if (passed) setup.active = false;
+    if (!passed) return;
+    setup.active = false;
+    keep('setup passed', (everPassed = true));
   });
 </script>
 
@@ -142,7 +170,12 @@
 {#snippet identityForm(step: Step)}
   <Identity account={data!.account}>{#snippet skip()}{@render skipButton(step)}{/snippet}</Identity>
 {/snippet}
-{#snippet contactForm()}<Contacts ondialog={hold} />{/snippet}
+{#snippet providerForm(step: Step)}<FirstProvider primary={!step.result} />{/snippet}
+{#snippet contactForm()}<Contacts ondialog={hold} mutedTestLater={!extended} />{/snippet}
+{#snippet scheduleForm(step: Step)}
+  {#if data?.policyWithoutSchedule}<UseSchedule schedule={data.schedules[0]} policy={data.policyWithoutSchedule} />
+    <div>{@render skipButton(step)}</div>{/if}
+{/snippet}
 {#snippet serviceForm()}
   {#if data?.services.length}<div class="actions"><a class="button" href="/services">View services</a></div>
   {:else}{#await teamsLoaded then}<FirstService schedule={data?.schedules.at(0)} />{/await}{/if}
@@ -162,14 +195,17 @@
   {:else}<p class="dim">Create a service first.</p>{/if}
 {/snippet}
 
-<main class="page">
-  <PageHead title="Set up Watchfire" text="Eight steps to your first page.">
+<main class={['page', { short: !extended }]}>
+  <PageHead
+    title="Set up Watchfire"
+    text={passed ? 'Next, bring in your team and your monitoring.' : 'Five steps to your first page.'}
+  >
     <a class="button" href="/settings/import" onclick={() => (setup.active = true)}>Import from another pager</a>
     {#if !passed}<a class="button plain" href="/" onclick={() => (setup.active = false)}>Finish later</a>{/if}
   </PageHead>
   <Problem text={$progress.error} />
   {#if data}
-    <div class="columns">
+    <div class={{ columns: extended }}>
       <section class="card" aria-label="Checklist">
         <header>
           <h2>{done} of {steps.length} steps done</h2>
@@ -179,7 +215,7 @@
         </header>
         {#each steps as step, i (step.title)}
           {#key current}
-            <details class="fold step" {@attach (details) => void (details.open = i === current)}>
+            <details class="fold step" {@attach (details) => void (details.open = untrack(() => isOpen(step, i)))}>
               <summary>
                 <span class={['number', step.result ? 'ok' : i === current && 'now']}>
                   {#if step.result}<Icon name="check" />{:else}{i + 1}{/if}
@@ -208,29 +244,40 @@
             </details>
           {/key}
         {/each}
+        {#if !extended}<footer>
+            <span class="grow">Your team, schedules and monitoring come afterwards.</span><a
+              class="link"
+              href="/setup?all=1"
+            >
+              Show all steps
+            </a>
+          </footer>{/if}
       </section>
-      <div class="stack">
-        {#if nextSteps.length}
-          <section class="card">
-            <header><h2>Next steps</h2></header>
-            <ul class="list">
-              {#each nextSteps as [icon, label, href] (icon)}
-                <li>
-                  <span class="tile dim"><Icon name={icon} /></span><a class="row grow" {href}>
-                    <b class="grow">{label}</b><Icon name="right" class="dim" />
-                  </a>
-                </li>
-              {/each}
-            </ul>
-          </section>
-        {/if}
-        <Findings title="Before you go live" show="all" hide={needsSetup} />
-      </div>
+      {#if extended}<div class="stack">
+          {#if nextSteps.length}
+            <section class="card">
+              <header><h2>Next steps</h2></header>
+              <ul class="list">
+                {#each nextSteps as [icon, label, href] (icon)}
+                  <li>
+                    <span class="tile dim"><Icon name={icon} /></span><a class="row grow" {href}>
+                      <b class="grow">{label}</b><Icon name="right" class="dim" />
+                    </a>
+                  </li>
+                {/each}
+              </ul>
+            </section>
+          {/if}
+          <Findings title="Problems" show="all" hide={needsSetup} />
+        </div>{/if}
     </div>
   {/if}
 </main>
 
 <style>
+  .short {
+    max-width: 56rem;
+  }
   .progress {
     display: flex;
     gap: 0.25rem;

@@ -53,9 +53,11 @@ const SERVER_TITLES: Record<string, string | undefined> = {
   VOTER_PLACEMENT: 'Prepare for the loss of a region',
   BACKUPS_UNSAFE: 'Secure your backups',
   PUBLIC_URL_UNUSABLE: 'Set a public URL',
-  NO_OUTSIDE_HEARTBEAT: 'Add an external heartbeat',
+  NO_OUTSIDE_HEARTBEAT: 'Add a dead man’s switch',
   OWNERS_UNREACHABLE: 'Nobody would be paged about Watchfire itself',
 };
+
+export const lackedAtFirst = ({ code }: DoctorFinding): boolean => code in SERVER_TITLES;
 
 const NAMES_SHOWN = 3; // more findings with one code share a row
 
@@ -191,7 +193,7 @@ export const serverRows = (groups: DoctorGroup[]) =>
         note: () => joined(isCritical(group) ? 'Critical' : 'Warning', from(group), title && summary),
         actions: me.admin
           ? offered(
-              code === 'OWNERS_UNREACHABLE' && ['Open setup', '/setup'],
+              code === 'OWNERS_UNREACHABLE' && ['Open setup', '/setup?all=1'],
               fixedInSettings.test(code) && ['Change settings', '/cluster/settings'],
               fixedInKeys.test(code) && ['Manage the CA', '/cluster/keys'],
             )

@@ -43,7 +43,11 @@
   const form = new Form<Service>({
     schema: ServiceSchema,
     draft: 'setup/service',
-    fields: [nameField, { ...idField, kinds: ['service' as const, 'policy' as const] }, teamOwnerField, urgencyField],
+    fields: [
+      nameField,
+      { ...idField, kinds: ['service' as const, 'policy' as const] },
+      { kind: 'section', label: 'Owner and urgency', folded: true, fields: [teamOwnerField, urgencyField] },
+    ],
     initial: { ownerTeam: defaultTeam(), urgentFrom: AlertSeverity.ERROR },
     save,
   });
@@ -55,7 +59,8 @@
     <p class="dim">
       Its escalation policy pages {#if schedule}whoever is on call in <bdi>
           {schedule.displayName || schedule.name}
-        </bdi>, then you after 5 minutes{:else}you{/if}, and repeats twice. You can change the policy later.
+        </bdi>, then you after 5 minutes{:else}you{/if}, and repeats twice. By default, only errors and critical alerts
+      are urgent. You can change both later.
     </p>
     <div class="actions"><button class="go" aria-disabled={form.busy}>Create service</button></div>
   </div>

@@ -106,7 +106,7 @@
 {/if}
 <Problem text={sending.error || $testPage.error} />
 <div class="actions">
-  {#if test?.evidence}<a class="button go" href="/">Go to dashboard</a>
+  {#if test?.evidence}<a class="button" href="/">Go to dashboard</a>
   {:else if test?.sent}
     <button aria-disabled={sending.busy} onclick={() => confirm(test.alert.id)}><Icon name="check" />It arrived</button>
   {/if}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How far the setup has come. It is derived from the configuration, so changes made with the CLI count too.
 import { AlertService, PagerAction } from '$proto/alert_pb';
+import { PolicyService } from '$proto/policy_pb';
 import { ProviderService } from '$proto/provider_pb';
 import { ScheduleService } from '$proto/schedule_pb';
 import { ServiceService } from '$proto/service_pb';
@@ -16,12 +17,13 @@ export const ARRIVAL_NOTE = 'Confirmed that the test page arrived.';
 
 export const progress = query(
   async () => {
-    const [{ providers }, found, { schedules }, { services }, { settings }] = await Promise.all([
+    const [{ providers }, found, { schedules }, { services }, { settings }, { policies }] = await Promise.all([
       client(ProviderService).listProviders({ pageSize: 1000 }),
       accounts.listAccounts({ user: await myName() }),
       client(ScheduleService).listSchedules({ pageSize: 4 }),
       client(ServiceService).listServices({}),
       client(SettingsService).getSettings({}),
+      client(PolicyService).listPolicies({ pageSize: 2 }),
     ]);
     const enabled = providers.filter(({ disabled }) => !disabled),
       [account] = found.accounts;
@@ -34,6 +36,11 @@ export const progress = query(
       ),
       schedules,
       services: services.filter(({ name, policy }) => policy && name !== OWN_SERVICE),
+      // The first service's policy is created before the first schedule.
+      policyWithoutSchedule:
+        schedules.length && policies.length === 1 && !policies[0].steps.some((step) => step.schedules.length)
+          ? policies[0]
+          : undefined,
       operatorPolicy: settings?.selfMonitoringPolicy ?? '',
     };
   },
