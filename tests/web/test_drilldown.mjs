@@ -49,9 +49,9 @@ async function navigation(page) {
   step('the sidebar repeats no entry, and keeps the profile in view');
   const sidebar = page.getByRole('complementary', { name: 'Sidebar' });
   await goTo(page, '/alerts');
-  await sidebar.getByRole('link', { name: 'Silences' }).waitFor();
+  await page.getByRole('navigation', { name: 'Section' }).getByRole('link', { name: 'Silences' }).waitFor();
   assert.equal(await sidebar.getByRole('link', { name: /^Alerts/ }).count(), 1);
-  assert.match(await sidebar.innerText(), /On-call\s+People\s+Services/);
+  assert.match(await sidebar.innerText(), /On-call\s+Services/);
   await sidebar.getByRole('link', { name: 'Settings' }).click();
   await sees(sidebar, 'You are on call');
   const profile = await sidebar.getByRole('link', { name: 'Profile' }).boundingBox();

@@ -2,7 +2,7 @@
 // From triggered alerts on the dashboard to the post-mortem and the reports, in the console and the CLI.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { goTo, look, receiver, sees, step, until, withServer } from './harness.mjs';
+import { goTo, look, navigate, receiver, sees, step, until, withServer } from './harness.mjs';
 import { usual } from './setups.mjs';
 
 await withServer(async (server) => {
@@ -76,7 +76,7 @@ await withServer(async (server) => {
   assert.equal(await page.getByText('Card payments fail').count(), 0);
 
   step('the post-mortem starts with the alert, in the zone of the browser or else the profile');
-  await click('Post-mortems', 'link');
+  await navigate(page, 'Incidents', 'Post-mortems');
   await click('Card payments fail', 'link');
   const { triggeredAt } = (await call('AlertService/GetAlert', { alertId: 'ALT-1' })).alert;
   const start = (timeZone) =>
@@ -109,7 +109,7 @@ await withServer(async (server) => {
 
   step('action items are listed, and are due at the end of the day in Tokyo');
   assert.match((await call('PostmortemService/ListActions')).actions[0].dueAt, /T14:59:59/);
-  await click('Action items', 'link');
+  await navigate(page, 'Incidents', 'Action items');
   await click('Alert at 80%', 'link');
   await click('Done: Alert at 80%');
   await goTo(page, '/actions?show=all');

@@ -111,7 +111,7 @@ await withServer(async (server) => {
   });
   await goTo(page, '/services/checkout-api?view=runbooks');
   await sees(page, 'alertname="HighErrors"');
-  await page.getByRole('link', { name: 'Deploys', exact: true }).click();
+  await page.getByRole('link', { name: 'Activity' }).click();
   await sees(page, '4790: Cache tax rates');
   await check(page, 'service-deploys');
 

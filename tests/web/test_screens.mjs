@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Every registered screen, for an admin: empty, with usual data, and overfull.
 import assert from 'node:assert/strict';
-import { DESK, look, receiver, sees, step, visitor, withServer } from './harness.mjs';
+import { DESK, look, navigate, receiver, sees, step, visitor, withServer } from './harness.mjs';
 import { problemsOn } from './plain_text.mjs';
 import { examplePaths, screenPaths } from './routes.mjs';
 import { LONG, overfull, populate } from './setups.mjs';
@@ -55,7 +55,7 @@ await withServer(async (server) => {
   await sees(page, 'Copied');
   const exported = `${await server.cli('ricardo', 'export')}\n`, copied = await page.evaluate(() => navigator.clipboard.readText());
   for (const section of copied.split(/\n(?=routes:)/)) assert.ok(exported.includes(section), `${section}\nis not in\n${exported}`);
-  await page.getByRole('link', { name: 'Audit log' }).click();
+  await navigate(page, 'Settings', 'Access', 'Audit log');
   await sees(page, 'service logplex');
 
   step('overfull screens keep their shape, in dark mode');

@@ -58,7 +58,7 @@ await withCluster(async (cluster) => {
   await look(page, 'dashboard-narrow');
   await page.getByRole('button', { name: 'More', exact: true }).click();
   await page.getByRole('link', { name: 'Settings' }).click();
-  await page.getByRole('link', { name: 'Cluster' }).click();
+  await page.getByRole('link', { name: 'Servers', exact: true }).click();
   await sees(page, '1 of 3 regions is up');
   await look(page, 'cluster-no-quorum');
   await page.setViewportSize(DESK);
