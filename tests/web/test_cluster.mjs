@@ -47,8 +47,8 @@ await withServer(
     await tile('Servers up', '1 of 1');
     await tile('Quorum survives', 'It depends on fra');
     await tile('Paging', 'At risk');
-    await click('Details', region('Findings'));
-    await sees(region('Findings'), 'Next step:');
+    await click('Details', region('Problems'));
+    await sees(region('Problems'), 'Next step:');
 
     step('a refused invitation says why, and a cancelled token does not join');
     await click('Add a server');
@@ -89,7 +89,7 @@ await withServer(
     await until('its address to be free', () =>
       cluster.cli('ricardo', 'cluster', 'invite', `unused@syd=127.0.0.1:${syd.port}`, '--ttl', '1s'),
     );
-    await click('Replace syd-1', region('Findings'));
+    await click('Replace syd-1', region('Problems'));
     await look(page, 'cluster-replace');
     await invite({});
     await page.reload();
@@ -121,7 +121,7 @@ await withServer(
       heartbeat = `${monitor.url}ping-secret`;
     await page.getByLabel('Log level').selectOption('warn');
     await page.getByLabel('Public URL', { exact: true }).fill('https://page.example.org');
-    await page.getByLabel('External heartbeat URL').fill(heartbeat);
+    await page.getByLabel('Dead man’s switch URL').fill(heartbeat);
     await page.getByLabel('Bucket and prefix').fill('s3://backups/watchfire');
     await page.getByLabel('Endpoint').fill(monitor.url.slice(0, -1));
     await page.getByLabel('Access key ID').fill('test-key');
@@ -189,8 +189,8 @@ await withServer(
     await page.reload();
     await tile('Servers up', '1 of 2');
     await sees(page, /as seen by iad-1. Checked/);
-    await sees(region('Findings'), /no quorum/);
-    await click('Details', region('Findings'));
+    await sees(region('Problems'), /no quorum/);
+    await click('Details', region('Problems'));
     await look(page, 'cluster-degraded');
   },
   '--name',

@@ -28,7 +28,7 @@ export const severities: [string, string][] = [['1', 'SEV1: most customers canno
 // By IncidentRole: as announcements have it, and as the command line does.
 const roleNames = ['', 'IC', 'Ops', 'Comms', 'Scribe', 'Liaison'];
 type Post = Pick<RoleAssignment, 'role' | 'group'>;
-export const roleName = ({ role, group }: Post) => roleNames[role] + (group && `/${group}`);
+export const roleName = ({ role, group }: Post) => (role === IncidentRole.COMMANDER ? 'Commander' : roleNames[role]) + (group && `/${group}`);
 export const roleInWords = (post: Post) => (post.role === IncidentRole.COMMANDER ? 'command' : roleName(post));
 
 export function roleLine(verb: string, id: string, { role, group }: Post) {

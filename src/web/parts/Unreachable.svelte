@@ -9,5 +9,5 @@
 
 <!-- eslint-disable-next-line svelte/no-useless-mustaches -- Svelte would trim a plain space -->
 {#if reason}{' '}<span class="badge fire" title={reason.description}>
-    {reason.code === 'NO_CONTACT_METHOD' ? 'No contact method' : 'Unreachable'}
+    {reason.code === 'NO_CONTACT_METHOD' ? 'No contact method' : 'Cannot be paged'}
   </span>{/if}

@@ -32,7 +32,7 @@ export default screen<PrimaryPager>({
     { label: 'Services', cell: (pager) => `${pager.services.length}` },
     { label: 'Wait', cell: waitOf, wide: true },
     {
-      label: 'Backup needed',
+      label: 'Backup pager needed',
       cell: ({ condition }) => `${condition?.takeovers ?? 0} of ${count(Number(condition?.alerts ?? 0), 'alert')}`,
     },
   ],

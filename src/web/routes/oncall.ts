@@ -8,7 +8,13 @@ const editor = () => import('../screens/oncall/editor');
 const policies = () => import('../screens/policies/policies');
 
 export default [
-  { path: paths.schedule, load: () => import('../screens/OnCall.svelte'), title: 'Timeline', key: 'o' },
+  {
+    path: paths.schedule,
+    load: () => import('../screens/OnCall.svelte'),
+    title: 'On-call timeline',
+    tab: 'Timeline',
+    key: 'o',
+  },
   { path: '/schedules', load: schedules, title: 'Schedules' },
   { path: '/oncall/settings/commanders', load: schedules, title: 'Commander rotation', under: '/schedules' },
   { path: '/oncall/new', load: editor },

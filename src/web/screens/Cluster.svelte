@@ -76,7 +76,7 @@
 {/snippet}
 
 <main class="page">
-  <PageHead title="Cluster" text={heading}>
+  <PageHead title="Servers" text={heading}>
     {#if me.responds}
       <button onclick={runChecks}><Icon name="repeat" />{running ? 'Checking…' : 'Run checks'}</button>
     {/if}
@@ -100,7 +100,7 @@
       {:catch}{@render notLoaded()}{/await}
     {/if}
 
-    <Findings title="Findings" show="cluster">
+    <Findings title="Problems" show="cluster">
       {#snippet action({ finding })}
         {const server = $derived(members.find(({ name }) => finding?.subject === `node ${name}`))}
         {#if me.admin && s.quorum && server && /^NODE_(UNREACHABLE|QUARANTINED|ROLLED_BACK)$/.test(finding!.code)}

@@ -2,14 +2,14 @@
 // The search also finds a screen by what it holds, by its names in earlier releases, and by other pagers' words.
 
 const NAMES: Record<string, string[] | undefined> = {
-  '/': ['Now', 'Home', 'Paging readiness', 'Page someone'],
+  '/': ['Now', 'Home', 'Problems', 'Paging readiness', 'Page someone'],
   '/me': ['Me', 'Contact methods', 'Notification rules', 'API tokens', 'Sessions', 'Time zone', 'Log out'],
   '/alerts': ['Notification log', 'Ledger'],
   '/silences': ['Mute alerts', 'Maintenance windows'],
   '/incidents': ['Rooms', 'Sitreps', 'Status updates', 'Tasks', 'Vendor tickets'],
   '/postmortems': ['Postmortems', 'Reviews', 'Retrospectives'],
   '/actions': ['Follow-ups', 'Tasks'],
-  '/oncall': ['On-call', 'Oncall', 'Change shifts', 'Cover requests', 'Swaps', 'Overrides', 'Take over', 'Handoffs'],
+  '/oncall': ['Oncall', 'Change shifts', 'Cover requests', 'Swaps', 'Overrides', 'Take over', 'Handoffs'],
   '/schedules': ['Rotations'],
   '/time-off': ['Vacation', 'Absences'],
   '/holidays': ['Holiday calendars'],
@@ -27,8 +27,15 @@ const NAMES: Record<string, string[] | undefined> = {
   '/settings/sso': ['Access', 'SSO', 'OIDC'],
   '/settings/audit': ['Access', 'Event log'],
   '/settings/import': ['Migration'],
-  '/cluster': ['Cluster', 'Nodes', 'Regions', 'Findings', 'Doctor', 'Export YAML'],
-  '/cluster/settings': ['Public URL', 'Backups', 'Self-monitoring policy', 'Operators', 'External heartbeat'],
+  '/cluster': ['Cluster', 'Nodes', 'Regions', 'Problems', 'Findings', 'Doctor', 'Export YAML'],
+  '/cluster/settings': [
+    'Public URL',
+    'Backups',
+    'Self-monitoring policy',
+    'Operators',
+    'External heartbeat',
+    "Dead man's switch",
+  ],
   '/cluster/keys': ['Certificates', 'Encryption key'],
   '/setup': ['Set up Watchfire', 'Getting started', 'Before you go live', 'Test page'],
 };

@@ -54,7 +54,7 @@
     <div class="columns">
       <section class="card">
         <header>
-          <h2 class="grow">Backup needed</h2>
+          <h2 class="grow">Backup pager needed</h2>
           <span>{pager.condition.takeovers} of {count(Number(pager.condition.alerts), 'alert')}</span>
         </header>
         {#if report.takeovers.length}<Table items={report.takeovers} {columns} />

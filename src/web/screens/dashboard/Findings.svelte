@@ -58,7 +58,7 @@
                   <button class="compact plain" aria-expanded={!!open[key]} onclick={() => (open[key] = !open[key])}>
                     Details<Icon name={open[key] ? 'up' : 'down'} />
                   </button>
-                {:else if !actions.length}<a class="button compact" href="/cluster">Open cluster</a>{/if}
+                {:else if !actions.length}<a class="button compact" href="/cluster">View servers</a>{/if}
               </span>
             {/if}
             {#if row.finding?.alertId}

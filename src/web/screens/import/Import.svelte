@@ -111,7 +111,8 @@
           {/if}
           {#if pager !== 'grafana-oncall'}
             <label class="check">
-              <input type="checkbox" bind:checked={wantsBackup} />Use Watchfire as the backup, instead of shadow mode
+              <input type="checkbox" bind:checked={wantsBackup} />Use Watchfire as the backup pager, instead of shadow
+              mode
             </label>
           {/if}
           <Problem text={reading.error} />

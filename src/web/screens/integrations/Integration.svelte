@@ -62,7 +62,7 @@
           {#if key.lastRejection}
             {const last = $derived(key.lastRejection)}
             <b><bdi>{last.message}</bdi></b><small>
-              {ago(last.at)} · HTTP {last.status} · {last.route} · node {last.node}
+              {ago(last.at)} · HTTP {last.status} · {last.route} · server {last.node}
             </small>
           {:else}None<small>Requests with a wrong key cannot be shown here.</small>{/if}
         </dd>

@@ -13,7 +13,7 @@ function refuse(text: string): never {
 export async function subscribe(permission: NotificationPermission | undefined, key: Uint8Array) {
   if (!permission) refuse('This browser cannot be paged, and there is no provider for other ways.');
   if (permission !== 'granted') refuse('This browser does not let the console notify you. Allow it in the settings of this site.');
-  if (!key.length) refuse('This node lacks the pager’s key. An admin sets pager.key_file.');
+  if (!key.length) refuse('This server lacks the encryption key. An admin sets pager.key_file.');
   const { pushManager } = await startWorker().catch(() =>
     refuse('The browser has not taken the service worker. It needs a connection, and a certificate that it believes.'));
   try {

@@ -249,7 +249,7 @@ const certificate: Field<Probe>[] = [
     rows: 2,
     code: true,
     placeholder: 'PEM',
-    hint: "Replaces the nodes' trusted CAs.",
+    hint: "Replaces the servers' trusted CAs.",
   },
   { kind: 'toggle', key: 'insecure', label: 'Verify the certificate', inverted: true },
 ];

@@ -79,8 +79,8 @@ export function voteError(probe: Probe, { error }: ProbeVote) {
     [
       'local',
       probe.url.startsWith('icmp:')
-        ? 'The node cannot ping: check net.ipv4.ping_group_range'
-        : 'The node could not run the check',
+        ? 'The Watchfire server cannot ping: check net.ipv4.ping_group_range'
+        : 'The Watchfire server could not run the check',
     ],
   ]);
   return error.replace(/^[a-z-]+/, (name) => reasons.get(name) ?? name);

@@ -43,7 +43,7 @@ export const isPaged = (account: Account) =>
 
 // Problems come first.
 export const statuses = {
-  unreachable: { label: 'Unreachable', tone: 'fire', icon: 'mute' },
+  unreachable: { label: 'Cannot be paged', tone: 'fire', icon: 'mute' },
   email: { label: 'Email only', tone: 'warn', icon: 'warning' },
   single: { label: 'One provider', tone: 'warn', icon: 'warning' },
   invited: { label: 'Invited', tone: 'dim', icon: 'clock' },

@@ -18,8 +18,8 @@
   <Problem text={$recent.error} />
   <p role="status">
     {#if job?.finishedAt}
-      Changed events: {job.events}. Other records: {job.records}. The <a href="/cluster">Cluster</a> page warns until every
-      node has compacted its files.
+      Changed events: {job.events}. Other records: {job.records}. The <a href="/cluster">Servers</a> page warns until every
+      server has compacted its files.
     {:else}
       Watchfire is searching the history. You can close this, and see the result under <a href="/settings/redactions">
         Redactions

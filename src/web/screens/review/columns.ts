@@ -30,7 +30,7 @@ export const incidentColumns: Column<Incident>[] = [
   { label: 'Incident', cell: ({ id, title }) => ({ text: title, note: id, href: roomOf(id) }) },
   { label: 'Severity', cell: severity },
   { label: 'State', cell: status },
-  { label: 'Commander', cell: ({ commander }) => nameOf(commander) },
+  { label: 'Incident commander', cell: ({ commander }) => nameOf(commander) },
   { label: 'Declared', cell: ({ declaredAt }) => local(moment(declaredAt)) },
   {
     label: 'Duration',

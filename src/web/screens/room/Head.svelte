@@ -58,7 +58,7 @@
     <div class="lead commander">
       <dt>Incident commander</dt>
       <dd>
-        <span class="dim narrow" aria-hidden="true">IC</span>
+        <span class="dim narrow" aria-hidden="true">Commander</span>
         <Avatar mini user={incident.commander} /><bdi>{nameOf(incident.commander)}</bdi>
         {#if incident.commander === me.name}<span class="badge you wide">You</span>{/if}
       </dd>

@@ -14,7 +14,7 @@ export { default as Questions } from '../../parts/Questions.svelte';
 
 type Choices = NonNullable<Field['choices']>;
 
-const roles: Choices = [['1', 'Command'], ['2', 'Operations'], ['3', 'Communications'], ['4', 'Scribe'], ['5', 'Liaison']];
+const roles: Choices = [['1', 'Commander'], ['2', 'Operations'], ['3', 'Communications'], ['4', 'Scribe'], ['5', 'Liaison']];
 
 export const responders = (): Choices => people()
   .filter(({ kind, role }) => kind === ActorKind.USER && role >= Role.RESPONDER && role <= Role.ADMIN)

@@ -62,7 +62,7 @@
             <span class="grow">
               <b>
                 <bdi>{nameOf(user)}</bdi>
-                {#if unreachable}<span class="badge fire">Unreachable</span>{:else if user === me.name}<span
+                {#if unreachable}<span class="badge fire">Cannot be paged</span>{:else if user === me.name}<span
                     class="badge you"
                   >
                     You

@@ -84,7 +84,7 @@
           key: 'publish',
           label: 'Upload script',
           placeholder: 'publish-s3',
-          hint: "Copies the page to another host. The operator installs it in each node's script folder.",
+          hint: "Copies the page to another host. The operator installs it in each server's script folder.",
         },
         {
           kind: 'duration',

@@ -34,8 +34,8 @@ export interface Board {
 
 export const CONFLICTS: Partial<Record<ConflictKind, string>> = {
   [ConflictKind.TIME_OFF]: 'Time off',
-  [ConflictKind.OWN_BACKUP]: 'Both roles',
-  [ConflictKind.UNREACHABLE]: 'Unreachable',
+  [ConflictKind.OWN_BACKUP]: 'Own backup',
+  [ConflictKind.UNREACHABLE]: 'Cannot be paged',
 };
 
 // The period of a range that contains a moment.
