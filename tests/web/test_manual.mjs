@@ -20,9 +20,9 @@ async function read(page, start, name) {
   await navigation.getByRole('link', { name: 'Heartbeats' }).click();
   await heading(page, 'Heartbeats');
 
-  await field.fill('replace a node');
+  await field.fill('replace a server');
   await field.press('Enter');
-  assert.match(await first.getAttribute('href'), /^operate\/membership\.\w+#replace-a-node$/);
+  assert.match(await first.getAttribute('href'), /^operate\/membership\.\w+#replace-a-server$/);
   await look(page, `${name}-search`);
   await field.fill('<b>(unheard-of');
   await sees(page, 'No page has all these words');
@@ -46,8 +46,8 @@ await withServer(async (server) => {
   step('a runbook on a phone, without JavaScript');
   const phone = await server.stranger({ viewport: PHONE, javaScriptEnabled: false });
   await phone.goto('/docs/runbooks/README.md');
-  await phone.getByRole('main').getByRole('link', { name: 'Node down' }).first().click();
-  await heading(phone, 'Node down');
+  await phone.getByRole('main').getByRole('link', { name: 'Server down' }).first().click();
+  await heading(phone, 'Server down');
   await page.setViewportSize(PHONE);
   await page.goto('/docs/runbooks/README.md');
   await look(page, 'manual-runbooks');
