@@ -17,8 +17,8 @@ async function read(page, start, name) {
   assert.equal(await navigation.locator('[aria-current=page]').innerText(), 'Running an incident');
   await until('the picture', () => page.locator('main img').evaluate((image) => image.naturalWidth > 0));
   await look(page, `${name}-guide`);
-  await navigation.getByRole('link', { name: 'Heartbeats' }).click();
-  await heading(page, 'Heartbeats');
+  await navigation.getByRole('link', { name: 'Escalation policies' }).click();
+  await heading(page, 'Escalation policies');
 
   await field.fill('replace a server');
   await field.press('Enter');
