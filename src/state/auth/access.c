@@ -13,6 +13,7 @@
 #include "state/auth/identifiers.h"
 #include "state/auth/leaving.h"
 #include "state/auth/login_email.h"
+#include "state/auth/revoked.h"
 #include "state/auth/tokens.h"
 #include "state/auth/users.h"
 #include "state/core/audit.h"
@@ -306,6 +307,8 @@ void wf_role_grant(struct wf_op *op, const Wf__GrantRoleRequest *r)
     if ((!old && !need_room(op)) ||
         (*r->successor && !wf_need_new_owner(op, r->name, r->successor)))
         return;
+    if (!old && !wf_revoke_former_certificates(op, granted(op, r, NULL)))
+        return;
     if (*r->successor)
         wf_grants_transfer(op, r->name, r->successor, (int)r->role);
     wf_user_put(op, granted(op, r, old));
@@ -342,6 +345,7 @@ static void close_account(struct wf_op *op, const char *name)
     wf_login_email_store(op, name, "");
     wf_db_run(&op->s->db, "DELETE FROM proposed_contacts WHERE user = ?", "s", name);
     wf_db_run(&op->s->db, "INSERT OR IGNORE INTO removed_users(name) VALUES(?)", "s", name);
+    wf_revoked_note_removal(op, name);
     if (wf_has_schema(op, WF_SCHEMA_4)) // reports and old alerts still show the user
         wf_db_run(&op->s->db,
                   "UPDATE removed_users SET display_name ="

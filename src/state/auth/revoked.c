@@ -11,6 +11,7 @@
 #include "state/auth/access.h"
 #include "state/auth/givers.h"
 #include "state/auth/grants.h"
+#include "state/core/events.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
@@ -281,10 +282,9 @@ static void shut_out(struct wf_op *op, const char *serial, const char *node, wf_
 }
 
 static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificateRequest *r,
-                wf_unix_ms end)
+                wf_unix_ms at, wf_unix_ms end)
 {
     struct wf_db *db = &op->s->db;
-    wf_unix_ms at = serial[0] != '\0' ? op->time : reach(op, r);
 
     if (serial[0] == '\0' && r->time_is_right)
         wf_marks_drop(db, WF_MARK_LATEST, "");
@@ -334,7 +334,7 @@ void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest 
     }
     if (!answer->certificate && !make_room(op, serial[0] == '\0' && is_known(op, r->name)))
         return;
-    put(op, serial, r, end);
+    put(op, serial, r, serial[0] != '\0' ? op->time : reach(op, r), end);
     const Wf__RevokedCertificate *c = answer->certificate = find(op, serial, (int)r->kind, r->name);
     wf_access_event(op, WF__ACCESS_OBJECT__CERTIFICATE, serial[0] != '\0' ? serial : r->name,
                     WF__ACCESS_ACTION__REVOKED, WF__ROLE__UNSPECIFIED,
@@ -342,4 +342,61 @@ void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest 
                                     r->reason[0] != '\0' ? ": " : "", r->reason));
     if (r->kind != WF__ACTOR_KIND__NODE)
         answer->orphans = wf_grants_revoke_certificate(op, serial, r->name);
+}
+
+// --- removed users ------------------------------------------------------------------------------
+
+void wf_revoked_note_removal(struct wf_op *op, const char *name)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (wf_has_schema(op, WF_SCHEMA_5))
+        wf_db_run(db, "UPDATE removed_users SET removed_at = ? WHERE name = ?", "is",
+                  reach_at(db, op->time, WF__ACTOR_KIND__UNSPECIFIED, name), name);
+}
+
+// Before schema 5, only the audit log has the time of a removal. Returns 0 if it has none.
+static wf_unix_ms audited_removal(struct wf_op *op, const char *name)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t seq =
+        wf_db_int(db, 0,
+                  "SELECT seq FROM audit WHERE target = ? AND code = 0"
+                  " AND method = '/watchfire.v1.AccessService/RevokeRole' ORDER BY id DESC",
+                  "s", name);
+    const Wf__Event *e = seq > 0 ? wf_event_read(db, op->arena, (uint64_t)seq) : NULL;
+
+    // Other entries are about a resource of that name, which a successor took over.
+    return e && e->what_case == WF__EVENT__WHAT_ACCESS ? wf_timestamp_ms(e->at) : 0;
+}
+
+// Returns 0 for a name that was never removed, and the present if the time is unknown.
+static wf_unix_ms removal_time(struct wf_op *op, const char *name)
+{
+    wf_unix_ms recorded =
+        wf_db_int(&op->s->db, -1, "SELECT removed_at FROM removed_users WHERE name = ?", "s", name);
+    wf_unix_ms at = recorded > 0 ? recorded : audited_removal(op, name);
+
+    return at == 0 && recorded == 0 ? op->time : at;
+}
+
+bool wf_revoke_former_certificates(struct wf_op *op, const Wf__User *u)
+{
+    Wf__RevokeCertificateRequest r = WF__REVOKE_CERTIFICATE_REQUEST__INIT;
+    wf_unix_ms at = wf_has_schema(op, WF_SCHEMA_5) ? removal_time(op, u->name) : 0;
+
+    if (at == 0 || at <= reached(&op->s->db, (int)u->kind, u->name))
+        return true;
+    if (!find(op, "", (int)u->kind, u->name) && !make_room(op, true))
+        return false;
+    r.kind = u->kind;
+    r.name = u->name;
+    r.reason = "issued before the user was removed";
+    put(op, "", &r, at, op->time + WF_REVOKED_MS);
+    wf_access_event(op, WF__ACCESS_OBJECT__CERTIFICATE, u->name, WF__ACCESS_ACTION__REVOKED,
+                    WF__ROLE__UNSPECIFIED,
+                    wf_arena_printf(op->arena,
+                                    "%s revoked the certificates that %s had before their removal",
+                                    op->display, u->name));
+    return true;
 }

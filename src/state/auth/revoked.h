@@ -11,6 +11,8 @@
 // - An entry is deleted only when its certificate has expired and the list is full. Earlier would
 //   be unsafe: time may have been ahead, and another node's clock may be behind.
 // - What was set up with a certificate is orphaned (state/auth/grants.h).
+// - Creating a removed user again revokes the certificates from before the removal (from schema 5).
+//   Until then they have no role, and need no place in the list.
 #ifndef WF_STATE_REVOKED_H
 #define WF_STATE_REVOKED_H
 
@@ -35,6 +37,11 @@ void wf_revoked_set_back(struct wf_op *op, wf_unix_ms before);
 // See wf_state_revokes().
 bool wf_revocation_names(struct wf_op *op, const Wf__RevokeCertificateRequest *r,
                          char node[WF_NODE_NAME_MAX + 1], char serial[WF_SERIAL_MAX + 1]);
+
+// Records the time of a removal. Requires the user's row in removed_users.
+void wf_revoked_note_removal(struct wf_op *op, const char *name);
+// Call before a user is created, after all other checks. Refuses if the list is full.
+bool wf_revoke_former_certificates(struct wf_op *op, const Wf__User *u);
 
 void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest *r);
 

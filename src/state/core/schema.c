@@ -478,6 +478,8 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX primary_links_incident ON primary_links(incident) WHERE incident <> 0",
         "ALTER TABLE primary_events ADD title INTEGER NOT NULL DEFAULT 0",
         "CREATE INDEX primary_events_unbound ON primary_events(title, created_at) WHERE title <> 0",
+        // state/auth/revoked.h. 0 for earlier removals.
+        "ALTER TABLE removed_users ADD removed_at INTEGER NOT NULL DEFAULT 0",
     },
 };
 
