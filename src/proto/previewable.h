@@ -9,11 +9,13 @@
 struct wf_previewable {
     const char *method; // "ServiceService/DeleteService"
     const ProtobufCMessageDescriptor *request;
-    bool personal; // its refusals could reveal what only the owner and admins may read
 };
 
 // Return NULL for other methods.
 const struct wf_previewable *wf_previewable_method(const char *method);
 const struct wf_previewable *wf_previewable_request(const ProtobufCMessageDescriptor *request);
+
+// True if a service, such as "PolicyService", changes configuration. Its scope allows dry runs.
+bool wf_previewable_service(const char *service);
 
 #endif

@@ -236,11 +236,8 @@ static int put_result(struct wf_op *op, struct wf_err *err)
     if (op->response && op->result.code == WF_OK) {
         struct wf_bytes response = wf_arena_pack(op->arena, op->response);
         op->result.response = (ProtobufCBinaryData){response.len, (uint8_t *)response.data};
-        struct wf_change_order *plan = op->s->planning;
-        const ProtobufCMessage *report =
-            plan ? wf_field_message(op->response, "shift_report") : NULL;
-        if (report)
-            plan->shift_report = wf_arena_clone(plan->arena, report);
+        if (op->s->planning)
+            op->s->planning->response = op->response;
     }
     return wf_wire_pack(&op->s->results, &op->result.base) == WF_OK ? WF_OK : no_memory(err);
 }
@@ -371,10 +368,9 @@ bool wf_state_revokes(struct wf_state *s, struct wf_bytes command, char node[WF_
 
 static bool need_caller(struct wf_op *op)
 {
-    if (!wf_need_caller(op))
-        return false;
-    if (op->s->planning && op->s->planning->caller) // only on a scratch copy
-        wf_act_as(op, op->s->planning->caller);
+    if (!op->s->planning || !op->s->planning->caller)
+        return wf_need_caller(op);
+    wf_act_as(op, op->s->planning->caller); // only on a scratch copy
     return true;
 }
 

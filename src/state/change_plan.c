@@ -40,8 +40,9 @@ static int copy_state(struct wf_state *s, struct wf_state_reader *r, struct wf_e
     int schema = wf_schema_version(r->db);
 
     if (schema < WF_SCHEMA_3)
-        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
-                              "applying changes in batches is new: finish the upgrade first");
+        return wf_fail_reason(
+            err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
+            "dry runs and applying changes in batches are new: finish the upgrade first");
     int rc = r->dir ? use_scratch_file(s, r->dir, err) : WF_OK;
     if (rc != WF_OK)
         return rc;

@@ -2,87 +2,146 @@
 #include "state/dry_run.h"
 
 #include "base/limits/previews.h"
+#include "proto/fields.h"
 #include "state/apply.h"
 #include "state/change_plan.h"
 #include "state/changes/changes.h"
-#include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/preview/consequences.h"
+#include "state/preview/visibility.h"
 
-void wf_dry_run_refuse(struct wf_arena *a, Wf__PreviewChangesResponse *r, uint32_t code,
-                       const char *reason, const char *field, const char *message)
+struct wf_dry_run {
+    struct wf_state *copy;
+    struct wf_state_reader *reader;
+    const struct wf_principal *who;
+    struct wf_principal admin;
+    struct wf_change_order planning;
+    struct wf_survey before, after;
+    size_t max_size; // of the copy
+    Wf__ShiftReport *shift_report;
+    struct wf_arena order_arena, report_arena;
+};
+
+static struct wf_op op_of(struct wf_state *s)
 {
-    Wf__Consequence *m = WF_NEW(a, Wf__Consequence, wf__consequence__init);
-
-    m->kind = WF__CONSEQUENCE_KIND__REFUSED;
-    m->severity = WF__CONSEQUENCE_SEVERITY__ERROR;
-    m->status_code = code;
-    m->refusal = WF_NEW(a, Wf__Violation, wf__violation__init);
-    m->refusal->reason = wf_arena_text(a, reason ? reason : "");
-    m->refusal->field = wf_arena_text(a, field);
-    m->refusal->message = wf_arena_text(a, message);
-    r->consequences = wf_arena_grow(a, r->consequences, r->n_consequences++, m);
-    r->total++;
+    return (struct wf_op){.s = s, .arena = &s->arena, .time = s->meta.time};
 }
 
-static int try_command(struct wf_state *s, const struct wf_dry_command *command,
-                       Wf__PreviewChangesResponse *out, struct wf_err *err)
+static size_t size_of(struct wf_state *s)
 {
+    return (size_t)(wf_db_int(&s->db, 0, "PRAGMA page_count", "") *
+                    wf_db_int(&s->db, 0, "PRAGMA page_size", ""));
+}
+
+int wf_dry_run_open(struct wf_dry_run **out, struct wf_state_reader *r,
+                    const struct wf_dry_run_options *o, struct wf_err *err)
+{
+    struct wf_dry_run *run = *out = g_new0(struct wf_dry_run, 1);
+
+    wf_arena_init_sure(&run->order_arena);
+    wf_arena_init_sure(&run->report_arena);
+    run->who = o->who;
+    run->planning = (struct wf_change_order){.arena = &run->order_arena, .limit = o->limit};
+    if (o->as_admin && o->who->role != WF__ROLE__ADMIN) {
+        run->admin = *o->who;
+        run->admin.role = WF__ROLE__ADMIN;
+        run->admin.lesser = o->who->n_scopes > 0;
+        run->admin.held_until = 0;
+        run->planning.caller = &run->admin;
+    }
+    int rc = wf_state_scratch_copy(&run->copy, r, &run->planning, o->now, err);
+    if (rc != WF_OK || (rc = wf_state_reader_open(&run->reader, run->copy, err)) != WF_OK)
+        return rc;
+    struct wf_op op = op_of(run->copy);
+    // The caller's recent change sets would only make the real one wait.
+    wf_db_run(&op.s->db, "DELETE FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_CHANGES);
+    wf_preview_scrub(&op, o->who);
+    run->max_size = size_of(run->copy) + WF_PREVIEW_GROWTH_BYTES;
+    return wf_survey_take(&run->before, &op, o->limit, err);
+}
+
+void wf_dry_run_close(struct wf_dry_run *run)
+{
+    if (!run)
+        return;
+    wf_survey_free(&run->before);
+    wf_survey_free(&run->after);
+    wf_state_reader_close(run->reader);
+    if (run->copy)
+        wf_state_close(run->copy);
+    wf_arena_free(&run->order_arena);
+    wf_arena_free(&run->report_arena);
+    g_free(run);
+}
+
+struct wf_state_reader *wf_dry_run_reader(const struct wf_dry_run *run)
+{
+    return run->reader;
+}
+
+int wf_dry_run_schema(const struct wf_dry_run *run)
+{
+    return run->copy->schema;
+}
+
+static int apply_once(struct wf_dry_run *run, struct wf_bytes command, struct wf_err *err)
+{
+    struct wf_state *s = run->copy;
+
+    if (size_of(s) > run->max_size)
+        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY,
+                              "these changes are too large for one dry run: try fewer at once");
     s->results.len = 0;
-    s->planning->caller = command->caller;
-    int rc = wf_apply_command(s, command->packed, 0, err);
+    run->planning.response = NULL;
+    int rc = wf_apply_command(s, command, 0, err);
     if (rc != WF_OK || (rc = wf_db_fault(&s->db, err)) != WF_OK)
         return wf_wrap(err, rc, "cannot try the changes on a copy of the data");
-    if (s->planning->limit->over(s->planning->limit->ctx))
-        return wf_fail(err, WF_DEADLINE_EXCEEDED,
-                       "the dry run took too long: try fewer changes at once");
-    const Wf__Result *r =
-        wf_arena_unpack(&s->arena, &wf__result__descriptor, s->results.len, s->results.data);
-    for (size_t i = 0; r->code != WF_OK && i < r->n_messages; i++) {
-        const Wf__Violation *v = i < r->detail->n_violations ? r->detail->violations[i] : NULL;
-        const char *field = wf_arena_printf(&s->arena, "%s%s%s", command->position,
-                                            v && *command->position ? "." : "", v ? v->field : "");
-        wf_dry_run_refuse(s->planning->arena, out, r->code, v ? v->reason : r->detail->reason,
-                          field, r->messages[i]);
+    return wf_preview_check_limit(run->planning.limit, err);
+}
+
+int wf_dry_run_try(struct wf_dry_run *run, struct wf_bytes command, const Wf__Result **result,
+                   struct wf_err *err)
+{
+    struct wf_state *s = run->copy;
+    const ProtobufCMessage *response;
+
+    do { // a client repeats RevokeRole until everything is transferred
+        int rc = apply_once(run, command, err);
+        if (rc != WF_OK)
+            return rc;
+        response = run->planning.response;
+    } while (response && wf_field_flag(response, "more"));
+    const ProtobufCMessage *report = response ? wf_field_message(response, "shift_report") : NULL;
+    if (report && wf_preview_may_read(run->who, "schedule")) {
+        wf_arena_reset(&run->report_arena);
+        run->shift_report = wf_arena_clone(&run->report_arena, report);
     }
+    *result = wf_arena_unpack(&s->arena, &wf__result__descriptor, s->results.len, s->results.data);
     return WF_OK;
 }
 
-static int try_all(struct wf_state *s, const struct wf_dry_run *run,
-                   Wf__PreviewChangesResponse **out, struct wf_err *err)
+int wf_dry_run_finish(struct wf_dry_run *run, Wf__PreviewChangesResponse *out, struct wf_err *err)
 {
-    Wf__PreviewChangesResponse r = WF__PREVIEW_CHANGES_RESPONSE__INIT;
-    struct wf_op op = {.s = s, .arena = &s->arena, .time = s->meta.time};
-    struct wf_survey before = {0}, after = {0};
-    int rc = wf_survey_take(&before, &op, err);
-
-    // The caller's recent change sets would only make the real one wait.
-    wf_db_run(&s->db, "DELETE FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_CHANGES);
-    for (size_t i = 0; i < run->n && rc == WF_OK && r.total == 0; i++)
-        rc = try_command(s, run->commands[i], &r, err);
-    if (rc == WF_OK && r.total == 0 && (rc = wf_survey_take(&after, &op, err)) == WF_OK) {
-        wf_survey_follow_renames(&before, &after);
-        wf_consequences_find(&op, &before, &after, &r);
-        r.total = (uint32_t)r.n_consequences;
-        r.n_consequences = MIN(r.n_consequences, WF_CONSEQUENCES_SHOWN);
-        r.shift_report = s->planning->shift_report;
-    }
-    *out = wf_arena_clone(s->planning->arena, &r.base);
-    wf_survey_free(&before);
-    wf_survey_free(&after);
-    return rc;
-}
-
-int wf_state_dry_run(struct wf_state_reader *r, const struct wf_dry_run *run,
-                     Wf__PreviewChangesResponse **out, struct wf_err *err)
-{
-    struct wf_change_order planning = {.arena = &r->arena, .limit = run->limit};
-    struct wf_state *s;
-    int rc = wf_state_scratch_copy(&s, r, &planning, run->now, err);
+    const struct wf_state_limit *limit = run->planning.limit;
+    struct wf_op op = op_of(run->copy);
+    int rc = wf_survey_take(&run->after, &op, limit, err);
 
     if (rc != WF_OK)
         return rc;
-    rc = try_all(s, run, out, err);
-    wf_state_close(s);
-    return rc;
+    wf_survey_follow_renames(&run->before, &run->after);
+    g_autoptr(GPtrArray) found = wf_consequences_find(&op, &run->before, &run->after, limit);
+    Wf__Consequence **shown = wf_arena_calloc(op.arena, WF_CONSEQUENCES_SHOWN, sizeof *shown);
+    out->n_consequences = MIN(out->n_consequences, WF_CONSEQUENCES_SHOWN);
+    for (size_t i = 0; i < out->n_consequences; i++)
+        shown[i] = out->consequences[i];
+    for (unsigned i = 0; i < found->len; i++) {
+        Wf__Consequence *c = found->pdata[i];
+        out->unpageable |= c->unpageable;
+        if (out->n_consequences < WF_CONSEQUENCES_SHOWN && wf_preview_filter(run->who, c))
+            shown[out->n_consequences++] = c;
+    }
+    out->consequences = shown;
+    out->total += found->len;
+    out->shift_report = run->shift_report;
+    return wf_preview_check_limit(limit, err);
 }

@@ -1,33 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
 // Applies commands to a scratch copy of the state, and lists their consequences. This can take
-// seconds, so call it on a pool thread.
+// seconds, so use it on a pool thread.
 #ifndef WF_STATE_DRY_RUN_H
 #define WF_STATE_DRY_RUN_H
 
-#include "base/arena.h"
 #include "state/state.h"
+#include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/preview.pb-c.h"
 
-struct wf_dry_command {
-    struct wf_bytes packed;
-    const char *position;              // "calls[2]"; "" for the commands of a change set
-    const struct wf_principal *caller; // replaces the command's caller; may be NULL
-};
-
-struct wf_dry_run {
-    struct wf_dry_command **commands;
-    size_t n;
+// The pointers must stay valid until wf_dry_run_close().
+struct wf_dry_run_options {
+    const struct wf_principal *who; // decides what the copy and the response contain
+    bool as_admin;                  // the commands run as `who` with the admin role
     wf_unix_ms now;
     const struct wf_state_limit *limit;
 };
 
-// A refusal is a consequence, and no error. The response has no descriptions, and is in the
-// reader's arena.
-int wf_state_dry_run(struct wf_state_reader *r, const struct wf_dry_run *run,
-                     Wf__PreviewChangesResponse **out, struct wf_err *err);
+struct wf_dry_run;
 
-// Adds a refusal to a response. field may be "".
-void wf_dry_run_refuse(struct wf_arena *a, Wf__PreviewChangesResponse *r, uint32_t code,
-                       const char *reason, const char *field, const char *message);
+// Call wf_dry_run_close() afterwards, also after an error.
+int wf_dry_run_open(struct wf_dry_run **out, struct wf_state_reader *r,
+                    const struct wf_dry_run_options *o, struct wf_err *err);
+void wf_dry_run_close(struct wf_dry_run *run);
+
+// Reads the copy, with the effect of the commands so far.
+struct wf_state_reader *wf_dry_run_reader(const struct wf_dry_run *run);
+int wf_dry_run_schema(const struct wf_dry_run *run);
+
+// A refusal is no error, but a result with a code. The result is valid until the next command. After
+// a refused ApplyChanges, the copy has a part of the changes.
+int wf_dry_run_try(struct wf_dry_run *run, struct wf_bytes command, const Wf__Result **result,
+                   struct wf_err *err);
+
+// Appends the consequences of all commands to out, without descriptions. They are valid until
+// wf_dry_run_close(), and no command may follow.
+int wf_dry_run_finish(struct wf_dry_run *run, Wf__PreviewChangesResponse *out, struct wf_err *err);
 
 #endif

@@ -24,7 +24,7 @@ static void show_time(struct world *w)
     w->hub.board.time_base = cluster_time(w) - (int64_t)(wf_clock_mono_ns() / 1000000);
 }
 
-static void apply(struct world *w, struct wf_bytes command, struct wf_ask *a)
+static struct wf_bytes apply(struct world *w, struct wf_bytes command, struct wf_ask *a)
 {
     struct wf_bytes result;
     uint64_t index = wf_state_applied(w->state) + 1;
@@ -38,9 +38,19 @@ static void apply(struct world *w, struct wf_bytes command, struct wf_ask *a)
     w->hub.board.access = wf_state_access(w->state);
     wf_hub_applied(&w->hub, index);
     if (!a)
-        return;
+        return result;
     a->index = index;
     wf_ask_set_result(a, result);
+    return result;
+}
+
+int world_commit(struct world *w, struct wf_bytes command)
+{
+    struct wf_bytes packed = apply(w, command, NULL);
+    Wf__Result *result = wf__result__unpack(NULL, packed.len, packed.data);
+    int code = (int)result->code;
+    wf__result__free_unpacked(result, NULL);
+    return code;
 }
 
 static void answer_node(struct world *w, struct wf_node_ask *n)
@@ -156,7 +166,7 @@ static wf_unix_ms expires(void)
     return INT64_MAX / 2;
 }
 
-static void begin_cluster(struct world *w)
+static void begin_cluster(struct world *w, int schema)
 {
     Wf__GenesisCommand g = WF__GENESIS_COMMAND__INIT;
     Wf__User user = WF__USER__INIT, *users[] = {&user};
@@ -168,7 +178,7 @@ static void begin_cluster(struct world *w)
     user.role = WF__ROLE__ADMIN;
     g.cluster_id = (ProtobufCBinaryData){sizeof id, id};
     g.cluster_name = "test";
-    g.schema = WF_SCHEMA_VERSION;
+    g.schema = (uint32_t)schema;
     g.n_users = 1;
     g.users = users;
     wf_command_by_node(&c, "fra-1", "genesis", WF__COMMAND__REQUEST_GENESIS, &g);
@@ -191,6 +201,11 @@ int statvfs(const char *restrict path, struct statvfs *restrict out)
 }
 
 struct world *world_new(void)
+{
+    return world_new_at(WF_SCHEMA_VERSION);
+}
+
+struct world *world_new_at(int schema)
 {
     struct world *w = calloc(1, sizeof *w);
     struct wf_schema_source source = wf_schema_embedded();
@@ -218,7 +233,7 @@ struct world *world_new(void)
     WF_ASSERT(rc == WF_OK);
     rc = wf_schema_new(&source, &w->schema, &err);
     WF_ASSERT(rc == WF_OK);
-    begin_cluster(w);
+    begin_cluster(w, schema);
     w->metrics = wf_metrics_new();
     w->methods = wf_method_table_new(w->schema);
     w->rpc = wf_rpc_server_new(w->loop, w->schema, w->methods, w->metrics);

@@ -40,6 +40,7 @@ extern uint64_t world_disk_free;
 
 // A cluster whose admin is ricardo, whose certificate every call without a token shows.
 struct world *world_new(void);
+struct world *world_new_at(int schema);
 void world_free(struct world *w);
 
 // Refuse asks, or take them again.
@@ -49,6 +50,9 @@ void world_fill(struct world *w, bool full);
 void world_step(struct world *w);
 // Answer what was asked, and what that asks again. Waits for the pool, except for searches and reports.
 void world_turn(struct world *w);
+
+// Applies a packed command, as if another node had proposed it. Returns the code of its result.
+int world_commit(struct world *w, struct wf_bytes command);
 
 // Time passes, and what has fallen due is settled.
 void world_pass(struct world *w, int64_t ms);

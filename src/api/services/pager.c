@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The pager's requests to which the front adds what the state cannot know: a routing key, the code
 // that verifies a contact, the name of a browser, and the key for web push.
+#include "api/services/pager.h"
+
 #include <openssl/crypto.h>
 #include <openssl/rand.h>
 #include <stdlib.h>
@@ -24,14 +26,27 @@ static void fail_to_draw(struct wf_api *api, struct wf_call *call)
     wf_api_fail(api, call, &err);
 }
 
-// Fails the call if the type is unknown. The state machine accepts any type, so that a release can add one.
-static bool check_type(struct wf_api *api, struct wf_call *call, const char *type)
+int wf_check_routing_key(const char *secret, const char *type, struct wf_err *err)
+{
+    if (*secret && !wf_is_integration_key(secret))
+        return wf_fail_reason(
+            err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+            "secret: an integration key has %d to %d letters, digits, \"-\" and \"_\"",
+            WF_INTEGRATION_KEY_MIN, WF_INTEGRATION_KEY_MAX);
+    if (*type && !wf_integration_find(type))
+        return wf_fail_reason(
+            err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+            "type: unknown integration type; `watchfire key types` lists the types");
+    return WF_OK;
+}
+
+// False if the call has failed.
+static bool check_key(struct wf_api *api, struct wf_call *call, const char *secret,
+                      const char *type)
 {
     struct wf_err err;
-    if (!*type || wf_integration_find(type))
+    if (wf_check_routing_key(secret, type, &err) == WF_OK)
         return true;
-    wf_fail_reason(&err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
-                   "type: unknown integration type; `watchfire key types` lists the types");
     wf_api_fail(api, call, &err);
     return false;
 }
@@ -39,7 +54,7 @@ static bool check_type(struct wf_api *api, struct wf_call *call, const char *typ
 void wf_update_routing_key(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
     const Wf__UpdateRoutingKeyRequest *r = (const void *)wf_call_request(call);
-    if (!r->key || check_type(api, call, r->key->type))
+    if (!r->key || check_key(api, call, "", r->key->type))
         wf_write(api, call, wf_rule_find(wf_call_method(call)->path), who);
 }
 
@@ -58,15 +73,7 @@ void wf_create_routing_key(struct wf_api *api, struct wf_call *call, const struc
     Wf__CreateRoutingKeyCommand c = WF__CREATE_ROUTING_KEY_COMMAND__INIT;
     uint8_t random[WF_INTEGRATION_KEY_MIN / 2], hash[WF_HASH_SIZE];
     char drawn[WF_INTEGRATION_KEY_MIN + 1], *secret = NULL;
-    struct wf_err err;
-    if (*r->secret && !wf_is_integration_key(r->secret)) {
-        wf_fail_reason(&err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
-                       "secret: an integration key has %d to %d letters, digits, \"-\" and \"_\"",
-                       WF_INTEGRATION_KEY_MIN, WF_INTEGRATION_KEY_MAX);
-        wf_api_fail(api, call, &err);
-        return;
-    }
-    if (!check_type(api, call, r->type))
+    if (!check_key(api, call, r->secret, r->type))
         return;
     if (RAND_bytes(random, sizeof random) == 1)
         secret = strdup(*r->secret ? r->secret : wf_hex(random, sizeof random, drawn));

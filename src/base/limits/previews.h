@@ -3,11 +3,19 @@
 #ifndef WF_BASE_LIMITS_PREVIEWS_H
 #define WF_BASE_LIMITS_PREVIEWS_H
 
+#include <stddef.h>
+
 #define WF_CONSEQUENCES_SHOWN 1000
-#define WF_PREVIEW_DAYS       28    // in which a service must reach somebody
-#define WF_PREVIEW_MS         60000 // for callers other than admins
-// These bound its memory: the changes with their planned shifts, and the shifts of all schedules.
-#define WF_PREVIEW_BYTES  (16 * 1024 * 1024)
-#define WF_PREVIEW_SHIFTS 2000000
+#define WF_PREVIEW_DAYS       28 // in which a service must reach somebody
+
+// Larger requests wait with the reports, so that they delay nobody's confirmation dialog.
+#define WF_PREVIEW_SMALL_BYTES ((size_t)64 * 1024)
+// Running time for callers other than admins.
+#define WF_PREVIEW_SMALL_MS 20000
+#define WF_PREVIEW_LARGE_MS 60000
+
+#define WF_PREVIEW_BYTES        ((size_t)16 * 1024 * 1024)  // compressed changes, once unpacked
+#define WF_PREVIEW_GROWTH_BYTES ((size_t)64 * 1024 * 1024)  // of the copy, before each command
+#define WF_PREVIEW_SURVEY_BYTES ((size_t)192 * 1024 * 1024) // memory for one side of the comparison
 
 #endif

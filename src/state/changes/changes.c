@@ -596,7 +596,8 @@ static void plan_set(struct set *s, struct wf_change_order *plan)
     uint64_t seq = s->op->s->meta.last_seq;
 
     plan->order = wf_arena_calloc(plan->arena, s->n + 1, sizeof *plan->order);
-    s->most = INT64_MAX;
+    if (is_admin(s->op)) // who can apply it in batches
+        s->most = INT64_MAX;
     go_round(s, OPEN, compare, true);
     change_all(s);
     s->op->pages = false;

@@ -21,8 +21,8 @@ struct wf_change_order {
     const struct wf_state_limit *limit;
     uint32_t *order;
     size_t n;
-    const struct wf_principal *caller; // replaces the caller of the next command; may be NULL
-    Wf__ShiftReport *shift_report;     // of the last command that had one, in the arena
+    const struct wf_principal *caller; // replaces the caller of each command; may be NULL
+    const ProtobufCMessage *response;  // set by a command that succeeds; valid until the next
 };
 
 void wf_changes_stage(struct wf_op *op, const Wf__StageChangesCommand *c);

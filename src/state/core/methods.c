@@ -5,6 +5,7 @@
 
 #include "proto/fields.h"
 #include "proto/names.h"
+#include "proto/previewable.h"
 #include "state/core/mcp_scopes.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
@@ -57,7 +58,9 @@ static bool in_scope(const struct wf_principal *who, const char *path)
     size_t n = (size_t)(slash - dot);
     for (int i = 0; i < who->n_scopes; i++)
         if ((strlen(who->scopes[i]) == n && memcmp(who->scopes[i], dot, n) == 0) ||
-            wf_mcp_scope_covers(who->scopes[i], path))
+            wf_mcp_scope_covers(who->scopes[i], path) ||
+            (strcmp(path, WF_METHOD_PATH(Preview, PreviewChanges)) == 0 &&
+             wf_previewable_service(who->scopes[i])))
             return true;
     return false;
 }

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/preview/consequences.h"
 
-#include <stdlib.h>
 #include <string.h>
 
-#include "base/limits/previews.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/oncall/shift_report.h"
@@ -20,7 +18,7 @@ struct comparison {
     const struct wf_survey *before, *after;
     const struct wf_surveyed *was, *is; // the item being compared; one of them may be NULL
     GHashTable *losses;                 // of struct wf_period, by a pair of policies
-    Wf__PreviewChangesResponse *out;
+    GPtrArray *found;
 };
 
 static Wf__Consequence *add(struct comparison *c, Wf__ConsequenceKind kind, bool warning)
@@ -34,9 +32,14 @@ static Wf__Consequence *add(struct comparison *c, Wf__ConsequenceKind kind, bool
     m->resource = item->name;
     m->added = !c->was;
     m->cause = c->is ? CAUSE(UNSPECIFIED) : CAUSE(DELETED);
-    c->out->consequences =
-        wf_arena_grow(c->op->arena, c->out->consequences, c->out->n_consequences++, m);
+    g_ptr_array_add(c->found, m);
     return m;
+}
+
+static void add_field(struct comparison *c, Wf__Consequence *m, const char *field)
+{
+    m->fields =
+        wf_arena_grow(c->op->arena, m->fields, m->n_fields++, wf_arena_text(c->op->arena, field));
 }
 
 static void set_period(struct comparison *c, Wf__Consequence *m, struct wf_period p, wf_unix_ms end)
@@ -46,8 +49,7 @@ static void set_period(struct comparison *c, Wf__Consequence *m, struct wf_perio
 }
 
 // Says whether an item has somebody at a time, and lowers *until to when that may change.
-typedef bool covered_fn(const struct wf_survey *s, const struct wf_surveyed *item, wf_unix_ms at,
-                        wf_unix_ms *until);
+typedef bool covered_fn(const struct wf_surveyed *item, wf_unix_ms at, wf_unix_ms *until);
 
 // Returns the first period that only `was` covers, or {0}. Without `was`, any uncovered time counts.
 static struct wf_period first_loss(struct comparison *c, covered_fn *covered,
@@ -58,8 +60,7 @@ static struct wf_period first_loss(struct comparison *c, covered_fn *covered,
 
     for (wf_unix_ms at = c->op->time, until; at < end; at = until) {
         until = end;
-        if ((!is || !covered(c->after, is, at, &until)) &&
-            (!was || covered(c->before, was, at, &until)))
+        if ((!is || !covered(is, at, &until)) && (!was || covered(was, at, &until)))
             lost = (struct wf_period){lost.until != 0 ? lost.from : at, until};
         else if (lost.until != 0)
             break;
@@ -72,63 +73,106 @@ static struct wf_period first_loss(struct comparison *c, covered_fn *covered,
 // Every other field counts, so that a new setting is announced unless somebody lists it here.
 static bool affects_paging(const ProtobufCMessage *thing, const ProtobufCFieldDescriptor *f)
 {
-    static const char *const harmless[] = {
-        "display_name", "manager", "owner_team", "runbook_url",        "runbooks_need_login",
-        "board_group",  "checks",  "comment",    "former_names",       "author",
-        "greeting",     "unit",    "transcribe", "voicemail_greeting", NULL};
+    static const char *const harmless[] = {"display_name",
+                                           "manager",
+                                           "owner_team",
+                                           "runbook_url",
+                                           "runbooks_need_login",
+                                           "board_group",
+                                           "checks",
+                                           "comment",
+                                           "former_names",
+                                           "stage",
+                                           "greeting",
+                                           "unit",
+                                           "transcribe",
+                                           "voicemail_greeting",
+                                           "phone_number",
+                                           NULL};
 
+    if (strcmp(f->name, "owner_team") == 0 && wf_field_flag(thing, "team_holidays"))
+        return true;
     return wf_thing_field_changes(thing->descriptor, f) && !g_strv_contains(harmless, f->name);
 }
 
-static void compare_fields(struct comparison *c)
+// Returns NULL if no field that matters differs.
+static Wf__Consequence *compare_fields(struct comparison *c)
 {
-    const ProtobufCMessageDescriptor *d = c->was && c->is ? c->is->thing->descriptor : NULL;
+    const ProtobufCMessageDescriptor *d = c->is->thing->descriptor;
     Wf__Consequence *m = NULL;
 
-    for (unsigned i = 0; d && i < d->n_fields; i++) {
-        const ProtobufCFieldDescriptor *f = &d->fields[i];
+    for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++) {
         if (wf_field_equal(f, c->was->thing, c->is->thing) || !affects_paging(c->is->thing, f))
             continue;
-        if (!m) {
-            m = add(c, KIND(RULES_CHANGED), false);
-            m->fields = wf_arena_calloc(c->op->arena, d->n_fields, sizeof *m->fields);
-        }
-        m->fields[m->n_fields++] = f->name;
+        m = m ? m : add(c, KIND(RULES_CHANGED), false);
+        add_field(c, m, f->name);
     }
+    return m;
 }
 
 // For resources that affect existing services by being there.
+static Wf__Consequence *find_rule_change(struct comparison *c)
+{
+    return c->was && c->is ? compare_fields(c) : add(c, KIND(RULES_CHANGED), false);
+}
+
 static void compare_rule(struct comparison *c)
 {
-    if (c->was && c->is)
+    find_rule_change(c);
+}
+
+// Only the silences of a restricted team's members apply to its services.
+static void compare_team(struct comparison *c)
+{
+    if (c->was && c->is &&
+        (wf_field_flag(c->was->thing, "restricted") || wf_field_flag(c->is->thing, "restricted")))
         compare_fields(c);
-    else
-        add(c, KIND(RULES_CHANGED), false);
 }
 
 // --- people ---
 
+static void find_unpageable_user(struct comparison *c)
+{
+    const struct wf_surveyed *was = c->was, *is = c->is;
+    bool lost = was && !was->fault, put_on_call = is->in_use && !(was && was->in_use);
+    bool removed = is->fault == CAUSE(DELETED);
+
+    if (!lost && !put_on_call)
+        return;
+    Wf__Consequence *m = add(c, KIND(USER_UNPAGEABLE), lost && (is->in_use || !removed));
+    m->cause = is->fault;
+    m->added = !lost;
+    m->unpageable = is->in_use || (!removed && is->fault != CAUSE(NO_ROLE));
+}
+
+// A removed user stays in the survey, with the fault DELETED.
 static void compare_user(struct comparison *c)
 {
     const struct wf_surveyed *was = c->was, *is = c->is;
 
-    if (!is || is->fault == CAUSE(DELETED)) // their schedules and policies show the effect
+    if (!is)
         return;
-    if (was && was->fault == CAUSE(DELETED))
+    if (was && was->fault == CAUSE(DELETED) && is->fault != CAUSE(DELETED))
         add(c, KIND(USER_RECREATED), true);
-    bool lost = was && !was->fault, put_on_call = is->in_use && !(was && was->in_use);
-    if (!is->fault || !(lost || put_on_call))
+    if (was && was->sends_alerts && !is->sends_alerts)
+        add(c, KIND(SOURCE_STOPS), true)->cause = is->fault;
+    if (is->fault)
+        find_unpageable_user(c);
+    if (!was || !(is->in_use || is->last_resort) || (is->fault && !was->fault))
         return;
-    Wf__Consequence *m = add(c, KIND(USER_UNPAGEABLE), lost);
-    m->cause = is->fault;
-    m->added = !lost;
-    m->unpageable = is->in_use || is->fault != CAUSE(NO_ROLE);
+    if (was->fault && !is->fault) {
+        Wf__Consequence *m = add(c, KIND(RESPONDERS_CHANGED), false);
+        m->after = &m->resource;
+        m->n_after = 1;
+    } else if (strcmp(was->rules ? was->rules : "", is->rules ? is->rules : "") != 0) {
+        add(c, KIND(RULES_CHANGED), false);
+    }
 }
 
-static bool has_on_call(const struct wf_survey *s, const struct wf_surveyed *schedule,
-                        wf_unix_ms at, wf_unix_ms *until)
+// --- schedules ---
+
+static bool has_on_call(const struct wf_surveyed *schedule, wf_unix_ms at, wf_unix_ms *until)
 {
-    (void)s;
     return wf_coverage_at(schedule->coverage, at, until) != 0;
 }
 
@@ -160,14 +204,35 @@ static void add_shift_change(struct comparison *c, const Wf__ShiftChange *change
     m->n_after = change->n_after;
 }
 
+static void find_lost_rotation(struct comparison *c)
+{
+    const Wf__TemporaryRules *t = ((Wf__Schedule *)c->was->thing)->temporary;
+
+    if (!t || wf_timestamp_ms(t->ends_at) <= c->op->time ||
+        (c->is && ((Wf__Schedule *)c->is->thing)->temporary))
+        return;
+    Wf__Consequence *m = add(c, KIND(OVERRIDE_LOST), true);
+    m->starts_at = t->starts_at;
+    m->ends_at = t->ends_at;
+    add_field(c, m, "temporary");
+}
+
+static bool has_commanders(const struct wf_surveyed *schedule)
+{
+    return schedule && ((Wf__Schedule *)schedule->thing)->commanders;
+}
+
 static void compare_schedule(struct comparison *c)
 {
     static const struct wf_coverage none = {.ends = INT64_MAX};
 
     if (c->is)
         find_gap(c);
+    if (has_commanders(c->was) != has_commanders(c->is))
+        add_field(c, add(c, KIND(RULES_CHANGED), false), "commanders");
     if (!c->was)
         return;
+    find_lost_rotation(c);
     const Wf__ScheduleImpact *impact =
         wf_shift_impact(c->op, c->op->arena, c->was->coverage, c->is ? c->is->coverage : &none,
                         &(struct wf_period){0});
@@ -184,72 +249,120 @@ static void compare_schedule(struct comparison *c)
         m->before = &o->user;
         m->n_before = *o->user != '\0';
     }
-    if (((Wf__Schedule *)c->was->thing)->commanders !=
-        (c->is && ((Wf__Schedule *)c->is->thing)->commanders))
-        add(c, KIND(RULES_CHANGED), false);
 }
 
-// Lists the people of `of` who are not in `without`, at most WF_PAGED_MAX.
-static size_t subtract(struct wf_arena *a, const struct wf_chosen *of,
-                       const struct wf_chosen *without, const char ***out)
+// --- escalation policies ---
+
+// A sorted set of user names, which it borrows.
+static GTree *new_names(void)
 {
-    g_autoptr(GHashTable) others = g_hash_table_new(g_str_hash, g_str_equal);
+    return g_tree_new((GCompareFunc)strcmp);
+}
+
+static void add_name(GTree *names, const char *name)
+{
+    g_tree_insert(names, (void *)name, names);
+}
+
+// Lists the names that only `of` has, at most WF_PAGED_MAX.
+static size_t subtract(struct wf_arena *a, GTree *of, GTree *without, const char ***out)
+{
+    const char *names[WF_PAGED_MAX];
     size_t n = 0;
 
-    for (size_t i = 0; i < without->n; i++)
-        g_hash_table_add(others, (void *)(uintptr_t)without->user[i]);
-    for (size_t i = 0; i < of->n && n < WF_PAGED_MAX; i++)
-        if (!g_hash_table_contains(others, of->user[i]))
-            *out = wf_arena_grow(a, *out, n++, wf_arena_text(a, of->user[i]));
+    for (GTreeNode *i = g_tree_node_first(of); i && n < WF_PAGED_MAX; i = g_tree_node_next(i))
+        if (!g_tree_lookup(without, g_tree_node_key(i)))
+            names[n++] = g_tree_node_key(i);
+    if (n > 0)
+        *out = memcpy(wf_arena_alloc(a, n * sizeof *names), names, n * sizeof *names);
     return n;
 }
 
-static const struct wf_chosen *people_of(const struct wf_surveyed *policy, size_t step)
+// Frees both sets.
+static void name_difference(struct comparison *c, Wf__Consequence *m, GTree *before, GTree *after)
 {
-    static const struct wf_chosen nobody;
+    m->n_before = subtract(c->op->arena, before, after, &m->before);
+    m->n_after = subtract(c->op->arena, after, before, &m->after);
+    g_tree_unref(before);
+    g_tree_unref(after);
+}
 
-    return step < ((Wf__Policy *)policy->thing)->n_steps ? &policy->steps[step].people : &nobody;
+static GTree *named_by(const struct wf_surveyed_step *step)
+{
+    GTree *names = new_names();
+
+    for (size_t i = 0; i < step->n_people; i++)
+        add_name(names, step->people[i]->name);
+    return names;
+}
+
+// Everybody whom a policy pages within the horizon. It may be NULL.
+static GTree *paged_by(const struct wf_surveyed *policy)
+{
+    GTree *names = new_names();
+
+    for (size_t i = 0; policy && i < policy->n_steps; i++) {
+        const struct wf_surveyed_step *step = &policy->steps[i];
+        for (size_t k = 0; k < step->n_people; k++)
+            if (!step->people[k]->fault)
+                add_name(names, step->people[k]->name);
+        for (size_t k = 0; k < step->n_schedules; k++) {
+            const struct wf_surveyed *s = step->schedules[k];
+            for (unsigned u = 0; u < s->coverage->n_names; u++)
+                if (s->pageable & s->soon_on_call & WF_PERSON(u))
+                    add_name(names, s->coverage->names[u]);
+        }
+    }
+    return names;
+}
+
+// Returns NULL if step i has the same people. Their order counts only if `ordered`.
+static Wf__Consequence *compare_step(struct comparison *c, size_t i, bool ordered)
+{
+    static const struct wf_surveyed_step none;
+    const struct wf_surveyed_step *was = i < c->was->n_steps ? &c->was->steps[i] : &none;
+    const struct wf_surveyed_step *is = i < c->is->n_steps ? &c->is->steps[i] : &none;
+    bool same = was->n_people == is->n_people;
+
+    for (size_t k = 0; same && k < is->n_people; k++)
+        same = strcmp(was->people[k]->name, is->people[k]->name) == 0;
+    if (same)
+        return NULL;
+    Wf__Consequence *m = add(c, KIND(RESPONDERS_CHANGED), false);
+    name_difference(c, m, named_by(was), named_by(is));
+    if (ordered || m->n_before + m->n_after > 0)
+        return m;
+    g_ptr_array_remove_index(c->found, c->found->len - 1);
+    return NULL;
 }
 
 static void compare_policy(struct comparison *c)
 {
+    Wf__Consequence *m;
+
     if (!c->was || !c->is)
         return;
-    size_t steps =
-        MAX(((Wf__Policy *)c->was->thing)->n_steps, ((Wf__Policy *)c->is->thing)->n_steps);
-    for (size_t i = 0; i < steps; i++) {
-        const char **gone = NULL, **come = NULL;
-        size_t n_gone = subtract(c->op->arena, people_of(c->was, i), people_of(c->is, i), &gone);
-        size_t n_come = subtract(c->op->arena, people_of(c->is, i), people_of(c->was, i), &come);
-        if (n_gone + n_come == 0)
-            continue;
-        Wf__Consequence *m = add(c, KIND(RESPONDERS_CHANGED), false);
-        m->step = (uint32_t)i + 1;
-        m->before = gone;
-        m->n_before = n_gone;
-        m->after = come;
-        m->n_after = n_come;
-    }
-    compare_fields(c);
+    const Wf__Policy *p = (Wf__Policy *)c->is->thing;
+    for (size_t i = 0; i < MAX(c->was->n_steps, p->n_steps); i++)
+        if ((m = compare_step(c, i, i < p->n_steps && p->steps[i]->round_robin)))
+            m->step = (uint32_t)i + 1;
+    if ((m = compare_fields(c)))
+        name_difference(c, m, paged_by(c->was), paged_by(c->is));
 }
 
 // --- services and routes ---
 
-static bool reaches_somebody(const struct wf_survey *s, const struct wf_surveyed *policy,
-                             wf_unix_ms at, wf_unix_ms *until)
+static bool reaches_somebody(const struct wf_surveyed *policy, wf_unix_ms at, wf_unix_ms *until)
 {
-    for (size_t i = 0; i < ((Wf__Policy *)policy->thing)->n_steps; i++) {
+    for (size_t i = 0; i < policy->n_steps; i++) {
         const struct wf_surveyed_step *step = &policy->steps[i];
-        for (size_t k = 0; k < step->people.n; k++) {
-            const struct wf_surveyed *user = wf_survey_find(s, "user", step->people.user[k]);
-            if (user && !user->fault)
+        for (size_t k = 0; k < step->n_people; k++)
+            if (!step->people[k]->fault)
                 return true;
-        }
-        for (size_t k = 0; k < step->n_schedules; k++) {
-            const struct wf_surveyed *schedule = wf_survey_find(s, "schedule", step->schedules[k]);
-            if (schedule && wf_coverage_at(schedule->coverage, at, until) & schedule->pageable)
+        for (size_t k = 0; k < step->n_schedules; k++)
+            if (wf_coverage_at(step->schedules[k]->coverage, at, until) &
+                step->schedules[k]->pageable)
                 return true;
-        }
     }
     return false;
 }
@@ -274,18 +387,19 @@ static const struct wf_surveyed *policy_at(const struct wf_survey *s, struct des
     return item;
 }
 
-// True if the alerts that went to `from` reach nobody at `to`, at some time.
+// Reports if the alerts that went to `from` reach nobody at `to`, at some time. True if that is so all
+// the time, which makes other entries about them needless.
 static bool find_unpageable(struct comparison *c, struct destination from, struct destination to)
 {
     Wf__ConsequenceCause old_cause, cause;
     const struct wf_surveyed *was = policy_at(c->before, from, &old_cause);
     const struct wf_surveyed *is = policy_at(c->after, to, &cause);
-    wf_unix_ms end = c->op->time + WF_PREVIEW_DAYS * DAY_MS;
+    wf_unix_ms end = c->after->horizon;
     bool added = old_cause == CAUSE(DELETED);
 
-    // Self-monitoring without a policy pages the admins.
+    // Self-monitoring without a policy pages the admins: see compare_settings().
     if ((!was && !added) || cause == CAUSE(DELETED) || (added && cause == CAUSE(SHADOW_MODE)) ||
-        (cause == CAUSE(NO_POLICY) && strcmp(to.service, WF_OWNERS_SERVICE) == 0))
+        ((!is || is->n_steps == 0) && strcmp(to.service, WF_OWNERS_SERVICE) == 0))
         return false;
     char *pair = wf_arena_printf(c->op->arena, "%s %s", was ? was->name : "", is ? is->name : "");
     struct wf_period *lost = g_hash_table_lookup(c->losses, pair);
@@ -300,15 +414,47 @@ static bool find_unpageable(struct comparison *c, struct destination from, struc
     m->cause = cause;
     m->unpageable = true;
     set_period(c, m, *lost, end);
-    return true;
+    return !is || (!m->starts_at && !m->ends_at);
+}
+
+// Reports a changed rule, with the people who get its alerts if their policy is another one.
+static Wf__Consequence *compare_destinations(struct comparison *c, struct destination from,
+                                             struct destination to)
+{
+    Wf__ConsequenceCause unused;
+    Wf__Consequence *m = find_rule_change(c);
+    const struct wf_surveyed *was = m ? policy_at(c->before, from, &unused) : NULL;
+    const struct wf_surveyed *is = m ? policy_at(c->after, to, &unused) : NULL;
+
+    if (is && (!was || strcmp(was->name, is->name) != 0))
+        name_difference(c, m, paged_by(was), paged_by(is));
+    return m;
 }
 
 static void compare_service(struct comparison *c)
 {
     struct destination own = {c->is ? c->is->name : c->was->name, ""};
 
-    if (!find_unpageable(c, own, own) && c->was)
-        compare_rule(c);
+    if (find_unpageable(c, own, own) ||
+        (!c->was && !c->after->routes_by_label && strcmp(own.service, WF_OWNERS_SERVICE) != 0))
+        return;
+    Wf__Consequence *m = compare_destinations(c, own, own);
+    if (!c->was || !c->is)
+        return;
+    if (m && wf_field_flag(c->is->thing, "shadow") && !wf_field_flag(c->was->thing, "shadow"))
+        m->cause = CAUSE(SHADOW_MODE);
+    compare_step(c, 0, false);
+}
+
+static void compare_settings(struct comparison *c)
+{
+    if (c->was->fault || !c->is->fault) {
+        compare_step(c, 0, false);
+        return;
+    }
+    Wf__Consequence *m = add(c, KIND(SERVICE_UNPAGEABLE), true);
+    m->cause = c->is->fault;
+    m->unpageable = true;
 }
 
 // Without the route, its alerts stay with the service that they arrive at.
@@ -326,8 +472,10 @@ static void compare_route(struct comparison *c)
     // Otherwise the destination's own entry says it.
     bool own_path = *from.policy || *to.policy || strcmp(from.service, to.service) != 0;
 
-    if (!own_path || !find_unpageable(c, from, to))
+    if (!own_path)
         compare_rule(c);
+    else if (!find_unpageable(c, from, to))
+        compare_destinations(c, from, to);
 }
 
 // --- ways in and out ---
@@ -345,22 +493,47 @@ static void compare_source(struct comparison *c)
     } else if (c->was && c->is) {
         struct destination from = {wf_field_text(c->was->thing, "service"), ""};
         struct destination to = {wf_field_text(c->is->thing, "service"), ""};
-        if (strcmp(from.service, to.service) == 0 || !find_unpageable(c, from, to))
+        if (strcmp(from.service, to.service) == 0)
             compare_fields(c);
+        else if (!find_unpageable(c, from, to))
+            compare_destinations(c, from, to);
     }
+}
+
+static bool loses_scope(const Wf__RoutingKey *was, const Wf__RoutingKey *is)
+{
+    for (size_t i = 0; i < was->n_scopes; i++) {
+        bool kept = false;
+        for (size_t k = 0; k < is->n_scopes; k++)
+            kept |= strcmp(was->scopes[i], is->scopes[k]) == 0;
+        if (!kept)
+            return true;
+    }
+    return false;
 }
 
 static void compare_key(struct comparison *c)
 {
-    Wf__RoutingKey *key = c->was ? (Wf__RoutingKey *)c->was->thing : NULL;
+    Wf__RoutingKey *was = c->was ? (Wf__RoutingKey *)c->was->thing : NULL;
+    const Wf__RoutingKey *is = c->is ? (Wf__RoutingKey *)c->is->thing : NULL;
+    unsigned first = c->found->len;
 
-    if (!key || (c->is && strcmp(key->service, wf_field_text(c->is->thing, "service")) == 0))
+    if (!was)
         return;
-    bool in_use = !c->is && key->last_used_at;
-    Wf__Consequence *m = add(c, c->is ? KIND(RULES_CHANGED) : KIND(KEY_STOPS), in_use);
-    m->resource = key->id;
-    m->key = key;
-    m->unpageable = in_use;
+    bool used = was->last_used_at != NULL;
+    if (!is)
+        add(c, KIND(KEY_STOPS), used)->unpageable = used;
+    else if (loses_scope(was, is))
+        add_field(c, add(c, KIND(KEY_STOPS), used), "scopes");
+    if (is && strcmp(was->service, is->service) != 0 &&
+        !find_unpageable(c, (struct destination){was->service, ""},
+                         (struct destination){is->service, ""}))
+        add_field(c, add(c, KIND(RULES_CHANGED), false), "service");
+    for (unsigned i = first; i < c->found->len; i++) {
+        Wf__Consequence *m = c->found->pdata[i];
+        m->resource = was->id; // the item's name is the hash of the secret
+        m->key = was;
+    }
 }
 
 static void compare_channel(struct comparison *c)
@@ -382,11 +555,14 @@ static void compare_item(struct comparison *c)
         {"hotline", compare_source},     {"mailbox", compare_source},
         {"heartbeat", compare_source},   {"probe", compare_source},
         {"vital", compare_source},       {"integration", compare_key},
-        {"channel", compare_channel},
+        {"channel", compare_channel},    {"team", compare_team},
+        {"settings", compare_settings},
     };
 
     if (c->was && c->was->secrets > (c->is ? c->is->secrets : 0))
         add(c, KIND(SECRET_LOST), true);
+    if (c->was && c->is && c->is->suspended && !c->was->suspended)
+        add(c, KIND(SUSPENDED), true);
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         if (strcmp(kinds[i].kind, (c->is ? c->is : c->was)->kind) == 0)
             kinds[i].compare(c);
@@ -401,25 +577,26 @@ static int by_importance(const void *a, const void *b)
                                       : strcmp(x->resource, y->resource);
 }
 
-void wf_consequences_find(struct wf_op *op, const struct wf_survey *before,
-                          const struct wf_survey *after, Wf__PreviewChangesResponse *out)
+GPtrArray *wf_consequences_find(struct wf_op *op, const struct wf_survey *before,
+                                const struct wf_survey *after, const struct wf_state_limit *limit)
 {
     g_autoptr(GHashTable) losses = g_hash_table_new(g_str_hash, g_str_equal);
-    struct comparison c = {op, before, after, .losses = losses, .out = out};
+    struct comparison c = {op, before, after, .losses = losses, .found = g_ptr_array_new()};
+    GTreeNode *n;
 
-    for (GTreeNode *n = g_tree_node_first(before->items); n; n = g_tree_node_next(n)) {
+    for (n = g_tree_node_first(before->items); n && !limit->over(limit->ctx);
+         n = g_tree_node_next(n)) {
         c.was = g_tree_node_value(n);
         c.is = wf_survey_find(after, c.was->kind, c.was->name);
         compare_item(&c);
     }
     c.was = NULL;
-    for (GTreeNode *n = g_tree_node_first(after->items); n; n = g_tree_node_next(n)) {
+    for (n = g_tree_node_first(after->items); n && !limit->over(limit->ctx);
+         n = g_tree_node_next(n)) {
         c.is = g_tree_node_value(n);
         if (!wf_survey_find(before, c.is->kind, c.is->name))
             compare_item(&c);
     }
-    for (size_t i = 0; i < out->n_consequences; i++)
-        out->unpageable |= out->consequences[i]->unpageable;
-    if (out->n_consequences > 0)
-        qsort(out->consequences, out->n_consequences, sizeof *out->consequences, by_importance);
+    g_ptr_array_sort(c.found, by_importance);
+    return c.found;
 }

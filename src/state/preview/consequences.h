@@ -5,8 +5,9 @@
 
 #include "state/preview/survey.h"
 
-// Adds them to out, without descriptions. They are in op's arena, and point into both surveys.
-void wf_consequences_find(struct wf_op *op, const struct wf_survey *before,
-                          const struct wf_survey *after, Wf__PreviewChangesResponse *out);
+// Returns a new array of Consequence, the most severe first. The entries are in op's arena, and
+// point into the surveys. The list is incomplete if the limit is over afterwards.
+GPtrArray *wf_consequences_find(struct wf_op *op, const struct wf_survey *before,
+                                const struct wf_survey *after, const struct wf_state_limit *limit);
 
 #endif

@@ -4,16 +4,20 @@
 #include <string.h>
 
 #include "base/limits/previews.h"
-#include "pager/delivery/channel.h"
 #include "pager/delivery/provider_forms.h"
 #include "proto/fields.h"
 #include "proto/names.h"
+#include "proto/time.h"
+#include "state/auth/grants.h"
+#include "state/core/ownership.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/commanders.h"
+#include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/low_urgency.h"
 #include "state/paging/hotlines/hotline.h"
 #include "state/paging/rules/policy.h"
+#include "state/paging/rules/risks.h"
 
 #define CAUSE(name) WF__CONSEQUENCE_CAUSE__##name
 
@@ -22,8 +26,20 @@ struct surveyor {
     struct wf_op *op;
     const Wf__ListProviderKindsResponse *forms;
     int64_t channels; // a bit for each that has a usable provider
-    size_t shifts;
+    const struct wf_state_limit *limit;
 };
+
+int wf_preview_check_limit(const struct wf_state_limit *limit, struct wf_err *err)
+{
+    return limit->over(limit->ctx) ? wf_fail(err, WF_DEADLINE_EXCEEDED,
+                                             "the dry run took too long: try fewer changes at once")
+                                   : WF_OK;
+}
+
+static bool may_go_on(const struct surveyor *v)
+{
+    return v->s->arena.total <= WF_PREVIEW_SURVEY_BYTES && !v->limit->over(v->limit->ctx);
+}
 
 static int by_kind_and_name(const void *a, const void *b)
 {
@@ -64,6 +80,8 @@ static void survey_provider(struct surveyor *v, struct wf_surveyed *item)
 {
     const Wf__Provider *p = (Wf__Provider *)item->thing;
 
+    item->suspended |=
+        wf_orphaned(&v->op->s->db, wf_grant_id(v->op->arena, WF_GRANT_SECRET, p->name));
     if (!item->fault && item->secrets == 0 && needs_secret(v, p))
         item->fault = CAUSE(NO_SECRET);
     if (item->fault)
@@ -77,6 +95,20 @@ static void survey_mailbox(struct surveyor *v, struct wf_surveyed *item)
     (void)v;
     if (!item->fault && item->secrets == 0)
         item->fault = CAUSE(NO_SECRET);
+}
+
+static void survey_monitor(struct surveyor *v, struct wf_surveyed *item)
+{
+    (void)v;
+    if (!*wf_field_text(item->thing, "service"))
+        item->fault = CAUSE(DISABLED);
+    if (!item->fault && item->secrets == 0 && wf_field_flag(item->thing, "authenticated"))
+        item->fault = CAUSE(NO_SECRET);
+}
+
+static void survey_route(struct surveyor *v, struct wf_surveyed *item)
+{
+    v->s->routes_by_label |= *((Wf__Route *)item->thing)->to_label != '\0';
 }
 
 static void survey_hotline(struct surveyor *v, struct wf_surveyed *item)
@@ -93,7 +125,10 @@ static void survey_schedule(struct surveyor *v, struct wf_surveyed *item)
     const struct wf_coverage *c = wf_shifts_evaluate(v->op, &v->s->arena, item->name);
 
     item->coverage = c;
-    v->shifts += c->shifts.n;
+    for (wf_unix_ms at = v->op->time, until; at < v->s->horizon; at = until) {
+        until = v->s->horizon;
+        item->soon_on_call |= wf_coverage_at(c, at, &until);
+    }
     for (unsigned i = 0; i < c->n_names; i++) {
         const struct wf_surveyed *user = wf_survey_find(v->s, "user", c->names[i]);
         if (user && !user->fault)
@@ -101,37 +136,45 @@ static void survey_schedule(struct surveyor *v, struct wf_surveyed *item)
     }
 }
 
-static void use_people(struct wf_survey *s, const char *const *names, size_t n)
+// Appends the items of those names that exist to a list with enough room.
+static void look_up(const struct wf_survey *s, const char *kind, const char *const *names, size_t n,
+                    struct wf_surveyed **list, size_t *len)
 {
-    for (size_t i = 0; i < n; i++) {
-        struct wf_surveyed *user = wf_survey_find(s, "user", names[i]);
+    for (size_t i = 0; i < n; i++)
+        if ((list[*len] = wf_survey_find(s, kind, names[i])))
+            ++*len;
+}
+
+static void use_schedule(const struct wf_survey *s, struct wf_surveyed *schedule)
+{
+    for (unsigned i = 0; !schedule->in_use && i < schedule->coverage->n_names; i++) {
+        struct wf_surveyed *user = wf_survey_find(s, "user", schedule->coverage->names[i]);
         if (user)
             user->in_use = true;
     }
+    schedule->in_use = true;
 }
 
 static void survey_step(struct surveyor *v, Wf__PolicyStep step, struct wf_surveyed_step *out)
 {
-    struct wf_arena *a = &v->s->arena;
+    struct wf_arena *keep = &v->s->arena;
     struct wf_db *db = &v->op->s->db;
+    const char *rotations[WF_COMMANDER_SCHEDULES_MAX];
+    size_t n = step.commanders ? wf_commander_schedules(db, v->op->arena, rotations) : 0;
+    struct wf_chosen people = {0};
 
-    out->schedules =
-        wf_arena_calloc(a, step.n_schedules + WF_COMMANDER_SCHEDULES_MAX, sizeof *out->schedules);
-    out->n_schedules = step.commanders ? wf_commander_schedules(db, a, out->schedules) : 0;
-    for (size_t i = 0; i < step.n_schedules; i++)
-        out->schedules[out->n_schedules++] = step.schedules[i];
+    out->schedules = wf_arena_calloc(keep, step.n_schedules + n + 1, sizeof *out->schedules);
+    look_up(v->s, "schedule", rotations, n, out->schedules, &out->n_schedules);
+    look_up(v->s, "schedule", step.schedules, step.n_schedules, out->schedules, &out->n_schedules);
+    for (size_t i = 0; i < out->n_schedules; i++)
+        use_schedule(v->s, out->schedules[i]);
     step.n_schedules = 0;
     step.commanders = false;
-    wf_step_people(db, a, &step, v->op->time, &out->people);
-    use_people(v->s, out->people.user, out->people.n);
-    v->shifts += out->people.n;
-    for (size_t i = 0; i < out->n_schedules; i++) {
-        struct wf_surveyed *schedule = wf_survey_find(v->s, "schedule", out->schedules[i]);
-        if (schedule && !schedule->in_use) {
-            schedule->in_use = true;
-            use_people(v->s, schedule->coverage->names, schedule->coverage->n_names);
-        }
-    }
+    wf_step_people(db, v->op->arena, &step, v->op->time, &people);
+    out->people = wf_arena_calloc(keep, people.n + 1, sizeof *out->people);
+    look_up(v->s, "user", people.user, people.n, out->people, &out->n_people);
+    for (size_t i = 0; i < out->n_people; i++)
+        out->people[i]->in_use = true;
 }
 
 static void survey_policy(struct surveyor *v, struct wf_surveyed *item)
@@ -139,34 +182,81 @@ static void survey_policy(struct surveyor *v, struct wf_surveyed *item)
     const Wf__Policy *p = (Wf__Policy *)item->thing;
 
     item->steps = wf_arena_calloc(&v->s->arena, p->n_steps + 1, sizeof *item->steps);
+    item->n_steps = p->n_steps;
     for (size_t i = 0; i < p->n_steps; i++)
         survey_step(v, *p->steps[i], &item->steps[i]);
 }
 
+static void set_last_resort(struct wf_survey *s, struct wf_surveyed *item, const char *const *names,
+                            size_t n)
+{
+    struct wf_surveyed_step *step = item->steps = wf_arena_calloc(&s->arena, 1, sizeof *step);
+
+    item->n_steps = 1;
+    step->people = wf_arena_calloc(&s->arena, n + 1, sizeof *step->people);
+    look_up(s, "user", names, n, step->people, &step->n_people);
+    for (size_t i = 0; i < step->n_people; i++)
+        step->people[i]->last_resort = true;
+}
+
+static void survey_service(struct surveyor *v, struct wf_surveyed *item)
+{
+    const char *owner = wf_owner_person(&v->op->s->db, v->op->arena, item->thing);
+
+    set_last_resort(v->s, item, &owner, 1);
+}
+
+static void survey_settings(struct surveyor *v)
+{
+    struct wf_surveyed *item = add(v->s, "settings", "");
+    struct wf_db *db = &v->op->s->db;
+    struct wf_chosen admins = {0};
+    size_t n = 0;
+
+    if (wf_has_schema(v->op, WF_SCHEMA_4))
+        item->secrets =
+            wf_db_int(db, 0, "SELECT length(sealed) > 0 FROM settings_secrets WHERE id = 1", "");
+    if (wf_owners(db, v->op->arena, &admins))
+        return;
+    for (size_t i = 0; i < admins.n; i++) {
+        const struct wf_surveyed *admin = wf_survey_find(v->s, "user", admins.user[i]);
+        if (admin && !admin->fault)
+            admins.user[n++] = admins.user[i];
+    }
+    set_last_resort(v->s, item, admins.user, n);
+    item->fault = n > 0 ? CAUSE(UNSPECIFIED) : CAUSE(NO_RESPONDER);
+}
+
 // In this order, because each kind may look up the users and the kinds before it.
+#define OF(kind_) .name = #kind_, .kind = &wf_kind_##kind_
 static const struct surveyed_kind {
     const char *name;
     const struct wf_kind *kind;
     void (*survey)(struct surveyor *v, struct wf_surveyed *item);
     const char *count_secrets;
-} providers = {"provider", &wf_kind_provider, survey_provider,
-               "SELECT length(sealed) > 0 FROM providers WHERE name = ?"},
+    enum wf_grant_kind grant; // if a suspension stops the resource, or a part of it
+} providers = {OF(provider), .survey = survey_provider, .grant = WF_GRANT_PROVIDER,
+               .count_secrets = "SELECT length(sealed) > 0 FROM providers WHERE name = ?"},
   kinds[] = {
-      {"schedule", &wf_kind_schedule, survey_schedule, NULL},
-      {"policy", &wf_kind_policy, survey_policy, NULL},
-      {"service", &wf_kind_service, NULL, NULL},
-      {"route", &wf_kind_route, NULL, NULL},
-      {"silence", &wf_kind_silence, NULL, NULL},
-      {"holiday_calendar", &wf_kind_holiday_calendar, NULL, NULL},
-      {"heartbeat", &wf_kind_heartbeat, NULL, NULL},
-      {"vital", &wf_kind_vital, NULL, NULL},
-      {"hotline", &wf_kind_hotline, survey_hotline, NULL},
-      {"mailbox", &wf_kind_mailbox, survey_mailbox,
-       "SELECT length(sealed) > 0 FROM mailboxes WHERE name = ?"},
-      {"probe", &wf_kind_probe, NULL, "SELECT count(*) FROM probe_credentials WHERE name = ?"},
-      {"webhook", &wf_kind_webhook, NULL, "SELECT count(*) FROM webhook_secrets WHERE webhook = ?"},
-      {"primary_pager", &wf_kind_primary_pager, NULL,
-       "SELECT count(*) FROM primary_secrets WHERE pager = ?"},
+      {OF(team)},
+      {OF(schedule), .survey = survey_schedule},
+      {OF(policy), .survey = survey_policy},
+      {OF(service), .survey = survey_service},
+      {OF(route), .survey = survey_route},
+      {OF(silence)},
+      {OF(holiday_calendar)},
+      {OF(heartbeat), .survey = survey_monitor},
+      {OF(vital), .survey = survey_monitor},
+      {OF(hotline), .survey = survey_hotline},
+      {OF(stakeholder), .grant = WF_GRANT_STAKEHOLDER},
+      {OF(mailbox), .survey = survey_mailbox,
+       .count_secrets = "SELECT length(sealed) > 0 FROM mailboxes WHERE name = ?"},
+      {OF(probe), .survey = survey_monitor,
+       .count_secrets = "SELECT count(*) FROM probe_credentials WHERE name = ?"},
+      {OF(webhook), .grant = WF_GRANT_WEBHOOK,
+       .count_secrets = "SELECT count(*) FROM webhook_secrets WHERE webhook = ?"},
+      {OF(primary_pager), .grant = WF_GRANT_PRIMARY_PAGER,
+       .count_secrets = "SELECT count(*) FROM primary_secrets WHERE pager = ?"},
 };
 
 static void survey_kind(struct surveyor *v, const struct surveyed_kind *k)
@@ -175,36 +265,40 @@ static void survey_kind(struct surveyor *v, const struct surveyed_kind *k)
     struct wf_db *db = &v->op->s->db;
     ProtobufCMessage *thing;
 
-    for (const char *name = ""; v->shifts <= WF_PREVIEW_SHIFTS &&
-                                (name = wf_thing_after(db, a, k->kind, name)) &&
+    for (const char *name = ""; may_go_on(v) && (name = wf_thing_after(db, a, k->kind, name)) &&
                                 (thing = wf_thing_find(db, a, k->kind, name));) {
+        struct wf_arena_mark mark = wf_arena_here(v->op->arena);
         struct wf_surveyed *item = add(v->s, k->name, name);
         item->thing = thing;
         item->secrets = k->count_secrets ? wf_db_int(db, 0, k->count_secrets, "s", name) : 0;
+        item->suspended = k->grant && wf_orphaned(db, wf_grant_id(v->op->arena, k->grant, name));
         if (wf_field_flag(thing, "disabled") || wf_field_flag(thing, "paused"))
             item->fault = CAUSE(DISABLED);
         if (k->survey)
             k->survey(v, item);
+        wf_arena_back(v->op->arena, mark);
     }
 }
 
 // Any contact method stands in for one whose providers are gone.
-static Wf__ConsequenceCause fault_of_user(struct surveyor *v, const char *user)
+static void survey_responder(struct surveyor *v, struct wf_surveyed *user)
 {
     struct wf_db *db = &v->op->s->db;
-    struct wf_arena *a = v->op->arena;
+    g_autoptr(GString) rules = g_string_new("");
     Wf__Contact *contacts[WF_CONTACTS_MAX];
-    int64_t channels = 0;
+    size_t n = wf_contacts_with_fallback(db, v->op->arena, user->name, contacts);
 
-    if (!wf_user_responds(db, user))
-        return CAUSE(NO_ROLE);
-    if (!wf_contacts_reach(db, a, user, WF__URGENCY__HIGH))
-        return CAUSE(NO_CONTACT_METHOD);
-    for (size_t i = 0, n = wf_contacts_of(db, a, user, contacts); i < n; i++)
-        channels |= INT64_C(1) << contacts[i]->channel;
-    if (channels & wf_channels_quiet())
-        channels &= ~wf_low_only_channels(db, a, user);
-    return channels & v->channels ? CAUSE(UNSPECIFIED) : CAUSE(NO_PROVIDER);
+    for (size_t i = 0; i < n; i++)
+        for (size_t k = 0; k < contacts[i]->n_rules; k++) {
+            const Wf__ContactRule *r = contacts[i]->rules[k];
+            g_string_append_printf(rules, "%d %d %lld,", (int)contacts[i]->channel, (int)r->urgency,
+                                   r->after ? (long long)wf_duration_ms(r->after) : 0);
+        }
+    user->rules = wf_arena_text(&v->s->arena, rules->str);
+    if (!wf_contacts_have_rule((const Wf__Contact *const *)contacts, n, WF__URGENCY__HIGH))
+        user->fault = CAUSE(NO_CONTACT_METHOD);
+    else if (!(wf_urgent_channels(db, v->op->arena, user->name) & v->channels))
+        user->fault = CAUSE(NO_PROVIDER);
 }
 
 static void survey_users(struct surveyor *v)
@@ -214,11 +308,16 @@ static void survey_users(struct surveyor *v)
 
     while (wf_db_next(db, q))
         add(v->s, "user", wf_db_text(q, 0))->fault = CAUSE(DELETED);
-    q = wf_db_query(db, "SELECT name FROM users WHERE name > ''", "");
+    q = wf_db_query(db, "SELECT name, kind, role FROM users WHERE name > ''", "");
     while (wf_db_next(db, q)) {
         struct wf_arena_mark mark = wf_arena_here(v->op->arena);
         struct wf_surveyed *user = add(v->s, "user", wf_db_text(q, 0));
-        user->fault = fault_of_user(v, user->name);
+        user->sends_alerts = sqlite3_column_int(q, 1) == WF__ACTOR_KIND__SERVICE &&
+                             sqlite3_column_int(q, 2) != WF__ROLE__VIEWER;
+        if (wf_user_responds(db, user->name))
+            survey_responder(v, user);
+        else
+            user->fault = CAUSE(NO_ROLE);
         wf_arena_back(v->op->arena, mark);
     }
 }
@@ -239,28 +338,29 @@ static void survey_keys(struct wf_survey *s, struct wf_db *db)
     }
 }
 
-int wf_survey_take(struct wf_survey *s, struct wf_op *op, struct wf_err *err)
+int wf_survey_take(struct wf_survey *s, struct wf_op *op, const struct wf_state_limit *limit,
+                   struct wf_err *err)
 {
-    struct surveyor v = {.s = s, .op = op};
+    struct surveyor v = {.s = s, .op = op, .limit = limit};
     struct wf_db *db = &op->s->db;
 
     wf_arena_init_sure(&s->arena);
     s->items = g_tree_new(by_kind_and_name);
+    s->horizon = op->time + WF_PREVIEW_DAYS * (24 * 3600 * 1000LL);
     v.forms = wf_provider_forms(&s->arena);
     survey_kind(&v, &providers);
     survey_users(&v);
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         survey_kind(&v, &kinds[i]);
     survey_keys(s, db);
-    if (wf_has_schema(op, WF_SCHEMA_4))
-        add(s, "settings", "")->secrets =
-            wf_db_int(db, 0, "SELECT length(sealed) > 0 FROM settings_secrets WHERE id > 0", "");
-    if (v.shifts > WF_PREVIEW_SHIFTS)
+    survey_settings(&v);
+    if (s->arena.total > WF_PREVIEW_SURVEY_BYTES)
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY,
-                              "cannot work out the consequences: all schedules and policies have "
-                              "more than %d shifts and responders. Use longer shifts",
-                              WF_PREVIEW_SHIFTS);
-    return wf_db_fault(db, err);
+                              "the configuration is too large for a dry run: its resources and "
+                              "shifts need more than %zu MiB",
+                              WF_PREVIEW_SURVEY_BYTES >> 20);
+    int rc = wf_db_fault(db, err);
+    return rc == WF_OK ? wf_preview_check_limit(limit, err) : rc;
 }
 
 void wf_survey_free(struct wf_survey *s)

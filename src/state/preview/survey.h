@@ -13,30 +13,48 @@
 #include "watchfire/v1/preview.pb-c.h"
 
 struct wf_surveyed_step {
-    struct wf_chosen people; // without those of its schedules
-    const char **schedules;  // with the commander rotations
-    size_t n_schedules;
+    struct wf_surveyed **people;    // without those of its schedules
+    struct wf_surveyed **schedules; // with the commander rotations
+    size_t n_people, n_schedules;
 };
 
-// A resource, a user, an integration key or a channel.
+// A resource, a user, an integration key, a channel or the settings.
 struct wf_surveyed {
     const char *kind, *name;    // as in Consequence
     ProtobufCMessage *thing;    // NULL for users, channels and the settings
     Wf__ConsequenceCause fault; // why it does not work, if it does not
     int64_t secrets;
-    bool in_use;                        // a user or schedule that an escalation policy pages
-    const struct wf_coverage *coverage; // of a schedule
-    struct wf_surveyed_step *steps;     // of a policy
-    wf_people pageable;                 // of a schedule's users
+    bool suspended;
+    bool in_use; // a user or schedule that an escalation policy pages
+
+    // Of a user.
+    bool last_resort;  // is paged as a service's owner, or for self-monitoring
+    bool sends_alerts; // is a service account with a role for that
+    const char *rules; // their contact methods' channels and rules, for comparison
+
+    // Of a schedule.
+    const struct wf_coverage *coverage;
+    wf_people pageable, soon_on_call; // soon: within WF_PREVIEW_DAYS
+
+    // Of a policy. The one step of a service is its owner, and that of the settings has the admins
+    // who can be paged, unless self-monitoring has a policy.
+    struct wf_surveyed_step *steps;
+    size_t n_steps;
 };
 
 struct wf_survey {
     struct wf_arena arena;
-    GTree *items; // of struct wf_surveyed, by kind and name
+    GTree *items;         // of struct wf_surveyed, by kind and name
+    wf_unix_ms horizon;   // WF_PREVIEW_DAYS ahead
+    bool routes_by_label; // so a new service can get existing senders' alerts
 };
 
+// Fails if the dry run must stop.
+int wf_preview_check_limit(const struct wf_state_limit *limit, struct wf_err *err);
+
 // Call wf_survey_free() afterwards, also after an error.
-int wf_survey_take(struct wf_survey *s, struct wf_op *op, struct wf_err *err);
+int wf_survey_take(struct wf_survey *s, struct wf_op *op, const struct wf_state_limit *limit,
+                   struct wf_err *err);
 void wf_survey_free(struct wf_survey *s);
 
 // An integration key is found by the hash of its secret. NULL if there is no such item.

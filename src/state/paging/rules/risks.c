@@ -70,17 +70,17 @@ static int count_providers(struct survey *s, int64_t channels, const char **name
     return n;
 }
 
-static int64_t channels_of(struct survey *s, const char *user)
+int64_t wf_urgent_channels(struct wf_db *db, struct wf_arena *a, const char *user)
 {
-    struct wf_arena_mark mark = wf_arena_here(s->a);
+    struct wf_arena_mark mark = wf_arena_here(a);
     Wf__Contact *all[WF_CONTACTS_MAX];
     int64_t channels = 0;
 
-    for (size_t i = 0, n = wf_contacts_of(s->db, s->a, user, all); i < n; i++)
+    for (size_t i = 0, n = wf_contacts_of(db, a, user, all); i < n; i++)
         channels |= INT64_C(1) << all[i]->channel;
     if (channels & wf_channels_quiet())
-        channels &= ~wf_low_only_channels(s->db, s->a, user);
-    wf_arena_back(s->a, mark);
+        channels &= ~wf_low_only_channels(db, a, user);
+    wf_arena_back(a, mark);
     return channels;
 }
 
@@ -104,7 +104,7 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
                                      : "has left, or is no responder"));
         return;
     }
-    int64_t channels = channels_of(s, user);
+    int64_t channels = wf_urgent_channels(s->db, s->a, user);
     int n = count_providers(s, channels & ~wf_channels_quiet(), &only);
     if (n == 0)
         n = count_providers(s, channels, &only);

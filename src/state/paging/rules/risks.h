@@ -29,6 +29,9 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
 // True if only providers name the schedule. It times their tests, and has gaps on purpose.
 bool wf_schedule_only_tests(struct wf_db *db, const char *schedule);
 
+// Returns the channels on which an urgent page can reach the user: bit 1 for channel 1.
+int64_t wf_urgent_channels(struct wf_db *db, struct wf_arena *a, const char *user);
+
 // True if the user has no contact method for urgent pages, or no provider sends to any of them.
 bool wf_user_unreachable(struct wf_db *db, struct wf_arena *a, const char *user);
 

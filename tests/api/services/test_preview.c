@@ -1,0 +1,442 @@
+// SPDX-License-Identifier: Apache-2.0
+// PreviewChanges: each kind of consequence, and what a reviewer can and cannot do with it.
+#include <string.h>
+#include <zlib.h>
+
+#include "api/core/rule.h"
+#include "base/limits/previews.h"
+#include "preview_rig.h"
+#include "proto/names.h"
+#include "proto/previewable.h"
+#include "proto/time.h"
+#include "proto/wire.h"
+
+#define KEY_SECRET "kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk"
+#define NO_POLICY  "'service':{'name':'shop'},'updateMask':'policy'"
+
+// Entries read "gap ops", with "!" for a warning and "*" for unpageable, or "REASON field".
+static const char *summary(const Wf__PreviewChangesResponse *r)
+{
+    const char *all = "";
+
+    for (size_t i = 0; i < r->n_consequences; i++) {
+        const Wf__Consequence *c = r->consequences[i];
+        all = TEXT("%s%s%s %s%s%s", all, i ? ", " : "",
+                   c->refusal ? c->refusal->reason
+                              : wf_enum_name(&wf__consequence_kind__descriptor, (int)c->kind),
+                   c->refusal     ? c->refusal->field
+                   : *c->resource ? c->resource
+                                  : c->resource_kind,
+                   c->severity == WF__CONSEQUENCE_SEVERITY__WARNING ? "!" : "",
+                   c->unpageable ? "*" : "");
+    }
+    return all;
+}
+#define expect(response, entries) assert_string_equal(summary(response), entries)
+
+static Wf__PreviewChangesResponse *preview_both(const char *first, const char *second)
+{
+    return preview(TEXT("'asAdmin':true,'calls':[%s,%s]", first, second));
+}
+
+static const char *rotation(const char *users, int first_day)
+{
+    return TEXT(
+        "'schedule':{'name':'ops','manager':'ricardo','timeZone':'UTC','layers':[{'users':[%s],"
+        "'unit':'TURN_UNIT_WEEK','firstHandover':'%s'}]}",
+        users, local_time(first_day * DAY_MS));
+}
+
+static const char *change(const char *action, const char *resource)
+{
+    return TEXT("{'config':{'action':'CONFIG_ACTION_%s',%s}}", action, resource);
+}
+
+static const char *period(int from_day, int until_day)
+{
+    return TEXT("'startsAt':'%s','endsAt':'%s'", timestamp(from_day * DAY_MS),
+                timestamp(until_day * DAY_MS));
+}
+
+static void gaps_and_handoffs(void **state)
+{
+    (void)state;
+    Wf__PreviewChangesResponse *r =
+        preview_call("Schedule/UpdateSchedule", rotation("'bo','cy'", 4));
+    expect(r, "service_unpageable shop!*, gap ops!*, shifts_changed ops");
+    assert_true(r->unpageable && r->shift_report);
+    assert_null(r->consequences[1]->starts_at);
+    assert_int_equal(wf_timestamp_ms(r->consequences[1]->ends_at), rig.began + 4 * DAY_MS);
+    expect(
+        preview(TEXT("'asAdmin':true,'changes':[%s]", change("UPDATED", rotation("'bo','cy'", 4)))),
+        summary(r));
+
+    r = preview_call("Schedule/UpdateSchedule", rotation("'di'", -2));
+    expect(r, "immediate_handoff ops!");
+    assert_string_equal(r->consequences[0]->description,
+                        "di will be on call in schedule ops immediately, instead of bo.");
+    assert_false(r->unpageable);
+}
+
+static void existing_problems_are_not_listed(void **state)
+{
+    (void)state;
+    must("Schedule/UpdateSchedule", rotation("'bo','cy'", 4));
+    must("Provider/DeleteProvider", "'name':'push'");
+    expect(preview(""), "");
+    expect(preview_call("Schedule/UpdateSchedule", "'schedule':{'name':'ops','displayName':'Ops'}"),
+           "");
+    expect(preview_call("Service/RenameService", "'name':'shop','newName':'store'"), "");
+}
+
+static void lost_overrides(void **state)
+{
+    (void)state;
+    must("Schedule/CreateOverride",
+         TEXT("'override':{'schedule':'ops','user':'di','insteadOf':'cy',%s}", period(6, 7)));
+    expect(preview_call("Schedule/UpdateSchedule", rotation("'bo'", -2)),
+           "override_lost ops!, shifts_changed ops");
+    must("Schedule/UpdateSchedule",
+         TEXT("'schedule':{'name':'ops','temporary':{%s,'layers':[{'users':['di'],"
+              "'unit':'TURN_UNIT_DAY','firstHandover':'%s'}]}}",
+              period(1, 2), local_time(0)));
+    expect(preview(TEXT("'changes':[%s]", change("UPDATED", rotation("'bo','cy'", -2)))),
+           "override_lost ops!, shifts_changed ops");
+    assert_has(rig.answer, "The temporary rotation in schedule ops");
+}
+
+static void people_and_services(void **state)
+{
+    (void)state;
+    expect(preview_call("Access/GrantRole", "'name':'bo','role':'ROLE_VIEWER'"),
+           "service_unpageable shop!*, user_unpageable bo!*, gap ops!*");
+    expect(preview_call("Access/RevokeRole", "'name':'cy','successor':'di'"),
+           "user_unpageable cy, shifts_changed ops");
+    expect(preview_call("Service/UpdateService", NO_POLICY), "service_unpageable shop!*");
+    expect(preview_call("Service/UpdateService", "'service':{'name':'shop','shadow':true}"),
+           "service_unpageable shop!*");
+    expect(preview_call("Service/UpdateService", "'service':{'name':'shop','manager':'di'}"),
+           "responders_changed shop");
+
+    must("Policy/CreatePolicy", "'policy':{'name':'pair','steps':[{'users':['cy','di']}]}");
+    expect(preview_call("Service/UpdateService", "'service':{'name':'shop','policy':'pair'}"),
+           "rules_changed shop");
+    assert_has(rig.answer, "No longer paged: bo. Newly paged: di.");
+    expect(preview_call("Access/RevokeRole", "'name':'di'"), "user_unpageable di!*");
+
+    const char *contact = add_contact("ricardo", "NTFY", "topic-of-ricardo");
+    expect(preview_call("Contact/DeleteContact", TEXT("'contactId':'%s'", contact)),
+           "service_unpageable settings!*, user_unpageable ricardo!*");
+}
+
+static void providers_and_secrets(void **state)
+{
+    (void)state;
+    must("Provider/SetProviderSecret", "'name':'push','secret':'s'");
+    expect(preview_call("Provider/DeleteProvider", "'name':'push'"),
+           "service_unpageable shop!*, user_unpageable bo!*, user_unpageable cy!*, "
+           "user_unpageable di!*, channel_lost ntfy!, secret_lost push!");
+    expect(preview_both(call("Provider/SetProviderSecret", "'name':'push'"),
+                        call("Provider/SetProviderSecret", "'name':'push','secret':'x'")),
+           "");
+
+    const char *login = "'name':'home','username':'u','password':'p'";
+    const char *move = "'probe':{'name':'home','url':'https://b.example.org'}";
+    must("Probe/CreateProbe",
+         "'probe':{'name':'home','service':'shop','url':'https://a.example.org'}");
+    must("Probe/SetProbeCredentials", login);
+    expect(preview_call("Probe/UpdateProbe", move), "secret_lost home!, source_stops home!*");
+    expect(preview_both(call("Probe/UpdateProbe", move), call("Probe/SetProbeCredentials", login)),
+           "rules_changed home");
+}
+
+static void hotlines_mailboxes_and_service_accounts(void **state)
+{
+    (void)state;
+    must("Provider/CreateProvider", "'provider':{'name':'calls','channel':'CHANNEL_VOICE','account'"
+                                    ":'AC1','sender':'+15550100'}");
+    must("Provider/SetProviderSecret", "'name':'calls','secret':'s'");
+    must("Hotline/CreateHotline", "'hotline':{'name':'line','service':'shop','provider':'calls'}");
+    expect(preview_call("Provider/UpdateProvider", "'provider':{'name':'calls','disabled':true}"),
+           "channel_lost voice!, source_stops line!*");
+
+    must("Mailbox/CreateMailbox",
+         "'mailbox':{'name':'box','service':'shop','url':'imaps://a.example.org','account':'a'}");
+    must("Mailbox/SetMailboxSecret", "'name':'box','secret':'s'");
+    expect(preview_call("Mailbox/UpdateMailbox",
+                        "'mailbox':{'name':'box','url':'imaps://b.example.org'}"),
+           "secret_lost box!, source_stops box!*");
+
+    must("Access/GrantRole", "'name':'bot','kind':'ACTOR_KIND_SERVICE','role':'ROLE_RESPONDER'");
+    expect(preview_call("Access/RevokeRole", "'name':'bot'"), "source_stops bot!");
+}
+
+static void integration_keys(void **state)
+{
+    const char *create = "'service':'shop','name':'monitor','secret':'" KEY_SECRET "'";
+    const char *id =
+        ((Wf__CreateRoutingKeyResponse *)must("Service/CreateRoutingKey", create))->key->id;
+    const char *delete = call("Service/DeleteRoutingKey", TEXT("'id':'%s'", id));
+
+    (void)state;
+    expect(preview(TEXT("'calls':[%s]", delete)), TEXT("key_stops %s", id));
+    assert_true(use_key(KEY_SECRET));
+    expect(preview_call("Service/DeleteService", "'name':'shop'"),
+           TEXT("key_stops %s!*, rules_changed shop", id));
+    expect(preview_call("Service/RenameService", "'name':'shop','newName':'store'"), "");
+    expect(preview_both(delete, call("Service/CreateRoutingKey", create)), "");
+    expect(preview_both(delete, call("Service/CreateRoutingKey", "'service':'shop','name':'new'")),
+           TEXT("key_stops %s!*", id));
+    expect(
+        preview_both(delete, call("Service/CreateRoutingKey", "'service':'shop','secret':'short'")),
+        "OUT_OF_RANGE calls[1]");
+}
+
+static void removed_users(void **state)
+{
+    (void)state;
+    must("Access/GrantRole", "'name':'eve','role':'ROLE_ADMIN'");
+    rig.token = add_token("eve", "ADMIN", "");
+    must("Webhook/CreateWebhook", "'webhook':{'name':'out','url':'https://a.example.org'}");
+    rig.token = NULL;
+    expect(preview_call("Access/RevokeRole", "'name':'eve'"), "suspended out!");
+    expect(preview_call("Access/RevokeRole", "'name':'eve','successor':'ricardo'"), "");
+    must("Access/RevokeRole", "'name':'eve'");
+    expect(preview(""), "");
+    expect(preview(TEXT("'changes':[%s]",
+                        change("CREATED", "'user':{'name':'eve','role':'ROLE_ADMIN'}"))),
+           "user_recreated eve!");
+    expect(preview_call("Account/InviteUser", "'name':'eve','role':'ROLE_VIEWER'"),
+           "user_recreated eve!");
+}
+
+static void offboarding_runs_to_its_end(void **state)
+{
+    (void)state;
+    for (int i = 0; i < WF_TRANSFERS_MAX + 1; i++)
+        must("Team/CreateTeam", TEXT("'team':{'name':'t%d','members':['di']}", i));
+    expect(preview_call("Access/RevokeRole", "'name':'di','successor':'bo'"), "user_unpageable di");
+}
+
+static void refusals(void **state)
+{
+    const char *calls = TEXT("'calls':[%s,%s,%s]", call("Policy/DeletePolicy", "'name':'ops'"),
+                             call("Team/CreateTeam", "'team':{'name':'Bad Name'}"),
+                             call("Service/UpdateService", NO_POLICY));
+
+    (void)state;
+    Wf__PreviewChangesResponse *r = preview(calls);
+    expect(r, "STILL_USED calls[0]");
+    assert_int_equal(r->consequences[0]->status_code, WF_FAILED_PRECONDITION);
+    expect(preview(TEXT("'keepGoing':true,%s", calls)),
+           "BAD_NAME calls[1].team.name, service_unpageable shop!*");
+    expect(preview(TEXT("'changes':[%s,%s]", change("CREATED", "'team':{'name':'a'}"),
+                        change("CREATED", "'team':{'name':'Bad Name'}"))),
+           "BAD_NAME changes[1].team.name");
+    expect(preview_call("User/UpdateUser", "'user':{'name':'bo','timeZone':'Europe/Atlantis'}"),
+           "UNKNOWN_TIME_ZONE calls[0]");
+    expect(preview("'calls':[{'method':'TeamService/CreateTeam','request':'/w=='}]"),
+           "MALFORMED calls[0]");
+    assert_null(
+        request("Preview/PreviewChanges", "'calls':[{'method':'ContactService/VerifyContact'}]"));
+    assert_has(rig.answer, "has no dry run");
+}
+
+static void later_calls_see_earlier_changes(void **state)
+{
+    (void)state;
+    expect(preview(TEXT("'changes':[%s],'calls':[%s]", change("UPDATED", rotation("'cy'", 4)),
+                        call("Schedule/UpdateSchedule", rotation("'di'", -2)))),
+           "immediate_handoff ops!");
+}
+
+static void empty_requests_end_as_the_real_ones(void **state)
+{
+    const struct wf_rule *rule;
+
+    (void)state;
+    for (size_t i = 0; (rule = wf_rule_at(i)); i++) {
+        const char *name = strrchr(rule->path, '.') + 1;
+        if (!wf_previewable_method(name))
+            continue;
+        const Wf__PreviewChangesResponse *r = preview(TEXT("'calls':[{'method':'%s'}]", name));
+        int status;
+        const char *real = world_text(rig.w, name, NULL, "{}", &status);
+        if (r->total > 0 ? !strstr(real, r->consequences[0]->refusal->reason) : status != 200)
+            fail_msg("%s: %s, but really %s", name, rig.answer, real);
+    }
+}
+
+// --- reviewers ---
+
+static void a_viewer_sees_what_an_admin_sees(void **state)
+{
+    const char *changes = TEXT("'changes':[%s,%s,%s]", change("UPDATED", rotation("'bo'", 290)),
+                               change("CREATED", "'service':{'name':'new','policy':'ops'}"),
+                               change("CREATED", "'user':{'name':'yan','role':'ROLE_ADMIN'}"));
+    const char *seen = summary(preview(changes));
+
+    (void)state;
+    assert_has(seen, "gap ops!*");
+    rig.token = add_token("vic", "VIEWER", "");
+    expect(preview(changes), "ROLE_TOO_LOW ");
+    uint64_t applied = wf_state_applied(rig.w->state);
+    expect(preview(TEXT("'asAdmin':true,%s", changes)), seen);
+    expect(preview(changes), "ROLE_TOO_LOW ");
+    assert_int_equal(wf_state_applied(rig.w->state), applied);
+    rig.token = add_token("ricardo", "INGEST", "");
+    assert_null(request("Preview/PreviewChanges", "'asAdmin':true"));
+}
+
+// An admin can tell the right value from the wrong one.
+static void a_viewer_cannot_confirm_a_guess(void **state)
+{
+    (void)state;
+    must("Account/SetLoginEmail", "'user':'bo','email':'bo@example.org'");
+    const Wf__UpdateSettingsResponse *stored =
+        must("Settings/UpdateSettings", "'settings':{'heartbeatUrl':'https://example.org/bo'}");
+    const char *tokens[] = {NULL, add_token("vic", "VIEWER", "")}, *values[] = {"bo", "xy"};
+    const char *unchanged =
+        call("Settings/UpdateSettings",
+             TEXT("'settings':{'logLevel':'warn','revision':%d}", (int)stored->settings->revision));
+
+    for (int viewer = 0; viewer < 2; viewer++) {
+        const char *seen[2][3];
+        rig.token = tokens[viewer];
+        for (int i = 0; i < 2; i++) {
+            seen[i][0] = summary(preview_call(
+                "Account/SetLoginEmail", TEXT("'user':'cy','email':'%s@example.org'", values[i])));
+            seen[i][1] = summary(preview_call(
+                "Contact/CreateContact",
+                TEXT("'contact':{'user':'bo','channel':'CHANNEL_NTFY','address':'topic-of-%s'}",
+                     values[i])));
+            seen[i][2] = summary(preview(
+                TEXT("'asAdmin':true,'changes':[%s],'calls':[%s]",
+                     change("UPDATED", TEXT("'settings':{'heartbeatUrl':'https://example.org/%s'}",
+                                            values[i])),
+                     unchanged)));
+        }
+        for (int k = 0; k < 3; k++)
+            if ((strcmp(seen[0][k], seen[1][k]) == 0) != viewer)
+                fail_msg("guess %d, viewer %d: \"%s\" and \"%s\"", k, viewer, seen[0][k],
+                         seen[1][k]);
+    }
+}
+
+static void tokens_keep_their_scopes(void **state)
+{
+    (void)state;
+    rig.token = add_token("vic", "VIEWER", "'ProviderService','ConfigService'");
+    Wf__PreviewChangesResponse *r = preview_call("Provider/DeleteProvider", "'name':'push'");
+    expect(r, "channel_lost ntfy!");
+    assert_true(r->unpageable && r->total > 1);
+    expect(preview_call("Service/UpdateService", NO_POLICY), "OUT_OF_SCOPE calls[0]");
+    expect(preview(
+               TEXT("'asAdmin':true,'changes':[%s]", change("UPDATED", rotation("'bo','cy'", -2)))),
+           "OUT_OF_SCOPE changes[0]");
+    rig.token = add_token("vic", "VIEWER", "'AccessService'");
+    assert_null(preview_call("Access/RevokeRole", "'name':'bo'")->shift_report);
+    rig.token = add_token("ricardo", "ADMIN", "'AlertService'");
+    assert_null(request("Preview/PreviewChanges", ""));
+    assert_has(rig.answer, "OUT_OF_SCOPE");
+}
+
+static const char *compressed(void *data, size_t len)
+{
+    uint8_t *out = wf_arena_alloc(&rig.arena, WF_MESSAGE_MAX);
+    z_stream z = {
+        .next_in = data, .avail_in = (uInt)len, .next_out = out, .avail_out = WF_MESSAGE_MAX};
+
+    assert_int_equal(deflateInit2(&z, 1, Z_DEFLATED, MAX_WBITS + 16, 8, Z_DEFAULT_STRATEGY), Z_OK);
+    assert_int_equal(deflate(&z, Z_FINISH), Z_STREAM_END);
+    deflateEnd(&z);
+    return TEXT("'asAdmin':true,'compressedChanges':'%s'", base64(out, z.total_out));
+}
+
+static void a_viewer_reviews_more_than_a_request_holds(void **state)
+{
+    enum { SERVICES = WF_CONSEQUENCES_SHOWN + 100 };
+    Wf__Change one = WF__CHANGE__INIT;
+    Wf__ConfigChanged config = WF__CONFIG_CHANGED__INIT;
+    Wf__Service service = WF__SERVICE__INIT;
+    WF_SCOPED_BUF(packed, WF_PREVIEW_BYTES);
+
+    (void)state;
+    one.config = &config;
+    config.action = WF__CONFIG_ACTION__CREATED;
+    config.thing_case = WF__CONFIG_CHANGED__THING_SERVICE;
+    config.service = &service;
+    service.runbook_url = TEXT("https://example.org/%01000d", 0);
+    for (int i = 0; i < SERVICES; i++) {
+        service.name = TEXT("s%d", i);
+        wf_wire_put_message(&packed, 1, &one.base);
+    }
+    assert_true(packed.len > WF_MESSAGE_MAX);
+    rig.token = add_token("vic", "VIEWER", "");
+    const Wf__PreviewChangesResponse *r = preview(compressed(packed.data, packed.len));
+    assert_int_equal(r->total, SERVICES);
+    assert_int_equal(r->n_consequences, WF_CONSEQUENCES_SHOWN);
+
+    assert_null(request("Preview/PreviewChanges", compressed(packed.data, 100)));
+    assert_has(rig.answer, "MALFORMED");
+    assert_null(request(
+        "Preview/PreviewChanges",
+        compressed(wf_arena_calloc(&rig.arena, WF_PREVIEW_BYTES + 1, 1), WF_PREVIEW_BYTES + 1)));
+    assert_has(rig.answer, "TOO_LONG");
+}
+
+static void only_a_stale_read_works_without_a_quorum(void **state)
+{
+    const char *calls = TEXT("'calls':[%s]", call("Service/UpdateService", NO_POLICY));
+
+    (void)state;
+    rig.w->failing = "NO_LEADER";
+    rig.w->failing_code = WF_UNAVAILABLE;
+    assert_null(request("Preview/PreviewChanges", calls));
+    assert_has(rig.answer, "NO_LEADER");
+    expect(preview(TEXT("'read':{'stale':true},%s", calls)), "service_unpageable shop!*");
+    rig.w->failing = NULL;
+}
+
+static void before_the_migration(void **state)
+{
+    for (int schema = WF_SCHEMA_3; schema < WF_SCHEMA_5; schema++) {
+        rig_open_at(schema);
+        rig.token = add_token("vic", "VIEWER", "");
+        gaps_and_handoffs(state);
+        expect(preview_call("User/UpdateUser", "'user':{'name':'bo','noLowUrgencyFallback':true}"),
+               "UPGRADE_PENDING calls[0]");
+        rig_close(state);
+    }
+    rig_open_at(WF_SCHEMA_2);
+    assert_null(request("Preview/PreviewChanges", ""));
+    assert_has(rig.answer, "finish the upgrade first");
+    rig_close(state);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, rig_open, rig_close)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(gaps_and_handoffs),
+        TEST(existing_problems_are_not_listed),
+        TEST(lost_overrides),
+        TEST(people_and_services),
+        TEST(providers_and_secrets),
+        TEST(hotlines_mailboxes_and_service_accounts),
+        TEST(integration_keys),
+        TEST(removed_users),
+        TEST(offboarding_runs_to_its_end),
+        TEST(refusals),
+        TEST(later_calls_see_earlier_changes),
+        TEST(empty_requests_end_as_the_real_ones),
+        TEST(a_viewer_sees_what_an_admin_sees),
+        TEST(a_viewer_cannot_confirm_a_guess),
+        TEST(tokens_keep_their_scopes),
+        TEST(a_viewer_reviews_more_than_a_request_holds),
+        TEST(only_a_stale_read_works_without_a_quorum),
+        cmocka_unit_test(before_the_migration),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
