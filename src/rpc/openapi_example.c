@@ -50,6 +50,8 @@ static const struct {
     {"EditStatusPostRequest", "{'body':'We are investigating.'}"},
     {"ListDependentsRequest", "{'name':'example'}"},
     {"MarkSupportTicketsRequest", "{'ids':['8812']}"},
+    {"PreviewChangesRequest", "{'asAdmin':true,'changes':[{'config':{'action':'CONFIG_ACTION_"
+                              "DELETED','provider':{'name':'example'}}}]}"},
     {"PreviewPolicyRequest", "{'name':'example'}"},
     {"PreviewRedactionRequest", "{'redact':{'alertId':'ALT-42'}}"},
     {"PushVitalRequest", "{'value':'99.9'}"},
