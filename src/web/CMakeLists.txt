@@ -10,7 +10,7 @@ if(NOT NPM)
   wf_missing("npm is missing")
 endif()
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS * ${PROJECT_SOURCE_DIR}/proto/watchfire/v1/*.proto
-  ${PROJECT_SOURCE_DIR}/src/proto/kinds.h ${PROJECT_SOURCE_DIR}/docs/*)
+  ${PROJECT_SOURCE_DIR}/src/proto/kinds.h ${PROJECT_SOURCE_DIR}/src/proto/previewable.c ${PROJECT_SOURCE_DIR}/docs/*)
 add_custom_command(
   OUTPUT console_files.c
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build.sh ${CMAKE_CURRENT_BINARY_DIR}/console_files.c

@@ -68,7 +68,7 @@ if [ "$1" = --manual ]; then
   cp -r "$here"/{manual,style} static
   exec node static/manual/write.js "$root" "$out"
 fi
-once messages generate "$root"/{proto/watchfire/v1,src/proto/kinds.h} "$here" packages.done
+once messages generate "$root"/{proto/watchfire/v1,src/proto/kinds.h,src/proto/previewable.c} "$here" packages.done
 once bundle bundle "$here" messages.done
 once embedded embed "$root"/{docs,CMakeLists.txt} bundle.done
 if [ "$1" = --run ]; then

@@ -29,6 +29,8 @@ for (const file of ['schedule', 'policy']) files[file] = files[file].replace(/\b
 files.incident = files.incident.replace('repeated ServiceChange', 'repeated bytes');
 // And for what its customers are waiting for, which screens/room/summary.ts decodes.
 files.incident = files.incident.replace(/\bCustomerSummary(?= \w+ = \d+;)/, 'bytes');
+// The console's dry runs use none of these, and Change alone needs the descriptors of every resource.
+files.preview = files.preview.replace(/\b(Change|ShiftReport|RoutingKey)(?= \w+ = \d+;)/g, 'bytes');
 
 // Methods that no source names go, then the types and the imports that nothing needs any more.
 const named = new Set(readdirSync(sources, { recursive: true }).filter((path) => /\.(ts|svelte)$/.test(path))

@@ -2,6 +2,34 @@
 // Steps for tests of the console's forms.
 import { goTo, sees } from './harness.mjs';
 
+// Chooses a type in the dialog "Add integration" or "Add monitor".
+export async function add(page, noun, type) {
+  await page
+    .getByRole('button', { name: `Add ${noun}` })
+    .first()
+    .click();
+  await page.getByRole('dialog').getByRole('link', { name: type }).click();
+}
+
+// Opens the first "Change shift", and chooses the kind of change.
+export async function changeShift(page, kind, within = page) {
+  await within.getByRole('button', { name: 'Change shift' }).first().click();
+  await page.getByRole('dialog').getByRole('radio', { name: kind }).check();
+}
+
+// From now on, answers "Save anyway" whenever a dry run warns. For tests about something else: whether a change of shifts
+// warns depends on the day, and on whether its dialog has shown the warning yet.
+export async function acceptWarnings(page) {
+  function watch() {
+    new MutationObserver(() => {
+      const button = document.querySelector('body > dialog[open] .go');
+      if (button?.textContent.trim() === 'Save anyway') button.click();
+    }).observe(document, { subtree: true, attributeFilter: ['open'] });
+  }
+  await page.addInitScript(watch);
+  await page.evaluate(watch);
+}
+
 export function formSteps(page) {
   const field = (label) => page.getByLabel(label, { exact: true });
   const press = (name, within = page) => within.getByRole('button', { name, exact: true }).click();

@@ -2,6 +2,7 @@
 // An admin creates a primary pager, sets its secrets, reads the report, and imports an account as a backup.
 // No alert is opened while a key is set, so nothing is sent to a vendor.
 import assert from 'node:assert/strict';
+import { acceptWarnings } from './forms.mjs';
 import { look, sees, step, withServer } from './harness.mjs';
 
 const dump = Object.entries({
@@ -57,6 +58,7 @@ await withServer(async (server) => {
       .getByLabel(label)
       .setInputFiles({ name: 'file.json', mimeType: 'text/plain', buffer: Buffer.from(text) });
   await page.getByLabel('Use Watchfire as the backup').check();
+  await acceptWarnings(page);
   await page.getByRole('button', { name: 'Preview import' }).click();
   await page.getByRole('button', { name: /^Import \d+ resources/ }).click();
   await sees(page, 'webhook of Opsgenie');

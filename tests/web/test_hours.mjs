@@ -225,7 +225,7 @@ async function repeatMonthly(server, page) {
   await field('Message').fill('Checkout may be slow.');
   await secondTuesday();
   await look(page, 'monthly-maintenance');
-  await submit('Create maintenance', '/maintenance');
+  await formSteps(page).confirm('Schedule maintenance');
   await sees(page, 'Second Tuesday of each month');
 }
 

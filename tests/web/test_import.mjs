@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { gzipSync } from 'node:zlib';
+import { acceptWarnings } from './forms.mjs';
 import { look, sees, step, withServer } from './harness.mjs';
 import { DAY } from './setups.mjs';
 
@@ -105,6 +106,7 @@ await withServer(async (server) => {
   assert.equal((await call('ScheduleService/ListSchedules')).schedules, undefined);
 
   step('the import creates everything, in shadow mode');
+  await acceptWarnings(page);
   await review.getByRole('button', { name: /^Import \d+ resources/ }).click();
   await sees(page, 'The import is complete');
   await sees(page, 'contact methods to confirm');

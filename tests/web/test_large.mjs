@@ -77,7 +77,7 @@ async function checkEditors(server, page, visit) {
   await look(page, 'large-people');
 
   await visit('/schedules');
-  await press('Take over');
+  await press('Change shift');
   await pick('Schedule', 'rota999');
   await look(page, 'large-take-over');
   await press('Take over', page.getByRole('dialog'));

@@ -47,14 +47,14 @@ await withServer(async (server) => {
   step('Maria sees what a revocation would do, and offboards him instead');
   await manage(maria, 'ricardo', 'Revoke as compromised…');
   await sees(maria, 'You will be logged out too');
-  await sees(maria, 'Nobody is on call in primary');
+  await sees(maria, 'Nobody will be on call in schedule primary');
   await look(maria, 'revoke');
   await submit(maria, 'Cancel');
   await manage(maria, 'ricardo', 'Offboard…');
-  await sees(maria, 'No page can reach Maria Keller');
+  await sees(maria, /Maria Keller.* cannot be paged/);
   await maria.getByLabel('On-call duties go to').fill('Yuki');
   await maria.keyboard.press('Enter');
-  await sees(maria, 'Yuki Mori takes over shifts in primary');
+  await sees(maria, 'Yuki Mori will be on call in schedule primary');
   await sees(maria, '1 integration key');
   await look(maria, 'offboard');
   await submit(maria, 'Transfer and offboard');

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import http from 'node:http';
+import { add } from './forms.mjs';
 import { goTo, look, sees, step, until, withServer } from './harness.mjs';
 
 let lag = 1;
@@ -29,7 +30,7 @@ async function fill(page, values) {
 async function probes(page, server) {
   step('a probe with credentials and a JSON condition');
   await goTo(page, '/services/web');
-  await follow(page, 'Create probe');
+  await add(page, 'monitor', 'Probe');
   await field(page, 'Send credentials').check();
   await fill(page, {
     Name: 'Shop',
@@ -144,6 +145,13 @@ await withServer(async (server) => {
   await heartbeats(page);
   await healthMetrics(page, server);
 
+  step('one list has all three types, and so has their service');
+  for (const path of ['/services/web', '/monitors']) {
+    await goTo(page, path);
+    for (const name of [/Shop.*Probe/, /Backup.*Heartbeat/, /Queue.*Health metric/])
+      await page.getByRole('row', { name }).waitFor();
+  }
+
   step('a viewer has no controls, and the owner deletes');
   await server.addUser('vic', 'viewer');
   const viewer = await server.open('vic', '/');
@@ -158,15 +166,14 @@ await withServer(async (server) => {
     await follow(viewer, title);
     await viewer.getByRole('heading', { name: title, exact: true }).waitFor();
     assert.equal(
-      await viewer.locator('main :is(a, button)', { hasText: /Create|Edit|Pause|Resume|Save|Delete/ }).count(),
+      await viewer.locator('main :is(a, button)', { hasText: /Add|Create|Edit|Pause|Resume|Save|Delete/ }).count(),
       0,
     );
     await goTo(page, `/${path}/${title.toLowerCase()}/edit`);
     await press(page, 'Delete');
     await press(page, `Delete ${noun}`);
-    await page
-      .locator('.empty')
-      .getByRole('link', { name: `Create ${noun}` })
-      .waitFor();
+    await page.waitForURL('/monitors');
+    await page.getByRole('radio', { name: noun }).check();
+    await page.locator('.empty').getByRole('button', { name: 'Add monitor' }).waitFor();
   }
 });

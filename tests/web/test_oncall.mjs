@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A team sets up its schedule and escalation policy in the browser, and Ana goes on holiday. No CLI call is made.
 import assert from 'node:assert/strict';
+import { acceptWarnings, changeShift } from './forms.mjs';
 import { goTo, look, PHONE, receiver, sees, step, withServer } from './harness.mjs';
 
 const DAY = 86_400_000,
@@ -99,12 +100,12 @@ await withServer(async (server) => {
   assert.deepEqual(await Promise.all([174, 175, 196, 197].map(onCall)), ['ana', 'blake', 'ricardo', 'ana']);
 
   step('a request to one person is declined, and a swap is accepted');
-  await press(ana, 'Request cover');
+  await changeShift(ana, 'Request cover', region(ana, 'Your shifts'));
   await ana.getByLabel('Ask').selectOption('blake');
   await press(ana, 'Send request');
   await press(blake, 'Decline');
   await notified('ana', 'The shift is still yours');
-  await press(ana, 'Swap');
+  await changeShift(ana, 'Swap', region(ana, 'Your shifts'));
   await ana.getByLabel('Swap with').selectOption('blake');
   await ana.getByLabel('in return').selectOption({ index: 0 });
   await look(ana, 'swap');
@@ -115,7 +116,8 @@ await withServer(async (server) => {
   assert.deepEqual(await Promise.all([6, 13].map(onCall)), ['blake', 'ana']);
 
   step('an override is previewed and leaves a gap, which Blake fills; Ana takes over');
-  await press(admin, 'Create override');
+  await acceptWarnings(admin);
+  await changeShift(admin, 'Override');
   await admin.getByRole('combobox', { name: 'On call' }).selectOption('');
   await admin.getByLabel('Instead of').selectOption('blake');
   await sees(admin, /Nobody would be on call/);
@@ -127,7 +129,7 @@ await withServer(async (server) => {
   await press(blake, 'Fill gap');
   await press(blake, 'Save override');
   await goTo(ana, '/schedules');
-  await press(ana, 'Take over');
+  await changeShift(ana, 'Take over');
   await press(ana.getByRole('dialog'), 'Take over');
   await sees(ana, 'You are on call in Platform');
   assert.equal(await onCall(6), 'blake');
@@ -150,7 +152,8 @@ await withServer(async (server) => {
   await admin.getByRole('link', { name: 'Web', exact: true }).click();
   await press(admin, 'Add step');
   await pick(admin.getByLabel('Who to page').last(), 'Blake');
-  await sees(admin, 'Paged after 5 min (before: not paged)');
+  await sees(admin, 'Paged after 5 min');
+  await sees(region(admin, 'What this changes'), /Step 2 .* will page .?Blake Turner/);
   await look(admin, 'policy-editor');
   await press(admin, 'Save escalation policy');
   await sees(admin, 'On call in platform → Blake Turner');
@@ -163,7 +166,7 @@ await withServer(async (server) => {
   await look(admin, 'commanders');
 
   step('a viewer gets no write controls');
-  const writes = /Create|Edit|Save|Delete|Cancel|Accept|Take over|Time off|Remove|Add/;
+  const writes = /Create|Edit|Save|Delete|Cancel|Accept|Change shift|Time off|Remove|Add/;
   for (const [path, text] of [
     ['/oncall', 'Paged first'],
     ['/schedules', 'On call now'],

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import http from 'node:http';
 import { text as readText } from 'node:stream/consumers';
+import { acceptWarnings } from './forms.mjs';
 import { look, receiver, sees, step, until, withServer } from './harness.mjs';
 
 const read = (path) => fs.readFileSync(new URL(`../../${path}`, import.meta.url));
@@ -130,6 +131,7 @@ await withServer(async (server) => {
   await hook.take(({ title }) => title === 'ALT-0 Test from Watchfire');
   await sees(page, 'Authorization header');
   await look(page, 'webhook');
+  await acceptWarnings(page);
   await click('Remove Signing key');
   await click('Remove secret');
   await sees(page, 'requests are not signed');

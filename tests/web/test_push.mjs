@@ -6,6 +6,7 @@ import { createECDH, createPublicKey, randomBytes, verify } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import https from 'node:https';
+import { acceptWarnings } from './forms.mjs';
 import { PHONE, look, require, sees, step, until, withCluster } from './harness.mjs';
 
 const MAIL = 'ops@example.org';
@@ -195,6 +196,7 @@ await withCluster(async (cluster) => {
   await deliver(await next(service.all.at(-1)));
   await sees(page, 'High urgency: immediately');
   assert.equal((await contacts('blake')).length, 1);
+  await acceptWarnings(page);
   await button(/^Delete: Web push Chrome/).click();
   await button('Delete contact method').click();
   await sees(page, 'Receives no pages');

@@ -31,7 +31,7 @@ await withServer(async (server) => {
   await page.getByRole('heading', { name: 'platform-api', level: 1 }).waitFor();
   await goTo(page, '/services/platform-api/edit');
   await click('Delete');
-  await sees(page, 'Integration, never used');
+  await sees(page, /integration key .* will stop working.*never used/);
   await click('Cancel', dialog);
 
   step("a removed component's subscribers are reported, and can be moved");

@@ -2,7 +2,7 @@
 // Creates, edits and deletes providers, services, integrations, routes, silences, maintenance and checklists, and runs a drill.
 import assert from 'node:assert/strict';
 import http from 'node:http';
-import { formSteps } from './forms.mjs';
+import { acceptWarnings, add, formSteps } from './forms.mjs';
 import { goTo, look, sees, step, until, withServer } from './harness.mjs';
 
 async function provider({ page, press, submit, errorAt }) {
@@ -31,6 +31,7 @@ async function provider({ page, press, submit, errorAt }) {
   await sees(page, /The test failed.*401/);
   assert.equal(await page.getByRole('radio', { name: 'ntfy' }).isDisabled(), true);
   await look(page, 'provider');
+  await acceptWarnings(page);
   await press('Remove stored secret');
   await press('Remove secret');
   await press('Send test');
@@ -46,7 +47,7 @@ async function serviceAndIntegration({ server, page, call, field, press, confirm
     (await call('ServiceService/GetService', { name: 'checkout' })).service.urgentFrom,
     'ALERT_SEVERITY_ERROR',
   );
-  await page.getByRole('link', { name: 'Create integration' }).click();
+  await add(page, 'integration', 'Monitoring tool');
   await field('Monitoring tool').selectOption('Datadog');
   const first = await call('ServiceService/ListIntegrationTypes', { pageSize: 5 });
   const rest = await call('ServiceService/ListIntegrationTypes', { pageToken: first.nextPageToken });
@@ -83,8 +84,8 @@ async function serviceAndIntegration({ server, page, call, field, press, confirm
 
 async function servicePage({ page, press, confirm }) {
   await goTo(page, '/services/checkout');
-  await press('Start maintenance');
-  await confirm('Start maintenance');
+  await press('Schedule maintenance');
+  await confirm('Schedule maintenance');
   await press('End maintenance');
   await page.getByRole('button', { name: 'End maintenance' }).waitFor({ state: 'detached' });
   for (const [name, text] of [
@@ -136,7 +137,7 @@ async function routeAndSilence({ page, field, press, pick, submit, errorAt }) {
   await submit('Create silence', '/silences');
 }
 
-async function maintenanceAndChecklist({ page, field, press, pick, submit, errorAt }) {
+async function maintenanceAndChecklist({ page, field, press, confirm, pick, submit, errorAt }) {
   const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 16);
   await goTo(page, '/maintenance/new');
   await field('Title').fill('Upgrade');
@@ -144,11 +145,11 @@ async function maintenanceAndChecklist({ page, field, press, pick, submit, error
   await pick('Affected components', 'Shop');
   await field('Starts').fill(inDays(2));
   await field('Ends').fill(inDays(1));
-  await press('Create maintenance');
+  await confirm('Schedule maintenance');
   await errorAt('Ends', /./);
   await look(page, 'maintenance');
   await field('Ends').fill(inDays(3));
-  await submit('Create maintenance', '/maintenance');
+  await confirm('Schedule maintenance');
   await sees(page, 'Scheduled');
 
   await goTo(page, '/checklists/new?name=production');

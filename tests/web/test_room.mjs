@@ -61,7 +61,7 @@ await withCluster(async (cluster) => {
   await ricardo.getByRole('checkbox', { name: 'Done: Call the ten' }).click();
   await ricardo.getByRole('checkbox', { name: 'Done: Call the ten', checked: true }).waitFor();
   await look(ricardo, 'room-tasks');
-  await blake.getByRole('link', { name: 'Tasks and vendors 2' }).waitFor();
+  await blake.getByRole('link', { name: 'Tasks 2' }).waitFor();
 
   step('the room has the vitals, and a sitrep is corrected without a new number');
   await blake.getByRole('list', { name: 'Health' }).getByText(/Bad\s+below 98/).waitFor();

@@ -17,6 +17,7 @@ await withServer(async (server) => {
   await cli('dana', `oncall accept ${override.id}`);
   const page = await server.open('ricardo', '/oncall/ops');
   await page.getByRole('button', { name: 'Cancel override' }).first().click();
+  await page.getByRole('button', { name: 'Save anyway' }).click(); // an immediate handoff
   await sees(page, /Both halves of the swap are cancelled\W+Dana Novak\W+is on call again/);
   await look(page, 'swap-cancelled');
 });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A team sets up its service without an admin, an outsider is refused, and "My teams" filters the console.
 import assert from 'node:assert/strict';
-import { formSteps } from './forms.mjs';
+import { add, formSteps } from './forms.mjs';
 import { goTo, look, receiver, sees, step, until, withServer } from './harness.mjs';
 import { addWebhookContact, button, submit as confirm } from './people.mjs';
 
@@ -41,7 +41,7 @@ async function memberSetsUpService({ dana: page, call, phones }) {
     assert.deepEqual([manager, ownerTeam], [undefined, 'payments'], kind);
   }
 
-  await link(page, 'Create integration').click();
+  await add(page, 'integration', 'Monitoring tool');
   await field('Monitoring tool').selectOption('json');
   await press('Create integration');
   const url = await page
@@ -73,8 +73,8 @@ async function secondMemberChangesIt({ eli: page, call }) {
   assert.deepEqual([displayName, manager, ownerTeam], ['Payments primary', undefined, 'payments']);
 
   await goTo(page, '/services/checkout');
-  await press('Start maintenance');
-  await confirm(page, 'Start maintenance');
+  await press('Schedule maintenance');
+  await confirm(page, 'Schedule maintenance');
   await press('End maintenance');
   await gone(page, 'End maintenance');
 
@@ -177,7 +177,7 @@ async function teamPage({ eli: page, call }) {
   await button(page, 'Show all teams').click();
   await link(page, 'Checkout').click();
   await sees(page, 'Owner: Team Payments');
-  assert.equal(await button(page, 'Start maintenance').count(), 0);
+  assert.equal(await button(page, 'Schedule maintenance').count(), 0);
 }
 
 async function groupsMapToTeams({ server, call }) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A holiday followed by a schedule edit, a swap that makes somebody their own backup, and the other places that warn.
 import assert from 'node:assert/strict';
+import { acceptWarnings, changeShift } from './forms.mjs';
 import { DESK, goTo, look, PHONE, receiver, sees, step, withServer } from './harness.mjs';
 import { manage } from './people.mjs';
 
@@ -56,7 +57,7 @@ await withServer(async (server) => {
 
   step('a swap that makes Blake his own backup warns Dana before she asks, and Blake before he accepts');
   await goTo(dana, '/oncall/primary');
-  await press(region(dana, 'Your shifts'), 'Swap');
+  await changeShift(dana, 'Swap', region(dana, 'Your shifts'));
   await dialog(dana).getByRole('group', { name: 'Suggestions' }).getByText('Chris Stolt').waitFor();
   await dana.getByLabel('Swap with').selectOption({ label: 'Blake Turner (would be their own backup)' });
   await sees(dialog(dana), /Blake Turner. would be their own backup/);
@@ -83,6 +84,7 @@ await withServer(async (server) => {
   await dialog(admin).getByRole('button', { name: 'Dana Novak' }).click();
   await sees(dialog(admin), /Dana Novak. would be on call from/);
   await look(admin, 'override-dialog');
+  await acceptWarnings(admin);
   await press(admin, 'Save override');
   await region(admin, 'Conflicts').waitFor({ state: 'detached' });
   assert.deepEqual([await onCall('secondary', 14), await onCall('secondary', 18)], ['dana', 'dana']);

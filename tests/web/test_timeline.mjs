@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A team's timeline on a desktop, a phone and the command line; handoff notes, reminders, and reordering.
 import assert from 'node:assert/strict';
+import { acceptWarnings, changeShift } from './forms.mjs';
 import { DESK, goTo, look, PHONE, sees, step, until, withServer } from './harness.mjs';
 import { mailbox } from './mailbox.mjs';
 
@@ -86,19 +87,18 @@ async function timeline({ server, dana, call }) {
   await shift(dana, 'Secondary', /Dana Novak.*Conflict: Time off/).click();
   await sees(dana.getByRole('dialog'), /Free: .*Blake Turner/);
   await look(dana, 'timeline-shift');
-  await dana.getByRole('button', { name: /^Request cover for/ }).click();
-  await dana.getByRole('dialog', { name: /Request cover/ }).waitFor();
+  await changeShift(dana, 'Request cover', dana.getByRole('dialog'));
   assert.equal(await dana.getByRole('dialog').getByLabel('From').inputValue(), `${day(5)}T00:00`);
   await dana.keyboard.press('Escape');
 
   step("a colleague's shift can be swapped or overridden");
   await shift(dana, 'Secondary', /Priya Nair.*Both roles/).click();
-  await press(dana.getByRole('dialog'), 'Swap');
+  await changeShift(dana, 'Swap', dana.getByRole('dialog'));
   assert.equal(await dana.getByLabel('Swap with').inputValue(), 'priya');
   await dana.keyboard.press('Escape');
   await shift(dana, 'Secondary', /Priya Nair.*Both roles/).click();
-  await press(dana.getByRole('dialog'), 'Override');
-  await dana.getByRole('dialog', { name: /override/i }).waitFor();
+  await changeShift(dana, 'Override', dana.getByRole('dialog'));
+  await dana.getByRole('button', { name: 'Save override' }).waitFor();
   await dana.keyboard.press('Escape');
 
   step('ranges, Today, and all schedules');
@@ -121,7 +121,7 @@ async function timeline({ server, dana, call }) {
   await region(dana, 'Timeline')
     .getByRole('button', { name: /Dana Novak.*Time off/ })
     .click();
-  await dana.getByRole('button', { name: /^Request cover for/ }).waitFor();
+  await dana.getByRole('dialog').getByRole('button', { name: 'Change shift' }).waitFor();
   await dana.keyboard.press('Escape');
   await goTo(dana, '/oncall/sun');
   await region(dana, 'Calendar').getByText('Priya Nair').first().waitFor();
@@ -170,7 +170,7 @@ async function handoff({ server, mail, dana, call }) {
 
   await goTo(dana, '/oncall');
   await shift(dana, 'Primary', /Maria Keller/).click();
-  await press(dana, 'Take over now');
+  await changeShift(dana, 'Take over', dana.getByRole('dialog'));
   await press(dana.getByRole('dialog'), 'Take over');
   const email = await mail.takeEmail('dana@example.org', (one) => one.subject === 'You are on call for Primary');
   console.log(email.body);
@@ -233,6 +233,7 @@ async function reordering({ server, admin, call }) {
   await grip('step 2').press('ArrowDown');
   await until('the focus follows', () => grip('step 3').evaluate((button) => button === document.activeElement));
   await look(admin, 'policy-order');
+  await acceptWarnings(admin);
   await press(admin, 'Save escalation policy');
   await admin.waitForURL('/policies');
   const { policy } = await call('PolicyService/GetPolicy', { name: 'web' });

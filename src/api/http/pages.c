@@ -157,6 +157,7 @@ static const struct wf_http_route rows[] = {
     CONSOLE("/people"),
     CONSOLE("/time-off"),
     CONSOLE("/integrations"),
+    CONSOLE("/monitors"),
     CONSOLE("/drills"),
     CONSOLE("/settings"),
     {"GET", "/worker.js", 0, 0, wf_console_worker, NULL, PEOPLE},

@@ -91,7 +91,7 @@ const persist: Interceptor = (next) => async (request) => {
       throw error;
     }
   };
-  return changes ? write(request.method.name, message, request.signal, attempt) : attempt();
+  return changes ? write(request.method, message, request.signal, attempt) : attempt();
 };
 
 const transport = createConnectTransport({ baseUrl: '/', useBinaryFormat: true, interceptors: [persist] });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Sends a write. It is retried through an election or a failover, but only while the user waits for it: never after the
 // cluster has confirmed that it has no quorum, and never after its form has closed.
+import type { DescMethod } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { passing, reasonOf } from './errors';
 import { entryFor, journal, type Entry } from './journal';
@@ -10,11 +11,18 @@ import { clock } from './time';
 const RETRY_MS = 45_000; // enough for a load balancer to drop a frozen server
 const OTHER_SERVERS = 2; // further attempts after NO_QUORUM, which a load balancer may send to the majority
 
-interface Submission {
+export type Call = [method: DescMethod, request: object];
+
+export interface Submission {
   closed: AbortSignal;
   begun?: boolean;
+  plan?: (write: Call) => Call[]; // see previewTogether() in forms/dryRun.ts
 }
 const submissions = new Set<Submission>();
+export const currentSubmission = () => [...submissions].pop();
+
+// These services change no configuration, and their writes must not wait for the dry run's code to load.
+const URGENT = /^(Alert|Incident|Session|Status)Service/;
 
 // Runs what one click does. Browsers carry no context across `await`, so a write belongs to the newest running submission.
 export async function submitting<T>(closed: AbortSignal, action: () => Promise<T>) {
@@ -49,16 +57,19 @@ function failure(error: unknown, unknown: boolean) {
 
 // A dry run gets no journal entry. Nor does a write with its own request ID, whose caller tracks the outcome.
 export async function write<T>(
-  method: string,
+  descriptor: DescMethod,
   message: { requestId?: string; dryRun?: boolean },
   signal: AbortSignal,
   attempt: () => Promise<T>,
 ) {
+  const method = descriptor.name;
   const entry = message.requestId || message.dryRun ? undefined : entryFor(method, message);
-  const form = entry && [...submissions].pop(),
-    began = clock();
+  const form = entry && currentSubmission();
   // A submission that has saved its first part also tries the rest once.
   if (form?.closed.aborted && !form.begun) throw new ConnectError('Not sent.', Code.Unavailable);
+  if (form && !URGENT.test(descriptor.parent.name))
+    await (await import('../forms/dryRun').catch(() => undefined))?.beforeWrite([descriptor, message], form);
+  const began = clock();
   message.requestId ||= entry?.requestId ?? crypto.randomUUID();
 
   let unknown = !!entry?.outcome,

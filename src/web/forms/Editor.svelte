@@ -5,17 +5,20 @@
   import { reasonOf } from '../api/client';
   import PageHead from '../parts/PageHead.svelte';
   import { go } from '../shell/router.svelte';
+  import Consequences from './Consequences.svelte';
   import DeleteButton from './DeleteButton.svelte';
+  import { previewTogether } from './dryRun';
   import type { Field } from './fields';
   import { Form, type Change, type FormOptions } from './form.svelte';
   import FormCard from './FormCard.svelte';
-  import { mayCreate, mayEdit, pathOf, returnPath, titleOf, type Named, type Resource } from './resource';
+  import { mayCreate, mayEdit, parentOf, pathOf, returnPath, titleOf, type Named, type Resource } from './resource';
   import { setAt, type Values } from './values';
 
   // team: the proposed owner of a new resource that a team can own.
   const props: { resource: Resource<M>; fields: Field<M>[]; saved?: M; team?: string } = $props();
   const { resource, fields, saved, team } = untrack(() => ({ ...props }));
   const { api, noun, path, schema } = resource;
+  const [, list] = parentOf(resource);
   const idOf = (item: M) => resource.id?.(item) ?? item.name;
   const form: Form<M> = new Form({
     schema,
@@ -41,7 +44,16 @@
     if (team !== undefined && service) void proposeFor(service as string);
   });
 
+  const secretCalls = (value: M, change: Change) => resource.secretCalls?.(value, change) ?? [];
+  const calls = $derived.by(() => {
+    const { message, change } = form;
+    return change.updateMask.paths.length
+      ? [api.saveCall(message, change), ...secretCalls(message, change)]
+      : undefined;
+  });
+
   async function save(value: M, change: Change) {
+    previewTogether((first) => [first, ...secretCalls(value, change)]);
     if (change.creating) form.partlySaved(await api.create(value, change));
     else if (change.updateMask.paths.length) form.partlySaved(await api.update(value, change).catch(unlessUnchanged));
     await resource.afterSave?.(form.base, change);
@@ -63,26 +75,27 @@
       );
     });
     form.discard();
-    go(returnPath(path));
+    go(returnPath(list));
   }
 
   const onsaved = () => (resource.stayOpen ? go(returnPath(pathOf(resource, form.base)), true) : leave());
 
   function leave() {
-    const own = resource.detail && !form.creating ? pathOf(resource, form.base) : path,
+    const own = resource.detail && !form.creating ? pathOf(resource, form.base) : list,
       next = returnPath('');
     if (next && resource.finishOnDetail && !saved && !form.creating) go(`${own}?${new URLSearchParams({ next })}`);
     else go(next || own);
   }
 </script>
 
-<PageHead title={saved ? titleOf(saved) : `Create ${noun}`} text={resource.about} parent={[resource.title, path]}>
+<PageHead title={saved ? titleOf(saved) : `Create ${noun}`} text={resource.about} parent={parentOf(resource)}>
   {#if saved && allowed}<DeleteButton
       kind={api.kind}
       name={idOf(saved)}
       {noun}
       title={titleOf(saved)}
       consequence={resource.deleting}
+      call={api.removeCall(saved)}
       {remove}
     />{/if}
 </PageHead>
@@ -96,6 +109,6 @@
 {#if saved || allowed}
   <div class="columns">
     <FormCard {form} verb="{form.creating ? 'Create' : 'Save'} {noun}" readonly={!allowed} {onsaved} oncancel={leave} />
-    {#if resource.aside}<div class="stack"><resource.aside {form} /></div>{/if}
+    <div class="stack"><resource.aside {form} /><Consequences {calls} card /></div>
   </div>
 {/if}

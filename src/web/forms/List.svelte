@@ -114,3 +114,9 @@
       </footer>{/if}
   </div>
 {/if}
+
+<style>
+  .empty :global(dialog) {
+    text-align: left;
+  }
+</style>

@@ -2,28 +2,21 @@
 <script lang="ts" generics="M extends Named">
   import { untrack } from 'svelte';
   import { explain } from '../api/client';
-  import { changes } from '../api/words';
   import Icon from '../parts/Icon.svelte';
   import MyTeams from '../parts/MyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
   import { address } from '../shell/router.svelte';
-  import { myTeams, teamsLoaded } from '../shell/teams.svelte';
+  import { teamsLoaded } from '../shell/teams.svelte';
   import { myName } from '../shell/who.svelte';
-  import List from './List.svelte';
-  import { mayCreate, pathOf, titleOf, type Named, type Resource } from './resource';
+  import { mayCreate, parentOf, type Named, type Resource } from './resource';
+  import ResourceList from './ResourceList.svelte';
 
   const props: { resource: Resource<M> } = $props();
   const resource = untrack(() => props.resource);
-  const { api, path, title, noun, about, refresh, fields } = resource;
-  const [, name, action] = location.pathname.slice(path.length).split('/').map(decodeURIComponent);
+  const { api, path, title, noun, family, fields } = resource;
+  const [, , name, action] = location.pathname.split('/').map(decodeURIComponent);
   const creating = $derived(name === 'new' && !action && !new URLSearchParams(address.search).has('view'));
-  const teams = $derived(resource.byTeam ? myTeams.filter : []);
-  const nameCell = (item: M) => ({
-    text: titleOf(item),
-    keywords: item.name,
-    href: pathOf(resource, item),
-  });
 
   async function load(creating: boolean) {
     const [saved] = await Promise.all([creating ? undefined : api.get(name), myName(), teamsLoaded]);
@@ -37,7 +30,8 @@
 </script>
 
 {#snippet create(primary: boolean)}
-  {#if mayCreate(resource)}<a class={['button', { go: primary }]} href="{path}/new">
+  {#if resource.creator}<resource.creator {primary} />
+  {:else if mayCreate(resource)}<a class={['button', { go: primary }]} href="{path}/new">
       <Icon name="plus" />Create {noun}
     </a>{/if}
 {/snippet}
@@ -46,29 +40,21 @@
   <resource.detail {name} />
 {:else}
   <main class="page">
-    {#if name}
+    {#if name && !(creating && resource.creator)}
       {#await Promise.all([load(creating), import('./Editor.svelte')]) then [loaded, { default: Editor }]}
         <Editor {resource} {...loaded} />
       {:catch error}
-        <PageHead title={creating ? `Create ${noun}` : name} parent={[title, path]} />
+        <PageHead title={creating ? `Create ${noun}` : name} parent={parentOf(resource)} />
         <Problem text={explain(error)} />
       {/await}
+    {:else if family}
+      {#await import('./FamilyList.svelte') then { default: FamilyList }}<FamilyList {family} />
+      {:catch error}<Problem text={explain(error)} />{/await}
     {:else}
       <PageHead {title}>
         {#if resource.byTeam}<MyTeams />{/if}<resource.actions />{@render create(true)}
       </PageHead>
-      {#key teams}<List
-          plural={title.toLowerCase()}
-          page={(token, search) => api.list(token, search, { teams })}
-          filtered={teams.length > 0}
-          columns={[{ label: 'Name', cell: nameCell }, ...resource.columns]}
-          order={resource.order}
-          concerns={(event) => changes(api.kind)(event) || !!refresh?.on?.(event)}
-          everyMs={refresh?.everyMs}
-        >
-          {#snippet empty()}<p>{about}</p>
-            {@render create(false)}{/snippet}
-        </List>{/key}
+      <ResourceList {resource}>{@render create(false)}</ResourceList>
     {/if}
   </main>
 {/if}

@@ -5,18 +5,11 @@ import { ConfigService, type Dependent } from '$proto/config_pb';
 import { nouns } from '$proto/kind_nouns';
 import type { ResourceKind } from '$proto/kind_paths';
 import { ConfigChangedSchema } from '$proto/log_pb';
-import { ServiceService } from '$proto/service_pb';
 import { client } from '../api/client';
-import { age, clock, moment } from '../api/time';
 import { count, word } from '../api/words';
 import { resourceName, type Kind } from '../shell/names.svelte';
 import { PAGE_SIZE } from './pages';
 import { kindPath, type Cell } from './resource';
-
-export interface Dependents {
-  blocking: Cell[]; // these prevent the deletion
-  deleted: Cell[]; // these are deleted too
-}
 
 // The text is a getter, so that the cell shows the display name when it arrives.
 function link({ kind, name }: Dependent): Cell {
@@ -42,21 +35,12 @@ export async function referencesTo(kind: string, name: string): Promise<Cell[]> 
   ];
 }
 
-export async function dependentsOf(kind: string, name: string): Promise<Dependents> {
+// What prevents a deletion, as links.
+export async function dependentsOf(kind: string, name: string): Promise<Cell[]> {
   const blocking = kind in ConfigChangedSchema.field ? await referencesTo(kind, name) : [];
-  if (kind !== 'service') return { blocking, deleted: [] };
-  const [open, { keys }] = await Promise.all([
-    client(AlertService).listAlerts({ service: name, open: true }),
-    client(ServiceService).listRoutingKeys({ service: name, pageSize: PAGE_SIZE }),
-  ]);
+  if (kind !== 'service') return blocking;
+  const open = await client(AlertService).listAlerts({ service: name, open: true });
   const text = `${open.nextPageToken ? 'More than ' : ''}${count(open.alerts.length, 'open alert')}`;
   if (open.alerts.length) blocking.unshift({ text, note: 'Resolve first', href: `/alerts?service=${name}` });
-  return {
-    blocking,
-    deleted: keys.map(({ id, name, lastUsedAt }) => ({
-      text: name || 'Unnamed',
-      note: `Integration, ${lastUsedAt ? `last used ${age(clock() - moment(lastUsedAt))}` : 'never used'}`,
-      href: `/integrations/${id}`,
-    })),
-  };
+  return blocking;
 }

@@ -6,9 +6,11 @@ import type { Component } from 'svelte';
 import { paths } from '$proto/kind_paths';
 import type { Event } from '$proto/log_pb';
 import { client } from '../api/client';
+import type { Call } from '../api/writes';
 import { resourceName, type Kind } from '../shell/names.svelte';
 import { mayChange, type Owned } from '../shell/teams.svelte';
 import { me } from '../shell/who.svelte';
+import type { Family, Summary } from './family';
 import type { Field } from './fields';
 import type { Change, Form, FormOptions } from './form.svelte';
 import { PAGE_SIZE, type Page } from './pages';
@@ -37,6 +39,9 @@ export interface Api<M> {
   create: (value: M, change: Change) => Promise<M>;
   update: (value: M, change: Change) => Promise<M>;
   remove: (item: M) => Promise<unknown>;
+  // The same writes, for dry runs.
+  saveCall: (value: M, change: Change) => Call;
+  removeCall: (item: M) => Call;
 }
 
 export type Named = Message & { name: string; displayName?: string };
@@ -58,12 +63,21 @@ export interface Resource<M extends Named> {
   order?: (a: M, b: M) => number;
   refresh?: { on?: (event: Event) => boolean; everyMs?: number }; // besides changes of the configuration
   afterSave?: (saved: M, change: Change) => Promise<unknown>; // for example, stores change.secrets
-  deleting?: string; // what else happens when it is deleted
+  secretCalls?: (value: M, change: Change) => Call[]; // what afterSave sends, for dry runs
+  deleting?: string; // what a dry run of its deletion does not report
   aside?: Component<{ form: Form<M> }>; // beside the form: a preview or a test
   detail?: Component<{ name: string }>; // the page PATH/NAME; the form is then at PATH/NAME/edit
   finishOnDetail?: boolean; // after creating, the detail page opens and is left to follow ?next=
   stayOpen?: boolean; // after saving, for the aside's test
   actions?: Component; // further buttons above the list
+  creator?: Component<{ primary: boolean }>; // a button with its own dialog, instead of the form at PATH/new
+  family?: Family; // the list that it shares with other kinds
+  summary?: (item: M) => Summary; // its row in that list
+}
+
+export function parentOf<M extends Named>(resource: Resource<M>): [title: string, href: string] {
+  const { title, path } = resource.family ?? resource;
+  return [title, path];
 }
 
 export const titleOf = (item: Named) => item.displayName || item.name || 'Unnamed';
@@ -119,6 +133,11 @@ export function crud<M extends Named, S extends DescService>(
     create: async (value) => (await calls[create]({ [kind]: value }))[kind] as M,
     update: async (value, { updateMask }) => (await calls[update]({ [kind]: value, updateMask }))[kind] as M,
     remove: (item) => calls[remove]({ name: item.name, revision: getAt(item, 'revision') }),
+    saveCall: (value, { creating, updateMask }) => [
+      service.method[creating ? create : update],
+      { [kind]: value, updateMask },
+    ],
+    removeCall: ({ name }) => [service.method[remove], { name }],
     async list(pageToken, search, filter) {
       const page = await calls[list]({ pageToken, pageSize: PAGE_SIZE, search, ...filter });
       return {

@@ -8,8 +8,9 @@ import ResourceScreen from './ResourceScreen.svelte';
 // The screen for PATH, PATH/new, PATH/NAME and PATH/NAME/edit: a declaration's default export.
 export function screen<M extends Named>(
   declared: Omit<Resource<M>, 'path' | 'noun'> & { path?: string; noun?: string },
-): Component<Record<string, never>> {
+): Component<Record<string, never>> & { resource: Resource<M> } {
   const kind = declared.schema.name.replace(/\B[A-Z]/g, '_$&').toLowerCase() as ResourceKind;
   const resource = { path: paths[kind], noun: nouns[kind], ...declared };
-  return (internals) => ResourceScreen(internals, { resource });
+  const component: Component<Record<string, never>> = (internals) => ResourceScreen(internals, { resource });
+  return Object.assign(component, { resource });
 }

@@ -11,6 +11,7 @@ import { named, searchedSource, services, users } from '../forms/sources';
 import PushSetup from '../screens/monitoring/PushSetup.svelte';
 import { actionChoices, badge, problemsFirst } from '../screens/monitoring/status';
 import { resourceName } from '../shell/names.svelte';
+import { monitors } from './families';
 
 type Listed = Vital & { reading?: VitalReading };
 
@@ -34,6 +35,10 @@ const levels: Partial<Record<VitalLevel, Cell>> = {
   [VitalLevel.BAD]: badge('Bad', 'fire'),
 };
 const status = ({ reading }: Listed) => levels[reading?.level ?? VitalLevel.UNKNOWN] ?? badge('Unknown', 'dim');
+const valueOf = ({ reading }: Listed): Cell => ({
+  text: reading?.value ? `${reading.value} ${reading.unit}` : 'No value',
+  note: reading?.why,
+});
 
 const sources = [
   {
@@ -54,15 +59,11 @@ export default screen<Vital>({
   about:
     'Up to three numbers show responders whether the product is healthy. Each can page when it crosses a threshold.',
   api: { ...api, list },
+  family: monitors,
+  summary: (vital) => ({ status: status(vital), service: vital.service, details: valueOf(vital) }),
   columns: [
     { label: 'Status', cell: status },
-    {
-      label: 'Value',
-      cell: ({ reading }: Listed) => ({
-        text: reading?.value ? `${reading.value} ${reading.unit}` : 'None',
-        note: reading?.why,
-      }),
-    },
+    { label: 'Value', cell: valueOf },
     {
       label: 'Source',
       cell: (vital) => ({

@@ -10,6 +10,7 @@ import { services } from '../forms/sources';
 import Detail from '../screens/monitoring/Heartbeat.svelte';
 import { heartbeatStatus, lastPing, problemsFirst, schedule } from '../screens/monitoring/status';
 import { ownerColumn } from '../shell/teams.svelte';
+import { monitors } from './families';
 
 const [nameField, idField] = nameFields('Nightly backup');
 const usesCron = (heartbeat: Heartbeat) => !!heartbeat.cron;
@@ -26,6 +27,12 @@ export default screen<Heartbeat>({
     'getHeartbeat',
     'listHeartbeats',
   ),
+  family: monitors,
+  summary: (heartbeat) => ({
+    status: heartbeatStatus(heartbeat),
+    service: heartbeat.service,
+    details: { text: schedule(heartbeat), note: `Last ping: ${lastPing(heartbeat)}` },
+  }),
   columns: [
     { label: 'Status', cell: heartbeatStatus },
     { label: 'Schedule', cell: schedule },
@@ -69,6 +76,5 @@ export default screen<Heartbeat>({
   ],
   order: problemsFirst(heartbeatStatus),
   refresh: { everyMs: 10_000 },
-  deleting: 'Nobody is paged when its job stops.',
   detail: Detail,
 });

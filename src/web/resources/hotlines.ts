@@ -10,12 +10,15 @@ import Detail from '../screens/hotlines/Hotline.svelte';
 import { hotlineStatus } from '../screens/hotlines/status';
 import { providers } from '../screens/outbound/common';
 import { ownerColumn } from '../shell/teams.svelte';
+import { integrations } from './families';
 
 export default screen<Hotline>({
   schema: HotlineSchema,
   title: 'Hotlines',
   about: 'A hotline is a phone number that reaches whoever is on call.',
   api: crud(HotlineService, 'createHotline', 'updateHotline', 'deleteHotline', 'getHotline', 'listHotlines'),
+  family: integrations,
+  summary: (hotline) => ({ status: hotlineStatus(hotline), service: hotline.service, details: hotline.phoneNumber }),
   columns: [
     { label: 'Status', cell: hotlineStatus },
     { label: 'Number', cell: (hotline) => hotline.phoneNumber },
@@ -59,6 +62,5 @@ export default screen<Hotline>({
     teamOwnerField,
   ],
   refresh: { everyMs: 30_000 },
-  deleting: 'Calls to its number will no longer reach anybody.',
   detail: Detail,
 });

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-import { RoutingKeySchema, type RoutingKey } from '$proto/service_pb';
+import { RoutingKeySchema, ServiceService, type RoutingKey } from '$proto/service_pb';
 import type { Change } from '../forms/form.svelte';
 import { linkTo } from '../forms/resource';
 import { screen } from '../forms/screen';
 import * as sources from '../forms/sources';
 import Integration from '../screens/integrations/Integration.svelte';
 import {
+  ago,
   concernsKeys,
   getKey,
   keyColumns,
@@ -13,10 +14,12 @@ import {
   loadTypes,
   mayEditKey,
   newSecrets,
+  statusOf,
   typeOf,
 } from '../screens/integrations/integrations';
 import { services } from '../screens/services/stages';
 import { me } from '../shell/who.svelte';
+import { integrations } from './families';
 
 async function create(value: RoutingKey, { secrets }: Change) {
   const { service, type, scopes } = value;
@@ -49,10 +52,9 @@ const scopes = [
 export default screen<RoutingKey>({
   schema: RoutingKeySchema,
   path: '/integrations',
-  title: 'Integrations',
+  title: 'Monitoring tools',
   noun: 'integration',
   about: 'An integration lets a monitoring tool send alerts to a service.',
-  deleting: 'The key stops working immediately, and alerts sent with it page nobody.',
   api: {
     kind: 'key',
     list: (pageToken, search) => listKeys(pageToken, search),
@@ -60,12 +62,27 @@ export default screen<RoutingKey>({
     create,
     update: async (key, { updateMask }) => (await services.updateRoutingKey({ key, updateMask })).key!,
     remove: ({ id }) => services.deleteRoutingKey({ id }),
+    saveCall: (key, { creating, updateMask }) =>
+      creating
+        ? [ServiceService.method.createRoutingKey, { service: key.service, name: key.name }]
+        : [ServiceService.method.updateRoutingKey, { key, updateMask }],
+    removeCall: ({ id }) => [ServiceService.method.deleteRoutingKey, { id }],
   },
   id: (key) => key.id,
   mayEdit: mayEditKey,
   refresh: { on: concernsKeys, everyMs: 15_000 },
   detail: Integration,
   finishOnDetail: true,
+  family: integrations,
+  summary: (key) => ({
+    status: statusOf(key),
+    service: key.service,
+    type: key.type && typeOf(key).label,
+    details: {
+      text: key.lastUsedAt ? `Last event ${ago(key.lastUsedAt)}` : '',
+      note: key.lastRejection && `Rejected ${ago(key.lastRejection.at)}: ${key.lastRejection.message}`,
+    },
+  }),
   columns: [...keyColumns, { label: 'Service', cell: (key) => linkTo('/services', key.service) }],
   fields: async (saved) => [
     {

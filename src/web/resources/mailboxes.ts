@@ -3,6 +3,7 @@ import { AlertSeverity } from '$proto/alert_pb';
 import { MailboxSchema, MailboxService, type Mailbox } from '$proto/mailbox_pb';
 import { client } from '../api/client';
 import { labelsField, nameFields } from '../forms/common';
+import { ANY_SECRET } from '../forms/dryRun';
 import { FieldError, type Change } from '../forms/form.svelte';
 import { crud, linkTo } from '../forms/resource';
 import { screen } from '../forms/screen';
@@ -10,6 +11,7 @@ import { services } from '../forms/sources';
 import MailboxAside from '../screens/mailboxes/MailboxAside.svelte';
 import { lastEmail, mailboxStatus } from '../screens/mailboxes/status';
 import { me } from '../shell/who.svelte';
+import { integrations } from './families';
 
 const usesOAuth = (mailbox: Mailbox): boolean => !!mailbox.oauthTokenUrl;
 const groups = (mailbox: Mailbox): boolean => !mailbox.alertPerEmail;
@@ -32,9 +34,15 @@ export default screen<Mailbox>({
   mayCreate: () => me.admin,
   refresh: { everyMs: 5000 },
   afterSave: storeSecret,
+  secretCalls: (mailbox, { secrets }) =>
+    (usesOAuth(mailbox) ? secrets.clientSecret : secrets.password)
+      ? [[MailboxService.method.setMailboxSecret, { name: mailbox.name, secret: ANY_SECRET }]]
+      : [],
   stayOpen: true,
-  deleting: 'Its emails stay on the mail server, and new emails page nobody.',
+  deleting: 'Its emails stay on the mail server.',
   aside: MailboxAside,
+  family: integrations,
+  summary: (mailbox) => ({ status: mailboxStatus(mailbox), service: mailbox.service, details: mailbox.account }),
   columns: [
     { label: 'Status', cell: mailboxStatus },
     { label: 'Service', cell: (mailbox) => linkTo('/services', mailbox.service) },

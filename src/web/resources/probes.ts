@@ -3,6 +3,7 @@ import { ClusterService } from '$proto/cluster_pb';
 import { ProbeSchema, ProbeService, type Probe } from '$proto/probe_pb';
 import { client } from '../api/client';
 import { lines } from '../api/words';
+import { ANY_SECRET } from '../forms/dryRun';
 import { FieldError, type Change } from '../forms/form.svelte';
 import { crud, linkTo, type Api } from '../forms/resource';
 import { screen } from '../forms/screen';
@@ -10,6 +11,7 @@ import Detail from '../screens/monitoring/Probe.svelte';
 import { probeFields } from '../screens/monitoring/probeFields';
 import { mayManage, probeStatus, problemsFirst } from '../screens/monitoring/status';
 import { ownerColumn } from '../shell/teams.svelte';
+import { monitors } from './families';
 
 const api: Api<Probe> = crud(ProbeService, 'createProbe', 'updateProbe', 'deleteProbe', 'getProbe', 'listProbes');
 
@@ -17,6 +19,12 @@ const api: Api<Probe> = crud(ProbeService, 'createProbe', 'updateProbe', 'delete
 const NEED_CREDENTIALS = ['authenticated', 'url', 'address', 'method', 'headers', 'send', 'ca', 'insecure'];
 
 const hasSecrets = ({ secrets }: Change) => Object.values(secrets).some((text) => text.trim());
+
+const splitLines = (probe: Probe): Probe => ({
+  ...probe,
+  headers: probe.headers.flatMap(lines),
+  jsonConditions: probe.jsonConditions.flatMap(lines),
+});
 
 function prepare(probe: Probe, change: Change): Probe {
   if (
@@ -31,7 +39,7 @@ function prepare(probe: Probe, change: Change): Probe {
         : 'Enter the credentials, or turn this option off.',
     );
   }
-  return { ...probe, headers: probe.headers.flatMap(lines), jsonConditions: probe.jsonConditions.flatMap(lines) };
+  return splitLines(probe);
 }
 
 async function saveCredentials({ name, revision, authenticated }: Probe, change: Change) {
@@ -51,9 +59,12 @@ export default screen<Probe>({
   about: 'A probe checks a website, port, DNS record or host from your regions, and pages when it is down.',
   api: {
     ...api,
+    saveCall: (probe, change) => api.saveCall(splitLines(probe), change),
     create: (probe, change) => api.create(prepare(probe, change), change),
     update: (probe, change) => api.update(prepare(probe, change), change),
   },
+  family: monitors,
+  summary: (probe) => ({ status: probeStatus(probe), service: probe.service, details: probe.url }),
   columns: [
     { label: 'Status', cell: probeStatus },
     { label: 'Target', cell: (probe) => probe.url },
@@ -63,9 +74,13 @@ export default screen<Probe>({
   ],
   fields,
   afterSave: saveCredentials,
+  secretCalls: ({ name, authenticated }, change) =>
+    authenticated && hasSecrets(change)
+      ? [[ProbeService.method.setProbeCredentials, { name, headers: [`Authorization: ${ANY_SECRET}`] }]]
+      : [],
   mayEdit: mayManage,
   order: problemsFirst(probeStatus),
   refresh: { on: (event) => event.what.case === 'probe' },
-  deleting: 'Its history and credentials are deleted, and nobody is paged when the target is down.',
+  deleting: 'Its history is deleted too.',
   detail: Detail,
 });

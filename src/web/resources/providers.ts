@@ -9,6 +9,7 @@ import {
 } from '$proto/provider_pb';
 import { explain } from '../api/client';
 import { nameFields, setName } from '../forms/common';
+import { ANY_SECRET } from '../forms/dryRun';
 import type { Field } from '../forms/fields';
 import { FieldError, type Change } from '../forms/form.svelte';
 import { crud } from '../forms/resource';
@@ -154,7 +155,6 @@ export default screen<Provider>({
   schema: ProviderSchema,
   title: 'Providers',
   about: 'A provider is the account through which Watchfire sends push, SMS, voice, email or chat notifications.',
-  deleting: 'Contact methods on its channel stop working, unless the channel has another provider.',
   api: {
     ...crud(ProviderService, 'createProvider', 'updateProvider', 'deleteProvider', 'getProvider', 'listProviders'),
     list: listWithHealth,
@@ -169,6 +169,10 @@ export default screen<Provider>({
   ],
   fields,
   afterSave: saveSecret,
+  secretCalls: ({ name }, { secrets }) =>
+    Object.values(secrets).some(Boolean)
+      ? [[ProviderService.method.setProviderSecret, { name, secret: ANY_SECRET }]]
+      : [],
   aside: Test,
   stayOpen: true,
 });

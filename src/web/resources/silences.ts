@@ -7,6 +7,7 @@ import { isMonthly, monthlyFields } from '../forms/monthly';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
 import { services } from '../forms/sources';
+import ScheduleButton from '../screens/maintenance/ScheduleButton.svelte';
 import MatchPreview from '../screens/services/MatchPreview.svelte';
 import { skipsText } from '../screens/services/SkippedServices.svelte';
 import { resourceName } from '../shell/names.svelte';
@@ -40,6 +41,7 @@ export default screen<Silence>({
     { label: 'Owner', wide: true, cell: (silence) => nameOf(silence.manager) },
   ],
   initial: () => ({ endsAt: wire(clock() + 2 * HOUR) }),
+  actions: ScheduleButton,
   aside: MatchPreview,
   fields: [
     ...nameFields('Database upgrade'),

@@ -2,7 +2,9 @@
 import { WebhookSchema, WebhookService, type Webhook } from '$proto/webhook_pb';
 import { client } from '../api/client';
 import { lines } from '../api/words';
+import type { Call } from '../api/writes';
 import { nameFields } from '../forms/common';
+import { ANY_SECRET } from '../forms/dryRun';
 import { FieldError, type Change } from '../forms/form.svelte';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
@@ -35,6 +37,14 @@ async function storeSecrets({ name }: Webhook, { secrets: { signingKey, secretHe
   for (const one of all) if (one.secret) await client(WebhookService).setWebhookSecret({ name, ...one });
 }
 
+function secretCalls({ name }: Webhook, { secrets: { signingKey, secretHeaders = '', urlSuffix } }: Change): Call[] {
+  return [
+    ...lines(secretHeaders).map((line) => ({ header: line.split(':')[0] })),
+    ...(signingKey ? [{}] : []),
+    ...(urlSuffix ? [{ urlSuffix: true }] : []),
+  ].map((which): Call => [WebhookService.method.setWebhookSecret, { name, secret: ANY_SECRET, ...which }]);
+}
+
 export default screen<Webhook>({
   schema: WebhookSchema,
   title: 'Outgoing webhooks',
@@ -43,7 +53,8 @@ export default screen<Webhook>({
   mayCreate: () => me.admin,
   refresh: { everyMs: 5000 },
   afterSave: storeSecrets,
-  deleting: 'Its secrets and pending deliveries are deleted too.',
+  secretCalls,
+  deleting: 'Its pending deliveries are deleted too.',
   aside: WebhookAside,
   columns: [
     { label: 'Status', cell: statusCell },

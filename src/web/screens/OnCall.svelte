@@ -22,6 +22,7 @@
   import Icon from '../parts/Icon.svelte';
   import Loading from '../parts/Loading.svelte';
   import PageHead from '../parts/PageHead.svelte';
+  import Problem from '../parts/Problem.svelte';
   import Segments from '../parts/Segments.svelte';
   import { offer } from '../shell/actions.svelte';
   import { resourceName } from '../shell/names.svelte';
@@ -120,8 +121,9 @@
     });
 
   let picked = $state.raw<Picked>(),
-    dialog = $state<'time off' | 'override'>();
+    dialog = $state<'time off' | 'shift' | 'override'>();
   const onclose = () => (dialog = undefined);
+  const hasNextShift = ({ schedule }: { schedule: string }) => schedule === shifts.at(0)?.schedule;
   const mayOverride = $derived(me.responds && !!board?.lanes.length);
 
   offer(() => [
@@ -131,6 +133,7 @@
       cli: 'oncall away --from DATE --until DATE',
       run: () => (dialog = 'time off'),
     },
+    mayOverride && { label: 'Change shift', run: () => (dialog = 'shift') },
     mayOverride && { label: 'Create override', run: () => (dialog = 'override') },
     { label: 'Today', key: 't', cli: 'oncall timeline', run: () => (date.value = '') },
     { label: 'Earlier', key: '[', run: () => step(false) },
@@ -154,7 +157,7 @@
           <option value={ALL}>All schedules</option>
         </select>
         {#if me.responds}<button onclick={() => (dialog = 'time off')}><Icon name="plus" />Add time off</button>{/if}
-        {#if mayOverride}<button class="wide" onclick={() => (dialog = 'override')}>Create override</button>{/if}
+        {#if mayOverride}<button onclick={() => (dialog = 'shift')}><Icon name="repeat" />Change shift</button>{/if}
       {/if}
     </PageHead>
     <ConflictCard conflicts={board.conflicts} note={narrow ? undefined : periodTitle(board.period)} />
@@ -213,8 +216,10 @@
 {:else if dialog === 'time off'}
   {#await import('./oncall/TimeOff.svelte') then { default: TimeOff }}<TimeOff {onclose} />{/await}
 {:else if dialog && board}
-  {#await import('./timeline/NewOverride.svelte') then { default: NewOverride }}
-    <NewOverride lanes={board.lanes} {onclose} />
+  {#await import('./oncall/ChangeShift.svelte') then { default: ChangeShift }}
+    <ChangeShift among={board.lanes.toSorted((a, b) => +hasNextShift(b) - +hasNextShift(a))} way={dialog === 'override' ? dialog : undefined} {onclose} />
+  {:catch}
+    <Problem text="The dialog could not be loaded. Check your connection and reload." />
   {/await}
 {/if}
 

@@ -92,14 +92,10 @@
     <PageHead title={titleOf(on)} parent={['Schedules', '/schedules']}
       text="{names(on.users)} {on.users.length > 1 ? 'are' : 'is'} on call{on.until && on.next.length ? ` until ${local(moment(on.until))}. Next: ${names(on.next)}` : ''}.{ownerOf(data.schedule) && ` Owner: ${ownerOf(data.schedule)}.`}">
       {#if manages}<a class="button" href="/oncall/{name}/edit">Edit schedule</a>{/if}
-      {#if me.responds && !adding}<button class="go" onclick={() => add()}><Icon name="plus" />Create override</button>{/if}
+      {#if me.responds}<button class="go" onclick={() => add()}><Icon name="repeat" />Change shift</button>{/if}
     </PageHead>
     <ConflictCard conflicts={data.conflicts} />
-    {#if adding}
-      {#await import('./oncall/Override.svelte') then { default: Override }}
-        {#if adding}<Override schedule={name} {manages} first={adding} onpreview={(some) => (preview = some)} onclose={() => (adding = undefined)} />{/if}
-      {/await}
-    {:else if gaps.length}
+    {#if gaps.length}
       <div class="notice fire">
         <Icon name="warning" /><p><b>{count(gaps.length, 'gap')}.</b> Nobody is on call: {period(gaps[0].from, gaps[0].until)}.</p>
         {#if me.responds}<button class="compact" onclick={() => add(gaps[0])}>Fill gap</button>{/if}
@@ -149,7 +145,13 @@
   {/if}
 </main>
 
-{#if picked}
+{#if adding}
+  {#await import('./oncall/ChangeShift.svelte') then { default: ChangeShift }}
+    <ChangeShift among={[{ schedule: name }]} hours={adding} way="override" onpreview={(some) => (preview = some)} onclose={() => (adding = undefined)} />
+  {:catch}
+    <Problem text="The dialog could not be loaded. Check your connection and reload." />
+  {/await}
+{:else if picked}
   {#await import('./timeline/ShiftMenu.svelte') then { default: ShiftMenu }}
     <ShiftMenu {picked} onclose={() => (picked = undefined)} />
   {/await}

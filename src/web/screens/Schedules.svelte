@@ -12,13 +12,13 @@
   import MyTeams from '../parts/MyTeams.svelte';
   import NoneInMyTeams from '../parts/NoneInMyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
+  import Problem from '../parts/Problem.svelte';
   import { offer } from '../shell/actions.svelte';
   import { address, param } from '../shell/router.svelte';
   import { myTeams } from '../shell/teams.svelte';
   import { me, myName } from '../shell/who.svelte';
   import Risks from './oncall/Risks.svelte';
   import { concernsShifts, DAYS, names, schedulePath, schedules, titleOf } from './oncall/shifts';
-  import Take from './oncall/Take.svelte';
 
   const follow = (teams: string[]) => query(async () => {
     const aheadFor = await myName();
@@ -76,7 +76,7 @@
   {:else}
     <PageHead title="Schedules" text={summary}>
       {@render filter()}
-      {#if mayTake}<button onclick={() => (taking = true)}>Take over</button>{/if}
+      {#if me.responds}<button onclick={() => (taking = true)}><Icon name="repeat" />Change shift</button>{/if}
       {@render create()}
     </PageHead>
     <Risks users={rows.flatMap((on) => on.unreachable)} />
@@ -109,4 +109,10 @@
   {/if}
 </main>
 
-{#if taking}<Take among={others} onclose={() => (taking = false)} />{/if}
+{#if taking}
+  {#await import('./oncall/ChangeShift.svelte') then { default: ChangeShift }}
+    <ChangeShift among={[...others, ...held]} way="take" onclose={() => (taking = false)} />
+  {:catch}
+    <Problem text="The dialog could not be loaded. Check your connection and reload." />
+  {/await}
+{/if}

@@ -13,15 +13,15 @@
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
+  import { integrations, monitors } from '../resources/families';
   import { offer } from '../shell/actions.svelte';
   import { resourceName } from '../shell/names.svelte';
   import { go, param } from '../shell/router.svelte';
   import { mayChange, ownerOf, teamTitle } from '../shell/teams.svelte';
   import Backup from './backup/OfService.svelte';
-  import Integrations from './integrations/OfService.svelte';
   import Escalation from './services/Escalation.svelte';
-  import Probes from './services/Probes.svelte';
   import Simulation from './services/Simulation.svelte';
+  import Sources from './services/Sources.svelte';
   import { lifecyclePath, services, stageName } from './services/stages';
   import TestAlert from './services/TestAlert.svelte';
 
@@ -47,7 +47,7 @@
   ];
   let planning = $state(false), renaming = $state(false);
 
-  offer(() => [manages && { label: 'Start maintenance', cli: `service maintenance ${name} --until 1h`, run: () => (planning = true) },
+  offer(() => [manages && { label: 'Schedule maintenance', cli: `service maintenance ${name} --until 1h`, run: () => (planning = true) },
     manages && { label: 'Rename service', cli: `service rename ${name} NAME`, run: () => (renaming = true) }]);
 </script>
 
@@ -55,7 +55,7 @@
   <PageHead title={service ? service.displayName || name : resourceName('service', name)} text={facts?.filter(Boolean).join(' · ')} parent={['Services', '/services']}>
     {#if service?.stage}<a class="button" href={lifecyclePath(name)}>Lifecycle</a>{/if}
     {#if service && manages}<button onclick={() => (renaming = true)}>Rename</button>{/if}
-    {#if service && manages}<button onclick={() => (planning = true)}><Icon name="mute" />Start maintenance</button>{/if}
+    {#if service && manages}<button onclick={() => (planning = true)}><Icon name="calendar" />Schedule maintenance</button>{/if}
     {#if service}<TestAlert service={name} />{/if}
   </PageHead>
   {#if service}
@@ -76,15 +76,15 @@
       <div class="notice warn">
         <Icon name="mute" />
         <p><b>Maintenance {starts > $now ? `from ${local(starts)} ` : ''}until {local(moment(service.maintenanceEndsAt))}.</b> New alerts page nobody during that time.</p>
-        {#if manages}<button class="compact" onclick={() => ending.run(async () => (await import('./services/tabs')).setMaintenance(name))}>End maintenance</button>{/if}
+        {#if manages}<button class="compact" onclick={() => ending.run(async () => (await import('./services/tabs')).windowStep(name).send())}>End maintenance</button>{/if}
       </div>
     {/if}
   {/if}
   <Problem text={$answer.error || ending.error} />
   {#if service && tab === 'overview'}
     <div class="columns level"><Escalation {service} {manages} /><Simulation service={name} /></div>
-    <Integrations service={name} {manages} />
-    <Probes service={name} />
+    <Sources family={integrations} service={name} mayAdd={manages} />
+    <Sources family={monitors} service={name} />
     {#if service.runbookUrl}<p class="dim">Runbook: <Address text={service.runbookUrl} /></p>{/if}
   {:else if service && tab === 'alerts'}
     <Problem text={$open.error} />
@@ -107,7 +107,7 @@
 
 {#if planning || renaming}
   {#await import('./services/tabs') then { Maintenance, Rename }}
-    {#if planning}<Maintenance {name} onclose={() => (planning = false)} />{/if}
+    {#if planning}<Maintenance service={name} onclose={() => (planning = false)} />{/if}
     {#if renaming}<Rename {name} onclose={() => (renaming = false)} />{/if}
   {:catch}
     <Problem text="The form could not be loaded. Check your connection and reload." />

@@ -48,6 +48,7 @@
           name={site.name}
           noun="status page"
           title="the status page"
+          call={[SiteService.method.deleteSite, { name: site.name }]}
           {remove}
           consequence="Its subscribers are deleted. Status posts are kept, and a mirror stays online."
         />

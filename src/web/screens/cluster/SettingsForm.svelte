@@ -1,7 +1,8 @@
 <!-- Edits the cluster's settings. -->
 <script lang="ts">
-  import { ClusterSettingsSchema, type ClusterSettings } from '$proto/settings_pb';
+  import { ClusterSettingsSchema, SettingsService, type ClusterSettings } from '$proto/settings_pb';
   import { untrack } from 'svelte';
+  import { ANY_SECRET, previewTogether } from '../../forms/dryRun';
   import type { Field } from '../../forms/fields';
   import { Form, type Change } from '../../forms/form.svelte';
   import FormCard from '../../forms/FormCard.svelte';
@@ -148,6 +149,7 @@
     const changed = updateMask.paths,
       paths = changed.filter((path) => !path.startsWith('has_'));
     if (heartbeat || changed.includes('has_heartbeat_url')) paths.push('heartbeat_url');
+    if (s3Secret) previewTogether((first) => [first, [SettingsService.method.setS3Secret, { secret: ANY_SECRET }]]);
     let latest: ClusterSettings | undefined;
     if (paths.length) {
       const settings = { ...edited, heartbeatUrl: heartbeat };

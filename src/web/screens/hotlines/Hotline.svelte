@@ -37,7 +37,7 @@
 </script>
 
 <main class="page">
-  <PageHead title={hotline?.displayName || name} parent={['Hotlines', '/hotlines']}>
+  <PageHead title={hotline?.displayName || name} parent={['Integrations', '/integrations']}>
     {#if hotline && mayManage(hotline)}<a class="button" href="/hotlines/{name}/edit">Edit</a>{/if}
   </PageHead>
   <Problem text={$answer.error || $calls.error} />

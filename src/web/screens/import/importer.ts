@@ -7,6 +7,7 @@ import { ConfigService, type Change, type UserContacts } from '$proto/config_pb'
 import { all, client, explain, reasonOf } from '../../api/client';
 import { pause } from '../../api/link';
 import { MINUTE } from '../../api/time';
+import { confirmChanges, previewTogether } from '../../forms/dryRun';
 import { nameOf } from '../../shell/who.svelte';
 import { primaryPagers } from '../backup/status';
 import { accounts } from '../people/accounts';
@@ -107,6 +108,8 @@ async function propose({ name: user, loginEmail: email, methods: contacts }: Use
 // Reports the number of finished changes and people. Returns a sentence for each person whose contacts were refused.
 export async function apply({ changes, contacts, primaryPagerKeys }: Preview, onprogress: (done: number) => void) {
   const { name, staged, order } = await plan(changes);
+  if (order.length) await confirmChanges({ changeSet: name, staged });
+  previewTogether(() => []); // the rest only adds keys and proposes contact methods
   const failures: string[] = [];
   let done = 0;
   while (done < order.length) {

@@ -39,11 +39,8 @@ export async function getKey(id: string) {
   return key!;
 }
 
-export async function listKeys(pageToken: string, search = '', service = '') {
-  const [page] = await Promise.all([
-    services.listRoutingKeys({ service, search, pageToken, pageSize: PAGE_SIZE }),
-    loadTypes(),
-  ]);
+export async function listKeys(pageToken: string, search = '') {
+  const [page] = await Promise.all([services.listRoutingKeys({ search, pageToken, pageSize: PAGE_SIZE }), loadTypes()]);
   return { items: page.keys, next: page.nextPageToken, searchable: true };
 }
 

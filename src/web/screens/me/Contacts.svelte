@@ -3,8 +3,10 @@
   import { AccessService } from '$proto/access_pb';
   import { Channel, type Contact } from '$proto/contact_pb';
   import { untrack } from 'svelte';
+  import { ContactService } from '$proto/contact_service_pb';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
+  import Consequences from '../../forms/Consequences.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Empty from '../../parts/Empty.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -137,7 +139,7 @@
     {:else}
       <Dialog title="Delete {contact.address}?" verb="Delete contact method" danger submit={() => contacts.deleteContact({ contactId: contact.id })} onclose={close}>
         <p>It receives no more pages, and open alerts that were acknowledged through it page again.</p>
-        {#if !list.some((other) => other.id !== contact.id && other.verified && !other.disabled)}<p class="fire">No other contact method can receive pages.</p>{/if}
+        <Consequences calls={[[ContactService.method.deleteContact, { contactId: contact.id }]]} />
       </Dialog>
     {/if}
   {/if}

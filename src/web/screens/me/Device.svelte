@@ -1,6 +1,7 @@
 <!-- The row that makes this device a contact, as long as it is none. The service worker enters the code. -->
 <script lang="ts">
   import { Channel, type Contact } from '$proto/contact_pb';
+  import { previewTogether } from '../../forms/dryRun';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
@@ -27,6 +28,7 @@
   const add = () => sending.run(async () => {
     const permission = able ? await Notification.requestPermission() : undefined, old = own;
     const subscription = await (await import('./device')).subscribe(permission, pushKey);
+    previewTogether(() => []); // the new subscription replaces the old one, so nothing is lost
     if (old) await contacts.deleteContact({ contactId: old.id });
     await contacts.createContact({ contact: { channel: Channel.WEB_PUSH, ...(old?.ownRules && { ownRules: true, rules: old.rules }) }, subscription });
     await recognize();

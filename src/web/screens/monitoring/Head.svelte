@@ -10,20 +10,20 @@
   interface Props {
     name: string;
     item?: Probe | Heartbeat;
-    parent: [title: string, href: string];
+    path: string;
     error?: string;
     setPaused: (paused: boolean) => Promise<unknown>;
   }
-  const { name, item, parent, error, setPaused }: Props = $props();
+  const { name, item, path, error, setPaused }: Props = $props();
   const sending = new Sending();
 </script>
 
-<PageHead title={item?.displayName || name} {parent}>
+<PageHead title={item?.displayName || name} parent={['Monitors', '/monitors']}>
   {#if item && mayManage(item)}
     <button type="button" onclick={() => sending.run(() => setPaused(!item.paused))}>
       {item.paused ? 'Resume' : 'Pause'}
     </button>
-    <a class="button" href="{parent[1]}/{name}/edit">Edit</a>
+    <a class="button" href="{path}/{name}/edit">Edit</a>
   {/if}
 </PageHead>
 <Problem text={sending.error || error} />

@@ -22,7 +22,7 @@
 </script>
 
 <main class="page">
-  <Head {name} item={heartbeat} parent={['Heartbeats', '/heartbeats']} {setPaused} error={$answer.error} />
+  <Head {name} item={heartbeat} path="/heartbeats" {setPaused} error={$answer.error} />
   {#if heartbeat}
     <section class="card" aria-label="Status">
       <dl class="body stats">

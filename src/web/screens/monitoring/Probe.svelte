@@ -29,7 +29,7 @@
   <Head
     {name}
     item={probe}
-    parent={['Probes', '/probes']}
+    path="/probes"
     {setPaused}
     error={$answer.data?.heartbeat ? `There is no probe "${name}".` : $answer.error}
   />

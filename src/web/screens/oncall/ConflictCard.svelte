@@ -9,7 +9,7 @@
   import Problem from '../../parts/Problem.svelte';
   import { me } from '../../shell/who.svelte';
   import { availability, conflictKey, conflictNote, conflictTitle } from './availability';
-  import { overlaps } from './shifts';
+  import { overlaps, turnOf } from './shifts';
 
   const { conflicts, note }: { conflicts: Conflict[]; note?: string } = $props();
   let limit = $state(3),
@@ -75,21 +75,12 @@
   </section>
 {/if}
 
-{#snippet failed()}<Problem text="The dialog could not be loaded. Check your connection and reload." />{/snippet}
-{#if chosen?.user === me.name}
-  {#await import('./Cover.svelte') then { default: Cover }}
-    <Cover shift={chosen} {onclose} />
-  {:catch}{@render failed()}{/await}
-{:else if chosen}
-  {#await import('./OverrideDialog.svelte') then { default: OverrideDialog }}
-    <OverrideDialog
-      schedule={chosen.schedule}
-      from={moment(chosen.startsAt)}
-      until={moment(chosen.endsAt)}
-      user={chosen.user}
-      {onclose}
-    />
-  {:catch}{@render failed()}{/await}
+{#if chosen}
+  {#await import('./ChangeShift.svelte') then { default: ChangeShift }}
+    <ChangeShift among={[chosen]} shift={turnOf({ ...chosen, users: [chosen.user] })} {onclose} />
+  {:catch}
+    <Problem text="The dialog could not be loaded. Check your connection and reload." />
+  {/await}
 {/if}
 
 <style>

@@ -2,15 +2,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { clock, fromField, moment, toField, wire } from '../../api/time';
-  import Dialog from '../../parts/Dialog.svelte';
-  import { resourceName } from '../../shell/names.svelte';
   import { me } from '../../shell/who.svelte';
   import Ask from './Ask.svelte';
   import { DryRun } from './checks.svelte';
   import Conflicts from './Conflicts.svelte';
   import { schedules, type Span } from './shifts';
 
-  const { shift, onclose }: { shift: Span & { schedule: string }; onclose: () => void } = $props();
+  const { shift }: { shift: Span & { schedule: string } } = $props();
   const { schedule, startsAt, endsAt } = untrack(() => shift);
   let to = $state(''),
     reason = $state(''),
@@ -26,18 +24,16 @@
     (response) => response,
   );
 
-  async function submit() {
+  export async function submit() {
     await check.confirm();
     await schedules.offerShift({ schedule, ...request, reason });
   }
 </script>
 
-<Dialog title="Request cover for {resourceName('schedule', schedule)}" verb="Send request" {submit} {onclose}>
-  <div class="fields">
-    <label>From <input type="datetime-local" required bind:value={from} /></label>
-    <label>Until <input type="datetime-local" required min={from} bind:value={until} /></label>
-  </div>
-  <label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
-  <Ask bind:to {hours} />
-  <Conflicts of={check.result} />
-</Dialog>
+<div class="fields">
+  <label>From <input type="datetime-local" required bind:value={from} /></label>
+  <label>Until <input type="datetime-local" required min={from} bind:value={until} /></label>
+</div>
+<label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
+<Ask bind:to {hours} />
+<Conflicts of={check.result} />

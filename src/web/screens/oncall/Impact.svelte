@@ -8,9 +8,6 @@
 
   let { impact }: { impact?: ScheduleImpact } = $props();
   const users = $derived(impact?.users ?? []);
-  const immediate = $derived(
-    impact?.changes.find((change) => moment(change.startsAt) === moment(impact.compared?.startsAt)),
-  );
   const notified = $derived(users.filter(({ user }) => user !== me.name).map(({ user }) => names([user])));
 
   function firstChange({ user, firstChangeAt, lost }: UserImpact) {
@@ -55,26 +52,6 @@
       </tbody>
     </table>
   {/if}
-  {#if immediate}<footer>
-      <p>
-        <b class="warn">Immediate handoff.</b> On call after saving: {names(immediate.after)} (now: {names(
-          immediate.before,
-        )}).
-      </p>
-    </footer>{/if}
-  {#each impact?.overrides ?? [] as { override, remaining } (override?.id)}
-    {#if override}
-      <footer>
-        <p>
-          <b class="warn">
-            {override.offered ? 'A cover request' : 'An override'}
-            {remaining ? 'partly loses' : 'loses'} its effect:
-          </b>
-          {names([override.insteadOf || override.user])}, {periodOf(override)}.
-        </p>
-      </footer>
-    {/if}
-  {/each}
   {#if impact?.neverOnCall.length}<footer>
       <p>
         <b class="warn">Never on call:</b>

@@ -1,22 +1,21 @@
-<!-- The viewer's shifts, each with buttons to request cover or a swap. -->
+<!-- The viewer's shifts, each with a button to change it. -->
 <script lang="ts">
   import type { Override, UserShift } from '$proto/schedule_pb';
   import { clock, moment } from '../../api/time';
   import Problem from '../../parts/Problem.svelte';
   import { offer } from '../../shell/actions.svelte';
   import { me } from '../../shell/who.svelte';
-  import { lasting, overlaps, periodOf, titleOf } from './shifts';
+  import { lasting, overlaps, periodOf, titleOf, turnOf } from './shifts';
 
   let { shifts, requests }: { shifts: UserShift[]; requests: Override[] } = $props();
   let limit = $state(5);
-  let covering = $state.raw<UserShift>(),
-    swapping = $state.raw<UserShift>();
+  let changing = $state.raw<UserShift>();
   const pending = (shift: UserShift) =>
     requests.some((one) => one.insteadOf === me.name && one.schedule === shift.schedule && overlaps(one, shift));
 
   offer(() => [
     me.responds &&
-      shifts.length > 0 && { label: 'Request cover for your next shift', run: () => (covering = shifts[0]) },
+      shifts.length > 0 && { label: 'Request cover for your next shift', run: () => (changing = shifts[0]) },
   ]);
 </script>
 
@@ -37,10 +36,7 @@
             </small>
           </div>
           {#if me.responds}
-            <div class="row">
-              <button class="compact" onclick={() => (covering = shift)}>Request cover</button>
-              <button class="compact" onclick={() => (swapping = shift)}>Swap</button>
-            </div>
+            <div><button class="compact" onclick={() => (changing = shift)}>Change shift</button></div>
           {/if}
         </li>
       {/each}
@@ -50,9 +46,13 @@
       </footer>{/if}
   </section>
 {/if}
-{#if covering || swapping}
-  {#await covering ? import('./Cover.svelte') : import('./Swap.svelte') then { default: Request }}
-    <Request shift={(covering ?? swapping)!} onclose={() => (covering = swapping = undefined)} />
+{#if changing}
+  {#await import('./ChangeShift.svelte') then { default: ChangeShift }}
+    <ChangeShift
+      among={[changing]}
+      shift={turnOf({ ...changing, users: [me.name] })}
+      onclose={() => (changing = undefined)}
+    />
   {:catch}
     <Problem text="The dialog could not be loaded. Check your connection and reload." />
   {/await}

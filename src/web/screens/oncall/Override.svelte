@@ -1,8 +1,9 @@
-<!-- The form of an override on a schedule's page, whose calendar previews it. -->
+<!-- The fields of an override, with who would be on call and what speaks against it. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import Problem from '../../parts/Problem.svelte';
-  import { Sending } from '../../parts/sending.svelte';
+  import { clock, DAY } from '../../api/time';
+  import Consequences from '../../forms/Consequences.svelte';
+  import { me } from '../../shell/who.svelte';
   import { draftOverride } from './override.svelte';
   import OverrideFields from './OverrideFields.svelte';
   import OverrideOutcome from './OverrideOutcome.svelte';
@@ -11,47 +12,31 @@
   interface Props {
     schedule: string;
     manages: boolean; // others may only take hours themselves
-    first: Turn; // what the form begins with
-    onpreview: (turns: Turn[]) => void;
-    onclose: () => void;
+    first?: Turn; // what the form begins with
+    onpreview?: (turns: Turn[]) => void;
   }
-  let { schedule, manages, first, onpreview, onclose }: Props = $props();
-  const draft = draftOverride(untrack(() => schedule), untrack(() => first));
-  const sending = new Sending();
+  let { schedule, manages, first, onpreview }: Props = $props();
+  const { from, until, users }: Turn = untrack(() => first) ?? { from: 0, until: clock() + DAY, users: [] };
+  const own = users.includes(me.name);
+  const draft = draftOverride(untrack(() => schedule), { from: Math.max(from, clock()), until, users: own ? [me.name] : users }, own ? '' : me.name);
+  export const submit = draft.save;
 
+  // For the viewer's own shift, the first person who is free is suggested once.
+  let suggests = own;
   $effect(() => {
-    onpreview(draft.turns.map((turn) => ({ ...turn, preview: true })));
-    return () => onpreview([]);
+    const free = manages ? draft.candidates.free?.at(0) : undefined;
+    if (!free || !suggests) return;
+    suggests = false;
+    draft.form.user ||= free;
   });
 
-  async function onsubmit(event: Event) {
-    event.preventDefault();
-    if (await sending.run(draft.save)) onclose();
-  }
+  $effect(() => {
+    onpreview?.(draft.turns.map((turn) => ({ ...turn, preview: true })));
+    return () => onpreview?.([]);
+  });
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-<form class="form card body" aria-label="Create override" {onsubmit} onkeydown={(key) => key.key === 'Escape' && onclose()}>
-  <div class="fields"><OverrideFields {draft} {manages} /></div>
-  <footer>
-    <div class="outcome stack tight">
-      <OverrideOutcome {draft} {manages} />
-      <Problem text={sending.error === draft.check.error ? '' : sending.error} />
-    </div>
-    <button type="button" class="plain" onclick={onclose}>Cancel</button>
-    <button class="go" aria-disabled={sending.busy}>{sending.busy ? 'Saving' : 'Save override'}</button>
-  </footer>
-</form>
-
-<style>
-  .fields { display: grid; grid-template-columns: repeat(4, minmax(0, 1fr)); gap: var(--s3) var(--s4); }
-  form footer { padding: var(--s3) 0 0; flex-wrap: wrap; align-items: end; margin-top: var(--s4); }
-  .outcome { flex: 1; align-self: center; }
-  @media (max-width: 79.99rem) {
-    .fields { grid-template-columns: repeat(2, minmax(0, 1fr)); }
-  }
-  @media (max-width: 47.99rem) {
-    .fields { grid-template-columns: minmax(0, 1fr); }
-    .outcome { flex: 1 0 100%; }
-  }
-</style>
+<div class="fields"><OverrideFields {draft} {manages} /></div>
+{#if own && !manages}<p class="warn">Only the schedule's owners can put others on call. For your own shift, request cover.</p>{/if}
+<OverrideOutcome {draft} {manages} />
+<Consequences calls={[draft.call]} warningsOnly />

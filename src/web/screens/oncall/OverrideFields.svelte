@@ -13,7 +13,6 @@
 <Choose
   label="On call"
   choices={manages ? [...draft.candidates.choices(), ['', 'Nobody']] : [[me.name, nameOf(me.name)]]}
-  focus
   bind:value={form.user}
 />
 <Choose

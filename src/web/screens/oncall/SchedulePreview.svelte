@@ -2,7 +2,6 @@
 <script lang="ts">
   import { RiskKind } from '$proto/common_pb';
   import type { Schedule } from '$proto/schedule_pb';
-  import { count } from '../../api/words';
   import type { Form } from '../../forms/form.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Conflicts from './Conflicts.svelte';
@@ -10,7 +9,7 @@
   import Month from './Month.svelte';
   import { Preview } from './preview.svelte';
   import Risks from './Risks.svelte';
-  import { periodOf, schedules, spanOf, thisMonth, turnOf } from './shifts';
+  import { schedules, spanOf, thisMonth, turnOf } from './shifts';
 
   let { form }: { form: Form<Schedule> } = $props();
   const RULES = ['time_zone', 'layers', 'temporary'],
@@ -40,7 +39,6 @@
   );
   const before = $derived(saved.result?.shifts.map(turnOf) ?? []),
     after = $derived(edited.result?.shifts.map(turnOf) ?? before);
-  const gaps = $derived(edited.result?.gaps ?? []);
   const risks = $derived((edited.result ?? saved.result)?.risks ?? []);
 </script>
 
@@ -58,16 +56,6 @@
       </div>
     {/if}
   </Month>
-  {#if gaps.length}
-    <div class="notice fire">
-      <Icon name="warning" />
-      <p>
-        <b>{gaps.length < 10 ? count(gaps.length, 'gap') : '10 or more gaps'}.</b> Nobody is on call: {periodOf(
-          gaps[0],
-        )}.
-      </p>
-    </div>
-  {/if}
   <Risks users={risks.filter(({ kind }) => kind === RiskKind.UNREACHABLE).map(({ user }) => user)} />
   {#if edited.result}<Impact impact={edited.result.shiftReport?.schedules[0]} />{/if}
 </div>

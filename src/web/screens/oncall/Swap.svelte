@@ -3,10 +3,8 @@
   import { untrack } from 'svelte';
   import { clock, DAY, moment, wire } from '../../api/time';
   import Choose from '../../parts/Choose.svelte';
-  import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import Unreachable from '../../parts/Unreachable.svelte';
-  import { resourceName } from '../../shell/names.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { Candidates, DryRun } from './checks.svelte';
   import Conflicts from './Conflicts.svelte';
@@ -17,9 +15,8 @@
   interface Props {
     shift: Span & { schedule: string };
     wanted?: { user: string; from: number }; // the colleague's shift that is chosen at first
-    onclose: () => void;
   }
-  let { shift, wanted, onclose }: Props = $props();
+  let { shift, wanted }: Props = $props();
   let to = $state(untrack(() => wanted?.user ?? '')),
     reason = $state('');
   const found = new Preview(
@@ -60,29 +57,27 @@
     (response) => response,
   );
 
-  async function submit() {
+  export async function submit() {
     await check.confirm();
     await schedules.offerShift({ ...request, reason });
   }
 </script>
 
-<Dialog title="Swap a shift in {resourceName('schedule', shift.schedule)}" verb="Send request" {submit} {onclose}>
-  <p>Your shift: <b>{periodOf(shift)}</b></p>
-  <Choose label="Swap with" choices={candidates.choices(me.name)} required bind:value={to} />
-  <Free users={candidates.free} onchoose={(user) => (to = user)} />
-  <label>
-    Shift that you take in return
-    <select required bind:value={chosen}>
-      {#each theirs ?? [] as one (one)}<option value={one}>{periodOf(one)}</option>{/each}
-    </select>
-  </label>
-  {#if theirs?.length === 0}<p class="warn" role="status">
-      <bdi>{nameOf(to)}</bdi> has no shifts in this schedule. Choose someone else, or request cover.
-    </p>{/if}
-  <Problem text={found.error} />
-  <Conflicts of={check.result} />
-  <label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
-  {#if to}<p class="dim">
-      This notifies <bdi>{nameOf(to)}</bdi><Unreachable user={to} />. Nothing changes until they accept.
-    </p>{/if}
-</Dialog>
+<p>Your shift: <b>{periodOf(shift)}</b></p>
+<Choose label="Swap with" choices={candidates.choices(me.name)} required bind:value={to} />
+<Free users={candidates.free} onchoose={(user) => (to = user)} />
+<label>
+  Shift that you take in return
+  <select required bind:value={chosen}>
+    {#each theirs ?? [] as one (one)}<option value={one}>{periodOf(one)}</option>{/each}
+  </select>
+</label>
+{#if theirs?.length === 0}<p class="warn" role="status">
+    <bdi>{nameOf(to)}</bdi> has no shifts in this schedule. Choose someone else, or request cover.
+  </p>{/if}
+<Problem text={found.error} />
+<Conflicts of={check.result} />
+<label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
+{#if to}<p class="dim">
+    This notifies <bdi>{nameOf(to)}</bdi><Unreachable user={to} />. Nothing changes until they accept.
+  </p>{/if}

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+import { ScheduleService } from '$proto/schedule_pb';
 import { fromField, moment, toField, wire } from '../../api/time';
+import type { Call } from '../../api/writes';
 import { me } from '../../shell/who.svelte';
 import { Candidates, DryRun } from './checks.svelte';
 import { cut, schedules, turnOf, type Turn } from './shifts';
@@ -42,6 +44,9 @@ export function draftOverride(schedule: string, first: Turn, user = me.name) {
     })),
     get turns() {
       return turns;
+    },
+    get call(): Call {
+      return [ScheduleService.method.createOverride, { override }];
     },
     async save() {
       await check.confirm();

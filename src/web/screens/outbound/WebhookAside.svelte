@@ -2,6 +2,7 @@
 <script lang="ts">
   import { WebhookService, type OutboundStatus, type Webhook } from '$proto/webhook_pb';
   import { client } from '../../api/client';
+  import Consequences from '../../forms/Consequences.svelte';
   import type { Form } from '../../forms/form.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { me } from '../../shell/who.svelte';
@@ -87,5 +88,6 @@
     onclose={() => (removing = undefined)}
   >
     <p>Later requests are sent without it. This cannot be undone.</p>
+    <Consequences calls={[[WebhookService.method.setWebhookSecret, { name, ...removing }]]} />
   </Dialog>
 {/if}

@@ -5,13 +5,14 @@
   import type { User } from '$proto/user_pb';
   import { untrack } from 'svelte';
   import { client } from '../../api/client';
+  import Consequences from '../../forms/Consequences.svelte';
   import { Form } from '../../forms/form.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { me, nameOf, people } from '../../shell/who.svelte';
+  import Conflicts from '../oncall/Conflicts.svelte';
   import { roles } from './accounts';
   import FormDialog from './FormDialog.svelte';
   import { Preview } from './preview.svelte';
-  import ShiftEffects from './ShiftEffects.svelte';
 
   const { user, onclose }: { user: User; onclose: () => void } = $props();
   const { name, role: before } = untrack(() => user),
@@ -21,8 +22,8 @@
       ? me.name
       : people().find((other) => other.role === Role.ADMIN && other.kind === ActorKind.USER && other.name !== name)
           ?.name;
-  const grant = (role: Role, dryRun: boolean) =>
-    access.grantRole({ name, role, dryRun, successor: role < before ? admin : '' });
+  const requestFor = (role: Role) => ({ name, role, successor: role < before ? admin : '' });
+  const grant = (role: Role, dryRun: boolean) => access.grantRole({ ...requestFor(role), dryRun });
 
   const form = new Form({
     schema: GrantRoleRequestSchema,
@@ -39,5 +40,6 @@
   {#if preview.data && admin}<p class="dim">
       Resources that need the old role are transferred to <bdi>{nameOf(admin)}</bdi>.
     </p>{/if}
-  <ShiftEffects report={preview.data?.shiftReport} />
+  <Consequences calls={[[AccessService.method.grantRole, requestFor(form.value.role)]]} />
+  <Conflicts of={preview.data?.shiftReport} asksForCover />
 </FormDialog>

@@ -1,12 +1,12 @@
 <!-- Removes a user and transfers their duties, after a preview. -->
 <script lang="ts">
   import { AccessService } from '$proto/access_pb';
-  import { RiskKind } from '$proto/common_pb';
   import { untrack } from 'svelte';
   import { nouns } from '$proto/kind_nouns';
   import type { ResourceKind } from '$proto/kind_paths';
   import { client } from '../../api/client';
   import { count } from '../../api/words';
+  import Consequences from '../../forms/Consequences.svelte';
   import Picker from '../../forms/Picker.svelte';
   import { kindPaths } from '../../forms/resource';
   import { users } from '../../forms/sources';
@@ -14,9 +14,8 @@
   import Problem from '../../parts/Problem.svelte';
   import { resourceName, type Kind } from '../../shell/names.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
-  import { accounts } from './accounts';
+  import Conflicts from '../oncall/Conflicts.svelte';
   import { Preview, withNames } from './preview.svelte';
-  import ShiftEffects from './ShiftEffects.svelte';
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
   const id = $props.id(),
@@ -26,7 +25,6 @@
   // With shiftsSuccessor always set, a missing successor is an error instead of a revocation.
   const request = $derived({ name, successor: owner[0], shiftsSuccessor: responder[0] ?? owner[0] ?? name });
   const preview = new Preview(() => (owner.length ? access.revokeRole({ ...request, dryRun: true }) : undefined));
-  const paged = new Preview(() => accounts.listAccounts({ user: request.shiftsSuccessor }));
 
   // For the kinds of transfer that are not named after a kind of resource.
   const KINDS: Record<string, Kind[]> = {
@@ -72,14 +70,6 @@
   <Problem text={preview.error} />
   {#if preview.data}
     {const { transfers, shiftReport, left } = $derived(preview.data)}
-    {#if transfers.length && paged.data?.accounts[0]?.risk === RiskKind.UNREACHABLE}
-      <div class="notice fire">
-        <p>
-          <b>No page can reach <bdi>{nameOf(request.shiftsSuccessor)}</bdi>.</b> Give the on-call duties to somebody with
-          a contact method.
-        </p>
-      </div>
-    {/if}
     <div class="field">
       <span>What is transferred</span>
       <ul class="boxed list">
@@ -107,7 +97,8 @@
         needed.
       </small>
     </div>
-    <ShiftEffects report={shiftReport} />
+    <Consequences calls={[[AccessService.method.revokeRole, request]]} />
+    <Conflicts of={shiftReport} asksForCover />
     {#each left as duty (duty)}<div class="notice warn">
         <p><b>Reassign by hand:</b> {nameOf(name)} {withNames(duty)}</p>
       </div>{/each}

@@ -3,11 +3,12 @@
   import { AccessService } from '$proto/access_pb';
   import { client } from '../../api/client';
   import { capitalise } from '../../api/words';
+  import Consequences from '../../forms/Consequences.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { nameOf } from '../../shell/who.svelte';
+  import Conflicts from '../oncall/Conflicts.svelte';
   import { Preview, withNames } from './preview.svelte';
-  import ShiftEffects from './ShiftEffects.svelte';
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
   const access = client(AccessService);
@@ -49,7 +50,8 @@
         </small>
       </div>
     {/if}
-    <ShiftEffects report={shiftReport} />
+    <Consequences calls={[[AccessService.method.revokeRole, { name }]]} />
+    <Conflicts of={shiftReport} asksForCover />
     {#each left as duty (duty)}<div class="notice warn">
         <p><b>Reassign by hand:</b> {nameOf(name)} {withNames(duty)}</p>
       </div>{/each}

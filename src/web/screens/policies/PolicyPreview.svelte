@@ -1,11 +1,10 @@
-<!-- Beside the policy editor: who an alert would page, and how that differs from the saved policy. -->
+<!-- Beside the policy editor: who an alert would page. -->
 <script lang="ts">
   import { PolicyService, type Policy, type StepPreview } from '$proto/policy_pb';
   import { client } from '../../api/client';
   import { fromField, span, wire } from '../../api/time';
   import { count } from '../../api/words';
   import type { Form } from '../../forms/form.svelte';
-  import Avatar from '../../parts/Avatar.svelte';
   import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
   import Conflicts from '../oncall/Conflicts.svelte';
@@ -23,22 +22,11 @@
     () => (policy.steps.length ? { steps: policy.steps, at } : undefined),
     policies.previewPolicy,
   );
-  const before = $derived(saved.result?.steps ?? []),
-    after = $derived(edited.result?.steps ?? []);
+  const after = $derived(edited.result?.steps ?? []);
 
   const SHOWN = 20;
   const others = ({ length }: unknown[]) => (length > SHOWN ? ` and ${length - SHOWN} more` : '');
   const delay = (step: StepPreview) => (span(step.after) ? `after ${lasting(span(step.after))}` : 'immediately');
-  const whenPaged = (steps: StepPreview[], user: string) =>
-    steps
-      .filter(({ users }) => users.includes(user))
-      .map(delay)
-      .join(' and ');
-  const changes = $derived(
-    [...new Set([...after, ...before].flatMap(({ users }) => users))]
-      .map((user) => ({ user, was: whenPaged(before, user), is: whenPaged(after, user) }))
-      .filter(({ was, is }) => was !== is),
-  );
 </script>
 
 <section class="card" aria-label="Who is paged">
@@ -79,21 +67,7 @@
 <Conflicts of={edited.result} editor />
 <Risks users={after.flatMap(({ unreachable }) => unreachable)} />
 {#if saved.result && !edited.error && form.change.updateMask.paths.includes('steps')}
-  <section class="card" aria-label="What changes for whom">
-    <header><h2>What changes for whom</h2></header>
-    <ul class="list">
-      {#each changes.slice(0, SHOWN) as { user, was, is } (user)}
-        <li>
-          <Avatar {user} mini />
-          <div>
-            <b>{names([user])}</b><small>{is ? `Paged ${is}` : 'No longer paged'} (before: {was || 'not paged'})</small>
-          </div>
-        </li>
-      {:else}<li class="dim">The same people are paged at the same times.</li>{/each}
-      {#if others(changes)}<li class="dim">{others(changes)}</li>{/if}
-    </ul>
-    <footer>When you save, triggered alerts restart at step 1.</footer>
-  </section>
+  <p class="dim">When you save, triggered alerts restart at step 1.</p>
 {/if}
 {#if saved.result?.services.length}
   <p class="dim">

@@ -1,6 +1,7 @@
 <!-- Beside the provider form: setup instructions, and a test message through the saved provider. -->
 <script lang="ts">
-  import { Vendor, type Provider, type TestProviderResponse } from '$proto/provider_pb';
+  import { ProviderService, Vendor, type Provider, type TestProviderResponse } from '$proto/provider_pb';
+  import Consequences from '../../forms/Consequences.svelte';
   import type { Form } from '../../forms/form.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -74,6 +75,7 @@
     onclose={() => (clearing = false)}
   >
     <p>The provider then sends without credentials.</p>
+    <Consequences calls={[[ProviderService.method.setProviderSecret, { name: form.base.name }]]} />
   </Dialog>
 {/if}
 {#if kind?.hint}<section class="card">

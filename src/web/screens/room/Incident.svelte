@@ -212,11 +212,7 @@
         {@render tabLink('timeline', 'Timeline', news.length, 'you', ' new')}
         {#if !wide}{@render tabLink('people', 'People', unnotified, 'fire', ' not notified')}{/if}
         {@render tabLink('alerts', wide ? 'Alerts and deploys' : 'Alerts', brief.alerts.length)}
-        {@render tabLink(
-          'tasks',
-          wide ? 'Tasks and vendors' : 'Tasks',
-          brief.tasks.length + brief.vendorTickets.length,
-        )}
+        {@render tabLink('tasks', 'Tasks', brief.tasks.length + brief.vendorTickets.length)}
         <a class="tab" href="?tab=customers" aria-current={tab === 'customers' ? 'page' : undefined}>
           Customers
           {#if summary.waiting}<span class="badge warn wide">{summary.waiting} to contact</span>{/if}

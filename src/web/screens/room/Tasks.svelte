@@ -1,5 +1,6 @@
-<!-- An incident's tasks and vendor tickets. Without `ask` they cannot be changed. -->
+<!-- An incident's tasks and vendor tickets, in one list. Without `ask` they cannot be changed. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { GetBriefResponse, Incident, Task } from '$proto/incident_pb';
   import type { Event } from '$proto/log_pb';
   import { incidents } from '../../api/cluster';
@@ -16,8 +17,10 @@
     incident: Incident;
     events: Event[]; // they have the tasks that are done
     ask?: Ask;
+    add?: Snippet; // the header's button
+    rows?: Snippet; // further list items
   }
-  const { brief, incident, events, ask }: Props = $props();
+  const { brief, incident, events, ask, add, rows }: Props = $props();
   const sending = new Sending();
   const done = $derived(events.flatMap(({ what }) => (what.case === 'task' && what.value.closed ? [what.value] : [])));
   const tasks = $derived(
@@ -44,10 +47,7 @@
 <section class="card">
   <header>
     <h2>Tasks</h2>
-    <span class="count">{brief.tasks.length} open</span>
-    {#if ask}<button class="compact end" onclick={() => ask((q) => q.addTask(incident))}>
-        <Icon name="plus" />Add task
-      </button>{/if}
+    {@render add?.()}
   </header>
   <Problem text={sending.error} />
   <ul class="list top">
@@ -61,7 +61,7 @@
             disabled={task.closed || !ask}
             onclick={(click) => close(click, task)}
           />
-          <bdi class={{ done: task.closed }}>{task.title}</bdi>
+          <span class="grow"><bdi class={{ done: task.closed }}>{task.title}</bdi><small>Task</small></span>
         </label>
         {#if ask && !task.closed}
           <button
@@ -73,33 +73,17 @@
           </button>
         {:else if task.owner}<small class="row">{@render owner(task.owner)}</small>{/if}
       </li>
-    {:else}
-      <li class="dim">No tasks yet.</li>
     {/each}
-  </ul>
-</section>
-
-<section class="card">
-  <header>
-    <h2>Vendor tickets</h2>
-    <span class="count">{brief.vendorTickets.length}</span>
-    {#if ask}<button class="compact end" onclick={() => ask((q) => q.addTicket(incident))}>
-        <Icon name="plus" />Add ticket
-      </button>{/if}
-  </header>
-  <ul class="list top">
     {#each brief.vendorTickets as ticket, i (i)}
       {const title = $derived(`${ticket.vendor} ${ticket.ticket}`)}
       <li>
-        <span class="tile"><Icon name="ticket" /></span>
+        <Icon name="ticket" />
         <div class="grow">
-          <b>
-            {#if ticket.url}<a class="link" href={ticket.url} target="_blank" rel="noreferrer">
-                <bdi>{title}</bdi>
-              </a>{:else}<bdi>{title}</bdi>{/if}
-          </b>
+          {#if ticket.url}<a class="link" href={ticket.url} target="_blank" rel="noreferrer">
+              <bdi>{title}</bdi>
+            </a>{:else}<bdi>{title}</bdi>{/if}
           <small>
-            <bdi>{ticket.state}</bdi> for {duration($now - moment(ticket.updatedAt))} · Opened by
+            Vendor ticket · <bdi>{ticket.state}</bdi> for {duration($now - moment(ticket.updatedAt))} · Opened by
             <bdi>{nameOf(ticket.openedBy)}</bdi>
           </small>
         </div>
@@ -111,9 +95,11 @@
             Update
           </button>{/if}
       </li>
-    {:else}
-      <li class="dim">No vendor tickets yet.</li>
     {/each}
+    {@render rows?.()}
+    {#if !tasks.length && !brief.vendorTickets.length && !rows}<li class="dim">
+        No tasks, vendor tickets or action items yet.
+      </li>{/if}
   </ul>
 </section>
 
@@ -133,6 +119,9 @@
   }
   small.row {
     display: flex;
+  }
+  .check {
+    gap: 0.75rem;
   }
   .done {
     text-decoration: line-through;

@@ -4,4 +4,4 @@ export { default as Alerts } from './Alerts.svelte';
 export { default as Customers } from './Customers.svelte';
 export { default as Posts } from './Posts.svelte';
 export { default as Support } from './Support.svelte';
-export { default as Tasks } from './Tasks.svelte';
+export { default as Tasks } from './TasksTab.svelte';

@@ -4,19 +4,15 @@
   import { timestampFromMs } from '@bufbuild/protobuf/wkt';
   import { untrack } from 'svelte';
   import { query } from '../../api/live';
-  import { clock, DAY, moment } from '../../api/time';
+  import { clock, DAY } from '../../api/time';
   import { isolate } from '../../api/words';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { availability, concernsConflicts, conflictTitle } from '../oncall/availability';
-  import Cover from '../oncall/Cover.svelte';
-  import OverrideDialog from '../oncall/OverrideDialog.svelte';
-  import { names, period, schedulePath, schedules, titleOf } from '../oncall/shifts';
-  import Swap from '../oncall/Swap.svelte';
-  import Take from '../oncall/Take.svelte';
-  import { periodTitle } from './board';
+  import ChangeShift from '../oncall/ChangeShift.svelte';
+  import { names, period, schedulePath, titleOf, turnOf } from '../oncall/shifts';
   import type { Picked } from './lanes';
 
   const { picked, onclose }: { picked: Picked; onclose: () => void } = $props();
@@ -35,11 +31,7 @@
 
   async function read() {
     if (!upcoming) return undefined;
-    const [found, { onCall }, { shifts }] = await Promise.all([
-      availability.listConflicts(shift),
-      schedules.getOnCall({ schedule }),
-      schedules.listUserShifts({ schedule, pageSize: 2 }),
-    ]);
+    const found = await availability.listConflicts(shift);
     const conflicts = found.conflicts.filter(({ user }) => turn.users.includes(user));
     // During time off, only those days need somebody else.
     const absence = conflicts.find(({ kind, user }) => kind === ConflictKind.TIME_OFF && user === holder);
@@ -48,18 +40,11 @@
     return {
       conflicts,
       absence,
-      part,
-      onCall,
       free: candidates.filter(({ free }) => free).map(({ user }) => isolate(user === me.name ? 'you' : nameOf(user))),
-      next: shifts.find(({ startsAt }) => moment(startsAt) > clock()), // of the viewer
     };
   }
   const answer = query(read, concernsConflicts);
   const data = $derived($answer.data);
-  const part = $derived(data?.part ?? shift);
-  const days = $derived(
-    periodTitle({ from: moment(part.startsAt), until: moment(part.endsAt) }).replace(/ \d{4}$/, ''),
-  );
   const free = $derived.by(() => {
     const list = data?.free ?? [],
       more = list.length - FREE_SHOWN;
@@ -67,7 +52,7 @@
     return `Free: ${list.slice(0, FREE_SHOWN).join(', ')}${more > 0 ? ` and ${more} more` : ''}.`;
   });
 
-  let action = $state<'cover' | 'swap' | 'override' | 'take'>();
+  let changing = $state(false);
   let height = $state(0),
     width = $state(0);
   const box = button.getBoundingClientRect();
@@ -80,8 +65,8 @@
   $effect(() => dialog.showModal());
 
   // Closing first returns the focus to the shift, where the next dialog leaves it too.
-  function choose(next: typeof action) {
-    action = next;
+  function change() {
+    changing = true;
     dialog.close();
   }
 </script>
@@ -93,7 +78,7 @@
   aria-labelledby={id}
   style:--left="{left}px"
   style:--top="{top}px"
-  onclose={() => action ?? onclose()}
+  onclose={() => changing || onclose()}
   onclick={({ target }) => target === dialog && dialog.close()}
 >
   <div class="body stack tight">
@@ -124,47 +109,22 @@
       </div>
     {/if}
     {#if me.responds && upcoming}
-      {#if own}
-        <button class="go" onclick={() => choose('cover')}>
-          Request cover{data?.absence ? ` for ${days}` : ''}
-        </button>
-      {:else if data && turn.from <= clock()}
-        <button class="go" onclick={() => choose('take')}>Take over now</button>
-      {/if}
-      <div class="actions">
-        {#if own || (holder && data?.next)}<button onclick={() => choose('swap')}>
-            <Icon name="repeat" />Swap
-          </button>{/if}
-        <button onclick={() => choose('override')}><Icon name="user" />{holder ? 'Override' : 'Fill gap'}</button>
-      </div>
+      <button class="go" onclick={change}>{holder ? 'Change shift' : 'Fill gap'}</button>
     {/if}
   </div>
 </dialog>
 
-{#if action === 'cover'}
-  <Cover shift={part} {onclose} />
-{:else if action === 'swap'}
-  <Swap shift={own ? shift : data!.next!} wanted={own ? undefined : { user: holder, from: turn.from }} {onclose} />
-{:else if action === 'take'}
-  <Take among={data?.onCall ?? []} {onclose} />
-{:else if action}
-  <OverrideDialog
-    {schedule}
-    from={moment(data?.absence?.startsAt) || from}
-    until={moment(data?.absence?.endsAt) || until}
-    user={holder}
+{#if changing && (data || $answer.error)}
+  <ChangeShift
+    among={[lane]}
+    shift={{ from, until, users: turn.users }}
+    hours={data?.absence && turnOf({ ...data.absence, users: [holder] })}
+    way={holder && !own ? 'take' : undefined}
     {onclose}
   />
 {/if}
 
 <style>
-  .actions > button {
-    flex: 1;
-  }
-  .go {
-    padding-block: 0.375rem;
-    white-space: normal;
-  }
   @media (min-width: 48rem) {
     dialog {
       inset: var(--top) auto auto var(--left);

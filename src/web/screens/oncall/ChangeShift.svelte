@@ -1,0 +1,125 @@
+<!-- Every way to change who has a shift: cover, swap, override and take over. -->
+<script lang="ts">
+  import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+  import { untrack } from 'svelte';
+  import type { OnCall } from '$proto/schedule_pb';
+  import { query } from '../../api/live';
+  import { clock, DAY, moment, wire } from '../../api/time';
+  import Choose from '../../parts/Choose.svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import Problem from '../../parts/Problem.svelte';
+  import Segments from '../../parts/Segments.svelte';
+  import { resourceName } from '../../shell/names.svelte';
+  import { mayChange } from '../../shell/teams.svelte';
+  import { me } from '../../shell/who.svelte';
+  import Cover from './Cover.svelte';
+  import Override from './Override.svelte';
+  import { names, period, schedules, titleOf, turnOf, type Turn } from './shifts';
+  import Swap from './Swap.svelte';
+  import Take from './Take.svelte';
+
+  interface Props {
+    among: { schedule: string; displayName?: string }[]; // the first is preselected
+    shift?: Turn; // the shift or gap that the user has picked
+    hours?: Turn; // what to propose instead of the whole shift, such as the days of time off
+    way?: 'override' | 'take'; // by default, cover for the user's own shift
+    onpreview?: (turns: Turn[]) => void; // who would be on call with the override
+    onclose: () => void;
+  }
+  const props: Props = $props();
+  const { among, shift, hours, way: preferred, onpreview, onclose } = untrack(() => ({ ...props }));
+  const WAYS: Record<string, { label: string; verb: string; hint: string }> = {
+    cover: {
+      label: 'Request cover',
+      verb: 'Send request',
+      hint: 'Ask a colleague to take your shift, or a part of it.',
+    },
+    swap: { label: 'Swap', verb: 'Send request', hint: 'Offer your shift in return for a shift of a colleague.' },
+    override: { label: 'Override', verb: 'Save override', hint: 'Change who is on call. Nobody has to accept.' },
+    take: { label: 'Take over', verb: 'Take over', hint: 'Go on call yourself, starting now.' },
+  };
+  const own = !!shift?.users.includes(me.name),
+    choices = among.map(({ schedule, displayName = '' }): [string, string] => [
+      schedule,
+      titleOf({ schedule, displayName }),
+    ]);
+  let schedule = $state(among[0].schedule),
+    wanted = $state<string>(preferred ?? 'cover'),
+    fields = $state<{ submit: () => Promise<unknown> }>();
+
+  async function read(name: string): Promise<{ on: OnCall; manages: boolean; mine?: Turn }> {
+    const [{ onCall }, saved, { shifts }] = await Promise.all([
+      schedules.getOnCall({ schedule: name }),
+      schedules.getSchedule({ name }),
+      schedules.listUserShifts({ schedule: name, endsAt: wire(clock() + 400 * DAY), pageSize: 2 }),
+    ]);
+    const next = shifts.find(({ startsAt }) => !shift || moment(startsAt) > clock());
+    return {
+      on: onCall[0],
+      manages: mayChange(saved.schedule),
+      mine: own ? shift : next && turnOf({ ...next, users: [me.name] }),
+    };
+  }
+  const follow = (name: string) =>
+    query(
+      () => read(name),
+      () => false,
+    );
+  const answer = $derived(follow(schedule || among[0].schedule));
+  const data = $derived($answer.data);
+  // The dialog opens with its fields, so that the first of them gets the focus.
+  let open = $state(false);
+  $effect(() => {
+    if (data || $answer.error) open = true;
+  });
+
+  const possible: Record<string, boolean> = $derived({
+    cover: !!data?.mine && (own || !shift),
+    swap: !!data?.mine && shift?.users.length !== 0,
+    override: true,
+    take: !data?.on.users.includes(me.name) && (!shift || shift.from <= clock()),
+  });
+  const ways = $derived(Object.keys(WAYS).filter((one) => possible[one]));
+  const way = $derived(possible[wanted] ? wanted : 'override');
+  const spanOf = ({ from, until }: Turn) => ({
+    schedule,
+    startsAt: timestampFromMs(from),
+    endsAt: timestampFromMs(until),
+  });
+</script>
+
+{#if open}<Dialog title="Change shift" verb={data && WAYS[way].verb} noDraft submit={fields?.submit} {onclose}>
+    {#if among.length > 1}<Choose label="Schedule" {choices} required bind:value={schedule} />
+    {:else}
+      <p>
+        <b><bdi>{resourceName('schedule', schedule)}</bdi></b>
+        {#if shift}<small>{names(shift.users)} · {period(shift.from, shift.until)}</small>{/if}
+      </p>
+    {/if}
+    <Problem text={$answer.error} />
+    {#if data && data.on.schedule === schedule}
+      <div class="stack tight">
+        {#if ways.length > 1}
+          <Segments
+            label="Kind of change"
+            choices={Object.fromEntries(ways.map((one) => [one, WAYS[one].label]))}
+            bind:value={() => way, (one) => (wanted = one)}
+          />
+        {/if}
+        <small>{WAYS[way].hint}</small>
+      </div>
+      {#if way === 'cover' && data.mine}
+        <Cover bind:this={fields} shift={spanOf(own && hours ? hours : data.mine)} />
+      {:else if way === 'swap' && data.mine}
+        <Swap
+          bind:this={fields}
+          shift={spanOf(data.mine)}
+          wanted={shift && !own ? { user: shift.users[0], from: shift.from } : undefined}
+        />
+      {:else if way === 'take'}
+        <Take bind:this={fields} on={data.on} />
+      {:else}
+        <Override bind:this={fields} {schedule} manages={data.manages} first={hours ?? shift} {onpreview} />
+      {/if}
+    {/if}
+  </Dialog>{/if}

@@ -1,0 +1,99 @@
+<!-- An incident's work in one list. The brief shows only <Tasks>, which keeps post-mortems out of its first load. -->
+<script lang="ts">
+  import type { GetBriefResponse, Incident } from '$proto/incident_pb';
+  import type { Event } from '$proto/log_pb';
+  import { ActionState, PostmortemService, type Action } from '$proto/postmortem_pb';
+  import { client, reasonOf } from '../../api/client';
+  import { query } from '../../api/live';
+  import { localDate, moment } from '../../api/time';
+  import Icon from '../../parts/Icon.svelte';
+  import Problem from '../../parts/Problem.svelte';
+  import { Sending } from '../../parts/sending.svelte';
+  import { nameOf } from '../../shell/who.svelte';
+  import { addAction, editAction } from '../review/questions';
+  import { actionStatus } from '../review/status';
+  import type { Ask } from './command';
+  import Menu from './Menu.svelte';
+  import Tasks from './Tasks.svelte';
+
+  const { brief, incident, events, ask }: { brief: GetBriefResponse; incident: Incident; events: Event[]; ask?: Ask } =
+    $props();
+  const postmortems = client(PostmortemService),
+    sending = new Sending();
+  // Action items belong to the post-mortem, which resolving the incident creates.
+  const answer = query(
+    () =>
+      postmortems.getPostmortem({ incidentId: incident.id }).catch((error: unknown) => {
+        if (reasonOf(error) !== 'NO_POSTMORTEM') throw error;
+        return null;
+      }),
+    ({ incidentId }) => incidentId === incident.id,
+  );
+  const postmortem = $derived($answer.data?.postmortem);
+  const kinds = $derived([
+    { label: 'Task', run: () => ask?.((q) => q.addTask(incident)) },
+    { label: 'Vendor ticket', run: () => ask?.((q) => q.addTicket(incident)) },
+    ...(postmortem ? [{ label: 'Action item', run: () => ask?.(() => addAction(postmortem!)) }] : []),
+  ]);
+
+  function finish(click: MouseEvent, { incidentId, number }: Action) {
+    click.preventDefault();
+    void sending.run(() =>
+      postmortems.updateAction({
+        incidentId,
+        action: { number, state: ActionState.DONE },
+        updateMask: { paths: ['state'] },
+      }),
+    );
+  }
+</script>
+
+{#snippet add()}
+  {#if ask}<Menu class="compact end" actions={kinds}><Icon name="plus" />Add</Menu>{/if}
+{/snippet}
+
+{#snippet rows()}
+  {#each postmortem?.actions ?? [] as action (action.number)}
+    {const closed = $derived(action.state !== ActionState.OPEN)}
+    {const { text, tone } = $derived(actionStatus(action))}
+    <li>
+      <label class={['check grow', { dim: closed }]}>
+        <input
+          type="checkbox"
+          aria-label="Done: {action.title}"
+          checked={action.state === ActionState.DONE}
+          disabled={closed || !ask}
+          onclick={(click) => finish(click, action)}
+        />
+        <span class="grow">
+          <bdi class={{ closed }}>{action.title}</bdi>
+          {#if action.overdue}<span class={['badge', tone]}>{text}</span>{/if}
+          <small>
+            Action item · <bdi>{nameOf(action.owner)}</bdi> · {closed ? text : 'Due'}
+            {localDate(moment(closed ? action.closedAt : action.dueAt))}
+          </small>
+        </span>
+      </label>
+      {#if ask}<div>
+          <button class="compact" aria-label="Edit: {action.title}" onclick={() => ask(() => editAction(action))}>
+            Edit
+          </button>
+        </div>{/if}
+    </li>
+  {/each}
+{/snippet}
+
+<Problem text={sending.error || $answer.error} />
+<Tasks {brief} {incident} {events} {ask} {add} rows={postmortem?.actions.length ? rows : undefined} />
+
+<style>
+  .check {
+    gap: 0.75rem;
+  }
+  .closed {
+    text-decoration: line-through;
+  }
+  div {
+    align-self: center;
+  }
+</style>
