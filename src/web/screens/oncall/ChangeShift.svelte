@@ -45,7 +45,7 @@
     ]);
   let schedule = $state(among[0].schedule),
     wanted = $state<string>(preferred ?? 'cover'),
-    fields = $state<{ submit: () => Promise<unknown> }>();
+    fields = $state.raw<{ submit: () => Promise<unknown> }>();
 
   async function read(name: string): Promise<{ on: OnCall; manages: boolean; mine?: Turn }> {
     const [{ onCall }, saved, { shifts }] = await Promise.all([
