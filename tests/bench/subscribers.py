@@ -7,6 +7,7 @@ import json
 import math
 import multiprocessing
 import os
+import pathlib
 import sys
 import time
 
@@ -23,6 +24,16 @@ def receive(pipe):
                audience.Hooks("127.0.0.1", arrived).url))
     while pipe.recv():
         pipe.send(len({message.to for message in list(arrived)}))
+
+
+def add_encryption_key(cluster):
+    """It signs the unsubscribe links, so no update leaves without it."""
+    key = pathlib.Path(cluster.folder, "pager.key")
+    key.touch(0o600)
+    key.write_text(os.urandom(32).hex() + "\n")
+    for node in cluster.nodes:
+        with open(node.config, "a") as config:
+            config.write("pager: {key_file: %s}\n" % key)
 
 
 def subscribe(pager, addresses):
@@ -74,6 +85,7 @@ def main():
         return pipe.recv() < len(addresses)
 
     cluster = watchfire.Cluster(procs.directory("wf-subscribers."), 3)
+    add_encryption_key(cluster)
     cluster.start()
     pager = pages.Pager(cluster)
     pager.call("ProviderService/CreateProvider", provider=relay)
