@@ -22,6 +22,24 @@ bool wf_imap_accepts_sender(const Wf__Mailbox *m, const char *address)
     return m->n_senders == 0;
 }
 
+// True if a From header that cannot be read has addresses, but none that could be allowed.
+static bool names_only_others(const Wf__Mailbox *m, const char *from)
+{
+    g_autofree char *lower = g_ascii_strdown(from, -1);
+    const char *at = strchr(lower, '@');
+    bool may_be_cut = strlen(from) + 4 >= sizeof((struct wf_mail *)NULL)->from;
+
+    if (!at || may_be_cut || !g_str_is_ascii(at))
+        return false;
+    for (size_t i = 0; i < m->n_senders; i++) {
+        g_autofree char *allowed = g_ascii_strdown(WF_HOST_ASCII(m->senders[i]), -1);
+        const char *domain = strrchr(allowed, '@');
+        if (strstr(lower, domain ? domain + 1 : allowed))
+            return false;
+    }
+    return true;
+}
+
 // A mailbox gets the bounces of a mail server whose address is among its allowed senders.
 static bool is_auto_reply(const Wf__Mailbox *m, const struct wf_imap_email *e)
 {
@@ -34,15 +52,14 @@ static bool is_auto_reply(const Wf__Mailbox *m, const struct wf_imap_email *e)
     return daemon || e->thread.origin == WF_MAIL_AUTO_REPLY;
 }
 
-// Skips what mail clients put before the subject of a reply or a forwarded email, and gateways' tags
-// before that.
+// Skips one prefix that mail clients give a reply or a forwarded email, and a gateway's tag before it.
 static const char *without_reply_prefix(const char *subject)
 {
     g_autoptr(GRegex) prefixes = g_regex_new(
         "^(?:(?:\\[[^]]*] "
         "*)?(?:re|aw|sv|vs|antw|antwort|odp|res|rif|r|ynt|отв|回复|回覆|答复|fwd?|wg|tr|rv|"
         "automatic reply|auto(?:-? ?reply)?|out of office|automatische antwort|réponse automatique|"
-        "respuesta automática|undeliverable)(?:\\[\\d+])?\\s*[:：]\\s*)+",
+        "respuesta automática|undeliverable)(?:\\[\\d+])?\\s*[:：]\\s*)",
         G_REGEX_CASELESS, 0, NULL);
     g_autoptr(GMatchInfo) match = NULL;
     int end = 0;
@@ -53,22 +70,29 @@ static const char *without_reply_prefix(const char *subject)
 }
 
 // The state machine decides by this whether the email is a reply.
-static void describe_thread(struct wf_arena *a, const struct wf_imap_email *e,
+static void describe_thread(struct wf_arena *a, const Wf__Mailbox *m, const struct wf_imap_email *e,
                             Wf__MailboxCommand *c)
 {
-    const char *subject = without_reply_prefix(e->subject);
+    enum { PREFIXES_MAX = 8 };
+    const char *subject = e->subject, *quoted = without_reply_prefix(subject);
 
     c->email = wf_arena_message(a, &wf__email_identity__descriptor);
     c->email->message_id = e->thread.id;
     c->email->subject = wf_mail_hash(subject);
     c->email->sender = wf_mail_hash(e->address);
-    c->reply_prefix = subject != e->subject;
+    c->reply_prefix = quoted != subject;
     if (e->thread.origin == WF_MAIL_GENERATED && !c->reply_prefix)
         return;
-    c->references = wf_arena_calloc(a, WF_MAIL_REFERENCES, sizeof *c->references);
+    c->references = wf_arena_calloc(a, WF_MAIL_REFERENCES + PREFIXES_MAX, sizeof *c->references);
     for (size_t i = 0; i < WF_MAIL_REFERENCES; i++)
         if (e->thread.references[i] && e->thread.references[i] != e->thread.id)
             c->references[c->n_references++] = e->thread.references[i];
+    // "FW:" may be a firewall, so a reply must add its prefix to an earlier email's whole subject.
+    for (int i = 0; i < PREFIXES_MAX && quoted != subject && !m->alert_per_email; i++) {
+        c->references[c->n_references++] = wf_mail_hash(quoted);
+        subject = quoted;
+        quoted = without_reply_prefix(subject);
+    }
 }
 
 // Returns the first group with text, or else the match, or "". The state machine has checked the
@@ -112,7 +136,7 @@ void wf_imap_apply_rules(struct wf_arena *a, const Wf__Mailbox *m, const struct 
 
     // An email whose sender cannot be read opens an alert, but resolves none.
     bool accepted = wf_imap_accepts_sender(m, address);
-    c->ignored = *address && !accepted;
+    c->ignored = !accepted && (*address || names_only_others(m, e->from));
     if (c->ignored)
         return;
     if (is_auto_reply(m, e)) {
@@ -121,7 +145,7 @@ void wf_imap_apply_rules(struct wf_arena *a, const Wf__Mailbox *m, const struct 
         return;
     }
     if (e->parsed && accepted)
-        describe_thread(a, e, c);
+        describe_thread(a, m, e, c);
     c->resolve = accepted && *found && *find(a, m->resolve_if, e->subject);
     if (m->alert_per_email || !e->parsed || !*e->subject)
         found = wf_arena_printf(a, "%u.%u", c->to->validity, c->to->uid);

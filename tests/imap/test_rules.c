@@ -19,6 +19,7 @@ static void expect(const Wf__Mailbox *m, struct wf_imap_email e, const char *key
     wf_imap_apply_rules(&a, m, &e, &c);
     assert_string_equal(c.ignored ? "ignored" : c.signal->key, key);
     assert_int_equal(c.resolve, resolve);
+    assert_int_equal(c.n_references, 0);
     wf_arena_free(&a);
 }
 
@@ -45,9 +46,15 @@ static void an_email_in_doubt_opens_an_alert(void **state)
     expect(&m, (struct wf_imap_email){"OK: pump", "", "", true, "cups@example.com", {0}}, "ignored",
            false);
     expect(&m, (struct wf_imap_email){"OK: pump", "<", "", true, "", {0}}, "mailbox/m/pump", false);
+    expect(&m, (struct wf_imap_email){"You won", "a@spam.test, b@junk.test", "", true, "", {0}},
+           "ignored", false);
+    expect(&m, (struct wf_imap_email){"OK: pump", "a@b.test, ups@Example.com", "", true, "", {0}},
+           "mailbox/m/pump", false);
     m.dedup_from = m.resolve_if = "";
     m.alert_per_email = true;
     expect(&m, (struct wf_imap_email){"Down", "ups@example.com", "", true, "ups@example.com", {0}},
+           "mailbox/m/7.3", false);
+    expect(&m, (struct wf_imap_email){"FW: Down", "", "", true, "ups@example.com", {0}},
            "mailbox/m/7.3", false);
 }
 
@@ -78,8 +85,9 @@ static void replies_and_bounces_are_told_from_alerts(void **state)
     assert_true(cron.per_sender && !cron.reply_prefix && cron.n_references == 0);
     Wf__MailboxCommand reply =
         apply(&a, "[EXT] AW: Re[2]: DOWN:  pump", "bo@a.test", WF_MAIL_ORDINARY);
-    assert_true(reply.reply_prefix && reply.n_references == 1);
-    assert_int_equal(reply.email->subject, cron.email->subject);
+    assert_true(reply.reply_prefix && reply.n_references == 3);
+    assert_int_equal(reply.references[2], cron.email->subject);
+    assert_int_not_equal(reply.email->subject, cron.email->subject);
     assert_null(apply(&a, "Away", "bo@a.test", WF_MAIL_AUTO_REPLY).signal);
     assert_null(apply(&a, "failure notice", "mailer-daemon@a.test", WF_MAIL_ORDINARY).signal);
     assert_non_null(apply(&a, "failure notice", "mailer-daemon@b.test", WF_MAIL_AUTO_REPLY).signal);

@@ -4,10 +4,11 @@
 #include "base/limits/mailboxes.h"
 #include "proto/arena.h"
 
-static bool refers_to(const Wf__MailboxCommand *c, const Wf__EmailIdentity *earlier)
+// hash: of an earlier email's message ID or subject.
+static bool refers_to(const Wf__MailboxCommand *c, uint64_t hash)
 {
     for (size_t i = 0; i < c->n_references; i++)
-        if (c->references[i] == earlier->message_id)
+        if (c->references[i] == hash)
             return true;
     return false;
 }
@@ -15,8 +16,7 @@ static bool refers_to(const Wf__MailboxCommand *c, const Wf__EmailIdentity *earl
 static bool is_reply(struct wf_op *op, const Wf__MailboxCommand *c,
                      const Wf__EmailIdentity *earlier)
 {
-    bool refers = refers_to(c, earlier), same_subject = c->email->subject == earlier->subject;
-    bool quotes = c->reply_prefix && same_subject;
+    bool refers = refers_to(c, earlier->message_id), quotes = refers_to(c, earlier->subject);
 
     if ((!refers && !quotes) || (c->resolve && !quotes))
         return false;
@@ -25,7 +25,10 @@ static bool is_reply(struct wf_op *op, const Wf__MailboxCommand *c,
     // The source itself may report that a problem is back, or report another problem.
     if (c->email->sender == earlier->sender)
         return open && quotes;
-    return open || (refers && (c->reply_prefix || same_subject));
+    if (c->reply_prefix)
+        return open || refers;
+    // Redundant monitors, or a support desk's staff, report several problems in one thread.
+    return open && c->email->subject == earlier->subject;
 }
 
 const Wf__EmailIdentity *wf_email_replied_to(struct wf_op *op, const Wf__MailboxMemory *memory,
@@ -37,7 +40,7 @@ const Wf__EmailIdentity *wf_email_replied_to(struct wf_op *op, const Wf__Mailbox
         const Wf__EmailIdentity *earlier = memory->emails[i];
         if (!is_reply(op, c, earlier))
             continue;
-        if (refers_to(c, earlier))
+        if (refers_to(c, earlier->message_id))
             return earlier;
         by_subject = by_subject ? by_subject : earlier;
     }

@@ -146,6 +146,7 @@ static void an_ambiguous_range_is_refused(void **state)
 #define MORE        ",'more':true"
 #define RECOVERY    ",'resolve':true"
 #define DEFAULT_KEY ",'per_sender':true"
+#define QUOTES_PUMP ",'reply_prefix':true,'references':[112]"
 #define RE(uid)     ",'reply_prefix':true,'references':[" #uid "]"
 
 // The message ID is the UID. The first letters of the key and the sender stand for their hashes.
@@ -220,8 +221,8 @@ static void a_reply_is_a_note_but_a_threaded_alert_pages(void **state)
     create();
     receive("pump", "ups", "");
     receive("pump, quoted", "bo", RE(1));
-    receive("on my way", "cy", ",'references':[2]");
-    receive("pump", "bo", RE(1) RECOVERY);
+    receive("on my way", "cy", RE(2));
+    receive("pump", "bo", QUOTES_PUMP RECOVERY);
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
     receive("pump", "ups", ",'references':[1]" RECOVERY);
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
@@ -234,6 +235,34 @@ static void a_reply_is_a_note_but_a_threaded_alert_pages(void **state)
     until(200);
     receive("ticket", "vendor", RE(99));
     got("200 sam NTFY ALT-3");
+}
+
+static void a_colleague_reports_a_new_problem_in_the_same_thread(void **state)
+{
+    (void)state;
+    create();
+    receive("pump", "ann", "");
+    got("10 sam NTFY ALT-1");
+    until(100);
+    receive("fan", "bo", ",'references':[1]" DEFAULT_KEY);
+    got("100 sam NTFY ALT-2");
+    receive("pump", "ann", RECOVERY);
+    until(200);
+    skip_messages();
+    receive("pump", "bo", ",'references':[1,2]");
+    got("200 sam NTFY ALT-3");
+}
+
+static void a_prefix_that_all_emails_have_makes_no_reply(void **state)
+{
+    (void)state;
+    create();
+    receive("FW: tunnel", "a", DEFAULT_KEY RE(99));
+    receive("FW: tunnel", "b", DEFAULT_KEY RE(99));
+    receive("FW: tunnel", "a", RECOVERY RE(99));
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
+    skip_messages();
 }
 
 static void a_recovery_reaches_former_services(void **state)
@@ -273,6 +302,8 @@ int main(void)
         PAGING_TEST(an_unfinished_poll_pages_too),
         PAGING_TEST(senders_have_their_own_alerts_and_old_keys_still_work),
         PAGING_TEST(a_reply_is_a_note_but_a_threaded_alert_pages),
+        PAGING_TEST(a_colleague_reports_a_new_problem_in_the_same_thread),
+        PAGING_TEST(a_prefix_that_all_emails_have_makes_no_reply),
         PAGING_TEST(a_recovery_reaches_former_services),
         PAGING_TEST(a_refresh_token_replaces_only_the_secret_that_it_came_from),
         PAGING_TEST(an_email_counts_once_and_none_is_skipped),
