@@ -109,6 +109,17 @@ static void end_acknowledgement(struct wf_op *op, struct wf_alert *a)
         false);
 }
 
+// A late webhook must not resolve an alert that joined the group after the person's click.
+static bool group_grew_since(struct wf_op *op, int64_t leader, wf_unix_ms at)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Alert *newest = wf_alert_read(
+        db, op->arena,
+        wf_db_int(db, 0, "SELECT max(alert) FROM followers WHERE leader = ?", "i", leader));
+
+    return newest && wf_timestamp_ms(newest->triggered_at) > at;
+}
+
 static void apply_to_alert(struct wf_op *op, const struct event *e, int64_t number)
 {
     const char *vendor = wf_primary_vendor(e->pager);
@@ -132,7 +143,8 @@ static void apply_to_alert(struct wf_op *op, const struct event *e, int64_t numb
     l.flags |= WF_PRIMARY_HEARD | WF_PRIMARY_ACCEPTED;
     if (resolves && fired_since)
         l.severity = 0;
-    else if (action == WF__PRIMARY_ACTION__RESOLVED && wf_has_schema(op, WF_SCHEMA_5))
+    else if (action == WF__PRIMARY_ACTION__RESOLVED && wf_has_schema(op, WF_SCHEMA_5) &&
+             !group_grew_since(op, number, e->at))
         l.flags |= WF_PRIMARY_BY_PERSON;
     wf_primary_link_store(&op->s->db, &l);
     if (action == WF__PRIMARY_ACTION__ACKNOWLEDGED) {

@@ -432,6 +432,23 @@ static void a_group_has_one_incident(void **state)
     sends("", ACCEPT);
 }
 
+static void a_late_resolve_spares_a_newer_alert_of_the_group(void **state)
+{
+    (void)state;
+    forwarding();
+    ok("ada", "update_service", "'service':{'name':'web','group_by':['service']}");
+    fire("a");
+    sends("T", ACCEPT);
+    until(12);
+    fire("b");
+    WEBHOOK("RESOLVED", key_of(1), 0, 10);
+    until(13);
+    STATE(1, RESOLVED);
+    sends("T", ACCEPT);
+    until(1000);
+    got("312 sam NTFY ALT-2");
+}
+
 static void an_alert_in_the_primary_pager_suppresses_dependent_services(void **state)
 {
     (void)state;
@@ -695,6 +712,7 @@ int main(void)
         PAGING_TEST(invalid_settings_are_refused),
         PAGING_TEST(a_worse_alert_pages_at_once),
         PAGING_TEST(a_group_has_one_incident),
+        PAGING_TEST(a_late_resolve_spares_a_newer_alert_of_the_group),
         PAGING_TEST(an_alert_in_the_primary_pager_suppresses_dependent_services),
         PAGING_TEST(a_low_urgency_alert_stays_there_until_it_is_urgent),
         PAGING_TEST(a_response_in_watchfire_outlasts_the_primary_pagers),
