@@ -87,6 +87,15 @@ bool wf_overrun_limited(struct wf_op *op, const Wf__Contact *c, wf_unix_ms until
     return false;
 }
 
+bool wf_overrun_last_chance(struct wf_op *op, int64_t contact)
+{
+    return wf_has_schema(op, WF_SCHEMA_5) &&
+           wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM waiting INDEXED BY waiting_ends" ASKING
+                     " AND ends_at BETWEEN 1 AND ?2",
+                     "ii", contact, op->time);
+}
+
 void wf_overrun_exceed(struct wf_op *op, const Wf__Page *p)
 {
     Wf__PagerRecord *r = wf_ledger_record(op, WF__PAGER_ACTION__LIMIT_EXCEEDED, 0);

@@ -18,6 +18,8 @@ wf_unix_ms wf_overrun_deadline(const struct wf_op *op, const struct wf_alert *a,
 
 // A rate limit holds the contact method until then. Returns true if its next page exceeds the limit.
 bool wf_overrun_limited(struct wf_op *op, const Wf__Contact *c, wf_unix_ms until);
+// True if a step ends just now, so that its alert cannot wait for the contact method's following page.
+bool wf_overrun_last_chance(struct wf_op *op, int64_t contact);
 // Records that the page exceeds a limit.
 void wf_overrun_exceed(struct wf_op *op, const Wf__Page *p);
 

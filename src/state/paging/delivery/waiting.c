@@ -661,7 +661,8 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
                           : quiet         ? quiet
                           : services == 1 ? names[0]
                                           : first_service(op, contact);
-    if (services > 1 && (exceeds || (!quiet && shares_a_storm(op, contact, sent, service))))
+    if (services > 1 && (exceeds || wf_overrun_last_chance(op, contact) ||
+                         (!quiet && shares_a_storm(op, contact, sent, service))))
         service = "";
     if (service)
         send_alerts(op, c, service, at > op->due_at ? at : op->due_at, exceeds);

@@ -662,6 +662,14 @@ static void the_state_machine_follows_the_model(void **state)
     }
 }
 
+// In this sequence, two services wait for a rate limit that ends together with a step.
+static void a_limit_that_ends_with_a_step_loses_no_turn(void **state)
+{
+    (void)state;
+    run_batch(101160, 1);
+    assert_string_equal(model.violation, "");
+}
+
 // Schema 3 behaves as 0.2.0 did, with all of these faults. The search for each begins at a seed that showed it.
 static void the_model_finds_the_faults_of_schema_3(void **state)
 {
@@ -697,6 +705,7 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_state_machine_follows_the_model),
+        cmocka_unit_test(a_limit_that_ends_with_a_step_loses_no_turn),
         cmocka_unit_test(the_model_finds_the_faults_of_schema_3),
     };
 
