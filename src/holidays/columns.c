@@ -29,11 +29,12 @@ static enum wf_holiday_column kind_of(const char *title)
     static const char *const titles[WF_HOLIDAY_COLUMN_KINDS] = {
         [WF_HOLIDAY_COLUMN_DATE] =
             "date dates start starts startdate dtstart begin begins from fromdate datefrom first "
-            "firstday firstdate holidaydate datum startdatum von beginn début du fecha inicio "
+            "firstday firstdayoff firstdate holidaydate datum startdatum von beginn début du fecha "
+            "inicio "
             "desde data od van 日付 日期 西元日期 開始日 开始日期 дата",
         [WF_HOLIDAY_COLUMN_END] =
             "end ends enddate endday dateend to todate dateto until till through "
-            "last lastday lastdate bis ende enddatum fin datedefin au hasta fechafin "
+            "last lastday lastdayoff lastdate bis ende enddatum fin datedefin au hasta fechafin "
             "fine fim até do tot einde slut 終了日 结束日期 конец",
         [WF_HOLIDAY_COLUMN_DAY_OFF] = "dayoff off isoffday isdayoff isholiday closed officeclosed "
                                       "nonworking nonworkingday arbeitsfrei 是否放假",
@@ -122,6 +123,15 @@ const char *wf_columns_name(struct wf_found *f, const struct wf_columns *c, cons
     if (!*name || is_yes(name) || is_no(name) || (*c->separator == ',' && strstr(line, ", ")))
         name = found;
     return c->n > 0 && (is_yes(name) || is_no(name)) ? "" : name;
+}
+
+bool wf_columns_unclear(struct wf_found *f, const struct wf_columns *c, const char *line)
+{
+    const char *off = wf_columns_cell(f, c, line, WF_HOLIDAY_COLUMN_DAY_OFF);
+    const char *work = wf_columns_cell(f, c, line, WF_HOLIDAY_COLUMN_WORKDAY);
+
+    return (c->place[WF_HOLIDAY_COLUMN_DAY_OFF] && !is_yes(off) && !is_no(off)) ||
+           (*work && !is_yes(work) && !is_no(work));
 }
 
 bool wf_columns_say_work(struct wf_found *f, const struct wf_columns *c, const char *line)

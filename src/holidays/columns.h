@@ -32,6 +32,8 @@ const char *wf_columns_cell(struct wf_found *f, const struct wf_columns *c, cons
 // Returns the holiday's name if the header says where it is, or else `found`, unless that is a yes or a no.
 const char *wf_columns_name(struct wf_found *f, const struct wf_columns *c, const char *line,
                             const char *found);
+// True if the line has neither a yes nor a no in a column that needs one.
+bool wf_columns_unclear(struct wf_found *f, const struct wf_columns *c, const char *line);
 // True if one of the line's cells marks it as a working day.
 bool wf_columns_say_work(struct wf_found *f, const struct wf_columns *c, const char *line);
 

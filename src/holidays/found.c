@@ -44,8 +44,9 @@ bool wf_found_says_work(const char *text)
 {
     static const char pattern[] =
         "\\bnot an? (public holiday|holiday|day off)|"
-        // Not "non-working day" or "day off in place of a working day".
-        "^(?!.*(\\b(non?|not|kein|off)\\b|\\(休\\)|（休）|放假|不上班|"
+        // Not "non-working day", "next working day" or "day off in place of a working day".
+        "^(?!.*(\\b(non?|not|kein|off|next|following|previous|nearest)\\b|\\(休\\)|（休）|放假|"
+        "不上班|"
         "停止上班|выходной|pihenőnap)).*"
         "(\\bwork(ing)?[ -]?(day|saturday|sunday)\\b|\\bworking (public "
         ")?holiday|[(（]班[)）]|[补補上]班|出勤日|"

@@ -42,7 +42,7 @@ struct list {
     struct wf_found *f;
     struct regexes regexes;
     struct wf_columns columns;
-    bool has_header, warned_of_range;
+    bool has_header, warned_of_range, warned_of_cell;
     unsigned dated, workdays; // lines
     const char *first_workday;
 };
@@ -222,6 +222,13 @@ static int add_line(struct list *list, const char *raw, unsigned number, const s
     const char *fault = NULL;
 
     list->dated++;
+    if (!list->warned_of_cell && wf_columns_unclear(f, &list->columns, raw)) {
+        list->warned_of_cell = true;
+        wf_found_warn(
+            f,
+            "Line %u does not say with yes or no whether %s is a day off. Check each listed day.",
+            number, l->dates[0]);
+    }
     if (year >= 1800 && year < 1970) // an earlier year is a typing error
         f->before_1970++;
     else if (!wf_columns_say_work(f, &list->columns, raw))

@@ -271,6 +271,10 @@ static void columns_are_not_guessed(void **state)
         {"Name,Date\n\"A\nB\",2027-01-06", "2027-01-06 A B; "},
         {"Name,When\nA,2027-01-06 to 2027-01-11", "2027-01-06..2027-01-11 A; "},
         {"A,2027-01-06,2027-01-11", "! Two dates on a line were read as a range"},
+        {"Date,Name,Day off\n2027-06-01,A,x\n2027-06-02,B,", "! Line 3 does not say"},
+        {"Date,Name,Working day\n2027-06-01,A,\n2027-06-02,B,half", "! Line 3 does not say"},
+        {"Name,First day off,Last day off\nA,2027-01-06,2027-01-11", "2027-01-06..2027-01-11 A; "},
+        {"Date,Name\n2027-01-04,A (next working day)", "2027-01-04 A (next working day); "},
         {"Date,State,Name\n2027-01-08,LA,A",
          "2027-01-08 A; ! Some columns are not understood: \"State\""}};
 
