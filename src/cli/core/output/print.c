@@ -77,9 +77,15 @@ void wf_print_list(const struct wf_printer *p, const ProtobufCMessage *msg,
     ProtobufCMessage *const *items;
     size_t n = wf_text_list(msg, list, &items);
     const struct wf_column *columns = wf_columns_of(list->descriptor);
-    WF_ASSERT(columns); // the test cli.print checks that each type in a list has columns
     if (n == 0) {
         fprintf(p->out, "%*snone\n", (int)indent, "");
+        return;
+    }
+    if (!columns) {
+        for (size_t i = 0; i < n; i++) {
+            fputs(i > 0 ? "\n" : "", p->out);
+            wf_print_card(p, items[i], indent);
+        }
         return;
     }
     struct wf_table t;

@@ -18,6 +18,7 @@
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
+#include "watchfire/v1/webhook.pb-c.h"
 
 static const wf_unix_ms NOW = 1341026280000; // 2012-06-30T03:18:00Z
 static struct wf_schema *schema;
@@ -330,6 +331,22 @@ static void wide_characters_keep_the_columns(void **state)
     wf_table_free(&t);
 }
 
+static void a_list_without_columns_is_shown_as_cards(void **state)
+{
+    (void)state;
+    Wf__OutboundStatus status = WF__OUTBOUND_STATUS__INIT;
+    Wf__OutboundResult failure = WF__OUTBOUND_RESULT__INIT;
+    struct screen s;
+    failure.detail = "HTTP 500";
+    status.incident_failures = (Wf__OutboundResult *[]){&failure, &failure};
+    status.n_incident_failures = 2;
+    struct wf_printer p = printer_to(&s, WF_PRINT_HUMAN);
+    wf_print_card(&p, &status.base, 0);
+    expect(
+        &s,
+        "Incident failures:\n  Detail:             HTTP 500\n\n  Detail:             HTTP 500\n");
+}
+
 static void templates_are_filled(void **state)
 {
     (void)state;
@@ -577,6 +594,7 @@ int main(void)
         cmocka_unit_test(json_and_yaml_say_the_same),
         cmocka_unit_test(yaml_never_misleads),
         cmocka_unit_test(a_table_fits_the_terminal),
+        cmocka_unit_test(a_list_without_columns_is_shown_as_cards),
         cmocka_unit_test(wide_characters_keep_the_columns),
         cmocka_unit_test(templates_are_filled),
         cmocka_unit_test(nothing_takes_its_slash_along),
