@@ -11,16 +11,15 @@
 #include "base/file_write.h"
 #include "base/hash.h"
 #include "base/limits.h"
+#include "cli/core/sitrep_text.h"
 #include "proto/fields.h"
 #include "watchfire/v1/incident.pb-c.h"
-
-enum { FIELDS_MAX = 4 };
 
 // The writes whose repeat people would see twice, with their texts. A write counts as a repeat if its
 // incident and its first text are the same. Pages are not listed: a repeated page should page.
 static const struct posting {
     const ProtobufCMessageDescriptor *request;
-    const char *name, *fields[FIELDS_MAX];
+    const char *name, *fields[WF_SITREP_PARTS];
 } postings[] = {
     {&wf__declare_incident_request__descriptor, "incident", {"title"}},
     {&wf__post_sitrep_request__descriptor,
@@ -89,13 +88,27 @@ static char *pending_id(const char *draft)
     return id;
 }
 
+// Uses the format that `sitrep post --file` reads.
+static void write_sitrep(const struct posting *p, const ProtobufCMessage *request,
+                         struct wf_buf *out)
+{
+    struct wf_sitrep_text sitrep;
+    wf_sitrep_text_init(&sitrep);
+    for (size_t i = 0; i < WF_SITREP_PARTS; i++)
+        wf_buf_printf(&sitrep.part[i], "%s", wf_field_text(request, p->fields[i]));
+    (void)wf_sitrep_text_write(&sitrep, out);
+    wf_sitrep_text_free(&sitrep);
+}
+
 static void save_text(struct wf_cli *cli, const ProtobufCMessage *request, const char *draft)
 {
     const struct posting *p = posting_of(request);
     struct wf_err err;
     WF_SCOPED_BUF(text, WF_MESSAGE_MAX);
-    for (size_t i = 0; p && i < FIELDS_MAX && p->fields[i]; i++)
-        wf_buf_printf(&text, "%s%s\n", i > 0 ? "\n" : "", wf_field_text(request, p->fields[i]));
+    if (p && p->request == &wf__post_sitrep_request__descriptor)
+        write_sitrep(p, request, &text);
+    else if (p)
+        wf_buf_printf(&text, "%s\n", wf_field_text(request, p->fields[0]));
     if (wf_file_write(draft, text.data, text.len, 0600, true, &err) == WF_OK)
         fprintf(cli->err, "Your draft is saved in %s\n", draft);
     else

@@ -19,7 +19,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/terminal_call.h"
 #include "cli/incident/runs.h"
-#include "cli/incident/sitrep_text.h"
+#include "cli/core/sitrep_text.h"
 #include "watchfire/v1/incident.pb-c.h"
 
 enum { SOON_MS = 1500 }; // what a person waits for before the first question

@@ -103,6 +103,8 @@ with SlackCluster(socket_mode=False) as c:
     terminal("note list 2" + here, 0, "stale")
     draft = terminal("status post 2 investigating 'Never sent.'", 3, r"will not be sent later.*saved in (\S+)")[1]
     check(pathlib.Path(draft).read_text() == "Never sent.\n", "the draft")
+    draft = terminal("sitrep post 2 -b Never -i all -d fix -w ada -y", 3, r"saved in (\S+)")[1]
+    check(pathlib.Path(draft).read_text() == "broken: Never\nimpact: all\ndoing: fix\nwho: ada\n", "a draft for --file")
     for line in "brief 2", "note add 2 'Never sent.'":
         script = subprocess.run(command(line + here + " --timeout 3s"), capture_output=True, text=True)
         check(script.returncode == 3 and not script.stdout and re.search("in time|deadline", script.stderr) and

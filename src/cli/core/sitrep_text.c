@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/incident/sitrep_text.h"
+#include "cli/core/sitrep_text.h"
 
 #include <ctype.h>
 #include <string.h>
