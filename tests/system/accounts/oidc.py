@@ -139,9 +139,13 @@ def crowd(known):
         check(browser.me()["status"] == 401, "the cookie is a session")
         path = provider.visit(browser, "root@example.com")
         with contextlib.ExitStack() as all_:
-            for i in range(72):
+            connections = []
+            for i in range(72):  # all handshakes first: on a busy machine they outlast a place
                 one = http.client.HTTPSConnection(browser.address, context=browser.tls, timeout=60, source_address=("127.0.1.%d" % (1 + i % 24), 0))
                 all_.callback(one.close)
+                one.connect()
+                connections.append(one)
+            for one in connections:
                 one.request("GET", made_up(), headers=dict(cookie=cookie))
             return full() and browser.page(path).status == 303 and full()
     wait_for("a login while all places of strangers are taken", gets_in, 120, 0)
