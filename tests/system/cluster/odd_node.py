@@ -60,9 +60,9 @@ with Cluster() as c:
     for node in early, late:
         node.process.send(signal.SIGCONT)
     wait_for("the others to go on", lambda: accepted(c, late))
+    notes = c.notes(late)  # first, because a follower answers a write before it has applied it
     last = c.status(late).applied
     wait_for("the log of " + late.name, lambda: covered(folders[late])[0] >= last, 30)
-    notes = c.notes(late)
     lose(c.nodes)
 
     step("alone, its log leads to the last good entry")
