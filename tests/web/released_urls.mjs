@@ -34,6 +34,8 @@ export const releasedUrls = (names) => ({
   '/incidents': 'Git pushes time out',
   '/incidents?show=open': 'Logins fail',
   ...incident('/i/1'),
+  '/i/1?tab=tasks': 'Alert on disk usage',
+  '/i/2?tab=customers': 'Key customers',
   ...incident('/incidents/INC-1'),
   '/postmortems': 'Post-mortems',
   '/actions': 'Alert on disk usage',

@@ -121,7 +121,7 @@ await withServer(
       heartbeat = `${monitor.url}ping-secret`;
     await page.getByLabel('Log level').selectOption('warn');
     await page.getByLabel('Public URL', { exact: true }).fill('https://page.example.org');
-    await page.getByLabel('Dead man’s switch URL').fill(heartbeat);
+    await page.getByLabel('External heartbeat URL').fill(heartbeat);
     await page.getByLabel('Bucket and prefix').fill('s3://backups/watchfire');
     await page.getByLabel('Endpoint').fill(monitor.url.slice(0, -1));
     await page.getByLabel('Access key ID').fill('test-key');

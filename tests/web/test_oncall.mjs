@@ -159,10 +159,12 @@ await withServer(async (server) => {
   await sees(admin, 'On call in platform → Blake Turner');
 
   step('the schedule joins the commander rotation');
+  await goTo(admin, '/oncall/platform/edit');
+  await admin.getByLabel('Part of the commander rotation').check();
+  await press(admin, 'Save schedule');
+  await admin.getByRole('link', { name: 'Edit schedule' }).waitFor();
   await goTo(admin, '/oncall/settings/commanders');
-  await pick(admin.getByLabel('Existing schedule'), 'Platform');
-  await press(admin, 'Add to rotation');
-  await sees(admin, 'On call: Ana Lima');
+  await sees(admin.getByRole('row', { name: 'Platform Commander rotation' }).getByRole('cell').nth(1), 'Ana Lima');
   await look(admin, 'commanders');
 
   step('a viewer gets no write controls');
@@ -172,7 +174,7 @@ await withServer(async (server) => {
     ['/schedules', 'On call now'],
     ['/oncall/platform', 'Overrides'],
     ['/policies/web', 'Paged after'],
-    ['/oncall/settings/commanders', 'On call:'],
+    ['/oncall/settings/commanders', 'On call now'],
   ]) {
     await goTo(viewer, path);
     await sees(viewer, text);

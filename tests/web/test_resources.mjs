@@ -89,9 +89,10 @@ async function servicePage({ page, press, confirm }) {
   await press('End maintenance');
   await page.getByRole('button', { name: 'End maintenance' }).waitFor({ state: 'detached' });
   for (const [name, text] of [
-    [/^Alerts/, '5xx rate'],
+    [/^Activity/, '5xx rate'],
     ['Alert rules', 'Deploy'],
-    ['Dependencies', 'To db'],
+    ['Alert rules', 'Used by'],
+    ['Alert rules', 'To db'],
   ]) {
     await page.getByRole('navigation', { name: 'Service', exact: true }).getByRole('link', { name }).click();
     await sees(page, text);

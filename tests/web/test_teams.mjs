@@ -2,7 +2,7 @@
 // A team sets up its service without an admin, an outsider is refused, and "My teams" filters the console.
 import assert from 'node:assert/strict';
 import { add, formSteps } from './forms.mjs';
-import { goTo, look, receiver, sees, step, until, withServer } from './harness.mjs';
+import { goTo, look, navigate, receiver, sees, step, until, withServer } from './harness.mjs';
 import { addWebhookContact, button, submit as confirm } from './people.mjs';
 
 const link = (page, name) => page.getByRole('main').getByRole('link', { name, exact: true }).first();
@@ -19,7 +19,7 @@ async function memberSetsUpService({ dana: page, call, phones }) {
   await submit('Create schedule', '/oncall/primary');
   await sees(page, 'Owner: Team Payments');
 
-  await page.getByRole('link', { name: 'Escalation policies' }).click();
+  await navigate(page, 'On-call', 'Escalation policies');
   await link(page, 'Create escalation policy').click();
   await field('Name').fill('Payments policy');
   await pick('Who to page', 'Primary');
@@ -104,7 +104,7 @@ async function outsiderIsRefused({ dana, omar: page, call }) {
   await call('AlertService/TriggerAlert', { service: 'wiki', signal: { summary: 'Wiki is slow' } });
   await goTo(page, '/alerts');
   await sees(page, 'Wiki is slow');
-  assert.equal(await myTeams(page).count(), 0);
+  assert.equal(await page.getByRole('option', { name: 'My teams' }).count(), 0);
   await page.getByRole('checkbox', { name: 'Select all' }).click();
   await press('Resolve', page.getByRole('toolbar'));
   await press('Resolve 2 alerts');
@@ -149,9 +149,11 @@ async function myTeamsFilters({ dana: page, call }) {
     assert.equal(await page.getByRole('main').getByText(other).count(), 0, path);
     await sees(page, 'and 1 more are paging you');
     await look(page, `my-teams-${path.slice(1)}`);
-    await myTeams(page).click();
+    const choose = (label) =>
+      path === '/reports' ? page.getByRole('combobox', { name: 'Team' }).selectOption(label) : myTeams(page).click();
+    await choose('All teams');
     await sees(page.getByRole('main'), other);
-    await myTeams(page).click();
+    await choose('My teams');
   }
 }
 

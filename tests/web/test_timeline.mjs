@@ -79,7 +79,7 @@ async function timeline({ server, dana, call }) {
   await sees(dana, 'After 5 minutes');
   assert.deepEqual(await region(dana, 'Timeline').getByRole('link').allInnerTexts(), ['Primary', 'Secondary']);
   await sees(region(dana, 'Timeline'), 'Founders Day');
-  await sees(region(dana, 'Timeline'), 'Both roles');
+  await sees(region(dana, 'Timeline'), 'Own backup');
   await shift(dana, 'Primary', /Priya Nair.*Override/).waitFor();
   await look(dana, 'timeline');
 
@@ -92,11 +92,11 @@ async function timeline({ server, dana, call }) {
   await dana.keyboard.press('Escape');
 
   step("a colleague's shift can be swapped or overridden");
-  await shift(dana, 'Secondary', /Priya Nair.*Both roles/).click();
+  await shift(dana, 'Secondary', /Priya Nair.*Own backup/).click();
   await changeShift(dana, 'Swap', dana.getByRole('dialog'));
   assert.equal(await dana.getByLabel('Swap with').inputValue(), 'priya');
   await dana.keyboard.press('Escape');
-  await shift(dana, 'Secondary', /Priya Nair.*Both roles/).click();
+  await shift(dana, 'Secondary', /Priya Nair.*Own backup/).click();
   await changeShift(dana, 'Override', dana.getByRole('dialog'));
   await dana.getByRole('button', { name: 'Save override' }).waitFor();
   await dana.keyboard.press('Escape');

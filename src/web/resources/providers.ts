@@ -126,9 +126,9 @@ async function fields(saved?: Provider): Promise<Field<Provider>[]> {
           hint: 'Providers with a lower number are tried first.',
         },
         { kind: 'number', key: 'maxConcurrency', label: 'Concurrent requests', half: true, placeholder: 'Default' },
-        { kind: 'list', key: 'regions', label: 'Preferred regions', hint: 'Nodes in these regions send first.' },
+        { kind: 'list', key: 'regions', label: 'Preferred regions', hint: 'Servers in these regions send first.' },
         { kind: 'toggle', key: 'oneWay', label: 'One-way: leave reply codes out of messages' },
-        { kind: 'toggle', key: 'unprobed', inverted: true, label: 'Run health checks from every node' },
+        { kind: 'toggle', key: 'unprobed', inverted: true, label: 'Run health checks from every server' },
         {
           kind: 'reference',
           key: 'testSchedule',

@@ -15,7 +15,7 @@
       ['Public URL', valueOf('pager.public_url') || 'Not set'],
       ['Domain', valueOf('public.name') || 'Not set'],
       ['Self-monitoring', policy ? `Pages the policy ${resourceName('policy', policy)}` : 'Pages the admins'],
-      ['Dead man’s switch', valueOf('pager.heartbeat_url') ? 'On' : 'Off'],
+      ['External heartbeat', valueOf('pager.heartbeat_url') ? 'On' : 'Off'],
     ],
     Backups: [
       ['S3 bucket', valueOf('backup.s3_url') || 'Not set'],

@@ -113,7 +113,7 @@
           kind: 'reference',
           key: 'selfMonitoringPolicy',
           to: policies,
-          label: 'Self-monitoring policy',
+          label: 'Operators’ escalation policy',
           hint: 'It is paged about Watchfire itself. Without a policy, the admins are paged.',
         },
         {

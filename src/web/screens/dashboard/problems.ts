@@ -53,7 +53,7 @@ const SERVER_TITLES: Record<string, string | undefined> = {
   VOTER_PLACEMENT: 'Prepare for the loss of a region',
   BACKUPS_UNSAFE: 'Secure your backups',
   PUBLIC_URL_UNUSABLE: 'Set a public URL',
-  NO_OUTSIDE_HEARTBEAT: 'Add a dead man’s switch',
+  NO_OUTSIDE_HEARTBEAT: 'Add an external heartbeat',
   OWNERS_UNREACHABLE: 'Nobody would be paged about Watchfire itself',
 };
 

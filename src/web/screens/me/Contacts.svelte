@@ -22,7 +22,7 @@
   import Proposals from './Proposals.svelte';
   import VerifyContact from './VerifyContact.svelte';
 
-  let { user, ondialog }: { user?: string; ondialog?: (open: boolean) => void } = $props();
+  let { user, ondialog, mutedTestLater }: { user?: string; mutedTestLater?: boolean; ondialog?: (open: boolean) => void } = $props();
   const account = accountOf(untrack(() => user)), adding = param('add'), sending = new Sending();
   const card = query(() => contacts.getContactCard({}), () => false);
   const found = query(async () => contacts.listContacts({ user: user ?? await myName() }),
@@ -38,8 +38,16 @@
   let phone = $state<Phone>();
   $effect(() => ondialog?.(!!dialog));
 
+  const muted = param('muted'); // set by the setup's link
+  $effect(() => {
+    const contact = own && muted.value && list.find((one) => one.verified && !one.disabled && canRingMuted(one.channel));
+    if (!contact) return;
+    dialog = { action: 'muted', contact };
+    muted.value = '';
+  });
+
   function verified(contact: Contact, done: boolean): void {
-    dialog = done && own && (phone || canRingMuted(contact.channel)) ? { action: 'muted', contact } : undefined;
+    dialog = done && own && !mutedTestLater && (phone || canRingMuted(contact.channel)) ? { action: 'muted', contact } : undefined;
   }
 
   function added(contact?: Contact, device?: Phone) {
