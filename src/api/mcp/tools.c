@@ -11,6 +11,11 @@
 static const struct wf_mcp_tool tools[] = {
     {"who_is_on_call", "Who is on call", WF_MCP_READ, WF_METHOD_PATH(Schedule, GetOnCall),
      "Lists who is on call in each schedule, now or at a given time, including overrides."},
+    {"who_is_on_call_for_service", "Who is on call for a service", WF_MCP_READ,
+     WF_METHOD_PATH(Policy, PreviewPolicy),
+     "Lists whom each step of a service's escalation policy pages, now or at a given time. The "
+     "first step with users is on call. Nobody is paged if there are no steps, or if shadow is "
+     "true. Routes can send some alerts to other people."},
     {"list_services", "List services", WF_MCP_READ, WF_METHOD_PATH(Service, ListServices),
      "Lists services with their teams, escalation policies and dependencies. Use it to find the "
      "exact service and team names that other tools take."},
@@ -149,6 +154,13 @@ static json_t *input_schema(const json_t *document, const struct wf_mcp_tool *to
         for (size_t i = 0; i < sizeof sitrep_parts / sizeof *sitrep_parts; i++)
             json_object_set_new(json_object_get(properties, sitrep_parts[i].field), "description",
                                 json_sprintf("%s, in Markdown.", sitrep_parts[i].heading));
+    }
+    if (strcmp(path, WF_METHOD_PATH(Policy, PreviewPolicy)) == 0) {
+        json_object_del(properties, "name");
+        json_object_del(properties, "steps");
+        json_object_set_new(json_object_get(properties, "service"), "description",
+                            json_string("The service's name."));
+        json_object_set_new(schema, "required", json_pack("[s]", "service"));
     }
     json_object_set_new(schema, "additionalProperties", json_false());
     return schema;

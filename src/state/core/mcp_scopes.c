@@ -19,6 +19,7 @@ static const char *const reads[] = {
     WF_METHOD_PATH(Incident, ListIncidents),
     WF_METHOD_PATH(Log, ListEvents),
     WF_METHOD_PATH(Log, SearchEvents),
+    WF_METHOD_PATH(Policy, PreviewPolicy),
     WF_METHOD_PATH(Report, GetOnCallHours),
     WF_METHOD_PATH(Report, GetPagerReport),
     WF_METHOD_PATH(Runbook, GetAlertRunbook),

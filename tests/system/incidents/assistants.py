@@ -19,6 +19,7 @@ ALERT, INCIDENT = {"alertId": "ALT-1"}, {"incidentId": "INC-1"}
 # Each tool's arguments, and a text that its result must have.
 READS = {
     "who_is_on_call": ({}, "dana"),
+    "who_is_on_call_for_service": ({"service": "checkout"}, "dana"),
     "list_services": ({}, "checkout"),
     "search_alerts": ({"query": "disk", "state": "triggered"}, "ALT-1"),
     "get_alert_history": (ALERT, "Disk full"),

@@ -232,6 +232,26 @@ static Wf__StepPreview *preview_step(struct wf_state_reader *r, const Wf__Policy
     return p;
 }
 
+// Finds the saved policy that the request means. *out stays NULL for unsaved steps, and for a service without a policy.
+static int find_previewed(struct wf_state_reader *r, const Wf__PreviewPolicyRequest *q,
+                          Wf__PreviewPolicyResponse *response, ProtobufCMessage **out,
+                          struct wf_err *err)
+{
+    ProtobufCMessage *service;
+
+    if (!*q->service)
+        return q->n_steps > 0 ? WF_OK : wf_thing_get(r, &wf_kind_policy, q->name, out, err);
+    if (*q->name || q->n_steps > 0)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+                              "service already selects a policy: remove name and steps");
+    int rc = wf_thing_get(r, &wf_kind_service, q->service, &service, err);
+    if (rc != WF_OK)
+        return rc;
+    response->shadow = ((Wf__Service *)service)->shadow;
+    *out = wf_thing_find(r->db, &r->arena, &wf_kind_policy, ((Wf__Service *)service)->policy);
+    return WF_OK;
+}
+
 int wf_query_policy_preview(struct wf_state_reader *r, const Wf__PreviewPolicyRequest *q,
                             ProtobufCMessage **out, struct wf_err *err)
 {
@@ -240,7 +260,7 @@ int wf_query_policy_preview(struct wf_state_reader *r, const Wf__PreviewPolicyRe
         WF_NEW(&r->arena, Wf__PreviewPolicyResponse, wf__preview_policy_response__init);
     ProtobufCMessage *saved = NULL;
     int64_t after = 0;
-    int rc = q->n_steps > 0 ? WF_OK : wf_thing_get(r, &wf_kind_policy, q->name, &saved, err);
+    int rc = find_previewed(r, q, response, &saved, err);
 
     if (rc != WF_OK)
         return rc;
@@ -257,7 +277,7 @@ int wf_query_policy_preview(struct wf_state_reader *r, const Wf__PreviewPolicyRe
         response->steps[i]->step = i + 1;
     }
     Wf__Policy shown = WF__POLICY__INIT;
-    shown.name = saved ? q->name : "";
+    shown.name = saved ? ((Wf__Policy *)saved)->name : "";
     shown.steps = steps;
     shown.n_steps = response->n_steps;
     response->n_conflicts = wf_conflicts_of_policy(r->db, &r->arena, &shown, wf_timestamp_ms(q->at),
@@ -266,8 +286,7 @@ int wf_query_policy_preview(struct wf_state_reader *r, const Wf__PreviewPolicyRe
     sqlite3_stmt *names = wf_db_query(
         r->db,
         "SELECT thing FROM named WHERE user = 'policy/' || ? AND kind = ? ORDER BY thing LIMIT ?",
-        "sii", saved ? q->name : "", (int64_t)WF__CONFIG_CHANGED__THING_SERVICE,
-        (int64_t)SERVICES_SHOWN);
+        "sii", shown.name, (int64_t)WF__CONFIG_CHANGED__THING_SERVICE, (int64_t)SERVICES_SHOWN);
     while (wf_db_next(r->db, names))
         response->services[response->n_services++] = wf_arena_text(&r->arena, wf_db_text(names, 0));
     *out = &response->base;
