@@ -160,7 +160,7 @@ wf_module(client wf_rpc PkgConfig::CYAML)
 wf_module(code wf_parser wf_rpc wf_pager PkgConfig::CYAML PkgConfig::YAML PkgConfig::GLIB)
 add_subdirectory(src/terraform)
 wf_module(pki wf_tls wf_code PkgConfig::CYAML PkgConfig::YAML)
-wf_module(cli wf_version wf_pki wf_terraform wf_client wf_code PkgConfig::CYAML PkgConfig::YAML PkgConfig::EDIT PkgConfig::JANSSON)
+wf_module(cli wf_version wf_state wf_pki wf_terraform wf_client wf_code PkgConfig::CYAML PkgConfig::YAML PkgConfig::EDIT PkgConfig::JANSSON)
 # gumbo is static because its soname differs between Debian 12 and 13, and one package serves both.
 target_link_libraries(wf_cli PRIVATE wf_commonmark wf_holidays PkgConfig::SECCOMP PkgConfig::GMIME PkgConfig::ZLIB -l:libgumbo.a)
 wf_module(convert wf_state wf_replication PkgConfig::JANSSON)

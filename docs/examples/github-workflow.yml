@@ -46,6 +46,9 @@ jobs:
           echo '````diff' >> "$GITHUB_STEP_SUMMARY"
           watchfire apply pager/ --prune --keep-manual --dry-run 2>&1 | tee -a "$GITHUB_STEP_SUMMARY"
           echo '````' >> "$GITHUB_STEP_SUMMARY"
+      - name: Check paging
+        if: github.event_name == 'pull_request' && env.WATCHFIRE_TOKEN != ''
+        run: watchfire apply pager/ --prune --keep-manual --dry-run --fail-on-unpageable --quiet
       - name: Detect drift
         if: github.event_name == 'schedule'
         run: watchfire apply pager/ --prune --keep-manual --dry-run --exit-code

@@ -35,6 +35,13 @@ const char *wf_reference_kind(const char *field)
     return NULL;
 }
 
+const char *wf_reference_kind_in(const ProtobufCMessageDescriptor *type, const char *field)
+{
+    return type == &wf__override__descriptor && g_str_equal(field, "user")
+               ? "user"
+               : wf_reference_kind(field);
+}
+
 struct wf_section *wf_setup_kind(const struct wf_setup *s, const char *kind)
 {
     for (size_t i = 0; i < s->n; i++)
@@ -109,9 +116,8 @@ static void check_string(struct item_check *c, const ProtobufCMessageDescriptor 
     const struct wf_section *section = c->item->section;
     g_autofree char *key = g_strconcat(field, "=", text, NULL);
     unsigned line = GPOINTER_TO_UINT(g_hash_table_lookup(c->lines, path));
-    bool covers = type == &wf__override__descriptor && g_str_equal(field, "user");
     struct wf_reference r = {c->item, line ? line : c->item->line,
-                             covers ? "user" : wf_reference_kind(field), text};
+                             wf_reference_kind_in(type, field), text};
     if (g_hash_table_contains(c->stored, key) && (!r.kind || g_str_equal(r.kind, "user")))
         return;
     const char *problem = value_problem(&c->setup->arena, type, field, text);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The checks of a setup that need no state machine: the syntax of values, and references between
-// resources. Limits and rules that combine fields are left to the cluster. One thread.
+// resources. Limits and rules that combine fields are in state/offline_check.h. One thread.
 #ifndef WF_CODE_CHECK_H
 #define WF_CODE_CHECK_H
 
@@ -9,6 +9,8 @@
 // Returns the kind of resource that a field with this name refers to, or NULL. For example,
 // "service", "services" and "to_service" all give "service".
 const char *wf_reference_kind(const char *field);
+// The same for a field of a known message type, which also recognises the user of an override.
+const char *wf_reference_kind_in(const ProtobufCMessageDescriptor *type, const char *field);
 
 // Returns the first section whose word is kind, or NULL.
 struct wf_section *wf_setup_kind(const struct wf_setup *s, const char *kind);

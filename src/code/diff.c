@@ -6,14 +6,11 @@
 #include "base/limits.h"
 #include "code/diff_settings.h"
 #include "pager/bulletin.h"
-#include "pager/cluster_settings.h"
 #include "pager/match/matcher_syntax.h"
 #include "pager/normalize.h"
-#include "pager/secret_loss.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/site.pb-c.h"
-#include "watchfire/v1/webhook.pb-c.h"
 
 enum { CELLS_MAX = 1 << 22 }; // longer texts are shown as replaced
 // Members of large teams, and layers of large schedules, that take a fraction of a second to apply.
@@ -154,33 +151,6 @@ static void normalize_matchers(struct wf_arena *a, ProtobufCMessage *m, const Pr
             now ? *(const size_t *)((const char *)now + f->quantifier_offset) : 0);
 }
 
-static void note_lost_secret(struct wf_diff *d, struct wf_arena *a, const char *owner,
-                             const char *kind, const char *header)
-{
-    d->lost_secrets = wf_arena_printf(a, "%s%s%s: %s%s", d->lost_secrets ? d->lost_secrets : "",
-                                      d->lost_secrets ? "; " : "", owner, kind, header);
-}
-
-// Notes the secrets of a resource that is about to lose them.
-static void note_lost_secrets(struct wf_diff *d, struct wf_arena *a, const struct wf_item *now)
-{
-    const ProtobufCMessageDescriptor *type = now->section->type;
-    const void *condition = wf_field_message(now->m, "condition");
-    const Wf__OutboundStatus *hook = type == &wf__webhook__descriptor ? condition : NULL;
-    const Wf__PrimaryPagerStatus *pager = type == &wf__primary_pager__descriptor ? condition : NULL;
-    d->credentials_deleted += type == &wf__probe__descriptor;
-    d->mailbox_secrets_deleted += type == &wf__mailbox__descriptor;
-    if (hook && hook->has_signing_key)
-        note_lost_secret(d, a, now->name, "signing key", "");
-    if (hook && hook->has_url_suffix)
-        note_lost_secret(d, a, now->name, "URL suffix", "");
-    for (size_t i = 0; hook && i < hook->n_secret_headers; i++)
-        note_lost_secret(d, a, now->name, "header ", hook->secret_headers[i]);
-    if (pager && (pager->has_default_key ||
-                  pager->n_services_without_key < ((Wf__PrimaryPager *)now->m)->n_services))
-        note_lost_secret(d, a, now->name, "integration keys (watchfire primary-pager secret)", "");
-}
-
 static char *text_of(const struct wf_setup *s, const struct wf_item *item)
 {
     return item && item->section->single ? wf_diff_settings_text(s, (void *)item->m)
@@ -218,11 +188,7 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
     d->made += !now;
     d->changed += now && wanted;
     d->deleted += !wanted;
-    if (now && wanted && wf_loses_secrets(now->m, wanted->m))
-        note_lost_secrets(d, &s->arena, now);
     d->site_deleted |= !wanted && item->section->type == &wf__site__descriptor;
-    d->shadowed +=
-        now && wanted && wf_field_flag(wanted->m, "shadow") && !wf_field_flag(now->m, "shadow");
     g_string_append_printf(d->text, "%c %s %s%s%s\n",
                            !now     ? '+'
                            : wanted ? '~'
@@ -341,6 +307,13 @@ static struct wf_item *counterpart(const struct renames *r, const struct wf_sect
     return name ? g_hash_table_lookup(cluster->named, name) : NULL;
 }
 
+static void note_needed(struct wf_diff *d, struct wf_arena *a, const struct wf_item *item)
+{
+    const char *others = d->self_monitoring;
+    d->self_monitoring = wf_arena_printf(a, "%s%s%s %s", others ? others : "", others ? ", " : "",
+                                         item->section->word, item->name);
+}
+
 void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_setup *cluster,
                   bool prune, wf_unix_ms now)
 {
@@ -349,7 +322,8 @@ void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_set
     g_autoptr(GHashTable) by_new_name = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) old_names = g_hash_table_new(g_str_hash, g_str_equal);
     struct renames renames = {by_new_name, old_names};
-    bool keeps_owners = wf_diff_settings_prepare(files, cluster);
+    g_autoptr(GHashTable) needed = wf_self_monitoring_items(files, cluster);
+    wf_diff_settings_prepare(files, cluster);
     find_renames(&renames, wf_setup_section(files, &wf__service__descriptor),
                  wf_setup_section(cluster, &wf__service__descriptor), prune);
     for (size_t i = 0; i < files->n; i++) {
@@ -371,8 +345,12 @@ void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_set
             struct wf_item *is = cluster->sections[i].items->pdata[k];
             bool extra = !g_hash_table_contains(section->named, is->name) &&
                          !(section->type == &wf__service__descriptor &&
-                           (g_hash_table_contains(old_names, is->name) ||
-                            (keeps_owners && strcmp(is->name, WF_OWNERS_SERVICE) == 0)));
+                           g_hash_table_contains(old_names, is->name));
+            if (extra && g_hash_table_contains(needed, is)) {
+                if (prune)
+                    note_needed(d, &files->arena, is);
+                continue;
+            }
             d->spared += extra && !prune;
             if (extra && prune)
                 compare(d, files, is, NULL);

@@ -5,6 +5,7 @@
 // - A field that a file leaves out is cleared. Only an owner, and a user's role and kind, stay. A
 //   new user without a role is a responder. A file with an owner_team and no manager clears the manager.
 // - Pruning deletes only in sections that the files have, and never users, overrides or keys.
+//   It spares the self-monitoring service, and what that service refers to.
 // - A service is renamed if the files give its current name as a former name of a new service. With
 //   pruning, the reverse renames it back. Former names, also of components, stay when the files
 //   omit them.
@@ -21,15 +22,12 @@ struct wf_diff {
     GString *text;      // each line begins with "+", "-", "~" or a blank, or is empty
     unsigned made, changed, deleted;
     unsigned spared;   // what pruning would delete
-    unsigned shadowed; // services that page now, and will not
     bool oversized;    // more than a cluster held at schema 2: apply uses batches
     bool site_deleted; // its subscribers go with it
     // Removed from the status page without a rename: "a and b", or NULL.
     const char *lost_components;
-    unsigned credentials_deleted; // probes that stay, and lose their credentials
-    // The secrets that webhooks lose with their origin: "jira: URL suffix; ci: signing key", or NULL.
-    const char *lost_secrets;
-    unsigned mailbox_secrets_deleted;
+    // What pruning has spared for self-monitoring: "service watchfire, policy ops", or NULL.
+    const char *self_monitoring;
 };
 
 // Completes the things in files from the cluster's. The diff points into both setups.

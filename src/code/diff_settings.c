@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "code/check.h"
 #include "pager/cluster_settings.h"
+#include "proto/fields.h"
 
 static void *find(const struct wf_section *section, const char *name)
 {
@@ -16,13 +18,54 @@ static Wf__ClusterSettings *settings_of(const struct wf_setup *s)
     return find(wf_setup_section(s, &wf__cluster_settings__descriptor), WF_SETTINGS_NAME);
 }
 
-bool wf_diff_settings_prepare(struct wf_setup *files, const struct wf_setup *cluster)
+struct needs {
+    const struct wf_setup *files, *cluster;
+    GHashTable *items;
+    GQueue unvisited; // messages
+};
+
+static struct wf_item *omitted(const struct needs *n, const char *kind, const char *name)
+{
+    return find(wf_setup_kind(n->files, kind), name)
+               ? NULL
+               : g_hash_table_lookup(wf_setup_kind(n->cluster, kind)->named, name);
+}
+
+static void visit(struct needs *n, const ProtobufCMessage *m)
+{
+    for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);) {
+        const char *kind = it.text ? wf_reference_kind(it.field->name) : NULL;
+        struct wf_item *item = kind ? omitted(n, kind, *it.text) : NULL;
+        if (it.nested)
+            g_queue_push_tail(&n->unvisited, it.nested);
+        else if (item && g_hash_table_add(n->items, item))
+            g_queue_push_tail(&n->unvisited, item->m);
+    }
+}
+
+GHashTable *wf_self_monitoring_items(const struct wf_setup *files, const struct wf_setup *cluster)
+{
+    struct needs n = {files, cluster, g_hash_table_new(NULL, NULL), G_QUEUE_INIT};
+    struct wf_item *item = omitted(&n, "service", WF_OWNERS_SERVICE);
+    const Wf__ClusterSettings *settings = settings_of(files);
+    if (!item)
+        return n.items;
+    Wf__Service service = *(Wf__Service *)item->m;
+    if (settings && *settings->self_monitoring_policy)
+        service.policy = settings->self_monitoring_policy;
+    g_hash_table_add(n.items, item);
+    for (const ProtobufCMessage *m = &service.base; m; m = g_queue_pop_head(&n.unvisited))
+        visit(&n, m);
+    return n.items;
+}
+
+void wf_diff_settings_prepare(struct wf_setup *files, const struct wf_setup *cluster)
 {
     Wf__ClusterSettings *wanted = settings_of(files), *now = settings_of(cluster);
     Wf__Service *service =
         find(wf_setup_section(files, &wf__service__descriptor), WF_OWNERS_SERVICE);
     if (!wanted || !now)
-        return false;
+        return;
     bool has_policy = *wanted->self_monitoring_policy != '\0';
     wanted->name = WF_SETTINGS_NAME;
     if (has_policy && service) {
@@ -35,7 +78,6 @@ bool wf_diff_settings_prepare(struct wf_setup *files, const struct wf_setup *clu
     if (strcmp(wanted->heartbeat_url, now->heartbeat_url) == 0)
         wanted->heartbeat_url = "";
     now->heartbeat_url = "";
-    return has_policy;
 }
 
 char *wf_diff_settings_text(const struct wf_setup *s, const Wf__ClusterSettings *settings)

@@ -3,14 +3,18 @@
 //
 // - The heartbeat URL is a secret, and the self-monitoring policy belongs to the service "watchfire".
 //   Export omits both, and both stay if the files omit them.
-// - If the files give that policy, it wins over the service's entry, and pruning spares the service.
+// - If the files give that policy, it wins over the service's entry.
 #ifndef WF_CODE_DIFF_SETTINGS_H
 #define WF_CODE_DIFF_SETTINGS_H
 
 #include "code/setup.h"
 
-// Call before comparing the two setups. Returns true if the service "watchfire" must not be pruned.
-bool wf_diff_settings_prepare(struct wf_setup *files, const struct wf_setup *cluster);
+// Returns the set of the cluster's items that pruning must spare: the service "watchfire", if the files' services
+// omit it, and what it refers to, directly or through other omitted resources.
+GHashTable *wf_self_monitoring_items(const struct wf_setup *files, const struct wf_setup *cluster);
+
+// Call before comparing the two setups.
+void wf_diff_settings_prepare(struct wf_setup *files, const struct wf_setup *cluster);
 
 // Like wf_setup_text(), without the heartbeat URL's value.
 char *wf_diff_settings_text(const struct wf_setup *s, const Wf__ClusterSettings *settings);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "code/manual_changes.h"
 
+#include "code/check.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 
@@ -128,5 +129,71 @@ void wf_manual_changes(struct wf_setup *files, const struct wf_setup *cluster,
             continue;
         for (unsigned k = 0; k < items->len; k++)
             check_item(o, files, items->pdata[k]);
+    }
+}
+
+// --- removed users ---------------------------------------------------------------------------------
+
+// Returns the first removed user whom the values name, or NULL.
+// NOLINTNEXTLINE(misc-no-recursion): the API's messages do not contain themselves
+static const char *find_removed(const ProtobufCMessageDescriptor *type, struct wf_field_iter it,
+                                GHashTable *removed)
+{
+    const char *user = NULL;
+    while (!user && wf_field_next(&it))
+        if (it.nested)
+            user = find_removed(it.nested->descriptor, wf_fields_of(it.nested), removed);
+        else if (g_strcmp0(wf_reference_kind_in(type, it.field->name), "user") == 0)
+            user = g_hash_table_lookup(removed, *it.text);
+    return user;
+}
+
+// A successor has usually taken the user's place in these fields.
+static void keep_fields(const struct wf_manual_options *o, struct wf_item *wanted,
+                        const ProtobufCMessage *stored, GHashTable *removed)
+{
+    const ProtobufCMessageDescriptor *type = stored->descriptor;
+    for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++) {
+        const char *user = find_removed(type, wf_field_values(f, wanted->m), removed);
+        if (!user || find_removed(type, wf_field_values(f, stored), removed))
+            continue;
+        g_autofree char *phrase =
+            g_strdup_printf("%s %s keeps its %s, because the files name the removed user %s there",
+                            wanted->section->word, wanted->name, f->name, user);
+        wf_field_share(f, wanted->m, stored);
+        o->report(o->ctx, phrase);
+    }
+}
+
+static bool belongs_to_removed(const struct wf_item *item, GHashTable *removed)
+{
+    const ProtobufCMessageDescriptor *type = item->section->type;
+    if (type == &wf__user__descriptor || type == &wf__user_contacts__descriptor)
+        return g_hash_table_contains(removed, item->name);
+    return type == &wf__override__descriptor && find_removed(type, wf_fields_of(item->m), removed);
+}
+
+void wf_keep_removals(struct wf_setup *files, const struct wf_setup *cluster, GHashTable *removed,
+                      const struct wf_manual_options *o)
+{
+    for (size_t i = 0; i < files->n; i++) {
+        const struct wf_section *section = &files->sections[i];
+        for (unsigned k = 0; k < section->items->len;) {
+            struct wf_item *item = section->items->pdata[k];
+            const struct wf_item *stored =
+                g_hash_table_lookup(cluster->sections[i].named, item->name);
+            if (stored)
+                keep_fields(o, item, stored->m, removed);
+            if (stored || !belongs_to_removed(item, removed)) {
+                k++;
+                continue;
+            }
+            g_autofree char *phrase =
+                g_strdup_printf("%s %s stays removed", section->word, item->name);
+            if (section->type != &wf__user_contacts__descriptor)
+                o->report(o->ctx, phrase);
+            g_hash_table_remove(section->named, item->name);
+            g_ptr_array_remove_index(section->items, k);
+        }
     }
 }

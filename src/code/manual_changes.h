@@ -24,4 +24,9 @@ struct wf_manual_options {
 void wf_manual_changes(struct wf_setup *files, const struct wf_setup *cluster,
                        const struct wf_manual_options *o);
 
+// Takes the users in the set of names `removed` out of the files' setup, with their contacts and overrides. A field
+// that would name such a user again keeps the cluster's value. Call it before wf_manual_changes().
+void wf_keep_removals(struct wf_setup *files, const struct wf_setup *cluster, GHashTable *removed,
+                      const struct wf_manual_options *o);
+
 #endif

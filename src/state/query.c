@@ -21,6 +21,7 @@
 #include "state/core/page.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
+#include "state/core/schema.h"
 #include "state/core/things.h"
 #include "state/customers/affected.h"
 #include "state/customers/tickets.h"
@@ -354,6 +355,14 @@ static int query_user(struct wf_state_reader *r, const Wf__GetUserRequest *req,
                           wf_arena_cut(&r->arena, req->name, WF_USER_NAME_MAX));
 }
 
+static Wf__User *removed_user_row(struct wf_arena *a, sqlite3_stmt *q)
+{
+    Wf__User *u = WF_NEW(a, Wf__User, wf__user__init);
+
+    u->name = wf_arena_text(a, wf_db_text(q, 0));
+    return u;
+}
+
 // Lists users by name. The page token is the last name of the previous page.
 static int query_users(struct wf_state_reader *r, const Wf__ListUsersRequest *req,
                        ProtobufCMessage **out, struct wf_err *err)
@@ -367,13 +376,22 @@ static int query_users(struct wf_state_reader *r, const Wf__ListUsersRequest *re
     if (rc != WF_OK || (rc = wf_list_search_begin(&search, &r->arena, &req->base, err)) != WF_OK)
         return rc;
     answer->users = wf_reader_rows(r, page.size);
+    *out = &answer->base;
+    if (req->removed && wf_schema_version(r->db) < WF_SCHEMA_3)
+        return WF_OK;
     sqlite3_stmt *q =
-        wf_db_query(r->db,
-                    "SELECT " WF_USER_COLUMNS
-                    " WHERE name > ?1 AND (?2 = 0 OR kind = ?2) ORDER BY name LIMIT ?3",
-                    "sii", req->page_token, (int64_t)req->kind, (int64_t)WF_LIST_SEARCH_ROWS + 1);
+        req->removed
+            ? wf_db_query(r->db,
+                          "SELECT name FROM removed_users r WHERE name > ? AND NOT EXISTS"
+                          " (SELECT 1 FROM users WHERE name = r.name) ORDER BY name",
+                          "s", req->page_token)
+            : wf_db_query(r->db,
+                          "SELECT " WF_USER_COLUMNS
+                          " WHERE name > ?1 AND (?2 = 0 OR kind = ?2) ORDER BY name LIMIT ?3",
+                          "sii", req->page_token, (int64_t)req->kind,
+                          (int64_t)WF_LIST_SEARCH_ROWS + 1);
     while (wf_db_next(r->db, q) && !(page.more = wf_list_search_exhausted(&search))) {
-        Wf__User *u = wf_user_row(&r->arena, q);
+        Wf__User *u = req->removed ? removed_user_row(&r->arena, q) : wf_user_row(&r->arena, q);
         if (wf_list_search_matches(&search, &u->base)) {
             if (!wf_page_take(&page, &u->base, 0))
                 break;
@@ -383,7 +401,6 @@ static int query_users(struct wf_state_reader *r, const Wf__ListUsersRequest *re
     }
     wf_db_done(q);
     answer->next_page_token = page.more ? last : "";
-    *out = &answer->base;
     return WF_OK;
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "cli/admin/code_preview.h"
 #include "cli/admin/code_send.h"
 #include "cli/admin/code_validate.h"
 #include "base/file_write.h"
@@ -176,17 +177,39 @@ static void warn_of_risks(struct wf_cli *cli)
     protobuf_c_message_free_unpacked(all, NULL);
 }
 
+static void print_plan(struct wf_cli *cli, struct wf_apply_plan *plan, bool asks)
+{
+    FILE *out = cli->printer.format == WF_PRINT_HUMAN ? cli->out : cli->err;
+    if (!cli->quiet || asks)
+        wf_apply_plan_print(plan, cli, out);
+    if (plan->diff.text->len > 0)
+        wf_apply_preview(plan, cli);
+    if (!cli->quiet)
+        wf_apply_print_notices(plan, out);
+    wf_apply_plan_print_warnings(plan, cli->quiet ? cli->err : out);
+}
+
+static void print_viewer_result(struct wf_cli *cli, const struct wf_apply_plan *plan)
+{
+    if (plan->preview)
+        wf_cli_print_shift_report(cli, &plan->preview->base);
+    fputs(plan->preview
+              ? "The changes are valid. Nothing was changed.\n"
+                "You are a viewer, so they were checked as if an admin applied them.\n"
+              : "Only the offline checks could run. They found no errors. Nothing was changed.\n",
+          cli->out);
+}
+
 static int carry_out(struct wf_cli *cli, struct wf_apply_plan *plan)
 {
     const struct wf_diff *d = &plan->diff;
     bool dry_run = wf_cli_args_get(&cli->args, "dry-run"), any = d->text->len > 0;
     bool human = cli->printer.format == WF_PRINT_HUMAN, asks = any && !dry_run && !cli->yes;
     ProtobufCMessage *checked = NULL, *response = NULL;
-    int code = WF_CLI_EXIT_OK;
-    if (!cli->quiet || asks)
-        wf_apply_plan_print(plan, cli, human ? cli->out : cli->err);
-    wf_apply_plan_print_warnings(plan, human && !cli->quiet ? cli->out : cli->err);
-    if (any || dry_run || cli->yes) // otherwise the contacts are skipped
+    print_plan(cli, plan, asks);
+    int code = dry_run ? WF_CLI_EXIT_OK : wf_apply_check_pageable(plan, cli);
+    bool with_contacts = !plan->viewer && (any || dry_run || cli->yes);
+    if (code == WF_CLI_EXIT_OK && with_contacts)
         code = wf_cli_check_contacts(cli, d, plan->files);
     if (code != WF_CLI_EXIT_OK)
         return code;
@@ -196,27 +219,25 @@ static int carry_out(struct wf_cli *cli, struct wf_apply_plan *plan)
         code = wf_cli_confirm(cli);
     }
     // It is staged again after the question: a hand-over may have passed meanwhile.
-    if (any && code == WF_CLI_EXIT_OK)
+    if (any && !plan->viewer && code == WF_CLI_EXIT_OK)
         code = wf_cli_send_changes(cli, d, dry_run, &response);
     if (any && dry_run && code == WF_CLI_EXIT_OK && !response)
-        code = wf_cli_check_plan(cli, plan);
+        code = wf_apply_check_for_viewer(plan, cli);
     if (response)
         wf_cli_print_shift_report(cli, response);
     if (response && !checked)
         wf_cli_warn_of_silenced(cli, response);
     if (code == WF_CLI_EXIT_OK && !human && !cli->quiet)
         code = wf_cli_print_json(cli, wf_apply_plan_json(plan, cli, response));
-    else if (code == WF_CLI_EXIT_OK && plan->checked_locally && !cli->quiet)
-        fputs("Syntax and references are valid. Nothing was changed.\n"
-              "You are a viewer, so the cluster has not checked its limits and other rules.\n",
-              cli->out);
+    else if (code == WF_CLI_EXIT_OK && plan->viewer && !cli->quiet)
+        print_viewer_result(cli, plan);
     else if (response && !cli->quiet)
         fputs(dry_run ? "The changes are valid. Nothing was changed.\n" : "Done.\n", cli->out);
     if (response && human && !dry_run && !cli->quiet)
         warn_of_risks(cli);
     protobuf_c_message_free_unpacked(checked, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
-    return code;
+    return code == WF_CLI_EXIT_OK && dry_run ? wf_apply_check_pageable(plan, cli) : code;
 }
 
 // A login email grants access to the account, so it is shown before the confirmation.
@@ -253,10 +274,12 @@ int wf_cli_run_apply(struct wf_cli *cli)
             code = fetch(cli, cluster, &files->sections[i]);
     if (code == WF_CLI_EXIT_OK && wf_cli_client(cli, &code)) {
         struct wf_apply_plan plan;
-        wf_apply_plan_make(&plan, cli, files, cluster);
+        code = wf_apply_plan_make(&plan, cli, files, cluster);
         bool differs = plan.diff.text->len > 0;
-        announce_contacts(cli, files);
-        code = carry_out(cli, &plan);
+        if (code == WF_CLI_EXIT_OK) {
+            announce_contacts(cli, files);
+            code = carry_out(cli, &plan);
+        }
         if (code == WF_CLI_EXIT_OK && !wf_cli_is_dry_run(cli) &&
             wf_setup_section(files, &wf__cluster_settings__descriptor)->given)
             wf_cli_check_overrides(cli);

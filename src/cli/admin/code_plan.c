@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/admin/code_plan.h"
 
-#include "base/assert.h"
 #include "base/limits.h"
 #include "cli/core/output/json_output.h"
-#include "cli/core/warnings/lost_keys.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
 #include "code/manual_changes.h"
@@ -37,8 +35,7 @@ const ProtobufCMessage *wf_apply_plan_stored(const struct wf_apply_plan *p, unsi
 
 // --- warnings --------------------------------------------------------------------------------------
 
-__attribute__((format(printf, 3, 4))) static void warn(struct wf_apply_plan *p, const char *code,
-                                                       const char *fmt, ...)
+void wf_apply_plan_warn(struct wf_apply_plan *p, const char *code, const char *fmt, ...)
 {
     va_list ap;
     va_start(ap, fmt);
@@ -55,62 +52,64 @@ static void note_kept(void *plan, const char *phrase)
 
 static void note_undone(void *plan, const char *phrase)
 {
-    warn(plan, "MANUAL_CHANGE", "this %s. --keep-manual leaves it alone.", phrase);
+    wf_apply_plan_warn(plan, "MANUAL_CHANGE", "this %s. --keep-manual leaves it alone.", phrase);
 }
 
+// The server's dry run covers paging, but not the status page.
 static void warn_of_losses(struct wf_apply_plan *p)
 {
     const struct wf_diff *d = &p->diff;
-    if (d->shadowed > 0)
-        warn(p, "SHADOW_MODE",
-             "this puts %u of the live services in shadow mode, which pages nobody.", d->shadowed);
-    if (d->credentials_deleted > 0)
-        warn(p, "PROBE_CREDENTIALS",
-             "this deletes the credentials of %u of the probes. An authenticated\n"
-             "probe runs no checks until you set them again: watchfire probe credentials",
-             d->credentials_deleted);
-    if (d->mailbox_secrets_deleted > 0)
-        warn(p, "MAILBOX_SECRETS",
-             "a new URL deletes a mailbox's secret, and its emails page nobody\n"
-             "until you set it again: watchfire mailbox secret");
-    if (d->lost_secrets)
-        warn(p, "WEBHOOK_SECRETS",
-             "a new server deletes these secrets: %s\n"
-             "Set them again afterwards, for a webhook with: watchfire webhook secret",
-             d->lost_secrets);
     if (d->lost_components)
-        warn(p, "COMPONENTS",
-             "this removes from the status page: %s\n"
-             "A removed component's subscribers get no more updates, and its history is hidden.\n"
-             "To rename a component, add renamed_groups: [{from: OLD_NAME, to: NEW_NAME}].",
-             d->lost_components);
+        wf_apply_plan_warn(
+            p, "COMPONENTS",
+            "this removes from the status page: %s\n"
+            "A removed component's subscribers get no more updates, and its history is hidden.\n"
+            "To rename a component, add renamed_groups: [{from: OLD_NAME, to: NEW_NAME}].",
+            d->lost_components);
     if (d->site_deleted)
-        warn(p, "SUBSCRIBERS",
-             "this deletes the status page's subscribers, even if it is only renamed.");
+        wf_apply_plan_warn(
+            p, "SUBSCRIBERS",
+            "this deletes the status page's subscribers, even if it is only renamed.");
 }
 
-static void warn_of_lost_keys(struct wf_apply_plan *p, struct wf_cli *cli)
+static bool creates_users(const struct wf_apply_plan *p)
 {
-    g_autoptr(GPtrArray) services = g_ptr_array_new();
-    g_autofree char *text = NULL;
-    size_t len = 0;
-    for (unsigned i = 0; i < p->diff.items->len; i++) {
-        const struct wf_item *item = p->diff.items->pdata[i];
-        if (wf_apply_plan_action(p, i) == WF__CONFIG_ACTION__DELETED &&
-            item->section->type == &wf__service__descriptor)
-            g_ptr_array_add(services, (void *)item->name);
-    }
-    FILE *out = open_memstream(&text, &len);
-    WF_ASSERT(out);
-    wf_cli_warn_of_lost_keys(
-        cli, out, (const char *const *)services->pdata, services->len,
-        "To rename a service and keep its keys, add former_names: [OLD_NAME] to it.");
-    if (fclose(out) == 0 && len > strlen(WARNING))
-        warn(p, "INTEGRATION_KEYS", "%s", g_strchomp(text + strlen(WARNING)));
+    const GPtrArray *wanted = wf_setup_section(p->files, &wf__user__descriptor)->items;
+    GHashTable *stored = wf_setup_section(p->cluster, &wf__user__descriptor)->named;
+    for (unsigned i = 0; i < wanted->len; i++)
+        if (!g_hash_table_contains(stored, ((struct wf_item *)wanted->pdata[i])->name))
+            return true;
+    return false;
 }
 
-void wf_apply_plan_make(struct wf_apply_plan *p, struct wf_cli *cli, struct wf_setup *files,
-                        struct wf_setup *cluster)
+// This uses a plain read, so that a busy dry run cannot give a removed user their role back.
+static int keep_removals(struct wf_apply_plan *p, struct wf_cli *cli,
+                         const struct wf_manual_options *o)
+{
+    g_autoptr(GHashTable) removed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    Wf__ListUsersRequest q = WF__LIST_USERS_REQUEST__INIT;
+    q.removed = true;
+    q.page_size = WF_PAGE_SIZE_MAX;
+    do {
+        Wf__ListUsersResponse *page = NULL;
+        int code = wf_cli_call_unless(cli, "/watchfire.v1.UserService/ListUsers", &q.base,
+                                      (ProtobufCMessage **)&page, WF_WHY_UNKNOWN_FIELD);
+        if (code == WF_CLI_EXIT_OK && !page)
+            wf_apply_plan_warn(p, "CONSEQUENCES_UNKNOWN",
+                               "this may re-create removed users: the server is older than 0.4.0");
+        if (!page)
+            return code;
+        for (size_t i = 0; i < page->n_users; i++)
+            g_hash_table_add(removed, g_strdup(page->users[i]->name));
+        q.page_token = wf_arena_text(&p->files->arena, page->next_page_token);
+        wf__list_users_response__free_unpacked(page, NULL);
+    } while (*q.page_token);
+    wf_keep_removals(p->files, p->cluster, removed, o);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_apply_plan_make(struct wf_apply_plan *p, struct wf_cli *cli, struct wf_setup *files,
+                       struct wf_setup *cluster)
 {
     bool keep = wf_cli_args_get(&cli->args, "keep-manual") != NULL;
     const struct wf_manual_options o = {.prune = wf_cli_args_get(&cli->args, "prune") != NULL,
@@ -120,10 +119,11 @@ void wf_apply_plan_make(struct wf_apply_plan *p, struct wf_cli *cli, struct wf_s
                                         .ctx = p};
     *p = (struct wf_apply_plan){
         .files = files, .cluster = cluster, .warnings = json_array(), .kept = json_array()};
+    int code = keep && creates_users(p) ? keep_removals(p, cli, &o) : WF_CLI_EXIT_OK;
     wf_manual_changes(files, cluster, &o);
     wf_diff_make(&p->diff, files, cluster, o.prune, o.now);
     warn_of_losses(p);
-    warn_of_lost_keys(p, cli);
+    return code;
 }
 
 void wf_apply_plan_free(struct wf_apply_plan *p)
@@ -131,6 +131,7 @@ void wf_apply_plan_free(struct wf_apply_plan *p)
     wf_diff_free(&p->diff);
     json_decref(p->warnings);
     json_decref(p->kept);
+    wf__preview_changes_response__free_unpacked(p->preview, NULL);
 }
 
 // --- for people ------------------------------------------------------------------------------------
@@ -164,6 +165,9 @@ void wf_apply_plan_print(const struct wf_apply_plan *p, const struct wf_cli *cli
     if (d->spared > 0)
         fprintf(out, "The cluster has %u more than the files, which --prune would delete.\n",
                 d->spared);
+    if (d->self_monitoring)
+        wf_cli_put_clean(out, "Not pruned, because self-monitoring needs it: ", d->self_monitoring,
+                         0);
     for (size_t i = 0; i < json_array_size(p->kept); i++)
         wf_cli_put_clean(out, "Kept: ", json_string_value(json_array_get(p->kept, i)), 0);
     fflush(out);
@@ -239,6 +243,17 @@ static json_t *change_json(const struct wf_apply_plan *p, const struct wf_cli *c
     return change;
 }
 
+static void add_preview(json_t *plan, const struct wf_cli *cli, const Wf__PreviewChangesResponse *r)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < r->n_consequences; i++)
+        json_array_append_new(list, wf_cli_json_of(cli, &r->consequences[i]->base));
+    json_object_set_new(plan, "consequences", list);
+    json_object_set_new(plan, "unpageable", json_boolean(r->unpageable));
+    if (r->shift_report)
+        json_object_set_new(plan, "shiftReport", wf_cli_json_of(cli, &r->shift_report->base));
+}
+
 json_t *wf_apply_plan_json(const struct wf_apply_plan *p, const struct wf_cli *cli,
                            const ProtobufCMessage *response)
 {
@@ -249,9 +264,11 @@ json_t *wf_apply_plan_json(const struct wf_apply_plan *p, const struct wf_cli *c
             json_array_append_new(changes, change_json(p, cli, i));
     json_t *summary = json_pack("{si si si si}", "create", (int)d->made, "update", (int)d->changed,
                                 "delete", (int)d->deleted, "notInFiles", (int)d->spared);
-    const char *validator = p->checked_locally ? "client" : response ? "cluster" : NULL;
+    const char *validator = p->viewer ? "client" : response ? "cluster" : NULL;
     json_t *plan = json_pack("{so so sO sO ss*}", "summary", summary, "changes", changes,
                              "warnings", p->warnings, "kept", p->kept, "validatedBy", validator);
+    if (p->preview)
+        add_preview(plan, cli, p->preview);
     if (response)
         json_object_update_new(plan, wf_cli_json_of(cli, response));
     return plan;

@@ -36,8 +36,7 @@ static int stage(struct wf_cli *cli, const struct wf_diff *d, const char *name,
     return rc;
 }
 
-// Says a violation with its file and line. False if it is about no single change.
-static bool put_violation(struct wf_cli *cli, const struct wf_diff *d, const Wf__Violation *v)
+bool wf_cli_print_violation(struct wf_cli *cli, const struct wf_diff *d, const Wf__Violation *v)
 {
     const char *dot = strchr(v->field, '.');
     unsigned place;
@@ -168,7 +167,7 @@ static int report_failure(const struct upload *u)
     const struct wf_client_error *err = &u->err;
     bool told = false;
     for (size_t i = 0; err->detail && i < err->detail->n_violations; i++)
-        told |= put_violation(u->cli, u->diff, err->detail->violations[i]);
+        told |= wf_cli_print_violation(u->cli, u->diff, err->detail->violations[i]);
     int code = told ? (int)wf_cli_exit_of_call(err->code, err->reason)
                     : wf_cli_report_call(u->cli, err, NULL);
     bool unsure = u->sent && (code == WF_CLI_EXIT_UNREACHABLE ||

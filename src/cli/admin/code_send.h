@@ -16,4 +16,7 @@ int wf_cli_send_changes(struct wf_cli *cli, const struct wf_diff *d, bool dry_ru
 // refusal, and returns the exit code.
 int wf_cli_check_contacts(struct wf_cli *cli, const struct wf_diff *d, struct wf_setup *files);
 
+// Prints a violation with its file and line. False if it is about no single change.
+bool wf_cli_print_violation(struct wf_cli *cli, const struct wf_diff *d, const Wf__Violation *v);
+
 #endif

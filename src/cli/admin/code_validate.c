@@ -8,6 +8,7 @@
 #include "code/check.h"
 #include "code/json_schema.h"
 #include "proto/fields.h"
+#include "state/offline_check.h"
 
 // --- unknown keys ----------------------------------------------------------------------------------
 
@@ -70,15 +71,38 @@ static bool has(const struct wf_setup *s, const struct wf_reference *r)
     return g_hash_table_contains(wf_setup_kind(s, r->kind)->named, r->name);
 }
 
+struct checked_item {
+    struct wf_setup *setup;
+    const struct wf_item *item;
+};
+
+static void add_violation(void *ctx, const char *field, const char *message)
+{
+    const struct checked_item *c = ctx;
+    g_ptr_array_add(c->setup->remarks,
+                    wf_item_problem(c->item, wf_item_line(c->item, field, message), "%s", message));
+}
+
+// The server's rules come second, because they would repeat a syntax error.
+static void check_item(struct wf_state *rules, struct wf_setup *s, const struct wf_item *item,
+                       const ProtobufCMessage *stored, GArray *references)
+{
+    unsigned before = s->remarks->len;
+    wf_check_item(s, item, stored, references);
+    if (rules && s->remarks->len == before)
+        wf_offline_check(rules, item->m, add_violation, &(struct checked_item){s, item});
+}
+
 // Returns the number of resources.
-static unsigned check_files(struct wf_setup *s, bool strict, GPtrArray *warnings)
+static unsigned check_files(struct wf_state *rules, struct wf_setup *s, bool strict,
+                            GPtrArray *warnings)
 {
     g_autoptr(GArray) references = g_array_new(false, false, sizeof(struct wf_reference));
     bool complete = s->remarks->len == 0; // an entry that could not be read would look missing
     unsigned count = 0;
     for (const struct wf_section *c = s->sections; c < s->sections + s->n; c++)
         for (unsigned i = 0; i < c->items->len; i++, count++)
-            wf_check_item(s, c->items->pdata[i], NULL, references);
+            check_item(complete ? rules : NULL, s, c->items->pdata[i], NULL, references);
     for (unsigned i = 0; complete && i < references->len; i++) {
         const struct wf_reference *r = &g_array_index(references, struct wf_reference, i);
         if (wf_setup_kind(s, r->kind)->given && !has(s, r))
@@ -100,7 +124,12 @@ static json_t *json_of_lines(const GPtrArray *lines)
 static int validate(struct wf_cli *cli, struct wf_setup *s)
 {
     g_autoptr(GPtrArray) warnings = g_ptr_array_new_with_free_func(g_free);
-    unsigned count = check_files(s, wf_cli_args_get(&cli->args, "strict") != NULL, warnings);
+    struct wf_state *rules;
+    struct wf_err err;
+    if (wf_offline_open(&rules, cli->printer.now, &err) != WF_OK)
+        return wf_cli_report_local(cli, &err);
+    unsigned count = check_files(rules, s, wf_cli_args_get(&cli->args, "strict") != NULL, warnings);
+    wf_state_close(rules);
     for (unsigned i = 0; i < warnings->len; i++)
         wf_cli_put_clean(cli->err, "Warning: ", warnings->pdata[i], cli->width_err);
     bool valid = !wf_cli_print_remarks(cli, s);
@@ -130,83 +159,33 @@ int wf_cli_run_schema(struct wf_cli *cli)
     return wf_cli_print_json(cli, wf_setup_json_schema(cli->schema));
 }
 
-// --- against a cluster -----------------------------------------------------------------------------
-
-struct plan_check {
-    struct wf_cli *cli;
-    struct wf_apply_plan *plan;
-    GHashTable *actions; // Wf__ConfigAction by "KIND NAME"
-};
-
-static Wf__ConfigAction action_on(const struct plan_check *c, const char *kind, const char *name)
+int wf_cli_validate_plan(struct wf_cli *cli, struct wf_apply_plan *p)
 {
-    g_autofree char *key = g_strconcat(kind, " ", name, NULL);
-    return (Wf__ConfigAction)GPOINTER_TO_INT(g_hash_table_lookup(c->actions, key));
-}
-
-static int check_reference(const struct plan_check *c, const struct wf_reference *r)
-{
-    struct wf_setup *files = c->plan->files, *cluster = c->plan->cluster;
-    struct wf_section *section = wf_setup_kind(cluster, r->kind);
-    int code = section->given ? WF_CLI_EXIT_OK : wf_cli_fetch(c->cli, cluster, section);
-    bool deleted = action_on(c, r->kind, r->name) == WF__CONFIG_ACTION__DELETED;
-    section->given = true;
-    if (deleted || !(has(files, r) || has(cluster, r)))
-        g_ptr_array_add(files->remarks,
-                        wf_item_problem(r->from, r->line, "%s \"%.80s\" %s", r->kind, r->name,
-                                        deleted ? "would be pruned"
-                                                : "is neither in the files nor in the cluster"));
-    return code;
-}
-
-// check_reference() covers the dependents that the plan changes.
-static int check_deletion(const struct plan_check *c, const struct wf_item *item)
-{
-    Wf__ListDependentsRequest request = WF__LIST_DEPENDENTS_REQUEST__INIT;
-    ProtobufCMessage *response = NULL;
-    request.kind = item->section->word;
-    request.name = item->name;
-    int code = wf_cli_call_pages(c->cli, "/watchfire.v1.ConfigService/ListDependents",
-                                 &request.base, "dependents", &response);
-    const Wf__ListDependentsResponse *all = (const void *)response;
-    for (size_t i = 0; all && i < all->n_dependents; i++) {
-        const Wf__Dependent *d = all->dependents[i];
-        if (action_on(c, d->kind, d->name) == WF__CONFIG_ACTION__UNSPECIFIED)
-            g_ptr_array_add(c->plan->files->remarks,
-                            wf_item_problem(item, 0, "cannot be pruned while %s %s refers to it",
-                                            d->kind, d->name));
-    }
-    protobuf_c_message_free_unpacked(response, NULL);
-    return code;
-}
-
-int wf_cli_check_plan(struct wf_cli *cli, struct wf_apply_plan *p)
-{
-    g_autoptr(GHashTable) actions = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GArray) references = g_array_new(false, false, sizeof(struct wf_reference));
-    const struct plan_check c = {cli, p, actions};
-    const GPtrArray *items = p->diff.items;
-    int code = WF_CLI_EXIT_OK;
-    p->checked_locally = true;
-    for (unsigned i = 0; i < items->len; i++) {
-        const struct wf_item *item = items->pdata[i];
-        const ProtobufCMessage *stored = wf_apply_plan_stored(p, i);
+    struct wf_state *rules;
+    struct wf_err err;
+    if (wf_offline_open(&rules, cli->printer.now, &err) != WF_OK)
+        return wf_cli_report_local(cli, &err);
+    for (unsigned i = 0; i < p->diff.items->len; i++) {
         Wf__ConfigAction action = wf_apply_plan_action(p, i);
-        if (stored)
-            g_hash_table_insert(
-                actions, g_strconcat(item->section->word, " ", wf_field_text(stored, "name"), NULL),
-                GINT_TO_POINTER(action));
         if (action == WF__CONFIG_ACTION__CREATED || action == WF__CONFIG_ACTION__UPDATED)
-            wf_check_item(p->files, item, stored, references);
+            check_item(rules, p->files, p->diff.items->pdata[i], wf_apply_plan_stored(p, i),
+                       references);
     }
-    bool invalid = p->files->remarks->len > 0;
-    for (unsigned i = 0; i < references->len && code == WF_CLI_EXIT_OK; i++)
-        code = check_reference(&c, &g_array_index(references, struct wf_reference, i));
-    bool missing = !invalid && p->files->remarks->len > 0;
-    for (unsigned i = 0; i < items->len && code == WF_CLI_EXIT_OK; i++)
-        if (wf_apply_plan_action(p, i) == WF__CONFIG_ACTION__DELETED)
-            code = check_deletion(&c, items->pdata[i]);
-    if (code != WF_CLI_EXIT_OK || !wf_cli_print_remarks(cli, p->files))
-        return code;
-    return missing ? WF_CLI_EXIT_NOT_FOUND : WF_CLI_EXIT_REFUSED; // as after the cluster's refusal
+    wf_state_close(rules);
+    if (wf_cli_print_remarks(cli, p->files))
+        return WF_CLI_EXIT_REFUSED; // as after the server's refusal
+    int code = WF_CLI_EXIT_OK;
+    for (unsigned i = 0; i < references->len && code == WF_CLI_EXIT_OK; i++) {
+        const struct wf_reference *r = &g_array_index(references, struct wf_reference, i);
+        struct wf_section *section = wf_setup_kind(p->cluster, r->kind);
+        code = section->given ? WF_CLI_EXIT_OK : wf_cli_fetch(cli, p->cluster, section);
+        section->given = true;
+        if (!has(p->files, r) && !has(p->cluster, r))
+            g_ptr_array_add(
+                p->files->remarks,
+                wf_item_problem(r->from, r->line, "there is no %s \"%.80s\"", r->kind, r->name));
+    }
+    return code == WF_CLI_EXIT_OK && wf_cli_print_remarks(cli, p->files) ? WF_CLI_EXIT_NOT_FOUND
+                                                                         : code;
 }

@@ -9,8 +9,8 @@
 int wf_cli_run_validate(struct wf_cli *cli);
 int wf_cli_run_schema(struct wf_cli *cli);
 
-// Checks a plan with reads alone, for a caller who may not stage changes.
-int wf_cli_check_plan(struct wf_cli *cli, struct wf_apply_plan *p);
+// Runs the offline checks on what a viewer's plan changes, when the server's dry run is unavailable.
+int wf_cli_validate_plan(struct wf_cli *cli, struct wf_apply_plan *p);
 
 // For wf_setup.advise: finds the field behind a flag's name or a JSON name.
 const char *wf_cli_advise_on_key(struct wf_arena *a, const ProtobufCMessageDescriptor *type,

@@ -3,6 +3,7 @@
 #include "cli/admin/runs.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/commands/command_params.h"
+#include "cli/core/output/list_entry.h"
 #include "cli/core/runs.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -36,6 +37,11 @@ static const struct wf_cli_command commands[] = {
      ACCESS_CALL("ListTokens"),
      .params = PARAMS(FLAG("owner", 'o', "owner", STRING, "only this owner's"), PAGE_FLAGS)},
     {.noun = "token",
+     SHOW_ENTRY_VERB("tokens", "id"),
+     .summary = "Show a token, without its secret",
+     ACCESS_CALL("ListTokens"),
+     .params = PARAMS(ENTRY_ARG("its ID, such as tok-17"), STALE_FLAG)},
+    {.noun = "token",
      .verb = "revoke",
      .alias = "rm",
      .summary = "Revoke a token and the tokens created with it",
@@ -51,6 +57,13 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(FLAG("of", 0, "of", STRING, "list what removing this user would suspend"),
                       PAGE_FLAGS)},
     {.noun = "grant",
+     SHOW_ENTRY_VERB("grants", "id"),
+     .summary = "Show a suspended resource",
+     ACCESS_CALL("ListGrants"),
+     .params =
+         PARAMS(ENTRY_ARG("its ID, such as con-7"),
+                FLAG("of", 0, "of", STRING, "search this user's resources instead"), STALE_FLAG)},
+    {.noun = "grant",
      .verb = "adopt",
      .summary = "Take ownership of a resource, and resume it if suspended",
      ACCESS_CALL("AdoptGrants"),
@@ -65,6 +78,11 @@ static const struct wf_cli_command commands[] = {
      .summary = "List users and service accounts with their roles",
      USER_CALL("ListUsers"),
      .params = PARAMS(SEARCH_FLAGS)},
+    {.noun = "user",
+     SHOW_VERB("user", "name"),
+     .summary = "Show a user's role, time zone and notification rules",
+     USER_CALL("GetUser"),
+     .params = PARAMS(ARG("NAME", "name", STRING, "the user name"), STALE_FLAG)},
     {.noun = "user",
      .verb = "set",
      .alias = "add create",

@@ -20,8 +20,12 @@ static const struct wf_cli_command commands[] = {
          ARG("DIR", NULL, STRING, "a folder with .yaml files, or one file"),
          FLAG("dry-run", 0, NULL, BOOL, "show and validate the changes without applying them"),
          FLAG("exit-code", 0, NULL, BOOL, "with --dry-run: exit with 10 if there are changes"),
+         FLAG(
+             "fail-on-unpageable", 0, NULL, BOOL,
+             "exit with 8 and change nothing if a person or service could not be paged afterwards"),
          FLAG("keep-manual", 0, NULL, BOOL,
-              "keep maintenances, and disabled or paused resources, that the files do not mention"),
+              "keep removals of users, and the maintenances and disabled or paused states that "
+              "the files do not mention"),
          FLAG("prune", 0, NULL, BOOL, "delete resources that are missing from the files' sections"),
          FLAG("batches", 0, NULL, BOOL,
               "validate all changes, then apply them in batches that delay no page"),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `watchfire dependents`: the resources that refer to a resource.
+#include "cli/core/cli.h"
 #include "cli/core/commands/command_params.h"
-#include "cli/core/warnings/lost_keys.h"
 #include "watchfire/v1/config.pb-c.h"
 
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
@@ -11,7 +11,11 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
         return wf_cli_show(cli, response);
     fputs("Integration keys, which stop working if the service is deleted:\n", cli->out);
     for (size_t i = 0; i < r->n_keys; i++)
-        wf_cli_put_key_use(cli, cli->out, r->keys[i]);
+        wf_cli_line(cli,
+                    r->keys[i]->last_used_at
+                        ? "  {id} {name} of {service}, last used {last_used_at}"
+                        : "  {id} {name} of {service}, never used",
+                    &r->keys[i]->base);
     if (r->n_dependents == 0)
         return WF_CLI_EXIT_OK;
     fputc('\n', cli->out);

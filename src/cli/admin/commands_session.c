@@ -2,6 +2,7 @@
 // Command table: how browsers get in.
 #include "cli/admin/runs.h"
 #include "cli/core/commands/command_params.h"
+#include "cli/core/output/list_entry.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/session.pb-c.h"
 
@@ -33,6 +34,13 @@ static const struct wf_cli_command commands[] = {
      SESSION_CALL("ListSessions"),
      .params = PARAMS(OPT_ARG("USER", "owner", STRING, "whose (yours)"),
                       FLAG("all", 'a', "all_owners", BOOL, "everybody's"), PAGE_FLAGS)},
+    {.noun = "session",
+     SHOW_ENTRY_VERB("sessions", "id"),
+     .summary = "Show a browser session",
+     SESSION_CALL("ListSessions"),
+     .params = PARAMS(ENTRY_ARG("its ID, such as tok-17"),
+                      FLAG("all", 'a', "all_owners", BOOL, "also search other users' sessions"),
+                      STALE_FLAG)},
     {.noun = "session",
      .verb = "revoke",
      .alias = "rm end",

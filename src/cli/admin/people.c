@@ -5,6 +5,7 @@
 #include "cli/admin/runs.h"
 #include "cli/core/cli.h"
 #include "cli/core/runs.h"
+#include "cli/core/warnings/consequences.h"
 #include "cli/core/warnings/shift_report.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/account.pb-c.h"
@@ -123,24 +124,9 @@ static int preview(struct wf_cli *cli, Wf__RevokeRoleRequest request)
     return code;
 }
 
-static int warn_if_unreachable(struct wf_cli *cli, const char *user)
-{
-    Wf__ListAccountsRequest query = WF__LIST_ACCOUNTS_REQUEST__INIT;
-    ProtobufCMessage *response = NULL;
-
-    query.user = user;
-    int code = wf_cli_call_pages(cli, LIST_ACCOUNTS, &query.base, "accounts", &response);
-    const Wf__ListAccountsResponse *list = (const void *)response;
-    if (list && list->n_accounts > 0 && list->accounts[0]->risk == WF__RISK_KIND__UNREACHABLE)
-        fprintf(cli->err, "Warning: no page can reach %s. Choose somebody else with --shifts-to.\n",
-                user);
-    protobuf_c_message_free_unpacked(response, NULL);
-    return code;
-}
-
 static int offboard(struct wf_cli *cli, Wf__RevokeRoleRequest request)
 {
-    int code = wf_cli_confirm(cli);
+    int code = wf_cli_review(cli, &request.base, NULL);
 
     for (bool more = code == WF_CLI_EXIT_OK; more; request.request_id = "") {
         ProtobufCMessage *response = NULL;
@@ -173,9 +159,6 @@ int wf_cli_run_offboard(struct wf_cli *cli)
         return code;
     const Wf__RevokeRoleRequest *request = (const void *)message;
     code = preview(cli, *request);
-    if (code == WF_CLI_EXIT_OK)
-        code = warn_if_unreachable(cli, *request->shifts_successor ? request->shifts_successor
-                                                                   : request->successor);
     if (code == WF_CLI_EXIT_OK && !request->dry_run)
         code = offboard(cli, *request);
     protobuf_c_message_free_unpacked(message, NULL);

@@ -14,6 +14,7 @@
 #include "base/hash.h"
 #include "base/limits.h"
 #include "cli/core/discovery.h"
+#include "cli/core/warnings/consequences.h"
 #include "cli/core/warnings/findings.h"
 #include "cli/core/commands/guess.h"
 #include "cli/core/commands/help.h"
@@ -154,6 +155,9 @@ int wf_cli_call_unless(struct wf_cli *cli, const char *path, const ProtobufCMess
     int code = WF_CLI_EXIT_OK;
     struct wf_client *client = wf_cli_client(cli, &code);
     if (!client)
+        return code;
+    if (wf_cli_needs_review(cli, request) &&
+        (code = wf_cli_review(cli, request, NULL)) != WF_CLI_EXIT_OK)
         return code;
     bool at_node = cli->args.command->traits & WF_CLI_AT_NODE;
     struct wf_client_call_options o = {
@@ -348,6 +352,11 @@ int wf_cli_confirm(struct wf_cli *cli)
                    "nothing was changed: there is no terminal to ask; repeat it with -y");
         return WF_CLI_EXIT_USAGE;
     }
+    return wf_cli_ask_to_continue(cli);
+}
+
+int wf_cli_ask_to_continue(struct wf_cli *cli)
+{
     if (wf_cli_agree(cli, "Continue? [y/N] "))
         return WF_CLI_EXIT_OK;
     fputs("Nothing was changed.\n", cli->err);
@@ -416,7 +425,8 @@ int wf_cli_run_shown(struct wf_cli *cli, wf_cli_show_fn show)
 int wf_cli_send(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_show_fn show)
 {
     ProtobufCMessage *response = NULL;
-    int code = wf_cli_confirm(cli);
+    int code =
+        wf_cli_needs_review(cli, request) ? wf_cli_review(cli, request, NULL) : wf_cli_confirm(cli);
     if (code == WF_CLI_EXIT_OK && wf_cli_spans_pages(request))
         code = wf_cli_call_joined(cli, request, &response);
     else if (code == WF_CLI_EXIT_OK)
@@ -530,10 +540,13 @@ static int run_command(struct wf_cli *cli)
 {
     const struct wf_cli_command *c = cli->args.command;
     struct wf_err err;
+    if (!cli->args.noun && !wf_cli_args_get(&cli->args, "help")) {
+        wf_help_print_daily(cli->out);
+        return WF_CLI_EXIT_OK;
+    }
     if (wf_cli_args_get(&cli->args, "help") || !c) {
         wf_help_print(cli->out, cli->args.noun, c);
-        bool asked = wf_cli_args_get(&cli->args, "help") || !cli->args.noun;
-        return asked ? WF_CLI_EXIT_OK : WF_CLI_EXIT_USAGE;
+        return wf_cli_args_get(&cli->args, "help") ? WF_CLI_EXIT_OK : WF_CLI_EXIT_USAGE;
     }
     if (wf_cli_args_get(&cli->args, "json") && wf_cli_args_get(&cli->args, "yaml")) {
         wf_fail(&err, WF_INVALID_ARGUMENT, "give --json or --yaml, not both");
@@ -551,6 +564,8 @@ static int run_command(struct wf_cli *cli)
         !wf_cli_choose_incident(cli, &code))
         return code;
     code = c->run ? c->run(cli) : build_and_send(cli, c);
+    if (code == WF_CLI_DRY_RUN_DONE)
+        code = WF_CLI_EXIT_OK;
     if (code == WF_CLI_EXIT_OK)
         wf_cli_refresh_endpoints(cli);
     return code;

@@ -23,6 +23,7 @@ struct wf_cli {
     bool quiet, yes;
     bool repeatable; // the same command sends the same request again
     bool told_stale; // see wf_cli_tell_stale()
+    bool reviewed;   // see wf_cli_review()
     bool terminal_in, terminal_out, terminal_err;
     unsigned width_err;         // columns of the terminal at err; 0: no terminal, no wrapping
     wf_mono_ns began, patience; // start of the run; time until a person is told about a delay
@@ -67,11 +68,14 @@ int wf_cli_request(struct wf_cli *cli, ProtobufCMessage **request);
 // Ask a question at the terminal. Returns true if the answer begins with "y".
 bool wf_cli_agree(struct wf_cli *cli, const char *question);
 
+// Ask "Continue?" at the terminal. WF_CLI_EXIT_OK means yes.
+int wf_cli_ask_to_continue(struct wf_cli *cli);
+
 // Ask for confirmation if the command destroys something. WF_CLI_EXIT_OK means yes.
 int wf_cli_confirm(struct wf_cli *cli);
 
 // Call the command's method. The caller frees *response. Reports a failure and returns its exit
-// code.
+// code. A change of configuration goes through wf_cli_review() first.
 int wf_cli_call(struct wf_cli *cli, const ProtobufCMessage *request, ProtobufCMessage **response);
 
 // The same for any method. A refusal with the given reason (if any) is not reported: the

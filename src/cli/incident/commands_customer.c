@@ -4,6 +4,7 @@
 
 #include "base/limits.h"
 #include "cli/core/commands/command_params.h"
+#include "cli/core/output/list_entry.h"
 #include "cli/core/output/print.h"
 #include "cli/core/input/team_flags.h"
 #include "watchfire/v1/customer.pb-c.h"
@@ -122,6 +123,11 @@ static const struct wf_cli_command commands[] = {
                       FLAG("unanswered", 0, "unanswered", BOOL, "only those that need an answer"),
                       PAGE_FLAGS),
      .traits = WF_CLI_OPEN_INCIDENT},
+    {.noun = "ticket",
+     SHOW_ENTRY_VERB("tickets", "id"),
+     .summary = "Show a support ticket",
+     SUPPORT_CALL("ListSupportTickets"),
+     .params = PARAMS(INCIDENT_ARG, ENTRY_ARG("its ID in the helpdesk"), STALE_FLAG)},
     {.noun = "ticket",
      .verb = "add",
      .summary = "Count a support ticket for an incident",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: post-mortems and their actions.
 #include "cli/core/commands/command_params.h"
+#include "cli/core/output/list_entry.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 
@@ -153,6 +154,13 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(FLAG("overdue", 0, "overdue", BOOL, "only overdue ones"),
                       FLAG("all", 'a', "all", BOOL, "also those that are done or dropped"),
                       FLAG("owner", 'o', "owner", STRING, "only this person's"), PAGE_FLAGS)},
+    {.noun = "action",
+     SHOW_ENTRY_VERB("actions", "number"),
+     .summary = "Show an action item",
+     CALL("ListActions"),
+     .params = PARAMS(ARG("INCIDENT", NULL, INCIDENT, "the incident, \"INC-42\" or 42"),
+                      ENTRY_ARG("the action item's number"), STALE_FLAG),
+     .presets = PRESETS({"all", "true"})},
     {0},
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: the status site, its maintenance and its subscribers.
 #include "cli/core/commands/command_params.h"
+#include "cli/core/output/list_entry.h"
 #include "cli/core/input/team_flags.h"
 #include "cli/incident/outbound.h"
 #include "watchfire/v1/maintenance.pb-c.h"
@@ -130,6 +131,11 @@ static const struct wf_cli_command commands[] = {
      SITE_CALL("ListSubscribers"),
      .params = PARAMS(OPT_ARG("TEXT", "containing", STRING, "only addresses that contain it"),
                       PAGE_FLAGS)},
+    {.noun = "subscriber",
+     SHOW_ENTRY_VERB("subscribers", "id"),
+     .summary = "Show a subscriber",
+     SITE_CALL("ListSubscribers"),
+     .params = PARAMS(ENTRY_ARG("its ID, such as sub-7"), STALE_FLAG)},
     {.noun = "subscriber",
      CREATE_VERB("subscriber", "id"),
      .summary = "Add a subscriber without confirmation",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: what people write down during an incident.
 #include "cli/core/commands/command_params.h"
+#include "cli/core/output/list_entry.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/status.pb-c.h"
@@ -134,6 +135,11 @@ static const struct wf_cli_command commands[] = {
      STATUS_CALL("ListStatusPosts"),
      .params = PARAMS(OPEN_INCIDENT_ARG, PAGE_FLAGS),
      .traits = WF_CLI_OPEN_INCIDENT},
+    {.noun = "status",
+     SHOW_ENTRY_VERB("posts", "number"),
+     .summary = "Show a status post",
+     STATUS_CALL("ListStatusPosts"),
+     .params = PARAMS(INCIDENT_ARG, ENTRY_ARG("the post's number"), STALE_FLAG)},
 
     {.noun = "note",
      .verb = "add",
@@ -205,6 +211,11 @@ static const struct wf_cli_command commands[] = {
      INCIDENT_CALL("GetBrief"),
      .params = PARAMS(OPEN_INCIDENT_ARG, STALE_FLAG),
      .traits = WF_CLI_OPEN_INCIDENT},
+    {.noun = "task",
+     SHOW_ENTRY_VERB("tasks", "number"),
+     .summary = "Show an open task",
+     INCIDENT_CALL("GetBrief"),
+     .params = PARAMS(INCIDENT_ARG, ENTRY_ARG("the task's number"), STALE_FLAG)},
     {0},
 };
 

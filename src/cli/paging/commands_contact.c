@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: contacts.
 #include "cli/core/commands/command_params.h"
+#include "cli/core/output/list_entry.h"
 #include "watchfire/v1/contact.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"
 
@@ -43,6 +44,11 @@ static const struct wf_cli_command commands[] = {
      .summary = "List contact methods with their last delivery result",
      CONTACT_CALL("ListContacts"),
      .params = PARAMS(OPT_ARG("USER", "user", STRING, "only theirs"), PAGE_FLAGS)},
+    {.noun = "contact",
+     SHOW_ENTRY_VERB("contacts", "id"),
+     .summary = "Show a contact method",
+     CONTACT_CALL("ListContacts"),
+     .params = PARAMS(ENTRY_ARG("its ID, such as con-7"), STALE_FLAG)},
     {.noun = "contact",
      UPDATE_VERB("contact", "id"),
      .summary = "Change a contact method's notification rules",

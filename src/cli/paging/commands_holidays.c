@@ -366,11 +366,13 @@ static const struct wf_cli_command commands[] = {
     {.noun = "holidays",
      .verb = "delete",
      .alias = "rm",
-     .summary = "Delete a holiday calendar",
+     .summary = "Delete a whole calendar with all its holidays",
      CALL("DeleteHolidayCalendar"),
      .params = PARAMS(ARG("CALENDAR", "name", STRING, "the calendar's name")),
-     CONFIRM("The holidays of {CALENDAR} will count as ordinary days, also in past reports"),
-     .done = "{CALENDAR} is deleted"},
+     CONFIRM("This deletes the whole calendar {CALENDAR}. All its holidays will count as ordinary "
+             "days, also in past reports.\n"
+             "To remove one holiday instead: watchfire holidays remove {CALENDAR} DATE"),
+     .done = "The calendar {CALENDAR} is deleted"},
     {0},
 };
 

@@ -27,18 +27,6 @@ static int run_parse(struct wf_cli *cli)
     return wf_cli_report_local(cli, &err);
 }
 
-static int show_update(struct wf_cli *cli, const ProtobufCMessage *response)
-{
-    int code = wf_cli_show(cli, response);
-
-    if (wf_cli_args_get(&cli->args, "url") || wf_cli_args_get(&cli->args, "oauth-token-url"))
-        wf_cli_hint(
-            cli,
-            "a new URL deletes the secret. Set it again: watchfire mailbox secret {mailbox.name}",
-            response);
-    return code;
-}
-
 #define CALL(m)  .service = &wf__mailbox_service__descriptor, .method = (m)
 #define NAME_ARG ARG("NAME", "name", STRING, "the mailbox's name")
 #define NAME_KEY KEY_ARG("NAME", "mailbox.name", STRING, "the mailbox's name")
@@ -93,8 +81,7 @@ static const struct wf_cli_command commands[] = {
      UPDATE_VERB("mailbox", "name"),
      .summary = "Change a mailbox",
      CALL("UpdateMailbox"),
-     .params = PARAMS(NAME_KEY, FLAG("url", 0, "mailbox.url", STRING, URL_HELP), SETTINGS),
-     .show = show_update},
+     .params = PARAMS(NAME_KEY, FLAG("url", 0, "mailbox.url", STRING, URL_HELP), SETTINGS)},
     {.noun = "mailbox",
      .verb = "secret",
      .summary = "Set the password or OAuth2 secret from standard input",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: what people set up for themselves.
 #include "cli/core/commands/command_params.h"
+#include "cli/core/output/list_entry.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/calendar.pb-c.h"
 #include "watchfire/v1/contact.pb-c.h"
@@ -48,6 +49,11 @@ static const struct wf_cli_command commands[] = {
      .summary = "List calendar feeds, without their URLs",
      CALENDAR_CALL("ListCalendars"),
      .params = PARAMS(OPT_ARG("USER", "owner", STRING, "only theirs"), PAGE_FLAGS)},
+    {.noun = "calendar",
+     SHOW_ENTRY_VERB("calendars", "id"),
+     .summary = "Show a calendar feed, without its URL",
+     CALENDAR_CALL("ListCalendars"),
+     .params = PARAMS(ENTRY_ARG("its ID, such as cal-7"), STALE_FLAG)},
     {.noun = "calendar",
      .verb = "revoke",
      .alias = "rm delete",

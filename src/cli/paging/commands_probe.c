@@ -31,18 +31,6 @@ static void name_of(const char *url, char name[WF_USER_NAME_MAX + 1])
     "the probe runs no checks until it has credentials:\n"                                         \
     "watchfire probe credentials {name} --header-file FILE"
 
-static int show_updated(struct wf_cli *cli, const ProtobufCMessage *response)
-{
-    const Wf__Probe *p = ((const Wf__UpdateProbeResponse *)response)->probe;
-    int code = wf_cli_show(cli, response);
-    if (p && p->authenticated)
-        wf_cli_hint(cli,
-                    "changing the target or request deletes the credentials; check with:\n"
-                    "watchfire probe show {name}",
-                    &p->base);
-    return code;
-}
-
 static int show_added(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Probe *p = ((const Wf__CreateProbeResponse *)response)->probe;
@@ -284,8 +272,7 @@ static const struct wf_cli_command commands[] = {
      PROBE_CALL("UpdateProbe"),
      .params = PARAMS(PROBE_ARG, FLAG("url", 0, "probe.url", STRING, "the target"), PROBE_FLAGS,
                       OFF_FLAG("check-certificate", "probe.insecure", "verify the certificate"),
-                      OFF_FLAG("no-canary", "probe.canary", "stop using it as a canary")),
-     .show = show_updated},
+                      OFF_FLAG("no-canary", "probe.canary", "stop using it as a canary"))},
     {.noun = "probe",
      .verb = "credentials",
      .alias = "secret",

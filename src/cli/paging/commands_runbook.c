@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: runbooks, and changes of services.
 #include "cli/core/commands/command_params.h"
+#include "cli/core/output/list_entry.h"
 #include "cli/paging/runbook.h"
 #include "watchfire/v1/change.pb-c.h"
 #include "watchfire/v1/runbook.pb-c.h"
@@ -105,6 +106,11 @@ static const struct wf_cli_command commands[] = {
                       FLAG("alert", 0, "alert_id", ALERT, "those around this alert"),
                       FLAG("incident", 0, "incident_id", INCIDENT, "those around this incident"),
                       PAGE_FLAGS)},
+    {.noun = "change",
+     SHOW_ENTRY_VERB("changes", "seq"),
+     .summary = "Show a reported change",
+     CHANGE_CALL("ListChanges"),
+     .params = PARAMS(ENTRY_ARG("its number, from `change list -q`"), STALE_FLAG)},
     {0},
 };
 

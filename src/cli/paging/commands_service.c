@@ -1,22 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: services.
 #include "cli/core/commands/command_params.h"
-#include "cli/core/warnings/lost_keys.h"
 #include "cli/core/input/team_flags.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/service.pb-c.h"
-
-static int delete_service(struct wf_cli *cli)
-{
-    const char *name = wf_cli_args_get(&cli->args, "SERVICE");
-    int code = WF_CLI_EXIT_OK;
-    if (!wf_cli_client(cli, &code))
-        return code;
-    wf_cli_warn_of_lost_keys(
-        cli, cli->err, &name, 1,
-        "To keep them under a new name, use watchfire service rename instead.");
-    return wf_cli_default_run(cli);
-}
 
 #define SERVICE_CALL(m) .service = &wf__service_service__descriptor, .method = m
 #define SERVICE_FLAGS                                                                              \
@@ -176,12 +163,12 @@ static const struct wf_cli_command commands[] = {
      .done = "{service.name} is in the stage {service.stage}",
      .show = wf_cli_show_advance},
     {.noun = "service",
-     DELETE_VERB("{SERVICE} will be deleted, and its integration keys stop working"),
+     DELETE_VERB("{SERVICE} will be deleted, and its integration keys stop working.\n"
+                 "To keep them under a new name, use watchfire service rename instead."),
      .summary = "Delete a service",
      SERVICE_CALL("DeleteService"),
      .params = PARAMS(ARG("SERVICE", "name", STRING, "its name")),
-     .done = "{SERVICE} is deleted",
-     .run = delete_service},
+     .done = "{SERVICE} is deleted"},
     {0},
 };
 

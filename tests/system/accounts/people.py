@@ -67,7 +67,7 @@ def leaving():
     cli.ok("action", "add", "1", "Add an alert", "--owner", "blake", "--by", "14d")
     preview = cli.ok("user", "remove", "blake", "--successor", "dana", "--dry-run")
     check(all(kind in preview for kind in ("schedule", "override", "action item", "post-mortem")), preview)
-    check("no page can reach dana" in cli("user", "remove", "blake", "--successor", "dana")[2], "no warning")
+    check("cannot be paged" in cli("user", "remove", "blake", "--successor", "dana")[2], "no warning")
     check(cli("user", "remove", "blake", "--successor", "", "-y")[0] != 0, "an empty successor revokes")
     done = json.loads(cli.ok("user", "remove", "blake", "--successor", "dana", "-y", "--json"))
     impact = {each["user"]: each for each in done["shiftReport"]["schedules"][0]["users"]}

@@ -13,7 +13,7 @@ import yaml
 
 from lib import Cli, Cluster, check, step
 
-REFUSED, USAGE, NOT_FOUND, DENIED, DRIFT = 1, 2, 4, 5, 10
+REFUSED, USAGE, NOT_FOUND, DENIED, UNPAGEABLE, DRIFT = 1, 2, 4, 5, 8, 10
 DOCS = pathlib.Path(__file__).resolve().parents[3] / "docs"
 EXAMPLE = re.findall(r"```yaml\n(.*?)```", (DOCS / "guides/configuration-as-code.md").read_text(), re.S)[0]
 # Replacements in the example that every kind of validation must find.
@@ -67,6 +67,7 @@ def workflow() -> None:
     run(steps["Validate"], shows="no errors")
     run(steps["Plan"], viewer, shows="You are a viewer")
     check("+ service router" in pathlib.Path(c.home, "summary").read_text(), "the summary has no plan")
+    run(steps["Check paging"], viewer, UNPAGEABLE, "will reach nobody")
     run(steps["Apply"], viewer, DENIED)
     run(steps["Detect drift"], viewer, DRIFT)
     run(steps["Apply"], admin, shows="Done")

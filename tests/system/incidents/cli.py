@@ -176,7 +176,7 @@ with Cluster(1) as c:
         cli.ok("user", "set", "blake", "responder")
         code, _, err = cli("user", *words)
         print(err)
-        check(code == 0 and "Warning: schedule ops: nobody is on call at " in err, "%d %s" % (code, err))
+        check(code == 0 and "Warning: Nobody will be on call in schedule ops" in err, "%d %s" % (code, err))
     cli.ok("schedule", "delete", "ops", "-y")
 
     step("who is turned away learns what helps")

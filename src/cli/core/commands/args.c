@@ -127,6 +127,8 @@ static const struct wf_cli_param *find_flag(struct parser *ps, char letter, cons
 {
     const struct wf_cli_command *c = ps->out->command;
     const struct wf_cli_param *p = c ? flag_in(c->params, letter, word) : NULL;
+    if (!p && c)
+        p = flag_in(wf_cli_implied_flags(c), letter, word);
     if (!p)
         p = flag_in(wf_cli_global_flags, letter, word);
     if (p || c || !ps->out->noun || !(c = with_trait(ps->out->noun, WF_CLI_ALONE)))
@@ -239,6 +241,7 @@ static int take_command_word(struct parser *ps, const char *word)
         return WF_OK;
     }
     c = wf_cli_command_find(ps->out->noun, word, NULL);
+    ps->out->verb = c ? word : NULL;
     if (!c && (c = with_trait(ps->out->noun, WF_CLI_IMPLIED)))
         ps->at--; // the word is read again, as the first parameter
     if (!c)

@@ -15,6 +15,7 @@ struct wf_cli_value {
 struct wf_cli_args {
     const struct wf_cli_command *command; // NULL: no command was given, or an error came first
     const char *noun;                     // canonical name of the noun if only the noun was given
+    const char *verb;                     // as it was typed, in argv; may be NULL
     struct wf_cli_value *values;          // in the order given
     size_t n;
     int unknown;    // index in argv of the word that names no command; 0: none

@@ -7,6 +7,7 @@
 #include "cli/core/commands/aliases.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/commands/topics.h"
+#include "proto/previewable.h"
 
 const struct wf_cli_param wf_cli_global_flags[] = {
     FLAG("json", 'j', NULL, BOOL, "print the result as JSON"),
@@ -160,4 +161,20 @@ const ProtobufCMessageDescriptor *wf_cli_request_type(const struct wf_cli_comman
 const ProtobufCMessageDescriptor *wf_cli_response_type(const struct wf_cli_command *command)
 {
     return method_of(command)->output;
+}
+
+bool wf_cli_changes_configuration(const struct wf_cli_command *command)
+{
+    return command->service && command->method &&
+           wf_previewable_request(wf_cli_request_type(command));
+}
+
+const struct wf_cli_param *wf_cli_implied_flags(const struct wf_cli_command *command)
+{
+    static const struct wf_cli_param flags[] = {
+        FLAG("dry-run", 0, NULL, BOOL, "only check the change and list its consequences"), {0}};
+    bool implied = wf_cli_changes_configuration(command);
+    for (const struct wf_cli_param *p = command->params; implied && p->name; p++)
+        implied = strcmp(p->name, flags->name) != 0;
+    return implied ? flags : flags + 1;
 }

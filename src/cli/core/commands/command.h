@@ -106,6 +106,11 @@ const char *wf_cli_flag_name(const struct wf_cli_param *p);
 // Flags that every command takes.
 extern const struct wf_cli_param wf_cli_global_flags[];
 
+// True if the server can list the consequences of the command's method (proto/previewable.h).
+bool wf_cli_changes_configuration(const struct wf_cli_command *command);
+// Returns the flags that a command has beyond its row: --dry-run, if it changes configuration. Ends with a NULL name.
+const struct wf_cli_param *wf_cli_implied_flags(const struct wf_cli_command *command);
+
 // The request and response types of a command's call.
 const ProtobufCMessageDescriptor *wf_cli_request_type(const struct wf_cli_command *command);
 const ProtobufCMessageDescriptor *wf_cli_response_type(const struct wf_cli_command *command);

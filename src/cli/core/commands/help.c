@@ -111,7 +111,7 @@ static void help_usage(FILE *out, const struct wf_cli_command *c)
 {
     WF_SCOPED_BUF(line, NAMES_MAX);
     wf_buf_printf(&line, "watchfire %s%s%s", c->noun, c->verb ? " " : "", c->verb ? c->verb : "");
-    bool flags = false;
+    bool flags = wf_cli_implied_flags(c)->name != NULL;
     for (const struct wf_cli_param *p = c->params; p->name; p++) {
         if (p->flag && p->required)
             wf_buf_printf(&line, " --%s %s", wf_cli_flag_name(p), value_name(p));
@@ -196,7 +196,7 @@ static void help_command(FILE *out, const struct wf_cli_command *c)
     help_usage(out, c);
     if (c->alias)
         fprintf(out, "Also:  %s\n", c->alias);
-    bool flags = false, texts = false, channels = false;
+    bool flags = wf_cli_implied_flags(c)->name != NULL, texts = false, channels = false;
     for (const struct wf_cli_param *p = c->params; p->name; p++)
         if (!p->flag) {
             put_param(out, c, p);
@@ -214,6 +214,8 @@ static void help_command(FILE *out, const struct wf_cli_command *c)
     for (const struct wf_cli_param *p = c->params; p->name; p++)
         if (p->flag)
             put_param(out, c, p);
+    for (const struct wf_cli_param *p = wf_cli_implied_flags(c); p->name; p++)
+        put_param(out, c, p);
     help_examples(out, c->noun, c->verb);
     fputs("\nGlobal flags: watchfire help\n", out);
 }
@@ -231,11 +233,40 @@ static void help_noun(FILE *out, const char *noun)
     fprintf(out, "\nMore: watchfire help %s VERB\n", noun);
 }
 
+static const char INTRODUCTION[] = "watchfire: on-call paging and incident management.\n\n"
+                                   "Usage: watchfire COMMAND [VERB] [arguments] [flags]\n";
+
+void wf_help_print_daily(FILE *out)
+{
+    static const char *const daily[][2] = {{"overview"},
+                                           {"alert", "list"},
+                                           {"ack"},
+                                           {"alert", "resolve"},
+                                           {"page"},
+                                           {"silence", "create"},
+                                           {"oncall", "now"},
+                                           {"oncall", "override"},
+                                           {"incident", "declare"},
+                                           {"brief"},
+                                           {"sitrep", "post"},
+                                           {"doctor"}};
+    fprintf(out, "%s\nDaily commands:\n", INTRODUCTION);
+    for (size_t i = 0; i < sizeof daily / sizeof *daily; i++) {
+        const char *noun = daily[i][0], *verb = daily[i][1];
+        const struct wf_cli_command *c = wf_cli_command_find(noun, verb, NULL);
+        char name[NAME_WIDTH];
+        snprintf(name, sizeof name, "%s %s", noun, verb ? verb : "");
+        fprintf(out, "  %-18s%s\n", name, c ? c->summary : wf_cli_noun_summary(noun));
+    }
+    fputs("\nFirst use:     watchfire login URL\n"
+          "One command:   watchfire help COMMAND\n"
+          "All commands:  watchfire help\n",
+          out);
+}
+
 static void help_all(FILE *out)
 {
-    fputs("watchfire: on-call paging and incident management.\n\n"
-          "Usage: watchfire COMMAND [VERB] [arguments] [flags]\n",
-          out);
+    fputs(INTRODUCTION, out);
     for (const struct wf_cli_group *g = wf_cli_groups; g->title; g++) {
         fprintf(out, "\n%s:\n", g->title);
         for (const struct wf_cli_topic *t = g->topics; t->noun; t++) {

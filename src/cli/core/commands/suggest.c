@@ -185,8 +185,10 @@ static bool suggest(struct suggester *s, const char *previous)
         return offer_values(s, v->param);
     }
     if (*s->word == '-') {
-        if (c)
+        if (c) {
             offer_flags(s, c->params);
+            offer_flags(s, wf_cli_implied_flags(c));
+        }
         offer_flags(s, wf_cli_global_flags);
     } else if (!c) {
         offer_commands(s, noun);

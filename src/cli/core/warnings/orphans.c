@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "cli/core/warnings/risks.h"
 #include "cli/core/runs.h"
 #include "cli/core/warnings/shift_report.h"
 #include "proto/fields.h"
@@ -129,8 +128,6 @@ static int show_removed(struct wf_cli *cli, const ProtobufCMessage *response)
         put_plain(cli, r->left[i]);
         fputc('\n', cli->err);
     }
-    if (code == WF_CLI_EXIT_OK && !wf_cli_is_dry_run(cli))
-        wf_cli_warn_of_gaps(cli);
     return code;
 }
 
@@ -142,7 +139,6 @@ int wf_cli_run_user_remove(struct wf_cli *cli)
         return code;
     if (!cli->yes && !cli->quiet && wf_cli_client(cli, &code))
         foretell(cli, ((Wf__RevokeRoleRequest *)request)->name);
-    cli->yes |= wf_cli_is_dry_run(cli);
     if (code == WF_CLI_EXIT_OK)
         return wf_cli_run_request(cli, request, show_removed);
     protobuf_c_message_free_unpacked(request, NULL);

@@ -96,27 +96,6 @@ void wf_cli_warn_of_silenced(struct wf_cli *cli, const ProtobufCMessage *respons
     wf_arena_free(&a);
 }
 
-void wf_cli_warn_of_gaps(struct wf_cli *cli)
-{
-    Wf__ListRisksRequest request = WF__LIST_RISKS_REQUEST__INIT;
-    ProtobufCMessage *response = NULL;
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
-        return;
-    if (wf_cli_call_pages(cli, "/watchfire.v1.ScheduleService/ListRisks", &request.base, "risks",
-                          &response) == WF_CLI_EXIT_OK) {
-        Wf__ListRisksResponse *r = (void *)response;
-        size_t n = 0;
-        for (size_t i = 0; i < r->n_risks; i++)
-            if (r->risks[i]->kind == WF__RISK_KIND__GAP)
-                r->risks[n++] = r->risks[i];
-            else
-                wf__risk__free_unpacked(r->risks[i], NULL);
-        r->n_risks = n;
-        wf_cli_warn_of_risks(cli, response);
-    }
-    protobuf_c_message_free_unpacked(response, NULL);
-}
-
 int wf_cli_run_risks(struct wf_cli *cli)
 {
     ProtobufCMessage *request, *response = NULL;

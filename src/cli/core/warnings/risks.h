@@ -11,8 +11,4 @@ void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response);
 // Likewise for the monitors that a silence would suppress. It also warns with -q.
 void wf_cli_warn_of_silenced(struct wf_cli *cli, const ProtobufCMessage *response);
 
-// Asks the cluster where nobody is on call, and warns of that. For after a change whose answer has
-// no risks. The change is made, so a failure here is only reported.
-void wf_cli_warn_of_gaps(struct wf_cli *cli);
-
 #endif

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "cli/core/commands/args.h"
+#include "cli/core/commands/help.h"
 #include "cli/core/input/request.h"
 #include "cli/core/commands/topics.h"
 
@@ -64,12 +65,59 @@ static void names_from_other_tools_work(void **state)
     assert_string_equal(accepted("provider", "update sms --priority=2 --display SMS"), "provider");
 }
 
+static void every_noun_with_list_has_show(void **state)
+{
+    const struct wf_cli_command *c;
+    (void)state;
+    for (size_t i = 0; (c = wf_cli_command_at(i)); i++)
+        if (wf_cli_command_find(c->noun, "list", NULL) &&
+            !wf_cli_command_find(c->noun, "show", NULL))
+            fail_msg("%s has list, but no show", c->noun);
+}
+
+static void every_configuration_change_has_a_dry_run(void **state)
+{
+    const struct wf_cli_command *c;
+    int found = 0;
+    (void)state;
+    for (size_t i = 0; (c = wf_cli_command_at(i)); i++) {
+        const char *argv[] = {"watchfire", c->noun, c->verb, "--dry-run", "--help"};
+        struct wf_cli_args args;
+        struct wf_err err;
+        if (!wf_cli_changes_configuration(c))
+            continue;
+        assert_int_equal(wf_cli_args_parse(&args, G_N_ELEMENTS(argv), (char *const *)argv, &err),
+                         WF_OK);
+        wf_cli_args_free(&args);
+        found++;
+    }
+    assert_true(found > 80);
+    assert_string_equal(accepted("alert", "resolve 4 --dry-run"), ""); // it would resolve the alert
+}
+
+static void the_daily_commands_fit_one_screen(void **state)
+{
+    g_autofree char *text = NULL;
+    size_t len;
+    FILE *out = open_memstream(&text, &len);
+    (void)state;
+    wf_help_print_daily(out);
+    assert_int_equal(fclose(out), 0);
+    g_auto(GStrv) lines = g_strsplit(text, "\n", 0);
+    assert_in_range(g_strv_length(lines), 12, 23);
+    for (char **line = lines; *line; line++)
+        assert_in_range(strlen(*line), 0, 80);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_command_is_in_a_group),
         cmocka_unit_test(every_example_is_a_valid_command),
         cmocka_unit_test(names_from_other_tools_work),
+        cmocka_unit_test(every_noun_with_list_has_show),
+        cmocka_unit_test(every_configuration_change_has_a_dry_run),
+        cmocka_unit_test(the_daily_commands_fit_one_screen),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
