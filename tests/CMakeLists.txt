@@ -199,6 +199,9 @@ add_test(NAME lint.reasons COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/reasons.sh $
 add_test(NAME lint.retry COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/retry.sh ${PROJECT_SOURCE_DIR})
 add_executable(doc_pages lint/pages.c)
 target_link_libraries(doc_pages PRIVATE wf_daemon wf_terraform)
+add_executable(cli_texts lint/cli_texts.c)
+target_link_libraries(cli_texts PRIVATE wf_cli)
+add_dependencies(doc_pages cli_texts)
 add_test(NAME lint.pages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/pages.sh $<TARGET_FILE:doc_pages>)
 set_tests_properties(
   lint.layers lint.shape lint.tags lint.raft lint.mutants lint.format lint.reasons lint.retry

@@ -6,6 +6,7 @@
 #include "code/setup.h"
 #include "proto/names.h"
 #include "proto/traits.h"
+#include "rpc/descriptions.h"
 
 struct generator {
     json_t *comments, *definitions;
@@ -104,7 +105,7 @@ static json_t *message_schema(struct generator *g, const ProtobufCMessageDescrip
 json_t *wf_setup_json_schema(const struct wf_schema *schema)
 {
     struct wf_setup *s = wf_setup_new(schema);
-    json_auto_t *comments = wf_schema_comments(schema);
+    json_auto_t *comments = wf_schema_descriptions(schema);
     json_t *sections = json_object();
     struct generator g = {comments, json_object()};
     WF_ASSERT(comments);

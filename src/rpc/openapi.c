@@ -10,7 +10,7 @@
 #include "base/limits.h"
 #include "base/version.h"
 #include "proto/traits.h"
-#include "rpc/field_docs.h"
+#include "rpc/descriptions.h"
 #include "rpc/method.h"
 #include "rpc/openapi_example.h"
 #include "rpc/schema.h"
@@ -131,13 +131,13 @@ static json_t *message_schema(struct builder *b, const struct wf_type *type)
     json_t *properties = json_object();
     json_auto_t *required = json_array();
     put(b, b->schemas, short_name(name),
-        json_pack("{s:s, s:s, s:O}", "type", "object", "description",
-                  wf_expand_comment("", comment_on(b, name, "")), "properties", properties));
+        json_pack("{s:s, s:s, s:O}", "type", "object", "description", comment_on(b, name, ""),
+                  "properties", properties));
     for (unsigned i = 0; !b->failed && i < type->c->n_fields; i++) {
         const struct wf_field *f = &type->fields[i];
         const char *comment = comment_on(b, name, f->c->name);
         json_t *field = field_schema(b, f);
-        put(b, field, "description", json_string(wf_expand_comment(f->c->name, comment)));
+        put(b, field, "description", json_string(comment));
         if (wf_field_has(type->c, f->c, WF_SET_BY_CLUSTER) &&
             !wf_field_has(type->c, f->c, WF_SENT_BACK))
             put(b, field, "readOnly", json_true());
@@ -178,12 +178,25 @@ static void add_tag(struct builder *b, const char *service)
     b->failed |= json_array_insert_new(b->tags, i, tag) != 0;
 }
 
+// Most requests and responses have only a token comment.
+static void name_after_method(struct builder *b, json_t *message, const char *role,
+                              const struct wf_method *m)
+{
+    enum { TOKEN_MAX = 16 };
+    json_t *schema = wf_openapi_resolve(b->root, message);
+
+    if (strlen(wf_json_text_at(schema, "description")) <= TOKEN_MAX)
+        put(b, schema, "description", json_sprintf("The %s of %s.", role, m->name));
+}
+
 static void add_method(struct builder *b, const struct wf_method *m)
 {
     const struct wf_type *type = wf_schema_type(b->schema, m->request);
     json_t *request = message_schema(b, type);
-    json_t *success =
-        response("Success", message_schema(b, wf_schema_type(b->schema, m->response)));
+    json_t *result = message_schema(b, wf_schema_type(b->schema, m->response));
+    name_after_method(b, request, "request", m);
+    name_after_method(b, result, "response", m);
+    json_t *success = response("Success", result);
     json_t *failure = response("Error", reference("ApiError"));
     json_t *post = json_object();
     json_t *example = wf_openapi_example(b->root, request, type);
@@ -223,7 +236,7 @@ static json_t *build(const struct wf_schema *schema, bool streams)
         "Each method is a POST with a JSON body. Responses omit fields that have their default "
         "value. Streaming methods need gRPC or Connect and are not listed.";
     json_auto_t *root = json_pack("{s:s}", "openapi", "3.0.3");
-    json_auto_t *comments = wf_schema_comments(schema);
+    json_auto_t *comments = wf_schema_descriptions(schema);
     struct builder b = {schema, root, comments, json_object(), json_object(), json_array(), false};
     struct wf_method_table *methods = wf_method_table_new(schema);
 

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "proto/traits.h"
+#include "rpc/descriptions.h"
 #include "rpc/openapi.h"
 #include "terraform/drivers.h"
 #include "watchfire/v1/account.pb-c.h"
@@ -271,7 +272,7 @@ struct wf_tf_catalog *wf_tf_catalog_new(const struct wf_schema *schema)
     struct wf_tf_catalog *c = g_new0(struct wf_tf_catalog, 1);
     c->setup = wf_setup_new(schema);
     c->methods = wf_method_table_new(schema);
-    c->comments = wf_schema_comments(schema);
+    c->comments = wf_schema_descriptions(schema);
     WF_ASSERT(c->comments && c->methods);
     add_provider(c);
     for (const struct wf_section *s = c->setup->sections; s < c->setup->sections + c->setup->n; s++)

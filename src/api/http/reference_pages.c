@@ -9,14 +9,32 @@
 #include "base/text/markup.h"
 #include "base/version.h"
 #include "proto/names.h"
+#include "rpc/descriptions.h"
 #include "rpc/openapi.h"
 
 #define INDEX     "API reference"
+#define OTHER     "Other"
 #define TABLE     "<div class=\"table\" tabindex=\"0\"><table>"
 #define TABLE_END "</table></div>\n"
 
+static const struct {
+    const char *task, *service, *method;
+} common_tasks[] = {
+    {"Trigger an alert", "AlertService", "TriggerAlert"},
+    {"Acknowledge an alert", "AlertService", "AcknowledgeAlert"},
+    {"Resolve an alert", "AlertService", "ResolveAlert"},
+    {"List open alerts", "AlertService", "ListAlerts"},
+    {"See who is on call", "ScheduleService", "GetOnCall"},
+    {"Override a shift", "ScheduleService", "CreateOverride"},
+    {"Silence alerts", "SilenceService", "CreateSilence"},
+    {"Declare an incident", "IncidentService", "DeclareIncident"},
+    {"Post a status update", "StatusService", "PostStatus"},
+    {"Report a deploy", "ChangeService", "ReportChange"},
+};
+
 static const char introduction[] =
-    "<p>Call a method at any server with a POST request and a JSON body. The examples need the "
+    "<h2>Making a request</h2><p>Call a method at any server with a POST request and a JSON body. "
+    "The examples need the "
     "server's address and an API token from your profile:</p>"
     "<pre tabindex=\"0\"><code>URL=https://watchfire.example.org\nTOKEN=wf_...</code></pre>"
     "<p>If the server's certificate comes from the cluster's CA, add <code>--cacert ca.pem</code>. "
@@ -160,15 +178,12 @@ static void save_page(struct writer *w, const char *name, struct wf_buf *html)
     wf_buf_reset(html);
 }
 
-// Writes a service's page and its section of the index.
-static void add_service(struct writer *w, const json_t *tag, struct wf_buf *index)
+static void add_service(struct writer *w, const json_t *tag)
 {
     const char *service = wf_json_text_at(tag, "name"), *path;
     WF_SCOPED_BUF(contents, WF_JSON_MAX);
     json_t *item;
     put_paragraph(&w->out, tag);
-    wf_buf_printf(index, "<h2>%s</h2>" TABLE "<tr><th width=\"36%%\">Method<th>Description",
-                  service);
     json_object_foreach(json_object_get(w->document, "paths"), path, item)
     {
         const json_t *method = json_object_get(item, "post");
@@ -177,16 +192,91 @@ static void add_service(struct writer *w, const json_t *tag, struct wf_buf *inde
             continue;
         put_method(w, path, method);
         wf_buf_printf(&contents, "<li><a href=\"#%s\">%s</a>", name, name);
-        wf_buf_printf(index, "\n<tr><td><a href=\"/docs/api/%s#%s\">%s</a><td>", service, name,
-                      name);
-        put_description(index, method);
     }
-    wf_buf_puts(index, TABLE_END);
     wf_buf_printf(&w->out,
                   "</main><nav id=\"manual-headings\" aria-label=\"Methods\"><p>Methods</p>"
                   "<ul>%s</ul></nav>",
                   wf_buf_text(&contents));
     save_page(w, service, &w->out);
+}
+
+static void put_method_link(struct wf_buf *out, const char *service, const char *method)
+{
+    wf_buf_printf(out, "<a href=\"/docs/api/%s#%s\">%s</a>", service, method, method);
+}
+
+static const char *service_of(const json_t *method)
+{
+    return json_string_value(json_array_get(json_object_get(method, "tags"), 0));
+}
+
+static void put_index_row(struct wf_buf *out, const json_t *method)
+{
+    if (!method)
+        return;
+    wf_buf_puts(out, "\n<tr><td>");
+    put_method_link(out, service_of(method), wf_json_text_at(method, "summary"));
+    wf_buf_puts(out, "<td>");
+    put_description(out, method);
+}
+
+// A method without a command goes with its service's last command. NULL if it has a command.
+static const char *fallback_group(const json_t *method)
+{
+    const char *group = OTHER, *service = service_of(method);
+    for (const struct wf_cli_method *m = wf_cli_methods; m->name; m++) {
+        if (strcmp(m->service, service) != 0)
+            continue;
+        if (strcmp(m->name, wf_json_text_at(method, "summary")) == 0)
+            return NULL;
+        group = m->group;
+    }
+    return group;
+}
+
+static void put_group(struct writer *w, const char *group, struct wf_buf *contents)
+{
+    g_autofree char *id = g_strdelimit(g_ascii_strdown(group, -1), " ", '-');
+    json_t *paths = json_object_get(w->document, "paths"), *item;
+    const char *key;
+
+    wf_buf_printf(contents, "<li><a href=\"#%s\">%s</a>", id, group);
+    wf_buf_printf(&w->out,
+                  "<h2 id=\"%s\">%s</h2>" TABLE "<tr><th width=\"36%%\">Method<th>Description", id,
+                  group);
+    for (const struct wf_cli_method *m = wf_cli_methods; m->name; m++) {
+        if (strcmp(m->group, group) != 0)
+            continue;
+        g_autofree char *path = g_strdup_printf("/watchfire.v1.%s/%s", m->service, m->name);
+        put_index_row(&w->out, WF_JSON_AT(paths, path, "post"));
+    }
+    json_object_foreach(paths, key, item)
+    {
+        if (g_strcmp0(fallback_group(json_object_get(item, "post")), group) == 0)
+            put_index_row(&w->out, json_object_get(item, "post"));
+    }
+    wf_buf_puts(&w->out, TABLE_END);
+}
+
+static void add_index(struct writer *w)
+{
+    WF_SCOPED_BUF(contents, WF_JSON_MAX);
+
+    wf_buf_puts(&w->out, "<h2>Common tasks</h2>" TABLE "<tr><th width=\"36%\">Task<th>Method");
+    for (size_t i = 0; i < G_N_ELEMENTS(common_tasks); i++) {
+        wf_buf_printf(&w->out, "\n<tr><td>%s<td>", common_tasks[i].task);
+        put_method_link(&w->out, common_tasks[i].service, common_tasks[i].method);
+    }
+    wf_buf_printf(&w->out, TABLE_END "%s", introduction);
+    for (const struct wf_cli_method *m = wf_cli_methods; m->name; m++)
+        if (m == wf_cli_methods || strcmp(m->group, m[-1].group) != 0)
+            put_group(w, m->group, &contents);
+    put_group(w, OTHER, &contents);
+    wf_buf_printf(&w->out,
+                  "</main><nav id=\"manual-headings\" aria-label=\"Groups\"><p>Groups</p>"
+                  "<ul>%s</ul></nav>",
+                  wf_buf_text(&contents));
+    save_page(w, INDEX, &w->out);
 }
 
 static void add_type(struct writer *w, const char *name, const json_t *schema)
@@ -206,14 +296,11 @@ json_t *wf_reference_build(void)
     json_auto_t *pages = json_object();
     struct writer w = {document, pages, {.max = WF_RESPONSE_MAX}, !document};
     json_t *tags = json_object_get(document, "tags"), *schema;
-    WF_SCOPED_BUF(index, WF_RESPONSE_MAX);
     const char *name;
 
-    wf_buf_puts(&index, introduction);
+    add_index(&w);
     for (size_t i = 0; i < json_array_size(tags); i++)
-        add_service(&w, json_array_get(tags, i), &index);
-    wf_buf_puts(&index, "</main>");
-    save_page(&w, INDEX, &index);
+        add_service(&w, json_array_get(tags, i));
     json_t *types = WF_JSON_AT(document, "components", "schemas");
     json_object_foreach(types, name, schema)
     {

@@ -139,7 +139,7 @@ static const struct wf_cli_command commands[] = {
     ACTION_IS("reopen", "OPEN", "Reopen an action item"),
     {.noun = "action",
      UPDATE_VERB("action", "number"),
-     .summary = "Change its title, owner or date",
+     .summary = "Change an action item's title, owner or due date",
      CALL("UpdateAction"),
      .params = PARAMS(INCIDENT_ARG, NUMBER_ARG,
                       FLAG("title", 't', "action.title", STRING, "what needs doing"),

@@ -146,7 +146,7 @@ static const struct wf_cli_command commands[] = {
      .done = "{subscriber.id} gets the next update"},
     {.noun = "subscriber",
      DELETE_VERB("{SUBSCRIBER} will get no more updates"),
-     .summary = "Remove one",
+     .summary = "Remove a subscriber",
      SITE_CALL("DeleteSubscriber"),
      .params = PARAMS(ARG("SUBSCRIBER", "id", STRING, "\"sub-7\"")),
      .done = "{SUBSCRIBER} is removed"},

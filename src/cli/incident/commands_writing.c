@@ -58,7 +58,7 @@ static const struct wf_cli_command commands[] = {
      INCIDENT_CALL("ListSitreps"),
      .traits = WF_CLI_OPEN_INCIDENT,
      .params = PARAMS(OPEN_INCIDENT_ARG,
-                      FLAG("all", 'a', "all_versions", BOOL, "also the versions that were afixed"),
+                      FLAG("all", 'a', "all_versions", BOOL, "also the versions that were amended"),
                       PAGE_FLAGS)},
     {.noun = "sitrep",
      .verb = "show",

@@ -57,7 +57,7 @@ static const struct wf_cli_command commands[] = {
     {.noun = "calendar",
      .verb = "revoke",
      .alias = "rm delete",
-     .summary = "End a feed",
+     .summary = "Revoke a calendar feed",
      CALENDAR_CALL("RevokeCalendar"),
      .params = PARAMS(ARG("CALENDAR", "id", STRING, "\"cal-7\"")),
      CONFIRM("The address of {CALENDAR} will not work any more"),

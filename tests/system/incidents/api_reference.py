@@ -11,7 +11,7 @@ import ssl
 import subprocess
 from typing import Any
 
-from lib import Cluster, check, step
+from lib import Cluster, check, step, watchfire
 
 PROTOS = pathlib.Path(__file__).resolve().parents[3] / "proto/watchfire/v1"
 # Methods that contact nobody in this cluster, whatever their example says.
@@ -60,6 +60,19 @@ with Cluster(1) as c:
     check(fetch("/docs/api/Nothing")[0] == 404, "an unknown page exists")
     check(b"INC-2" in run(example("IncidentService", "DeclareIncident")), "the example declares nothing")
     check(run(example("LogService", "ExportLog")).endswith(b"\2\0\0\0\2{}"), "the stream's example fails")
+
+    step("the index opens with the common tasks, and has the groups and words of the CLI's help")
+    index = site["/docs/api"]
+    headings = re.findall(r"<h2[^>]*>(.*?)</h2>", index)
+    help_text = subprocess.check_output([watchfire.binary("watchfire"), "help"], text=True)
+    positions = [help_text.index("\n" + group) for group in headings[2:-1]]
+    check(headings[0] == "Common tasks" and len(positions) > 5 and positions == sorted(positions), str(headings))
+    for page, method in re.findall(r'href="(/docs/api/\w+)#(\w+)"', index):
+        check(f'id="{method}"' in site[page], f"{page} has no {method}")
+    listed = re.findall(r'<tr><td><a href="[^"]*#(\w+)"', index)
+    check(sorted(listed) == sorted(re.findall(r"^  rpc (\w+)", sources, re.M)), "not every method is listed once")
+    check("Take ownership of a resource" in index and "Vouch" not in index, "a method has its comment")
+    check(re.search("Maximum suppression time.*1 second to 1 day", site["/docs/api/Service"]), "a field's help or limit")
 
     step("required and output-only fields are marked")
     document = json.loads(fetch("/openapi.json")[1])
