@@ -42,7 +42,7 @@ await withCluster(async (cluster) => {
   step('the commander is asked a question of the loop, and the answer is an event');
   await blake.route('**/GetPrompt', (route) => route.continue({ postData: Buffer.concat([route.request().postDataBuffer(), askedAsOf(6 * 60)]) }));
   await blake.reload();
-  await sees(blake, 'Does a group need support?');
+  await sees(blake, 'Does anybody need support?');
   await look(blake, 'room-prompt');
   await click(blake, /^Answer$/);
   await blake.unroute('**/GetPrompt');

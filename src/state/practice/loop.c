@@ -10,6 +10,7 @@
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
 #include "state/core/update.h"
+#include "state/core/schema.h"
 #include "state/customers/affected.h"
 #include "state/customers/summary.h"
 #include "state/incident/incident.h"
@@ -92,14 +93,28 @@ static Wf__Prompt *hand_over(struct wf_arena *a, const Wf__Incident *inc, wf_uni
                                   WF_SPAN_AS((at > from ? at : from) - since, WF_SPAN_MINUTES)));
 }
 
-static Wf__Prompt *question(struct wf_arena *a, const Wf__Incident *inc)
+// The first and the last question are about groups, which most incidents do not have.
+static const char *question_text(struct wf_db *db, const Wf__Incident *inc, unsigned i)
+{
+    bool groups = false;
+
+    for (size_t k = 0; k < inc->n_roles; k++)
+        groups = groups || *inc->roles[k]->group;
+    if ((i > 0 && i < QUESTIONS - 1) || wf_schema_version(db) < WF_SCHEMA_5)
+        return questions[i];
+    if (i == 0)
+        return groups ? questions[i] : "Does anybody need support?";
+    return groups ? "Does every group have what it needs?" : "Does everybody have what they need?";
+}
+
+static Wf__Prompt *question(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc)
 {
     const Wf__CommandLoop *loop = loop_of(inc);
     unsigned i = (unsigned)loop->answered % QUESTIONS;
     wf_unix_ms last =
         later_of(later_of(wf_timestamp_ms(inc->declared_at), inc->reopened_at), loop->answered_at);
 
-    return prompt(a, (int)i + 1, last + interval_of(loop), questions[i]);
+    return prompt(a, (int)i + 1, last + interval_of(loop), question_text(db, inc, i));
 }
 
 // NULL unless key customers are waiting. Their account owners have one interval to contact them.
@@ -157,7 +172,7 @@ struct wf_prompts wf_loop_prompts(struct wf_db *db, struct wf_arena *a, const Wf
     const Wf__CustomerSummary *customers = wf_customer_summary(db, a, inc);
     Wf__Prompt *all[PROMPTS] = {sitrep_due(a, inc, at), hand_over(a, inc, at),
                                 key_customers(db, a, inc, customers),
-                                loop_of(inc)->off ? NULL : question(a, inc)};
+                                loop_of(inc)->off ? NULL : question(db, a, inc)};
     for (int i = 0; i < PROMPTS; i++) {
         if (!all[i])
             continue;
@@ -208,8 +223,9 @@ static Wf__CommandLoop *loop_to_change(struct wf_op *op, Wf__Incident *inc)
 static const Wf__Prompt *need_prompt(struct wf_op *op, const Wf__Incident *inc, Wf__PromptKind kind)
 {
     const Wf__Prompt *p = kind == WF__PROMPT_KIND__SITREP_DUE ? sitrep_due(op->arena, inc, op->time)
-                          : kind == WF__PROMPT_KIND__HAND_OVER ? hand_over(op->arena, inc, op->time)
-                                                               : question(op->arena, inc);
+                          : kind == WF__PROMPT_KIND__HAND_OVER
+                              ? hand_over(op->arena, inc, op->time)
+                              : question(&op->s->db, op->arena, inc);
 
     if (kind == WF__PROMPT_KIND__KEY_CUSTOMERS)
         p = key_customers(&op->s->db, op->arena, inc,

@@ -163,7 +163,7 @@ static void the_channel_says_which_incident_is_meant(void **state)
     assert_string_equal(newest_event(&rig.w)->incident_id, "INC-2");
     assert_string_equal(newest_event(&rig.w)->prompt->answer, "no, thanks");
     assert_int_equal(type_in("ricardo", "b", "later INC-1"), WF_OK);
-    assert_string_equal(answered(), "Put off in INC-1: Does a group need support?");
+    assert_string_equal(answered(), "Put off in INC-1: Does anybody need support?");
     assert_int_equal(type_in("sam", "b", "loop"), WF_OK);
     assert_non_null(strstr(answered(), "Next: Does anybody need a break"));
 }

@@ -34,9 +34,9 @@ static void begin(void)
 static void six_questions_come_in_turn_and_each_answer_is_an_event(void **state)
 {
     static const char *const questions[] = {
-        "Does a group need support?", "Does anybody need a break or sleep?",
+        "Does anybody need support?", "Does anybody need a break or sleep?",
         "Are customers informed?",    "Do we understand the whole impact?",
-        "Is it time for a sitrep?",   "Has every group what it needs?"};
+        "Is it time for a sitrep?",   "Does everybody have what they need?"};
 
     (void)state;
     begin();
@@ -56,11 +56,11 @@ static void a_question_waits_and_comes_again_after_later(void **state)
 {
     (void)state;
     begin();
-    asked(2000, "Does a group need support?");
+    asked(2000, "Does anybody need support?");
     ok("ricardo", "answer_prompt", ONE ",'later':true");
     assert_true(newest_event(&rig.w)->prompt->later);
     asked(2299, "");
-    asked(2300, "Does a group need support?");
+    asked(2300, "Does anybody need support?");
 }
 
 static void only_the_commander_answers_and_only_what_is_asked(void **state)
@@ -90,7 +90,7 @@ static void a_sitrep_that_is_due_goes_first_until_it_is_posted(void **state)
 {
     (void)state;
     begin();
-    asked(HOUR - 241, "Does a group need support?");
+    asked(HOUR - 241, "Does anybody need support?");
     asked(HOUR - 240, "Sitrep 1 is due in 4 min");
     ok("ricardo", "answer_prompt", ONE ",'kind':1,'answer':'it was being typed'");
     ok("ricardo", "answer_prompt", ONE ",'later':true");
@@ -130,7 +130,7 @@ static void the_interval_is_set(void **state)
     ask("sam", "set_loop", ONE ",'off':true");
     refused(&rig.w, "NOT_COMMANDER", "");
     ok("ricardo", "set_loop", ONE ",'interval':'60s'");
-    asked(60, "Does a group need support?");
+    asked(60, "Does anybody need support?");
 }
 
 static void said(const char *begin)
@@ -154,10 +154,19 @@ static void the_incidents_channel_is_told_each_prompt_once(void **state)
     until(3400);
     said("0 #a New: ");
     said("1 #a @all: IC");
-    said("300 #a To Ricardo: Does a group need support? (/watchfire answer INC-1 TEXT");
+    said("300 #a To Ricardo: Does anybody need support? (/watchfire answer INC-1 TEXT");
     said("400 #a Ricardo corrected INC-1: title: Still down");
     said("1300 #a To Ricardo: Does anybody need a break");
     said("3360 #a To Ricardo: Sitrep 1 is due in 4 min");
+}
+
+static void only_an_incident_with_groups_is_asked_about_them(void **state)
+{
+    (void)state;
+    begin();
+    asked(300, "Does anybody need support?");
+    ok("ricardo", "offer_role", ONE ",'role':2,'group':'database','to':'sam'");
+    asked(301, "Does a group need support?");
 }
 
 int main(void)
@@ -169,6 +178,7 @@ int main(void)
         PAGING_TEST(a_sitrep_that_is_due_goes_first_until_it_is_posted),
         PAGING_TEST(a_long_command_is_asked_to_hand_over),
         PAGING_TEST(the_interval_is_set),
+        PAGING_TEST(only_an_incident_with_groups_is_asked_about_them),
         PAGING_TEST(the_incidents_channel_is_told_each_prompt_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
