@@ -81,7 +81,6 @@ async function duties(server, dana) {
     to: 'dana',
   });
   await sees(region(dana, 'Handoff'), 'Blake Turner offers you command');
-  await dana.getByRole('link', { name: 'Alerts 1 triggered' }).waitFor();
   await sees(dana, 'No triggered alerts');
   await assertPlain(dana, IDS);
   await dana.getByRole('button', { name: 'Decline' }).click();
@@ -94,6 +93,40 @@ async function duties(server, dana) {
   await assertPlain(dana, IDS);
   await duty.getByRole('button', { name: 'Acknowledge' }).click();
   await duty.waitFor({ state: 'detached' });
+}
+
+async function requests(server, dana, admin) {
+  step('a responder request and a test wait in cards of their own, and count as no alert');
+  const { alert } = await server.call('blake', 'AlertService/CallPeople', {
+    targets: ['dana'],
+    why: 'We need the database team',
+  });
+  await server.call('blake', 'AlertService/TriggerAlert', {
+    service: 'checkout-api',
+    signal: { summary: 'Does this reach you?', test: true },
+  });
+  await sees(region(dana, 'Test'), 'Does this reach you?');
+  await sees(dana, 'No triggered alerts');
+  assert.equal(await dana.getByRole('link', { name: /^Alerts \d/ }).count(), 0);
+  await look(dana, 'dashboard-requests');
+
+  step('somebody who was not asked sees the request, and is not offered to accept it');
+  await goTo(admin, '/alerts');
+  await sees(admin, 'No open alerts');
+  await look(admin, 'alerts-requests');
+  await region(admin, 'Requests and tests').getByRole('link', { name: 'We need the database team' }).click();
+  await region(admin, 'Alert details').getByRole('button', { name: 'Resolve' }).waitFor();
+  assert.equal(await admin.getByRole('button', { name: /^(Accept|Decline)/ }).count(), 0);
+  assert.doesNotMatch(await region(admin, 'Alert details').innerText(), /named directly/);
+  await look(admin, 'alerts-request');
+  await goTo(admin, '/');
+  for (const [card, name] of [
+    [alert.id, 'Accept'],
+    ['Test', 'Acknowledge'],
+  ]) {
+    await region(dana, card).getByRole('button', { name }).click();
+    await region(dana, card).waitFor({ state: 'detached' });
+  }
 }
 
 async function services(server, dana) {
@@ -127,5 +160,6 @@ await withServer(async (server) => {
     dana = await server.open('dana', '/');
   await findings(admin, dana, await server.open('vic', '/'));
   await duties(server, dana);
+  await requests(server, dana, admin);
   await services(server, dana);
 });

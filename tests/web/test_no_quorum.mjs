@@ -105,7 +105,7 @@ await withCluster(async (cluster) => {
   const phone = await cluster.stranger({ at: last });
   await phone.goto(await takeLink(hook, 'chris', 'Please join'));
   await press(/^(Accept|Acknowledge)/, phone);
-  await sees(chris, 'Acknowledged');
+  await sees(chris, 'Accepted');
   await sees(page.locator('#timeline'), 'accepted the responder request');
   await addNote('After the answer');
   await sees(page, '2 notes are queued');

@@ -77,7 +77,7 @@ await withServer(async (server) => {
   await responder(/Yuki Mori\s*Not notified yet\s*Notification rules wait until/);
   await inTimeline("Dana Novak added Chris O'Connor and Yuki Mori as responders");
   await call('chris', 'AlertService/AcknowledgeAlert', { alertId: 'ALT-3' });
-  await responder(/Chris O'Connor\s*Acknowledged/);
+  await responder(/Chris O'Connor\s*Accepted/);
   await inTimeline("Chris O'Connor accepted the responder request");
   assert.match(await server.cli('dana', 'brief', '1'), /Note on ALT-1[^]*declared[^]*Chris O'Connor +Accepted/);
 

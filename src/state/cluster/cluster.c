@@ -104,8 +104,10 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
     // Release 0.3.0 did not do this, and a migration to its schema must have its results.
     if (upgrades && wf_has_schema(op, WF_SCHEMA_5))
         wf_opt_in_require_of_all(op);
-    if (from_4 && wf_has_schema(op, WF_SCHEMA_5))
+    if (from_4 && wf_has_schema(op, WF_SCHEMA_5)) {
+        wf_mark_set(&op->s->db, WF_MARK_UPGRADED, "5", "", op->time); // for state/reports/tally.c
         review_alerts_at_primary_pagers(op);
+    }
 }
 
 void wf_cluster_genesis(struct wf_op *op, const Wf__GenesisCommand *c)

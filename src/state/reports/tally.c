@@ -12,8 +12,11 @@
 #include "state/core/event_store.h"
 #include "state/core/rows.h"
 #include "state/core/schema.h"
+#include "state/incident/incident.h"
 #include "state/oncall/holidays.h"
+#include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/triage/alert_scan.h"
 
 enum { WORK_DAYS = 5, WORK_FROM = 9, WORK_UNTIL = 18, SLEEP_FROM = 22, SLEEP_UNTIL = 7 };
 enum { TOTAL, WEEK, TEAM, SERVICE, PERSON, PLACES }; // the rows in which an event counts
@@ -96,6 +99,9 @@ struct wf_tally *wf_tally_new(struct wf_state_reader *r, const struct wf_report_
 
     t->r = r;
     t->ask = ask;
+    t->unmarked_until = wf_schema_version(r->db) < WF_SCHEMA_5
+                            ? INT64_MAX
+                            : wf_mark(r->db, WF_MARK_UPGRADED, "5", "");
     init_row(t, &t->total, "all");
     for (int i = 0; i < WF_REPORT_WEEKS_MAX; i++)
         wf__pager_figures__init(&t->weeks[i].m);
@@ -288,6 +294,25 @@ static bool is_holiday(struct wf_tally *t, struct wf_tally_row *team, wf_local_m
     return team && wf_day_set_has(team->holidays, local / WF_DAY_MS);
 }
 
+// A request has no service. Its holidays are those of the team of its incident's first service.
+static struct wf_tally_row *team_of_request(struct wf_tally *t, const char *alert)
+{
+    struct wf_arena a;
+
+    wf_arena_init_sure(&a);
+    const Wf__Alert *m = wf_alert_read(t->r->db, &a, wf_alert_number(alert));
+    const Wf__Incident *inc =
+        m && *m->incident_id
+            ? wf_incident_read(t->r->db, &a, wf_incident_number(m->incident_id), false)
+            : NULL;
+    const struct wf_tally_row *service =
+        inc && inc->n_services > 0
+            ? row_of(t, &t->services, wf_tally_current_name(t, inc->services[0]))
+            : NULL;
+    wf_arena_free(&a);
+    return service ? service->team : NULL;
+}
+
 // e is NULL for a message that has not left.
 static void count_pages(struct wf_tally *t, const Wf__Event *e, const Wf__NotificationCount *c,
                         const char *user, wf_unix_ms at)
@@ -299,7 +324,8 @@ static void count_pages(struct wf_tally *t, const Wf__Event *e, const Wf__Notifi
         return;
     unsigned week = find_rows(t, c->service, user, at, rows);
     wf_local_ms local = rows[PERSON] ? wf_zone_shows(rows[PERSON]->zone, at) : at;
-    bool holiday = is_holiday(t, rows[TEAM], local);
+    bool holiday = is_holiday(
+        t, e && !*c->service ? team_of_request(t, e->pager->alert_id) : rows[TEAM], local);
     for (int k = 0; k < PLACES; k++)
         if (rows[k])
             add_pages(&rows[k]->m, c, week, local, holiday);
@@ -309,9 +335,32 @@ static void count_pages(struct wf_tally *t, const Wf__Event *e, const Wf__Notifi
     show_part(t, e, rows, &part);
 }
 
+// True for the opening, acknowledgement or resolution of a test. Its pages count like any others.
+static bool is_test(struct wf_tally *t, const Wf__Event *e)
+{
+    const Wf__PagerRecord *r = e->pager;
+
+    if (!r->counted || !(r->took || r->action == WF__PAGER_ACTION__TRIGGERED))
+        return false;
+    if (r->test || wf_timestamp_ms(e->at) > t->unmarked_until)
+        return r->test;
+    sqlite3_stmt *q = wf_db_query(t->r->db, "SELECT doc FROM alerts WHERE id = ?", "i",
+                                  wf_alert_number(r->alert_id));
+    struct wf_bytes doc = {0};
+    if (wf_db_next(t->r->db, q)) {
+        doc.data = sqlite3_column_blob(q, 0);
+        doc.len = (size_t)sqlite3_column_bytes(q, 0);
+    }
+    bool test = doc.len > 0 && wf_packed_alert_is_test(doc);
+    wf_db_done(q);
+    return test;
+}
+
 static void count(struct wf_tally *t, const Wf__Event *e)
 {
     Wf__PagerRecord *r = e->pager;
+    if (is_test(t, e))
+        return;
     r->service = wf_tally_current_name(t, r->service);
     for (size_t i = 0; i < r->n_notifications; i++)
         r->notifications[i]->service = wf_tally_current_name(t, r->notifications[i]->service);

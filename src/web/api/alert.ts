@@ -10,6 +10,11 @@ export const ALONE_MS = 10_000;
 // True for a handoff, a takeover, a new incident and a due sitrep. Their work is done on the incident's screen.
 export const isDuty = ({ kind }: Alert) => (kind >= AlertKind.HANDOFF && kind <= AlertKind.SITREP_DUE) || kind === AlertKind.UPDATE_OVERDUE;
 export const isRequest = ({ kind }: Alert) => kind === AlertKind.RESPONDER_REQUEST || kind === AlertKind.COMMANDER_REQUEST;
+// False for what stays out of the counts of alerts, as with AlertCategory.PROBLEMS.
+export const isProblem = (alert: Alert) => !isRequest(alert) && !isDuty(alert) && !alert.signal?.test;
+
+// Why somebody is paged. The API keeps these words for released programs, but they tell a reader nothing.
+export const plainReason = (text: string) => text.replaceAll(', named directly', '');
 
 // The people whose answer it wants now. Who has acknowledged is asked again when that has run out.
 export const awaited = ({ state, shadow, mergedInto, people }: Alert) =>

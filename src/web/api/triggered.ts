@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The alerts that every screen follows. Neither query loads all open alerts.
-import { AlertService, AlertState, type Alert } from '$proto/alert_pb';
+import { AlertCategory, AlertService, AlertState, type Alert } from '$proto/alert_pb';
 import type { Event } from '$proto/log_pb';
 import { ALONE_MS } from './alert';
 import { client } from './client';
@@ -11,12 +11,13 @@ import { query } from './live';
 const alerts = client(AlertService);
 const isPagerEvent = ({ what }: Event) => what.case === 'pager';
 
-// The most severe triggered alerts, and the counts of all open alerts.
+// The most severe triggered alerts, and the counts of all open alerts. Requests and tests are left out.
 export const triggeredIn = (teams: string[], everyMs = ALONE_MS) =>
   query(
     () =>
       alerts.listAlerts({
         teams,
+        category: AlertCategory.PROBLEMS,
         open: true,
         state: AlertState.TRIGGERED,
         problemsFirst: true,

@@ -1,7 +1,7 @@
 <!-- The alert list. Its search, filters and open panel are kept in the URL. -->
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
-  import { AlertState } from '$proto/alert_pb';
+  import { AlertCategory, AlertState } from '$proto/alert_pb';
   import { ALONE_MS } from '../api/alert';
   import { query, type Answer } from '../api/live';
   import { count } from '../api/words';
@@ -53,7 +53,7 @@
     };
   });
 
-  const { triggered, acknowledged, silenced, unfiltered } = $derived(answer.data?.counts ?? { triggered: 0, acknowledged: 0, silenced: 0, unfiltered: 0 });
+  const { triggered, acknowledged, silenced, unfiltered, otherCategory } = $derived(answer.data?.counts ?? { triggered: 0, acknowledged: 0, silenced: 0, unfiltered: 0, otherCategory: 0 });
   const tabs = $derived([['', 'Open', triggered + acknowledged + silenced], ['triggered', 'Triggered', triggered],
     ['acknowledged', 'Acknowledged', acknowledged], ['silenced', 'Silenced', silenced], ['resolved', 'Resolved', 0]] as const);
   const total = $derived(tabs[filter.state][2]);
@@ -63,7 +63,7 @@
   // The ids are fixed now, so an alert that triggers later is not resolved unseen.
   const selectAll = () => selecting.run(async () => {
     const asked = filter;
-    const { alertIds } = await alerts.listAlerts({ ...asked, open: true, problemsFirst: true, foldMerged: true, allIds: true, pageSize: 1 });
+    const { alertIds } = await alerts.listAlerts({ ...asked, category: AlertCategory.PROBLEMS, open: true, problemsFirst: true, foldMerged: true, allIds: true, pageSize: 1 });
     if (asked === filter) for (const id of alertIds) selected.add(id);
   });
 
@@ -96,7 +96,7 @@
       <Problem text={answer.error || selecting.error} />
       {#if filter.teams.length}<PagingElsewhere teams={myTeams.filter} />{/if}
       {#if answer.data}
-        {const { list, folded, more, incomplete } = $derived(answer.data)}
+        {const { list, requests, folded, more, incomplete } = $derived(answer.data)}
         <div class="card" aria-busy={loading}>
           {#if list.length}
             {#if selectable}<header class="narrow"><button class="link" onclick={selectAll}>Select all {total}</button></header>{/if}
@@ -104,7 +104,7 @@
           {:else if filter.teams.length && !isFiltered()}
             <NoneInMyTeams plural="open alerts" />
           {:else if isFiltered()}
-            <Empty title="No alerts match{filter.teams.length ? ' in your teams' : ''}" text={unfiltered ? `Your search and filters hide ${count(unfiltered, 'open alert')}.` : 'No alert is open.'}>
+            <Empty title="No alerts match{filter.teams.length ? ' in your teams' : ''}" text={unfiltered > otherCategory ? `Your search and filters hide ${count(unfiltered - otherCategory, 'open alert')}.` : 'No alert is open.'}>
               <button onclick={clearFilters}>Clear search and filters</button>
             </Empty>
           {:else}
@@ -120,6 +120,12 @@
             </footer>
           {/if}
         </div>
+        {#if requests.length}
+          <section class="card" aria-label="Requests and tests">
+            <header><h2>Requests and tests</h2></header>
+            <Table list={requests} current={panel.value} href={(alert) => linkWith({ alert })} />
+          </section>
+        {/if}
       {/if}
       {#if selectable}<BulkBar {selected} {total} {selectAll} list={answer.data?.list ?? []} ondone={() => reload()} />{/if}
     </div>
@@ -153,7 +159,7 @@
     .split { display: block; }
     .panel { position: fixed; inset: 0 0 0 auto; z-index: 8; width: min(100%, 28rem); box-shadow: var(--float); }
   }
-  .card > header { min-height: var(--touch); font-size: var(--small); }
+  .card > header.narrow { min-height: var(--touch); font-size: var(--small); }
   @media (max-width: 47.99rem) {
     .page { gap: .75rem; padding-bottom: 5rem; }
     .panel { padding-bottom: 4.5rem; }

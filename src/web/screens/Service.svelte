@@ -30,7 +30,8 @@
   const open = query(() => client(AlertService).listAlerts({ service: name, open: true, foldMerged: true }), ({ what }) => what.case === 'pager');
   const service = $derived($answer.data?.service);
   const alerts = $derived($open.data?.alerts ?? []);
-  const triggered = $derived(alerts.filter(({ state }) => state === AlertState.TRIGGERED).length);
+  const counted = $derived(alerts.filter(({ signal }) => !signal?.test));
+  const triggered = $derived(counted.filter(({ state }) => state === AlertState.TRIGGERED).length);
   const manages = $derived(mayChange(service));
   const facts = $derived(service && [ownerOf(service) && `Owner: ${ownerOf(service)}`,
     service.team && service.team !== service.ownerTeam && `For team ${teamTitle(service.team)}`, service.stage && stageName(service.stage)]);
@@ -62,7 +63,7 @@
     <nav class="tabs" aria-label="Service">
       {#each Object.entries(tabs) as [id, title] (id)}
         <a class="tab" href="/services/{name}?view={id}" aria-current={id === tab ? 'page' : undefined}>
-          {title}{#if id === 'alerts' && alerts.length}<span class="count">{alerts.length}{$open.data?.nextPageToken && '+'}</span>{/if}
+          {title}{#if id === 'alerts' && counted.length}<span class="count">{counted.length}{$open.data?.nextPageToken && '+'}</span>{/if}
         </a>
       {/each}
       <a class="tab" href="/services/{name}/edit">Settings</a>

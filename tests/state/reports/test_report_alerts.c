@@ -153,12 +153,99 @@ static void a_period_starts_on_any_day(void **state)
     assert_null(report(&q.base));
 }
 
+static const Wf__PagerFigures *total(void)
+{
+    const Wf__GetPagerReportRequest q = WF__GET_PAGER_REPORT_REQUEST__INIT;
+
+    return ((const Wf__GetPagerReportResponse *)report(&q.base))->total;
+}
+
+static void only_the_alert_counts(void)
+{
+    const Wf__PagerFigures *f = total();
+
+    assert_true(f->alerts == 1 && f->acknowledged == 1 && f->resolved == 1);
+    assert_int_equal(wf_duration_ms(f->time_to_acknowledge), 100000);
+    assert_int_equal(wf_duration_ms(f->time_to_resolve), 200000);
+}
+
+static void alert_test_and_request(void)
+{
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 3600));
+    trigger("web", "Down");
+    ok("ada", "trigger_alert", "'service':'web','signal':{'summary':'Test','test':true}");
+    ok("ada", "call_people", "'targets':['sam'],'why':'Help'");
+    until(10);
+    act("sam", "acknowledge", 2);
+    act("sam", "acknowledge", 3);
+    until(100);
+    act("sam", "acknowledge", 1);
+    until(200);
+    act("sam", "resolve", 1);
+    assert_string_equal(ROWS(q.figure = WF__REPORT_FIGURE__RESOLVED), "ALT-1 sam 200, 1");
+    only_the_alert_counts();
+}
+
+static void tests_and_requests_stay_out_of_mtta_and_mttr(void **state)
+{
+    (void)state;
+    alert_test_and_request();
+    ok("ada", "set_retention", "'days':8");
+    until(10 * DAY);
+    only_the_alert_counts();
+    while (next_message())
+        continue;
+}
+
+static int open_at_schema_4(void **state)
+{
+    int newest = world_schema;
+
+    world_schema = 4;
+    int rc = rig_open(state);
+    world_schema = newest;
+    return rc;
+}
+
+static void so_do_tests_from_before_the_upgrade(void **state)
+{
+    (void)state;
+    alert_test_and_request();
+    ok(NULL, "migrate", "'schema':5");
+    only_the_alert_counts();
+    while (next_message())
+        continue;
+}
+
+static void a_request_has_the_holidays_of_its_incident(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(0));
+    ok("ada", "create_team", "'team':{'name':'data'}");
+    ok("ada", "create_service", "'service':{'name':'db','team':'data'}");
+    until(MONDAY + 12 * HOUR);
+    ok("ada", "declare_incident", "'title':'Down','services':['db']");
+    ok("ada", "call_people", "'targets':['sam'],'why':'Help','incident_id':'INC-1'");
+    until(MONDAY + 12 * HOUR + 5);
+    assert_true(total()->pages == 1 && total()->after_hours == 0);
+    ok("ada", "create_holiday_calendar",
+       "'holiday_calendar':{'name':'h','teams':['data'],'holidays':[{'date':'07-02'}]}");
+    assert_int_equal(total()->after_hours, 1);
+    while (next_message())
+        continue;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(each_figure_lists_what_it_counts),
         PAGING_TEST(renaming_and_retention_leave_the_figure),
         PAGING_TEST(a_period_starts_on_any_day),
+        PAGING_TEST(tests_and_requests_stay_out_of_mtta_and_mttr),
+        cmocka_unit_test_setup_teardown(so_do_tests_from_before_the_upgrade, open_at_schema_4,
+                                        rig_close),
+        PAGING_TEST(a_request_has_the_holidays_of_its_incident),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

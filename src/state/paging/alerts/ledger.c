@@ -134,6 +134,7 @@ void wf_figures_of_alert(struct wf_op *op, const Wf__Alert *m, Wf__PagerRecord *
     bool step =
         r->action == WF__PAGER_ACTION__ESCALATED && (m->shadow || !wf_has_schema(op, WF_SCHEMA_4));
     r->counted = (step && !m->drill) || (m->service[0] != '\0' && (opening || answer));
+    r->test = r->counted && m->signal->test && wf_has_schema(op, WF_SCHEMA_5);
     if (!r->counted || !answer)
         return;
     r->no_action = m->no_action;

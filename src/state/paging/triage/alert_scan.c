@@ -4,6 +4,25 @@
 #include "state/core/rows.h"
 #include "state/paging/alerts/alerts.h"
 
+struct wf_wire_field wf_packed_field(const uint8_t *data, size_t len, unsigned number)
+{
+    struct wf_wire w = wf_wire_of(data, len);
+    struct wf_wire_field f;
+
+    while (wf_wire_next(&w, &f))
+        if (f.number == number)
+            return f;
+    return (struct wf_wire_field){0};
+}
+
+bool wf_packed_alert_is_test(struct wf_bytes doc)
+{
+    enum { ALERT_SIGNAL = 3, SIGNAL_TEST = 1420 };
+    struct wf_wire_field signal = wf_packed_field(doc.data, doc.len, ALERT_SIGNAL);
+
+    return wf_packed_field(signal.data, signal.len, SIGNAL_TEST).value != 0;
+}
+
 static sqlite3_stmt *select_alerts(struct wf_db *db, const char *service, bool open, int64_t below)
 {
     if (!*service)

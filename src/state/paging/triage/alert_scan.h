@@ -4,6 +4,7 @@
 #ifndef WF_STATE_ALERT_SCAN_H
 #define WF_STATE_ALERT_SCAN_H
 
+#include "proto/wire.h"
 #include "state/core/reader.h"
 
 struct wf_alert_scan {
@@ -19,5 +20,10 @@ struct wf_alert_scan wf_alert_scan_begin(struct wf_db *db, const char *service, 
                                          int64_t below);
 // Moves to the next alert. To stop before it returns false, call wf_db_done(scan->rows).
 bool wf_alert_scan_next(struct wf_db *db, struct wf_alert_scan *scan);
+
+// Returns a field of a packed message, or zeros.
+struct wf_wire_field wf_packed_field(const uint8_t *data, size_t len, unsigned number);
+// Reads Signal.test without unpacking the alert.
+bool wf_packed_alert_is_test(struct wf_bytes doc);
 
 #endif

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "pager/alert_kind.h"
 #include "pager/match/labels.h"
 #include "pager/match/matcher.h"
 #include "pager/match/signal.h"
@@ -21,6 +22,7 @@
 #include "state/paging/rules/service_names.h"
 #include "state/paging/rules/silence.h"
 #include "state/paging/triage/alert_scan.h"
+#include "wording/alerts.h"
 
 enum { WORDS_MAX = 16, TEAM_CACHE = 1024, UNLIMITED_BYTES = 128 * 1024 };
 // A sort key is the alert's number, with its rank above these bits. It fits a page token.
@@ -180,21 +182,27 @@ static bool content_matches(struct search *s, struct wf_alert_scan *scan)
     return matches;
 }
 
-static struct wf_wire_field packed_field(const uint8_t *data, size_t len, unsigned number)
+// Only an alert without a service is unpacked: it is a request, or Watchfire's alert about itself.
+static bool is_request_or_test(struct search *s, const struct wf_alert_scan *scan)
 {
-    struct wf_wire w = wf_wire_of(data, len);
-    struct wf_wire_field f;
+    enum { ALERT_SERVICE = 2 };
+    struct wf_arena *a = &s->reader->arena;
 
-    while (wf_wire_next(&w, &f))
-        if (f.number == number)
-            return f;
-    return (struct wf_wire_field){0};
+    if (wf_packed_field(scan->doc.data, scan->doc.len, ALERT_SERVICE).len > 0)
+        return wf_packed_alert_is_test(scan->doc);
+    struct wf_arena_mark mark = wf_arena_here(a);
+    Wf__Alert *m = wf_row_doc(s->reader->db, a, &wf__alert__descriptor, scan->rows);
+    if (m && !m->kind)
+        wf_describe_alert(&(struct wf_audience){.arena = a}, m);
+    bool request = m && (wf_alert_is_request(m) || wf_alert_is_incident_duty(m));
+    wf_arena_back(a, mark);
+    return request;
 }
 
 static int64_t merged_into(struct wf_bytes doc)
 {
     enum { ALERT_MERGED_INTO = 30 };
-    struct wf_wire_field f = packed_field(doc.data, doc.len, ALERT_MERGED_INTO);
+    struct wf_wire_field f = wf_packed_field(doc.data, doc.len, ALERT_MERGED_INTO);
     char id[WF_ID_SIZE] = "";
 
     if (f.len > 0 && f.len < sizeof id)
@@ -219,13 +227,18 @@ static void consider(struct search *s, struct wf_alert_scan *scan)
 {
     enum { ALERT_SIGNAL = 3, ALERT_STATE = 4, SIGNAL_SEVERITY = 3 };
     const Wf__ListAlertsRequest *q = s->q;
-    struct wf_wire_field signal = packed_field(scan->doc.data, scan->doc.len, ALERT_SIGNAL);
+    struct wf_wire_field signal = wf_packed_field(scan->doc.data, scan->doc.len, ALERT_SIGNAL);
     const struct match m = {
         .number = scan->number,
         .merged_into = q->fold_merged || *q->merged_into ? merged_into(scan->doc) : 0,
-        .state = (uint8_t)packed_field(scan->doc.data, scan->doc.len, ALERT_STATE).value,
-        .severity = (uint8_t)packed_field(signal.data, signal.len, SIGNAL_SEVERITY).value};
+        .state = (uint8_t)wf_packed_field(scan->doc.data, scan->doc.len, ALERT_STATE).value,
+        .severity = (uint8_t)wf_packed_field(signal.data, signal.len, SIGNAL_SEVERITY).value};
 
+    if (q->category &&
+        is_request_or_test(s, scan) != (q->category == WF__ALERT_CATEGORY__REQUESTS)) {
+        s->counts->other_category++;
+        return;
+    }
     if ((q->severity && m.severity != q->severity) ||
         (*q->merged_into && m.merged_into != wf_alert_number(q->merged_into)) ||
         !content_matches(s, scan))

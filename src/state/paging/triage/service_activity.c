@@ -152,7 +152,8 @@ int wf_query_service_activity(struct wf_state_reader *r, const Wf__GetServiceAct
         return rc;
     struct wf_alert_scan scan = wf_alert_scan_begin(r->db, "", true, INT64_MAX);
     while (wf_alert_scan_next(r->db, &scan))
-        count_alert(&s, scan.doc);
+        if (!q->exclude_tests || !wf_packed_alert_is_test(scan.doc))
+            count_alert(&s, scan.doc);
     answer->incomplete = scan.incomplete;
     answer->activities = wf_reader_rows(r, q->n_services);
     for (size_t i = 0; i < q->n_services; i++) {

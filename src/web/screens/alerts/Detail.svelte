@@ -55,7 +55,11 @@
   const alert = $derived($answer.data?.alert);
   const mayAct = $derived(me.responds && !!alert && alert.state !== AlertState.RESOLVED);
   const restrictedBy = $derived($answer.data?.restrictedBy);
-  const unanswered = $derived(!!alert && (alert.state === AlertState.TRIGGERED || waitsForMe(alert)));
+  // Only the people who were asked respond to a request.
+  const asked = $derived(
+    !!alert && (!(isRequest(alert) || isDuty(alert)) || alert.people.some(({ user }) => user === me.name)),
+  );
+  const unanswered = $derived(!!alert && asked && (alert.state === AlertState.TRIGGERED || waitsForMe(alert)));
   const hasService = $derived(!!alert?.service);
   const request = $derived(!!alert && isRequest(alert));
   const duties: Partial<Record<AlertKind, string>> = {
@@ -66,10 +70,11 @@
   };
   // Acknowledging such an alert only stops the paging, so the main button leads to its incident.
   const duty = $derived(alert && isDuty(alert) ? (duties[alert.kind] ?? 'Open incident') : '');
+  const verb = $derived(request ? 'Accept' : duty ? 'Stop paging' : 'Acknowledge');
   const mayResolve = $derived(mayAct && !restrictedBy && !duty);
   const escalation = $derived.by(() => {
     const [first, ...rest] = $answer.data?.escalatesTo ?? [];
-    if (!hasService) return request ? 'Decline' : '';
+    if (!hasService) return request && asked ? 'Decline' : '';
     return first ? `Escalate to ${nameOf(first)}${rest.length ? ` and ${rest.length} more` : ''}` : 'Escalate';
   });
   const mayDeclare = $derived(
@@ -106,7 +111,7 @@
   });
   const others = $derived(
     !hasService
-      ? request
+      ? request && asked
         ? [action('Join later', 'snooze', send(alerts.snoozeAlert))]
         : []
       : [
@@ -126,7 +131,7 @@
   // Actions that wake somebody or delay a page have no key that could be pressed by accident.
   offer(() => [
     onclose && { label: 'Close the alert panel', key: 'Escape', run: onclose },
-    mayAct && unanswered && action(`Acknowledge ${alertId}`, 'ack', acknowledge, 'a'),
+    mayAct && unanswered && action(`${verb} ${alertId}`, 'ack', acknowledge, 'a'),
     mayResolve && action(`Resolve ${alertId}`, 'resolve', resolve, 'r'),
     mayDeclare && action('Declare an incident', 'declare', declare, 'd'),
     mayAct && !!escalation && action(escalation, 'escalate', escalate),
@@ -161,9 +166,11 @@
     <div class="actions respond">
       {#if duty && alert}<a class="button go grow" href={roomOf(alert.incidentId)}>{duty}</a>{/if}
       {#if unanswered}<button class={{ go: !duty, grow: !duty }} aria-disabled={sending.busy} onclick={acknowledge}>
-          {request ? 'Accept' : 'Acknowledge'}
+          {verb}
         </button>{/if}
-      {#if mayResolve}<button class={{ go: !unanswered, grow: !unanswered }} onclick={resolve}>Resolve</button>{/if}
+      {#if mayResolve}<button class={{ go: asked && !unanswered, grow: !unanswered }} onclick={resolve}>
+          Resolve
+        </button>{/if}
       {#if escalation}<button class="escalate" aria-disabled={sending.busy} onclick={escalate}>
           <span class="two">{escalation}</span>
         </button>{/if}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Alert, Answer, Label, PagedPerson } from '$proto/alert_pb';
   import { Urgency } from '$proto/contact_pb';
-  import { isRequest, notNotifiedText } from '../../api/alert';
+  import { isRequest, notNotifiedText, plainReason } from '../../api/alert';
   import { numberOf } from '../../api/incident';
   import Name from '../../parts/Name.svelte';
   import Person from '../../parts/Person.svelte';
@@ -63,7 +63,7 @@
             {responseOf(person)}
           </span>
           <When at={person.answeredAt} />
-          <small>{person.whyDescription}</small>
+          <small>{plainReason(person.whyDescription)}</small>
         </div>
       {/each}
     </dd>

@@ -1,6 +1,7 @@
 <!-- Every escalation step, delivery attempt and response of an alert. -->
 <script lang="ts">
   import { PagerAction, type Alert, type ProofLine } from '$proto/alert_pb';
+  import { plainReason } from '../../api/alert';
   import { query } from '../../api/live';
   import { duration, localDate, moment, now, stamp, timeOfDay, zoneName } from '../../api/time';
   import Problem from '../../parts/Problem.svelte';
@@ -60,7 +61,7 @@
       <li>
         <time>{timeOfDay(at, true)}</time>
         <span>
-          <bdi>{line.description}</bdi>{#if delayOf(line) >= 1000}<small class={{ fire: line.fault }}>
+          <bdi>{plainReason(line.description)}</bdi>{#if delayOf(line) >= 1000}<small class={{ fire: line.fault }}>
               {duration(delayOf(line))} late
             </small>{/if}
         </span>

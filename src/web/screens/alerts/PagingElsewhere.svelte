@@ -1,6 +1,6 @@
 <!-- The alerts that page the viewer although "My teams" leaves them out of the list. -->
 <script lang="ts">
-  import { waitingFor } from '../../api/alert';
+  import { isProblem, waitingFor } from '../../api/alert';
   import { query } from '../../api/live';
   import { myAlerts } from '../../api/triggered';
   import { me } from '../../shell/who.svelte';
@@ -15,7 +15,11 @@
     );
   const assignee = $derived(me.name);
   const listed = $derived(follow({ teams, assignee }));
-  const list = $derived(waitingFor($myAlerts.data, me.name).filter(({ id }) => !$listed.data?.alertIds.includes(id)));
+  const list = $derived(
+    waitingFor($myAlerts.data, me.name)
+      .filter(isProblem)
+      .filter(({ id }) => !$listed.data?.alertIds.includes(id)),
+  );
 </script>
 
 {#if list.length && ($listed.data || $listed.error)}

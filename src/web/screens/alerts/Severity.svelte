@@ -22,7 +22,11 @@
     [AlertSeverity.CRITICAL]: ['fire', 'diamond'],
     [AlertSeverity.ERROR]: ['warn', 'triangle'],
   };
-  const [tone, icon] = $derived<Look>(kinds[alert.kind] ?? severities[severity] ?? ['dim', 'circle']);
+  const [tone, icon] = $derived<Look>(
+    alert.signal!.test ? ['you', 'bell'] : (kinds[alert.kind] ?? severities[severity] ?? ['dim', 'circle']),
+  );
 </script>
 
-<span class="status {tone}"><Icon name={icon} />{alert.kindLabel || word(AlertSeverity[severity])}</span>
+<span class="status {tone}">
+  <Icon name={icon} />{alert.signal!.test ? 'Test' : alert.kindLabel || word(AlertSeverity[severity])}
+</span>

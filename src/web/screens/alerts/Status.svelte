@@ -1,12 +1,17 @@
 <!-- An alert's state as a badge. -->
 <script lang="ts">
   import { AlertState, type Alert } from '$proto/alert_pb';
+  import { isDuty, isRequest } from '../../api/alert';
   import { word } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import { burns } from './alerts';
 
   const { alert }: { alert: Alert } = $props();
   const icons = ['bell', 'bell', 'check', 'mute', 'check'] as const;
+  const label = $derived.by(() => {
+    if (alert.state === AlertState.TRIGGERED && (isRequest(alert) || isDuty(alert))) return 'Waiting';
+    return alert.state === AlertState.ACKNOWLEDGED && isRequest(alert) ? 'Accepted' : word(AlertState[alert.state]);
+  });
 </script>
 
 <span
@@ -15,5 +20,5 @@
     { fire: burns(alert), dim: alert.state === AlertState.SILENCED, ok: alert.state === AlertState.RESOLVED },
   ]}
 >
-  <Icon name={icons[alert.state]} />{word(AlertState[alert.state])}
+  <Icon name={icons[alert.state]} />{label}
 </span>

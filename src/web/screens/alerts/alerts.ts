@@ -3,7 +3,7 @@
 import { AlertService, AlertState, HoldKind, type Alert, type Hold } from '$proto/alert_pb';
 import { Urgency } from '$proto/contact_pb';
 import type { Event } from '$proto/log_pb';
-import { awaited, firstUnnotified, isDuty, notNotifiedText, waitsFor } from '../../api/alert';
+import { awaited, firstUnnotified, isProblem, isRequest, notNotifiedText, waitsFor } from '../../api/alert';
 import { client } from '../../api/client';
 import { countdown, DAY, HOUR, MINUTE, moment, stamp, wallClock } from '../../api/time';
 import { isolate } from '../../api/words';
@@ -28,7 +28,7 @@ export const askedOf = (alert: Alert) => awaited(alert).filter((p) => !p.unreach
 
 // True while it is urgent and real, and nobody has it.
 export const burns = (alert: Alert) =>
-  alert.state === AlertState.TRIGGERED && alert.urgency === Urgency.HIGH && !alert.drill && !alert.shadow && !alert.mergedInto && !isDuty(alert);
+  alert.state === AlertState.TRIGGERED && alert.urgency === Urgency.HIGH && !alert.drill && !alert.shadow && !alert.mergedInto && isProblem(alert);
 
 // Who has acknowledged the alert or is being paged; empty for nobody.
 export function assigneeOf(alert: Alert, you = 'You') {
@@ -73,6 +73,6 @@ export function standing(alert: Alert, now: number) {
   if (state === AlertState.SILENCED) return hold ? suppressedBy(hold) : 'Suppressed';
   if (alert.shadow) return 'Shadow mode: nobody is paged';
   const assigned = assignee ? `Assigned to ${assignee}` : 'Nobody could be paged';
-  const parts = state === AlertState.ACKNOWLEDGED ? [`Acknowledged by ${who(alert.acknowledgedBy)}`] : [assigned, notNotifiedText(firstUnnotified(alert, me.name))];
+  const parts = state === AlertState.ACKNOWLEDGED ? [`${isRequest(alert) ? 'Accepted' : 'Acknowledged'} by ${who(alert.acknowledgedBy)}`] : [assigned, notNotifiedText(firstUnnotified(alert, me.name))];
   return [...parts, silence && suppressedBy(silence), !staysSilent(alert) && next].filter(Boolean).join('. ');
 }

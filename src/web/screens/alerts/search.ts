@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The alert list's filters, as URL parameters and as a request.
-import { AlertSeverity, AlertState, type Alert } from '$proto/alert_pb';
+import { AlertCategory, AlertSeverity, AlertState, type Alert } from '$proto/alert_pb';
 import { address, param, setParams } from '../../shell/router.svelte';
 import { myTeams } from '../../shell/teams.svelte';
 import { alerts } from './alerts';
@@ -45,6 +45,7 @@ export async function search(filter: Filter, pages: number) {
     const pageToken: string = page?.nextPageToken ?? '';
     page = await alerts.listAlerts({
       ...filter,
+      category: open ? AlertCategory.PROBLEMS : AlertCategory.UNSPECIFIED,
       open,
       count: open,
       problemsFirst: open,
@@ -59,7 +60,33 @@ export async function search(filter: Filter, pages: number) {
   } while (page.nextPageToken && found.size < wanted && ++requests < pages);
   const { counts } = open
     ? page
-    : await alerts.listAlerts({ ...filter, open: true, count: true, foldMerged: true, pageSize: 1 });
-  return { list: [...found.values()], folded, counts, more: !!page.nextPageToken, incomplete: page.incomplete };
+    : await alerts.listAlerts({
+        ...filter,
+        category: AlertCategory.PROBLEMS,
+        open: true,
+        count: true,
+        foldMerged: true,
+        pageSize: 1,
+      });
+  // A request has no service, so "My teams" would hide it.
+  const requests =
+    open && counts?.otherCategory
+      ? await alerts.listAlerts({
+          ...filter,
+          teams: [],
+          category: AlertCategory.REQUESTS,
+          open,
+          problemsFirst: true,
+          pageSize: 1000,
+        })
+      : undefined;
+  return {
+    list: [...found.values()],
+    requests: requests?.alerts ?? [],
+    folded,
+    counts,
+    more: !!page.nextPageToken,
+    incomplete: page.incomplete,
+  };
 }
 export type Results = Awaited<ReturnType<typeof search>>;

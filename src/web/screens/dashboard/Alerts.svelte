@@ -1,19 +1,18 @@
-<!-- The viewer's incident duties; triggered alerts, the viewer's first; and the alerts that the viewer has acknowledged. -->
+<!-- The viewer's requests; triggered alerts, the viewer's first; and the alerts that the viewer has acknowledged. -->
 <script lang="ts">
-  import { AlertKind, AlertState, BulkAction, type Alert } from '$proto/alert_pb';
+  import { AlertState, BulkAction, type Alert } from '$proto/alert_pb';
   import { ServiceService } from '$proto/service_pb';
   import {
     awaited,
     firstUnnotified,
-    isDuty,
     isNotified,
-    isRequest,
+    isProblem,
     notNotifiedText,
     waitingFor,
     waitsFor,
   } from '../../api/alert';
   import { client } from '../../api/client';
-  import { numberOf, roomOf } from '../../api/incident';
+  import { numberOf } from '../../api/incident';
   import { query } from '../../api/live';
   import { countdown, duration, moment, now } from '../../api/time';
   import { myAlerts, reloadAlerts, summaryOf, triggeredAlerts, triggeredIn } from '../../api/triggered';
@@ -27,34 +26,22 @@
   import { me, nameOf } from '../../shell/who.svelte';
   import { updateAlerts } from '../alerts/bulk';
   import Severity from '../alerts/Severity.svelte';
+  import Requests from './Requests.svelte';
 
   const ROWS = 6;
-  // The duties that get a card, with its button's label. A handoff or takeover has the banner above every screen.
-  const DUTIES: Partial<Record<AlertKind, string>> = {
-    [AlertKind.COMMANDER_ASSIGNED]: 'Open incident',
-    [AlertKind.SITREP_DUE]: 'Post sitrep',
-    [AlertKind.UPDATE_OVERDUE]: 'Post status update',
-  };
-  const isAlert = (alert: Alert) => !isDuty(alert);
   // The viewer's own alerts are added below, so the filter never hides them.
   const triggered = $derived(myTeams.on ? triggeredIn(myTeams.filter) : triggeredAlerts);
   const counts = $derived($triggered.data?.counts);
   const waiting = $derived(me.responds ? waitingFor($myAlerts.data, me.name) : []);
-  const duties = $derived(waiting.filter(({ kind }) => DUTIES[kind]));
-  const mine = $derived(waiting.filter(isAlert));
-  const loaded = $derived([
-    ...new Map([...waiting, ...($triggered.data?.alerts ?? [])].map((alert) => [alert.id, alert])).values(),
+  const mine = $derived(waiting.filter(isProblem));
+  const rows = $derived([
+    ...new Map([...mine, ...($triggered.data?.alerts ?? [])].map((alert) => [alert.id, alert])).values(),
   ]);
-  const rows = $derived(loaded.filter(isAlert));
   const shown = $derived(rows.slice(0, ROWS));
-  const total = $derived(rows.length + Math.max((counts?.triggered ?? 0) - loaded.length, 0));
+  const total = $derived(Math.max(counts?.triggered ?? 0, rows.length));
   const acknowledged = $derived(
     ($myAlerts.data ?? []).filter(
-      (alert) =>
-        isAlert(alert) &&
-        !isRequest(alert) &&
-        alert.state === AlertState.ACKNOWLEDGED &&
-        alert.acknowledgedBy === me.name,
+      (alert) => isProblem(alert) && alert.state === AlertState.ACKNOWLEDGED && alert.acknowledgedBy === me.name,
     ),
   );
   const others = $derived(
@@ -134,18 +121,7 @@
 {/snippet}
 
 <Problem text={$triggered.error || sending.error || failure} />
-{#each duties as duty, i (duty.id)}
-  <section class="card body duty" aria-label="{duty.kindLabel}: {duty.id}">
-    <div class="grow">
-      <Severity alert={duty} />
-      <p><b><bdi>{summaryOf(duty)}</bdi></b></p>
-    </div>
-    <div class="actions">
-      <a class={['button', { go: !i && !mine.length }]} href={roomOf(duty.incidentId)} data-row>{DUTIES[duty.kind]}</a>
-      <button class="plain" onclick={() => acknowledge([duty])}>Acknowledge</button>
-    </div>
-  </section>
-{/each}
+<Requests list={waiting.filter((alert) => !isProblem(alert))} primary={!mine.length} {acknowledge} />
 {#if total || counts}
   <section class={['card', { burning: total }]} aria-label="Triggered alerts">
     <header>
@@ -159,7 +135,6 @@
       <table class="alerts">
         <tbody>
           {#each shown as alert (alert.id)}
-            {const verb = $derived(isRequest(alert) ? 'Accept' : 'Acknowledge')}
             <tr class="triggered">
               {@render describe(alert)}
               <td class="who">
@@ -169,8 +144,8 @@
               </td>
               {#if me.responds}
                 <td class="act wide">
-                  <button class="compact" aria-label="{verb} {alert.id}" onclick={() => acknowledge([alert])}>
-                    {verb}
+                  <button class="compact" aria-label="Acknowledge {alert.id}" onclick={() => acknowledge([alert])}>
+                    Acknowledge
                   </button>
                 </td>
               {/if}
@@ -210,15 +185,6 @@
 <style>
   header {
     margin-bottom: -1px;
-  }
-  .duty {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s3);
-  }
-  .duty .grow {
-    flex-basis: 16rem;
   }
   small a {
     position: relative;

@@ -34,7 +34,7 @@
       .map(({ name, weeklyPages }) => ({ name: resourceName('team', name), values: weeklyPages }));
     const rest = weeks.map(({ pages }, i) => series.reduce((left, { values }) => left - values[i], pages));
     return rest.some(Boolean)
-      ? [...series, { name: paged.length > TEAMS ? 'Other' : 'No team', values: rest }]
+      ? [...series, { name: paged.length > TEAMS ? 'Other' : 'Requests, or no team', values: rest }]
       : series;
   });
   const offHours = $derived([

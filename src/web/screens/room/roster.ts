@@ -18,7 +18,7 @@ export interface Responder {
 }
 
 const ORDER = ['fire', 'warn', 'ok', 'dim'];
-const present = { tone: 'ok', icon: 'check', status: 'Acknowledged' } as const;
+const present = { tone: 'ok', icon: 'check', status: 'Active' } as const;
 
 export const roleTitle = ({ role, group }: RoleAssignment) =>
   ['', 'Incident commander', 'Operations', 'Communications', 'Scribe', 'Liaison'][role] + (group && `: ${group}`);
@@ -32,7 +32,7 @@ function progress(
 ): Omit<Responder, 'user'> {
   if (answer === Answer.ESCALATE) return { tone: 'dim', icon: 'x', status: 'Declined' };
   if (answer === Answer.SNOOZE) return { tone: 'warn', icon: 'clock', status: 'Joining later' };
-  if (answer) return present;
+  if (answer) return { ...present, status: 'Accepted' };
   const sent = notified.find((one) => one.user === user),
     detail = notNotified && whyNotNotified(notNotified).replace(/^./, (first) => first.toUpperCase());
   if (sent) {

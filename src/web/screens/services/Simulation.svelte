@@ -1,6 +1,7 @@
 <!-- Who a new alert of a service would page. -->
 <script lang="ts">
   import { AlertService, AlertSeverity } from '$proto/alert_pb';
+  import { plainReason } from '../../api/alert';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
   import { clock, duration, fromField, MINUTE, moment, wire } from '../../api/time';
@@ -68,7 +69,7 @@
                     You
                   </span>{/if}
               </b>
-              <small>{capitalise(whyDescription)}</small>
+              <small>{capitalise(plainReason(whyDescription))}</small>
             </span>
           </li>
         {:else}<li class="warn">Nobody would be paged.</li>{/each}

@@ -20,7 +20,8 @@ const activities = query(
       found: Record<string, ServiceActivity | undefined> = Object.create(null);
     for (const name of names) wanted[name] = 'read';
     while (names.length)
-      for (const one of (await services.getServiceActivity({ services: names.splice(0, BATCH) })).activities)
+      for (const one of (await services.getServiceActivity({ excludeTests: true, services: names.splice(0, BATCH) }))
+        .activities)
         found[one.service] = one;
     return found;
   },
@@ -71,7 +72,7 @@ export function alertingFirst(api: Api<Service>): Api<Service> {
     if (search) return api.list(token, search, filter);
     const [page, first] = await Promise.all([
       api.list(token, search, filter),
-      token ? undefined : services.getServiceActivity({ alerting: true, ...filter }),
+      token ? undefined : services.getServiceActivity({ excludeTests: true, alerting: true, ...filter }),
     ]);
     leading = first?.alerting ?? leading;
     const rest = page.items.filter(({ name }) => !leading.some((service) => service.name === name));

@@ -99,10 +99,55 @@ static void a_simulation_uses_display_names(void **state)
     assert_non_null(strstr(r->notes[1], "the maintenance of Orders until"));
 }
 
+static const Wf__AlertCounts *counts(Wf__AlertCategory category)
+{
+    Wf__ListAlertsRequest q = WF__LIST_ALERTS_REQUEST__INIT;
+
+    q.open = q.count = true;
+    q.category = category;
+    return ((const Wf__ListAlertsResponse *)query(&rig.w, &q.base))->counts;
+}
+
+static void requests_and_tests_are_left_out_only_if_asked(void **state)
+{
+    Wf__GetServiceActivityRequest q = WF__GET_SERVICE_ACTIVITY_REQUEST__INIT;
+    const char *web = "web";
+
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 300));
+    trigger(web);
+    ok("ada", "trigger_alert", "'service':'web','signal':{'summary':'Test','test':true}");
+    ok("ada", "call_people", "'targets':['sam'],'why':'Help'");
+    assert_int_equal(counts(WF__ALERT_CATEGORY__UNSPECIFIED)->triggered, 3);
+    assert_int_equal(counts(WF__ALERT_CATEGORY__PROBLEMS)->triggered, 1);
+    assert_int_equal(counts(WF__ALERT_CATEGORY__PROBLEMS)->other_category, 2);
+    assert_int_equal(counts(WF__ALERT_CATEGORY__REQUESTS)->triggered, 2);
+    assert_int_equal(activity(&web, 1, NULL)->activities[0]->triggered, 2);
+    q.services = &web;
+    q.n_services = 1;
+    q.exclude_tests = true;
+    const Wf__GetServiceActivityResponse *r = query(&rig.w, &q.base);
+    assert_int_equal(r->activities[0]->triggered, 1);
+
+    // An alert that reaches nobody opens a self-monitoring alert, which has no service either.
+    ok("ada", "create_policy", "'policy':{'name':'q','steps':[" STEP("tia", 60) "]}");
+    ok("ada", "create_service", "'service':{'name':'db','policy':'q','manager':'tia'}");
+    trigger("db");
+    until(200);
+    assert_true(recorded("ALT-4") > 0 && alert(5)->kind == WF__ALERT_KIND__SELF_MONITORING);
+    assert_int_equal(counts(WF__ALERT_CATEGORY__PROBLEMS)->triggered, 3);
+    assert_int_equal(counts(WF__ALERT_CATEGORY__REQUESTS)->triggered, 2);
+    while (next_message())
+        continue;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(open_alerts_are_counted_by_service),
+        PAGING_TEST(requests_and_tests_are_left_out_only_if_asked),
         PAGING_TEST(the_first_step_with_people_is_on_call),
         PAGING_TEST(a_simulation_uses_display_names),
     };

@@ -1,0 +1,57 @@
+<!-- The requests, incident duties and tests that wait for the viewer, a card for each. -->
+<script lang="ts">
+  import { AlertKind, type Alert } from '$proto/alert_pb';
+  import { isRequest } from '../../api/alert';
+  import { numberOf, roomOf } from '../../api/incident';
+  import { summaryOf } from '../../api/triggered';
+  import Severity from '../alerts/Severity.svelte';
+
+  interface Props {
+    list: Alert[];
+    primary: boolean; // the first card has the screen's blue button
+    acknowledge: (alerts: Alert[]) => unknown;
+  }
+  const { list, primary, acknowledge }: Props = $props();
+  const CARDS = 6;
+  const DUTIES: Partial<Record<AlertKind, string>> = {
+    [AlertKind.COMMANDER_ASSIGNED]: 'Open incident',
+    [AlertKind.SITREP_DUE]: 'Post sitrep',
+    [AlertKind.UPDATE_OVERDUE]: 'Post status update',
+  };
+  // A handoff or takeover has the banner above every screen.
+  const shown = $derived(list.filter(({ kind }) => kind !== AlertKind.HANDOFF && kind !== AlertKind.TAKEOVER));
+</script>
+
+{#each shown.slice(0, CARDS) as alert, i (alert.id)}
+  {const go = $derived(primary && !i)}
+  <section class="card body" aria-label="{alert.kindLabel || 'Test'}: {alert.id}">
+    <div class="grow">
+      <Severity {alert} />
+      <p><b><bdi>{summaryOf(alert)}</bdi></b></p>
+    </div>
+    <div class="actions">
+      {#if DUTIES[alert.kind]}
+        <a class={['button', { go }]} href={roomOf(alert.incidentId)} data-row>{DUTIES[alert.kind]}</a>
+        <button class="plain" onclick={() => acknowledge([alert])}>Acknowledge</button>
+      {:else}
+        <button class={{ go }} onclick={() => acknowledge([alert])}>
+          {isRequest(alert) ? 'Accept' : 'Acknowledge'}
+        </button>
+        <a class="button plain" href="/alerts/{numberOf(alert.id)}" data-row>Details</a>
+      {/if}
+    </div>
+  </section>
+{/each}
+{#if shown.length > CARDS}<p><a class="link" href="/alerts">{shown.length - CARDS} more waiting for you</a></p>{/if}
+
+<style>
+  section {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s3);
+  }
+  .grow {
+    flex-basis: 16rem;
+  }
+</style>
