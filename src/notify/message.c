@@ -8,6 +8,7 @@
 #include "notify/gsm.h"
 #include "pager/alert_kind.h"
 #include "proto/time.h"
+#include "wording/describe.h"
 #include "wording/problems.h"
 
 enum { SPOKEN_MAX = 300 };   // of a title: twenty seconds until the call names its keys
@@ -72,29 +73,38 @@ const char *wf_message_summary(const Wf__Alert *m)
     return *title ? title : "(no summary was given)";
 }
 
-// The summary comes last, because channels cut the end.
-static const char *headline(struct wf_arena *a, const Wf__Delivery *d)
+static const char *invitation(struct wf_arena *a, const Wf__Alert *al)
+{
+    return wf_arena_printf(a, "Please %s%s", *al->incident_id ? "join " : "respond",
+                           al->incident_id);
+}
+
+// What a title says besides the summary.
+static const char *context(struct wf_arena *a, const Wf__Delivery *d)
 {
     const Wf__Alert *al = d->alert;
-    const char *summary = wf_message_summary(al);
     const char *name =
         d->service && *d->service->display_name ? d->service->display_name : al->service;
     const char *how = wf_message_severity(al->signal->severity);
     unsigned n = d->page->alerts;
     name = *name ? wf_arena_cut(a, name, 40) : "Watchfire";
-    const char *one = by_hand(d) ? wf_arena_printf(a, "%s Please %s%s: %s", al->id,
-                                                   *al->incident_id ? "join " : "respond",
-                                                   al->incident_id, summary)
-                                 : wf_arena_printf(a, "%s %s, %s: %s", al->id, name, how, summary);
+    const char *one = by_hand(d) ? wf_arena_printf(a, "%s %s", al->id, invitation(a, al))
+                                 : wf_arena_printf(a, "%s %s, %s", al->id, name, how);
     if (is_duty(d) || al->kind == WF__ALERT_KIND__REGION_LOST)
-        one = wf_arena_printf(a, "%s %s: %s", al->id, al->kind_label, summary);
+        one = wf_arena_printf(a, "%s %s", al->id, al->kind_label);
     if (n <= 1)
         return one;
     if (d->page->services > 1)
         return wf_arena_printf(a, "%u services: %u unacknowledged. %s", d->page->services, n, one);
     if (by_hand(d) || is_duty(d))
         return wf_arena_printf(a, "%u requests to respond. %s", n, one);
-    return wf_arena_printf(a, "%s: %u unacknowledged. %s, %s: %s", name, n, al->id, how, summary);
+    return wf_arena_printf(a, "%s: %u unacknowledged. %s, %s", name, n, al->id, how);
+}
+
+// The summary comes last, because channels cut the end.
+static const char *headline(struct wf_arena *a, const Wf__Delivery *d)
+{
+    return wf_arena_printf(a, "%s: %s", context(a, d), wf_message_summary(d->alert));
 }
 
 const char *wf_message_no_quorum(const Wf__Page *p)
@@ -111,6 +121,33 @@ static const char *title(struct wf_arena *a, const Wf__Delivery *d)
     return line(a, *region ? wf_arena_printf(a, "[no quorum, region %s] %s%s", region, what,
                                              repeat ? " (may be a repeat)" : "")
                            : wf_arena_printf(a, "%s%s", repeat ? "(may be a repeat) " : "", what));
+}
+
+struct wf_push_title wf_message_push_title(struct wf_arena *a, const Wf__Delivery *d)
+{
+    enum { SENTENCE_MAX = 80 };
+    const char *region = wf_message_no_quorum(d->page);
+    const char *whole = line(a, is_alert(d) ? headline(a, d) : d->page->text);
+    struct wf_push_title t = {
+        .problem = whole,
+        .context = "",
+        .marks = wf_arena_printf(
+            a, "%s%s", *region ? wf_arena_printf(a, " [no quorum, region %s]", region) : "",
+            is_repeat(d->page) ? " (may be a repeat)" : ""),
+        .whole = whole};
+
+    if (is_alert(d)) {
+        bool request = by_hand(d) && d->page->alerts <= 1;
+        const char *summary = line(a, wf_message_summary(d->alert));
+        t.problem =
+            request ? wf_arena_printf(a, "%s: %s", invitation(a, d->alert), summary) : summary;
+        t.context = request ? d->alert->id : line(a, context(a, d));
+    } else if (d->page->kind != WF__PAGE_KIND__CLUSTER && d->notice && *d->notice->subject &&
+               strlen(whole) > SENTENCE_MAX) {
+        t.problem = line(a, wf_arena_cut(a, d->notice->subject, SENTENCE_MAX));
+        t.abridged = true;
+    }
+    return t;
 }
 
 // Nodes serve Watchfire's own runbooks at the address of the page's link, "BASE/a/TOKEN".
@@ -204,7 +241,7 @@ static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d, const c
         if (al->people[i]->paged_at)
             people = wf_arena_printf(a, "%s%s%s%s", people, *people ? ", " : "",
                                      i < NAMES_SHOWN ? al->people[i]->user : "...",
-                                     al->people[i]->unreachable ? " (cannot be reached)" : "");
+                                     al->people[i]->unreachable ? " (cannot be paged)" : "");
     add(a, &w.text, "Paged", *people ? people : "nobody");
     if (!by_hand(d) && !is_duty(d))
         add(a, &w.text, "Runbook", runbook(a, d, link));
@@ -249,9 +286,15 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
         return wf_message_is_card(d) ? card(a, d, link) : w;
     w.link = link;
     w.urgent = d->alert->urgency != WF__URGENCY__LOW;
-    w.button = by_hand(d) ? "Accept" : "Acknowledge";
+    if (is_duty(d) && d->page->alerts <= 1 && wf_medium_of(d->page) == WF_MEDIUM_PERSON)
+        w.duty = wf_alert_duty_label(d->alert);
+    w.button = by_hand(d) ? "Accept" : w.duty ? "Stop paging" : "Acknowledge";
     add(a, &w.text, "Why you", text);
-    add(a, &w.text, by_hand(d) ? "Accept or decline" : "Acknowledge", link_or_console(link));
+    add(a, &w.text,
+        by_hand(d)        ? "Accept or decline"
+        : w.duty && *link ? "Respond"
+                          : "Acknowledge",
+        link_or_console(link));
     if (!by_hand(d) && !is_duty(d))
         add(a, &w.text, "Runbook", runbook(a, d, link));
     add(a, &w.text, "Last deploy", wf_message_last_change(a, d));

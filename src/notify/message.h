@@ -10,16 +10,27 @@
 #include "watchfire/internal/v1/pager.pb-c.h"
 
 struct wf_wording {
-    const char *title;  // one line: "ALT-4 Runtime, critical: disk full"
-    const char *text;   // lines below it: why you, how to answer, the runbook. May be empty
-    const char *link;   // where to answer, or ""
-    const char *button; // "Acknowledge" or "Accept"; NULL: there is nothing to answer
-    bool urgent;        // worth waking somebody
-    bool repeat;        // an earlier attempt may have arrived, and the title says so
+    const char *title; // one line: "ALT-4 Runtime, critical: disk full"
+    const char *text;  // lines below it: why you, how to answer, the runbook. May be empty
+    const char *link;  // where to answer, or ""
+    const char
+        *button;      // "Acknowledge", "Accept" or "Stop paging"; NULL: there is nothing to answer
+    const char *duty; // "Review handoff": the main button, which opens the incident; or NULL
+    bool urgent;      // worth waking somebody
+    bool repeat;      // an earlier attempt may have arrived, and the title says so
 };
 
 // link is the page's, or "". Requires d->page.
 struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, const char *link);
+// The parts of a push notification's title. A phone shows only its start, so the problem comes first.
+struct wf_push_title {
+    const char *problem; // "disk full"
+    const char *context; // "ALT-4 Runtime, critical", or ""
+    const char *marks;   // " [no quorum, region fra] (may be a repeat)", or ""
+    const char *whole;   // problem and context as one sentence
+    bool abridged;       // the problem is only a notice's subject, so the body needs the sentence
+};
+struct wf_push_title wf_message_push_title(struct wf_arena *a, const Wf__Delivery *d);
 // Adds the link to the console, if a person's page needs one. console_url may be NULL.
 void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const Wf__Delivery *d,
                                  const char *console_url);

@@ -74,12 +74,33 @@ const char *wf_letter_text(const struct wf_letter *l)
 
 const char *wf_letter_title(const struct wf_letter *l, size_t max)
 {
-    return *l->words.text ? wf_arena_cut(l->arena, l->words.title, max) : "Watchfire";
+    struct wf_arena *a = l->arena;
+    struct wf_push_title t = wf_message_push_title(a, l->delivery);
+
+    if (!*l->words.text)
+        return "Watchfire";
+    const char *rest = *t.context ? wf_arena_printf(a, " (%s)%s", t.context, t.marks) : t.marks;
+    rest = wf_arena_cut(a, rest, max * 3 / 4);
+    return wf_arena_printf(a, "%s%s", wf_arena_cut(a, t.problem, max - strlen(rest)), rest);
 }
 
 const char *wf_letter_body(const struct wf_letter *l, size_t max)
 {
-    return wf_arena_cut(l->arena, *l->words.text ? l->words.text : l->words.title, max);
+    struct wf_push_title t = wf_message_push_title(l->arena, l->delivery);
+    const char *text = l->words.text;
+
+    if (!*text)
+        text = wf_arena_printf(l->arena, "%s%s", t.whole, t.marks);
+    else if (t.abridged)
+        text = wf_arena_printf(l->arena, "%s\n%s", t.whole, text);
+    return wf_arena_cut(l->arena, text, max);
+}
+
+const char *wf_letter_duty_url(const struct wf_letter *l)
+{
+    return l->console_url ? wf_arena_printf(l->arena, "%s/i/%s", l->console_url,
+                                            l->delivery->alert->incident_id)
+                          : l->words.link;
 }
 
 const char *wf_letter_escape(const struct wf_letter *l, const char *s, const char *signs,

@@ -28,9 +28,11 @@ struct wf_program_words {
 struct wf_program_words wf_letter_for_program(const struct wf_letter *l);
 // Returns title and text.
 const char *wf_letter_text(const struct wf_letter *l);
-// Return them apart and cut to max bytes, for apps that need both.
+// Return them apart and cut to max bytes, for push apps. This title begins with the problem.
 const char *wf_letter_title(const struct wf_letter *l, size_t max);
 const char *wf_letter_body(const struct wf_letter *l, size_t max);
+// Returns where the button words.duty leads, or "". Requires that button.
+const char *wf_letter_duty_url(const struct wf_letter *l);
 // Returns s with by[i] in place of each signs[i].
 const char *wf_letter_escape(const struct wf_letter *l, const char *s, const char *signs,
                              const char *const *by);

@@ -34,6 +34,16 @@ static inline bool wf_alert_is_incident_duty(const Wf__Alert *m)
            m->kind == WF__ALERT_KIND__COMMANDER_ASSIGNED || wf_alert_is_deadline(m);
 }
 
+// The label of the button that leads to the incident.
+static inline const char *wf_alert_duty_label(const Wf__Alert *m)
+{
+    return m->kind == WF__ALERT_KIND__HANDOFF          ? "Review handoff"
+           : m->kind == WF__ALERT_KIND__TAKEOVER       ? "Review takeover"
+           : m->kind == WF__ALERT_KIND__SITREP_DUE     ? "Post sitrep"
+           : m->kind == WF__ALERT_KIND__UPDATE_OVERDUE ? "Post status update"
+                                                       : "Open the incident";
+}
+
 // True if the recipient accepts or declines.
 static inline bool wf_alert_is_request(const Wf__Alert *m)
 {

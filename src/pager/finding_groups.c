@@ -54,6 +54,13 @@ static int by_text(const void *a, const void *b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
+const char *wf_finding_subject(struct wf_arena *a, const char *subject)
+{
+    size_t n = strlen("node ");
+    return strncmp(subject, "node ", n) == 0 ? wf_arena_printf(a, "server %s", subject + n)
+                                             : subject;
+}
+
 static const char *sentence(struct wf_arena *a, const Wf__DoctorFinding *f)
 {
     const char *text = wf_text_or(f->description, f->problem);
@@ -62,9 +69,11 @@ static const char *sentence(struct wf_arena *a, const Wf__DoctorFinding *f)
     size_t word = strcspn(f->subject, " _");
     bool named = strcmp(text, f->problem) != 0 && f->subject[word] != '\0' &&
                  strncmp(text, f->subject, word) == 0 && text[word] == ' ';
-    return *f->user || url || named || strstr(text, f->subject)
+    const char *subject = wf_finding_subject(a, f->subject);
+    // Servers before 0.4.0 describe a server by its subject.
+    return *f->user || url || named || strstr(text, f->subject) || strstr(text, subject)
                ? text
-               : wf_arena_printf(a, "%s: %s", f->subject, text);
+               : wf_arena_printf(a, "%s: %s", subject, text);
 }
 
 static void sort_effects(Wf__DoctorGroup *g)

@@ -17,4 +17,7 @@ void wf_group_findings(struct wf_arena *a, Wf__DiagnoseResponse *r);
 // Returns the cause by which the finding is grouped.
 const char *wf_finding_cause(struct wf_arena *a, const Wf__DoctorFinding *f);
 
+// Returns a subject as people read it: "server fra-1" for "node fra-1".
+const char *wf_finding_subject(struct wf_arena *a, const char *subject);
+
 #endif

@@ -282,7 +282,7 @@ static const char *answer_of(const Wf__Alert *a, const Wf__PagedPerson *who)
         {"no response", "acknowledged", "resolved", "escalated", "snoozed"},
         {"no response", "accepted", "closed the request", "declined", "joins later"}};
     if (who->unreachable && !who->answer)
-        return "cannot be reached";
+        return "cannot be paged";
     if (who->not_notified && !who->not_notified->notified_before)
         return who->rules_done_at ? "not notified yet" : "not notified";
     return words[wf_alert_is_request(a)][(unsigned)who->answer < 5 ? who->answer : 0];

@@ -50,7 +50,7 @@ function show(page) {
     icon: FILES.find((path) => path.endsWith('.png')),
     requireInteraction: page.urgent,
     renotify: page.kind !== 'update', // news of an answer takes the page's place without a sound
-    actions: page.button ? [{ action: 'ack', title: page.button }] : [],
+    actions: [{ action: 'duty', title: page.duty }, { action: 'ack', title: page.button }].filter(({ title }) => title),
     data: page,
   });
 }
@@ -74,13 +74,14 @@ async function verify(page) {
 async function acknowledge(notification) {
   const page = notification.data;
   if (await post(`/a/${page.token}/ack`, { credentials: 'omit' })) return notification.close();
-  return show({ ...page, title: 'Your answer is not confirmed', text: page.failed ? page.text : `${page.title}: ${page.text}`, failed: true });
+  return show({ ...page, title: 'Your answer is not confirmed' });
 }
 
 // So does the page behind it, which has all the answers. The public name may outlive this node.
-function follow(notification) {
-  const { link, token, kind } = notification.data;
+function follow(notification, action) {
+  const { link, token, kind, incident } = notification.data;
   notification.close();
+  if (action === 'duty') return clients.openWindow(`/i/${incident}`);
   return clients.openWindow(link ?? (token ? `/a/${token}` : kind ? '/' : '/me'));
 }
 
@@ -88,5 +89,5 @@ addEventListener('push', (event) => {
   const page = event.data.json();
   event.waitUntil(page.kind === 'code' ? verify(page) : show(page));
 });
-addEventListener('notificationclick', (event) => event.waitUntil((event.action === 'ack' ? acknowledge : follow)(event.notification)));
+addEventListener('notificationclick', (event) => event.waitUntil((event.action === 'ack' ? acknowledge : follow)(event.notification, event.action)));
 addEventListener('pushsubscriptionchange', (event) => event.waitUntil(say('ended', 'This device gets no more pages. Add it again in your profile.')));

@@ -28,7 +28,7 @@ static const struct {
      "{!user}No incident commander has accepted {id}: find a commander yourself"},
     {WF__ALERT_KIND__SELF_MONITORING,
      "The shifts of {id:schedule} are planned only until {ends_at:time}: "
-     "check that tzdata is installed on the nodes"},
+     "check that tzdata is installed on the <{?to_program}nodes><{!to_program}servers>"},
 };
 
 // Before schema 5, only the summary tells these requests apart. The rules see "USER: SUMMARY".
@@ -133,6 +133,16 @@ static const char *title_from_facts(struct wf_audience *to, const Wf__Alert *m)
     return title;
 }
 
+// True if the title names servers, and no resource that a user may have called "node".
+static bool is_about_servers(const Wf__Alert *m)
+{
+    const struct wf_problem *own = m->kind ? wf_problem_by_key(m->signal->key) : NULL;
+
+    return own &&
+           (own->check == WF__DOCTOR_CHECK__QUORUM || own->check == WF__DOCTOR_CHECK__BACKUPS ||
+            own->check == WF__DOCTOR_CHECK__CERTIFICATES);
+}
+
 void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
 {
     if (!m->signal)
@@ -166,6 +176,8 @@ void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
     bool server_fault =
         m->kind == WF__ALERT_KIND__REGION_LOST && m->worded_from && !*m->worded_from->detail;
     m->kind_label = label_of(server_fault ? WF__ALERT_KIND__SELF_MONITORING : m->kind);
+    if (is_about_servers(m))
+        title = wf_phrase_apply(to, "*", "{1:server}", title ? title : summary);
     if (title && *mark)
         title = wf_arena_printf(to->arena, "%s%s", mark, title);
     m->title = title && strcmp(title, summary) != 0 ? title : "";

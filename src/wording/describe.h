@@ -26,6 +26,12 @@ struct wf_time_zone {
                    char abbreviation[WF_ZONE_ABBREVIATION_SIZE]);
 };
 
+enum wf_medium {
+    WF_MEDIUM_API,
+    WF_MEDIUM_PERSON,  // a notification, or the page behind its link
+    WF_MEDIUM_PROGRAM, // a script or webhook provider, which keeps the texts of 0.3.0
+};
+
 // Who reads the text. Only the arena is required.
 struct wf_audience {
     struct wf_arena *arena;
@@ -36,8 +42,11 @@ struct wf_audience {
     void *ctx;
     uint64_t seq; // for display_name: the event being worded, or 0. A user name can be reused
     struct wf_time_zone zone;
+    enum wf_medium medium;
     bool has_time; // set when a result contains a time, and so depends on the zone
 };
+
+enum wf_medium wf_medium_of(const Wf__Page *page);
 
 // Sets e->description and e->short_description.
 void wf_describe_event(struct wf_audience *to, Wf__Event *e);

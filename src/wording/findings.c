@@ -61,24 +61,29 @@ void wf_describe_finding(struct wf_audience *to, Wf__DoctorFinding *finding)
         {"its *", "{subject:where}’s {1}"},
         {"the silence $ suppresses *", "the silence {1:silence} suppresses {2}"},
         {"step $: *", "step {1}: {2:gap}"},
-        {"$ cannot reach it at *", "{1} cannot reach {subject} at {2}"},
+        {"$ cannot reach it at *", "{1} cannot reach {subject:where} at {2}"},
         {0}};
     static const struct wf_phrase where[] = {{"*", "{1:where}"}, {0}};
     const char *text = describe(to, phrases, &finding->base, finding->problem);
     const char *subject = wf_phrases_reword(to, where, finding->subject), *both = NULL;
     if (!text)
         text = wf_describe_cluster_warning(to, finding->problem);
+    bool server = strncmp(finding->subject, "node ", strlen("node ")) == 0;
     // A client can add the subject itself, but not its display name.
-    if (strcmp(subject, finding->subject) != 0 && !strstr(text, subject))
+    if (!server && strcmp(subject, finding->subject) != 0 && !strstr(text, subject))
         both = wf_arena_printf(to->arena, "%s: %s", subject, text);
     finding->description = both ? both : text;
 }
 
 const char *wf_describe_cluster_warning(struct wf_audience *to, const char *text)
 {
-    static const struct wf_phrase phrases[] = {{"$ was misled: *", "{1} is quarantined: {2}"},
-                                               {"$ runs apart: *", "{1} has split off: {2}"},
-                                               {0}};
+    static const struct wf_phrase phrases[] = {
+        {"$ was misled: *", "{1} is quarantined: {2}"},
+        {"$ runs apart: *", "{1} has split off: {2}"},
+        {"this node*", "this server{1:server}"},
+        {"the node's *", "the server's {1}"},
+        {"$ reports this node *", "{1} reports this server {2:server}"},
+        {0}};
     return wf_phrases_reword(to, phrases, text);
 }
 

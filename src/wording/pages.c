@@ -62,7 +62,7 @@ static const struct wf_phrase chat_lines[] = {
     {"Sitrep $ of INC-$, $: *", "Sitrep {1} of INC-{2}, {3:time}: {4}"},
     {"On call in $: *", "On call in {1:schedule}: {2:names}"},
     {"$ is paged", "{1:user} is paged"},
-    {"$ CANNOT be reached", "{1:user} CANNOT be reached"},
+    {"$ CANNOT be reached", "{1:user} CANNOT be paged"},
     {"More are open: watchfire *", "More are open: see the console."},
     {0}};
 
@@ -74,6 +74,13 @@ static const struct wf_phrase reports[] = {{"*\nAll of it: watchfire report *", 
 
 static const struct wf_phrase distress[] = {
     {"Watchfire needs you, says $: *", "Watchfire needs you, says {1}: {2:fault}"}, {0}};
+
+enum wf_medium wf_medium_of(const Wf__Page *page)
+{
+    return page->channel == WF__CHANNEL__EXEC || page->channel == WF__CHANNEL__WEBHOOK
+               ? WF_MEDIUM_PROGRAM
+               : WF_MEDIUM_PERSON;
+}
 
 const char *wf_describe_reason(struct wf_audience *to, const char *why)
 {

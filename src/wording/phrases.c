@@ -9,8 +9,25 @@ static const struct wf_phrase channels[] = {
     {"MATRIX", "Matrix"},   {"WEB_PUSH", "browser push"}, {"VOICE", "voice call"},
     {"EXEC", "script"},     {"$", "{1:lower}"},           {0}};
 
+// Stored text says "node". Use this list only for sentences about servers that quote no user's text.
+static const struct wf_phrase servers[] = {{"*", "{?to_program}{1}"},
+                                           {"Node $ *", "Server {1} {2:server}"},
+                                           {"* node *", "{1:server} server {2:server}"},
+                                           {"* node's *", "{1:server} server's {2:server}"},
+                                           {"* nodes *", "{1} servers {2:server}"},
+                                           {"* nodes: *", "{1} servers: {2:server}"},
+                                           {"* nodes", "{1} servers"},
+                                           {"* node", "{1} server"},
+                                           {0}};
+
+#define SERVER "<{?to_program}node><{!to_program}server>"
+
 // Why a person is paged.
 static const struct wf_phrase reasons[] = {
+    {"step $, by name", "{?to_person}step {1} of the escalation policy"},
+    {"step $, by name, by turns", "{?to_person}step {1}, round robin"},
+    {"$ calls, by name", "{?to_person}requested by {1:user}"},
+    {"$ reassigned it, by name", "{?to_person}reassigned by {1:user}"},
     {"step $, *", "step {1}, {2:reason}"},
     {"*, by turns", "{1:reason}, round robin"},
     {"by name", "named directly"},
@@ -78,10 +95,11 @@ static const struct wf_phrase causes[] = {
     {"$ has room again", "{1:service} has room again"},
     {"a new call follows", "a new request replaces it"},
     {"a newer one takes its place", "a newer alert replaces it"},
-    {"the node goes on, or is down", "the node is no longer stalled, or is down"},
-    {"the node is back, or answers no more", "the node has rejoined, or no longer responds"},
+    {"the node goes on, or is down", "the " SERVER " is no longer stalled, or is down"},
+    {"the node is back, or answers no more", "the " SERVER " has rejoined, or no longer responds"},
     {"the node has stored one, or has started again",
-     "the node has made a backup, or has restarted"},
+     "the " SERVER " has made a backup, or has restarted"},
+    {"the node *", "the " SERVER " {1}"},
     {"most voters have room", "a majority of voters has free disk space"},
     {"no mail to subscribers fails any more", "emails to subscribers no longer fail"},
     {"the status site's copy is up to date", "the status page's mirror is up to date"},
@@ -126,6 +144,7 @@ static const struct wf_phrase pages[] = {
 
 // What became of a notification. A provider's own words follow in parentheses.
 static const struct wf_phrase deliveries[] = {
+    {"* (the node *", "{!to_program}{1:delivery} (the Watchfire server {2}"},
     {"$ is asked*", "being sent through {1:provider}<{2}>"},
     {"$ has taken it*", "accepted by {1:provider}<{2}>"},
     {"$ delivered it*", "delivered by {1:provider}<{2}>"},
@@ -153,6 +172,7 @@ static const struct wf_phrase cluster_faults[] = {
     {"its leader does not do what is due", "its leader is stalled"},
     {"its cluster takes no more alerts, see its disks",
      "the cluster accepts no more alerts; check its disks"},
+    {"*", "{1:server}"},
     {0}};
 
 // An incident role's label.
@@ -208,6 +228,7 @@ static const struct wf_phrase summaries[] = {
     {0}};
 
 const struct wf_phrase_list wf_phrase_lists[] = {{"channel", channels},
+                                                 {"server", servers},
                                                  {"reason", reasons},
                                                  {"people", people},
                                                  {"names", names},

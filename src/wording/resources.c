@@ -11,6 +11,7 @@
 static const struct wf_phrase where[] = {{"the *", "the {1:where}"},
                                          {"policy $", "policy {1:policy}"},
                                          {"user $", "user {1:user}"},
+                                         {"node $", "server {1}"},
                                          WF_KINDS(WHERE, ){0}};
 
 // "probe web, heartbeat backup and 3 more"

@@ -160,7 +160,7 @@ await withCluster(async (cluster) => {
   assert.deepEqual([message.headers.urgency, message.headers.ttl], ['high', '3600']);
   await deliver(message);
   assert.deepEqual(await until('the notification', () => shown('ALT-1')),
-    { title: 'ALT-1 router, critical', body: '30 % of "requests" fail\nWhy you: step 1, named directly', stays: true, actions: ['Acknowledge'] });
+    { title: '30 % of "requests" fail', body: 'ALT-1 router, critical: 30 % of "requests" fail\nWhy you: step 1 of the escalation policy', stays: true, actions: ['Acknowledge'] });
   const cookies = await context.cookies();
   await page.goto('about:blank');
   await context.clearCookies();
@@ -183,6 +183,16 @@ await withCluster(async (cluster) => {
   await cli('alert', 'resolve', 'ALT-2');
   const news = await next(spare);
   assert.deepEqual([news.kind, news.tag, news.headers.urgency], ['update', 'ALT-2', 'normal']);
+
+  step('the main button of a handoff opens the incident, where the role is accepted');
+  const { incident } = await cluster.call('ricardo', 'IncidentService/DeclareIncident', { title: 'Down' });
+  await cluster.call('ricardo', 'IncidentService/OfferRole', { incidentId: incident.id, role: 'INCIDENT_ROLE_SCRIBE', to: 'blake' });
+  const handoff = await next(phone);
+  await deliver(handoff);
+  assert.deepEqual((await until('the notification', () => shown(handoff.tag))).actions, ['Review handoff', 'Stop paging']);
+  await page.goto(await tap(handoff.tag, 'duty'));
+  await button(/^Accept/).click();
+  await page.getByRole('region', { name: 'Handoff' }).waitFor({ state: 'detached' });
 
   step('the same button replaces it');
   await page.goto('/me');
@@ -218,7 +228,7 @@ await withCluster(async (cluster) => {
   await Promise.all(cluster.nodes.slice(1).map((node) => cluster.kill(node)));
   await trigger('dns', 'No answers');
   const gasp = await until('the page', () => owner.got.find(({ text }) => text.includes('No answers')));
-  assert.match(gasp.title, /no quorum, region fra/);
+  assert.match(gasp.title, /^No answers \[no quorum, region fra/);
 
   step('an answer that reaches no node says so, and can be given again');
   await deliver(gasp);

@@ -167,7 +167,7 @@ static void findings_name_their_subject(void **state)
         {"'subject':'silence q-1','problem':'it would suppress the alerts of probe p-1 and health "
          "metric v-1'",
          "silence [silence] would suppress the alerts of probe [probe] and health metric [vital]"},
-        {"'subject':'node fra-1','problem':'it is down'", "node fra-1 is down"},
+        {"'subject':'node fra-1','problem':'it is down'", "server fra-1 is down"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

@@ -100,7 +100,11 @@ static void watchfires_own_alerts_say_what_they_are(void **state)
          "Ada King is the commander of INC-1: Down"},
         {"region/fra", "Region fra is lost: fra-1 is down", "Region lost",
          "Watchfire has lost the region fra: fra-1 is down"},
-        {"node/fra-1", "Node fra-1 is down", "Self-monitoring", ""},
+        {"node/fra-1", "Node fra-1 is down", "Self-monitoring", "Server fra-1 is down"},
+        {"digest/node-1",
+         "The state of node node-1 differs from that of the other nodes: check its log",
+         "Self-monitoring",
+         "The state of server node-1 differs from that of the other servers: check its log"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -326,10 +330,22 @@ static void replies_have_no_command_and_no_id(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 
+static void programs_keep_their_texts(void **state)
+{
+    (void)state;
+    to.medium = WF_MEDIUM_PERSON;
+    assert_string_equal(wf_describe_reason(&to, "ada calls, by name"), "requested by Ada King");
+    to.medium = WF_MEDIUM_PROGRAM;
+    assert_string_equal(wf_describe_reason(&to, "step 1, by name"), "step 1, named directly");
+    assert_string_equal(described("Watchfire", "node/a", "Node a is down").title, "");
+    to.medium = WF_MEDIUM_API;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(watchfires_own_alerts_say_what_they_are),
+        TEST(programs_keep_their_texts),
         TEST(self_monitoring_has_no_command_and_no_id),
         TEST(every_kind_of_notice_is_worded_from_its_facts),
         TEST(a_notice_without_facts_shows_its_stored_text),

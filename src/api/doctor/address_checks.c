@@ -50,8 +50,9 @@ static void check_status_page(struct wf_diagnosis *d, const struct wf_settings *
     }
     Wf__DoctorFinding *f = wf_doctor_add(
         d, WF_PROBLEM_STATUS_PAGE_NOT_SERVED, subject,
-        WF_DOCTOR_TEXT(d, "no server serves the status page at %s: %s", host, why), NULL);
-    f->description = WF_DOCTOR_TEXT(d, "the status page is not served at %s: %s", host, why);
+        WF_DOCTOR_TEXT(d, "the status page is not served at %s: %s", host, why), NULL);
+    // This begins with the subject's kind, so that lists do not put the subject before it.
+    f->description = WF_DOCTOR_TEXT(d, "status page at %s is not served: %s", host, why);
 }
 
 void wf_doctor_check_addresses(struct wf_diagnosis *d)

@@ -23,7 +23,7 @@ enum { TAG = 4 }; // before each change
 static int no_memory(struct wf_err *err)
 {
     return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                          "the node is out of memory: try again");
+                          "the server is out of memory: try again");
 }
 
 static int check_user(const Wf__User *u, struct wf_err *err)

@@ -148,7 +148,7 @@ void wf_get_contact_card(struct wf_api *api, struct wf_call *call, const struct 
         (!wf_push_public_key(private_key, key) ||
          wf_wire_put_bytes(&api->scratch, KEY_FIELD, key, sizeof key) != WF_OK))
         rc = wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
-                            "the node is out of memory: try again");
+                            "the server is out of memory: try again");
     OPENSSL_cleanse(private_key, sizeof private_key);
     wf_read_reply(api, call, rc, &now, &err);
 }

@@ -78,6 +78,8 @@ static size_t print_skipped(struct wf_cli *cli, const Wf__DiagnoseResponse *r)
 {
     bool *printed = g_new0(bool, r->n_not_checked);
     size_t lines = 0;
+    struct wf_arena arena;
+    wf_arena_init_sure(&arena);
     for (size_t i = 0; i < r->n_not_checked; i++) {
         const Wf__DoctorSkipped *s = r->not_checked[i];
         if (printed[i])
@@ -91,10 +93,12 @@ static size_t print_skipped(struct wf_cli *cli, const Wf__DiagnoseResponse *r)
             if (!strstr(line->str, title_of(other->check)))
                 g_string_append_printf(line, "%s%s", k > i ? ", " : "", title_of(other->check));
         }
-        g_string_append_printf(line, ": %s%s%s", s->subject, *s->subject ? ": " : "", s->reason);
+        g_string_append_printf(line, ": %s%s%s", wf_finding_subject(&arena, s->subject),
+                               *s->subject ? ": " : "", s->reason);
         print_line(cli, "not checked  ", line->str);
         lines++;
     }
+    wf_arena_free(&arena);
     g_free(printed);
     return lines;
 }

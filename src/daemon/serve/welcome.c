@@ -46,8 +46,8 @@ static void print(const struct wf_welcome *w, const char *link)
     g_autofree char *console = wf_console_url(c);
     g_autofree char *cli = cli_command(w);
     g_autoptr(GString) out = g_string_new(NULL);
-    g_string_append_printf(out, "\nWatchfire is ready: node %s, region %s, at %s\n\n", c->node.name,
-                           c->node.region, c->advertise);
+    g_string_append_printf(out, "\nWatchfire is ready: server %s at %s\n\n", c->node.name,
+                           c->advertise);
     g_string_append_printf(out, "  Console       %s\n", console);
     if (link_path)
         g_string_append_printf(out,

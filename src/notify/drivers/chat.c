@@ -66,8 +66,10 @@ static json_t *alert_actions(const struct wf_letter *l, bool heard)
         !(card || direct))
         return actions;
     if (!card || call || a->state != WF__ALERT_STATE__ACKNOWLEDGED)
-        json_array_append_new(actions,
-                              button(l, "ack", wf_alert_is_request(a) ? "Accept" : "Acknowledge"));
+        json_array_append_new(actions, button(l, "ack",
+                                              l->words.duty            ? l->words.button
+                                              : wf_alert_is_request(a) ? "Accept"
+                                                                       : "Acknowledge"));
     if (!call && d->page->alerts <= 1)
         json_array_append_new(actions, button(l, "resolve", "Resolve"));
     return actions;

@@ -23,11 +23,14 @@ static void ntfy_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
     // Android's "Keep alerting" stops only on a swipe, or when the topic is opened. So no button removes
     // an urgent notification, and a tap opens the topic instead of the link.
     json_t *actions = *w->link && (w->button || w->urgent) ? json_array() : NULL;
+    if (actions && w->duty)
+        json_array_append_new(actions, json_pack("{ss ss ss}", "action", "view", "label", w->duty,
+                                                 "url", wf_letter_duty_url(l)));
     if (actions && w->button)
         json_array_append_new(actions, json_pack("{ss ss ss+ ss sb}", "action", "http", "label",
                                                  w->button, "url", w->link, "/ack", "method",
                                                  "POST", "clear", !w->urgent));
-    if (actions && w->urgent)
+    if (actions && w->urgent && !w->duty)
         json_array_append_new(
             actions, json_pack("{ss ss ss}", "action", "view", "label", "Open", "url", w->link));
     json_t *body = json_pack("{ss ss ss si ss* so*}", "topic", l->delivery->address, "title",

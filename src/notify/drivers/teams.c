@@ -39,7 +39,10 @@ static void teams_send(const struct wf_letter *l, struct wf_dispatch *e, struct 
     }
     if (*l->words.link)
         actions = json_pack("[{ss ss ss}]", "type", "Action.OpenUrl", "title",
-                            l->words.button ? l->words.button : "Open", "url", l->words.link);
+                            l->words.duty     ? l->words.duty
+                            : l->words.button ? l->words.button
+                                              : "Open",
+                            "url", l->words.link);
     json_t *card =
         json_pack("{ss ss so so* s{ss so*}}", "type", "AdaptiveCard", "version", "1.2", "body",
                   body, "actions", actions, "msteams", "width", "Full", "entities", mentions);

@@ -24,28 +24,30 @@ static const char *tag_of(const Wf__Delivery *d)
     return one && d->alert ? d->alert->id : p->key;
 }
 
-// A phone shows some forty characters of a title, so the summary goes below it. The button and the
+// A phone shows some forty characters of a title, so the text repeats the summary. The button and the
 // tap stand for the lines with links.
 static json_t *notification(const struct wf_letter *l)
 {
     const struct wf_wording *w = &l->words;
     const Wf__Page *p = l->delivery->page;
-    const char *colon = w->button ? strstr(w->title, ": ") : NULL;
-    const char *title = "Watchfire", *text = w->title;
-    char token[WF_PAGE_TOKEN_SIZE];
     struct wf_arena *a = l->arena;
+    struct wf_push_title t = wf_message_push_title(a, l->delivery);
+    bool problem = w->button || t.abridged || p->kind == WF__PAGE_KIND__CLUSTER;
+    const char *marks = wf_arena_cut(a, t.marks, TITLE_MAX / 2);
+    const char *title = wf_arena_printf(
+        a, "%s%s", problem ? wf_arena_cut(a, t.problem, TITLE_MAX - strlen(marks)) : "Watchfire",
+        marks);
+    const char *text = t.whole;
+    char token[WF_PAGE_TOKEN_SIZE];
 
-    if (colon && colon - w->title <= TITLE_MAX) {
-        title = wf_arena_copy(a, w->title, (size_t)(colon - w->title));
-        text = colon + 2;
-    }
     if (w->button && *p->text)
         text = wf_arena_printf(a, "%s\n%.*s", text, (int)strcspn(w->text, "\n"), w->text);
     return json_pack(
-        "{ss ss ss ss so sb ss* ss* ss*}", "kind", wf_letter_kind(l), "title", title, "text",
-        wf_arena_cut(a, text, TEXT_MAX), "tag", tag_of(l->delivery), "contact",
+        "{ss ss ss ss so sb ss* ss* ss* ss* ss*}", "kind", wf_letter_kind(l), "title", title,
+        "text", wf_arena_cut(a, text, TEXT_MAX), "tag", tag_of(l->delivery), "contact",
         json_sprintf("con-%llu", (unsigned long long)p->contact), "urgent", w->urgent, "button",
-        w->button, "link", *w->link && strlen(w->link) <= LINK_MAX ? w->link : NULL, "token",
+        w->button, "duty", w->duty, "incident", w->duty ? l->delivery->alert->incident_id : NULL,
+        "link", *w->link && strlen(w->link) <= LINK_MAX ? w->link : NULL, "token",
         w->button || p->reminder ? wf_page_token(l->key, p->number, p->key, token) : NULL);
 }
 

@@ -107,6 +107,7 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     if (d->provider && d->provider->one_way)
         p->reply_code = 0;
     struct wf_audience *to = wf_state_audience_init(&audience, db, a);
+    to->medium = wf_medium_of(p);
     if (d->alert)
         wf_describe_alert(to, d->alert);
     wf_chat_complete(db, a, d);

@@ -114,11 +114,7 @@ static void link_alert(const struct context *c, const Wf__Alert *m)
         n->button = "Open alerts";
         n->path = "/alerts";
     } else if (wf_alert_is_incident_duty(m) && c->page->kind == WF__PAGE_KIND__ALERT) {
-        n->button = m->kind == WF__ALERT_KIND__HANDOFF          ? "Review handoff"
-                    : m->kind == WF__ALERT_KIND__TAKEOVER       ? "Review takeover"
-                    : m->kind == WF__ALERT_KIND__SITREP_DUE     ? "Post sitrep"
-                    : m->kind == WF__ALERT_KIND__UPDATE_OVERDUE ? "Post status update"
-                                                                : "Open the incident";
+        n->button = wf_alert_duty_label(m);
         n->path = wf_arena_printf(c->a, "/i/%s", m->incident_id);
     } else {
         n->button = "Open the alert";
@@ -178,6 +174,7 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
     out->notice = c.n;
     if (d->page->news)
         return out;
+    c.to->medium = wf_medium_of(d->page);
     c.to->zone.lookup = zone.lookup;
     if (*d->page->user && (email || !d->alert))
         c.to->zone.name = wf_user_zone(r->db, a, d->page->user);

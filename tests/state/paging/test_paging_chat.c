@@ -66,7 +66,7 @@ static void b27_one_message_for_an_alert_and_pages_in_its_thread(void **state)
     got("0 sam SMS ALT-1");
     unsigned card = got("0 #web card ALT-1")->page;
     got("300 tia SLACK ALT-1");
-    got("300 #web thread: ALT-1 now pages tia (step 2, named directly)");
+    got("300 #web thread: ALT-1 now pages tia (step 2 of the escalation policy)");
     ok(NULL, "button", "'page':%u,'answer':1,'member':'Ustranger'", card);
     assert_non_null(strstr(answered(), "Nothing was done"));
     assert_int_equal(ask(NULL, "answer", "'page':%u,'answer':1", card), WF_FAILED_PRECONDITION);

@@ -135,7 +135,7 @@ with Cluster() as c:
     for node in c.nodes[1:]:
         node.process.kill()
     broken = {"/shop": regions}
-    print(paged(r"\[no quorum, region %s\].*?shop is feared down[^\"]*" % regions[0])[0])
+    print(paged(r"shop is feared down.*?\[no quorum, region %s\][^\"]*" % regions[0])[0])
     for node in c.nodes[1:]:
         c.start_node(node)
     c.wait()
@@ -151,7 +151,7 @@ with Cluster() as c:
     wf("alert resolve %s --timeout 60s" % alert)
     pages.clear()
     broken = {"/shop": regions}
-    paged(r"\[no quorum, region %s\].*?shop is feared down" % regions[0])
+    paged(r"shop is feared down.*?\[no quorum, region %s\]" % regions[0])
     for node in c.nodes[1:]:
         c.start_node(node)
     c.wait()

@@ -55,7 +55,7 @@ def an_alert():
     step("pages, the CLI and webhooks have the new words, and show a list label once")
     tags = dict(name="tags", value='["db", "eu"]', moreValues=["db", "eu"])
     c.call("AlertService/TriggerAlert", service="web", signal=dict(summary="Disk", severity=1, labels=[tags]))
-    check("Why you: step 1, named directly" in c.take("dana@example.org").text, "the page's reason")
+    check("Why you: step 1 of the escalation policy" in c.take("dana@example.org").text, "the page's reason")
     wait_for("the provider's answer", lambda: c.ledger("ALT-1", "SENT"))
     check("[" not in shows("alert show 1", "tags=db|eu", "step 1, named directly"), "the JSON copy is shown")
     shows("page prove 1", "ALT-1 is assigned to Dana Novak (step 1, named directly)", "by email: accepted by mail")

@@ -109,12 +109,42 @@ static void the_daily_commands_fit_one_screen(void **state)
         assert_in_range(strlen(*line), 0, 80);
 }
 
+// Counts a text with a word that "Preferred names" in the glossary rules out. Flags and keys may have it.
+static int misnamed(const char *text)
+{
+    bool found = text && g_regex_match_simple(
+                             "(?<![-\\w./`{])([Nn]odes?|IC|paging readiness|self-monitoring policy|"
+                             "(outside|outgoing) heartbeat|hand-overs?)(?![-\\w/`}]|\\.\\w)",
+                             text, 0, 0);
+    if (found)
+        print_error("use the glossary's word: %s\n", text);
+    return found;
+}
+
+static void help_and_problems_use_the_words_of_the_glossary(void **state)
+{
+    const struct wf_cli_command *c;
+    int n = 0;
+    (void)state;
+    for (size_t i = 0; (c = wf_cli_command_at(i)); i++) {
+        n += misnamed(c->summary) + misnamed(c->warning) + misnamed(wf_cli_noun_summary(c->noun));
+        for (const struct wf_cli_param *p = c->params; p && p->name; p++)
+            n += misnamed(p->help);
+    }
+#define HEADING(text)
+#define PROBLEM(code, check, severity, alerting, runbook, cause, step, ...)                        \
+    n += misnamed(cause) + misnamed(step);
+#include "wording/problem_table.inc"
+    assert_int_equal(n, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_command_is_in_a_group),
         cmocka_unit_test(every_example_is_a_valid_command),
         cmocka_unit_test(names_from_other_tools_work),
+        cmocka_unit_test(help_and_problems_use_the_words_of_the_glossary),
         cmocka_unit_test(every_noun_with_list_has_show),
         cmocka_unit_test(every_configuration_change_has_a_dry_run),
         cmocka_unit_test(the_daily_commands_fit_one_screen),
