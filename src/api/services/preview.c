@@ -299,9 +299,8 @@ void wf_preview_changes(struct wf_api *api, struct wf_call *call, const struct w
                                          .client_schema = wf_call_client_schema(call),
                                          .arena = &p->scratch};
         p->limit = (struct wf_state_limit){is_over, p};
-        p->max_ms = who->role == WF__ROLE__ADMIN ? WF_DEADLINE_MAX_MS
-                    : large                      ? WF_PREVIEW_LARGE_MS
-                                                 : WF_PREVIEW_SMALL_MS;
+        p->max_ms =
+            large || who->role == WF__ROLE__ADMIN ? WF_PREVIEW_LARGE_MS : WF_PREVIEW_SMALL_MS;
     }
     wf_pool_call_submit(api, large ? WF_POOL_REPORTS : WF_POOL_PREVIEWS, p ? &p->c : NULL, call,
                         who, info);

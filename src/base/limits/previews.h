@@ -10,7 +10,7 @@
 
 // Larger requests wait with the reports, so that they delay nobody's confirmation dialog.
 #define WF_PREVIEW_SMALL_BYTES ((size_t)64 * 1024)
-// Running time for callers other than admins.
+// Running time. Admins always get the longer one, which must stay below WF_HANG_SLOW.
 #define WF_PREVIEW_SMALL_MS 20000
 #define WF_PREVIEW_LARGE_MS 60000
 

@@ -94,8 +94,10 @@ Wf__PreviewChangesResponse *preview(const char *fields)
     if (!rig.token) // any read records the first use of a token
         assert_int_equal(rig.w->proposed, proposed);
     for (size_t i = 0; i < r->n_consequences; i++)
-        if (!*r->consequences[i]->description)
-            fail_msg("consequence %zu has no description: %s", i, rig.answer);
+        if (!*r->consequences[i]->description ||
+            (r->consequences[i]->kind != WF__CONSEQUENCE_KIND__RULES_CHANGED &&
+             strstr(r->consequences[i]->description, "affect")))
+            fail_msg("consequence %zu has no description of its own: %s", i, rig.answer);
     return r;
 }
 
