@@ -40,7 +40,7 @@ export async function search(filter: Filter, pages: number) {
   const found = new Map<string, Alert>(); // an alert that changes its state can be on two pages
   const folded: Record<string, number> = {};
   let page,
-    requests = 0;
+    calls = 0;
   do {
     const pageToken: string = page?.nextPageToken ?? '';
     page = await alerts.listAlerts({
@@ -57,7 +57,7 @@ export async function search(filter: Filter, pages: number) {
       found.set(alert.id, alert);
       folded[alert.id] = page.folded[i];
     }
-  } while (page.nextPageToken && found.size < wanted && ++requests < pages);
+  } while (page.nextPageToken && found.size < wanted && ++calls < pages);
   const { counts } = open
     ? page
     : await alerts.listAlerts({
