@@ -104,7 +104,9 @@ static struct warning warning_of(const Wf__Consequence *c)
         return (struct warning){"USER_RECREATED", "--keep-manual keeps the removal."};
     if (c->cause == WF__CONSEQUENCE_CAUSE__SHADOW_MODE && g_str_equal(c->resource_kind, "service"))
         return (struct warning){"SHADOW_MODE", NULL};
-    if (c->severity != WF__CONSEQUENCE_SEVERITY__WARNING)
+    // The end of a temporary rotation already has the warning MANUAL_CHANGE.
+    bool temporary = c->kind == KIND(OVERRIDE_LOST) && c->n_fields > 0;
+    if (temporary || c->severity != WF__CONSEQUENCE_SEVERITY__WARNING)
         return (struct warning){0};
     bool known =
         protobuf_c_enum_descriptor_get_value(&wf__consequence_kind__descriptor, c->kind) != NULL;

@@ -94,7 +94,7 @@ def schema() -> None:
     document = json.loads(run("watchfire schema"))
     jsonschema.Draft7Validator.check_schema(document)
     validator = jsonschema.Draft7Validator(document)
-    for text in EXAMPLE, cli.ok("export"), "services: [{name: a, support_hours: mon-fri 09:00-17:00}]":
+    for text in EXAMPLE, cli.ok("export"), "services: [{name: a, support_hours: mon-fri 09:00-17:00, time_zone: UTC}]":
         validator.validate(yaml.safe_load(text))
         file.write_text(text)
         run("watchfire validate pager --strict")
