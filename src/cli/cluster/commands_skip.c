@@ -18,14 +18,14 @@ enum { PAUSE_US = 300 * 1000, RESTART_MS = 60 * 1000 };
 typedef Wf__GetSkipStatusResponse status;
 
 struct skip {
-    struct wf_survey survey;
+    struct wf_skip_survey survey;
     Wf__SkipOrder order;
     bool decided; // a member has committed the order, so all others must follow
     struct wf_err err;
 };
 
 #define EACH_NODE(node, s)                                                                         \
-    for (const struct wf_surveyed *(node) = (s)->survey.nodes;                                     \
+    for (const struct wf_skip_surveyed *(node) = (s)->survey.nodes;                                \
          (node) < (s)->survey.nodes + (s)->survey.n; (node)++)
 
 // Returns the entry before which the node is parked, or 0.
@@ -65,7 +65,7 @@ static int await(struct skip *s, int (*check)(struct skip *s), unsigned ms)
     }
 }
 
-static int send_step(struct skip *s, const struct wf_surveyed *node, Wf__SkipStep step)
+static int send_step(struct skip *s, const struct wf_skip_surveyed *node, Wf__SkipStep step)
 {
     gint64 deadline = g_get_monotonic_time() + (gint64)s->survey.cli->config.timeout_ms * 1000;
     Wf__SkipWorkRequest request = WF__SKIP_WORK_REQUEST__INIT;

@@ -6,7 +6,7 @@
 
 enum { ASK_MS = 5000 };
 
-void *wf_survey_call(struct wf_survey *s, const char *address, const char *method,
+void *wf_survey_call(struct wf_skip_survey *s, const char *address, const char *method,
                      const ProtobufCMessage *request)
 {
     const struct wf_client_call_options o = {
@@ -21,24 +21,25 @@ void *wf_survey_call(struct wf_survey *s, const char *address, const char *metho
     return copy;
 }
 
-static const Wf__GetSkipStatusResponse *ask(struct wf_survey *s, const char *address)
+static const Wf__GetSkipStatusResponse *ask(struct wf_skip_survey *s, const char *address)
 {
     Wf__GetSkipStatusRequest request = WF__GET_SKIP_STATUS_REQUEST__INIT;
     return wf_survey_call(s, address, "GetSkipStatus", &request.base);
 }
 
-static struct wf_surveyed *find_or_add(struct wf_survey *s, const char *name, const char *address)
+static struct wf_skip_surveyed *find_or_add(struct wf_skip_survey *s, const char *name,
+                                            const char *address)
 {
     for (size_t i = 0; i < s->n; i++)
         if (strcmp(s->nodes[i].name, name) == 0)
             return &s->nodes[i];
     if (s->n == WF_SURVEY_NODES_MAX)
         return NULL;
-    s->nodes[s->n] = (struct wf_surveyed){.name = name, .address = address};
+    s->nodes[s->n] = (struct wf_skip_surveyed){.name = name, .address = address};
     return &s->nodes[s->n++];
 }
 
-static void ask_member(struct wf_survey *s, struct wf_surveyed *node)
+static void ask_member(struct wf_skip_survey *s, struct wf_skip_surveyed *node)
 {
     const Wf__GetSkipStatusResponse *r = ask(s, node->address);
     if (r && strcmp(r->node, node->name) == 0)
@@ -51,13 +52,13 @@ static void ask_member(struct wf_survey *s, struct wf_surveyed *node)
         node->problem = wf_arena_text(&s->arena, s->error.message);
 }
 
-static void add_members(struct wf_survey *s, const Wf__GetSkipStatusResponse *r)
+static void add_members(struct wf_skip_survey *s, const Wf__GetSkipStatusResponse *r)
 {
     for (size_t i = 0; r && i < r->n_members; i++)
         (void)find_or_add(s, r->members[i]->name, r->members[i]->address);
 }
 
-static bool is_listed(const struct wf_survey *s, const char *name, uint64_t applied)
+static bool is_listed(const struct wf_skip_survey *s, const char *name, uint64_t applied)
 {
     for (size_t i = 0; i < s->n; i++) {
         const Wf__GetSkipStatusResponse *r = s->nodes[i].status;
@@ -68,7 +69,7 @@ static bool is_listed(const struct wf_survey *s, const char *name, uint64_t appl
     return false;
 }
 
-static void drop_former_members(struct wf_survey *s)
+static void drop_former_members(struct wf_skip_survey *s)
 {
     bool keep[WF_SURVEY_NODES_MAX] = {false};
     uint64_t newest = 0;
@@ -86,12 +87,13 @@ static void drop_former_members(struct wf_survey *s)
 
 static int by_name(const void *a, const void *b)
 {
-    return strcmp(((const struct wf_surveyed *)a)->name, ((const struct wf_surveyed *)b)->name);
+    return strcmp(((const struct wf_skip_surveyed *)a)->name,
+                  ((const struct wf_skip_surveyed *)b)->name);
 }
 
 // A configured endpoint may be a load balancer, so a member's own address is preferred. But a server
 // behind NAT may reach itself only at the configured endpoint.
-void wf_survey_run(struct wf_survey *s)
+void wf_survey_run(struct wf_skip_survey *s)
 {
     const struct wf_client_config *config = &s->cli->config;
     const Wf__GetSkipStatusResponse **at =
@@ -101,12 +103,12 @@ void wf_survey_run(struct wf_survey *s)
         add_members(s, at[k]);
     }
     for (size_t i = 0; i < s->n; i++) {
-        struct wf_surveyed *node = &s->nodes[i];
+        struct wf_skip_surveyed *node = &s->nodes[i];
         node->status = NULL;
         ask_member(s, node);
         for (unsigned k = 0; !node->status && k < config->n_endpoints; k++)
             if (at[k] && strcmp(at[k]->node, node->name) == 0)
-                *node = (struct wf_surveyed){node->name, config->endpoints[k], at[k], NULL};
+                *node = (struct wf_skip_surveyed){node->name, config->endpoints[k], at[k], NULL};
         add_members(s, node->status);
     }
     drop_former_members(s);
