@@ -178,7 +178,7 @@ def a_health_metric_pages_even_without_a_quorum():
     for node in c.nodes[:2]:
         node.process.kill()
     health["status"] = "down"
-    paged("no quorum.*uptime is 0 %")
+    paged("uptime is 0 %.*no quorum")
 
 
 socketserver.TCPServer.request_queue_size = 128
