@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The first admin leaves, and paging goes on. Revoking a compromised account stays strict.
 import assert from 'node:assert/strict';
+import { acceptWarnings } from './forms.mjs';
 import { goTo, look, receiver, sees, step, until, withServer } from './harness.mjs';
 import { addWebhookContact, button, callAs, followLink, manage, submit } from './people.mjs';
 
@@ -57,6 +58,7 @@ await withServer(async (server) => {
   await sees(maria, 'Yuki Mori will be on call in schedule primary');
   await sees(maria, '1 integration key');
   await look(maria, 'offboard');
+  await acceptWarnings(maria);
   await submit(maria, 'Transfer and offboard');
   await until('his logout', () => first.url().includes('/login'));
 

@@ -37,7 +37,9 @@
 </ul>
 
 <style>
-  p {
+  li p {
+    margin: 0;
+    color: var(--ink);
     position: relative;
     overflow-wrap: anywhere;
   }

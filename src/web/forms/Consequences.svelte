@@ -18,15 +18,23 @@
   // A half-filled form is refused all the time. Saving reports that.
   const consequences = $derived(result?.filter((one) => (warningsOnly ? isWarning(one) : !one.refusal)) ?? []);
 
+  // In a long dialog, the list may be hidden behind the buttons. Saving then asks.
+  let section = $state<HTMLElement>();
+  function shown(): Consequence[] {
+    const buttons = section?.closest('dialog')?.querySelector('footer');
+    return section && buttons && section.getBoundingClientRect().bottom <= buttons.getBoundingClientRect().top
+      ? consequences
+      : [];
+  }
+
   $effect(() => {
-    const shown = consequences;
     if (!card) shownInDialogs.add(shown);
     return () => void shownInDialogs.delete(shown);
   });
 </script>
 
 {#if consequences.length}
-  <section class={card ? 'card' : 'field'} aria-label="What this changes" aria-live="polite">
+  <section bind:this={section} class={card ? 'card' : 'field'} aria-label="What this changes" aria-live="polite">
     {#if card}<header><h2>What this changes</h2></header>{:else}<span>What this changes</span>{/if}
     <div class={{ boxed: !card }}><ConsequenceList {consequences} /></div>
   </section>

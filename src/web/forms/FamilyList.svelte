@@ -30,7 +30,7 @@
 </script>
 
 <PageHead title={family.title}>
-  <Segments label="Type" {choices} bind:value={type.value} />
+  <div><Segments label="Type" {choices} bind:value={type.value} /></div>
   <AddButton {family} class="go" />
 </PageHead>
 {#await loadMembers(family) then members}
@@ -52,3 +52,15 @@
 {:catch}
   <Problem text="The list could not be loaded. Check your connection and reload." />
 {/await}
+
+<style>
+  @media (max-width: 47.99rem) {
+    div {
+      width: 100%;
+    }
+    div :global(.segments label) {
+      padding-inline: var(--s1);
+      white-space: normal;
+    }
+  }
+</style>

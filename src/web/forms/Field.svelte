@@ -128,6 +128,9 @@
     align-items: center;
     gap: 0.25rem 0.5rem;
   }
+  label[for] {
+    display: inline;
+  }
   .required {
     font-weight: 400;
   }

@@ -34,13 +34,13 @@ export async function consequencesOf(
   }
 }
 
-// What open dialogs show above their button. Pressing that button accepts these warnings.
-export const shownInDialogs = new Set<Consequence[]>();
+// These return what open dialogs show above their button. Pressing that button accepts these warnings.
+export const shownInDialogs = new Set<() => Consequence[]>();
 
 // Asks if there is a warning that the user has not seen. If they cancel, it throws an error without text, which keeps
 // their form open. A refusal is left to the write, whose error the form shows at its field.
 export async function confirmChanges(changes: Changes): Promise<void> {
-  const seen = new Set([...shownInDialogs].flat().map(({ description }) => description));
+  const seen = new Set([...shownInDialogs].flatMap((shown) => shown()).map(({ description }) => description));
   const consequences = (await consequencesOf(changes)) ?? [];
   if (!consequences.some((one) => isWarning(one) && !seen.has(one.description))) return;
   const accepted = await new Promise<boolean>((resolve) => {

@@ -92,7 +92,7 @@
     {#if among.length > 1}<Choose label="Schedule" {choices} required bind:value={schedule} />
     {:else}
       <p>
-        <b><bdi>{resourceName('schedule', schedule)}</bdi></b>
+        Schedule: <b><bdi>{resourceName('schedule', schedule)}</bdi></b>
         {#if shift}<small>{names(shift.users)} · {period(shift.from, shift.until)}</small>{/if}
       </p>
     {/if}

@@ -22,10 +22,10 @@
 />
 <label>From <input type="datetime-local" required bind:value={form.from} /></label>
 <label>Until <input type="datetime-local" required bind:value={form.until} /></label>
-<label>Reason <input maxlength="200" dir="auto" bind:value={form.reason} /></label>
+<div><label>Reason (optional) <input maxlength="200" dir="auto" bind:value={form.reason} /></label></div>
 
 <style>
-  label:last-child {
+  div {
     grid-column: 1 / -1;
   }
 </style>
