@@ -6,13 +6,25 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "terraform/reference.h"
 #include "terraform/server.h"
+
+static int print_reference(const char *page)
+{
+    g_autofree char *name = g_strconcat("terraform-", page, NULL);
+    if (wf_tf_print_reference(name))
+        return fflush(stdout) != 0 || ferror(stdout);
+    fputs("Usage: terraform-provider-watchfire --reference resources|data-sources\n", stderr);
+    return EXIT_FAILURE;
+}
 
 int main(int argc, char **argv)
 {
     const char *client_pem = getenv("PLUGIN_CLIENT_CERT");
     if (argc == 2 && strcmp(argv[1], "--version") == 0)
         return puts("terraform-provider-watchfire " WF_VERSION) < 0;
+    if (argc >= 2 && strcmp(argv[1], "--reference") == 0)
+        return print_reference(argc == 3 ? argv[2] : "");
     if (!getenv("TF_PLUGIN_MAGIC_COOKIE") || !client_pem) {
         fputs("This is a plugin, which OpenTofu or Terraform starts with TLS enabled.\n"
               "To install it, see docs/guides/terraform.md.\n",

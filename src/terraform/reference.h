@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The provider's reference pages, for tests/lint/pages.sh.
+// The provider's reference pages, for `--reference` and tests/lint/pages.sh.
 #ifndef WF_TERRAFORM_REFERENCE_H
 #define WF_TERRAFORM_REFERENCE_H
 

@@ -61,6 +61,14 @@ bundle() {
 
 embed() { node src/embed.js dist "$root" >files.c; }
 
+# CMake names the provider, which prints its own reference. Other callers reuse the last result.
+mkdir -p generated/reference
+if [ "${WF_TERRAFORM_PROVIDER-}" ]; then
+  for page in resources data-sources; do
+    "$WF_TERRAFORM_PROVIDER" --reference "$page" >"generated/reference/terraform-$page.md"
+  done
+fi
+
 once packages install "$here"/package{,-lock}.json
 if [ "$1" = --manual ]; then
   rm -rf static
@@ -70,7 +78,7 @@ if [ "$1" = --manual ]; then
 fi
 once messages generate "$root"/{proto/watchfire/v1,src/proto/kinds.h,src/proto/previewable.c} "$here" packages.done
 once bundle bundle "$here" messages.done
-once embedded embed "$root"/{docs,CMakeLists.txt} bundle.done
+once embedded embed "$root"/{docs,CMakeLists.txt} generated bundle.done
 if [ "$1" = --run ]; then
   shift
   exec "$@" 9>&-

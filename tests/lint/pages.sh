@@ -6,7 +6,7 @@ root=$(cd "$(dirname "$0")/../.." && pwd) write= bad=0
 [ "${1-}" != --write ] || { write=1 && shift; }
 program=${1:-$root/.build/release/tests/doc_pages}
 [ -x "$program" ] || { echo "$program is missing: cmake --build --preset release --target doc_pages"; exit 1; }
-for page in metrics configuration errors findings terraform{,-resources,-data-sources}; do
+for page in metrics configuration errors findings terraform; do
   file=$root/docs/reference/$page.md
   # The tables' links are relative to docs/.
   made=$(sed '/^<!-- made/q' "$file" && "$program" $page | sed -E 's#\]\(([a-z]+/)#](../\1#g; s#\]\(\.\./reference/#](#g' &&

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Builds the manual from docs/. Nodes serve it at /docs/ (embed.js), and write.js saves it as a static site.
 // Its links are relative, and only the search page needs JavaScript.
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import { layout, searchForm } from './layout.js';
 import { outline, render } from './markdown.js';
@@ -29,10 +29,17 @@ function partOf(parts, path) {
 // File servers go by the extension, so the static site needs other names.
 export const staticName = (path) => path.replace(/README\.md$/, 'index.md').replace(/\.md$/, '.html');
 
+// What build.sh has generated for a page replaces the text after the page's marker.
+function withGenerated(root, path, source) {
+  const file = `${root}/.build/web/generated/${path}`;
+  if (!existsSync(file)) return source;
+  return Buffer.from(source.toString().split('<!-- generated')[0] + readFileSync(file, 'utf8'));
+}
+
 // Returns the files as [path, bytes]. root is the top of the source tree.
 export function manual(root, nameOf = (path) => path) {
   const docs = `${root}/docs`;
-  const read = (path) => readFileSync(`${docs}/${path}`);
+  const read = (path) => withGenerated(root, path, readFileSync(`${docs}/${path}`));
   const paths = filesBelow(docs);
   const linkFrom = (from) => (to) => posix.relative(`/${posix.dirname(from)}`, `/${nameOf(to)}`);
   const pages = new Map(
