@@ -17,6 +17,8 @@ static const struct wf_trait_row presentation[] = {
     {"requests non-requests", "id request_id revision dry_run", .traits = HIDDEN},
     {"requests non-requests", "manager", .traits = WF_TF_KEPT},
     {"User", "kind role shift_reminders no_low_urgency_fallback", .traits = WF_TF_KEPT},
+    {"User", "time_zone default_rules no_reports", .traits = WF_TF_PERSONAL},
+    {"Contact", "rules no_updates", .traits = WF_TF_PERSONAL},
     {"Service", "team stage checks", .traits = WF_TF_KEPT},
     {"Service", "former_names", .traits = WF_TF_KEPT | WF_TF_NOT_EXPORTED},
     {"Site", "renamed_groups", .traits = WF_TF_KEPT},
@@ -148,6 +150,14 @@ static struct wf_tf_type *add_type(struct wf_tf_catalog *c, const char *word,
     return t;
 }
 
+static void set_owner(struct wf_tf_catalog *c, struct wf_tf_type *t, const char *word,
+                      const char *attribute)
+{
+    g_autofree char *name = g_strconcat("watchfire_", word, NULL);
+    t->owner = wf_tf_find_type(c->resources, name);
+    t->owner_attribute = attribute;
+}
+
 static void add_list(struct wf_tf_catalog *c, const struct wf_section *s)
 {
     struct wf_tf_type *t = add_type(c, s->name, s->type, &wf_tf_list_driver, WF_TF_READ_ONLY);
@@ -201,6 +211,8 @@ static void add_secret(struct wf_tf_catalog *c, const struct wf_method *m)
         if (s->list_method &&
             strcmp(wf_method_find(c->methods, s->list_method)->service, m->service) == 0)
             t->section = s;
+    if (t->section)
+        set_owner(c, t, t->section->word, "name");
     // Beside a field "secret", the others select one of several secrets. Otherwise all are secret.
     unsigned others =
         wf_tf_find_attribute(t->attributes, "secret") ? WF_TF_REPLACES : WF_TF_SENSITIVE;
@@ -217,6 +229,7 @@ static void add_unnamed(struct wf_tf_catalog *c)
 
     struct wf_tf_type *t =
         add_type(c, "integration_key", &wf__routing_key__descriptor, &wf_tf_key_driver, 0);
+    set_owner(c, t, "service", "service");
     t->description = "The key with which a monitoring system sends alerts to a service.";
     add_attribute(c, &t->attributes, "secret",
                   WF_TF_SENSITIVE | WF_TF_KEPT | WF_TF_REPLACES | WF_TF_LOCAL,
@@ -224,6 +237,7 @@ static void add_unnamed(struct wf_tf_catalog *c)
                   "an import.");
 
     t = add_type(c, "contact_method", &wf__contact__descriptor, &wf_tf_contact_driver, 0);
+    set_owner(c, t, "user", "user");
     t->description = "A contact method. It receives pages once its user has confirmed it.";
 
     t = add_type(c, "login_email", &wf__set_login_email_request__descriptor,
@@ -256,6 +270,23 @@ static void add_provider(struct wf_tf_catalog *c)
                   "How long a request is retried, from 1s to 10m. Default: 1m.");
 }
 
+// Other types keep working when the credential that configured them is revoked.
+static void add_suspension(struct wf_tf_catalog *c, struct wf_tf_type *t)
+{
+    static const char *const prefixes[][2] = {
+        {"Provider", "provider/"},       {"Webhook", "webhook/"},
+        {"Stakeholder", "stakeholder/"}, {"PrimaryPager", "primary_pager/"},
+        {"ClusterSettings", "setting/"}, {"RoutingKey", ""}};
+    for (size_t i = 0; i < G_N_ELEMENTS(prefixes); i++)
+        if (strcmp(t->message->short_name, prefixes[i][0]) == 0)
+            t->grant_prefix = prefixes[i][1];
+    if (t->grant_prefix)
+        add_attribute(
+            c, &t->attributes, "suspended", WF_TF_READ_ONLY,
+            "The credential that configured it was revoked. The next apply takes ownership.")
+            ->shape = WF_TF_BOOL;
+}
+
 // The API's meaning of an empty value does not apply to an attribute that must not be empty.
 static void describe_required(struct wf_tf_catalog *c, const struct wf_tf_type *t)
 {
@@ -284,8 +315,10 @@ struct wf_tf_catalog *wf_tf_catalog_new(const struct wf_schema *schema)
     for (size_t i = 0; wf_method_at(c->methods, i); i++)
         if (sets_secret(wf_method_at(c->methods, i)))
             add_secret(c, wf_method_at(c->methods, i));
-    for (const struct wf_tf_type *t = c->resources; t; t = t->next)
+    for (struct wf_tf_type *t = c->resources; t; t = t->next) {
+        add_suspension(c, t);
         describe_required(c, t);
+    }
     return c;
 }
 

@@ -22,6 +22,8 @@ enum {
     // The ID of a resource whose deletion also deletes this one. It is unknown when that resource is
     // created again, and this one is then replaced.
     WF_TF_PARENT = 128,
+    // People set it for themselves. It is kept unless the configuration sets it, or stops setting it.
+    WF_TF_PERSONAL = 256,
 };
 
 enum wf_tf_shape { WF_TF_STRING, WF_TF_NUMBER, WF_TF_BOOL, WF_TF_OBJECT };
@@ -45,13 +47,12 @@ struct wf_tf_driver {
     // fields lists the names of the protobuf fields that have changed, and may be empty.
     json_t *(*update)(struct wf_tf_op *op, json_t *prior, json_t *planned, json_t *fields);
     void (*remove)(struct wf_tf_op *op, json_t *state);
+    void (*validate)(struct wf_tf_op *op, const json_t *config); // optional
     // Optional. Amends the plan of an update.
     void (*plan)(struct wf_tf_op *op, json_t *prior, json_t *planned);
     // The attributes in an import ID, such as "schedule/id". NULL: it cannot be imported.
     const char *import_id;
-    // Optional. Checks a planned deletion or replacement. By the time of the deletion, Terraform has
-    // already deleted the resources that depend on this one.
-    void (*plan_removal)(struct wf_tf_op *op, json_t *prior);
+    bool overwrites; // create() takes over a value that exists
 };
 
 struct wf_tf_type {
@@ -59,6 +60,9 @@ struct wf_tf_type {
     const ProtobufCMessageDescriptor *message;
     const struct wf_section *section; // for a secret, that of its owner; may be NULL
     const struct wf_method *setter;   // of a secret
+    const struct wf_tf_type *owner;   // its deletion also deletes this resource; may be NULL
+    const char *owner_attribute;      // has the owner's name
+    const char *grant_prefix;         // of its Grant's ID, if the cluster can suspend it
     const struct wf_tf_driver *driver;
     struct wf_tf_attribute *attributes;
     struct wf_tf_type *next;

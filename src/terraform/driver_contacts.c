@@ -44,7 +44,9 @@ static void require_addresses(struct wf_tf_op *op)
 {
     const json_t *caller = wf_tf_call(op, "AccessService/WhoAmI", json_object());
     if (strcmp(wf_tf_text(json_object_get(caller, "actor"), "role"), "viewer") == 0)
-        wf_tf_error(op, "", "A viewer cannot read other users' addresses. Use an admin's token.");
+        wf_tf_error(op, "",
+                    "A viewer cannot read other users' addresses. Use an admin's token, or plan "
+                    "with -refresh=false.");
 }
 
 static json_t *read_contact(struct wf_tf_op *op, json_t *state)
@@ -67,7 +69,8 @@ static json_t *edit_proposal(struct wf_tf_op *op, json_t *contact, bool remove)
     g_mutex_lock(&op->provider->proposals);
     const json_t *account = read_account(op, contact);
     json_t *confirmed = find_in(account, "contacts", contact), *list = wf_tf_keep(op, json_array());
-    json_array_extend(list, json_object_get(account, "proposed_contacts"));
+    if (!op->recorded) // a reviewer gets them without their addresses
+        json_array_extend(list, json_object_get(account, "proposed_contacts"));
     size_t position = position_in(list, contact);
     bool was_proposed = json_array_remove(list, position) == 0;
     if (!remove)
@@ -77,21 +80,6 @@ static json_t *edit_proposal(struct wf_tf_op *op, json_t *contact, bool remove)
                    json_pack("{sssO}", "user", wf_tf_text(contact, "user"), "contacts", list));
     g_mutex_unlock(&op->provider->proposals);
     return confirmed;
-}
-
-static json_t *create_contact(struct wf_tf_op *op, json_t *planned)
-{
-    json_t *contact = identified(wf_tf_canonical(op, planned));
-    if (edit_proposal(op, contact, false))
-        wf_tf_error(op, "address",
-                    "The user already has this contact method. Import it with the ID \"%s\".",
-                    wf_tf_text(contact, "id"));
-    if (op->failed)
-        return NULL;
-    wf_tf_warn(op, "A contact method is not confirmed yet",
-               "It receives no pages until its user confirms it. Send the links with `watchfire "
-               "user invite --pending`.");
-    return contact;
 }
 
 static json_t *update_contact(struct wf_tf_op *op, json_t *prior, json_t *planned, json_t *fields)
@@ -111,6 +99,28 @@ static json_t *update_contact(struct wf_tf_op *op, json_t *prior, json_t *planne
     return planned;
 }
 
+// A contact method that its user has confirmed is taken over, and gets the configured attributes.
+static json_t *create_contact(struct wf_tf_op *op, json_t *planned)
+{
+    json_t *contact = identified(wf_tf_canonical(op, planned));
+    json_t *confirmed = edit_proposal(op, contact, false), *fields = wf_tf_keep(op, json_array());
+    for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next) {
+        const json_t *value = json_object_get(planned, a->name);
+        if (a->field && !(a->flags & WF_TF_REPLACES) && value && !wf_tf_is_unknown(value))
+            json_array_append_new(fields, json_string(a->field->name));
+    }
+    if (confirmed)
+        update_contact(op, NULL, planned, fields);
+    if (op->failed)
+        return NULL;
+    if (confirmed)
+        return identified(confirmed);
+    wf_tf_warn(op, "A contact method is not confirmed yet",
+               "It receives no pages until its user confirms it. Send the links with `watchfire "
+               "user invite --pending`.");
+    return contact;
+}
+
 static void remove_contact(struct wf_tf_op *op, json_t *state)
 {
     const json_t *confirmed = edit_proposal(op, wf_tf_canonical(op, state), true);
@@ -119,20 +129,12 @@ static void remove_contact(struct wf_tf_op *op, json_t *state)
                             json_pack("{ss}", "contact_id", wf_tf_text(confirmed, "id")));
 }
 
-static void plan_contact_removal(struct wf_tf_op *op, json_t *prior)
-{
-    if (find_in(read_account(op, prior), "contacts", wf_tf_canonical(op, prior)))
-        wf_tf_warn(op, "This deletes a confirmed contact method",
-                   "Its user gets no more pages there, and a new address gets none until the user "
-                   "confirms it. Add the new contact method first, in a separate apply.");
-}
-
 const struct wf_tf_driver wf_tf_contact_driver = {.read = read_contact,
                                                   .create = create_contact,
                                                   .update = update_contact,
                                                   .remove = remove_contact,
                                                   .import_id = "user/channel/address",
-                                                  .plan_removal = plan_contact_removal};
+                                                  .overwrites = true};
 
 // --- login addresses ---
 
@@ -176,4 +178,5 @@ const struct wf_tf_driver wf_tf_login_email_driver = {.read = read_email,
                                                       .create = set_email,
                                                       .update = update_email,
                                                       .remove = remove_email,
-                                                      .import_id = "user"};
+                                                      .import_id = "user",
+                                                      .overwrites = true};

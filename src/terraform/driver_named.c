@@ -50,7 +50,7 @@ static json_t *update_named(struct wf_tf_op *op, json_t *prior, json_t *planned,
         stored = resource_in(op, wf_tf_call(op, method(op, "Update"),
                                             json_pack("{sOs{sO}}", op->type->section->word, planned,
                                                       "update_mask", "paths", fields)));
-    return stored ? stored : read_named(op, planned);
+    return stored || op->recorded ? stored : read_named(op, planned);
 }
 
 static void remove_named(struct wf_tf_op *op, json_t *state)
@@ -66,12 +66,8 @@ static void plan_named(struct wf_tf_op *op, json_t *prior, json_t *planned)
     if (wf_tf_flag(prior, "paused") && !wf_tf_flag(planned, "paused"))
         wf_tf_warn(op, "This resumes a paused monitor",
                    "If somebody paused it on purpose, add paused to lifecycle.ignore_changes.");
-    if (wf_tf_loses_secrets(op, prior, planned)) {
+    if (wf_tf_loses_secrets(op, prior, planned)) // replaces the secrets that refer to the ID
         json_object_set_new(planned, "id", wf_tf_unknown());
-        wf_tf_warn(op, "This deletes the resource's secrets, if it has any",
-                   "This apply restores the secrets that refer to the resource's id. Set the "
-                   "others again afterwards.");
-    }
 }
 
 const struct wf_tf_driver wf_tf_named_driver = {.read = read_named,
@@ -159,20 +155,6 @@ static void plan_service(struct wf_tf_op *op, json_t *prior, json_t *planned)
         wf_tf_warn(op, "This ends the service's maintenance",
                    "To keep it, add maintenance_starts_at and maintenance_ends_at to "
                    "lifecycle.ignore_changes.");
-    if (!wf_tf_flag(prior, "shadow") && wf_tf_flag(planned, "shadow"))
-        wf_tf_warn(op, "This puts a live service in shadow mode", "Its alerts will page nobody.");
-}
-
-static void plan_service_removal(struct wf_tf_op *op, json_t *prior)
-{
-    const char *name = wf_tf_text(prior, "name");
-    const json_t *open =
-        wf_tf_call_if_found(op, "AlertService/ListAlerts",
-                            json_pack("{sssbsi}", "service", name, "open", true, "page_size", 1));
-    if (json_array_size(json_object_get(open, "alerts")) > 0)
-        wf_tf_error(op, "",
-                    "Service %s has open alerts, so it cannot be deleted. Resolve them first.",
-                    name);
 }
 
 const struct wf_tf_driver wf_tf_service_driver = {.read = read_service,
@@ -180,8 +162,7 @@ const struct wf_tf_driver wf_tf_service_driver = {.read = read_service,
                                                   .update = update_service,
                                                   .remove = remove_named,
                                                   .plan = plan_service,
-                                                  .import_id = "name",
-                                                  .plan_removal = plan_service_removal};
+                                                  .import_id = "name"};
 
 // --- users, whom AccessService creates and removes ---
 
@@ -222,45 +203,41 @@ static json_t *create_user(struct wf_tf_op *op, json_t *planned)
 }
 
 // Without a successor, RevokeRole leaves the user's shifts empty and suspends what the user set up.
-static void require_no_duties(struct wf_tf_op *op, const char *name)
+const char *wf_tf_duty_of(struct wf_tf_op *op, const char *user)
 {
-    const json_t *effect = wf_tf_call(op, "AccessService/RevokeRole",
-                                      json_pack("{sssb}", "name", name, "dry_run", true));
+    const json_t *effect = wf_tf_try(op, "AccessService/RevokeRole",
+                                     json_pack("{sssb}", "name", user, "dry_run", true));
     const char *duty = json_string_value(json_array_get(json_object_get(effect, "left"), 0));
     const json_t *grant =
         json_array_get(json_object_get(json_object_get(effect, "orphans"), "grants"), 0);
-    if (duty || grant)
-        wf_tf_error(op, "successor",
-                    "User %s is still needed (%s). Set successor and apply, or run `watchfire user "
-                    "remove %s --successor USER`.",
-                    name, duty ? duty : wf_tf_text(grant, "id"), name);
+    if (!duty && !grant)
+        return effect ? NULL : op->last_error;
+    return wf_arena_printf(
+        &op->arena,
+        "User %s is still needed (%s). Set successor and apply, or run `watchfire user "
+        "remove %s --successor USER`.%s",
+        user, duty ? duty : wf_tf_text(grant, "id"), user,
+        duty ? wf_tf_advice(wf_reason_name(WF_WHY_STILL_USED)) : "");
 }
 
 static void remove_user(struct wf_tf_op *op, json_t *state)
 {
     if (!read_named(op, state))
         return;
-    if (!*wf_tf_text(state, "successor"))
-        require_no_duties(op, wf_tf_text(state, "name"));
+    const char *duty = op->recorded || *wf_tf_text(state, "successor")
+                           ? NULL
+                           : wf_tf_duty_of(op, wf_tf_text(state, "name"));
+    if (duty)
+        wf_tf_error(op, "", "%s", duty);
     for (bool more = true; more;)
         more = wf_tf_flag(wf_tf_call(op, "AccessService/RevokeRole", json_incref(state)), "more");
-}
-
-static void plan_user_removal(struct wf_tf_op *op, json_t *prior)
-{
-    if (!*wf_tf_text(prior, "successor"))
-        wf_tf_warn(op, "This removes a user without a successor",
-                   "If a schedule, policy or team keeps the user, the apply fails after it has "
-                   "deleted the user's managed contact methods. Set successor, or remove the user "
-                   "from those, in an earlier apply.");
 }
 
 const struct wf_tf_driver wf_tf_user_driver = {.read = read_named,
                                                .create = create_user,
                                                .update = update_user,
                                                .remove = remove_user,
-                                               .import_id = "name",
-                                               .plan_removal = plan_user_removal};
+                                               .import_id = "name"};
 
 // --- the cluster's settings, which always exist ---
 

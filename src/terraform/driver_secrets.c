@@ -8,6 +8,7 @@
 #include "pager/secret_loss.h"
 #include "proto/traits.h"
 #include "terraform/drivers.h"
+#include "terraform/suspension.h"
 
 enum { KEY_BYTES = 16 };
 
@@ -57,15 +58,15 @@ static json_t *move_key(struct wf_tf_op *op, json_t *prior, json_t *planned)
     return create_key(op, planned);
 }
 
-// If the service was only renamed, the key has followed it.
+// If the service was only renamed, the key has followed it. A plan cannot tell that yet.
 static json_t *update_key(struct wf_tf_op *op, json_t *prior, json_t *planned, json_t *fields)
 {
     json_t *paths = wf_tf_keep(op, json_array()), *key = wf_tf_keep(op, json_copy(planned));
     for (size_t i = 0; i < json_array_size(fields); i++)
         if (strcmp(json_string_value(json_array_get(fields, i)), "service") != 0)
             json_array_append(paths, json_array_get(fields, i));
-        else if (strcmp(wf_tf_text(read_key(op, prior), "service"),
-                        wf_tf_text(planned, "service")) != 0)
+        else if (!op->recorded && strcmp(wf_tf_text(read_key(op, prior), "service"),
+                                         wf_tf_text(planned, "service")) != 0)
             return move_key(op, prior, planned);
     wf_tf_set(key, "id", json_object_get(prior, "id"));
     if (json_array_size(paths) > 0)
@@ -80,13 +81,18 @@ static bool differs(const json_t *prior, const json_t *planned, const char *name
            strcmp(wf_tf_text(prior, name), wf_tf_text(planned, name)) != 0;
 }
 
-static void plan_key(struct wf_tf_op *op, json_t *prior, json_t *planned)
+// A dry run cannot try a key whose service is unknown, and Terraform deletes the working key first.
+static void validate_key(struct wf_tf_op *op, const json_t *config)
 {
-    // The cluster would refuse it only after Terraform has deleted the working key.
-    const char *secret = wf_tf_text(planned, "secret");
+    const char *secret = wf_tf_text(config, "secret");
     if (*secret && !wf_is_integration_key(secret))
         wf_tf_error(op, "secret", "Expected %d to %d letters, digits, \"-\" and \"_\".",
                     WF_INTEGRATION_KEY_MIN, WF_INTEGRATION_KEY_MAX);
+}
+
+static void plan_key(struct wf_tf_op *op, json_t *prior, json_t *planned)
+{
+    (void)op;
     if (differs(prior, planned, "service"))
         json_object_set_new(planned, "id", wf_tf_unknown());
 }
@@ -95,6 +101,7 @@ const struct wf_tf_driver wf_tf_key_driver = {.read = read_key,
                                               .create = create_key,
                                               .update = update_key,
                                               .remove = remove_key,
+                                              .validate = validate_key,
                                               .plan = plan_key,
                                               .import_id = "id"};
 
@@ -131,6 +138,8 @@ static bool is_stored(const ProtobufCMessageDescriptor *type, const json_t *owne
     const ProtobufCFieldDescriptor *f =
         protobuf_c_message_descriptor_get_field_by_name(type, "condition");
     const json_t *condition = json_object_get(owner, "condition");
+    if (type == &wf__provider__descriptor) // owner is the whole response
+        return !wf_tf_flag(owner, "no_secret");
     if (type == &wf__cluster_settings__descriptor)
         return wf_tf_flag(owner, "has_s3_secret");
     if (type == &wf__probe__descriptor)
@@ -150,12 +159,27 @@ static bool is_stored(const ProtobufCMessageDescriptor *type, const json_t *owne
            wf_tf_flag(condition, "has_secret");
 }
 
+// A revoked credential may have overwritten the secret, so it must be set again.
+static bool is_suspect(struct wf_tf_op *op, const char *name)
+{
+    const struct wf_tf_type *owner = op->type->owner;
+    if (owner->section->single)
+        return wf_tf_is_suspended(op, owner->grant_prefix, "s3_secret");
+    return (owner->grant_prefix && wf_tf_is_suspended(op, owner->grant_prefix, name)) ||
+           (owner->message == &wf__provider__descriptor && wf_tf_is_suspended(op, "secret/", name));
+}
+
 static json_t *read_secret(struct wf_tf_op *op, json_t *state)
 {
+    const char *name = wf_tf_text(state, "name");
     if (!op->type->section)
         return state;
-    const json_t *owner = wf_tf_named_driver.read(op, state);
-    return owner && is_stored(op->type->section->type, owner, state) ? state : NULL;
+    const ProtobufCMessageDescriptor *type = op->type->section->type;
+    const json_t *owner = type == &wf__provider__descriptor
+                              ? wf_tf_call_if_found(op, "ProviderService/GetProvider",
+                                                    json_pack("{ss}", "name", name))
+                              : wf_tf_named_driver.read(op, state);
+    return owner && is_stored(type, owner, state) && !is_suspect(op, name) ? state : NULL;
 }
 
 static json_t *set_secret(struct wf_tf_op *op, json_t *planned)
@@ -181,5 +205,8 @@ static void remove_secret(struct wf_tf_op *op, json_t *state)
     wf_tf_call_if_found(op, op->type->setter->path, request);
 }
 
-const struct wf_tf_driver wf_tf_secret_driver = {
-    .read = read_secret, .create = set_secret, .update = update_secret, .remove = remove_secret};
+const struct wf_tf_driver wf_tf_secret_driver = {.read = read_secret,
+                                                 .create = set_secret,
+                                                 .update = update_secret,
+                                                 .remove = remove_secret,
+                                                 .overwrites = true};

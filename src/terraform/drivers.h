@@ -15,6 +15,9 @@ extern const struct wf_tf_driver wf_tf_override_driver, wf_tf_on_call_driver;
 // driver_secrets.c
 extern const struct wf_tf_driver wf_tf_key_driver, wf_tf_secret_driver;
 
+// Returns why the user cannot be removed without a successor, or NULL.
+const char *wf_tf_duty_of(struct wf_tf_op *op, const char *user);
+
 // True if the cluster deletes the resource's secrets with this update.
 bool wf_tf_loses_secrets(struct wf_tf_op *op, json_t *prior, json_t *planned);
 

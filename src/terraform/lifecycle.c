@@ -5,6 +5,8 @@
 
 #include "pager/match/matcher_syntax.h"
 #include "pager/normalize.h"
+#include "terraform/removal.h"
+#include "terraform/suspension.h"
 
 // --- comparing ---
 
@@ -86,11 +88,32 @@ static void fill_zeros(struct wf_tf_op *op, const struct wf_tf_attribute *attrib
     }
 }
 
+// --- personal attributes ---
+
+// Returns the set of those that value omits.
+static json_t *omitted_personal(struct wf_tf_op *op, const json_t *value)
+{
+    json_t *names = wf_tf_keep(op, json_object());
+    for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next)
+        if (a->flags & WF_TF_PERSONAL && !json_object_get(value, a->name))
+            json_object_set_new(names, a->name, json_true());
+    return names;
+}
+
+// An apply with 0.3.0 cleared the omitted attributes, so those with a value were configured.
+static void infer_unmanaged(struct wf_tf_op *op, json_t *state)
+{
+    if (!op->unmanaged)
+        op->unmanaged = omitted_personal(op, wf_tf_canonical(op, state));
+}
+
 // --- planning ---
 
 void wf_tf_validate(struct wf_tf_op *op, json_t *config)
 {
     wf_tf_message(op, op->type->message, config);
+    if (op->type->driver->validate)
+        op->type->driver->validate(op, config);
     for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next) {
         const json_t *value = json_object_get(config, a->name);
         // The API would read an empty user as the caller, and an empty secret as its removal.
@@ -104,9 +127,11 @@ static json_t *plan_update(struct wf_tf_op *op, json_t *prior, json_t *config, j
 {
     json_t *planned = wf_tf_keep(op, json_copy(prior));
     const json_t *before = wf_tf_canonical(op, prior), *after = wf_tf_canonical(op, config);
+    infer_unmanaged(op, prior);
     for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next) {
         json_t *wanted = json_object_get(config, a->name);
-        if (a->flags & WF_TF_READ_ONLY || (!wanted && a->flags & WF_TF_KEPT))
+        bool kept = a->flags & WF_TF_KEPT || wf_tf_flag(op->unmanaged, a->name);
+        if (a->flags & WF_TF_READ_ONLY || (!wanted && kept))
             continue;
         bool same = !wf_tf_has_unknown(wanted) && same_attribute(a, before, after);
         // Terraform accepts the prior value instead of the configured one, unless it is null.
@@ -118,23 +143,19 @@ static json_t *plan_update(struct wf_tf_op *op, json_t *prior, json_t *config, j
     }
     if (op->type->driver->plan)
         op->type->driver->plan(op, prior, planned);
+    wf_tf_plan_resumption(op, config, planned);
     return planned;
 }
 
 json_t *wf_tf_plan(struct wf_tf_op *op, json_t *prior, json_t *config, json_t *replace)
 {
-    if (config)
-        wf_tf_validate(op, config);
-    if (prior) {
-        json_t *updated = config ? plan_update(op, prior, config, replace) : NULL;
-        if ((!config || json_array_size(replace) > 0) && op->type->driver->plan_removal)
-            op->type->driver->plan_removal(op, prior);
-        return updated;
-    }
     if (!config)
         return NULL;
-    json_t *planned = wf_tf_keep(op, json_copy(config));
-    for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next)
+    wf_tf_validate(op, config);
+    json_t *planned =
+        prior ? plan_update(op, prior, config, replace) : wf_tf_keep(op, json_copy(config));
+    op->unmanaged = omitted_personal(op, config);
+    for (const struct wf_tf_attribute *a = op->type->attributes; a && !prior; a = a->next)
         if (a->flags & (WF_TF_KEPT | WF_TF_READ_ONLY) && !json_object_get(config, a->name))
             json_object_set_new(planned, a->name, wf_tf_unknown());
     return planned;
@@ -159,7 +180,7 @@ json_t *wf_tf_apply(struct wf_tf_op *op, json_t *prior, json_t *planned)
     json_t *stored = NULL;
     if (!planned) {
         if (*wf_tf_text(prior, "id"))
-            driver->remove(op, prior);
+            wf_tf_remove(op, prior);
         return op->failed ? prior : NULL;
     }
     if (prior && driver->update)
@@ -168,7 +189,7 @@ json_t *wf_tf_apply(struct wf_tf_op *op, json_t *prior, json_t *planned)
         wf_tf_warn(op, "The resource has already ended",
                    "ends_at is in the past, so nothing was created in the cluster.");
     else if (!prior)
-        stored = driver->create(op, planned);
+        stored = wf_tf_create(op, planned);
     if (op->failed && (prior || !stored))
         return prior;
     for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next)
@@ -183,9 +204,11 @@ json_t *wf_tf_refresh(struct wf_tf_op *op, json_t *state)
 {
     if (!*wf_tf_text(state, "id")) // it had ended before it was created
         return state;
+    infer_unmanaged(op, state);
     json_t *stored = op->type->driver->read(op, state);
     if (!stored) // the cluster deletes what has ended, and that is no drift
         return op->failed || is_past(state, "ends_at") ? state : NULL;
+    wf_tf_read_suspension(op, stored);
     const json_t *before = wf_tf_canonical(op, state), *after = wf_tf_canonical(op, stored);
     for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next)
         if (!(a->flags & WF_TF_LOCAL) && !same_attribute(a, before, after))
@@ -212,6 +235,7 @@ json_t *wf_tf_import(struct wf_tf_op *op, const char *id)
     if (!stored && !op->failed)
         wf_tf_error(op, "", "There is no %s \"%s\". The import ID is its %s.", op->type->name, id,
                     format);
+    op->unmanaged = omitted_personal(op, NULL);
     fill_zeros(op, op->type->attributes, stored);
     return stored;
 }

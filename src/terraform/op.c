@@ -5,10 +5,12 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/hash.h"
 #include "base/text/value.h"
 #include "client/config.h"
 #include "client/watchfire.h"
 #include "code/contexts.h"
+#include "proto/previewable.h"
 
 enum { SEVERITY_ERROR = 1, SEVERITY_WARNING = 2 };
 // The cluster remembers a request ID for at least ten minutes, so retries are safe for that long.
@@ -51,7 +53,7 @@ static Tf__Diagnostic *diagnose(struct wf_tf_op *op, unsigned severity, const ch
     Tf__Diagnostic *d = wf_arena_message(&op->arena, &tf__diagnostic__descriptor);
     g_autofree char *valid = g_utf8_make_valid(detail, -1);
     d->severity = severity;
-    d->summary = summary;
+    d->summary = wf_arena_text(&op->arena, summary);
     d->detail = wf_arena_text(&op->arena, valid);
     op->diagnostics = wf_arena_grow(&op->arena, op->diagnostics, op->n_diagnostics++, d);
     return d;
@@ -80,6 +82,7 @@ void wf_tf_error(struct wf_tf_op *op, const char *field, const char *fmt, ...)
                             : "Watchfire request failed";
     diagnose(op, SEVERITY_ERROR, summary, detail)->path = a ? wf_tf_path(op, a->name) : NULL;
     op->failed = true;
+    op->last_error = wf_arena_text(&op->arena, detail);
 }
 
 void wf_tf_warn(struct wf_tf_op *op, const char *summary, const char *detail)
@@ -97,17 +100,23 @@ void *wf_tf_message(struct wf_tf_op *op, const ProtobufCMessageDescriptor *type,
     return m;
 }
 
+const char *wf_tf_advice(const char *reason)
+{
+    if (wf_reason_is(reason, WF_WHY_NAME_EXISTS))
+        return "\n\nTo manage the existing resource, add an import block.";
+    if (wf_reason_is(reason, WF_WHY_STILL_USED))
+        return "\n\nTerraform deletes before it updates, unless the deleted resource has "
+               "lifecycle.create_before_destroy. Without that, remove the references in an earlier "
+               "apply.";
+    return "";
+}
+
 static const char *advice_for(const struct wf_client_error *err)
 {
-    if (wf_reason_is(err->reason, WF_WHY_NAME_EXISTS))
-        return "\n\nTo manage the existing resource, add an import block.";
-    if (wf_reason_is(err->reason, WF_WHY_STILL_USED))
-        return "\n\nTerraform deletes before it updates. Change what uses this resource in one "
-               "apply, and remove it in the next.";
     if (err->code == WF_CLIENT_UNAVAILABLE || err->code == WF_CLIENT_DEADLINE_EXCEEDED)
         return "\n\nCheck the endpoints and `watchfire cluster status`. A change may still take "
                "effect.";
-    return "";
+    return wf_tf_advice(err->reason);
 }
 
 static void report_failure(struct wf_tf_op *op, const struct wf_client_error *err)
@@ -124,13 +133,6 @@ static void report_failure(struct wf_tf_op *op, const struct wf_client_error *er
 
 static void report_warnings(struct wf_tf_op *op, const json_t *response)
 {
-    const json_t *risks = json_object_get(response, "risks");
-    for (size_t i = 0; i < json_array_size(risks); i++)
-        wf_tf_warn(op, "Pages may not arrive", wf_tf_text(json_array_get(risks, i), "text"));
-    if (json_object_size(json_object_get(response, "orphans")) > 0)
-        wf_tf_warn(op, "Resources depend on this user's role",
-                   "Without a successor, they are suspended when the user loses it. See `watchfire "
-                   "doctor`.");
     if (*wf_tf_text(response, "near_limit"))
         wf_tf_warn(op, "Close to a limit", wf_tf_text(response, "near_limit"));
     if (json_object_size(json_object_get(response, "silenced")) > 0)
@@ -215,6 +217,17 @@ static struct wf_client *new_client(struct wf_tf_op *op)
     return client;
 }
 
+static json_t *record(struct wf_tf_op *op, const ProtobufCMessage *request)
+{
+    const struct wf_previewable *p = wf_previewable_request(request->descriptor);
+    struct wf_bytes packed = wf_arena_pack(&op->arena, request);
+    g_autofree char *hex = g_malloc(2 * packed.len + 1);
+    if (p)
+        json_array_append_new(op->recorded, json_pack("{ssss}", "method", p->method, "request",
+                                                      wf_hex(packed.data, packed.len, hex)));
+    return wf_tf_keep(op, json_object());
+}
+
 static json_t *call(struct wf_tf_op *op, const char *method, json_t *request, bool may_be_missing)
 {
     static _Thread_local struct wf_client *client; // lives as long as the process
@@ -225,10 +238,13 @@ static json_t *call(struct wf_tf_op *op, const char *method, json_t *request, bo
     const ProtobufCMessage *message = wf_tf_message(op, m->request, wf_tf_keep(op, request));
     if (op->failed || (!client && !(client = new_client(op))))
         return NULL;
+    if (op->recorded && !m->no_side_effects)
+        return record(op, message);
     struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
     json_t *result = NULL;
     int rc = wf_client_call(client, path, message, &response, NULL, &err);
+    op->last_code = rc;
     if (rc == WF_CLIENT_OK)
         result = wf_tf_from_message(response);
     else if (wf_reason_is(err.reason, WF_WHY_NOTHING_TO_CHANGE))
@@ -250,4 +266,16 @@ json_t *wf_tf_call(struct wf_tf_op *op, const char *method, json_t *request)
 json_t *wf_tf_call_if_found(struct wf_tf_op *op, const char *method, json_t *request)
 {
     return call(op, method, request, true);
+}
+
+json_t *wf_tf_try(struct wf_tf_op *op, const char *method, json_t *request)
+{
+    struct wf_tf_op attempt;
+    wf_tf_op_begin(&attempt, op->provider);
+    json_t *response = wf_tf_keep(op, json_incref(call(&attempt, method, request, false)));
+    op->last_code = attempt.last_code;
+    if (attempt.failed)
+        op->last_error = wf_arena_text(&op->arena, attempt.last_error);
+    wf_tf_op_end(&attempt);
+    return response;
 }

@@ -5,8 +5,12 @@
 
 #include "proto/fields.h"
 #include "proto/wire.h"
+#include "terraform/consequences.h"
 #include "terraform/lifecycle.h"
 #include "terraform/msgpack.h"
+#include "terraform/refusals.h"
+#include "terraform/removal.h"
+#include "terraform/suspension.h"
 
 #define SERVICE "/tfplugin6.Provider/"
 
@@ -29,6 +33,19 @@ static Tf__Value *encode(struct wf_tf_op *op, const json_t *object)
     v->msgpack =
         (ProtobufCBinaryData){bytes->len, wf_arena_copy(&op->arena, bytes->str, bytes->len)};
     return v;
+}
+
+static void decode_private(struct wf_tf_op *op, ProtobufCBinaryData bytes)
+{
+    op->unmanaged = wf_tf_keep(op, json_loadb((const char *)bytes.data, bytes.len, 0, NULL));
+}
+
+static ProtobufCBinaryData encode_private(struct wf_tf_op *op)
+{
+    size_t len = json_dumpb(op->unmanaged, NULL, 0, JSON_COMPACT);
+    char *text = wf_arena_alloc(&op->arena, len + 1);
+    return (ProtobufCBinaryData){json_dumpb(op->unmanaged, text, len, JSON_COMPACT),
+                                 (uint8_t *)text};
 }
 
 // --- schemas ---
@@ -119,13 +136,19 @@ static void upgrade(struct wf_tf_op *op, const void *request, void *response)
     if (!json_is_object(state))
         wf_tf_error(op, "",
                     "The resource's state is not a JSON object. Import the resource again.");
+    wf_tf_note_managed(op, state);
     ((Tf__StateResponse *)response)->state = encode(op, state);
 }
 
 static void refresh(struct wf_tf_op *op, const void *request, void *response)
 {
-    json_t *state = decode(op, ((const Tf__ValueRequest *)request)->value);
-    ((Tf__StateResponse *)response)->state = encode(op, wf_tf_refresh(op, state));
+    const Tf__ValueRequest *in = request;
+    Tf__StateResponse *out = response;
+    decode_private(op, in->private_state);
+    const json_t *state = wf_tf_refresh(op, decode(op, in->value));
+    out->state = encode(op, state);
+    if (state)
+        out->private_state = encode_private(op);
 }
 
 static void read_data(struct wf_tf_op *op, const void *request, void *response)
@@ -140,7 +163,15 @@ static void plan(struct wf_tf_op *op, const void *request, void *response)
     const Tf__ChangeRequest *in = request;
     Tf__PlanResponse *out = response;
     json_t *replace = wf_tf_keep(op, json_array());
-    out->state = encode(op, wf_tf_plan(op, decode(op, in->prior), decode(op, in->config), replace));
+    json_t *prior = decode(op, in->prior), *config = decode(op, in->config);
+    decode_private(op, in->private_state);
+    // Terraform plans a replacement again without the prior state, and every change during the apply.
+    bool repeated = (!prior && op->unmanaged) || op->provider->applying;
+    json_t *planned = wf_tf_plan(op, prior, config, replace);
+    if (!repeated)
+        wf_tf_show_consequences(op, prior, config, planned, json_array_size(replace) > 0);
+    out->state = encode(op, planned);
+    out->private_state = encode_private(op);
     for (size_t i = 0; i < json_array_size(replace); i++)
         out->replace = wf_arena_grow(&op->arena, out->replace, out->n_replace++,
                                      wf_tf_path(op, json_string_value(json_array_get(replace, i))));
@@ -150,8 +181,12 @@ static void apply(struct wf_tf_op *op, const void *request, void *response)
 {
     const Tf__ChangeRequest *in = request;
     json_t *prior = decode(op, in->prior), *planned = decode(op, in->planned);
-    ((Tf__ApplyResponse *)response)->state =
-        encode(op, op->failed ? prior : wf_tf_apply(op, prior, planned));
+    Tf__ApplyResponse *out = response;
+    op->provider->applying = true;
+    const json_t *state = op->failed ? prior : wf_tf_apply(op, prior, planned);
+    wf_tf_resume(op, prior, decode(op, in->config), state);
+    out->state = encode(op, state);
+    out->private_state = in->private_state;
 }
 
 static void import(struct wf_tf_op *op, const void *request, void *response)
@@ -163,6 +198,19 @@ static void import(struct wf_tf_op *op, const void *request, void *response)
     out->imported = wf_arena_message(&op->arena, &tf__imported__descriptor);
     out->imported->type_name = op->type->name;
     out->imported->state = encode(op, state);
+    out->imported->private_state = encode_private(op);
+}
+
+static void interrupt(struct wf_tf_op *op, const void *request, void *response)
+{
+    (void)request, (void)response;
+    op->provider->failed = true;
+}
+
+static void shut_down(struct wf_tf_op *op, const void *request, void *response)
+{
+    (void)request, (void)response;
+    wf_tf_finish_removals(op->provider);
 }
 
 #define MESSAGES(request, response) &tf__##request##__descriptor, &tf__##response##__descriptor
@@ -177,7 +225,8 @@ static const struct method {
     {SERVICE "ValidateProviderConfig", PROVIDER, MESSAGES(empty, empty), NULL},
     {SERVICE "ConfigureProvider", PROVIDER, MESSAGES(configure_request, check_response), configure},
     // Running calls finish, so that the state records their outcome.
-    {SERVICE "StopProvider", PROVIDER, MESSAGES(empty, empty), NULL},
+    {SERVICE "StopProvider", PROVIDER, MESSAGES(empty, empty), interrupt},
+    {WF_TF_SHUTDOWN, PROVIDER, MESSAGES(empty, empty), shut_down},
     {SERVICE "ValidateResourceConfig", RESOURCE, MESSAGES(value_request, check_response), validate},
     {SERVICE "UpgradeResourceState", RESOURCE, MESSAGES(upgrade_request, state_response), upgrade},
     {SERVICE "ReadResource", RESOURCE, MESSAGES(value_request, state_response), refresh},
@@ -222,7 +271,11 @@ int wf_tf_handle(struct wf_tf_provider *provider, const char *path, struct wf_by
             continue;
         struct wf_tf_op op;
         wf_tf_op_begin(&op, provider);
+        provider->last_request_us = g_get_monotonic_time();
         int rc = run(&op, &methods[i], request, response);
+        provider->last_request_us = g_get_monotonic_time();
+        if (op.failed)
+            provider->failed = true;
         wf_tf_op_end(&op);
         return rc;
     }

@@ -5,6 +5,8 @@
 
 #include "terraform/op.h"
 
+#define WF_TF_SHUTDOWN "/plugin.GRPCController/Shutdown"
+
 // Handles a packed request for a gRPC path, and appends the packed response. Returns a gRPC status.
 int wf_tf_handle(struct wf_tf_provider *provider, const char *path, struct wf_bytes request,
                  struct wf_buf *response);

@@ -21,11 +21,9 @@ static void print_rows(const struct wf_tf_attribute *list, const char *prefix)
     static const struct {
         unsigned flag;
         const char *text;
-    } notes[] = {{WF_TF_REQUIRED, "required"},
-                 {WF_TF_READ_ONLY, "read-only"},
-                 {WF_TF_KEPT, "kept"},
-                 {WF_TF_REPLACES, "replaces"},
-                 {WF_TF_SENSITIVE, "sensitive"}};
+    } notes[] = {{WF_TF_REQUIRED, "required"}, {WF_TF_READ_ONLY, "read-only"},
+                 {WF_TF_KEPT, "kept"},         {WF_TF_PERSONAL, "personal"},
+                 {WF_TF_REPLACES, "replaces"}, {WF_TF_SENSITIVE, "sensitive"}};
     for (const struct wf_tf_attribute *a = list; a; a = a->next) {
         printf("| `%s%s` | ", prefix, a->name);
         printf(a->list ? "list(%s)" : "%s", wf_tf_shape_name(a->shape));

@@ -14,7 +14,6 @@
 #include "tls/pinned.h"
 
 enum {
-    WORKERS = 10,                   // Terraform's default parallelism
     MESSAGE_MAX = 64 * 1024 * 1024, // Terraform's own limit
     CHUNK = 64 * 1024,
     PARENT_CHECK_MS = 1000,
@@ -95,21 +94,23 @@ static void respond(struct job *job)
         send_body(job->exchange, job);
 }
 
+static void stop(uv_timer_t *timer)
+{
+    uv_stop(timer->loop);
+}
+
 static void on_finished(uv_async_t *wake)
 {
     struct server *s = wake->data;
     for (struct job *job; (job = g_async_queue_try_pop(s->finished));) {
         job->busy = false;
+        if (strcmp(job->path, WF_TF_SHUTDOWN) == 0)
+            uv_timer_start(&s->timer, stop, SHUTDOWN_GRACE_MS, 0);
         if (job->exchange)
             respond(job);
         else
             free_job(job);
     }
-}
-
-static void stop(uv_timer_t *timer)
-{
-    uv_stop(timer->loop);
 }
 
 static void check_parent(uv_timer_t *timer)
@@ -144,13 +145,8 @@ static void on_end(struct wf_exchange *ex, void *user)
 {
     struct job *job = user;
     (void)ex;
-    if (strcmp(job->path, "/plugin.GRPCController/Shutdown") == 0) {
-        uv_timer_start(&job->server->timer, stop, SHUTDOWN_GRACE_MS, 0);
-        respond(job);
-    } else {
-        job->busy = true;
-        g_thread_pool_push(job->server->workers, job, NULL);
-    }
+    job->busy = true;
+    g_thread_pool_push(job->server->workers, job, NULL);
 }
 
 static void on_closed(struct wf_exchange *ex, void *user, int code)
@@ -185,7 +181,7 @@ int wf_tf_serve(struct wf_tf_provider *provider, const char *client_pem, struct 
                                                    .closed = on_closed};
     uv_loop_t *loop = uv_default_loop();
     s = (struct server){.provider = provider,
-                        .workers = g_thread_pool_new(work, &s, WORKERS, true, NULL),
+                        .workers = g_thread_pool_new(work, &s, WF_TF_PARALLELISM, true, NULL),
                         .finished = g_async_queue_new(),
                         .wake.data = &s,
                         .timer.data = &s,

@@ -66,7 +66,7 @@ def test_paging(tf: Workspace, cluster: Cluster, pager: Pager) -> None:
     check_says(tf.run("destroy", "-auto-approve", code=1), "has open alerts")
     check("watchfire_integration_key.prometheus" in tf.resources(), "the key is gone")
     pager.post("/v2/enqueue", dict(event, event_action="resolve"))
-    check_says(tf.run("plan", "-destroy"), "deletes a confirmed contact method", "without a successor")
+    check_says(tf.run("plan", "-destroy"), "can no longer be paged", "will stop working")
     step("the second plan is empty, also with other spellings")
     tf.write(GUIDE.replace('"5m"', '"300.0s", users = []').replace('"week"', '"WEEK"'))
     tf.check_empty_plan()

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Protects resources from the order in which Terraform deletes. Any thread; one apply per process.
+//
+// Terraform deletes a key, secret or contact method before its owner, and does not say whether the
+// owner is next. If the owner's deletion could be refused, theirs is postponed to the end of the apply.
+//
+// A renamed block is an unordered deletion and creation. Where both address the same value in the
+// cluster, the creation wins.
+#ifndef WF_TERRAFORM_REMOVAL_H
+#define WF_TERRAFORM_REMOVAL_H
+
+#include "terraform/op.h"
+
+// These wrap the driver's create() and remove().
+json_t *wf_tf_create(struct wf_tf_op *op, json_t *planned);
+void wf_tf_remove(struct wf_tf_op *op, json_t *state);
+
+// Carries out the postponed deletions. Terraform no longer listens, so errors only reach its log.
+void wf_tf_finish_removals(struct wf_tf_provider *provider);
+
+#endif
