@@ -44,6 +44,7 @@ struct deadline {
 static bool over(void *ctx)
 {
     const struct deadline *d = ctx;
+    wf_work_progress(); // a plan may run for longer than WF_HANG_SLOW
     return atomic_load_explicit(&d->job->stop, memory_order_relaxed) || wf_clock_mono_ns() >= d->at;
 }
 

@@ -8,8 +8,16 @@
 #define WF_TESTS_API_PREVIEW_RIG_H
 
 #include <glib.h>
+#include <string.h>
 
+#include "api/core/authorize.h"
+#include "api/core/context.h"
+#include "base/clock.h"
 #include "check.h"
+#include "notify/key.h"
+#include "proto/arena.h"
+#include "rpc/json.h"
+#include "state/core/reader.h"
 #include "watchfire/v1/preview.pb-c.h"
 #include "world_call.h"
 
@@ -21,34 +29,201 @@ struct preview_rig {
     struct wf_arena arena; // has all results, until the rig closes
     wf_unix_ms began;      // a full minute
     const char *token;     // of the requests; NULL: the admin ricardo's certificate
+    int first_uses;        // of tokens: the only commands that may be proposed during a dry run
     const char *answer;    // to the last request
 };
-extern struct preview_rig rig;
-
-int rig_open(void **state);
-void rig_open_at(int schema);
-int rig_close(void **state);
+static struct preview_rig rig;
 
 #define TEXT(...) wf_arena_printf(&rig.arena, __VA_ARGS__)
 
-// Return the response. request() returns NULL after an error, and must() fails the test.
-void *request(const char *method, const char *fields);
-void *must(const char *method, const char *fields);
+static inline const char *full_name(const char *method)
+{
+    return TEXT("%.*sService%s", (int)strcspn(method, "/"), method, strchr(method, '/'));
+}
+
+static inline const struct wf_method *method_of(const char *name)
+{
+    const char *path = TEXT("/watchfire.v1.%s", full_name(name));
+    const struct wf_method *m;
+
+    for (size_t i = 0; (m = wf_method_at(rig.w->methods, i)); i++)
+        if (strcmp(m->path, path) == 0)
+            return m;
+    fail_msg("there is no method %s", name);
+    return NULL;
+}
+
+static inline const char *object(const char *fields)
+{
+    return g_strdelimit(TEXT("{%s}", fields), "'", '"');
+}
+
+static inline void *parse(const ProtobufCMessageDescriptor *type, const char *json)
+{
+    ProtobufCMessage *m = NULL;
+    struct wf_err err;
+
+    if (wf_json_read(rig.w->schema, type, json, strlen(json), &rig.arena, &m, &err) != WF_OK)
+        fail_msg("%s: %s", err.msg, json);
+    return m;
+}
+
+static inline bool succeeds(const char *method, const char *fields)
+{
+    struct wf_exchange *ex = world_call(rig.w, full_name(method), rig.token, object(fields));
+
+    while (!ex->finished) {
+        g_usleep(1000);
+        world_step(rig.w);
+    }
+    bool ok = ex->status == 200;
+    rig.answer = TEXT("%s", fake_text(ex));
+    fake_close(ex, WF_OK);
+    return ok;
+}
+
+// Returns the response, or NULL after an error.
+static inline void *request(const char *method, const char *fields)
+{
+    return succeeds(method, fields) ? parse(method_of(method)->response, rig.answer) : NULL;
+}
+
+static inline void *must(const char *method, const char *fields)
+{
+    void *response = request(method, fields);
+
+    if (!response)
+        fail_msg("%s %.500s: %s", method, fields, rig.answer);
+    return response;
+}
+
+static inline const char *base64(const void *data, size_t len)
+{
+    g_autofree char *text = g_base64_encode(data, len);
+
+    return TEXT("%s", text);
+}
 
 // Returns a PreviewedCall as JSON.
-const char *call(const char *method, const char *fields);
-const char *base64(const void *data, size_t len);
-Wf__PreviewChangesResponse *preview(const char *fields);
-Wf__PreviewChangesResponse *preview_call(const char *method, const char *fields);
+static inline const char *call(const char *method, const char *fields)
+{
+    struct wf_bytes packed =
+        wf_arena_pack(&rig.arena, parse(method_of(method)->request, object(fields)));
 
-// So long after rig.began, as a timestamp and as a local time in UTC.
-const char *timestamp(int64_t ms);
-const char *local_time(int64_t ms);
+    return TEXT("{'method':'%s','request':'%s'}", full_name(method),
+                base64(packed.data, packed.len));
+}
+
+static inline Wf__PreviewChangesResponse *preview(const char *fields)
+{
+    unsigned proposed = rig.w->proposed;
+    uint64_t seq = wf_state_last_seq(rig.w->state);
+    Wf__PreviewChangesResponse *r = must("Preview/PreviewChanges", fields);
+
+    assert_int_equal(wf_state_last_seq(rig.w->state), seq);
+    rig.first_uses -= (int)(rig.w->proposed - proposed);
+    assert_true(rig.first_uses >= 0);
+    for (size_t i = 0; i < r->n_consequences; i++)
+        if (!*r->consequences[i]->description ||
+            (r->consequences[i]->kind != WF__CONSEQUENCE_KIND__RULES_CHANGED &&
+             strstr(r->consequences[i]->description, "affect")))
+            fail_msg("consequence %zu has no description of its own: %s", i, rig.answer);
+    return r;
+}
+
+static inline Wf__PreviewChangesResponse *preview_call(const char *method, const char *fields)
+{
+    return preview(TEXT("'asAdmin':true,'calls':[%s]", call(method, fields)));
+}
+
+// So long after rig.began.
+static inline const char *timestamp(int64_t ms)
+{
+    return wf_rfc3339(rig.began + ms, wf_arena_alloc(&rig.arena, WF_RFC3339_SIZE));
+}
+
+static inline const char *local_time(int64_t ms)
+{
+    return TEXT("%.16s", timestamp(ms));
+}
 
 // Adds a verified contact method, and returns its ID.
-const char *add_contact(const char *user, const char *channel, const char *address);
-const char *add_token(const char *owner, const char *role, const char *scopes);
+static inline const char *add_contact(const char *user, const char *channel, const char *address)
+{
+    const Wf__CreateContactResponse *r =
+        must("Contact/CreateContact",
+             TEXT("'contact':{'user':'%s','channel':'CHANNEL_%s','address':'%s'}", user, channel,
+                  address));
+    int code =
+        (int)wf_db_int(rig.w->api->reader->db, 0, "SELECT code FROM contacts ORDER BY id DESC", "");
+
+    must("Contact/VerifyContact", TEXT("'contactId':'%s','code':'%d'", r->contact->id, code));
+    return r->contact->id;
+}
+
+static inline const char *add_token(const char *owner, const char *role, const char *scopes)
+{
+    rig.token = NULL;
+    const Wf__CreateTokenResponse *r =
+        must("Access/CreateToken",
+             TEXT("'name':'t','owner':'%s','role':'ROLE_%s','scopes':[%s]", owner, role, scopes));
+    rig.first_uses++;
+    return r->secret;
+}
+
 // Sends an event that opens no alert. False if the integration key is refused.
-bool use_key(const char *secret);
+static inline bool use_key(const char *secret)
+{
+    uint8_t hash[WF_HASH_SIZE];
+
+    wf_token_hash(secret, hash);
+    const char *json =
+        object(TEXT("'caller':{'name':'fra-1','kind':'ACTOR_KIND_NODE'},'intake':{'keyHash':'%s',"
+                    "'items':[{'action':'INTAKE_ACTION_RESOLVE','signal':{'key':'a'}}]}",
+                    base64(hash, sizeof hash)));
+    return world_commit(rig.w, wf_arena_pack(&rig.arena, parse(&wf__command__descriptor, json))) ==
+           WF_OK;
+}
+
+static inline void rig_open_at(int schema)
+{
+    static const char *const responders[] = {"bo", "cy", "di"};
+    static struct wf_pager_key key;
+
+    rig = (struct preview_rig){.w = world_new_at(schema),
+                               .began = wf_clock_unix_ms() / 60000 * 60000};
+    wf_arena_init_sure(&rig.arena);
+    wf_pager_key_init(&key, (uint8_t[WF_HASH_SIZE]){1});
+    rig.w->api->o.pager_key = &key;
+    rig.w->hub.board.schema = schema;
+    must("Provider/CreateProvider",
+         "'provider':{'name':'push','channel':'CHANNEL_NTFY','url':'https://push.example.org'}");
+    must("Access/GrantRole", "'name':'vic','role':'ROLE_VIEWER'");
+    for (size_t i = 0; i < G_N_ELEMENTS(responders); i++) {
+        must("Access/GrantRole", TEXT("'name':'%s','role':'ROLE_RESPONDER'", responders[i]));
+        add_contact(responders[i], "NTFY", TEXT("topic-of-%s", responders[i]));
+    }
+    must("Schedule/CreateSchedule",
+         TEXT("'schedule':{'name':'ops','timeZone':'UTC','layers':[{'users':['bo','cy'],"
+              "'unit':'TURN_UNIT_WEEK','firstHandover':'%s'}]}",
+              local_time(-2 * DAY_MS)));
+    must("Policy/CreatePolicy", "'policy':{'name':'ops','steps':[{'schedules':['ops']}]}");
+    must("Service/CreateService", "'service':{'name':'shop','policy':'ops'}");
+}
+
+static inline int rig_open(void **state)
+{
+    (void)state;
+    rig_open_at(WF_SCHEMA_VERSION);
+    return 0;
+}
+
+static inline int rig_close(void **state)
+{
+    (void)state;
+    world_free(rig.w);
+    wf_arena_free(&rig.arena);
+    return 0;
+}
 
 #endif

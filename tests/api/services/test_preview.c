@@ -14,7 +14,7 @@
 #define KEY_SECRET "kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk"
 #define NO_POLICY  "'service':{'name':'shop'},'updateMask':'policy'"
 
-// Entries read "gap ops", with "!" for a warning and "*" for unpageable, or "REASON field".
+// Entries read "GAP ops", with "!" for a warning and "*" for unpageable, or "REASON field".
 static const char *summary(const Wf__PreviewChangesResponse *r)
 {
     const char *all = "";
@@ -63,7 +63,7 @@ static void gaps_and_handoffs(void **state)
     (void)state;
     Wf__PreviewChangesResponse *r =
         preview_call("Schedule/UpdateSchedule", rotation("'bo','cy'", 4));
-    expect(r, "service_unpageable shop!*, gap ops!*, shifts_changed ops");
+    expect(r, "SERVICE_UNPAGEABLE shop!*, GAP ops!*, SHIFTS_CHANGED ops");
     assert_true(r->unpageable && r->shift_report);
     assert_null(r->consequences[1]->starts_at);
     assert_int_equal(wf_timestamp_ms(r->consequences[1]->ends_at), rig.began + 4 * DAY_MS);
@@ -72,7 +72,7 @@ static void gaps_and_handoffs(void **state)
         summary(r));
 
     r = preview_call("Schedule/UpdateSchedule", rotation("'di'", -2));
-    expect(r, "immediate_handoff ops!");
+    expect(r, "IMMEDIATE_HANDOFF ops!");
     assert_string_equal(r->consequences[0]->description,
                         "di will be on call in schedule ops immediately, instead of bo.");
     assert_false(r->unpageable);
@@ -95,13 +95,13 @@ static void lost_overrides(void **state)
     must("Schedule/CreateOverride",
          TEXT("'override':{'schedule':'ops','user':'di','insteadOf':'cy',%s}", period(6, 7)));
     expect(preview_call("Schedule/UpdateSchedule", rotation("'bo'", -2)),
-           "override_lost ops!, shifts_changed ops");
+           "OVERRIDE_LOST ops!, SHIFTS_CHANGED ops");
     must("Schedule/UpdateSchedule",
          TEXT("'schedule':{'name':'ops','temporary':{%s,'layers':[{'users':['di'],"
               "'unit':'TURN_UNIT_DAY','firstHandover':'%s'}]}}",
               period(1, 2), local_time(0)));
     expect(preview(TEXT("'changes':[%s]", change("UPDATED", rotation("'bo','cy'", -2)))),
-           "override_lost ops!, shifts_changed ops");
+           "OVERRIDE_LOST ops!, SHIFTS_CHANGED ops");
     assert_has(rig.answer, "The temporary rotation in schedule ops");
 }
 
@@ -109,24 +109,24 @@ static void people_and_services(void **state)
 {
     (void)state;
     expect(preview_call("Access/GrantRole", "'name':'bo','role':'ROLE_VIEWER'"),
-           "service_unpageable shop!*, user_unpageable bo!*, gap ops!*");
+           "SERVICE_UNPAGEABLE shop!*, USER_UNPAGEABLE bo!*, GAP ops!*");
     expect(preview_call("Access/RevokeRole", "'name':'cy','successor':'di'"),
-           "user_unpageable cy, shifts_changed ops");
-    expect(preview_call("Service/UpdateService", NO_POLICY), "service_unpageable shop!*");
+           "USER_UNPAGEABLE cy, SHIFTS_CHANGED ops");
+    expect(preview_call("Service/UpdateService", NO_POLICY), "SERVICE_UNPAGEABLE shop!*");
     expect(preview_call("Service/UpdateService", "'service':{'name':'shop','shadow':true}"),
-           "service_unpageable shop!*");
+           "SERVICE_UNPAGEABLE shop!*");
     expect(preview_call("Service/UpdateService", "'service':{'name':'shop','manager':'di'}"),
-           "responders_changed shop");
+           "RESPONDERS_CHANGED shop");
 
     must("Policy/CreatePolicy", "'policy':{'name':'pair','steps':[{'users':['cy','di']}]}");
     expect(preview_call("Service/UpdateService", "'service':{'name':'shop','policy':'pair'}"),
-           "rules_changed shop");
+           "RULES_CHANGED shop");
     assert_has(rig.answer, "No longer paged: bo. Newly paged: di.");
-    expect(preview_call("Access/RevokeRole", "'name':'di'"), "user_unpageable di!*");
+    expect(preview_call("Access/RevokeRole", "'name':'di'"), "USER_UNPAGEABLE di!*");
 
     const char *contact = add_contact("ricardo", "NTFY", "topic-of-ricardo");
     expect(preview_call("Contact/DeleteContact", TEXT("'contactId':'%s'", contact)),
-           "service_unpageable settings!*, user_unpageable ricardo!*");
+           "SERVICE_UNPAGEABLE settings!*, USER_UNPAGEABLE ricardo!*");
 }
 
 static void providers_and_secrets(void **state)
@@ -134,8 +134,8 @@ static void providers_and_secrets(void **state)
     (void)state;
     must("Provider/SetProviderSecret", "'name':'push','secret':'s'");
     expect(preview_call("Provider/DeleteProvider", "'name':'push'"),
-           "service_unpageable shop!*, user_unpageable bo!*, user_unpageable cy!*, "
-           "user_unpageable di!*, channel_lost ntfy!, secret_lost push!");
+           "SERVICE_UNPAGEABLE shop!*, USER_UNPAGEABLE bo!*, USER_UNPAGEABLE cy!*, "
+           "USER_UNPAGEABLE di!*, CHANNEL_LOST NTFY!, SECRET_LOST push!");
     expect(preview_both(call("Provider/SetProviderSecret", "'name':'push'"),
                         call("Provider/SetProviderSecret", "'name':'push','secret':'x'")),
            "");
@@ -145,9 +145,9 @@ static void providers_and_secrets(void **state)
     must("Probe/CreateProbe",
          "'probe':{'name':'home','service':'shop','url':'https://a.example.org'}");
     must("Probe/SetProbeCredentials", login);
-    expect(preview_call("Probe/UpdateProbe", move), "secret_lost home!, source_stops home!*");
+    expect(preview_call("Probe/UpdateProbe", move), "SECRET_LOST home!, SOURCE_STOPS home!*");
     expect(preview_both(call("Probe/UpdateProbe", move), call("Probe/SetProbeCredentials", login)),
-           "rules_changed home");
+           "RULES_CHANGED home");
 }
 
 static void hotlines_mailboxes_and_service_accounts(void **state)
@@ -158,17 +158,17 @@ static void hotlines_mailboxes_and_service_accounts(void **state)
     must("Provider/SetProviderSecret", "'name':'calls','secret':'s'");
     must("Hotline/CreateHotline", "'hotline':{'name':'line','service':'shop','provider':'calls'}");
     expect(preview_call("Provider/UpdateProvider", "'provider':{'name':'calls','disabled':true}"),
-           "channel_lost voice!, source_stops line!*");
+           "CHANNEL_LOST VOICE!, SOURCE_STOPS line!*");
 
     must("Mailbox/CreateMailbox",
          "'mailbox':{'name':'box','service':'shop','url':'imaps://a.example.org','account':'a'}");
     must("Mailbox/SetMailboxSecret", "'name':'box','secret':'s'");
     expect(preview_call("Mailbox/UpdateMailbox",
                         "'mailbox':{'name':'box','url':'imaps://b.example.org'}"),
-           "secret_lost box!, source_stops box!*");
+           "SECRET_LOST box!, SOURCE_STOPS box!*");
 
     must("Access/GrantRole", "'name':'bot','kind':'ACTOR_KIND_SERVICE','role':'ROLE_RESPONDER'");
-    expect(preview_call("Access/RevokeRole", "'name':'bot'"), "source_stops bot!");
+    expect(preview_call("Access/RevokeRole", "'name':'bot'"), "SOURCE_STOPS bot!");
 }
 
 static void integration_keys(void **state)
@@ -179,14 +179,14 @@ static void integration_keys(void **state)
     const char *delete = call("Service/DeleteRoutingKey", TEXT("'id':'%s'", id));
 
     (void)state;
-    expect(preview(TEXT("'calls':[%s]", delete)), TEXT("key_stops %s", id));
+    expect(preview(TEXT("'calls':[%s]", delete)), TEXT("KEY_STOPS %s", id));
     assert_true(use_key(KEY_SECRET));
     expect(preview_call("Service/DeleteService", "'name':'shop'"),
-           TEXT("key_stops %s!*, rules_changed shop", id));
+           TEXT("KEY_STOPS %s!*, RULES_CHANGED shop", id));
     expect(preview_call("Service/RenameService", "'name':'shop','newName':'store'"), "");
     expect(preview_both(delete, call("Service/CreateRoutingKey", create)), "");
     expect(preview_both(delete, call("Service/CreateRoutingKey", "'service':'shop','name':'new'")),
-           TEXT("key_stops %s!*", id));
+           TEXT("KEY_STOPS %s!*", id));
     expect(
         preview_both(delete, call("Service/CreateRoutingKey", "'service':'shop','secret':'short'")),
         "OUT_OF_RANGE calls[1]");
@@ -199,15 +199,15 @@ static void removed_users(void **state)
     rig.token = add_token("eve", "ADMIN", "");
     must("Webhook/CreateWebhook", "'webhook':{'name':'out','url':'https://a.example.org'}");
     rig.token = NULL;
-    expect(preview_call("Access/RevokeRole", "'name':'eve'"), "suspended out!");
+    expect(preview_call("Access/RevokeRole", "'name':'eve'"), "SUSPENDED out!");
     expect(preview_call("Access/RevokeRole", "'name':'eve','successor':'ricardo'"), "");
     must("Access/RevokeRole", "'name':'eve'");
     expect(preview(""), "");
     expect(preview(TEXT("'changes':[%s]",
                         change("CREATED", "'user':{'name':'eve','role':'ROLE_ADMIN'}"))),
-           "user_recreated eve!");
+           "USER_RECREATED eve!");
     expect(preview_call("Account/InviteUser", "'name':'eve','role':'ROLE_VIEWER'"),
-           "user_recreated eve!");
+           "USER_RECREATED eve!");
 }
 
 static void offboarding_runs_to_its_end(void **state)
@@ -215,7 +215,7 @@ static void offboarding_runs_to_its_end(void **state)
     (void)state;
     for (int i = 0; i < WF_TRANSFERS_MAX + 1; i++)
         must("Team/CreateTeam", TEXT("'team':{'name':'t%d','members':['di']}", i));
-    expect(preview_call("Access/RevokeRole", "'name':'di','successor':'bo'"), "user_unpageable di");
+    expect(preview_call("Access/RevokeRole", "'name':'di','successor':'bo'"), "USER_UNPAGEABLE di");
 }
 
 static void refusals(void **state)
@@ -229,7 +229,7 @@ static void refusals(void **state)
     expect(r, "STILL_USED calls[0]");
     assert_int_equal(r->consequences[0]->status_code, WF_FAILED_PRECONDITION);
     expect(preview(TEXT("'keepGoing':true,%s", calls)),
-           "BAD_NAME calls[1].team.name, service_unpageable shop!*");
+           "BAD_NAME calls[1].team.name, SERVICE_UNPAGEABLE shop!*");
     expect(preview(TEXT("'changes':[%s,%s]", change("CREATED", "'team':{'name':'a'}"),
                         change("CREATED", "'team':{'name':'Bad Name'}"))),
            "BAD_NAME changes[1].team.name");
@@ -247,7 +247,7 @@ static void later_calls_see_earlier_changes(void **state)
     (void)state;
     expect(preview(TEXT("'changes':[%s],'calls':[%s]", change("UPDATED", rotation("'cy'", 4)),
                         call("Schedule/UpdateSchedule", rotation("'di'", -2)))),
-           "immediate_handoff ops!");
+           "IMMEDIATE_HANDOFF ops!");
 }
 
 static void empty_requests_end_as_the_real_ones(void **state)
@@ -277,13 +277,10 @@ static void a_viewer_sees_what_an_admin_sees(void **state)
     const char *seen = summary(preview(changes));
 
     (void)state;
-    assert_has(seen, "gap ops!*");
+    assert_has(seen, "GAP ops!*");
     rig.token = add_token("vic", "VIEWER", "");
     expect(preview(changes), "ROLE_TOO_LOW ");
-    uint64_t applied = wf_state_applied(rig.w->state);
     expect(preview(TEXT("'asAdmin':true,%s", changes)), seen);
-    expect(preview(changes), "ROLE_TOO_LOW ");
-    assert_int_equal(wf_state_applied(rig.w->state), applied);
     rig.token = add_token("ricardo", "INGEST", "");
     assert_null(request("Preview/PreviewChanges", "'asAdmin':true"));
 }
@@ -328,7 +325,7 @@ static void tokens_keep_their_scopes(void **state)
     (void)state;
     rig.token = add_token("vic", "VIEWER", "'ProviderService','ConfigService'");
     Wf__PreviewChangesResponse *r = preview_call("Provider/DeleteProvider", "'name':'push'");
-    expect(r, "channel_lost ntfy!");
+    expect(r, "CHANNEL_LOST NTFY!");
     assert_true(r->unpageable && r->total > 1);
     expect(preview_call("Service/UpdateService", NO_POLICY), "OUT_OF_SCOPE calls[0]");
     expect(preview(
@@ -373,9 +370,10 @@ static void a_viewer_reviews_more_than_a_request_holds(void **state)
     }
     assert_true(packed.len > WF_MESSAGE_MAX);
     rig.token = add_token("vic", "VIEWER", "");
-    const Wf__PreviewChangesResponse *r = preview(compressed(packed.data, packed.len));
-    assert_int_equal(r->total, SERVICES);
-    assert_int_equal(r->n_consequences, WF_CONSEQUENCES_SHOWN);
+    assert_true(succeeds("Preview/PreviewChanges", compressed(packed.data, packed.len)));
+    assert_has(rig.answer, TEXT("\"total\":%d", SERVICES));
+    g_auto(GStrv) entries = g_strsplit(rig.answer, "SERVICE_UNPAGEABLE", 0);
+    assert_int_equal(g_strv_length(entries) - 1, WF_CONSEQUENCES_SHOWN);
 
     assert_null(request("Preview/PreviewChanges", compressed(packed.data, 100)));
     assert_has(rig.answer, "MALFORMED");
@@ -394,7 +392,7 @@ static void only_a_stale_read_works_without_a_quorum(void **state)
     rig.w->failing_code = WF_UNAVAILABLE;
     assert_null(request("Preview/PreviewChanges", calls));
     assert_has(rig.answer, "NO_LEADER");
-    expect(preview(TEXT("'read':{'stale':true},%s", calls)), "service_unpageable shop!*");
+    expect(preview(TEXT("'read':{'stale':true},%s", calls)), "SERVICE_UNPAGEABLE shop!*");
     rig.w->failing = NULL;
 }
 

@@ -178,7 +178,7 @@ static bool apply(const char *method, const char *fields)
 // --- the oracle ---
 
 struct outcome {
-    const char *paged; // " bo cy"
+    const char *paged; // " bo+0 cy+300": who is paged after how many seconds
     const char *path;  // the names of the resources and people that decide this, between spaces
     bool plain;        // the service exists, and no route or silence applies
 };
@@ -227,9 +227,15 @@ static struct outcome simulate(const Wf__Service *service, int half_day, const c
         // The reason for a commander does not name the schedule.
         o.path =
             TEXT("%s%s %s ", o.path, p->user, strstr(p->why, "command") ? "ops second" : p->why);
-        if (!r->shadow && !p->unreachable && strstr(with_provider, TEXT(" %s ", p->user)))
-            o.paged = TEXT("%s %s", o.paged, p->user);
     }
+    for (int u = 0; u < USERS && !r->shadow; u++)
+        for (size_t i = 0; i < r->n_people; i++) {
+            const Wf__PagedPerson *p = r->people[i];
+            if (strcmp(p->user, users[u]) == 0 && !p->unreachable &&
+                strstr(with_provider, TEXT(" %s ", p->user)))
+                o.paged =
+                    TEXT("%s %s+%d", o.paged, p->user, (int)(p->paged_at->seconds - q.at->seconds));
+        }
     return o;
 }
 

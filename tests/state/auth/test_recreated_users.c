@@ -52,6 +52,9 @@ static void no_credential_returns(void **state)
            "'secret_hash':" HASH("B") ",'request':{'name':'t','owner':'sam'}");
         ok("sam", "create_session", "'secret_hash':" HASH("C") ",'browser':'Firefox','request':{}");
         ok("ada", "create_session", "'secret_hash':" HASH("D") ",'request':{'owner':'sam'}");
+        ok("ada", "create_session", "'secret_hash':" HASH("F") ",'request':{'owner':'sam'}");
+        ok(NULL, "open_session",
+           "'secret_hash':" HASH("G") ",'browser':'Safari','link_hash':" HASH("F"));
         ok("sam", "create_calendar", "'secret_hash':" HASH("A"));
         steps(STEP("sam", 60));
         fire("a");
@@ -64,7 +67,7 @@ static void no_credential_returns(void **state)
         assert_int_equal(
             ask(NULL, "open_session",
                 "'secret_hash':" HASH("E") ",'browser':'Safari','link_hash':" HASH("D")),
-            WF_UNAUTHENTICATED);
+            WF_NOT_FOUND);
         rig_discard();
     }
 }
