@@ -41,7 +41,7 @@ export const releasedUrls = (names) => ({
   '/actions': 'Alert on disk usage',
   '/drills': 'Director',
   '/drills/new': 'Start drill',
-  '/drills/INC-3': 'INC-3',
+  '/drills/INC-3': 'Cues played',
   ...resource('/stakeholders', 'company', 'company', 'Create stakeholder'),
   ...resource('/customers', 'alder', 'Alder Hotels', /Create .*customer/),
 
@@ -81,7 +81,7 @@ export const releasedUrls = (names) => ({
   ...resource('/maintenance', 'db', 'Database upgrade', 'Affected components'),
   '/reports': 'MTTA',
   '/reports?weeks=4&team=runtime': 'MTTA',
-  '/reports/alerts': 'Runtime API does not answer',
+  '/reports/alerts?figure=alerts': 'Runtime API does not answer',
   '/reports/hours': 'On-call hours',
 
   ...resource('/providers', 'push', 'push', 'Create provider'),

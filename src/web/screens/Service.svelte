@@ -114,8 +114,3 @@
     <Problem text="The form could not be loaded. Check your connection and reload." />
   {/await}
 {/if}
-
-<style>
-  .tabs { flex-wrap: wrap; row-gap: 0; }
-  @media (max-width: 47.99rem) { .tabs { justify-content: space-between; column-gap: .25rem; } }
-</style>

@@ -33,8 +33,9 @@
   let menu = $state<HTMLElement>(),
     button = $state.raw<DOMRect>();
 
-  // On a phone, the tabs scroll sideways.
+  // On a phone, the tabs scroll sideways. This runs again when further tabs appear.
   function reveal(tab: HTMLElement): void {
+    if (tabs.length < 2) return;
     tab.parentElement!.scrollLeft = tab.offsetLeft + (tab.offsetWidth - tab.parentElement!.offsetWidth) / 2;
   }
 </script>

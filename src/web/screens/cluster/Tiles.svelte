@@ -15,7 +15,7 @@
     if (!status.quorum) return ['Degraded', 'There is no quorum', 'fire'];
     if (!$findings.data) return ['Not checked', 'Waiting for the checks', 'dim'];
     const critical = $findings.data.groups.filter(({ severity }) => severity === DoctorSeverity.CRITICAL).length;
-    if (critical) return ['At risk', count(critical, 'critical finding'), 'fire'];
+    if (critical) return ['At risk', count(critical, 'critical problem'), 'fire'];
     const tests = servers.flatMap((server) => [...server.tests, ...server.urlTests]).filter(wasRun);
     if (!tests.length) return ['Not checked', 'No test alert was sent yet', 'dim'];
     const accepted = tests.filter(succeeded).length,
@@ -49,7 +49,7 @@
         : ['Not checked', 'Waiting for the checks', 'dim'];
     const newest = `${duration(Math.min(...ages))} ago`;
     return $findings.data?.groups.some(({ finding }) => finding?.check === DoctorCheck.BACKUPS)
-      ? [newest, 'Backups are unsafe: see the findings', 'warn']
+      ? [newest, 'Backups are unsafe: see the problems', 'warn']
       : [newest, `${ages.length} of ${count(servers.length, 'server')} backed up`];
   }
 
