@@ -46,6 +46,7 @@ static const struct convention {
     {"resources", "revision",
      "Changes with every update. Send it with an update to detect concurrent changes", true},
     {"resources", "updated_at", "When the resource was last changed", true},
+    {"requests", "revision", "If set, the request fails unless this is the current revision", true},
     {"requests", "dry_run", "Validate the request without changing anything", false},
     {"requests", "page_size", "Results per page", false},
     {"requests non-requests", "incident_id", "An incident's ID, such as \"INC-42\"", false},

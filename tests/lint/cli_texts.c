@@ -12,9 +12,13 @@
 // The commands that call these methods do more or less than the method does.
 static const char undescribed[] =
     "ApplyChanges CreateHolidayCalendar CreateRunbook CreateSchedule ExportLog GetContactCard "
-    "GetDebugInfo GetOverview GetPrompt InstallCertificate ListProbes OfferShift RecordOutreach "
+    "GetDebugInfo GetPrompt InstallCertificate ListProbes OfferShift RecordOutreach "
     "SetAutopilot SetCaStorage SetCommandRole UpdatePostmortem UpdateSettings UpdateTask "
     "UpdateVendorTicket";
+
+// These commands show more than their method returns. They open the reference, so they get a summary here.
+static const char *const narrower[][2] = {{"GetOverview", "Show health and open incidents"},
+                                          {"GetAlert", "Show an alert with its responders"}};
 
 // What makes sense only on a command line.
 #define SHELL_WORDS                                                                                \
@@ -101,7 +105,11 @@ static void print_method(const char *group, const struct wf_cli_command *c, GHas
                  !g_regex_match_simple(SHELL_WORDS, summary, 0, 0);
 
     printf("METHOD(\"%s\", \"%s\", \"%s\", ", group, c->service->short_name, c->method);
-    print_text(plain ? summary : "");
+    const char *text = plain ? summary : "";
+    for (size_t i = 0; i < G_N_ELEMENTS(narrower); i++)
+        if (g_str_equal(c->method, narrower[i][0]))
+            text = narrower[i][1];
+    print_text(text);
     for (const struct wf_cli_param *p = c->params; !c->presets && p && p->name; p++)
         if (p->field && !p->off)
             print_field(c, p, seen);
