@@ -247,7 +247,7 @@ void wf_gasp_hear(struct wf_gasp *g, const Wf__SpoolCommand *c)
     if (before == 0)
         wf_log(WF_LOG_WARN,
                "a member says that this node has missed a removal or a revocation. Until it has "
-               "caught up it may repeat pages: see \"A node that is behind\" in "
+               "caught up it may repeat pages: see \"A server that is behind\" in "
                "docs/operate/degraded-mode.md",
                NULL);
     for (size_t i = before; i < told->n; i++)

@@ -250,7 +250,7 @@ static void add_preview(json_t *plan, const struct wf_cli *cli, const Wf__Previe
         json_array_append_new(list, wf_cli_json_of(cli, &r->consequences[i]->base));
     json_object_set_new(plan, "consequences", list);
     json_object_set_new(plan, "unpageable", json_boolean(r->unpageable));
-    if (r->shift_report)
+    if (r->shift_report && protobuf_c_message_get_packed_size(&r->shift_report->base) > 0)
         json_object_set_new(plan, "shiftReport", wf_cli_json_of(cli, &r->shift_report->base));
 }
 
