@@ -248,7 +248,7 @@ static int judge(struct restore *r, const char *node, const struct wf_backup_pla
     return wf_fail_reason(
         err, WF_DATA_LOSS, WF_WHY_OTHER_STATE,
         "the log of %s from entry %" PRIu64 " on: it gave a different state there than here. That "
-                                            "server's state was damaged; or it ran "
+        "server's state was damaged; or it ran "
         "another version of watchfired, and a restore with that version can continue",
         node, theirs->index);
 }
