@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Disk writes, CPU and memory of three nodes that only run probes, and then an outage of all targets: see README.md."""
+"""Disk writes, CPU and memory of three nodes with little to do: see README.md."""
 import argparse
 import asyncio
 import collections
@@ -8,15 +8,19 @@ import concurrent.futures
 import os
 import pathlib
 import re
+import shutil
 import sys
 import threading
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-from harness import pages, procs, watchfire  # noqa: E402
+from harness import dovecot, modems, pages, procs, watchfire  # noqa: E402
 
 FLUSH_S = 600  # WF_TALLY_FLUSH_MS
 SERVICES, CONNECTIONS = 10, 16
+CHECKPOINT_S = 35  # by then, the state has been checkpointed
+ALERTS, ALERT_STEP_S = 12, 5
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
 class Target(asyncio.Protocol):
@@ -67,10 +71,11 @@ def await_verdicts(pager, verdict):
     return time.monotonic() - began
 
 
-def usage(cluster):
-    """Returns the mean node's bytes written and CPU seconds, by thread name and under "total"."""
+def usage(nodes):
+    """Returns the mean node's bytes written and CPU seconds, by thread name and under "total", which includes the
+    children that have exited."""
     written, cpu = collections.Counter(), collections.Counter()
-    for node in cluster.nodes:
+    for node in nodes:
         process = pathlib.Path("/proc/%d" % node.process.pid)
         for task in process, *process.glob("task/*"):
             try:
@@ -78,18 +83,24 @@ def usage(cluster):
             except OSError:  # the thread has ended, and still counts in the total
                 continue
             name = "total" if task == process else name.strip()
-            written[name] += int(re.search(r"\nwrite_bytes: (\d+)", io)[1]) / len(cluster.nodes)
-            ticks = sum(map(int, stat.rpartition(")")[2].split()[11:13]))
-            cpu[name] += ticks / os.sysconf("SC_CLK_TCK") / len(cluster.nodes)
+            written[name] += int(re.search(r"\nwrite_bytes: (\d+)", io)[1]) / len(nodes)
+            ticks = sum(map(int, stat.rpartition(")")[2].split()[11:15 if task == process else 13]))
+            cpu[name] += ticks / os.sysconf("SC_CLK_TCK") / len(nodes)
+    return written, cpu
+
+
+def usage_during(nodes, action):
+    before = usage(nodes)
+    action()
+    written, cpu = (now - then for now, then in zip(usage(nodes), before))
+    for name in sorted(written | cpu):
+        print("%-16s %9.0f kB written %6.2f s of CPU" % (name, written[name] / 1e3, cpu[name]), flush=True)
     return written, cpu
 
 
 def measure_idle(cluster, seconds):
-    before, requests = usage(cluster), Target.requests
-    time.sleep(seconds)
-    written, cpu = (now - then for now, then in zip(usage(cluster), before))
-    for name in sorted(written | cpu):
-        print("%-16s %9.0f kB written %6.2f s of CPU" % (name, written[name] / 1e3, cpu[name]), flush=True)
+    requests = Target.requests
+    written, cpu = usage_during(cluster.nodes, lambda: time.sleep(seconds))
     result = "cpu_percent=%.1f checks_per_s=%.1f" % (
         100 * cpu["total"] / seconds, (Target.requests - requests) / seconds)
     if seconds % FLUSH_S == 0:  # any other window would miss deferred writes
@@ -111,19 +122,80 @@ def measure_outage(pager, hang):
         max(node.process.memory_kib("VmHWM") for node in pager.cluster.nodes) / 1024)
 
 
+def start_with_modem_and_mailbox(cluster, mail):
+    """The leader has the modem, and also polls the mailbox."""
+    folder = pathlib.Path(cluster.folder)
+    programs, key = folder / "programs", folder / "pager.key"
+    programs.mkdir()
+    shutil.copy(ROOT / "deploy/gammu-modem", programs)
+    modem = modems.DummyModem(folder / "modem")
+    modem.receive("Carrier", "Welcome")
+    (programs / "modem.gammurc").write_text(modem.config)
+    key.touch(0o600)
+    key.write_text(os.urandom(32).hex())
+    for node in cluster.nodes:
+        with open(node.config, "a") as config:
+            config.write(f"pager: {{key_file: {key}, programs: {programs}, provider_ca: {mail.ca}}}\n")
+    cluster.start()
+    pager = pages.Pager(cluster)
+    for number in range(ALERTS):  # separate people, so that no page is rate-limited
+        pager.person(f"u{number}")
+        pager.service(number, (f"u{number}", 3600))
+    pager.call("ProviderService/CreateProvider", provider=dict(
+        name="modem", channel="CHANNEL_SMS", vendor="VENDOR_GAMMU", nodes=[cluster.leader().name]))
+    pager.call("MailboxService/CreateMailbox", mailbox=dict(
+        name="ups", url=mail.url, account="alerts", service="s0", every="10s"))
+    pager.call("MailboxService/SetMailboxSecret", name="ups", secret=dovecot.PASSWORD)
+    time.sleep(CHECKPOINT_S)
+    if "HEALTHY" not in str(mailbox := pager.call("MailboxService/GetMailbox", name="ups")):
+        sys.exit(f"the mailbox is not read: {mailbox}")
+    if not modem.is_empty():
+        sys.exit("the modem's inbox is not read")
+    return pager
+
+
+def handle_alerts(pager):
+    for number in range(ALERTS):
+        pager.fire(number)
+        time.sleep(ALERT_STEP_S)
+        if not (received := pager.pages(f"u{number}")):
+            sys.exit(f"u{number} was not paged")
+        for method in "AcknowledgeAlert", "ResolveAlert":
+            pager.call("AlertService/" + method, alertId=received[0]["alert"]["id"])
+            time.sleep(ALERT_STEP_S)
+    time.sleep(CHECKPOINT_S)
+
+
+def measure_office(cluster, seconds):
+    mail = dovecot.Dovecot()
+    try:
+        pager = start_with_modem_and_mailbox(cluster, mail)
+        print("the leader, idle:")
+        _, cpu = usage_during([cluster.leader()], lambda: time.sleep(seconds))
+        print(f"the mean node, during {ALERTS} alerts:")
+        written, _ = usage_during(cluster.nodes, lambda: handle_alerts(pager))
+    finally:
+        mail.stop()
+    return "cpu_percent=%.1f mb_per_alert=%.2f" % (100 * cpu["total"] / seconds, written["total"] / ALERTS / 1e6)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--probes", type=int, default=100)
     parser.add_argument("--seconds", type=int, default=FLUSH_S,
                         help="idle time; daily writes need a multiple of %d" % FLUSH_S)
     parser.add_argument("--hang", action="store_true", help="in the outage, targets time out instead of answering 503")
+    parser.add_argument("--office", action="store_true", help="a modem, a mailbox and a few alerts instead of probes")
     options = parser.parse_args()
     cluster = watchfire.Cluster(procs.directory("watchfire-idle."))
+    if options.office:
+        print(measure_office(cluster, options.seconds))
+        return
     cluster.start()
     pager = pages.Pager(cluster)
     create_probes(pager, options.probes)
     print("all probes are up after %.0f s" % await_verdicts(pager, "UP"), flush=True)
-    time.sleep(35)  # for the checkpoint of the setup's writes
+    time.sleep(CHECKPOINT_S)
     print(measure_idle(cluster, options.seconds), measure_outage(pager, options.hang))
 
 

@@ -15,7 +15,8 @@
 
 enum {
     PAUSE_MS = 3000,    // between polls
-    POLL_MS = 70000,    // above the script's own timeouts
+    WATCH_SECONDS = 30, // how long one poll may watch an empty inbox
+    POLL_MS = 85000,    // above that time and the script's own timeouts
     DELAYED_MS = 60000, // after such a gap, a reply may be older than the newest page
     FAILURES_SHOWN = 3, // in a row
 };
@@ -131,7 +132,11 @@ static void poll_inbox(struct wf_modem_inbox *inbox, const Wf__Provider *provide
     if (!courier || inbox->busy || inbox->wanted_at < inbox->next_poll)
         return;
     wf_arena_init_sure(&arena);
-    wf_gammu_receive(&l, inbox->stored, &e, &f); // the health check reports the same failure
+    // A reply counts as delayed until a poll has emptied the inbox, so that poll must end at once.
+    bool idle = !inbox->incomplete && !*inbox->stored &&
+                inbox->wanted_at + 1000 * WATCH_SECONDS + 5 * PAUSE_MS < inbox->prompt_until;
+    wf_gammu_receive(&l, inbox->stored, idle ? WATCH_SECONDS : 0, &e, &f);
+    // The health check reports a failure to start.
     inbox->busy += !f.outcome && wf_courier_send(courier, &e, POLL_MS, on_listed, inbox);
     wf_arena_free(&arena);
 }

@@ -84,12 +84,13 @@ const struct wf_carrier wf_carrier_gammu = {
     .checked = read_exit_code,
 };
 
-void wf_gammu_receive(const struct wf_letter *l, const char *stored, struct wf_dispatch *e,
-                      struct wf_fate *f)
+void wf_gammu_receive(const struct wf_letter *l, const char *stored, unsigned watch_seconds,
+                      struct wf_dispatch *e, struct wf_fate *f)
 {
     describe_run(l, "receive", e, f);
     e->env[1] = wf_arena_printf(l->arena, "WATCHFIRE_STORED=%s", stored);
     e->env[2] = wf_arena_printf(l->arena, "WATCHFIRE_SENDER=%s", l->provider->sender);
+    e->env[3] = wf_arena_printf(l->arena, "WATCHFIRE_WATCH_SECONDS=%u", watch_seconds);
 }
 
 int wf_gammu_inbox(struct wf_arena *a, struct wf_bytes output,

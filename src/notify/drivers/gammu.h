@@ -15,8 +15,8 @@ struct wf_modem_sms {
 
 // Describes a run that deletes the messages whose IDs are in `stored`, separated by spaces, and lists
 // the oldest others. Gives f an outcome if this node cannot run the script.
-void wf_gammu_receive(const struct wf_letter *l, const char *stored, struct wf_dispatch *e,
-                      struct wf_fate *f);
+void wf_gammu_receive(const struct wf_letter *l, const char *stored, unsigned watch_seconds,
+                      struct wf_dispatch *e, struct wf_fate *f);
 // Parses that run's output into the arena. Returns the number of messages, or -1 if it is invalid.
 int wf_gammu_inbox(struct wf_arena *a, struct wf_bytes output,
                    struct wf_modem_sms out[WF_MODEM_BATCH]);
