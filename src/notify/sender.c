@@ -265,7 +265,9 @@ static bool fly(struct job *j, const struct wf_dispatch *e, int64_t ms)
     }
     j->yields = false;
     j->started = uv_now(j->sender->o.loop);
-    j->trip = wf_courier_send(j->sender->courier, e, (unsigned)ms, on_back, j);
+    struct wf_dispatch request = *e;
+    request.ordered = j->lane->traffic >= WF_TRAFFIC_UPDATES;
+    j->trip = wf_courier_send(j->sender->courier, &request, (unsigned)ms, on_back, j);
     j->lane->flying += j->trip != NULL;
     return j->trip != NULL;
 }

@@ -3,10 +3,12 @@
 
 #include <poll.h>
 #include <string.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/limits.h"
 #include "check.h"
+#include "notify/flight.h"
 
 enum { LONG_MS = 600000 };
 
@@ -164,6 +166,57 @@ static void a_mail_server_that_hangs_holds_up_nothing(void **state)
     close(fd);
 }
 
+// Starts a process that sends a mail, and returns its connection just before DATA.
+static int begin_mail_in_child(bool ordered, pid_t *child)
+{
+    *child = fork();
+    assert_true(*child >= 0);
+    if (*child == 0) {
+        struct wf_dispatch e = {WF_DISPATCH_MAIL, smtp,        .body = "text\r\n",
+                                .from = "a@b",    .to = "c@d", .ordered = ordered};
+        struct wf_flight f = {0};
+        if (wf_flight_init(&f, &e, LONG_MS, NULL))
+            wf_flight_run(&f);
+        _exit(0);
+    }
+    int fd = accept(readable(server), NULL, NULL);
+    assert_int_equal(write(fd, "220 x\r\n", 7), 7);
+    answer(fd, "250 x\r\n");
+    answer(fd, "250 from\r\n");
+    answer(fd, "250 to\r\n");
+    return fd;
+}
+
+static void a_frozen_sender_abandons_only_ordered_mails(void **state)
+{
+    (void)state;
+    struct {
+        bool ordered, frozen, arrives;
+        pid_t child;
+        int fd;
+    } cases[] = {{.ordered = true, .frozen = true},
+                 {.ordered = true, .arrives = true},
+                 {.frozen = true, .arrives = true}};
+    for (size_t i = 0; i < 3; i++) {
+        cases[i].fd = begin_mail_in_child(cases[i].ordered, &cases[i].child);
+        if (cases[i].frozen)
+            kill(cases[i].child, SIGSTOP);
+    }
+    uv_sleep(5000);
+    unsigned wrong = 0;
+    for (size_t i = 0; i < 3; i++) {
+        char heard[16] = "";
+        kill(cases[i].child, SIGCONT);
+        answer(cases[i].fd, "354 go on\r\n");
+        bool arrived = read(cases[i].fd, heard, sizeof heard - 1) > 0 && strstr(heard, "text");
+        wrong |= (unsigned)(arrived != cases[i].arrives) << i;
+        kill(cases[i].child, SIGKILL);
+        waitpid(cases[i].child, NULL, 0);
+        close(cases[i].fd);
+    }
+    assert_int_equal(wrong, 0);
+}
+
 static void run(const char *shell, const char *script, unsigned ms)
 {
     start((struct wf_dispatch){WF_DISPATCH_PROGRAM, .argv = {shell, "-c", script}, .env = {"N=7"}},
@@ -217,6 +270,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(it_knows_whether_the_message_has_left, begin, end),
         cmocka_unit_test_setup_teardown(no_password_goes_without_tls, begin, end),
         cmocka_unit_test_setup_teardown(a_mail_server_that_hangs_holds_up_nothing, begin, end),
+        cmocka_unit_test_setup_teardown(a_frozen_sender_abandons_only_ordered_mails, begin, end),
         cmocka_unit_test_setup_teardown(a_program_gets_nothing_of_ours_and_is_ended, begin, end),
         cmocka_unit_test_setup_teardown(retry_after_and_a_proxys_407_are_read, begin, end),
     };
