@@ -343,7 +343,9 @@ static void guard_memory(struct wf_front *f)
         f->sheds_until = now + WF_SHED_MS;
         shed(f, half > WF_SHED_KEPT ? half : WF_SHED_KEPT);
         wf_heap_trim_now(&f->trim);
-    } else if (f->sheds_until != 0 && now >= f->sheds_until) {
+    } else if (now < f->sheds_until) {
+        wf_heap_trim_now(&f->trim); // connections that close later also leave free memory
+    } else if (f->sheds_until != 0) {
         wf_log(WF_LOG_INFO, "memory is no longer low", NULL);
         f->sheds_until = 0;
         shed(f, UINT_MAX);
