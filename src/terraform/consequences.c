@@ -72,7 +72,8 @@ static bool deserves_warning(const struct plan_check *k, const json_t *consequen
         if (!wf_tf_contains(json_object_get(consequence, "after"),
                             json_string_value(json_array_get(before, i))))
             return true;
-    return strcmp(wf_tf_text(consequence, "severity"), "notice") != 0;
+    return wf_tf_flag(consequence, "unpageable") ||
+           strcmp(wf_tf_text(consequence, "severity"), "notice") != 0;
 }
 
 static void judge_refusals(struct plan_check *k)
@@ -331,7 +332,8 @@ static void check(struct wf_tf_change *own)
     g_autoptr(GArray) refused = g_array_new(false, false, sizeof(struct refused_change));
     struct plan_check k = {.op = own->op, .own = own, .selected = selected, .refused = refused};
     gather();
-    while (run(&k))
+    // An apply plans again. Once it writes, its own changes would be refused as repeats.
+    while (run(&k) && !k.op->provider->applying)
         if (!becomes_review(&k) && !(needs_remedy(&k) && more_changes_arrive(k.op->provider))) {
             report(&k);
             break;

@@ -185,6 +185,8 @@ static void apply(struct wf_tf_op *op, const void *request, void *response)
     op->provider->applying = true;
     const json_t *state = op->failed ? prior : wf_tf_apply(op, prior, planned);
     wf_tf_resume(op, prior, decode(op, in->config), state);
+    if (op->failed || op->provider->failed)
+        wf_tf_cancel_removals(op);
     out->state = encode(op, state);
     out->private_state = in->private_state;
 }

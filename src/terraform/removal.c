@@ -16,6 +16,7 @@ static struct {
     GCond changed;
     json_t *created, *deleted; // sets of identities
     json_t *postponed;         // {type, state} by identity
+    json_t *keys;              // the deleted keys, in the same form
 } ledger;
 
 static void lock(void)
@@ -26,6 +27,7 @@ static void lock(void)
     ledger.created = json_object();
     ledger.deleted = json_object();
     ledger.postponed = json_object();
+    ledger.keys = json_object();
 }
 
 static void unlock(void)
@@ -65,22 +67,18 @@ static const char *identity_of(struct wf_tf_op *op, json_t *value)
 }
 
 // The cluster accepts a key's secret only once.
-static void make_way_for_key(struct wf_tf_op *op, const char *identity)
+static void wait_for_old_key(const char *identity)
 {
     static int64_t deadline;
     lock();
     wait_for(ledger.deleted, identity, &deadline);
-    json_t *old = json_object_get(json_object_get(ledger.postponed, identity), "state");
-    if (old)
-        op->type->driver->remove(op, old);
-    json_object_del(ledger.postponed, identity);
     unlock();
 }
 
 json_t *wf_tf_create(struct wf_tf_op *op, json_t *planned)
 {
     if (!op->recorded && is_key(op->type) && *wf_tf_text(planned, "secret"))
-        make_way_for_key(op, identity_of(op, planned));
+        wait_for_old_key(identity_of(op, planned));
     if (op->recorded || !op->type->driver->overwrites)
         return op->type->driver->create(op, planned);
     const char *identity = identity_of(op, planned);
@@ -92,7 +90,6 @@ json_t *wf_tf_create(struct wf_tf_op *op, json_t *planned)
     return stored;
 }
 
-// Uses cheap reads, because a destroy asks this for every key.
 static bool is_owner_in_use(struct wf_tf_op *op, const json_t *state)
 {
     const struct wf_tf_type *owner = op->type->owner;
@@ -102,12 +99,7 @@ static bool is_owner_in_use(struct wf_tf_op *op, const json_t *state)
     const json_t *used = wf_tf_try(
         op, "ConfigService/ListDependents",
         json_pack("{sssssi}", "kind", owner->section->word, "name", name, "page_size", 1));
-    const json_t *open =
-        !is_key(op->type)
-            ? NULL
-            : wf_tf_try(op, "AlertService/ListAlerts",
-                        json_pack("{sssbsi}", "service", name, "open", true, "page_size", 1));
-    return json_object_get(used, "dependents") || json_object_get(open, "alerts");
+    return json_object_get(used, "dependents") != NULL;
 }
 
 // False if the resource's own deletion would fail: Terraform must get that error.
@@ -123,16 +115,20 @@ static bool should_postpone(struct wf_tf_op *op, const json_t *state)
                : op->last_code == WF_UNIMPLEMENTED;
 }
 
+static json_t *entry_of(const struct wf_tf_op *op, const json_t *state)
+{
+    return json_pack("{ssso}", "type", op->type->name, "state", json_deep_copy(state));
+}
+
 static void postpone(struct wf_tf_op *op, const char *identity, const json_t *state)
 {
-    json_object_set_new(
-        ledger.postponed, identity,
-        json_pack("{ssso}", "type", op->type->name, "state", json_deep_copy(state)));
+    json_object_set_new(ledger.postponed, identity, entry_of(op, state));
     wf_tf_warn(
         op, "A deletion takes effect when the apply ends",
         wf_arena_printf(&op->arena,
-                        "%s \"%s\" belongs to %s %s, which may still be in use. If the apply "
-                        "fails, it can remain in the cluster without being in the state.",
+                        "%s \"%s\" belongs to %s %s, which may still be in use. It stays in the "
+                        "cluster if the apply fails or is interrupted, or if the cluster is "
+                        "unreachable when the apply ends.",
                         op->type->name, wf_tf_text(state, "id"), op->type->owner->section->word,
                         wf_tf_text(state, op->type->owner_attribute)));
 }
@@ -140,6 +136,30 @@ static void postpone(struct wf_tf_op *op, const char *identity, const json_t *st
 static const struct wf_tf_type *type_of(const struct wf_tf_provider *p, const json_t *entry)
 {
     return wf_tf_find_type(p->catalog->resources, wf_tf_text(entry, "type"));
+}
+
+static void restore_key(struct wf_tf_op *op, const json_t *entry)
+{
+    json_t *state = json_object_get(entry, "state");
+    struct wf_tf_op own;
+    wf_tf_op_begin(&own, op->provider);
+    own.type = type_of(op->provider, entry);
+    bool restored = *wf_tf_text(state, "secret") && own.type->driver->create(&own, state);
+    wf_tf_warn(op,
+               wf_arena_printf(&op->arena, "%s \"%s\" %s", own.type->name, wf_tf_text(state, "id"),
+                               restored ? "keeps working" : "no longer works for this service"),
+               restored ? "It was restored under a new ID, because its service stays. Terraform no "
+                          "longer manages it: see `watchfire key list`."
+                        : "It was deleted before its service, and cannot be restored.");
+    wf_tf_op_end(&own);
+}
+
+static bool belongs_to(const struct wf_tf_op *op, const json_t *entry, const json_t *owner)
+{
+    const struct wf_tf_type *t = type_of(op->provider, entry);
+    return t->owner == op->type &&
+           strcmp(wf_tf_text(json_object_get(entry, "state"), t->owner_attribute),
+                  wf_tf_text(owner, "name")) == 0;
 }
 
 // What belongs to a resource goes with it, or stays with it.
@@ -150,19 +170,14 @@ static void remove_owner(struct wf_tf_op *op, json_t *owner)
     void *next;
     op->type->driver->remove(op, owner);
     lock();
-    json_object_foreach_safe(ledger.postponed, next, identity, entry)
+    json_object_foreach_safe(op->failed ? ledger.keys : ledger.postponed, next, identity, entry)
     {
-        const struct wf_tf_type *t = type_of(op->provider, entry);
-        const json_t *state = json_object_get(entry, "state");
-        if (t->owner != op->type ||
-            strcmp(wf_tf_text(state, t->owner_attribute), wf_tf_text(owner, "name")) != 0)
+        if (!belongs_to(op, entry, owner))
             continue;
         if (op->failed)
-            wf_tf_warn(op,
-                       wf_arena_printf(&op->arena, "%s \"%s\" keeps working", t->name,
-                                       wf_tf_text(state, "id")),
-                       "Terraform no longer manages it. It will be deleted with its owner.");
-        json_object_del(ledger.postponed, identity);
+            restore_key(op, entry);
+        else
+            json_object_del(ledger.postponed, identity);
     }
     unlock();
 }
@@ -179,7 +194,7 @@ void wf_tf_remove(struct wf_tf_op *op, json_t *state)
         return;
     }
     const char *identity = identity_of(op, state);
-    bool later = op->type->owner && should_postpone(op, state);
+    bool later = op->type->owner && !is_key(op->type) && should_postpone(op, state);
     lock();
     if (op->type->driver->overwrites && !later)
         wait_for(ledger.created, identity, &deadline);
@@ -189,12 +204,36 @@ void wf_tf_remove(struct wf_tf_op *op, json_t *state)
         else
             op->type->driver->remove(op, state);
     }
+    if (is_key(op->type) && !op->failed)
+        json_object_set_new(ledger.keys, identity, entry_of(op, state));
     json_object_set_new(ledger.deleted, identity, json_true());
     unlock();
 }
 
-// After a failure, Terraform may have skipped the owner, which then needs its secrets and contact
-// methods. A key is deleted all the same, because it may have leaked.
+// After a failure, Terraform may skip the owner, which then needs its secrets and contact methods.
+void wf_tf_cancel_removals(struct wf_tf_op *op)
+{
+    const char *identity;
+    json_t *entry;
+    op->provider->failed = true;
+    lock();
+    json_object_foreach(ledger.postponed, identity, entry)
+    {
+        const struct wf_tf_type *t = type_of(op->provider, entry);
+        const json_t *state = json_object_get(entry, "state");
+        wf_tf_warn(op,
+                   wf_arena_printf(&op->arena, "%s \"%s\" was not deleted, and keeps working",
+                                   t->name, wf_tf_text(state, "id")),
+                   wf_arena_printf(
+                       &op->arena,
+                       "The apply has failed, and %s %s may still need it. Terraform no longer "
+                       "manages it: delete it with the CLI or the console, or delete its owner.",
+                       t->owner->section->word, wf_tf_text(state, t->owner_attribute)));
+    }
+    json_object_clear(ledger.postponed);
+    unlock();
+}
+
 void wf_tf_finish_removals(struct wf_tf_provider *provider)
 {
     const char *identity;
@@ -206,7 +245,7 @@ void wf_tf_finish_removals(struct wf_tf_provider *provider)
         struct wf_tf_op op;
         wf_tf_op_begin(&op, provider);
         op.type = type_of(provider, entry);
-        if (!provider->failed || is_key(op.type))
+        if (!provider->failed)
             op.type->driver->remove(&op, state);
         if (op.failed)
             fprintf(stderr, "[ERROR] cannot delete %s \"%s\": %s\n", op.type->name,

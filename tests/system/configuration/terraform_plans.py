@@ -92,6 +92,10 @@ def test_consequences(c: Company) -> None:
                 "heartbeat.late": dict(name="cron", service=ref("service.late"), every="1h")}
     check(not c.warnings(harmless, "-replace=watchfire_provider.us"), "a harmless plan has warnings")
 
+    step("new resources that cannot be paged have warnings")
+    check_says(c.warnings({"service.lost": dict(name="lost"), "user.dan": dict(name="dan"),
+                           "schedule.ops": rotation("bo", "cy", "dan")}), "lost will reach nobody", "cannot be paged")
+
     step("a viewer sees the same gap as an admin")
     gap = {"schedule.ops": rotation("bo", "cy", days=4)}
     seen = c.warnings(gap)
@@ -123,9 +127,20 @@ def test_refusals(c: Company) -> None:
     c.pager.call("ServiceService/DeleteRoutingKey", id=key["id"])
     c.apply({"integration_key.spare": dict(name="spare", service="shop")})
 
-    step("postponed deletions happen")
-    check_says(c.apply({}), "when the apply ends")
+    step("a key's deletion is never postponed")
+    check("when the apply ends" not in c.apply({}), "the key outlives its destruction")
     check([key["name"] for key in c.pager.all("ServiceService/ListRoutingKeys", "keys")] == ["monitor"], "a key stays")
+
+    step("postponed deletions happen, or an error names what stays")
+    old_phone = {"contact_method.old": dict(BASE["contact_method.cy"], address="old-phone")}
+    c.apply(old_phone)
+    check_says(c.apply({}), "when the apply ends")
+    check("old-phone" not in c.cli.ok("export"), "the contact method stays")
+    c.apply(old_phone)
+    c.run({"team.race": dict(name="race")}, "plan", "-out=saved")
+    c.cli.ok("team", "create", "race")
+    check_says(c.tf.run("apply", "saved", code=1), "was not deleted")
+    check("old-phone" in c.cli.ok("export"), "the warning is wrong")
 
 
 def test_secrets(c: Company) -> None:
