@@ -41,7 +41,7 @@ await withServer(async (server) => {
   await first.getByRole('radio', { name: /^Admin/ }).check();
   await submit(first, 'Save role');
   await goTo(maria, '/people');
-  await sees(maria, 'ricardo has on-call duties but is unreachable');
+  await sees(maria, 'ricardo has on-call duties but cannot be paged');
   await maria.getByLabel('Actions for ricardo').waitFor();
   await look(maria, 'people');
 

@@ -27,6 +27,7 @@ const TASKS = {
   'add time off': [[/^On-call$/, 'Add time off'], 'Cancel'],
   'create a schedule': [[/^On-call$/, /^Schedules$/, 'Create schedule'], 'Shift length'],
   'invite a colleague': [[/^On-call$/, /^People$/, 'Invite people'], 'Team (optional)'],
+  'invite from the settings': [[/^Settings$/, /^Access$/, 'Invite people'], 'Team (optional)'],
   'connect a monitoring tool': [[/^Services$/, 'Integrations', 'Add integration'], /^Monitoring tool$/],
   'monitor a website': [[/^Services$/, 'Monitors', 'Add monitor'], /^Probe$/],
   'schedule maintenance': [[/^Status page$/, /^Maintenance$/, 'Schedule maintenance'], 'Services to silence'],

@@ -105,7 +105,7 @@
     <div class="notice fire">
       <Icon name="mute" />
       <p>
-        <b><bdi>{nameOf(name)}</bdi> has on-call duties but is unreachable.</b> Pages skip them until they have a working
+        <b><bdi>{nameOf(name)}</bdi> has on-call duties but cannot be paged.</b> Pages skip them until they have a working
         contact method.
       </p>
       {#if name === me.name}<a class="button compact" href="/me?add=1">Add one</a>

@@ -22,6 +22,7 @@
     {#if enabled}<span class="badge ok">Enabled</span><button class="danger" onclick={() => (removing = true)}>
         Turn off
       </button>{/if}
+    <a class="button" href="/people?invite=1">Invite people</a>
   </PageHead>
   <Problem text={$settings.error} />
   {#if $settings.data}

@@ -3,7 +3,7 @@
 
 const NAMES: Record<string, string[] | undefined> = {
   '/': ['Now', 'Home', 'Problems', 'Paging readiness', 'Page someone'],
-  '/me': ['Me', 'Contact methods', 'Notification rules', 'API tokens', 'Sessions', 'Time zone', 'Log out'],
+  '/me': ['Me', 'Contact methods', 'Phone', 'Notification rules', 'API tokens', 'Sessions', 'Time zone', 'Log out'],
   '/alerts': ['Notification log', 'Ledger'],
   '/silences': ['Mute alerts', 'Maintenance windows'],
   '/incidents': ['Rooms', 'Sitreps', 'Status updates', 'Tasks', 'Vendor tickets'],
