@@ -11,10 +11,13 @@ REBOOT_SECONDS = 50
 
 def check_quiet():
     check(not c.messages, str([message["text"] for message in c.messages]))
-    check(not c.alerts(), str(c.alerts()))
+    check(len(c.alerts()) == alerts_of_setup, str(c.alerts()))
 
 
 c = NamedCluster(interval=10)
+# The public hostname leads to servers that have not joined yet, so a slow setup opens a low-urgency alert.
+alerts_of_setup = len(c.alerts())
+c.messages.clear()
 c.lead(c.servers[0])
 for server in c.servers:
     step(server.name + " reboots")
