@@ -45,6 +45,7 @@ static const struct wf_phrase phrases[] = {
     {"*", "{?kind=RESPONDERS_CHANGED}This changes the owner of {1}, who is paged when nobody acknowledges an alert." PEOPLE},
     {"*", "{?resource_kind=user}This changes how or when {1:user} is notified."},
     {"*", "{?added}The new {1} affects who is paged." PEOPLE},
+    {"*", "{?cause=DELETED}{?resource_kind=service}No alerts can be opened for {1} any more."},
     {"*", "{?cause=DELETED}Deleting {1} affects who is paged." PEOPLE},
     {"*", "The change of {1} can affect who is paged, or when." PEOPLE},
     {0}};

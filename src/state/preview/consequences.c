@@ -17,7 +17,7 @@ struct comparison {
     struct wf_op *op;
     const struct wf_survey *before, *after;
     const struct wf_surveyed *was, *is; // the item being compared; one of them may be NULL
-    GHashTable *losses;                 // of struct wf_period, by a pair of policies
+    GHashTable *losses;                 // of struct losses, by a pair of policies
     GPtrArray *found;
 };
 
@@ -51,21 +51,36 @@ static void set_period(struct comparison *c, Wf__Consequence *m, struct wf_perio
 // Says whether an item has somebody at a time, and lowers *until to when that may change.
 typedef bool covered_fn(const struct wf_surveyed *item, wf_unix_ms at, wf_unix_ms *until);
 
-// Returns the first period that only `was` covers, or {0}. Without `was`, any uncovered time counts.
-static struct wf_period first_loss(struct comparison *c, covered_fn *covered,
-                                   const struct wf_surveyed *was, const struct wf_surveyed *is,
-                                   wf_unix_ms end)
+// The first period, and the longest if the first would understate the loss.
+struct losses {
+    struct wf_period periods[2];
+    size_t n;
+};
+
+static wf_unix_ms length_of(struct wf_period p)
 {
-    struct wf_period lost = {0};
+    return p.until - p.from;
+}
+
+// Finds the periods that only `was` covers. Without `was`, any uncovered time counts.
+static struct losses find_losses(struct comparison *c, covered_fn *covered,
+                                 const struct wf_surveyed *was, const struct wf_surveyed *is,
+                                 wf_unix_ms end)
+{
+    struct wf_period first = {0}, longest = {0}, latest = {0};
 
     for (wf_unix_ms at = c->op->time, until; at < end; at = until) {
         until = end;
-        if ((!is || !covered(is, at, &until)) && (!was || covered(was, at, &until)))
-            lost = (struct wf_period){lost.until != 0 ? lost.from : at, until};
-        else if (lost.until != 0)
-            break;
+        if ((is && covered(is, at, &until)) || (was && !covered(was, at, &until)))
+            continue;
+        latest = (struct wf_period){latest.until == at ? latest.from : at, until};
+        if (first.until == 0 || first.from == latest.from)
+            first = latest;
+        if (length_of(latest) > length_of(longest))
+            longest = latest;
     }
-    return lost;
+    size_t n = length_of(longest) > 2 * length_of(first) ? 2 : first.until != 0;
+    return (struct losses){{first, longest}, n};
 }
 
 // --- rules ---
@@ -180,14 +195,14 @@ static bool has_on_call(const struct wf_surveyed *schedule, wf_unix_ms at, wf_un
 static void find_gap(struct comparison *c)
 {
     wf_unix_ms end = MIN(c->is->coverage->ends, c->was ? c->was->coverage->ends : INT64_MAX);
-    struct wf_period gap = first_loss(c, has_on_call, c->was, c->is, end);
+    struct losses gaps = find_losses(c, has_on_call, c->was, c->is, end);
 
-    if (gap.until == 0)
-        return;
-    bool warning = c->was || gap.until - gap.from > 7 * DAY_MS;
-    Wf__Consequence *m = add(c, KIND(GAP), warning);
-    m->unpageable = warning && c->is->in_use;
-    set_period(c, m, gap, end);
+    for (size_t i = 0; i < gaps.n; i++) {
+        bool warning = c->was || length_of(gaps.periods[i]) > 7 * DAY_MS;
+        Wf__Consequence *m = add(c, KIND(GAP), warning);
+        m->unpageable = warning && c->is->in_use;
+        set_period(c, m, gaps.periods[i], end);
+    }
 }
 
 static void add_shift_change(struct comparison *c, const Wf__ShiftChange *change)
@@ -402,19 +417,20 @@ static bool find_unpageable(struct comparison *c, struct destination from, struc
         ((!is || is->n_steps == 0) && strcmp(to.service, WF_OWNERS_SERVICE) == 0))
         return false;
     char *pair = wf_arena_printf(c->op->arena, "%s %s", was ? was->name : "", is ? is->name : "");
-    struct wf_period *lost = g_hash_table_lookup(c->losses, pair);
+    struct losses *lost = g_hash_table_lookup(c->losses, pair);
     if (!lost) {
         lost = wf_arena_alloc(c->op->arena, sizeof *lost);
-        *lost = first_loss(c, reaches_somebody, was, is, end);
+        *lost = find_losses(c, reaches_somebody, was, is, end);
         g_hash_table_insert(c->losses, pair, lost);
     }
-    if (lost->until == 0)
-        return false;
-    Wf__Consequence *m = add(c, KIND(SERVICE_UNPAGEABLE), !added);
-    m->cause = cause;
-    m->unpageable = true;
-    set_period(c, m, *lost, end);
-    return !is || (!m->starts_at && !m->ends_at);
+    // Without a policy, the description has no period, so one entry is enough.
+    for (size_t i = 0; i < lost->n && (is || i == 0); i++) {
+        Wf__Consequence *m = add(c, KIND(SERVICE_UNPAGEABLE), !added);
+        m->cause = cause;
+        m->unpageable = true;
+        set_period(c, m, lost->periods[i], end);
+    }
+    return lost->n > 0 && (!is || length_of(lost->periods[0]) == end - c->op->time);
 }
 
 // Reports a changed rule, with the people who get its alerts if their policy is another one.

@@ -78,6 +78,19 @@ static void gaps_and_handoffs(void **state)
     assert_false(r->unpageable);
 }
 
+static void a_short_gap_does_not_hide_a_long_one(void **state)
+{
+    (void)state;
+    must("Schedule/CreateOverride",
+         TEXT("'override':{'schedule':'ops','user':'di',%s}", period(1, 2)));
+    Wf__PreviewChangesResponse *r =
+        preview_call("Schedule/UpdateSchedule", rotation("'bo','cy'", 270));
+    assert_has(summary(r),
+               "SERVICE_UNPAGEABLE shop!*, SERVICE_UNPAGEABLE shop!*, GAP ops!*, GAP ops!*");
+    assert_int_equal(wf_timestamp_ms(r->consequences[2]->ends_at), rig.began + DAY_MS);
+    assert_int_equal(wf_timestamp_ms(r->consequences[3]->ends_at), rig.began + 270 * DAY_MS);
+}
+
 static void existing_problems_are_not_listed(void **state)
 {
     (void)state;
@@ -418,6 +431,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(gaps_and_handoffs),
+        TEST(a_short_gap_does_not_hide_a_long_one),
         TEST(existing_problems_are_not_listed),
         TEST(lost_overrides),
         TEST(people_and_services),

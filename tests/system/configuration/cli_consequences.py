@@ -10,7 +10,7 @@ import subprocess
 from lib import Cli, Cluster, check, step
 from harness import pages
 
-REFUSED, USAGE, NOT_FOUND, UNPAGEABLE = 1, 2, 4, 8
+REFUSED, USAGE, NOT_FOUND, DENIED, UNPAGEABLE = 1, 2, 4, 5, 8
 FILES = """users: [{name: bo}, {name: cy}]
 schedules: [{name: ops, time_zone: UTC, layers: [{users: [bo], unit: week, first_handover: '2026-01-05T09:00'}]}]
 policies: [{name: ops, steps: [{schedules: [ops]}]}]
@@ -49,6 +49,7 @@ def single_commands():
     run("provider disable hook --dry-run", out="can no longer be paged")
     check(json.loads(run("provider delete hook --dry-run --json"))["unpageable"], "no typed result")
     run(f"provider disable hook --dry-run {viewer}", out="can no longer be paged", err="as if an admin")
+    run(f"user set bo viewer --dry-run {viewer}", DENIED, err="Nobody will be on call")
     run("policy update ops --step cy --dry-run", out="will page cy")
     run("policy delete ops --dry-run", REFUSED, err="STILL_USED")
     run("service update nope --policy ops --dry-run", NOT_FOUND)

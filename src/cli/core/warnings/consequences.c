@@ -107,19 +107,29 @@ static int print_dry_run(struct wf_cli *cli, const Wf__PreviewChangesResponse *r
     return WF_CLI_DRY_RUN_DONE;
 }
 
-static int dry_run(struct wf_cli *cli, const ProtobufCMessage *request)
+// Only --dry-run goes on to try a change that the caller's role does not allow.
+static Wf__PreviewChangesResponse *preview_for_caller(struct wf_cli *cli,
+                                                      const ProtobufCMessage *request,
+                                                      unsigned timeout_ms,
+                                                      struct wf_client_error *err)
 {
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
-    Wf__PreviewChangesResponse *r = preview(cli, request, false, 0, &err);
+    Wf__PreviewChangesResponse *r = preview(cli, request, false, timeout_ms, err);
 
-    if (r && wf_cli_refusal_code(r) != WF_CLI_EXIT_OK &&
+    if (r && wf_cli_is_dry_run(cli) && wf_cli_refusal_code(r) != WF_CLI_EXIT_OK &&
         wf_reason_is(r->consequences[0]->refusal->reason, WF_WHY_ROLE_TOO_LOW)) {
         wf_cli_say(
             cli, "Warning: ",
             "your role does not allow this change, so it is checked as if an admin made it.");
         wf__preview_changes_response__free_unpacked(r, NULL);
-        r = preview(cli, request, true, 0, &err);
+        r = preview(cli, request, true, timeout_ms, err);
     }
+    return r;
+}
+
+static int dry_run(struct wf_cli *cli, const ProtobufCMessage *request)
+{
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    Wf__PreviewChangesResponse *r = preview_for_caller(cli, request, 0, &err);
     int code = r ? wf_cli_refusal_code(r) : wf_cli_report_call(cli, &err, NULL);
 
     for (size_t i = 0; r && i < r->n_consequences && r->consequences[i]->refusal; i++)
@@ -205,8 +215,8 @@ int wf_cli_review(struct wf_cli *cli, const ProtobufCMessage *request, const cha
     (void)fflush(cli->out);
     if (concern)
         wf_cli_put_clean(cli->err, "Warning: ", concern, cli->width_err);
-    Wf__PreviewChangesResponse *r =
-        preview(cli, request, false, timeout > 0 ? MIN(WAIT_MS, timeout / 2 + 1) : WAIT_MS, &err);
+    Wf__PreviewChangesResponse *r = preview_for_caller(
+        cli, request, timeout > 0 ? MIN(WAIT_MS, timeout / 2 + 1) : WAIT_MS, &err);
     bool warned = (r && announce(cli, r)) || concern;
     if (!r)
         announce_failure(cli, &err);
