@@ -26,6 +26,10 @@ add_test(NAME chaos.wan COMMAND /usr/bin/python3 ${PROJECT_SOURCE_DIR}/tests/cha
 set_tests_properties(chaos.wan PROPERTIES LABELS "chaos;real" TIMEOUT 180 RUN_SERIAL ON
   ENVIRONMENT "WF_BUILD=${PROJECT_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
 
+add_test(NAME chaos.company_judge COMMAND /usr/bin/python3 -B -m unittest company.test_judge
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(chaos.company_judge PROPERTIES LABELS unit TIMEOUT 60)
+
 # Short real runs with seeds of their own; chaos/README.md has the long ones.
 if(TARGET watchfired)
   foreach(name leader-kill region-dark one-way-cut loss pause all-kill power-cut-all fsync-eio udp-blocked paging no-quorum

@@ -24,6 +24,8 @@ LEAST_LEG_S = 30    # a shorter rest is added to the last leg
 AFTERWARDS_S = 3    # of ordinary work once everybody is served again
 SETTLE_S = 120
 TOPOLOGY = "five"
+COMPANY_TOPOLOGY = "flat:40:3"
+COMPANY_MAX_MINUTES = 720  # the mail server's certificate lasts a day
 OTHER = ("WF_OTHER_BUILD", "WF_OTHER_COMMIT")  # as membership.py asks for them
 
 
@@ -145,6 +147,11 @@ def run(options, folder):
     return verdict(options, legs, len(plan), interrupted, folder)
 
 
+def run_company(options, folder):
+    from company import runner  # gRPC must not be loaded before the fork
+    return runner.run(options, folder)
+
+
 def verdict(options, legs, planned, interrupted, folder):
     why = [text for one in legs for text in one.why] + ([interrupted] if interrupted else [])
     if legs:
@@ -189,9 +196,16 @@ def main():
     parser.add_argument("--minutes", type=float, required=True, help="of faults; checks come on top")
     parser.add_argument("--seed", type=int, default=random.SystemRandom().randrange(1 << 31),
                         help="of every choice made here; the moments themselves are the machine's")
-    parser.add_argument("--topology", default=TOPOLOGY, help="five (real round trips) or flat:RTT_MS:5")
-    parser.add_argument("--report", default="soak.html", help="%(default)s")
+    parser.add_argument("--topology", help="five (real round trips) or flat:RTT_MS:5; with --company, three or "
+                        "flat:RTT_MS:3")
+    parser.add_argument("--report", help="soak.html; with --company, soak.json")
+    parser.add_argument("--company", action="store_true",
+                        help="use every integration and channel on three nodes, and check what the receivers get")
     options = parser.parse_args()
+    options.topology = options.topology or (COMPANY_TOPOLOGY if options.company else TOPOLOGY)
+    options.report = options.report or ("soak.json" if options.company else "soak.html")
+    if options.company and options.minutes > COMPANY_MAX_MINUTES:
+        parser.error("--minutes: at most %d with --company" % COMPANY_MAX_MINUTES)
     if options.minutes <= 0:
         parser.error("--minutes: more than none")
     options.report = os.path.abspath(options.report)
@@ -199,7 +213,7 @@ def main():
     print("soak: %g minutes, seed %d, topology %s" % (
         options.minutes, options.seed, options.topology), flush=True)
     try:
-        return sandbox.inside(lambda folder: run(options, folder), "wf-soak.")
+        return sandbox.inside(lambda folder: (run_company if options.company else run)(options, folder), "wf-soak.")
     except sandbox.Unavailable as error:
         print("soak: cannot run here: %s" % error)
         return UNAVAILABLE

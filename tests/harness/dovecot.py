@@ -25,7 +25,7 @@ CONFIG = """
 base_dir = {home}/run
 state_dir = {home}/state
 log_path = /dev/stderr
-listen = 127.0.0.1
+listen = {listen}
 protocols = imap
 default_internal_user = nobody
 default_internal_group = nogroup
@@ -79,10 +79,12 @@ def unavailable() -> str:
 class Dovecot:
     """Has the accounts "alerts" and "oauth". `tokens` lists the valid access tokens."""
 
-    def __init__(self) -> None:
+    def __init__(self, *addresses: str) -> None:
+        """It listens on loopback and on these addresses."""
+        self.listen = ", ".join(["127.0.0.1", *addresses])
         self.home = pathlib.Path(procs.directory("wf-dovecot-"))
         authority = certs.Authority(str(self.home / "ca"))
-        self.ca, (self.cert, self.key) = authority.ca, authority.issue("mail")
+        self.ca, (self.cert, self.key) = authority.ca, authority.issue("mail", addresses=addresses)
         self.port, self.tls_port = procs.free_ports(2)
         self.url, self.starttls_url = f"imaps://localhost:{self.tls_port}", f"imap://127.0.0.1:{self.port}"
         oauth = microsoft365.TokenEndpoint()

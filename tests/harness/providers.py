@@ -189,7 +189,7 @@ class World:
     """faults[address] lists what happens to its next messages: "hang", an answer as (status, body), a function to call
     after the answer, or the status that polls get. cut_off has the names of nodes without a way out."""
 
-    def __init__(self, folder):
+    def __init__(self, folder, host="127.0.0.1"):
         authority = certs.Authority(os.path.join(folder, "outside"), days=30)  # for nodes whose clocks are ahead
         self.ca, self.programs = authority.ca, os.path.join(folder, "programs")
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -199,7 +199,7 @@ class World:
         self.limits = Limits()
         self.mattermost = {}  # the posts and users that its bot can read, by path
         self.probe_faults = {}  # what probes get, by provider
-        self.proxy = http.server.ThreadingHTTPServer(("127.0.0.1", 0), _Handler)
+        self.proxy = http.server.ThreadingHTTPServer((host, 0), _Handler)
         self.proxy.world = self
         self.proxy.socket.listen(128)
         threading.Thread(target=self.proxy.serve_forever, daemon=True).start()
@@ -214,7 +214,7 @@ class World:
             out.write(PROGRAM)
 
     def environment(self, node):
-        return ["env", "no_proxy=", "NO_PROXY=", "https_proxy=http://%s:x@127.0.0.1:%d" % (node, self.proxy.server_port)]
+        return ["env", "no_proxy=", "NO_PROXY=", "https_proxy=http://%s:x@%s:%d" % (node, *self.proxy.server_address)]
 
     def provider(self, channel, name):
         """(a Provider as JSON, its secret). The mail server's is called "email", the program's "exec"."""

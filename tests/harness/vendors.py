@@ -172,9 +172,9 @@ def buttons(fields):
 class Vendors(http.server.ThreadingHTTPServer):
     request_queue_size = 128
 
-    def __init__(self, world):
-        super().__init__(("127.0.0.1", 0), _Handler)
-        self.url = "http://127.0.0.1:%d/" % self.server_port
+    def __init__(self, world, host="127.0.0.1"):
+        super().__init__((host, 0), _Handler)
+        self.url = "http://%s:%d/" % self.server_address
         self.world, self.numbers, self.messages, self.transactions = world, itertools.count(1), {}, {}
         self.updates, self.toasts, self.poller, self.changed = [], {}, None, threading.Condition()
         self.bot_has_webhook = False
