@@ -15,6 +15,7 @@ from company.setup import POLL_S
 from company.worker import Worker
 from harness import switchboard
 
+CHANNEL_PAUSE_S = 150
 HEARTBEAT_S = 20
 METRIC_AFTER_S = 5
 
@@ -29,6 +30,7 @@ def page(w: Worker, service: str, address: str, source: str = "") -> None:
 
 def channel(w: Worker) -> None:
     page(w, w.name, setup.ADDRESSES[w.name])
+    w.sleep_until(w.company.now() + CHANNEL_PAUSE_S)
 
 
 def phone(w: Worker) -> None:
@@ -70,7 +72,7 @@ def alert_events(w: Worker) -> None:
     w.rest(w.name)
     w.send(w.name)
     for due in [w.expect(w.name), w.expect("/events", needs=needs(), stream="events"),
-                w.expect("#alerts", needs=needs(), within=ON_TIME_S + len(ACTIVITIES))]:  # one post a second
+                w.expect("#alerts", needs=needs())]:
         w.receive(due)
     w.send(w.name, firing=False)
     w.receive(w.expect("/events", suffix="/resolved", needs=needs(), stream="events"))

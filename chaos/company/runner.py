@@ -39,7 +39,7 @@ class Run:
     def wait_until(self, moment: float) -> None:
         c, journal = self.company, self.company.journal
         while (now := c.now()) < moment:
-            c.world.sleep(min(0.2, moment - now))
+            c.world.sleep(min(0.5, moment - now))
             c.outside.poll()
             if now >= journal.now + SAMPLE_S:
                 journal.now = now

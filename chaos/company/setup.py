@@ -94,9 +94,8 @@ class Company:
         outside = self.outside
         for rank, relay in enumerate(outside.relays):
             self.add_provider(relay.provider(f"relay{rank}", rank))
-        for channel in "ntfy", "pushover", "mattermost", "webhook", "exec", "bark":
+        for channel in "ntfy", "pushover", "slack", "mattermost", "webhook", "exec", "bark":
             self.add_provider(*outside.provider(channel, channel))
-        self.add_provider(*outside.provider("slack", "slack"), chatChannel="#alerts")
         for channel in "teams", "telegram", "discord", "google_chat", "matrix":
             self.add_provider(*outside.vendors.provider(channel, channel))
         for channel in PHONES:
@@ -161,6 +160,9 @@ class Company:
 
     def add_audiences(self) -> None:
         api, url = self.api, self.outside.web.url
+        # A channel for all services would overflow in a burst, and then only count its alerts.
+        api.create("Team", name="shop", chatChannel="#alerts")
+        api.call("ServiceService/UpdateService", service=dict(name="alert-events", team="shop"), updateMask="team")
         api.create("Stakeholder", name="company", emails=STAFF, chatProvider="mattermost", chatChannel="company")
         api.create("Webhook", name="tickets", url=url + "/tickets", events=["incident.sitrep"])
         api.create("Webhook", name="events", url=url + "/events", events=["alert.triggered", "alert.resolved"],

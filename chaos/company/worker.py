@@ -90,7 +90,7 @@ class Worker(threading.Thread):
             for arrival in self.outside.inboxes.get(due.to, []) + self.outside.inboxes.get(due.backup, []):
                 if arrival.marker == due.marker:
                     return arrival
-            time.sleep(0.5)
+            time.sleep(1)
         return None
 
     def respond(self, due: Due, action: str = "Acknowledge") -> None:
