@@ -89,8 +89,6 @@ jobs:
           name: logs-${{ inputs.cache }}-${{ github.run_attempt }}
           path: |
             .build/*.log
-            .build/soak.json
-            /var/tmp/wf-soak.*/watchfire/*.log
             .build/*/Testing/Temporary/*.log*
           include-hidden-files: true
           retention-days: 14
