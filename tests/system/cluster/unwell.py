@@ -43,11 +43,11 @@ with Cluster(5) as c:
     c.start_node(odd, ["env", "LD_PRELOAD=" + FAKETIME, "FAKETIME=+60.5", "FAKETIME_DONT_FAKE_MONOTONIC=1",
                        "FAKETIME_FORCE_MONOTONIC_FIX=0"])
     step("the digest is an alert, and the clock an event")
-    shown("The state of server %s differs" % odd.name, "alert", "list")
+    shown("The state of node %s differs" % odd.name, "alert", "list")
     shown("The clock of server %s is " % odd.name, "log", "show")
     step("the clock and a lost region are alerts")
     lost.process.kill()
     shown("Region %s is lost" % lost.region, "alert", "list")
-    shown("The clock of server", "alert", "list")
+    shown("The clock of node", "alert", "list")
     print(cli.ok("log", "show"), cli.ok("alert", "list"), sep="\n")
 print("ok")
