@@ -41,11 +41,15 @@ class Company:
 
     def __init__(self, tool: str, cluster: Cluster) -> None:
         self.cli, self.pager, self.tf = Cli(cluster), Pager(cluster), Workspace(tool, cluster).init()
+        self.cluster = cluster
         self.apply({})
         for user in "bo", "cy":
-            answer_to(cluster, cluster.nodes[0], cluster.user(user), "AccountService/ConfirmContacts",
-                      requestId=user, contacts=[dict(channel="CHANNEL_WEBHOOK", address=user)])
+            self.confirm(user, user)
         self.check_pages("bo", "first")
+
+    def confirm(self, user: str, *addresses: str) -> None:
+        answer_to(self.cluster, self.cluster.nodes[0], self.cluster.user(user), "AccountService/ConfirmContacts",
+                  requestId=addresses[0], contacts=[dict(channel="CHANNEL_WEBHOOK", address=a) for a in addresses])
 
     def run(self, changes: dict, *args: str, code: int = 0, token: str = "") -> str:
         resources, saved = {}, copy.copy(self.tf.env)
@@ -132,15 +136,16 @@ def test_refusals(c: Company) -> None:
     check([key["name"] for key in c.pager.all("ServiceService/ListRoutingKeys", "keys")] == ["monitor"], "a key stays")
 
     step("postponed deletions happen, or an error names what stays")
-    old_phone = {"contact_method.old": dict(BASE["contact_method.cy"], address="old-phone")}
-    c.apply(old_phone)
-    check_says(c.apply({}), "when the apply ends")
-    check("old-phone" not in c.cli.ok("export"), "the contact method stays")
-    c.apply(old_phone)
+    lost, old = ({"contact_method." + name: dict(BASE["contact_method.cy"], address=name + "-phone")}
+                 for name in ("lost", "old"))
+    c.apply(lost | old)
+    c.confirm("cy", "lost-phone", "old-phone")
+    check_says(c.apply(old), "when the apply ends")
+    check("lost-phone" not in c.cli.ok("contact", "list", "--user", "cy"), "the contact method stays")
     c.run({"team.race": dict(name="race")}, "plan", "-out=saved")
     c.cli.ok("team", "create", "race")
     check_says(c.tf.run("apply", "saved", code=1), "was not deleted")
-    check("old-phone" in c.cli.ok("export"), "the warning is wrong")
+    check("old-phone" in c.cli.ok("contact", "list", "--user", "cy"), "the warning is wrong")
 
 
 def test_secrets(c: Company) -> None:
