@@ -44,7 +44,7 @@ with Cluster(5) as c:
                        "FAKETIME_FORCE_MONOTONIC_FIX=0"])
     step("the digest is an alert, and the clock an event")
     shown("The state of node %s differs" % odd.name, "alert", "list")
-    shown("The clock of server %s is " % odd.name, "log", "show")
+    shown("The clock of node %s is " % odd.name, "log", "show")
     step("the clock and a lost region are alerts")
     lost.process.kill()
     shown("Region %s is lost" % lost.region, "alert", "list")
