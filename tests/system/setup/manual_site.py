@@ -24,7 +24,7 @@ def check_site(fetch, name_of):
     for path in "pictures/incident.png", "examples/dump-pager.sh":
         check(files["/docs/" + path] == (DOCS / path).read_bytes(), path + " differs from its source")
     for path in "reference/terraform-resources.md", "reference/terraform-data-sources.md":
-        check(b"watchfire_schedule" in files["/docs/" + name_of(path)], path + " lacks its generated part")
+        check("watchfire_schedule" in files["/docs/" + name_of(path)].ids, path + " lacks its generated part")
     step("%d files checked" % len(files))
 
 
