@@ -190,7 +190,7 @@ const char *gasped(int at, int node, const char *words)
     if (sent[n_seen].at != at || !strstr(text, id) || !strstr(text, words))
         fail_msg("at %d: %s", sent[n_seen].at, text);
     n_seen++;
-    snprintf(id, sizeof id, "%.*s", alt ? (int)strcspn(alt, " ,") : 0, alt ? alt : "");
+    snprintf(id, sizeof id, "%.*s", alt ? (int)strspn(alt, "ALT-0123456789") : 0, alt ? alt : "");
     return id;
 }
 
