@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/assert.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/oncall/shift_report.h"
@@ -26,6 +27,7 @@ static Wf__Consequence *add(struct comparison *c, Wf__ConsequenceKind kind, bool
     Wf__Consequence *m = WF_NEW(c->op->arena, Wf__Consequence, wf__consequence__init);
     const struct wf_surveyed *item = c->is ? c->is : c->was;
 
+    WF_ASSERT(item);
     m->kind = kind;
     m->severity = warning ? WF__CONSEQUENCE_SEVERITY__WARNING : WF__CONSEQUENCE_SEVERITY__NOTICE;
     m->resource_kind = item->kind;

@@ -25,7 +25,10 @@ export default [
   }),
   { path: '/monitors', load: () => import('../resources/probes'), title: 'Monitors' },
   ...resourceRoutes(paths.probe, () => import('../resources/probes'), { title: 'Probes', under: '/monitors' }),
-  ...resourceRoutes(paths.heartbeat, () => import('../resources/heartbeats'), { title: 'Heartbeats', under: '/monitors' }),
+  ...resourceRoutes(paths.heartbeat, () => import('../resources/heartbeats'), {
+    title: 'Heartbeats',
+    under: '/monitors',
+  }),
   ...resourceRoutes(paths.vital, () => import('../resources/healthMetrics'), {
     title: 'Health metrics',
     under: '/monitors',

@@ -217,7 +217,11 @@
   {#await import('./oncall/TimeOff.svelte') then { default: TimeOff }}<TimeOff {onclose} />{/await}
 {:else if dialog && board}
   {#await import('./oncall/ChangeShift.svelte') then { default: ChangeShift }}
-    <ChangeShift among={board.lanes.toSorted((a, b) => +hasNextShift(b) - +hasNextShift(a))} way={dialog === 'override' ? dialog : undefined} {onclose} />
+    <ChangeShift
+      among={board.lanes.toSorted((a, b) => +hasNextShift(b) - +hasNextShift(a))}
+      way={dialog === 'override' ? dialog : undefined}
+      {onclose}
+    />
   {:catch}
     <Problem text="The dialog could not be loaded. Check your connection and reload." />
   {/await}
