@@ -53,7 +53,8 @@ keys: [{name: imported, service: api, sha256: %s}]
     says("dependents", "service", "api", shows="prom of api, last used")
     cli.ok("alert", "resolve", "2")
     after = before.replace(": api", ": platform-api")
-    apply(after.split("keys:")[0], "--prune", "--dry-run", shows="imported of service api will stop working. It was never")
+    apply(after.split("keys:")[0], "--prune", "--dry-run",
+          shows="imported of service api will stop working. It was never")
 
     step("apply renames a service, and earlier files rename it back")
     send("open", "trigger")
