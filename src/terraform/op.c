@@ -221,7 +221,7 @@ static json_t *record(struct wf_tf_op *op, const ProtobufCMessage *request)
 {
     const struct wf_previewable *p = wf_previewable_request(request->descriptor);
     struct wf_bytes packed = wf_arena_pack(&op->arena, request);
-    g_autofree char *hex = g_malloc(2 * packed.len + 1);
+    char *hex = wf_arena_alloc(&op->arena, 2 * packed.len + 1);
     if (p)
         json_array_append_new(op->recorded, json_pack("{ssss}", "method", p->method, "request",
                                                       wf_hex(packed.data, packed.len, hex)));
