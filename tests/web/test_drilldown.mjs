@@ -119,7 +119,7 @@ async function alerts(page, server, call) {
     0,
   );
   await look(page, 'alert-handoff');
-  await page.getByRole('button', { name: 'Acknowledge', exact: true }).click();
+  await page.getByRole('button', { name: 'Stop paging', exact: true }).click();
 }
 
 async function reports(page, server) {

@@ -196,7 +196,9 @@ const paths = {};
 async function concurrentEdits({ page, call, field, press }) {
   for (const [list, noun, label = 'Name'] of kinds) {
     await goTo(page, `/${list}`);
-    paths[noun] = await page.locator(`tbody .name a[href^="/${list}/"]`).first().getAttribute('href');
+    const row = noun === 'checklist' ? '.board' : 'tbody .name'; // the lifecycle view lists the checklists
+    const link = page.locator(`${row} a[href^="/${list}/"]:not([href*="/new?"])`).first();
+    paths[noun] = await link.getAttribute('href');
     if (['services', 'integrations'].includes(list)) await look(page, list);
     await goTo(page, `${paths[noun]}/edit`);
     await field(label).fill(`My ${noun}`);
@@ -243,7 +245,7 @@ async function deletion({ page, call, press, remove }) {
     await call('AlertService/ResolveAlert', { alertId: id });
   for (const [list, noun] of kinds) {
     if (noun === 'service') await call('ServiceService/DeleteService', { name: 'db' });
-    await remove(paths[noun], noun, `No ${list} yet`);
+    await remove(paths[noun], noun, noun === 'checklist' ? 'Built-in checklist' : `No ${list} yet`);
   }
 }
 
