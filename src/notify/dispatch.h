@@ -24,6 +24,8 @@ struct wf_dispatch {
     bool no_tls;       // send a mail without STARTTLS
     bool capture;      // run the program even for a knock, and return its output as the body
     bool ordered;      // a mail that is abandoned if this process was frozen meanwhile
+    // A mail is abandoned if the server has not asked for its text after this time. 0: no limit.
+    unsigned transmit_within_ms;
     // For a mail, instead of a password: where to get an OAuth2 access token, and the form to post.
     const char *token_url, *token_form;
     const struct wf_oauth_secret *token_secret; // from which that form was made

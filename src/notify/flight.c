@@ -20,7 +20,9 @@ static bool is_over(void *flight)
 {
     struct wf_flight *f = flight;
     wf_work_progress();
-    return f->aborted || wf_clock_mono_ns() > f->deadline;
+    wf_mono_ns now = wf_clock_mono_ns();
+    return f->aborted || now > f->deadline ||
+           (f->transmit_deadline != 0 && !f->end.left && now > f->transmit_deadline);
 }
 
 // The last look before the message leaves.
@@ -159,6 +161,8 @@ static bool init_mail(struct wf_flight *f, const struct wf_dispatch *e, unsigned
 {
     f->oauth = e->token_url != NULL;
     f->ordered = e->ordered;
+    if (e->transmit_within_ms != 0)
+        f->transmit_deadline = f->began + (wf_mono_ns)e->transmit_within_ms * 1000000;
     long tls =
         !e->user && (e->no_tls || is_this_machine(e->url)) ? CURLUSESSL_NONE : CURLUSESSL_ALL;
     wf_buf_init(&f->bytes, strlen(e->body) + 1);

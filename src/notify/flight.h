@@ -24,6 +24,7 @@ struct wf_flight {
     char smtp_error[200];        // the start of its last error reply
     wf_mono_ns connect_deadline; // for its TCP connection
     wf_mono_ns began, deadline;
+    wf_mono_ns transmit_deadline; // applies until the message has left
     bool ordered, was_frozen;
     wf_mono_ns active_at;    // libcurl's latest callback for a mail
     struct curl_slist *list; // headers, or the recipient

@@ -72,6 +72,7 @@ struct job {
     bool bulk;    // see state/paging/failover/bulk.h
     bool yields;  // its request was called off to make room for a page
     bool deputy;  // another node has sent it, and may die before the receipt comes
+    bool pages;   // see wf_way_is_page()
     bool renewable, takes_keys, no_receipts;
     wf_unix_ms ends;
     unsigned timeout_ms;  // as in Attempt
@@ -254,9 +255,11 @@ static void on_back(void *job, const struct wf_dispatch_end *end)
 static bool fly(struct job *j, const struct wf_dispatch *e, int64_t ms)
 {
     enum { MOST_MS = WF_ATTEMPT_MS - WF_OUTCOME_MS };
+    struct wf_dispatch request = *e;
     ms = ms < MOST_MS ? ms : MOST_MS;
     if (j->renewable) {
-        ms = j->timeout_ms != 0 ? j->timeout_ms : WF_SMTP_TOTAL_MS;
+        request.transmit_within_ms = j->pages ? j->timeout_ms : 0;
+        ms = j->timeout_ms != 0 && !j->pages ? j->timeout_ms : WF_SMTP_TOTAL_MS;
         // An attempt that has waited has less time left before it needs its first renewal.
         int64_t spare = j->ends - wf_board_time(j->sender->o.port->board) - 2 * RENEW_MS;
         j->next = uv_now(j->sender->o.loop) + (uint64_t)(spare < 0          ? 0
@@ -265,7 +268,6 @@ static bool fly(struct job *j, const struct wf_dispatch *e, int64_t ms)
     }
     j->yields = false;
     j->started = uv_now(j->sender->o.loop);
-    struct wf_dispatch request = *e;
     request.ordered = j->lane->traffic >= WF_TRAFFIC_UPDATES;
     j->trip = wf_courier_send(j->sender->courier, &request, (unsigned)ms, on_back, j);
     j->lane->flying += j->trip != NULL;
@@ -550,6 +552,7 @@ static void take(struct job *j, uint64_t floor)
                  time_left(j) <= WF_ATTEMPT_MS - WF_OUTCOME_MS - DELAYED_MS;
     j->next = uv_now(o->o.loop) + CATCH_UP_MS;
     j->bulk = d->page->news || d->page->outbound;
+    j->pages = wf_way_is_page(d->page);
     j->timeout_ms = a->timeout_ms;
     j->deputy = a->outcome && strcmp(a->node, o->o.node) != 0;
     if (!j->carrier)

@@ -167,6 +167,11 @@ const char *wf_way_node(const Wf__Page *page, const Wf__Provider *provider,
     return best;
 }
 
+bool wf_way_is_page(const Wf__Page *page)
+{
+    return page->kind == WF__PAGE_KIND__ALERT || page->kind == WF__PAGE_KIND__CLUSTER;
+}
+
 bool wf_way_may_repeat(const Wf__Page *page)
 {
     for (size_t i = 0; i < page->n_attempts; i++)

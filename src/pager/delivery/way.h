@@ -52,6 +52,9 @@ const char *wf_way_node(const Wf__Page *page, const Wf__Provider *provider,
 // True if the provider has had a whole turn with this page.
 bool wf_way_spent(const Wf__Page *page, const char *provider);
 
+// True if the message pages somebody, unlike a notice, a test or an update.
+bool wf_way_is_page(const Wf__Page *page);
+
 // True if one of the page's attempts may have arrived.
 bool wf_way_may_repeat(const Wf__Page *page);
 

@@ -402,7 +402,8 @@ static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
         return;
     }
     bool cut_short = t->timeout_ms != 0 && t->ends_turn && !t->node_specific &&
-                     t->outcome < WF__OUTCOME__BUSY; // the provider may only be slow
+                     t->outcome < WF__OUTCOME__BUSY && // the provider may only be slow
+                     !wf_way_is_page(p);
     if (!t->overtaken && !cut_short)
         wf_condition_note(op, t->provider, t->detail);
     if (wf_way_spent(p, t->provider))
@@ -567,8 +568,7 @@ static void plan_retry(struct wf_op *op, const Wf__Page *p, Wf__Attempt *t,
 {
     enum { PAGE_WAIT_MAX_S = 60 }; // a provider often recovers long before the time that it names
     size_t senders = count_senders(op), refusals = 0;
-    bool pages = p->kind == WF__PAGE_KIND__ALERT || p->kind == WF__PAGE_KIND__CLUSTER;
-    int64_t most = pages ? PAGE_WAIT_MAX_S : WF_RETRY_AFTER_MAX_S;
+    int64_t most = wf_way_is_page(p) ? PAGE_WAIT_MAX_S : WF_RETRY_AFTER_MAX_S;
     int64_t seconds = c->retry_after_seconds < most ? c->retry_after_seconds : most;
 
     for (size_t i = 0; i < p->n_attempts; i++)

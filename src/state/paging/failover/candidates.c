@@ -82,7 +82,8 @@ uint32_t wf_request_timeout(struct wf_op *op, const Wf__Page *p)
     bool notice = p->kind == WF__PAGE_KIND__LOGIN || p->kind == WF__PAGE_KIND__REPORT ||
                   p->kind == WF__PAGE_KIND__REMINDER;
 
-    if (!wf_has_schema(op, WF_SCHEMA_5) || !(wf_is_bulk(p) || (email && notice)))
+    if (!wf_has_schema(op, WF_SCHEMA_5) ||
+        !(wf_is_bulk(p) || (email && (notice || wf_way_is_page(p)))))
         return 0;
     // The other providers may all be broken, so every third round waits for a slow one.
     bool patient = (p->round + 1) % PATIENT_ROUND == 0 || (p->outbound && p->outbound->test);

@@ -13,7 +13,8 @@ size_t wf_candidates(struct wf_op *op, const Wf__Page *p,
 // True if a provider other than the newest attempt's has not had its turn.
 bool wf_has_untried_provider(struct wf_op *op, const Wf__Page *p);
 // Returns Attempt.timeout_ms for the newest attempt. A request is cut short only if there is another
-// way to send the message, so a provider that is merely slow still delivers.
+// way to send the message, so a provider that is merely slow still delivers. For an email that pages
+// somebody, the limit ends when the mail server asks for the text, so that it causes no duplicate.
 uint32_t wf_request_timeout(struct wf_op *op, const Wf__Page *p);
 
 #endif
