@@ -38,15 +38,17 @@ def check(condition, text):
         sys.exit("FAILED: " + text)
 
 
-def wait_for(what, condition, seconds=20, pause=0.05):
-    end = time.monotonic() + seconds
+def wait_for(what, condition, seconds=20, pause=None):
+    """Without a pause, a long wait looks less often: many conditions start a process or a TLS handshake."""
+    began = time.monotonic()
+    end = began + seconds
     while True:
         result = condition()
         if result:
             return result
         if time.monotonic() > end:
             sys.exit("FAILED: waited %d s for %s" % (seconds, what))
-        time.sleep(pause)
+        time.sleep(min(max((time.monotonic() - began) / 5, 0.05), 0.5) if pause is None else pause)
 
 
 def npm_folder(name):
