@@ -188,7 +188,7 @@ def run_incident(c: Company, outage: Callable[[Company], contextlib.AbstractCont
         c.w.expect(all(update.accepted for update in updates), f"{name}: an update was refused despite a quorum")
         c.await_delivery()
     seconds = max(c.copies(updates[0], to)[0].at for to in STAFF) - updates[0].posted_at
-    c.w.figure(f"{name}: a sitrep reached ten addresses in {seconds:.1f} s")
+    c.w.figure(f"until a sitrep reached ten addresses: {outage.__name__}_s={seconds:.1f}")
     await_all_servers(c.w)
 
 

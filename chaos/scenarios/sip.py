@@ -77,7 +77,7 @@ def last_resort(w: Any) -> None:
     pager.fire(0, connection=pager.connect(survivor, pages.PATIENCE_S))
     phone.expect("INCOMING")
     seconds = time.monotonic() - alerted
-    w.figure("the phone rang %.1f s after the alert" % seconds)
+    w.figure("the phone rang: alert_to_ring_s=%.1f" % seconds)
     w.expect(seconds <= RINGS_WITHIN_S, "the phone rang only after %.1f s" % seconds)
     w.expect(not pager.pages(), "an HTTP provider was reached")
 

@@ -167,6 +167,9 @@ def main():
         table(bench, theirs)
     print()
     exact = [bench.check() for bench in benches]
+    for bench in benches:
+        print(bench.cluster.name, *("%s_%d=%.0f" % (kind.replace(" ", "_"), n, bench.rate(kind, n)) for kind, n in KINDS),
+              *("%s_ms=%.2f" % (kind, bench.latency_ms(kind)) for kind in ("write", "read")))
     print("ratio_writes_512=%.2f ratio_latency_1=%.2f ratio_reads_512=%.2f ratio_new_reads_512=%.2f" % (
         ours.rate("write", 512) / theirs.rate("write", 512),
         ours.latency_ms("write") / theirs.latency_ms("write"),

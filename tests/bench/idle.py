@@ -128,8 +128,8 @@ def start_with_modem_and_mailbox(cluster, mail):
     programs, key = folder / "programs", folder / "pager.key"
     programs.mkdir()
     shutil.copy(ROOT / "deploy/gammu-modem", programs)
-    modem = modems.DummyModem(folder / "modem")
-    modem.receive("Carrier", "Welcome")
+    modem = modems.AtModem(print)  # Gammu's dummy driver would spend 0.2 s on each look at an empty inbox
+    modem.receive("+15550001111", "Welcome")
     (programs / "modem.gammurc").write_text(modem.config)
     key.touch(0o600)
     key.write_text(os.urandom(32).hex())
@@ -149,7 +149,7 @@ def start_with_modem_and_mailbox(cluster, mail):
     time.sleep(CHECKPOINT_S)
     if "HEALTHY" not in str(mailbox := pager.call("MailboxService/GetMailbox", name="ups")):
         sys.exit(f"the mailbox is not read: {mailbox}")
-    if not modem.is_empty():
+    if modem.inbox:
         sys.exit("the modem's inbox is not read")
     return pager
 

@@ -163,6 +163,8 @@ def main():
     we = three.measure_and_stop("alerts, three nodes")
     they = accepted("alerts", folder, "http://%s/api/v2/alerts" % manager, THEIRS, {"alertmanager": its_process})
     p50, p99 = SERVICES // 2, SERVICES * 99 // 100 - 1
+    print("alerts_per_s=%.0f alertmanager_per_s=%.0f ratio_p50=%.2f" % (
+        we / SECONDS, they / SECONDS, whole[p50] / managers[p50]))
     print("p50_ms=%.1f p99_ms=%.1f p99_over_commit_ms=%.1f alertmanager_p50_ms=%.1f ratio_accepted=%.2f ratio_single=%.2f" % (
         whole[p50], whole[p99], over_commit[p99], managers[p50], we / they, single / they))
 

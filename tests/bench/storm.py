@@ -3,24 +3,43 @@
 """10,000 alerts of 200 services at once, on three nodes: see README.md."""
 import argparse
 import concurrent.futures
+import contextlib
 import os
+import pathlib
+import re
 import sys
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import company  # noqa: E402
 from harness import pages, procs, watchfire  # noqa: E402
 
 ALERTS, SERVICES, CONNECTIONS = 10000, 200, 60
 SHARES = (1, 2, 3, 4, 10, 30, 50, 100)  # of the services, one for each person
+PEAK_MAX_MIB = 320  # leaves 192 MiB of a 512 MiB machine to the system
+
+
+def peak_mib(node):
+    """The node's peak resident memory, plus that of each child process that still runs."""
+    kib = node.process.memory_kib("VmHWM")
+    for file in pathlib.Path("/proc").glob("[0-9]*/status"):
+        with contextlib.suppress(OSError):  # the process has exited
+            found = re.search(r"\nPPid:\s+%d\n.*\nVmHWM:\s+(\d+)" % node.process.pid, file.read_text(), re.S)
+            kib += int(found[1]) if found else 0
+    return kib / 1024
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seconds", type=int, default=600, help="how long to count messages")
-    seconds = parser.parse_args().seconds
+    parser.add_argument("--people", type=int, default=3000, help="size of the company around them; 0 for none")
+    options = parser.parse_args()
+    seconds = options.seconds
     cluster = watchfire.Cluster(procs.directory("watchfire-storm."))
     cluster.start()
     pager = pages.Pager(cluster)
+    if options.people:
+        print(", ".join("%d %s" % (n, kind) for kind, n in company.create(pager, options.people).items()), flush=True)
     people = ["p%d" % share for share in SHARES]
     for person in people:
         pager.person(person)
@@ -47,9 +66,12 @@ def main():
     first = max(mine[0]["at"] - began if mine else seconds for mine in got.values())
     most = max(map(len, got.values()))
     untold = ALERTS - sum({p["key"]: p["alerts"] for mine in got.values() for p in mine}.values())
-    lost = ALERTS - len({alert["signal"]["key"] for alert in pager.all("AlertService/ListAlerts", "alerts")})
-    print("lost=%d untold=%d first_message_s=%.1f most_messages=%d above_idle_mib=%.1f" % (lost, untold, first, most, above))
-    sys.exit(lost != 0 or untold != 0 or first > 10 or most > 3 or above > 64)
+    lost = ALERTS - len({alert["signal"]["key"] for alert in pager.all("AlertService/ListAlerts", "alerts")
+                         if re.fullmatch(r"s\d+", alert.get("service", ""))})
+    peak = max(map(peak_mib, cluster.nodes))
+    print("lost=%d untold=%d first_message_s=%.1f most_messages=%d above_idle_mib=%.1f peak_mib=%.0f" % (
+        lost, untold, first, most, above, peak))
+    sys.exit(lost != 0 or untold != 0 or first > 10 or most > 3 or above > 64 or peak > PEAK_MAX_MIB)
 
 
 main()

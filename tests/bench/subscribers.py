@@ -3,7 +3,6 @@
 """Measures the time from an alert to its page on three nodes, alone and during an update to all subscribers."""
 import argparse
 import concurrent.futures
-import json
 import math
 import multiprocessing
 import os
@@ -98,14 +97,15 @@ def main():
     incident = pager.call("IncidentService/DeclareIncident", title="Checkout fails")["incident"]["id"]
     cluster.settle()
 
+    print("%d subscribers and %d services are set up" % (len(addresses), len(services)), flush=True)
     alone = page_times(pager, services[::2])
     posted = time.monotonic()
     pager.call("StatusService/PostStatus", incidentId=incident, kind="STATUS_KIND_INVESTIGATING",
                body="We are investigating failed payments.", componentGroups=["Shop"], overrideFindings=True)
     during = page_times(pager, services[1::2], sending)
     wait("the update to reach every subscriber", lambda: not sending(), UPDATE_PATIENCE_S)
-    print(json.dumps(dict(p99_alone_ms=p99(alone), p99_during_update_ms=p99(during), pages_during_update=len(during),
-                          update_s=round(time.monotonic() - posted, 1))), flush=True)
+    print("p99_alone_ms=%.1f p99_during_update_ms=%.1f pages_during_update=%d update_s=%.0f" % (
+        p99(alone), p99(during), len(during), time.monotonic() - posted), flush=True)
     sys.exit(p99(during) > TARGET_MS)
 
 

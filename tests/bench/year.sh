@@ -13,7 +13,7 @@ work=$(mktemp -d "${TMPDIR:-/var/tmp}/watchfire-year.XXXXXX")
 trap 'jobs -pr | xargs -r kill; wait; rm -rf "$work"' EXIT
 
 variants=("--archive 0 --retention 0" "--archive 30 --retention 90")
-pids=()
+names=(default retention) pids=()
 for i in "${!variants[@]}"; do
   mkdir "$work/$i"
   read -ra flags <<<"${variants[i]}"
@@ -23,5 +23,5 @@ done
 for i in "${!variants[@]}"; do
   wait "${pids[i]}"
   echo "== ${variants[i]} $*"
-  cat "$work/$i.txt"
+  sed "\$s/^/${names[i]} /" "$work/$i.txt"
 done
