@@ -6,11 +6,13 @@ if(WF_HAS_GOLD)
   add_link_options(-fuse-ld=gold)
 endif()
 
-# In the release build, optimising the unit tests' own code and linking debug information into each of them would
+# Optimising the unit tests' own code, and in the release build linking debug information into each of them, would
 # take minutes. The code under test stays optimised. To debug a test, use the preset "debug".
 if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
   set(quick_compile -O0 -g0 -U_FORTIFY_SOURCE)
   set(quick_link -Wl,--strip-debug)
+elseif(WF_SANITIZE)
+  set(quick_compile -O0)
 endif()
 
 # Certificates made when a test runs, for all that speak TLS.
