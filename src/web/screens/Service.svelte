@@ -54,7 +54,7 @@
 
 <main class="page">
   <PageHead title={service ? service.displayName || name : resourceName('service', name)} text={facts?.filter(Boolean).join(' · ')} parent={['Services', '/services']}>
-    {#if service?.stage}<a class="button" href={lifecyclePath(name)}>Lifecycle</a>{/if}
+    {#if service?.stage}<a class="button" href={lifecyclePath(name)}>View lifecycle</a>{/if}
     {#if service && manages}<button onclick={() => (renaming = true)}>Rename</button>{/if}
     {#if service && manages}<button onclick={() => (planning = true)}>Schedule maintenance</button>{/if}
     {#if service}<TestAlert service={name} />{/if}
