@@ -110,7 +110,8 @@ static bool describe_fields(json_t *all, const ProtobufCMessageDescriptor *m)
 {
     char name[NAME_SIZE];
 
-    for (const ProtobufCFieldDescriptor *f = m->fields; f < m->fields + m->n_fields; f++) {
+    for (unsigned i = 0; i < m->n_fields; i++) { // without fields, the array is NULL
+        const ProtobufCFieldDescriptor *f = &m->fields[i];
         snprintf(name, sizeof name, "%s.%s", m->name, f->name);
         const char *comment = json_string_value(json_object_get(all, name));
         if (comment && json_object_set_new(all, name, describe_field(m, f, comment)) != 0)
