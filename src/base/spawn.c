@@ -8,7 +8,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { LOOK_US = 10000 };
+// The pause between two checks grows, so that a long wait costs little CPU time.
+enum { FIRST_PAUSE_US = 10000, LONGEST_PAUSE_US = 250000 };
 
 int wf_spawn(pid_t *pid, char *const *argv, char *const *env, const int io[3])
 {
@@ -50,6 +51,7 @@ int wf_child_kill(pid_t pid)
 
 int wf_child_wait(pid_t pid, bool (*over)(void *ctx), void *ctx, int *status)
 {
+    useconds_t pause_us = FIRST_PAUSE_US;
     pid_t ended;
 
     while ((ended = waitpid(pid, status, WNOHANG)) == 0) {
@@ -57,7 +59,9 @@ int wf_child_wait(pid_t pid, bool (*over)(void *ctx), void *ctx, int *status)
             *status = wf_child_kill(pid);
             return ETIMEDOUT;
         }
-        usleep(LOOK_US);
+        usleep(pause_us);
+        if (pause_us < LONGEST_PAUSE_US)
+            pause_us += pause_us / 20;
     }
     return ended < 0 ? errno : 0;
 }

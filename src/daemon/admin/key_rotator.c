@@ -19,8 +19,8 @@
 #include "state/members/members.h"
 
 enum {
-    BUSY_BEATS = 2,  // between two looks during a rotation, or while the state changes
-    IDLE_BEATS = 20, // otherwise
+    BEAT_MS = 200,  // between two looks during a rotation, or while the state changes
+    IDLE_BEATS = 5, // otherwise
     FETCH_TIMEOUT_MS = 2000,
     FETCH_PAUSE_MS = 250, // after a round through all members; the pause then doubles
     FETCH_PAUSE_MAX_MS = 4000,
@@ -396,7 +396,7 @@ static void beat(void *ctx, uint64_t count)
     struct wf_key_rotator *r = ctx;
     struct wf_view view;
     bool busy = r->rotating || r->thread.port.board->applied != r->applied;
-    if (r->thread.begun >= WF_STEP_DRAIN || count % (busy ? BUSY_BEATS : IDLE_BEATS) != 0)
+    if (r->thread.begun >= WF_STEP_DRAIN || (!busy && count % IDLE_BEATS != 0))
         return;
     wf_board_view(r->thread.port.board, &view);
     WF_WORKING_WITHIN(&job, WF_HANG_THREAD);
@@ -413,7 +413,7 @@ static void set_tls(void *ctx, struct wf_tls *tls)
 }
 
 static const struct wf_thread_work work = {
-    .name = "keys", .dispensable = true, .beat = beat, .set_tls = set_tls};
+    .name = "keys", .dispensable = true, .beat_ms = BEAT_MS, .beat = beat, .set_tls = set_tls};
 
 const struct wf_pager_key *wf_key_rotator_new(struct wf_key_rotator **out,
                                               const struct wf_config *config,

@@ -45,11 +45,11 @@ struct guard {
 
 static atomic_bool stopping;
 
-// Returns true if a thread is in some work.
+// Returns true if a thread has begun some work since the last tick.
 static bool follow_workers(struct guard *g, unsigned tick_ms)
 {
     unsigned n_before = g->n;
-    bool working = false;
+    bool begun = false;
     memcpy(g->before, g->watched, n_before * sizeof *g->before);
     g->n = wf_workers_list(g->workers, WORKERS_MAX);
     for (unsigned i = 0; i < g->n; i++) {
@@ -57,10 +57,11 @@ static bool follow_workers(struct guard *g, unsigned tick_ms)
         const struct watched *was = g->before;
         struct watched *w = &g->watched[i];
         *w = (struct watched){.tid = now->tid, .scopes = now->scopes, .steps = now->steps};
-        working |= now->scope.work.kind != WF_WORK_UNKNOWN;
         while (was < g->before + n_before && was->tid != now->tid)
             was++;
-        if (was == g->before + n_before)
+        bool known = was < g->before + n_before;
+        begun |= now->scope.work.kind != WF_WORK_UNKNOWN && (!known || was->scopes != now->scopes);
+        if (!known)
             continue;
         w->loop_ms = was->steps == now->steps ? was->loop_ms + tick_ms : 0;
         if (was->scopes != now->scopes)
@@ -69,7 +70,7 @@ static bool follow_workers(struct guard *g, unsigned tick_ms)
         w->faults = was->faults;
         w->growth = was->growth;
     }
-    return working;
+    return begun;
 }
 
 // --- hangs ---
@@ -176,8 +177,11 @@ static void *run(void *guard)
             each_second(g, uptime_ms, retry_delay_ms);
         }
         wf_crash_history_save();
-        tick_ms = follow_workers(g, tick_ms) ? BUSY_TICK_MS : IDLE_TICK_MS;
+        int64_t resident = g->resident;
+        bool begun = follow_workers(g, tick_ms);
         check_memory(g);
+        // Work that only waits, for a modem or a mail server, needs no closer watch than an idle node.
+        tick_ms = begun || g->resident > resident ? BUSY_TICK_MS : IDLE_TICK_MS;
         check_hangs(g);
         uv_sleep(tick_ms);
     }

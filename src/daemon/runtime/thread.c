@@ -107,7 +107,7 @@ int wf_thread_open(struct wf_thread *t, const struct wf_thread_work *work, void 
     t->before.data = t->after.data = t->beat.data = t;
     uv_prepare_start(&t->before, on_before);
     uv_check_start(&t->after, on_after);
-    uv_timer_start(&t->beat, on_beat, WF_BEAT_MS, WF_BEAT_MS);
+    uv_timer_start(&t->beat, on_beat, WF_BEAT_MS, work->beat_ms ? work->beat_ms : WF_BEAT_MS);
     return WF_OK;
 }
 

@@ -32,9 +32,10 @@ struct wf_thread_work {
     const char *name;
     bool dispensable;                               // if it is stuck, the node goes on without it
     bool long_turns;                                // the crash guard does not time its turns
+    unsigned beat_ms;                               // 0 means WF_BEAT_MS
     void (*woken)(void *ctx);                       // somebody called wf_thread_wake()
     void (*turn)(void *ctx);                        // both ends of a turn: send what was collected
-    void (*beat)(void *ctx, uint64_t n);            // each WF_BEAT_MS
+    void (*beat)(void *ctx, uint64_t n);            // each beat_ms
     void (*set_tls)(void *ctx, struct wf_tls *tls); // new certificates; take a reference; or NULL
     void (*step)(void *ctx, enum wf_ending step);   // begin it, and call wf_thread_done() when done
     // After wf_thread_open_port(): called in each turn of WF_STEP_CLOSE without an ask under way. It

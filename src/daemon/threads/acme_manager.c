@@ -21,7 +21,7 @@
 #define KEY_LABEL "ACME key"
 
 enum {
-    POLL_BEATS = 4,
+    BEAT_MS = 200,
     ORDER_MS = 120000,
     LEASE_MS = ORDER_MS + 30000,
     PROPAGATION_MS = 2000, // for the other nodes to install a committed challenge
@@ -428,7 +428,8 @@ static void beat(void *ctx, uint64_t count)
 {
     struct wf_acme_manager *m = ctx;
     struct wf_view view;
-    if (m->thread.begun >= WF_STEP_DRAIN || (m->phase == IDLE && count % POLL_BEATS != 0))
+    (void)count;
+    if (m->thread.begun >= WF_STEP_DRAIN)
         return;
     wf_board_view(m->thread.port.board, &view);
     if (view.fenced || !follow_settings(m) || !m->hostname)
@@ -464,6 +465,7 @@ static void on_reload(void *ctx, struct wf_tls *tls)
 static const struct wf_thread_work work = {.name = "acme",
                                            .dispensable = true,
                                            .close = worker_has_ended,
+                                           .beat_ms = BEAT_MS,
                                            .beat = beat,
                                            .set_tls = on_reload,
                                            .step = step};
