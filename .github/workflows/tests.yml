@@ -89,6 +89,7 @@ jobs:
           name: logs-${{ inputs.cache }}-${{ github.run_attempt }}
           path: |
             .build/*.log
+            .build/soak.json
             .build/*/Testing/Temporary/*.log*
           include-hidden-files: true
           retention-days: 14
