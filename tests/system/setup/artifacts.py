@@ -11,7 +11,8 @@ from pathlib import Path
 
 from lib import check, procs, step, wait_for, watchfire
 from https_receiver import Receiver
-from terraform_cli import Workspace
+from deployment import conda_tool
+from terraform_cli import PACKAGES, REQUIREMENTS
 
 USER = 65532
 DEBIAN_BUNDLE, RHEL_BUNDLE = "etc/ssl/certs/ca-certificates.crt", "etc/pki/tls/certs/ca-bundle.crt"
@@ -109,6 +110,20 @@ def test_architecture(image):
     test_provider(tarball.with_name("terraform-provider-" + tarball.name), root)
 
 
+def provider_schema(root):
+    """OpenTofu runs in the chroot too, because the provider may need a newer glibc than the host has."""
+    shutil.copy(conda_tool("tofu", PACKAGES["tofu"]), root / "tofu")
+    module = root / "tmp/module"
+    module.mkdir()
+    os.chown(module, USER, USER)
+    (module / "versions.tf.json").write_text(json.dumps(REQUIREMENTS))
+    (module / "cli.tfrc").write_text('provider_installation {\n filesystem_mirror { path = "/mirror" }\n}\n')
+    tofu = ["env", "-i", "PATH=/usr/bin", "HOME=/tmp/module", "TF_CLI_CONFIG_FILE=/tmp/module/cli.tfrc",
+            "CHECKPOINT_DISABLE=1", *chroot(root)[0], "/tofu", "-chdir=/tmp/module"]
+    run(*tofu, "init")
+    return run(*tofu, "providers", "schema", "-json")
+
+
 def test_provider(archive, root):
     step(archive.name)
     mirror = root / "mirror"
@@ -117,8 +132,7 @@ def test_provider(archive, root):
     [binary] = mirror.rglob("terraform-provider-watchfire_v*")
     run(*chroot(root)[0], f"/{binary.relative_to(root)}", "--version")
     if shutil.which("micromamba"):
-        schema = Workspace("tofu", None, mirror).init().run("providers", "schema", "-json")
-        check("watchfire_service" in schema, "OpenTofu cannot load the provider from the archive")
+        check("watchfire_service" in provider_schema(root), "OpenTofu cannot load the provider from the archive")
 
 
 def test_package(package, root):
