@@ -40,13 +40,21 @@ static bool ends_line(const char *s)
     return !*s || *s == '\n' || g_str_has_prefix(s, "…");
 }
 
+// Finds the first FRAGMENT_MIN bytes of fragment, ignoring case. strcasestr() would take longer to
+// prepare its search than this takes for a typical label.
+static const char *find_fragment(const char *text, const char *fragment)
+{
+    const char first[] = {g_ascii_tolower(*fragment), g_ascii_toupper(*fragment), '\0'};
+
+    while ((text = strpbrk(text, first)) && g_ascii_strncasecmp(text, fragment, FRAGMENT_MIN) != 0)
+        text++;
+    return text;
+}
+
 // Finds the key, or its start before a cut. *n is the length of what was found.
 static const char *find_start(const char *text, const char *key, bool may_be_cut, size_t *n)
 {
-    char start[FRAGMENT_MIN + 1];
-
-    g_strlcpy(start, key, sizeof start);
-    for (; (text = strcasestr(text, start)); text++) {
+    for (; (text = find_fragment(text, key)); text++) {
         *n = common_length(text, key);
         if (!key[*n] || (may_be_cut && ends_line(text + *n)))
             return text;
@@ -59,7 +67,7 @@ static const char *find_end(const char *text, const char *key, size_t *n)
 {
     size_t len = strlen(key);
 
-    for (const char *p = text; (p = strcasestr(p, key + len - FRAGMENT_MIN)); p++) {
+    for (const char *p = text; (p = find_fragment(p, key + len - FRAGMENT_MIN)); p++) {
         const char *line = p;
         for (*n = FRAGMENT_MIN; *n < len && line > text && line[-1] != '\n'; ++*n)
             line--;
