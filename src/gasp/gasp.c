@@ -448,6 +448,11 @@ int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *re
 
 // --- ways into the log ---------------------------------------------------------------------------
 
+bool wf_gasp_has_copy(const struct wf_gasp *g)
+{
+    return g->copy != NULL;
+}
+
 bool wf_gasp_troubled(const struct wf_gasp *g)
 {
     return g->backlog.unmerged || g->loss.suspected || ago(g, g->calm_at, ELECTION);

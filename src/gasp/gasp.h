@@ -91,6 +91,9 @@ const char *wf_gasp_doubt(const struct wf_gasp *g, struct wf_giver member);
 // True if that member is to get no items. If it and its accuser accuse each other, both get them.
 bool wf_gasp_shuns(const struct wf_gasp *g, struct wf_giver member);
 
+// True while the node holds a private copy of the state, which can take many megabytes.
+bool wf_gasp_has_copy(const struct wf_gasp *g);
+
 // True if there may be something to offer.
 bool wf_gasp_troubled(const struct wf_gasp *g);
 

@@ -210,7 +210,10 @@ static void beat(void *ctx, uint64_t n)
                                .poisoned = b->o.parking->poisoned};
     follow_gossip(b, &m);
     follow_time(b, &m);
+    bool had_copy = wf_gasp_has_copy(b->gasp);
     wf_gasp_beat(b->gasp, &m);
+    if (had_copy && !wf_gasp_has_copy(b->gasp)) // the allocator would keep its memory
+        wf_heap_trim_now(&b->trim);
     b->well = wf_gasp_well(b->gasp);
     board->spool_empty = wf_gasp_is_empty(b->gasp);
     list_others(b);
@@ -323,6 +326,7 @@ int wf_lifeboat_open(struct wf_lifeboat *b, const struct wf_lifeboat_options *o,
         return rc;
     b->o = *o;
     b->own.own = true;
+    wf_heap_trim_init(&b->trim, &b->thread.loop);
     b->fronts = o->config->front.threads;
     STAILQ_INIT(&b->waiting);
     snprintf(path, sizeof path, "%s/spool", o->config->data_dir);

@@ -5,6 +5,7 @@
 #define WF_DAEMON_LIFEBOAT_H
 
 #include "daemon/runtime/config.h"
+#include "daemon/runtime/heap_trim.h"
 #include "daemon/runtime/liaison.h"
 #include "daemon/runtime/parking.h"
 #include "daemon/runtime/thread.h"
@@ -43,6 +44,7 @@ struct wf_lifeboat {
     struct wf_asks waiting; // for the disk; index is the record that each needs
     uint64_t waiting_since; // the loop's time
     struct wf_spool_time time;
+    struct wf_heap_trim trim;
 };
 
 // After a failure the process has to end.
