@@ -393,7 +393,8 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
 }
 
 // The last attempt has failed. Other pages learn from it, unless it was a bulk message.
-static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
+// by_node: its node has deferred it or has not reported, so nothing is known about the provider.
+static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool by_node)
 {
     const Wf__Attempt *t = last_attempt(p);
 
@@ -404,7 +405,7 @@ static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
     bool cut_short = t->timeout_ms != 0 && t->ends_turn && !t->node_specific &&
                      t->outcome < WF__OUTCOME__BUSY && // the provider may only be slow
                      !wf_way_is_page(p);
-    if (!t->overtaken && !cut_short)
+    if (!cut_short && !(by_node && wf_has_schema(op, WF_SCHEMA_5)))
         wf_condition_note(op, t->provider, t->detail);
     if (wf_way_spent(p, t->provider))
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", op->time);
@@ -437,7 +438,7 @@ static void hedge(struct wf_op *op, Wf__Page *p, Wf__Attempt *t)
     t->overtaken = wf_has_schema(op, WF_SCHEMA_5);
     t->ends_ms = 0;
     note(op, p, p->n_attempts, WF__PAGER_ACTION__FAILED, 0, result_of(op->arena, t));
-    failed(op, p, op->due_at);
+    failed(op, p, op->due_at, true);
 }
 
 void wf_outbox_fall_due(struct wf_op *op, const char *page)
@@ -477,7 +478,7 @@ void wf_outbox_fall_due(struct wf_op *op, const char *page)
     if (untapped || strstr(t->detail, stalled))
         go_on(op, p, op->due_at, false);
     else
-        failed(op, p, op->due_at);
+        failed(op, p, op->due_at, what == WF_AWAITS_OUTCOME);
 }
 
 // --- outcomes -----------------------------------------------------------------------------------
@@ -616,7 +617,7 @@ static void judge_overtaken(struct wf_op *op, Wf__Page *p, Wf__Attempt *t,
 {
     t->overtaken = false;
     wf_outbox_store(op, p);
-    if (c->outcome > WF__OUTCOME__DELIVERED && !c->recipient_specific)
+    if (c->outcome > WF__OUTCOME__DELIVERED && !c->recipient_specific && !c->deferred)
         wf_condition_note(op, t->provider, wf_signal_line(op->arena, c->detail, WF_ACCOUNT_MAX));
 }
 
@@ -664,7 +665,7 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     } else if (blameless) {
         go_on(op, p, op->time, false);
     } else {
-        failed(op, p, op->time);
+        failed(op, p, op->time, c->deferred);
     }
     if (gone && !op->s->alone)
         wf_contact_gone(op, (int64_t)p->contact);
