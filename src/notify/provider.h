@@ -43,6 +43,7 @@ struct wf_fate {
     bool at_carrier;                  // a poll found an SMS handed to the carrier
     // As in OutcomeCommand:
     bool node_specific, recipient_specific, rang, key_expected, timed_out, renew, deferred;
+    bool node_fault;
     unsigned retry_after_seconds;
 };
 

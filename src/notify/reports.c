@@ -50,6 +50,7 @@ static void propose(struct wf_fate_report *r)
     outcome.retry_after_seconds = r->fate.retry_after_seconds;
     outcome.renew = r->fate.renew;
     outcome.deferred = r->fate.deferred;
+    outcome.node_fault = r->fate.node_fault;
     wf_command_by_node(&c, r->all->node, "", WF__COMMAND__REQUEST_OUTCOME, &outcome);
     wf_board_view(r->all->port->board, &view);
     c.m.sender = *view.leader ? view.leader : r->all->node;

@@ -196,9 +196,9 @@ static void give_back(struct job *j, Wf__Outcome outcome, const char *why)
 }
 
 // Gives an attempt back for a passing reason of this node's, which says nothing about the provider.
-static void defer(struct job *j, Wf__Outcome outcome, const char *why)
+static void blame_node(struct job *j, Wf__Outcome outcome, const char *why)
 {
-    struct wf_fate f = {.node_specific = outcome == WF__OUTCOME__BUSY, .deferred = true};
+    struct wf_fate f = {.node_specific = outcome == WF__OUTCOME__BUSY, .node_fault = true};
     wf_fate_set(&f, outcome, "%s", why);
     settle(j, &f);
 }
@@ -276,7 +276,7 @@ static bool fly(struct job *j, const struct wf_dispatch *e, int64_t ms)
     }
     j->yields = false;
     j->started = uv_now(j->sender->o.loop);
-    request.ordered = j->lane->traffic >= WF_TRAFFIC_UPDATES;
+    request.ordered = j->lane->traffic >= WF_TRAFFIC_CHAT;
     j->trip = wf_courier_send(j->sender->courier, &request, (unsigned)ms, on_back, j);
     j->lane->flying += j->trip != NULL;
     return j->trip != NULL;
@@ -299,7 +299,7 @@ static void dispatch(struct job *j, const struct wf_dispatch *e, const struct wf
     if (f->outcome)
         settle(j, f);
     else if (!postponed && !fly(j, e, ms))
-        defer(j, WF__OUTCOME__UNREACHABLE, "the node is out of memory, or of threads");
+        blame_node(j, WF__OUTCOME__UNREACHABLE, "the node is out of memory, or of threads");
     wf_arena_reset(&j->sender->arena);
 }
 
@@ -435,9 +435,9 @@ static void send_or_wait(struct job *j)
     int64_t ms = time_left(j);
     bool in_time = j->late || ms >= LEAST_MS;
     if (j->sender->draining)
-        defer(j, WF__OUTCOME__UNREACHABLE, "the node is stopping");
+        blame_node(j, WF__OUTCOME__UNREACHABLE, "the node is stopping");
     else if (j->late && (j->attempt == 1 || ms < -WF_LATE_ATTEMPT_MS))
-        defer(j, WF__OUTCOME__UNREACHABLE, "the node has learned of it too late");
+        blame_node(j, WF__OUTCOME__UNREACHABLE, "the node has learned of it too late");
     else if ((j->late && uv_now(j->sender->o.loop) < j->next) || !wf_markdown_ready(&j->markdown))
         return;
     else if (in_time && has_room(j))
@@ -483,7 +483,7 @@ static void watch_calling_node(struct job *j)
     const Wf__Attempt *a = j->phase == AWAITED ? read_attempt(j, &d) : NULL;
     j->next = uv_now(j->sender->o.loop) + WF_RECEIPT_POLL_MS;
     if (a && wf_state_node_is_down(j->sender->o.reader, a->node))
-        defer(j, WF__OUTCOME__BUSY, "the node went down during the call");
+        blame_node(j, WF__OUTCOME__BUSY, "the node went down during the call");
 }
 
 // Polls or stops, when it is time.
@@ -568,7 +568,8 @@ static void take(struct job *j, uint64_t floor)
     else if (a->outcome)
         await(j, a->receipt);
     else if (a->index <= floor)
-        defer(j, WF__OUTCOME__UNKNOWN, "the node has started again, and may have sent it before");
+        blame_node(j, WF__OUTCOME__UNKNOWN,
+                   "the node has started again, and may have sent it before");
     else
         j->phase = UNSENT;
 }

@@ -29,7 +29,7 @@ static struct {
     struct wf_pager_key key;
     uint8_t sealed[WF_SEALED_SECRET_MAX];
     struct sample pages[PAGES];
-    bool listed[PAGES], deferred[PAGES], no_quorum;
+    bool listed[PAGES], node_fault[PAGES], no_quorum;
     Wf__Outcome outcomes[PAGES];
     struct wf_trip trips[PAGES];
     unsigned n_pages, n_trips, lists;
@@ -115,7 +115,8 @@ static void take(void *ctx, struct wf_ask *ask)
         assert_true(ask->own);
         assert_int_equal(c->request_case, WF__COMMAND__REQUEST_OUTCOME);
         w.outcomes[c->outcome->page] = c->outcome->outcome;
-        w.deferred[c->outcome->page] = c->outcome->deferred;
+        w.node_fault[c->outcome->page] = c->outcome->node_fault;
+        assert_false(c->outcome->deferred); // only work that is set aside waits without a limit
         wf__command__free_unpacked(c, NULL);
     }
     wf_hub_answer(ask);
@@ -231,7 +232,7 @@ static void what_is_old_late_or_locked_is_given_back(void **state)
     for (unsigned i = 0; i < w.n_pages; i++)
         assert_int_equal(w.outcomes[i], i ? WF__OUTCOME__UNREACHABLE : WF__OUTCOME__UNKNOWN);
     // Only the damaged secret counts against the provider.
-    assert_true(w.deferred[0] && w.deferred[1] && !w.deferred[2] && w.deferred[3]);
+    assert_true(w.node_fault[0] && w.node_fault[1] && !w.node_fault[2] && w.node_fault[3]);
 }
 
 // A page with a second attempt, which has ended so long ago.

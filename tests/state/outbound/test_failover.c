@@ -264,6 +264,20 @@ static void a_delivery_is_given_up_after_80_minutes_unless_deferred(void **state
     drain();
 }
 
+static void a_lasting_fault_of_all_senders_is_reported_and_given_up(void **state)
+{
+    (void)state;
+    WEBHOOK();
+    breaks("@webhooks", "UNREACHABLE");
+    rig.outcome_fields = ",'node_fault':true";
+    DECLARE();
+    until(400);
+    assert_int_not_equal(recorded("webhook h could not be delivered"), 0);
+    until(5200);
+    unreached("Webhook h failed");
+    drain();
+}
+
 static void a_refused_update_is_listed_until_a_later_one_arrives(void **state)
 {
     (void)state;
@@ -450,6 +464,7 @@ int main(void)
         TEST(everything_resumes_when_the_health_check_recovers),
         TEST(a_recovery_does_not_shorten_retry_after),
         TEST(a_delivery_is_given_up_after_80_minutes_unless_deferred),
+        TEST(a_lasting_fault_of_all_senders_is_reported_and_given_up),
         TEST(a_refused_update_is_listed_until_a_later_one_arrives),
         TEST(the_sites_provider_is_the_first_choice_while_it_works),
         TEST(a_subscribers_repeat_has_a_label_and_the_same_key),

@@ -188,11 +188,11 @@ static void a_slow_provider_is_failing_only_when_its_request_fails(void **state)
 }
 
 // The retry may never show that the provider works: the page may be needed no more by then.
-static void an_attempt_that_its_node_defers_does_not_blame_the_provider(void **state)
+static void a_fault_of_the_sending_node_does_not_blame_the_provider(void **state)
 {
     (void)state;
     page_by("SMS");
-    attempt("0 sam SMS ALT-1", "fra sms", "UNREACHABLE", "'deferred':true");
+    attempt("0 sam SMS ALT-1", "fra sms", "UNREACHABLE", "'node_fault':true");
     assert_int_equal(failing_providers(), 0);
     attempt("0 sam SMS ALT-1", "iad sms", "UNREACHABLE", "'detail':'connection refused'");
     assert_true(recorded("was not reached") == 2 && failing_providers() == 1);
@@ -320,7 +320,7 @@ int main(void)
         PAGING_TEST(a_hanging_provider_is_joined_by_the_next_after_three_seconds),
         PAGING_TEST(a_slow_provider_that_succeeds_ends_the_page),
         PAGING_TEST(a_slow_provider_is_failing_only_when_its_request_fails),
-        PAGING_TEST(an_attempt_that_its_node_defers_does_not_blame_the_provider),
+        PAGING_TEST(a_fault_of_the_sending_node_does_not_blame_the_provider),
         PAGING_TEST(a_silent_node_does_not_blame_the_provider),
         PAGING_TEST(the_only_provider_keeps_its_time),
         PAGING_TEST(after_a_stall_the_outcome_may_still_come),

@@ -393,7 +393,7 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
 }
 
 // The last attempt has failed. Other pages learn from it, unless it was a bulk message.
-// by_node: its node has deferred it or has not reported, so nothing is known about the provider.
+// by_node: its node is at fault or has not reported, so nothing is known about the provider.
 static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool by_node)
 {
     const Wf__Attempt *t = last_attempt(p);
@@ -482,6 +482,11 @@ void wf_outbox_fall_due(struct wf_op *op, const char *page)
 }
 
 // --- outcomes -----------------------------------------------------------------------------------
+
+static bool is_nodes_fault(const Wf__OutcomeCommand *c)
+{
+    return c->node_fault || c->deferred;
+}
 
 // True if an outcome adds to what is known. Reports come twice, and a receipt may overtake "sent".
 static bool is_news(Wf__Outcome known, Wf__Outcome told)
@@ -617,7 +622,7 @@ static void judge_overtaken(struct wf_op *op, Wf__Page *p, Wf__Attempt *t,
 {
     t->overtaken = false;
     wf_outbox_store(op, p);
-    if (c->outcome > WF__OUTCOME__DELIVERED && !c->recipient_specific && !c->deferred)
+    if (c->outcome > WF__OUTCOME__DELIVERED && !c->recipient_specific && !is_nodes_fault(c))
         wf_condition_note(op, t->provider, wf_signal_line(op->arena, c->detail, WF_ACCOUNT_MAX));
 }
 
@@ -665,7 +670,7 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     } else if (blameless) {
         go_on(op, p, op->time, false);
     } else {
-        failed(op, p, op->time, c->deferred);
+        failed(op, p, op->time, is_nodes_fault(c));
     }
     if (gone && !op->s->alone)
         wf_contact_gone(op, (int64_t)p->contact);
