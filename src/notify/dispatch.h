@@ -23,7 +23,7 @@ struct wf_dispatch {
     bool outside_only; // HTTP to a stranger's url: only addresses of notify/outside.h, and no proxy
     bool no_tls;       // send a mail without STARTTLS
     bool capture;      // run the program even for a knock, and return its output as the body
-    bool ordered;      // a mail that is abandoned if this process was frozen meanwhile
+    bool ordered;      // must not arrive after it was given up, because later messages follow
     // A mail is abandoned if the server has not asked for its text after this time. 0: no limit.
     unsigned transmit_within_ms;
     // For a mail, instead of a password: where to get an OAuth2 access token, and the form to post.

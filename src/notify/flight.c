@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "notify/flight.h"
 
+#include <netinet/in.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -25,10 +26,20 @@ static bool is_over(void *flight)
            (f->transmit_deadline != 0 && !f->end.left && now > f->transmit_deadline);
 }
 
+// After a normal close, also by a crash, the kernel retransmits for minutes. An ordered message could
+// then arrive after its successors, so closing discards it until the receiver has responded.
+static void reset_on_close(const struct wf_flight *f, bool on)
+{
+    struct linger linger = {.l_onoff = on};
+    if (f->socket != CURL_SOCKET_BAD)
+        (void)setsockopt(f->socket, SOL_SOCKET, SO_LINGER, &linger, sizeof linger);
+}
+
 // The last look before the message leaves.
 static bool may_leave(struct wf_flight *f)
 {
     f->end.left = f->end.left || (!f->called_off && !is_over(f));
+    reset_on_close(f, f->end.left);
     return f->end.left;
 }
 
@@ -45,10 +56,38 @@ static size_t on_answer(char *data, size_t size, size_t n, void *flight)
     return wf_buf_append(&f->bytes, data, size * n) == WF_OK ? n : 0;
 }
 
+static size_t on_header(char *line, size_t size, size_t n, void *flight)
+{
+    (void)line, (void)size;
+    reset_on_close(flight, false);
+    return n;
+}
+
+// libcurl dials an IPv4 and an IPv6 address side by side, and names no socket during a transfer.
+static int on_dial(void *flight, curl_socket_t fd, curlsocktype purpose)
+{
+    struct wf_flight *f = flight;
+    int family = 0;
+    (void)purpose;
+    (void)getsockopt(fd, SOL_SOCKET, SO_DOMAIN, &family, &(socklen_t){sizeof family});
+    f->dialed[family == AF_INET6] = fd;
+    return CURL_SOCKOPT_OK;
+}
+
+static bool has_port(curl_socket_t fd, int port)
+{
+    struct sockaddr_in6 own = {0}; // IPv4 has its port at the same offset
+    return getsockname(fd, (struct sockaddr *)&own, &(socklen_t){sizeof own}) == 0 &&
+           ntohs(own.sin6_port) == port;
+}
+
 static int on_connected(void *flight, char *ip, char *own_ip, int port, int own_port)
 {
-    (void)ip, (void)own_ip, (void)port, (void)own_port;
-    return may_leave(flight) ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
+    struct wf_flight *f = flight;
+    curl_socket_t fd = f->dialed[strchr(own_ip, ':') != NULL];
+    (void)ip, (void)port;
+    f->socket = f->ordered && has_port(fd, own_port) ? fd : CURL_SOCKET_BAD;
+    return f->kind == WF_DISPATCH_MAIL || may_leave(f) ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
 }
 
 // Looks at the address that is dialled, so that no name server can answer one thing and then another.
@@ -71,8 +110,7 @@ static bool init_http(struct wf_flight *f, const struct wf_dispatch *e)
     return ok && SET(PROTOCOLS_STR, "http,https") && SET(DEFAULT_PROTOCOL, "none") &&
            SET(HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) && SET(FORBID_REUSE, 1L) &&
            SET(HTTPHEADER, f->list) && SET(WRITEFUNCTION, on_answer) && SET(WRITEDATA, f) &&
-           SET(PREREQFUNCTION, on_connected) && SET(PREREQDATA, f) &&
-           SET(CUSTOMREQUEST, e->method) &&
+           SET(HEADERFUNCTION, on_header) && SET(HEADERDATA, f) && SET(CUSTOMREQUEST, e->method) &&
            (!e->body_len || SET(POSTFIELDSIZE, (long)e->body_len)) &&
            (!e->body || SET(COPYPOSTFIELDS, e->body));
 }
@@ -105,6 +143,8 @@ static size_t on_smtp_reply(char *line, size_t size, size_t n, void *flight)
     struct wf_flight *f = flight;
     size_t len = size * n < sizeof f->smtp_error ? size * n : sizeof f->smtp_error;
     f->connect_deadline = f->deadline;
+    if (f->end.left)
+        reset_on_close(f, false);
     // Of a reply with several lines, the first has the reason.
     bool continued = f->end.body.len > 3 && f->smtp_error[3] == '-' && len > 3 &&
                      memcmp(f->smtp_error, line, 3) == 0;
@@ -160,7 +200,6 @@ static bool set_ehlo_name(struct wf_flight *f, const struct wf_dispatch *e)
 static bool init_mail(struct wf_flight *f, const struct wf_dispatch *e, unsigned ms)
 {
     f->oauth = e->token_url != NULL;
-    f->ordered = e->ordered;
     if (e->transmit_within_ms != 0)
         f->transmit_deadline = f->began + (wf_mono_ns)e->transmit_within_ms * 1000000;
     long tls =
@@ -190,6 +229,8 @@ bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned m
     f->kind = e->kind;
     f->knock = e->knock;
     f->capture = e->capture;
+    f->ordered = e->ordered;
+    f->socket = f->dialed[0] = f->dialed[1] = CURL_SOCKET_BAD;
     f->began = wf_clock_mono_ns();
     f->deadline = f->began + (wf_mono_ns)ms * 1000000;
     wf_arena_init(&f->arena, 4 * WF_COMMAND_MAX);
@@ -201,6 +242,8 @@ bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned m
     return f->curl && SET(TIMEOUT_MS, (long)ms) &&
            SET(CONNECTTIMEOUT_MS, (long)WF_PROVIDER_CONNECT_MS) && SET(USERNAME, e->user) &&
            SET(PASSWORD, e->password) && SET(CONNECT_ONLY, (long)e->knock) &&
+           SET(PREREQFUNCTION, on_connected) && SET(PREREQDATA, f) &&
+           (!f->ordered || (SET(SOCKOPTFUNCTION, on_dial) && SET(SOCKOPTDATA, f))) &&
            (e->kind == WF_DISPATCH_MAIL ? init_mail(f, e, ms) : init_http(f, e));
 }
 

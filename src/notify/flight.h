@@ -26,6 +26,7 @@ struct wf_flight {
     wf_mono_ns began, deadline;
     wf_mono_ns transmit_deadline; // applies until the message has left
     bool ordered, was_frozen;
+    int dialed[2], socket;   // if ordered: the latest for IPv4 and IPv6, and the connected one
     wf_mono_ns active_at;    // libcurl's latest callback for a mail
     struct curl_slist *list; // headers, or the recipient
     struct wf_buf bytes;     // the answer, or the mail

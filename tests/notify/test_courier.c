@@ -217,6 +217,76 @@ static void a_frozen_sender_abandons_only_ordered_mails(void **state)
     assert_int_equal(wrong, 0);
 }
 
+enum { LONG_TEXT = 10000 }; // fits into the sender's kernel, but not into the receiver's
+
+// Returns the receiver's end of a connection, as soon as a long message begins to arrive.
+static int begin_long_message(enum wf_dispatch_kind kind, bool ordered)
+{
+    static char text[LONG_TEXT + 1];
+    memset(text, 'x', LONG_TEXT);
+    assert_int_equal(setsockopt(server, SOL_SOCKET, SO_RCVBUF, &(int){1}, sizeof(int)), 0);
+    start((struct wf_dispatch){kind, kind == WF_DISPATCH_MAIL ? smtp : http, .body = text,
+                               .from = "a@b", .to = "c@d", .ordered = ordered},
+          LONG_MS);
+    int fd = accept(readable(server), NULL, NULL);
+    if (kind == WF_DISPATCH_MAIL) {
+        assert_int_equal(write(fd, "220 x\r\n", 7), 7);
+        for (int i = 0; i < 3; i++)
+            answer(fd, "250 x\r\n");
+        answer(fd, "354 go on\r\n");
+    }
+    return readable(fd);
+}
+
+// Reads the rest of a connection, and closes it. False if the sender has reset it.
+static bool read_to_end(int fd, size_t *bytes)
+{
+    char data[4096];
+    ssize_t n;
+    for (*bytes = 0; (n = read(readable(fd), data, sizeof data)) > 0;)
+        *bytes += (size_t)n;
+    close(fd);
+    return n == 0;
+}
+
+static bool arrives_after_giving_up(enum wf_dispatch_kind kind, bool ordered)
+{
+    size_t bytes;
+    int fd = begin_long_message(kind, ordered);
+    wf_courier_close(courier);
+    uv_run(&loop, UV_RUN_DEFAULT);
+    courier = wf_courier_new(&loop, NULL);
+    read_to_end(fd, &bytes);
+    return bytes >= LONG_TEXT;
+}
+
+static void an_ordered_message_does_not_arrive_after_it_was_given_up(void **state)
+{
+    (void)state;
+    assert_true(arrives_after_giving_up(WF_DISPATCH_HTTP, false)); // a late page is still useful
+    assert_false(arrives_after_giving_up(WF_DISPATCH_HTTP, true));
+    assert_false(arrives_after_giving_up(WF_DISPATCH_MAIL, true));
+}
+
+static void an_answered_message_closes_its_connection_normally(void **state)
+{
+    (void)state;
+    size_t bytes;
+    start((struct wf_dispatch){.url = http, .body = "update", .ordered = true}, LONG_MS);
+    int fd = accept(readable(server), NULL, NULL);
+    answer(fd, "HTTP/1.1 204 OK\r\n\r\n");
+    finish();
+    assert_true(read_to_end(fd, &bytes));
+
+    fd = begin_long_message(WF_DISPATCH_MAIL, true);
+    for (char c = 0; c != '.';)
+        assert_int_equal(read(fd, &c, 1), 1);
+    answer(fd, "250 queued\r\n");
+    finish();
+    assert_true(read_to_end(fd, &bytes));
+    assert_int_equal(bytes, strlen("QUIT\r\n"));
+}
+
 static void run(const char *shell, const char *script, unsigned ms)
 {
     start((struct wf_dispatch){WF_DISPATCH_PROGRAM, .argv = {shell, "-c", script}, .env = {"N=7"}},
@@ -271,6 +341,10 @@ int main(void)
         cmocka_unit_test_setup_teardown(no_password_goes_without_tls, begin, end),
         cmocka_unit_test_setup_teardown(a_mail_server_that_hangs_holds_up_nothing, begin, end),
         cmocka_unit_test_setup_teardown(a_frozen_sender_abandons_only_ordered_mails, begin, end),
+        cmocka_unit_test_setup_teardown(an_ordered_message_does_not_arrive_after_it_was_given_up,
+                                        begin, end),
+        cmocka_unit_test_setup_teardown(an_answered_message_closes_its_connection_normally, begin,
+                                        end),
         cmocka_unit_test_setup_teardown(a_program_gets_nothing_of_ours_and_is_ended, begin, end),
         cmocka_unit_test_setup_teardown(retry_after_and_a_proxys_407_are_read, begin, end),
     };

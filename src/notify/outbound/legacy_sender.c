@@ -89,6 +89,7 @@ static void send_job(struct slot *slot, struct wf_outbound_job *job)
 
     wf_markdown_begin(&slot->markdown, g_str_hash(slot->lane));
     wf_outbound_request(&s->o, &s->arena, job, secret, &e, f);
+    e.ordered = slot->kind != WF_PRIMARY_PAGER; // a late page is still useful
     unsigned ms = e.kind == WF_DISPATCH_MAIL ? WF_SMTP_TOTAL_MS : WF_WEBHOOK_TIMEOUT_MS;
     if (wf_markdown_postpone())
         slot->phase = FORMATTING;
