@@ -56,7 +56,7 @@ bool wf_field_is_set(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *
     return memcmp(at, zeros, wf_field_width(f)) != 0;
 }
 
-static bool same_message(const ProtobufCMessage *a, const ProtobufCMessage *b)
+bool wf_messages_equal(const ProtobufCMessage *a, const ProtobufCMessage *b)
 {
     if (!a || !b || a == b)
         return a == b;
@@ -75,7 +75,7 @@ static bool same_value(const ProtobufCFieldDescriptor *f, const char *a, const c
     case PROTOBUF_C_TYPE_STRING:
         return strcmp(*(char *const *)a, *(char *const *)b) == 0;
     case PROTOBUF_C_TYPE_MESSAGE:
-        return same_message(*(ProtobufCMessage *const *)a, *(ProtobufCMessage *const *)b);
+        return wf_messages_equal(*(ProtobufCMessage *const *)a, *(ProtobufCMessage *const *)b);
     case PROTOBUF_C_TYPE_BYTES:
         return x->len == y->len && (x->len == 0 || memcmp(x->data, y->data, x->len) == 0);
     default:

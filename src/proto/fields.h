@@ -17,6 +17,9 @@ bool wf_field_is_set(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *
 bool wf_field_equal(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *a,
                     const ProtobufCMessage *b);
 
+// True if all fields of two messages of one type are equal, or both are NULL.
+bool wf_messages_equal(const ProtobufCMessage *a, const ProtobufCMessage *b);
+
 // Copies the field's value between two messages of one type. Texts, lists and messages are shared,
 // not copied.
 void wf_field_share(const ProtobufCFieldDescriptor *f, ProtobufCMessage *to,

@@ -57,7 +57,7 @@ int wf_dry_run_open(struct wf_dry_run **out, struct wf_state_reader *r,
     wf_db_run(&op.s->db, "DELETE FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_CHANGES);
     wf_preview_scrub(&op, o->who);
     run->max_size = size_of(run->copy) + WF_PREVIEW_GROWTH_BYTES;
-    return wf_survey_take(&run->before, &op, o->limit, err);
+    return wf_survey_take(&run->before, NULL, &op, o->limit, err);
 }
 
 void wf_dry_run_close(struct wf_dry_run *run)
@@ -124,7 +124,7 @@ int wf_dry_run_finish(struct wf_dry_run *run, Wf__PreviewChangesResponse *out, s
 {
     const struct wf_state_limit *limit = run->planning.limit;
     struct wf_op op = op_of(run->copy);
-    int rc = wf_survey_take(&run->after, &op, limit, err);
+    int rc = wf_survey_take(&run->after, &run->before, &op, limit, err);
 
     if (rc != WF_OK)
         return rc;

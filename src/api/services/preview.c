@@ -2,6 +2,7 @@
 // PreviewChanges. Has the state try the request's writes on a copy (state/dry_run.h), and collects
 // their refusals. All of it runs on the pool.
 #include <glib.h>
+#include <malloc.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -240,6 +241,9 @@ static int run(struct wf_pool_job *job, struct wf_state_reader *reader, struct w
 
     (void)unused;
     p->deadline = wf_clock_mono_ns() + (wf_mono_ns)p->max_ms * 1000000;
+    // A large dry run needs about 100 MiB, and the allocator keeps freed memory for the thread that
+    // had it. Trimming before and after keeps the threads' peaks from adding up.
+    (void)malloc_trim(0);
     wf_arena_init_sure(&p->arena);
     wf_arena_init_sure(&p->scratch);
     wf__preview_changes_response__init(&p->response);
@@ -255,6 +259,7 @@ static int run(struct wf_pool_job *job, struct wf_state_reader *reader, struct w
     wf_dry_run_close(p->run);
     wf_arena_free(&p->scratch);
     wf_arena_free(&p->arena);
+    (void)malloc_trim(0);
     return rc;
 }
 

@@ -23,6 +23,7 @@
 
 struct surveyor {
     struct wf_survey *s;
+    const struct wf_survey *earlier;
     struct wf_op *op;
     const Wf__ListProviderKindsResponse *forms;
     int64_t channels; // a bit for each that has a usable provider
@@ -62,6 +63,25 @@ static struct wf_surveyed *add(struct wf_survey *s, const char *kind, const char
     item->name = wf_arena_text(&s->arena, name);
     g_tree_insert(s->items, item, item);
     return item;
+}
+
+static const struct wf_surveyed *earlier_item(const struct surveyor *v,
+                                              const struct wf_surveyed *item)
+{
+    return v->earlier ? wf_survey_find(v->earlier, item->kind, item->name) : NULL;
+}
+
+// Most resources are the same before and after a change, and both surveys then share one copy.
+static void keep_thing(struct surveyor *v, struct wf_surveyed *item, const ProtobufCMessage *thing)
+{
+    const struct wf_surveyed *was = earlier_item(v, item);
+
+    if (was && wf_messages_equal(was->thing, thing)) {
+        item->thing = was->thing;
+        return;
+    }
+    struct wf_bytes packed = wf_arena_pack(v->op->arena, thing);
+    item->thing = wf_arena_unpack(&v->s->arena, thing->descriptor, packed.len, packed.data);
 }
 
 static bool needs_secret(const struct surveyor *v, const Wf__Provider *p)
@@ -120,10 +140,33 @@ static void survey_hotline(struct surveyor *v, struct wf_surveyed *item)
         item->fault = CAUSE(NO_PROVIDER);
 }
 
+static bool same_coverage(const struct wf_coverage *a, const struct wf_coverage *b)
+{
+    bool same = a->exists == b->exists && a->ends == b->ends &&
+                a->never_on_call == b->never_on_call && a->n_names == b->n_names &&
+                a->shifts.n == b->shifts.n && a->n_overrides == b->n_overrides;
+
+    for (size_t i = 0; same && i < a->n_names; i++)
+        same = strcmp(a->names[i], b->names[i]) == 0;
+    for (size_t i = 0; same && i < a->shifts.n; i++)
+        same = a->shifts.steps[i].at == b->shifts.steps[i].at &&
+               a->shifts.steps[i].who == b->shifts.steps[i].who;
+    for (size_t i = 0; same && i < a->n_overrides; i++)
+        same = a->overrides[i].ms == b->overrides[i].ms &&
+               wf_messages_equal(&a->overrides[i].m->base, &b->overrides[i].m->base);
+    return same;
+}
+
 static void survey_schedule(struct surveyor *v, struct wf_surveyed *item)
 {
+    const struct wf_surveyed *was = earlier_item(v, item);
+    struct wf_arena_mark mark = wf_arena_here(&v->s->arena);
     const struct wf_coverage *c = wf_shifts_evaluate(v->op, &v->s->arena, item->name);
 
+    if (was && same_coverage(was->coverage, c)) {
+        wf_arena_back(&v->s->arena, mark);
+        c = was->coverage;
+    }
     item->coverage = c;
     for (wf_unix_ms at = v->op->time, until; at < v->s->horizon; at = until) {
         until = v->s->horizon;
@@ -261,22 +304,23 @@ static const struct surveyed_kind {
 
 static void survey_kind(struct surveyor *v, const struct surveyed_kind *k)
 {
-    struct wf_arena *a = &v->s->arena;
+    struct wf_arena *a = v->op->arena;
+    struct wf_arena_mark mark = wf_arena_here(a);
     struct wf_db *db = &v->op->s->db;
     ProtobufCMessage *thing;
 
     for (const char *name = ""; may_go_on(v) && (name = wf_thing_after(db, a, k->kind, name)) &&
                                 (thing = wf_thing_find(db, a, k->kind, name));) {
-        struct wf_arena_mark mark = wf_arena_here(v->op->arena);
         struct wf_surveyed *item = add(v->s, k->name, name);
-        item->thing = thing;
+        name = item->name;
+        keep_thing(v, item, thing);
         item->secrets = k->count_secrets ? wf_db_int(db, 0, k->count_secrets, "s", name) : 0;
-        item->suspended = k->grant && wf_orphaned(db, wf_grant_id(v->op->arena, k->grant, name));
+        item->suspended = k->grant && wf_orphaned(db, wf_grant_id(a, k->grant, name));
         if (wf_field_flag(thing, "disabled") || wf_field_flag(thing, "paused"))
             item->fault = CAUSE(DISABLED);
         if (k->survey)
             k->survey(v, item);
-        wf_arena_back(v->op->arena, mark);
+        wf_arena_back(a, mark);
     }
 }
 
@@ -322,26 +366,30 @@ static void survey_users(struct surveyor *v)
     }
 }
 
-static void survey_keys(struct wf_survey *s, struct wf_db *db)
+static void survey_keys(struct surveyor *v)
 {
+    struct wf_arena *a = v->op->arena;
+    struct wf_arena_mark mark = wf_arena_here(a);
+    struct wf_db *db = &v->op->s->db;
     sqlite3_stmt *q =
         wf_db_query(db, "SELECT doc, hex(secret_hash), used_at FROM routing_keys WHERE id > 0", "");
 
     while (wf_db_next(db, q)) {
-        Wf__RoutingKey *key = wf_row_doc(db, &s->arena, &wf__routing_key__descriptor, q);
+        Wf__RoutingKey *key = wf_row_doc(db, a, &wf__routing_key__descriptor, q);
         wf_unix_ms used = sqlite3_column_int64(q, 2);
         if (!key)
             continue;
-        key->last_used_at = used != 0 ? wf_arena_time(&s->arena, used) : NULL;
+        key->last_used_at = used != 0 ? wf_arena_time(a, used) : NULL;
         key->last_rejection = NULL;
-        add(s, "integration", wf_db_text(q, 1))->thing = &key->base;
+        keep_thing(v, add(v->s, "integration", wf_db_text(q, 1)), &key->base);
+        wf_arena_back(a, mark);
     }
 }
 
-int wf_survey_take(struct wf_survey *s, struct wf_op *op, const struct wf_state_limit *limit,
-                   struct wf_err *err)
+int wf_survey_take(struct wf_survey *s, const struct wf_survey *earlier, struct wf_op *op,
+                   const struct wf_state_limit *limit, struct wf_err *err)
 {
-    struct surveyor v = {.s = s, .op = op, .limit = limit};
+    struct surveyor v = {.s = s, .earlier = earlier, .op = op, .limit = limit};
     struct wf_db *db = &op->s->db;
 
     wf_arena_init_sure(&s->arena);
@@ -352,7 +400,7 @@ int wf_survey_take(struct wf_survey *s, struct wf_op *op, const struct wf_state_
     survey_users(&v);
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         survey_kind(&v, &kinds[i]);
-    survey_keys(s, db);
+    survey_keys(&v);
     survey_settings(&v);
     if (s->arena.total > WF_PREVIEW_SURVEY_BYTES)
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY,

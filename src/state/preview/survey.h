@@ -52,9 +52,10 @@ struct wf_survey {
 // Fails if the dry run must stop.
 int wf_preview_check_limit(const struct wf_state_limit *limit, struct wf_err *err);
 
-// Call wf_survey_free() afterwards, also after an error.
-int wf_survey_take(struct wf_survey *s, struct wf_op *op, const struct wf_state_limit *limit,
-                   struct wf_err *err);
+// s borrows unchanged resources and shifts from `earlier`, which may be NULL. Call wf_survey_free()
+// afterwards, also after an error.
+int wf_survey_take(struct wf_survey *s, const struct wf_survey *earlier, struct wf_op *op,
+                   const struct wf_state_limit *limit, struct wf_err *err);
 void wf_survey_free(struct wf_survey *s);
 
 // An integration key is found by the hash of its secret. NULL if there is no such item.
