@@ -368,6 +368,33 @@ static void many_stories_make_no_overview_slow(void **state)
     assert_in_range(overview_after_more_stories(), 1, few + 200);
 }
 
+// Returns how often SQLite has compiled a cached statement again since the last call.
+static int recompilations(void)
+{
+    int n = 0;
+
+    for (sqlite3_stmt *q = NULL; (q = sqlite3_next_stmt(rig.w.s->db.conn, q));)
+        n += sqlite3_stmt_status(q, SQLITE_STMTSTATUS_REPREPARE, true);
+    return n;
+}
+
+static void a_page_compiles_no_statement_again(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 86400));
+    contact("sam", "NTFY", AFTER(0));
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    until(600);
+    fire("b");
+    got("600 sam NTFY ALT-2");
+    until(1200);
+    recompilations(); // statements from before the migration are compiled again once
+    fire("c");
+    got("1200 sam NTFY ALT-3");
+    assert_int_equal(recompilations(), 0);
+}
+
 // --- the copy of last gasp ----------------------------------------------------------------------
 
 static struct wf_state *copy;
@@ -480,6 +507,7 @@ int main(void)
         PAGING_TEST(a_node_shows_life_while_it_sets_many_incidents_back),
         PAGING_TEST(a_page_of_actions_reads_only_so_many),
         PAGING_TEST(many_stories_make_no_overview_slow),
+        PAGING_TEST(a_page_compiles_no_statement_again),
         PAGING_TEST(the_copy_leaves_a_pile_of_incidents_out_and_pages_for_them),
         PAGING_TEST(a_pile_of_alerts_takes_no_other_services_place_in_the_copy),
         PAGING_TEST(a_token_for_each_alert_piles_up_no_grants),

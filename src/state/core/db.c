@@ -79,6 +79,9 @@ int wf_db_open_vfs(struct wf_db *db, const char *path, int flags, const char *vf
     }
     sqlite3_extended_result_codes(db->conn, 1);
     sqlite3_busy_timeout(db->conn, 5000);
+    // Plans must not depend on bound values. Otherwise SQLite compiles a statement again for each run
+    // if a parameter could match the condition of a partial index.
+    sqlite3_db_config(db->conn, SQLITE_DBCONFIG_ENABLE_QPSG, 1, NULL);
     return WF_OK;
 }
 
