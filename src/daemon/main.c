@@ -378,6 +378,7 @@ int main(int argc, char **argv)
     if (parse(argc, argv, &a) != WF_EXIT_OK || !fits(&a)) {
         fputs("watchfired: call it in one of these ways; --help says more:\n"
               "  watchfired serve [--dir DIR] [--join TOKEN]\n"
+              "  watchfired restore --from BACKUP [--dir DIR | --check]\n"
               "  watchfired --config FILE [--bootstrap]\n"
               "  watchfired --check-config FILE | --sample-config\n"
               "  watchfired recover --config FILE --inspect | --force [--leave-behind]\n"

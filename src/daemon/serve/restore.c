@@ -149,6 +149,12 @@ static int open_source(struct restore *r, struct wf_err *err)
         .s3_region = o->s3_region ? o->s3_region : override_of(&o->serve, "backup.s3_region="),
         .s3_access_key_id = override_of(&o->serve, "backup.s3_access_key_id="),
         .s3_secret_access_key = override_of(&o->serve, "backup.s3_secret_access_key=")};
+    if (g_file_test(o->from, G_FILE_TEST_IS_REGULAR) && !g_str_has_suffix(o->from, ".state.age"))
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_BACKUP,
+                              "%s is neither a backup folder nor a .state.age file. A manual "
+                              "backup needs --config, because it has no keys "
+                              "(docs/runbooks/restore-without-bundle.md)",
+                              o->from);
     return wf_backup_source_open(&r->source, o->from, &settings, err);
 }
 

@@ -81,6 +81,8 @@ restore(new, 67, "no recovery bundle", "--check", source="s3://backups/other")
 restore(new, 67, "check for typos", "--check", backup_key=key[:-1])
 restore(new, 0, "Check passed", "--check", source=URL + "/" + s3.names("prod", ".state.age")[-1])
 restore(new, 0, "Check passed", "--check", source=first.dir / "data/backups")
+(first.home / "manual.db").touch()
+restore(new, 67, "manual backup needs --config", "--check", source=first.home / "manual.db")
 printed = subprocess.run([BUILD / "watchfired", "recovery-key"], input=key, text=True, capture_output=True,
                          check=True).stdout
 check(re.search(r"recovery_key: \S+", printed)[0] in (second.dir / "watchfired.yaml").read_text(), printed)
