@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """10,000 alerts of 200 services at once, on three nodes: see README.md."""
 import argparse
+import atexit
 import concurrent.futures
 import contextlib
 import os
@@ -29,6 +30,13 @@ def peak_mib(node):
     return kib / 1024
 
 
+def report_exits(cluster):
+    """Senders move on to another node, so a crash would otherwise leave no trace."""
+    for node in cluster.nodes:
+        if not node.process.alive():
+            print("%s has exited:\n%s" % (node.name, node.process.tail(60)), file=sys.stderr)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seconds", type=int, default=600, help="how long to count messages")
@@ -37,6 +45,7 @@ def main():
     seconds = options.seconds
     cluster = watchfire.Cluster(procs.directory("watchfire-storm."))
     cluster.start()
+    atexit.register(report_exits, cluster)  # runs before the harness stops the nodes
     pager = pages.Pager(cluster)
     if options.people:
         print(", ".join("%d %s" % (n, kind) for kind, n in company.create(pager, options.people).items()), flush=True)
