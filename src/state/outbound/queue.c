@@ -350,6 +350,8 @@ static void alert_if_overdue(struct wf_op *op, const struct wf_outbound_row *row
     if (!wf_has_schema(op, WF_SCHEMA_5) || row->attempts == 0 ||
         row->at > op->time - WF_OUTBOUND_ALERT_MS)
         return;
+    if (wf_owners_have_problem(op, alert_key(op, row->of)))
+        return; // the doctor reports a failing primary pager sooner
     wf_db_run(db, "UPDATE outbound SET alerted = 1 WHERE id = ? AND NOT alerted", "i", row->id);
     if (sqlite3_changes(db->conn) > 0)
         raise_alert(op, row->of, why);

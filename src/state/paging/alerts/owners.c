@@ -135,6 +135,14 @@ static const Wf__Alert *open_alert(struct wf_op *op, const char *key)
     return wf_alert_read(&op->s->db, op->arena, wf_owners_find(&op->s->db, key));
 }
 
+bool wf_owners_have_problem(struct wf_op *op, const char *cause)
+{
+    const char *key = wf_arena_printf(op->arena, WF_PROBLEM_KEY "%s", cause);
+
+    return wf_is_self_alert(open_alert(op, key)) ||
+           wf_mark(&op->s->db, WF_MARK_ACCEPTED, key, "alert") != 0;
+}
+
 void wf_owners_end_acceptance(struct wf_op *op, const char *key)
 {
     const struct wf_alert accepted = {.number =

@@ -43,7 +43,9 @@ Wf__Signal wf_owners_new_signal(const char *key, bool urgent, const char *summar
 int64_t wf_owners_find(struct wf_db *db, const char *key);
 // True if Watchfire has opened the alert about itself, and no integration has changed it.
 bool wf_is_self_alert(const Wf__Alert *m);
-// Sends such an alert to a given service instead.
+// True if the doctor's alert for a problem with that cause is open or accepted.
+bool wf_owners_have_problem(struct wf_op *op, const char *cause);
+// Sends a self-monitoring alert to a given service instead.
 void wf_owners_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                       const Wf__Signal *s, const Wf__MessageFacts *facts);
 // Resolves it, if it is open. why: "region fra is back".

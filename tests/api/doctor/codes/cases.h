@@ -13,6 +13,7 @@ struct problem_case {
     void (*prepare)(void);    // may be NULL
     bool only_alert;          // the doctor does not list it, and the words are in its summary
     bool no_commits;          // no alert can be stored: the nodes page in degraded mode instead
+    bool ends_by_itself;      // within ten minutes, so that its cause may get an alert instead
 };
 
 #define CASE(name, told, ...)                                                                      \

@@ -158,7 +158,7 @@ static void primary_no_key(bool broken)
 static void primary_failing(bool broken)
 {
     cluster.receiver_failure =
-        broken ? "'OUTCOME_BUSY','detail':'HTTP 503','retryAfterSeconds':3600" : NULL;
+        broken ? "'OUTCOME_BUSY','detail':'HTTP 503','retryAfterSeconds':360" : NULL;
     if (broken)
         trigger_alert();
     else
@@ -199,7 +199,8 @@ const struct problem_case sending_cases[] = {
          schedule_provider_tests, .only_alert = true),
     CASE(BUTTONS_FAILING, LOW, buttons_failing, "invalid_auth", add_slack),
     CASE(CHAT_CHANNEL_FAILING, LOW, chat_channel_failing, "is_archived", add_slack),
-    CASE(ALERT_UNDELIVERABLE, OWN_ALERT, alert_undeliverable, "ALT-1 of runtime"),
+    CASE(ALERT_UNDELIVERABLE, OWN_ALERT, alert_undeliverable, "ALT-1 of runtime",
+         .ends_by_itself = true), // the alert escalates to the service's owner
     CASE(UPDATE_UNDELIVERED, OWN_ALERT, update_undelivered, "HTTP 404", add_webhook),
     CASE(STATUS_PAGE_FAILING, OWN_ALERT, status_page_failing, "access denied", add_mirror),
     CASE(PRIMARY_NO_SECRET, ADVICE, primary_no_secret, "genie"),

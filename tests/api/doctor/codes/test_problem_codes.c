@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cases.h"
+#include "state/paging/alerts/owners.h"
 #include "wording/problems.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names
@@ -97,6 +98,27 @@ static void assert_listed(const struct wf_problem *row, const struct problem_cas
     fail_msg("%s is not among the findings:%s", row->code, others);
 }
 
+// Returns the ID and key of the newest open self-monitoring alert, or "".
+static const char *newest_self_alert(void)
+{
+    const Wf__ListAlertsResponse *r = parse_json(&wf__list_alerts_response__descriptor,
+                                                 call("AlertService/ListAlerts", "{'open':true}"));
+    for (size_t i = 0; i < r->n_alerts; i++)
+        if (wf_is_self_alert(r->alerts[i]))
+            return TEXT("%s %s", r->alerts[i]->id, r->alerts[i]->signal->key);
+    return "";
+}
+
+// A rule with a longer delay must not open a second alert for the same fault.
+static void assert_no_later_alert(void)
+{
+    const char *first = newest_self_alert();
+    assert_string_not_equal(first, "");
+    pass_time(10 * MINUTE_MS);
+    settle();
+    assert_string_equal(newest_self_alert(), first);
+}
+
 static void raise_and_clear(void **state)
 {
     const struct wf_problem *row = *state;
@@ -116,6 +138,8 @@ static void raise_and_clear(void **state)
         assert_has(own_alert(row)->signal->summary, c->words);
     else
         assert_listed(row, c);
+    if (c->alerting != WF__DOCTOR_ALERTING__ADVICE && !c->no_commits && !c->ends_by_itself)
+        assert_no_later_alert();
 
     c->set(false);
     settle();
