@@ -101,6 +101,9 @@ async function logIn(browser, user, viewport) {
   const visit = visitor(page);
   return async (path) => {
     await visit(path);
+    // This preview is requested after a delay, when the screen already counts as loaded.
+    const preview = page.getByRole('region', { name: 'Who is paged' });
+    if (await preview.count()) await preview.getByText('Paged immediately').waitFor();
     return page.screenshot({ animations: 'disabled' });
   };
 }
