@@ -32,6 +32,7 @@ struct wf_courier {
     struct wf_transfers *transfers;
     const char *ca;
     uv_async_t back;
+    uv_timer_t tick; // runs while an ordered trip belongs to the loop's thread
     struct wf_access_tokens tokens;
     LIST_HEAD(, wf_trip) trips;
 };
@@ -91,6 +92,19 @@ static void on_back(uv_async_t *h)
 }
 
 // --- life ----------------------------------------------------------------------------------------
+
+static void on_tick(uv_timer_t *h)
+{
+    struct wf_courier *c = h->data;
+    bool needed = false;
+    for (struct wf_trip *t = LIST_FIRST(&c->trips); t; t = LIST_NEXT(t, others))
+        if (t->flight.ordered && !t->task.joinable) {
+            wf_flight_tick(&t->flight);
+            needed = true;
+        }
+    if (!needed)
+        uv_timer_stop(h);
+}
 
 // Ends a trip that has not started, in a later turn of the loop.
 static void fail_later(struct wf_trip *t, const char *failure)
@@ -177,6 +191,10 @@ struct wf_trip *wf_courier_send(struct wf_courier *c, const struct wf_dispatch *
     t->done = done;
     t->ctx = ctx;
     t->work = wf_work_current();
+    // The caller has decided to send in this turn of the loop, and may have been frozen since.
+    t->flight.active_at = uv_now(c->back.loop) * 1000000;
+    if (e->ordered && !uv_is_active((uv_handle_t *)&c->tick))
+        uv_timer_start(&c->tick, on_tick, 1000, 1000);
     if (!wf_flight_init(&t->flight, e, ms, c->ca) ||
         !(e->token_url ? start_with_token(t, e) : resolve_and_start(t, e->url))) {
         wf_flight_free(&t->flight);
@@ -202,13 +220,20 @@ struct wf_courier *wf_courier_new(uv_loop_t *loop, const char *ca)
     }
     c->ca = ca;
     uv_async_init(loop, &c->back, on_back);
-    c->back.data = c;
+    uv_timer_init(loop, &c->tick);
+    c->back.data = c->tick.data = c;
     return c;
 }
 
 static void on_closed(uv_handle_t *h)
 {
     free(h->data);
+}
+
+static void on_tick_closed(uv_handle_t *h)
+{
+    struct wf_courier *c = h->data;
+    uv_close((uv_handle_t *)&c->back, on_closed);
 }
 
 void wf_courier_close(struct wf_courier *c)
@@ -221,5 +246,5 @@ void wf_courier_close(struct wf_courier *c)
     }
     wf_access_tokens_drop(&c->tokens, NULL);
     wf_transfers_close(c->transfers);
-    uv_close((uv_handle_t *)&c->back, on_closed);
+    uv_close((uv_handle_t *)&c->tick, on_tick_closed);
 }

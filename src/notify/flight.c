@@ -35,9 +35,20 @@ static void reset_on_close(const struct wf_flight *f, bool on)
         (void)setsockopt(f->socket, SOL_SOCKET, SO_LINGER, &linger, sizeof linger);
 }
 
+void wf_flight_tick(struct wf_flight *f)
+{
+    enum { FROZEN_MS = 4000 };
+    wf_mono_ns now = wf_clock_mono_ns();
+    f->was_frozen |= f->active_at != 0 && now >= f->active_at + (wf_mono_ns)FROZEN_MS * 1000000;
+    f->active_at = now;
+}
+
 // The last look before the message leaves.
 static bool may_leave(struct wf_flight *f)
 {
+    wf_flight_tick(f);
+    if (f->ordered && f->was_frozen)
+        return false;
     f->end.left = f->end.left || (!f->called_off && !is_over(f));
     reset_on_close(f, f->end.left);
     return f->end.left;
@@ -115,21 +126,10 @@ static bool init_http(struct wf_flight *f, const struct wf_dispatch *e)
            (!e->body || SET(COPYPOSTFIELDS, e->body));
 }
 
-// libcurl calls back every second. After a much longer pause, another server may have sent this mail
-// and later ones, and this server has not heard of that yet.
-static void detect_freeze(struct wf_flight *f)
-{
-    enum { FROZEN_MS = 4000 };
-    wf_mono_ns now = wf_clock_mono_ns();
-    f->was_frozen |= f->active_at != 0 && (now - f->active_at) / 1000000 >= FROZEN_MS;
-    f->active_at = now;
-}
-
 static size_t on_mail(char *out, size_t size, size_t n, void *flight)
 {
     struct wf_flight *f = flight;
-    detect_freeze(f);
-    if ((f->ordered && f->was_frozen) || !may_leave(f))
+    if (!may_leave(f))
         return CURL_READFUNC_ABORT;
     n = size * n < f->bytes.len ? size * n : f->bytes.len;
     if (n > 0)
@@ -162,7 +162,7 @@ static int on_progress(void *flight, curl_off_t a, curl_off_t b, curl_off_t c, c
     struct wf_flight *f = flight;
     curl_off_t connected = 0;
     (void)a, (void)b, (void)c, (void)d;
-    detect_freeze(f);
+    wf_flight_tick(f);
     curl_easy_getinfo(f->curl, CURLINFO_CONNECT_TIME_T, &connected);
     return is_over(f) || (f->called_off && !f->end.left) ||
            (connected == 0 && wf_clock_mono_ns() > f->connect_deadline);
@@ -326,7 +326,7 @@ void wf_flight_land(struct wf_flight *f, CURLcode code)
 
 static CURLcode talk_smtp(struct wf_flight *f)
 {
-    detect_freeze(f);
+    wf_flight_tick(f);
     f->connect_deadline = wf_clock_mono_ns() + (wf_mono_ns)WF_PROVIDER_CONNECT_MS * 1000000;
     return curl_easy_perform(f->curl);
 }

@@ -27,7 +27,7 @@ struct wf_flight {
     wf_mono_ns transmit_deadline; // applies until the message has left
     bool ordered, was_frozen;
     int dialed[2], socket;   // if ordered: the latest for IPv4 and IPv6, and the connected one
-    wf_mono_ns active_at;    // libcurl's latest callback for a mail
+    wf_mono_ns active_at;    // of the latest wf_flight_tick()
     struct curl_slist *list; // headers, or the recipient
     struct wf_buf bytes;     // the answer, or the mail
     struct wf_arena arena;
@@ -41,6 +41,9 @@ void wf_flight_free(struct wf_flight *f);
 
 // Sets the access token of a mail whose dispatch has a token_url. False: out of memory.
 bool wf_flight_set_token(struct wf_flight *f, const char *token);
+// An ordered flight needs this call every second, except during wf_flight_run(). After a much longer
+// pause it is abandoned: another server may have sent it and later ones, unknown to this one.
+void wf_flight_tick(struct wf_flight *f);
 // Sends a mail or runs a program, and fills f->end. Blocks.
 void wf_flight_run(struct wf_flight *f);
 // Fills f->end when libcurl is done.

@@ -8,6 +8,7 @@
 
 #include "base/limits.h"
 #include "check.h"
+#include "notify/access_tokens.h"
 #include "notify/flight.h"
 
 enum { LONG_MS = 600000 };
@@ -217,6 +218,57 @@ static void a_frozen_sender_abandons_only_ordered_mails(void **state)
     assert_int_equal(wrong, 0);
 }
 
+// Accepts the one message that is under way. False if the sender abandons it.
+static bool is_transmitted(enum wf_dispatch_kind kind)
+{
+    char heard[4096];
+    int fd = accept(readable(server), NULL, NULL);
+    if (kind == WF_DISPATCH_MAIL) {
+        assert_int_equal(write(fd, "220 x\r\n", 7), 7);
+        for (int i = 0; i < 3; i++)
+            answer(fd, "250 x\r\n");
+        answer(fd, "354 go on\r\n");
+    }
+    bool arrived = read(readable(fd), heard, sizeof heard) > 0;
+    close(fd);
+    finish();
+    assert_int_equal(last.left, arrived);
+    return arrived;
+}
+
+static bool is_transmitted_after_a_freeze(enum wf_dispatch_kind kind, bool ordered)
+{
+    loop.time -= 5000; // this turn of the loop has read the message, and was then frozen
+    start((struct wf_dispatch){kind, kind == WF_DISPATCH_MAIL ? smtp : http, .body = "text\r\n",
+                               .from = "a@b", .to = "c@d", .ordered = ordered},
+          LONG_MS);
+    return is_transmitted(kind);
+}
+
+static void a_freeze_before_connecting_abandons_only_ordered_messages(void **state)
+{
+    (void)state;
+    assert_true(is_transmitted_after_a_freeze(WF_DISPATCH_MAIL, false));
+    assert_true(is_transmitted_after_a_freeze(WF_DISPATCH_HTTP, false));
+    assert_false(is_transmitted_after_a_freeze(WF_DISPATCH_MAIL, true));
+    assert_false(is_transmitted_after_a_freeze(WF_DISPATCH_HTTP, true));
+}
+
+static void a_slow_access_token_is_not_a_freeze(void **state)
+{
+    (void)state;
+    start((struct wf_dispatch){WF_DISPATCH_MAIL, smtp, .body = "text\r\n", .from = "a@b",
+                               .to = "c@d", .ordered = true, .token_url = http, .token_form = "x",
+                               .token_secret = &(struct wf_oauth_secret){0}},
+          LONG_MS);
+    int fd = accept(readable(server), NULL, NULL);
+    for (uint64_t until = uv_now(&loop) + 4500; uv_now(&loop) < until; uv_sleep(10))
+        uv_run(&loop, UV_RUN_NOWAIT);
+    answer(fd, "HTTP/1.1 200 OK\r\nContent-Length: 20\r\n\r\n{\"access_token\":\"t\"}");
+    assert_true(is_transmitted(WF_DISPATCH_MAIL));
+    close(fd);
+}
+
 enum { LONG_TEXT = 10000 }; // fits into the sender's kernel, but not into the receiver's
 
 // Returns the receiver's end of a connection, as soon as a long message begins to arrive.
@@ -341,6 +393,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(no_password_goes_without_tls, begin, end),
         cmocka_unit_test_setup_teardown(a_mail_server_that_hangs_holds_up_nothing, begin, end),
         cmocka_unit_test_setup_teardown(a_frozen_sender_abandons_only_ordered_mails, begin, end),
+        cmocka_unit_test_setup_teardown(a_freeze_before_connecting_abandons_only_ordered_messages,
+                                        begin, end),
+        cmocka_unit_test_setup_teardown(a_slow_access_token_is_not_a_freeze, begin, end),
         cmocka_unit_test_setup_teardown(an_ordered_message_does_not_arrive_after_it_was_given_up,
                                         begin, end),
         cmocka_unit_test_setup_teardown(an_answered_message_closes_its_connection_normally, begin,
