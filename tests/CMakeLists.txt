@@ -132,6 +132,10 @@ target_compile_definitions(test_chaos_check_histories PRIVATE
 target_compile_definitions(test_state_image PRIVATE
   WF_IMAGE_SEED="${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/image/small")
 
+foreach(part 1 2) # probe.lookout is part 0
+  add_test(NAME probe.lookout_${part} COMMAND test_probe_lookout ${part})
+  set_tests_properties(probe.lookout_${part} PROPERTIES LABELS "unit;threads" TIMEOUT 900)
+endforeach()
 target_link_options(test_probe_lookout PRIVATE -Wl,--wrap=wf_board_time)
 target_compile_definitions(test_probe_check PRIVATE
   WF_TARGETS="${CMAKE_CURRENT_SOURCE_DIR}/probe/targets.py")

@@ -335,7 +335,8 @@ static void without_a_quorum_all_failures_reach_degraded_mode(void **state)
     reaches(&w.signals, NODES * w.n, 10);
 }
 
-int main(void)
+// The argument, 0 to 2, selects a third of the cases, so that ctest can run them side by side.
+int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(five_thousand_probes_keep_their_interval_and_all_page, tear_down),
@@ -345,5 +346,8 @@ int main(void)
         cmocka_unit_test_teardown(an_alert_that_a_user_resolves_is_reopened, tear_down),
         cmocka_unit_test_teardown(without_a_quorum_all_failures_reach_degraded_mode, tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    _Static_assert(sizeof tests / sizeof tests[0] == 6, "add the new case to a part");
+    size_t first = argc > 1 ? strtoul(argv[1], NULL, 10) % 3 : 0;
+    const struct CMUnitTest part[] = {tests[first], tests[first + 3]};
+    return cmocka_run_group_tests(part, NULL, NULL);
 }
