@@ -15,6 +15,16 @@
 #define ACCESS   "AccessService/"
 #define LOG      "LogService/"
 
+static void wait_for_proposal(struct world *w, unsigned before)
+{
+    uv_timer_again(&w->api->second);
+    while (w->proposed == before) {
+        uv_run(w->loop, UV_RUN_ONCE);
+        world_turn(w);
+    }
+    uv_timer_stop(&w->api->second);
+}
+
 static void a_viewer_does_not_write_and_the_refusal_is_recorded(void **state)
 {
     struct world *w = *state;
@@ -33,21 +43,10 @@ static void a_viewer_does_not_write_and_the_refusal_is_recorded(void **state)
         assert_has(t, "VIEWER");
     }
     assert_int_equal(w->proposed, before);
-    while (w->proposed == before) { // the second's timer
-        uv_run(w->loop, UV_RUN_ONCE);
-        world_turn(w);
-    }
+    wait_for_proposal(w, before);
     const char *t = world_text(w, ACCESS "ListAuditEntries", NULL, "{\"refusalsOnly\":true}", NULL);
     assert_has(t, "AddNote");
     assert_has(t, "\"count\":30");
-}
-
-static void wait_for_proposal(struct world *w, unsigned before)
-{
-    while (w->proposed == before) { // the second's timer
-        uv_run(w->loop, UV_RUN_ONCE);
-        world_turn(w);
-    }
 }
 
 static unsigned times_said(const char *text, const char *what)
@@ -160,10 +159,7 @@ static void a_revoked_token_is_refused_in_its_owners_name(void **state)
     unsigned before = w->proposed;
     world_text(w, ACCESS "WhoAmI", secret, "{}", &status);
     assert_int_equal(status, 401);
-    while (w->proposed == before) { // the second's timer
-        uv_run(w->loop, UV_RUN_ONCE);
-        world_turn(w);
-    }
+    wait_for_proposal(w, before);
     const char *t = world_text(w, ACCESS "ListAuditEntries", NULL, "{\"refusalsOnly\":true}", NULL);
     assert_has(t, "the token was revoked");
     assert_has(t, "\"name\":\"ricardo\"");
@@ -183,10 +179,7 @@ static void a_refusal_is_recorded_whatever_it_is_about(void **state)
     unsigned before = w->proposed;
     world_text(w, INCIDENT "AddNote", secret, body, &status);
     assert_int_equal(status, 403);
-    while (w->proposed == before) { // the second's timer
-        uv_run(w->loop, UV_RUN_ONCE);
-        world_turn(w);
-    }
+    wait_for_proposal(w, before);
     assert_has(world_text(w, ACCESS "ListAuditEntries", NULL, "{\"refusalsOnly\":true}", NULL),
                "ab\xC3\xA9");
 }
@@ -452,7 +445,8 @@ static void few_large_requests_of_strangers_are_kept(void **state)
 
 static int set_up(void **state)
 {
-    *state = world_new();
+    struct world *w = *state = world_new();
+    uv_timer_stop(&w->api->second); // it would reset limits and record refusals while a test counts
     return 0;
 }
 
