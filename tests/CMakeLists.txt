@@ -134,7 +134,7 @@ target_compile_definitions(test_state_image PRIVATE
 
 foreach(part 1 2) # probe.lookout is part 0
   add_test(NAME probe.lookout_${part} COMMAND test_probe_lookout ${part})
-  set_tests_properties(probe.lookout_${part} PROPERTIES LABELS "unit;threads" TIMEOUT 900)
+  set_tests_properties(probe.lookout_${part} PROPERTIES LABELS "unit;threads" TIMEOUT 900 COST 30)
 endforeach()
 target_link_options(test_probe_lookout PRIVATE -Wl,--wrap=wf_board_time)
 target_compile_definitions(test_probe_check PRIVATE

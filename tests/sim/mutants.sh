@@ -6,7 +6,7 @@
 # A bug is a patch of mutants/ against C files of src/. The lines above it say what is wrong, what is to
 # catch it, and within how many seeds (from seed 1 on; "Run:" has further arguments of sim). What it
 # changes is compiled and linked in the place of the same files of the simulator in DIR (.build/sim by
-# default, brought up to date first). Before that the simulator as it is must pass the same seeds.
+# default, brought up to date first). The unchanged simulator must pass the seed that finds the bug.
 set -euo pipefail
 export LC_ALL=C
 root=$(cd "$(dirname "$0")/../.." && pwd)
@@ -95,19 +95,9 @@ plant() {
   fi
 }
 
-declare -A healthy
 for name in "${names[@]}"; do
   [ -f "$(patch_of "$name")" ] || { echo "there is no mutant $name in $patches" >&2; exit 2; }
-  args=$(header "$name" Run)
-  seeds=$(header "$name" Seeds)
-  [ "${healthy["x$args"]:-0}" -ge "${seeds:?$name has no line Seeds}" ] || healthy["x$args"]=$seeds
-done
-for args in "${!healthy[@]}"; do
-  # shellcheck disable=SC2086 # the arguments are words
-  if ! why=$(runs "$build/tests/sim/sim" "${healthy["$args"]}" ${args#x}); then
-    echo "without any mutant a run fails, so nothing can be shown: seed $why"
-    exit 1
-  fi
+  [ -n "$(header "$name" Seeds)" ] || { echo "$name has no line Seeds" >&2; exit 1; }
 done
 
 found=0
@@ -118,6 +108,8 @@ for name in "${names[@]}"; do
     echo "PLANTED NOT $name: $why"
   elif why=$(runs "$work/sim" "$seeds" $(header "$name" Run)); then
     echo "MISSED $name in $seeds seeds: $(header "$name" Wrong)"
+  elif ! "$build/tests/sim/sim" --seed "${why%% *}" --seeds 1 --quiet $(header "$name" Run) >/dev/null 2>&1; then
+    echo "NOT SHOWN $name: seed ${why%% *} also fails without it"
   else
     found=$((found + 1))
     echo "found $name after ${why%% *} seeds: ${why#* }"
