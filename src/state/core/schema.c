@@ -481,6 +481,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         // state/auth/revoked.h. 0 for earlier removals.
         "ALTER TABLE removed_users ADD removed_at INTEGER NOT NULL DEFAULT 0",
     },
+    {
+        // Schema 6
+        NULL,
+    },
 };
 
 int wf_schema_version(struct wf_db *db)
