@@ -16,8 +16,8 @@ elseif(WF_SANITIZE)
 endif()
 
 # Certificates made when a test runs, for all that speak TLS.
-add_library(wf_testcert STATIC ${CMAKE_CURRENT_SOURCE_DIR}/tls/testcert.c)
-target_include_directories(wf_testcert PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/tls)
+add_library(wf_testcert STATIC ${CMAKE_CURRENT_SOURCE_DIR}/net/tls/testcert.c)
+target_include_directories(wf_testcert PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/net/tls)
 target_link_libraries(wf_testcert PUBLIC wf_tls)
 # A node that answers as a test tells it to, for the client's and the command line's tests.
 add_library(wf_fake_node STATIC ${CMAKE_CURRENT_SOURCE_DIR}/client/fake_node.c)
@@ -30,11 +30,13 @@ set(with_tls tls http probe rpc api client cli daemon)
 # tests_threads, are for TSan: proto, state and the checkers start no thread, only some of their tests do. TSan
 # knows no process that is forked beside threads and starts its own, as a program at a terminal is.
 add_custom_target(tests_threads)
-function(wf_tests folder)
+function(wf_tests path)
+  get_filename_component(folder ${path} NAME)
   add_custom_target(tests_${folder})
-  set(dir ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
+  set(dir ${CMAKE_CURRENT_SOURCE_DIR}/${path})
   file(GLOB_RECURSE all CONFIGURE_DEPENDS ${dir}/*.c)
-  list(FILTER all EXCLUDE REGEX "/tests/rpc/proto/") # has a CMakeLists.txt of its own
+  list(FILTER all EXCLUDE REGEX "/tests/net/rpc/proto/") # has a CMakeLists.txt of its own
+  wf_exclude_inner_modules(all ${path})
   set(shared ${all})
   list(FILTER shared EXCLUDE REGEX "/(test_[^/]*|testcert|fake_node)\\.c$")
   list(FILTER all INCLUDE REGEX "/test_[^/]*\\.c$")
@@ -71,22 +73,24 @@ function(wf_tests folder)
   endforeach()
 endfunction()
 
-foreach(folder base proto pager wording markdown vfs state replication tls http port notify acme pki gasp probe imap gossip rpc intake replies login holidays postmortem site api client code terraform cli daemon chaos)
+get_property(modules GLOBAL PROPERTY WF_MODULES)
+foreach(path ${modules} chaos)
+  get_filename_component(folder ${path} NAME)
   if(folder STREQUAL "rpc") # a service of every kind of call
-    add_subdirectory(rpc/proto)
-    wf_tests(rpc wf_test_service)
+    add_subdirectory(net/rpc/proto)
+    wf_tests(${path} wf_test_service)
   elseif(folder STREQUAL "state" OR folder STREQUAL "wording") # these tests write their messages as JSON
-    wf_tests(${folder} wf_rpc)
+    wf_tests(${path} wf_rpc)
   elseif(folder STREQUAL "gasp")
-    wf_tests(gasp wf_tests_state)
+    wf_tests(${path} wf_tests_state)
   elseif(folder STREQUAL "api")
-    wf_tests(api wf_fake_exchange)
+    wf_tests(${path} wf_fake_exchange)
   elseif(folder STREQUAL "terraform")
-    wf_tests(terraform wf_terraform_plugin)
+    wf_tests(${path} wf_terraform_plugin)
   elseif(folder STREQUAL "client" OR folder STREQUAL "cli")
-    wf_tests(${folder} wf_fake_node)
+    wf_tests(${path} wf_fake_node)
   else()
-    wf_tests(${folder})
+    wf_tests(${path})
   endif()
 endforeach()
 
@@ -115,8 +119,8 @@ foreach(seed 1001 6001) # 10,000 more, in halves that can run side by side
 endforeach()
 
 # All of the front on real HTTP sessions, with random clients.
-add_executable(front_storm front/storm.c api/world.c rpc/generate.c)
-target_include_directories(front_storm PRIVATE api rpc)
+add_executable(front_storm front/storm.c api/world.c net/rpc/generate.c)
+target_include_directories(front_storm PRIVATE api net/rpc)
 target_link_libraries(front_storm PRIVATE wf_api)
 target_link_options(front_storm PRIVATE
   -Wl,--wrap=malloc -Wl,--wrap=calloc -Wl,--wrap=realloc
@@ -138,7 +142,7 @@ foreach(part 1 2) # probe.lookout is part 0
 endforeach()
 target_link_options(test_probe_lookout PRIVATE -Wl,--wrap=wf_board_time)
 target_compile_definitions(test_probe_check PRIVATE
-  WF_TARGETS="${CMAKE_CURRENT_SOURCE_DIR}/probe/targets.py")
+  WF_TARGETS="${CMAKE_CURRENT_SOURCE_DIR}/inbound/probe/targets.py")
 target_link_options(test_probe_lookout PRIVATE
   -Wl,--wrap=wf_check_start,--wrap=wf_check_cancel,--wrap=wf_checker_lookups,--wrap=wf_port_ask
   -Wl,--wrap=wf_state_probe,--wrap=wf_state_probe_names,--wrap=wf_state_probe_overview
@@ -183,7 +187,7 @@ target_link_libraries(bench_questions PRIVATE wf_http)
 add_executable(http_echo bench/http_echo.c)
 target_link_libraries(http_echo PRIVATE wf_http wf_testcert)
 add_test(NAME http.clients
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/http/clients.sh $<TARGET_FILE:http_echo>)
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/net/http/clients.sh $<TARGET_FILE:http_echo>)
 set_tests_properties(http.clients PROPERTIES LABELS unit TIMEOUT 120)
 
 add_test(NAME chaos.check_program
@@ -235,7 +239,7 @@ set_property(TEST chaos.check_damage replication.node_memory state.sums cli.comp
 
 # Folders with tests of another kind bring their own CMakeLists.txt. The label "real" marks those with
 # real processes: tests/run.sh gives them a second try, and names each that needed it.
-foreach(folder sim fuzz system interop examples crash hostile web compat baseline convert)
+foreach(folder sim fuzz system interop examples crash hostile web compat baseline daemon/convert)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

@@ -355,7 +355,7 @@
 #define WF_DIGEST_EVERY 256 // indexes between the digests that nodes keep and compare
 #define WF_IMAGE_MAX    (16LL * 1024 * 1024 * 1024)
 
-// --- datagrams and notes between nodes (tls/mesh.h, port/grapevine.h) ---------------------------
+// --- datagrams and notes between nodes (net/tls/mesh.h, cluster/port/grapevine.h) ---------------------------
 // The payload of UDP. With its headers it fits the least MTU of IPv6.
 #define WF_DATAGRAM_MAX 1200
 // What is left of it behind the tag, inside a record of DTLS with AES-GCM.

@@ -11,11 +11,11 @@
 #include "base/result.h"
 #include "client/policy.h"
 #include "client/watchfire.h"
-#include "http/client.h"
-#include "rpc/client_codec.h"
-#include "rpc/method.h"
-#include "rpc/schema.h"
-#include "tls/tls.h"
+#include "net/http/client.h"
+#include "net/rpc/client_codec.h"
+#include "net/rpc/method.h"
+#include "net/rpc/schema.h"
+#include "net/tls/tls.h"
 
 struct wf_client_op;
 struct wf_channel;

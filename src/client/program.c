@@ -6,7 +6,7 @@
 
 #include "base/version.h"
 #include "proto/downgrade.h"
-#include "rpc/client_codec.h"
+#include "net/rpc/client_codec.h"
 
 // A new member must make the struct longer. It must not use padding at the end, because that
 // padding has arbitrary content in older programs.

@@ -6,7 +6,7 @@
 
 #include "daemon/runtime/node_dir.h"
 #include "daemon/threads/spool_file.h"
-#include "gasp/backlog.h"
+#include "delivery/gasp/backlog.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/spooled.h"

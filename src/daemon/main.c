@@ -32,7 +32,7 @@
 #include "daemon/serve/service.h"
 #include "daemon/serve/setup.h"
 #include "daemon/serve/welcome.h"
-#include "vfs/vfs.h"
+#include "cluster/vfs/vfs.h"
 
 static const char usage[] =
     "watchfired " WF_VERSION ": one server of a Watchfire cluster\n\n"

@@ -41,13 +41,13 @@
 #include "daemon/threads/notifier.h"
 #include "daemon/threads/press.h"
 #include "daemon/threads/prober.h"
-#include "markdown/renderer.h"
-#include "notify/resolver_cache.h"
-#include "port/settings.h"
-#include "rpc/schema.h"
-#include "tls/listener.h"
-#include "tls/revoked.h"
-#include "vfs/vfs.h"
+#include "documents/markdown/renderer.h"
+#include "delivery/notify/resolver_cache.h"
+#include "cluster/port/settings.h"
+#include "net/rpc/schema.h"
+#include "net/tls/listener.h"
+#include "net/tls/revoked.h"
+#include "cluster/vfs/vfs.h"
 
 enum { FRONTS_MAX = 64 };
 
@@ -131,7 +131,7 @@ static void refuse_nodes(struct run *r, const struct wf_config *config)
     wf_revoked_refuse_nodes(r->revoked, config->refuse_nodes, config->refuse_nodes_count);
 }
 
-// Reads refuse_nodes and the keys in port/settings.h again. Other keys stay as they were at the start.
+// Reads refuse_nodes and the keys in cluster/port/settings.h again. Other keys stay as they were at the start.
 static void reread_config(struct run *r)
 {
     struct wf_config *now = NULL;

@@ -8,7 +8,7 @@
 //   noun, path  what users call it, and where the console shows it
 //   capacity    how many a cluster holds
 //   belongs_to  the fields that attach it to a service or team, whose owners can then remove it
-//               (state/core/ownership.h). Empty for kinds that only admins change
+//               (state/core/resources/ownership.h). Empty for kinds that only admins change
 //   secrets     SECRETS(the table that stores them), or NO_SECRETS
 //   revocation  what happens when its creator's credential is revoked: GRANT(the CLI's noun, the
 //               effect that `grant list` shows), or NO_GRANT

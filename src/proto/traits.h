@@ -15,7 +15,7 @@ enum wf_trait {
     WF_IN_FILES = 4,       // set by the cluster, but exported and read back
     WF_IMMUTABLE = 8,      // Terraform replaces the resource to change it
     WF_REQUIRED = 16,      // OpenAPI lists it, and an MCP tool refuses it as an empty string
-    WF_LOSES_SECRETS = 32, // see pager/secret_loss.h
+    WF_LOSES_SECRETS = 32, // see domain/pager/secret_loss.h
 };
 
 // Both lists are separated by spaces. messages has short names, and the classes "requests",

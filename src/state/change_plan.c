@@ -8,9 +8,9 @@
 
 #include "state/apply.h"
 #include "state/changes/changes.h"
-#include "state/core/events.h"
-#include "state/core/reader.h"
-#include "state/core/schema.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/schema.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/spool/cargo.h"
 

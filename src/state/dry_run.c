@@ -6,7 +6,7 @@
 #include "state/apply.h"
 #include "state/change_plan.h"
 #include "state/changes/changes.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/preview/consequences.h"
 #include "state/preview/visibility.h"
 

@@ -4,7 +4,7 @@
 #ifndef WF_STATE_PAGING_H
 #define WF_STATE_PAGING_H
 
-#include "pager/time/ical.h"
+#include "domain/pager/time/ical.h"
 #include "proto/arena.h"
 #include "state/state.h"
 

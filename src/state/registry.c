@@ -6,7 +6,7 @@
 #include "state/core/due.h"
 #include "state/core/methods.h"
 #include "state/core/near.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/customers/affected.h"
 #include "state/customers/promise.h"
 #include "state/customers/summary.h"

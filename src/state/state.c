@@ -14,11 +14,11 @@
 #include "state/apply.h"
 #include "state/auth/tokens.h"
 #include "state/core/due.h"
-#include "state/core/event_store.h"
-#include "state/core/events.h"
+#include "state/core/events/event_store.h"
+#include "state/core/events/events.h"
 #include "state/core/machine.h"
-#include "state/core/reader.h"
-#include "state/core/schema.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/schema.h"
 #include "state/core/skips.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/rules/holds.h"
@@ -27,7 +27,7 @@
 #include "state/practice/drill.h"
 #include "state/registry.h"
 #include "state/cluster/requests.h"
-#include "vfs/vfs.h"
+#include "cluster/vfs/vfs.h"
 
 // --- open and close -----------------------------------------------------------------------------
 

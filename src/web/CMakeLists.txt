@@ -15,7 +15,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS * ${PROJECT_SOURCE_DIR}/proto/watchf
 set(provider "")
 if(NOT CMAKE_CROSSCOMPILING AND NOT WF_SANITIZE)
   set(provider $<TARGET_FILE:terraform-provider-watchfire>)
-  foreach(file terraform/catalog.c terraform/reference.c proto/traits.c rpc/cli_texts.inc)
+  foreach(file config/terraform/catalog.c config/terraform/reference.c proto/traits.c net/rpc/cli_texts.inc)
     list(APPEND sources ${PROJECT_SOURCE_DIR}/src/${file})
   endforeach()
 endif()

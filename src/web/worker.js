@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The service worker. It shows what src/notify/drivers/web_push.c sends, and starts the console without a network.
+// The service worker. It shows what src/delivery/notify/drivers/web_push.c sends, and starts the console without a network.
 // vite.config.js puts FILES before it, the paths of the bundle, and VERSION, their hash.
 
 const PAGE = '/me'; // all screens are one file

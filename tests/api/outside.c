@@ -7,7 +7,7 @@
 
 #include "api/core/context.h"
 #include "check.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 #include "state/paging.h"
 
 const char *outside_call(struct world *w, const char *method, const char *body, ...)

@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "api/mcp/tools.h"
-#include "code/json_schema.h"
-#include "rpc/openapi.h"
-#include "terraform/drivers.h"
-#include "terraform/export.h"
+#include "config/code/json_schema.h"
+#include "net/rpc/openapi.h"
+#include "config/terraform/drivers.h"
+#include "config/terraform/export.h"
 
 static struct wf_schema_source source;
 

@@ -9,7 +9,7 @@
 #include "api/core/context.h"
 #include "base/assert.h"
 #include "base/disk.h"
-#include "rpc/schema.h"
+#include "net/rpc/schema.h"
 
 // --- the node ------------------------------------------------------------------------------------
 

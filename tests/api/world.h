@@ -8,8 +8,8 @@
 
 #include "api/http/pages.h"
 #include "api/worker.h"
-#include "port/hub.h"
-#include "rpc/server.h"
+#include "cluster/port/hub.h"
+#include "net/rpc/server.h"
 
 struct world {
     uv_loop_t *loop;

@@ -10,7 +10,7 @@
 
 #include "proto/arena.h"
 #include "proto/command.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 #include "state/state.h"
 
 enum { SERVICES = 200, BATCH_MAX = 512, CHECKPOINT_ALERTS = 2000 };

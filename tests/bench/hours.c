@@ -10,11 +10,11 @@
 #include <string.h>
 
 #include "api/core/zones.h"
-#include "pager/time/dates.h"
-#include "pager/time/plan.h"
-#include "pager/time/rota.h"
+#include "domain/pager/time/dates.h"
+#include "domain/pager/time/plan.h"
+#include "domain/pager/time/rota.h"
 #include "proto/time.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 #include "state/core/machine.h"
 #include "state/reports/report.h"
 

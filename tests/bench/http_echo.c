@@ -14,9 +14,9 @@
 #include "base/assert.h"
 #include "base/buf.h"
 #include "base/telemetry/log.h"
-#include "http/server.h"
+#include "net/http/server.h"
 #include "testcert.h"
-#include "tls/listener.h"
+#include "net/tls/listener.h"
 
 struct request {
     struct wf_buf body;

@@ -10,7 +10,7 @@
 #include <uv.h>
 
 #include "base/clock.h"
-#include "replication/log/log_store_sqlite.h"
+#include "cluster/replication/log/log_store_sqlite.h"
 
 enum { PAGE = 4096, OUTSTANDING_MAX = 256, CUT_EVERY = 2000, KEPT = 500 };
 

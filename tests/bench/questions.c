@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/clock.h"
-#include "http/client.h"
+#include "net/http/client.h"
 
 enum { CONNECTIONS_MAX = 64, FRAME_HEADER = 5, FILE_MAX = 1 << 20 };
 

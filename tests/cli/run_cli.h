@@ -3,7 +3,7 @@
 #ifndef WF_TESTS_RUN_CLI_H
 #define WF_TESTS_RUN_CLI_H
 
-#include "rpc/call.h"
+#include "net/rpc/call.h"
 #include "testcert.h"
 
 // What the last run printed.

@@ -6,10 +6,10 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "http/server.h"
-#include "rpc/schema.h"
-#include "rpc/server.h"
-#include "tls/listener.h"
+#include "net/http/server.h"
+#include "net/rpc/schema.h"
+#include "net/rpc/server.h"
+#include "net/tls/listener.h"
 
 struct fake_node {
     uv_thread_t thread;

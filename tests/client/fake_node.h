@@ -4,8 +4,8 @@
 #ifndef WF_TESTS_FAKE_NODE_H
 #define WF_TESTS_FAKE_NODE_H
 
-#include "http/routes.h"
-#include "rpc/call.h"
+#include "net/http/routes.h"
+#include "net/rpc/call.h"
 #include "testcert.h"
 
 struct fake_node;

@@ -14,8 +14,8 @@
 #include "base/assert.h"
 #include "base/telemetry/log.h"
 #include "generate.h"
-#include "http/session.h"
-#include "rpc/json.h"
+#include "net/http/session.h"
+#include "net/rpc/json.h"
 #include "world.h"
 
 enum { LINES = 4, STEPS_MAX = 60, STREAMS_MAX = 8, CHOKED = 1000000 };

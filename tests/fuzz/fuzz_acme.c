@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // An ACME server's responses. No input can hold a certificate for the order's random key.
 // links: wf_acme
-#include "../acme/script.h"
+#include "../daemon/acme/script.h"
 #include "base/assert.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "intake/alertmanager.h"
-#include "pager/match/matcher.h"
-#include "pager/match/pattern.h"
+#include "inbound/intake/alertmanager.h"
+#include "domain/pager/match/matcher.h"
+#include "domain/pager/match/pattern.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -6,8 +6,8 @@
 
 #include "base/assert.h"
 #include "base/text/utf8.h"
-#include "intake/body.h"
-#include "intake/reading.h"
+#include "inbound/intake/body.h"
+#include "inbound/intake/reading.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -6,9 +6,9 @@
 
 #include "base/assert.h"
 #include "base/text/utf8.h"
-#include "pager/delivery/chat_command.h"
-#include "replies/chat_input.h"
-#include "replies/slack_form.h"
+#include "domain/pager/delivery/chat_command.h"
+#include "inbound/replies/chat_input.h"
+#include "inbound/replies/slack_form.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

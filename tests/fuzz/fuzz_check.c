@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "pager/gauge.h"
-#include "probe/answer.h"
-#include "probe/body.h"
+#include "domain/pager/gauge.h"
+#include "inbound/probe/answer.h"
+#include "inbound/probe/body.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -2,7 +2,7 @@
 // The CLI's contexts.yaml. In a file that is accepted, each name finds its own context.
 // links: wf_cli
 #include "base/assert.h"
-#include "code/contexts.h"
+#include "config/code/contexts.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

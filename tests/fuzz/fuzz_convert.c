@@ -2,7 +2,7 @@
 // links: wf_convert
 // An event, an incident and a Raft entry in the format of release ed3c0644.
 #include "base/assert.h"
-#include "convert/messages.h"
+#include "daemon/convert/messages.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

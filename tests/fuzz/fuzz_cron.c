@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "pager/time/cron.h"
+#include "domain/pager/time/cron.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

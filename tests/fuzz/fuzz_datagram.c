@@ -7,10 +7,10 @@
 
 #include "base/assert.h"
 #include "base/telemetry/log.h"
-#include "port/rumor.h"
+#include "cluster/port/rumor.h"
 #include "testcert.h"
-#include "tls/mesh.h"
-#include "tls/udp.h"
+#include "net/tls/mesh.h"
+#include "net/tls/udp.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

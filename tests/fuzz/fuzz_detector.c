@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "gossip/packet.h"
+#include "cluster/gossip/packet.h"
 
 static const struct wf_gossip_member members[] = {{1, "a", "fra", true},
                                                   {5, "b", "iad", true},

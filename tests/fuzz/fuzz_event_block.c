@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 #include "base/memory.h"
-#include "state/core/event_block.h"
+#include "state/core/events/event_block.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

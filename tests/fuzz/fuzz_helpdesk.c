@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "intake/helpdesk.h"
-#include "pager/match/signal.h"
+#include "inbound/intake/helpdesk.h"
+#include "domain/pager/match/signal.h"
 #include "proto/arena.h"
 #include "proto/validate.h"
 

@@ -7,9 +7,9 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "base/text/utf8.h"
-#include "holidays/file.h"
-#include "pager/time/dates.h"
-#include "pager/time/monthly.h"
+#include "documents/holidays/file.h"
+#include "domain/pager/time/dates.h"
+#include "domain/pager/time/monthly.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -5,7 +5,7 @@
 
 #include "base/assert.h"
 #include "proto/arena.h"
-#include "replies/hotline.h"
+#include "inbound/replies/hotline.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -9,7 +9,7 @@
 
 #include "base/assert.h"
 #include "state/state.h"
-#include "vfs/vfs.h"
+#include "cluster/vfs/vfs.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
 

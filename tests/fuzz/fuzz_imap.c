@@ -6,8 +6,8 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "base/text/words.h"
-#include "imap/rules.h"
-#include "imap/syntax.h"
+#include "inbound/imap/rules.h"
+#include "inbound/imap/syntax.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -7,10 +7,10 @@
 
 #include "base/assert.h"
 #include "base/text/utf8.h"
-#include "intake/intake.h"
-#include "replies/button.h"
-#include "replies/callback.h"
-#include "replies/link_page.h"
+#include "inbound/intake/intake.h"
+#include "inbound/replies/button.h"
+#include "inbound/replies/callback.h"
+#include "inbound/replies/link_page.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -4,10 +4,10 @@
 #include <glib.h>
 
 #include "base/assert.h"
-#include "pki/pem.h"
-#include "pki/pki.h"
-#include "tls/chain.h"
-#include "tls/session.h"
+#include "cluster/pki/pem.h"
+#include "cluster/pki/pki.h"
+#include "net/tls/chain.h"
+#include "net/tls/session.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

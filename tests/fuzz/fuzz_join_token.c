@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "pki/join_token.h"
-#include "pki/pem.h"
+#include "cluster/pki/join_token.h"
+#include "cluster/pki/pem.h"
 #include "proto/arena.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

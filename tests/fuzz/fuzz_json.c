@@ -6,7 +6,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 #include "test_service.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

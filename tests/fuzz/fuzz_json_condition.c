@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "pager/json_condition.h"
-#include "probe/json_check.h"
+#include "domain/pager/json_condition.h"
+#include "inbound/probe/json_check.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "rpc/json_tree.h"
+#include "net/rpc/json_tree.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

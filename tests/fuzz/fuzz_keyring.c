@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "notify/key_files.h"
+#include "delivery/notify/key_files.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

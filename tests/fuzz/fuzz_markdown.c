@@ -7,8 +7,8 @@
 #include <strings.h>
 
 #include "base/assert.h"
-#include "commonmark/render.h"
-#include "markdown/markdown.h"
+#include "documents/commonmark/render.h"
+#include "documents/markdown/markdown.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -6,8 +6,8 @@
 
 #include "base/assert.h"
 #include "base/text/utf8.h"
-#include "pager/match/matcher.h"
-#include "pager/match/matcher_syntax.h"
+#include "domain/pager/match/matcher.h"
+#include "domain/pager/match/matcher_syntax.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -9,7 +9,7 @@
 #include "api/mcp/result.h"
 #include "api/mcp/tools.h"
 #include "base/assert.h"
-#include "rpc/openapi.h"
+#include "net/rpc/openapi.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -6,7 +6,7 @@
 
 #include "base/assert.h"
 #include "base/text/name.h"
-#include "login/oidc.h"
+#include "html/login/oidc.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -6,10 +6,10 @@
 
 #include "base/assert.h"
 #include "base/text/words.h"
-#include "intake/legacy.h"
-#include "intake/opsgenie/output.h"
-#include "intake/opsgenie/query.h"
-#include "intake/opsgenie/request.h"
+#include "inbound/intake/legacy.h"
+#include "inbound/intake/opsgenie/output.h"
+#include "inbound/intake/opsgenie/query.h"
+#include "inbound/intake/opsgenie/request.h"
 #include "proto/arena.h"
 #include "proto/validate.h"
 

@@ -5,10 +5,10 @@
 
 #include "base/assert.h"
 #include "base/text/utf8.h"
-#include "code/diff.h"
-#include "code/import_backup.h"
-#include "code/setup_transfer.h"
-#include "parser/email.h"
+#include "config/code/diff.h"
+#include "config/code/import_backup.h"
+#include "config/code/setup_transfer.h"
+#include "documents/parser/email.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

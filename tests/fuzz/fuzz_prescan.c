@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "http/prescan.h"
+#include "net/http/prescan.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -3,7 +3,7 @@
 // The input is the body of a primary pager's webhook, and also its authentication header.
 #include "base/assert.h"
 #include "base/text/words.h"
-#include "intake/primary_pager.h"
+#include "inbound/intake/primary_pager.h"
 #include "proto/arena.h"
 #include "proto/validate.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "probe/credentials.h"
+#include "inbound/probe/credentials.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -3,13 +3,13 @@
 // The input as a provider's answer, as an alert's text on each channel, as a token and as a secret.
 #include <string.h>
 
-#include "../notify/sample.h"
+#include "../delivery/notify/sample.h"
 #include "base/assert.h"
 #include "base/text/utf8.h"
-#include "notify/access_tokens.h"
-#include "notify/key.h"
-#include "pager/delivery/channel.h"
-#include "pager/delivery/mail_address.h"
+#include "delivery/notify/access_tokens.h"
+#include "delivery/notify/key.h"
+#include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/mail_address.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

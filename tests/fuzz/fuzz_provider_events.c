@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "notify/drivers/gammu.h"
-#include "notify/error_text.h"
-#include "notify/telegram.h"
-#include "notify/telnyx.h"
+#include "delivery/notify/drivers/gammu.h"
+#include "delivery/notify/error_text.h"
+#include "delivery/notify/telegram.h"
+#include "delivery/notify/telnyx.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

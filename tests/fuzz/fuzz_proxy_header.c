@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "tls/proxy_header.h"
+#include "net/tls/proxy_header.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "notify/web_push.h"
+#include "delivery/notify/web_push.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

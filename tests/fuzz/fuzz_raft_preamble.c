@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "replication/transport/frame.h"
-#include "replication/transport/hello.h"
+#include "cluster/replication/transport/frame.h"
+#include "cluster/replication/transport/hello.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

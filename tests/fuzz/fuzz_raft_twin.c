@@ -4,9 +4,9 @@
 // for any other frame the first connection brings as many bytes as the frame has.
 // links: wf_replication
 #include "base/assert.h"
-#include "replication/transport/frame.h"
-#include "replication/transport/merge.h"
-#include "replication/transport/wire.h"
+#include "cluster/replication/transport/frame.h"
+#include "cluster/replication/transport/merge.h"
+#include "cluster/replication/transport/wire.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

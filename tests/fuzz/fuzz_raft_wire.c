@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "replication/transport/wire.h"
+#include "cluster/replication/transport/wire.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

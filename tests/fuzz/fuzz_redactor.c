@@ -5,7 +5,7 @@
 
 #include "base/assert.h"
 #include "base/text/utf8.h"
-#include "pager/redactor.h"
+#include "domain/pager/redactor.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

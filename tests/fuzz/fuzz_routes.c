@@ -2,9 +2,9 @@
 // links: wf_http
 // HTTP/1.1 requests to a table of routes, whose handlers read path, query, form and what
 // browsers add.
-#include "http/browser.h"
-#include "http/routes.h"
-#include "http/url.h"
+#include "net/http/browser.h"
+#include "net/http/routes.h"
+#include "net/http/url.h"
 #include "http_pipe.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -6,7 +6,7 @@
 #include "base/assert.h"
 #include "base/limits/runbooks.h"
 #include "base/text/utf8.h"
-#include "code/runbook_files.h"
+#include "config/code/runbook_files.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "code/check.h"
-#include "code/diff.h"
-#include "code/import.h"
+#include "config/code/check.h"
+#include "config/code/diff.h"
+#include "config/code/import.h"
 #include "watchfire/v1/drill.pb-c.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -2,7 +2,7 @@
 // Words that somebody says a node has signed: lengths and certificates are read before anything is
 // proved.
 // links: wf_tls
-#include "tls/signed.h"
+#include "net/tls/signed.h"
 
 #include <openssl/evp.h>
 #include <openssl/pem.h>
@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "base/assert.h"
-#include "tls/chain.h"
+#include "net/tls/chain.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "notify/provider_internal.h"
-#include "pager/delivery/sip_address.h"
-#include "sip/media.h"
-#include "sip/response.h"
+#include "delivery/notify/provider_internal.h"
+#include "domain/pager/delivery/sip_address.h"
+#include "delivery/sip/media.h"
+#include "delivery/sip/response.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

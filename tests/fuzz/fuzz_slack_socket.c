@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "notify/socket/slack.h"
+#include "delivery/notify/socket/slack.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -10,7 +10,7 @@
 #include "base/assert.h"
 #include "base/text/utf8.h"
 #include "proto/arena.h"
-#include "replies/slash.h"
+#include "inbound/replies/slash.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 #include "base/text/utf8.h"
-#include "intake/intake.h"
+#include "inbound/intake/intake.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

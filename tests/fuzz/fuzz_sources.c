@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "replication/log/source_list.h"
+#include "cluster/replication/log/source_list.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

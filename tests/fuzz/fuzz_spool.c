@@ -7,7 +7,7 @@
 #include "../state/paging_rig.h"
 #include "base/assert.h"
 #include "daemon/threads/spool_file.h"
-#include "gasp/backlog.h"
+#include "delivery/gasp/backlog.h"
 #include "proto/command.h"
 #include "state/paging/spool/alone.h"
 

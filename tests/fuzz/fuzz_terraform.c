@@ -3,8 +3,8 @@
 // planned against itself, which must replace nothing, and the plan must be valid MessagePack.
 // links: wf_terraform_plugin
 #include "base/assert.h"
-#include "terraform/lifecycle.h"
-#include "terraform/msgpack.h"
+#include "config/terraform/lifecycle.h"
+#include "config/terraform/msgpack.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

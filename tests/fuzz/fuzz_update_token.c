@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "notify/outbound/update_token.h"
+#include "delivery/notify/outbound/update_token.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -10,9 +10,9 @@
 #include "base/text/utf8.h"
 #include "base/text/value.h"
 #include "base/text/weekly.h"
-#include "pager/delivery/contact.h"
-#include "pager/runbook_text.h"
-#include "pager/time/zone.h"
+#include "domain/pager/delivery/contact.h"
+#include "domain/pager/runbook_text.h"
+#include "domain/pager/time/zone.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

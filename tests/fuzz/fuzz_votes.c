@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "probe/note.h"
+#include "inbound/probe/note.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

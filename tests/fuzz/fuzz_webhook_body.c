@@ -8,8 +8,8 @@
 #include "base/limits/outbound.h"
 #include "base/text/utf8.h"
 #include "base/version.h"
-#include "pager/logo.h"
-#include "pager/webhook_body.h"
+#include "domain/pager/logo.h"
+#include "domain/pager/webhook_body.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "notify/socket/session.h"
+#include "delivery/notify/socket/session.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

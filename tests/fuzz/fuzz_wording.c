@@ -8,8 +8,8 @@
 #include "base/text/utf8.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
-#include "wording/notices.h"
-#include "wording/pages.h"
+#include "domain/wording/notices.h"
+#include "domain/wording/pages.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

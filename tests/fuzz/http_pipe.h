@@ -8,7 +8,7 @@
 
 #include "base/assert.h"
 #include "base/buf.h"
-#include "http/session.h"
+#include "net/http/session.h"
 
 struct fuzz_pipe {
     uint64_t now;

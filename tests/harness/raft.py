@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A raft/1 link from outside, spoken by hand: frames, HELLO, and the messages that a test wants to send
-with some node's certificate. The formats are those of src/replication/transport/frame.h and wire.h."""
+with some node's certificate. The formats are those of src/cluster/replication/transport/frame.h and wire.h."""
 import base64
 import hashlib
 import os

@@ -9,11 +9,11 @@
 
 #include "base/assert.h"
 #include "base/telemetry/log.h"
-#include "http/server.h"
-#include "rpc/server.h"
+#include "net/http/server.h"
+#include "net/rpc/server.h"
 #include "test_service.h"
 #include "testcert.h"
-#include "tls/listener.h"
+#include "net/tls/listener.h"
 
 // As long as the whole test may take: how fast a client reads is the machine's matter.
 enum { GRACE_MS = 600000 };

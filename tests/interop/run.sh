@@ -15,7 +15,7 @@ cp "$here"/*.mjs .
 buf=$(ls "$cache"/node_modules/@bufbuild/buf-linux-*/bin/buf)
 proto=$(cd "$here/../../proto" && pwd)
 (cd "$proto" && "$buf" lint)
-export SERVER=$server PROTO=$here/../rpc/proto GRPC_PROTO=${GRPC_PROTO:-/usr/share/grpc-proto}
+export SERVER=$server PROTO=$here/../net/rpc/proto GRPC_PROTO=${GRPC_PROTO:-/usr/share/grpc-proto}
 export SET=${SET:?the FileDescriptorSet of the test service}
 /usr/bin/python3 "$here/grpcio.py" "$server"
 "$here/curl.sh" "$server" "$buf"

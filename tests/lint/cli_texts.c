@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Prints src/rpc/cli_texts.inc: the CLI's groups and help texts, for the references of the API.
+// Prints src/net/rpc/cli_texts.inc: the CLI's groups and help texts, for the references of the API.
 // The servers and the Terraform provider do not link the CLI.
 #include <glib.h>
 #include <stdio.h>

@@ -5,27 +5,42 @@ root=$(realpath "$1")
 cd "$root/src"
 grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' --include='*.[ch]' -- * | awk -F: '
   function fail(why) { print "src/" $1 ":" $2 ": " why; bad = 1 }
+  # Returns the module of a path, and sets part to its sub-folder, or to the name of a file at its root.
+  function module_of(path,  p) {
+    split(path, p, "/")
+    if (folder[p[2]] == p[1] "/" p[2]) { part = p[3]; return p[2] }
+    part = p[2]
+    return p[1]
+  }
   FNR == NR {
     if (/^#|^$/) next
-    layer = $1; sub(/[a-z]+$/, "", layer) # "state/" for a sub-folder, else ""
-    divided[layer]
+    name = $1; layer = "" # "state/" for a sub-folder
+    if (sub(/ > /, "/", name)) {
+      layer = name; sub(/[a-z]+$/, "", layer)
+      divided[layer]
+    } else {
+      name = steps[split($1, steps, "/")]
+      folder[name] = $1
+      if (steps[1] != group && steps[1] in groups) { print "layers.txt: " $1 " stands apart from its group"; bad = 1 }
+      groups[group = steps[1]]
+    }
     for (n = split($2, uses, " "); n > 0; n--) {
       if (!((layer uses[n]) in known)) { print "layers.txt: " $1 " names " uses[n] ", which is not above it"; bad = 1 }
-      may[$1, layer uses[n]]
+      may[name, layer uses[n]]
     }
-    known[$1]; may[$1, $1]
+    known[name]; may[name, name]
     next
   }
   {
     split($3, quoted, "\""); header = quoted[2]
-    depth = split($1, own, "/"); split(header, other, "/")
-    from = own[1]; to = other[1]
-    if (!(to in known) && from in known) next # the folder of a library, such as "uv/"
+    from = module_of($1); own = part
+    to = module_of(header)
+    if (!(to in known) && !(to in groups) && from in known) next # the folder of a library, such as "uv/"
     seen++
     if (header ~ /^state\/(state|paging|login)\.h$/ && from == to) next # the public headers of the state
-    if (from == to && (from "/") in divided && depth > 2) { from = from "/" own[2]; to = to "/" other[2] }
-    if (!(from in known)) fail("src/" from " is missing from tests/lint/layers.txt")
-    else if (!((from, to) in may)) fail("src/" from " may not include " header)
+    if (from == to && (from "/") in divided && own !~ /\./) { from = from "/" own; to = to "/" part }
+    if (!(from in known)) fail("its folder is missing from tests/lint/layers.txt")
+    else if (!((from, to) in may)) fail(from " may not include " header)
   }
   END {
     if (!seen) { print "no include seen: the check itself is broken"; exit 1 }
@@ -46,14 +61,14 @@ grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' --include='*.[
   END { exit bad }'
 
 # A part of a node sees the members of its own struct only (decision 0044); all may ask for the time.
-cd replication/node
+cd cluster/replication/node
 parts='cluster_clock|read_index|propose|images|membership|peers'
 bad=0
 while read -r own files; do
   for file in $files; do
-    [ -f "$file.c" ] || { echo "src/replication/node/$file.c is missing"; bad=1; }
-    others=$(sed -nE "s/^#include \"replication\/node\/(snapshot\/)?($parts)\.h\"/\2/p" "$file.c" | grep -vxE "$own|cluster_clock" || true)
-    [ -z "$others" ] || { echo "src/replication/node/$file.c: belongs to $own and may not include ${others//$'\n'/, }"; bad=1; }
+    [ -f "$file.c" ] || { echo "src/cluster/replication/node/$file.c is missing"; bad=1; }
+    others=$(sed -nE "s/^#include \"cluster\/replication\/node\/(snapshot\/)?($parts)\.h\"/\2/p" "$file.c" | grep -vxE "$own|cluster_clock" || true)
+    [ -z "$others" ] || { echo "src/cluster/replication/node/$file.c: belongs to $own and may not include ${others//$'\n'/, }"; bad=1; }
   done
 done <<'PARTS'
 cluster_clock cluster_clock

@@ -5,8 +5,8 @@
 
 #include "base/telemetry/metrics.h"
 #include "daemon/runtime/config.h"
-#include "terraform/reference.h"
-#include "wording/problems.h"
+#include "config/terraform/reference.h"
+#include "domain/wording/problems.h"
 
 static void metric(const char *type, const char *name, const char *label, const char *help)
 {
@@ -78,7 +78,7 @@ static void findings(void)
     printf("\n## %s\n\n| Code | Cause | Severity | Alert | Next step |\n|---|---|---|---|---|\n",  \
            text);
 #define PROBLEM(code, ...) problem(&wf_problems[WF_PROBLEM_##code]);
-#include "wording/problem_table.inc"
+#include "domain/wording/problem_table.inc"
 }
 
 int main(int argc, char **argv)

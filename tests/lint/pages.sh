@@ -17,12 +17,12 @@ for page in metrics configuration errors findings terraform; do
   echo "docs/reference/$page.md differs from src/. Build doc_pages, then: tests/lint/pages.sh --write"
   bad=1
 done
-texts=$("$(dirname "$program")/cli_texts") file=$root/src/rpc/cli_texts.inc
+texts=$("$(dirname "$program")/cli_texts") file=$root/src/net/rpc/cli_texts.inc
 if [ "$texts" != "$(cat "$file")" ]; then
   if [ "$write" ]; then
     echo "$texts" >"$file"
   else
-    echo "src/rpc/cli_texts.inc differs from the CLI's help. Build doc_pages, then: tests/lint/pages.sh --write"
+    echo "src/net/rpc/cli_texts.inc differs from the CLI's help. Build doc_pages, then: tests/lint/pages.sh --write"
     bad=1
   fi
 fi

@@ -6,13 +6,13 @@
 
 #include "files.h"
 #include "model.h"
-#include "replication/node/membership.h"
-#include "replication/node/node_internal.h"
-#include "replication/node/peers.h"
-#include "replication/node/propose.h"
+#include "cluster/replication/node/membership.h"
+#include "cluster/replication/node/node_internal.h"
+#include "cluster/replication/node/peers.h"
+#include "cluster/replication/node/propose.h"
 #include "sim.h"
 #include "state/core/machine.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 
 // No two nodes hold different states at the same index.
 void sim_check_applied(struct life *l, uint64_t index, uint64_t digest)

@@ -9,10 +9,10 @@
 
 #include "client/policy.h"
 #include "model.h"
-#include "replication/node/node_internal.h"
+#include "cluster/replication/node/node_internal.h"
 #include "sim.h"
 #include "proto/time.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 
 enum { TRY_MS = 2000, PATIENCE_MS = 12000, PAUSE_MS = 20, PAUSE_MAX_MS = 500 };

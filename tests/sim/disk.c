@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "files.h"
-#include "replication/log/log_chain.h"
+#include "cluster/replication/log/log_chain.h"
 #include "sim.h"
 
 enum op_kind { OP_APPEND, OP_TRUNCATE, OP_SNAPSHOT, OP_SOURCES, OP_READ };

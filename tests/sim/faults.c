@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "files.h"
-#include "replication/node/node_internal.h"
-#include "replication/node/snapshot/images.h"
+#include "cluster/replication/node/node_internal.h"
+#include "cluster/replication/node/snapshot/images.h"
 #include "sim.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 
 static void nothing(void *ctx, const struct wf_err *err)
 {

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "gossip.h"
-#include "replication/node/bootstrap.h"
-#include "replication/node/node_internal.h"
-#include "replication/transport/hello.h"
+#include "cluster/replication/node/bootstrap.h"
+#include "cluster/replication/node/node_internal.h"
+#include "cluster/replication/transport/hello.h"
 #include "sim.h"
 
 enum { PHASE_MS = 15000 }; // many elections long

@@ -4,7 +4,7 @@
 #define WF_TESTS_SIM_GOSSIP_H
 
 #include "daemon/consensus/pilot.h"
-#include "gossip/detector.h"
+#include "cluster/gossip/detector.h"
 #include "sim.h"
 #include "watchfire/v1/log.pb-c.h"
 

@@ -4,11 +4,11 @@
 // the first to speak to it after its start or a long silence.
 #include <string.h>
 
-#include "replication/node/node_internal.h"
-#include "replication/node/peers.h"
-#include "replication/node/propose.h"
-#include "replication/node/read_index.h"
-#include "replication/node/snapshot/images.h"
+#include "cluster/replication/node/node_internal.h"
+#include "cluster/replication/node/peers.h"
+#include "cluster/replication/node/propose.h"
+#include "cluster/replication/node/read_index.h"
+#include "cluster/replication/node/snapshot/images.h"
 #include "sim.h"
 
 enum { SPEAK_MS = 150 };

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "dark.h"
-#include "gasp/gasp.h"
-#include "gasp/spool_time.h"
+#include "delivery/gasp/gasp.h"
+#include "delivery/gasp/spool_time.h"
 #include "gossip.h"
 #include "state/paging/spool/spooled.h"
 

@@ -14,11 +14,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "../replication/peer_memory.h"
+#include "../cluster/replication/peer_memory.h"
 #include "base/assert.h"
-#include "replication/transport/frame.h"
-#include "replication/transport/merge.h"
-#include "replication/transport/peer_net_link.h"
+#include "cluster/replication/transport/frame.h"
+#include "cluster/replication/transport/merge.h"
+#include "cluster/replication/transport/peer_net_link.h"
 #include "tcp.h"
 
 enum {

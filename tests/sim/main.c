@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "base/telemetry/log.h"
-#include "replication/raft/guard.h"
+#include "cluster/replication/raft/guard.h"
 #include "sim.h"
 
 enum { JOBS_MAX = 64, SEED_WALL_S = 120, SHOWN_MAX = 20 };

@@ -16,11 +16,11 @@
 #include <sys/param.h>
 
 #include "model.h"
-#include "replication/log/batch.h"
-#include "replication/node/node_internal.h"
-#include "replication/node/peers.h"
+#include "cluster/replication/log/batch.h"
+#include "cluster/replication/node/node_internal.h"
+#include "cluster/replication/node/peers.h"
 #include "sim.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 
 enum { ELECTION_MS = 300, BEAT_MS = 50 };
 // The absence is a silence of more than ten election time-outs. The heal is at FAULTS_MS.

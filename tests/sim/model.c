@@ -10,7 +10,7 @@
 #include "probes.h"
 #include "proto/time.h"
 #include "sim.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 
 static void *more(void *items, unsigned n, unsigned *cap, size_t size)

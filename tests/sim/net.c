@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "replication/transport/wire.h"
+#include "cluster/replication/transport/wire.h"
 #include "sim.h"
 
 enum { HELD_MAX = WF_PEER_QUEUE_MAX };

@@ -6,10 +6,10 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "replication/node/node_internal.h"
-#include "replication/node/peers.h"
+#include "cluster/replication/node/node_internal.h"
+#include "cluster/replication/node/peers.h"
 #include "sim.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 
 enum { MEMBERS_AT_MOST = 7 };
 

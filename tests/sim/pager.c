@@ -10,8 +10,8 @@
 
 #include "daemon/runtime/commands.h"
 #include "model.h"
-#include "replication/node/node_internal.h"
-#include "rpc/json.h"
+#include "cluster/replication/node/node_internal.h"
+#include "net/rpc/json.h"
 
 enum { LOOK_MS = 100, STAGES = 3, LONGEST_S = 600 };
 // A leader that commits so many commands, one after the other and with pauses of several of its

@@ -4,8 +4,8 @@
 #ifndef WF_TESTS_SIM_PAGER_H
 #define WF_TESTS_SIM_PAGER_H
 
-#include "notify/courier.h"
-#include "port/ask.h"
+#include "delivery/notify/courier.h"
+#include "cluster/port/ask.h"
 #include "sim.h"
 #include "watchfire/v1/log.pb-c.h"
 

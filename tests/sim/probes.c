@@ -13,9 +13,9 @@
 #include "daemon/runtime/thread.h"
 #include "model.h"
 #include "dark.h"
-#include "port/hub.h"
-#include "probe/lookout.h"
-#include "replication/node/node_internal.h"
+#include "cluster/port/hub.h"
+#include "inbound/probe/lookout.h"
+#include "cluster/replication/node/node_internal.h"
 #include "state/probes/probe.h"
 
 enum { SHAKY, DEAD, FAR, MOODY, WELL, TARGETS };

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "gossip.h"
-#include "replication/node/node_internal.h"
+#include "cluster/replication/node/node_internal.h"
 #include "state/members/liveness.h"
 
 // Each voter has a region. The first standby shares the first one's, and the second has its own.

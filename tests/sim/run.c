@@ -14,10 +14,10 @@
 #include "model.h"
 #include "dark.h"
 #include "probes.h"
-#include "replication/node/node_internal.h"
-#include "replication/raft/configuration.h"
+#include "cluster/replication/node/node_internal.h"
+#include "cluster/replication/raft/configuration.h"
 #include "sim.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 
 enum { STEPS_MAX = 3000000 };
 

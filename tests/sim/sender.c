@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The real sender of a life, with its port. This file is its courier, and the providers, which fail,
 // hang and lie until the peace.
-#include "notify/sender.h"
+#include "delivery/notify/sender.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +9,7 @@
 
 #include "daemon/runtime/thread.h"
 #include "dark.h"
-#include "port/hub.h"
+#include "cluster/port/hub.h"
 
 struct sim_sender {
     uv_loop_t loop; // first: the courier finds the rest by it. It never runs.

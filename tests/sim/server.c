@@ -8,9 +8,9 @@
 #include "gossip.h"
 #include "dark.h"
 #include "probes.h"
-#include "replication/node/node_internal.h"
+#include "cluster/replication/node/node_internal.h"
 #include "sim.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 
 struct server *sim_server_new(struct sim *s, uint64_t id, const char *name)
 {

@@ -16,11 +16,11 @@
 
 #include "base/buf.h"
 #include "daemon/consensus/state_fsm.h"
-#include "replication/io/env.h"
-#include "replication/io/revocations.h"
-#include "replication/log/log_store.h"
-#include "replication/node/node.h"
-#include "replication/transport/peer_net.h"
+#include "cluster/replication/io/env.h"
+#include "cluster/replication/io/revocations.h"
+#include "cluster/replication/log/log_store.h"
+#include "cluster/replication/node/node.h"
+#include "cluster/replication/transport/peer_net.h"
 
 #define MS(x)  ((uint64_t)(x)*1000000u)
 #define SEC(x) MS((uint64_t)(x)*1000u)

@@ -7,11 +7,11 @@
 #include "files.h"
 #include "heap.h"
 #include "model.h"
-#include "replication/node/node_internal.h"
-#include "replication/node/snapshot/images.h"
+#include "cluster/replication/node/node_internal.h"
+#include "cluster/replication/node/snapshot/images.h"
 #include "sim.h"
 #include "state/core/machine.h"
-#include "vfs/vfs.h"
+#include "cluster/vfs/vfs.h"
 
 // Longer than anybody repeats a request: a client's patience, a try, and what a paused machine
 // takes to read it.

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Connections for the real peer network (replication/io/link.h), as TCP has them. Bytes arrive in
+// Connections for the real peer network (cluster/replication/io/link.h), as TCP has them. Bytes arrive in
 // order and in pieces of any size. A lost piece holds up all behind it, twice as long after each
 // further loss. A window bounds what is on the way. A connection can break after any byte, and each
 // end learns that at its own time, or only when it writes.
 #ifndef WF_TESTS_SIM_TCP_H
 #define WF_TESTS_SIM_TCP_H
 
-#include "replication/io/link.h"
+#include "cluster/replication/io/link.h"
 #include "sim.h"
 
 enum { TCP_HOSTS = 3 };

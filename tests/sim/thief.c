@@ -10,8 +10,8 @@
 // A key is revoked at an index of the log. Who has applied that has the list, which is that index.
 #include <string.h>
 
-#include "replication/node/node_internal.h"
-#include "replication/node/peers.h"
+#include "cluster/replication/node/node_internal.h"
+#include "cluster/replication/node/peers.h"
 #include "sim.h"
 
 enum { SPEAK_MS = 40, BOAST_MS = 100 };

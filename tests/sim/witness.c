@@ -3,7 +3,7 @@
 // read can be stale are short, and clients seldom ask in one.
 #include <stdlib.h>
 
-#include "replication/node/node_internal.h"
+#include "cluster/replication/node/node_internal.h"
 #include "sim.h"
 
 enum { LOOK_MS = 10 };

@@ -4,7 +4,7 @@
 
 #include "base/assert.h"
 #include "generate.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 
 #define KEY                    "'AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"
 #define ADD(who, command, ...) add(g, out, who, command, wf_arena_printf(&g->arena, __VA_ARGS__))

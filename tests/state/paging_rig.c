@@ -7,7 +7,7 @@
 
 #include "proto/arena.h"
 #include "proto/names.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 #include "state/core/machine.h"
 #include "state/outbound/jobs.h"
 #include "state/paging.h"

@@ -3,10 +3,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "pager/bulletin.h"
+#include "domain/pager/bulletin.h"
 #include "paging_rig.h"
 #include "state/apply.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/paging/spool/alone.h"
 
 #define ONE "'incident_id':'INC-1'"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What a node's key signs of a recovery, as src/tls/signed.h has it, and certificates that have ended."""
+"""What a node's key signs of a recovery, as src/net/tls/signed.h has it, and certificates that have ended."""
 import os
 import struct
 import subprocess

@@ -5,12 +5,12 @@
 #define WF_API_CHAT_RESPONSES_H
 
 #include "api/core/visit.h"
-#include "notify/provider.h"
-#include "replies/chat_input.h"
+#include "delivery/notify/provider.h"
+#include "inbound/replies/chat_input.h"
 
 // Answers a command. Writes the response into the API worker's scratch buffer, which stays empty if
 // the answer takes another way.
-// Returns false if the response is postponed (markdown/wait.h).
+// Returns false if the response is postponed (documents/markdown/wait.h).
 bool wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
                      const struct wf_err *err);
 // Posts the scratch buffer to the response_url of a Block Kit button. False for any other request.

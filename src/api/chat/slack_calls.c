@@ -6,9 +6,9 @@
 
 #include "api/core/fetches.h"
 #include "base/telemetry/log.h"
-#include "notify/chat_message.h"
-#include "notify/courier.h"
-#include "pager/match/signal.h"
+#include "delivery/notify/chat_message.h"
+#include "delivery/notify/courier.h"
+#include "domain/pager/match/signal.h"
 
 enum { REQUEST_MS = 5000 };
 

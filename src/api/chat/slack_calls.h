@@ -7,7 +7,7 @@
 #include <jansson.h>
 
 #include "api/core/context.h"
-#include "notify/provider.h"
+#include "delivery/notify/provider.h"
 
 // Posts a JSON message to a payload's response_url. Does nothing unless the URL is Slack's, or on the
 // server of the letter's provider.

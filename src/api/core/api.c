@@ -16,8 +16,8 @@
 #include "api/core/write.h"
 #include "base/assert.h"
 #include "base/text/host.h"
-#include "pager/normalize.h"
-#include "rpc/client_codec.h"
+#include "domain/pager/normalize.h"
+#include "net/rpc/client_codec.h"
 #include "state/core/methods.h"
 #include "watchfire/v1/log.pb-c.h"
 

@@ -11,10 +11,10 @@
 #include "base/clock.h"
 #include "base/telemetry/metrics.h"
 #include "base/work/work.h"
-#include "http/routes.h"
-#include "notify/key.h"
-#include "replication/log/log_store.h"
-#include "rpc/server.h"
+#include "net/http/routes.h"
+#include "delivery/notify/key.h"
+#include "cluster/replication/log/log_store.h"
+#include "net/rpc/server.h"
 #include "state/state.h"
 
 struct wf_api;

@@ -10,7 +10,7 @@
 #include "api/core/context.h"
 #include "api/core/refusals.h"
 #include "base/text/base64.h"
-#include "http/browser.h"
+#include "net/http/browser.h"
 #include "state/core/methods.h"
 
 enum { SLOTS = 256 };

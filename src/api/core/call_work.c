@@ -4,7 +4,7 @@
 #include "api/core/authorize.h"
 #include "api/core/context.h"
 #include "base/work/set_aside.h"
-#include "intake/set_aside.h"
+#include "inbound/intake/set_aside.h"
 
 int wf_call_admit(void *ctx, struct wf_call *call, struct wf_work *work, struct wf_err *err)
 {

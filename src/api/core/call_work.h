@@ -3,7 +3,7 @@
 #ifndef WF_API_CALL_WORK_H
 #define WF_API_CALL_WORK_H
 
-#include "rpc/server.h"
+#include "net/rpc/server.h"
 
 // For wf_rpc_server_admit(), with the api as its context. A TriggerAlert that is set aside is admitted.
 wf_rpc_admit_fn wf_call_admit;

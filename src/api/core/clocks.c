@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/core/clocks.h"
 
-#include "pager/time/plan.h"
+#include "domain/pager/time/plan.h"
 #include "proto/fields.h"
 
 static const wf_unix_ms DAY = 24 * 3600000;

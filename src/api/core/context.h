@@ -11,8 +11,8 @@
 #include "base/ratelimit.h"
 #include "base/telemetry/log_limit.h"
 #include "base/text/line.h"
-#include "http/routes.h"
-#include "rpc/call.h"
+#include "net/http/routes.h"
+#include "net/rpc/call.h"
 #include "watchfire/v1/access.pb-c.h"
 
 enum { WF_SUBSCRIBE_BUCKETS = 1021, WF_OIDC_BUCKETS = 4093 };

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "intake/intake.h"
-#include "notify/courier.h"
+#include "inbound/intake/intake.h"
+#include "delivery/notify/courier.h"
 
 enum { GOOD_S = 7 * 86400, FAILED_S = 10 }; // how long an answer counts; SNS repeats after 20 s
 

@@ -6,7 +6,7 @@
 #define WF_API_FETCHES_H
 
 #include "api/core/visit.h"
-#include "notify/dispatch.h"
+#include "delivery/notify/dispatch.h"
 
 // For begin(): as fetch() of struct wf_intake. After WF_FETCH_LATER the visit begins again when the
 // answer is there. *body stays until the next call.

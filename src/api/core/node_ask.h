@@ -6,9 +6,9 @@
 
 #include <pthread.h>
 
-#include "gossip/view.h"
-#include "port/port.h"
-#include "replication/node/node.h"
+#include "cluster/gossip/view.h"
+#include "cluster/port/port.h"
+#include "cluster/replication/node/node.h"
 
 struct wf_state_image;
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "api/core/context.h"
-#include "rpc/frame.h"
+#include "net/rpc/frame.h"
 
 static void on_over(struct wf_call *call, void *user)
 {

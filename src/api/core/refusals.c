@@ -12,7 +12,7 @@
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"
 #include "base/text/utf8.h"
-#include "http/browser.h"
+#include "net/http/browser.h"
 #include "proto/time.h"
 
 enum { KEPT = WF_AUDIT_REFUSALS_KEPT, SHARE = KEPT / 4, TOKENS = 64 };

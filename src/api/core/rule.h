@@ -3,7 +3,7 @@
 #ifndef WF_API_RULE_H
 #define WF_API_RULE_H
 
-#include "rpc/call.h"
+#include "net/rpc/call.h"
 #include "state/state.h"
 #include "watchfire/v1/common.pb-c.h"
 

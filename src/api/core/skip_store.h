@@ -10,7 +10,7 @@
 
 #include "base/result.h"
 #include "proto/arena.h"
-#include "replication/io/member.h"
+#include "cluster/replication/io/member.h"
 #include "watchfire/internal/v1/skip_file.pb-c.h"
 
 struct wf_skip_store {

@@ -4,9 +4,9 @@
 #include <assert.h>
 #include <string.h>
 
-#include "gasp/backlog.h"
-#include "replication/log/source_list.h"
-#include "state/core/rows.h"
+#include "delivery/gasp/backlog.h"
+#include "cluster/replication/log/source_list.h"
+#include "state/core/db/rows.h"
 #include "state/paging/spool/alone.h"
 
 enum { TOLD_CHARS = WF_OUSTINGS_TOLD * 56 }; // an ousting has at most 42 bytes

@@ -7,11 +7,11 @@
 #define WF_API_TRUST_H
 
 #include "base/text/base64.h"
-#include "port/board.h"
+#include "cluster/port/board.h"
 #include "state/auth/givers.h"
-#include "tls/identity.h"
+#include "net/tls/identity.h"
 
-// The header. Its value is base64 of the disk id and the packed list (replication/log/source_list.h).
+// The header. Its value is base64 of the disk id and the packed list (cluster/replication/log/source_list.h).
 #define WF_TRUST_HEADER "watchfire-shown"
 // Its value is base64 of a SpoolCommand that has only oustings.
 #define WF_OUSTED_HEADER "watchfire-ousted"

@@ -8,7 +8,7 @@
 #include "base/assert.h"
 #include "base/text/utf8.h"
 #include "proto/arena.h"
-#include "wording/describe.h"
+#include "domain/wording/describe.h"
 
 // A sender with visits.
 struct wf_visit_lane {

@@ -7,7 +7,7 @@
 
 #include "api/core/context.h"
 #include "base/text/line.h"
-#include "markdown/wait.h"
+#include "documents/markdown/wait.h"
 
 struct wf_visit;
 STAILQ_HEAD(wf_visit_queue, wf_visit);

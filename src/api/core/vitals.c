@@ -2,7 +2,7 @@
 #include "api/core/vitals.h"
 
 #include "api/core/context.h"
-#include "probe/glance.h"
+#include "inbound/probe/glance.h"
 #include "proto/wire.h"
 
 static int add_last_hour(struct wf_api *api, struct wf_arena *a, const Wf__Vital *v,

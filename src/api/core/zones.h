@@ -7,9 +7,9 @@
 #define WF_API_ZONES_H
 
 #include "base/result.h"
-#include "pager/time/zone.h"
-#include "port/time_zones.h"
-#include "wording/describe.h"
+#include "domain/pager/time/zone.h"
+#include "cluster/port/time_zones.h"
+#include "domain/wording/describe.h"
 
 enum { WF_ZONES_VERSION_SIZE = 16 };
 
@@ -22,7 +22,7 @@ int wf_zones_version(char out[WF_ZONES_VERSION_SIZE], struct wf_err *err);
 int wf_zone_read(const char *name, wf_unix_ms from, wf_unix_ms until, struct wf_zone *out,
                  struct wf_err *err);
 
-// Returns the zone with that name for wording/describe.h. The name is borrowed.
+// Returns the zone with that name for domain/wording/describe.h. The name is borrowed.
 struct wf_time_zone wf_zone_named(const char *name);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include "api/doctor/diagnosis.h"
 #include "api/doctor/path_results.h"
-#include "port/address.h"
+#include "cluster/port/address.h"
 #include "state/members/acme.h"
 #include "state/site/site_reading.h"
 

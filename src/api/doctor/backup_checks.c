@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "api/doctor/diagnosis.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 #include "state/members/settings.h"
 
 // Returns why the node does not know that its backups would restore, or NULL.

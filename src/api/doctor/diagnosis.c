@@ -9,7 +9,7 @@
 
 #include "api/core/pool_call.h"
 #include "api/services/rules.h"
-#include "pager/finding_groups.h"
+#include "domain/pager/finding_groups.h"
 #include "state/members/problem_alerts.h"
 #include "state/wording/descriptions.h"
 

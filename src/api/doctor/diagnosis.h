@@ -7,7 +7,7 @@
 #include "api/core/context.h"
 #include "api/services/reports.h"
 #include "proto/arena.h"
-#include "wording/problems.h"
+#include "domain/wording/problems.h"
 
 // A problem that begins within this time is critical.
 enum { WF_DOCTOR_HORIZON_MS = 24 * 3600 * 1000 };
@@ -40,7 +40,7 @@ Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, enum wf_problem_code co
                                  const char *subject, const char *problem, const char *fix);
 // Sets the finding's severity, and returns it.
 Wf__DoctorFinding *wf_doctor_critical_if(bool critical, Wf__DoctorFinding *f);
-// Notes that the subject works, or has worked. See needs_to_have_worked in wording/problems.h.
+// Notes that the subject works, or has worked. See needs_to_have_worked in domain/wording/problems.h.
 void wf_doctor_works(struct wf_diagnosis *d, const char *subject);
 
 // Returns the cause of the faults with that code of a resource, of a user, or of "".

@@ -5,7 +5,7 @@
 
 #include "api/doctor/diagnosis.h"
 #include "base/text/words.h"
-#include "pager/finding_groups.h"
+#include "domain/pager/finding_groups.h"
 #include "state/members/problem_alerts.h"
 #include "state/wording/descriptions.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Resolves a hostname as a sender would: now, and without the fallback of notify/resolver.h. Each
+// Resolves a hostname as a sender would: now, and without the fallback of delivery/notify/resolver.h. Each
 // lookup has its own thread, so a silent name server blocks neither libuv's pool nor a shutdown.
 #ifndef WF_API_HOST_LOOKUP_H
 #define WF_API_HOST_LOOKUP_H

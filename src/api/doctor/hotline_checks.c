@@ -3,8 +3,8 @@
 #include <openssl/crypto.h>
 
 #include "api/doctor/diagnosis.h"
-#include "notify/twilio.h"
-#include "port/settings.h"
+#include "delivery/notify/twilio.h"
+#include "cluster/port/settings.h"
 #include "state/paging.h"
 
 enum { HOTLINES_PER_PAGE = 50 };

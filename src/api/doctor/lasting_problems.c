@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/text/words.h"
-#include "pager/finding_groups.h"
-#include "pager/match/signal.h"
+#include "domain/pager/finding_groups.h"
+#include "domain/pager/match/signal.h"
 #include "state/members/problem_alerts.h"
 
 enum {

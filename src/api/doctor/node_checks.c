@@ -9,9 +9,9 @@
 #include "api/doctor/path_results.h"
 #include "api/services/cluster_warnings.h"
 #include "api/services/public_url.h"
-#include "markdown/renderer.h"
-#include "notify/beacon.h"
-#include "port/settings.h"
+#include "documents/markdown/renderer.h"
+#include "delivery/notify/beacon.h"
+#include "cluster/port/settings.h"
 #include "state/members/acme.h"
 
 enum { EXPIRY_WARNING_MS = 14 * 24 * 3600 * 1000 };

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "api/doctor/diagnosis.h"
-#include "pager/finding_groups.h"
-#include "pager/silenced_text.h"
-#include "pager/time/dates.h"
+#include "domain/pager/finding_groups.h"
+#include "domain/pager/silenced_text.h"
+#include "domain/pager/time/dates.h"
 #include "proto/time.h"
 #include "state/wording/descriptions.h"
 #include "state/members/problem_alerts.h"

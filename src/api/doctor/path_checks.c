@@ -4,7 +4,7 @@
 
 #include "api/doctor/diagnosis.h"
 #include "api/doctor/path_results.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 
 #define RUNBOOK "; see docs/runbooks/broken-path.md"
 

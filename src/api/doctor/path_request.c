@@ -6,10 +6,10 @@
 #include <openssl/err.h>
 #include <string.h>
 
-#include "notify/trust.h"
-#include "tls/chain.h"
-#include "tls/revoked.h"
-#include "tls/session.h"
+#include "delivery/notify/trust.h"
+#include "net/tls/chain.h"
+#include "net/tls/revoked.h"
+#include "net/tls/session.h"
 
 enum { CONNECT_MS = 5000, REQUEST_MS = 10000 };
 

@@ -5,7 +5,7 @@
 #define WF_API_PATH_REQUEST_H
 
 #include "api/services/reports.h"
-#include "notify/transfers.h"
+#include "delivery/notify/transfers.h"
 
 enum wf_path_trust {
     WF_PATH_PUBLIC_CA,  // the system's CAs and the extra ones

@@ -5,7 +5,7 @@
 
 #include "api/doctor/diagnosis.h"
 #include "api/doctor/path_results.h"
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "proto/arena.h"
 #include "state/members/paths.h"
 

@@ -2,7 +2,7 @@
 // The doctor's checks of whether an urgent alert would reach the operators, and each service's first
 // responder. Their findings share the cause of the provider, person or schedule that is at fault.
 #include "api/doctor/diagnosis.h"
-#include "pager/cluster_settings.h"
+#include "domain/pager/cluster_settings.h"
 #include "state/members/problem_alerts.h"
 #include "state/paging/rules/pageable.h"
 

@@ -12,8 +12,8 @@
 #include "api/doctor/test_alert.h"
 #include "base/address.h"
 #include "base/loopback.h"
-#include "pager/match/signal.h"
-#include "port/settings.h"
+#include "domain/pager/match/signal.h"
+#include "cluster/port/settings.h"
 #include "proto/downgrade.h"
 
 #define TEXT(r, ...) wf_arena_printf(&(r)->arena, __VA_ARGS__)

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "api/services/reports.h"
-#include "intake/intake.h"
+#include "inbound/intake/intake.h"
 
 #define KEY "watchfire-path-test"
 

@@ -6,7 +6,7 @@
 #include "api/doctor/diagnosis.h"
 #include "api/doctor/path_results.h"
 #include "base/text/words.h"
-#include "port/address.h"
+#include "cluster/port/address.h"
 #include "proto/time.h"
 #include "state/members/acme.h"
 #include "state/paging/delivery/chat_refusals.h"

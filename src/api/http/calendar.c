@@ -8,7 +8,7 @@
 #include "api/core/authorize.h"
 #include "api/core/write.h"
 #include "api/services/rules.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 #include "state/paging.h"
 
 // Reading a schedule's shifts counts as so many bytes, also if none of them is the person's.

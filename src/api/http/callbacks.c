@@ -8,12 +8,12 @@
 #include "api/http/intake.h"
 #include "api/http/link.h"
 #include "base/text/markup.h"
-#include "notify/telnyx.h"
-#include "notify/twilio.h"
-#include "port/settings.h"
-#include "replies/callback.h"
+#include "delivery/notify/telnyx.h"
+#include "delivery/notify/twilio.h"
+#include "cluster/port/settings.h"
+#include "inbound/replies/callback.h"
 #include "state/paging.h"
-#include "wording/describe.h"
+#include "domain/wording/describe.h"
 
 static const char xml[] = "text/xml; charset=utf-8";
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The routes that Twilio calls, and those of Telnyx, whose rows have a `with`.
 // Each request must be signed with the secret of the provider that it
-// is about. Functions of rows (http/routes.h); front thread.
+// is about. Functions of rows (net/http/routes.h); front thread.
 #ifndef WF_API_CALLBACKS_H
 #define WF_API_CALLBACKS_H
 
-#include "http/routes.h"
+#include "net/http/routes.h"
 
 struct wf_callback;
 struct wf_visit;

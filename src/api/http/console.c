@@ -8,7 +8,7 @@
 #define ZLIB_CONST
 #include <zlib.h>
 
-#include "http/routes.h"
+#include "net/http/routes.h"
 
 // Anybody may ask for a file, and the thread that unpacks it also accepts alerts.
 enum { UNPACKED_MAX = 256 * 1024, GZIP_WINDOW = MAX_WBITS + 16 };

@@ -5,7 +5,7 @@
 
 #include "api/core/visit.h"
 #include "api/http/intake.h"
-#include "intake/helpdesk.h"
+#include "inbound/intake/helpdesk.h"
 #include "state/paging.h"
 #include "state/paging/triage/key_access.h"
 #include "state/paging/triage/lookups.h"

@@ -15,14 +15,14 @@
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"
 #include "base/work/set_aside.h"
-#include "intake/body.h"
-#include "intake/set_aside.h"
-#include "port/address.h"
+#include "inbound/intake/body.h"
+#include "inbound/intake/set_aside.h"
+#include "cluster/port/address.h"
 #include "state/members/acme.h"
 #include "state/paging.h"
 #include "state/paging/ingest/deleted_keys.h"
-#include "tls/listener.h"
-#include "tls/managed.h"
+#include "net/tls/listener.h"
+#include "net/tls/managed.h"
 
 enum { KEYS = 1024, FRESH_BYTES = 16 };
 static const wf_mono_ns KEY_NS = 1000000000;

@@ -4,7 +4,7 @@
 #define WF_API_INTAKE_H
 
 #include "api/core/visit.h"
-#include "intake/intake.h"
+#include "inbound/intake/intake.h"
 #include "state/core/streaks.h"
 
 // What a front keeps for these routes; free() it. NULL: out of memory.

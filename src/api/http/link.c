@@ -8,17 +8,17 @@
 #include "api/core/zones.h"
 #include "api/http/pages.h"
 #include "api/http/standalone.h"
-#include "http/url.h"
-#include "port/address.h"
+#include "net/http/url.h"
+#include "cluster/port/address.h"
 #include "proto/arena.h"
-#include "replies/link_guidance.h"
-#include "replies/link_page.h"
-#include "standalone/frame.h"
+#include "inbound/replies/link_guidance.h"
+#include "inbound/replies/link_page.h"
+#include "html/standalone/frame.h"
 #include "state/core/methods.h"
 #include "state/paging.h"
 #include "state/paging/spool/page_origin.h"
 #include "state/paging/spool/spooled.h"
-#include "wording/describe.h"
+#include "domain/wording/describe.h"
 
 int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *err)
 {

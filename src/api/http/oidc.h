@@ -5,7 +5,7 @@
 #ifndef WF_API_OIDC_H
 #define WF_API_OIDC_H
 
-#include "http/request.h"
+#include "net/http/request.h"
 
 #define WF_OIDC_CALLBACK "/login/oidc/callback"
 

@@ -3,7 +3,7 @@
 #ifndef WF_API_OPENAPI_H
 #define WF_API_OPENAPI_H
 
-#include "http/routes.h"
+#include "net/http/routes.h"
 
 void wf_on_openapi(void *ctx, struct wf_request *r, const char *const *parts);
 // GET /docs/api and /docs/api/NAME: the same document as web pages.

@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "base/text/words.h"
-#include "intake/key_mask.h"
-#include "intake/opsgenie/output.h"
-#include "intake/opsgenie/query.h"
-#include "intake/opsgenie/request.h"
+#include "inbound/intake/key_mask.h"
+#include "inbound/intake/opsgenie/output.h"
+#include "inbound/intake/opsgenie/query.h"
+#include "inbound/intake/opsgenie/request.h"
 #include "proto/time.h"
 #include "state/paging/triage/key_access.h"
 #include "state/paging/triage/lookups.h"

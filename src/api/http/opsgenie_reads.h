@@ -4,7 +4,7 @@
 #define WF_API_OPSGENIE_READS_H
 
 #include "api/core/context.h"
-#include "intake/intake.h"
+#include "inbound/intake/intake.h"
 
 // An authenticated request.
 struct wf_og_call {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/hash.h"
-#include "intake/key_mask.h"
+#include "inbound/intake/key_mask.h"
 #include "state/paging.h"
 #include "state/paging/triage/lookups.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps a request's own integration key out of the commands that it causes, and therefore out of the
-// log, the spool and the state (intake/key_mask.h). Any thread, with that thread's reader.
+// log, the spool and the state (inbound/intake/key_mask.h). Any thread, with that thread's reader.
 //
 // Deduplication keys and heartbeat names are looked up, so they are not masked in two cases:
 // - An open alert or a heartbeat has that name. It is stored already, and must still be found.
@@ -8,7 +8,7 @@
 #ifndef WF_API_HTTP_OWN_KEY_H
 #define WF_API_HTTP_OWN_KEY_H
 
-#include "intake/intake.h"
+#include "inbound/intake/intake.h"
 #include "watchfire/internal/v1/alert_edit.pb-c.h"
 
 struct wf_state_reader;

@@ -30,9 +30,9 @@
 #include "api/services/keyring.h"
 #include "api/services/reports.h"
 #include "base/limits/customers.h"
-#include "intake/intake.h"
-#include "intake/legacy.h"
-#include "pki/join_token.h"
+#include "inbound/intake/intake.h"
+#include "inbound/intake/legacy.h"
+#include "cluster/pki/join_token.h"
 #include "proto/kinds.h"
 
 static const char welcome[] =

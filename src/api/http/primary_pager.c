@@ -6,7 +6,7 @@
 
 #include "api/core/visit.h"
 #include "api/http/intake.h"
-#include "intake/primary_pager.h"
+#include "inbound/intake/primary_pager.h"
 #include "state/primary/pager.h"
 
 static int authenticate(struct wf_visit *v, Wf__PrimaryPagerType type, struct wf_bytes sealed,

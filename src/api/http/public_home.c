@@ -6,9 +6,9 @@
 #include "api/core/context.h"
 #include "api/http/site.h"
 #include "api/http/standalone.h"
-#include "port/address.h"
-#include "site/edition.h"
-#include "standalone/frame.h"
+#include "cluster/port/address.h"
+#include "html/site/edition.h"
+#include "html/standalone/frame.h"
 
 static bool has_public_name(const struct wf_settings *s, const struct wf_request *r)
 {

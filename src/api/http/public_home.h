@@ -3,7 +3,7 @@
 #ifndef WF_API_PUBLIC_HOME_H
 #define WF_API_PUBLIC_HOME_H
 
-#include "http/routes.h"
+#include "net/http/routes.h"
 
 // Serves the status page under its hostname, and otherwise says where the console is.
 void wf_on_public_home(void *api, struct wf_request *r, const char *const *parts);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "api/core/context.h"
-#include "gasp/gasp.h"
+#include "delivery/gasp/gasp.h"
 
 bool wf_asks_about_alerts(const struct wf_request *r)
 {

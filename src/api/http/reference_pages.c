@@ -9,8 +9,8 @@
 #include "base/text/markup.h"
 #include "base/version.h"
 #include "proto/names.h"
-#include "rpc/descriptions.h"
-#include "rpc/openapi.h"
+#include "net/rpc/descriptions.h"
+#include "net/rpc/openapi.h"
 
 #define INDEX     "API reference"
 #define OTHER     "Other"

@@ -9,12 +9,12 @@
 #include "api/services/rules.h"
 #include "base/text/host.h"
 #include "base/work/set_aside.h"
-#include "http/browser.h"
-#include "http/url.h"
-#include "markdown/wait.h"
-#include "site/frame.h"
-#include "site/pages.h"
-#include "site/render.h"
+#include "net/http/browser.h"
+#include "net/http/url.h"
+#include "documents/markdown/wait.h"
+#include "html/site/frame.h"
+#include "html/site/pages.h"
+#include "html/site/render.h"
 #include "state/site/site_reading.h"
 
 // Returns a reference to the edition if the request is for the site. Otherwise it is answered.

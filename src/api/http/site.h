@@ -4,7 +4,7 @@
 #ifndef WF_API_SITE_H
 #define WF_API_SITE_H
 
-#include "http/routes.h"
+#include "net/http/routes.h"
 
 void wf_on_site_file(void *api, struct wf_request *r, const char *const *parts);
 // The form of /subscribe.

@@ -2,7 +2,7 @@
 #include "api/http/standalone.h"
 
 #include "api/core/visit.h"
-#include "standalone/frame.h"
+#include "html/standalone/frame.h"
 
 void wf_standalone_reply(struct wf_api *api, struct wf_request *r, int status, const char *referrer)
 {

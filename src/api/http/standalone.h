@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Sends the pages of standalone/frame.h. Front thread.
+// Sends the pages of html/standalone/frame.h. Front thread.
 #ifndef WF_API_HTTP_STANDALONE_H
 #define WF_API_HTTP_STANDALONE_H
 

@@ -5,10 +5,10 @@
 
 #include "api/core/zones.h"
 #include "api/http/standalone.h"
-#include "notify/outbound/update_token.h"
+#include "delivery/notify/outbound/update_token.h"
 #include "proto/time.h"
-#include "standalone/frame.h"
-#include "standalone/updates_page.h"
+#include "html/standalone/frame.h"
+#include "html/standalone/updates_page.h"
 #include "state/outbound/update_link.h"
 
 // Keeps stakeholders apart from the contact methods that have the same numbers.

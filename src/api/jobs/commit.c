@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "api/core/visit.h"
-#include "wording/describe.h"
+#include "domain/wording/describe.h"
 
 struct pending {
     struct wf_api *api;

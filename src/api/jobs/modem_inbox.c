@@ -8,9 +8,9 @@
 #include "api/jobs/commit.h"
 #include "api/jobs/jobs.h"
 #include "base/telemetry/log.h"
-#include "notify/courier.h"
-#include "notify/drivers/gammu.h"
-#include "pager/delivery/way.h"
+#include "delivery/notify/courier.h"
+#include "delivery/notify/drivers/gammu.h"
+#include "domain/pager/delivery/way.h"
 #include "state/paging/delivery/provider_reads.h"
 
 enum {

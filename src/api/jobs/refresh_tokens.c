@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Stores this node's rotated OAuth2 refresh tokens in the cluster. Each is proposed until the state has
 // it, a later token or another secret, so it outlasts a lost quorum, an upgrade and a key rotation.
-#include "notify/refresh_tokens.h"
+#include "delivery/notify/refresh_tokens.h"
 
 #include <openssl/crypto.h>
 #include <stdio.h>
 
 #include "api/jobs/jobs.h"
 #include "base/work/set_aside.h"
-#include "notify/key.h"
+#include "delivery/notify/key.h"
 #include "state/members/sealed_values.h"
 #include "state/paging/ingest/mailbox.h"
 

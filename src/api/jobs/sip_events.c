@@ -5,7 +5,7 @@
 
 #include "api/jobs/commit.h"
 #include "api/jobs/jobs.h"
-#include "notify/sip/outcome.h"
+#include "delivery/notify/sip/outcome.h"
 
 // Without a text, the key should be pressed again. A call's result that could not be stored is not
 // lost: the sender also polls for it.

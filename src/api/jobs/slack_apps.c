@@ -16,8 +16,8 @@
 #include "api/jobs/jobs.h"
 #include "api/jobs/slack_link.h"
 #include "base/telemetry/log.h"
-#include "notify/courier.h"
-#include "notify/socket/slack.h"
+#include "delivery/notify/courier.h"
+#include "delivery/notify/socket/slack.h"
 #include "state/paging.h"
 #include "state/paging/delivery/provider_reads.h"
 

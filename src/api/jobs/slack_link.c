@@ -6,8 +6,8 @@
 
 #include "api/chat/requests.h"
 #include "api/chat/slack_calls.h"
-#include "notify/socket/slack.h"
-#include "notify/socket/websocket.h"
+#include "delivery/notify/socket/slack.h"
+#include "delivery/notify/socket/websocket.h"
 #include "state/paging.h"
 
 enum { ACKNOWLEDGE_MS = 2500 }; // Slack waits three seconds

@@ -10,8 +10,8 @@
 #include "api/mcp/protocol.h"
 #include "api/mcp/result.h"
 #include "api/mcp/tools.h"
-#include "http/browser.h"
-#include "rpc/openapi.h"
+#include "net/http/browser.h"
+#include "net/rpc/openapi.h"
 #include "state/core/mcp_scopes.h"
 #include "state/core/methods.h"
 

@@ -4,7 +4,7 @@
 #ifndef WF_API_MCP_ENDPOINT_H
 #define WF_API_MCP_ENDPOINT_H
 
-#include "http/routes.h"
+#include "net/http/routes.h"
 
 void wf_on_mcp(void *ctx, struct wf_request *r, const char *const *parts);
 

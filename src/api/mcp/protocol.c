@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "base/version.h"
-#include "rpc/json.h"
-#include "rpc/json_tree.h"
-#include "rpc/openapi.h"
+#include "net/rpc/json.h"
+#include "net/rpc/json_tree.h"
+#include "net/rpc/openapi.h"
 
 #define STATELESS   "2026-07-28"
 #define HANDSHAKE   "2025-11-25"

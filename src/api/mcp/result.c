@@ -5,9 +5,9 @@
 
 #include "api/mcp/protocol.h"
 #include "base/text/utf8.h"
-#include "rpc/json.h"
-#include "rpc/json_tree.h"
-#include "rpc/openapi.h"
+#include "net/rpc/json.h"
+#include "net/rpc/json_tree.h"
+#include "net/rpc/openapi.h"
 
 // Tried in order until the data fits.
 static const struct bounds {

@@ -3,7 +3,7 @@
 #ifndef WF_API_MCP_RESULT_H
 #define WF_API_MCP_RESULT_H
 
-#include "rpc/envelope.h"
+#include "net/rpc/envelope.h"
 
 // Its context is a struct wf_mcp_reply_to. The functions are pure.
 extern const struct wf_envelope wf_mcp_envelope;

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/limits/mcp.h"
-#include "rpc/openapi.h"
+#include "net/rpc/openapi.h"
 #include "state/core/methods.h"
 
 static const struct wf_mcp_tool tools[] = {

@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "pki/pem.h"
+#include "cluster/pki/pem.h"
 #include "proto/arena.h"
-#include "tls/keypair.h"
-#include "tls/session.h"
+#include "net/tls/keypair.h"
+#include "net/tls/session.h"
 
 int wf_authority_load(const struct wf_ca *ca, const struct wf_pager_key *key, const char *ca_dir,
                       struct wf_pki_pair *out, struct wf_err *err)

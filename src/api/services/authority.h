@@ -6,8 +6,8 @@
 
 #include <glib.h>
 
-#include "notify/key.h"
-#include "pki/pki.h"
+#include "delivery/notify/key.h"
+#include "cluster/pki/pki.h"
 #include "state/members/ca.h"
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(X509, X509_free)
@@ -29,7 +29,7 @@ Wf__CaRecord *wf_authority_record(struct wf_arena *a, const struct wf_pki_pair *
 // Returns the trusted CA that has issued cert, or NULL.
 const struct wf_ca *wf_authority_issuer(const struct wf_ca_state *s, X509 *cert);
 
-// Appends an interim certificate (pki/pki.h) for a member's certificate, with its chain. Refuses if
+// Appends an interim certificate (cluster/pki/pki.h) for a member's certificate, with its chain. Refuses if
 // the state knows of a revocation or removal, or if cert is not of a trusted CA. Changes cert.
 // reader is NULL if the node has no state.
 int wf_authority_interim(struct wf_state_reader *reader, const struct wf_ca_state *s,

@@ -8,7 +8,7 @@
 #include "api/services/authority.h"
 #include "api/services/enrollment.h"
 #include "api/services/rules.h"
-#include "pki/pem.h"
+#include "cluster/pki/pem.h"
 #include "proto/arena.h"
 #include "proto/wire.h"
 

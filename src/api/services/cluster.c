@@ -20,10 +20,10 @@
 #include "state/storage/compaction.h"
 #include "state/members/ca.h"
 #include "state/paging.h"
-#include "tls/revoked.h"
+#include "net/tls/revoked.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
-#include "wording/describe.h"
+#include "domain/wording/describe.h"
 
 typedef Wf__Member member;
 

@@ -10,13 +10,13 @@
 #include "api/services/public_url.h"
 #include "base/assert.h"
 #include "base/text/name.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 #include "state/storage/compaction.h"
 #include "state/members/acme.h"
 #include "state/members/ca.h"
 #include "state/members/liveness.h"
 #include "state/paging.h"
-#include "tls/revoked.h"
+#include "net/tls/revoked.h"
 
 // The CLI of releases 0.1.0 and 0.2.0 looks for these words after a member's name.
 #define WF_SHUT_OUT     " was shut out: "

@@ -5,7 +5,7 @@
 
 #include "api/core/api.h"
 #include "api/core/node_ask.h"
-#include "wording/problems.h"
+#include "domain/wording/problems.h"
 
 enum { WF_WARNINGS_MAX = 22 + WF_MEMBERS_MAX, WF_WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
 

@@ -4,7 +4,7 @@
 #define WF_API_ENROLLMENT_H
 
 #include "base/buf.h"
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 
 struct wf_request;
 
@@ -29,7 +29,7 @@ enum { WF_RENEWAL_REQUEST_MAX = 8192 };
 void wf_on_renewal(void *api, struct wf_request *r, const char *const *parts);
 
 // A member whose certificate has expired cannot authenticate. It sends that certificate here in an
-// InstallCertificateRequest, and gets an interim certificate (pki/pki.h) in a PrepareRenewalResponse.
+// InstallCertificateRequest, and gets an interim certificate (cluster/pki/pki.h) in a PrepareRenewalResponse.
 #define WF_RENEWAL_INTERIM_PATH "/cluster/renewal/interim"
 void wf_on_interim(void *api, struct wf_request *r, const char *const *parts);
 

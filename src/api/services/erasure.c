@@ -3,7 +3,7 @@
 #include "api/core/context.h"
 #include "api/core/write.h"
 #include "api/services/rules.h"
-#include "pager/redactor.h"
+#include "domain/pager/redactor.h"
 
 void wf_erase_user(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {

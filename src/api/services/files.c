@@ -2,7 +2,7 @@
 #include "api/services/files.h"
 
 #include "api/core/context.h"
-#include "parser/process.h"
+#include "documents/parser/process.h"
 #include "proto/wire.h"
 
 static int parser_failed(struct wf_pool_call *c, const char *why)

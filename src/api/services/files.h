@@ -5,7 +5,7 @@
 #define WF_API_SERVICES_FILES_H
 
 #include "api/core/pool_call.h"
-#include "parser/protocol.h"
+#include "documents/parser/protocol.h"
 
 struct wf_parsed_file {
     struct wf_reader result; // untrusted

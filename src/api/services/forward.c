@@ -7,9 +7,9 @@
 
 #include "api/core/authorize.h"
 #include "api/services/reports.h"
-#include "http/browser.h"
-#include "http/client.h"
-#include "rpc/client_codec.h"
+#include "net/http/browser.h"
+#include "net/http/client.h"
+#include "net/rpc/client_codec.h"
 
 // Freed with the call, to which it holds a reference until the connection has closed.
 struct forward {

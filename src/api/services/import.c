@@ -7,9 +7,9 @@
 #include "api/core/context.h"
 #include "api/services/files.h"
 #include "api/services/rules.h"
-#include "code/diff.h"
-#include "code/import_backup.h"
-#include "code/setup_transfer.h"
+#include "config/code/diff.h"
+#include "config/code/import_backup.h"
+#include "config/code/setup_transfer.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 

@@ -5,11 +5,11 @@
 
 #include "api/core/context.h"
 #include "api/services/rules.h"
-#include "intake/catalog.h"
-#include "pager/match/signal.h"
-#include "port/settings.h"
+#include "inbound/intake/catalog.h"
+#include "domain/pager/match/signal.h"
+#include "cluster/port/settings.h"
 #include "proto/arena.h"
-#include "state/core/page.h"
+#include "state/core/queries/page.h"
 
 static const char *fill(struct wf_arena *a, const char *text, const char *base, const char *path)
 {

@@ -8,7 +8,7 @@
 #include "api/core/visit.h"
 #include "api/core/write.h"
 #include "api/services/rules.h"
-#include "notify/key_files.h"
+#include "delivery/notify/key_files.h"
 #include "proto/wire.h"
 #include "state/members/key_rotation.h"
 

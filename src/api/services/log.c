@@ -10,7 +10,7 @@
 #include "api/services/rules.h"
 #include "base/assert.h"
 #include "proto/wire.h"
-#include "state/core/event_verify.h"
+#include "state/core/events/event_verify.h"
 #include "watchfire/v1/log.pb-c.h"
 
 // --- ExportLog -----------------------------------------------------------------------------------

@@ -9,8 +9,8 @@
 #include "api/core/authorize.h"
 #include "api/core/write.h"
 #include "base/loopback.h"
-#include "notify/login_email.h"
-#include "port/address.h"
+#include "delivery/notify/login_email.h"
+#include "cluster/port/address.h"
 #include "proto/wire.h"
 #include "state/members/settings.h"
 

@@ -5,7 +5,7 @@
 #define WF_API_LOGIN_LINK_H
 
 #include "api/core/context.h"
-#include "notify/key.h"
+#include "delivery/notify/key.h"
 
 // Returns the console's origin for an authenticated caller, whose Host header is used where the
 // configuration has no better name. Free it with g_free().

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // RenderMarkdown. When the texts are in the cache, the pool builds the response, which can be large.
-#include "markdown/markdown.h"
+#include "documents/markdown/markdown.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +8,7 @@
 #include "api/core/context.h"
 #include "api/core/pool_call.h"
 #include "api/services/rules.h"
-#include "markdown/wait.h"
+#include "documents/markdown/wait.h"
 
 enum { TEXTS_MAX = 200, TOTAL_MAX = 2 * WF_MARKDOWN_MAX, HEADING_MAX = 6, HEADING_DEFAULT = 3 };
 

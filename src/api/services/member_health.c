@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/services/member_health.h"
 
-#include "gossip/sights.h"
+#include "cluster/gossip/sights.h"
 #include "proto/time.h"
 
 _Static_assert((int)WF_SIGHT_SILENT == (int)WF__HEARING__SILENT &&

@@ -3,7 +3,7 @@
 #ifndef WF_API_MEMBER_HEALTH_H
 #define WF_API_MEMBER_HEALTH_H
 
-#include "gossip/view.h"
+#include "cluster/gossip/view.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 // The messages to which the member points.

@@ -13,10 +13,10 @@
 #include "api/core/read.h"
 #include "api/core/write.h"
 #include "api/services/rules.h"
-#include "http/browser.h"
-#include "intake/catalog.h"
-#include "notify/web_push.h"
-#include "pager/integration_key.h"
+#include "net/http/browser.h"
+#include "inbound/intake/catalog.h"
+#include "delivery/notify/web_push.h"
+#include "domain/pager/integration_key.h"
 #include "proto/wire.h"
 
 static void fail_to_draw(struct wf_api *api, struct wf_call *call)

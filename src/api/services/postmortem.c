@@ -4,8 +4,8 @@
 #include "api/core/read.h"
 #include "api/core/zones.h"
 #include "api/services/rules.h"
-#include "markdown/wait.h"
-#include "postmortem/document.h"
+#include "documents/markdown/wait.h"
+#include "html/postmortem/document.h"
 #include "proto/arena.h"
 #include "watchfire/v1/name.pb-c.h"
 

@@ -6,9 +6,9 @@
 #include "api/core/read.h"
 #include "api/services/rules.h"
 #include "base/telemetry/log.h"
-#include "probe/glance.h"
-#include "probe/history.h"
-#include "probe/credentials.h"
+#include "inbound/probe/glance.h"
+#include "inbound/probe/history.h"
+#include "inbound/probe/credentials.h"
 #include "api/core/write.h"
 #include "proto/wire.h"
 

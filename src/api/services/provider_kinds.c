@@ -4,7 +4,7 @@
 
 #include "api/core/context.h"
 #include "api/services/rules.h"
-#include "pager/delivery/provider_forms.h"
+#include "domain/pager/delivery/provider_forms.h"
 
 // A page token is the ID of the page's first kind. An unknown token leaves no kinds.
 static void cut_page(Wf__ListProviderKindsResponse *r, const Wf__ListProviderKindsRequest *q)

@@ -8,12 +8,12 @@
 #include "api/core/fetches.h"
 #include "api/services/rules.h"
 #include "base/telemetry/log.h"
-#include "notify/courier.h"
-#include "notify/error_text.h"
-#include "notify/provider.h"
-#include "notify/sip/outcome.h"
-#include "pager/delivery/way.h"
-#include "port/settings.h"
+#include "delivery/notify/courier.h"
+#include "delivery/notify/error_text.h"
+#include "delivery/notify/provider.h"
+#include "delivery/notify/sip/outcome.h"
+#include "domain/pager/delivery/way.h"
+#include "cluster/port/settings.h"
 #include "state/paging/delivery/provider_reads.h"
 
 struct test {

@@ -9,7 +9,7 @@
 #include "api/services/public_url.h"
 #include "base/assert.h"
 #include "base/loopback.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 #include "proto/arena.h"
 #include "proto/validate.h"
 

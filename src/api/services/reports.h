@@ -7,7 +7,7 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/hash.h"
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 #include "watchfire/internal/v1/member_report.pb-c.h"
 
 #define WF_REPORT_PATH "/cluster/report"

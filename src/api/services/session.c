@@ -9,7 +9,7 @@
 #include "api/core/write.h"
 #include "api/services/login_link.h"
 #include "api/services/rules.h"
-#include "http/browser.h"
+#include "net/http/browser.h"
 #include "proto/time.h"
 
 void wf_create_login_link(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)

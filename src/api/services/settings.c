@@ -11,7 +11,7 @@
 #include "api/services/rules.h"
 #include "base/loopback.h"
 #include "base/recovery_key.h"
-#include "pager/cluster_settings.h"
+#include "domain/pager/cluster_settings.h"
 #include "proto/fields.h"
 #include "proto/wire.h"
 #include "state/members/settings.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Relates a node's own values (port/settings.h) to the cluster's settings. Any thread.
+// Relates a node's own values (cluster/port/settings.h) to the cluster's settings. Any thread.
 #ifndef WF_API_SERVICES_SETTINGS_H
 #define WF_API_SERVICES_SETTINGS_H
 
-#include "notify/key.h"
-#include "port/settings.h"
+#include "delivery/notify/key.h"
+#include "cluster/port/settings.h"
 #include "proto/arena.h"
 #include "state/state.h"
 #include "watchfire/internal/v1/settings.pb-c.h"

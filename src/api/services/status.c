@@ -6,7 +6,7 @@
 
 #include "api/core/context.h"
 #include "api/core/write.h"
-#include "site/draft.h"
+#include "html/site/draft.h"
 #include "api/services/rules.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 

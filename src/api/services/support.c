@@ -6,12 +6,12 @@
 #include "api/core/read.h"
 #include "api/core/zones.h"
 #include "api/services/rules.h"
-#include "markdown/markdown.h"
-#include "markdown/wait.h"
+#include "documents/markdown/markdown.h"
+#include "documents/markdown/wait.h"
 #include "proto/arena.h"
 #include "proto/time.h"
 #include "watchfire/v1/support.pb-c.h"
-#include "wording/times.h"
+#include "domain/wording/times.h"
 
 // Uses nothing but the post, because the incident's own title and sitreps are internal.
 static void write_reply(struct wf_buf *out, struct wf_audience *to, const Wf__GetBriefResponse *b,

@@ -25,7 +25,7 @@
 #define WF_PROBE_CREDENTIALS_MAX (24 * 1024)
 #define WF_CRON_MAX              512 // bytes: every value of every field can be listed
 
-// --- checks of targets and providers, and vitals (probe/check.h, state/probes/vital.h) ------------------
+// --- checks of targets and providers, and vitals (inbound/probe/check.h, state/probes/vital.h) ------------------
 // Checks under way on a node. Each has a few sockets, and a thread while it looks up a name.
 // With three regions, 5,000 probes keep an interval of 10 s up to a mean latency of 2 s.
 #define WF_CHECKS_MAX 512

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Dates and times as text, in a format of strftime(). Any thread. For a reader's time zone, see
-// wording/times.h.
+// domain/wording/times.h.
 #ifndef WF_BASE_DATE_H
 #define WF_BASE_DATE_H
 

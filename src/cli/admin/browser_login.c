@@ -19,7 +19,7 @@
 #include "base/text/base64.h"
 #include "base/text/host.h"
 #include "cli/admin/public_root.h"
-#include "code/contexts.h"
+#include "config/code/contexts.h"
 #include "cli/admin/runs.h"
 #include "cli/core/cli.h"
 #include "watchfire/v1/access.pb-c.h"

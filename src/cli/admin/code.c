@@ -9,10 +9,10 @@
 #include "base/file_write.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
-#include "code/diff_settings.h"
-#include "code/import.h"
-#include "code/import_backup.h"
-#include "code/runbook_files.h"
+#include "config/code/diff_settings.h"
+#include "config/code/import.h"
+#include "config/code/import_backup.h"
+#include "config/code/runbook_files.h"
 #include "proto/fields.h"
 
 bool wf_cli_is_supported(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section)

@@ -15,8 +15,8 @@
 #include "cli/core/warnings/risks.h"
 #include "cli/core/warnings/shift_report.h"
 #include "cli/core/output/wrap.h"
-#include "code/diff.h"
-#include "code/runbook_files.h"
+#include "config/code/diff.h"
+#include "config/code/runbook_files.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 

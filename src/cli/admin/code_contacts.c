@@ -3,7 +3,7 @@
 // sent after it. Contact methods are only proposed, and each person confirms their own.
 #include "cli/admin/code.h"
 #include "cli/core/output/wrap.h"
-#include "code/setup.h"
+#include "config/code/setup.h"
 #include "watchfire/v1/account.pb-c.h"
 
 // Adds the user to *pending if there is something to confirm. Returns a wf_client_code.

@@ -5,7 +5,7 @@
 #include "cli/core/output/json_output.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
-#include "code/manual_changes.h"
+#include "config/code/manual_changes.h"
 #include "proto/fields.h"
 #include "proto/traits.h"
 
@@ -205,7 +205,7 @@ static json_t *resource_json(const struct wf_cli *cli, const ProtobufCMessage *m
         return json_null();
     json_t *value = wf_cli_json_of(cli, m);
     strip(wf_schema_type(cli->schema, m->descriptor), value);
-    if (*wf_field_text(m, "heartbeat_url")) // a secret: see code/diff_settings.h
+    if (*wf_field_text(m, "heartbeat_url")) // a secret: see config/code/diff_settings.h
         json_object_set_new(value, "heartbeatUrl", json_string("(hidden)"));
     return value;
 }

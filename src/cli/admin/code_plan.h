@@ -6,7 +6,7 @@
 #include <jansson.h>
 
 #include "cli/core/cli.h"
-#include "code/diff.h"
+#include "config/code/diff.h"
 #include "watchfire/v1/preview.pb-c.h"
 
 struct wf_apply_plan {

@@ -4,7 +4,7 @@
 #define WF_CLI_CODE_SEND_H
 
 #include "cli/admin/code.h"
-#include "code/diff.h"
+#include "config/code/diff.h"
 
 // Reports a failure, and returns the exit code. *response is an ApplyChangesResponse, which the
 // caller frees.

@@ -7,8 +7,8 @@
 #include "base/limits.h"
 #include "cli/admin/code.h"
 #include "cli/core/output/wrap.h"
-#include "code/diff_settings.h"
-#include "terraform/export.h"
+#include "config/code/diff_settings.h"
+#include "config/terraform/export.h"
 
 static int fetch(struct wf_cli *cli, struct wf_setup *s, ProtobufCMessage **keys)
 {

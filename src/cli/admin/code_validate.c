@@ -5,8 +5,8 @@
 #include "cli/admin/code.h"
 #include "cli/core/output/json_output.h"
 #include "cli/core/output/wrap.h"
-#include "code/check.h"
-#include "code/json_schema.h"
+#include "config/code/check.h"
+#include "config/code/json_schema.h"
 #include "proto/fields.h"
 #include "state/offline_check.h"
 

@@ -7,9 +7,9 @@
 #include "base/text/value.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/output/json_output.h"
-#include "pager/normalize.h"
+#include "domain/pager/normalize.h"
 #include "proto/fields.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 
 #define PACKAGE "watchfire.v1"
 

@@ -7,7 +7,7 @@
 
 #include "base/file_write.h"
 #include "cli/core/commands/command_params.h"
-#include "code/contexts.h"
+#include "config/code/contexts.h"
 #include "cli/core/output/json_output.h"
 #include "cli/core/output/wrap.h"
 

@@ -7,7 +7,7 @@
 #include "cli/core/cli.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/output/wrap.h"
-#include "pager/finding_groups.h"
+#include "domain/pager/finding_groups.h"
 
 #define SERVICE  "/watchfire.v1.DoctorService/"
 #define DIAGNOSE SERVICE "Diagnose"

@@ -5,8 +5,8 @@
 #include "cli/admin/code.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"
-#include "code/import.h"
-#include "code/import_backup.h"
+#include "config/code/import.h"
+#include "config/code/import_backup.h"
 
 #define SERVICE "/watchfire.v1.PrimaryPagerService/"
 

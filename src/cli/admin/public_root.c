@@ -7,7 +7,7 @@
 #include <openssl/ssl.h>
 #include <string.h>
 
-#include "tls/chain.h"
+#include "net/tls/chain.h"
 
 enum { TIMEOUT_S = 5, POLL_MS = 50 };
 

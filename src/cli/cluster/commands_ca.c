@@ -7,8 +7,8 @@
 
 #include "cli/cluster/runs.h"
 #include "cli/core/commands/command_params.h"
-#include "pki/pem.h"
-#include "pki/pki.h"
+#include "cluster/pki/pem.h"
+#include "cluster/pki/pki.h"
 
 #define CA_CALL(m) .noun = "ca", CLUSTER_CALL(m)
 #define NO_PARAMS                                                                                  \

@@ -8,7 +8,7 @@
 
 #include "base/limits.h"
 #include "base/text/value.h"
-#include "pki/cluster_dir.h"
+#include "cluster/pki/cluster_dir.h"
 #include "cli/cluster/init.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/cli.h"

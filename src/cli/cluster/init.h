@@ -3,7 +3,7 @@
 #ifndef WF_CLI_INIT_H
 #define WF_CLI_INIT_H
 
-#include "pki/cluster_file.h"
+#include "cluster/pki/cluster_file.h"
 #include "cli/core/cli.h"
 
 // The commands that start a node, for root on the node's machine. The node's directory must already

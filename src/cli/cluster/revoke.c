@@ -16,7 +16,7 @@
 #include "cli/core/cli.h"
 #include "base/file_write.h"
 #include "proto/time.h"
-#include "tls/session.h"
+#include "net/tls/session.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
 #include "watchfire/v1/session.pb-c.h"

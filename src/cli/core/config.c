@@ -2,7 +2,7 @@
 #include "cli/core/config.h"
 
 #include "base/limits.h"
-#include "code/contexts.h"
+#include "config/code/contexts.h"
 #include "cli/core/input/request.h"
 
 static bool load_flags(struct wf_client_config *c, const struct wf_cli_args *args)

@@ -8,7 +8,7 @@
 #include <time.h>
 
 #include "cli/core/cli.h"
-#include "pki/endpoints.h"
+#include "cluster/pki/endpoints.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 enum { REFRESH_EVERY_S = 600, TIMEOUT_MS = 1000, FEW_ENDPOINTS = 3 };

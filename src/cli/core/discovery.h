@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Teaches the CLI's config.yaml the endpoints of new members (pki/endpoints.h).
+// Teaches the CLI's config.yaml the endpoints of new members (cluster/pki/endpoints.h).
 #ifndef WF_CLI_DISCOVERY_H
 #define WF_CLI_DISCOVERY_H
 

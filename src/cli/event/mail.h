@@ -4,7 +4,7 @@
 #ifndef WF_CLI_MAIL_H
 #define WF_CLI_MAIL_H
 
-#include "parser/email.h"
+#include "documents/parser/email.h"
 
 // Takes the email's own text, or else that of what it encloses. Plain text wins among alternatives.
 // Bytes that are no mail become the text: they still page.

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "http/client.h"
+#include "net/http/client.h"
 
 struct posting {
     const char *path, *json;

@@ -3,7 +3,7 @@
 #ifndef WF_CLI_POST_H
 #define WF_CLI_POST_H
 
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 
 // Returns the HTTP status, or 0 if there was none in time. *said gets the beginning of the answer,
 // or why there was none.

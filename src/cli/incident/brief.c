@@ -8,7 +8,7 @@
 #include "cli/incident/health.h"
 #include "cli/incident/runs.h"
 #include "cli/paging/alert.h"
-#include "pager/unreached_text.h"
+#include "domain/pager/unreached_text.h"
 #include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"
 

@@ -5,7 +5,7 @@
 #include "cli/core/cli.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/incident/details.h"
-#include "pager/normalize.h"
+#include "domain/pager/normalize.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"

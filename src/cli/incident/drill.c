@@ -8,7 +8,7 @@
 #include "cli/core/output/wrap.h"
 #include "cli/incident/runs.h"
 #include "cli/incident/scenarios.h"
-#include "code/setup.h"
+#include "config/code/setup.h"
 #include "proto/time.h"
 #include "watchfire/v1/drill.pb-c.h"
 

@@ -11,7 +11,7 @@
 #include "cli/core/input/request.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
-#include "pager/logo.h"
+#include "domain/pager/logo.h"
 #include "proto/fields.h"
 #include "watchfire/v1/site.pb-c.h"
 #include "watchfire/v1/stakeholder.pb-c.h"

@@ -11,7 +11,7 @@
 #include "cli/paging/runbook.h"
 #include "cli/paging/runs.h"
 #include "cli/paging/triage.h"
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"

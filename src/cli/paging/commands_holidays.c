@@ -9,7 +9,7 @@
 #include "cli/core/input/request.h"
 #include "cli/core/input/team_flags.h"
 #include "cli/core/output/table.h"
-#include "pager/time/dates.h"
+#include "domain/pager/time/dates.h"
 #include "proto/fields.h"
 #include "watchfire/v1/holiday.pb-c.h"
 

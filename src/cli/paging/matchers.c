@@ -3,7 +3,7 @@
 
 #include "cli/core/cli.h"
 #include "cli/core/warnings/shift_report.h"
-#include "pager/match/matcher_syntax.h"
+#include "domain/pager/match/matcher_syntax.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
 #include "watchfire/v1/alert.pb-c.h"

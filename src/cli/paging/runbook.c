@@ -11,8 +11,8 @@
 #include "cli/core/cli.h"
 #include "cli/core/input/editor.h"
 #include "cli/core/output/text.h"
-#include "code/runbook_files.h"
-#include "pager/runbook_text.h"
+#include "config/code/runbook_files.h"
+#include "domain/pager/runbook_text.h"
 #include "watchfire/v1/change.pb-c.h"
 #include "watchfire/v1/runbook.pb-c.h"
 

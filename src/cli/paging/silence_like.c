@@ -7,7 +7,7 @@
 #include "cli/core/input/request.h"
 #include "cli/core/warnings/risks.h"
 #include "cli/paging/triage.h"
-#include "pager/match/matcher.h"
+#include "domain/pager/match/matcher.h"
 #include "proto/arena.h"
 #include "watchfire/v1/silence.pb-c.h"
 

@@ -10,12 +10,12 @@
 #include "base/hash.h"
 #include "cli/event/mail.h"
 #include "cli/parser/sandbox.h"
-#include "code/import.h"
-#include "code/import_backup.h"
-#include "code/setup_transfer.h"
-#include "commonmark/render.h"
-#include "holidays/file.h"
-#include "pager/time/dates.h"
+#include "config/code/import.h"
+#include "config/code/import_backup.h"
+#include "config/code/setup_transfer.h"
+#include "documents/commonmark/render.h"
+#include "documents/holidays/file.h"
+#include "domain/pager/time/dates.h"
 #include "proto/wire.h"
 
 enum { GZIP_WINDOW = 16 + MAX_WBITS };

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the parser process does for each kind of document. parser/protocol.h has the formats.
+// What the parser process does for each kind of document. documents/parser/protocol.h has the formats.
 #ifndef WF_CLI_PARSER_DOCUMENTS_H
 #define WF_CLI_PARSER_DOCUMENTS_H
 
-#include "parser/protocol.h"
+#include "documents/parser/protocol.h"
 
 struct wf_document_parser {
     // Runs before the process is confined, and before it reads any input. May be NULL.

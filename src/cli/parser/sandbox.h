@@ -3,7 +3,7 @@
 #ifndef WF_CLI_PARSER_SANDBOX_H
 #define WF_CLI_PARSER_SANDBOX_H
 
-#include "parser/protocol.h"
+#include "documents/parser/protocol.h"
 
 // A confined process cannot open files. These load what libraries would read on demand.
 void wf_sandbox_load_charsets(void);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The main function of the parser process, `watchfire --parser KIND` (parser/protocol.h).
+// The main function of the parser process, `watchfire --parser KIND` (documents/parser/protocol.h).
 #ifndef WF_CLI_PARSER_SERVE_H
 #define WF_CLI_PARSER_SERVE_H
 

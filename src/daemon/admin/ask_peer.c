@@ -10,7 +10,7 @@
 #include "base/buf.h"
 #include "base/memory.h"
 #include "daemon/runtime/thread.h"
-#include "http/client.h"
+#include "net/http/client.h"
 #include "proto/validate.h"
 #include "state/core/methods.h"
 #include "state/members/members.h"

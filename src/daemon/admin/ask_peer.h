@@ -5,10 +5,10 @@
 #define WF_DAEMON_ASK_PEER_H
 
 #include "base/result.h"
-#include "pki/endpoints.h"
-#include "replication/node/node.h"
+#include "cluster/pki/endpoints.h"
+#include "cluster/replication/node/node.h"
 #include "state/state.h"
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 // Call GetClusterStatus of the node at address with our node's certificate. The caller frees *out

@@ -16,9 +16,9 @@
 #include "base/telemetry/log.h"
 #include "daemon/admin/ask_peer.h"
 #include "daemon/runtime/thread.h"
-#include "replication/log/log_store_sqlite.h"
-#include "replication/log/manifest.h"
-#include "replication/node/bootstrap.h"
+#include "cluster/replication/log/log_store_sqlite.h"
+#include "cluster/replication/log/manifest.h"
+#include "cluster/replication/node/bootstrap.h"
 
 enum { ASK_MS = 2000, JOIN_TRIES = 15 };
 

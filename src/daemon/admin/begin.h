@@ -7,7 +7,7 @@
 #include "base/hash.h"
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/node_dir.h"
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 
 // Prepare the data directory. After WF_OK the node can run from it. bootstrap is true if the person
 // asked for a new cluster. The message of a refusal says what to do instead. Reasons: NOT_EMPTY,

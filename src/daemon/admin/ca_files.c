@@ -9,9 +9,9 @@
 #include "base/file.h"
 #include "base/file_write.h"
 #include "base/telemetry/log.h"
-#include "pki/pem.h"
-#include "pki/renewal.h"
-#include "tls/session.h"
+#include "cluster/pki/pem.h"
+#include "cluster/pki/renewal.h"
+#include "net/tls/session.h"
 
 static int write_text(const char *path, const char *text, struct wf_err *err)
 {

@@ -5,7 +5,7 @@
 #define WF_DAEMON_CA_FILES_H
 
 #include "api/services/authority.h"
-#include "pki/cluster_file.h"
+#include "cluster/pki/cluster_file.h"
 
 // Makes a file of CA certificates list the trusted CAs, the issuing CA first, and no retired CA. Other
 // certificates stay. Sets *changed if it has written the file.

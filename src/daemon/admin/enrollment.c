@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "api/services/settings.h"
-#include "pki/renewal.h"
+#include "cluster/pki/renewal.h"
 
 static void reload(void)
 {

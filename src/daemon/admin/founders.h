@@ -5,10 +5,10 @@
 #define WF_DAEMON_FOUNDERS_H
 
 #include "daemon/runtime/config.h"
-#include "replication/node/node.h"
+#include "cluster/replication/node/node.h"
 #include "state/state.h"
-#include "tls/revoked.h"
-#include "tls/tls.h"
+#include "net/tls/revoked.h"
+#include "net/tls/tls.h"
 
 // Do not move the struct after wf_founders_find(): the configuration points into it.
 struct wf_founders {

@@ -11,11 +11,11 @@
 #include "daemon/admin/ask_peer.h"
 #include "daemon/runtime/credentials.h"
 #include "daemon/runtime/node_dir.h"
-#include "notify/key_files.h"
-#include "pki/endpoints.h"
-#include "pki/pem.h"
+#include "delivery/notify/key_files.h"
+#include "cluster/pki/endpoints.h"
+#include "cluster/pki/pem.h"
 #include "state/members/members.h"
-#include "tls/session.h"
+#include "net/tls/session.h"
 
 enum { REQUEST_TIMEOUT_MS = 3000, PATIENCE_S = 20 };
 

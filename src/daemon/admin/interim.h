@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lets a node start although its certificate has expired, or is not valid yet, by its own clock. That
 // clock may be wrong, and the node may have been revoked while it was off. So the node's files stay as
-// they are, and it runs with an interim certificate (pki/pki.h) until the renewer has a quorum.
+// they are, and it runs with an interim certificate (cluster/pki/pki.h) until the renewer has a quorum.
 // Main thread; blocks.
 #ifndef WF_DAEMON_INTERIM_H
 #define WF_DAEMON_INTERIM_H

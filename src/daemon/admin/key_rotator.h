@@ -9,8 +9,8 @@
 
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/thread.h"
-#include "notify/key.h"
-#include "port/port.h"
+#include "delivery/notify/key.h"
+#include "cluster/port/port.h"
 #include "state/state.h"
 
 struct wf_key_rotator;

@@ -5,7 +5,7 @@
 #define WF_DAEMON_LIVING_H
 
 #include "daemon/runtime/config.h"
-#include "replication/node/recover.h"
+#include "cluster/replication/node/recover.h"
 #include "state/state.h"
 
 // Call before this node continues alone. Asks at every address where a member may be, and prints

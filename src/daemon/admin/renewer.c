@@ -15,14 +15,14 @@
 #include "daemon/admin/ask_peer.h"
 #include "daemon/admin/ca_files.h"
 #include "daemon/runtime/credentials.h"
-#include "pki/endpoints.h"
-#include "pki/pem.h"
-#include "pki/renewal.h"
+#include "cluster/pki/endpoints.h"
+#include "cluster/pki/pem.h"
+#include "cluster/pki/renewal.h"
 #include "proto/arena.h"
 #include "proto/time.h"
 #include "state/members/members.h"
-#include "tls/revoked.h"
-#include "tls/session.h"
+#include "net/tls/revoked.h"
+#include "net/tls/session.h"
 
 enum {
     DUE_DAYS = 120,    // before a certificate expires

@@ -9,8 +9,8 @@
 
 #include "api/services/enrollment.h"
 #include "daemon/runtime/config.h"
-#include "notify/key.h"
-#include "port/hub.h"
+#include "delivery/notify/key.h"
+#include "cluster/port/hub.h"
 #include "state/state.h"
 
 struct wf_renewer;

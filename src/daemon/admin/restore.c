@@ -24,8 +24,8 @@
 #include "daemon/runtime/credentials.h"
 #include "daemon/runtime/node_dir.h"
 #include "daemon/runtime/secret.h"
-#include "replication/io/env.h"
-#include "replication/log/manifest.h"
+#include "cluster/replication/io/env.h"
+#include "cluster/replication/log/manifest.h"
 #include "state/paging/spool/lost_time.h"
 #include "state/state.h"
 

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "daemon/backup/recovery_bundle.h"
-#include "notify/key_files.h"
-#include "pki/pem.h"
+#include "delivery/notify/key_files.h"
+#include "cluster/pki/pem.h"
 #include "api/services/authority.h"
 #include "state/members/ca.h"
 #include "state/members/key_rotation.h"

@@ -26,7 +26,7 @@
 #include "daemon/backup/migration_backup.h"
 #include "daemon/backup/recovery_bundle.h"
 #include "daemon/runtime/thread.h"
-#include "replication/io/env.h"
+#include "cluster/replication/io/env.h"
 
 enum { PATH_SIZE = 4096 + WF_BACKUP_NAME_MAX };
 

@@ -9,7 +9,7 @@
 #include "base/telemetry/metrics.h"
 #include "daemon/backup/backup_feed.h"
 #include "daemon/runtime/config.h"
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 
 struct wf_backup;
 

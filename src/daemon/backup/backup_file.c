@@ -11,7 +11,7 @@
 #include "base/file.h"
 #include "daemon/backup/backup_decoder.h"
 #include "daemon/backup/backup_io.h"
-#include "tls/signed.h"
+#include "net/tls/signed.h"
 
 static int no_memory(struct wf_err *err)
 {

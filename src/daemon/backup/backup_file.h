@@ -7,7 +7,7 @@
 
 #include "base/seal.h"
 #include "daemon/backup/backup_body.h"
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 
 // The data needed to read back a file that was just written. Erase it with wf_seal_end().
 struct wf_backup_proof {

@@ -2,10 +2,10 @@
 // The format of a node's backup files (decision 0033). Pure functions.
 //
 // A file is encrypted (base/seal.h). It contains the length of the label (u32), the label, which
-// the node has signed (tls/signed.h), and the body. The body of a state is the SQLite file that
+// the node has signed (net/tls/signed.h), and the body. The body of a state is the SQLite file that
 // `cluster backup` produces. The body of a log has one record for each applied entry: the term
 // (u64), the digest of the state after the entry, the length (u32), and the entry as in
-// replication/log/batch.h. If the label says so, the body is compressed into Zstandard frames.
+// cluster/replication/log/batch.h. If the label says so, the body is compressed into Zstandard frames.
 //
 // The file name has the main facts of the label, for readers without the key:
 //   20261217T130510Z.fra-1.1.1200-1260.log.age
@@ -17,7 +17,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/hash.h"
-#include "replication/log/batch.h"
+#include "cluster/replication/log/batch.h"
 
 enum wf_backup_kind { WF_BACKUP_STATE = 1, WF_BACKUP_LOG = 2 };
 

@@ -4,7 +4,7 @@
 #define WF_DAEMON_BACKUP_KEYS_H
 
 #include "daemon/runtime/config.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 
 // The strings live as long as the configuration.
 struct wf_backup_keys {

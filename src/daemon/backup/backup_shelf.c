@@ -11,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "replication/io/env.h"
+#include "cluster/replication/io/env.h"
 
 void wf_backup_shelf_free(struct wf_backup_shelf *s)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Copies a node's new backups from its folder to the bucket that port/settings.h names, on a thread of its own.
+// Copies a node's new backups from its folder to the bucket that cluster/port/settings.h names, on a thread of its own.
 // The folder is the queue, so an outage of the bucket delays nothing else. The thread also lists the bucket
 // regularly, and uploads again what has disappeared.
 #ifndef WF_DAEMON_BACKUP_UPLOAD_H

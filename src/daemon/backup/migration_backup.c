@@ -16,7 +16,7 @@
 #include "daemon/backup/backup_program.h"
 #include "daemon/backup/backup_keys.h"
 #include "daemon/backup/backup_write.h"
-#include "replication/io/env.h"
+#include "cluster/replication/io/env.h"
 
 #define EXPECTED "migration.expected"
 #define LIST     "migration.list"

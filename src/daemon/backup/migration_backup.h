@@ -16,7 +16,7 @@
 
 #include "daemon/backup/backup_feed.h"
 #include "daemon/backup/backup_shelf.h"
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 
 enum { WF_MIGRATION_BACKUP_KEEP_MS = 14 * 24 * 3600 * 1000 };
 

@@ -10,7 +10,7 @@
 #include "base/assert.h"
 #include "base/file.h"
 #include "daemon/backup/backup_keys.h"
-#include "notify/key_files.h"
+#include "delivery/notify/key_files.h"
 
 #define GROUP       "recovery"
 #define NAME_PREFIX "recovery."

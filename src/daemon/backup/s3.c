@@ -17,9 +17,9 @@
 #include "base/hash.h"
 #include "base/s3_url.h"
 #include "base/text/host.h"
-#include "pager/cluster_settings.h"
+#include "domain/pager/cluster_settings.h"
 #include "daemon/backup/s3_reply.h"
-#include "notify/transfers.h"
+#include "delivery/notify/transfers.h"
 
 enum {
     PART_BYTES =

@@ -12,7 +12,7 @@
 #include <stdio.h>
 
 #include "base/result.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 
 struct wf_s3;
 

@@ -6,10 +6,10 @@
 #define WF_DAEMON_ACCESS_WATCH_H
 
 #include "daemon/consensus/raft_link.h"
-#include "port/board.h"
-#include "replication/io/revocations.h"
+#include "cluster/port/board.h"
+#include "cluster/replication/io/revocations.h"
 #include "state/state.h"
-#include "tls/revoked.h"
+#include "net/tls/revoked.h"
 
 struct wf_access_watch {
     struct wf_revocations revocations; // for the node

@@ -8,8 +8,8 @@
 #include "daemon/consensus/raft_link.h"
 #include "daemon/consensus/reporter.h"
 #include "daemon/consensus/standing.h"
-#include "gossip/view.h"
-#include "port/hub.h"
+#include "cluster/gossip/view.h"
+#include "cluster/port/hub.h"
 
 struct wf_clerk {
     struct wf_state *state; // the pointers belong to the owner

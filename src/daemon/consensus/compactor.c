@@ -11,9 +11,9 @@
 #include "base/assert.h"
 #include "base/file.h"
 #include "base/telemetry/log.h"
-#include "markdown/renderer.h"
+#include "documents/markdown/renderer.h"
 #include "proto/command.h"
-#include "replication/log/log_store_sqlite.h"
+#include "cluster/replication/log/log_store_sqlite.h"
 
 enum {
     SETTLE_MS = 2000, // lets followers fetch the entries that are about to be dropped

@@ -8,9 +8,9 @@
 #include <limits.h>
 #include <uv.h>
 
-#include "port/board.h"
-#include "replication/log/log_store.h"
-#include "replication/node/node.h"
+#include "cluster/port/board.h"
+#include "cluster/replication/log/log_store.h"
+#include "cluster/replication/node/node.h"
 #include "state/storage/compaction.h"
 
 enum wf_compactor_step {

@@ -22,11 +22,11 @@
 #include "daemon/consensus/skipping.h"
 #include "daemon/consensus/standing.h"
 #include "daemon/consensus/state_fsm.h"
-#include "replication/io/env_uv.h"
-#include "replication/log/log_store_sqlite.h"
-#include "replication/node/bootstrap.h"
-#include "replication/node/node.h"
-#include "replication/transport/peer_net_link.h"
+#include "cluster/replication/io/env_uv.h"
+#include "cluster/replication/log/log_store_sqlite.h"
+#include "cluster/replication/node/bootstrap.h"
+#include "cluster/replication/node/node.h"
+#include "cluster/replication/transport/peer_net_link.h"
 
 enum {
     STEP_DOWN_MS = 3000,

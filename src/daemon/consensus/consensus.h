@@ -10,11 +10,11 @@
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/liaison.h"
 #include "daemon/runtime/thread.h"
-#include "notify/key.h"
-#include "port/hub.h"
-#include "replication/log/log_store.h"
+#include "delivery/notify/key.h"
+#include "cluster/port/hub.h"
+#include "cluster/replication/log/log_store.h"
 #include "state/state.h"
-#include "tls/conn.h"
+#include "net/tls/conn.h"
 
 struct wf_consensus;
 

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/telemetry/log.h"
-#include "replication/transport/hello.h"
-#include "tls/signed.h"
+#include "cluster/replication/transport/hello.h"
+#include "net/tls/signed.h"
 
 struct choice {
     struct wf_herald *h;

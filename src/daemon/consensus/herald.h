@@ -2,21 +2,21 @@
 // After a recovery from lost quorum, informs the nodes that were left behind. These nodes may start
 // again and form a second cluster, because they do not know where the others are now. Every member
 // therefore looks for them at their last addresses, as long as the cluster lives. It shows them a
-// proof that they accept: the HELLO that the recovered node has signed (replication/transport/hello.h). The
+// proof that they accept: the HELLO that the recovered node has signed (cluster/replication/transport/hello.h). The
 // state contains this HELLO. It is no secret, so a node whose certificate was revoked gets it, too.
 //
 // A node that was left behind may have been recovered, too. It then answers with a HELLO that it
-// has signed itself (replication/node/trust/recovered.c).
+// has signed itself (cluster/replication/node/trust/recovered.c).
 //
 // Consensus thread.
 #ifndef WF_DAEMON_HERALD_H
 #define WF_DAEMON_HERALD_H
 
 #include "daemon/consensus/raft_link.h"
-#include "replication/log/log_store.h"
-#include "replication/node/node.h"
-#include "replication/transport/frame.h"
-#include "replication/transport/scout.h"
+#include "cluster/replication/log/log_store.h"
+#include "cluster/replication/node/node.h"
+#include "cluster/replication/transport/frame.h"
+#include "cluster/replication/transport/scout.h"
 #include "state/state.h"
 
 // The owner embeds it. Everything that it points to must outlive it.

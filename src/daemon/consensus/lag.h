@@ -4,7 +4,7 @@
 #define WF_DAEMON_LAG_H
 
 #include "base/telemetry/metrics.h"
-#include "replication/node/node.h"
+#include "cluster/replication/node/node.h"
 
 struct wf_lag {
     struct wf_metrics *metrics;

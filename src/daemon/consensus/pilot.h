@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Acts on the failure detector's view while this node leads: commits verdicts (state/members/liveness.h), and
-// makes the autopilot's moves (gossip/autopilot.h). Consensus thread; the simulator runs it, too.
+// makes the autopilot's moves (cluster/gossip/autopilot.h). Consensus thread; the simulator runs it, too.
 #ifndef WF_DAEMON_PILOT_H
 #define WF_DAEMON_PILOT_H
 
 #include "base/telemetry/log_limit.h"
-#include "gossip/autopilot.h"
-#include "gossip/view.h"
-#include "replication/node/node.h"
+#include "cluster/gossip/autopilot.h"
+#include "cluster/gossip/view.h"
+#include "cluster/replication/node/node.h"
 #include "state/state.h"
 
 // Followers keep these notes, too, so that a new leader need not begin to wait.

@@ -6,9 +6,9 @@
 
 #include "base/assert.h"
 #include "base/telemetry/log.h"
-#include "replication/transport/hello.h"
-#include "tls/revoked.h"
-#include "tls/signed.h"
+#include "cluster/replication/transport/hello.h"
+#include "net/tls/revoked.h"
+#include "net/tls/signed.h"
 
 // A refusal that is not repeated for this long is forgotten. A member is dialled at least twice as often.
 static const wf_mono_ns REFUSAL_NS = 30000000000;

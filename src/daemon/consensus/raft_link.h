@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The links between nodes for replication (replication/io/link.h), over TLS connections with ALPN
+// The links between nodes for replication (cluster/replication/io/link.h), over TLS connections with ALPN
 // "raft/1". Consensus thread.
 #ifndef WF_DAEMON_RAFT_LINK_H
 #define WF_DAEMON_RAFT_LINK_H
@@ -7,9 +7,9 @@
 #include <sys/queue.h>
 #include <uv.h>
 
-#include "replication/io/link.h"
+#include "cluster/replication/io/link.h"
 #include "state/state.h"
-#include "tls/conn.h"
+#include "net/tls/conn.h"
 
 #define WF_RAFT_ALPN "raft/1"
 

@@ -8,8 +8,8 @@
 #include "base/telemetry/log_limit.h"
 #include "daemon/consensus/raft_link.h"
 #include "daemon/runtime/config.h"
-#include "replication/log/log_store.h"
-#include "replication/node/node.h"
+#include "cluster/replication/log/log_store.h"
+#include "cluster/replication/node/node.h"
 #include "state/state.h"
 
 // The owner embeds it. Everything that it points to must outlive it.

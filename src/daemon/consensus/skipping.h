@@ -4,7 +4,7 @@
 #define WF_DAEMON_SKIPPING_H
 
 #include "api/core/skip_store.h"
-#include "replication/node/node.h"
+#include "cluster/replication/node/node.h"
 
 // Returns the batch with the order as an additional first command, in an arena that cannot fail.
 struct wf_batch wf_skipping_prepend(struct wf_arena *a, const Wf__SkipOrder *order,

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/telemetry/log.h"
-#include "replication/log/log_store_sqlite.h"
+#include "cluster/replication/log/log_store_sqlite.h"
 #include "base/text/span.h"
 
 void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, struct wf_view *v)

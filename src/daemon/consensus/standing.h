@@ -7,10 +7,10 @@
 #include "base/telemetry/metrics.h"
 #include "daemon/consensus/disk_watch.h"
 #include "daemon/consensus/lag.h"
-#include "port/board.h"
-#include "replication/node/node.h"
+#include "cluster/port/board.h"
+#include "cluster/replication/node/node.h"
 #include "state/state.h"
-#include "tls/revoked.h"
+#include "net/tls/revoked.h"
 
 struct wf_standing {
     struct wf_node *node;   // NULL: the node does not run

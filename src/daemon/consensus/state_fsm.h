@@ -6,7 +6,7 @@
 
 #include "base/telemetry/metrics.h"
 #include "daemon/backup/backup_feed.h"
-#include "replication/io/fsm.h"
+#include "cluster/replication/io/fsm.h"
 #include "state/state.h"
 
 // The owner embeds it. state must outlive it.

@@ -5,7 +5,7 @@
 
 #include "base/buf.h"
 #include "daemon/runtime/config.h"
-#include "replication/node/node.h"
+#include "cluster/replication/node/node.h"
 
 // Append the first command of a cluster to out: its id and name, the admins of config->bootstrap,
 // and the schema that the state begins with. Returns WF_OK or WF_RESOURCE_EXHAUSTED.

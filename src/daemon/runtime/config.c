@@ -17,12 +17,12 @@
 #include "base/networks.h"
 #include "base/s3_url.h"
 #include "base/text/host.h"
-#include "pager/cluster_settings.h"
+#include "domain/pager/cluster_settings.h"
 #include "base/seal.h"
 #include "base/text/name.h"
 #include "base/text/value.h"
 #include "base/text/yaml_error.h"
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 
 enum { FILE_MAX = 1024 * 1024, TEXT_MAX = 4096 };
 

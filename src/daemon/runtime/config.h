@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The configuration of one node: a YAML file, whose keys are the rows of daemon/runtime/config_table.h. The
 // main thread reads it at the start. On SIGHUP it reads the file again, and takes refuse_nodes and
-// the keys of port/settings.h from it.
+// the keys of cluster/port/settings.h from it.
 #ifndef WF_DAEMON_CONFIG_H
 #define WF_DAEMON_CONFIG_H
 
@@ -54,7 +54,7 @@ struct wf_config {
     };
     WF_CONFIG_SECTIONS(WF_CONFIG_ALWAYS_, WF_CONFIG_APART_)
     uint8_t cluster_id[16]; // from cluster.id; zero if that is missing
-    // What the values alone do not tell about the keys in port/settings.h.
+    // What the values alone do not tell about the keys in cluster/port/settings.h.
     struct wf_config_origins {
         bool serve;                  // `watchfired serve` has loaded it
         bool log_level;              // the file or an override sets log.level

@@ -4,7 +4,7 @@
 #include <glib.h>
 
 #include "base/text/words.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 
 static const char HARMLESS[] =
     "listen advertise user refuse_nodes cluster.name cluster.id node.name node.region "

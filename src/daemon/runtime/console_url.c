@@ -3,7 +3,7 @@
 
 #include <glib.h>
 
-#include "port/address.h"
+#include "cluster/port/address.h"
 
 char *wf_console_url(const struct wf_config *c)
 {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where people open this node's console. That is not always pager.public_url, because the public
-// listener serves the console only with public.console. It follows port/settings.h.
+// listener serves the console only with public.console. It follows cluster/port/settings.h.
 #ifndef WF_DAEMON_RUNTIME_CONSOLE_URL_H
 #define WF_DAEMON_RUNTIME_CONSOLE_URL_H
 

@@ -7,10 +7,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "pki/pem.h"
-#include "port/settings.h"
-#include "tls/managed.h"
-#include "tls/revoked.h"
+#include "cluster/pki/pem.h"
+#include "cluster/port/settings.h"
+#include "net/tls/managed.h"
+#include "net/tls/revoked.h"
 
 const char *wf_credentials_interim_path(const struct wf_config *config, char out[PATH_MAX])
 {

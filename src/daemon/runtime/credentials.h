@@ -6,7 +6,7 @@
 #include <limits.h>
 
 #include "daemon/runtime/config.h"
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 
 // Load the files that the configuration names, and check that the certificate belongs to this node.
 // revoked is as in wf_tls_options. A failure has the reason TLS. The caller unrefs *out.

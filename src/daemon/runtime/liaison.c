@@ -6,7 +6,7 @@
 
 #include "base/memory.h"
 #include "base/telemetry/log.h"
-#include "replication/log/log_store_sqlite.h"
+#include "cluster/replication/log/log_store_sqlite.h"
 
 // A leader that has flapped is still called down when it is back. One that we hear stays.
 enum { LEADER_SILENT_MS = 1000 };

@@ -7,9 +7,9 @@
 
 #include "base/ratelimit.h"
 #include "daemon/runtime/thread.h"
-#include "gossip/view.h"
-#include "replication/log/met.h"
-#include "replication/node/node.h"
+#include "cluster/gossip/view.h"
+#include "cluster/replication/log/met.h"
+#include "cluster/replication/node/node.h"
 
 // Who takes part in gossip. It changes seldom, and is compared as bytes.
 struct wf_circle {

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "base/assert.h"
-#include "replication/log/wal_check.h"
+#include "cluster/replication/log/wal_check.h"
 #include "state/state.h"
 
 static int make(const char *path, struct wf_err *err)

@@ -8,7 +8,7 @@
 #include <sys/types.h>
 
 #include "base/result.h"
-#include "replication/io/data_dir.h"
+#include "cluster/replication/io/data_dir.h"
 
 enum { WF_DIR_PATH_MAX = 4096 };
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "api/services/settings.h"
-#include "pager/cluster_settings.h"
+#include "domain/pager/cluster_settings.h"
 
 #define SET(s, member, value, from) ((s)->member = (value), (s)->source.member = WF_SETTING_##from)
 

@@ -4,7 +4,7 @@
 #define WF_DAEMON_RUNTIME_OVERLAY_H
 
 #include "daemon/runtime/config.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 #include "proto/arena.h"
 #include "watchfire/v1/settings.pb-c.h"
 

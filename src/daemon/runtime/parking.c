@@ -10,8 +10,8 @@
 #include "daemon/runtime/disk_space.h"
 #include "daemon/runtime/exit.h"
 #include "daemon/runtime/node_dir.h"
-#include "replication/log/log_store_sqlite.h"
-#include "replication/node/recover.h"
+#include "cluster/replication/log/log_store_sqlite.h"
+#include "cluster/replication/node/recover.h"
 
 // Ten minutes: if the entry is an endless loop, each try interrupts last-gasp paging.
 enum { RETRY_LOOKS = 1200 };

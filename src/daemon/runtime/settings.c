@@ -7,7 +7,7 @@
 #include "api/services/settings.h"
 #include "base/recovery_key.h"
 #include "daemon/runtime/overlay.h"
-#include "pager/cluster_settings.h"
+#include "domain/pager/cluster_settings.h"
 #include "proto/command.h"
 #include "proto/fields.h"
 #include "state/members/settings.h"

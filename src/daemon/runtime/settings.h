@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Keeps port/settings.h and the log level current, from the node's configuration and its local state.
+// Keeps cluster/port/settings.h and the log level current, from the node's configuration and its local state.
 // That needs no quorum. Main thread.
 #ifndef WF_DAEMON_SETTINGS_H
 #define WF_DAEMON_SETTINGS_H
 
 #include "daemon/runtime/config.h"
-#include "notify/key.h"
+#include "delivery/notify/key.h"
 #include "state/state.h"
 
 // The owner embeds it, zeroed.

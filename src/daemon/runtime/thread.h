@@ -12,10 +12,10 @@
 
 #include "base/mailbox.h"
 #include "base/result.h"
-#include "port/port.h"
-#include "replication/io/bell.h"
+#include "cluster/port/port.h"
+#include "cluster/replication/io/bell.h"
 #include "state/state.h"
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 
 enum { WF_BEAT_MS = 50 };
 

@@ -13,7 +13,7 @@
 #include "daemon/admin/ask_peer.h"
 #include "daemon/backup/recovery_bundle.h"
 #include "daemon/serve/node_config.h"
-#include "pki/cluster_dir.h"
+#include "cluster/pki/cluster_dir.h"
 
 enum { CERTIFICATE_DAYS = 365, PEER_TIMEOUT_MS = 3000 };
 

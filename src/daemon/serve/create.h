@@ -6,7 +6,7 @@
 #include "base/seal.h"
 #include "daemon/serve/node_config.h"
 #include "daemon/serve/options.h"
-#include "tls/tls.h"
+#include "net/tls/tls.h"
 
 // Fills o->dir. The secret backup key is returned and stored nowhere.
 int wf_serve_create(const struct wf_serve_options *o, char backup_secret[WF_BECH32_MAX],

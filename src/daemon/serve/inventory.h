@@ -5,7 +5,7 @@
 
 #include <glib.h>
 
-#include "notify/key.h"
+#include "delivery/notify/key.h"
 #include "state/state.h"
 
 // Appends lines such as "  Users          12".

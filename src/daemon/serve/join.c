@@ -9,9 +9,9 @@
 #include "base/hash.h"
 #include "base/telemetry/log.h"
 #include "daemon/admin/ask_peer.h"
-#include "pki/join_token.h"
-#include "pki/pem.h"
-#include "pki/pki.h"
+#include "cluster/pki/join_token.h"
+#include "cluster/pki/pem.h"
+#include "cluster/pki/pki.h"
 
 enum { REQUEST_TIMEOUT_MS = 10000, PATIENCE_S = 20, MEMBERSHIP_PATIENCE_S = 60 };
 

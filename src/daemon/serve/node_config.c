@@ -10,7 +10,7 @@
 #include "base/file_write.h"
 #include "base/loopback.h"
 #include "daemon/runtime/overlay.h"
-#include "tls/listener.h"
+#include "net/tls/listener.h"
 
 char *wf_serve_local_address(const char *listen)
 {

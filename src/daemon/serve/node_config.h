@@ -5,7 +5,7 @@
 
 #include "daemon/runtime/config.h"
 #include "daemon/serve/options.h"
-#include "pki/cluster_file.h"
+#include "cluster/pki/cluster_file.h"
 
 #define WF_SERVE_CONFIG     "watchfired.yaml"
 #define WF_SERVE_LISTEN     "[::]:7411"

@@ -9,7 +9,7 @@
 #include "base/text/host.h"
 #include "client/config.h"
 #include "daemon/runtime/overlay.h"
-#include "pki/cluster_file.h"
+#include "cluster/pki/cluster_file.h"
 
 static int read_variable(const GOptionEntry *flag, struct wf_err *err)
 {

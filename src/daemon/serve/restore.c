@@ -22,7 +22,7 @@
 #include "daemon/serve/create.h"
 #include "daemon/serve/inventory.h"
 #include "daemon/serve/setup.h"
-#include "notify/key_files.h"
+#include "delivery/notify/key_files.h"
 
 #define KEY_PREFIX "AGE-SECRET-KEY-1"
 // Proves that the directory's files are ours, so that an interrupted restore can be repeated.

@@ -16,7 +16,7 @@
 #include "daemon/serve/create.h"
 #include "daemon/serve/join.h"
 #include "daemon/serve/node_config.h"
-#include "tls/revoked.h"
+#include "net/tls/revoked.h"
 
 static const char CREATING[] = ".watchfire-creating", JOINING[] = ".watchfire-joining";
 

@@ -3,7 +3,7 @@
 #ifndef WF_DAEMON_ACME_ISSUER_H
 #define WF_DAEMON_ACME_ISSUER_H
 
-#include "notify/key.h"
+#include "delivery/notify/key.h"
 #include "state/state.h"
 
 // Returns the directory and the fingerprint of the cluster's first key, which no rotation changes. If

@@ -5,14 +5,14 @@
 #include <glib.h>
 #include <string.h>
 
-#include "acme/https.h"
+#include "daemon/acme/https.h"
 #include "base/memory.h"
 #include "base/telemetry/log.h"
 #include "base/work/set_aside.h"
 #include "base/work/task.h"
 #include "daemon/threads/acme_issuer.h"
-#include "pager/match/signal.h"
-#include "port/address.h"
+#include "domain/pager/match/signal.h"
+#include "cluster/port/address.h"
 #include "proto/arena.h"
 #include "state/members/acme.h"
 #include "state/site/site_reading.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A thread that obtains and renews one public certificate (docs/reference/public-hostname.md). A node
 // has one for the public hostname and one for the status page, so that neither can delay the other.
-// Each follows port/settings.h, and is idle while it has no hostname.
+// Each follows cluster/port/settings.h, and is idle while it has no hostname.
 //
 // Every node installs the certificate and the pending challenge from the replicated record
 // (state/members/acme.h). When an order is due, the first node to take the record's lease runs it,
@@ -12,10 +12,10 @@
 #include "base/telemetry/metrics.h"
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/thread.h"
-#include "notify/key.h"
-#include "port/port.h"
+#include "delivery/notify/key.h"
+#include "cluster/port/port.h"
 #include "state/state.h"
-#include "tls/managed.h"
+#include "net/tls/managed.h"
 
 struct wf_acme_manager;
 

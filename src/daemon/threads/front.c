@@ -19,10 +19,10 @@
 #include "daemon/threads/optional_listener.h"
 #include "daemon/threads/plain_http.h"
 #include "daemon/threads/public_http.h"
-#include "http/server.h"
-#include "port/settings.h"
-#include "tls/listener.h"
-#include "tls/revoked.h"
+#include "net/http/server.h"
+#include "cluster/port/settings.h"
+#include "net/tls/listener.h"
+#include "net/tls/revoked.h"
 
 // Open streams are checked again at most REVIEW_MS after access was revoked. They are not checked
 // at once: there may be thousands of them, and a user who revokes many tokens in a row must not

@@ -7,9 +7,9 @@
 #include "base/telemetry/metrics.h"
 #include "daemon/consensus/consensus.h"
 #include "daemon/runtime/config.h"
-#include "notify/key.h"
-#include "rpc/method.h"
-#include "tls/tls.h"
+#include "delivery/notify/key.h"
+#include "net/rpc/method.h"
+#include "net/tls/tls.h"
 
 struct wf_front;
 
@@ -26,7 +26,7 @@ struct wf_front_options {
     const struct wf_state *state;
     const struct wf_schema *schema;
     const struct wf_method_table *methods;
-    int bound;        // socket that is already bound (tls/listener.h); 0: none
+    int bound;        // socket that is already bound (net/tls/listener.h); 0: none
     int bound_public; // the same for the public listener
     struct wf_tls *tls;
     struct wf_revoked *revoked; // the list that tls uses

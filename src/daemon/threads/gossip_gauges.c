@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gossip/sights.h"
+#include "cluster/gossip/sights.h"
 
 static void put(struct wf_metric *gauge, bool known, double value)
 {

@@ -4,7 +4,7 @@
 #define WF_DAEMON_GOSSIP_GAUGES_H
 
 #include "base/telemetry/metrics.h"
-#include "gossip/view.h"
+#include "cluster/gossip/view.h"
 
 // The owner embeds it, and sets metrics.
 struct wf_gossip_gauges {

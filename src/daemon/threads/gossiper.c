@@ -7,10 +7,10 @@
 
 #include "base/telemetry/log.h"
 #include "daemon/threads/gossip_gauges.h"
-#include "gossip/detector.h"
-#include "port/rumor.h"
-#include "tls/mesh.h"
-#include "tls/udp.h"
+#include "cluster/gossip/detector.h"
+#include "cluster/port/rumor.h"
+#include "net/tls/mesh.h"
+#include "net/tls/udp.h"
 
 enum {
     MS = 1000000,
@@ -130,7 +130,7 @@ static void woken(void *ctx)
 
 // --- members -------------------------------------------------------------------------------------
 
-// Has all that a TLS link asks of its peer besides the certificate (replication/transport/hello.h).
+// Has all that a TLS link asks of its peer besides the certificate (cluster/replication/transport/hello.h).
 static uint64_t pact(const struct wf_node_identity *self, const struct wf_met *peer)
 {
     bool first = self->node_id < peer->id;

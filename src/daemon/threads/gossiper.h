@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The gossip thread: the UDP socket, the associations (tls/mesh.h), the failure detector
-// (gossip/detector.h), and the notes of other threads (port/grapevine.h). It touches no disk. The main
+// The gossip thread: the UDP socket, the associations (net/tls/mesh.h), the failure detector
+// (cluster/gossip/detector.h), and the notes of other threads (cluster/port/grapevine.h). It touches no disk. The main
 // thread opens and frees it.
 #ifndef WF_DAEMON_GOSSIPER_H
 #define WF_DAEMON_GOSSIPER_H
 
 #include "daemon/runtime/liaison.h"
-#include "port/grapevine.h"
+#include "cluster/port/grapevine.h"
 
 struct wf_gossiper;
 

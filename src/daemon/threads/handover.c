@@ -8,11 +8,11 @@
 #include "api/core/spooling.h"
 #include "api/core/trust.h"
 #include "base/telemetry/log.h"
-#include "http/client.h"
-#include "notify/resolver_cache.h"
+#include "net/http/client.h"
+#include "delivery/notify/resolver_cache.h"
 #include "proto/wire.h"
 #include "state/paging/spool/alone.h"
-#include "tls/revoked.h"
+#include "net/tls/revoked.h"
 
 static const char *value_of(const struct wf_header *h, size_t n, const char *name)
 {

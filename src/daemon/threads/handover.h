@@ -6,11 +6,11 @@
 #define WF_DAEMON_HANDOVER_H
 
 #include "base/telemetry/log_limit.h"
-#include "gasp/gasp.h"
-#include "port/board.h"
+#include "delivery/gasp/gasp.h"
+#include "cluster/port/board.h"
 #include "state/state.h"
-#include "tls/identity.h"
-#include "tls/tls.h"
+#include "net/tls/identity.h"
+#include "net/tls/tls.h"
 
 enum { WF_HANDOVER_PEERS = 2 * WF_MEMBERS_MAX }; // each at its own and at a public address
 

@@ -6,10 +6,10 @@
 
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/thread.h"
-#include "notify/beacon.h"
-#include "notify/outbound/legacy_sender.h"
-#include "notify/sender.h"
-#include "notify/sounder.h"
+#include "delivery/notify/beacon.h"
+#include "delivery/notify/outbound/legacy_sender.h"
+#include "delivery/notify/sender.h"
+#include "delivery/notify/sounder.h"
 
 // The owner embeds it.
 struct wf_notifier {

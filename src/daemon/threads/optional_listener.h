@@ -3,7 +3,7 @@
 #ifndef WF_DAEMON_THREADS_OPTIONAL_LISTENER_H
 #define WF_DAEMON_THREADS_OPTIONAL_LISTENER_H
 
-#include "tls/listener.h"
+#include "net/tls/listener.h"
 
 // The owner embeds it, and sets the first four members. The rest starts as zeros.
 struct wf_optional_listener {

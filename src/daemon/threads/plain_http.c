@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/loopback.h"
-#include "http/browser.h"
+#include "net/http/browser.h"
 
 static enum wf_plain_target refuse(struct wf_exchange *ex, int status, const char *text)
 {

@@ -4,8 +4,8 @@
 #ifndef WF_DAEMON_THREADS_PLAIN_HTTP_H
 #define WF_DAEMON_THREADS_PLAIN_HTTP_H
 
-#include "http/exchange.h"
-#include "site/edition.h"
+#include "net/http/exchange.h"
+#include "html/site/edition.h"
 
 #define WF_STATUS_PREVIEW_HOST "status.localhost"
 

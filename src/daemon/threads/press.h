@@ -8,8 +8,8 @@
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/thread.h"
 #include "daemon/threads/publisher.h"
-#include "markdown/wait.h"
-#include "port/port.h"
+#include "documents/markdown/wait.h"
+#include "cluster/port/port.h"
 #include "state/state.h"
 
 // The owner embeds it, with zeros.

@@ -5,7 +5,7 @@
 
 #include "base/work/set_aside.h"
 #include "daemon/threads/lifeboat.h"
-#include "port/hub.h"
+#include "cluster/port/hub.h"
 
 // Notes wait for the next beat.
 static void on_note(void *ctx)

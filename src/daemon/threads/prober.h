@@ -6,7 +6,7 @@
 
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/thread.h"
-#include "probe/lookout.h"
+#include "inbound/probe/lookout.h"
 
 // The owner embeds it.
 struct wf_prober {

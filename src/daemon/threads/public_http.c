@@ -5,9 +5,9 @@
 
 #include "api/core/authorize.h"
 #include "api/http/pages.h"
-#include "http/browser.h"
-#include "port/address.h"
-#include "site/edition.h"
+#include "net/http/browser.h"
+#include "cluster/port/address.h"
+#include "html/site/edition.h"
 
 bool wf_public_http_init(struct wf_public_http *p, struct wf_api *api, uv_loop_t *loop,
                          struct wf_metrics *metrics)

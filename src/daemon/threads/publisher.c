@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "base/file_write.h"
-#include "notify/program.h"
+#include "delivery/notify/program.h"
 
 // --- the folder ----------------------------------------------------------------------------------
 

@@ -9,7 +9,7 @@
 #include "base/limits.h"
 #include "base/result.h"
 #include "base/work/task.h"
-#include "site/edition.h"
+#include "html/site/edition.h"
 
 // The owner makes it with zeros, and sets the first two.
 struct wf_publisher {

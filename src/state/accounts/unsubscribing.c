@@ -9,8 +9,8 @@
 #include "state/auth/oidc.h"
 #include "state/core/actors.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/outbound/queue.h"
 #include "state/site/subscribers.h"
 

@@ -16,14 +16,14 @@
 #include "state/auth/revoked.h"
 #include "state/auth/tokens.h"
 #include "state/auth/users.h"
-#include "state/core/audit.h"
-#include "state/core/events.h"
+#include "state/core/events/audit.h"
+#include "state/core/events/events.h"
 #include "state/core/hooks.h"
 #include "state/core/methods.h"
 #include "state/core/near.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 
 // True if the name looks like what it is: no parentheses of any width, nothing that nobody sees, and
 // blanks only between words.

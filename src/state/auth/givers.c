@@ -4,8 +4,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "state/core/reader.h"
-#include "state/core/rows.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
 
 enum { BITS = 4 }; // of 64: one giver is taken for another once in 5,000 times
 

@@ -9,10 +9,10 @@
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/methods.h"
-#include "state/core/page.h"
-#include "state/core/reader.h"
+#include "state/core/queries/page.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 #define ALERT_KEY "access/orphans"
 

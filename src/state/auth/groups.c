@@ -10,8 +10,8 @@
 #include "state/auth/tokens.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 
 enum { GROUP_TEAMS_MAX = 1000 };
 

@@ -3,14 +3,14 @@
 
 #include <string.h>
 
-#include "pager/redactor.h"
+#include "domain/pager/redactor.h"
 #include "state/auth/access.h"
 #include "state/auth/oidc.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 enum { ADDRESS_MIN = 6 };
 
-// The two lists of a sweep for either names or addresses. pager/redactor.h says how they encode a reach.
+// The two lists of a sweep for either names or addresses. domain/pager/redactor.h says how they encode a reach.
 struct lists {
     uint64_t **shared, **own;
     size_t *n_shared, *n_own;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Fingerprints (pager/redactor.h) of the display names and addresses that users no longer have. An erasure
+// Fingerprints (domain/pager/redactor.h) of the display names and addresses that users no longer have. An erasure
 // needs them to find the text in the history, and then deletes them. Nothing is kept before schema 3.
 #ifndef WF_STATE_IDENTIFIERS_H
 #define WF_STATE_IDENTIFIERS_H

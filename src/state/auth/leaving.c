@@ -6,8 +6,8 @@
 #include "state/auth/grants.h"
 #include "state/core/actors.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 
 enum { SHOWN = 5, LINES = 8 };
 

@@ -4,14 +4,14 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "pager/delivery/contact.h"
-#include "pager/delivery/mail_address.h"
+#include "domain/pager/delivery/contact.h"
+#include "domain/pager/delivery/mail_address.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/identifiers.h"
 #include "state/auth/session_terms.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 struct wf_login_email wf_login_email_of(struct wf_db *db, struct wf_arena *a, const char *user)
 {

@@ -13,9 +13,9 @@
 #include "state/auth/sessions.h"
 #include "state/core/hooks.h"
 #include "state/core/methods.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/update.h"
+#include "state/core/resources/update.h"
 #include "state/login.h"
 
 enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint

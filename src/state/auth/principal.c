@@ -11,7 +11,7 @@
 #include "state/auth/tokens.h"
 #include "state/core/allowance.h"
 #include "state/core/hooks.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 
 static void copy_text(char *to, size_t size, const char *from)

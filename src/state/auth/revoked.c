@@ -11,10 +11,10 @@
 #include "state/auth/access.h"
 #include "state/auth/givers.h"
 #include "state/auth/grants.h"
-#include "state/core/events.h"
-#include "state/core/reader.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 Wf__RevokedCertificate *wf_revoked_row(struct wf_arena *a, sqlite3_stmt *q)
 {

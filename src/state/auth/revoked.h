@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The list of revoked certificates. TLS uses a copy of it (tls/revoked.h). The rules:
+// The list of revoked certificates. TLS uses a copy of it (net/tls/revoked.h). The rules:
 //
 // - A revocation is for one certificate by its serial, or for all of a name by time. Certificates
 //   whose "not before" is after the revocation are valid, so that somebody who lost a key can get a

@@ -3,7 +3,7 @@
 
 #include "state/auth/grants.h"
 #include "state/core/refuse.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 
 struct wf_session_terms wf_session_terms_read(struct wf_db *db, int64_t token)
 {

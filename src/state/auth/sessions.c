@@ -12,10 +12,10 @@
 #include "state/auth/tokens.h"
 #include "state/core/allowance.h"
 #include "state/core/methods.h"
-#include "state/core/page.h"
-#include "state/core/reader.h"
+#include "state/core/queries/page.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 #define COLUMNS                                                                                    \
     "t.id, t.owner, t.role, t.method, t.name, t.created_at, t.created_by, t.expires_at,"           \

@@ -5,8 +5,8 @@
 #include "state/auth/groups.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "watchfire/v1/team.pb-c.h"
 
 static void check(struct wf_op *op, ProtobufCMessage *thing)

@@ -13,7 +13,7 @@
 #include "state/auth/grants.h"
 #include "state/core/mcp_scopes.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 static const wf_unix_ms hour = 3600 * 1000;
 

@@ -7,9 +7,9 @@
 #include "state/auth/access.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
-#include "state/core/update.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
+#include "state/core/resources/update.h"
 
 // Returns the user whose profile the caller may change, or NULL after refusing.
 static Wf__User *load(struct wf_op *op, const char *name)

@@ -5,16 +5,16 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "pager/delivery/chat_command.h"
-#include "pager/unreached_text.h"
+#include "domain/pager/delivery/chat_command.h"
+#include "domain/pager/unreached_text.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/users.h"
-#include "state/core/audience.h"
-#include "state/core/events.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "state/core/queries/audience.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/customers/summary.h"
 #include "state/customers/unreached.h"
 #include "state/incident/incident.h"

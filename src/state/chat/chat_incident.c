@@ -6,14 +6,14 @@
 #include <strings.h>
 
 #include "base/text/words.h"
-#include "pager/bulletin.h"
-#include "pager/delivery/chat_command.h"
+#include "domain/pager/bulletin.h"
+#include "domain/pager/delivery/chat_command.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/chat/chat_brief.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
 #include "state/site/components.h"

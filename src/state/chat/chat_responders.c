@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/chat/chat_responders.h"
 
-#include "state/core/display_names.h"
-#include "state/core/reader.h"
+#include "state/core/resources/display_names.h"
+#include "state/core/queries/reader.h"
 
 enum { SHOWN = 12 };
 

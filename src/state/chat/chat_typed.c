@@ -6,11 +6,11 @@
 #include <string.h>
 #include <strings.h>
 
-#include "pager/delivery/chat_command.h"
+#include "domain/pager/delivery/chat_command.h"
 #include "state/core/allowance.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"

@@ -8,7 +8,7 @@
 #include "proto/names.h"
 #include "state/core/methods.h"
 #include "state/core/refuse.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 
 const Wf__Actor wf_the_pager = {.base = PROTOBUF_C_MESSAGE_INIT(&wf__actor__descriptor),
                                 .name = "watchfire",

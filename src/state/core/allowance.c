@@ -7,7 +7,7 @@
 #include "base/limits.h"
 #include "base/text/span.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 static const wf_unix_ms day = 24 * 3600 * 1000;
 // An event of n bytes counts as STEP bytes with a probability of n / STEP, and otherwise as

@@ -4,7 +4,7 @@
 #ifndef WF_STATE_COMPACTION_MARKS_H
 #define WF_STATE_COMPACTION_MARKS_H
 
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 // Call in every log entry that removes text from the tables for good.
 static inline void wf_compaction_request(struct wf_op *op)

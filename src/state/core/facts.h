@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The values from which Watchfire's own messages are worded when they are sent or read (src/wording).
+// The values from which Watchfire's own messages are worded when they are sent or read (src/domain/wording).
 // They are stored from schema 5. Callers fill a Wf__MessageFacts with designated initializers only.
 #ifndef WF_STATE_FACTS_H
 #define WF_STATE_FACTS_H

@@ -18,7 +18,7 @@ struct wf_hooks {
     // The handler of each kind of timer, indexed by enum wf_due (state/core/due.h).
     void (*const *timers)(struct wf_op *op, const char *id);
     int n_timers;
-    // The kinds of resources that people configure (state/core/things.h).
+    // The kinds of resources that people configure (state/core/resources/things.h).
     const struct wf_kind *const *kinds;
     int n_kinds;
 

@@ -15,7 +15,7 @@
 
 #include <string.h>
 
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 // True if the key was rotated, and the node has not confirmed that it has the current key.
 static inline bool wf_key_is_missing_on(struct wf_db *db, const char *node)

@@ -15,7 +15,7 @@
 #include "base/limits.h"
 #include "base/version.h"
 #include "proto/arena.h"
-#include "state/core/db.h"
+#include "state/core/db/db.h"
 #include "state/state.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"

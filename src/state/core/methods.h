@@ -10,7 +10,7 @@
 //       the command puts on record
 //   READ(service, method, least role, further rule or NULL, query)
 //       a query of the state, behind the fence unless a stale answer is asked for. The query
-//       GENERIC is a kind's Get or List in state/core/things.h
+//       GENERIC is a kind's Get or List in state/core/resources/things.h
 //   LOOK(service, method, least role, handler, query or NO_QUERY)
 //       answered by a function of the front's own, behind the same fence. It may run the query
 //   HANDLE(service, method, least role, handler)

@@ -8,7 +8,7 @@
 #include "state/core/actors.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 #define WARNING "%s has %" PRId64 " of at most %" PRId64 " %s"
 enum { SHOWN = 10, LOOK_MS = 60000 };

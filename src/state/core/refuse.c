@@ -10,7 +10,7 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "base/text/span.h"
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/methods.h"
 #include "state/core/released_wording.h"

@@ -7,11 +7,11 @@
 
 #include "proto/fields.h"
 #include "proto/validate.h"
-#include "state/core/audit.h"
+#include "state/core/events/audit.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 enum { POSTPONE_MS = 60 * 1000, REMIND_MS = 3600 * 1000 };
 

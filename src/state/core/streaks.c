@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <sys/param.h>
 
-#include "state/core/reader.h"
-#include "state/core/rows.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
 
 enum {
     DAY_MS = 86400000,

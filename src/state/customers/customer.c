@@ -2,11 +2,11 @@
 // The resource kind "customer". affected.h says what an incident does with key customers.
 #include <string.h>
 
-#include "pager/bulletin.h"
-#include "pager/delivery/mail_address.h"
+#include "domain/pager/bulletin.h"
+#include "domain/pager/delivery/mail_address.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/site/site.h"
 
 // A component that was removed from the status page does not keep the customer from being edited.

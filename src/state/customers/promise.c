@@ -3,12 +3,12 @@
 
 #include <sys/param.h>
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/core/hooks.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 #include "state/paging/alerts/muster.h"

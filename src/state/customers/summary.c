@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/customers/summary.h"
 
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 #include "state/customers/affected.h"
 #include "state/customers/promise.h"
 #include "state/customers/tickets.h"

@@ -4,12 +4,12 @@
 #include <string.h>
 
 #include "base/limits/outbound.h"
-#include "pager/delivery/channel.h"
-#include "state/core/audience.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "domain/pager/delivery/channel.h"
+#include "state/core/queries/audience.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/streaks.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/outbound/queue.h"
 #include "state/paging/delivery/incident_channel.h"
 #include "state/paging/delivery/outbox.h"

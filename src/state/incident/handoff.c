@@ -9,7 +9,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 

@@ -8,10 +8,10 @@
 
 #include "base/limits.h"
 #include "proto/time.h"
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/update.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/update.h"
 #include "state/incident/incident.h"
 
 static uint64_t append_note(struct wf_op *op, uint64_t incident, const char *text,

@@ -8,10 +8,10 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/core/hooks.h"
 #include "state/core/methods.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 
 const char *wf_role_label(struct wf_arena *a, int role, const char *group)

@@ -3,11 +3,11 @@
 
 #include "base/limits.h"
 #include "state/auth/access.h"
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/update.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/update.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 

@@ -5,9 +5,9 @@
 
 #include "base/limits.h"
 #include "state/auth/access.h"
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/core/refuse.h"
-#include "state/core/update.h"
+#include "state/core/resources/update.h"
 #include "state/incident/incident.h"
 
 static void check_owner(struct wf_op *op, const char *owner)

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "pager/match/signal.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
+#include "domain/pager/match/signal.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/owners.h"
 
 #define FAILING_KEY              "acme/failing"

@@ -5,12 +5,12 @@
 
 #include "state/auth/grants.h"
 #include "state/auth/revoked.h"
-#include "state/core/audit.h"
-#include "state/core/reader.h"
+#include "state/core/events/audit.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/core/streaks.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 #include "state/members/old_keys.h"
 
 enum { PEM_MAX = 8192 };

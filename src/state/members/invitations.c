@@ -8,10 +8,10 @@
 #include "state/auth/principal.h"
 #include "state/auth/revoked.h"
 #include "state/auth/tokens.h"
-#include "state/core/audit.h"
-#include "state/core/reader.h"
+#include "state/core/events/audit.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/members/members.h"
 
 enum { TTL_S = 3600, TTL_MAX_S = 24 * TTL_S };

@@ -6,11 +6,11 @@
 
 #include "base/limits/keys.h"
 #include "state/auth/grants.h"
-#include "state/core/audit.h"
+#include "state/core/events/audit.h"
 #include "state/core/key_marks.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 #include "state/members/old_keys.h"
 
 static int64_t get(struct wf_db *db, const char *name, const char *of)

@@ -6,11 +6,11 @@
 
 #include "base/certificate_end.h"
 #include "base/node_condition.h"
-#include "state/core/audit.h"
+#include "state/core/events/audit.h"
 #include "state/core/due.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/owners.h"
 
 #define SAY(...) wf_arena_printf(op->arena, __VA_ARGS__)

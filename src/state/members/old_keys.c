@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/members/old_keys.h"
 
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 
 enum { HOLDERS_SHOWN = 5 };
 

@@ -4,9 +4,9 @@
 
 #include <string.h>
 
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/owners.h"
 
 #define SAY(...) wf_arena_printf(op->arena, __VA_ARGS__)

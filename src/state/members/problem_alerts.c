@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "base/text/span.h"
-#include "state/core/audit.h"
+#include "state/core/events/audit.h"
 #include "state/core/due.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/alerts/quiet.h"
 

@@ -4,12 +4,12 @@
 #include <string.h>
 
 #include "base/limits/keys.h"
-#include "pager/cluster_settings.h"
+#include "domain/pager/cluster_settings.h"
 #include "proto/kinds.h"
 #include "proto/wire.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/members/ca.h"
 
 enum { VALUES_MAX = WF_PROBE_CREDENTIALS_MAX / WF_SECRET_MAX }; // in one row

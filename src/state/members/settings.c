@@ -5,18 +5,18 @@
 
 #include "base/text/bech32.h"
 #include "base/text/words.h"
-#include "pager/cluster_settings.h"
-#include "pager/secret_loss.h"
+#include "domain/pager/cluster_settings.h"
+#include "domain/pager/secret_loss.h"
 #include "proto/fields.h"
 #include "state/auth/grants.h"
 #include "state/auth/session_terms.h"
 #include "state/auth/tokens.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
-#include "state/core/things.h"
-#include "state/core/update.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
+#include "state/core/resources/things.h"
+#include "state/core/resources/update.h"
 
 enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/members/stand_ins.h"
 
-#include "state/core/audit.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
+#include "state/core/events/audit.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
 #include "state/members/liveness.h"
 
 #define SAY(...) wf_arena_printf(op->arena, __VA_ARGS__)

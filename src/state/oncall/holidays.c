@@ -8,16 +8,16 @@
 #include <sys/param.h>
 
 #include "base/text/value.h"
-#include "pager/time/dates.h"
+#include "domain/pager/time/dates.h"
 #include "state/core/actors.h"
 #include "state/core/due.h"
-#include "state/core/ownership.h"
-#include "state/core/page.h"
-#include "state/core/read_time.h"
+#include "state/core/resources/ownership.h"
+#include "state/core/queries/page.h"
+#include "state/core/queries/read_time.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/team_filter.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/queries/team_filter.h"
+#include "state/core/resources/things.h"
 
 enum { YEAR_PREFIX = 5, MONTH_LENGTH = 7, LISTED_DAYS_MAX = 400, LISTED_DAYS_DEFAULT = 366 };
 static const int64_t KIND = WF__CONFIG_CHANGED__THING_HOLIDAY_CALENDAR;

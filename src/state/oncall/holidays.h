@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Holiday calendars, and the days that are holidays for a team. A calendar stores plain dates: an
-// iCalendar file is expanded before its holidays are proposed (src/holidays).
+// iCalendar file is expanded before its holidays are proposed (src/documents/holidays).
 #ifndef WF_STATE_HOLIDAYS_H
 #define WF_STATE_HOLIDAYS_H
 
-#include "pager/time/hours.h"
+#include "domain/pager/time/hours.h"
 #include "state/core/machine.h"
 
 // A set of days, long enough for any report.

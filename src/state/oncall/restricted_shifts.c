@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/oncall/restricted_shifts.h"
 
-#include "state/core/ownership.h"
+#include "state/core/resources/ownership.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 
 static bool belongs_to(struct wf_op *op, const char *schedule)
 {

@@ -10,7 +10,7 @@
 #include "state/auth/access.h"
 #include "state/core/hooks.h"
 #include "state/core/methods.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/oncall/cover_parts.h"
 #include "state/oncall/time_off.h"
 

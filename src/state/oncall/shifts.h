@@ -7,7 +7,7 @@
 #ifndef WF_STATE_SHIFTS_H
 #define WF_STATE_SHIFTS_H
 
-#include "pager/time/timeline.h"
+#include "domain/pager/time/timeline.h"
 #include "state/core/machine.h"
 
 // Times without anybody that an answer shows.

@@ -13,7 +13,7 @@
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/oncall/impossible_requests.h"
 #include "state/oncall/override_rules.h"
 #include "state/oncall/time_off.h"

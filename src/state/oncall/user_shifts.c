@@ -7,9 +7,9 @@
 
 #include "proto/time.h"
 #include "state/auth/access.h"
-#include "state/core/page.h"
-#include "state/core/reader.h"
-#include "state/core/things.h"
+#include "state/core/queries/page.h"
+#include "state/core/queries/reader.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/time_off.h"
 

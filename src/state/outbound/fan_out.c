@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/outbound/fan_out.h"
 
-#include "pager/event_type.h"
+#include "domain/pager/event_type.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"
-#include "state/core/events.h"
-#include "state/core/rows.h"
+#include "state/core/events/events.h"
+#include "state/core/db/rows.h"
 #include "state/paging/rules/memo.h"
 #include "state/outbound/filter.h"
 #include "state/outbound/stakeholder.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 
 #define ROW " FROM outbound_incidents WHERE kind = ? AND name = ? AND incident = ?"

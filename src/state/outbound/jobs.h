@@ -5,7 +5,7 @@
 #define WF_STATE_OUTBOUND_JOBS_H
 
 #include "base/limits/outbound.h"
-#include "pager/webhook_body.h"
+#include "domain/pager/webhook_body.h"
 #include "state/outbound/queue.h"
 
 enum { WF_LANE_SIZE = WF_USER_NAME_MAX + 24, WF_WEBHOOK_SECRETS = WF_WEBHOOK_HEADERS_MAX + 2 };

@@ -2,8 +2,8 @@
 #include "state/outbound/opt_in.h"
 
 #include "proto/fields.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/outbound/filter.h"
 
 static const struct {

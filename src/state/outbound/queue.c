@@ -5,14 +5,14 @@
 #include <sys/param.h>
 
 #include "base/limits/outbound.h"
-#include "pager/event_type.h"
-#include "pager/match/signal.h"
+#include "domain/pager/event_type.h"
+#include "domain/pager/match/signal.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/failover/bulk.h"
 

@@ -5,10 +5,10 @@
 
 #include "base/limits/outbound.h"
 #include "base/limits/primary.h"
-#include "pager/delivery/channel.h"
+#include "domain/pager/delivery/channel.h"
 #include "state/core/due.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/outbound/fan_out.h"
 #include "state/outbound/queue.h"
 #include "state/paging/delivery/outbox.h"

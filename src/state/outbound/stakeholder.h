@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Stakeholders: a kind of resource (state/core/things.h). They receive an incident's declaration,
+// Stakeholders: a kind of resource (state/core/resources/things.h). They receive an incident's declaration,
 // sitreps, and changes of state and severity.
 #ifndef WF_STATE_OUTBOUND_STAKEHOLDER_H
 #define WF_STATE_OUTBOUND_STAKEHOLDER_H

@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "state/auth/grants.h"
-#include "state/core/display_names.h"
-#include "state/core/events.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/resources/display_names.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
 #include "state/outbound/opt_in.h"

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whose link an incident update has, and what the page behind the link shows. Requires schema 4.
 //
-// Links are signed (notify/outbound/update_token.h), not stored. The state only records, in
+// Links are signed (delivery/notify/outbound/update_token.h), not stored. The state only records, in
 // WF_MARK_LINKS_ENDED, the last event whose links have ended for a stakeholder. So links that were
 // turned off stay ended when links are turned on again.
 #ifndef WF_STATE_OUTBOUND_UPDATE_LINK_H
 #define WF_STATE_OUTBOUND_UPDATE_LINK_H
 
-#include "pager/incident_updates.h"
+#include "domain/pager/incident_updates.h"
 #include "state/core/machine.h"
 
 // Ends the links of all updates that the stakeholder has received so far.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Outgoing webhooks: a kind of resource (state/core/things.h). Their secrets are encrypted, in a table
+// Outgoing webhooks: a kind of resource (state/core/resources/things.h). Their secrets are encrypted, in a table
 // of their own. A secret's slot is the name of its header, or one of the two below.
 #ifndef WF_STATE_OUTBOUND_WEBHOOK_H
 #define WF_STATE_OUTBOUND_WEBHOOK_H

@@ -4,7 +4,7 @@
 #ifndef WF_STATE_ALERT_TIMELINE_H
 #define WF_STATE_ALERT_TIMELINE_H
 
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 
 // Returns the number of lines in *out, oldest first, in the arena: the triggers and acknowledgements

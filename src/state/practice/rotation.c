@@ -5,10 +5,10 @@
 
 #include "proto/time.h"
 #include "state/auth/access.h"
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/update.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/update.h"
 #include "state/incident/incident.h"
 #include "state/incident/notes.h"
 #include "state/incident/roles.h"

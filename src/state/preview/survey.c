@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "base/limits/previews.h"
-#include "pager/delivery/provider_forms.h"
+#include "domain/pager/delivery/provider_forms.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
-#include "state/core/ownership.h"
-#include "state/core/rows.h"
+#include "state/core/resources/ownership.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"

@@ -8,7 +8,7 @@
 #include <glib.h>
 
 #include "state/core/actors.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/coverage.h"
 #include "watchfire/v1/preview.pb-c.h"
 

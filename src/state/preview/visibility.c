@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "state/core/methods.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/delivery/contacts.h"
 
 static bool may_call(const struct wf_principal *who, const char *path, Wf__Role least)

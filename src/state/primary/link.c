@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "pager/forward_key.h"
-#include "state/core/page.h"
-#include "state/core/reader.h"
-#include "state/core/schema.h"
-#include "state/core/things.h"
+#include "domain/pager/forward_key.h"
+#include "state/core/queries/page.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/schema.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/rules/service_aliases.h"
 

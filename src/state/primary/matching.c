@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/rules/service_aliases.h"
 
 // Alerts that are this close to an incident's creation are bound in order, because the clocks and delays differ.

@@ -3,15 +3,15 @@
 
 #include <string.h>
 
-#include "pager/primary_url.h"
-#include "pager/secret_loss.h"
+#include "domain/pager/primary_url.h"
+#include "domain/pager/secret_loss.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/core/streaks.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/outbound/filter.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/alerts/primary_step.h"

@@ -4,11 +4,11 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "pager/forward_key.h"
-#include "pager/match/signal.h"
+#include "domain/pager/forward_key.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/core/streaks.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/primary_step.h"

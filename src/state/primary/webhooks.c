@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/core/streaks.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/quiet.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/probes/monitor_alert.h"
 
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/ingest/episodes.h"

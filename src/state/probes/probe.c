@@ -5,12 +5,12 @@
 #include <string.h>
 
 #include "base/address.h"
-#include "pager/match/pattern.h"
-#include "pager/json_condition.h"
+#include "domain/pager/match/pattern.h"
+#include "domain/pager/json_condition.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/core/refuse.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/paging/rules/monitor_labels.h"
 
 enum { EVERY_S = 10, TIMEOUT_S = 5, STATUSES_MAX = 16, REDIRECTS_MAX = 10, DAYS_MAX = 366 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Probes: a kind of thing (state/core/things.h), and their verdicts (decision 0091). The rules:
+// Probes: a kind of thing (state/core/resources/things.h), and their verdicts (decision 0091). The rules:
 //
-// - The leader counts the votes (probe/poll.h). A verdict on an older revision changes nothing.
+// - The leader counts the votes (inbound/probe/poll.h). A verdict on an older revision changes nothing.
 // - Another verdict is an event, and so are other failing regions of a partial one. Otherwise the
 //   votes are only stored.
 // - A probe has one alert, "probe/NAME". Each verdict raises it to what the probe asks for. Up,

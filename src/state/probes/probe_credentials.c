@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The encrypted credentials of probes. They are stored outside the probe's document, so no response,
 // event or export contains them.
-#include "pager/secret_loss.h"
+#include "domain/pager/secret_loss.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
-#include "state/core/update.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
+#include "state/core/resources/update.h"
 #include "state/probes/probe.h"
 
 void wf_probe_credentials_changed(struct wf_op *op, const Wf__Probe *before, const Wf__Probe *after)

@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "proto/time.h"
-#include "state/core/events.h"
-#include "state/core/page.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/page.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 
 // Events of the cluster that one request examines, in about 0.1 s. Those of alerts and incidents are

@@ -3,13 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "state/auth/grants.h"
-#include "state/core/events.h"
-#include "state/core/reader.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/owners.h"

@@ -5,12 +5,12 @@
 #include <string.h>
 
 #include "base/text/words.h"
-#include "pager/match/matcher.h"
+#include "domain/pager/match/matcher.h"
 #include "proto/fields.h"
 #include "proto/time.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/delivery/condition.h"
 #include "state/paging/ingest/heartbeat.h"
 #include "state/paging/rules/matches.h"

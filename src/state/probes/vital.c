@@ -5,10 +5,10 @@
 
 #include "state/auth/access.h"
 #include "proto/time.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/rules/monitor_labels.h"
 
 enum { NUMBER_MAX = 40, LONGEST_S = 7 * 86400, ALERT_AFTER_S = 30 };

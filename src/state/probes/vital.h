@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Vitals: a kind of thing (state/core/things.h). The state keeps the last hour of pushed numbers, and no
+// Vitals: a kind of thing (state/core/resources/things.h). The state keeps the last hour of pushed numbers, and no
 // event of them. What a number means is worked out when somebody asks (decision 0090).
 #ifndef WF_STATE_VITAL_H
 #define WF_STATE_VITAL_H
 
 #include "base/limits.h"
-#include "pager/gauge.h"
+#include "domain/pager/gauge.h"
 #include "state/state.h"
 #include "watchfire/internal/v1/monitoring.pb-c.h"
 #include "watchfire/v1/alert.pb-c.h"

@@ -2,11 +2,11 @@
 // The alerts of health metrics.
 #include <string.h>
 
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "state/auth/grants.h"
-#include "state/core/ownership.h"
-#include "state/core/reader.h"
-#include "state/core/things.h"
+#include "state/core/resources/ownership.h"
+#include "state/core/queries/reader.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/rules/monitor_labels.h"
 #include "state/paging/rules/route.h"

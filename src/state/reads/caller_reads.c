@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reads/caller_reads.h"
 
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/core/mcp_scopes.h"
-#include "state/core/reader.h"
-#include "state/core/things.h"
+#include "state/core/queries/reader.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/rules/restriction.h"
 #include "state/probes/silenced.h"

@@ -3,9 +3,9 @@
 #ifndef WF_STATE_REDACTION_BATCH_H
 #define WF_STATE_REDACTION_BATCH_H
 
-#include "pager/redactor.h"
-#include "state/core/event_rewrite.h"
-#include "state/core/events.h"
+#include "domain/pager/redactor.h"
+#include "state/core/events/event_rewrite.h"
+#include "state/core/events/events.h"
 #include "state/redaction/text_fields.h"
 
 // In steps of the redactor. A batch reads at most 2,000 rows or writes 100, so pages do not wait for it.

@@ -5,7 +5,7 @@
 #include "state/auth/access.h"
 #include "state/auth/identifiers.h"
 #include "state/core/actors.h"
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/core/refuse.h"
 #include "state/redaction/batch.h"
 #include "state/redaction/redaction.h"

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Runs a redaction batch by batch, and records it.
 #include "state/core/actors.h"
-#include "state/core/audit.h"
+#include "state/core/events/audit.h"
 #include "state/core/compaction_marks.h"
 #include "state/core/due.h"
-#include "state/core/events.h"
-#include "state/core/page.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/page.h"
 #include "state/core/refuse.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/chat.h"
 #include "state/redaction/batch.h"

@@ -5,8 +5,8 @@
 
 #include "base/assert.h"
 #include "base/text/base64.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/redaction/batch.h"
 #include "state/redaction/redaction.h"
 

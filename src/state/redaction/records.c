@@ -3,10 +3,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "proto/kinds.h"
-#include "state/core/events.h"
-#include "state/core/rows.h"
+#include "state/core/events/events.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/hotlines/calls.h"
 #include "state/redaction/batch.h"

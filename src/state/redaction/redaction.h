@@ -6,7 +6,7 @@
 #ifndef WF_STATE_REDACTION_H
 #define WF_STATE_REDACTION_H
 
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 
 void wf_redact_text(struct wf_op *op, const Wf__RedactTextRequest *r);
 void wf_user_erase(struct wf_op *op, const Wf__EraseUserCommand *c);

@@ -3,10 +3,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/hotlines/calls.h"
 #include "state/redaction/batch.h"

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/chat.h"
 #include "state/redaction/batch.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Decides which events move to the archive (state/core/event_archive.h), if an admin has set a period.
+// Decides which events move to the archive (state/core/events/event_archive.h), if an admin has set a period.
 //
 // - An alert's events move that many days after it was resolved. Events of other notifications, such
 //   as tests, move at that age. All other events, and the newest event, stay live.

@@ -2,7 +2,7 @@
 #include "state/reports/brief.h"
 
 #include "base/limits.h"
-#include "state/core/events.h"
+#include "state/core/events/events.h"
 #include "state/customers/summary.h"
 #include "state/customers/unreached.h"
 #include "state/incident/notes.h"

@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "pager/time/dates.h"
+#include "domain/pager/time/dates.h"
 #include "state/auth/users.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/past.h"
 
 // 128 MB. 3,000 people with two shifts every day have half as many in a year.

@@ -6,7 +6,7 @@
 
 #include <glib.h>
 
-#include "state/core/team_filter.h"
+#include "state/core/queries/team_filter.h"
 #include "state/oncall/holidays.h"
 #include "state/reports/report.h"
 

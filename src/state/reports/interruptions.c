@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reports/interruptions.h"
 
-#include "pager/alert_kind.h"
+#include "domain/pager/alert_kind.h"
 #include "proto/time.h"
-#include "state/core/audience.h"
-#include "state/core/page.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "state/core/queries/audience.h"
+#include "state/core/queries/page.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/paging/alerts/alerts.h"
-#include "wording/alerts.h"
+#include "domain/wording/alerts.h"
 
 enum { JOINED_MS = 15 * 60000, TEXT_BYTES = 200, MINUTE_LENGTH = 16 };
 

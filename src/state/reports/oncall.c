@@ -4,13 +4,13 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
-#include "pager/time/plan.h"
+#include "domain/pager/time/plan.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
-#include "state/core/page.h"
-#include "state/core/reader.h"
-#include "state/core/team_filter.h"
-#include "state/core/things.h"
+#include "state/core/queries/page.h"
+#include "state/core/queries/reader.h"
+#include "state/core/queries/team_filter.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
 #include "state/oncall/shifts.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reports/overview.h"
 
-#include "pager/bulletin.h"
+#include "domain/pager/bulletin.h"
 #include "state/auth/access.h"
 #include "state/core/near.h"
-#include "state/core/page.h"
+#include "state/core/queries/page.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
 #include "state/practice/postmortem.h"

@@ -8,8 +8,8 @@
 #include "base/text/weekly.h"
 #include "proto/report_text.h"
 #include "proto/time.h"
-#include "state/core/display_names.h"
-#include "state/core/event_store.h"
+#include "state/core/resources/display_names.h"
+#include "state/core/events/event_store.h"
 #include "state/reports/interruptions.h"
 
 enum { DAYS_MAX = 7 * WF_REPORT_WEEKS_MAX, SCHEDULES_MAX = 100, MINUTE_MS = 60000 };

@@ -4,7 +4,7 @@
 #ifndef WF_STATE_REPORT_H
 #define WF_STATE_REPORT_H
 
-#include "pager/time/zone.h"
+#include "domain/pager/time/zone.h"
 #include "state/state.h"
 
 struct wf_report_ask {

@@ -3,18 +3,18 @@
 
 #include <string.h>
 
-#include "pager/alert_kind.h"
+#include "domain/pager/alert_kind.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
-#include "state/core/audience.h"
-#include "state/core/events.h"
-#include "state/core/page.h"
-#include "state/core/things.h"
+#include "state/core/queries/audience.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/page.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/lanes.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/reports/noise.h"
-#include "wording/alerts.h"
+#include "domain/wording/alerts.h"
 
 enum { SUMMARY_BYTES = 200, DEFAULT_DAYS = 7 };
 

@@ -5,13 +5,13 @@
 
 #include "proto/report_text.h"
 #include "state/auth/access.h"
-#include "state/core/audience.h"
+#include "state/core/queries/audience.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/reports/tally.h"
-#include "wording/rules.h"
+#include "domain/wording/rules.h"
 
 enum { MORNING_MS = 8 * 3600 * 1000, DATE = 10, FOOT = 8, ROWS = 30 };
 

@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "proto/time.h"
-#include "state/core/audit.h"
+#include "state/core/events/audit.h"
 #include "state/core/due.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/reports/archiving.h"

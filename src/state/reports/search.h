@@ -8,7 +8,7 @@
 #define WF_STATE_SEARCH_H
 
 #include "proto/arena.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/state.h"
 
 void wf_search_close(struct wf_search *x);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reports/search_prune.h"
 
-#include "state/core/event_archive.h"
-#include "state/core/rows.h"
+#include "state/core/events/event_archive.h"
+#include "state/core/db/rows.h"
 
 static void prune_block(struct wf_db *index, struct wf_db *state, int64_t first)
 {

@@ -3,7 +3,7 @@
 #ifndef WF_STATE_SEARCH_PRUNE_H
 #define WF_STATE_SEARCH_PRUNE_H
 
-#include "state/core/db.h"
+#include "state/core/db/db.h"
 #include "state/state.h"
 
 // Works until the limit is over, and returns true if nothing is left. Progress is kept in the index's

@@ -4,8 +4,8 @@
 #ifndef WF_STATE_TALLY_H
 #define WF_STATE_TALLY_H
 
-#include "pager/time/dates.h"
-#include "state/core/reader.h"
+#include "domain/pager/time/dates.h"
+#include "state/core/queries/reader.h"
 #include "state/reports/report.h"
 
 struct wf_tally_row {

@@ -3,7 +3,7 @@
 #ifndef WF_STATE_TEAM_TIMELINE_H
 #define WF_STATE_TEAM_TIMELINE_H
 
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 
 // The API handler has filled in the request's times.
 int wf_query_team_timeline(struct wf_state_reader *r, const Wf__GetTeamTimelineRequest *q,

@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "pager/match/matcher.h"
+#include "domain/pager/match/matcher.h"
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/events.h"
-#include "state/core/rows.h"
+#include "state/core/events/events.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/hotlines/calls.h"
 #include "state/paging/ingest/episodes.h"

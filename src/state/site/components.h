@@ -5,7 +5,7 @@
 #ifndef WF_STATE_COMPONENTS_H
 #define WF_STATE_COMPONENTS_H
 
-#include "pager/bulletin.h"
+#include "domain/pager/bulletin.h"
 #include "state/core/machine.h"
 
 void wf_component_rename(struct wf_op *op, const Wf__RenameComponentRequest *r);

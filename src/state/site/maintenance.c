@@ -4,12 +4,12 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "pager/time/monthly.h"
+#include "domain/pager/time/monthly.h"
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/rules/clocks.h"
 #include "state/site/auto_post.h"

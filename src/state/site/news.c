@@ -4,10 +4,10 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/failover/bulk.h"

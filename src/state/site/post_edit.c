@@ -6,7 +6,7 @@
 
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/site/news.h"
 #include "state/site/stories.h"

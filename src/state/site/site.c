@@ -3,15 +3,15 @@
 
 #include <string.h>
 
-#include "pager/bulletin.h"
-#include "pager/logo.h"
-#include "pager/match/signal.h"
+#include "domain/pager/bulletin.h"
+#include "domain/pager/logo.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/rules/silence.h"
 #include "state/site/auto_post.h"

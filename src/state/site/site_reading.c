@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "state/core/compaction_marks.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/incident/incident.h"
 #include "state/site/components.h"
 #include "state/site/site.h"

@@ -4,7 +4,7 @@
 #ifndef WF_STATE_SITE_READING_H
 #define WF_STATE_SITE_READING_H
 
-#include "pager/bulletin.h"
+#include "domain/pager/bulletin.h"
 #include "state/state.h"
 #include "watchfire/v1/status.pb-c.h"
 

@@ -4,7 +4,7 @@
 // - The holder of communications, the commander or an admin may post.
 // - INVESTIGATING and ISSUE need an open incident, RESOLVED a resolved one. UPDATE is always
 //   possible, so that customers can be informed after the end, too.
-// - The front checks the draft's words (site/draft.h) and adds its findings to the command. A post
+// - The front checks the draft's words (html/site/draft.h) and adds its findings to the command. A post
 //   with findings is refused, unless they are overridden; they are then recorded with the post.
 // - A post without component groups keeps those of the previous post (wf_components_kept()). Before
 //   schema 5, it gets those of the incident.

@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "pager/postmortem.h"
+#include "domain/pager/postmortem.h"
 #include "proto/time.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/site/news.h"
 #include "state/site/site.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the status site shows: stories and their bulletins (pager/bulletin.h). The site is made of
+// What the status site shows: stories and their bulletins (domain/pager/bulletin.h). The site is made of
 // these tables and of its own settings, and of nothing else (decision 0108). The rules:
 //
 // - A story has an owner: an incident, a maintenance, or the automatic post. Its number is the site's
@@ -11,7 +11,7 @@
 #ifndef WF_STATE_STORIES_H
 #define WF_STATE_STORIES_H
 
-#include "pager/bulletin.h"
+#include "domain/pager/bulletin.h"
 #include "state/core/machine.h"
 
 #define WF_STORY_AUTOMATIC "automatic"

@@ -5,15 +5,15 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "proto/names.h"
-#include "state/core/audit.h"
+#include "state/core/events/audit.h"
 #include "state/core/due.h"
-#include "state/core/events.h"
-#include "state/core/page.h"
-#include "state/core/reader.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/page.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/site/components.h"
 #include "state/site/news.h"
 #include "state/site/site.h"

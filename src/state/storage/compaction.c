@@ -7,10 +7,10 @@
 #include <sys/stat.h>
 
 #include "state/core/compaction_marks.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/reports/search.h"
-#include "vfs/slack.h"
-#include "vfs/vfs.h"
+#include "cluster/vfs/slack.h"
+#include "cluster/vfs/vfs.h"
 
 enum { READER_WAIT_MS = 20 }; // no entry is applied meanwhile
 

@@ -15,9 +15,9 @@
 #include "base/file.h"
 #include "base/limits.h"
 #include "state/core/machine.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 #include "state/storage/image_stream.h"
-#include "vfs/vfs.h"
+#include "cluster/vfs/vfs.h"
 
 struct wf_state_image {
     struct wf_db db;        // in a read transaction, or a copy in memory

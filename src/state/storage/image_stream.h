@@ -4,7 +4,7 @@
 #define WF_STATE_IMAGE_STREAM_H
 
 #include "state/state.h"
-#include "vfs/page_stream.h"
+#include "cluster/vfs/page_stream.h"
 
 // Passes on the pages as wf_page_stream() does, then checks the state as wf_state_image_check()
 // does. Call off the consensus thread. The state must be on disk, and err must not be NULL.

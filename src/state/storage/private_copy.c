@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Opens the private copy of the state on which a node pages without a quorum (state/paging/spool/alone.h).
-#include "pager/delivery/throttle.h"
+#include "domain/pager/delivery/throttle.h"
 #include "state/core/due.h"
-#include "state/core/reader.h"
-#include "state/core/schema.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/schema.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/cargo.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/reports/search.h"
 
 static int connect(struct wf_state_reader *r, const struct wf_state *s, struct wf_err *err)

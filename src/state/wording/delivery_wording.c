@@ -3,23 +3,23 @@
 
 #include <string.h>
 
-#include "pager/alert_kind.h"
+#include "domain/pager/alert_kind.h"
 #include "proto/time.h"
 #include "state/auth/users.h"
-#include "state/core/audience.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/queries/audience.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/wording/handoff_wording.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/steps.h"
 #include "state/paging/spool/spooled.h"
-#include "wording/alerts.h"
-#include "wording/notices.h"
-#include "wording/pages.h"
-#include "wording/rules.h"
-#include "wording/times.h"
+#include "domain/wording/alerts.h"
+#include "domain/wording/notices.h"
+#include "domain/wording/pages.h"
+#include "domain/wording/rules.h"
+#include "domain/wording/times.h"
 
 enum { OTHER_ALERTS_SHOWN = 5, OTHER_TITLE_MAX = 200, CARD_NAMES = 21 };
 

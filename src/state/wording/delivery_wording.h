@@ -4,7 +4,7 @@
 #define WF_STATE_DELIVERY_WORDING_H
 
 #include "state/state.h"
-#include "wording/describe.h"
+#include "domain/wording/describe.h"
 
 // Returns a copy of d, the reader's latest delivery, with its notice, and with times in the
 // recipient's zone. In the alert of a chat card, display names replace user names. Only zone.lookup

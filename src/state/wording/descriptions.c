@@ -5,12 +5,12 @@
 
 #include "proto/fields.h"
 #include "proto/time.h"
-#include "state/core/audience.h"
-#include "state/core/events.h"
-#include "state/core/reader.h"
+#include "state/core/queries/audience.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/reader.h"
 #include "state/paging/delivery/not_notified.h"
-#include "wording/alerts.h"
-#include "wording/consequences.h"
+#include "domain/wording/alerts.h"
+#include "domain/wording/consequences.h"
 
 struct walk {
     struct wf_audience *to;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Adds the fields with text for people (wording/describe.h) to a response. The reader's thread.
+// Adds the fields with text for people (domain/wording/describe.h) to a response. The reader's thread.
 #ifndef WF_STATE_DESCRIPTIONS_H
 #define WF_STATE_DESCRIPTIONS_H
 
 #include "state/state.h"
-#include "wording/describe.h"
+#include "domain/wording/describe.h"
 
 // Fills those fields in m and its submessages. The texts are allocated in the arena; NULL means the
 // reader's own, for a response to its latest query. If the database fails, the stored wording is

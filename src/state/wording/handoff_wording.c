@@ -5,13 +5,13 @@
 #include <sys/param.h>
 
 #include "proto/time.h"
-#include "state/core/display_names.h"
-#include "state/core/things.h"
+#include "state/core/resources/display_names.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/triage/handoff.h"
-#include "wording/notices.h"
-#include "wording/rules.h"
-#include "wording/times.h"
+#include "domain/wording/notices.h"
+#include "domain/wording/rules.h"
+#include "domain/wording/times.h"
 
 enum { LINES_SHOWN = 5, TITLE_SHOWN = 80 }; // a push notification has about 4,000 bytes
 

@@ -5,7 +5,7 @@
 #define WF_STATE_HANDOFF_WORDING_H
 
 #include "state/core/machine.h"
-#include "wording/describe.h"
+#include "domain/wording/describe.h"
 
 // Completes page->text and n, after wf_describe_notice(). Leaves any other message as it is.
 void wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now, const char *stored,

@@ -8,7 +8,7 @@
 #include "api/core/rule.h"
 #include "base/limits.h"
 #include "check.h"
-#include "rpc/schema.h"
+#include "net/rpc/schema.h"
 #include "world_call.h"
 
 #define LOG "LogService/"

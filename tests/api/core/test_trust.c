@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "check.h"
-#include "replication/log/source_list.h"
+#include "cluster/replication/log/source_list.h"
 
 // Two nodes with an empty state, so that each name is unknown. The judge has met the sender's disk.
 struct pair {

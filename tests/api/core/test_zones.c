@@ -8,7 +8,7 @@
 
 #include "api/core/zones.h"
 #include "check.h"
-#include "pager/time/rota.h"
+#include "domain/pager/time/rota.h"
 
 enum { HOUR = 3600, DAY = 24 * HOUR, STEP = 30 };
 static const int64_t BEGIN = 1577836800, END = 1893456000; // 2020 to 2030

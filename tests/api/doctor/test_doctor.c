@@ -5,8 +5,8 @@
 #include "api/core/context.h"
 #include "check.h"
 #include "outside.h"
-#include "pager/finding_groups.h"
-#include "port/settings.h"
+#include "domain/pager/finding_groups.h"
+#include "cluster/port/settings.h"
 
 #define DIAGNOSE "DoctorService/Diagnose"
 #define FINDING(check, severity)                                                                   \

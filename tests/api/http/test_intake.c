@@ -6,7 +6,7 @@
 
 #include "api/core/context.h"
 #include "check.h"
-#include "http/request.h"
+#include "net/http/request.h"
 #include "outside.h"
 
 static struct wf_exchange *post(struct world *w, const char *path, const char *body)

@@ -6,11 +6,11 @@
 #include "api/core/context.h"
 #include "base/clock.h"
 #include "check.h"
-#include "commonmark/render.h"
-#include "markdown/markdown.h"
-#include "notify/outbound/update_token.h"
+#include "documents/commonmark/render.h"
+#include "documents/markdown/markdown.h"
+#include "delivery/notify/outbound/update_token.h"
 #include "outside.h"
-#include "standalone/updates_page.h"
+#include "html/standalone/updates_page.h"
 #include "state/outbound/jobs.h"
 
 #define CALL(...)      outside_call(w, __VA_ARGS__)

@@ -14,10 +14,10 @@
 #include "api/core/context.h"
 #include "base/clock.h"
 #include "check.h"
-#include "notify/key.h"
+#include "delivery/notify/key.h"
 #include "proto/arena.h"
-#include "rpc/json.h"
-#include "state/core/reader.h"
+#include "net/rpc/json.h"
+#include "state/core/queries/reader.h"
 #include "watchfire/v1/preview.pb-c.h"
 #include "world_call.h"
 

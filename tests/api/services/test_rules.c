@@ -5,7 +5,7 @@
 
 #include "api/core/authorize.h"
 #include "check.h"
-#include "rpc/schema.h"
+#include "net/rpc/schema.h"
 #include "state/core/methods.h"
 #include "state/state.h"
 #include "watchfire/internal/v1/command.pb-c.h"

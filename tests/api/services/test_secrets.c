@@ -5,7 +5,7 @@
 
 #include "api/core/context.h"
 #include "check.h"
-#include "notify/key.h"
+#include "delivery/notify/key.h"
 #include "world_call.h"
 
 static const struct {

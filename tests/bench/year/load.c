@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 #include "proto/arena.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 #include "state/paging.h"
 
 // Commands are applied together every five minutes, which saves time and stores the same rows.

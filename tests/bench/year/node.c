@@ -11,7 +11,7 @@
 
 #include "base/assert.h"
 #include "daemon/backup/backup_file.h"
-#include "replication/log/manifest.h"
+#include "cluster/replication/log/manifest.h"
 
 struct wf_err bench_err;
 

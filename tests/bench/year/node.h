@@ -5,7 +5,7 @@
 #define WF_BENCH_YEAR_NODE_H
 
 #include "daemon/backup/backup_shelf.h"
-#include "replication/log/log_db.h"
+#include "cluster/replication/log/log_db.h"
 #include "state/state.h"
 #include "testcert.h"
 

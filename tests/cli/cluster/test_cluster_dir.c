@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What `watchfire init` says and leaves on disk is in test_pki.c.
-#include "pki/cluster_dir.h"
+#include "cluster/pki/cluster_dir.h"
 #include "base/file_write.h"
 
 #include <stdio.h>

@@ -9,12 +9,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "pki/cluster_file.h"
-#include "pki/pki.h"
+#include "cluster/pki/cluster_file.h"
+#include "cluster/pki/pki.h"
 #include "cli/core/cli.h"
 #include "testcert.h"
-#include "tls/session.h"
-#include "tls/tls.h"
+#include "net/tls/session.h"
+#include "net/tls/tls.h"
 
 static char dir[256];
 

@@ -9,7 +9,7 @@
 #include "cli/core/cli.h"
 #include "proto/time.h"
 #include "run_cli.h"
-#include "tls/revoked.h"
+#include "net/tls/revoked.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"

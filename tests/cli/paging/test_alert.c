@@ -9,7 +9,7 @@
 #include "cli/core/exit.h"
 #include "fake_node.h"
 #include "proto/time.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 #include "run_cli.h"
 #include "watchfire/v1/alert.pb-c.h"
 

@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "check.h"
-#include "replication/log/log_store_sqlite.h"
+#include "cluster/replication/log/log_store_sqlite.h"
 #include "testcert.h"
-#include "tls/revoked.h"
-#include "tls/tls.h"
+#include "net/tls/revoked.h"
+#include "net/tls/tls.h"
 
 enum { MANY = 5000 };
 

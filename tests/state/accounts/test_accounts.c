@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "state/auth/grants.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 
 #define HASH                  "'%04dAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"
 #define SECRET                "'secret_hash':" HASH

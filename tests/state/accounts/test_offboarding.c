@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 
 #define COUNT(from) wf_db_int(&rig.w.s->db, 0, "SELECT count(*) FROM " from, "")

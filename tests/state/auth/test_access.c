@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 
 // made_with is the number of the token that who shows, 0 for a certificate.
 static int make_token_with(struct world *w, const char *who, uint64_t made_with, uint64_t seconds,

@@ -8,7 +8,7 @@
 
 #include "state/auth/principal.h"
 #include "state/auth/tokens.h"
-#include "state/core/ownership.h"
+#include "state/core/resources/ownership.h"
 
 #define HASH   "'%04dAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"
 #define SECRET "'secret_hash':" HASH

@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "pager/time/plan.h"
-#include "pager/time/rota.h"
+#include "domain/pager/time/plan.h"
+#include "domain/pager/time/rota.h"
 
 #define HOURS(n) ((int64_t)(n)*3600000)
 #define DAYS(n)  (24 * HOURS(n))

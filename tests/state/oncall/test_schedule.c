@@ -7,8 +7,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "pager/time/plan.h"
-#include "pager/time/rota.h"
+#include "domain/pager/time/plan.h"
+#include "domain/pager/time/rota.h"
 
 static int take(struct world *w, const char *who)
 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The filters that spare a client from reading whole lists.
 #include "paging_rig.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/reports/tally.h"
 
 static size_t teams_matching(const char *search)

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 #include "state/core/machine.h"
 #include "state/paging.h"
 

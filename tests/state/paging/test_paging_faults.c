@@ -5,10 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "notify/courier.h"
-#include "notify/sender.h"
+#include "delivery/notify/courier.h"
+#include "delivery/notify/sender.h"
 #include "paging_rig.h"
-#include "port/hub.h"
+#include "cluster/port/hub.h"
 
 // How far an attempt gets at a node.
 enum point { COMMITTED, REQUESTED, ARRIVED, ANSWERED, PROPOSED, RECORDED };

@@ -6,8 +6,8 @@
 #include "../api/outside.h"
 #include "api/core/context.h"
 #include "check.h"
-#include "notify/message.h"
-#include "pager/beside.h"
+#include "delivery/notify/message.h"
+#include "domain/pager/beside.h"
 #include "state/paging.h"
 
 static struct world *w;

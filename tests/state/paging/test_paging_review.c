@@ -7,7 +7,7 @@
 #include "paging_rig.h"
 #include "proto/report_text.h"
 #include "state/core/allowance.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/reports/report.h"
 
 enum { HOUR = 3600, DAY = 24 * HOUR, MONDAY = 2 * DAY - 3 * HOUR - 18 * 60 };

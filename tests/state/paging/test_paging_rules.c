@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "state/core/machine.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging.h"
 
 #define IN_AN_HOUR "'ends_at':'2012-06-30T04:18:00Z'"

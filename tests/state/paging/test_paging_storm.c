@@ -6,7 +6,7 @@
 #include "generate.h"
 #include "paging_rig.h"
 #include "state/core/machine.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 static int count_statement(unsigned what, void *n, void *statement, void *sql)
 {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "pager/forward_key.h"
+#include "domain/pager/forward_key.h"
 #include "paging_rig.h"
 #include "proto/time.h"
 #include "state/primary/link.h"

@@ -2,9 +2,9 @@
 // Redaction and erasure, checked by searching every column of every table.
 #include <string.h>
 
-#include "pager/redactor.h"
+#include "domain/pager/redactor.h"
 #include "paging_rig.h"
-#include "state/core/event_archive.h"
+#include "state/core/events/event_archive.h"
 #include "state/core/machine.h"
 
 #define SECRET   "Xq7-hunter2-Zk9"

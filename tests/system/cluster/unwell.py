@@ -16,7 +16,7 @@ def shown(words, *command):
 
 
 def change_digest(node):
-    """With right sums of the pages (vfs/vfs.c), so that only the others can tell."""
+    """With right sums of the pages (cluster/vfs/vfs.c), so that only the others can tell."""
     path = glob.glob(node.data + "/**/state.db", recursive=True)[0]
     with contextlib.closing(sqlite3.connect(path, isolation_level=None)) as db:
         db.execute("UPDATE meta SET digest = randomblob(32)")

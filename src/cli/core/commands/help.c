@@ -11,7 +11,7 @@
 #include "cli/core/runs.h"
 #include "cli/core/commands/topics.h"
 #include "cli/core/output/wrap.h"
-#include "pager/delivery/channel.h"
+#include "domain/pager/delivery/channel.h"
 #include "proto/names.h"
 
 enum { NAME_WIDTH = 26, LINE_WIDTH = 80, NAMES_MAX = 4096 };

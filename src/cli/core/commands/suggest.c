@@ -8,7 +8,7 @@
 #include "cli/core/cli.h"
 #include "cli/core/commands/help.h"
 #include "cli/core/commands/topics.h"
-#include "code/check.h"
+#include "config/code/check.h"
 
 // Appended to the line, so that the real parser shows which parameter the last word belongs to.
 #define CURSOR "\x01"

@@ -11,7 +11,7 @@
 #include "base/text/value.h"
 #include "cli/core/input/request.h"
 #include "cli/core/output/text.h"
-#include "pager/match/labels.h"
+#include "domain/pager/match/labels.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"

@@ -18,7 +18,7 @@
 #include "google/protobuf/duration.pb-c.h"
 #include "google/protobuf/field_mask.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
-#include "pager/normalize.h"
+#include "domain/pager/normalize.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"

@@ -4,7 +4,7 @@
 #include <glib.h>
 
 #include "cli/core/output/yaml.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 
 json_t *wf_cli_json_of(const struct wf_cli *cli, const ProtobufCMessage *m)
 {

@@ -15,7 +15,7 @@
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 #include "watchfire/v1/common.pb-c.h"
 
 enum { OUTPUT_MAX = 64 * 1024 * 1024, LABEL_WIDTH = 20 };

@@ -10,7 +10,7 @@
 
 #include "base/clock.h"
 #include "base/result.h"
-#include "rpc/schema.h"
+#include "net/rpc/schema.h"
 #include "watchfire/v1/common.pb-c.h"
 
 enum wf_print_format { WF_PRINT_HUMAN, WF_PRINT_JSON, WF_PRINT_YAML };

@@ -8,7 +8,7 @@
 #include "cli/core/runs.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
-#include "pager/silenced_text.h"
+#include "domain/pager/silenced_text.h"
 #include "proto/fields.h"
 #include "watchfire/v1/schedule.pb-c.h"
 

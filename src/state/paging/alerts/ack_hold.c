@@ -5,8 +5,8 @@
 #include <sys/param.h>
 
 #include "proto/time.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/rules/holds.h"

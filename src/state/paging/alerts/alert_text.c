@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "pager/match/signal.h"
-#include "pager/delivery/way.h"
+#include "domain/pager/match/signal.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
@@ -12,10 +12,10 @@
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/near.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/steps.h"

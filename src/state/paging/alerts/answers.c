@@ -3,15 +3,15 @@
 
 #include <string.h>
 
-#include "pager/delivery/reply.h"
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/reply.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"

@@ -3,13 +3,13 @@
 
 #include <string.h>
 
-#include "pager/delivery/channel.h"
+#include "domain/pager/delivery/channel.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/alert_requests.h"
 #include "state/paging/alerts/ledger.h"

@@ -6,11 +6,11 @@
 
 #include <string.h>
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/ownership.h"
-#include "state/core/rows.h"
+#include "state/core/resources/ownership.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"

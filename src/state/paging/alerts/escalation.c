@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/delivery/contact.h"
+#include "domain/pager/delivery/contact.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

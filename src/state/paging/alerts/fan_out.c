@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "pager/match/labels.h"
-#include "state/core/rows.h"
+#include "domain/pager/match/labels.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service.h"

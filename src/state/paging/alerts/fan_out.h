@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// An alert for several responders or teams (pager/match/labels.h). Each recipient is routed separately,
+// An alert for several responders or teams (domain/pager/match/labels.h). Each recipient is routed separately,
 // and each service that is reached gets its own alert, whose label lists only its recipients. So
 // one team's acknowledgement does not stop another team's pages.
 //

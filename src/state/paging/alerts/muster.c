@@ -3,13 +3,13 @@
 
 #include <string.h>
 
-#include "pager/delivery/way.h"
-#include "pager/match/signal.h"
+#include "domain/pager/delivery/way.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/methods.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/notes.h"
 #include "state/paging/alerts/alert_requests.h"

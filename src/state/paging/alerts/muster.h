@@ -19,7 +19,7 @@ struct wf_muster_call {
     const char *whose; // a user or a thing: its calls are counted and bundled together
     const char *summary;
     Wf__AlertKind kind;            // UNSPECIFIED: RESPONDER_REQUEST
-    const Wf__MessageFacts *facts; // for its title in wording/alerts.c; may be NULL
+    const Wf__MessageFacts *facts; // for its title in domain/wording/alerts.c; may be NULL
     const char *url;               // NULL or "": the incident's
     const Wf__Incident *incident;  // may be NULL
     bool low;                      // of low urgency

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/ownership.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/resources/ownership.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
@@ -17,7 +17,7 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/rules/policy.h"
-#include "wording/problems.h"
+#include "domain/wording/problems.h"
 
 #define CALLER WF_OWNERS_CALLER
 

@@ -12,7 +12,7 @@
 #ifndef WF_STATE_OWNERS_H
 #define WF_STATE_OWNERS_H
 
-#include "pager/cluster_settings.h"
+#include "domain/pager/cluster_settings.h"
 #include "state/core/facts.h"
 #include "state/paging/alerts/escalation.h"
 
@@ -22,7 +22,7 @@
 #define WF_OWNERS_DESERTED "deserted/"
 
 // Opens the self-monitoring alert with that key, such as "region/fra", unless it is open. The key names a
-// row of wording/problem_table.inc, which says which facts it needs besides the ID in the key; they may be NULL.
+// row of domain/wording/problem_table.inc, which says which facts it needs besides the ID in the key; they may be NULL.
 // The summary is stored for programs, unless the row replaces it from schema 3 on.
 void wf_owners_raise(struct wf_op *op, const char *key, bool urgent, const char *summary,
                      const Wf__MessageFacts *facts);

@@ -5,7 +5,7 @@
 
 #include "state/auth/grants.h"
 #include "state/core/due.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"

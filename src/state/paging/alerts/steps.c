@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "state/core/ownership.h"
-#include "state/core/schema.h"
-#include "state/core/things.h"
+#include "state/core/resources/ownership.h"
+#include "state/core/db/schema.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/rules/service.h"

@@ -7,7 +7,7 @@
 #include "state/auth/access.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 #include "state/paging/alerts/ledger.h"

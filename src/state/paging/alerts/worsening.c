@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/alerts/worsening.h"
 
-#include "pager/delivery/contact.h"
+#include "domain/pager/delivery/contact.h"
 #include "proto/time.h"
 #include "state/core/hooks.h"
 #include "state/paging/alerts/escalation.h"

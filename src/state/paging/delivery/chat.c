@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "pager/delivery/channel.h"
+#include "domain/pager/delivery/channel.h"
 #include "state/core/due.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/paging/delivery/chat_refusals.h"
 #include "state/paging/delivery/chat_rooms.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/delivery/chat_refusals.h"
 
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/streaks.h"
 #include "state/paging/delivery/chat_rooms.h"
 #include "state/paging/delivery/outbox.h"

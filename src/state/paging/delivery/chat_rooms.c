@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "pager/delivery/channel.h"
-#include "state/core/rows.h"
+#include "domain/pager/delivery/channel.h"
+#include "state/core/db/rows.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/provider.h"
 

@@ -3,7 +3,7 @@
 #ifndef WF_STATE_CHAT_ROOMS_H
 #define WF_STATE_CHAT_ROOMS_H
 
-#include "pager/delivery/channel_table.h"
+#include "domain/pager/delivery/channel_table.h"
 #include "state/paging/delivery/incident_channel.h"
 
 #define WF_ROOMS_CHANNEL_(value, ...) WF_ROOMS_OF_##value,

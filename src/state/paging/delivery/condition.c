@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "state/core/due.h"
-#include "state/core/reader.h"
-#include "state/core/things.h"
+#include "state/core/queries/reader.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
@@ -14,7 +14,7 @@
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/delivery/soundings.h"
-#include "wording/problems.h"
+#include "domain/wording/problems.h"
 
 // An attempt may end after its provider was deleted, and then finds no row.
 void wf_condition_note(struct wf_op *op, const char *provider, const char *failure)

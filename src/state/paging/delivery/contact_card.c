@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "pager/delivery/contact.h"
-#include "pager/time/ical.h"
-#include "pager/delivery/mail_address.h"
-#include "state/core/reader.h"
-#include "state/core/things.h"
+#include "domain/pager/delivery/contact.h"
+#include "domain/pager/time/ical.h"
+#include "domain/pager/delivery/mail_address.h"
+#include "state/core/queries/reader.h"
+#include "state/core/resources/things.h"
 
 static const char *advice[] = {
     "iPhone: save the card. Edit it, tap Ringtone, turn on Emergency Bypass. Do the same under "

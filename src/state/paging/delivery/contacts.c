@@ -4,8 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "pager/delivery/channel.h"
-#include "pager/delivery/contact.h"
+#include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/contact.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
@@ -15,12 +15,12 @@
 #include "state/core/due.h"
 #include "state/core/methods.h"
 #include "state/core/near.h"
-#include "state/core/page.h"
-#include "state/core/reader.h"
+#include "state/core/queries/page.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
-#include "state/core/update.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
+#include "state/core/resources/update.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/chat.h"

@@ -2,9 +2,9 @@
 #include "state/paging/delivery/crashing_providers.h"
 
 #include "base/work/work.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 // True if some members report the provider, and the node is not among them.
 static bool is_reported_by_others(struct wf_db *db, const char *provider, const char *node)

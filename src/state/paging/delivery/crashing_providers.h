@@ -4,7 +4,7 @@
 #ifndef WF_STATE_CRASHING_PROVIDERS_H
 #define WF_STATE_CRASHING_PROVIDERS_H
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 
 struct wf_op;
 struct wf_state_reader;

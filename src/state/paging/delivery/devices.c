@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/delivery/devices.h"
 
-#include "pager/delivery/contact.h"
+#include "domain/pager/delivery/contact.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 bool wf_need_device(struct wf_op *op, Wf__Channel channel, const Wf__PushSubscription *s)
 {

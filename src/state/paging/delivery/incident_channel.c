@@ -6,7 +6,7 @@
 
 #include "base/text/words.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789"
 

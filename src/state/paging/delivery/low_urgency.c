@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "pager/delivery/channel.h"
+#include "domain/pager/delivery/channel.h"
 #include "state/auth/access.h"
-#include "state/core/schema.h"
+#include "state/core/db/schema.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
 

@@ -4,11 +4,11 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "pager/delivery/contact.h"
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/contact.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/low_urgency.h"
 

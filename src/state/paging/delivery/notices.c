@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-#include "pager/delivery/channel.h"
+#include "domain/pager/delivery/channel.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/chat.h"

@@ -3,7 +3,7 @@
 
 #include <sys/param.h>
 
-#include "pager/delivery/contact.h"
+#include "domain/pager/delivery/contact.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/paging/alerts/ledger.h"

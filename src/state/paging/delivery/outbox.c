@@ -5,16 +5,16 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "pager/delivery/channel.h"
-#include "pager/match/signal.h"
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/channel.h"
+#include "domain/pager/match/signal.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/names.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/key_marks.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/answers.h"
 #include "state/paging/alerts/ledger.h"

@@ -4,7 +4,7 @@
 // - An attempt is made here, at an index of the log, and names its provider and its node. That entry
 //   is the committed intent: nodes send nothing else (state/paging.h).
 // - An attempt that fails, or has no outcome after WF_ATTEMPT_MS, is followed by another
-//   (pager/delivery/way.h). It is labelled as a repeat if an earlier one may have arrived.
+//   (domain/pager/delivery/way.h). It is labelled as a repeat if an earlier one may have arrived.
 // - An alert's page goes to the next provider as well after WF_NEXT_PROVIDER_MS without an outcome.
 // - When every provider has had its turn, the person's next contact gets the alerts, too.
 // - A page that nobody needs any more is cancelled. What is reported of it later is still recorded.

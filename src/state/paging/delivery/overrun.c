@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/delivery/overrun.h"
 
-#include "pager/delivery/channel.h"
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/core/due.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/deserted.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/contacts.h"

@@ -3,18 +3,18 @@
 
 #include <string.h>
 
-#include "pager/delivery/channel.h"
-#include "pager/delivery/contact.h"
-#include "pager/delivery/mail_address.h"
+#include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/contact.h"
+#include "domain/pager/delivery/mail_address.h"
 #include "proto/names.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/core/near.h"
 #include "state/core/key_marks.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/core/streaks.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/condition.h"
 #include "state/paging/delivery/incident_channel.h"

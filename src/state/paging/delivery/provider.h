@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Providers of messages: a kind of thing (state/core/things.h) that only admins change. Their secrets
+// Providers of messages: a kind of thing (state/core/resources/things.h) that only admins change. Their secrets
 // stand sealed in a table of their own, and in no event.
 #ifndef WF_STATE_PROVIDER_H
 #define WF_STATE_PROVIDER_H
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 #include "state/core/machine.h"
 
 void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand *c);
@@ -23,7 +23,7 @@ const Wf__Provider *wf_provider_next(struct wf_db *db, struct wf_arena *a, Wf__C
 size_t wf_providers_of(struct wf_op *op, Wf__Channel channel,
                        struct wf_way_provider out[WF_PROVIDERS_MAX]);
 
-// True if the time of a mark (state/core/rows.h) is less than WF_FAILED_MS ago.
+// True if the time of a mark (state/core/db/rows.h) is less than WF_FAILED_MS ago.
 bool wf_failed_lately(const struct wf_op *op, wf_unix_ms mark);
 
 #endif

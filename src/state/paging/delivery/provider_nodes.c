@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/delivery/provider_nodes.h"
 
-#include "pager/delivery/channel.h"
+#include "domain/pager/delivery/channel.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/spool/alone.h"
 
 static bool sends_pages(struct wf_op *op, const char *node)

@@ -3,7 +3,7 @@
 #ifndef WF_STATE_PAGING_DELIVERY_PROVIDER_NODES_H
 #define WF_STATE_PAGING_DELIVERY_PROVIDER_NODES_H
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 #include "state/core/machine.h"
 
 // Refuses invalid modem settings. before is the stored provider, or NULL.

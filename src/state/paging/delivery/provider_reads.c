@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-#include "pager/delivery/channel.h"
-#include "pager/normalize.h"
+#include "domain/pager/delivery/channel.h"
+#include "domain/pager/normalize.h"
 #include "proto/arena.h"
-#include "state/core/display_names.h"
-#include "state/core/reader.h"
-#include "state/core/things.h"
+#include "state/core/resources/display_names.h"
+#include "state/core/queries/reader.h"
+#include "state/core/resources/things.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/devices.h"
 #include "state/paging/delivery/provider.h"

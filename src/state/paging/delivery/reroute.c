@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/delivery/reroute.h"
 
-#include "pager/delivery/channel.h"
+#include "domain/pager/delivery/channel.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/low_urgency.h"
 #include "state/paging/delivery/outbox.h"

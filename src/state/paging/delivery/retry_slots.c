@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/delivery/retry_slots.h"
 
-#include "pager/delivery/way.h"
-#include "state/core/rows.h"
+#include "domain/pager/delivery/way.h"
+#include "state/core/db/rows.h"
 
 wf_unix_ms wf_retry_slot(struct wf_op *op, const Wf__Page *p, const char *provider,
                          int64_t pause_ms)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Spreads out the retries through each provider. pager/delivery/way.h has the rule.
+// Spreads out the retries through each provider. domain/pager/delivery/way.h has the rule.
 #ifndef WF_STATE_RETRY_SLOTS_H
 #define WF_STATE_RETRY_SLOTS_H
 

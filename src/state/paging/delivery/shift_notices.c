@@ -6,8 +6,8 @@
 
 #include "proto/time.h"
 #include "state/auth/access.h"
-#include "state/core/ownership.h"
-#include "state/core/things.h"
+#include "state/core/resources/ownership.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
 #include "state/paging/delivery/chat.h"

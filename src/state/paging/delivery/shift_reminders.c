@@ -8,7 +8,7 @@
 #include "state/auth/access.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/delivery/notices.h"
 

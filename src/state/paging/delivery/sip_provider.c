@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/delivery/sip_address.h"
+#include "domain/pager/delivery/sip_address.h"
 #include "state/core/refuse.h"
 
 static void require(struct wf_op *op, bool valid, const char *field, const char *rule)

@@ -3,13 +3,13 @@
 
 #include <string.h>
 
-#include "pager/delivery/channel.h"
-#include "pager/match/signal.h"
+#include "domain/pager/delivery/channel.h"
+#include "domain/pager/match/signal.h"
 #include "state/core/due.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging.h"
 #include "state/paging/failover/recovery.h"
 #include "state/paging/spool/alone.h"

@@ -10,7 +10,7 @@
 #ifndef WF_STATE_SOUNDINGS_H
 #define WF_STATE_SOUNDINGS_H
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 #include "state/core/machine.h"
 
 // True if nodes probe it. p may be NULL. Web push has no server of its own, unless its url names one.

@@ -4,13 +4,13 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "pager/delivery/channel.h"
-#include "pager/delivery/throttle.h"
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/throttle.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/names.h"
 #include "state/core/actors.h"
 #include "state/core/due.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/lanes.h"

@@ -3,7 +3,7 @@
 //
 // - An alert waits once for a contact, however many rules and steps want it there. It stops waiting
 //   when it is acknowledged, so after a stall nothing old is sent.
-// - What the limits allow (pager/delivery/throttle.h) leaves in the entry that made it due.
+// - What the limits allow (domain/pager/delivery/throttle.h) leaves in the entry that made it due.
 // - All alerts of a service that wait become one page. The service with an urgent alert goes first,
 //   then the one that this contact has heard of least lately. In a storm one page has all.
 // - An urgent alert that is held back for more than a minute, or whose page has failed, goes to the

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 const Wf__Provider wf_outbound_webhook = {.base =
                                               PROTOBUF_C_MESSAGE_INIT(&wf__provider__descriptor),

@@ -10,7 +10,7 @@
 #ifndef WF_STATE_PAGING_FAILOVER_BULK_H
 #define WF_STATE_PAGING_FAILOVER_BULK_H
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 #include "state/core/machine.h"
 
 // Replaces the provider for outgoing webhooks and primary pagers.

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/limits/outbound.h"
-#include "pager/delivery/channel.h"
-#include "state/core/things.h"
+#include "domain/pager/delivery/channel.h"
+#include "state/core/resources/things.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/crashing_providers.h"
 #include "state/paging/delivery/outbox.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// The providers among which pager/delivery/way.h chooses for a page's next attempt.
+// The providers among which domain/pager/delivery/way.h chooses for a page's next attempt.
 #ifndef WF_STATE_PAGING_FAILOVER_CANDIDATES_H
 #define WF_STATE_PAGING_FAILOVER_CANDIDATES_H
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 #include "state/core/machine.h"
 
 size_t wf_candidates(struct wf_op *op, const Wf__Page *p,

@@ -3,7 +3,7 @@
 
 #include "state/core/due.h"
 #include "state/core/hooks.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/failover/bulk.h"
 

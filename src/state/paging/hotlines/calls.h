@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#include "pager/redactor.h"
+#include "domain/pager/redactor.h"
 #include "state/core/machine.h"
 
 #define WF_TRANSCRIPT_HEADING "\n\nTranscript: " // in an alert's details

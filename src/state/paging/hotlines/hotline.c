@@ -3,13 +3,13 @@
 
 #include <string.h>
 
-#include "pager/delivery/contact.h"
+#include "domain/pager/delivery/contact.h"
 #include "state/auth/grants.h"
-#include "state/core/read_time.h"
-#include "state/core/reader.h"
+#include "state/core/queries/read_time.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/streaks.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/hotlines/calls.h"

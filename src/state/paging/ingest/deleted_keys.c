@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "proto/names.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
 #include "state/core/streaks.h"
 #include "state/paging/alerts/owners.h"
 

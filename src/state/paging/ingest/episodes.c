@@ -5,8 +5,8 @@
 #include <sys/param.h>
 
 #include "proto/time.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/spool/early_answers.h"

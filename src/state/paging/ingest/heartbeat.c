@@ -4,17 +4,17 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "pager/match/labels.h"
+#include "domain/pager/match/labels.h"
 #include "proto/time.h"
-#include "pager/time/cron.h"
+#include "domain/pager/time/cron.h"
 #include "state/core/streaks.h"
 #include "state/paging/rules/clocks.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Heartbeats: a kind of thing (state/core/things.h). A heartbeat's deadline is a row of what falls due, so
+// Heartbeats: a kind of thing (state/core/resources/things.h). A heartbeat's deadline is a row of what falls due, so
 // a new leader neither repeats nor resets it. Its alert has the key "heartbeat/NAME". A job that
 // stays away repeats the alert at its interval, each minute at most: resolving does not hide it.
 #ifndef WF_STATE_HEARTBEAT_H

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "state/core/due.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"

@@ -5,9 +5,9 @@
 
 #include "proto/wire.h"
 #include "state/core/due.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/paging.h"
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/decoys.h"

@@ -5,7 +5,7 @@
 
 #include "base/limits/mailboxes.h"
 #include "base/loopback.h"
-#include "pager/match/pattern.h"
+#include "domain/pager/match/pattern.h"
 #include "state/auth/grants.h"
 #include "state/core/refuse.h"
 #include "state/paging/rules/monitor_labels.h"

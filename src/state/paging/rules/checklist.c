@@ -6,7 +6,7 @@
 #include "base/limits.h"
 #include "state/auth/access.h"
 #include "state/core/refuse.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 
 // Whether a service may advance follows from these names: change them with WF_SCHEMA_VERSION.
 static const struct {

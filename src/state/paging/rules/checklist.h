@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Checklists: a kind of thing (state/core/things.h). Each stage of a service's life may have one, which
+// Checklists: a kind of thing (state/core/resources/things.h). Each stage of a service's life may have one, which
 // has the stage's name. Production has one built in.
 #ifndef WF_STATE_CHECKLIST_H
 #define WF_STATE_CHECKLIST_H

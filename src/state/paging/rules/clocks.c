@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-#include "pager/time/hours.h"
-#include "pager/time/monthly.h"
-#include "pager/time/plan.h"
-#include "state/core/reader.h"
+#include "domain/pager/time/hours.h"
+#include "domain/pager/time/monthly.h"
+#include "domain/pager/time/plan.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging.h"
 #include "state/paging/rules/holds.h"
 

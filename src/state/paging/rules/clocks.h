@@ -5,7 +5,7 @@
 #ifndef WF_STATE_CLOCKS_H
 #define WF_STATE_CLOCKS_H
 
-#include "pager/time/zone.h"
+#include "domain/pager/time/zone.h"
 #include "state/core/machine.h"
 
 // Checks a thing's hours in that field, and its time_zone.

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/text/words.h"
-#include "state/core/schema.h"
-#include "state/core/things.h"
+#include "state/core/db/schema.h"
+#include "state/core/resources/things.h"
 #include "state/paging/rules/checklist.h"
 #include "state/paging/rules/runbook.h"
 

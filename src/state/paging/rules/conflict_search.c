@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "proto/time.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/time_off.h"
 #include "state/oncall/time_off_cover.h"

@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "proto/time.h"
-#include "state/core/ownership.h"
-#include "state/core/page.h"
-#include "state/core/rows.h"
-#include "state/core/team_filter.h"
-#include "state/core/things.h"
+#include "state/core/resources/ownership.h"
+#include "state/core/queries/page.h"
+#include "state/core/db/rows.h"
+#include "state/core/queries/team_filter.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/schedule.h"
 #include "state/oncall/user_shifts.h"
 #include "state/paging/delivery/contacts.h"

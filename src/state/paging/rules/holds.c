@@ -3,14 +3,14 @@
 
 #include <string.h>
 
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
-#include "state/core/display_names.h"
+#include "state/core/resources/display_names.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/fan_out.h"
 #include "state/paging/alerts/primary_step.h"

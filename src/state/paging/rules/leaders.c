@@ -3,14 +3,14 @@
 
 #include <string.h>
 
-#include "pager/match/labels.h"
-#include "pager/match/matcher.h"
+#include "domain/pager/match/labels.h"
+#include "domain/pager/match/matcher.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
-#include "state/core/schema.h"
-#include "state/core/things.h"
+#include "state/core/db/schema.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/primary_step.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/rules/matches.h"
 
-#include "pager/match/matcher.h"
-#include "pager/match/matcher_syntax.h"
-#include "state/core/reader.h"
-#include "state/core/things.h"
+#include "domain/pager/match/matcher.h"
+#include "domain/pager/match/matcher_syntax.h"
+#include "state/core/queries/reader.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service_names.h"

@@ -5,7 +5,7 @@
 
 #include "base/assert.h"
 #include "state/core/due.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/low_urgency.h"
 #include "state/paging/rules/policy.h"

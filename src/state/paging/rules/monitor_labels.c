@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "pager/match/labels.h"
+#include "domain/pager/match/labels.h"
 #include "state/core/refuse.h"
 #include "state/paging/alerts/escalation.h"
 

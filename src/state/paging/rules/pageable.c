@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "proto/time.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"

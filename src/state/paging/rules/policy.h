@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Escalation policies: a kind of thing (state/core/things.h), and whom a step means at a moment.
+// Escalation policies: a kind of thing (state/core/resources/things.h), and whom a step means at a moment.
 #ifndef WF_STATE_POLICY_H
 #define WF_STATE_POLICY_H
 

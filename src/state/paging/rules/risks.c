@@ -5,23 +5,23 @@
 #include <string.h>
 
 #include "base/limits/reports.h"
-#include "pager/delivery/channel.h"
-#include "pager/match/matcher_syntax.h"
+#include "domain/pager/delivery/channel.h"
+#include "domain/pager/match/matcher_syntax.h"
 #include "proto/fields.h"
 #include "proto/time.h"
-#include "state/core/ownership.h"
-#include "state/core/page.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
-#include "state/core/team_filter.h"
-#include "state/core/things.h"
+#include "state/core/resources/ownership.h"
+#include "state/core/queries/page.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
+#include "state/core/queries/team_filter.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/low_urgency.h"
-#include "wording/problems.h"
+#include "domain/wording/problems.h"
 
 static const wf_unix_ms DAY = 86400000, AHEAD = 28 * 86400000LL;
 enum { PEOPLE_EACH = 5 }; // the work that a page of risks allows for a schedule or policy

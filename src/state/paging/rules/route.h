@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Routes: a kind of thing (state/core/things.h), and where they take a new alert. While a routed alert is
+// Routes: a kind of thing (state/core/resources/things.h), and where they take a new alert. While a routed alert is
 // open, its key at the first service leads to it, whatever becomes of the route. Only a worse
 // severity is routed again. At the target the same key is another alert: else the first service
 // could acknowledge and resolve the target's own.

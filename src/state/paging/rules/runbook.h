@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runbooks: a kind of resource (state/core/things.h) that belongs to a service, and is changed by the service's owners.
+// Runbooks: a kind of resource (state/core/resources/things.h) that belongs to a service, and is changed by the service's owners.
 // An alert's runbook is chosen when it is read, so an edit also reaches the alerts that are already open.
 #ifndef WF_STATE_RUNBOOK_H
 #define WF_STATE_RUNBOOK_H

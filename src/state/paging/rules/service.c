@@ -3,13 +3,13 @@
 
 #include <string.h>
 
-#include "pager/time/hours.h"
+#include "domain/pager/time/hours.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/holidays.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/owners.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Services: a kind of thing (state/core/things.h), and what their settings mean for an alert.
+// Services: a kind of thing (state/core/resources/things.h), and what their settings mean for an alert.
 #ifndef WF_STATE_SERVICE_H
 #define WF_STATE_SERVICE_H
 

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/rules/service_names.h"
 
 enum { HASH_BYTES = 8, ALIASES_MAX = 32 }; // of one service

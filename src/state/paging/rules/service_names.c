@@ -3,14 +3,14 @@
 
 #include <string.h>
 
-#include "pager/match/labels.h"
-#include "pager/match/pattern.h"
+#include "domain/pager/match/labels.h"
+#include "domain/pager/match/pattern.h"
 #include "state/core/actors.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
-#include "state/core/update.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
+#include "state/core/resources/update.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/ingest/key_settings.h"

@@ -7,7 +7,7 @@
 #ifndef WF_STATE_SERVICE_NAMES_H
 #define WF_STATE_SERVICE_NAMES_H
 
-#include "pager/match/matcher.h"
+#include "domain/pager/match/matcher.h"
 #include "state/core/machine.h"
 
 void wf_service_rename(struct wf_op *op, const Wf__RenameServiceRequest *r);

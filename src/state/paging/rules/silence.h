@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Silences: a kind of thing (state/core/things.h), and which of them holds an alert back.
+// Silences: a kind of thing (state/core/resources/things.h), and which of them holds an alert back.
 #ifndef WF_STATE_SILENCE_H
 #define WF_STATE_SILENCE_H
 

@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "pager/match/signal.h"
-#include "pager/delivery/throttle.h"
+#include "domain/pager/match/signal.h"
+#include "domain/pager/delivery/throttle.h"
 #include "state/core/due.h"
-#include "state/core/reader.h"
-#include "state/core/rows.h"
+#include "state/core/queries/reader.h"
+#include "state/core/db/rows.h"
 #include "state/paging/delivery/lanes.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/waiting.h"

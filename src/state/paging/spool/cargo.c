@@ -7,7 +7,7 @@
 #include "base/telemetry/log.h"
 #include "proto/kinds.h"
 #include "state/core/due.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 // --- what is left out ---------------------------------------------------------------------------
 

@@ -9,7 +9,7 @@
 #define WF_STATE_CARGO_H
 
 #include "proto/arena.h"
-#include "state/core/db.h"
+#include "state/core/db/db.h"
 
 // A copy for plans (state/change_plan.h) also has what changes of the configuration need.
 enum wf_cargo_purpose { WF_CARGO_FOR_PAGING, WF_CARGO_FOR_PLANS };

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/spool/covers.h"
 
-#include "pager/match/signal.h"
-#include "pager/delivery/throttle.h"
-#include "pager/delivery/way.h"
+#include "domain/pager/match/signal.h"
+#include "domain/pager/delivery/throttle.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/lanes.h"

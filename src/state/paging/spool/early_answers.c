@@ -6,8 +6,8 @@
 
 #include "proto/time.h"
 #include "state/auth/grants.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/quiet.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/spool/lost_time.h"
 
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/ingest/episodes.h"
 
-// A code lasts a day at most, and a phone hardly has a block of them in use (pager/delivery/throttle.h).
+// A code lasts a day at most, and a phone hardly has a block of them in use (domain/pager/delivery/throttle.h).
 // The first block is for ordinary days; incarnations take turns with the others.
 enum { BLOCK = 200, BLOCKS = WF_REPLY_CODE_MAX / BLOCK };
 enum { NOT_YET = -1 };

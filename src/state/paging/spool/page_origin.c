@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/paging/spool/spooled.h"
 
 char *wf_provisional_page_key(struct wf_arena *a, const char *node, uint64_t page)

@@ -6,16 +6,16 @@
 #include <string.h>
 #include <strings.h>
 
-#include "pager/delivery/reply.h"
-#include "pager/match/signal.h"
+#include "domain/pager/delivery/reply.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "proto/validate.h"
 #include "state/core/hooks.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/core/skips.h"
-#include "state/core/things.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"

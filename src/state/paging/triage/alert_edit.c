@@ -4,11 +4,11 @@
 #include <glib.h>
 #include <string.h>
 
-#include "pager/match/labels.h"
-#include "pager/match/signal.h"
+#include "domain/pager/match/labels.h"
+#include "domain/pager/match/signal.h"
 #include "state/auth/access.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/alert_requests.h"
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/decoys.h"

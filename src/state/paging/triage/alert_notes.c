@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-#include "pager/match/signal.h"
+#include "domain/pager/match/signal.h"
 #include "state/auth/access.h"
-#include "state/core/page.h"
+#include "state/core/queries/page.h"
 #include "state/core/refuse.h"
-#include "state/core/rows.h"
-#include "state/core/schema.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/triage/alert_scan.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/triage/alert_scan.h"
 
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging/alerts/alerts.h"
 
 struct wf_wire_field wf_packed_field(const uint8_t *data, size_t len, unsigned number)

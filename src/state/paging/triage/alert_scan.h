@@ -5,7 +5,7 @@
 #define WF_STATE_ALERT_SCAN_H
 
 #include "proto/wire.h"
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 
 struct wf_alert_scan {
     sqlite3_stmt *rows; // column 0 is the packed alert, for wf_row_doc()

@@ -5,24 +5,24 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "pager/alert_kind.h"
-#include "pager/match/labels.h"
-#include "pager/match/matcher.h"
-#include "pager/match/signal.h"
+#include "domain/pager/alert_kind.h"
+#include "domain/pager/match/labels.h"
+#include "domain/pager/match/matcher.h"
+#include "domain/pager/match/signal.h"
 #include "proto/names.h"
 #include "proto/wire.h"
 #include "state/auth/access.h"
-#include "state/core/page.h"
-#include "state/core/rows.h"
-#include "state/core/team_filter.h"
-#include "state/core/things.h"
+#include "state/core/queries/page.h"
+#include "state/core/db/rows.h"
+#include "state/core/queries/team_filter.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/not_notified.h"
 #include "state/paging/rules/matches.h"
 #include "state/paging/rules/service_names.h"
 #include "state/paging/rules/silence.h"
 #include "state/paging/triage/alert_scan.h"
-#include "wording/alerts.h"
+#include "domain/wording/alerts.h"
 
 enum { WORDS_MAX = 16, TEAM_CACHE = 1024, UNLIMITED_BYTES = 128 * 1024 };
 // A sort key is the alert's number, with its rank above these bits. It fits a page token.

@@ -5,17 +5,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "pager/alert_kind.h"
-#include "pager/match/signal.h"
+#include "domain/pager/alert_kind.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
-#include "state/core/audience.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/queries/audience.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/handoff_notes.h"
 #include "state/paging/rules/silence.h"
-#include "wording/alerts.h"
+#include "domain/wording/alerts.h"
 
 enum { LISTED = 10, TITLE_MAX = 200, SERVICES_MAX = 1000, ALERTS_MAX = 1000, SILENCES_MAX = 500 };
 

@@ -4,7 +4,7 @@
 #ifndef WF_STATE_HANDOFF_H
 #define WF_STATE_HANDOFF_H
 
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 
 // The result is in the arena. It is empty for an unknown schedule.
 Wf__Handoff *wf_handoff_read(struct wf_db *db, struct wf_arena *a, const char *schedule,

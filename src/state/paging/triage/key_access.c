@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "state/auth/grants.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 int wf_key_load(struct wf_db *db, struct wf_arena *a, struct wf_bytes hash,
                 const Wf__RoutingKey **out, struct wf_err *err)

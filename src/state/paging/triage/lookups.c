@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "proto/fields.h"
-#include "state/core/rows.h"
-#include "state/core/things.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/triage/alert_scan.h"

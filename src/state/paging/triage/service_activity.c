@@ -6,8 +6,8 @@
 
 #include "proto/time.h"
 #include "proto/wire.h"
-#include "state/core/team_filter.h"
-#include "state/core/things.h"
+#include "state/core/queries/team_filter.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/rules/policy.h"
 #include "state/paging/rules/risks.h"

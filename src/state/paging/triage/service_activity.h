@@ -4,7 +4,7 @@
 #ifndef WF_STATE_SERVICE_ACTIVITY_H
 #define WF_STATE_SERVICE_ACTIVITY_H
 
-#include "state/core/reader.h"
+#include "state/core/queries/reader.h"
 #include "watchfire/v1/service.pb-c.h"
 
 int wf_query_service_activity(struct wf_state_reader *r, const Wf__GetServiceActivityRequest *q,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Policies and routes as `watchfire export` writes them (code/setup_write.c). A test compares the two.
+// Policies and routes as `watchfire export` writes them (config/code/setup_write.c). A test compares the two.
 import { isFieldSet, type DescField, type DescMessage, type Message } from '@bufbuild/protobuf';
 import type { Duration } from '@bufbuild/protobuf/wkt';
 

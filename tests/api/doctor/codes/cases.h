@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// How to cause and repair each problem of wording/problem_table.inc.
+// How to cause and repair each problem of domain/wording/problem_table.inc.
 #ifndef WF_TESTS_API_CODES_CASES_H
 #define WF_TESTS_API_CODES_CASES_H
 

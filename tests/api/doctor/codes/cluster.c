@@ -10,9 +10,9 @@
 #include "api/services/reports.h"
 #include "base/work/set_aside.h"
 #include "proto/arena.h"
-#include "rpc/json.h"
+#include "net/rpc/json.h"
 #include "state/paging.h"
-#include "tls/revoked.h"
+#include "net/tls/revoked.h"
 
 struct cluster cluster;
 

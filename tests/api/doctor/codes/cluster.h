@@ -13,7 +13,7 @@
 #include "api/core/context.h"
 #include "check.h"
 #include "outside.h"
-#include "port/settings.h"
+#include "cluster/port/settings.h"
 
 #define MINUTE_MS INT64_C(60000)
 #define DAY_MS    (1440 * MINUTE_MS)

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "cases.h"
-#include "tls/revoked.h"
+#include "net/tls/revoked.h"
 
 static struct wf_node_status *const status = &cluster.node.status;
 static struct wf_member_status *const iad = &cluster.node.status.members[IAD];

@@ -8,8 +8,8 @@
 #include "base/node_condition.h"
 #include "base/work/set_aside.h"
 #include "cases.h"
-#include "markdown/renderer.h"
-#include "parser/protocol.h"
+#include "documents/markdown/renderer.h"
+#include "documents/parser/protocol.h"
 #include "proto/arena.h"
 #include "state/storage/compaction.h"
 

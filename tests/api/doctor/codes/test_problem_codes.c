@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Raises and clears every problem of wording/problem_table.inc, and checks its finding and its alert.
+// Raises and clears every problem of domain/wording/problem_table.inc, and checks its finding and its alert.
 // An argument such as "HOTLINE_*" selects codes.
 #include <string.h>
 
 #include "cases.h"
 #include "state/paging/alerts/owners.h"
-#include "wording/problems.h"
+#include "domain/wording/problems.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names
 uint64_t __real_uv_now(const uv_loop_t *loop);

@@ -134,7 +134,7 @@ static void help_and_problems_use_the_words_of_the_glossary(void **state)
 #define HEADING(text)
 #define PROBLEM(code, check, severity, alerting, runbook, cause, step, ...)                        \
     n += misnamed(cause) + misnamed(step);
-#include "wording/problem_table.inc"
+#include "domain/wording/problem_table.inc"
     assert_int_equal(n, 0);
 }
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "state/core/machine.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 #include "state/paging.h"
 #include "state/paging/rules/route.h"
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "paging_rig.h"
-#include "state/core/read_time.h"
+#include "state/core/queries/read_time.h"
 
 static int phone;
 

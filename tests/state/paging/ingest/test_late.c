@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "pager/delivery/way.h"
+#include "domain/pager/delivery/way.h"
 #include "paging_rig.h"
 #include "proto/time.h"
 #include "state/paging/delivery/contacts.h"

@@ -4,7 +4,7 @@
 
 #include "paging_rig.h"
 #include "state/apply.h"
-#include "state/core/savepoint.h"
+#include "state/core/db/savepoint.h"
 #include "state/core/machine.h"
 #include "state/paging/rules/memo.h"
 

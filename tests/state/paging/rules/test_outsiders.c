@@ -5,7 +5,7 @@
 
 #include "base/version.h"
 #include "state/core/machine.h"
-#include "state/core/rows.h"
+#include "state/core/db/rows.h"
 
 #define SANDBOX_KEY "'AgICAgICAgICAgICAgICAgICAgICAgICAgICAgICAgI='"
 #define DB_KEY      "'AwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwM='"

@@ -1,0 +1,18 @@
+# libraft 0.15, linked statically: the guards are made for this one (docs/internals/libraft.md).
+find_library(LIBRAFT libraft.a HINTS ${WF_DEBIAN12}/usr/lib/${CMAKE_LIBRARY_ARCHITECTURE})
+find_path(LIBRAFT_INCLUDE raft.h HINTS ${WF_DEBIAN12}/usr/include)
+set(version missing)
+if(LIBRAFT AND LIBRAFT_INCLUDE)
+  get_filename_component(folder ${LIBRAFT} DIRECTORY)
+  file(STRINGS ${folder}/pkgconfig/raft.pc version REGEX "^Version:")
+  string(REGEX REPLACE "^Version: *" "" version "${version}")
+endif()
+if(NOT version MATCHES "^0\\.15\\.")
+  unset(LIBRAFT CACHE)
+  unset(LIBRAFT_INCLUDE CACHE)
+  wf_missing("libraft is ${version}, and Watchfire needs 0.15")
+endif()
+add_library(libraft STATIC IMPORTED GLOBAL)
+set_target_properties(libraft PROPERTIES
+  IMPORTED_LOCATION ${LIBRAFT} INTERFACE_INCLUDE_DIRECTORIES ${LIBRAFT_INCLUDE})
+wf_module(cluster/replication wf_vfs libraft PkgConfig::UV)

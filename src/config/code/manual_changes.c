@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "config/code/manual_changes.h"
+
+#include "config/code/check.h"
+#include "proto/fields.h"
+#include "proto/time.h"
+
+static bool mentions(const struct wf_item *item, const char *field)
+{
+    for (const struct wf_spot *s = item->spots; s; s = s->next)
+        if (g_str_equal(s->path, field))
+            return true;
+    return false;
+}
+
+// Returns 0 if m is NULL or has no such time.
+static wf_unix_ms time_of(const void *m, const char *field)
+{
+    const void *t = m ? wf_field_message(m, field) : NULL;
+    return t ? wf_timestamp_ms(t) : 0;
+}
+
+static void report_window(const struct wf_manual_options *o, const char *what,
+                          const struct wf_item *item, wf_unix_ms end)
+{
+    char until[WF_RFC3339_SIZE];
+    if (end <= o->now)
+        return;
+    g_autofree char *phrase = g_strdup_printf(
+        o->keep ? "%s%s %s stays until %s" : "ends %s%s %s, which was to last until %s", what,
+        item->section->word, item->name, wf_rfc3339(end, until));
+    o->report(o->ctx, phrase);
+}
+
+static void check_switch(const struct wf_manual_options *o, struct wf_item *wanted,
+                         const struct wf_item *stored, const char *field, const char *undoing)
+{
+    if (!wf_field_flag(stored->m, field) || mentions(wanted, field))
+        return;
+    const char *kind = wanted->section->word;
+    g_autofree char *phrase =
+        o->keep ? g_strdup_printf("%s %s stays %s", kind, wanted->name, field)
+                : g_strdup_printf("%s %s %s, which is %s", undoing, kind, wanted->name, field);
+    *(protobuf_c_boolean *)wf_field_at(wanted->m, field) = o->keep;
+    o->report(o->ctx, phrase);
+}
+
+// A window in the files that has ended, as an old export leaves it, counts as no window.
+static void check_maintenance(const struct wf_manual_options *o, struct wf_item *item,
+                              const Wf__Service *stored)
+{
+    Wf__Service *wanted = (Wf__Service *)item->m;
+    wf_unix_ms end = time_of(stored, "maintenance_ends_at");
+    bool planned = time_of(wanted, "maintenance_ends_at") > o->now;
+    bool interrupts = time_of(stored, "maintenance_starts_at") <= o->now &&
+                      time_of(wanted, "maintenance_starts_at") > o->now;
+    if (planned && !interrupts)
+        return;
+    // A service has only one window, so the planned window waits for a later apply.
+    if (o->keep && (!planned || end > o->now)) {
+        wanted->maintenance_starts_at = stored->maintenance_starts_at;
+        wanted->maintenance_ends_at = stored->maintenance_ends_at;
+    }
+    report_window(o, "the maintenance of ", item, end);
+}
+
+static void check_temporary(const struct wf_manual_options *o, struct wf_item *item,
+                            const Wf__Schedule *stored)
+{
+    Wf__Schedule *wanted = (Wf__Schedule *)item->m;
+    if (time_of(wanted->temporary, "ends_at") > o->now)
+        return;
+    if (o->keep)
+        wanted->temporary = stored->temporary;
+    report_window(o, "the temporary rotation of ", item, time_of(stored->temporary, "ends_at"));
+}
+
+static bool was_named(const struct wf_item *service, const char *name)
+{
+    const Wf__Service *s = (const void *)service->m;
+    for (size_t i = 0; i < s->n_former_names; i++)
+        if (g_str_equal(s->former_names[i], name))
+            return true;
+    return false;
+}
+
+// Returns the files' item for a stored item, or NULL. It follows a service in maintenance through a rename.
+static struct wf_item *find_wanted(const struct wf_section *files, const struct wf_item *stored,
+                                   bool prune)
+{
+    struct wf_item *item = g_hash_table_lookup(files->named, stored->name);
+    if (item || files->type != &wf__service__descriptor ||
+        !time_of(stored->m, "maintenance_ends_at"))
+        return item;
+    for (unsigned i = 0; i < files->items->len; i++) {
+        item = files->items->pdata[i];
+        if ((was_named(item, stored->name) || (prune && was_named(stored, item->name))) &&
+            !g_hash_table_contains(stored->section->named, item->name))
+            return item;
+    }
+    return NULL;
+}
+
+static void check_item(const struct wf_manual_options *o, struct wf_setup *files,
+                       const struct wf_item *stored)
+{
+    const ProtobufCMessageDescriptor *type = stored->section->type;
+    struct wf_item *wanted = find_wanted(wf_setup_section(files, type), stored, o->prune);
+    if (wanted) {
+        check_switch(o, wanted, stored, "disabled", "re-enables");
+        check_switch(o, wanted, stored, "paused", "resumes");
+        if (type == &wf__service__descriptor)
+            check_maintenance(o, wanted, (const void *)stored->m);
+        if (type == &wf__schedule__descriptor)
+            check_temporary(o, wanted, (const void *)stored->m);
+    } else if (o->prune && time_of(stored->m, "ends_at") > o->now) {
+        if (o->keep)
+            wf_setup_add(files, wf_arena_clone(&files->arena, stored->m));
+        report_window(o, "", stored, time_of(stored->m, "ends_at"));
+    }
+}
+
+void wf_manual_changes(struct wf_setup *files, const struct wf_setup *cluster,
+                       const struct wf_manual_options *o)
+{
+    for (size_t i = 0; i < files->n; i++) {
+        const GPtrArray *items = cluster->sections[i].items;
+        if (!files->sections[i].given || !files->sections[i].list_method)
+            continue;
+        for (unsigned k = 0; k < items->len; k++)
+            check_item(o, files, items->pdata[k]);
+    }
+}
+
+// --- removed users ---------------------------------------------------------------------------------
+
+// Returns the first removed user whom the values name, or NULL.
+// NOLINTNEXTLINE(misc-no-recursion): the API's messages do not contain themselves
+static const char *find_removed(const ProtobufCMessageDescriptor *type, struct wf_field_iter it,
+                                GHashTable *removed)
+{
+    const char *user = NULL;
+    while (!user && wf_field_next(&it))
+        if (it.nested)
+            user = find_removed(it.nested->descriptor, wf_fields_of(it.nested), removed);
+        else if (g_strcmp0(wf_reference_kind_in(type, it.field->name), "user") == 0)
+            user = g_hash_table_lookup(removed, *it.text);
+    return user;
+}
+
+// A successor has usually taken the user's place in these fields.
+static void keep_fields(const struct wf_manual_options *o, struct wf_item *wanted,
+                        const ProtobufCMessage *stored, GHashTable *removed)
+{
+    const ProtobufCMessageDescriptor *type = stored->descriptor;
+    for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++) {
+        const char *user = find_removed(type, wf_field_values(f, wanted->m), removed);
+        if (!user || find_removed(type, wf_field_values(f, stored), removed))
+            continue;
+        g_autofree char *phrase =
+            g_strdup_printf("%s %s keeps its %s, because the files name the removed user %s there",
+                            wanted->section->word, wanted->name, f->name, user);
+        wf_field_share(f, wanted->m, stored);
+        o->report(o->ctx, phrase);
+    }
+}
+
+static bool belongs_to_removed(const struct wf_item *item, GHashTable *removed)
+{
+    const ProtobufCMessageDescriptor *type = item->section->type;
+    if (type == &wf__user__descriptor || type == &wf__user_contacts__descriptor)
+        return g_hash_table_contains(removed, item->name);
+    return type == &wf__override__descriptor && find_removed(type, wf_fields_of(item->m), removed);
+}
+
+void wf_keep_removals(struct wf_setup *files, const struct wf_setup *cluster, GHashTable *removed,
+                      const struct wf_manual_options *o)
+{
+    for (size_t i = 0; i < files->n; i++) {
+        const struct wf_section *section = &files->sections[i];
+        for (unsigned k = 0; k < section->items->len;) {
+            struct wf_item *item = section->items->pdata[k];
+            const struct wf_item *stored =
+                g_hash_table_lookup(cluster->sections[i].named, item->name);
+            if (stored)
+                keep_fields(o, item, stored->m, removed);
+            if (stored || !belongs_to_removed(item, removed)) {
+                k++;
+                continue;
+            }
+            g_autofree char *phrase =
+                g_strdup_printf("%s %s stays removed", section->word, item->name);
+            if (section->type != &wf__user_contacts__descriptor)
+                o->report(o->ctx, phrase);
+            g_hash_table_remove(section->named, item->name);
+            g_ptr_array_remove_index(section->items, k);
+        }
+    }
+}

@@ -1,0 +1,328 @@
+// SPDX-License-Identifier: Apache-2.0
+// Slack and Mattermost. An alert's text must mention nobody, and hide no link behind other words.
+#include <string.h>
+
+#include "delivery/notify/chat_card.h"
+#include "delivery/notify/chat_message.h"
+#include "domain/pager/alert_kind.h"
+#include "domain/pager/match/signal.h"
+
+static const char slack_url[] = "https://slack.com";
+
+static bool is_slack(const struct wf_letter *l)
+{
+    return l->delivery->page->channel == WF__CHANNEL__SLACK;
+}
+
+static Wf__ChatAction action_of(const struct wf_letter *l)
+{
+    const Wf__ChatPost *post = l->delivery->page->post;
+    return post ? post->action : WF__CHAT_ACTION__UNSPECIFIED;
+}
+
+// A card has the rest in its attachment.
+static const char *text_of(const struct wf_letter *l)
+{
+    const Wf__Delivery *d = l->delivery;
+    if (action_of(l) == WF__CHAT_ACTION__LINK_CHANNEL)
+        return wf_arena_printf(l->arena, "<#%s> %s", d->incident_channel, d->page->text);
+    if (action_of(l)) // a brief is edited, so it is no repeat
+        return wf_card_escape(l, action_of(l) == WF__CHAT_ACTION__BRIEF ? d->page->text
+                                                                        : l->words.title);
+    const char *all = !wf_chat_is_announcement(l) ? "" : is_slack(l) ? "<!channel>: " : "@all: ";
+    const char *s = d->page->post ? wf_chat_title(l) : wf_letter_text(l);
+    return wf_arena_printf(l->arena, "%s%s", all, wf_card_escape(l, s));
+}
+
+// Nodes of 0.2.0 read no Block Kit buttons, but Socket Mode delivers no others.
+static bool needs_legacy_buttons(const struct wf_letter *l)
+{
+    return is_slack(l) && l->delivery->legacy_buttons && !strstr(l->secret, " xapp-");
+}
+
+// inbound/replies/chat_input.h reads what comes back.
+static json_t *button(const struct wf_letter *l, const char *word, const char *label)
+{
+    if (needs_legacy_buttons(l))
+        return json_pack("{ss ss ss ss}", "type", "button", "name", word, "text", label, "value",
+                         l->token);
+    if (is_slack(l))
+        return wf_slack_button(word, label, l->token);
+    return json_pack("{ss ss ss s{ss+ s{ss ss}}}", "type", "button", "id", word, "name", label,
+                     "integration", "url", l->public_url, "/chat/button", "context", "name", word,
+                     "value", l->token);
+}
+
+// Returns the buttons of an alert's card, or of a page in a direct message. heard: we could believe them.
+static json_t *alert_actions(const struct wf_letter *l, bool heard)
+{
+    const Wf__Delivery *d = l->delivery;
+    const Wf__Alert *a = d->alert;
+    bool card = wf_message_is_card(d), call = !*a->service;
+    bool direct =
+        is_slack(l) && !needs_legacy_buttons(l) && (*d->address == 'U' || *d->address == 'W');
+    json_t *actions = wf_card_actions(l, d->card);
+    if (!heard || !l->token || l->provider->one_way || a->state == WF__ALERT_STATE__RESOLVED ||
+        !(card || direct))
+        return actions;
+    if (!card || call || a->state != WF__ALERT_STATE__ACKNOWLEDGED)
+        json_array_append_new(actions, button(l, "ack",
+                                              l->words.duty            ? l->words.button
+                                              : wf_alert_is_request(a) ? "Accept"
+                                                                       : "Acknowledge"));
+    if (!call && d->page->alerts <= 1)
+        json_array_append_new(actions, button(l, "resolve", "Resolve"));
+    return actions;
+}
+
+// Returns the coloured part of a message, or NULL.
+static json_t *attachments(const struct wf_letter *l, bool heard)
+{
+    const Wf__Delivery *d = l->delivery;
+    const Wf__Alert *a = d->alert;
+    bool card = wf_message_is_card(d);
+    if (action_of(l) && d->card)
+        return wf_card_attachments(l, d->card, (struct wf_time_zone){0});
+    if (!card && !l->words.button)
+        return NULL;
+    json_t *content =
+        card ? json_pack("{ss ss}", "fallback", a->id, "text", wf_card_escape(l, l->words.text))
+             : NULL;
+    json_t *actions = alert_actions(l, heard);
+    if (card && needs_legacy_buttons(l)) {
+        json_object_set_new(content, "callback_id", json_string("alert"));
+        json_object_set_new(content, "actions", actions);
+        actions = NULL;
+    }
+    json_t *all =
+        wf_chat_attachments(l,
+                            a->state == WF__ALERT_STATE__RESOLVED    ? WF__CHAT_TONE__HEALTHY
+                            : a->state != WF__ALERT_STATE__TRIGGERED ? WF__CHAT_TONE__AT_RISK
+                                                                     : WF__CHAT_TONE__URGENT,
+                            content, actions);
+    if (json_array_size(all) > 0)
+        return all;
+    json_decref(all);
+    return NULL;
+}
+
+// Returns the id of the message that the page edits or answers, or NULL.
+static char *earlier(const struct wf_letter *l)
+{
+    const Wf__ChatPost *post = l->delivery->page->post;
+    return post && *post->message ? wf_arena_text(l->arena, post->message) : NULL;
+}
+
+// Returns the arguments of a call that posts no message, and sets its method. NULL for a message.
+static json_t *slack_chore(const struct wf_letter *l, const char *channel, const char *ts,
+                           const char **method)
+{
+    const Wf__Delivery *d = l->delivery;
+    if (d->page->post && d->page->post->group) {
+        *method = "/api/usergroups.users.update";
+        return json_pack("{ss ss}", "usergroup", channel, "users", d->members);
+    }
+    switch (action_of(l)) {
+    case WF__CHAT_ACTION__CREATE_CHANNEL:
+        *method = "/api/conversations.create";
+        return json_pack("{ss}", "name", d->incident_channel);
+    case WF__CHAT_ACTION__INVITE:
+        *method = "/api/conversations.invite";
+        return json_pack("{ss ss sb}", "channel", channel, "users", d->members, "force", true);
+    case WF__CHAT_ACTION__PIN:
+        *method = "/api/pins.add";
+        return json_pack("{ss ss*}", "channel", channel, "timestamp", ts);
+    default:
+        return NULL;
+    }
+}
+
+// A secret's further words make buttons work. A message's id is "CHANNEL TS".
+static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    const Wf__Delivery *d = l->delivery;
+    const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
+    bool hook = wf_is_web_url(secret), group = d->page->post && d->page->post->group;
+    char *ts = hook ? NULL : earlier(l);
+    const char *channel = ts ? strsep(&ts, " ") : d->address, *method = NULL;
+    bool edits = ts && (d->page->post->card || action_of(l) == WF__CHAT_ACTION__BRIEF);
+    if (!wf_provider_has(secret, "secret", f))
+        return;
+    json_t *arguments = slack_chore(l, channel, ts, &method);
+    if ((method && hook) || (group && !*d->members)) {
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "%s",
+                    !hook   ? "nobody on call has a contact in Slack"
+                    : group ? "a group needs a bot token"
+                            : "creating channels needs a bot token");
+        json_decref(arguments);
+        return;
+    }
+    if (!method) {
+        method = edits ? "/api/chat.update" : "/api/chat.postMessage";
+        json_t *below = attachments(l, strchr(l->secret, ' ') != NULL);
+        struct wf_letter shown = *l;
+        if (below && !d->page->post) // a person's page has nothing else there but buttons
+            wf_message_drop_console_hint(l->arena, &shown.words);
+        const char *text = text_of(&shown);
+        arguments =
+            json_pack("{ss ss ss sb sb sb ss* so*}", "channel", channel, "text", text, "parse",
+                      "none", "mrkdwn", *text == '<', "unfurl_links", false, "unfurl_media", false,
+                      edits ? "ts" : "thread_ts", ts, "attachments", below);
+    }
+    e->url = hook ? secret : wf_letter_url(l, slack_url, method);
+    if (!hook)
+        wf_dispatch_header(l, e, "Authorization: Bearer", secret);
+    wf_dispatch_json(l, e, arguments, f);
+}
+
+// A secret's second word is the token of its slash command.
+static void mattermost_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    const char *id = earlier(l), *path = "/api/v4/posts", *to = l->delivery->address;
+    const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
+    bool hook = wf_is_web_url(secret), edits = id && l->delivery->page->post->card;
+    if (!wf_provider_has(secret, "secret", f) ||
+        (!hook && !wf_provider_has(l->provider->url, "url", f)))
+        return;
+    if (hook) {
+        e->url = secret;
+        wf_dispatch_json(l, e,
+                         json_pack("{ss ss so*}", "channel", to, "text", text_of(l), "attachments",
+                                   attachments(l, true)),
+                         f);
+        return;
+    }
+    if (edits) {
+        e->method = "PUT";
+        path = wf_arena_printf(l->arena, "%s/%s/patch", path, wf_letter_percent(l, id));
+    }
+    e->url = wf_letter_url(l, "", path);
+    wf_dispatch_header(l, e, "Authorization: Bearer", secret);
+    wf_dispatch_json(l, e,
+                     json_pack("{ss* ss* ss s{so*}}", "channel_id", edits ? NULL : to, "root_id",
+                               edits ? NULL : id, "message", text_of(l), "props", "attachments",
+                               attachments(l, true)),
+                     f);
+}
+
+// Returns a member of the answer if it looks like an id, or NULL.
+static const char *id_in(const json_t *j, const char *name)
+{
+    const char *s = json_string_value(json_object_get(j, name));
+    size_t n = s ? strspn(s, "0123456789.ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz") : 0;
+    return n > 0 && n < WF_ACCOUNT_MAX / 2 && !s[n] ? s : NULL;
+}
+
+// True for a code such as "token_expired". Other text may quote an address or a secret.
+static bool is_error_code(const char *s)
+{
+    enum { CODE_MAX = 60 };
+    size_t n = strspn(s, "abcdefghijklmnopqrstuvwxyz_");
+    return n <= CODE_MAX && !s[n] && strchr(s, '_');
+}
+
+// Fills f and returns true if the error is about one channel. Slack's hooks send the code as plain text.
+static bool is_channel_error(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    static const char *const codes[] = {
+        "is_archived",
+        "channel_is_archived",
+        "channel_not_found",
+        "not_in_channel",
+        "restricted_action_read_only_channel",
+        "api.post.create_post.can_not_post_to_deleted.error", // Mattermost's
+        "api.context.permissions.app_error",
+        "web.incoming_webhook.channel.app_error",
+        NULL};
+    json_t *j = wf_dispatch_end_json(end);
+    const char *code =
+        wf_provider_word(wf_provider_text(j, end->status == 200 ? "error" : "id"), codes);
+    json_decref(j);
+    for (const char *const *c = codes; !code && *c; c++)
+        if (end->body.len == strlen(*c) && memcmp(end->body.data, *c, end->body.len) == 0)
+            code = *c;
+    if (!code || end->status >= 500)
+        return false;
+    wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider says %s", code);
+    f->recipient_specific = true;
+    return true;
+}
+
+// A hook says "ok". Slack's API says HTTP 200 to nearly everything, and the truth in JSON.
+static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    // The next attempt to create a channel has another name.
+    static const char *const limited[] = {"ratelimited", "rate_limited", "message_limit_exceeded",
+                                          "name_taken", NULL};
+    static const char *const needless[] = {"already_in_channel", "already_pinned", NULL};
+    static const char *const personal[] = {"user_not_found", "cant_invite", "no_user",
+                                           "user_is_restricted", NULL};
+    static const char *const passing[] = {"internal_error",      "fatal_error",
+                                          "service_unavailable", "request_timeout",
+                                          "team_added_to_org",   NULL};
+    if (is_channel_error(end, f))
+        return;
+    wf_fate_by_status(end, f);
+    if (f->outcome != WF__OUTCOME__SENT ||
+        (end->body.len == 2 && memcmp(end->body.data, "ok", 2) == 0))
+        return;
+    json_t *j = wf_dispatch_end_json(end), *ok = json_object_get(j, "ok");
+    const char *error = wf_provider_text(j, "error");
+    const char *post = id_in(j, "id"), *channel = id_in(j, "channel"), *ts = id_in(j, "ts");
+    f->node_specific = strcmp(error, "accesslimited") == 0; // the workspace has an IP allowlist
+    f->recipient_specific = wf_provider_word(error, personal) != NULL;
+    const char *created = id_in(json_object_get(j, "channel"), "id");
+    if (wf_provider_word(error, needless))
+        f->outcome = WF__OUTCOME__SENT;
+    else if (wf_provider_word(error, limited))
+        wf_fate_set(f, WF__OUTCOME__BUSY, "the provider says %s", error);
+    else if (wf_provider_word(error, passing))
+        wf_fate_set(f, WF__OUTCOME__UNKNOWN, "the provider says %s", error);
+    else if (json_is_false(ok))
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider says %s",
+                    is_error_code(error) || f->node_specific ? error : "no");
+    else if (post && id_in(j, "channel_id")) // Mattermost's API
+        snprintf(f->message, sizeof f->message, "%s", post);
+    else if (!json_is_true(ok))
+        wf_fate_doubt(f);
+    else if (channel && ts)
+        snprintf(f->message, sizeof f->message, "%s %s", channel, ts);
+    else if (created)
+        snprintf(f->message, sizeof f->message, "%s", created);
+    json_decref(j);
+}
+
+static void check(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
+    bool slack = l->provider->channel == WF__CHANNEL__SLACK;
+    if (wf_is_web_url(secret)) {
+        *e = (struct wf_dispatch){.knock = true, .url = secret};
+    } else if (wf_provider_has(secret, "secret", f) &&
+               (slack || wf_provider_has(l->provider->url, "url", f))) {
+        e->url = wf_letter_url(l, slack_url, slack ? "/api/auth.test" : "/api/v4/users/me");
+        e->body = slack ? "" : NULL;
+        wf_dispatch_header(l, e, "Authorization: Bearer", secret);
+    }
+}
+
+static void checked(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    json_t *j = wf_dispatch_end_json(end);
+    if (json_object_get(j, "ok"))
+        sent(end, f);
+    json_decref(j);
+}
+
+const struct wf_carrier wf_carrier_slack = {
+    .send = slack_send,
+    .sent = sent,
+    .check = check,
+    .checked = checked,
+};
+
+const struct wf_carrier wf_carrier_mattermost = {
+    .send = mattermost_send,
+    .sent = sent,
+    .check = check,
+};

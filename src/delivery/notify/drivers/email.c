@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+// Mail (RFC 5322). What outsiders wrote is in base64 wherever it could be more than text.
+#include <openssl/evp.h>
+#include <string.h>
+
+#include "base/text/date.h"
+#include "delivery/notify/capacity.h"
+#include "delivery/notify/access_tokens.h"
+#include "delivery/notify/email/page.h"
+#include "delivery/notify/newsletter.h"
+#include "delivery/notify/provider_internal.h"
+#include "domain/pager/delivery/mail_address.h"
+#include "domain/pager/match/signal.h"
+
+// Bytes that fit a line of 76 as base64: in the body, and as a word of the subject (RFC 2047).
+enum { LINE = 57, WORD = 39, SUBJECT_MAX = 4 * WF_SUBJECT_CHARACTERS };
+
+static bool is_ascii(const char *s)
+{
+    while (*s >= ' ' && *s <= '~')
+        s++;
+    return !*s;
+}
+
+// Returns a text for a header. It is encoded if it has one of these signs.
+static const char *header_text(const struct wf_letter *l, const char *text, const char *signs)
+{
+    const char *s = wf_arena_cut(l->arena, text, SUBJECT_MAX), *out = "";
+    if (is_ascii(s) && !strstr(s, "=?") && !strpbrk(s, signs))
+        return s;
+    for (size_t n; (n = strlen(wf_arena_cut(l->arena, s, WORD))) > 0; s += n) {
+        uint8_t word[WORD / 3 * 4 + 1];
+        EVP_EncodeBlock(word, (const uint8_t *)s, (int)n);
+        out = wf_arena_printf(l->arena, "%s%s=?UTF-8?B?%s?=", out, *out ? "\r\n " : "", word);
+    }
+    return out;
+}
+
+// The boundary cannot occur in base64.
+#define BOUNDARY "=_watchfire"
+
+static const char *part(const struct wf_letter *l, const char *type, const char *text)
+{
+    const char *s = wf_letter_escape(l, text, "\n", (const char *const[]){"\r\n"});
+    char *out = wf_arena_calloc(l->arena, strlen(s) / LINE + 1, 80), *to = out;
+    if (!*s)
+        return "";
+    for (size_t n; (n = strnlen(s, LINE)) > 0; s += n) {
+        to += EVP_EncodeBlock((uint8_t *)to, (const uint8_t *)s, (int)n);
+        to = stpcpy(to, "\r\n");
+    }
+    return wf_arena_printf(l->arena,
+                           "--" BOUNDARY "\r\nContent-Type: text/%s; charset=utf-8\r\n"
+                           "Content-Transfer-Encoding: base64\r\n\r\n%s",
+                           type, out);
+}
+
+static const char *sender_name(const struct wf_letter *l, const struct wf_email *m,
+                               const char *configured)
+{
+    const char *name = wf_email_has(m->brand) ? m->brand : *configured ? configured : "Watchfire";
+    if (wf_email_has(m->sender))
+        name = wf_arena_printf(l->arena, "%s via %s", m->sender, name);
+    return header_text(l, wf_signal_line(l->arena, name, SUBJECT_MAX), "()<>[]:;@\\,.\"");
+}
+
+// All mails of an alert answer the same mail, which was never sent. The time tells the alert from
+// one with its number before a restore. An incident's alerts and calls have one above it in common.
+static const char *thread(const struct wf_letter *l, const struct wf_email *m, const char *domain)
+{
+    const Wf__Alert *a = l->delivery->alert;
+    if (m->thread)
+        return wf_arena_printf(l->arena, "References: <%s%s>\r\n", m->thread, domain);
+    if (!a || !a->triggered_at)
+        return "";
+    const char *id = wf_arena_printf(l->arena, "<%s.%lld%s>", a->id,
+                                     (long long)a->triggered_at->seconds, domain);
+    if (*a->incident_id)
+        return wf_arena_printf(l->arena, "In-Reply-To: %s\r\nReferences: <%s%s> %s\r\n", id,
+                               a->incident_id, domain, id);
+    return wf_arena_printf(l->arena, "In-Reply-To: %s\r\nReferences: %s\r\n", id, id);
+}
+
+// One click ends a subscription (RFC 8058).
+static const char *way_out(const struct wf_letter *l)
+{
+    const char *link = wf_newsletter_way_out(l);
+    return *link ? wf_arena_printf(l->arena,
+                                   "List-Unsubscribe: <%s>\r\n"
+                                   "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n",
+                                   link)
+                 : "";
+}
+
+static struct wf_dispatch connection(const struct wf_letter *l)
+{
+    const Wf__Provider *p = l->provider;
+    return (struct wf_dispatch){.kind = WF_DISPATCH_MAIL,
+                                .knock = true,
+                                .url = p->url,
+                                .body = "",
+                                .from = wf_mail_address_parse(l->arena, p->sender).address,
+                                .to = "",
+                                .no_tls = p->no_tls};
+}
+
+static void log_in(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    const Wf__Provider *p = l->provider;
+    if (!*p->account)
+        return;
+    e->user = p->account;
+    if (*p->oauth_token_url) {
+        struct wf_oauth_secret *secret = wf_arena_alloc(l->arena, sizeof *secret);
+        wf_oauth_secret_parse(false, p->name, l->secret, secret);
+        e->token_secret = secret;
+        e->token_url = p->oauth_token_url;
+        e->token_form = wf_access_token_form(l->arena, p->oauth_client_id, p->oauth_scope, secret);
+    } else {
+        e->password = l->secret;
+    }
+}
+
+static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    const Wf__Provider *p = l->provider;
+    const Wf__Newsletter *news = l->delivery->newsletter;
+    struct wf_mail_address from = wf_mail_address_parse(l->arena, p->sender);
+    const char *to = l->delivery->address, *domain = strrchr(from.address, '@');
+    char date[WF_DATE_TEXT_SIZE];
+    if (!wf_provider_has(p->url, "url", f))
+        return;
+    if (!wf_mail_address_ok(from.address) || !wf_mail_address_ok(to)) {
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the %s is no plain mail address",
+                    wf_mail_address_ok(to) ? "provider's sender" : "contact's address");
+        return;
+    }
+    wf_date_text(l->now, WF_DATE_UTC, WF_DATE_EMAIL, date);
+    *e = connection(l);
+    e->knock = false;
+    e->to = to;
+    log_in(l, e);
+    const struct wf_email m = l->email ? *l->email
+                              : news   ? wf_newsletter_email(l)
+                                       : wf_page_email(l);
+    e->body = wf_arena_printf(
+        l->arena,
+        "Date: %s\r\nFrom: %s <%s>\r\nTo: <%s>\r\nSubject: %s\r\nMessage-ID: <%s%s>\r\n%s"
+        "Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
+        "Content-Type: multipart/alternative; boundary=\"" BOUNDARY "\"\r\n\r\n%s%s--" BOUNDARY
+        "--\r\n",
+        date, sender_name(l, &m, from.name), from.address, to,
+        header_text(l, wf_email_subject(l->arena, &m), ""),
+        wf_letter_percent(l, l->delivery->page->key), domain,
+        news ? way_out(l) : thread(l, &m, domain), part(l, "plain", wf_email_text(l->arena, &m)),
+        part(l, "html", wf_email_html(l->arena, &m)));
+}
+
+// True if the reply's enhanced status code (RFC 3463) says: unknown, disabled or full mailbox.
+static bool is_mailbox_error(struct wf_bytes reply)
+{
+    static const char *const codes[] = {"5.1.1 ",  "5.1.2 ", "5.1.3 ", "5.1.6 ",
+                                        "5.1.10 ", "5.2.1 ", "5.2.2 "};
+    for (size_t i = 0; i < sizeof codes / sizeof *codes; i++)
+        if (reply.len >= 4 + strlen(codes[i]) &&
+            memcmp(reply.data + 4, codes[i], strlen(codes[i])) == 0)
+            return true;
+    return false;
+}
+
+static void mail_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    Wf__Outcome outcome = end->status < 400   ? WF__OUTCOME__SENT
+                          : end->status < 500 ? WF__OUTCOME__BUSY
+                                              : WF__OUTCOME__REFUSED;
+    bool login = end->status == 534 || end->status == 535;
+    // Gmail and many hosters answer 550 to a sender or a mailbox that is over its rate.
+    bool limited = !login && wf_is_capacity_text(end->body.data, end->body.len);
+    f->recipient_specific = !limited && is_mailbox_error(end->body);
+    f->node_specific = end->status >= 400 && !login && !f->recipient_specific;
+    wf_fate_set(f, outcome, "SMTP %d%s", end->status,
+                login                   ? ": check the provider's account and secret"
+                : f->recipient_specific ? ": the mailbox is unknown, disabled or full"
+                                        : "");
+    if (limited)
+        wf_fate_no_capacity(f, "the mail server's sending limit is exceeded");
+}
+
+static void check(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    (void)f;
+    *e = connection(l);
+}
+
+static bool check_login(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    *e = connection(l);
+    log_in(l, e);
+    return e->user != NULL;
+}
+
+// Mail servers throttle an account that logs in all the time.
+const struct wf_carrier wf_carrier_email = {
+    .send = mail_send,
+    .sent = mail_sent,
+    .check = check,
+    .checked = mail_sent,
+    .check_login = check_login,
+    .login_pause = 3,
+};

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+// SMS and calls through Twilio's API, on any host.
+#include <string.h>
+
+#include "delivery/notify/language.h"
+#include "delivery/notify/provider_internal.h"
+#include "delivery/notify/twilio.h"
+#include "domain/pager/delivery/twilio_status.h"
+
+static const char twilio[] = "https://api.twilio.com";
+
+const char *wf_twilio_auth_token(const Wf__Provider *p, const char *secret)
+{
+    if (p->vendor == WF__VENDOR__SIP)
+        return ""; // it has no callbacks
+    return *p->api_key || p->vendor == WF__VENDOR__TELNYX ? wf_secret_second(secret) : secret;
+}
+
+static void log_in(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    const Wf__Provider *p = l->provider;
+    e->user = *p->api_key ? p->api_key : p->account;
+    e->password = *p->api_key ? wf_secret_first(l) : l->secret;
+}
+
+// Addresses "Messages" or "Calls", or the one of them that has the letter's receipt.
+static void address(const struct wf_letter *l, struct wf_dispatch *e, const char *what)
+{
+    const char *path = wf_arena_printf(l->arena, "/2010-04-01/Accounts/%s/%s%s%s.json",
+                                       wf_letter_percent(l, l->provider->account), what,
+                                       *l->receipt ? "/" : "", wf_letter_percent(l, l->receipt));
+    e->url = wf_letter_url(l, twilio, path);
+    log_in(l, e);
+}
+
+void wf_twilio_recording(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    const char *path = wf_arena_printf(l->arena, "/2010-04-01/Accounts/%s/Recordings/%s.mp3",
+                                       wf_letter_percent(l, l->provider->account),
+                                       wf_letter_percent(l, l->receipt));
+    e->url = wf_letter_url(l, twilio, path);
+    log_in(l, e);
+}
+
+static bool hears_back(const struct wf_letter *l)
+{
+    return l->token && !l->provider->one_way && *wf_twilio_auth_token(l->provider, l->secret);
+}
+
+static const char *status_url(const struct wf_letter *l)
+{
+    return wf_arena_printf(l->arena, "%s/twilio/status/%s/%zu", l->public_url, l->token,
+                           l->delivery->page->n_attempts);
+}
+
+static bool begin(const struct wf_letter *l, struct wf_dispatch *e, const char *what,
+                  struct wf_fate *f)
+{
+    const char *from = l->provider->sender;
+    if (!wf_provider_has(l->provider->account, "account", f) ||
+        !wf_provider_has(from, "sender", f) || !wf_provider_has(l->secret, "secret", f))
+        return false;
+    bool service = strncmp(from, "MG", 2) == 0 && strlen(from) == 34;
+    address(l, e, what);
+    wf_dispatch_field(l, e, "To", l->delivery->address);
+    wf_dispatch_field(l, e, service ? "MessagingServiceSid" : "From", from);
+    if (hears_back(l))
+        wf_dispatch_field(l, e, "StatusCallback", status_url(l));
+    return true;
+}
+
+// Adds the number of Twilio's error. Its words would name the phone.
+static void add_code(struct wf_fate *f, const json_t *number)
+{
+    long long code = json_integer_value(number);
+    f->recipient_specific = wf_twilio_recipient_error(code);
+    wf_fate_no_capacity(f, wf_twilio_capacity_error(code));
+    if (code > 0 && code <= 99999)
+        wf_fate_note(f, "Twilio's error %lld", code);
+}
+
+static void sent(const struct wf_dispatch_end *end, struct wf_fate *f, unsigned seconds)
+{
+    json_t *j = wf_dispatch_end_json(end);
+    wf_fate_by_status(end, f);
+    wf_fate_receipt(f, json_object_get(j, "sid"), seconds);
+    add_code(f, json_object_get(j, "code"));
+    json_decref(j);
+}
+
+static void polled(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    json_t *j = end->status == 200 ? wf_dispatch_end_json(end) : NULL;
+    const char *status = wf_provider_text(j, "status");
+    struct wf_twilio_status s =
+        wf_twilio_status_of(status, wf_provider_text(j, "answered_by"),
+                            json_integer_value(json_object_get(j, "error_code")));
+    wf_fate_set(f, s.outcome, "%s", s.detail);
+    f->recipient_specific = s.recipient_specific;
+    f->at_carrier = strcmp(status, "sent") == 0;
+    json_decref(j);
+}
+
+// A standard API key may not read the account itself.
+static void check(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    const Wf__Provider *p = l->provider;
+    const char *list =
+        p->channel == WF__CHANNEL__SMS ? "/Messages.json?PageSize=1" : "/Calls.json?PageSize=1";
+    const char *path =
+        wf_arena_printf(l->arena, "/2010-04-01/Accounts/%s%s", wf_letter_percent(l, p->account),
+                        *p->api_key ? list : ".json");
+    wf_provider_has(l->secret, "secret", f);
+    e->url = wf_letter_url(l, twilio, path);
+    log_in(l, e);
+}
+
+static void checked(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    json_t *j = wf_dispatch_end_json(end);
+    const char *status = wf_provider_text(j, "status");
+    if (strcmp(status, "suspended") == 0 || strcmp(status, "closed") == 0)
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the account is %s", status);
+    json_decref(j);
+}
+
+static void sms_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    if (!begin(l, e, "Messages", f))
+        return;
+    wf_dispatch_field(l, e, "ValidityPeriod", wf_arena_printf(l->arena, "%d", WF_SMS_VALIDITY_S));
+    wf_dispatch_field(l, e, "Body", wf_message_sms(l->arena, l->delivery, l->words.link));
+}
+
+static void sms_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    sent(end, f, WF_SMS_RECEIPT_S);
+}
+
+static void sms_poll(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    address(l, e, "Messages");
+}
+
+const struct wf_carrier wf_carrier_sms = {
+    .send = sms_send,
+    .sent = sms_sent,
+    .poll = sms_poll,
+    .polled = polled,
+    .check = check,
+    .checked = checked,
+};
+
+// The instructions are in English, which a voice for another language would garble.
+const char *wf_twilio_say(struct wf_arena *a, const Wf__Delivery *d, bool keys)
+{
+    const struct wf_letter l = {.arena = a};
+    const Wf__Provider *p = d->provider;
+    const char *subject = wf_message_spoken_title(a, d);
+    const char *language = p && *p->language ? p->language : wf_language_of(subject);
+    const char *voice = p && *p->voice ? wf_arena_printf(a, " voice=\"%s\"", p->voice) : "";
+    if (!*voice && p && p->vendor == WF__VENDOR__TELNYX)
+        voice = " voice=\"alice\""; // its default voice ignores the language
+    if (strncmp(language, "en", 2) == 0)
+        return wf_arena_printf(a, "<Say loop=\"3\" language=\"%s\"%s>%s</Say>", language, voice,
+                               wf_letter_xml(&l, wf_message_speech(a, d, keys)));
+    return wf_arena_printf(a,
+                           "<Say loop=\"3\" language=\"%s\"%s>Watchfire. %s.</Say>"
+                           "<Say loop=\"2\" language=\"en-US\">This is Watchfire.%s</Say>",
+                           language, voice, wf_letter_xml(&l, subject),
+                           wf_letter_xml(&l, wf_message_spoken_help(a, d, keys)));
+}
+
+// Detection in the background needs a callback. Without one it delays the first word, by at most
+// five seconds.
+static void detect_voicemail(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    wf_dispatch_field(l, e, "MachineDetection", "Enable");
+    if (hears_back(l)) {
+        wf_dispatch_field(l, e, "AsyncAmd", "true");
+        wf_dispatch_field(l, e, "AsyncAmdStatusCallback", status_url(l));
+    } else {
+        wf_dispatch_field(l, e, "MachineDetectionTimeout", "5");
+    }
+}
+
+// The words go with the request, so the phone rings also while Twilio cannot reach us.
+static void voice_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    if (!begin(l, e, "Calls", f))
+        return;
+    if (l->words.urgent || l->words.button)
+        detect_voicemail(l, e);
+    const char *xml = wf_twilio_say(l->arena, l->delivery, hears_back(l));
+    if (hears_back(l))
+        xml = wf_arena_printf(l->arena,
+                              "<Gather numDigits=\"1\" action=\"%s/twilio/key/%s\">%s</Gather>",
+                              wf_letter_xml(l, l->public_url), l->token, xml);
+    wf_dispatch_field(l, e, "Twiml", wf_arena_printf(l->arena, "<Response>%s</Response>", xml));
+}
+
+static void voice_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    sent(end, f, WF_VOICE_RECEIPT_S);
+}
+
+static void voice_poll(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    address(l, e, "Calls");
+}
+
+// "canceled" ends a call that rings, and leaves one alone that was picked up.
+static void voice_stop(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    address(l, e, "Calls");
+    wf_dispatch_field(l, e, "Status", "canceled");
+}
+
+const struct wf_carrier wf_carrier_voice = {
+    .send = voice_send,
+    .sent = voice_sent,
+    .poll = voice_poll,
+    .polled = polled,
+    .stop = voice_stop,
+    .check = check,
+    .checked = checked,
+};

@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "delivery/notify/email/page.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "base/text/words.h"
+#include "domain/pager/alert_kind.h"
+#include "domain/pager/match/signal.h"
+
+#define DRILL_MARK "[DRILL] "
+
+static const char *console_link(const struct wf_letter *l, const char *path)
+{
+    return l->console_url && *path ? wf_arena_printf(l->arena, "%s%s", l->console_url, path) : "";
+}
+
+// Watchfire's own runbooks are served wherever a link leads.
+static const char *runbook(const struct wf_letter *l)
+{
+    const char *base = l->public_url ? l->public_url : l->console_url;
+    return wf_message_runbook(l->arena, l->delivery,
+                              base ? wf_arena_printf(l->arena, "%s/a/", base) : "");
+}
+
+static const char *severity(struct wf_arena *a, const Wf__Alert *m)
+{
+    char *word = wf_arena_text(a, wf_message_severity(m->signal->severity));
+    *word = g_ascii_toupper(*word);
+    return word;
+}
+
+static const char *state(const Wf__Alert *m)
+{
+    switch (m->state) {
+    case WF__ALERT_STATE__ACKNOWLEDGED:
+        return "Acknowledged";
+    case WF__ALERT_STATE__RESOLVED:
+        return "Resolved";
+    case WF__ALERT_STATE__SILENCED:
+        return "Suppressed";
+    default:
+        return "Triggered";
+    }
+}
+
+static enum wf_email_tone tone(const Wf__Alert *m)
+{
+    if (m->state == WF__ALERT_STATE__RESOLVED)
+        return WF_TONE_GOOD;
+    if (wf_alert_is_deadline(m))
+        return WF_TONE_WARNING;
+    if (wf_alert_is_incident_duty(m) || wf_alert_is_request(m))
+        return WF_TONE_INFO;
+    return m->state == WF__ALERT_STATE__ACKNOWLEDGED || m->urgency == WF__URGENCY__LOW
+               ? WF_TONE_WARNING
+               : WF_TONE_URGENT;
+}
+
+static const char *alert_subject(const struct wf_letter *l, const char *title)
+{
+    const Wf__Page *p = l->delivery->page;
+    const Wf__Alert *m = l->delivery->alert;
+    struct wf_arena *a = l->arena;
+    const char *mark = m->drill && g_str_has_prefix(title, DRILL_MARK) ? DRILL_MARK : "";
+    const char *label = *m->kind_label ? m->kind_label : severity(a, m);
+
+    title += strlen(mark);
+    if (p->kind == WF__PAGE_KIND__UPDATE && p->alerts > 1)
+        return wf_arena_printf(a, "%u alerts were acknowledged or resolved", p->alerts);
+    if (p->reminder)
+        return wf_arena_printf(a, "%s is still open. Page the commander?", m->id);
+    if (p->kind == WF__PAGE_KIND__UPDATE)
+        label = m->state == WF__ALERT_STATE__TRIGGERED ? "Update" : state(m);
+    else if (p->alerts > 1)
+        label = wf_arena_printf(a, "%u alerts", p->alerts);
+    else if (wf_alert_is_deadline(m) || m->kind == WF__ALERT_KIND__REGION_LOST)
+        return wf_arena_printf(a, "%s%s", mark, title);
+    else if (m->kind == WF__ALERT_KIND__RESPONDER_REQUEST)
+        label = *m->incident_id ? wf_arena_printf(a, "Please join %s", m->incident_id)
+                                : "Please respond";
+    else if (wf_alert_is_incident_duty(m))
+        return wf_arena_printf(a, "%s%s: %s %s", mark, label,
+                               m->kind == WF__ALERT_KIND__HANDOFF    ? "you are needed in"
+                               : m->kind == WF__ALERT_KIND__TAKEOVER ? "your role in"
+                                                                     : "you are the commander of",
+                               m->incident_id);
+    return wf_arena_printf(a, "%s%s: %s", mark, label, title);
+}
+
+// The page's own link needs no login. Acknowledging an incident's duty only stops the paging.
+static void choose_buttons(const struct wf_letter *l, struct wf_email *e)
+{
+    const Wf__Alert *m = l->delivery->alert;
+    const char *link = l->words.link;
+    bool several = l->delivery->page->alerts > 1;
+
+    e->button_first = true;
+    if (!*link) {
+        e->note = wf_email_has(e->button.url) ? NULL : "Respond in the Watchfire console.";
+    } else if (wf_alert_is_incident_duty(m) && !several && wf_email_has(e->button.url)) {
+        e->other = (struct wf_email_link){"Only stop the paging", link};
+    } else {
+        e->button =
+            (struct wf_email_link){l->delivery->page->reminder ? "Page the incident commander"
+                                   : wf_alert_is_request(m)    ? "Accept or decline"
+                                   : several                   ? "Acknowledge all"
+                                                               : "Acknowledge",
+                                   link};
+        e->note = "You confirm on the next page. No login needed.";
+    }
+}
+
+static void add_page(const struct wf_letter *l, struct wf_email *e)
+{
+    const Wf__Page *p = l->delivery->page;
+    const Wf__Alert *m = l->delivery->alert;
+    bool people = wf_alert_is_request(m) || wf_alert_is_incident_duty(m);
+    bool own = strcmp(m->signal->source, "Watchfire") == 0;
+
+    if (p->alerts > 1)
+        e->lead =
+            wf_arena_printf(l->arena, "This is the most urgent of %u unacknowledged alerts. %s",
+                            p->alerts, e->lead);
+    if (people) {
+        e->badges[0] = m->kind_label;
+        e->badges[1] = NULL;
+        e->sender = own ? NULL : m->signal->source;
+    } else {
+        wf_email_fact(e, "Runbook", runbook(l));
+        wf_email_fact(e, "Last deploy", wf_message_last_change(l->arena, l->delivery));
+    }
+    wf_email_fact(e, people ? "From" : "Source", own ? "" : m->signal->source);
+    wf_email_fact(e, people ? "Join" : "Link", m->signal->url);
+    e->sections[0] = (struct wf_email_section){"Details", wf_alert_details(m), WF_EMAIL_QUOTED};
+    e->why = *p->text ? wf_arena_printf(l->arena, "Why you: %s.", p->text) : NULL;
+    choose_buttons(l, e);
+}
+
+static void add_alert(const struct wf_letter *l, struct wf_email *e)
+{
+    const Wf__Page *p = l->delivery->page;
+    const Wf__Alert *m = l->delivery->alert;
+
+    e->heading = wf_message_summary(m);
+    e->subject = alert_subject(l, e->heading);
+    e->tone = tone(m);
+    e->badges[0] = state(m);
+    e->badges[1] = *m->kind_label ? m->kind_label : severity(l->arena, m);
+    e->footer = (struct wf_email_link){"Notification rules", console_link(l, "/me")};
+    if (p->kind == WF__PAGE_KIND__ALERT) {
+        add_page(l, e);
+        return;
+    }
+    e->lead = wf_text_or(e->lead, p->text);
+    e->badges[1] = m->kind_label;
+    e->why = "You were paged for this alert.";
+    if (p->reminder)
+        choose_buttons(l, e);
+}
+
+static void add_notice(const struct wf_letter *l, struct wf_email *e)
+{
+    const Wf__Page *p = l->delivery->page;
+
+    if (p->kind == WF__PAGE_KIND__LOGIN) {
+        e->button.url = l->words.link;
+    } else if (p->kind == WF__PAGE_KIND__CLUSTER) {
+        const char *url = runbook(l);
+        e->tone = WF_TONE_URGENT;
+        e->button = (struct wf_email_link){"Open the runbook", wf_is_web_url(url) ? url : ""};
+        wf_email_fact(e, "Runbook", wf_is_web_url(url) ? "" : url);
+    } else if (strcmp(e->badges[0], "Warning") == 0) {
+        e->tone = WF_TONE_WARNING;
+    } else if (p->kind == WF__PAGE_KIND__REPORT) {
+        e->footer = (struct wf_email_link){"Profile", console_link(l, "/me")};
+    }
+}
+
+struct wf_email wf_page_email(const struct wf_letter *l)
+{
+    static const Wf__Notice none = WF__NOTICE__INIT;
+    const Wf__Delivery *d = l->delivery;
+    const Wf__Notice *n = d->notice ? d->notice : &none;
+    const char *region = wf_message_no_quorum(d->page);
+    struct wf_email e = {
+        .subject = wf_text_or(n->subject, "Test notification from Watchfire"),
+        .sender = n->sender,
+        .badges = {wf_text_or(n->label, "Test")},
+        .heading = wf_text_or(n->heading, d->page->text),
+        .lead = n->lead,
+        .sections = {{NULL, n->table, *n->table ? WF_EMAIL_ALIGNED : WF_EMAIL_QUOTED}},
+        .button = {wf_text_or(n->button, "Open Watchfire"),
+                   console_link(l, d->notice ? n->path : "/")},
+        .why = n->why,
+        .time_zone = n->time_zone};
+    bool about_alert = d->alert && d->alert->signal;
+
+    if (about_alert)
+        wf_email_fact(&e, "Alert", d->alert->id);
+    for (size_t i = 0; i < n->n_facts; i++)
+        wf_email_fact(&e, n->facts[i]->name, n->facts[i]->value);
+    for (size_t i = 0; i < n->n_sections && i < WF_EMAIL_SECTIONS; i++)
+        e.sections[i] =
+            (struct wf_email_section){n->sections[i]->name, n->sections[i]->value, WF_EMAIL_QUOTED};
+    (about_alert ? add_alert : add_notice)(l, &e);
+    if (*region) {
+        e.badges[2] = "No quorum";
+        e.lead =
+            wf_arena_printf(l->arena, "%s Region %s sent this without a quorum.", e.lead, region);
+    }
+    if (l->words.repeat)
+        wf_email_label_repeat(l->arena, &e);
+    return e;
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "domain/pager/delivery/chat_command.h"
+
+#include <string.h>
+
+#include "proto/arena.h"
+
+enum { MENTION_MAX = 200, MENTIONS_MAX = 100 };
+
+const char *wf_chat_value(Wf__ChatValue *const *values, size_t n, const char *name)
+{
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(values[i]->name, name) == 0)
+            return values[i]->value;
+    return "";
+}
+
+void wf_chat_value_add(struct wf_arena *a, Wf__ChatValue ***values, size_t *n, const char *name,
+                       const char *value)
+{
+    if (!*value)
+        return;
+    Wf__ChatValue *v = wf_arena_message(a, &wf__chat_value__descriptor);
+    v->name = name;
+    v->value = value;
+    *values = wf_arena_grow(a, *values, (*n)++, v);
+}
+
+// Returns the length of the mention that begins at s, or 0.
+static size_t mention_length(const char *s)
+{
+    if (strncmp(s, "<@", 2) != 0)
+        return 0;
+    size_t n = 2 + strcspn(s + 2, "<> \t\r\n");
+    return s[n] == '>' && n > 2 && n < MENTION_MAX ? n + 1 : 0;
+}
+
+static const char *member_of(struct wf_arena *a, const char *mention)
+{
+    return wf_arena_copy(a, mention + 2, strcspn(mention + 2, "|>"));
+}
+
+const char *wf_mention_member(struct wf_arena *a, const char *word)
+{
+    size_t n = mention_length(word);
+    return n > 0 && !word[n] ? member_of(a, word) : NULL;
+}
+
+static const char *label_of(struct wf_arena *a, const char *mention, size_t n)
+{
+    const char *bar = memchr(mention, '|', n);
+    return bar ? wf_arena_printf(a, "@%.*s", (int)(mention + n - bar - 2), bar + 1) : "someone";
+}
+
+char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_member_name *name_of, void *ctx)
+{
+    const char *done = "", *rest = text;
+    int left = MENTIONS_MAX;
+
+    for (const char *p = text; left > 0 && (p = strchr(p, '<')); p++) {
+        size_t n = mention_length(p);
+        if (n == 0)
+            continue;
+        const char *name = name_of ? name_of(ctx, member_of(a, p)) : NULL;
+        done = wf_arena_printf(a, "%s%.*s%s", done, (int)(p - rest), rest,
+                               name ? name : label_of(a, p, n));
+        rest = p + n;
+        left--;
+    }
+    return wf_arena_printf(a, "%s%s", done, rest);
+}

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "domain/pager/time/rota.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/assert.h"
+#include "base/result.h"
+#include "domain/pager/time/hours.h"
+
+static const int64_t HOUR = 3600000, DAY = 24 * 3600000;
+
+const char *wf_rota_fault(const Wf__Layer *layer, const char **field)
+{
+    int64_t ms;
+
+    *field = "first_handover";
+    if (wf_local_parse(layer->first_handover, &ms) != WF_OK)
+        return "is no local time: write it like \"2026-12-07T09:00\"";
+    *field = "unit";
+    if (layer->unit < WF__TURN_UNIT__HOUR || layer->unit > WF__TURN_UNIT__MONTH)
+        return "must be HOUR, DAY, WEEK or MONTH";
+    *field = "hours";
+    return wf_hours_fault(layer->hours, layer->n_hours);
+}
+
+bool wf_rota_has_people(const Wf__Layer *layer)
+{
+    for (size_t i = 0; i < layer->n_users; i++)
+        if (*layer->users[i])
+            return true;
+    return false;
+}
+
+// --- hand-overs ---------------------------------------------------------------------------------
+
+// Years and months as one number.
+static int64_t month_of(wf_local_ms t, int *day)
+{
+    char text[WF_RFC3339_SIZE];
+    int year, month;
+
+    int n = sscanf(wf_rfc3339(t, text), "%4d-%2d-%2d", &year, &month, day);
+    WF_ASSERT(n == 3);
+    return 12 * (int64_t)year + month - 1;
+}
+
+static wf_local_ms months_later(wf_local_ms t, int64_t months)
+{
+    char text[64];
+    wf_local_ms out;
+    int day;
+
+    months += month_of(t, &day);
+    do // the 31st of a shorter month is its last day
+        snprintf(text, sizeof text, "%04d-%02d-%02dT00:00", (int)(months / 12),
+                 (int)(months % 12 + 1), day);
+    while (wf_local_parse(text, &out) != WF_OK && --day > 0);
+    return out + ((t % DAY) + DAY) % DAY;
+}
+
+struct turns {
+    const struct wf_zone *zone;
+    wf_local_ms first;
+    int64_t months, ms; // one of them is the length of a turn, the other one 0
+};
+
+static struct turns turns_of(const Wf__Layer *layer, const struct wf_zone *zone)
+{
+    static const int64_t unit[] = {0, HOUR, DAY, 7 * DAY, 0};
+    int64_t length = layer->length > 0 ? layer->length : 1;
+    struct turns t = {.zone = zone, .ms = length * unit[layer->unit]};
+
+    int rc = wf_local_parse(layer->first_handover, &t.first);
+    WF_ASSERT(rc == WF_OK);
+    t.months = t.ms == 0 ? length : 0;
+    return t;
+}
+
+// When turn k begins.
+static wf_unix_ms handover(const struct turns *t, int64_t k)
+{
+    return wf_zone_when(t->zone, t->months > 0 ? months_later(t->first, k * t->months)
+                                               : t->first + k * t->ms);
+}
+
+// Which turn it is at that time; less than 0: there was none yet.
+static int64_t turn_at(const struct turns *t, wf_unix_ms at)
+{
+    wf_local_ms local = wf_zone_shows(t->zone, at) + DAY; // clocks were never set back by more
+    int day;
+
+    if (local < t->first)
+        return -1;
+    int64_t k = t->months > 0 ? (month_of(local, &day) - month_of(t->first, &day)) / t->months
+                              : (local - t->first) / t->ms;
+    while (k >= 0 && handover(t, k) > at)
+        k--;
+    return k;
+}
+
+static size_t user_of(const Wf__Layer *layer, int64_t turn)
+{
+    return (size_t)((turn + layer->moved) % (int64_t)layer->n_users);
+}
+
+static wf_people who_has(const Wf__Layer *layer, int64_t turn)
+{
+    return turn < 0 || !*layer->users[user_of(layer, turn)] ? 0 : WF_PERSON(user_of(layer, turn));
+}
+
+// --- hours --------------------------------------------------------------------------------------
+
+static void write_hours(const Wf__Hours *h, const struct wf_zone *zone, wf_unix_ms from,
+                        wf_unix_ms until, struct wf_timeline *out)
+{
+    int64_t starts, ends;
+    int64_t day = wf_zone_shows(zone, from) / DAY - 2, last = wf_zone_shows(zone, until) / DAY + 1;
+
+    wf_hour_parse(h->starts, &starts);
+    wf_hour_parse(h->ends, &ends);
+    if (ends <= starts)
+        ends += DAY;
+    wf_timeline_set(out, from, 0);
+    for (; day <= last; day++) {
+        wf_unix_ms a = wf_zone_when(zone, day * DAY + starts),
+                   b = wf_zone_when(zone, day * DAY + ends);
+        if (!wf_hours_on_day(h, day) || b <= from || a >= until || a == b)
+            continue;
+        wf_timeline_set(out, a > from ? a : from, WF_PERSON(0));
+        if (b < until)
+            wf_timeline_set(out, b, 0);
+    }
+}
+
+// Leave of *t what is within the layer's hours.
+static void limit(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms from,
+                  wf_unix_ms until, struct wf_timeline *t)
+{
+    struct wf_timeline all = {0}, within = {0};
+
+    for (size_t i = 0; i < layer->n_hours; i++) {
+        struct wf_timeline hours = {0}, joined = {0};
+        write_hours(layer->hours[i], zone, from, until, &hours);
+        wf_timeline_stack(&joined, &all, &hours, WF_JOINS);
+        wf_timeline_free(&hours);
+        wf_timeline_free(&all);
+        all = joined;
+    }
+    wf_timeline_stack(&within, t, &all, WF_WITHIN);
+    wf_timeline_free(&all);
+    wf_timeline_free(t);
+    *t = within;
+}
+
+// --- turns --------------------------------------------------------------------------------------
+
+void wf_rota_turns(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms from,
+                   wf_unix_ms until, struct wf_timeline *out)
+{
+    struct turns t = turns_of(layer, zone);
+    int64_t k = turn_at(&t, from);
+    wf_unix_ms at;
+
+    WF_ASSERT(out->n == 0 && layer->n_users > 0 && layer->n_users <= WF_PEOPLE_MAX);
+    wf_timeline_set(out, from, who_has(layer, k));
+    while ((at = handover(&t, ++k)) < until)
+        wf_timeline_set(out, at, who_has(layer, k));
+    if (layer->n_hours > 0)
+        limit(layer, zone, from, until, out);
+}
+
+// Returns the place in after's list that stands for that one in before's; -1: none.
+static int64_t same_place(const Wf__Layer *before, size_t place, const Wf__Layer *after)
+{
+    size_t n = after->n_users, most = 0;
+    int64_t best = -1;
+
+    for (size_t at = place; at < place + n; at++) {
+        size_t same = 0;
+        while (same < n && strcmp(after->users[(at + same) % n],
+                                  before->users[(place + same) % before->n_users]) == 0)
+            same++;
+        if (same > most) {
+            most = same;
+            best = (int64_t)(at % n);
+        }
+    }
+    return best;
+}
+
+static bool same_users(const Wf__Layer *a, const Wf__Layer *b)
+{
+    bool same = a->n_users == b->n_users;
+
+    for (size_t i = 0; same && i < a->n_users; i++)
+        same = strcmp(a->users[i], b->users[i]) == 0;
+    return same;
+}
+
+// True if a new first handoff restarts the rotation, false if it only moves the handoffs.
+static bool restarts(const struct turns *was, wf_local_ms first, bool users_change)
+{
+    int day;
+
+    if (first == was->first)
+        return false;
+    if (was->months == 0)
+        return (first - was->first) % was->ms == 0 ||
+               (users_change && llabs(first - was->first) >= was->ms);
+    int64_t months = month_of(first, &day);
+    months -= month_of(was->first, &day);
+    return (months % was->months == 0 && months_later(was->first, months) == first) ||
+           (users_change && llabs(first - was->first) >= was->months * 28 * DAY);
+}
+
+uint32_t wf_rota_moved(const Wf__Layer *before, const struct wf_zone *zone_before,
+                       const Wf__Layer *after, const struct wf_zone *zone, wf_unix_ms now)
+{
+    struct turns was = turns_of(before, zone_before), is = turns_of(after, zone);
+    int64_t old = turn_at(&was, now), turn = turn_at(&is, now), n = (int64_t)after->n_users;
+
+    if (old < 0 || turn < 0 || restarts(&was, is.first, !same_users(before, after)))
+        return 0;
+    for (size_t i = 0; i < before->n_users; i++) {
+        int64_t at = same_place(before, user_of(before, old + (int64_t)i), after);
+        if (at >= 0)
+            return (uint32_t)((at - turn % n + n) % n);
+    }
+    return 0;
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "domain/wording/consequences.h"
+
+#include <string.h>
+
+#include "proto/kinds.h"
+#include "domain/wording/rules.h"
+
+#define PERIOD "< from {starts_at:moment}>< until {ends_at:moment}>"
+#define PEOPLE "< No longer paged: {before:user}.>< Newly paged: {after:user}.>"
+
+// {1} is the resource, such as "service Shop", or the ID of a user or channel.
+// clang-format off
+static const struct wf_phrase phrases[] = {
+    {"*", "{?kind=SERVICE_UNPAGEABLE}{?resource_kind=settings}Alerts about Watchfire itself will reach nobody: no admin can be paged."},
+    {"*", "{?kind=SERVICE_UNPAGEABLE}{?cause=NO_POLICY}Alerts of {1} will reach nobody: they have no escalation policy."},
+    {"*", "{?cause=SHADOW_MODE}Alerts of {1} will reach nobody: the service is in shadow mode."},
+    {"*", "{?kind=SERVICE_UNPAGEABLE}Alerts of {1} will reach nobody" PERIOD ": their escalation policy has nobody who can be paged."},
+    {"*", "{?kind=USER_UNPAGEABLE}{1:user} <{?added}will be a responder, but cannot be paged><{!added}can no longer be paged>: "
+          "<{?cause=DELETED}their account is removed>"
+          "<{?cause=NO_ROLE}they lack the responder role>"
+          "<{?cause=NO_CONTACT_METHOD}they have no contact method for urgent pages>"
+          "<{?cause=NO_PROVIDER}no provider can send to their contact methods>."},
+    {"*", "{?kind=GAP}Nobody will be on call in {1}<{!starts_at} from now>" PERIOD "."},
+    {"*", "{?kind=IMMEDIATE_HANDOFF}{after:user} will be on call in {1} immediately<, instead of {before:user}>."},
+    {"*", "{?kind=SHIFTS_CHANGED}Shifts in {1} will change from {starts_at:moment}: {after:user} will be on call< instead of {before:user}>."},
+    {"*", "{?kind=OVERRIDE_LOST}{?fields}The temporary rotation in {1}" PERIOD " will be deleted."},
+    {"*", "{?kind=OVERRIDE_LOST}The <override for {before:user}><{!before}cover request> in {1}" PERIOD " will lose all or part of its effect."},
+    {"*", "{?kind=CHANNEL_LOST}Nothing can be sent on the {1:channel} channel any more: it will have no enabled provider with the secret that it needs."},
+    {"*", "{?kind=SECRET_LOST}{?resource_kind=settings}The secret of the backup bucket will be deleted. Set it again afterwards."},
+    {"*", "{?kind=SECRET_LOST}{?cause=DELETED}The secret of {1} will be deleted with it. A replacement needs its own secret."},
+    {"*", "{?kind=SECRET_LOST}A secret of {1} will be deleted. Set it again afterwards if it is still needed."},
+    {"*", "{?kind=SUSPENDED}{?resource_kind=provider}The {1} will be suspended: it sends pages, but accepts no acknowledgements until an admin takes ownership of it."},
+    {"*", "{?kind=SUSPENDED}The {1} will be suspended: nothing is sent to it until somebody takes ownership of it."},
+    {"*", "{?kind=SOURCE_STOPS}{?resource_kind=user}The service account {1:user} can no longer send alerts."},
+    {"*", "{?kind=SOURCE_STOPS}The {1} will stop opening alerts: "
+          "<{?cause=DELETED}it is deleted><{?cause=DISABLED}it is turned off or has no service><{?cause=NO_SECRET}it has no secret>"
+          "<{?cause=NO_PROVIDER}its provider cannot take calls>."},
+    {"*", "{?kind=USER_RECREATED}{1:user} was removed earlier, and will get access again."},
+    {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=policy}Step {step} of {1} will page {after:user}< instead of {before:user}>."},
+    {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=policy}Step {step} of {1} will no longer page {before:user}."},
+    {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=policy}Step {step} of {1} will page its people in another order."},
+    {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=user}{1:user} can be paged from now on."},
+    {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=settings}This changes which admins get alerts about Watchfire itself." PEOPLE},
+    {"*", "{?kind=RESPONDERS_CHANGED}This changes the owner of {1}, who is paged when nobody acknowledges an alert." PEOPLE},
+    {"*", "{?resource_kind=user}This changes how or when {1:user} is notified."},
+    {"*", "{?added}The new {1} affects who is paged." PEOPLE},
+    {"*", "{?cause=DELETED}{?resource_kind=service}No alerts can be opened for {1} any more."},
+    {"*", "{?cause=DELETED}Deleting {1} affects who is paged." PEOPLE},
+    {"*", "The change of {1} can affect who is paged, or when." PEOPLE},
+    {0}};
+
+static const char key_loses_scope[] =
+    "The integration key <{name}><{!name}{id}> of service {service:service} will lose a scope. "
+    "Requests that need this scope will be refused.";
+static const char key_stops[] =
+    "The integration key <{name}><{!name}{id}> of service {service:service} will stop working. "
+    "It was <last used {last_used_at:moment}><{!last_used_at}never used>.";
+// clang-format on
+
+static const char *noun_of(const char *kind)
+{
+#define NOUN(Kind, Kinds, name, KIND, role, generic, noun, ...) {#name, noun},
+    static const char *const nouns[][2] = {{"integration", "integration key"}, WF_KINDS(NOUN, )};
+
+    for (size_t i = 0; i < sizeof nouns / sizeof *nouns; i++)
+        if (strcmp(nouns[i][0], kind) == 0)
+            return nouns[i][1];
+    return kind;
+}
+
+static const char *resource_of(struct wf_audience *to, const Wf__Consequence *c)
+{
+    if (strcmp(c->resource_kind, "user") == 0 || strcmp(c->resource_kind, "channel") == 0)
+        return c->resource;
+    const char *name =
+        to->resource_name ? to->resource_name(to->ctx, c->resource_kind, c->resource) : NULL;
+    return wf_arena_printf(to->arena, "%s %s", noun_of(c->resource_kind),
+                           name ? name : c->resource);
+}
+
+static const char *describe(struct wf_audience *to, const Wf__Consequence *c)
+{
+    if (c->refusal)
+        return c->refusal->message;
+    if (c->kind == WF__CONSEQUENCE_KIND__KEY_STOPS)
+        return wf_template_apply(to, c->n_fields > 0 ? key_loses_scope : key_stops, &c->key->base);
+    const struct wf_wording_input in = {.stored = resource_of(to, c), .subject = &c->base};
+    return in.stored ? wf_phrases_apply(to, phrases, &in) : NULL;
+}
+
+void wf_describe_consequence(struct wf_audience *to, Wf__Consequence *c)
+{
+    const char *text = describe(to, c);
+
+    c->description = text ? text : "";
+}

@@ -1,0 +1,330 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "domain/wording/notices.h"
+
+#include <string.h>
+
+#include "proto/arena.h"
+#include "domain/wording/rules.h"
+
+// Each part is a template (domain/wording/rules.h). Without a heading, the whole message is the heading.
+// Without a subject, the heading is the subject.
+struct form {
+    const char *label, *text, *subject, *heading, *lead, *button, *path, *sender, *why;
+    const char *facts[4][2];
+};
+
+#define NOTICE(kind, name, ...) [WF__NOTICE_KIND__##kind] = {.label = name, __VA_ARGS__}
+#define LINK(shown, to)         .button = (shown), .path = (to)
+#define PROFILE                 LINK("Open your profile", "/me")
+#define POSTMORTEM(shown)       LINK(shown, "/i/{id}/review")
+#define CUSTOMERS(shown)        LINK(shown, "/i/{id}?tab=customers"), .heading = "{text}"
+#define INCIDENT                "Incident", "{id}"
+#define WHO                     "<{user:user}><{user_label}>"
+
+// Parts of the messages about shifts.
+#define SCHEDULES    "{id:schedule}< and {other_id:schedule}>< and {other_number} other schedules>"
+#define PERIOD       " in " SCHEDULES ", {starts_at:moment} to {ends_at:moment}."
+#define STARTING     " in {id:schedule}, starting {starts_at:moment}."
+#define OTHER_PERIOD "{other_starts_at:moment} to {other_ends_at:moment}"
+#define RETURN       "take " OTHER_PERIOD
+#define SWAP         "<{?other_starts_at}swap><{!other_starts_at}cover>"
+#define SHIFTS       "<{number} shifts><{!number}a shift>"
+#define OVERRIDE                                                                                   \
+    "an override (<{to_users:user} instead of {from_users:user}><{!from_users}{to_users:user} on " \
+    "call><{!to_users}{from_users:user} off call>)"
+#define SCHEDULE LINK("Open the schedule", "/oncall/{id}")
+#define SHIFT(shown, ...)                                                                          \
+    LINK(shown, "/oncall<{!other_id}{!other_number}/{id}>"),                                       \
+        .facts = {{"Schedule", SCHEDULES},                                                         \
+                  {"From", "{starts_at:moment}"},                                                  \
+                  {"Until", "{ends_at:moment}"},                                                   \
+                  __VA_ARGS__}
+#define BY(head, rest)      .heading = WHO " " head, .text = WHO " " head rest, .sender = WHO
+#define CHANGED(head, rest) BY(head, rest), SHIFT("Open the schedule")
+#define CLOSED(reason)                                                                             \
+    .text = "Watchfire closed your " SWAP " request" PERIOD " " reason,                            \
+    .subject = "Your " SWAP " request was closed, {days}",                                         \
+    .heading = "Your " SWAP " request was closed", .lead = (reason), .sender = "Watchfire",        \
+    SHIFT("Open the schedule")
+
+static const struct form notices[] = {
+    NOTICE(VERIFICATION_CODE, "Verification",
+           .text = "Your code is {number}. Enter it in your profile.",
+           .subject = "Your Watchfire verification code is {number}",
+           .heading = "Your code is {number}",
+           .lead = "Enter it in your profile to verify this address.", PROFILE,
+           .why = "Somebody added this address as a contact method. If that is a mistake, ignore "
+                  "this email."),
+    NOTICE(LOGIN_LINK, "Login", .subject = "Your Watchfire login link",
+           .heading = "Log in to Watchfire",
+           .lead = "This link logs you in as {id:user}. It works once, within {number} minutes.",
+           .button = "Log in", .why = "If you did not ask for it, ignore this email."),
+    NOTICE(INVITATION, "Invitation", .subject = WHO " invited you to Watchfire",
+           .heading = "Join your team in Watchfire",
+           .lead = "Your team uses Watchfire for on-call and incidents. This link logs you in as "
+                   "{id:user}<{?other_number} and sets up how you are paged>. It works once, "
+                   "<within {number} days><{!number}and expires soon>.",
+           .button = "Accept the invitation", .sender = WHO),
+    NOTICE(PROVIDER_TEST, "Test",
+           .text = "This tests the provider {id:provider}. There is nothing to do.",
+           .subject = "Provider test from Watchfire", LINK("Open providers", "/providers"),
+           .why = "You get it because you are on call."),
+    // state/wording/handoff_wording.c completes these three from the schedule.
+    NOTICE(SHIFT_CHANGE, "On-call", SCHEDULE,
+           .text = "On call in {id:schedule} now: <{to_users:user}><{!to_users}nobody><. No "
+                   "longer: {from_users:user}>"),
+    NOTICE(SHIFT_REMINDER, "Reminder",
+           .text = "Your shift in {id:schedule} starts {starts_at:moment}",
+           .subject = "Your shift starts {starts_at:moment}",
+           .heading = "Your shift in {id:schedule} is coming up",
+           .lead = "If you cannot take it, request cover or swap it.", SCHEDULE,
+           .why = "You chose this reminder in your profile.",
+           .facts = {{"From", "{starts_at:moment}"}}),
+    NOTICE(HANDOFF_NOTE, "Handoff", BY("left you a note in {id:schedule}", ": {text}"),
+           .subject = "Handoff note from " WHO, SCHEDULE),
+    NOTICE(
+        COVER_REQUESTED, "<{?other_starts_at}Swap><{!other_starts_at}Cover> request",
+        .text = WHO " asks <{?to_users}you><{!to_users}someone> to " SWAP " " SHIFTS PERIOD
+                    "< In return, they " RETURN
+                    ".> Accept or decline under On-call in the console.< Reason: {text}>",
+        .subject =
+            "Can you <{?other_starts_at}swap with><{!other_starts_at}cover for> " WHO ", {days}?",
+        .heading =
+            WHO " <{?other_starts_at}asks you to swap><{!other_starts_at}needs cover for> " SHIFTS,
+        .lead = "“{text}”", .sender = WHO, SHIFT("Review request", {"In return", "They " RETURN}),
+        .why =
+            "{!to_users}Everybody in the schedule was asked. The first to accept takes the shift."),
+    NOTICE(COVER_ACCEPTED, "Accepted",
+           BY("accepted your " SWAP " request", PERIOD "< In return, you " RETURN ".>"),
+           .subject = WHO " covers for you, {days}",
+           SHIFT("Open the schedule", {"In return", "You " RETURN})),
+    NOTICE(COVER_DECLINED, "Declined",
+           CHANGED("declined your " SWAP " request", PERIOD " The shift is still yours."),
+           .subject = WHO " cannot cover for you, {days}", .lead = "The shift is still yours."),
+    NOTICE(COVER_CANCELLED, "Cancelled", CHANGED("cancelled a " SWAP " request", PERIOD),
+           .subject = WHO " cancelled a " SWAP " request, {days}"),
+    NOTICE(OVERRIDE_CREATED, "Override", CHANGED("created " OVERRIDE, PERIOD),
+           .subject = "Override created in " SCHEDULES ", {days}"),
+    NOTICE(OVERRIDE_DELETED, "Override", CHANGED("deleted " OVERRIDE, PERIOD),
+           .subject = "Override deleted in " SCHEDULES ", {days}"),
+    NOTICE(SWAP_CANCELLED, "Cancelled",
+           BY("cancelled a swap", PERIOD
+              "< {from_users:user} has that shift again.>< {to_users:user} is on call again "
+              "from " OTHER_PERIOD ".><{!other_starts_at} The other shift of the swap has ended.>"),
+           .subject = WHO " cancelled a swap, {days}",
+           .lead = "{from_users:user} has this shift again.<{!other_starts_at} The other shift of "
+                   "the swap has ended.>",
+           SHIFT("Open the schedule", {"Also undone", "{to_users:user} has " OTHER_PERIOD})),
+    NOTICE(COVER_UNAVAILABLE, "Closed",
+           CLOSED("{to_users:user} can no longer be on call. <{?number}Everyone in the schedule "
+                  "was asked instead. You stay on call until someone accepts.><{!number}The shift "
+                  "is still yours.>")),
+    NOTICE(COVER_NOT_NEEDED, "Closed", CLOSED("You are no longer on call in that period.")),
+    NOTICE(SWAP_IMPOSSIBLE, "Closed",
+           CLOSED("The shift that you would take in return has ended or moved. Your own shift is "
+                  "still yours.")),
+#define NEXT_STEP                                                                                  \
+    "<{?number}It has requested cover. You stay on call until someone accepts.><{!number}The "     \
+    "schedule has too many overrides, so request cover yourself.>"
+    NOTICE(TIME_OFF_CONFLICT, "Conflict",
+           .text = "Watchfire found shifts during your time off" PERIOD " " NEXT_STEP,
+           .subject = "On call during your time off, {days}",
+           .heading = "You are on call during your time off", .lead = NEXT_STEP,
+           .sender = "Watchfire", SHIFT("Open the schedule")),
+    NOTICE(SHIFTS_GAINED, "Shifts", CHANGED("gave you new shifts", STARTING),
+           .subject = "New shifts in {id:schedule}"),
+    NOTICE(SHIFTS_LOST, "Shifts", .text = WHO " removed shifts of yours" STARTING,
+           .heading = WHO " removed some of your shifts",
+           .subject = "Fewer shifts in {id:schedule}", .sender = WHO, SHIFT("Open the schedule")),
+    NOTICE(SHIFTS_CHANGED, "Shifts", CHANGED("changed your shifts", STARTING),
+           .subject = "Your shifts in {id:schedule} have changed"),
+    NOTICE(SUCCESSOR, "Offboarding",
+           .text = WHO " has left. You take over their <{?number}on-call "
+                       "duties><{?number}{?other_number} and ><{?other_number}resources>.",
+           .subject = "You take over from " WHO, LINK("Open on-call", "/oncall")),
+    NOTICE(ROLES_INHERITED, "Handoff", .text = WHO " has left. Your roles in {id} are now: {text}.",
+           .subject = "You take over from " WHO " in {id}", LINK("Open the incident", "/i/{id}")),
+    NOTICE(UPDATE_DUE, "Reminder",
+           .text = "A status update for {id} is due in {number} min: {text}",
+           .subject = "Status update for {id} due in {number} min", .heading = "{text}",
+           .lead = "Customers were promised an update within {number} min. Post one, even if "
+                   "little has changed.",
+           LINK("Post status update", "/i/{id}"), .facts = {{INCIDENT}}),
+    NOTICE(DRILL_UPDATE_DUE, "Drill",
+           .text = "[DRILL] A status update for {id} is due in {number} min: {text}",
+           .subject = "[DRILL] Status update for {id} due in {number} min", .heading = "{text}",
+           .lead = "You promised an update within {number} min.",
+           LINK("Post status update", "/i/{id}")),
+    NOTICE(CUSTOMERS_AFFECTED, "Key customers",
+           .text = "{id} affects your key customers: {detail}. Incident: {text}",
+           .subject = "{id} affects {detail}",
+           .lead = "This incident affects {detail}. Please contact them, and record that you did.",
+           CUSTOMERS("Open the customer list"), .why = "You get this as their account owner.",
+           .facts = {{INCIDENT}}),
+    NOTICE(CUSTOMERS_RESOLVED, "Key customers",
+           .text = "{id} is resolved. Please tell your key customers: {detail}. Incident: {text}",
+           .subject = "{id} is resolved: tell {detail}",
+           .lead = "This incident is resolved. Please tell {detail}.",
+           CUSTOMERS("Open the customer list"), .why = "You get this as their account owner.",
+           .facts = {{INCIDENT}}),
+    NOTICE(TICKETS_UNANSWERED, "Support",
+           .text = "{id} is resolved. Support tickets to answer: {number}. Incident: {text}",
+           .subject = "{id} is resolved: answer its support tickets",
+           .lead = "This incident is resolved. Its customers are waiting for an answer.",
+           CUSTOMERS("Open the tickets"),
+           .facts = {{INCIDENT}, {"Unanswered tickets", "{number}"}}),
+    NOTICE(ACTION_ASSIGNED, "Action item",
+           .text = WHO " assigned you an action item of {id}, due {ends_at:day}: {text}",
+           .subject = "Action item for you: {text}", .heading = "{text}",
+           .lead = WHO " assigned you this action item.", POSTMORTEM("Open the post-mortem"),
+           .sender = WHO, .facts = {{INCIDENT}, {"Due", "{ends_at:day}"}}),
+    NOTICE(ACTION_OVERDUE, "Reminder", .text = "Your action item of {id} is overdue: {text}",
+           .subject = "Overdue action item: {text}", .heading = "{text}",
+           .lead = "Your action item is overdue. If it is done, mark it as done.",
+           POSTMORTEM("Open the post-mortem"), .facts = {{INCIDENT}}),
+    NOTICE(POSTMORTEM_ASSIGNED, "Post-mortem",
+           .text = WHO " assigned you the post-mortem of {id}<: {text}>",
+           .subject = "Please write the post-mortem of {id}", .heading = "{text}",
+           .lead = WHO " assigned you the post-mortem of {id}.",
+           POSTMORTEM("Write the post-mortem"), .sender = WHO),
+    NOTICE(POSTMORTEM_DUE, "Reminder",
+           .text = "The post-mortem of {id} is assigned to you, and not published: {text}",
+           .subject = "The post-mortem of {id} is due", .heading = "{text}",
+           .lead = "The post-mortem of {id} is assigned to you, and not published.",
+           POSTMORTEM("Write the post-mortem")),
+    NOTICE(SPOOLED_RESPONSE_REJECTED, "Warning",
+           .text = "Your {detail} at {starts_at:clock} does NOT count: it was sent without a "
+                   "quorum and rejected later. Do it again",
+           .subject = "Your response did not count", LINK("Open alerts", "/alerts")),
+    NOTICE(SUSPENDED_RESPONSE_REJECTED, "Warning",
+           .text = WHO
+           "'s {detail} does NOT count: it depends on a revoked credential. Use the console",
+           .subject = "Your response did not count", LINK("Open alerts", "/alerts")),
+    NOTICE(CONTACT_SUSPENDED, "Warning",
+           .text = "One of your contact methods is suspended, because the credential that added it "
+                   "was revoked. Acknowledge in the console",
+           .subject = "One of your contact methods is suspended", PROFILE),
+    NOTICE(PAGING_SUSPENDED, "Warning",
+           .text = "Contact methods or providers are suspended. Pages still arrive, but cannot be "
+                   "acknowledged",
+           .subject = "Contact methods or providers are suspended",
+           LINK("Open the dashboard", "/")),
+    NOTICE(PROBLEM, "Problem", .text = "{text} ({id})",
+           .subject = "Watchfire found a problem: {text}", .heading = "{text}",
+           .lead = "The operators were told too. The alert has the next step.",
+           LINK("Open the alert", "/alerts/{id}"),
+           .why = "You get this because it affects you, or something that you own."),
+};
+
+// Pages without facts: those that a node has worded itself, and notices from before schema 5. The
+// templates take the captures of `stored`. The first row that matches is used.
+static const struct plain_form {
+    Wf__PageKind kind; // UNSPECIFIED: any
+    const char *stored;
+    struct form form;
+} plain_forms[] = {
+    {WF__PAGE_KIND__CODE, "*", {.label = "Verification", PROFILE}},
+    {WF__PAGE_KIND__LOGIN,
+     "*\n*",
+     {.label = "Login", .heading = "{1}", .lead = "{2}", .button = "Log in"}},
+    {WF__PAGE_KIND__TEST,
+     "*",
+     {.label = "Test",
+      .subject = "Test notification from Watchfire",
+      .lead = "Pages can reach you at this address.",
+      PROFILE}},
+    {WF__PAGE_KIND__CLUSTER,
+     "Watchfire needs you, says $: *",
+     {.label = "Degraded mode",
+      .subject = "Watchfire needs you: {2:fault}",
+      .why = "You are paged about problems of Watchfire itself."}},
+    {WF__PAGE_KIND__ON_CALL, "*", {.label = "On-call", LINK("Open on-call", "/oncall")}},
+    {WF__PAGE_KIND__REPORT,
+     "Week of $: * page$ *",
+     {.label = "Report",
+      .subject = "On-call report for the week of {1}",
+      LINK("Open reports", "/reports")}},
+    {WF__PAGE_KIND__REPORT,
+     "Shadow mode: *",
+     {.label = "Report", .subject = "Daily shadow mode report", LINK("Open reports", "/reports")}},
+    {WF__PAGE_KIND__UNSPECIFIED, "*", {.label = "Notice", LINK("Open Watchfire", "/")}},
+};
+
+void wf_notice_add(struct wf_arena *a, Wf__Notice *n, const char *name, const char *value)
+{
+    if (!*value)
+        return;
+    Wf__NoticeFact *fact = wf_arena_message(a, &wf__notice_fact__descriptor);
+    fact->name = name;
+    fact->value = value;
+    n->facts = wf_arena_grow(a, n->facts, n->n_facts++, fact);
+}
+
+static const struct form *notice_of(const Wf__Page *page)
+{
+    size_t kind = (size_t)page->notice_kind;
+    return page->facts && kind < sizeof notices / sizeof *notices && notices[kind].label
+               ? &notices[kind]
+               : NULL;
+}
+
+// Puts "[DRILL]" before a drill's text, unless that begins with it. text may be NULL.
+static const char *marked(struct wf_audience *to, const Wf__Page *page, const char *text)
+{
+    static const char mark[] = "[DRILL] ";
+    return text && page->facts && page->facts->drill && strncmp(text, mark, strlen(mark)) != 0
+               ? wf_arena_printf(to->arena, "%s%s", mark, text)
+               : text;
+}
+
+const char *wf_notice_text(struct wf_audience *to, const Wf__Page *page)
+{
+    const struct form *f = notice_of(page);
+    return f ? marked(to, page, wf_template_apply(to, f->text, &page->facts->base)) : NULL;
+}
+
+struct source {
+    struct wf_audience *to;
+    const Wf__Page *page;
+    const char *stored; // the format of its text; NULL: it has facts
+};
+
+// Returns "" if the form lacks the part, or one of its values is empty.
+static const char *part(const struct source *s, const char *shown)
+{
+    const char *text = s->stored ? wf_phrase_apply(s->to, s->stored, shown, s->page->text)
+                                 : wf_template_apply(s->to, shown, &s->page->facts->base);
+    return text ? text : "";
+}
+
+const char *wf_describe_notice(struct wf_audience *to, const Wf__Page *page, Wf__Notice *n)
+{
+    const struct form *f = notice_of(page);
+    const char *text = wf_describe_page(to, page);
+    struct source s = {.to = to, .page = page};
+
+    for (const struct plain_form *p = plain_forms; !f; p++)
+        if (!p->kind || (p->kind == page->kind && wf_phrase_apply(to, p->stored, "", page->text))) {
+            f = &p->form;
+            s.stored = p->stored;
+        }
+    const char *heading = part(&s, f->heading);
+    n->label = part(&s, f->label);
+    n->heading = *heading ? marked(to, page, heading) : text;
+    n->lead = part(&s, f->lead);
+    n->button = part(&s, f->button);
+    n->path = part(&s, f->path);
+    n->sender = part(&s, f->sender);
+    n->why = part(&s, f->why);
+    for (size_t i = 0; i < sizeof f->facts / sizeof *f->facts && f->facts[i][0]; i++)
+        wf_notice_add(to->arena, n, f->facts[i][0], part(&s, f->facts[i][1]));
+    if (page->kind == WF__PAGE_KIND__REPORT) {
+        size_t first_line = strcspn(text, "\n");
+        n->heading = wf_arena_copy(to->arena, text, first_line);
+        n->table = text + first_line + strspn(text + first_line, "\n");
+        n->why = "You get this report as an owner of a team or service. To unsubscribe, turn off "
+                 "reports in your profile.";
+    }
+    n->subject = f->subject ? marked(to, page, part(&s, f->subject)) : n->heading;
+    return text;
+}

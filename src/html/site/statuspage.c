@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "html/site/statuspage.h"
+
+#include <jansson.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/result.h"
+#include "proto/time.h"
+#include "html/site/affected.h"
+#include "html/site/feeds.h"
+
+enum {
+    LISTED = 50,
+    UPDATES_BYTES = 256 * 1024, // of a list's updates, shared by its stories; each has its newest
+    ID_BYTES = 6,
+    LEVELS = WF__STORY_LEVEL__MAJOR + 1,
+};
+
+static const struct {
+    const char *indicator, *description, *component;
+} impacts[WF_IMPACTS] = {{"none", "All Systems Operational", "operational"},
+                         {"maintenance", "Service Under Maintenance", "under_maintenance"},
+                         {"minor", "Minor Service Outage", "degraded_performance"},
+                         {"major", "Partial System Outage", "partial_outage"},
+                         {"critical", "Major System Outage", "major_outage"}};
+
+static size_t known(Wf__StoryLevel level)
+{
+    return (size_t)level < LEVELS ? (size_t)level : 0;
+}
+
+static const char *id_of(const struct wf_pen *p, const char *name)
+{
+    uint8_t hash[WF_HASH_SIZE];
+    wf_hash_pair(name, strlen(name), "", 0, hash);
+    return wf_hex(hash, ID_BYTES, wf_arena_alloc(p->arena, 2 * ID_BYTES + 1));
+}
+
+// A renamed component keeps the ID of its first name.
+static const char *component_id(const struct wf_pen *p, const char *name)
+{
+    const Wf__Site *site = p->facts->site;
+    for (size_t i = 0; i < site->n_renamed_groups; i++)
+        if (strcmp(wf_site_current_name(site, site->renamed_groups[i]->from), name) == 0)
+            return id_of(p, site->renamed_groups[i]->from);
+    return id_of(p, name);
+}
+
+static const char *number(const struct wf_pen *p, uint64_t n)
+{
+    return wf_arena_printf(p->arena, "%llu", (unsigned long long)n);
+}
+
+// NULL for 0.
+static const char *stamp(const struct wf_pen *p, wf_unix_ms t)
+{
+    return t != 0 ? wf_pen_stamp(p, t) : NULL;
+}
+
+static json_t *components(const struct wf_pen *p)
+{
+    const Wf__Site *site = p->facts->site;
+    wf_unix_ms made = wf_timestamp_ms(site->updated_at);
+    json_t *all = json_array();
+    for (size_t i = 0; i < site->n_groups; i++) {
+        struct wf_affected of;
+        wf_affected_of(p->facts, site->groups[i], p->arena, &of);
+        json_array_append_new(
+            all, json_pack("{ss ss ss ss ss si sn sb sn sn ss sb sb}", "id",
+                           component_id(p, site->groups[i]), "name",
+                           wf_bulletin_plain(p->arena, site->groups[i]), "status",
+                           impacts[of.impact].component, "created_at", wf_pen_stamp(p, made),
+                           "updated_at", wf_pen_stamp(p, of.changed > made ? of.changed : made),
+                           "position", (int)i + 1, "description", "showcase", true, "start_date",
+                           "group_id", "page_id", id_of(p, site->url), "group", false,
+                           "only_show_if_degraded", false));
+    }
+    return all;
+}
+
+// The API has no status for a plain update, so "investigating" lasts until somebody posts "identified".
+static bool is_investigated(const struct wf_story *s, size_t i)
+{
+    while (i + 1 < s->n && s->posts[i]->kind == WF__BULLETIN_KIND__UPDATE &&
+           s->posts[i]->level != 0)
+        i++;
+    return s->posts[i]->kind == WF__BULLETIN_KIND__INVESTIGATING;
+}
+
+static const char *status_of(const struct wf_story *s, size_t i)
+{
+    const Wf__Bulletin *b = s->posts[i];
+    static const char *const open[LEVELS] = {"resolved",      "scheduled",  "in_progress",
+                                             "investigating", "identified", "identified"};
+    if (b->level == 0 && (b->ends_ms != 0 || b->kind == WF__BULLETIN_KIND__POST_MORTEM))
+        return b->ends_ms != 0 ? "completed" : "postmortem";
+    return is_investigated(s, i) ? "investigating" : open[known(b->level)];
+}
+
+// Returns what a component is by that bulletin, which may be NULL.
+static const char *component_by(const Wf__Bulletin *b, const char *group)
+{
+    return impacts[b ? wf_bulletin_impact(b, group) : WF_IMPACT_NONE].component;
+}
+
+static json_t *update_of(const struct wf_pen *p, const struct wf_story *s, size_t place)
+{
+    const Wf__Bulletin *b = s->posts[place],
+                       *before = place + 1 < s->n ? s->posts[place + 1] : NULL;
+    const char *at = wf_pen_stamp(p, b->at_ms);
+    json_t *affected = json_array();
+    for (size_t i = 0; i < b->n_groups; i++)
+        json_array_append_new(affected,
+                              json_pack("{ss ss ss ss}", "code", component_id(p, b->groups[i]),
+                                        "name", wf_bulletin_plain(p->arena, b->groups[i]),
+                                        "old_status", component_by(before, b->groups[i]),
+                                        "new_status", component_by(b, b->groups[i])));
+    return json_pack("{ss ss ss ss ss ss ss so}", "id", number(p, b->number), "status",
+                     status_of(s, place), "body", wf_bulletin_plain(p->arena, b->body),
+                     "incident_id", number(p, b->story), "created_at", at, "updated_at",
+                     wf_pen_stamp(p, wf_bulletin_updated(b)), "display_at", at,
+                     "affected_components", affected);
+}
+
+// Lists the newest updates, until they have used so many bytes.
+static json_t *updates_of(const struct wf_pen *p, const struct wf_story *s, size_t room)
+{
+    json_t *all = json_array();
+    for (size_t i = 0, used = 0; i < s->n && used < room; i++) {
+        json_t *update = update_of(p, s, i);
+        used += json_dumpb(update, NULL, 0, JSON_COMPACT);
+        json_array_append_new(all, update);
+    }
+    return all;
+}
+
+static json_t *story_of(const struct wf_pen *p, const struct wf_story *s, json_t *groups,
+                        size_t room)
+{
+    const Wf__Site *site = p->facts->site;
+    const Wf__Bulletin *b = s->posts[0];
+    json_t *updates = updates_of(p, s, room), *named = json_array();
+    enum wf_impact worst = wf_story_worst(s, NULL);
+    for (size_t i = 0; i < site->n_groups; i++)
+        if (wf_affected_by(s, site->groups[i], p->facts->now) >= 0 ||
+            wf_group_place(b->groups, b->n_groups, site->groups[i]) < b->n_groups)
+            json_array_append(named, json_array_get(groups, i));
+    json_t *story =
+        json_pack("{ss ss ss ss ss sn ss? ss ss ss ss so so}", "id", number(p, b->story), "name",
+                  wf_bulletin_plain(p->arena, b->title), "status", status_of(s, 0), "created_at",
+                  wf_pen_stamp(p, s->posts[s->n - 1]->at_ms), "updated_at",
+                  wf_pen_stamp(p, wf_story_updated(s)), "monitoring_at", "resolved_at",
+                  stamp(p, wf_story_ended(s)), "impact",
+                  wf_story_is_maintenance(s) ? "maintenance" : impacts[worst].indicator,
+                  "shortlink", wf_pen_url(p, b), "started_at", wf_pen_stamp(p, wf_story_began(s)),
+                  "page_id", id_of(p, site->url), "incident_updates", updates, "components", named);
+    if (wf_story_is_maintenance(s)) {
+        json_object_set_new(story, "scheduled_for", json_string(wf_pen_stamp(p, b->starts_ms)));
+        json_object_set_new(story, "scheduled_until", json_string(wf_pen_stamp(p, b->ends_ms)));
+    }
+    return story;
+}
+
+// Lists the newest incidents, or maintenances, with levels from least to most.
+static json_t *stories(const struct wf_pen *p, json_t *groups, bool maintenance,
+                       Wf__StoryLevel least, Wf__StoryLevel most)
+{
+    const struct wf_story *listed[LISTED];
+    json_t *all = json_array();
+    size_t n = 0;
+    for (size_t i = 0; i < p->facts->n_stories && n < LISTED; i++) {
+        const struct wf_story *s = &p->facts->stories[i];
+        if (wf_story_is_maintenance(s) == maintenance && s->posts[0]->level >= least &&
+            s->posts[0]->level <= most)
+            listed[n++] = s;
+    }
+    for (size_t i = 0; i < n; i++)
+        json_array_append_new(all, story_of(p, listed[i], groups, UPDATES_BYTES / n));
+    return all;
+}
+
+static int append(const char *data, size_t n, void *out)
+{
+    return wf_buf_append(out, data, n) == WF_OK ? 0 : -1;
+}
+
+// Frees rest, which has all but the page.
+static void add(const struct wf_pen *p, struct wf_edition *e, const char *name, json_t *rest)
+{
+    const Wf__Site *site = p->facts->site;
+    json_t *all =
+        json_pack("{s{ss ss ss ss ss}}", "page", "id", id_of(p, site->url), "name",
+                  wf_bulletin_plain(p->arena, wf_site_title(site)), "url", site->url, "time_zone",
+                  "Etc/UTC", "updated_at", wf_pen_stamp(p, wf_site_updated(p->facts)));
+    e->failed |= json_object_update_new(all, rest) != 0 ||
+                 json_dump_callback(all, append, p->out, JSON_COMPACT) != 0;
+    json_decref(all);
+    wf_edition_add(e, wf_arena_printf(p->arena, "/api/v2/%s.json", name),
+                   "application/json; charset=utf-8", p->out);
+}
+
+void wf_statuspage_add(const struct wf_pen *p, struct wf_edition *e)
+{
+    static const char planned[] = "scheduled_maintenances";
+    const Wf__StoryLevel before = WF__STORY_LEVEL__PLANNED, during = WF__STORY_LEVEL__MAINTENANCE,
+                         worst = WF__STORY_LEVEL__MAJOR;
+    enum wf_impact impact = wf_site_impact(p->facts);
+    json_t *groups = components(p), *open = stories(p, groups, false, before, worst);
+    json_t *status = json_pack("{ss ss}", "indicator", impacts[impact].indicator, "description",
+                               impacts[impact].description);
+    add(p, e, "summary",
+        json_pack("{sO sO so sO}", "components", groups, "incidents", open, planned,
+                  stories(p, groups, true, before, during), "status", status));
+    add(p, e, "status", json_pack("{so}", "status", status));
+    add(p, e, "incidents", json_pack("{so}", "incidents", stories(p, groups, false, 0, worst)));
+    add(p, e, "incidents/unresolved", json_pack("{so}", "incidents", open));
+    add(p, e, "scheduled-maintenances",
+        json_pack("{so}", planned, stories(p, groups, true, 0, during)));
+    add(p, e, "scheduled-maintenances/upcoming",
+        json_pack("{so}", planned, stories(p, groups, true, before, before)));
+    add(p, e, "scheduled-maintenances/active",
+        json_pack("{so}", planned, stories(p, groups, true, during, during)));
+    add(p, e, "components", json_pack("{so}", "components", groups));
+}

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page behind a stakeholder's link: one incident's state and sitreps. Pure, any thread.
+#ifndef WF_STANDALONE_UPDATES_PAGE_H
+#define WF_STANDALONE_UPDATES_PAGE_H
+
+#include "domain/pager/incident_updates.h"
+#include "html/standalone/reader_clock.h"
+
+// stale adds a warning that the page may be out of date.
+void wf_updates_page(struct wf_buf *out, const struct wf_incident_updates *u,
+                     const struct wf_reader_clock *clock, wf_unix_ms expires_at, bool stale);
+
+#endif

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "inbound/probe/ruling.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+
+enum {
+    FOLLOW_MS = 4000,                    // regions that were asked have voted, beside two time-outs
+    HEAR_MS = WF_VOTE_SUMMARY_MS + 2000, // a node that has started has heard everybody
+    RESTLESS_MS = 60000,                 // counts that keep changing hold up no verdict for longer
+};
+
+static bool is_down(struct wf_vote_count c, bool all)
+{
+    return c.failing > c.passing && (!all || c.passing == 0);
+}
+
+Wf__ProbeVerdict wf_ruling_of(struct wf_vote_count c, bool all)
+{
+    if (2 * (c.passing + c.failing) <= c.regions)
+        return WF__PROBE_VERDICT__UNKNOWN;
+    if (is_down(c, all))
+        return WF__PROBE_VERDICT__DOWN;
+    return c.failing > 0 ? WF__PROBE_VERDICT__PARTIAL : WF__PROBE_VERDICT__UP;
+}
+
+// True if the awaited votes can still turn the verdict.
+static bool is_open(struct wf_vote_count c, bool all)
+{
+    struct wf_vote_count best = c, worst = c;
+    best.passing += c.awaited;
+    worst.failing += c.awaited;
+    return wf_ruling_of(best, all) != wf_ruling_of(worst, all);
+}
+
+// Each outage begins and ends as a partial one, and each start of a node as an unknown one.
+static int64_t hold_ms(const struct wf_ruling *r)
+{
+    if (r->seen == WF__PROBE_VERDICT__PARTIAL)
+        return 2 * r->timeout_ms + FOLLOW_MS;
+    if (r->seen == WF__PROBE_VERDICT__UNKNOWN)
+        return r->feared ? HEAR_MS : 2 * (r->timeout_ms + HEAR_MS);
+    return 0;
+}
+
+// Flapping begins when the target is back, so that it keeps an alert open and holds none back.
+static void settle(struct wf_ruling *r, int64_t now)
+{
+    int64_t oldest = r->falls[WF_FLAP_FALLS - 1];
+    bool falls = r->settled && r->seen > r->settled && r->seen != WF__PROBE_VERDICT__UNKNOWN;
+    if (falls && !r->fallen) {
+        memmove(r->falls + 1, r->falls, sizeof r->falls - sizeof *r->falls);
+        r->falls[0] = now;
+    } else if (r->seen < r->settled && oldest != 0 && now - oldest < WF_FLAP_WINDOW_MS) {
+        r->flapping = true;
+    }
+    if (r->seen != r->settled)
+        r->fallen = falls;
+    r->settled = r->seen;
+    r->agreed_at = now;
+}
+
+static bool is_damped(const struct wf_ruling *r, int64_t lasted)
+{
+    if (r->seen == WF__PROBE_VERDICT__UP)
+        return true;
+    if (r->seen == WF__PROBE_VERDICT__UNKNOWN || !r->down_is_told)
+        return false;
+    return r->seen == WF__PROBE_VERDICT__PARTIAL || lasted < WF_FLAP_LASTING_MS;
+}
+
+void wf_ruling_step(struct wf_ruling *r, struct wf_vote_count c, int64_t now)
+{
+    Wf__ProbeVerdict seen = wf_ruling_of(c, r->all);
+    if (!r->seen)
+        r->agreed_at = now;
+    if (!r->seen || c.awaited == 0)
+        r->complete_at = now;
+    if (seen != r->seen)
+        r->seen_at = now;
+    r->seen = seen;
+    r->feared = seen == WF__PROBE_VERDICT__UNKNOWN && is_down(c, r->all);
+    r->verdict = WF__PROBE_VERDICT__UNSPECIFIED;
+    if (is_open(c, r->all) && now - r->complete_at < 2 * r->timeout_ms + HEAR_MS)
+        return;
+    int64_t lasted = now - r->seen_at;
+    if (seen != r->settled && lasted < hold_ms(r) && now - r->agreed_at < hold_ms(r) + RESTLESS_MS)
+        return;
+    settle(r, now);
+    r->flapping &= lasted < WF_FLAP_CALM_MS;
+    r->verdict = r->flapping && is_damped(r, lasted) ? WF__PROBE_VERDICT__FLAPPING : seen;
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Slack's modals. inbound/replies/chat_input.h reads their submissions. Users' text is only ever plain_text,
+// which has no markup and no mentions. Pure functions, any thread; the arena must be one that does
+// not fail. The caller frees each result, which is NULL if memory runs out.
+#ifndef WF_REPLIES_SLACK_FORM_H
+#define WF_REPLIES_SLACK_FORM_H
+
+#include <jansson.h>
+
+#include "base/arena.h"
+#include "watchfire/internal/v1/chat.pb-c.h"
+
+// Returns the view of a form. Also NULL if there is no form of that name.
+json_t *wf_slack_form(struct wf_arena *a, const Wf__ChatForm *form);
+// Returns a view that only shows a text.
+json_t *wf_slack_notice(struct wf_arena *a, const char *text);
+// Returns the response to a submission that keeps the form open, with an error below a field.
+json_t *wf_slack_form_error(struct wf_arena *a, const char *form, const char *text);
+
+#endif

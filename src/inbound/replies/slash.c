@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "inbound/replies/slash.h"
+
+#include <openssl/crypto.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/text/utf8.h"
+#include "net/http/url.h"
+
+const char *wf_slash_field(struct wf_arena *a, const char *body, const char *name)
+{
+    char *value = NULL;
+    size_t len = 0;
+    int rc = wf_url_param(body, name, a, &value, &len, NULL);
+    return rc == WF_OK && value && wf_utf8_valid(value, len) ? value : "";
+}
+
+const char *wf_slash_id(struct wf_arena *a, const char *trigger)
+{
+    uint8_t hash[WF_HASH_SIZE];
+    wf_hash_pair(trigger, strlen(trigger), NULL, 0, hash);
+    return wf_hex(hash, 16, wf_arena_alloc(a, WF_HASH_HEX_SIZE));
+}
+
+// Slack writes &, < and > as in HTML.
+static const char *unescaped(struct wf_arena *a, const char *text)
+{
+    static const char *const names[] = {"&amp;", "&lt;", "&gt;"};
+    char *out = wf_arena_text(a, text), *to = out;
+    while (*text) {
+        int i = 0;
+        while (i < 3 && strncmp(text, names[i], strlen(names[i])) != 0)
+            i++;
+        *to++ = i < 3 ? "&<>"[i] : *text;
+        text += i < 3 ? strlen(names[i]) : 1;
+    }
+    *to = '\0';
+    return out;
+}
+
+// Returns the text for "<TARGET|LABEL>", of which markup is the inside. It is at most one byte longer.
+static const char *without_brackets(struct wf_arena *a, char *markup)
+{
+    const char *target = strsep(&markup, "|"), *label = markup ? markup : "";
+    if (*target == '@')
+        return wf_arena_printf(a, "<%s%s%.*s>", target, *label ? "|" : "", (int)strcspn(label, " "),
+                               label);
+    if (*target == '#')
+        return *label ? wf_arena_printf(a, "#%s", label) : target;
+    if (*target == '!')
+        return *label ? label : wf_arena_printf(a, "@%s", target + 1);
+    const char *address = strchr(target, ':');
+    if (!*label || strcmp(label, target) == 0)
+        return target;
+    // Slack has made a link of a host name or an email address.
+    if (address && strcmp(address + strspn(address, ":/"), label) == 0)
+        return label;
+    return wf_arena_printf(a, "%s (%s)", label, target);
+}
+
+const char *wf_slack_text(struct wf_arena *a, const char *text)
+{
+    char *out = wf_arena_calloc(a, strlen(text) + 1, 2), *to = out;
+    while (*text) {
+        size_t n = *text == '<' ? strcspn(text + 1, "<>") : 0;
+        if (n > 0 && text[n + 1] == '>') {
+            to = stpcpy(to, without_brackets(a, wf_arena_copy(a, text + 1, n)));
+            text += n + 2;
+        } else {
+            *to++ = *text++;
+        }
+    }
+    return unescaped(a, out);
+}
+
+int wf_slash_read(Wf__ChatCommand *c, struct wf_arena *a, Wf__Channel chat, const char *body,
+                  struct wf_err *err)
+{
+    bool slack = chat == WF__CHANNEL__SLACK;
+    const char *who = wf_slash_field(a, body, slack ? "user_id" : "user_name");
+    const char *trigger =
+        wf_slash_field(a, body, "trigger_id"); // both chats make one for each command
+    if (!*who || !*trigger)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "this is no slash command");
+    c->id = wf_slash_id(a, trigger);
+    c->member = slack ? who : wf_arena_printf(a, "@%s", who);
+    c->channel_id = wf_slash_field(a, body, "channel_id");
+    c->channel_name = wf_slash_field(a, body, "channel_name");
+    c->text =
+        slack ? wf_slack_text(a, wf_slash_field(a, body, "text")) : wf_slash_field(a, body, "text");
+    return WF_OK;
+}
+
+bool wf_slash_has_token(struct wf_arena *a, const char *body, const char *token)
+{
+    const char *shown = wf_slash_field(a, body, "token");
+    size_t n = strlen(token);
+    return n > 0 && strlen(shown) == n && CRYPTO_memcmp(shown, token, n) == 0;
+}
+
+static int append(const char *bytes, size_t n, void *out)
+{
+    return wf_buf_append(out, bytes, n) == WF_OK ? 0 : -1;
+}
+
+void wf_chat_put_json(struct wf_buf *out, const json_t *value)
+{
+    out->failed |= json_dump_callback(value, append, out, JSON_COMPACT) != 0;
+}
+
+// In a block of code nothing is markup but its end, and in Slack the three signs.
+void wf_slash_answer(struct wf_buf *out, Wf__Channel chat, const char *text, bool pressed,
+                     const json_t *attachments)
+{
+    bool slack = chat == WF__CHANNEL__SLACK;
+    uint32_t c;
+    wf_buf_printf(out, "{\"response_type\":\"ephemeral\",%s\"%s\":\"```\\n",
+                  !slack    ? "\"skip_slack_parsing\":true,"
+                  : pressed ? "\"replace_original\":false,"
+                            : "",
+                  pressed && !slack ? "ephemeral_text" : "text");
+    for (size_t n, left = strlen(text); left > 0; text += n, left -= n) {
+        n = wf_utf8_next(text, left, &c);
+        if (c == '\n')
+            wf_buf_puts(out, "\\n");
+        else if (c == '"' || c == '\\')
+            wf_buf_printf(out, "\\%c", *text);
+        else if (slack && (c == '&' || c == '<' || c == '>'))
+            wf_buf_puts(out, c == '&' ? "&amp;" : c == '<' ? "&lt;" : "&gt;");
+        else if (c == '`' || c == 0xfffd || wf_utf8_is_control(c))
+            wf_buf_putc(out, c == '`' ? '\'' : ' ');
+        else
+            wf_buf_append(out, text, n);
+    }
+    wf_buf_puts(out, "\\n```\"");
+    if (json_array_size(attachments) > 0) {
+        wf_buf_puts(out, ",\"attachments\":");
+        wf_chat_put_json(out, attachments);
+    }
+    wf_buf_putc(out, '}');
+}

@@ -1,0 +1,11 @@
+# llhttp comes as sources in Debian 12 (node-llhttp) and as a library later (libllhttp-dev).
+pkg_check_modules(LLHTTP IMPORTED_TARGET GLOBAL libllhttp)
+if(NOT LLHTTP_FOUND)
+  set(LLHTTP_SOURCES /usr/share/llhttp CACHE PATH "Sources of node-llhttp")
+  set(LLHTTP_INCLUDE /usr/share/include/llhttp CACHE PATH "Headers of node-llhttp")
+  add_library(llhttp STATIC ${LLHTTP_SOURCES}/llhttp.c ${LLHTTP_SOURCES}/api.c ${LLHTTP_SOURCES}/http.c)
+  target_include_directories(llhttp SYSTEM PUBLIC ${LLHTTP_INCLUDE})
+  target_compile_options(llhttp PRIVATE -w)
+  add_library(PkgConfig::LLHTTP ALIAS llhttp)
+endif()
+wf_module(net/http wf_tls PkgConfig::NGHTTP2 PkgConfig::LLHTTP)

@@ -1,0 +1,573 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/core/db/schema.h"
+
+#include <pthread.h>
+#include <string.h>
+
+#include "base/assert.h"
+#include "state/core/db/migration.h"
+
+// Step i brings a file of version i to version i + 1. A step that was released is never edited.
+static wf_migration_step steps[WF_SCHEMA_VERSION] = {
+    {
+        "CREATE TABLE meta(id INTEGER PRIMARY KEY CHECK(id = 1), applied INTEGER NOT NULL,"
+        " term INTEGER NOT NULL, time INTEGER NOT NULL, digest BLOB NOT NULL,"
+        " last_seq INTEGER NOT NULL, head BLOB NOT NULL, incidents INTEGER NOT NULL,"
+        " tokens INTEGER NOT NULL, requests INTEGER NOT NULL, audits INTEGER NOT NULL,"
+        " refusals INTEGER NOT NULL, revoked_at INTEGER NOT NULL, cluster_id BLOB NOT NULL,"
+        " cluster_name TEXT NOT NULL, incarnation INTEGER NOT NULL, configuration INTEGER NOT NULL,"
+        " command_role INTEGER NOT NULL) STRICT",
+        // incident 0: of none. NULL: of the pager, whose many events stay out of the index.
+        "CREATE TABLE events(seq INTEGER PRIMARY KEY, incident INTEGER,"
+        " at INTEGER NOT NULL, kind INTEGER NOT NULL, canonical BLOB NOT NULL,"
+        " hash BLOB NOT NULL) STRICT",
+        "CREATE INDEX events_of ON events(incident, seq) WHERE incident NOT NULL",
+        // The newest correction of each event that has one.
+        "CREATE TABLE corrections(seq INTEGER PRIMARY KEY, corrected_by INTEGER NOT NULL) STRICT",
+        // contested: somebody claims a role of it, or its commander is awaited.
+        "CREATE TABLE incidents(id INTEGER PRIMARY KEY, title TEXT NOT NULL,"
+        " severity INTEGER NOT NULL, state INTEGER NOT NULL, commander TEXT NOT NULL,"
+        " epoch INTEGER NOT NULL, declared_at INTEGER NOT NULL, resolved_at INTEGER,"
+        " contested INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX incidents_contested ON incidents(id) WHERE contested <> 0",
+        "CREATE INDEX incidents_open ON incidents(id) WHERE state <> 4",
+        "CREATE INDEX incidents_resolved ON incidents(resolved_at) WHERE resolved_at IS NOT NULL",
+        // state/core/due.h. turn: its place in the backlog; 0: it is not there.
+        "CREATE TABLE due(kind INTEGER NOT NULL, id TEXT NOT NULL, at INTEGER NOT NULL,"
+        " turn INTEGER NOT NULL DEFAULT 0, PRIMARY KEY(kind, id)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX due_at ON due(turn, at, kind, id)",
+        "CREATE TABLE lapsed(incident INTEGER NOT NULL, role INTEGER NOT NULL,"
+        " ops_group TEXT NOT NULL, recipient TEXT NOT NULL, at INTEGER NOT NULL,"
+        " PRIMARY KEY(incident, role, ops_group, recipient)) STRICT, WITHOUT ROWID",
+        "CREATE TABLE sitreps(incident INTEGER NOT NULL, number INTEGER NOT NULL,"
+        " version INTEGER NOT NULL, seq INTEGER NOT NULL,"
+        " PRIMARY KEY(incident, number, version)) STRICT, WITHOUT ROWID",
+        "CREATE TABLE status_posts(incident INTEGER NOT NULL, number INTEGER NOT NULL,"
+        " seq INTEGER NOT NULL, PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
+        // state/site/stories.h. newest: its last bulletin.
+        "CREATE TABLE stories(id INTEGER PRIMARY KEY, owner TEXT NOT NULL, level INTEGER NOT NULL,"
+        " newest INTEGER NOT NULL) STRICT",
+        "CREATE INDEX stories_of ON stories(owner)", "CREATE INDEX stories_at ON stories(level)",
+        "CREATE TABLE bulletins(id INTEGER PRIMARY KEY, story INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX bulletins_of ON bulletins(story)",
+        // The groups that a story has named, and by which bulletin first. '': that named none.
+        "CREATE TABLE story_groups(story INTEGER NOT NULL, name TEXT NOT NULL COLLATE NOCASE,"
+        " since INTEGER NOT NULL, PRIMARY KEY(story, name)) STRICT, WITHOUT ROWID",
+        // state/site/news.h. sent: the last bulletin that it has had its turn for. page 0: none is under way.
+        "CREATE TABLE subscribers(id INTEGER PRIMARY KEY, address TEXT NOT NULL,"
+        " confirmed INTEGER NOT NULL, channel INTEGER NOT NULL, key TEXT NOT NULL,"
+        " sent INTEGER NOT NULL, page INTEGER NOT NULL, at INTEGER NOT NULL, doc BLOB NOT NULL,"
+        " failing INTEGER NOT NULL, UNIQUE(address, confirmed)) STRICT",
+        "CREATE INDEX subscribers_next ON subscribers(channel, page, failing, sent)",
+        "CREATE INDEX subscribers_since ON subscribers(confirmed, at, channel)",
+        "CREATE TABLE links(incident INTEGER NOT NULL, url TEXT NOT NULL, title TEXT NOT NULL,"
+        " added_by TEXT NOT NULL, seq INTEGER NOT NULL,"
+        " PRIMARY KEY(incident, url)) STRICT, WITHOUT ROWID",
+        "CREATE TABLE vendor_tickets(incident INTEGER NOT NULL, vendor TEXT NOT NULL,"
+        " ticket TEXT NOT NULL, state TEXT NOT NULL, url TEXT NOT NULL, opened_by TEXT NOT NULL,"
+        " at INTEGER NOT NULL, PRIMARY KEY(incident, vendor, ticket)) STRICT, WITHOUT ROWID",
+        "CREATE TABLE tasks(incident INTEGER NOT NULL, number INTEGER NOT NULL,"
+        " title TEXT NOT NULL, owner TEXT NOT NULL, closed INTEGER NOT NULL, at INTEGER NOT NULL,"
+        " added_by TEXT NOT NULL, PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX tasks_open ON tasks(incident, number) WHERE closed = 0",
+        "CREATE TABLE postmortems(incident INTEGER PRIMARY KEY, state INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX postmortems_owed ON postmortems(incident) WHERE state = 1",
+        // id: the incident's number times 1000, and the action's. state 0: open and overdue.
+        "CREATE TABLE actions(id INTEGER PRIMARY KEY, state INTEGER NOT NULL, owner TEXT NOT NULL,"
+        " due_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX actions_due ON actions(due_at)",
+        "CREATE INDEX actions_overdue ON actions(id) WHERE state = 0",
+        // director '': it has ended.
+        "CREATE TABLE drills(incident INTEGER PRIMARY KEY, director TEXT NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX drills_by ON drills(director)",
+        "CREATE TABLE cues(incident INTEGER NOT NULL, number INTEGER NOT NULL, doc BLOB NOT NULL,"
+        " PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
+        // defaults: a User that has only default_rules, shift_reminders and no_low_urgency_fallback.
+        "CREATE TABLE users(name TEXT NOT NULL PRIMARY KEY, kind INTEGER NOT NULL,"
+        " role INTEGER NOT NULL, display_name TEXT NOT NULL, revision INTEGER NOT NULL,"
+        " updated_at INTEGER NOT NULL, written INTEGER NOT NULL, written_at INTEGER NOT NULL,"
+        " time_zone TEXT NOT NULL, no_reports INTEGER NOT NULL, defaults BLOB NOT NULL)"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX users_shown ON users(display_name COLLATE NOCASE)",
+        // What people configure. kind: the number of its field in ConfigChanged.
+        "CREATE TABLE things(kind INTEGER NOT NULL, name TEXT NOT NULL, revision INTEGER NOT NULL,"
+        " updated_at INTEGER NOT NULL, made_by TEXT NOT NULL, doc BLOB NOT NULL,"
+        " PRIMARY KEY(kind, name)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX things_of ON things(kind, made_by)",
+        // made: the probe's first revision. doc: its ProbeCondition.
+        "CREATE TABLE probes(name TEXT NOT NULL PRIMARY KEY, made INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT, WITHOUT ROWID",
+        // Parts of change sets. staged: the changes up to the end of this part.
+        "CREATE TABLE staged(id INTEGER PRIMARY KEY, owner TEXT NOT NULL, name TEXT NOT NULL,"
+        " staged INTEGER NOT NULL, doc BLOB NOT NULL, UNIQUE(owner, name, staged)) STRICT",
+        // Users and things that things name.
+        "CREATE TABLE named(user TEXT NOT NULL, kind INTEGER NOT NULL, thing TEXT NOT NULL,"
+        " PRIMARY KEY(user, kind, thing)) STRICT, WITHOUT ROWID",
+        // What the rules of on-call schedules come to, as a packed SchedulePlan. wanted: its time has
+        // come to be longer.
+        "CREATE TABLE plans(schedule TEXT NOT NULL PRIMARY KEY, ends_at INTEGER NOT NULL,"
+        " wanted INTEGER NOT NULL, doc BLOB NOT NULL) STRICT, WITHOUT ROWID",
+        "CREATE INDEX plans_wanted ON plans(schedule) WHERE wanted <> 0",
+        // Who is on call, rules and overrides together: as many shifts as fit, from starts_at on.
+        "CREATE TABLE shifts(schedule TEXT NOT NULL, starts_at INTEGER NOT NULL, doc BLOB NOT NULL,"
+        " PRIMARY KEY(schedule, starts_at)) STRICT, WITHOUT ROWID",
+        // id: the event that made it.
+        "CREATE TABLE overrides(id INTEGER PRIMARY KEY, schedule TEXT NOT NULL,"
+        " user TEXT NOT NULL, ends_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX overrides_of ON overrides(schedule, ends_at)",
+        "CREATE INDEX overrides_by ON overrides(user)",
+        // channel 0: disabled.
+        "CREATE TABLE providers(name TEXT NOT NULL PRIMARY KEY, channel INTEGER NOT NULL,"
+        " sealed BLOB NOT NULL) STRICT, WITHOUT ROWID",
+        // written: bytes on the day of used_at.
+        "CREATE TABLE routing_keys(id INTEGER PRIMARY KEY, secret_hash BLOB NOT NULL UNIQUE,"
+        " service TEXT NOT NULL, used_at INTEGER NOT NULL, written INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX routing_keys_of ON routing_keys(service)",
+        // code 0: verified. misses: wrong codes, and later SMS that changed nothing.
+        "CREATE TABLE contacts(id INTEGER PRIMARY KEY, user TEXT NOT NULL,"
+        " channel INTEGER NOT NULL, address TEXT NOT NULL, code INTEGER NOT NULL,"
+        " misses INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX contacts_of ON contacts(user)",
+        "CREATE INDEX contacts_at ON contacts(address)",
+        "CREATE TABLE devices(contact INTEGER PRIMARY KEY, doc BLOB NOT NULL) STRICT",
+        // See struct wf_alert.
+        "CREATE TABLE alerts(id INTEGER PRIMARY KEY, owner TEXT NOT NULL,"
+        " print INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX alerts_of ON alerts(id >> 12, owner)", // see WF_IN_ERAS
+        // ahead: by so much the times in the alert's document are, since time was set back.
+        "CREATE TABLE open_alerts(id INTEGER PRIMARY KEY, owner TEXT NOT NULL,"
+        " key TEXT NOT NULL, ahead INTEGER NOT NULL) STRICT",
+        "CREATE INDEX open_alerts_of ON open_alerts(owner, key)",
+        // state/paging/rules/clocks.h
+        "CREATE TABLE clocks(name TEXT NOT NULL PRIMARY KEY, version TEXT NOT NULL,"
+        " starts_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT, WITHOUT ROWID",
+        // Silences and routes in the order in which they are tried. service '': all.
+        "CREATE TABLE silences(service TEXT NOT NULL, name TEXT NOT NULL,"
+        " ends_at INTEGER NOT NULL, PRIMARY KEY(service, name)) STRICT, WITHOUT ROWID",
+        "CREATE TABLE routes(service TEXT NOT NULL, position INTEGER NOT NULL,"
+        " name TEXT NOT NULL, PRIMARY KEY(service, position, name)) STRICT, WITHOUT ROWID",
+        // Open alerts that a route took away from that service.
+        "CREATE TABLE routed(service TEXT NOT NULL, key TEXT NOT NULL, alert INTEGER NOT NULL,"
+        " PRIMARY KEY(service, key)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX routed_alert ON routed(alert)",
+        // state/paging/rules/leaders.h
+        "CREATE TABLE leaders(alert INTEGER PRIMARY KEY, service TEXT NOT NULL,"
+        " urgency INTEGER NOT NULL, likeness BLOB NOT NULL, at INTEGER NOT NULL) STRICT",
+        "CREATE INDEX leaders_of ON leaders(service, urgency, likeness, at)",
+        "CREATE TABLE followers(alert INTEGER PRIMARY KEY, leader INTEGER NOT NULL) STRICT",
+        "CREATE INDEX followers_of ON followers(leader)",
+        // Whom open alerts have come to.
+        "CREATE TABLE paged(alert INTEGER NOT NULL, user TEXT NOT NULL,"
+        " PRIMARY KEY(alert, user)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX paged_user ON paged(alert >> 12, user)",
+        // state/paging/delivery/waiting.h. since: when a rule wanted it. may_pass: the next contact has not had it.
+        // The key's columns come first: else the check of SQLite 3.40 finds NULLs that are not there.
+        "CREATE TABLE waiting(contact INTEGER NOT NULL, kind INTEGER NOT NULL,"
+        " may_pass INTEGER NOT NULL, owner TEXT NOT NULL, alert INTEGER NOT NULL,"
+        " rank INTEGER NOT NULL, since INTEGER NOT NULL, meant_at INTEGER NOT NULL,"
+        " text TEXT NOT NULL, PRIMARY KEY(contact, kind, may_pass, owner, alert)) STRICT,"
+        " WITHOUT ROWID",
+        "CREATE UNIQUE INDEX waiting_alert ON waiting(alert, contact, kind)",
+        // The alerts of each page. live: the person is still to be paged for it.
+        "CREATE TABLE told(alert INTEGER NOT NULL, page INTEGER NOT NULL,"
+        " contact INTEGER NOT NULL, at INTEGER NOT NULL, live INTEGER NOT NULL,"
+        " owner TEXT NOT NULL, rank INTEGER NOT NULL, since INTEGER NOT NULL,"
+        " PRIMARY KEY(alert, page)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX told_page ON told(page)", "CREATE INDEX told_live ON told(page) WHERE live",
+        // An alert that stays open for weeks has thousands of pages, and each answer asks these.
+        "CREATE INDEX told_alive ON told(alert, page) WHERE live",
+        "CREATE INDEX told_to ON told(alert, contact, at)",
+        "CREATE TABLE pages(id INTEGER PRIMARY KEY, contact INTEGER NOT NULL,"
+        " kind INTEGER NOT NULL, subject TEXT NOT NULL, made_at INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX pages_to ON pages(contact, kind)",
+        "CREATE INDEX pages_about ON pages(subject, contact)",
+        "CREATE INDEX pages_since ON pages(subject, made_at)",
+        // Pages that are not over. awaits: enum wf_awaits.
+        "CREATE TABLE outbox(page INTEGER PRIMARY KEY, contact INTEGER NOT NULL,"
+        " node TEXT NOT NULL, attempt INTEGER NOT NULL, awaits INTEGER NOT NULL) STRICT",
+        // alert 0: the page has several.
+        "CREATE TABLE reply_codes(contact INTEGER NOT NULL, code INTEGER NOT NULL,"
+        " alert INTEGER NOT NULL, page INTEGER NOT NULL, PRIMARY KEY(contact, code)) STRICT,"
+        " WITHOUT ROWID",
+        // state/paging/delivery/chat.c. n: how many messages a row stands for.
+        "CREATE TABLE chat_queue(id INTEGER PRIMARY KEY, room TEXT NOT NULL, kind INTEGER NOT NULL,"
+        " alert INTEGER NOT NULL, n INTEGER NOT NULL, text TEXT NOT NULL) STRICT",
+        "CREATE INDEX chat_queue_of ON chat_queue(room, kind, alert)",
+        "CREATE INDEX chat_queue_order ON chat_queue(room)",
+        // An alert's message in a chat channel. shows: changes whenever the message has to.
+        "CREATE TABLE chat_cards(alert INTEGER NOT NULL, room TEXT NOT NULL, shows TEXT NOT NULL,"
+        " provider TEXT NOT NULL, message TEXT NOT NULL,"
+        " PRIMARY KEY(alert, room)) STRICT, WITHOUT ROWID",
+        // Who was on call when a schedule was last looked at (state/paging/delivery/notices.h).
+        "CREATE TABLE noticed(schedule TEXT NOT NULL PRIMARY KEY, doc BLOB NOT NULL) STRICT,"
+        " WITHOUT ROWID",
+        // state/paging/delivery/condition.h
+        "CREATE TABLE conditions(provider TEXT NOT NULL PRIMARY KEY, failing INTEGER NOT NULL,"
+        " succeeded_at INTEGER NOT NULL, failed_at INTEGER NOT NULL, failure TEXT NOT NULL)"
+        " STRICT, WITHOUT ROWID",
+        "CREATE TABLE soundings(provider TEXT NOT NULL, node TEXT NOT NULL, state INTEGER NOT NULL,"
+        " failure TEXT NOT NULL, ms INTEGER NOT NULL, at INTEGER NOT NULL,"
+        " PRIMARY KEY(provider, node)) STRICT, WITHOUT ROWID",
+        "CREATE TABLE calendars(id INTEGER PRIMARY KEY, secret_hash BLOB NOT NULL UNIQUE,"
+        " owner TEXT NOT NULL, schedule TEXT NOT NULL, token INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX calendars_of ON calendars(owner)",
+        // SMS and presses of buttons that came in, by their providers' ids.
+        "CREATE TABLE replies(contact INTEGER NOT NULL, id TEXT NOT NULL, at INTEGER NOT NULL,"
+        " PRIMARY KEY(contact, id)) STRICT, WITHOUT ROWID",
+        // state/paging/spool/spooled.h: items that were merged, and what provisional numbers stand for.
+        "CREATE TABLE spooled(id INTEGER PRIMARY KEY, at INTEGER NOT NULL, alert INTEGER NOT NULL,"
+        " page INTEGER NOT NULL) STRICT",
+        "CREATE INDEX spooled_at ON spooled(at)",
+        // state/paging/spool/covers.h
+        "CREATE TABLE covers(alert INTEGER NOT NULL, contact INTEGER NOT NULL, at INTEGER NOT NULL,"
+        " PRIMARY KEY(alert, contact)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX covers_at ON covers(at)",
+        // state/paging/ingest/episodes.h: the times of the last two resolves, by a hash of the key.
+        "CREATE TABLE resolves(bucket INTEGER PRIMARY KEY, latest INTEGER NOT NULL,"
+        " previous INTEGER NOT NULL) STRICT",
+        // state/paging/alerts/ledger.h
+        "CREATE TABLE ledger(subject INTEGER NOT NULL, seq INTEGER NOT NULL,"
+        " PRIMARY KEY(subject, seq)) STRICT, WITHOUT ROWID",
+        // state/core/db/rows.h
+        "CREATE TABLE marks(kind INTEGER NOT NULL, name TEXT NOT NULL, part TEXT NOT NULL,"
+        " n INTEGER NOT NULL, PRIMARY KEY(kind, name, part)) STRICT, WITHOUT ROWID",
+        "CREATE TABLE tokens(id INTEGER PRIMARY KEY, secret_hash BLOB NOT NULL UNIQUE,"
+        " name TEXT NOT NULL, owner TEXT NOT NULL, role INTEGER NOT NULL, scopes TEXT NOT NULL,"
+        " created_at INTEGER NOT NULL, created_by TEXT NOT NULL, expires_at INTEGER NOT NULL,"
+        // revoked 2: it is an orphan (state/auth/grants.h).
+        " last_used_at INTEGER NOT NULL, revoked INTEGER NOT NULL,"
+        // Of sessions: see struct wf_new_token.
+        " method INTEGER NOT NULL, opened_ends INTEGER NOT NULL) STRICT",
+        "CREATE TABLE oidc(id INTEGER PRIMARY KEY CHECK(id = 1), doc BLOB NOT NULL,"
+        " sealed BLOB NOT NULL) STRICT",
+        "CREATE INDEX tokens_of ON tokens(owner, id)",
+        "CREATE INDEX tokens_end ON tokens(expires_at)",
+        "CREATE TABLE token_makers(id INTEGER PRIMARY KEY, maker INTEGER NOT NULL) STRICT",
+        // state/auth/grants.h. It rests on parent, or if that is '' on maker's certificate with that serial,
+        // and on maker's role. cut: that was revoked. orphan: it is cut, or one that it rests on is.
+        "CREATE TABLE grants(n INTEGER PRIMARY KEY, id TEXT NOT NULL UNIQUE, kind INTEGER NOT NULL,"
+        " what TEXT NOT NULL, owner TEXT NOT NULL, maker TEXT NOT NULL, role INTEGER NOT NULL,"
+        " parent TEXT NOT NULL, serial TEXT NOT NULL, cut INTEGER NOT NULL,"
+        " orphan INTEGER NOT NULL, gone INTEGER NOT NULL, void_until INTEGER NOT NULL) STRICT",
+        "CREATE INDEX grants_on ON grants(parent)", "CREATE INDEX grants_by ON grants(maker)",
+        "CREATE INDEX grants_of ON grants(owner)",
+        "CREATE INDEX grants_orphaned ON grants(orphan) WHERE orphan <> 0",
+        // state/paging/alerts/quiet.h. person: who has answered a call; else the deed. rests_on: n of a grant.
+        "CREATE TABLE quiet(alert INTEGER NOT NULL, person TEXT NOT NULL, rests_on INTEGER NOT "
+        "NULL,"
+        " PRIMARY KEY(alert, person)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX quiet_on ON quiet(rests_on)",
+        // serial '': all of that name issued until at.
+        "CREATE TABLE revoked(id INTEGER PRIMARY KEY, serial TEXT NOT NULL, kind INTEGER NOT NULL,"
+        " name TEXT NOT NULL, reason TEXT NOT NULL, at INTEGER NOT NULL, revoked_by TEXT NOT NULL,"
+        " expires_at INTEGER NOT NULL, UNIQUE(serial, kind, name)) STRICT",
+        // role 0: removed; the name stays used.
+        "CREATE TABLE members(name TEXT NOT NULL PRIMARY KEY, role INTEGER NOT NULL,"
+        " region TEXT NOT NULL, address TEXT NOT NULL) STRICT, WITHOUT ROWID",
+        "CREATE TABLE stand_ins(node TEXT NOT NULL PRIMARY KEY, voter TEXT NOT NULL UNIQUE)"
+        " STRICT, WITHOUT ROWID",
+        // What proves to nodes that were left behind that quorum was recovered without them.
+        "CREATE TABLE recoveries(incarnation INTEGER PRIMARY KEY, signed_hello BLOB NOT NULL) "
+        "STRICT",
+        // Members until quorum was recovered without them.
+        "CREATE TABLE left_behind(name TEXT NOT NULL PRIMARY KEY) STRICT, WITHOUT ROWID",
+        // Who asked for a change of that member; the highest id is the newest.
+        "CREATE TABLE member_plans(id INTEGER PRIMARY KEY, node TEXT NOT NULL,"
+        " actor TEXT NOT NULL, kind INTEGER NOT NULL, role INTEGER NOT NULL,"
+        " token TEXT NOT NULL, UNIQUE(node, actor)) STRICT",
+        "CREATE TABLE audit(id INTEGER PRIMARY KEY, at INTEGER NOT NULL, actor TEXT NOT NULL,"
+        " kind INTEGER NOT NULL, role INTEGER NOT NULL, method TEXT NOT NULL,"
+        " target TEXT NOT NULL, code INTEGER NOT NULL, message TEXT NOT NULL, node TEXT NOT NULL,"
+        " count INTEGER NOT NULL, seq INTEGER NOT NULL, via INTEGER NOT NULL) STRICT",
+        "CREATE INDEX audit_refusals ON audit(id) WHERE code <> 0",
+        "CREATE INDEX audit_refusals_of ON audit(actor, id) WHERE code <> 0",
+        "CREATE INDEX audit_of ON audit(actor, id)",
+        "CREATE TABLE request_callers(id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE,"
+        " bytes INTEGER NOT NULL) STRICT",
+        "CREATE TABLE requests(caller INTEGER NOT NULL, n INTEGER NOT NULL,"
+        " request_id BLOB NOT NULL, fingerprint BLOB NOT NULL, at INTEGER NOT NULL,"
+        " bytes INTEGER NOT NULL, shown INTEGER NOT NULL, result BLOB NOT NULL,"
+        " PRIMARY KEY(caller, n)) STRICT, WITHOUT ROWID",
+        "CREATE UNIQUE INDEX requests_of ON requests(caller, request_id)",
+        "INSERT INTO meta VALUES(1, 0, 0, 0, zeroblob(32), 0, zeroblob(32), 0, 0, 0, 0, 0, 0, x'',"
+        " '', 0, 0, 2)", // command_role: RESPONDER
+    },
+    {
+        // What was made with a token is looked for when that is revoked.
+        "CREATE INDEX token_makers_of ON token_makers(maker)",
+    },
+    {
+        // state/paging/triage/alert_notes.h
+        "CREATE TABLE alert_notes(seq INTEGER PRIMARY KEY, alert INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX alert_notes_of ON alert_notes(alert)",
+        // state/core/events/event_archive.h
+        "CREATE TABLE event_archive(id INTEGER PRIMARY KEY, version INTEGER NOT NULL UNIQUE,"
+        " data BLOB NOT NULL) STRICT",
+        "CREATE TABLE event_archive_totals(id INTEGER PRIMARY KEY CHECK(id = 1),"
+        " events INTEGER NOT NULL, original_bytes INTEGER NOT NULL, bytes INTEGER NOT NULL) STRICT",
+        // state/redaction/job.c. sweep: empty once the job has finished.
+        "CREATE TABLE redaction_jobs(id INTEGER PRIMARY KEY, doc BLOB NOT NULL,"
+        " sweep BLOB NOT NULL) STRICT",
+        "CREATE INDEX audit_removals ON audit(target)"
+        " WHERE method = '/watchfire.v1.AccessService/RevokeRole'",
+        // state/auth/identifiers.h
+        "CREATE TABLE identifiers(user TEXT NOT NULL, fingerprint INTEGER NOT NULL,"
+        " is_name INTEGER NOT NULL, PRIMARY KEY(user, fingerprint)) STRICT, WITHOUT ROWID",
+        // state/auth/login_email.h. id: the event that set it.
+        "CREATE TABLE login_emails(id INTEGER PRIMARY KEY, user TEXT NOT NULL UNIQUE,"
+        " email TEXT NOT NULL COLLATE NOCASE UNIQUE) STRICT",
+        // Providers that may have carried a login link.
+        "CREATE TABLE login_providers(name TEXT NOT NULL PRIMARY KEY) STRICT, WITHOUT ROWID",
+        // Single sign-on does not create these users again.
+        "CREATE TABLE removed_users(name TEXT NOT NULL PRIMARY KEY) STRICT, WITHOUT ROWID",
+        // state/auth/session_terms.h
+        "CREATE TABLE session_terms(id INTEGER PRIMARY KEY, until INTEGER NOT NULL,"
+        " personal INTEGER NOT NULL) STRICT",
+        // doc: a ProposeContactsResponse.
+        "CREATE TABLE proposed_contacts(user TEXT NOT NULL PRIMARY KEY, doc BLOB NOT NULL) STRICT,"
+        " WITHOUT ROWID",
+        // state/probes/probe_credentials.c
+        "CREATE TABLE probe_credentials(name TEXT NOT NULL PRIMARY KEY, doc BLOB NOT NULL) STRICT",
+        // state/paging/spool/early_answers.h
+        "CREATE TABLE early_answers(id INTEGER PRIMARY KEY, subject BLOB NOT NULL UNIQUE,"
+        " at INTEGER NOT NULL, source TEXT NOT NULL, alert INTEGER NOT NULL) STRICT",
+        // state/outbound/fan_out.h. kind, name: the last subscription that was matched against the event.
+        "CREATE TABLE outbound_events(seq INTEGER PRIMARY KEY, kind INTEGER NOT NULL,"
+        " name TEXT NOT NULL) STRICT",
+        "CREATE TABLE outbound_incidents(incident INTEGER NOT NULL, kind INTEGER NOT NULL,"
+        " name TEXT NOT NULL, severity INTEGER NOT NULL, PRIMARY KEY(kind, name, incident))"
+        " STRICT, WITHOUT ROWID",
+        // state/outbound/queue.h
+        "CREATE TABLE outbound(id INTEGER PRIMARY KEY, kind INTEGER NOT NULL, name TEXT NOT NULL,"
+        " lane TEXT NOT NULL, address TEXT NOT NULL, seq INTEGER NOT NULL, at INTEGER NOT NULL,"
+        " attempts INTEGER NOT NULL, next_at INTEGER NOT NULL) STRICT",
+        "CREATE INDEX outbound_of ON outbound(kind, name, address, seq)",
+        "CREATE INDEX outbound_to ON outbound(seq, address, lane)",
+        "CREATE INDEX outbound_next ON outbound(lane, next_at) WHERE next_at > 0",
+        "CREATE TABLE outbound_status(kind INTEGER NOT NULL, name TEXT NOT NULL, doc BLOB NOT NULL,"
+        " PRIMARY KEY(kind, name)) STRICT, WITHOUT ROWID",
+        // state/outbound/webhook.h
+        "CREATE TABLE webhook_secrets(webhook TEXT NOT NULL, slot TEXT NOT NULL COLLATE NOCASE,"
+        " sealed BLOB NOT NULL, PRIMARY KEY(webhook, slot)) STRICT, WITHOUT ROWID",
+    },
+    // Schema 4, not released yet.
+    {
+        // state/paging/ingest/deleted_keys.h. id: the order of deletion. number: the key's.
+        "CREATE TABLE deleted_keys(id INTEGER PRIMARY KEY, number INTEGER NOT NULL UNIQUE,"
+        " secret_hash BLOB NOT NULL UNIQUE, urgent INTEGER NOT NULL, alerted_at INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        // state/paging/triage/service_changes.h. seq: its event's. service: the name at that time.
+        "CREATE TABLE service_changes(seq INTEGER PRIMARY KEY, service TEXT NOT NULL,"
+        " at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX service_changes_of ON service_changes(service, at)",
+        "CREATE INDEX service_changes_at ON service_changes(at)",
+        // state/members/settings.h. One row. sealed: the S3 secret.
+        "CREATE TABLE settings_secrets(id INTEGER PRIMARY KEY, heartbeat_url TEXT NOT NULL,"
+        " sealed BLOB NOT NULL) STRICT",
+        // state/auth/grants.h. name: an earlier maker of the grant, who had a successor.
+        "CREATE TABLE former_makers(name TEXT NOT NULL, id TEXT NOT NULL, PRIMARY KEY(name, id))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX former_makers_of ON former_makers(id)",
+        "ALTER TABLE removed_users ADD display_name TEXT NOT NULL DEFAULT ''",
+        // state/auth/groups.h. Each user also has a row with the name ''.
+        "CREATE TABLE user_groups(user TEXT NOT NULL, name TEXT NOT NULL, PRIMARY KEY(user, name))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX user_groups_named ON user_groups(name)",
+        "CREATE TABLE group_teams(team TEXT NOT NULL, name TEXT NOT NULL, PRIMARY KEY(team, name))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX group_teams_named ON group_teams(name)",
+        // state/oncall/past.h. kind: as in things.
+        "CREATE TABLE past_shifts(ends_at INTEGER NOT NULL, schedule TEXT NOT NULL,"
+        " starts_at INTEGER NOT NULL, doc BLOB NOT NULL, PRIMARY KEY(ends_at, schedule, starts_at))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE TABLE past_settings(kind INTEGER NOT NULL, name TEXT NOT NULL,"
+        " until INTEGER NOT NULL, time_zone TEXT NOT NULL, team TEXT NOT NULL,"
+        " display_name TEXT NOT NULL, PRIMARY KEY(kind, name, until)) STRICT, WITHOUT ROWID",
+        // state/paging/delivery/notified.h. alert: the page's worst.
+        "CREATE TABLE urgent_pages(at INTEGER NOT NULL, user TEXT NOT NULL, alert INTEGER NOT NULL,"
+        " alerts INTEGER NOT NULL, channel INTEGER NOT NULL, PRIMARY KEY(at, user))"
+        " STRICT, WITHOUT ROWID",
+        // enum wf_reach in state/auth/identifiers.h
+        "ALTER TABLE identifiers ADD reach INTEGER NOT NULL DEFAULT 2",
+        // state/oncall/time_off.h. id: the event that created it.
+        "CREATE TABLE time_off(id INTEGER PRIMARY KEY, user TEXT NOT NULL,"
+        " starts_at INTEGER NOT NULL, ends_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX time_off_of ON time_off(user, ends_at)",
+        "CREATE INDEX time_off_ends ON time_off(ends_at)",
+        // state/paging/delivery/handoff_notes.h. during: a moment of the author's shift.
+        "CREATE TABLE handoff_notes(schedule TEXT NOT NULL, author TEXT NOT NULL,"
+        " during INTEGER NOT NULL, written_at INTEGER NOT NULL, sent INTEGER NOT NULL,"
+        " text TEXT NOT NULL, PRIMARY KEY(schedule, author)) STRICT, WITHOUT ROWID",
+        // state/members/ca.h
+        "CREATE TABLE cluster_cas(id INTEGER PRIMARY KEY, retired INTEGER NOT NULL,"
+        " certificate TEXT NOT NULL, fingerprint TEXT NOT NULL, expires_at INTEGER NOT NULL,"
+        " sealed_key BLOB, cross_certificate TEXT NOT NULL, chains INTEGER NOT NULL) STRICT",
+        "CREATE TABLE member_certificates(node TEXT NOT NULL PRIMARY KEY, serial TEXT NOT NULL,"
+        " pending_days INTEGER NOT NULL, doc BLOB) STRICT, WITHOUT ROWID",
+        // state/paging/delivery/incident_channel.h
+        "CREATE TABLE chat_incidents(incident INTEGER PRIMARY KEY, channel TEXT NOT NULL,"
+        " provider TEXT NOT NULL, brief TEXT NOT NULL) STRICT",
+        "CREATE INDEX chat_incidents_at ON chat_incidents(channel)",
+        // state/customers/affected.h
+        "CREATE TABLE affected_customers(incident INTEGER NOT NULL, customer TEXT NOT NULL,"
+        " outreach INTEGER NOT NULL, doc BLOB NOT NULL, PRIMARY KEY(incident, customer))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX affected_customers_waiting ON affected_customers(incident, outreach)",
+        // state/primary/pager.h
+        "CREATE TABLE primary_secrets(pager TEXT NOT NULL, slot TEXT NOT NULL,"
+        " sealed BLOB NOT NULL, PRIMARY KEY(pager, slot)) STRICT, WITHOUT ROWID",
+        // state/primary/link.h
+        "CREATE TABLE primary_links(alert INTEGER PRIMARY KEY, pager TEXT NOT NULL,"
+        " by_key INTEGER NOT NULL, by_title INTEGER NOT NULL, flags INTEGER NOT NULL,"
+        " opened_at INTEGER NOT NULL, waits_from INTEGER NOT NULL, sent_at INTEGER NOT NULL,"
+        " severity INTEGER NOT NULL, closed_at INTEGER NOT NULL, reason INTEGER NOT NULL,"
+        " taken_at INTEGER NOT NULL) STRICT",
+        "CREATE INDEX primary_links_key ON primary_links(by_key, closed_at)",
+        "CREATE INDEX primary_links_title ON primary_links(by_title, closed_at)",
+        "CREATE INDEX primary_takeovers ON primary_links(alert, pager) WHERE reason <> 0",
+        // state/primary/webhooks.h
+        "CREATE TABLE primary_events(ref INTEGER PRIMARY KEY, created_at INTEGER NOT NULL,"
+        " at INTEGER NOT NULL, action INTEGER NOT NULL, seen_at INTEGER NOT NULL) STRICT",
+        "CREATE INDEX primary_events_seen ON primary_events(seen_at)",
+        // state/customers/tickets.h
+        "CREATE TABLE support_tickets(id INTEGER PRIMARY KEY, ticket TEXT NOT NULL UNIQUE,"
+        " incident INTEGER NOT NULL, answered INTEGER NOT NULL, at INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX support_tickets_of ON support_tickets(incident, id, answered, at)",
+        // state/paging/hotlines/calls.h
+        "CREATE TABLE hotline_calls(id INTEGER PRIMARY KEY, call TEXT NOT NULL UNIQUE,"
+        " hotline TEXT NOT NULL, alias INTEGER NOT NULL, waiting INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX hotline_calls_of ON hotline_calls(hotline)",
+        "CREATE INDEX hotline_calls_alias ON hotline_calls(alias)",
+        "CREATE INDEX hotline_calls_waiting ON hotline_calls(hotline) WHERE waiting",
+        // state/paging/ingest/mailbox.h
+        "CREATE TABLE mailboxes(name TEXT PRIMARY KEY, generation INTEGER NOT NULL,"
+        " sealed BLOB NOT NULL, health BLOB NOT NULL, position BLOB NOT NULL)"
+        " STRICT, WITHOUT ROWID",
+        // state/paging/delivery/overrun.h
+        "ALTER TABLE waiting ADD ends_at INTEGER NOT NULL DEFAULT 1",
+        "CREATE INDEX waiting_ends ON waiting(contact, ends_at) WHERE kind = 1 AND ends_at <> 0",
+        // state/paging/delivery/notified.h
+        "ALTER TABLE paged ADD step INTEGER",
+        "ALTER TABLE paged ADD due_at INTEGER",
+        "ALTER TABLE paged ADD notified_at INTEGER",
+        "ALTER TABLE told ADD step INTEGER",
+        "ALTER TABLE told ADD due_at INTEGER",
+    },
+    {
+        // Schema 5
+        // state/outbound/rounds.h. not_before: the end of the receiver's Retry-After.
+        "ALTER TABLE outbound ADD may_repeat INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE outbound ADD not_before INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE outbound ADD alerted INTEGER NOT NULL DEFAULT 0",
+        "CREATE INDEX outbound_order ON outbound(address, lane, seq)",
+        // state/site/news.h. rounds and may_repeat are about the bulletin `retried`.
+        "ALTER TABLE subscribers ADD retried INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE subscribers ADD rounds INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE subscribers ADD may_repeat INTEGER NOT NULL DEFAULT 0",
+        // state/primary/matching.h
+        "ALTER TABLE primary_links ADD incident INTEGER NOT NULL DEFAULT 0",
+        "CREATE INDEX primary_links_incident ON primary_links(incident) WHERE incident <> 0",
+        "ALTER TABLE primary_events ADD title INTEGER NOT NULL DEFAULT 0",
+        "CREATE INDEX primary_events_unbound ON primary_events(title, created_at) WHERE title <> 0",
+        // state/auth/revoked.h. 0 for earlier removals.
+        "ALTER TABLE removed_users ADD removed_at INTEGER NOT NULL DEFAULT 0",
+    },
+    {
+        // Schema 6
+        NULL,
+    },
+};
+
+int wf_schema_version(struct wf_db *db)
+{
+    return (int)wf_db_int(db, 0, "PRAGMA user_version", "");
+}
+
+void wf_schema_raise(struct wf_db *db, int version)
+{
+    char pragma[64];
+    int from = wf_schema_version(db);
+
+    WF_ASSERT(version <= WF_SCHEMA_VERSION && (from < version || db->broken));
+    wf_migration_run(db, steps, from, version);
+    sqlite3_snprintf(sizeof pragma, pragma, "PRAGMA user_version = %d", version);
+    wf_db_exec(db, pragma);
+}
+
+// Release ed3c0644 used the same version numbers for other tables. Such a state is not damaged, and stays.
+static int need_our_tables(struct wf_db *db, struct wf_err *err)
+{
+    int rc = wf_schema_check(db, err);
+
+    if (rc == WF_OK || db->broken)
+        return rc;
+    return wf_fail_reason(
+        err, WF_FAILED_PRECONDITION, WF_WHY_OTHER_TABLES,
+        "another release wrote this data. If it is from before 0.1.0, run "
+        "`watchfired convert --from DATA_DIR --to FILE` (docs/operate/converting.md)");
+}
+
+int wf_schema_prepare(struct wf_db *db, struct wf_err *err)
+{
+    int version = wf_schema_version(db);
+
+    if (db->broken)
+        return wf_db_fault(db, err);
+    if (version < 0 || version > WF_SCHEMA_VERSION)
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_SCHEMA_NEWER,
+                              "the state has schema version %d, but this version supports only %d: "
+                              "install a newer watchfired",
+                              version, WF_SCHEMA_VERSION);
+    if (version > 0)
+        return need_our_tables(db, err);
+    wf_db_exec(db, "BEGIN IMMEDIATE");
+    wf_schema_raise(db, 1);
+    wf_db_exec(db, "COMMIT");
+    return wf_db_fault(db, err);
+}
+
+// Building the reference database takes milliseconds, so each version's result is kept. Failures are
+// kept in db.
+static void expected_fingerprint(struct wf_db *db, int version, uint8_t out[WF_HASH_SIZE])
+{
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+    static uint8_t fingerprints[WF_SCHEMA_VERSION + 1][WF_HASH_SIZE];
+    static bool known[WF_SCHEMA_VERSION + 1];
+
+    pthread_mutex_lock(&lock);
+    if (!known[version])
+        known[version] =
+            wf_migration_expected(steps, version, fingerprints[version], &db->fault) == WF_OK;
+    db->broken |= !known[version];
+    memcpy(out, fingerprints[version], WF_HASH_SIZE);
+    pthread_mutex_unlock(&lock);
+}
+
+int wf_schema_check(struct wf_db *db, struct wf_err *err)
+{
+    uint8_t found[WF_HASH_SIZE], expected[WF_HASH_SIZE];
+    int version = wf_schema_version(db);
+
+    if (db->broken)
+        return wf_db_fault(db, err);
+    if (version < 1 || version > WF_SCHEMA_VERSION)
+        return wf_fail_reason(
+            err, version > WF_SCHEMA_VERSION ? WF_FAILED_PRECONDITION : WF_DATA_LOSS, WF_WHY_SCHEMA,
+            "schema version %d, but this version supports 1 to %d", version, WF_SCHEMA_VERSION);
+    expected_fingerprint(db, version, expected);
+    wf_migration_fingerprint(db, found);
+    if (!db->broken && memcmp(found, expected, sizeof found) != 0)
+        return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_SCHEMA,
+                              "not the tables of a watchfire state; a backup from before 0.1.0 "
+                              "needs `watchfired convert`");
+    return wf_db_fault(db, err);
+}

@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: Apache-2.0
+// What affects paging is imported or reported. The dumps here use ' for ".
+#include "check.h"
+
+#include <string.h>
+
+#include "config/code/import.h"
+
+#define LINE(path, key, items) "{'path':'" path "','answer':{'" key "':" items "}}\n"
+#define PD(kind, fields)       LINE("/" kind, kind, "[{'id':'x','name':'x'," fields "}]")
+#define OG(path, fields)       LINE("/v2/" path, "data", "[{'id':'x','name':'x'," fields "}]")
+#define PD_USER                PD("users", "'email':'ann@example.org','time_zone':'UTC'")
+#define OG_TEAM                                                                                    \
+    OG("users", "'username':'ann@example.org'")                                                    \
+    OG("teams", "'members':[]")                                                                    \
+    OG("teams/x/routing-rules", "'isDefault':true,'notify':{'type':'escalation','id':'x'}")
+#define OG_SCHEDULE(fields)                                                                        \
+    OG("schedules",                                                                                \
+       "'timezone':'UTC','rotations':[{'participants':[{'type':'user','id':'x'}]," fields "}]")
+#define OG_POLICY(fields)                                                                          \
+    OG("escalations",                                                                              \
+       fields "'rules':[{'recipient':{'type':'schedule','id':'x'}},"                               \
+              "{'recipient':{'type':'schedule','id':'x'},'delay':{'timeAmount':5}}]")
+
+static struct wf_setup *model;
+static GString *result;
+
+static void assert_has(const char *text, const char *part)
+{
+    if (!strstr(text, part))
+        fail_msg("no \"%s\" in:\n%s", part, text);
+}
+
+// Returns the report followed by the YAML, or the error. Valid until the next call.
+static const char *imported(const char *text)
+{
+    g_autofree char *dump = g_strdelimit(g_strdup(text), "'", '"');
+    struct wf_setup *s = wf_setup_like(model);
+    struct wf_err err;
+    unsigned agreeing;
+    g_string_truncate(result, 0);
+    if (wf_import(s,
+                  strstr(dump, "/v2/")    ? "opsgenie"
+                  : strstr(dump, "/api/") ? "grafana-oncall"
+                                          : "pagerduty",
+                  (struct wf_bytes){(const uint8_t *)dump, strlen(dump)}, 1798178400000, &agreeing,
+                  &err) != WF_OK)
+        g_string_printf(result, "error: %s", err.msg);
+    for (unsigned i = 0; i < s->remarks->len; i++)
+        g_string_append_printf(result, "%s\n", (const char *)s->remarks->pdata[i]);
+    for (size_t i = 0; i < s->n; i++)
+        wf_setup_write(s, &s->sections[i], result);
+    wf_setup_free(s);
+    return g_strdelimit(result->str, "\"", '\'');
+}
+
+static void unknown_fields_values_and_paths_are_named(void **state)
+{
+    static const char *const cases[][2] = {
+        {PD_USER PD("services", "'notify':false"), "service 'x': the field notify is not"},
+        {PD_USER PD("services", "'response_play':{'id':'p'}"), "the field response_play"},
+        {PD_USER PD("services", "'status':'maintenance'"), "status is 'maintenance'"},
+        {PD_USER PD("services", "'auto_pause_notifications_parameters':{'enabled':true}"),
+         "transient"},
+        {PD_USER PD("services", "'scheduled_actions':[{'at':{'name':'noon'}}]"),
+         "at.name is 'noon'"},
+        {PD_USER PD("escalation_policies", "'escalation_rules':[{'a':0}]"),
+         "escalation_rules[].a is"},
+        {PD_USER PD("escalation_policies", "'num_loops':1.5"),
+         "'1.5', which is not a valid number"},
+        {PD_USER PD("novelties", "'a':1"), "path /novelties: left out"},
+        {OG("users", "'mutedUntil':'2030-01-01T00:00:00Z'"), "the field mutedUntil"},
+        {OG_TEAM OG_SCHEDULE("'type':'monthly'"), "rotations[].type is 'monthly'"},
+        {OG_TEAM OG_SCHEDULE("'endDate':'soon'"), "'soon', which is not a valid time"},
+        {OG_TEAM OG("integrations/x", "'responders':[{'id':'x'}]"), "the field responders"},
+        {OG_TEAM OG("teams/x/routing-rules", "'isDefault':true,'timeRestriction':{'type':'a'}"),
+         "default routing rule applies to all remaining alerts, at all hours"},
+    };
+    (void)state;
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+        assert_has(imported(cases[i][0]), cases[i][1]);
+    assert_null(strstr(imported(PD_USER PD("services", "'token':'sesame'")), "sesame"));
+    assert_null(
+        strstr(imported(PD_USER PD("services", "'a':null,'b':[],'c':{'d':''}")), "the field"));
+}
+
+static void settings_are_carried_over(void **state)
+{
+    (void)state;
+    const char *text = imported(
+        PD_USER PD("escalation_policies", "'escalation_rules':[{'escalation_delay_in_minutes':'10',"
+                                          "'escalation_rule_assignment_strategy':'round_robin'}]"));
+    assert_has(text, "wait: 10m");
+    assert_has(text, "round_robin: true");
+    text = imported(
+        OG_TEAM OG_POLICY("'repeat':{'waitInterval':10,'count':3,'resetRecipientStates':true},"));
+    assert_has(text, "ack_timeout: 15m");
+    text = imported(OG_TEAM OG("integrations", "'teamId':'x'") OG(
+        "integrations/x",
+        "'suppressNotifications':true,'apiKey':'0123456789abcdef0123456789abcdef'"));
+    assert_has(text, "service: x-suppressed");
+}
+
+static void policies_with_gaps_are_named(void **state)
+{
+    (void)state;
+    assert_null(
+        strstr(imported(OG_TEAM OG_SCHEDULE("'type':'daily'") OG_POLICY("")), "policy x: when"));
+    const char *text = imported(OG_TEAM OG_POLICY("") OG_SCHEDULE(
+        "'timeRestriction':{'restriction':{'startHour':9,'endHour':17}}"));
+    assert_has(text, "policy x: when step 1 has nobody on call, step 2 pages at once");
+    assert_has(text, "policy x: when no step has anybody on call");
+}
+
+static void what_apply_would_refuse_is_named(void **state)
+{
+    g_autoptr(GString) dump = g_string_new(PD_USER);
+    (void)state;
+    for (int i = 0; i < 25001; i++)
+        g_string_append_printf(dump, LINE("/services", "services", "[{'name':'s%d'}]"), i);
+    assert_has(imported(dump->str), "25001 services, but a cluster holds at most 25000");
+    assert_has(imported(OG("users", "'username':'ann','role':{'name':'Stakeholder'}")
+                            OG_SCHEDULE("'type':'daily'")),
+               "ann is left out: a read-only user");
+}
+
+#define OG_RULE(notify, condition)                                                                 \
+    OG("teams/x/routing-rules",                                                                    \
+       "'notify':{'id':'x','type':'" notify                                                        \
+       "'},'criteria':{'type':'match-all-conditions','conditions':[{" condition "}]}")
+#define PD_RULE(expression)                                                                        \
+    PD_USER PD("services", "'type':'service'")                                                     \
+        LINE("/event_orchestrations/services/x", "orchestration_path",                             \
+             "{'sets':[{'id':'start','rules':[{'conditions':[{'expression':'" expression           \
+             "'}],'actions':{'route_to':'start'}}]}]}")
+
+static void doubtful_rules_suppress_nothing(void **state)
+{
+    (void)state;
+    assert_has(imported(OG_TEAM OG_RULE(
+                   "none", "'field':'priority','operation':'equals','expectedValue':'P5'")),
+               "routes: []");
+    const char *text = imported(OG_TEAM OG_POLICY("") OG_RULE(
+        "escalation", "'field':'message','operation':'matches','expectedValue':'(?=a)'")
+                                    OG_RULE("none", "'field':'tags','operation':'is-empty'"));
+    assert_has(text, "routes do not support the pattern '(?=a)'");
+    assert_has(text, "routes: []");
+    assert_has(imported(PD_RULE("trigger_count over 1 minute > 3")),
+               "the condition 'trigger_count");
+    assert_has(imported(PD_RULE("(event.source exists")), "do not support the condition");
+    assert_has(imported(PD_RULE("event.source exists")), "deeply nested set");
+}
+
+static void a_dump_of_error_responses_fails(void **state)
+{
+    (void)state;
+    assert_has(imported(LINE("/v2/users", "message", "'no'")), "error: the response for /v2/users");
+    assert_has(imported(PD_USER LINE("/services", "error", "{}")),
+               "error: the response for /services");
+}
+
+#define GO(kind, items) LINE("/api/v1/" kind "/", "results", "[" items "]")
+#define GO_USERS                                                                                   \
+    GO("users", "{'id':'a','username':'ann','role':'user'},"                                       \
+                "{'id':'b','username':'bob','role':'user'}")
+#define GO_CHAIN(steps)                                                                            \
+    GO_USERS GO("escalation_chains", "{'id':'c','name':'ops'}") GO("escalation_policies", steps)
+#define STEP(type, more) "{'escalation_chain_id':'c','type':'" type "'" more "}"
+#define NOTIFY(user)     STEP("notify_persons", ",'persons_to_notify':['" user "']")
+#define WAIT(s)          "," STEP("wait", ",'duration':" #s) ","
+#define REPEAT           STEP("repeat_escalation", "")
+#define GO_ROUTE(regex, chain, default_chain)                                                      \
+    GO_CHAIN(NOTIFY("a"))                                                                          \
+    GO("integrations",                                                                             \
+       "{'id':'i','name':'in','default_route':{'escalation_chain_id':'" default_chain "'}}")       \
+    GO("routes", "{'integration_id':'i','escalation_chain_id':'" chain "',"                        \
+                 "'routing_regex':'" regex "'}")
+#define RULE(type, more) "{'user_id':'a','type':'" type "'" more "}"
+#define GO_RULES(first, second, third)                                                             \
+    GO_USERS GO("personal_notification_rules",                                                     \
+                RULE(first, "") "," RULE("wait", ",'duration':300") "," RULE(second, "") "," RULE( \
+                    "wait", ",'duration':600") "," RULE(third, ""))
+
+// Like imported(), on one line with single spaces.
+static const char *flat(const char *dump)
+{
+    imported(dump);
+    g_strdelimit(result->str, "\n", ' ');
+    while (g_string_replace(result, "  ", " ", 0) > 0)
+        continue;
+    return result->str;
+}
+
+static void assert_lacks(const char *text, const char *part)
+{
+    if (strstr(text, part))
+        fail_msg("\"%s\" in:\n%s", part, text);
+}
+
+static void a_narrowed_rule_is_followed_by_no_suppression(void **state)
+{
+    (void)state;
+    const char *text = imported(GO_ROUTE("\\'receiver\\': \\'db\\'", "c", ""));
+    assert_lacks(text, "in-suppressed");
+    assert_has(text, "alerts that match no route follow the escalation policy ops");
+    text = imported(GO_ROUTE("\\'muted\\': \\'.*\\'", "", "c"));
+    assert_has(text, "in-suppressed");
+    assert_has(text, "muted!=");
+#define SOURCE "'field':'source','operation':'equals','expectedValue':'db'"
+    assert_lacks(imported(OG_TEAM OG_POLICY("") OG_RULE("escalation", SOURCE)
+                              OG_RULE("none", "'field':'tags','operation':'is-empty'")),
+                 "x-suppressed");
+    assert_has(imported(OG_TEAM OG_POLICY("") OG_RULE("none", SOURCE)), "x-suppressed");
+    assert_has(imported(OG_TEAM OG_POLICY("") OG_RULE("none", SOURCE ",'not':true")),
+               "it could suppress more alerts than before");
+}
+
+static void the_phone_replaces_the_app_of_oncall(void **state)
+{
+    static const char *const cases[][2] = {
+        {GO_RULES("notify_by_mobile_app_critical", "notify_by_slack", "notify_by_phone_call"),
+         "slack urgency: high after: 5m - channel: voice urgency: high - name"},
+        {GO_RULES("notify_by_email", "notify_by_mobile_app", "notify_by_sms"),
+         "sms urgency: high after: 5m"},
+        {GO_RULES("notify_by_pigeon", "notify_by_email", "notify_by_slack"),
+         "slack urgency: high - name"},
+        {GO_RULES("notify_by_sms", "notify_by_mobile_app", "notify_by_phone_call"),
+         "voice urgency: high after: 15m"},
+        {GO_USERS GO("personal_notification_rules", RULE("wait", "") "," RULE("notify_by_sms", "")),
+         "sms urgency: high - name"},
+        {GO_USERS, "create the dump with an OnCall API token"},
+    };
+    (void)state;
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+        assert_has(flat(cases[i][0]), cases[i][1]);
+}
+
+static void steps_after_a_repeat_keep_their_time(void **state)
+{
+#define ANN "- users: [ann] wait: 5m "
+    (void)state;
+    const char *text = flat(GO_CHAIN(NOTIFY("a") WAIT(300) REPEAT "," NOTIFY("b")));
+    assert_has(text, "steps: " ANN ANN ANN ANN ANN ANN "- users: [bob]");
+    assert_lacks(text, "repeats:");
+    text = flat(GO_CHAIN(NOTIFY("a") WAIT(60) NOTIFY("a") WAIT(60) NOTIFY("a") WAIT(60) REPEAT
+                         "," NOTIFY("b")));
+    assert_has(text, "wait: 4m - users: [bob]");
+    assert_has(text, "its last 1 repeats notify nobody");
+    assert_has(
+        flat(GO_CHAIN(NOTIFY("a") WAIT(300) REPEAT WAIT(3600) STEP("resolve", "") "," NOTIFY("b"))),
+        "steps: " ANN "repeats: 5");
+    assert_has(flat(GO_CHAIN(STEP("wait", ",'duration':60") "," NOTIFY("a") WAIT(240) REPEAT)),
+               "steps: " ANN "repeats: 5");
+}
+
+static void layers_keep_their_time_zones(void **state)
+{
+#define ROTATION(id, zone, level)                                                                  \
+    "{'id':'" id "','name':'" id "','type':'rolling_users','start':'2026-01-05T09:00:00',"         \
+    "'frequency':'daily','duration':28800,'rolling_users':[['a']],'time_zone':'" zone "',"         \
+    "'level':" #level "}"
+    (void)state;
+    const char *text = flat(
+        GO_USERS LINE(
+            "/api/v1/on_call_shifts/", "results",
+            "[" ROTATION("eu", "Europe/Prague", 0) "," ROTATION("us", "America/New_York", 1) "]")
+            LINE("/api/v1/schedules/", "results",
+                 "[{'id':'s','name':'s','type':'calendar','time_zone':'UTC','shifts':['eu','us']}]")
+                LINE("/api/v1/escalation_chains/", "results", "[]"));
+    assert_has(text, "time_zone: Europe/Prague layers:");
+    assert_has(text, "starts: '09:00' ends: '17:00' time_zone: America/New_York");
+    text = flat(PD_USER LINE("/v3/schedules", "schedules", "[{'id':'s'}]") LINE(
+        "/v3/schedules/s", "schedule",
+        "{'id':'s','name':'s','time_zone':'Europe/Prague','rotations':[{'events':[{'name':'us',"
+        "'recurrence':['RRULE:FREQ=DAILY'],"
+        "'start_time':{'date_time':'2026-01-05T14:00:00Z','time_zone':'America/New_York'},"
+        "'end_time':{'date_time':'2026-01-05T22:00:00Z','time_zone':'America/New_York'},"
+        "'assignment_strategy':{'type':'rotating_member_assignment_strategy',"
+        "'members':[{'type':'user_member','user_id':'x'}]}}]}]}"));
+    assert_has(text, "starts: '09:00' ends: '17:00' time_zone: America/New_York");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(unknown_fields_values_and_paths_are_named),
+        cmocka_unit_test(settings_are_carried_over),
+        cmocka_unit_test(policies_with_gaps_are_named),
+        cmocka_unit_test(what_apply_would_refuse_is_named),
+        cmocka_unit_test(doubtful_rules_suppress_nothing),
+        cmocka_unit_test(a_dump_of_error_responses_fails),
+        cmocka_unit_test(a_narrowed_rule_is_followed_by_no_suppression),
+        cmocka_unit_test(the_phone_replaces_the_app_of_oncall),
+        cmocka_unit_test(steps_after_a_repeat_keep_their_time),
+        cmocka_unit_test(layers_keep_their_time_zones),
+    };
+    struct wf_schema_source source = wf_schema_embedded();
+    struct wf_schema *schema;
+    if (wf_schema_new(&source, &schema, NULL) != WF_OK)
+        return 1;
+    model = wf_setup_new(schema);
+    result = g_string_new("");
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    g_string_free(result, true);
+    wf_setup_free(model);
+    wf_schema_free(schema);
+    return failed;
+}

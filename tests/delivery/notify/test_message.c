@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "delivery/notify/message.h"
+
+#include <string.h>
+
+#include "check.h"
+#include "delivery/notify/gsm.h"
+#include "sample.h"
+
+static struct wf_arena a;
+static struct sample s;
+
+static int begin(void **state)
+{
+    (void)state;
+    wf_arena_init_sure(&a);
+    sample_init(&s, WF__CHANNEL__SMS);
+    return 0;
+}
+
+static int end(void **state)
+{
+    (void)state;
+    wf_arena_free(&a);
+    return 0;
+}
+
+#define TITLE "ALT-4 runtime, error: disk full"
+#define LINK  "https://page.example.org/a/7-0123456789abcdef"
+
+static struct wf_wording words(void)
+{
+    return wf_message_words(&a, &s.d, LINK);
+}
+
+static const char *sms(void)
+{
+    return wf_message_sms(&a, &s.d, LINK);
+}
+
+static void a_page_says_what_why_and_how(void **state)
+{
+    (void)state;
+    assert_string_equal(words().title, TITLE);
+    assert_string_equal(words().text, "Why you: step 1\nAcknowledge: " LINK "\nRunbook: none");
+    assert_non_null(
+        strstr(wf_message_words(&a, &s.d, "").text, "Acknowledge: in the Watchfire console"));
+    s.signal.summary = "a\nb\u2028c";
+    s.attempt.repeat = true;
+    assert_string_equal(words().title, "(may be a repeat) ALT-4 runtime, error: a b c");
+}
+
+static void behaviour_3_no_summary_rings_and_says_so(void **state)
+{
+    (void)state;
+    s.signal.summary = "";
+    assert_true(words().urgent);
+    assert_non_null(strstr(wf_message_speech(&a, &s.d, true), "no summary"));
+}
+
+static void behaviour_4_links_and_codes_follow_the_country(void **state)
+{
+    (void)state;
+    s.signal.runbook_url = "https://r";
+    assert_string_equal(
+        sms(), TITLE "\n" LINK "\nReply 3a ack, 3c close, 3e escalate\nstep 1\nRunbook: https://r");
+    s.d.address = "+915551230100";
+    assert_string_equal(sms(), TITLE "\n" LINK "\nstep 1\nRunbook: https://r");
+    s.d.address = "+865551230100";
+    assert_string_equal(sms(), TITLE "\nstep 1");
+    s.d.address = "+15551230100";
+    s.provider.one_way = true;
+    assert_null(strstr(sms(), "Reply"));
+}
+
+static void a_reminder_says_how_to_call_the_commander(void **state)
+{
+    (void)state;
+    s.d.page->kind = WF__PAGE_KIND__UPDATE;
+    s.d.page->reminder = true;
+    assert_true(strstr(words().text, LINK) && strstr(sms(), LINK) && !words().button);
+    s.d.address = "+865551230100";
+    assert_non_null(strstr(sms(), "Use the Watchfire console"));
+}
+
+static void a_long_sms_keeps_a_way_to_answer(void **state)
+{
+    (void)state;
+    s.signal.summary = wf_arena_printf(&a, "%080d", 1);
+    assert_true(strstr(sms(), LINK) && !strstr(sms(), "Reply"));
+    s.signal.summary = wf_arena_printf(&a, "%0120d", 1);
+    assert_non_null(strstr(sms(), "0...\n" LINK));
+    assert_non_null(strstr(wf_message_sms(&a, &s.d, ""), "0...\nReply 3a"));
+    const char *long_link = wf_arena_printf(&a, LINK "%060d", 1);
+    assert_non_null(strstr(wf_message_sms(&a, &s.d, long_link), "0...\nReply 3a"));
+    s.signal.summary = wf_arena_printf(&a, "{€}%0500d", 1);
+    assert_non_null(strstr(wf_gsm_text(&a, sms(), WF_SMS_SEPTETS), LINK));
+    s.signal.summary = wf_arena_printf(&a, "%0500d", 1);
+    assert_int_equal(strlen(sms()), WF_SMS_SEPTETS);
+}
+
+static void other_characters_are_mapped(void **state)
+{
+    (void)state;
+    assert_string_equal(wf_gsm_text(&a, "Łódź — “über” `x` 🔥", 160), "Lodz - \"über\" 'x' ?");
+    assert_string_equal(wf_gsm_text(&a, "€{}", 5), "€{");
+}
+
+static void bundles_count(void **state)
+{
+    (void)state;
+    s.page.alerts = 6;
+    assert_string_equal(words().title, "runtime: 6 unacknowledged. ALT-4, error: disk full");
+    s.page.services = 4;
+    assert_string_equal(words().title, "4 services: 6 unacknowledged. " TITLE);
+}
+
+static void self_monitoring_links_to_its_runbook(void **state)
+{
+    (void)state;
+    s.alert.service = "";
+    s.alert.signal->key = "disk/fra";
+    s.alert.signal->runbook_text = "docs/runbooks/disk-full.md";
+    assert_string_equal(words().title, "ALT-4 Watchfire, error: disk full");
+    assert_non_null(
+        strstr(words().text, "Runbook: https://page.example.org/docs/runbooks/disk-full.md"));
+    s.page.kind = WF__PAGE_KIND__CLUSTER;
+    s.page.text = "Watchfire needs you, says disk-1: it has no quorum";
+    assert_string_equal(words().text,
+                        "Runbook: https://page.example.org/docs/runbooks/lost-quorum.md");
+    assert_non_null(strstr(sms(), "/docs/runbooks/lost-quorum.md"));
+}
+
+static void a_call_by_hand_asks_who_comes(void **state)
+{
+    (void)state;
+    s.alert.service = "";
+    s.alert.kind = WF__ALERT_KIND__RESPONDER_REQUEST;
+    s.alert.incident_id = "INC-2";
+    assert_string_equal(words().title, "ALT-4 Please join INC-2: disk full");
+    assert_string_equal(words().button, "Accept");
+    assert_non_null(strstr(sms(), "3a accept, 3e decline"));
+}
+
+static void a_handoff_says_what_it_is_and_pages(void **state)
+{
+    (void)state;
+    s.alert.service = "";
+    s.alert.kind = WF__ALERT_KIND__HANDOFF;
+    s.alert.kind_label = "Handoff";
+    s.alert.title = "Dana asks Ada to take command of INC-2";
+    assert_string_equal(sms(), "ALT-4 Handoff: Dana asks Ada to take command of INC-2\n" LINK
+                               "\nReply 3a ack\nstep 1");
+    assert_true(words().urgent && !strstr(words().text, "Runbook"));
+    assert_non_null(strstr(wf_message_speech(&a, &s.d, true), "then open the incident"));
+}
+
+static void a_voice_names_keys_that_work_and_spells_codes(void **state)
+{
+    (void)state;
+    assert_non_null(strstr(wf_message_speech(&a, &s.d, true), "4 to acknowledge"));
+    assert_null(strstr(wf_message_speech(&a, &s.d, false), "ress"));
+    s.page.kind = WF__PAGE_KIND__CODE;
+    s.page.text = "Code 123456 for con-7";
+    assert_non_null(strstr(wf_message_speech(&a, &s.d, false), "Code 1, 2, 3, 4, 5, 6."));
+    assert_string_equal(words().link, "");
+}
+
+static void other_scripts_are_sent_as_ucs2(void **state)
+{
+    static const char *const texts[] = {"База недоступна", "数据库宕机", "قاعدة البيانات",
+                                        "Lỗi ổ",           "41 °C",      "a ≠ b"};
+    (void)state;
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        s.signal.summary = texts[i];
+        assert_true(strstr(sms(), texts[i]) && strstr(sms(), LINK) && strstr(sms(), "Reply 3a"));
+    }
+    s.signal.summary = wf_arena_printf(&a, "🔥%0500d", 1);
+    assert_int_equal(strlen(sms()), WF_SMS_UCS2_UNITS + 2); // four bytes are two units
+    assert_non_null(strstr(sms(), "0...\n" LINK));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(a_page_says_what_why_and_how, begin, end),
+        cmocka_unit_test_setup_teardown(a_reminder_says_how_to_call_the_commander, begin, end),
+        cmocka_unit_test_setup_teardown(behaviour_3_no_summary_rings_and_says_so, begin, end),
+        cmocka_unit_test_setup_teardown(behaviour_4_links_and_codes_follow_the_country, begin, end),
+        cmocka_unit_test_setup_teardown(a_long_sms_keeps_a_way_to_answer, begin, end),
+        cmocka_unit_test_setup_teardown(other_characters_are_mapped, begin, end),
+        cmocka_unit_test_setup_teardown(bundles_count, begin, end),
+        cmocka_unit_test_setup_teardown(a_call_by_hand_asks_who_comes, begin, end),
+        cmocka_unit_test_setup_teardown(a_handoff_says_what_it_is_and_pages, begin, end),
+        cmocka_unit_test_setup_teardown(self_monitoring_links_to_its_runbook, begin, end),
+        cmocka_unit_test_setup_teardown(a_voice_names_keys_that_work_and_spells_codes, begin, end),
+        cmocka_unit_test_setup_teardown(other_scripts_are_sent_as_ucs2, begin, end),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/limits/runbooks.h"
+#include "check.h"
+#include "documents/commonmark/render.h"
+#include "documents/markdown/markdown.h"
+#include "inbound/replies/link_page.h"
+
+static Wf__Signal says;
+static Wf__Alert alert;
+static Wf__Page page;
+static struct wf_beside beside;
+static struct wf_buf out;
+
+static int make(void **state)
+{
+    (void)state;
+    wf__signal__init(&says);
+    wf__alert__init(&alert);
+    wf__page__init(&page);
+    beside = (struct wf_beside){0};
+    alert.signal = &says;
+    alert.service = "runtime";
+    page.kind = WF__PAGE_KIND__ALERT;
+    wf_buf_init(&out, WF_LINK_PAGE_MAX);
+    return 0;
+}
+
+static int end(void **state)
+{
+    (void)state;
+    wf_buf_free(&out);
+    return 0;
+}
+
+static bool shows(const char *words)
+{
+    Wf__Delivery d = WF__DELIVERY__INIT;
+    d.page = &page;
+    d.alert = &alert;
+    d.commander_callable =
+        alert.state == WF__ALERT_STATE__ACKNOWLEDGED && !*alert.commander_call_id;
+    wf_buf_reset(&out);
+    wf_link_page(&out, &(struct wf_link_view){.delivery = &d,
+                                              .beside = &beside,
+                                              .clock.now = 420000,
+                                              .console = page.text,
+                                              .notice = page.text});
+    const char *html = wf_buf_cstr(&out);
+    assert_non_null(html);
+    return html && strstr(html, words);
+}
+
+static void buttons_follow_the_alert(void **state)
+{
+    (void)state;
+    assert_true(shows("Triggered<dd>00:00 UTC, 7 min ago") && shows(">Acknowledge<") &&
+                !shows(">Resolve<"));
+    assert_true(shows("href=\"/alerts/") && shows("Open in console"));
+    assert_true(!shows("Runbook") && shows(">Escalate now<"));
+    beside.escalates_to = "Blake Turner";
+    assert_true(shows(">Escalate to Blake Turner now<"));
+    page.answers = 1 << WF__ANSWER__ACKNOWLEDGE;
+    assert_true(!shows(">Acknowledge<") && shows("use a newer notification"));
+    alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
+    page.answers = 1 << WF__ANSWER__ESCALATE;
+    assert_true(!shows(">Acknowledge<") && shows(">Resolve<") && !shows(">Escalate"));
+    alert.state = WF__ALERT_STATE__RESOLVED;
+    alert.resolved_by = "blake";
+    beside.responder = "Blake Turner";
+    assert_true(shows("Resolved by Blake Turner") && !shows("<button"));
+    page.alerts = 4;
+    assert_true(shows("the worst of 4 alerts") && shows(">Acknowledge all<"));
+}
+
+static void alerts_that_the_buttons_leave_out_are_listed(void **state)
+{
+    (void)state;
+    assert_false(shows("Not included") || shows("Also triggered"));
+    for (int i = 1; i <= WF_BESIDE_UNCOVERED; i++)
+        beside.uncovered[beside.n_uncovered++] = (struct wf_uncovered_alert){i, "db: <full>"};
+    assert_true(shows("Not included: 200 other") && shows("ALT-1</span> db: &lt;full"));
+    assert_true(shows("ALT-200 ") && !shows("cut short"));
+    beside.more_uncovered = true;
+    assert_true(shows("200+ other") && shows("cut short"));
+}
+
+static void a_reminder_has_one_button(void **state)
+{
+    (void)state;
+    alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
+    page.kind = WF__PAGE_KIND__UPDATE;
+    page.reminder = true;
+    assert_true(shows(">Page a commander<") && !shows(">Resolve<"));
+    alert.commander_call_id = "ALT-2";
+    assert_true(shows("commander was paged") && !shows("<button"));
+}
+
+static void a_call_by_hand_has_its_own_answers(void **state)
+{
+    (void)state;
+    alert.service = "";
+    says.url = "https://meet/?a=\"&b";
+    assert_true(shows(">Accept<") && shows("\"snooze\">Join later") &&
+                shows("\"escalate\">Decline"));
+    assert_true(shows("href=\"https://meet/?a=&quot;&amp;b\""));
+    says.url = "javascript:alert(1)";
+    assert_false(shows("noreferrer"));
+}
+
+static void watchfires_own_pages_look_like_what_they_are(void **state)
+{
+    (void)state;
+    says.severity = WF__ALERT_SEVERITY__CRITICAL;
+    says.summary = "A sitrep is due: watchfire sitrep post INC-1";
+    alert.service = "";
+    alert.incident_id = "INC-1";
+    alert.title = "A sitrep is due for INC-1";
+    alert.kind = WF__ALERT_KIND__SITREP_DUE;
+    alert.kind_label = "Sitrep due";
+    assert_true(shows(">Sitrep due<") && shows("href=\"/i/INC-1\">Post sitrep<"));
+    assert_false(shows("watchfire sitrep") || shows("Critical") || shows("\"escalate\""));
+    alert.kind = WF__ALERT_KIND__HANDOFF;
+    assert_true(shows("href=\"/i/INC-1\">Review handoff<") && shows("\"ack\">Acknowledge"));
+    alert.kind = WF__ALERT_KIND__REGION_LOST;
+    alert.kind_label = "Region lost";
+    says.runbook_text = "docs/runbooks/node-down.md";
+    assert_true(shows(">Region lost<") && shows(">Acknowledge<") && !shows("Decline"));
+    assert_true(shows("href=\"/docs/runbooks/node-down.md\">Runbook<"));
+}
+
+static void a_large_but_usual_alert_is_shown_whole(void **state)
+{
+    static char details[1001], url[801] = "https://";
+    (void)state;
+    memset(details, 'd', sizeof details - 1);
+    memset(url + strlen(url), 'u', sizeof url - 1 - strlen(url));
+    says.details = details;
+    says.url = says.runbook_url = url;
+    assert_true(shows(details) && shows(">Runbook<") && shows(">View source<"));
+}
+
+static void a_runbook_opens_after_acknowledging_and_is_never_cut(void **state)
+{
+    static char text[WF_LINK_RUNBOOK_PAGE_MAX];
+    Wf__Runbook runbook = WF__RUNBOOK__INIT;
+    (void)state;
+    out.max = WF_LINK_RUNBOOK_PAGE_MAX;
+    beside.runbook = &runbook;
+    runbook.body = "**Roll back**";
+    assert_true(shows("<strong>Roll back") && !shows(" open>"));
+    runbook.body = memset(text, 'r', 8000);
+    assert_true(shows("href=\"?runbook\"") && !shows("rrr") && out.len <= WF_LINK_PAGE_MAX);
+    alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
+    assert_true(shows(text) && shows(" open>"));
+    memset(text, 'r', sizeof text - 1);
+    assert_true(shows("href=\"?runbook\"") && !shows("rrr") && out.len <= WF_LINK_PAGE_MAX);
+}
+
+static void the_worst_alert_is_escaped_and_fits(void **state)
+{
+    static char evil[WF_BODY_MAX + 1], url[WF_URL_MAX + 1] = "http://";
+    Wf__PagedPerson person = WF__PAGED_PERSON__INIT, *people[WF_PAGED_MAX];
+    Wf__Label label = WF__LABEL__INIT, *labels[WF_LABELS_MAX];
+    (void)state;
+    for (int i = 0; i < WF_BODY_MAX; i++)
+        evil[i] = "<x\"\x1b"[i % 4];
+    for (int i = 7; i < WF_URL_MAX; i++)
+        url[i] = i < 145 ? '&' : 'a';
+    for (int i = 0; i < WF_PAGED_MAX; i++) {
+        people[i] = &person;
+        beside.people[i] = evil;
+        labels[i % WF_LABELS_MAX] = &label;
+    }
+    says.summary = says.source = says.details = label.name = label.value = person.user = evil;
+    alert.id = alert.service = alert.incident_id = alert.acknowledged_by = page.text = evil;
+    says.url = says.runbook_url = url;
+    says.runbook_text = evil;
+    says.labels = labels;
+    says.n_labels = WF_LABELS_MAX;
+    alert.people = people;
+    alert.n_people = WF_PAGED_MAX;
+    alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
+    while (beside.n_others < WF_BESIDE_ALERTS)
+        beside.others[beside.n_others++] = (struct wf_covered_alert){&alert, evil};
+    while (beside.n_uncovered < WF_BESIDE_UNCOVERED)
+        memcpy(beside.uncovered[beside.n_uncovered++].text, evil, 99);
+    Wf__Runbook runbook = WF__RUNBOOK__INIT;
+    Wf__ServiceChange change = WF__SERVICE_CHANGE__INIT, *changes[] = {&change, &change, &change};
+    runbook.display_name = runbook.body = evil;
+    change.summary = change.author_name = change.service_name = change.url = evil;
+    change.dependency = true;
+    beside.runbook = &runbook;
+    beside.changes = changes;
+    beside.n_changes = 3;
+    Wf__Incident incident = WF__INCIDENT__INIT;
+    Google__Protobuf__Timestamp soon = GOOGLE__PROTOBUF__TIMESTAMP__INIT;
+    incident.id = incident.title = incident.commander = evil;
+    alert.escalates_at = alert.ack_ends_at = &soon;
+    beside.incident = &incident;
+    beside.pager = beside.next = beside.escalates_to = evil;
+    beside.reader = beside.responder = beside.commander = evil;
+    Wf__VitalReading vital = WF__VITAL_READING__INIT;
+    vital.display_name = vital.value = vital.unit = evil;
+    vital.level = WF__VITAL_LEVEL__WARNING;
+    while (beside.n_health < WF_VITALS_MAX)
+        beside.health[beside.n_health++] = &vital;
+    page.alerts = page.services = WF_BUNDLE_MAX;
+    assert_true(shows("&lt;x&quot; ") && !shows("<x") && !shows("\x1b"));
+    assert_true(shows("Runbook<dd>&lt;x") && shows(">Acknowledge all<") && shows("</html>"));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(buttons_follow_the_alert, make, end),
+        cmocka_unit_test_setup_teardown(alerts_that_the_buttons_leave_out_are_listed, make, end),
+        cmocka_unit_test_setup_teardown(a_reminder_has_one_button, make, end),
+        cmocka_unit_test_setup_teardown(a_call_by_hand_has_its_own_answers, make, end),
+        cmocka_unit_test_setup_teardown(watchfires_own_pages_look_like_what_they_are, make, end),
+        cmocka_unit_test_setup_teardown(a_large_but_usual_alert_is_shown_whole, make, end),
+        cmocka_unit_test_setup_teardown(a_runbook_opens_after_acknowledging_and_is_never_cut, make,
+                                        end),
+        cmocka_unit_test_setup_teardown(the_worst_alert_is_escaped_and_fits, make, end),
+    };
+    wf_markdown_render_with(wf_commonmark_render);
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
