@@ -48,6 +48,12 @@ grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' --include='*.[
     exit bad
   }' "$root/tests/lint/layers.txt" -
 
+# The kinds of resources are declared in state/core, but defined above it.
+if grep -rn '&wf_kind_' state/core; then
+  echo "src/state/core may not refer to a kind: compare message types, or use wf_kind_of_type()"
+  exit 1
+fi
+
 # A header of api declares only functions that its own folder defines. Otherwise a folder could call a
 # higher folder without including it.
 { grep -rE '^[a-z].*[ *]wf_\w+\(' --include='*.c' api; grep -rE '^[a-z].*[ *]wf_\w+\(' --include='*.h' api; } | awk -F: '

@@ -41,10 +41,11 @@ int wf_team_filter_begin(struct wf_team_filter *f, struct wf_state_reader *r,
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
                               "teams has %zu names: filter by at most %d", f->n_teams, TEAMS_MAX);
     f->services = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    const struct wf_kind *teams = wf_kind_of_type(r->state, &wf__team__descriptor);
     for (size_t i = 0; i < f->n_teams; i++) {
         // A misspelt name must not look like an all-clear.
-        if (wf_thing_revision(r->db, &wf_kind_team, f->teams[i]) == 0)
-            return wf_thing_get(r, &wf_kind_team, f->teams[i], &team, err);
+        if (wf_thing_revision(r->db, teams, f->teams[i]) == 0)
+            return wf_thing_get(r, teams, f->teams[i], &team, err);
         if (has_name(f->teams, i, f->teams[i]))
             continue;
         sqlite3_stmt *q = referrers(r->db, WF__CONFIG_CHANGED__THING_SERVICE, "team", f->teams[i]);

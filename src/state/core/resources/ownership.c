@@ -35,10 +35,17 @@ bool wf_caller_owns(struct wf_op *op, const ProtobufCMessage *resource)
 
 // --- what is attached to a service or team ---
 
+#define IS(k, kind) ((k)->type == &wf__##kind##__descriptor)
+
+static const struct wf_kind *services(const struct wf_op *op)
+{
+    return wf_kind_of_type(op->s, &wf__service__descriptor);
+}
+
 static bool attaches(const struct wf_kind *k, const char *field)
 {
 #define BELONGS_TO(K, Ks, kind, KIND, role, generic, noun, path, max, belongs_to, ...)             \
-    if (k == &wf_kind_##kind)                                                                      \
+    if (IS(k, kind))                                                                               \
         return wf_word_among(field, belongs_to);
     WF_KINDS(BELONGS_TO, )
     return false;
@@ -57,7 +64,7 @@ static bool is_restricted(struct wf_op *op, const char *team)
 
 static bool service_is_restricted(struct wf_op *op, const char *name)
 {
-    const Wf__Service *s = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_service, name);
+    const Wf__Service *s = (void *)wf_thing_find(&op->s->db, op->arena, services(op), name);
 
     return s && (is_restricted(op, s->owner_team) || is_restricted(op, s->team));
 }
@@ -68,12 +75,12 @@ static bool controls(struct wf_op *op, const struct wf_kind *k, const char *name
 {
     struct wf_db *db = &op->s->db;
 
-    if (k == &wf_kind_team)
+    if (IS(k, team))
         return wf_caller_in_team(op, name);
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     const ProtobufCMessage *m = wf_thing_find(db, op->arena, k, name);
-    if (m && k != &wf_kind_service)
-        m = wf_thing_find(db, op->arena, &wf_kind_service, wf_field_text(m, "service"));
+    if (m && !IS(k, service))
+        m = wf_thing_find(db, op->arena, services(op), wf_field_text(m, "service"));
     const Wf__Service *s = (const Wf__Service *)m;
     bool owner = s && (wf_caller_in_team(op, s->owner_team) ||
                        (is_restricted(op, s->team) && wf_caller_in_team(op, s->team)) ||
@@ -86,14 +93,12 @@ bool wf_caller_may_remove(struct wf_op *op, const struct wf_kind *k,
                           const ProtobufCMessage *resource)
 {
     if (!wf_has_schema(op, WF_SCHEMA_5))
-        return (k == &wf_kind_silence || k == &wf_kind_probe || k == &wf_kind_heartbeat ||
-                k == &wf_kind_hotline) &&
-               controls(op, &wf_kind_service, wf_field_text(resource, "service"));
+        return (IS(k, silence) || IS(k, probe) || IS(k, heartbeat) || IS(k, hotline)) &&
+               controls(op, services(op), wf_field_text(resource, "service"));
     for (const struct wf_naming *in = k->names; in->field; in++) {
         // A restricted service's health metric stays, even if it reads only the caller's probes.
         if (!attaches(k, in->field) ||
-            (in->kind == &wf_kind_probe &&
-             service_is_restricted(op, wf_field_text(resource, "service"))))
+            (IS(in->kind, probe) && service_is_restricted(op, wf_field_text(resource, "service"))))
             continue;
         bool all = false;
         for (struct wf_field_iter it = values_of(resource, in->field); wf_field_next(&it);)
@@ -122,17 +127,17 @@ bool wf_caller_may_detach(struct wf_op *op, const struct wf_kind *k, const char 
             kept++;
         else if (!controls(op, in->kind, *it.text))
             return false;
-    return kept == n && (n > 0 || in->kind == &wf_kind_team); // no service can mean all services
+    return kept == n && (n > 0 || IS(in->kind, team)); // no service can mean all services
 }
 
 bool wf_need_right_to_move(struct wf_op *op, const struct wf_kind *k, const char *from,
                            const ProtobufCMessage *after)
 {
     // A silence that leaves the service keeps nothing from its team.
-    if (!wf_has_schema(op, WF_SCHEMA_5) || k == &wf_kind_silence || !attaches(k, "service") ||
+    if (!wf_has_schema(op, WF_SCHEMA_5) || IS(k, silence) || !attaches(k, "service") ||
         strcmp(from, wf_field_text(after, "service")) == 0)
         return true;
-    if (!service_is_restricted(op, from) || controls(op, &wf_kind_service, from) || op->by_admin ||
+    if (!service_is_restricted(op, from) || controls(op, services(op), from) || op->by_admin ||
         wf_as_admin(op))
         return true;
     return wf_refuse_at(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, "service", 0,
@@ -163,7 +168,7 @@ const char *wf_owner_person(struct wf_db *db, struct wf_arena *a, const Protobuf
 
     if (*manager || !*name)
         return manager;
-    const Wf__Team *team = (void *)wf_thing_find(db, a, &wf_kind_team, name);
+    const Wf__Team *team = (void *)wf_thing_of_type(db, a, &wf__team__descriptor, name);
     return team ? team->manager : "";
 }
 

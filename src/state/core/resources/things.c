@@ -97,12 +97,18 @@ ProtobufCMessage *wf_thing_of_subject(struct wf_op *op, const char *subject)
     return NULL;
 }
 
+ProtobufCMessage *wf_thing_of_type(struct wf_db *db, struct wf_arena *a,
+                                   const ProtobufCMessageDescriptor *type, const char *name)
+{
+    return wf_rows_doc(db, a, type,
+                       wf_db_query(db, "SELECT doc FROM things WHERE kind = ? AND name = ?", "is",
+                                   (int64_t)kind_field(type)->id, name));
+}
+
 ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
                                 const char *name)
 {
-    return wf_rows_doc(db, a, k->type,
-                       wf_db_query(db, "SELECT doc FROM things WHERE kind = ? AND name = ?", "is",
-                                   number_of(k), name));
+    return wf_thing_of_type(db, a, k->type, name);
 }
 
 const char *wf_thing_after(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
@@ -355,7 +361,8 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
         return NULL;
     if (k->owned_by_service) {
         const char *service = wf_field_text(thing, "service");
-        return wf_need_own_thing(op, &wf_kind_service, field, service) ? thing : NULL;
+        const struct wf_kind *services = wf_kind_of_type(op->s, &wf__service__descriptor);
+        return wf_need_own_thing(op, services, field, service) ? thing : NULL;
     }
     const char *manager = wf_field_text(thing, "manager");
     if (wf_caller_owns(op, thing) || wf_as_admin(op))

@@ -65,6 +65,9 @@ bool wf_thing_field_changes(const ProtobufCMessageDescriptor *d, const ProtobufC
 // Finds a thing by its name; NULL: there is none. In the arena.
 ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
                                 const char *name);
+// The same by message type, for state/core, which may not refer to the kinds above it.
+ProtobufCMessage *wf_thing_of_type(struct wf_db *db, struct wf_arena *a,
+                                   const ProtobufCMessageDescriptor *type, const char *name);
 // The same for a kind and a name, such as "service web".
 ProtobufCMessage *wf_thing_of_subject(struct wf_op *op, const char *subject);
 // Returns the first name of the kind behind after, in the arena; NULL: there is none.
