@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "client/internal.h"
 
 static struct wf_channel *channel_new(struct wf_client *client, const char *address)

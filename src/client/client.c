@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "client/config.h"
 #include "client/internal.h"
 #include "client/program.h"

@@ -5,7 +5,7 @@
 
 #include "base/assert.h"
 #include "base/hash.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "client/internal.h"
 #include "client/program.h"
 

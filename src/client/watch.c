@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/hash.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "client/internal.h"
 #include "client/program.h"
 

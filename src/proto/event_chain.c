@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/memory.h"
 #include "proto/validate.h"
 #include "proto/wire.h"

@@ -17,7 +17,7 @@
 #ifndef WF_PROTO_KINDS_H
 #define WF_PROTO_KINDS_H
 
-#include "base/limits.h"
+#include "base/limits/resources.h"
 #include "base/limits/runbooks.h"
 
 // Renaming a resource visits the kinds in this order, so append new rows.

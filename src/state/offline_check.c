@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/schedules.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/accounts/accounts.h"

@@ -9,6 +9,8 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/spool.h"
+#include "base/limits/state.h"
 #include "proto/command.h"
 #include "proto/wire.h"
 #include "state/apply.h"

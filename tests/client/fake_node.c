@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/http/server.h"
 #include "net/rpc/schema.h"
 #include "net/rpc/server.h"

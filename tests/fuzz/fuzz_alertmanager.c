@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits/api.h"
 #include "inbound/intake/alertmanager.h"
 #include "domain/pager/match/matcher.h"
 #include "domain/pager/match/pattern.h"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits.h"
 #include "base/text/utf8.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/reading.h"

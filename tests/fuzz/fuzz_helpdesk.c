@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits.h"
 #include "inbound/intake/helpdesk.h"
 #include "domain/pager/match/signal.h"
 #include "proto/arena.h"

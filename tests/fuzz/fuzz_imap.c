@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
 #include "base/text/words.h"
 #include "inbound/imap/rules.h"
 #include "inbound/imap/syntax.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/rpc/json.h"
 #include "test_service.h"
 

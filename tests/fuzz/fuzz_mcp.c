@@ -9,6 +9,7 @@
 #include "api/mcp/result.h"
 #include "api/mcp/tools.h"
 #include "base/assert.h"
+#include "base/limits/api.h"
 #include "net/rpc/openapi.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

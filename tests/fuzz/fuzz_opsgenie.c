@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits.h"
+#include "base/limits/intake.h"
 #include "base/text/words.h"
 #include "inbound/intake/legacy.h"
 #include "inbound/intake/opsgenie/output.h"

@@ -2,6 +2,7 @@
 // links: wf_intake
 // The input is the body of a primary pager's webhook, and also its authentication header.
 #include "base/assert.h"
+#include "base/limits.h"
 #include "base/text/words.h"
 #include "inbound/intake/primary_pager.h"
 #include "proto/arena.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The list of revoked certificates that another node tells. What is one packs to the same bytes.
 // links: wf_tls
+#include "base/limits/state.h"
 #include "net/tls/revoked.h"
 
 #include <stdlib.h>

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "client/policy.h"
 #include "model.h"
 #include "cluster/replication/node/node_internal.h"

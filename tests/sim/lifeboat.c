@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "dark.h"
+#include "base/limits/spool.h"
 #include "delivery/gasp/gasp.h"
 #include "delivery/gasp/spool_time.h"
 #include "gossip.h"

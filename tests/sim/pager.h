@@ -4,6 +4,7 @@
 #ifndef WF_TESTS_SIM_PAGER_H
 #define WF_TESTS_SIM_PAGER_H
 
+#include "base/limits/delivery.h"
 #include "delivery/notify/courier.h"
 #include "cluster/port/ask.h"
 #include "sim.h"

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits/api.h"
 
 enum { PIECE_MAX = 65536, REPEAT_MS = 200, TURN_NS = 20000 };
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/api.h"
 #include "proto/arena.h"
 #include "proto/names.h"
 #include "net/rpc/json.h"

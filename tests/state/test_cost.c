@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/state.h"
 #include "domain/pager/bulletin.h"
 #include "paging_rig.h"
 #include "state/apply.h"

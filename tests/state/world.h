@@ -11,7 +11,6 @@
 #include "check.h"
 
 #include "base/hash.h"
-#include "base/limits.h"
 #include "google/protobuf/field_mask.pb-c.h"
 #include "proto/time.h"
 #include "state/state.h"

@@ -8,6 +8,7 @@
 
 #include "api/chat/responses.h"
 #include "api/core/fetches.h"
+#include "base/limits/intake.h"
 #include "delivery/notify/chat_card.h"
 #include "delivery/notify/chat_message.h"
 #include "domain/pager/delivery/chat_command.h"

@@ -7,6 +7,7 @@
 #include "api/core/pool.h"
 #include "api/core/streams.h"
 #include "base/buf.h"
+#include "base/limits/state.h"
 #include "base/limits/outbound.h"
 #include "base/ratelimit.h"
 #include "base/telemetry/log_limit.h"

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/intake.h"
 #include "inbound/intake/intake.h"
 #include "delivery/notify/courier.h"
 

@@ -5,6 +5,7 @@
 
 #include "api/core/spooling.h"
 #include "api/core/zones.h"
+#include "base/limits/alerts.h"
 #include "proto/arena.h"
 #include "state/wording/descriptions.h"
 

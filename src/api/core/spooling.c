@@ -3,6 +3,7 @@
 
 #include "api/core/trust.h"
 #include "api/core/visit.h"
+#include "base/limits/alerts.h"
 #include "base/telemetry/log.h"
 #include "delivery/gasp/backlog.h"
 #include "domain/pager/delivery/reply.h"

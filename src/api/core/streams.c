@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/budget.h"
+#include "base/limits/api.h"
 
 struct wf_streamer *wf_streams_enter(struct wf_streams *all, const char *who)
 {

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/limits/api.h"
 #include "delivery/gasp/backlog.h"
 #include "cluster/replication/log/source_list.h"
 #include "state/core/db/rows.h"

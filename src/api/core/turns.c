@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/budget.h"
+#include "base/limits/state.h"
 #include "base/text/line.h"
 
 enum { ROWS_OF_A_CALL = 16 }; // reading and packing these takes as long as writing a note

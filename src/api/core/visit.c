@@ -6,6 +6,7 @@
 
 #include "api/core/spooling.h"
 #include "base/assert.h"
+#include "base/limits/intake.h"
 #include "base/text/utf8.h"
 #include "proto/arena.h"
 #include "domain/wording/describe.h"

@@ -14,6 +14,7 @@
 #include "api/core/visit.h"
 #include "base/assert.h"
 #include "base/hash.h"
+#include "base/limits/alerts.h"
 #include "base/text/utf8.h"
 #include "net/http/usual.h"
 #include "domain/pager/match/signal.h"

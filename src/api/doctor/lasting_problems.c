@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "base/text/words.h"
 #include "domain/pager/finding_groups.h"
 #include "domain/pager/match/signal.h"

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/doctor/diagnosis.h"
+#include "base/limits/schedules.h"
 #include "domain/pager/finding_groups.h"
 #include "domain/pager/silenced_text.h"
 #include "domain/pager/time/dates.h"

@@ -7,6 +7,7 @@
 #include "api/core/authorize.h"
 #include "api/core/turns.h"
 #include "api/core/write.h"
+#include "base/limits/intake.h"
 #include "base/text/name.h"
 #include "inbound/intake/alertmanager.h"
 #include "proto/arena.h"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "api/http/reference_pages.h"
+#include "base/limits/api.h"
 #include "net/rpc/openapi.h"
 
 // Both documents are built on their first request, and shared by all API workers until the process

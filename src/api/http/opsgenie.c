@@ -10,6 +10,7 @@
 #include "api/http/opsgenie_reads.h"
 #include "api/http/own_key.h"
 #include "api/http/pages.h"
+#include "base/limits/intake.h"
 #include "net/http/browser.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/opsgenie/output.h"

@@ -29,6 +29,7 @@
 #include "api/services/enrollment.h"
 #include "api/services/keyring.h"
 #include "api/services/reports.h"
+#include "base/limits/intake.h"
 #include "base/limits/customers.h"
 #include "inbound/intake/intake.h"
 #include "inbound/intake/legacy.h"

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "api/core/rule.h"
+#include "base/limits/api.h"
 #include "base/text/markup.h"
 #include "base/version.h"
 #include "proto/names.h"

@@ -6,6 +6,7 @@
 #define WF_API_REJECTIONS_H
 
 #include "api/core/context.h"
+#include "base/limits/intake.h"
 #include "state/core/streaks.h"
 
 // Starts as zeros. The members are private.

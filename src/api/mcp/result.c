@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/mcp/protocol.h"
+#include "base/limits/api.h"
 #include "base/text/utf8.h"
 #include "net/rpc/json.h"
 #include "net/rpc/json_tree.h"

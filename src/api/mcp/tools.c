@@ -4,6 +4,7 @@
 #include <pthread.h>
 #include <string.h>
 
+#include "base/limits/api.h"
 #include "base/limits/mcp.h"
 #include "net/rpc/openapi.h"
 #include "state/core/methods.h"

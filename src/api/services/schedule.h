@@ -5,7 +5,6 @@
 #define WF_API_SCHEDULE_H
 
 #include "base/clock.h"
-#include "base/limits.h"
 #include "base/result.h"
 #include "proto/arena.h"
 #include "watchfire/internal/v1/command.pb-c.h"

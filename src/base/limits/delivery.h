@@ -3,6 +3,8 @@
 #ifndef WF_BASE_LIMITS_DELIVERY_H
 #define WF_BASE_LIMITS_DELIVERY_H
 
+#include "base/limits.h"
+
 // --- contacts and pages (pager/, state/) ---------------------------------------------------------
 // Contacts of a person, and rules of a contact: one for each channel, and to spare.
 #define WF_CONTACTS_MAX        10

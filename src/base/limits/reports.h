@@ -3,6 +3,8 @@
 #ifndef WF_BASE_LIMITS_REPORTS_H
 #define WF_BASE_LIMITS_REPORTS_H
 
+#include "base/limits/state.h"
+
 // Rows in a ranking of the noisiest alerts: more than a review can discuss.
 #define WF_NOISIEST_MAX 100
 // Distinct alerts that one ranking tracks, in about 13 MB.

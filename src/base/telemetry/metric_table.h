@@ -8,6 +8,8 @@
 #ifndef WF_BASE_METRIC_TABLE_H
 #define WF_BASE_METRIC_TABLE_H
 
+#include "base/limits.h"
+
 // clang-format off
 // GROUP(name, rows, heading in the docs) makes struct wf_NAME_metrics and wf_NAME_metrics_init(). One without a
 // heading goes on with the table before.

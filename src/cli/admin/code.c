@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "base/file_write.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "cli/admin/code_preview.h"
 #include "cli/admin/code_send.h"
 #include "cli/admin/code_validate.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/admin/code_plan.h"
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "cli/core/output/json_output.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"

@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/api.h"
 #include "cli/admin/code_send.h"
 #include "cli/admin/code_validate.h"
 #include "cli/core/output/wrap.h"

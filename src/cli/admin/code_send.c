@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/api.h"
+#include "base/limits/resources.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
 

@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "base/file_write.h"
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "cli/admin/code.h"
 #include "cli/core/output/wrap.h"
 #include "config/code/diff_settings.h"

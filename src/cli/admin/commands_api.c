@@ -3,7 +3,7 @@
 #include <glib.h>
 
 #include "base/file_write.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/text/value.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/output/json_output.h"

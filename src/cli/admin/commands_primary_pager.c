@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The commands of `watchfire primary-pager`.
 #include "base/file_write.h"
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "cli/admin/code.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"

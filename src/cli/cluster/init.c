@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "base/text/value.h"
 #include "cluster/pki/cluster_dir.h"
 #include "cli/cluster/init.h"

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 
 #include "base/clock.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/memory.h"
 #include "base/progress.h"
 #include "cli/cluster/record.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 
 static const uint8_t MAGIC[8] = {'W', 'F', 'L', 'O', 'G', 0, 0, 1};
 

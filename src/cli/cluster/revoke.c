@@ -8,7 +8,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/limits.h"
 #include "base/text/name.h"
 #include "cli/cluster/advice.h"
 #include "cli/cluster/runs.h"

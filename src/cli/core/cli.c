@@ -12,7 +12,6 @@
 
 #include "base/assert.h"
 #include "base/hash.h"
-#include "base/limits.h"
 #include "cli/core/discovery.h"
 #include "cli/core/warnings/consequences.h"
 #include "cli/core/warnings/findings.h"

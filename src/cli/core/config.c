@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/core/config.h"
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "config/code/contexts.h"
 #include "cli/core/input/request.h"
 

@@ -11,6 +11,7 @@
 #include "base/file_write.h"
 #include "base/hash.h"
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "cli/core/sitrep_text.h"
 #include "proto/fields.h"
 #include "watchfire/v1/incident.pb-c.h"

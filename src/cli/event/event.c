@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/limits.h"
+#include "base/limits/intake.h"
 #include "cli/core/cli.h"
 #include "cli/core/output/text.h"
 #include "cli/event/event_body.h"

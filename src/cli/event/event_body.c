@@ -11,6 +11,9 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/limits.h"
+#include "base/limits/alerts.h"
+#include "base/limits/delivery.h"
+#include "base/limits/intake.h"
 #include "base/text/utf8.h"
 
 enum { FIELD_MAX = 255 }; // of a key and a source in PagerDuty's protocol

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sysexits.h>
 
+#include "base/limits/intake.h"
 #include "cli/core/exit.h"
 #include "cli/event/mail.h"
 

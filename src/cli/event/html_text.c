@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/limits.h"
+#include "base/limits/intake.h"
 #include "base/text/utf8.h"
 
 // Misnested tags multiply the nodes.

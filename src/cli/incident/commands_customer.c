@@ -2,7 +2,7 @@
 // The commands of `watchfire customer` and `watchfire ticket`.
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/output/list_entry.h"
 #include "cli/core/output/print.h"

@@ -2,7 +2,7 @@
 // Starts a drill from its scenario's file, and shows its report.
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "cli/core/cli.h"
 #include "base/file_write.h"
 #include "cli/core/output/wrap.h"

@@ -6,6 +6,7 @@
 
 #include "base/file.h"
 #include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "base/text/base64.h"
 #include "cli/core/cli.h"
 #include "cli/core/input/request.h"

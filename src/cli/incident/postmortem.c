@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "base/limits/api.h"
 #include "cli/core/cli.h"
 #include "cli/core/input/editor.h"
 #include "base/file_write.h"

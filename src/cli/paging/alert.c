@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "base/text/words.h"
 #include "cli/core/cli.h"
 #include "cli/core/output/table.h"

@@ -4,7 +4,8 @@
 #include <string.h>
 
 #include "base/file.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
+#include "base/limits/schedules.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/input/request.h"
 #include "cli/core/input/team_flags.h"

@@ -2,7 +2,7 @@
 // The table: reports, and how long alerts are kept.
 #include <inttypes.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "cli/core/cli.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/input/team_flags.h"

@@ -4,6 +4,7 @@
 #include <time.h>
 
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "base/text/value.h"
 #include "base/text/weekly.h"
 #include "cli/core/cli.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/file.h"
-#include "base/limits.h"
+#include "base/limits/probes.h"
 #include "cli/core/cli.h"
 #include "cli/core/input/request.h"
 #include "cli/paging/runs.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/schedules.h"
 #include "cli/core/cli.h"
 #include "cli/core/warnings/risks.h"
 #include "cli/core/warnings/shift_report.h"

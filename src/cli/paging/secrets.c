@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "cli/core/cli.h"
 #include "cli/core/input/prompt.h"
 #include "cli/core/input/request.h"

@@ -3,7 +3,6 @@
 #include <glib.h>
 #include <string.h>
 
-#include "base/limits.h"
 #include "cli/core/input/request.h"
 #include "cli/core/warnings/risks.h"
 #include "cli/paging/triage.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/hash.h"
-#include "base/limits.h"
+#include "base/limits/alerts.h"
 #include "cli/core/input/request.h"
 #include "proto/arena.h"
 #include "proto/fields.h"

@@ -12,6 +12,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/text/host.h"
 #include "net/tls/session.h"
 

@@ -3,7 +3,10 @@
 
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/alerts.h"
+#include "base/limits/resources.h"
+#include "base/limits/schedules.h"
+#include "base/limits/state.h"
 #include "config/code/diff_settings.h"
 #include "domain/pager/bulletin.h"
 #include "domain/pager/match/matcher_syntax.h"

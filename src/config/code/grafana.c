@@ -2,6 +2,7 @@
 // Reads the responses of Grafana OnCall's HTTP API. Each integration becomes a service.
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "config/code/import_contacts.h"
 #include "config/code/import_routes.h"
 

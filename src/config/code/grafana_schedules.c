@@ -3,6 +3,7 @@
 // differ from those layers, as with overrides, swaps and iCal events, an override is added.
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "config/code/importer.h"
 
 enum { HOUR_S = 3600, DAY_S = 86400, WEEK_S = 7 * DAY_S };

@@ -5,6 +5,9 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/limits.h"
+#include "base/limits/alerts.h"
+#include "base/limits/resources.h"
 #include "base/text/utf8.h"
 #include "config/code/importer.h"
 #include "proto/fields.h"

@@ -4,6 +4,7 @@
 #ifndef WF_CODE_IMPORT_CONDITION_H
 #define WF_CODE_IMPORT_CONDITION_H
 
+#include "base/limits/alerts.h"
 #include "config/code/importer.h"
 
 struct wf_alternative {

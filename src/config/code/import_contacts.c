@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "domain/pager/delivery/contact.h"
 
 enum { DAY_S = 86400 };

@@ -3,6 +3,7 @@
 // out the shifts, with the code that the cluster will use.
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "config/code/importer.h"
 #include "domain/pager/time/plan.h"
 #include "domain/pager/time/rota.h"

@@ -7,7 +7,7 @@
 
 #include <jansson.h>
 
-#include "base/limits.h"
+#include "base/limits/schedules.h"
 #include "config/code/setup.h"
 
 struct wf_importer {

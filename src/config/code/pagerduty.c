@@ -2,6 +2,7 @@
 // Reads the answers of PagerDuty's REST API, version 2.
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "config/code/import_contacts.h"
 #include "domain/pager/time/zone.h"
 

@@ -3,6 +3,7 @@
 // RFC 5545. Each becomes a layer, and all are on call side by side.
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "config/code/importer.h"
 
 struct event {

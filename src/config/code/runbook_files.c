@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "base/file_write.h"
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "base/text/name.h"
 #include "base/text/utf8.h"
 #include "domain/pager/runbook_text.h"

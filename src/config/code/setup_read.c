@@ -4,7 +4,7 @@
 #include <yaml.h>
 
 #include "base/hash.h"
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "base/text/utf8.h"
 #include "base/text/value.h"
 #include "base/text/weekly.h"

@@ -2,7 +2,7 @@
 // The kinds of `watchfire apply`, through their Create, Get, Update and Delete methods.
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "domain/pager/normalize.h"
 #include "config/terraform/drivers.h"
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "config/terraform/drivers.h"
 
 static GMutex managed_lock;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "config/terraform/suspension.h"
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "config/terraform/drivers.h"
 
 // A token whose scopes exclude the method sees no suspensions.

@@ -8,6 +8,7 @@
 
 #include "base/assert.h"
 #include "base/buf.h"
+#include "base/limits/api.h"
 #include "base/memory.h"
 #include "daemon/runtime/thread.h"
 #include "net/http/client.h"

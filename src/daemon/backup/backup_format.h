@@ -17,6 +17,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "base/limits.h"
 #include "cluster/replication/log/batch.h"
 
 enum wf_backup_kind { WF_BACKUP_STATE = 1, WF_BACKUP_LOG = 2 };

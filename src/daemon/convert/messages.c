@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/result.h"
 #include "proto/validate.h"
 #include "proto/wire.h"

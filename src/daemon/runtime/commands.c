@@ -3,6 +3,7 @@
 
 #include "api/core/node_ask.h"
 #include "base/assert.h"
+#include "base/limits/state.h"
 #include "proto/command.h"
 
 int wf_command_genesis(const struct wf_config *config, uint32_t schema, struct wf_buf *out)

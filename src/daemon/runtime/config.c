@@ -13,6 +13,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/hash.h"
+#include "base/limits/state.h"
 #include "base/loopback.h"
 #include "base/networks.h"
 #include "base/s3_url.h"

@@ -10,7 +10,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
 #include "base/result.h"
 #include "base/telemetry/log.h"
 #include "daemon/runtime/config_table.h"

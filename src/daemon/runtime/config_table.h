@@ -8,6 +8,10 @@
 #ifndef WF_DAEMON_CONFIG_TABLE_H
 #define WF_DAEMON_CONFIG_TABLE_H
 
+#include "base/limits.h"
+#include "base/limits/api.h"
+#include "base/limits/spool.h"
+
 // clang-format off
 // ALWAYS(name, rows) is a section that has its defaults where the file leaves it out; of an APART one
 // the configuration then has NULL. The keys of top stand in no section.

@@ -3,7 +3,7 @@
 
 #include <glib.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/telemetry/log.h"
 
 enum { FAILURES_PER_LOG_LINE = 60 };

@@ -5,6 +5,7 @@
 
 #include "api/core/authorize.h"
 #include "api/http/pages.h"
+#include "base/limits/api.h"
 #include "net/http/browser.h"
 #include "cluster/port/address.h"
 #include "html/site/edition.h"

@@ -12,7 +12,8 @@
 
 #include "base/file.h"
 #include "base/hash.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
+#include "base/limits/spool.h"
 #include "base/telemetry/log.h"
 
 enum { SUM = 8, FILE_MAX = 4 * WF_SPOOL_BYTES }; // it also has what is merged, until all is

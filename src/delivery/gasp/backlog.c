@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/spool.h"
 #include "domain/pager/delivery/way.h"
 #include "proto/validate.h"
 #include "state/paging/ingest/episodes.h"

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/alerts.h"
 #include "base/telemetry/log.h"
 #include "delivery/gasp/gasp_internal.h"
 #include "domain/pager/delivery/way.h"

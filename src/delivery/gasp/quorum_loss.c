@@ -3,7 +3,7 @@
 
 #include <stddef.h>
 
-#include "base/limits.h"
+#include "base/limits/spool.h"
 
 // A report holds until the next poll, a second later, has timed out.
 enum { REPORT_MS = WF_SPOOL_OFFER_MS + 1000 };

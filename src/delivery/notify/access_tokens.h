@@ -6,7 +6,6 @@
 
 #include "base/arena.h"
 #include "base/hash.h"
-#include "base/limits.h"
 #include "delivery/notify/dispatch.h"
 #include "delivery/notify/refresh_tokens.h"
 

@@ -4,6 +4,7 @@
 #include <glib.h>
 #include <stdlib.h>
 
+#include "base/limits/probes.h"
 #include "base/telemetry/log.h"
 #include "base/work/set_aside.h"
 #include "delivery/notify/courier.h"

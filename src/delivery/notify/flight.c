@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "base/result.h"
 #include "base/text/host.h"
 #include "base/work/work.h"

@@ -10,7 +10,7 @@
 
 #include "base/buf.h"
 #include "base/hash.h"
-#include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "base/limits/keys.h"
 #include "base/result.h"
 

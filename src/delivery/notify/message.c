@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "base/text/utf8.h"
 #include "delivery/notify/gsm.h"
 #include "domain/pager/alert_kind.h"

@@ -5,7 +5,6 @@
 #define WF_NOTIFY_PROVIDER_H
 
 #include "base/clock.h"
-#include "base/limits.h"
 #include "delivery/notify/dispatch.h"
 #include "delivery/notify/key.h"
 #include "delivery/notify/message.h"

@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
+#include "base/limits/delivery.h"
 
 struct wf_oauth_secret {
     bool of_mailbox; // otherwise it is a provider's

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/probes.h"
 #include "base/telemetry/log.h"
 #include "delivery/notify/courier.h"
 #include "delivery/notify/page_work.h"

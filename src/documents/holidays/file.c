@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/schedules.h"
 #include "base/text/utf8.h"
 #include "documents/holidays/found.h"
 #include "domain/pager/time/dates.h"

@@ -7,7 +7,7 @@
 #include <limits.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/schedules.h"
 #include "documents/holidays/found.h"
 #include "domain/pager/time/dates.h"
 

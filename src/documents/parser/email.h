@@ -4,6 +4,7 @@
 #define WF_PARSER_EMAIL_H
 
 #include "base/limits.h"
+#include "base/limits/alerts.h"
 #include "documents/parser/process.h"
 
 enum wf_mail_origin {

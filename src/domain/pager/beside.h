@@ -7,7 +7,8 @@
 #include <stdbool.h>
 
 #include "base/clock.h"
-#include "base/limits.h"
+#include "base/limits/alerts.h"
+#include "base/limits/probes.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/change.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"

@@ -9,7 +9,6 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/limits.h"
 #include "watchfire/internal/v1/bulletin.pb-c.h"
 #include "watchfire/v1/site.pb-c.h"
 

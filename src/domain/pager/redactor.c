@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/alerts.h"
 #include "proto/wire.h"
 
 enum { MARKER = sizeof WF_REDACTED - 1, SHORT_STRING = 100, TELLING_PREFIX = 12, DEPTH_MAX = 16 };

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "html/standalone/frame.h"
 
 // Bytes of HTML that each part may take.

@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "base/text/name.h"
 
 enum { RSA_BITS_MIN = 2048, KEYS_TRIED_MAX = 8, ERROR_MAX = 40, ACCESS_TOKEN_MAX = 16 * 1024 };

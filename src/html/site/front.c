@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits.h"
 #include "html/site/affected.h"
 #include "html/site/bars.h"
 #include "html/site/updates.h"

@@ -3,6 +3,7 @@
 
 #include <time.h>
 
+#include "base/limits.h"
 #include "domain/pager/postmortem.h"
 #include "html/site/affected.h"
 #include "html/site/updates.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits.h"
 #include "domain/pager/logo.h"
 #include "html/site/affected.h"
 #include "html/site/feeds.h"

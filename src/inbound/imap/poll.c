@@ -6,7 +6,7 @@
 #include <time.h>
 
 #include "base/hash.h"
-#include "base/limits.h"
+#include "base/limits/intake.h"
 #include "base/text/words.h"
 #include "inbound/imap/rules.h"
 #include "inbound/imap/syntax.h"

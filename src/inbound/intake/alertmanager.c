@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/api.h"
 #include "net/http/url.h"
 #include "inbound/intake/reading.h"
 #include "domain/pager/match/matcher.h"

@@ -5,7 +5,6 @@
 #ifndef WF_INTAKE_ALERTMANAGER_H
 #define WF_INTAKE_ALERTMANAGER_H
 
-#include "base/limits.h"
 #include "inbound/intake/intake.h"
 #include "watchfire/v1/silence.pb-c.h"
 

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <zlib.h>
 
+#include "base/limits/intake.h"
+#include "base/limits/state.h"
 #include "base/text/utf8.h"
 #include "net/http/url.h"
 #include "inbound/intake/reading.h"

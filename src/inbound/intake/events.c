@@ -2,6 +2,9 @@
 // PagerDuty's Events API v2.
 #include <string.h>
 
+#include "base/limits.h"
+#include "base/limits/api.h"
+#include "base/limits/intake.h"
 #include "base/text/value.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/reading.h"

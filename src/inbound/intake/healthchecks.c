@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits.h"
+#include "base/limits/intake.h"
 #include "base/text/name.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/reading.h"

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "base/limits/customers.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/key_mask.h"

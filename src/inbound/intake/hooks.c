@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/limits.h"
+#include "base/limits/intake.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/mapping.h"
 #include "inbound/intake/reading.h"

@@ -6,7 +6,7 @@
 
 #include "base/arena.h"
 #include "base/buf.h"
-#include "base/limits.h"
+#include "base/limits/alerts.h"
 #include "base/clock.h"
 #include "base/result.h"
 #include "watchfire/internal/v1/pager.pb-c.h"

@@ -3,6 +3,8 @@
 #include <glib.h>
 #include <string.h>
 
+#include "base/limits.h"
+#include "base/limits/api.h"
 #include "inbound/intake/reading.h"
 #include "net/rpc/json_tree.h"
 

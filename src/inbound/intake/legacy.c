@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/api.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/reading.h"
 

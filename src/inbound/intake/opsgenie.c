@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/text/utf8.h"
 #include "inbound/intake/opsgenie/request.h"
 #include "inbound/intake/reading.h"

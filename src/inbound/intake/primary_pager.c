@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "base/hash.h"
+#include "base/limits.h"
 #include "base/limits/primary.h"
 #include "inbound/intake/reading.h"
 #include "domain/pager/forward_key.h"

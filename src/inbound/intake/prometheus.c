@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/intake.h"
 #include "inbound/intake/reading.h"
 
 // Alertmanager's resolve_timeout; and how far the clock of a sender that says "now" may be ahead.

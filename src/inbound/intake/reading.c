@@ -6,6 +6,8 @@
 #include <strings.h>
 
 #include "base/assert.h"
+#include "base/limits.h"
+#include "base/limits/intake.h"
 #include "base/text/base64.h"
 #include "base/text/utf8.h"
 #include "inbound/intake/body.h"

@@ -5,7 +5,6 @@
 
 #include <jansson.h>
 
-#include "base/limits.h"
 #include "base/text/words.h"
 #include "inbound/intake/intake.h"
 

@@ -4,6 +4,8 @@
 #include <openssl/pem.h>
 #include <string.h>
 
+#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/text/base64.h"
 #include "inbound/intake/reading.h"
 #include "net/rpc/json_tree.h"

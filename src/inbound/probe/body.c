@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/probes.h"
 #include "base/text/utf8.h"
 #include "domain/pager/match/pattern.h"
 #include "inbound/probe/answer.h"

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits.h"
+#include "base/limits/probes.h"
 #include "inbound/probe/check_internal.h"
 
 static bool is_http(const struct wf_check *k)

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/address.h"
+#include "base/limits/probes.h"
 #include "delivery/notify/trust.h"
 #include "inbound/probe/check_internal.h"
 #include "inbound/probe/reach.h"

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/probes.h"
 #include "base/result.h"
 #include "domain/pager/match/pattern.h"
 #include "inbound/probe/check_internal.h"

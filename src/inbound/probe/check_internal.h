@@ -6,7 +6,6 @@
 #include <sys/queue.h>
 
 #include "base/arena.h"
-#include "base/limits.h"
 #include "base/work/work.h"
 #include "delivery/notify/transfers.h"
 #include "inbound/probe/answer.h"

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/limits/probes.h"
 #include "base/result.h"
 #include "inbound/probe/check_internal.h"
 

@@ -7,6 +7,7 @@
 #define WF_PROBE_CREDENTIALS_H
 
 #include "base/arena.h"
+#include "base/limits/probes.h"
 #include "delivery/notify/key.h"
 #include "watchfire/internal/v1/monitoring.pb-c.h"
 #include "watchfire/v1/probe.pb-c.h"

@@ -6,6 +6,7 @@
 
 #include <pthread.h>
 
+#include "base/limits/probes.h"
 #include "domain/pager/gauge.h"
 #include "inbound/probe/poll.h"
 #include "inbound/probe/tally_cache.h"

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/limits/probes.h"
 #include "base/telemetry/log.h"
 #include "state/core/db/rows.h"
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/spool.h"
 #include "base/text/host.h"
 #include "base/work/set_aside.h"
 #include "cluster/port/hub.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "inbound/probe/note.h"
 
+#include "base/limits/probes.h"
 #include "proto/arena.h"
 #include "proto/validate.h"
 

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/limits/probes.h"
+
 enum {
     FAILURES = 2,
     PASSES = 3,

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/probes.h"
 
 enum {
     FOLLOW_MS = 4000,                    // regions that were asked have voted, beside two time-outs

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/probes.h"
 
 // Returns the link to the key's entry, or the end of its bucket.
 static struct wf_cached_tally **link_to(struct wf_tally_cache *c, const struct wf_history_row *key)

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "base/text/words.h"
 #include "net/http/url.h"
 #include "domain/pager/delivery/reply.h"

@@ -7,6 +7,7 @@
 
 #include "base/clock.h"
 #include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "base/text/words.h"
 #include "domain/pager/delivery/chat_command.h"
 #include "inbound/replies/slash.h"

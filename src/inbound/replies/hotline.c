@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/limits/delivery.h"
 #include "base/text/markup.h"
 #include "base/text/words.h"
 #include "net/http/url.h"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/intake.h"
 #include "base/limits/runbooks.h"
 #include "base/text/markup.h"
 #include "base/text/words.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 
 const char *wf_browser_scheme(const struct wf_exchange *ex)
 {

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/limits/api.h"
 #include "base/text/host.h"
 #include "net/http/client_internal.h"
 

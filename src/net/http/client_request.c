@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits/api.h"
 #include "net/http/client_internal.h"
 
 // --- its end ---

@@ -7,7 +7,7 @@
 #include <sys/param.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/telemetry/log.h"
 #include "net/http/exchange_internal.h"
 #include "net/http/usual.h"

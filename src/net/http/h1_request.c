@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/http/h1_internal.h"
 
 enum { TRAILERS_MAX = 4096 };

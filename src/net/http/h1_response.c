@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
 #include "base/telemetry/log.h"
 #include "net/http/h1_internal.h"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/http/h1_internal.h"
 
 enum { IN_MAX = 512 * 1024, PIPELINED = 4 };

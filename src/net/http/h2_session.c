@@ -5,7 +5,7 @@
 #include <sys/param.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/telemetry/log.h"
 #include "net/http/h2_internal.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/work/set_aside.h"
 #include "net/http/browser.h"
 #include "net/http/url.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/http/h2_internal.h"
 
 void wf_http_shared_init(struct wf_http_shared *shared, const struct wf_http_handler *handler,

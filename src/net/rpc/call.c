@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "proto/arena.h"
 #include "proto/validate.h"
 #include "proto/wire.h"

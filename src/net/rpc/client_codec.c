@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/text/utf8.h"
 
 enum { TOKEN_MAX = 300, DETAIL_MAX = 64 * 1024 };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Ends the calls of net/rpc/envelope.h.
+#include "base/limits/api.h"
 #include "net/rpc/call_internal.h"
 #include "net/rpc/envelope.h"
 

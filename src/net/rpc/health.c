@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "grpc/health/v1/health.pb-c.h"
 
 enum { NAME = 128 };

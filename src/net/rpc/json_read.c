@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/text/base64.h"
 #include "proto/fields.h"
 #include "proto/names.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/text/base64.h"
 #include "base/text/utf8.h"
 #include "proto/fields.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/version.h"
 #include "proto/traits.h"
 #include "net/rpc/descriptions.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "grpc/reflection/v1/reflection.pb-c.h"
 #include "proto/arena.h"
 

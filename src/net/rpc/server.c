@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/rpc/call_internal.h"
 #include "net/rpc/connect.h"
 #include "net/rpc/envelope.h"

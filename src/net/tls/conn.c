@@ -10,6 +10,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/tls/conn_internal.h"
 
 struct wf_conn *conn_new(uv_loop_t *loop)

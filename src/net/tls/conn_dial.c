@@ -17,6 +17,7 @@
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/text/host.h"
 #include "net/tls/conn_internal.h"
 

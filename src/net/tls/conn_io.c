@@ -8,7 +8,7 @@
 #include <sys/socket.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/tls/conn_internal.h"
 
 enum {

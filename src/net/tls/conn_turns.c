@@ -6,7 +6,7 @@
 // kernel.
 #include <sys/ioctl.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/tls/conn_internal.h"
 #include "net/tls/neighbours.h"
 

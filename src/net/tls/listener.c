@@ -15,6 +15,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/networks.h"
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"

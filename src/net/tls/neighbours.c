@@ -3,7 +3,7 @@
 
 #include <stdatomic.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 
 static _Atomic uint64_t known[WF_NEIGHBOURS_MAX]; // 0: free
 static atomic_uint next;

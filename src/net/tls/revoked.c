@@ -12,6 +12,7 @@
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "net/tls/session.h"
 
 struct wf_revoked {

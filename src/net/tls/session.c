@@ -13,6 +13,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/tls/chain.h"
 #include "net/tls/mesh.h"
 #include "net/tls/revoked.h"

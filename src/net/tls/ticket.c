@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 
 enum { NAME_SIZE = 16, SECRET_SIZE = 32 };
 

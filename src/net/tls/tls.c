@@ -12,6 +12,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "net/tls/chain.h"
 #include "net/tls/managed.h"
 #include "net/tls/revoked.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/groups.h"

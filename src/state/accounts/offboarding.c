@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "proto/names.h"
 #include "proto/fields.h"
 #include "state/accounts/unsubscribing.h"

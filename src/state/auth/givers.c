@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/spool.h"
 #include "state/core/queries/reader.h"
 #include "state/core/db/rows.h"
 

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/state.h"
 #include "state/auth/access.h"
 #include "state/auth/leaving.h"
 #include "state/auth/tokens.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "state/auth/grants.h"
 #include "state/core/actors.h"
 #include "state/core/refuse.h"

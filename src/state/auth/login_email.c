@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "domain/pager/delivery/contact.h"
 #include "domain/pager/delivery/mail_address.h"
 #include "state/auth/access.h"

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/delivery.h"
+#include "base/limits/state.h"
 #include "proto/arena.h"
 #include "proto/names.h"
 #include "proto/older_client.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/auth/session_terms.h"
 
+#include "base/limits/state.h"
 #include "state/auth/grants.h"
 #include "state/core/refuse.h"
 #include "state/core/db/schema.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "state/auth/groups.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"

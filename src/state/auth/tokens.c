@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/spool.h"
+#include "base/limits/state.h"
 #include "base/text/span.h"
 #include "proto/names.h"
 #include "proto/time.h"

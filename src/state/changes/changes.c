@@ -5,6 +5,8 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/schedules.h"
+#include "base/limits/state.h"
 #include "proto/fields.h"
 #include "proto/older_client.h"
 #include "state/auth/access.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/limits/alerts.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/limits/state.h"
 #include "base/text/words.h"
 #include "state/auth/access.h"
 #include "state/chat/chat_brief.h"

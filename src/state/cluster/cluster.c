@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "state/auth/access.h"
 #include "state/core/allowance.h"
 #include "state/core/queries/reader.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/alerts.h"
 #include "base/text/name.h"
 #include "proto/names.h"
 #include "state/core/methods.h"

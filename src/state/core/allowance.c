@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "base/text/span.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/core/due.h"
 
-#include "base/limits.h"
+#include "base/limits/delivery.h"
+#include "base/limits/schedules.h"
+#include "base/limits/state.h"
 #include "proto/names.h"
 #include "state/core/hooks.h"
 #include "state/core/skips.h"

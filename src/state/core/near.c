@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/state.h"
 #include "proto/fields.h"
 #include "state/core/actors.h"
 #include "state/core/due.h"

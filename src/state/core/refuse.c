@@ -9,6 +9,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "base/text/span.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"

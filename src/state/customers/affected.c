@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/limits/delivery.h"
+#include "base/limits/state.h"
 #include "base/limits/customers.h"
 #include "base/text/words.h"
 #include "domain/pager/bulletin.h"

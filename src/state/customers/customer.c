@@ -2,6 +2,7 @@
 // The resource kind "customer". affected.h says what an incident does with key customers.
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/bulletin.h"
 #include "domain/pager/delivery/mail_address.h"
 #include "state/core/due.h"

@@ -7,6 +7,7 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/events/events.h"
 #include "state/core/refuse.h"

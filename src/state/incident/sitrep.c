@@ -2,6 +2,7 @@
 #include "state/incident/sitrep.h"
 
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "state/auth/access.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/incident/incident.h"

@@ -6,6 +6,7 @@
 
 #include "base/address.h"
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "state/auth/access.h"
 #include "state/auth/givers.h"
 #include "state/core/events/audit.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "base/text/span.h"
 #include "state/core/events/audit.h"
 #include "state/core/due.h"

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/limits/delivery.h"
+#include "base/limits/probes.h"
 #include "base/limits/keys.h"
 #include "domain/pager/cluster_settings.h"
 #include "proto/kinds.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "base/work/crash_table.h"
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "base/text/bech32.h"
 #include "base/text/words.h"
 #include "domain/pager/cluster_settings.h"

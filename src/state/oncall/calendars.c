@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 
+#include "base/limits/schedules.h"
 #include "proto/names.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"

@@ -7,6 +7,8 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
+#include "base/limits/schedules.h"
+#include "base/limits/state.h"
 #include "proto/arena.h"
 #include "proto/names.h"
 #include "proto/time.h"

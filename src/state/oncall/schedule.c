@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "domain/pager/time/plan.h"
 #include "domain/pager/time/rota.h"
 #include "proto/fields.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/schedules.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"

@@ -5,7 +5,8 @@
 #include <sys/param.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/schedules.h"
+#include "base/limits/state.h"
 #include "domain/pager/time/plan.h"
 #include "proto/arena.h"
 #include "proto/time.h"

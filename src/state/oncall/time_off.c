@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/schedules.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

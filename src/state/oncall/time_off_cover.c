@@ -8,6 +8,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/schedules.h"
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/actors.h"
 #include "state/core/due.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/outbound/fan_out.h"
 
+#include "base/limits/state.h"
 #include "domain/pager/event_type.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/delivery.h"
 #include "base/limits/outbound.h"
 #include "domain/pager/event_type.h"
 #include "domain/pager/match/signal.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "base/limits/outbound.h"
 #include "base/limits/primary.h"
 #include "domain/pager/delivery/channel.h"

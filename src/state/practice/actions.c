@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/practice/actions.h"
 
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"

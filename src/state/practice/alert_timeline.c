@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "base/limits/reports.h"
 #include "base/limits/runbooks.h"
 #include "base/text/words.h"

@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/practice/loop.h"
 
+#include "base/limits/state.h"
 #include "base/text/span.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

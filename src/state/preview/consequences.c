@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits/alerts.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/oncall/shift_report.h"

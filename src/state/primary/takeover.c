@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/delivery.h"
 #include "domain/pager/forward_key.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"

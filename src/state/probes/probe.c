@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/address.h"
+#include "base/limits/probes.h"
 #include "domain/pager/match/pattern.h"
 #include "domain/pager/json_condition.h"
 #include "proto/fields.h"

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/match/signal.h"
 #include "state/auth/grants.h"
 #include "state/core/events/events.h"

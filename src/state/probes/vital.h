@@ -4,7 +4,7 @@
 #ifndef WF_STATE_VITAL_H
 #define WF_STATE_VITAL_H
 
-#include "base/limits.h"
+#include "base/limits/probes.h"
 #include "domain/pager/gauge.h"
 #include "state/state.h"
 #include "watchfire/internal/v1/monitoring.pb-c.h"

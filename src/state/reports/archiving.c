@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reports/archiving.h"
 
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/events/audit.h"
 #include "state/core/due.h"

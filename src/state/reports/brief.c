@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reports/brief.h"
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "state/core/events/events.h"
 #include "state/customers/summary.h"
 #include "state/customers/unreached.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/time/dates.h"
 #include "state/auth/users.h"
 #include "state/core/db/rows.h"

@@ -4,6 +4,7 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
+#include "base/limits/schedules.h"
 #include "domain/pager/time/plan.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

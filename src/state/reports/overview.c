@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reports/overview.h"
 
+#include "base/limits/state.h"
 #include "domain/pager/bulletin.h"
 #include "state/auth/access.h"
 #include "state/core/near.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/events/audit.h"
 #include "state/core/due.h"

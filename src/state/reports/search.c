@@ -12,6 +12,7 @@
 #include "base/buf.h"
 #include "base/hash.h"
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "proto/fields.h"
 #include "state/core/compaction_marks.h"
 #include "state/core/events/events.h"

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

@@ -4,6 +4,7 @@
 #ifndef WF_STATE_TALLY_H
 #define WF_STATE_TALLY_H
 
+#include "base/limits/state.h"
 #include "domain/pager/time/dates.h"
 #include "state/core/queries/reader.h"
 #include "state/reports/report.h"

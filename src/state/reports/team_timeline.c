@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/schedules.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/queries/page.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/events/events.h"

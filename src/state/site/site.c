@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "domain/pager/bulletin.h"
 #include "domain/pager/logo.h"
 #include "domain/pager/match/signal.h"

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/postmortem.h"
 #include "proto/time.h"
 #include "state/core/db/rows.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/core/queries/audience.h"

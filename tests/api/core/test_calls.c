@@ -6,6 +6,8 @@
 #include <sqlite3.h>
 
 #include "check.h"
+#include "base/limits.h"
+#include "base/limits/api.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "world_call.h"
 

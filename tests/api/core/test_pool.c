@@ -7,6 +7,7 @@
 #include <zlib.h>
 
 #include "api/core/context.h"
+#include "base/limits/intake.h"
 #include "check.h"
 #include "outside.h"
 

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "api/core/rule.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "check.h"
 #include "net/rpc/schema.h"
 #include "world_call.h"

@@ -6,6 +6,8 @@
 
 #include "api/core/context.h"
 #include "check.h"
+#include "base/limits/alerts.h"
+#include "base/limits/intake.h"
 #include "net/http/request.h"
 #include "outside.h"
 

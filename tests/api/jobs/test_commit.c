@@ -3,6 +3,7 @@
 #include "api/jobs/commit.h"
 
 #include "api/core/visit.h"
+#include "base/limits/intake.h"
 #include "check.h"
 #include "world.h"
 

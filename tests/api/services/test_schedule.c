@@ -7,6 +7,7 @@
 #include "api/jobs/jobs.h"
 #include "api/services/schedule.h"
 #include "base/clock.h"
+#include "base/limits/schedules.h"
 #include "check.h"
 #include "world_call.h"
 

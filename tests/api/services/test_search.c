@@ -7,6 +7,8 @@
 #include "check.h"
 #include "world_call.h"
 
+#include "base/limits/state.h"
+
 #define SEARCH "LogService/SearchEvents"
 #define MAIL   "{\"query\":\"mail\"}"
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits/state.h"
 #include "proto/arena.h"
 #include "net/rpc/json.h"
 #include "state/paging.h"

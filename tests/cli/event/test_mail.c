@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/intake.h"
 #include "cli/event/mail.h"
 
 static struct wf_mail m;

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "cli/core/exit.h"
 #include "fake_node.h"
 #include "proto/time.h"

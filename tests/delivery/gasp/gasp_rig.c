@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/spool.h"
 #include "proto/wire.h"
 #include "state/paging/spool/spooled.h"
 

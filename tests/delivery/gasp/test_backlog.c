@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "base/limits/spool.h"
 #include "delivery/gasp/backlog.h"
 
 #include <stdlib.h>

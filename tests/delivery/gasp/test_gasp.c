@@ -5,6 +5,9 @@
 
 #include "gasp_rig.h"
 
+#include "base/limits/alerts.h"
+#include "base/limits/spool.h"
+
 static void the_first_member_pages_for_all_and_the_merge_pages_nobody(void **state)
 {
     (void)state;

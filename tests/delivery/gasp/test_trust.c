@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "gasp_rig.h"
+#include "base/limits/spool.h"
 #include "state/core/db/rows.h"
 
 #define MEMBER(name) "{'name':'" name "','region':'" name "','address':'" name ":1','role':3}"

@@ -6,7 +6,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/limits.h"
 #include "check.h"
 #include "delivery/notify/access_tokens.h"
 #include "delivery/notify/flight.h"

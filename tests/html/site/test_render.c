@@ -7,6 +7,7 @@
 #include "check.h"
 
 #include "base/hash.h"
+#include "base/limits/state.h"
 #include "base/text/base64.h"
 #include "documents/commonmark/render.h"
 #include "documents/markdown/markdown.h"

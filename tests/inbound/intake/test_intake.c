@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/intake.h"
 #include "check.h"
 #include "inbound/intake/intake.h"
 

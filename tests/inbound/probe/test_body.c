@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/probes.h"
 #include "check.h"
 #include "domain/pager/match/pattern.h"
 #include "inbound/probe/body.h"

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <uv.h>
 
-#include "base/limits.h"
+#include "base/limits/probes.h"
 #include "check.h"
 #include "inbound/probe/check.h"
 #include "testcert.h"

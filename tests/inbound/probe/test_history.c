@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "base/limits/probes.h"
 #include "inbound/probe/note.h"
 
 #include <stdio.h>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Polls of several nodes that tell each other notes, in steps of 100 ms.
+#include "base/limits/probes.h"
 #include "inbound/probe/note.h"
 
 #include <stdio.h>

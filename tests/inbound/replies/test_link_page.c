@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/delivery.h"
+#include "base/limits/intake.h"
 #include "base/limits/runbooks.h"
 #include "check.h"
 #include "documents/commonmark/render.h"

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "pipe.h"
 #include "testcert.h"
 #include "net/tls/listener.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/http/h1_internal.h"
 #include "pipe.h"
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/clock.h"
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/http/h2_internal.h"
 #include "pipe.h"
 

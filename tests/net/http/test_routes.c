@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
 #include "net/http/client.h"
 #include "pipe.h"
 #include "testcert.h"

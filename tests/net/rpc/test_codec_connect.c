@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "rig.h"
 #include "base/text/base64.h"
 #include "net/rpc/connect.h"

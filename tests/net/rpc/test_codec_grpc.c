@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
 #include "rig.h"
 #include "net/rpc/frame.h"
 #include "net/rpc/grpc.h"

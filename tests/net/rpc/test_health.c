@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "grpc/health/v1/health.pb-c.h"
 #include "rig.h"
 

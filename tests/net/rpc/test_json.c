@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "net/rpc/json.h"
 #include "test_service.h"
 #include "watchfire/v1/incident.pb-c.h"

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "generate.h"
 #include "net/rpc/json.h"
 #include "test_service.h"

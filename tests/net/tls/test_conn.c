@@ -14,7 +14,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "echo.h"
 #include "net/tls/conn_internal.h"
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "base/limits/state.h"
 #include "net/tls/revoked.h"
 
 #include "check.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "testcert.h"
 #include "net/tls/chain.h"
 #include "net/tls/revoked.h"

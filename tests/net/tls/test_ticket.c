@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "net/tls/ticket.h"
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "check.h"
 
 static void keys_turn_by_time(void **state)

@@ -9,7 +9,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "base/limits.h"
+#include "base/limits/api.h"
 #include "check.h"
 #include "testcert.h"
 #include "net/tls/listener.h"

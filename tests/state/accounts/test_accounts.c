@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "state/auth/grants.h"
 #include "state/core/resources/things.h"
 

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/spool.h"
+#include "base/limits/state.h"
 #include "state/core/queries/reader.h"
 
 // made_with is the number of the token that who shows, 0 for a certificate.

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/state.h"
+
 static int revoke_certificate(struct world *w, const char *who, const char *serial, int kind,
                               const char *name)
 {

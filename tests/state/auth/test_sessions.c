@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
+
 #define HASH(n) ((ProtobufCBinaryData){WF_HASH_SIZE, (uint8_t[WF_HASH_SIZE]){(uint8_t)(n)}})
 
 enum { DAY = 86400 };

@@ -4,6 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/resources.h"
+#include "base/limits/state.h"
+
 #define CHANGE(action, word, fields)                                                               \
     "{'change':{'config':{'action':'CONFIG_ACTION_" #action "','" #word "':{" fields "}}}}"
 #define TEAM(name) CHANGE(CREATED, team, "'name':'" name "'")

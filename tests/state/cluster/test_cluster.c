@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "state/core/machine.h"
 
 enum { AHEAD_S = 12 * 3600 };

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "state/core/machine.h"
 
 static void setup(struct world *w)

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "state/core/machine.h"
 
 enum { DAY_S = 24 * 3600 };

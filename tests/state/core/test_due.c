@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "base/limits/state.h"
 #include "state/core/machine.h"
 
 static const char *id_of(int i)

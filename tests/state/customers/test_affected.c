@@ -2,7 +2,7 @@
 // Key customers: who is affected, their account owners, and the commander's prompt.
 #include "customers_rig.h"
 
-#include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "proto/names.h"
 
 #define CUSTOMER(name, shown, owner, components)                                                   \

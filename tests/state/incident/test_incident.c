@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/state.h"
+
 static void declaring_makes_the_first_responder_commander(void **state)
 {
     struct world w;

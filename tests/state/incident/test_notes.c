@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/state.h"
+
 static void setup(struct world *w)
 {
     world_open(w);

@@ -4,6 +4,8 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "base/limits.h"
+
 static void setup(struct world *w)
 {
     world_open(w);

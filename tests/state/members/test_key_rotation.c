@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "base/limits/keys.h"
 #include "paging_rig.h"
 #include "proto/command.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "state/core/machine.h"
 #include "world.h"
 

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/schedules.h"
 #include "site/site_rig.h"
 
 enum { HOUR = 3600, DAY = 24 * HOUR, MIDNIGHT = -5 * HOUR - 18 * 60 };

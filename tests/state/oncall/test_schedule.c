@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/time/plan.h"
 #include "domain/pager/time/rota.h"
 

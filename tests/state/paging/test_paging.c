@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/delivery.h"
+
 // sam is paged by SMS, and has a day for it.
 static int only_sam(const char *rules)
 {

@@ -6,6 +6,10 @@
 #include <string.h>
 #include <stdlib.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/delivery.h"
+#include "base/limits/state.h"
+
 static void what_is_used_stays(void **state)
 {
     (void)state;

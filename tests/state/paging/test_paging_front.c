@@ -6,6 +6,7 @@
 #include "../api/outside.h"
 #include "api/core/context.h"
 #include "check.h"
+#include "base/limits/intake.h"
 #include "delivery/notify/message.h"
 #include "domain/pager/beside.h"
 #include "state/paging.h"

@@ -5,6 +5,11 @@
 #include <string.h>
 
 #include "paging_rig.h"
+#include "base/limits/alerts.h"
+#include "base/limits/delivery.h"
+#include "base/limits/resources.h"
+#include "base/limits/schedules.h"
+#include "base/limits/state.h"
 #include "state/core/machine.h"
 #include "state/paging/rules/service.h"
 #include "base/text/span.h"

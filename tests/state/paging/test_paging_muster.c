@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "state/paging.h"
 
 #define DAY   86400

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "paging_rig.h"
+#include "base/limits/alerts.h"
+#include "base/limits/state.h"
 #include "proto/report_text.h"
 #include "state/core/allowance.h"
 #include "state/core/db/rows.h"

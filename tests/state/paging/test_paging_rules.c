@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "state/core/machine.h"
 #include "state/core/db/rows.h"
 #include "state/paging.h"

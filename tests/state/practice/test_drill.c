@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "state/core/machine.h"
 
 #define ONE "'incident_id':'INC-1'"

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "state/wording/descriptions.h"
 #include "state/site/stories.h"
 

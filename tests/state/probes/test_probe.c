@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "base/version.h"
 #include "state/paging/spool/lost_time.h"
 #include "state/probes/probe.h"

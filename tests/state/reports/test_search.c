@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "state/reports/search.h"
 
 // A limit that is over after it was looked at so many times.

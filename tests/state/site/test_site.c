@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "site_rig.h"
+#include "base/limits/delivery.h"
 #include "state/core/machine.h"
 
 static void only_an_admin_switches_the_one_site_on(void **state)

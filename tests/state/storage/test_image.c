@@ -13,6 +13,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "base/limits.h"
+
 static void image_path(const struct world *w, char out[128])
 {
     snprintf(out, 128, "%s/image", w->dir);

@@ -5,7 +5,7 @@
 #include <sys/param.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "cli/core/cli.h"
 #include "cli/core/input/request.h"
 #include "cli/core/runs.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <wchar.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 #include "cli/core/output/text.h"
 
 enum { LINE_MIN = 16 }; // narrower lines are harder to read than the terminal's own wrapping

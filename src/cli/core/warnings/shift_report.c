@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/schedules.h"
 #include "base/text/span.h"
 #include "cli/core/cli.h"
 #include "cli/core/output/text.h"

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/buf.h"
+#include "base/limits.h"
 
 enum { BATCH_VERSION = 1 };
 

@@ -11,7 +11,6 @@
 #include <stdint.h>
 
 #include "base/clock.h"
-#include "base/limits.h"
 #include "base/result.h"
 #include "cluster/replication/io/fsm.h"
 

@@ -2,6 +2,7 @@
 #include "cluster/replication/transport/frame.h"
 
 #include "base/assert.h"
+#include "base/limits.h"
 
 void wf_frame_header(uint8_t out[WF_FRAME_HEADER], size_t n)
 {

@@ -6,7 +6,6 @@
 #define WF_REPLICATION_FRAME_H
 
 #include "base/buf.h"
-#include "base/limits.h"
 #include "base/result.h"
 #include "cluster/replication/io/fsm.h"
 

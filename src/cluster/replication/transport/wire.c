@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits/state.h"
 
 // Encoded size of an entry without its data: term, type, length.
 enum { ENTRY_HEAD = 8 + 1 + 4 };

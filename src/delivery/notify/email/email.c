@@ -5,7 +5,6 @@
 #include <glib.h>
 #include <string.h>
 
-#include "base/limits.h"
 #include "documents/markdown/markdown.h"
 #include "domain/pager/bulletin.h"
 #include "domain/pager/match/signal.h"

@@ -3,6 +3,7 @@
 // notice.
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "base/text/words.h"
 #include "documents/markdown/markdown.h"
 #include "delivery/notify/email/email.h"

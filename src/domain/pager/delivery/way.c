@@ -4,7 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "domain/pager/delivery/channel.h"
 
 enum { TURN = 2, OUT = 1000, PAUSE_MAX_S = 180 };

@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
+#include "base/limits/alerts.h"
 #include "domain/pager/match/signal.h"
 
 enum { LABEL_FRAME = 7, VALUE_FRAME = 3 }; // protobuf's bytes around a name and a value, at most

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 
 #include "base/limits.h"
+#include "base/limits/alerts.h"
 #include "watchfire/v1/alert.pb-c.h"
 
 struct wf_matcher {

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/alerts.h"
 
 // x is a CHARACTER's code, a SET's place in the pattern, or how far to JUMP. A FORK goes both ways.
 enum operation { CHARACTER, SET, ANY, FORK, JUMP, BEGIN, END };

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/alerts.h"
 #include "domain/pager/match/labels.h"
 
 char *wf_signal_line(struct wf_arena *a, const char *s, size_t max)

@@ -5,7 +5,6 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/limits.h"
 #include "base/result.h"
 #include "domain/pager/time/zone.h"
 

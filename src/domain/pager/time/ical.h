@@ -6,7 +6,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "watchfire/v1/schedule.pb-c.h"
 
 struct wf_ical {

@@ -2,7 +2,7 @@
 #include "domain/pager/time/plan.h"
 
 #include "base/assert.h"
-#include "base/limits.h"
+#include "base/limits/schedules.h"
 
 // The number of the first person of the set, from 1 on; 0: it is empty.
 static uint32_t first_of(wf_people who)

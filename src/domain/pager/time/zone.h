@@ -5,7 +5,7 @@
 #define WF_PAGER_ZONE_H
 
 #include "base/clock.h"
-#include "base/limits.h"
+#include "base/limits/schedules.h"
 
 // What the clock on the wall shows, as milliseconds since it would have shown 1970-01-01T00:00.
 typedef int64_t wf_local_ms;

@@ -4,6 +4,8 @@
 #include <glib.h>
 #include <string.h>
 
+#include "base/limits.h"
+#include "base/limits/api.h"
 #include "base/text/utf8.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/opsgenie/output.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"

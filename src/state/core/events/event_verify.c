@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/api.h"
 #include "proto/time.h"
 #include "proto/validate.h"
 #include "state/core/events/event_store.h"

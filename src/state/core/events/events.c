@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
 #include "base/memory.h"
 #include "proto/names.h"
 #include "proto/time.h"

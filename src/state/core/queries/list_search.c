@@ -4,7 +4,6 @@
 #include <glib.h>
 #include <string.h>
 
-#include "base/limits.h"
 #include "proto/fields.h"
 
 int wf_list_search_begin(struct wf_list_search *s, struct wf_arena *a,

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/state.h"
 
 int wf_page_begin(struct wf_page *p, uint32_t size, const char *token, struct wf_err *err)
 {

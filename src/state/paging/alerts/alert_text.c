@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/paging/alerts/decoys.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/match/signal.h"
 #include "domain/pager/delivery/way.h"
 #include "proto/names.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/delivery/reply.h"
 #include "domain/pager/delivery/way.h"
 #include "proto/time.h"

@@ -13,6 +13,7 @@
 #ifndef WF_STATE_COMMANDERS_H
 #define WF_STATE_COMMANDERS_H
 
+#include "base/limits/alerts.h"
 #include "state/paging/alerts/escalation.h"
 
 // For wf_kind_schedule. old may be NULL.

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "domain/pager/match/labels.h"
 #include "state/auth/grants.h"
 #include "state/core/hooks.h"

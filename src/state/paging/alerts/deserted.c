@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/core/due.h"

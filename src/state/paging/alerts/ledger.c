@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/alerts/ledger.h"
 
+#include "base/limits/delivery.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/core/due.h"

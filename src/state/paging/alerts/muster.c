@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/delivery.h"
 #include "domain/pager/delivery/way.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"

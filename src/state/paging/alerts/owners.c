@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/due.h"

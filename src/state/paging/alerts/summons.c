@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"

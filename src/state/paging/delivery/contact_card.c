@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/api.h"
 #include "domain/pager/delivery/contact.h"
 #include "domain/pager/time/ical.h"
 #include "domain/pager/delivery/mail_address.h"

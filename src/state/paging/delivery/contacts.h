@@ -11,6 +11,7 @@
 #ifndef WF_STATE_CONTACTS_H
 #define WF_STATE_CONTACTS_H
 
+#include "base/limits/delivery.h"
 #include "state/core/machine.h"
 
 // Returns the number in "con-7"; 0 for other texts.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/delivery/distress.h"
 
+#include "base/limits/alerts.h"
+#include "base/limits/spool.h"
 #include "state/core/refuse.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"

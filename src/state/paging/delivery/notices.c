@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/delivery/channel.h"
 #include "proto/time.h"
 #include "state/core/due.h"

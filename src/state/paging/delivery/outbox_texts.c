@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of outbox.h that sends messages about no alert, and limits their rate.
+#include "base/limits/delivery.h"
 #include "state/paging/delivery/outbox.h"
 
 // The subject of a user's codes and tests. No service is called so.

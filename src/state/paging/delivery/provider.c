@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/contact.h"
 #include "domain/pager/delivery/mail_address.h"

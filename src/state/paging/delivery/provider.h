@@ -4,6 +4,7 @@
 #ifndef WF_STATE_PROVIDER_H
 #define WF_STATE_PROVIDER_H
 
+#include "base/limits/delivery.h"
 #include "domain/pager/delivery/way.h"
 #include "state/core/machine.h"
 

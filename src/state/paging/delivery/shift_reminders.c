@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/schedules.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"

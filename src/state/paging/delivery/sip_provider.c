@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "domain/pager/delivery/sip_address.h"
 #include "state/core/refuse.h"
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/probes.h"
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/match/signal.h"
 #include "state/core/due.h"

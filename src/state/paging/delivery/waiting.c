@@ -4,6 +4,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/state.h"
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/throttle.h"
 #include "domain/pager/delivery/way.h"

@@ -3,6 +3,7 @@
 #ifndef WF_STATE_PAGING_FAILOVER_CANDIDATES_H
 #define WF_STATE_PAGING_FAILOVER_CANDIDATES_H
 
+#include "base/limits/delivery.h"
 #include "domain/pager/delivery/way.h"
 #include "state/core/machine.h"
 

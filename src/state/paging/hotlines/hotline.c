@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/delivery/contact.h"
 #include "state/auth/grants.h"
 #include "state/core/queries/read_time.h"

@@ -4,6 +4,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/probes.h"
 #include "domain/pager/match/labels.h"
 #include "proto/time.h"
 #include "domain/pager/time/cron.h"

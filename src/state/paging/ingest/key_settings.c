@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/intake.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

@@ -3,6 +3,7 @@
 
 #include <sys/param.h>
 
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/refuse.h"
 #include "state/paging/alerts/escalation.h"

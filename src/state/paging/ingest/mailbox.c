@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/delivery.h"
 #include "base/limits/mailboxes.h"
 #include "base/text/words.h"
 #include "domain/pager/match/labels.h"

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/schedules.h"
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/queries/page.h"

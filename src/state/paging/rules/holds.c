@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/resources/display_names.h"

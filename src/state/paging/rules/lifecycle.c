@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "state/auth/access.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/reader.h"

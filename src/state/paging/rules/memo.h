@@ -9,7 +9,7 @@
 #ifndef WF_STATE_MEMO_H
 #define WF_STATE_MEMO_H
 
-#include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "proto/arena.h"
 #include "state/core/machine.h"
 #include "watchfire/v1/log.pb-c.h"

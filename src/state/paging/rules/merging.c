@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"

@@ -4,6 +4,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "proto/time.h"
 #include "state/core/queries/reader.h"
 #include "state/core/db/rows.h"

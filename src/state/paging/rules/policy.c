@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/near.h"
 #include "state/core/resources/ownership.h"

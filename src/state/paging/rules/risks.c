@@ -4,6 +4,8 @@
 #include <glib.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
+#include "base/limits/schedules.h"
 #include "base/limits/reports.h"
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/match/matcher_syntax.h"

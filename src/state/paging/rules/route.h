@@ -6,6 +6,7 @@
 #ifndef WF_STATE_ROUTE_H
 #define WF_STATE_ROUTE_H
 
+#include "base/limits/alerts.h"
 #include "state/paging/rules/holds.h"
 
 // Returns the steps that matching routes may take. A large signal gets more.

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "domain/pager/match/signal.h"
 #include "domain/pager/delivery/throttle.h"
 #include "state/core/due.h"

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/spool.h"
 #include "base/telemetry/log.h"
 #include "proto/kinds.h"
 #include "state/core/due.h"

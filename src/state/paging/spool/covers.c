@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/spool/covers.h"
 
+#include "base/limits/alerts.h"
+#include "base/limits/spool.h"
 #include "domain/pager/match/signal.h"
 #include "domain/pager/delivery/throttle.h"
 #include "domain/pager/delivery/way.h"

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/spool.h"
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/db/rows.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/spool/lost_time.h"
 
+#include "base/limits/delivery.h"
 #include "state/core/db/rows.h"
 #include "state/paging/ingest/episodes.h"
 

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/limits/delivery.h"
+#include "base/limits/state.h"
 #include "domain/pager/delivery/reply.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"

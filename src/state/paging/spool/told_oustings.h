@@ -4,6 +4,7 @@
 #ifndef WF_STATE_TOLD_OUSTINGS_H
 #define WF_STATE_TOLD_OUSTINGS_H
 
+#include "base/limits/spool.h"
 #include "state/auth/givers.h"
 
 // Begins as zeros.

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "domain/pager/match/signal.h"
 #include "state/auth/access.h"
 #include "state/core/queries/page.h"

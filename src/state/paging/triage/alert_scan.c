@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/triage/alert_scan.h"
 
+#include "base/limits/alerts.h"
 #include "state/core/db/rows.h"
 #include "state/paging/alerts/alerts.h"
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/delivery.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/match/labels.h"
 #include "domain/pager/match/matcher.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "state/core/refuse.h"
 #include "state/paging/alerts/alert_requests.h"
 #include "state/paging/ingest/late.h"

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/schedules.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"

@@ -4,6 +4,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "proto/wire.h"
 #include "state/core/queries/team_filter.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cases.h"
+#include "base/limits/alerts.h"
 #include "proto/arena.h"
 #include "state/paging/ingest/mailbox.h"
 

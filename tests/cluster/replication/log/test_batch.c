@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits.h"
 #include "cluster/replication/log/batch.h"
 
 static struct wf_bytes commands[WF_ENTRY_COMMANDS_MAX];

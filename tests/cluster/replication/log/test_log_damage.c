@@ -15,6 +15,8 @@
 #include "store_fixture.h"
 #include "whole_file.h"
 
+#include "base/limits.h"
+
 enum { PAGE = 4096, RECORDS = 24 };
 
 struct world {

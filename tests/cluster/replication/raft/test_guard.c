@@ -9,6 +9,8 @@
 
 #include "guard_rig.h"
 
+#include "base/limits.h"
+
 // The linker sends our objects' malloc here (CMakeLists.txt).
 static bool no_memory;
 

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "domain/pager/delivery/way.h"
 
 static void another_region_and_then_another_provider(void **state)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/alerts.h"
 #include "domain/pager/match/signal.h"
 
 static void b34_a_signal_of_any_size_fits(void **state)

@@ -4,6 +4,8 @@
 
 #include "world.h"
 
+#include "base/limits/state.h"
+
 // Sitreps as long as they may be.
 static void post_long_ones(struct world *w, unsigned n)
 {

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "base/limits/api.h"
 #include "state/core/queries/reader.h"
 
 enum { READERS = 3, BATCHES = 150, PER_BATCH = 20 };

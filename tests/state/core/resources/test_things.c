@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/resources.h"
 #include "state/core/machine.h"
 
 static int create(struct world *w, const char *who, Wf__Team *t)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "paging_rig.h"
+#include "base/limits/delivery.h"
 #include "proto/time.h"
 #include "state/core/machine.h"
 #include "state/wording/descriptions.h"

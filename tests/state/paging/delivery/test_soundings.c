@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "paging_rig.h"
+#include "base/limits/probes.h"
 #include "proto/command.h"
 #include "state/paging.h"
 

@@ -2,6 +2,8 @@
 // A restart that may have lost a ping gives the job its interval and grace again.
 #include "paging_rig.h"
 
+#include "base/limits/alerts.h"
+
 static void job(const char *schedule)
 {
     steps(STEP("sam", 86400));

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "state/core/machine.h"
 #include "state/paging.h"
 

@@ -3,6 +3,7 @@
 // "web", which depends on ada's "db". chris is an outsider, and owns "sandbox". All three services page sam.
 #include "paging_rig.h"
 
+#include "base/limits/alerts.h"
 #include "base/version.h"
 #include "state/core/machine.h"
 #include "state/core/db/rows.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // GetServiceActivity, and the names in a simulation.
 #include "paging_rig.h"
+#include "base/limits/state.h"
 #include "proto/time.h"
 
 #include <string.h>

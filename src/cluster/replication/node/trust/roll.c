@@ -21,6 +21,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/state.h"
 #include "base/memory.h"
 #include "base/telemetry/log.h"
 #include "cluster/replication/node/node_internal.h"
