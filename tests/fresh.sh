@@ -81,7 +81,7 @@ main() {
   as_user "$build" "deploy/release.sh --build .build/release && cpack --preset release -R 999 -B ../next"
 
   bare "$1" "$dir/artifacts"
-  /usr/bin/python3 -B "$source/tests/system/setup/artifacts.py" --dist "$dist" --bare "$dir/artifacts"
+  PYTHONPATH=$source/tests /usr/bin/python3 -B "$source/tests/system/setup/artifacts.py" --dist "$dist" --bare "$dir/artifacts"
 
   bare trixie "$target"
   add_user "$target" systemd-sysv

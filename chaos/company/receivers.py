@@ -13,7 +13,7 @@ import net
 from company import push
 from company.journal import OPERATOR, Arrival, Journal
 from harness import audience, dovecot, modems, providers, sip_trunks, vendors
-from system import primary_pagers
+from harness import primary_pagers
 
 HOST = net.MGMT % 254
 CALLER = "+141555"  # a hotline's caller has a marker's digits after this prefix

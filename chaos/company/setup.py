@@ -14,7 +14,7 @@ from company.client import PUBLIC_URL, Client
 from company.journal import OPERATOR, Journal
 from company.receivers import HOST, Opsgenie, PagerDuty, Primary, Receivers
 from harness import dovecot, sip, watchfire
-from system import primary_pagers
+from harness import primary_pagers
 
 # Each channel has a responder and a service with the channel's name.
 ADDRESSES = dict(email="responder@example.test", ntfy="topic", pushover="u" * 30, slack="U0123456789",

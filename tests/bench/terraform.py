@@ -8,9 +8,9 @@ import sys
 import time
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "system"))
-from lib import Cluster  # noqa: E402
-from terraform_cli import PACKAGES, Workspace  # noqa: E402
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+from harness.lib import Cluster  # noqa: E402
+from harness.terraform_cli import PACKAGES, Workspace  # noqa: E402
 
 APPLY_TARGET_S, PLAN_TARGET_S, TEAM_RESOURCES = 30, 10, 10
 

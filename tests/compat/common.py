@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Where the releases and their fixtures are. Importing this module also makes tests/system/lib.py importable."""
+"""Where the releases and their fixtures are. Importing this module also makes tests/harness importable."""
 import contextlib
 import dataclasses
 import functools
@@ -12,7 +12,7 @@ import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-sys.path.append(str(ROOT / "tests" / "system"))
+sys.path.append(str(ROOT / "tests"))
 
 
 @dataclasses.dataclass(frozen=True)

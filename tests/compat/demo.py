@@ -7,7 +7,7 @@ import subprocess
 
 import common
 from deployment import enter_private_network
-from lib import check, procs, watchfire
+from harness.lib import check, procs, watchfire
 
 enter_private_network()
 home = pathlib.Path(procs.directory("wf-demo-"))

@@ -19,7 +19,7 @@ import types
 import uuid
 
 import common
-from lib import check, clock_ahead, procs, wait_for
+from harness.lib import check, clock_ahead, procs, wait_for
 from harness import switchboard
 
 NODES = {"fra-1": "127.0.0.1:7411", "iad-1": "127.0.0.1:7412", "syd-1": "127.0.0.1:7413"}

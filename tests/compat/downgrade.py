@@ -7,7 +7,7 @@ import shutil
 import subprocess
 
 import common
-from lib import Cli, Cluster, check, make_keys, step, wait_for
+from harness.lib import Cli, Cluster, check, make_keys, step, wait_for
 from harness.pages import PATIENCE_S, Pager
 
 OLD = common.RELEASE.build / "watchfired"

@@ -3,20 +3,18 @@
 """A single server's pre-migration backup stays in the bucket for 14 days, and the release restores it from there."""
 import re
 import subprocess
-import sys
 import time
 from unittest import mock
 
 import common
 
-sys.path[:0] = [str(common.ROOT / "tests/system"), str(common.ROOT / "tests/system/setup")]
-from lib import check, step, wait_for
+from harness.lib import check, step, wait_for
 from harness.pages import PATIENCE_S, Phones
-from local_server import Server
-from s3_server import S3, SECRET
+from harness.local_server import Server
+from harness.s3_server import S3, SECRET
 
 URL = "s3://backups/prod"
-release = mock.patch("local_server.BUILD", common.RELEASE.build)
+release = mock.patch("harness.local_server.BUILD", common.RELEASE.build)
 s3, phones, server, heir = S3(), Phones("127.0.0.1"), Server(), Server()
 server.env.update(AWS_ACCESS_KEY_ID="full", AWS_SECRET_ACCESS_KEY=SECRET)
 heir.env.update(AWS_ACCESS_KEY_ID="reader", AWS_SECRET_ACCESS_KEY=SECRET)

@@ -18,7 +18,7 @@ import workloads
 import workloads_schema3
 import workloads_schema4
 from deployment import NODES, PATIENCE_S, PUBLIC_URL, WEBHOOK_SECRET, Deployment, enter_private_network
-from lib import check, covered, step, wait_for
+from harness.lib import check, covered, step, wait_for
 from harness import providers
 
 # 2024-06-14 10:00 UTC. Nodes take a clock before 2023 for unset, and their cluster time would not follow it.

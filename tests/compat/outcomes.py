@@ -13,7 +13,7 @@ import new_writes
 import session
 import user_script
 from deployment import enter_private_network
-from lib import check, step, watchfire
+from harness.lib import check, step, watchfire
 
 # These differ between two runs of one build, so only their JSON type is compared.
 VARYING_FIELDS = re.compile(r"\.(read|seq|\w+Seqs?|revision|secret|gained|lost)$|^json\.events$")

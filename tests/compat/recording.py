@@ -15,7 +15,7 @@ import sys
 from google.protobuf import descriptor_pb2, descriptor_pool, message_factory, text_format
 
 import common
-from lib import procs, watchfire
+from harness.lib import procs, watchfire
 
 TABLES_EVERY = 100
 DIGEST_DIGITS = 6

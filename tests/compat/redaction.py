@@ -8,7 +8,7 @@ import shlex
 import common
 import recording
 from deployment import NODES, PATIENCE_S, Deployment, enter_private_network
-from lib import check, step, wait_for, watchfire
+from harness.lib import check, step, wait_for, watchfire
 
 BUILD = os.path.abspath(os.path.dirname(watchfire.binary("watchfired")))
 

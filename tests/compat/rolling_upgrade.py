@@ -14,7 +14,7 @@ from unittest import mock
 
 import common
 import new_writes
-from lib import Cli, InitCluster, check, step, wait_for, watchfire
+from harness.lib import Cli, InitCluster, check, step, wait_for, watchfire
 from harness.pages import PATIENCE_S, Pager
 
 OLD, NEW = str(common.RELEASE.build / "watchfired"), watchfire.binary("watchfired")

@@ -8,7 +8,7 @@ import string
 
 import common
 from deployment import NODES, PATIENCE_S, PUBLIC_URL, Deployment
-from lib import check, wait_for
+from harness.lib import check, wait_for
 
 START = 1718359260  # 2024-06-14 10:01 UTC, so a run ends within the same hour
 NODE = "fra-1"

@@ -1,13 +1,12 @@
 # Real nodes on loopback. Most tests take less than a minute; the time-out is only for those that hang.
 if(TARGET watchfired)
-  # Every Python file in a topic's folder is a test. Shared modules are in this folder.
+  # Every Python file in a topic's folder is a test. Shared modules are in tests/harness.
   file(GLOB scripts CONFIGURE_DEPENDS */*.py)
-  list(FILTER scripts EXCLUDE REGEX "/lib\\.py$")
   foreach(script ${scripts})
     get_filename_component(name ${script} NAME_WE)
     add_test(NAME system.${name} COMMAND /usr/bin/python3 ${script})
     set_tests_properties(system.${name} PROPERTIES LABELS "system;real" TIMEOUT 600
-      ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
+      ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests;PYTHONDONTWRITEBYTECODE=1")
   endforeach()
 
   # Loaded into nodes, it plants faults. The nodes bring their own sanitizer.
@@ -30,7 +29,7 @@ if(TARGET watchfired)
     add_test(NAME system.doctor_healthy
       COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/setup/doctor_faults.py no-fault)
     set_tests_properties(system.doctor_healthy PROPERTIES LABELS "system;real" TIMEOUT 600
-      ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
+      ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests;PYTHONDONTWRITEBYTECODE=1")
   endif()
 
   # The story a stranger runs first. Its ports are below those that the other tests choose.

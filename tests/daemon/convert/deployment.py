@@ -15,8 +15,8 @@ import sys
 import time
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / "system"))
-import lib  # noqa: E402
+sys.path.insert(0, str(HERE.parents[1]))
+from harness import lib  # noqa: E402
 
 FIXTURE = HERE / "ed3c0644.tar.xz"
 WRITTEN_AT = 1704103200  # 2024-01-01 10:00 UTC

@@ -10,8 +10,9 @@ import ssl
 import threading
 import time
 
-from lib import ADMIN, COMMANDER, RESPONDER, VIEWER, Cli, Cluster, certs, check, pb, refusal, rpc, step, wait_for
-from lib import clock_ahead, watchfire
+from harness.lib import (ADMIN, COMMANDER, RESPONDER, VIEWER, Cli, Cluster, certs, check, pb, refusal, rpc, step,
+                         wait_for)
+from harness.lib import clock_ahead, watchfire
 
 ACCESS, LOG = watchfire.ACCESS, watchfire.LOG
 CERTIFICATE = 1  # a kind of credential

@@ -3,7 +3,7 @@
 """A lone node whose clock is behind takes no answer from an expired certificate. An alert outlasts its certificate."""
 import time
 
-from lib import Cluster, answer_to, clock_ahead, step, wait_for, watchfire
+from harness.lib import Cluster, answer_to, clock_ahead, step, wait_for, watchfire
 from harness.pages import Pager
 
 LIFE_S = 8

@@ -10,7 +10,7 @@ import ssl
 import struct
 import urllib.parse
 
-from lib import VIEWER, Cli, Cluster, check, step, wait_for, watchfire
+from harness.lib import VIEWER, Cli, Cluster, check, step, wait_for, watchfire
 
 COOKIE = "__Host-watchfire"
 

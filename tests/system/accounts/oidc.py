@@ -11,7 +11,7 @@ import re
 import subprocess
 import urllib.parse
 
-from lib import Cli, InitCluster, certs, check, npm_folder, procs, step, wait_for
+from harness.lib import Cli, InitCluster, certs, check, npm_folder, procs, step, wait_for
 from login import COOKIE, Browser
 
 SECRET = "s3cret+with spaces:and%signs"

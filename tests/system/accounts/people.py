@@ -5,7 +5,7 @@ import json
 import pathlib
 import re
 
-from lib import Cli, check, step
+from harness.lib import Cli, check, step
 from login import Browser
 from paging.providers import PUBLIC, Pager
 

@@ -5,7 +5,7 @@ import os
 import shutil
 import socket
 
-from lib import Cluster, check, procs, step, wait_for, watchfire
+from harness.lib import Cluster, check, procs, step, wait_for, watchfire
 
 LOG_UNREADABLE, NO_DATA, REFUSED, DIR_LOCKED, PORT_IN_USE, TLS = 65, 66, 67, 71, 73, 74
 WRONG_IDENTITY, PERMISSIONS, CONFIG = 75, 77, 78

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """What a thief has kept quiet with a certificate pages again when that one certificate is revoked."""
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 from harness.pages import Pager
 
 with Cluster() as c:

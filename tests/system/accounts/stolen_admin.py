@@ -4,7 +4,7 @@
 import re
 import socket
 
-from lib import ADMIN, Cli, check, step, wait_for
+from harness.lib import ADMIN, Cli, check, step, wait_for
 from login import Browser
 from paging.providers import Pager
 

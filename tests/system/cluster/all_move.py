@@ -4,7 +4,7 @@
 import contextlib
 import sqlite3
 
-from lib import Cli, Cluster, procs, step, wait_for
+from harness.lib import Cli, Cluster, procs, step, wait_for
 
 
 def has_members(node):

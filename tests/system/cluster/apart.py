@@ -7,8 +7,8 @@ import signal
 import struct
 import time
 
-from lib import STANDBY, VOTER, Cli, Cluster, check, flag, pb, planted, step, wait_for
-from liar import HARMLESS_S, change, join, members_of, posing_as, revoke
+from harness.lib import STANDBY, VOTER, Cli, Cluster, check, flag, pb, planted, step, wait_for
+from harness.liar import HARMLESS_S, change, join, members_of, posing_as, revoke
 from harness import raft
 from harness.pages import Pager
 

@@ -3,7 +3,7 @@
 """The leader's region is lost: one event, a standby in its place once the autopilot is on, and the way back."""
 import time
 
-from lib import VOTER, Cli, Cluster, check, procs, step, wait_for, watchfire
+from harness.lib import VOTER, Cli, Cluster, check, procs, step, wait_for, watchfire
 
 WAIT_S = 10  # WF_AUTOPILOT_WAIT_MS
 

@@ -7,7 +7,7 @@ import re
 import resource
 import types
 
-from lib import Cluster, check, procs, step, wait_for, watchfire
+from harness.lib import Cluster, check, procs, step, wait_for, watchfire
 from harness.outside import Outside
 from hostile import wire
 

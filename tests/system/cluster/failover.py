@@ -7,7 +7,7 @@ import contextlib
 import socket
 import threading
 
-from lib import Cli, Cluster, check, pb, refusal, rpc, step, time, wait_for, watchfire
+from harness.lib import Cli, Cluster, check, pb, refusal, rpc, step, time, wait_for, watchfire
 
 
 def write(cluster, nodes, text):

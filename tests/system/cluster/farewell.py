@@ -3,7 +3,7 @@
 """A node that a recovery has left behind pages for its spool before it ends."""
 import json
 
-from lib import ADMIN, InitCluster, check, step, wait_for
+from harness.lib import ADMIN, InitCluster, check, step, wait_for
 from harness.pages import Pager
 
 

@@ -5,7 +5,7 @@ import json
 import signal
 import time
 
-from lib import Cli, PlantedCluster, check, flag, step, wait_for
+from harness.lib import Cli, PlantedCluster, check, flag, step, wait_for
 from harness.pages import Pager
 
 STALL_S = 12  # longer than a call may be under way

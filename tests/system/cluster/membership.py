@@ -6,9 +6,9 @@ import shutil
 import signal
 import threading
 
-from lib import ADMIN, SPARE, STANDBY, VOTER, Cli, Cluster, check, pb, procs, refusal, rpc, step, wait_for
-from lib import watchfire
-from liar import join
+from harness.lib import ADMIN, SPARE, STANDBY, VOTER, Cli, Cluster, check, pb, procs, refusal, rpc, step, wait_for
+from harness.lib import watchfire
+from harness.liar import join
 
 CLUSTER = watchfire.CLUSTER
 REMOVED = 79

@@ -8,7 +8,7 @@ import resource
 import socket
 import ssl
 
-from lib import Cluster, check, step, wait_for, watchfire
+from harness.lib import Cluster, check, step, wait_for, watchfire
 from hostile import wire
 
 CROWD = 1500  # handshakes that never end, which no budget counts

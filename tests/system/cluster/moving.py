@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Nodes move to other addresses, one alone and then all at once, and find each other."""
-from lib import Cli, Cluster, check, pb, procs, refusal, rpc, step, wait_for, watchfire
+from harness.lib import Cli, Cluster, check, pb, procs, refusal, rpc, step, wait_for, watchfire
 
 MOVE = watchfire.CLUSTER + "MoveMember"
 

@@ -3,8 +3,8 @@
 """A cluster without a public hostname: the alerts and the advice for faults of names and certificates."""
 import shutil
 
-from lib import check, step, wait_for
-from named_cluster import NamedCluster
+from harness.lib import check, step, wait_for
+from harness.named_cluster import NamedCluster
 
 
 def resolver_is_down():

@@ -6,8 +6,8 @@ import socket
 import sys
 import threading
 
-from lib import check, step, wait_for
-from named_cluster import NamedCluster, run
+from harness.lib import check, step, wait_for
+from harness.named_cluster import NamedCluster, run
 
 
 def firewall(rule):

@@ -9,7 +9,7 @@ import shutil
 import signal
 import sqlite3
 
-from lib import Cluster, check, covered, life, lose, make_keys, pb, restore, rpc, step, wait_for, watchfire
+from harness.lib import Cluster, check, covered, life, lose, make_keys, pb, restore, rpc, step, wait_for, watchfire
 
 ADD_TASK = watchfire.INCIDENTS + "AddTask"
 

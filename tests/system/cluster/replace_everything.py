@@ -23,9 +23,9 @@ import threading
 import urllib.parse
 import uuid
 
-from lib import check, procs, step, wait_for
-from pebble import Pebble
-from sealed_values import fingerprint, tables_with
+from harness.lib import check, procs, step, wait_for
+from harness.pebble import Pebble
+from harness.sealed_values import fingerprint, tables_with
 from setup.local_server import Server
 
 if sys.argv[1:2] != ["inside"]:

@@ -5,7 +5,7 @@ import os
 import re
 import shutil
 
-from lib import VOTER, Cli, InitCluster, check, procs, step, wait_for, watchfire
+from harness.lib import VOTER, Cli, InitCluster, check, procs, step, wait_for, watchfire
 
 CONFLICT, REMOVED = 6, 79
 

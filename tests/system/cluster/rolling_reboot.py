@@ -3,8 +3,8 @@
 """A healthy cluster sends no message through a rolling reboot, and rotations of its CA and its encryption key."""
 import time
 
-from lib import check, step, wait_for
-from named_cluster import NamedCluster
+from harness.lib import check, step, wait_for
+from harness.named_cluster import NamedCluster
 
 REBOOT_SECONDS = 50
 

@@ -4,8 +4,8 @@
 import os
 import signal
 
-from lib import check, wait_for
-from named_cluster import NamedCluster, run
+from harness.lib import check, wait_for
+from harness.named_cluster import NamedCluster, run
 
 
 def leader_is_frozen():

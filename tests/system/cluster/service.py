@@ -12,7 +12,7 @@ import sys
 import threading
 import time
 
-from lib import Cluster, check, procs, step, wait_for, watchfire
+from harness.lib import Cluster, check, procs, step, wait_for, watchfire
 from harness import h2load
 
 UNIT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../deploy/systemd/watchfired.service")

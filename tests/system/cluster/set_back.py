@@ -5,7 +5,7 @@ a copy of a disk does not disturb the first. The logs say what is wrong: once, a
 import shutil
 import time
 
-from lib import Cli, Cluster, check, procs, step, wait_for, watchfire
+from harness.lib import Cli, Cluster, check, procs, step, wait_for, watchfire
 
 
 def said(node, since=0):

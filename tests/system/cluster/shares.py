@@ -7,7 +7,7 @@ import ssl
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-from lib import VIEWER, Cluster, check, step
+from harness.lib import VIEWER, Cluster, check, step
 from harness.pages import Pager
 
 OTHERS = ["u%d" % i for i in range(8)]

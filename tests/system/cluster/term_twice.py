@@ -4,7 +4,7 @@
 same index and term. The third node does not take one's entries for the other's."""
 import shutil
 
-from lib import Cluster, check, step, wait_for, watchfire
+from harness.lib import Cluster, check, step, wait_for, watchfire
 
 
 def set_back(node):

@@ -5,7 +5,7 @@ what is older restores nothing. What a backup has open holds up no next start.""
 import os
 import subprocess
 
-from lib import Cli, Cluster, backups, check, lose, make_keys, restore, step, wait_for, watchfire
+from harness.lib import Cli, Cluster, backups, check, lose, make_keys, restore, step, wait_for, watchfire
 
 REFUSED = 67
 

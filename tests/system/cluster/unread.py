@@ -4,7 +4,7 @@
 import contextlib
 import resource
 
-from lib import Cluster, check, procs, step, watchfire
+from harness.lib import Cluster, check, procs, step, watchfire
 from hostile import wire
 from hostile.wire import frame
 

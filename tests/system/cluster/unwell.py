@@ -6,7 +6,7 @@ import glob
 import sqlite3
 import struct
 
-from lib import Cli, Cluster, step, wait_for
+from harness.lib import Cli, Cluster, step, wait_for
 
 FAKETIME = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0]
 

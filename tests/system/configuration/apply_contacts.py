@@ -4,7 +4,7 @@
 import json
 import pathlib
 
-from lib import Cli, Cluster, check, step
+from harness.lib import Cli, Cluster, check, step
 
 USERS = [{"name": "yan", "role": "admin"}, {"name": "zoe", "role": "viewer"}]
 EMAIL = {"name": "yan", "login_email": "yan@example.org"}

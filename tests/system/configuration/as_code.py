@@ -7,7 +7,7 @@ import pathlib
 import pty
 import subprocess
 
-from lib import Cli, Cluster, check, step
+from harness.lib import Cli, Cluster, check, step
 
 USAGE, NOT_FOUND, CONFLICT = 2, 4, 6
 EXAMPLE = (pathlib.Path(__file__).resolve().parents[3] / "docs/guides/configuration-as-code.md").read_text().split("```yaml\n")[1].split("```")[0]

@@ -7,7 +7,7 @@ import pathlib
 import pty
 import subprocess
 
-from lib import Cli, Cluster, check, step
+from harness.lib import Cli, Cluster, check, step
 from harness import pages
 
 REFUSED, USAGE, NOT_FOUND, DENIED, UNPAGEABLE = 1, 2, 4, 5, 8

@@ -9,7 +9,7 @@ import shlex
 import subprocess
 import sys
 
-from lib import Cli, Cluster, check, step, watchfire
+from harness.lib import Cli, Cluster, check, step, watchfire
 
 USAGE, NOT_FOUND, DENIED = 2, 4, 5
 BINARY = watchfire.binary("watchfire")

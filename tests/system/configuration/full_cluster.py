@@ -9,7 +9,7 @@ import sys
 import threading
 import time
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 N, HEAVY = 1000, "--heavy" in sys.argv
 USERS = N - 10  # the cluster has some

@@ -9,7 +9,7 @@ import shlex
 import subprocess
 import zoneinfo
 
-from lib import Cli, Cluster, check, step
+from harness.lib import Cli, Cluster, check, step
 
 YEAR = datetime.date.today().year
 

@@ -9,10 +9,10 @@ import re
 import subprocess
 import threading
 
-from lib import Cli, Cluster, check, step
+from harness.lib import Cli, Cluster, check, step
 from harness.pages import Pager
-import old_pager_rules
-from old_pagers import DAY, HOUR, NOW, WEEK, iso
+from harness import old_pager_rules
+from harness.old_pagers import DAY, HOUR, NOW, WEEK, iso
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[3] / "docs/examples/dump-pager.sh"
 MONDAY = (NOW // WEEK + 1) * WEEK + 4 * DAY

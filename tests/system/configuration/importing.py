@@ -14,9 +14,9 @@ import ssl
 import subprocess
 import threading
 
-from lib import Cli, Cluster, check, step
-import old_pagers
-from old_pagers import DAY, END, NOW, iso
+from harness.lib import Cli, Cluster, check, step
+from harness import old_pagers
+from harness.old_pagers import DAY, END, NOW, iso
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[3] / "docs/examples/dump-pager.sh"
 SAID = {"pagerduty": ["ann: the role admin", "Pdeleted", 'orchestration "Global"', "/extensions: the dump lacks",

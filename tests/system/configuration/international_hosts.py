@@ -7,7 +7,7 @@ import shlex
 import socket
 import threading
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 NAME, ASCII = "bücher.localhost", "xn--bcher-kva.localhost"
 WIDE = "１２７。０。０。１"  # converts to 127.0.0.1

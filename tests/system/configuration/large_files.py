@@ -6,7 +6,7 @@ import pathlib
 import subprocess
 import time
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 N = 2500
 TOMORROW = time.strftime("%Y-%m-%dT%H:%M:00Z", time.gmtime(time.time() + 86400))

@@ -11,7 +11,7 @@ import subprocess
 import jsonschema
 import yaml
 
-from lib import Cli, Cluster, check, step
+from harness.lib import Cli, Cluster, check, step
 
 REFUSED, USAGE, NOT_FOUND, DENIED, UNPAGEABLE, DRIFT = 1, 2, 4, 5, 8, 10
 DOCS = pathlib.Path(__file__).resolve().parents[3] / "docs"

@@ -7,7 +7,7 @@ import ssl
 import urllib.error
 import urllib.request
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 
 def says(*args, shows):

@@ -8,7 +8,7 @@ import pty
 import re
 import subprocess
 
-from lib import Cli, Cluster, answer_to, check, step
+from harness.lib import Cli, Cluster, answer_to, check, step
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 EXAMPLE = (ROOT / "docs/guides/runbooks.md").read_text().split("```yaml\n")[1].split("```")[0]

@@ -5,7 +5,7 @@ import json
 import pathlib
 from datetime import datetime, timedelta, timezone
 
-from lib import Cli, Cluster, check, step
+from harness.lib import Cli, Cluster, check, step
 
 TODAY = datetime.now(timezone.utc)
 WEEK = "604800s"

@@ -4,7 +4,7 @@
 import json
 import pathlib
 
-from lib import Cli, Cluster, check, step
+from harness.lib import Cli, Cluster, check, step
 
 
 def names(*args):

@@ -1,9 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """An apply survives the leader's death, and creates everything once. Without a quorum, the state loses nothing."""
-from lib import Cluster, check, step
+from harness.lib import Cluster, check, step
 from harness.pages import Pager
-from terraform_cli import Workspace, check_says, tools
+from harness.terraform_cli import Workspace, check_says, tools
 
 KEYS = 60
 CONFIG = '''

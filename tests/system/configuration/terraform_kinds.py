@@ -5,9 +5,9 @@ import json
 import re
 import time
 
-from lib import Cli, InitCluster, check, step
+from harness.lib import Cli, InitCluster, check, step
 from harness.pages import Phones
-from terraform_cli import Workspace, check_says, tools
+from harness.terraform_cli import Workspace, check_says, tools
 
 URL, OTHER_URL = ("http://127.0.0.1:%d/" % Phones("127.0.0.1").server_port for _ in range(2))
 TITLE = dict(display_name="Changed")

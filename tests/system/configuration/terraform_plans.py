@@ -7,9 +7,9 @@ import os
 import time
 from pathlib import Path
 
-from lib import Cli, Cluster, answer_to, check, step, wait_for
+from harness.lib import Cli, Cluster, answer_to, check, step, wait_for
 from harness.pages import Pager, Phones
-from terraform_cli import Workspace, check_says, tools
+from harness.terraform_cli import Workspace, check_says, tools
 
 KEY, URL = "k" * 32, "http://127.0.0.1:%d/" % Phones("127.0.0.1").server_port
 

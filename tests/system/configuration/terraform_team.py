@@ -9,9 +9,9 @@ import subprocess
 import time
 from pathlib import Path
 
-from lib import Cli, Cluster, answer_to, check, step, wait_for, watchfire
+from harness.lib import Cli, Cluster, answer_to, check, step, wait_for, watchfire
 from harness.pages import Pager
-from terraform_cli import PROVIDER, Workspace, check_says, tools
+from harness.terraform_cli import PROVIDER, Workspace, check_says, tools
 
 GUIDE, SMS_CONTACT, IGNORE_MAINTENANCE = re.findall(
     r"```hcl\n(.*?)```", Path(watchfire.ROOT, "docs/guides/terraform.md").read_text(), re.S)

@@ -8,7 +8,7 @@ import shlex
 import subprocess
 from datetime import datetime
 
-from lib import Cli, Cluster, check, step
+from harness.lib import Cli, Cluster, check, step
 from harness import watchfire
 
 TYPED = """

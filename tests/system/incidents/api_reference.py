@@ -11,7 +11,7 @@ import ssl
 import subprocess
 from typing import Any
 
-from lib import Cluster, check, step, watchfire
+from harness.lib import Cluster, check, step, watchfire
 
 PROTOS = pathlib.Path(__file__).resolve().parents[3] / "proto/watchfire/v1"
 # Methods that contact nobody in this cluster, whatever their example says.

@@ -9,7 +9,7 @@ import ssl
 import subprocess
 from typing import Any
 
-from lib import Cli, Cluster, check, npm_folder, step, wait_for
+from harness.lib import Cli, Cluster, check, npm_folder, step, wait_for
 from harness import pages
 
 Json = dict[str, Any]

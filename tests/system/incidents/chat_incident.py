@@ -7,11 +7,11 @@ import re
 import urllib.parse
 import uuid
 
-from lib import check, step, wait_for
+from harness.lib import check, step, wait_for
 from harness.providers import SECRET
 from harness.slack import Message
 from paging.providers import PUBLIC
-from slack_cluster import SlackCluster
+from harness.slack_cluster import SlackCluster
 
 HOSTILE = "<!channel> @all [x](https://a.example) *down*"
 

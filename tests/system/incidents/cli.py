@@ -5,8 +5,8 @@ import os
 import pty
 import subprocess
 
-from lib import VOTER, Cli, Cluster, check, covered, lose, make_keys, pb, procs, step, wait_for
-from lib import watchfire
+from harness.lib import VOTER, Cli, Cluster, check, covered, lose, make_keys, pb, procs, step, wait_for
+from harness.lib import watchfire
 
 USAGE, UNREACHABLE, NOT_FOUND, CONFLICT, INTERRUPTED = 2, 3, 4, 6, 130
 

@@ -6,7 +6,7 @@ import json
 import pathlib
 import re
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 from harness import outside, pages, providers
 
 DOCS = pathlib.Path(__file__).resolve().parents[3] / "docs"

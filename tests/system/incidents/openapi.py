@@ -6,7 +6,7 @@ import os
 import pathlib
 import subprocess
 
-from lib import Cli, Cluster, check, npm_folder, step
+from harness.lib import Cli, Cluster, check, npm_folder, step
 
 folder = pathlib.Path(npm_folder("openapi"))
 TSC = "node_modules/.bin/tsc --strict --skipLibCheck --target es2022 --module node16".split()

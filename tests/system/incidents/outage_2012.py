@@ -11,9 +11,9 @@ import pathlib
 import re
 import shutil
 
-from lib import COMMANDER, check, step, wait_for
-from markdown_code import ROOT
-from slack_cluster import SlackCluster
+from harness.lib import COMMANDER, check, step, wait_for
+from harness.markdown_code import ROOT
+from harness.slack_cluster import SlackCluster
 
 TITLE = "Widespread Application Outage"
 UPDATES = [

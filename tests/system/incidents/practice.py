@@ -12,7 +12,7 @@ import time
 import urllib.parse
 import uuid
 
-from lib import check, step, wait_for, watchfire
+from harness.lib import check, step, wait_for, watchfire
 from harness.providers import SECRET
 from paging.providers import Pager
 

@@ -9,7 +9,7 @@ import subprocess
 import tempfile
 import threading
 
-from lib import check
+from harness.lib import check
 
 
 class Bucket(http.server.BaseHTTPRequestHandler):

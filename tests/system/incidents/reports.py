@@ -16,7 +16,7 @@ import ssl
 import subprocess
 import time
 
-from lib import InitCluster, check, step, wait_for, watchfire
+from harness.lib import InitCluster, check, step, wait_for, watchfire
 from harness.providers import SNS, World
 
 FAKETIME = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0]

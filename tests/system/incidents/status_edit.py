@@ -4,7 +4,7 @@
 import json
 import pathlib
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 from harness import outside
 
 PATIENCE = 60

@@ -14,7 +14,7 @@ import threading
 import urllib.parse
 import xml.etree.ElementTree as xml
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 from harness import outside, pages, providers
 
 DEPLOY = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..", "deploy")

@@ -15,10 +15,10 @@ import subprocess
 import urllib.parse
 import uuid
 
-from lib import check, step, wait_for, watchfire
+from harness.lib import check, step, wait_for, watchfire
 from harness.providers import SECRET
 from paging.providers import PUBLIC
-from slack_cluster import SlackCluster
+from harness.slack_cluster import SlackCluster
 
 
 def says(text, pattern):

@@ -10,7 +10,7 @@ import signal
 import ssl
 import threading
 
-from lib import Cli, Cluster, certs, check, procs, step, wait_for, watchfire
+from harness.lib import Cli, Cluster, certs, check, procs, step, wait_for, watchfire
 from harness.peers import start as start_peer
 
 SERVICES = ("events", "genie", "hook")

@@ -7,7 +7,7 @@ import http.client
 import json
 import ssl
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 JSON, EVENTS, OPSGENIE = "/hooks/json", "/v2/enqueue", "/v2/alerts"
 GROUP, PROMETHEUS = "/hooks/alertmanager", "/api/v2/alerts"

@@ -11,7 +11,7 @@ import ssl
 import subprocess
 import zlib
 
-from lib import Cli, Cluster, check, npm_folder, step, wait_for
+from harness.lib import Cli, Cluster, check, npm_folder, step, wait_for
 
 TOO_LARGE = 2 * 1024 * 1024 + 1
 

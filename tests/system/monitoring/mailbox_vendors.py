@@ -3,7 +3,7 @@
 """A mailbox and an email provider at a mock of Microsoft 365: throttling, backlogs, refused logins, rotated tokens."""
 import pathlib
 
-from lib import Cli, InitCluster, check, step, wait_for
+from harness.lib import Cli, InitCluster, check, step, wait_for
 from harness import certs, microsoft365
 from harness.pages import Pager
 

@@ -9,7 +9,7 @@ import ssl
 import sys
 import threading
 
-from lib import Cli, InitCluster, check, step, wait_for
+from harness.lib import Cli, InitCluster, check, step, wait_for
 from harness import certs, dovecot
 from harness.pages import Pager
 

@@ -16,7 +16,7 @@ import urllib.request
 
 import yaml
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 
 def post(url, body, headers=None):

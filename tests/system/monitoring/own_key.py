@@ -8,7 +8,7 @@ import json
 import pathlib
 import ssl
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 
 def send(status, path, body=None, method="POST", headers=None):

@@ -17,7 +17,7 @@ import threading
 import time
 import zoneinfo
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 TOKEN = "token-" + "7f3a" * 700  # longer than one encrypted part
 BASIC = "Basic " + base64.b64encode("ada:pä:ss".encode()).decode()

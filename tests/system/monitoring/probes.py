@@ -9,7 +9,7 @@ import shlex
 import socket
 import threading
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 broken, pages = {}, []  # path -> regions; what the phone has got
 

@@ -15,7 +15,7 @@ import threading
 import urllib.parse
 import uuid
 
-from lib import Cli, InitCluster, check, step, wait_for
+from harness.lib import Cli, InitCluster, check, step, wait_for
 from harness import dovecot
 from harness.pages import Pager
 

@@ -11,9 +11,9 @@ import re
 import ssl
 import subprocess
 
-from lib import Cli, Cluster, check, npm_folder, step, wait_for
+from harness.lib import Cli, Cluster, check, npm_folder, step, wait_for
 from harness import peers
-from https_receiver import Receiver
+from harness.https_receiver import Receiver
 
 
 def send(status, request, body=None, secret=None, scheme="GenieKey"):

@@ -10,10 +10,10 @@ import pathlib
 import ssl
 import subprocess
 
-from lib import Cli, InitCluster, check, step, wait_for
+from harness.lib import Cli, InitCluster, check, step, wait_for
 from harness.pages import Pager
-import old_pagers
-from primary_pagers import SECRET, Incident, Mock, Opsgenie, PagerDuty
+from harness import old_pagers
+from harness.primary_pagers import SECRET, Incident, Mock, Opsgenie, PagerDuty
 
 PATIENCE = 90
 numbers = itertools.count()

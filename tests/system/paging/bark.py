@@ -8,8 +8,8 @@ import pathlib
 import re
 import threading
 
-from lib import Cli, check, step, wait_for
-from vendor_cluster import PUBLIC, VendorCluster
+from harness.lib import Cli, check, step, wait_for
+from harness.vendor_cluster import PUBLIC, VendorCluster
 
 KEYS = {user: user.ljust(22, "7") for user in ("ada", "bob", "cat")}
 

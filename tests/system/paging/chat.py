@@ -11,7 +11,7 @@ import subprocess
 import time
 import urllib.parse
 
-from lib import check, npm_folder, step, wait_for, watchfire
+from harness.lib import check, npm_folder, step, wait_for, watchfire
 from harness.providers import SECRET
 from providers import HOSTILE, PUBLIC, Pager
 

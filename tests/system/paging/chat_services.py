@@ -3,9 +3,9 @@
 """Pages and channel posts through Teams, Telegram, Discord, Google Chat and Matrix."""
 import pathlib
 
-from lib import Cli, check, step, wait_for
+from harness.lib import Cli, check, step, wait_for
 from harness.vendors import RATE_LIMITED, SECRET, buttons
-from vendor_cluster import CHATS, PUBLIC, VendorCluster
+from harness.vendor_cluster import CHATS, PUBLIC, VendorCluster
 
 ROOMS = dict(teams="teams-ops", discord="discord-ops", google_chat="google_chat-ops", telegram="-1005",
              matrix="!ops:example.org")

@@ -3,7 +3,7 @@
 """Time off, swaps and declining on the command line, with their notifications."""
 from datetime import date, timedelta
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 from harness.pages import Pager
 
 TODAY = date.today()

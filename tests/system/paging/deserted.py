@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """An urgent alert whose people have left wakes the owners, and pages once its team is mended."""
-from lib import Cluster, step, wait_for
+from harness.lib import Cluster, step, wait_for
 from harness.pages import Pager
 
 

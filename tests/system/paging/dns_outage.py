@@ -11,7 +11,7 @@ import subprocess
 import sys
 import threading
 
-from lib import Cli, InitCluster, check, step, wait_for
+from harness.lib import Cli, InitCluster, check, step, wait_for
 from harness.providers import SNS
 from providers import Pager
 

@@ -8,7 +8,7 @@ import re
 import subprocess
 import threading
 
-from lib import InitCluster, check, step, wait_for, watchfire
+from harness.lib import InitCluster, check, step, wait_for, watchfire
 
 UNREACHABLE, INVALID = 3, 8
 README = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..", "README.md")

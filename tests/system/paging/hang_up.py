@@ -6,7 +6,7 @@ import signal
 import socket
 import ssl
 
-from lib import Cluster, step, wait_for
+from harness.lib import Cluster, step, wait_for
 from harness.pages import Pager
 
 KEY = "%032d" % 0

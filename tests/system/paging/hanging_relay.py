@@ -6,7 +6,7 @@ import email
 import email.policy
 
 from aiosmtpd.controller import Controller
-from lib import check, step
+from harness.lib import check, step
 from providers import Pager
 from harness import procs
 

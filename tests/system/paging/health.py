@@ -10,7 +10,7 @@ import subprocess
 import sys
 import urllib.parse
 
-from lib import Cli, check, step, wait_for
+from harness.lib import Cli, check, step, wait_for
 from harness import procs
 from harness.providers import SECRET
 from providers import ADA, Pager

@@ -8,9 +8,9 @@ import pathlib
 import re
 from typing import Any, Optional
 
-from lib import Cli, check, step, wait_for
+from harness.lib import Cli, check, step, wait_for
 from harness.switchboard import AUDIO, Call, serve_recordings
-from vendor_cluster import PUBLIC, VendorCluster
+from harness.vendor_cluster import PUBLIC, VendorCluster
 
 PHONES = dict(ada="+15551230100", bob="+15551230101", cat="+15551230102")
 GREETING = "Café </Say><Dial>+1900</Dial> & more"

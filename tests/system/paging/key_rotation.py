@@ -8,9 +8,9 @@ import re
 import ssl
 import threading
 
-from lib import Cli, check, procs, step, wait_for
+from harness.lib import Cli, check, procs, step, wait_for
 from providers import PUBLIC, Pager
-from sealed_values import fingerprint, tables_with
+from harness.sealed_values import fingerprint, tables_with
 
 PLACES = {"providers", "oidc", "probe_credentials", "webhook_secrets", "pages", "settings_secrets", "mailboxes"}
 PLACES.add("primary_secrets")

@@ -4,7 +4,7 @@
 import pathlib
 import re
 
-from lib import Cli, InitCluster, check, step, wait_for
+from harness.lib import Cli, InitCluster, check, step, wait_for
 from harness.pages import Pager, Phones
 
 

@@ -14,7 +14,7 @@ import threading
 import time
 import urllib.parse
 
-from lib import RESPONDER, Cli, check, step, wait_for
+from harness.lib import RESPONDER, Cli, check, step, wait_for
 from providers import Pager
 
 USER = "pager@example.test"

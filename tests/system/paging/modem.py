@@ -3,9 +3,9 @@
 """SMS and replies through Gammu's dummy device, which only one of three nodes has; also without a quorum."""
 import pathlib
 
-from lib import Cli, check, step, wait_for
+from harness.lib import Cli, check, step, wait_for
 from harness.modems import DummyModem
-from modem_cluster import ModemCluster
+from harness.modem_cluster import ModemCluster
 
 ADA, BOB, CAT, DAN = ("+1555123010%d" % i for i in range(4))
 

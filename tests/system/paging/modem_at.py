@@ -5,9 +5,9 @@ import re
 import subprocess
 import time
 
-from lib import Cli, check, step, wait_for
+from harness.lib import Cli, check, step, wait_for
 from harness.modems import AtModem
-from modem_cluster import ModemCluster
+from harness.modem_cluster import ModemCluster
 
 ADA, BOB = "+15551230100", "+919812345678"
 TEXTS = dict(ada="-text $(id) é€ [db_1]", bob="データベースが停止しました")

@@ -8,7 +8,7 @@ import pathlib
 import re
 import signal
 
-from lib import ADMIN, Cli, InitCluster, check, flag, forget_state, planted, step, wait_for
+from harness.lib import ADMIN, Cli, InitCluster, check, flag, forget_state, planted, step, wait_for
 from harness.pages import Pager
 
 PUBLIC = "https://page.example.org"

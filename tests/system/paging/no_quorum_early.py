@@ -5,7 +5,7 @@ import pathlib
 import re
 import signal
 
-from lib import InitCluster, check, step, wait_for
+from harness.lib import InitCluster, check, step, wait_for
 from harness import pages
 
 

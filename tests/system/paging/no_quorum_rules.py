@@ -4,7 +4,7 @@
 import pathlib
 from datetime import datetime, timedelta, timezone
 
-from lib import Cli, InitCluster, check, step, wait_for
+from harness.lib import Cli, InitCluster, check, step, wait_for
 from harness.pages import Pager
 
 NOW, HOUR = datetime.now(timezone.utc), timedelta(hours=1)

@@ -6,7 +6,7 @@ import json
 import pathlib
 import ssl
 
-from lib import Cli, InitCluster, check, step, wait_for
+from harness.lib import Cli, InitCluster, check, step, wait_for
 from harness.pages import Pager
 
 PUBLIC = "https://page.example.org"

@@ -10,7 +10,7 @@ import re
 import socket
 import urllib.parse
 
-from lib import Cli, check, step, wait_for
+from harness.lib import Cli, check, step, wait_for
 from providers import PUBLIC, SECRET, Pager
 
 WAYS = dict(sms="+15551230100", voice="+15551230101", pushover="uKey")

@@ -11,7 +11,7 @@ import subprocess
 import sys
 import urllib.request
 
-from lib import Cli, InitCluster, check, procs, step, wait_for, watchfire
+from harness.lib import Cli, InitCluster, check, procs, step, wait_for, watchfire
 
 SKIPPED, PUBLIC, TOPIC = 77, "https://page.example.org", "roots-phone"
 NTFY = shutil.which("ntfy", path=os.path.join(watchfire.ROOT, ".build", "ntfy", "bin") + ":" + os.environ["PATH"])

@@ -7,7 +7,7 @@ import pathlib
 import re
 import uuid
 
-from lib import Cli, check, step
+from harness.lib import Cli, check, step
 from providers import Pager
 
 V1, V2, V3 = ({"User-Agent": "watchfire/0.%d.0" % minor} for minor in (1, 2, 3))

@@ -13,7 +13,7 @@ import shlex
 import subprocess
 import threading
 
-from lib import Cli, check, step, wait_for
+from harness.lib import Cli, check, step, wait_for
 from providers import PUBLIC, Pager
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[3] / "docs/examples"

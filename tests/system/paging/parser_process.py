@@ -15,7 +15,7 @@ import signal
 import ssl
 import subprocess
 
-from lib import Cli, check, pb, step, wait_for, watchfire
+from harness.lib import Cli, check, pb, step, wait_for, watchfire
 from providers import Pager
 
 CLI = watchfire.binary("watchfire")

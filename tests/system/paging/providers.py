@@ -11,7 +11,7 @@ import re
 import ssl
 import uuid
 
-from lib import RESPONDER, InitCluster, check, pb, step, wait_for
+from harness.lib import RESPONDER, InitCluster, check, pb, step, wait_for
 from harness.providers import SECRET, World
 
 PUBLIC = "https://page.example.org"

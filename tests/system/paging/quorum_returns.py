@@ -5,7 +5,7 @@ import http.client
 import json
 import re
 
-from lib import check, step, wait_for
+from harness.lib import check, step, wait_for
 from providers import Pager
 
 KEY = "k" * 32

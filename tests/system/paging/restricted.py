@@ -7,7 +7,7 @@ import json
 import shlex
 import ssl
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 GET_ALERT = "/watchfire.v1.AlertService/GetAlert"
 

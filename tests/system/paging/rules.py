@@ -7,7 +7,7 @@ import re
 import shlex
 import subprocess
 
-from lib import Cli, Cluster, check, procs, step, wait_for
+from harness.lib import Cli, Cluster, check, procs, step, wait_for
 from harness import peers
 
 

@@ -5,9 +5,9 @@ import base64
 import hmac
 import re
 
-from lib import check, step, wait_for
+from harness.lib import check, step, wait_for
 from harness.vendors import RATE_LIMITED
-from vendor_cluster import PUBLIC, VendorCluster, telnyx_event
+from harness.vendor_cluster import PUBLIC, VendorCluster, telnyx_event
 
 INBOUND = "/telnyx/sms/sms"
 # Numbers for SMS and voice. Each step pages another person, because a phone gets one page a minute.

@@ -1,9 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Calls through Kamailio to baresip speak the alert, and take every key."""
-from lib import check, step, wait_for
+from harness.lib import check, step, wait_for
 from harness import sip
-from sip_cluster import CALLER, SipCluster, enter_namespaces
+from harness.sip_cluster import CALLER, SipCluster, enter_namespaces
 
 
 def hears(text: str, voice: str = "en-US") -> None:

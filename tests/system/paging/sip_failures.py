@@ -5,9 +5,9 @@ import os
 import pathlib
 import signal
 
-from lib import check, step
+from harness.lib import check, step
 from harness import sip
-from sip_cluster import SipCluster, enter_namespaces
+from harness.sip_cluster import SipCluster, enter_namespaces
 
 
 def next_contact_method_is_paged(reason: str) -> None:

@@ -5,9 +5,9 @@ import concurrent.futures
 import ctypes
 import subprocess
 
-from lib import check, step, wait_for
+from harness.lib import check, step, wait_for
 from harness.sip_trunks import Trunk
-from sip_cluster import SipCluster, enter_namespaces
+from harness.sip_cluster import SipCluster, enter_namespaces
 
 # The router changes the ports of signalling, and keeps those of audio.
 NETWORK = """

@@ -3,9 +3,9 @@
 """DNS, all HTTP providers and two of three nodes are down. A SIP phone rings, and its key acknowledges."""
 import pathlib
 
-from lib import check, step, wait_for
+from harness.lib import check, step, wait_for
 from harness import sip
-from sip_cluster import SipCluster, enter_namespaces
+from harness.sip_cluster import SipCluster, enter_namespaces
 
 
 def page_without_quorum() -> tuple[str, str]:

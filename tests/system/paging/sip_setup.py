@@ -4,9 +4,9 @@
 import pathlib
 import shutil
 
-from lib import check, step, wait_for
+from harness.lib import check, step, wait_for
 from harness import sip
-from sip_cluster import SipCluster, enter_namespaces
+from harness.sip_cluster import SipCluster, enter_namespaces
 
 
 def health_is(provider: str, *expected: str) -> None:

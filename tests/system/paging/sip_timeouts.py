@@ -1,9 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Watchfire ends a SIP call that rings on, and a call that is answered by silence."""
-from lib import check
+from harness.lib import check
 from harness import sip
-from sip_cluster import SipCluster, enter_namespaces
+from harness.sip_cluster import SipCluster, enter_namespaces
 
 enter_namespaces()
 with SipCluster() as c:

@@ -3,9 +3,9 @@
 """Calls through trunks and phone systems with their vendors' limits and habits, and what `provider test` reports."""
 import time
 
-from lib import check, step, wait_for
+from harness.lib import check, step, wait_for
 from harness.sip_trunks import Asterisk, Flexisip, Telnyx, ThreeCX, Trunk, Twilio
-from sip_cluster import SipCluster, enter_namespaces
+from harness.sip_cluster import SipCluster, enter_namespaces
 
 
 def use(mock, *flags):

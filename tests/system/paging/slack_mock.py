@@ -5,7 +5,7 @@ import json
 import os
 import subprocess
 
-from lib import check, npm_folder, step, wait_for
+from harness.lib import check, npm_folder, step, wait_for
 from harness.slack import APP_TOKEN, BOT, BOT_TOKEN, Slack
 
 slack = Slack()

@@ -4,10 +4,10 @@
 import json
 import re
 
-from lib import Cli, check, flag, planted, step, wait_for
+from harness.lib import Cli, check, flag, planted, step, wait_for
 from harness.slack import APP_TOKEN, BOT_TOKEN
-from markdown_code import ROOT, blocks
-from slack_cluster import SlackCluster
+from harness.markdown_code import ROOT, blocks
+from harness.slack_cluster import SlackCluster
 
 
 class Cluster(SlackCluster):

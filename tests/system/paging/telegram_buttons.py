@@ -5,9 +5,9 @@ import json
 import re
 import socket
 
-from lib import InitCluster, check, step, wait_for
+from harness.lib import InitCluster, check, step, wait_for
 from harness.vendors import buttons
-from vendor_cluster import CHATS, VendorCluster
+from harness.vendor_cluster import CHATS, VendorCluster
 
 ALL = dict(CHATS, sms=["+15551230100"] * 2, voice=["+15551230101"] * 2, exec=["ada-apprise"] * 2)
 KEY = "ada".ljust(32, "0")

@@ -6,7 +6,7 @@ import pathlib
 import tempfile
 from datetime import datetime, timedelta, timezone
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 from harness.pages import Pager
 
 TODAY = datetime.now(timezone.utc).date()

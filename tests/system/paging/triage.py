@@ -4,7 +4,7 @@
 import json
 import shlex
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 
 def wf(line, shows="", code=0):

@@ -6,7 +6,7 @@ import email
 import email.policy
 
 from aiosmtpd.controller import Controller
-from lib import Cli, check, step, wait_for
+from harness.lib import Cli, check, step, wait_for
 from providers import Pager
 from harness import procs
 

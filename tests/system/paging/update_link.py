@@ -6,7 +6,7 @@ import pathlib
 import re
 import ssl
 
-from lib import Cli, check, step, wait_for
+from harness.lib import Cli, check, step, wait_for
 from providers import PUBLIC, Pager
 
 

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Pages outlast the limits of vendors' HTTP APIs: a rate, a number of lines, and a queue that overflows."""
-from lib import check, wait_for
-from vendor_cluster import VendorCluster
+from harness.lib import check, wait_for
+from harness.vendor_cluster import VendorCluster
 
 PHONES = {f"user{i}": f"+1555123010{i}" for i in range(3)}
 MOBILE = "+15551230199"

@@ -9,9 +9,9 @@ import aiohttp
 import discord
 import nio
 
-from lib import check, npm_folder, step
+from harness.lib import check, npm_folder, step
 from harness.vendors import BOT_TOKEN, RATE_LIMITED, SECRET
-from vendor_cluster import CHATS, VendorCluster, telnyx_event
+from harness.vendor_cluster import CHATS, VendorCluster, telnyx_event
 
 ALL = dict(CHATS, sms=["+15551230100"] * 2, voice=["+15551230101"] * 2)
 

@@ -9,7 +9,7 @@ import re
 import subprocess
 import threading
 
-from lib import Cli, check, step, wait_for
+from harness.lib import Cli, check, step, wait_for
 from providers import Pager
 
 OLD_WORDS = ("made the|routing key|comes to|has taken it|no other comes|held back|is over|Its source|by name"

@@ -10,7 +10,7 @@ import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from lib import Cli, Cluster, check, pb, procs, refusal, rpc, step, wait_for, watchfire
+from harness.lib import Cli, Cluster, check, pb, procs, refusal, rpc, step, wait_for, watchfire
 
 LOG_UNREADABLE, REFUSED = 65, 67
 SEARCH_S = 10  # a stale backup waits for a quorum for so long

@@ -5,7 +5,7 @@ import os
 import time
 from pathlib import Path
 
-from lib import Cluster, check, covered, lose, make_keys, restore, step, wait_for, watchfire
+from harness.lib import Cluster, check, covered, lose, make_keys, restore, step, wait_for, watchfire
 
 
 def states(node):

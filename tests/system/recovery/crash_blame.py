@@ -8,7 +8,7 @@ import subprocess
 import threading
 import time
 
-from lib import check, step
+from harness.lib import check, step
 from harness.bugs import MARKER, OWNER, BuggyCluster, wait_for
 
 SLOW_REPLY_S = 12  # within an IMAP command's timeout; three replies exceed the hang limit

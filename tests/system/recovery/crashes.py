@@ -10,7 +10,7 @@ import subprocess
 import tarfile
 import time
 
-from lib import Cli, check, step
+from harness.lib import Cli, check, step
 from harness.bugs import MARKER, OPERATOR, OWNER, BuggyCluster, wait_for
 
 PROBE = "storefront"

@@ -4,7 +4,7 @@
 write to files without a name is not kept. The others go on, and it does not come back by itself."""
 import shutil
 
-from lib import Cluster, check, rpc, step, time, wait_for, watchfire
+from harness.lib import Cluster, check, rpc, step, time, wait_for, watchfire
 
 DISK_FAILED, NO_DATA = 69, 66
 

@@ -6,7 +6,7 @@ import pathlib
 import re
 import subprocess
 
-from lib import Cli, InitCluster, check, flag, planted, step, wait_for, watchfire
+from harness.lib import Cli, InitCluster, check, flag, planted, step, wait_for, watchfire
 from harness.pages import Pager
 
 

@@ -6,7 +6,7 @@ import shutil
 import signal
 import subprocess
 
-from lib import STANDBY, Cli, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
+from harness.lib import STANDBY, Cli, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
 
 REFUSED, REMOVED = 67, 79  # exit codes; the second one of a node that the cluster goes on without
 

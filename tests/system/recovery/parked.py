@@ -7,7 +7,7 @@ import json
 import pathlib
 import time
 
-from lib import VIEWER, Cli, Cluster, answer_to, check, clock_ahead, flag, planted, step, wait_for, watchfire
+from harness.lib import VIEWER, Cli, Cluster, answer_to, check, clock_ahead, flag, planted, step, wait_for, watchfire
 from harness.pages import Pager
 
 DISK_FULL, REMOVED = 68, 79

@@ -5,7 +5,7 @@ to the later one. Others have joined the cluster: then one machine does not end 
 import glob
 import subprocess
 
-from lib import STANDBY, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
+from harness.lib import STANDBY, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
 
 REMOVED = 79  # the exit code of a node that the cluster goes on without
 

@@ -6,8 +6,8 @@ import pathlib
 import re
 import shutil
 
-from lib import Cli, check, covered, lose, make_keys, procs, restore, step, watchfire
-from crashing_cluster import POISON, CrashingCluster
+from harness.lib import Cli, check, covered, lose, make_keys, procs, restore, step, watchfire
+from harness.crashing_cluster import POISON, CrashingCluster
 
 
 def send_step(node, name, order):

@@ -3,8 +3,8 @@
 """An escalation and an alert park three nodes. `cluster skip` keeps all other pages, and tells the operators."""
 import os
 
-from lib import ADMIN, Cli, check, step
-from crashing_cluster import POISON, CrashingCluster
+from harness.lib import ADMIN, Cli, check, step
+from harness.crashing_cluster import POISON, CrashingCluster
 from harness.pages import Pager
 
 

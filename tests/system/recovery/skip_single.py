@@ -3,8 +3,8 @@
 """A survivor of a parked cluster recovers quorum and skips. As a single server, it then skips each kind of failure."""
 import pathlib
 
-from lib import check, step
-from crashing_cluster import POISON, CrashingCluster
+from harness.lib import check, step
+from harness.crashing_cluster import POISON, CrashingCluster
 
 
 def skip_and_write(text):

@@ -6,7 +6,7 @@ import os
 import shutil
 import signal
 
-from lib import ADMIN, Cli, InitCluster, check, procs, step, wait_for, watchfire
+from harness.lib import ADMIN, Cli, InitCluster, check, procs, step, wait_for, watchfire
 
 
 def reload(c):

@@ -3,9 +3,9 @@
 """Who has the key and the disk of a member cannot end the cluster with one message."""
 import time
 
-from lib import Cluster, check, pb, step, wait_for, watchfire
+from harness.lib import Cluster, check, pb, step, wait_for, watchfire
 from harness import raft
-from liar import BEYOND, Liar, disk_of
+from harness.liar import BEYOND, Liar, disk_of
 
 LAST_TERM = (1 << 63) - 1
 NODE = 3  # an actor's kind

@@ -7,9 +7,9 @@ import socket
 import struct
 import time
 
-from lib import Cluster, check, pb, step, wait_for, watchfire
+from harness.lib import Cluster, check, pb, step, wait_for, watchfire
 from harness import raft
-from liar import Liar, change, disk_of, join
+from harness.liar import Liar, change, disk_of, join
 
 GOSSIP, MISS, NEWS, ALL_SILENT, LAST_BOOT = 60, 4, 5, 0b111111, (1 << 32) - 1  # src/cluster/gossip/packet.h
 UP, DOWN, UDP_IMPAIRED, SILENT, NODE = 1, 3, 4, 3, 3

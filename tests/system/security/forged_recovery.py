@@ -3,10 +3,10 @@
 """Nobody ends a node by saying that quorum was recovered without it, unless a member has signed that."""
 import time
 
-from lib import STANDBY, VOTER, Cluster, check, pb, procs, step, wait_for, watchfire
-from liar import Liar, change, disk_of, join
+from harness.lib import STANDBY, VOTER, Cluster, check, pb, procs, step, wait_for, watchfire
+from harness.liar import Liar, change, disk_of, join
 from harness import raft
-import signed
+from harness import signed
 
 URI = "spiffe://%s/node/%%s" % watchfire.NAME
 

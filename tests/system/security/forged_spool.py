@@ -10,10 +10,10 @@ import signal
 import threading
 import time
 
-from lib import Cli, Cluster, check, flag, pb, planted, step, wait_for
+from harness.lib import Cli, Cluster, check, flag, pb, planted, step, wait_for
 from harness import raft
 from harness.pages import Pager
-from liar import BEYOND, HARMLESS_S, Liar, disk_of, give, members_of, posing_as, revoke, says
+from harness.liar import BEYOND, HARMLESS_S, Liar, disk_of, give, members_of, posing_as, revoke, says
 
 RESOLVE_ALERT, USER, OWN = 143, 1, b"\x31" + b"\xff" * 8  # the last: good_at as the item's maker sets it
 

@@ -7,7 +7,7 @@ import signal
 import socket
 import ssl
 
-from lib import Cli, Cluster, check, os, step, wait_for
+from harness.lib import Cli, Cluster, check, os, step, wait_for
 from hostile import wire
 
 

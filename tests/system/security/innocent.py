@@ -7,9 +7,9 @@ import signal
 import subprocess
 import time
 
-from lib import (STANDBY, VOTER, Cli, Cluster, check, clock_ahead, flag, forget_state, lose, pb, planted, restore, rpc, step, wait_for,
-                 watchfire)
-from liar import HARMLESS_S, change, join, revoke, says
+from harness.lib import (STANDBY, VOTER, Cli, Cluster, check, clock_ahead, flag, forget_state, lose, pb, planted,
+                         restore, rpc, step, wait_for, watchfire)
+from harness.liar import HARMLESS_S, change, join, revoke, says
 
 
 def renew(node):

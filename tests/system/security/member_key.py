@@ -6,9 +6,9 @@ import signal
 import threading
 import time
 
-from lib import Cluster, check, pb, rpc, step, wait_for, watchfire
+from harness.lib import Cluster, check, pb, rpc, step, wait_for, watchfire
 from harness import raft
-from liar import BEYOND, Liar, disk_of
+from harness.liar import BEYOND, Liar, disk_of
 
 NODE = 3  # kind of actor
 REFUSED = "refuse_nodes: [%s]\n"

@@ -14,8 +14,9 @@ import tempfile
 import threading
 import time
 
-from lib import ADMIN, STANDBY, VOTER, Cli, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
-from liar import BEYOND, HARMLESS_S, Liar, change, disk_of, forged, give, join, members_of, posing_as, revoke, says
+from harness.lib import ADMIN, STANDBY, VOTER, Cli, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
+from harness.liar import (BEYOND, HARMLESS_S, Liar, change, disk_of, forged, give, join, members_of, posing_as, revoke,
+                          says)
 from harness import raft
 
 

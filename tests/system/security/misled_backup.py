@@ -7,8 +7,8 @@ import os
 import pathlib
 import shutil
 
-from lib import Cluster, backups, certs, check, covered, lose, make_keys, restore, step, wait_for, watchfire
-from liar import forged, members_of, posing_as, revoke
+from harness.lib import Cluster, backups, certs, check, covered, lose, make_keys, restore, step, wait_for, watchfire
+from harness.liar import forged, members_of, posing_as, revoke
 from harness import raft
 
 

@@ -4,8 +4,8 @@
 import os
 import time
 
-from lib import Cli, Cluster, check, covered, life, lose, make_keys, restore, step, wait_for, watchfire
-from liar import Liar
+from harness.lib import Cli, Cluster, check, covered, life, lose, make_keys, restore, step, wait_for, watchfire
+from harness.liar import Liar
 
 REFUSED = 67
 

@@ -5,10 +5,10 @@ import shutil
 import signal
 import time
 
-from lib import Cluster, check, pb, step, wait_for, watchfire
-from liar import BEYOND, Liar
+from harness.lib import Cluster, check, pb, step, wait_for, watchfire
+from harness.liar import BEYOND, Liar
 from harness import raft
-import signed
+from harness import signed
 
 NODE = 3  # kind of actor
 

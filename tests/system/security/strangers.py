@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """A node that is no member, with a certificate of the cluster, changes nothing and reads no incident."""
-from lib import ADMIN, Cluster, check, pb, refusal, rpc, step, watchfire
+from harness.lib import ADMIN, Cluster, check, pb, refusal, rpc, step, watchfire
 from harness import raft  # noqa: E402
 
 

@@ -6,8 +6,8 @@ import os
 import shutil
 import time
 
-from lib import STANDBY, VOTER, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
-from liar import BEYOND, Liar, change, disk_of, join
+from harness.lib import STANDBY, VOTER, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
+from harness.liar import BEYOND, Liar, change, disk_of, join
 from harness import raft
 
 REMOVED = 79

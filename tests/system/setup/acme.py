@@ -11,9 +11,9 @@ import subprocess
 import threading
 import time
 
-from lib import Cli, Cluster, check, procs, step, wait_for, watchfire
-from pebble import NAME, Pebble
-from sealed_values import tables_with
+from harness.lib import Cli, Cluster, check, procs, step, wait_for, watchfire
+from harness.pebble import NAME, Pebble
+from harness.sealed_values import tables_with
 
 
 class RateLimitedCa(http.server.HTTPServer):

@@ -9,10 +9,10 @@ import subprocess
 import sys
 from pathlib import Path
 
-from lib import check, procs, step, wait_for, watchfire
-from https_receiver import Receiver
-from deployment import conda_tool
-from terraform_cli import PACKAGES, REQUIREMENTS
+from harness.lib import check, procs, step, wait_for, watchfire
+from harness.https_receiver import Receiver
+from harness.deployment import conda_tool
+from harness.terraform_cli import PACKAGES, REQUIREMENTS
 
 USER = 65532
 DEBIAN_BUNDLE, RHEL_BUNDLE = "etc/ssl/certs/ca-certificates.crt", "etc/pki/tls/certs/ca-bundle.crt"

@@ -6,11 +6,11 @@ import os
 import re
 import shutil
 
-from lib import check, step, wait_for
-from local_server import Server
-from regions import cli_fails, invite
-from restoring import FAST, SECRET_KEY, cleared, is_restorable, raised, restore, run
-from s3_server import S3, SECRET
+from harness.lib import check, step, wait_for
+from harness.local_server import Server
+from harness.regions import cli_fails, invite
+from harness.restoring import FAST, SECRET_KEY, cleared, is_restorable, raised, restore, run
+from harness.s3_server import S3, SECRET
 
 URL = "s3://backups/prod"
 

@@ -1,10 +1,10 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """The bucket breaks, and the operator is told once, unless Watchfire can repair it. See ../breakages.py."""
-from lib import check
-from breakage_site import firewall
-from breakages import Harmless, breakage, low, main
-from s3_server import S3, seaweedfs
+from harness.lib import check
+from harness.breakage_site import firewall
+from harness.breakages import Harmless, breakage, low, main
+from harness.s3_server import S3, seaweedfs
 
 
 def start_with_bucket(site, servers):

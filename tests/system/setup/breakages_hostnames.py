@@ -1,9 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """The public hostname is changed or mistyped, and the operator is told once. See ../breakages.py."""
-from lib import check
-from breakages import breakage, low, main
-from pebble import NAME
+from harness.lib import check
+from harness.breakages import breakage, low, main
+from harness.pebble import NAME
 
 TYPO, NEW_NAME = "pgae.watchfire.test", "oncall.watchfire.test"
 

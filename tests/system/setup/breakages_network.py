@@ -1,11 +1,10 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Firewalls and DNS break, and the operator is told once. See ../breakages.py."""
-import lib  # noqa: F401
-from breakage_site import firewall
-from breakages import HeartbeatStops, breakage, low, main, urgent
-from pebble import NAME
-from regions import wait_for_voters
+from harness.breakage_site import firewall
+from harness.breakages import HeartbeatStops, breakage, low, main, urgent
+from harness.pebble import NAME
+from harness.regions import wait_for_voters
 
 
 @breakage(urgent(r"iad-1|127\.0\.1\.2", "443|public port"))

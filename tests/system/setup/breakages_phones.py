@@ -4,9 +4,9 @@
 import pathlib
 import shutil
 
-import lib
-from breakage_site import firewall
-from breakages import UNDELIVERABLE_FIRST_S, breakage, main, urgent
+from harness import lib
+from harness.breakage_site import firewall
+from harness.breakages import UNDELIVERABLE_FIRST_S, breakage, main, urgent
 from harness import sip
 from harness.modems import DummyModem
 

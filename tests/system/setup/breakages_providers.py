@@ -3,8 +3,8 @@
 """The way to a responder breaks, and the operator is told once. See ../breakages.py."""
 import ssl
 
-from lib import certs
-from breakages import UNDELIVERABLE_FIRST_S, HeartbeatStops, breakage, low, main, urgent
+from harness.lib import certs
+from harness.breakages import UNDELIVERABLE_FIRST_S, HeartbeatStops, breakage, low, main, urgent
 from harness.slack import APP_TOKEN, BOT_TOKEN, Slack
 
 PHONE, ALWAYS = "+15550100110", 1000

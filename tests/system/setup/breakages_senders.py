@@ -8,11 +8,11 @@ import pathlib
 import ssl
 import sys
 
-from lib import check
-from breakages import breakage, low, main, urgent
+from harness.lib import check
+from harness.breakages import breakage, low, main, urgent
 from harness import dovecot
 from harness.switchboard import Call
-from primary_pagers import SECRET, PagerDuty
+from harness.primary_pagers import SECRET, PagerDuty
 
 PUBLIC_URL = "https://page.example.org"
 summaries = (f"Replication lags on db-{number}" for number in itertools.count())

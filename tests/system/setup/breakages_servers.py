@@ -8,10 +8,10 @@ import shutil
 import signal
 import socket
 
-from lib import clock_ahead
-from breakage_site import firewall, run
-from breakages import HeartbeatStops, breakage, low, main, urgent
-from pebble import NAME
+from harness.lib import clock_ahead
+from harness.breakage_site import firewall, run
+from harness.breakages import HeartbeatStops, breakage, low, main, urgent
+from harness.pebble import NAME
 
 
 @breakage(urgent("iad-1", "down"))

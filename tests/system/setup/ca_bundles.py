@@ -5,8 +5,8 @@ import os
 import subprocess
 from pathlib import Path
 
-from lib import Cli, InitCluster, check, procs, step, wait_for
-from https_receiver import Receiver
+from harness.lib import Cli, InitCluster, check, procs, step, wait_for
+from harness.https_receiver import Receiver
 
 folder = Path(procs.directory("wf-bundles-"))
 known, later = Receiver(folder / "known"), Receiver(folder / "later")

@@ -4,9 +4,9 @@
 import json
 import shutil
 
-from lib import check, clock_ahead, step, wait_for
-from local_server import Server
-from regions import cli_fails, join, status
+from harness.lib import check, clock_ahead, step, wait_for
+from harness.local_server import Server
+from harness.regions import cli_fails, join, status
 
 LATER = clock_ahead(400 * 86400)
 

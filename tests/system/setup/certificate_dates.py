@@ -4,9 +4,9 @@
 import subprocess
 import time
 
-from lib import check, clock_ahead, procs, step, wait_for
-from local_server import BUILD, Server
-from regions import join, wait_for_voters
+from harness.lib import check, clock_ahead, procs, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import join, wait_for_voters
 
 DAY = 86400
 

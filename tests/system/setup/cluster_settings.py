@@ -7,9 +7,9 @@ import signal
 import subprocess
 import threading
 
-from lib import check, step, wait_for
-from local_server import BUILD, Server
-from regions import cli_fails, join, wait_for_voters
+from harness.lib import check, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import cli_fails, join, wait_for_voters
 
 requests = []
 

@@ -7,9 +7,9 @@ import os
 import pathlib
 import shutil
 
-from lib import check, procs, step, wait_for
-from deployment import BUILD, DEPLOY, run, wait_for_three_voters
-from mock_systemctl import Systemd
+from harness.lib import check, procs, step, wait_for
+from harness.deployment import BUILD, DEPLOY, run, wait_for_three_voters
+from harness.mock_systemctl import Systemd
 
 NAMES = ["fra-1", "iad-1", "syd-1"]
 home = pathlib.Path(procs.directory("wf-ansible-"))

@@ -4,8 +4,8 @@
 import json
 import pathlib
 
-from lib import check, procs, step
-from deployment import DEPLOY, Container, check_port_443, check_restarts, check_wiped_volumes, conda_tool, run
+from harness.lib import check, procs, step
+from harness.deployment import DEPLOY, Container, check_port_443, check_restarts, check_wiped_volumes, conda_tool, run
 
 compose = conda_tool("docker-compose", "docker-compose=5.5")
 home = procs.directory("wf-compose-")

@@ -7,9 +7,9 @@ import pathlib
 import re
 import secrets
 
-from lib import check, procs, step, wait_for
-from deployment import (DEPLOY, Container, attempt, check_port_443, check_restarts, check_wiped_volumes, conda_tool,
-                        run, wait_for_three_voters)
+from harness.lib import check, procs, step, wait_for
+from harness.deployment import (DEPLOY, Container, attempt, check_port_443, check_restarts, check_wiped_volumes,
+                                conda_tool, run, wait_for_three_voters)
 
 HELM = conda_tool("helm", "kubernetes-helm=4.2")
 APISERVER = conda_tool("kube-apiserver", "kubernetes-server=1.34")

@@ -6,8 +6,8 @@ import pathlib
 import re
 import shutil
 
-from lib import check, procs, step
-from deployment import DEPLOY, ROOT, run
+from harness.lib import check, procs, step
+from harness.deployment import DEPLOY, ROOT, run
 
 PROMTOOL = shutil.which("promtool") or ROOT / ".build/peers/usr/bin/promtool"
 RULES = DEPLOY / "monitoring" / "alerts.yaml"

@@ -6,7 +6,7 @@ import json
 import pathlib
 import re
 
-from lib import Cli, InitCluster, check, step, wait_for
+from harness.lib import Cli, InitCluster, check, step, wait_for
 
 with InitCluster() as cluster:
     programs = pathlib.Path(cluster.home, "programs")

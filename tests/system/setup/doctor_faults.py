@@ -19,7 +19,7 @@ import subprocess
 import sys
 import threading
 
-from lib import Cli, Cluster, answer_to, certs, check, clock_ahead, make_keys, step, wait_for, watchfire
+from harness.lib import Cli, Cluster, answer_to, certs, check, clock_ahead, make_keys, step, wait_for, watchfire
 
 if sys.argv[1:2] != ["inside"]:
     os.execvp("unshare", ["unshare", "--map-root-user", "--net", "--mount", sys.executable, __file__, "inside",

@@ -5,9 +5,9 @@ import http.server
 import threading
 import time
 
-from lib import check, procs, step, wait_for
+from harness.lib import check, procs, step, wait_for
 from harness.pages import Phones
-from local_server import Server
+from harness.local_server import Server
 
 SILENCE_S = 5  # five missed heartbeats
 heartbeats = []

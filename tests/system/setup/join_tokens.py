@@ -8,9 +8,9 @@ import signal
 import ssl
 import time
 
-from lib import check, step, wait_for
-from local_server import Server
-from regions import cli_fails, invite, roles
+from harness.lib import check, step, wait_for
+from harness.local_server import Server
+from harness.regions import cli_fails, invite, roles
 
 
 def refused(server, code, text, token, *flags):

@@ -4,9 +4,9 @@
 import json
 import subprocess
 
-from lib import check, step, wait_for
-from local_server import BUILD, Server
-from regions import join
+from harness.lib import check, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import join
 
 
 def set_secret(server):

@@ -10,10 +10,10 @@ import re
 import subprocess
 import threading
 
-from lib import check, procs, step, wait_for
-from local_server import BUILD, Server
-from markdown_code import ROOT, blocks
-from regions import roles, status, wait_for_voters
+from harness.lib import check, procs, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.markdown_code import ROOT, blocks
+from harness.regions import roles, status, wait_for_voters
 
 # (page, pattern, number of commands that match, reason)
 NOT_RUN = [

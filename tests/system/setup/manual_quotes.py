@@ -5,10 +5,10 @@ import functools
 import re
 import subprocess
 
-from lib import check, step, watchfire
-from built_manual import Page, crawl
-from local_server import Server
-from markdown_code import ROOT, blocks, spans
+from harness.lib import check, step, watchfire
+from harness.built_manual import Page, crawl
+from harness.local_server import Server
+from harness.markdown_code import ROOT, blocks, spans
 
 FLAG = r"(?<![\w-])--?[a-z][a-z0-9-]*"
 # `exec watchfire watchfire` names a container and then the program.

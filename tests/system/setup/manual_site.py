@@ -4,10 +4,10 @@
 import gzip
 import subprocess
 
-from lib import check, step
-from built_manual import crawl
-from local_server import Server
-from markdown_code import ROOT
+from harness.lib import check, step
+from harness.built_manual import crawl
+from harness.local_server import Server
+from harness.markdown_code import ROOT
 
 DOCS = ROOT / "docs"
 RELEASED = (ROOT / "tests/lint/released_pages.txt").read_text().splitlines()[1:]

@@ -4,10 +4,10 @@
 import json
 import shutil
 
-from lib import check, step, wait_for
-from local_server import Server
-from regions import join
-from restoring import FAST, SECRET_KEY, cleared, problems, raised, restore, run
+from harness.lib import check, step, wait_for
+from harness.local_server import Server
+from harness.regions import join
+from harness.restoring import FAST, SECRET_KEY, cleared, problems, raised, restore, run
 
 REMOVED, UNDONE = "REMOVED_SERVER_HAS_KEYS", "ROTATION_UNDONE"
 

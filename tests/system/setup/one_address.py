@@ -11,9 +11,9 @@ import ssl
 import subprocess
 import urllib.parse
 
-from lib import certs, check, step, wait_for
-from local_server import BUILD, Server
-from pebble import NAME, Pebble
+from harness.lib import certs, check, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.pebble import NAME, Pebble
 
 STATUS, RENAMED, THIRD = "status.watchfire.test", "new.watchfire.test", "third.watchfire.test"
 WHO_AM_I, SUMMARY = "/watchfire.v1.AccessService/WhoAmI", "/api/v2/summary.json"

@@ -8,9 +8,9 @@ import socket
 import ssl
 import subprocess
 
-from lib import check, step, wait_for
-from local_server import BUILD, Server
-from pebble import NAME, Pebble
+from harness.lib import check, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.pebble import NAME, Pebble
 
 NEW, TOKEN = "new.watchfire.test", "a" * 32
 

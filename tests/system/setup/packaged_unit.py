@@ -12,8 +12,8 @@ import shutil
 import subprocess
 import sys
 
-from lib import check, procs, step, wait_for
-from deployment import BUILD, DEPLOY, SKIPPED, attempt, run
+from harness.lib import check, procs, step, wait_for
+from harness.deployment import BUILD, DEPLOY, SKIPPED, attempt, run
 
 if sys.argv[1:] != ["--inside"]:
     if os.geteuid() != 0 or attempt("unshare", "--mount", "true").returncode != 0:

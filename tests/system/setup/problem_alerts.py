@@ -4,9 +4,9 @@
 import json
 import re
 
-from lib import check, step, wait_for
+from harness.lib import check, step, wait_for
 from harness.pages import Phones
-from local_server import Server
+from harness.local_server import Server
 
 FLAGS = "--set", "checks.interval_seconds=2", "--set", "pager.provider_probe_seconds=1"
 phones = Phones("127.0.0.1")

@@ -7,9 +7,9 @@ import ssl
 import subprocess
 import time
 
-from lib import check, clock_ahead, step, wait_for
-from local_server import BUILD, Server
-from regions import cli_fails, join, status, wait_for_voters
+from harness.lib import check, clock_ahead, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import cli_fails, join, status, wait_for_voters
 
 DAY = 86400
 

@@ -5,10 +5,10 @@ import os
 import signal
 import subprocess
 
-from lib import check, covered, step, wait_for
-from local_server import BUILD, Server
-from regions import status
-from s3_server import S3, SECRET
+from harness.lib import check, covered, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import status
+from harness.s3_server import S3, SECRET
 
 s3 = S3()
 server = Server().start("--name", "fra-1")

@@ -4,10 +4,10 @@
 import re
 import subprocess
 
-from lib import check, step, wait_for
-from local_server import BUILD, Server
-from regions import status
-from s3_server import S3, SECRET
+from harness.lib import check, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import status
+from harness.s3_server import S3, SECRET
 
 URL = "s3://backups/prod"
 CREDENTIALS = dict(AWS_ACCESS_KEY_ID="full", AWS_SECRET_ACCESS_KEY=SECRET)

@@ -5,11 +5,11 @@ import os
 import re
 import signal
 
-from lib import check, step, wait_for
-from local_server import BUILD, Server
-from regions import status
-from restoring import FAST, SECRET_KEY, cleared, problems, raised, restore, run
-from s3_server import S3, SECRET
+from harness.lib import check, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import status
+from harness.restoring import FAST, SECRET_KEY, cleared, problems, raised, restore, run
+from harness.s3_server import S3, SECRET
 
 URL = "s3://backups/prod"
 

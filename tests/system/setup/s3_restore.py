@@ -9,10 +9,10 @@ import shutil
 import subprocess
 import threading
 
-from lib import check, covered, step, wait_for
-from local_server import BUILD, Server
-from regions import join, roles, status
-from s3_server import S3, SECRET
+from harness.lib import check, covered, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import join, roles, status
+from harness.s3_server import S3, SECRET
 
 URL = "s3://backups/prod"
 messages = []

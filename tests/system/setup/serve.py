@@ -6,9 +6,9 @@ import re
 import shutil
 import urllib.parse
 
-from lib import check, step, wait_for
-from local_server import Server
-from regions import cli_fails
+from harness.lib import check, step, wait_for
+from harness.local_server import Server
+from harness.regions import cli_fails
 
 LIST_ALERTS = "/watchfire.v1.AlertService/ListAlerts"
 

@@ -5,8 +5,8 @@ import itertools
 import shutil
 import signal
 
-from lib import check, step
-from local_server import Server
+from harness.lib import check, step
+from harness.local_server import Server
 
 KEY = r"AGE-SECRET-KEY-\w+"
 server = Server()

@@ -5,9 +5,9 @@ import json
 import shutil
 import subprocess
 
-from lib import check, procs, step, wait_for
-from local_server import BUILD, Server
-from regions import join, wait_for_voters
+from harness.lib import check, procs, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import join, wait_for_voters
 
 
 def lose_disks_and_restore(servers):

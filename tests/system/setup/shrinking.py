@@ -5,9 +5,9 @@ import re
 import shutil
 import subprocess
 
-from lib import check, step, wait_for
-from local_server import BUILD, Server
-from regions import cli_fails, join, roles, status, wait_for_voters
+from harness.lib import check, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import cli_fails, join, roles, status, wait_for_voters
 
 REMOVED = 79
 

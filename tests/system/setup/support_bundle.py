@@ -7,9 +7,9 @@ import subprocess
 import tarfile
 import threading
 
-from lib import check, procs, step, wait_for
-from local_server import BUILD, Server
-from regions import cli_fails, invite, status, wait_for_voters
+from harness.lib import check, procs, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import cli_fails, invite, status, wait_for_voters
 
 PHONE, ALERT, PERSON = "+15551230199", "planted-alert-text", "plantedperson"
 PROVIDER_SECRET, URL_SECRET, PING_SECRET, COMMAND_SECRET = ("planted-%s-secret" % kind for kind in "abcd")

@@ -9,9 +9,9 @@ import subprocess
 import threading
 import urllib.request
 
-from lib import check, step, wait_for
-from local_server import BUILD, Server
-from regions import join, roles, status, wait_for_voters
+from harness.lib import check, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import join, roles, status, wait_for_voters
 
 pages = []
 

@@ -4,9 +4,9 @@
 import json
 import subprocess
 
-from lib import check, procs, step, wait_for
-from local_server import BUILD, Server
-from regions import join, roles, status
+from harness.lib import check, procs, step, wait_for
+from harness.local_server import BUILD, Server
+from harness.regions import join, roles, status
 
 
 def one_way():

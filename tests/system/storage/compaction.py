@@ -5,7 +5,7 @@ import json
 import pathlib
 import threading
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 from harness import outside, pages, watchfire
 
 PATIENCE = 120

@@ -7,7 +7,7 @@ import shutil
 import sqlite3
 import subprocess
 
-from lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, step, wait_for
 
 DISK_FAILED, PAGE = 69, 4096
 

@@ -5,7 +5,7 @@ import json
 import pathlib
 import re
 
-from lib import Cli, InitCluster, check, clock_ahead, forget_state, lose, pb, restore, step, wait_for
+from harness.lib import Cli, InitCluster, check, clock_ahead, forget_state, lose, pb, restore, step, wait_for
 
 ALERTS = "/watchfire.v1.AlertService/"
 COUNT = 150

@@ -6,7 +6,7 @@ import os
 import re
 import shutil
 
-from lib import Cluster, check, covered, life, lose, make_keys, pb, restore, step, wait_for, watchfire
+from harness.lib import Cluster, check, covered, life, lose, make_keys, pb, restore, step, wait_for, watchfire
 
 REFUSED = 67
 LATER = "20991231T000000Z.fra-1.%s.%s.age"  # incarnation; indexes and kind

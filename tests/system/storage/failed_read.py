@@ -6,7 +6,7 @@ import os
 import pathlib
 import subprocess
 
-from lib import Cli, Cluster, check, covered, lose, make_keys, step, wait_for, watchfire
+from harness.lib import Cli, Cluster, check, covered, lose, make_keys, step, wait_for, watchfire
 from harness.pages import Pager
 
 

@@ -3,7 +3,7 @@
 """A node that cannot sync a file of its state ends, and makes that state anew, wherever the sync was."""
 import os
 
-from lib import Cli, PlantedCluster, check, flag, step, wait_for, watchfire
+from harness.lib import Cli, PlantedCluster, check, flag, step, wait_for, watchfire
 
 
 def ends_and_comes_back():

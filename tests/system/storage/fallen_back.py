@@ -6,7 +6,7 @@ import pathlib
 import shutil
 import sqlite3
 
-from lib import VIEWER, Cli, Cluster, check, flag, planted, step, wait_for
+from harness.lib import VIEWER, Cli, Cluster, check, flag, planted, step, wait_for
 
 
 def flip(path, at):

@@ -5,7 +5,7 @@ leader commits nothing, and alerts page all the same."""
 import json
 import pathlib
 
-from lib import Cli, PlantedCluster, check, flag, step, wait_for
+from harness.lib import Cli, PlantedCluster, check, flag, step, wait_for
 from harness.pages import Pager
 
 with PlantedCluster() as c:

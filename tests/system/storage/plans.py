@@ -6,7 +6,7 @@ import pathlib
 import re
 import sqlite3
 
-from lib import Cluster, check
+from harness.lib import Cluster, check
 
 GROWING = set("events requests alerts pages ledger paged marks sitreps status_posts bulletins corrections quiet".split())
 MAY_WALK = {

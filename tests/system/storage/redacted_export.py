@@ -8,7 +8,7 @@ import pty
 import struct
 import subprocess
 
-from lib import Cli, Cluster, check, pb, step, watchfire
+from harness.lib import Cli, Cluster, check, pb, step, watchfire
 
 MAGIC = b"WFLOG\0\0\1"
 

@@ -5,8 +5,8 @@ import contextlib
 import pathlib
 import shutil
 
-from lib import STANDBY, VIEWER, VOTER, Cli, Cluster, check, step, wait_for
-from liar import change, join, says
+from harness.lib import STANDBY, VIEWER, VOTER, Cli, Cluster, check, step, wait_for
+from harness.liar import change, join, says
 from harness import pb, rpc, watchfire
 
 

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """The owners are woken when too few voters have room on their disks, and the alert ends with its cause."""
-from lib import PlantedCluster, flag, step, wait_for
+from harness.lib import PlantedCluster, flag, step, wait_for
 from harness.pages import Pager
 
 

@@ -14,7 +14,7 @@ import subprocess
 import sys
 import threading
 
-from lib import certs, check, procs, wait_for, watchfire
+from harness.lib import certs, check, procs, wait_for, watchfire
 
 if sys.argv[1:2] != ["inside"]:
     os.execvp("unshare", ["unshare", "--map-root-user", "--net", "--mount", sys.executable, sys.argv[0], "inside",

@@ -15,13 +15,10 @@ import sqlite3
 import ssl
 import subprocess
 import sys
-import time
 import types
 
-# Each topic's folder has a link to this file, so that a test also runs by itself. Import it before the other shared modules.
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-sys.path.append(str(pathlib.Path(__file__).resolve().parent))
-from harness import certs, pb, procs, rpc, watchfire  # noqa: E402,F401
+from harness import certs, pb, procs, rpc, watchfire  # noqa: F401
+from harness.waiting import wait_for
 
 VIEWER, RESPONDER, COMMANDER, ADMIN = 1, 2, 3, 4
 SPARE, STANDBY, VOTER = 1, 2, 3
@@ -38,22 +35,9 @@ def check(condition, text):
         sys.exit("FAILED: " + text)
 
 
-def wait_for(what, condition, seconds=20, pause=None):
-    """Without a pause, a long wait looks less often: many conditions start a process or a TLS handshake."""
-    began = time.monotonic()
-    end = began + seconds
-    while True:
-        result = condition()
-        if result:
-            return result
-        if time.monotonic() > end:
-            sys.exit("FAILED: waited %d s for %s" % (seconds, what))
-        time.sleep(min(max((time.monotonic() - began) / 5, 0.05), 0.5) if pause is None else pause)
-
-
 def npm_folder(name):
-    """Copies the folder of that name beside this file into the build's, installs its packages there, and returns the copy."""
-    source = pathlib.Path(__file__).resolve().parent / name
+    """Copies the folder of that name in tests/system into the build's, installs its packages there, and returns the copy."""
+    source = pathlib.Path(__file__).resolve().parents[1] / "system" / name
     copy = pathlib.Path(watchfire.binary("watchfire")).parent / name
     shutil.copytree(source, copy, dirs_exist_ok=True)
     lock, installed = (source / "package-lock.json").read_text(), copy / "installed"

@@ -6,7 +6,7 @@ import json
 import ssl
 from concurrent.futures import ThreadPoolExecutor
 
-from lib import Cli, Cluster, check, planted, wait_for
+from harness.lib import Cli, Cluster, check, planted, wait_for
 
 POISON, FIXED = "hemlock", "no such word"
 

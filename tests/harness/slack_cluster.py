@@ -8,7 +8,7 @@ import shlex
 import ssl
 import subprocess
 
-from lib import RESPONDER, InitCluster, check, wait_for, watchfire
+from harness.lib import RESPONDER, InitCluster, check, wait_for, watchfire
 from harness.slack import APP_TOKEN, BOT_TOKEN, SIGNING_SECRET, Slack
 from paging.providers import PUBLIC, Pager
 

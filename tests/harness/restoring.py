@@ -3,8 +3,8 @@
 import json
 import subprocess
 
-from lib import check, wait_for
-from local_server import BUILD
+from harness.lib import check, wait_for
+from harness.local_server import BUILD
 
 FAST = "--set", "checks.interval_seconds=2"
 SECRET_KEY = r"AGE-SECRET-KEY-\w+"

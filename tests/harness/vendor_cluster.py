@@ -6,7 +6,7 @@ import pathlib
 import re
 import shutil
 
-from lib import RESPONDER, wait_for
+from harness.lib import RESPONDER, wait_for
 from harness.vendors import Vendors
 from providers import PUBLIC, Pager
 

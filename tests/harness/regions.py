@@ -3,8 +3,8 @@
 import json
 import subprocess
 
-from lib import check, wait_for
-from local_server import BUILD, Server
+from harness.lib import check, wait_for
+from harness.local_server import BUILD, Server
 
 
 def invite(admin, name, server, *flags):

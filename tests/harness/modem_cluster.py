@@ -3,8 +3,8 @@
 import pathlib
 import shutil
 
-from lib import wait_for
-from vendor_cluster import VendorCluster
+from harness.lib import wait_for
+from harness.vendor_cluster import VendorCluster
 
 
 class ModemCluster(VendorCluster):

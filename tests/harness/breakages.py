@@ -16,8 +16,8 @@ import sys
 import time
 from collections.abc import Callable
 
-from lib import check
-from breakage_site import Site, run
+from harness.lib import check
+from harness.breakage_site import Site, run
 
 # A contact method gets one page a minute, so a second message can take that long.
 SECOND_MESSAGE_S = 70

@@ -9,8 +9,8 @@ import shutil
 import subprocess
 import sys
 
-from lib import check, procs, wait_for, watchfire
-from pebble import Pebble
+from harness.lib import check, procs, wait_for, watchfire
+from harness.pebble import Pebble
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / "deploy"

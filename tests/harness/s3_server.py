@@ -10,8 +10,8 @@ import re
 import time
 import urllib.parse
 
-from deployment import conda_tool
-from lib import check, procs, wait_for
+from harness.deployment import conda_tool
+from harness.lib import check, procs, wait_for
 
 SECRET = "s3+secret/of=the:test"
 ACTIONS = {"full": ["Admin", "Read", "List", "Write"], "writer": ["Write"], "reader": ["Read", "List"]}

@@ -9,7 +9,7 @@ import socket
 import ssl
 import types
 
-from lib import certs, check, procs, wait_for
+from harness.lib import certs, check, procs, wait_for
 
 NAME = "page.watchfire.test"
 NO_CHECK_TIME = 0x200000  # OpenSSL's flag: these certificates last only seconds

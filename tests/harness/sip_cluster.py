@@ -8,9 +8,9 @@ import subprocess
 import sys
 from collections.abc import Sequence
 
-from lib import Cli, InitCluster, check, wait_for
+from harness.lib import Cli, InitCluster, check, wait_for
 from harness import sip, sip_trunks, watchfire
-from vendor_cluster import VendorCluster
+from harness.vendor_cluster import VendorCluster
 
 CALLER = "+15550001111"
 

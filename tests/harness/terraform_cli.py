@@ -5,8 +5,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-from lib import check, procs, watchfire
-from deployment import conda_tool, run
+from harness.lib import check, procs, watchfire
+from harness.deployment import conda_tool, run
 
 PACKAGES = {"tofu": "opentofu=1.11.5", "terraform": "terraform=1.15.5"}
 SOURCE, PROVIDER = "watchfire.internal/watchfire/watchfire", "terraform-provider-watchfire"

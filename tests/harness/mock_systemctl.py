@@ -5,7 +5,7 @@ import pathlib
 import re
 import shlex
 
-from lib import procs
+from harness.lib import procs
 
 # Hands start and restart to the test, and waits until it has removed the request.
 SCRIPT = """#!/bin/sh

@@ -9,7 +9,7 @@ import struct
 import threading
 import time
 
-from lib import ADMIN, check, pb, procs, rpc, wait_for, watchfire
+from harness.lib import ADMIN, check, pb, procs, rpc, wait_for, watchfire
 from harness import raft
 from hostile import wire
 

@@ -7,9 +7,9 @@ import pathlib
 import re
 import subprocess
 
-from lib import check, procs, wait_for
+from harness.lib import check, procs, wait_for
 
-BUILD = pathlib.Path(os.environ.get("WF_BUILD", pathlib.Path(__file__).resolve().parents[3] / ".build/release"))
+BUILD = pathlib.Path(os.environ.get("WF_BUILD", pathlib.Path(__file__).resolve().parents[2] / ".build/release"))
 
 
 class Server:

@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from old_pagers import DAY, END, HOUR, NOW, WEEK, iso
+from harness.old_pagers import DAY, END, HOUR, NOW, WEEK, iso
 
 GLOBAL_KEY = "R" + "0" * 31
 OFFICE = "now in Mon,Tue,Wed,Thu,Fri 09:00:00 to 17:00:00 America/Lima"

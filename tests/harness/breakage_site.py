@@ -19,13 +19,13 @@ import threading
 import time
 from collections.abc import Callable
 
-from lib import check, procs, wait_for
+from harness.lib import check, procs, wait_for
 from harness import sip
 from harness.providers import World
-from local_server import BUILD, Server
-from pebble import NAME, Pebble
-from regions import invite, wait_for_voters
-from s3_server import S3, SECRET as S3_SECRET
+from harness.local_server import BUILD, Server
+from harness.pebble import NAME, Pebble
+from harness.regions import invite, wait_for_voters
+from harness.s3_server import S3, SECRET as S3_SECRET
 
 SERVER_NAMES = "fra-1", "iad-1", "syd-1"
 OUTSIDE = "outside.watchfire.test"  # the hostname of the mocks
