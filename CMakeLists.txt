@@ -2,7 +2,7 @@ cmake_minimum_required(VERSION 3.25)
 project(watchfire VERSION 0.5.0 LANGUAGES C ASM)
 
 # The build follows the layout. A module of src/ is one static library; every tests/<folder>/test_*.c
-# is one ctest linked to that library (and to the other files of its test folder); every
+# is one ctest in that module's test program (tests/unit/modules.cmake); every
 # tests/fuzz/fuzz_<what>.c is one libFuzzer target. Adding a file to a folder is enough.
 
 set(CMAKE_C_STANDARD 17)
@@ -102,6 +102,7 @@ function(wf_module folder)
   wf_exclude_inner_modules(sources ${folder})
   set_property(GLOBAL APPEND PROPERTY WF_MODULES ${folder})
   add_library(wf_${name} STATIC ${sources})
+  set_target_properties(wf_${name} PROPERTIES STATIC_LIBRARY_OPTIONS --thin) # without copies of the object files
   target_include_directories(wf_${name} PUBLIC ${PROJECT_SOURCE_DIR}/src)
   target_link_libraries(wf_${name} PUBLIC ${ARGN})
 endfunction()

@@ -1,16 +1,15 @@
-# Hundreds of programs are linked here, which gold does much faster. With some code sizes, Debian 12's mold
-# writes a binary that cannot be loaded, or hangs.
+# gold links much faster than ld. With some code sizes, Debian 12's mold writes a binary that cannot be loaded, or hangs.
 include(CheckLinkerFlag)
 check_linker_flag(C -fuse-ld=gold WF_HAS_GOLD)
 if(WF_HAS_GOLD)
   add_link_options(-fuse-ld=gold)
 endif()
 
-# Optimising the unit tests' own code, and in the release build linking debug information into each of them, would
-# take minutes. The code under test stays optimised. To debug a test, use the preset "debug".
+# Optimising the unit tests' own code, and in the release build linking debug information into the test programs,
+# would take minutes. The code under test stays optimised. To debug a test, use the preset "debug".
 if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
   set(quick_compile -O0 -g0 -U_FORTIFY_SOURCE)
-  set(quick_link -Wl,--strip-debug)
+  add_link_options("$<$<NOT:$<BOOL:$<TARGET_PROPERTY:WF_KEEP_DEBUG>>>:-Wl,--strip-debug>")
 elseif(WF_SANITIZE)
   set(quick_compile -O0)
 endif()
@@ -25,76 +24,40 @@ target_include_directories(wf_fake_node PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/clien
 target_link_libraries(wf_fake_node PUBLIC wf_rpc wf_testcert)
 set(with_tls tls http probe rpc api client cli daemon)
 
-# wf_tests(FOLDER): every test_*.c of tests/FOLDER is a ctest "FOLDER.<name>", linked to wf_FOLDER
-# and to the other C files of its folder. The target tests_FOLDER builds them. The label "threads", and the target
-# tests_threads, are for TSan: proto, state and the checkers start no thread, only some of their tests do. TSan
-# knows no process that is forked beside threads and starts its own, as a program at a terminal is.
-add_custom_target(tests_threads)
-function(wf_tests path)
-  get_filename_component(folder ${path} NAME)
-  add_custom_target(tests_${folder})
-  set(dir ${CMAKE_CURRENT_SOURCE_DIR}/${path})
-  file(GLOB_RECURSE all CONFIGURE_DEPENDS ${dir}/*.c)
-  list(FILTER all EXCLUDE REGEX "/tests/net/rpc/proto/") # has a CMakeLists.txt of its own
-  wf_exclude_inner_modules(all ${path})
-  set(shared ${all})
-  list(FILTER shared EXCLUDE REGEX "/(test_[^/]*|testcert|fake_node)\\.c$")
-  list(FILTER all INCLUDE REGEX "/test_[^/]*\\.c$")
-  set(links ${ARGN} wf_${folder} PkgConfig::CMOCKA)
-  if(folder IN_LIST with_tls)
-    list(APPEND links wf_testcert)
-  endif()
-  if(shared)
-    add_library(wf_tests_${folder} STATIC ${shared})
-    target_include_directories(wf_tests_${folder} PRIVATE ${dir} ${CMAKE_CURRENT_SOURCE_DIR})
-    target_link_libraries(wf_tests_${folder} PUBLIC ${links})
-    target_compile_options(wf_tests_${folder} PRIVATE ${quick_compile})
-    list(PREPEND links wf_tests_${folder})
-  endif()
-  foreach(source ${all})
-    get_filename_component(name ${source} NAME_WE)
-    string(REGEX REPLACE "^test_" "" short ${name})
-    set(target test_${folder}_${short})
-    add_executable(${target} ${source})
-    add_dependencies(tests_${folder} ${target})
-    target_include_directories(${target} PRIVATE ${dir} ${CMAKE_CURRENT_SOURCE_DIR})
-    target_link_libraries(${target} PRIVATE ${links})
-    target_compile_options(${target} PRIVATE ${quick_compile})
-    target_link_options(${target} PRIVATE ${quick_link})
-    add_test(NAME ${folder}.${short} COMMAND ${target})
-    set(labels unit)
-    file(STRINGS ${source} starts_threads REGEX "pthread_create|wf_task_start" LIMIT_COUNT 1)
-    file(STRINGS ${source} forks REGEX "run_at_terminal" LIMIT_COUNT 1)
-    if(NOT forks AND (starts_threads OR NOT folder MATCHES "^(base|proto|pager|wording|markdown|vfs|state|intake|replies|login|holidays|postmortem|site|code|terraform|chaos)$"))
-      list(APPEND labels threads)
-      add_dependencies(tests_threads ${target})
-    endif()
-    set_tests_properties(${folder}.${short} PROPERTIES LABELS "${labels}" TIMEOUT 900)
-  endforeach()
-endfunction()
+add_library(wf_prepared_state STATIC unit/prepared_state.c)
+target_include_directories(wf_prepared_state PUBLIC unit)
+target_link_libraries(wf_prepared_state PUBLIC wf_state)
 
-get_property(modules GLOBAL PROPERTY WF_MODULES)
-foreach(path ${modules} chaos)
-  get_filename_component(folder ${path} NAME)
-  if(folder STREQUAL "rpc") # a service of every kind of call
-    add_subdirectory(net/rpc/proto)
-    wf_tests(${path} wf_test_service)
-  elseif(folder STREQUAL "state" OR folder STREQUAL "wording") # these tests write their messages as JSON
-    wf_tests(${path} wf_rpc)
-  elseif(folder STREQUAL "gasp")
-    wf_tests(${path} wf_tests_state)
-  elseif(folder STREQUAL "api")
-    wf_tests(${path} wf_fake_exchange)
-  elseif(folder STREQUAL "terraform")
-    wf_tests(${path} wf_terraform_plugin)
-  elseif(folder STREQUAL "client" OR folder STREQUAL "cli")
-    wf_tests(${path} wf_fake_node)
-  else()
-    wf_tests(${path})
-  endif()
+# Tests that only compute give way to those that wait for real processes.
+set(yielding nice -n 5)
+
+# These replace functions of the product or of libc, export symbols, or execute themselves. Each has its own
+# program, such as test_state_twin.
+set(own_program api.comments api.problem_codes notify.sender probe.lookout replication.guard replication.guard_feed
+  replication.node_memory site.draft state.image state.model state.paging_faults state.paging_front state.twin tls.listener)
+
+include(unit/modules.cmake)
+
+# The libraries that a module's tests need besides the module's own.
+add_subdirectory(net/rpc/proto) # a service with every kind of call and field
+set(needs_rpc wf_test_service)
+set(needs_proto wf_test_service)
+set(needs_state wf_prepared_state wf_rpc) # wf_rpc: these tests write their messages as JSON
+set(needs_wording wf_rpc)
+set(needs_gasp wf_tests_state)
+set(needs_api wf_prepared_state wf_fake_exchange)
+set(needs_terraform wf_terraform_plugin)
+set(needs_client wf_fake_node)
+set(needs_cli wf_fake_node)
+foreach(module markdown api notify postmortem replies site) # these render Markdown without a parser process
+  list(APPEND needs_${module} wf_commonmark)
 endforeach()
 
-target_link_libraries(test_proto_pack PRIVATE wf_test_service) # has fields of every type
+get_property(folders GLOBAL PROPERTY WF_MODULES)
+foreach(folder ${folders} chaos)
+  get_filename_component(module ${folder} NAME)
+  wf_tests(${folder} ${needs_${module}})
+endforeach()
 
 # Replaces the comments of the embedded .proto files.
 target_link_libraries(test_api_comments PRIVATE wf_terraform_plugin)
@@ -103,45 +66,39 @@ target_link_options(test_api_comments PRIVATE -Wl,--wrap=wf_schema_embedded)
 # Skips the time for which a problem must last.
 target_link_options(test_api_problem_codes PRIVATE -Wl,--wrap=uv_now)
 
-# These check formatted text, and render it without a parser process.
-foreach(test markdown_markdown api_updates notify_email postmortem_document replies_link_page site_render)
-  target_link_libraries(test_${test} PRIVATE wf_commonmark)
-endforeach()
-
 # The pager's behaviours stand side by side, also those that need the senders or the front.
 target_link_libraries(test_state_paging_faults PRIVATE wf_notify)
 set_property(TARGET test_state_paging_front PROPERTY LINK_LIBRARIES wf_tests_api)
 
 # state.model runs a few sequences against the reference model of paging.
 foreach(seed 1001 6001) # 10,000 more, in halves that can run side by side
-  add_test(NAME state.model_from_${seed} COMMAND test_state_model --seed ${seed} --count 5000)
+  add_test(NAME state.model_from_${seed} COMMAND ${yielding} $<TARGET_FILE:test_state_model> --seed ${seed} --count 5000)
   set_tests_properties(state.model_from_${seed} PROPERTIES LABELS full TIMEOUT 1800 COST 200)
 endforeach()
 
 # All of the front on real HTTP sessions, with random clients.
 add_executable(front_storm front/storm.c api/world.c net/rpc/generate.c)
 target_include_directories(front_storm PRIVATE api net/rpc)
-target_link_libraries(front_storm PRIVATE wf_api)
+target_link_libraries(front_storm PRIVATE wf_prepared_state wf_api)
 target_link_options(front_storm PRIVATE
   -Wl,--wrap=malloc -Wl,--wrap=calloc -Wl,--wrap=realloc
   -Wl,--wrap=wf_state_query -Wl,--wrap=wf_state_certificate -Wl,--wrap=wf_state_token
   -Wl,--wrap=wf_state_reader_open -Wl,--wrap=uv_now -Wl,--wrap=wf_clock_mono_ns)
-add_test(NAME api.storm COMMAND front_storm --seeds 10)
-add_test(NAME api.storm_starved COMMAND front_storm --seeds 10 --starve 200)
+add_test(NAME api.storm COMMAND ${yielding} $<TARGET_FILE:front_storm> --seeds 10)
+add_test(NAME api.storm_starved COMMAND ${yielding} $<TARGET_FILE:front_storm> --seeds 10 --starve 200)
 set_tests_properties(api.storm api.storm_starved PROPERTIES LABELS "unit;threads" TIMEOUT 300)
-add_dependencies(tests_threads front_storm)
 
-target_compile_definitions(test_chaos_check_histories PRIVATE
+target_compile_definitions(test_chaos PRIVATE
   WF_HISTORIES="${CMAKE_CURRENT_SOURCE_DIR}/chaos/histories")
 target_compile_definitions(test_state_image PRIVATE
   WF_IMAGE_SEED="${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/image/small")
 
 foreach(part 1 2) # probe.lookout is part 0
-  add_test(NAME probe.lookout_${part} COMMAND test_probe_lookout ${part})
+  add_test(NAME probe.lookout_${part} COMMAND ${yielding} $<TARGET_FILE:test_probe_lookout> ${part})
   set_tests_properties(probe.lookout_${part} PROPERTIES LABELS "unit;threads" TIMEOUT 900 COST 30)
 endforeach()
 target_link_options(test_probe_lookout PRIVATE -Wl,--wrap=wf_board_time)
-target_compile_definitions(test_probe_check PRIVATE
+target_compile_definitions(test_probe PRIVATE
   WF_TARGETS="${CMAKE_CURRENT_SOURCE_DIR}/inbound/probe/targets.py")
 target_link_options(test_probe_lookout PRIVATE
   -Wl,--wrap=wf_check_start,--wrap=wf_check_cancel,--wrap=wf_checker_lookups,--wrap=wf_port_ask
@@ -238,9 +195,14 @@ set_tests_properties(harness.sanitized PROPERTIES LABELS full TIMEOUT 300 ENVIRO
 set_property(TEST chaos.check_damage replication.node_memory state.sums cli.completion APPEND PROPERTY LABELS full)
 
 # Folders with tests of another kind bring their own CMakeLists.txt. The label "real" marks those with
-# real processes: tests/run.sh gives them a second try, and names each that needed it.
+# real processes.
 foreach(folder sim fuzz system interop examples crash hostile web compat baseline daemon/convert)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()
 endforeach()
+
+# What the scripts with WF_BUILD in their environment may run.
+add_custom_target(programs)
+add_dependencies(programs watchfired watchfire terraform-provider-watchfire libwatchfire libwatchfire_static
+  wan history-check state_driver interfaces)

@@ -10,6 +10,7 @@
 #include "base/assert.h"
 #include "base/disk.h"
 #include "net/rpc/schema.h"
+#include "prepared_state.h"
 
 // --- the node ------------------------------------------------------------------------------------
 
@@ -190,6 +191,19 @@ static void begin_cluster(struct world *w, int schema)
     WF_ASSERT(wf_state_last_seq(w->state) > 0);
 }
 
+static void open_state(struct world *w, int schema)
+{
+    static struct prepared_states prepared;
+
+    if (prepared_state_open(&prepared, schema, w->dir, &w->state)) {
+        w->hub.board.access = wf_state_access(w->state);
+        wf_hub_applied(&w->hub, wf_state_applied(w->state));
+    } else {
+        begin_cluster(w, schema);
+        prepared_state_keep(&prepared, schema, w->state);
+    }
+}
+
 uint64_t world_disk_free = UINT64_C(1) << 40;
 
 // In the place of the system's.
@@ -229,11 +243,9 @@ struct world *world_new_at(int schema)
     WF_ASSERT(rc == WF_OK);
     strcpy(w->dir, "/tmp/wf-api-XXXXXX");
     WF_ASSERT(mkdtemp(w->dir));
-    rc = wf_state_open(&w->state, w->dir, &err);
-    WF_ASSERT(rc == WF_OK);
     rc = wf_schema_new(&source, &w->schema, &err);
     WF_ASSERT(rc == WF_OK);
-    begin_cluster(w, schema);
+    open_state(w, schema);
     w->metrics = wf_metrics_new();
     w->methods = wf_method_table_new(w->schema);
     w->rpc = wf_rpc_server_new(w->loop, w->schema, w->methods, w->metrics);

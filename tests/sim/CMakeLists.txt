@@ -3,6 +3,7 @@
 # four minutes of seeds that nobody has run. tests/sim/run.sh runs as many as one likes.
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 add_executable(sim ${sources})
+set_target_properties(sim PROPERTIES WF_KEEP_DEBUG ON)
 target_link_libraries(sim PRIVATE wf_daemon wf_client)
 target_link_options(sim PRIVATE -Wl,--wrap=wf_board_time,--wrap=wf_check_start,--wrap=wf_check_cancel
   -Wl,--wrap=wf_checker_lookups,--wrap=wf_merge_copy
@@ -26,7 +27,7 @@ if(WF_SANITIZE OR CMAKE_BUILD_TYPE STREQUAL "Debug")
 endif()
 
 function(wf_sim name)
-  add_test(NAME sim.${name} COMMAND ${ARGN})
+  add_test(NAME sim.${name} COMMAND ${yielding} ${ARGN})
   set_tests_properties(sim.${name} PROPERTIES LABELS sim TIMEOUT 900 COST 30)
 endfunction()
 
@@ -38,10 +39,10 @@ function(wf_seeds name seeds)
     math(EXPR more "${seeds} * 2 / 3")
     math(EXPR seeds "${seeds} - ${more}")
     math(EXPR next "${seeds} + 1")
-    wf_sim(${name}_more sim ${ARGN} --seed ${next} --seeds ${more} --quiet)
+    wf_sim(${name}_more $<TARGET_FILE:sim> ${ARGN} --seed ${next} --seeds ${more} --quiet)
     set_property(TEST sim.${name}_more APPEND PROPERTY LABELS full)
   endif()
-  wf_sim(${name} sim ${ARGN} --seeds ${seeds} --quiet)
+  wf_sim(${name} $<TARGET_FILE:sim> ${ARGN} --seeds ${seeds} --quiet)
 endfunction()
 
 wf_seeds(short 300)

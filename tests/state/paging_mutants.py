@@ -7,6 +7,7 @@
 
 The tests of behaviour 7 have "b07_" in their names, and stand in tests/state/test_paging*.c."""
 import glob
+import json
 import os
 import re
 import subprocess
@@ -95,21 +96,24 @@ def faults(numbers):
             yield "%s has no %r any more: plant the bug of behaviour %d anew" % (path, old, number)
 
 
-def passes(program, number):
+def passes(command, number):
     try:
-        done = subprocess.run([program, "*b%02d_*" % number], capture_output=True, timeout=600)
+        done = subprocess.run([*command, "*b%02d_*" % number], capture_output=True, timeout=600)
     except subprocess.TimeoutExpired:
         return False
     ran = re.findall(rb"\[ RUN +\] (\w+)", done.stdout)
     if not ran or any(b"b%02d_" % number not in name for name in ran):
-        sys.exit("%s does not run behaviour %d alone: give argv[1] to cmocka_set_test_filter()" % (program, number))
+        sys.exit("%s does not run behaviour %d alone: give argv[1] to cmocka_set_test_filter()" % (command, number))
     return done.returncode == 0
 
 
-def finds(test, number, path, old, new):
+def finds(name, number, path, old, new):
     """True if the test fails when it is linked with the changed file ahead of the libraries."""
+    listed = subprocess.check_output(["ctest", "--show-only=json-v1", "-R", "^state.%s$" % name])
+    command = json.loads(listed)["tests"][0]["command"]
+    test, arguments = ("tests/test_state", [name]) if command[-1] == name else ("tests/test_state_" + name, [])
     subprocess.run(["ninja", test], check=True, stdout=subprocess.DEVNULL)
-    if not passes(test, number):
+    if not passes([test, *arguments], number):
         sys.exit("behaviour %d does not pass without a bug" % number)
     commands = subprocess.check_output(["ninja", "-t", "commands", test], text=True).splitlines()
     compiler = next((c for c in commands if c.endswith(" -c %s/src/%s" % (ROOT, path))), None)
@@ -121,7 +125,7 @@ def finds(test, number, path, old, new):
         for command in (re.sub(" -MD .*", " -w -o {0}/bug.o -c {0}/bug.c".format(folder), compiler),
                         commands[-1].replace(" -o " + test, " {0}/bug.o -o {0}/test".format(folder))):
             subprocess.run(command, shell=True, check=True)
-        return not passes(folder + "/test", number)
+        return not passes([folder + "/test", *arguments], number)
 
 
 def main():
@@ -134,7 +138,7 @@ def main():
     os.chdir(next((a for a in sys.argv[1:] if not a.isdigit()), ROOT + "/.build/release"))
     bugs, found = [bug for bug in BUGS if bug[0] in numbers], 0
     for bug in bugs:
-        tests = sorted({"tests/test_state_" + file[len("test_"):-2] for file, _ in tests_of(bug[0])})
+        tests = sorted({file[len("test_"):-2] for file, _ in tests_of(bug[0])})
         hit = any(finds(test, *bug) for test in tests)
         found += hit
         print("%s behaviour %d: %s" % ("found" if hit else "MISSED", *bug[:2]), flush=True)

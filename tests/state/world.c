@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "prepared_state.h"
 #include "state/core/machine.h"
 
 static const struct {
@@ -58,12 +59,23 @@ static void open_it(struct world *w)
         fail_msg("%s", err.msg);
 }
 
+static void open_new(struct world *w)
+{
+    static struct prepared_states prepared;
+    bool is_copy = prepared_state_open(&prepared, world_schema, *w->dir ? w->dir : NULL, &w->s);
+
+    assert_int_equal(wf_state_reader_open(&w->r, w->s, NULL), WF_OK);
+    if (is_copy)
+        return;
+    genesis(w);
+    prepared_state_keep(&prepared, world_schema, w->s);
+}
+
 void world_open(struct world *w)
 {
     memset(w, 0, sizeof *w);
     w->now = 1341026280000; // 2012-06-30T03:18:00Z
-    open_it(w);
-    genesis(w);
+    open_new(w);
 }
 
 void world_open_dir(struct world *w)
@@ -72,8 +84,7 @@ void world_open_dir(struct world *w)
     strcpy(w->dir, "/tmp/watchfire-state-XXXXXX");
     assert_non_null(mkdtemp(w->dir));
     w->now = 1341026280000;
-    open_it(w);
-    genesis(w);
+    open_new(w);
 }
 
 static void close_it(struct world *w)

@@ -3,7 +3,7 @@
 // of who is paged in the next 14 days, and every sender that stops, must have been announced. The
 // oracle shares no code with the dry run's survey: it simulates alerts, and uses the integration keys.
 //
-//   test_api_preview_property [FIRST_SEED [SEEDS]]
+//   test_api preview_property [FIRST_SEED [SEEDS]]
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
