@@ -21,7 +21,7 @@ libraries=(libc6-dev libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libn
   libmpack-dev libseccomp-dev libre-dev librem-dev
   libidn2-dev libcyaml-dev libyaml-dev libzstd-dev libedit-dev libsystemd-dev libglib2.0-dev libcurl4-openssl-dev libcmocka-dev
   libical-dev libgmime-3.0-dev libgumbo-dev zlib1g-dev libcmark-gfm-dev libcmark-gfm-extensions-dev libwslay-dev)
-build=(gcc cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev dpkg-dev file
+build=(gcc ccache cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev dpkg-dev file
   "${libraries[@]}")
 release=(patchelf umoci g++ espeak-ng)
 cross=(g++-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user)
@@ -31,7 +31,7 @@ run=(curl jq openssl procps ca-certificates tzdata)
 test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-protobuf python3-aiosmtpd
   clang-format nghttp2-client rsync etcd-server etcd-client sqlite3 util-linux strace e2fsprogs iproute2
   python3-jsonschema baresip-core
-  nftables libfaketime systemd zsh fish patch chromium firefox-esr haproxy ccache git xz-utils
+  nftables libfaketime systemd zsh fish patch chromium firefox-esr haproxy git xz-utils
   apprise python3-gammu python3-cryptography python3-matrix-nio python3-discord python3-aiohttp
   abigail-tools clang-tidy shellcheck flake8 mypy ansible-core python3-yaml pebble "${release[@]}")
 
@@ -53,9 +53,10 @@ mirror() {
 }
 
 install_missing() { # PACKAGE...
-  local p missing=() sudo=()
+  local p known missing=() sudo=()
+  known=$(dpkg-query -W -f='<${Package} ${Status}>' "$@" 2>/dev/null || true)
   for p; do
-    dpkg-query -W -f='${Status}' "$p" 2>/dev/null | grep -q '^install ok installed$' || missing+=("$p")
+    [[ $known = *"<$p install ok installed>"* ]] || missing+=("$p")
   done
   [ ${#missing[@]} -gt 0 ] || return 0
   if [ "$(id -u)" != 0 ]; then
