@@ -163,7 +163,7 @@ add_test(NAME lint.raft COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/raft.sh ${PROJE
 add_test(NAME lint.mutants COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/mutants.sh ${PROJECT_SOURCE_DIR})
 add_test(NAME lint.format COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/format.sh ${PROJECT_SOURCE_DIR})
 add_test(NAME lint.reasons COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/reasons.sh ${PROJECT_SOURCE_DIR})
-add_test(NAME lint.retry COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/retry.sh ${PROJECT_SOURCE_DIR})
+add_test(NAME lint.pool COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/harness/test_pool.py ${CMAKE_BINARY_DIR})
 add_executable(doc_pages lint/pages.c)
 target_link_libraries(doc_pages PRIVATE wf_daemon wf_terraform)
 add_executable(cli_texts lint/cli_texts.c)
@@ -171,7 +171,7 @@ target_link_libraries(cli_texts PRIVATE wf_cli)
 add_dependencies(doc_pages cli_texts)
 add_test(NAME lint.pages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/pages.sh $<TARGET_FILE:doc_pages>)
 set_tests_properties(
-  lint.layers lint.shape lint.tags lint.raft lint.mutants lint.format lint.reasons lint.retry
+  lint.layers lint.shape lint.tags lint.raft lint.mutants lint.format lint.reasons lint.pool
   PROPERTIES LABELS lint)
 set_tests_properties(lint.pages PROPERTIES LABELS docs) # needs the build, so tests/run.sh runs it
 add_test(NAME lint.new_files COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/new_files.py)

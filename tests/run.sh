@@ -1,172 +1,169 @@
 #!/usr/bin/env bash
 # Installs what is missing, builds, and runs the tests. tests/lint.sh runs the linters and type checks.
 #
-#   tests/run.sh                  the everyday tier: release build, unit tests, compatibility, fixed simulator
-#                                 seeds, and the real-process and browser tests of tests/journeys.txt
-#   tests/run.sh --full           everything: also all other real-process tests, the rolling upgrade, fresh simulator
-#                                 seeds, planted bugs, ASan, UBSan, TSan and fuzzing
-#   tests/run.sh --sanitize       the unit tests under ASan and UBSan
-#   tests/run.sh --quick          the unit tests of the release build
-#   tests/run.sh --quick state    only the unit tests of src/state, in seconds
+#   tests/run.sh                    the everyday tier: unit tests, compatibility, fixed simulator seeds, and the
+#                                   real-process and browser tests of tests/journeys.txt
+#   tests/run.sh NAME...            tests, globs or folders: state.outbox, 'chaos.*-kill', net, system/paging
+#   tests/run.sh --list [NAME...]   only print the names of the tests
+#   tests/run.sh --quick [NAME...]  only unit tests
+#   tests/run.sh --sanitize [NAME...]
+#                                   unit tests under ASan and UBSan
+#   tests/run.sh --full [--resume] [STAGE...]
+#                                   every test, or those of some stages. --resume continues an interrupted run
+#   tests/run.sh --stages           print the names of the stages
 #
-# Longer runs have their own scripts: tests/sim/run.sh, tests/sim/mutants.sh, tests/crash/run.sh, tests/bench/*.sh
-# and chaos/soak.sh.
-#
-# Tests with real processes (label "real") mostly wait, so they run six at a time beside the others, and their output
-# comes last. A failed one is run once more. If it passes then, the run passes and ends with "flaky: NAME": fix that
-# test first. .build/passed holds the last commit that passed the everyday or the full tier with a clean work tree.
+# Only the everyday tier retries a failed real-process test, once, and never a chaos, crash or simulator test. If the
+# second try passes, the run ends with "flaky: NAME": fix that test first. A skipped test fails --full.
+# .build/passed holds the last commit that passed the everyday tier or all stages with a clean work tree.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd -P "$(dirname "$0")/.."
+stages=(unit sim system web chaos upgrade asan asan-system tsan fuzz)
+
 usage() {
-  sed -n '2,/^set /s/^# \{0,1\}//p' "$0"
+  sed -n '2,/^set /s/^# \{0,1\}//p' tests/run.sh
   exit 2
 }
-tier=everyday folder=
-case ${1:-} in
-"") ;;
---full | --sanitize) tier=${1#--} ;;
---quick) tier=quick folder=${2:-} ;;
-*) usage ;;
-esac
-[ -z "$folder" ] || [ -d "src/$folder" ] || usage
 
-deploy/deps.sh test
-jobs=$(nproc)
-commit=$(git rev-parse HEAD 2>/dev/null || true)
-failed=() times=() flaky=()
-
-clean() { [ -n "$commit" ] && [ "$(git rev-parse HEAD)" = "$commit" ] && [ -z "$(git status --porcelain)" ]; }
-
-# Each part is a process group (set -m): whatever ends this script ends what the parts have started.
+# Each command gets a process group (set -m), so that whatever ends this script also ends the tests' processes.
 set -m
-part='' real=''
+group=
 end_group() {
-  kill -- "-$1" || return 0
-  wait "$1" || true
+  kill -- "-$group" || return 0
+  wait "$group" || true
   for _ in {1..100}; do # tests clean up
-    kill -0 -- "-$1" || return 0
+    kill -0 -- "-$group" || return 0
     sleep 0.1
   done
-  kill -KILL -- "-$1" || true
+  kill -KILL -- "-$group" || true
 } 2>/dev/null
-trap 'for group in $part $real; do end_group $group; done' EXIT
+trap '[ -z "$group" ] || end_group' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM HUP
 
-# run COMMAND...: as a part, to its end. It gives way to the tests that wait for something.
 run() {
   local status=0
-  nice -n 5 "$@" </dev/null &
-  part=$!
-  wait $part || status=$?
-  end_group $part
-  part=
+  "$@" </dev/null &
+  group=$!
+  wait $group || status=$?
+  end_group
+  group=
   return $status
 }
 
-# timed NAME COMMAND...: remember how long it took.
-timed() {
-  local name=$1 since=$SECONDS status=0
-  shift
-  "$@" || status=$?
-  times+=("$(printf '%4d s  %s' $((SECONDS - since)) "$name")")
-  return $status
-}
-
-# build PRESET TARGET...: configure and build, quietly when all goes well.
-build() {
-  local preset=$1 log=.build/$1.log
-  shift
+# quietly PRESET COMMAND...: shows the output only if the command fails, and then exits.
+quietly() {
+  local log=.build/$1.log
   mkdir -p .build
-  echo "== build $preset"
-  if ! { run cmake --preset "$preset" && run cmake --build --preset "$preset" -j "$jobs" --target "$@"; } >"$log" 2>&1; then
-    tail -n 60 "$log"
-    echo "== build $preset failed; whole output: $log"
-    exit 1
-  fi
-}
-
-# check NAME PRESET ARGS...: one ctest run, remembered when it fails.
-check() {
-  local name=$1 preset=$2
-  shift 2
-  echo "== test $name"
-  run ctest --preset "$preset" --no-tests=error -j "$jobs" "$@" || failed+=("$name")
-}
-
-# start_real NAME COMMAND...: starts real-process tests in the background.
-start_real() {
-  real_name=$1
-  "${@:2}" </dev/null >".build/real-$1.log" 2>&1 &
-  real=$!
-}
-
-# start_release ARGS...: those of the release build that ctest's ARGS select.
-start_release() { start_real release tests/retry.sh --preset release --no-tests=error -j 6 -L real "$@"; }
-
-finish_real() {
-  local log=.build/real-$real_name.log name="$real_name: real processes"
-  echo "== test $name (beside the others)"
-  wait $real || failed+=("$name")
-  end_group $real
-  real=
-  grep -v '^flaky: ' "$log"
-  times+=("$(sed -n 's/^Total Test time (real) = *\([0-9]*\).*/\1/p' "$log" |
-    xargs printf "%4d s  $name, beside the others")")
-  mapfile -t -O ${#flaky[@]} flaky < <(grep '^flaky: ' "$log")
-}
-
-timed_check() { timed "$1" check "$@"; }
-
-test_names() { ctest --preset release -N "$@" | sed -n 's/^ *Test *#[0-9]*: //p'; }
-
-case $tier in
-quick)
-  if [ -n "$folder" ]; then
-    build release "tests_$folder"
-    check "$folder" release -L unit -R "^$folder\\."
-  else
-    build release all
-    check quick release -L 'unit|docs' -LE full
-  fi
-  ;;
-sanitize)
-  build asan all
-  check "asan: units" asan -L unit -LE full
-  ;;
-everyday)
-  timed "build release" build release all
-  journeys=$(grep '^[a-z]' tests/journeys.txt && test_names -L compat -L real)
-  if grep -vxFf <(test_names -L real) <<<"$journeys"; then
-    echo "tests/journeys.txt names the tests above, which do not exist"
-    exit 1
-  fi
-  start_release -R "^($(paste -sd '|' <<<"$journeys"))\$"
-  timed_check "release: units, simulator" release -LE 'real|lint|full|upgrade'
-  finish_real
-  ;;
-full)
-  timed "build release" build release all
-  start_release
-  for release in $(cut -d ' ' -f 1 tests/compat/releases.txt); do
-    echo "== build release $release"
-    timed "build release $release" run tests/compat/release.sh "$release"
-  done
-  timed_check "release: units, simulator" release -LE 'real|lint'
-  timed "build asan" build asan all
-  timed_check "asan: units, simulator, random calls" asan -L 'unit|sim|calls'
-  timed "build tsan" build tsan tests_threads
-  timed_check "tsan: threads" tsan -L threads
-  timed "build fuzz" build fuzz fuzz_targets
-  finish_real
-  start_real asan tests/sanitized.sh
-  timed_check "fuzz targets" fuzz -L fuzz
-  finish_real
-  ;;
-esac
-printf '%s\n' "${times[@]}" "$(printf '%4d s  in all' $SECONDS)" "${flaky[@]}"
-if [ ${#failed[@]} -gt 0 ]; then
-  printf 'failed: %s\n' "${failed[@]}"
+  run "${@:2}" >"$log" 2>&1 && return
+  tail -n 60 "$log"
+  echo "== build $1 failed; whole output: $log"
   exit 1
+}
+
+configure() {
+  if [ ".build/$1/build.ninja" -nt CMakePresets.json ]; then
+    quietly "$1" ninja -C ".build/$1" build.ninja
+  else
+    quietly "$1" cmake --preset "$1"
+  fi
+}
+
+# Also builds the benchmarks, which no test runs.
+build_all() {
+  echo "== build release"
+  configure release
+  quietly release ninja -C .build/release
+  echo "== built after $SECONDS s"
+}
+
+# pool PRESET ARGUMENT...: see tests/harness/pool.py --help.
+pool() {
+  configure "$1"
+  run tests/harness/pool.py ".build/$1" "${@:2}"
+}
+
+build_releases() {
+  while read -r release _; do
+    run tests/compat/release.sh "$release" >/dev/null || return
+  done <tests/compat/releases.txt
+}
+
+# The first six stages divide the tests of the release build among them.
+stage() {
+  local strict=(--no-skips --journal ".build/stages/$1") cores=(--slots "$(nproc)")
+  case $1 in
+  unit) build_all && pool release --without 'real|sim|upgrade|lint' "${strict[@]}" ;;
+  sim) pool release --only sim "${cores[@]}" "${strict[@]}" ;;
+  system) pool release --only real --without 'web|chaos|hostile|upgrade' --slots 6 "${strict[@]}" ;;
+  web) pool release --only web --slots 6 "${strict[@]}" ;;
+  chaos) pool release --only 'chaos|hostile' "${strict[@]}" ;;
+  upgrade) build_releases && pool release --only upgrade --slots 4 "${strict[@]}" ;;
+  asan) pool asan --only 'unit|sim|calls' "${cores[@]}" "${strict[@]}" ;;
+  # No journal: a sanitizer's report can fail this stage although each test has passed.
+  asan-system) configure asan && run tests/sanitized.sh ;;
+  tsan) pool tsan --only threads "${cores[@]}" "${strict[@]}" ;;
+  fuzz) pool fuzz --only fuzz "${cores[@]}" "${strict[@]}" ;;
+  esac
+}
+
+sources_hash() {
+  git ls-files -z --cached --others --exclude-standard | sort -z | { xargs -0 sha256sum 2>&1 || true; } | sha256sum
+}
+
+full() {
+  local resume='' name since result sources summary=() status=0
+  [ "${1:-}" != --resume ] || { resume=yes && shift; }
+  [ $# -gt 0 ] || { set -- "${stages[@]}" && complete=yes; }
+  for name; do
+    [[ " ${stages[*]} " = *" $name "* ]] || { echo "There is no stage '$name'. Choose from: ${stages[*]}" && exit 2; }
+  done
+  unset WF_CHAOS_OPTIONAL # it lets tests skip silently
+  sources=$(sources_hash)
+  if [ "$sources" != "$(cat .build/stages/sources 2>/dev/null)" ]; then
+    [ -z "$resume" ] || echo "== no run of these sources to resume: starting from the beginning"
+    rm -rf .build/stages
+  fi
+  mkdir -p .build/stages
+  echo "$sources" >.build/stages/sources
+  for name; do
+    [ "$resume" ] || rm -f ".build/stages/$name"{,.passed}
+  done
+  for name; do
+    echo "== stage $name"
+    since=$SECONDS result=passed
+    if [ -e ".build/stages/$name.passed" ] || stage "$name"; then
+      touch ".build/stages/$name.passed"
+    else
+      result=FAILED status=1
+    fi
+    summary+=("$(printf '%5d s  %s: %s' $((SECONDS - since)) "$name" $result)")
+  done
+  printf '%s\n' "${summary[@]}"
+  return $status
+}
+
+clean_commit() { [ -n "$(git status --porcelain)" ] || git rev-parse HEAD || true; } 2>/dev/null
+
+case ${1:-} in
+--stages) printf '%s\n' "${stages[@]}" && exit ;;
+--list | --quick | --sanitize | --full) ;;
+-*) usage ;;
+esac
+deploy/deps.sh test
+commit=$(clean_commit) complete=
+case ${1:-} in
+"")
+  build_all
+  pool release --without 'real|lint|full|upgrade' --also tests/journeys.txt --retry
+  complete=yes
+  ;;
+--list) pool release "$@" ;;
+--quick) pool release --only 'unit|docs' --without full "${@:2}" ;;
+--sanitize) pool asan --only unit --without full --slots $(($(nproc) + 2)) "${@:2}" ;;
+--full) full "${@:2}" ;;
+*) pool release "$@" ;;
+esac
+if [ "$complete" ]; then
+  echo "== $SECONDS s in all"
+  if [ -n "$commit" ] && [ "$commit" = "$(clean_commit)" ]; then echo "$commit" >.build/passed; fi
 fi
-if [[ $tier =~ everyday|full ]] && clean; then echo "$commit" >.build/passed; fi

@@ -1,17 +1,13 @@
 #!/usr/bin/env bash
-# Runs the system tests of tests/sanitized.txt on the finished build of the preset "asan", or else the given command.
+# Runs the system tests of tests/sanitized.txt on the configured build of the preset "asan", or else the given command.
 # Fails if any process writes an ASan or UBSan report, even if its test passes.
 #
 #   tests/sanitized.sh [COMMAND...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 if [ $# = 0 ]; then
-  names=$(grep -o '^[a-z][^ ]*' tests/sanitized.txt)
-  if grep -vxFf <(ctest --preset asan -N -L system | sed -n 's/^ *Test *#[0-9]*: //p') <<<"$names"; then
-    echo "tests/sanitized.txt names the tests above, which the build in .build/asan does not have"
-    exit 1
-  fi
-  set -- tests/retry.sh --preset asan -j 3 -R "^($(paste -sd '|' <<<"$names"))\$"
+  mapfile -t names < <(grep -o '^[a-z][^ ]*' tests/sanitized.txt)
+  set -- tests/harness/pool.py .build/asan --slots 3 --no-skips "${names[@]}"
 fi
 
 reports=$(mktemp -d)

@@ -15,12 +15,28 @@ jobs:
       command: tests/lint.sh
       cache: lint
       timeout-minutes: 30
+  stages:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        run: echo "names=$(tests/run.sh --stages | jq -cRn '[inputs]')" >>"$GITHUB_OUTPUT"
   full:
+    needs: stages
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: ${{ fromJSON(needs.stages.outputs.names) }}
     uses: ./.github/workflows/tests.yml
     with:
-      command: tests/run.sh --full
-      cache: full
-      timeout-minutes: 240
+      command: tests/run.sh --full ${{ matrix.stage }}
+      cache: ${{ matrix.stage }}-stage
+      timeout-minutes: 120
   soak:
     uses: ./.github/workflows/tests.yml
     with:

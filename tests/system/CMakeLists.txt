@@ -1,13 +1,22 @@
 # Real nodes on loopback. Most tests take less than a minute; the time-out is only for those that hang.
 if(TARGET watchfired)
+  set(environment WF_BUILD=${CMAKE_BINARY_DIR} PYTHONPATH=${PROJECT_SOURCE_DIR}/tests PYTHONDONTWRITEBYTECODE=1)
+
   # Every Python file in a topic's folder is a test. Shared modules are in tests/harness.
   file(GLOB scripts CONFIGURE_DEPENDS */*.py)
   foreach(script ${scripts})
     get_filename_component(name ${script} NAME_WE)
     add_test(NAME system.${name} COMMAND /usr/bin/python3 ${script})
-    set_tests_properties(system.${name} PROPERTIES LABELS "system;real" TIMEOUT 600
-      ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests;PYTHONDONTWRITEBYTECODE=1")
+    set_tests_properties(system.${name} PROPERTIES LABELS "system;real" TIMEOUT 600 ENVIRONMENT "${environment}")
   endforeach()
+
+  # For tests/journeys.txt: one step of crashes.py.
+  add_test(NAME system.contained_crash COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/recovery/crashes.py short)
+  set_tests_properties(system.contained_crash PROPERTIES LABELS "system;real;crash" TIMEOUT 600 ENVIRONMENT "${environment}")
+
+  # These crash servers on purpose, so they are never retried.
+  set_property(TEST system.crashes system.crash_blame system.parked system.skip_command system.skip_paging system.skip_single
+    APPEND PROPERTY LABELS crash)
 
   # Loaded into nodes, it plants faults. The nodes bring their own sanitizer.
   add_library(planted MODULE planted.c)
@@ -28,8 +37,7 @@ if(TARGET watchfired)
   if(WF_SANITIZE)
     add_test(NAME system.doctor_healthy
       COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/setup/doctor_faults.py no-fault)
-    set_tests_properties(system.doctor_healthy PROPERTIES LABELS "system;real" TIMEOUT 600
-      ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests;PYTHONDONTWRITEBYTECODE=1")
+    set_tests_properties(system.doctor_healthy PROPERTIES LABELS "system;real" TIMEOUT 600 ENVIRONMENT "${environment}")
   endif()
 
   # The story a stranger runs first. Its ports are below those that the other tests choose.

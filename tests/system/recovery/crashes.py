@@ -7,6 +7,7 @@ import re
 import shutil
 import signal
 import subprocess
+import sys
 import tarfile
 import time
 
@@ -15,6 +16,7 @@ from harness.bugs import MARKER, OPERATOR, OWNER, BuggyCluster, wait_for
 
 PROBE = "storefront"
 RETRY_SPREAD_S = 120
+SHORT = sys.argv[1:] == ["short"]
 
 
 def findings():
@@ -163,11 +165,10 @@ with BuggyCluster(1, restart_s=0.1) as c:
                             FAKETIME_DONT_FAKE_MONOTONIC="1", FAKETIME_FORCE_MONOTONIC_FIX="0", NO_FAKE_STAT="1")
     for name, path in ("healthy", "/healthy"), (PROBE, "/marked"):
         cli.ok("probe", "add", c.remote.url + path, "--name", name, "--every", "1s", "--condition", "ok == true")
-    test_restarts()
-    test_report()
-    test_retries()
-    test_safe_mode()
-with BuggyCluster(3, restart_s=0.1) as c:
-    cli, node = Cli(c), c.supervisors[0]
-    test_without_quorum()
+    for test in [test_report] if SHORT else [test_restarts, test_report, test_retries, test_safe_mode]:
+        test()
+if not SHORT:
+    with BuggyCluster(3, restart_s=0.1) as c:
+        cli, node = Cli(c), c.supervisors[0]
+        test_without_quorum()
 print("ok")
