@@ -8,7 +8,7 @@ import shutil
 
 from harness.lib import RESPONDER, wait_for
 from harness.vendors import Vendors
-from providers import PUBLIC, Pager
+from harness.pager_cluster import PUBLIC, Pager
 
 # A contact method's address, and where the mock records its messages.
 CHATS = dict(teams=("teams:ada@example.org", "teams"), discord=("discord:803511", "discord"),

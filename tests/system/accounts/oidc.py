@@ -12,7 +12,7 @@ import subprocess
 import urllib.parse
 
 from harness.lib import Cli, InitCluster, certs, check, npm_folder, procs, step, wait_for
-from login import COOKIE, Browser
+from harness.browser import COOKIE, Browser
 
 SECRET = "s3cret+with spaces:and%signs"
 KNOWN = "__Host-watchfire-known"

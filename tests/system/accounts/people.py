@@ -6,7 +6,7 @@ import pathlib
 import re
 
 from harness.lib import Cli, check, step
-from login import Browser
+from harness.browser import Browser
 from paging.providers import PUBLIC, Pager
 
 

@@ -5,7 +5,7 @@ import re
 import socket
 
 from harness.lib import ADMIN, Cli, check, step, wait_for
-from login import Browser
+from harness.browser import Browser
 from paging.providers import Pager
 
 

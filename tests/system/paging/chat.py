@@ -13,7 +13,7 @@ import urllib.parse
 
 from harness.lib import check, npm_folder, step, wait_for, watchfire
 from harness.providers import SECRET
-from providers import HOSTILE, PUBLIC, Pager
+from harness.pager_cluster import HOSTILE, PUBLIC, Pager
 
 TITLE = "Žluťoučký kůň; a, b \\ " * 3 + "end"
 READ = """const ICAL = require("ical.js"), c = new ICAL.Component(ICAL.parse(require("fs").readFileSync(0, "utf8")));

@@ -13,7 +13,7 @@ import threading
 
 from harness.lib import Cli, InitCluster, check, step, wait_for
 from harness.providers import SNS
-from providers import Pager
+from harness.pager_cluster import Pager
 
 HOST = SNS  # the name in the mocks' certificate; here it resolves to loopback
 CONTACTS = dict(email="ada@example.org", webhook="hook", ntfy="topic")

@@ -7,7 +7,7 @@ import email.policy
 
 from aiosmtpd.controller import Controller
 from harness.lib import check, step
-from providers import Pager
+from harness.pager_cluster import Pager
 from harness import procs
 
 SLOW_S = 11  # longer than a page waits while another provider is left

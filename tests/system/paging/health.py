@@ -13,7 +13,7 @@ import urllib.parse
 from harness.lib import Cli, check, step, wait_for
 from harness import procs
 from harness.providers import SECRET
-from providers import ADA, Pager
+from harness.pager_cluster import ADA, Pager
 
 RECEIVER = pathlib.Path(__file__).resolve().parents[3] / "deploy" / "heartbeat-receiver"
 BEATS = "watchfire_outside_heartbeats_total"

@@ -9,7 +9,7 @@ import ssl
 import threading
 
 from harness.lib import Cli, check, procs, step, wait_for
-from providers import PUBLIC, Pager
+from harness.pager_cluster import PUBLIC, Pager
 from harness.sealed_values import fingerprint, tables_with
 
 PLACES = {"providers", "oidc", "probe_credentials", "webhook_secrets", "pages", "settings_secrets", "mailboxes"}

@@ -15,7 +15,7 @@ import time
 import urllib.parse
 
 from harness.lib import RESPONDER, Cli, check, step, wait_for
-from providers import Pager
+from harness.pager_cluster import Pager
 
 USER = "pager@example.test"
 

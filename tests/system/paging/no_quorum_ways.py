@@ -11,7 +11,8 @@ import socket
 import urllib.parse
 
 from harness.lib import Cli, check, step, wait_for
-from providers import PUBLIC, SECRET, Pager
+from harness.pager_cluster import PUBLIC, Pager
+from harness.providers import SECRET
 
 WAYS = dict(sms="+15551230100", voice="+15551230101", pushover="uKey")
 

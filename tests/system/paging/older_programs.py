@@ -8,7 +8,7 @@ import re
 import uuid
 
 from harness.lib import Cli, check, step
-from providers import Pager
+from harness.pager_cluster import Pager
 
 V1, V2, V3 = ({"User-Agent": "watchfire/0.%d.0" % minor} for minor in (1, 2, 3))
 

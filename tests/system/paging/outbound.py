@@ -14,7 +14,7 @@ import subprocess
 import threading
 
 from harness.lib import Cli, check, step, wait_for
-from providers import PUBLIC, Pager
+from harness.pager_cluster import PUBLIC, Pager
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[3] / "docs/examples"
 JIRA, GITHUB = "/rest/api/3/issue", "/repos/acme/shop/issues"

@@ -16,7 +16,7 @@ import ssl
 import subprocess
 
 from harness.lib import Cli, check, pb, step, wait_for, watchfire
-from providers import Pager
+from harness.pager_cluster import Pager
 
 CLI = watchfire.binary("watchfire")
 SLOW_MARKDOWN = ["a\n-|-\n" * 10000, "- " * 16000 + "a" + "\n" * 32000, "|a" * 5000 + "\n" + "|-" * 5000 + "\nx" * 9000]

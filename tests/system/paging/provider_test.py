@@ -6,7 +6,7 @@ import pathlib
 
 from harness.lib import RESPONDER, Cli, answer_to, check, step, wait_for
 from harness.vendors import SECRET
-from providers import ADA
+from harness.pager_cluster import ADA
 from harness.vendor_cluster import CHATS, VendorCluster
 
 RECIPIENTS = dict(CHATS, sms=("+1 555 123 0100", "+15551230100"), voice=["+15551230101"] * 2, exec=["ada@home"] * 2)

@@ -6,7 +6,7 @@ import json
 import re
 
 from harness.lib import check, step, wait_for
-from providers import Pager
+from harness.pager_cluster import Pager
 
 KEY = "k" * 32
 

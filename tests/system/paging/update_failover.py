@@ -7,7 +7,7 @@ import email.policy
 
 from aiosmtpd.controller import Controller
 from harness.lib import Cli, check, step, wait_for
-from providers import Pager
+from harness.pager_cluster import Pager
 from harness import procs
 
 STAFF = ["staff%d@example.org" % i for i in range(4)]

@@ -7,7 +7,7 @@ import re
 import ssl
 
 from harness.lib import Cli, check, step, wait_for
-from providers import PUBLIC, Pager
+from harness.pager_cluster import PUBLIC, Pager
 
 
 def visit(node, path):

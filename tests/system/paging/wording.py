@@ -10,7 +10,7 @@ import subprocess
 import threading
 
 from harness.lib import Cli, check, step, wait_for
-from providers import Pager
+from harness.pager_cluster import Pager
 
 OLD_WORDS = ("made the|routing key|comes to|has taken it|no other comes|held back|is over|Its source|by name"
              "|contact for")
