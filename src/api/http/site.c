@@ -6,6 +6,7 @@
 
 #include "api/core/read.h"
 #include "api/core/visit.h"
+#include "api/core/write.h"
 #include "api/services/rules.h"
 #include "base/text/host.h"
 #include "base/work/set_aside.h"
@@ -290,7 +291,8 @@ void wf_preview_status(struct wf_api *api, struct wf_call *call, const struct wf
     struct wf_err err;
     (void)who;
     if (check_draft(q, &err) != WF_OK ||
-        wf_state_site_draft(api->reader, q, wf_api_time(api), &f, &err) != WF_OK) {
+        wf_state_site_draft(api->reader, q, wf_call_client_schema(call), wf_api_time(api), &f,
+                            &err) != WF_OK) {
         wf_api_fail(api, call, &err);
         return;
     }

@@ -272,6 +272,13 @@ static bool has_named_components(struct wf_db *db, const Wf__Bulletin *b)
                      (int64_t)b->story);
 }
 
+bool wf_components_are_kept(int schema, int client_schema)
+{
+    bool older_client = client_schema != 0 && client_schema < WF_SCHEMA_5;
+
+    return schema >= WF_SCHEMA_6 ? !older_client : schema == WF_SCHEMA_5;
+}
+
 const char **wf_components_kept(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
                                 size_t *n)
 {

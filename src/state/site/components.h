@@ -29,6 +29,8 @@ void wf_components_check_states(struct wf_op *op, const Wf__Site *site,
 // affected. A first post gets the incident's, and those of the automatic post that it takes over.
 const char **wf_components_kept(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
                                 size_t *n);
+// False if such a post gets the incident's components instead, as before 0.4.0. client_schema is 0 for a current client.
+bool wf_components_are_kept(int schema, int client_schema);
 // Adds the components that the states call affected to the list, and removes the operational ones.
 void wf_components_add_states(const Wf__Site *site, struct wf_arena *a,
                               const Wf__ComponentStates *states, const char ***names, size_t *n);

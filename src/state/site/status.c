@@ -8,6 +8,7 @@
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
+#include "state/core/resources/update.h"
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
@@ -98,7 +99,7 @@ static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatus
     post->next_update_at = r->next_update_at;
     post->component_groups = own ? r->component_groups : inc->component_groups;
     post->n_component_groups = own ? r->n_component_groups : inc->n_component_groups;
-    if (!own && wf_has_schema(op, WF_SCHEMA_5))
+    if (!own && wf_components_are_kept(op->s->schema, wf_client_schema(op)))
         post->component_groups =
             wf_components_kept(&op->s->db, op->arena, inc, &post->n_component_groups);
     post->states = r->states;
