@@ -216,7 +216,8 @@ def since_schema5(s):
         status post INC-2 update "The shop is slow too." --degraded Shop
         status post INC-2 update "Search works again." --operational API
         status show INC-2 2
-        task show INC-1 1
+        task add INC-2 "Rebuild the index"
+        task show INC-2 1
         contact show $eve
         cluster retry
         cluster unskip
