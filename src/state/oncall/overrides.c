@@ -27,6 +27,10 @@
 
 // --- the table ----------------------------------------------------------------------------------
 
+// In the column ends_at: this half of a swap was cancelled with the other half. No period includes
+// the row. It stays until it is deleted too, or is thinned out with the past overrides.
+static const wf_unix_ms CANCELLED_WITH_SWAP = INT64_MIN;
+
 static Wf__Override *from_row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q)
 {
     Wf__Override *o =
@@ -67,6 +71,15 @@ size_t wf_overrides_between(struct wf_db *db, struct wf_arena *a, const char *sc
     return n;
 }
 
+static void store(struct wf_op *op, const Wf__Override *o, wf_unix_ms ends_at)
+{
+    size_t len = wf__override__get_packed_size(o);
+    uint8_t *doc = wf_arena_alloc(op->arena, len);
+    wf__override__pack(o, doc);
+    wf_db_run(&op->s->db, "INSERT OR REPLACE INTO overrides VALUES(?, ?, ?, ?, ?)", "issib",
+              (int64_t)wf_id_number("ovr-", o->id), o->schedule, o->user, ends_at, doc, len);
+}
+
 void wf_override_put(struct wf_op *op, Wf__Override *o, const char *sentence)
 {
     int action = o->id[0] != '\0' ? WF__CONFIG_ACTION__UPDATED : WF__CONFIG_ACTION__CREATED;
@@ -78,12 +91,7 @@ void wf_override_put(struct wf_op *op, Wf__Override *o, const char *sentence)
     if (!o->offered && wf_is(op, o->user))
         wf_cover_volunteered(op, o);
     wf_thing_event(op, action, &o->base, sentence);
-    size_t len = wf__override__get_packed_size(o);
-    uint8_t *doc = wf_arena_alloc(op->arena, len);
-    wf__override__pack(o, doc);
-    wf_db_run(&op->s->db, "INSERT OR REPLACE INTO overrides VALUES(?, ?, ?, ?, ?)", "issib",
-              (int64_t)wf_id_number("ovr-", o->id), o->schedule, o->user,
-              wf_timestamp_ms(o->ends_at), doc, len);
+    store(op, o, wf_timestamp_ms(o->ends_at));
     wf_db_run(&op->s->db,
               "DELETE FROM overrides WHERE schedule = ?1 AND ends_at <= ?2 AND id <="
               " (SELECT id FROM overrides WHERE schedule = ?1 AND ends_at <= ?2"
@@ -91,16 +99,23 @@ void wf_override_put(struct wf_op *op, Wf__Override *o, const char *sentence)
               "sii", o->schedule, op->time, (int64_t)WF_OVERRIDES_KEPT);
 }
 
-Wf__Override *wf_need_override(struct wf_op *op, const char *id)
+static Wf__Override *find(struct wf_op *op, const char *id, bool cancelled)
 {
     struct wf_db *db = &op->s->db;
     Wf__Override *o = NULL;
-    sqlite3_stmt *q = wf_db_query(db, "SELECT doc FROM overrides WHERE id = ?", "i",
+    sqlite3_stmt *q = wf_db_query(db, "SELECT doc, ends_at FROM overrides WHERE id = ?", "i",
                                   (int64_t)wf_id_number("ovr-", id));
 
-    if (wf_db_next(db, q))
+    if (wf_db_next(db, q) && (sqlite3_column_int64(q, 1) == CANCELLED_WITH_SWAP) == cancelled)
         o = from_row(db, op->arena, q);
     wf_db_done(q);
+    return o;
+}
+
+Wf__Override *wf_need_override(struct wf_op *op, const char *id)
+{
+    Wf__Override *o = find(op, id, false);
+
     if (!o || wf_timestamp_ms(o->ends_at) <= op->time) {
         wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "id", 0,
                      "there is no override \"%s\", or it has ended",
@@ -317,10 +332,15 @@ static void check_people(struct wf_op *op, const Wf__Override *o)
                         wf_named(op, "user", o->user));
 }
 
-void wf_override_drop(struct wf_op *op, Wf__Override *o, const char *sentence)
+static void delete_row(struct wf_op *op, const Wf__Override *o)
 {
     wf_db_run(&op->s->db, "DELETE FROM overrides WHERE id = ?", "i",
               (int64_t)wf_id_number("ovr-", o->id));
+}
+
+void wf_override_drop(struct wf_op *op, Wf__Override *o, const char *sentence)
+{
+    delete_row(op, o);
     wf_thing_event(op, WF__CONFIG_ACTION__DELETED, &o->base, sentence);
 }
 
@@ -434,6 +454,8 @@ static void cancel_other_half(struct wf_op *op, const Wf__Override *o,
 
     if (other && wf_timestamp_ms(other->ends_at) > op->time) {
         cancel(op, other);
+        if (wf_has_schema(op, WF_SCHEMA_6))
+            store(op, other, CANCELLED_WITH_SWAP);
         answer->also_cancelled = other;
     } else {
         answer->already_served = other;
@@ -461,12 +483,19 @@ static void announce_cancelled_swap(struct wf_op *op, Wf__Override swap,
 
 void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
 {
-    Wf__Override *o = wf_need_override(op, r->id);
+    Wf__Override *cancelled = find(op, r->id, true);
+    Wf__Override *o = cancelled ? cancelled : wf_need_override(op, r->id);
 
     if (!o || !need_say(op, o->schedule, wf_is(op, o->made_by) || wf_is(op, o->user)))
         return;
     Wf__DeleteOverrideResponse *answer =
         WF_NEW(op->arena, Wf__DeleteOverrideResponse, wf__delete_override_response__init);
+    op->response = &answer->base;
+    if (cancelled) { // scripts from before 0.4.0 delete both halves
+        delete_row(op, o);
+        answer->n_gaps = gaps_of(op, o, &answer->gaps);
+        return;
+    }
     cancel(op, o);
     if (wf_has_schema(op, WF_SCHEMA_5))
         cancel_other_half(op, o, answer);
@@ -478,7 +507,6 @@ void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
         op->s->hooks->notify_cover(
             op, o->offered && wf_is(op, o->user) ? WF_COVER_DECLINED : WF_COVER_CANCELLED, &o, 1);
     answer->n_risks = op->s->hooks->risks_of_override(op, o, &answer->risks);
-    op->response = &answer->base;
 }
 
 // --- offers -------------------------------------------------------------------------------------
