@@ -8,21 +8,11 @@
 
 static int confirm(struct wf_cli *cli, const char *domain)
 {
-    const struct wf_cli_command *command = cli->args.command;
-    struct wf_cli_command asking = *command;
     g_autofree char *warning = g_strdup_printf(
         "%s stops working at once, so alerts that are sent to it page nobody.", domain);
 
-    if (!cli->terminal_in) { // released scripts do not pass -y
-        wf_cli_say(cli, "warning: ", warning);
-        return WF_CLI_EXIT_OK;
-    }
-    asking.traits |= WF_CLI_CONFIRM;
-    asking.warning = warning;
-    cli->args.command = &asking;
-    int code = wf_cli_confirm(cli);
-    cli->args.command = command;
-    return code;
+    wf_cli_say(cli, "warning: ", warning);
+    return wf_cli_ask_to_continue(cli);
 }
 
 int wf_cli_confirm_domain_removal(struct wf_cli *cli)

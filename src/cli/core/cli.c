@@ -29,6 +29,7 @@
 #include "cli/core/output/wrap.h"
 #include "cli/core/terminal_call.h"
 #include "client/interactive.h"
+#include "cli/core/input/typed.h"
 #include "proto/fields.h"
 
 enum { LINE_MAX_BYTES = 64 * 1024, PATH_SIZE = 128 };
@@ -338,6 +339,14 @@ bool wf_cli_agree(struct wf_cli *cli, const char *question)
     return fgets(answer, sizeof answer, cli->in) && strncasecmp(answer, "y", 1) == 0;
 }
 
+static int ask(struct wf_cli *cli)
+{
+    if (wf_cli_agree(cli, "Continue? [y/N] "))
+        return WF_CLI_EXIT_OK;
+    fputs("Nothing was changed.\n", cli->err);
+    return WF_CLI_EXIT_USAGE;
+}
+
 int wf_cli_confirm(struct wf_cli *cli)
 {
     const struct wf_cli_command *c = cli->args.command;
@@ -351,15 +360,12 @@ int wf_cli_confirm(struct wf_cli *cli)
                    "nothing was changed: there is no terminal to ask; repeat it with -y");
         return WF_CLI_EXIT_USAGE;
     }
-    return wf_cli_ask_to_continue(cli);
+    return ask(cli);
 }
 
 int wf_cli_ask_to_continue(struct wf_cli *cli)
 {
-    if (wf_cli_agree(cli, "Continue? [y/N] "))
-        return WF_CLI_EXIT_OK;
-    fputs("Nothing was changed.\n", cli->err);
-    return WF_CLI_EXIT_USAGE;
+    return wf_cli_was_typed(cli) ? ask(cli) : WF_CLI_EXIT_OK;
 }
 
 static const Wf__ReadInfo *read_info(const ProtobufCMessage *response)

@@ -68,7 +68,7 @@ int wf_cli_request(struct wf_cli *cli, ProtobufCMessage **request);
 // Ask a question at the terminal. Returns true if the answer begins with "y".
 bool wf_cli_agree(struct wf_cli *cli, const char *question);
 
-// Ask "Continue?" at the terminal. WF_CLI_EXIT_OK means yes.
+// Ask "Continue?" if a person has typed the command. WF_CLI_EXIT_OK means yes, or that a script runs it.
 int wf_cli_ask_to_continue(struct wf_cli *cli);
 
 // Ask for confirmation if the command destroys something. WF_CLI_EXIT_OK means yes.

@@ -12,6 +12,7 @@
 #include "cli/core/output/table.h"
 #include "domain/pager/time/dates.h"
 #include "proto/fields.h"
+#include "cli/core/input/typed.h"
 #include "watchfire/v1/holiday.pb-c.h"
 
 #define SERVICE  "/watchfire.v1.HolidayCalendarService/"
@@ -120,8 +121,9 @@ static int review(struct wf_cli *cli, const struct edit *e)
     }
     for (size_t i = 0; i < e->parsed->n_warnings; i++)
         wf_cli_say(cli, "Warning: ", e->parsed->warnings[i]);
-    if (!changes || cli->yes || !cli->terminal_in || !cli->terminal_out || !cli->terminal_err ||
-        strcmp(file, "-") == 0 || wf_cli_agree(cli, "Save these changes? [y/N] "))
+    if (!changes || cli->yes || !wf_cli_was_typed(cli) || !cli->terminal_out ||
+        !cli->terminal_err || strcmp(file, "-") == 0 ||
+        wf_cli_agree(cli, "Save these changes? [y/N] "))
         return WF_CLI_EXIT_OK;
     fputs("Nothing was changed.\n", cli->err);
     return WF_CLI_EXIT_USAGE;

@@ -9,6 +9,7 @@
 #include "cli/core/input/request.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
+#include "cli/core/input/typed.h"
 #include "watchfire/v1/alert.pb-c.h"
 
 #define METHOD(name) "/watchfire.v1.AlertService/" name
@@ -285,7 +286,7 @@ int wf_cli_run_incident_resolve(struct wf_cli *cli)
     q.incident_id = wf_cli_args_get(&cli->args, "INCIDENT");
     job_init(&j, cli, &single.base);
     code = find(&j, &q);
-    if (j.n > 0 && (wanted || (!cli->yes && agrees(&j))))
+    if (j.n > 0 && (wanted || (!cli->yes && wf_cli_was_typed(cli) && agrees(&j))))
         code = act(&j);
     else if (j.n > 0)
         wf_cli_hint(cli, "watchfire alert resolve --incident {INCIDENT}", NULL);
