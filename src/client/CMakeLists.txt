@@ -7,11 +7,12 @@
 set(gen ${PROJECT_BINARY_DIR}/proto/gen)
 set(calls ${CMAKE_CURRENT_BINARY_DIR}/include/watchfire/calls.h)
 file(GLOB protos CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/proto/watchfire/v1/*.proto)
+set(summaries ${PROJECT_SOURCE_DIR}/src/net/rpc/cli_texts.inc)
 find_program(AWK awk REQUIRED)
 add_custom_command(
   OUTPUT ${calls}
-  COMMAND ${AWK} -f ${CMAKE_CURRENT_SOURCE_DIR}/calls.awk ${protos} > ${calls}
-  DEPENDS calls.awk ${protos}
+  COMMAND ${AWK} -f ${CMAKE_CURRENT_SOURCE_DIR}/calls.awk ${summaries} ${protos} > ${calls}
+  DEPENDS calls.awk ${summaries} ${protos}
   COMMENT "watchfire/calls.h")
 file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/include/watchfire)
 add_custom_target(watchfire_calls DEPENDS ${calls})
@@ -61,6 +62,8 @@ install(TARGETS libwatchfire_static COMPONENT library
   ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 install(FILES watchfire.h COMPONENT library DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
 install(FILES ${calls} COMPONENT library DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/watchfire)
+# With the programs, because clients in other languages need these files but not the library.
+install(FILES ${protos} COMPONENT programs DESTINATION ${CMAKE_INSTALL_DATADIR}/watchfire/proto/watchfire/v1)
 # Google's go under watchfire/, where they are nobody else's.
 foreach(header ${WF_PUBLIC_HEADERS})
   file(RELATIVE_PATH name ${gen} ${header})

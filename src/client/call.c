@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Unary calls, asynchronous and synchronous.
 #include <stdlib.h>
+#include <string.h>
 
 #include "client/internal.h"
 #include "client/program.h"
@@ -8,7 +9,9 @@
 struct wf_client_request {
     struct wf_client_op *op;
     ProtobufCMessage *response;
-    wf_client_done done;
+    wf_client_done done; // takes the response
+    wf_client_adapter adapter;
+    wf_client_callback typed_done; // borrows the response
     void *ctx;
 };
 
@@ -28,7 +31,13 @@ static void on_done(void *ctx, const struct wf_client_error *err)
         protobuf_c_message_free_unpacked(r->response, NULL);
         r->response = NULL;
     }
-    r->done(r->ctx, r->response, err);
+    memcpy(r->op->client->request_id, r->op->request_id, WF_CLIENT_REQUEST_ID_SIZE);
+    if (r->adapter && r->typed_done)
+        r->adapter(r->typed_done, r->ctx, r->response, err);
+    if (r->done)
+        r->done(r->ctx, r->response, err);
+    else
+        protobuf_c_message_free_unpacked(r->response, NULL);
     free(r);
 }
 
@@ -51,9 +60,31 @@ struct wf_client_request *wf_client_start(struct wf_client *client, const char *
     return r;
 }
 
+struct wf_client_request *wf_client_start_typed(struct wf_client *client, const char *method,
+                                                const ProtobufCMessage *request,
+                                                const struct wf_client_call_options *options,
+                                                wf_client_adapter adapter, wf_client_callback done,
+                                                void *ctx)
+{
+    struct wf_client_request *r = wf_client_start(client, method, request, options, NULL, ctx);
+    if (r) {
+        r->adapter = adapter;
+        r->typed_done = done;
+    }
+    return r;
+}
+
+const char *wf_client_request_id(const struct wf_client *client, char id[WF_CLIENT_REQUEST_ID_SIZE])
+{
+    if (!id)
+        return "";
+    snprintf(id, WF_CLIENT_REQUEST_ID_SIZE, "%s", client ? client->request_id : "");
+    return id;
+}
+
 void wf_client_request_cancel(struct wf_client_request *r)
 {
-    if (r->op->over)
+    if (!r || r->op->over)
         return;
     wf_client_op_cancel(r->op);
     protobuf_c_message_free_unpacked(r->response, NULL);
@@ -84,15 +115,21 @@ int wf_client_call(struct wf_client *client, const char *method, const ProtobufC
 {
     struct waited w = {.err = err};
     wf_client_error_clear(err);
+    char id[WF_CLIENT_REQUEST_ID_SIZE];
     int rc = wf_client_wait_begin(client, err);
     if (rc != WF_CLIENT_OK)
         return rc;
-    if (!wf_client_start(client, method, request, options, on_waited, &w)) {
+    const struct wf_client_request *r =
+        wf_client_start(client, method, request, options, on_waited, &w);
+    if (!r) {
+        client->request_id[0] = '\0';
         wf_client_wait_end(client);
         return wf_client_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     }
+    memcpy(id, r->op->request_id, sizeof id);
     while (!w.over)
         uv_run(client->loop, UV_RUN_ONCE);
+    memcpy(client->request_id, id, sizeof id); // other calls may have ended after this call
     wf_client_wait_end(client);
     if (response)
         *response = w.response;

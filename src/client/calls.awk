@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# watchfire/calls.h out of the .proto files: one typed function per unary method.
+# Writes watchfire/calls.h, the typed functions of each unary method, from cli_texts.inc and the .proto files.
 
 function snake(name) {
   gsub(/[A-Z]/, "_&", name)
@@ -7,46 +7,127 @@ function snake(name) {
   return tolower(name)
 }
 
+# Prints a line with the current method's names in place of the @ words.
+function put(line) {
+  gsub(/@name/, snake(method), line)
+  gsub(/@path/, "\"/watchfire.v1." service_of[method] "/" method "\"", line)
+  gsub(/@Request/, "Wf__" request_of[method], line)
+  gsub(/@Response/, "Wf__" response_of[method], line)
+  print line
+}
+
+# As in the API reference, the summary of the method's CLI command wins over its comment.
+function put_description() {
+  printf "\n%s", summary_of[method] != "" ? "/// " summary_of[method] ".\n" : comment_of[method]
+}
+
+function put_blocking() {
+  put_description()
+  put("static inline int wf_@name(struct wf_client *client, const @Request *request,")
+  put("    @Response **response, const struct wf_client_call_options *options, struct wf_client_error *err)")
+  put("{")
+  put("    ProtobufCMessage *answer = NULL;")
+  put("    int code = wf_client_call(client, @path,")
+  put("        request ? &request->base : NULL, response ? &answer : NULL, options, err);")
+  put("    if (response)")
+  put("        *response = (@Response *)answer;")
+  put("    return code;")
+  put("}")
+}
+
+function put_asynchronous() {
+  put("\ntypedef void (*wf_@name_done)(void *ctx, const @Response *response,")
+  put("    const struct wf_client_error *err);")
+  put("static inline void wf_@name_adapter(wf_client_callback done, void *ctx,")
+  put("    const ProtobufCMessage *response, const struct wf_client_error *err)")
+  put("{")
+  put("    ((wf_@name_done)done)(ctx, (const @Response *)response, err);")
+  put("}")
+  put_description()
+  put("static inline struct wf_client_request *wf_@name_async(struct wf_client *client,")
+  put("    const @Request *request, const struct wf_client_call_options *options,")
+  put("    wf_@name_done done, void *ctx)")
+  put("{")
+  put("    return wf_client_start_typed(client, @path,")
+  put("        request ? &request->base : NULL, options, wf_@name_adapter, (wf_client_callback)done, ctx);")
+  put("}")
+}
+
+function put_next_page() {
+  put_description()
+  put("static inline bool wf_@name_next(struct wf_client *client, const @Request *request,")
+  put("    @Response **page, const struct wf_client_call_options *options, struct wf_client_error *err)")
+  put("{")
+  put("    ProtobufCMessage *current = page ? (ProtobufCMessage *)*page : NULL;")
+  put("    bool more = wf_client_next_page(client, @path,")
+  put("        request ? &request->base : NULL, page ? &current : NULL, options, err);")
+  put("    if (page)")
+  put("        *page = (@Response *)current;")
+  put("    return more;")
+  put("}")
+}
+
 BEGIN {
   print "// SPDX-License-Identifier: Apache-2.0"
-  print "// Every unary method as a function. See wf_client_call() in <watchfire.h>: response and options may be"
-  print "// NULL, and *response is freed with the message's own free function. Generated from the .proto files."
+  print "// The typed functions of every unary method. Generated from the .proto files. <watchfire.h> has their rules:"
+  print "//"
+  print "//   wf_METHOD()        waits for the response, which the caller frees: see wf_client_call()"
+  print "//   wf_METHOD_async()  returns at once, and also works in callbacks: see wf_client_start_typed()"
+  print "//   wf_METHOD_next()   goes through the pages of a list: see wf_client_next_page()"
   print "#ifndef WATCHFIRE_CALLS_H"
   print "#define WATCHFIRE_CALLS_H"
   print ""
   print "#include \"watchfire.h\""
-  for (i = 1; i < ARGC; i++) {
-    name = ARGV[i]
-    sub(/.*\//, "", name)
-    sub(/proto$/, "pb-c.h", name)
-    print "#include \"watchfire/v1/" name "\""
-  }
 }
 
-$1 == "service" {
-  service = $2
+FNR == 1 && FILENAME ~ /\.proto$/ {
+  header = FILENAME
+  sub(/.*\//, "", header)
+  sub(/proto$/, "pb-c.h", header)
+  print "#include \"watchfire/v1/" header "\""
 }
 
-$1 == "rpc" && !/stream/ {
-  # rpc AddNote(AddNoteRequest) returns (AddNoteResponse);
+# METHOD("Alerts", "AlertService", "GetAlert", "Show an alert with its responders")
+/^METHOD\(/ {
+  split(substr($0, 1, length($0) - 2), part, /", "/)
+  gsub(/\\"/, "\"", part[4])
+  summary_of[part[3]] = part[4]
+}
+
+$1 == "service" || $1 == "message" {
+  scope = $2
+}
+
+$1 == "string" && $2 == "page_token" {
+  has_pages[scope] = 1
+}
+
+# rpc AddNote(AddNoteRequest) returns (AddNoteResponse);
+$1 == "rpc" && !/\(stream / {
   split($0, part, /[() ]+/)
-  name = part[3]; request = part[4]; response = part[6]
-  if (name == "" || request == "" || response == "") {
+  method = part[3]
+  if (method == "" || part[4] == "" || part[6] == "") {
     print FILENAME ":" FNR ": not understood: " $0 > "/dev/stderr"
     exit 1
   }
-  printf "\nstatic inline int\n"
-  printf "wf_%s(struct wf_client *client, const Wf__%s *request,\n", snake(name), request
-  printf "    Wf__%s **response, const struct wf_client_call_options *options,\n", response
-  printf "    struct wf_client_error *err)\n{\n"
-  printf "    ProtobufCMessage *answer = NULL;\n"
-  printf "    int code = wf_client_call(client, \"/watchfire.v1.%s/%s\", &request->base,\n", service, name
-  printf "                              response ? &answer : NULL, options, err);\n"
-  printf "    if (response)\n"
-  printf "        *response = (Wf__%s *)answer;\n", response
-  printf "    return code;\n}\n"
+  methods[++count] = method
+  service_of[method] = scope
+  request_of[method] = part[4]
+  response_of[method] = part[6]
+  comment_of[method] = comment
+}
+
+{
+  comment = $1 == "//" ? comment "/" substr($0, index($0, "//")) "\n" : ""
 }
 
 END {
+  for (i = 1; i <= count; i++) {
+    method = methods[i]
+    put_blocking()
+    put_asynchronous()
+    if (request_of[method] in has_pages)
+      put_next_page()
+  }
   print "\n#endif"
 }

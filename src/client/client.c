@@ -74,11 +74,36 @@ static int check_options(const struct wf_client_options *o, struct wf_err *err)
                        "no CA certificate given: one is needed to verify the server");
     if (o->backoff_max_ms < o->backoff_ms)
         return wf_fail(err, WF_INVALID_ARGUMENT, "backoff_max_ms is less than backoff_ms");
+    return WF_OK;
+}
+
+static int replace_token(struct wf_client *c, const char *token, struct wf_err *err)
+{
     struct wf_client_headers headers;
-    if (wf_client_headers(&headers, UINT64_MAX, o->token) != WF_OK)
+    if (wf_client_headers(&headers, UINT64_MAX, token) != WF_OK)
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "the token is too long or contains invalid characters");
+    char *copy = token ? strdup(token) : NULL;
+    if (token && !copy)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    free(c->token);
+    c->token = copy;
+    c->token_version++;
     return WF_OK;
+}
+
+int wf_client_set_token(struct wf_client *c, const char *token, struct wf_client_error *err)
+{
+    struct wf_err why;
+    wf_client_error_clear(err);
+    if (!c)
+        return wf_client_fail(err, WF_INVALID_ARGUMENT, "the client is NULL");
+    if (c->closing)
+        return wf_client_fail(err, WF_CANCELLED, "the client was closed");
+    int rc = replace_token(c, token && *token ? token : NULL, &why);
+    if (rc != WF_OK)
+        wf_client_error_set(err, &why);
+    return rc;
 }
 
 // Fill in the options that are not set from the configuration of watchfire(1). The strings still
@@ -127,7 +152,7 @@ static int load_schema(struct wf_client *c, struct wf_err *err)
 static int add_endpoints(struct wf_client *c, const struct wf_client_options *o, struct wf_err *err)
 {
     for (size_t i = 0; i < o->n_endpoints; i++)
-        if (wf_client_endpoint_check(o->endpoints[i], err) != WF_OK)
+        if (wf_client_endpoint_check(o->endpoints[i] ? o->endpoints[i] : "", err) != WF_OK)
             return WF_INVALID_ARGUMENT;
         else if (wf_channel_index(c, o->endpoints[i]) < 0)
             return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
@@ -137,10 +162,10 @@ static int add_endpoints(struct wf_client *c, const struct wf_client_options *o,
 static int load(struct wf_client *c, const struct wf_client_options *o, struct wf_err *err)
 {
     int rc = check_options(o, err);
+    if (rc == WF_OK)
+        rc = replace_token(c, o->token, err);
     if (rc != WF_OK)
         return rc;
-    if (o->token && !(c->token = strdup(o->token)))
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     struct wf_tls_options t = {
         .ca_file = o->ca_file, .cert_file = o->cert_file, .key_file = o->key_file};
     struct wf_identity server = {0};
@@ -184,6 +209,10 @@ int wf_client_new_with(struct wf_client **out, struct uv_loop_s *loop,
                        struct wf_client_error *err)
 {
     wf_client_error_clear(err);
+    if (!out || !messages)
+        return wf_client_fail(err, WF_INVALID_ARGUMENT,
+                              out ? "the list of messages is NULL"
+                                  : "the pointer for the client is NULL");
     struct wf_err why;
     struct wf_client *c = calloc(1, sizeof *c);
     int rc = c ? set_up(c, options, &why) : wf_fail(&why, WF_RESOURCE_EXHAUSTED, "out of memory");
@@ -253,6 +282,8 @@ void wf_client_free(struct wf_client *c)
 int wf_client_wait_begin(struct wf_client *c, struct wf_client_error *err)
 {
     struct wf_err why;
+    if (!c)
+        return wf_client_fail(err, WF_INVALID_ARGUMENT, "the client is NULL");
     if (c->owns_loop && !c->running && !c->closing) {
         c->running = true;
         return WF_CLIENT_OK;
@@ -260,10 +291,10 @@ int wf_client_wait_begin(struct wf_client *c, struct wf_client_error *err)
     if (c->closing)
         wf_fail(&why, WF_CANCELLED, "the client was closed");
     else
-        wf_fail(
-            &why, WF_FAILED_PRECONDITION,
-            "nothing can wait for an answer %s: use wf_client_start() or wf_client_stream_open()",
-            c->owns_loop ? "in a callback" : "on a loop that is not the client's own");
+        wf_fail(&why, WF_FAILED_PRECONDITION,
+                "nothing can wait for an answer %s: use the method's _async function, "
+                "wf_client_start() or wf_client_stream_open()",
+                c->owns_loop ? "in a callback" : "on a loop that is not the client's own");
     wf_client_error_set(err, &why);
     return (int)why.code;
 }
@@ -285,17 +316,18 @@ void wf_client_run(struct wf_client *c)
 
 void wf_client_stop(struct wf_client *c)
 {
-    uv_stop(c->loop);
+    if (c)
+        uv_stop(c->loop);
 }
 
 int wf_client_fd(const struct wf_client *c)
 {
-    return uv_backend_fd(c->loop);
+    return c ? uv_backend_fd(c->loop) : -1;
 }
 
 int wf_client_wait_ms(const struct wf_client *c)
 {
-    if (!uv_loop_alive(c->loop))
+    if (!c || !uv_loop_alive(c->loop))
         return -1;
     uv_update_time(c->loop);
     return uv_backend_timeout(c->loop);

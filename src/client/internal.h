@@ -6,6 +6,7 @@
 #include <sys/queue.h>
 #include <uv.h>
 
+#include "base/arena.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/result.h"
@@ -53,7 +54,9 @@ struct wf_client {
     const ProtobufCMessageDescriptor *const *messages; // the descriptors of the program
     char schema_version[12];                           // their schema version, as text
     char *token;
-    struct wf_client_options options; // the strings in it are not used
+    unsigned token_version;                     // counts the replacements of token
+    char request_id[WF_CLIENT_REQUEST_ID_SIZE]; // of the unary call that ended last
+    struct wf_client_options options;           // the strings in it are not used
     struct wf_channel *channels[WF_POLICY_NODES_MAX];
     unsigned n_channels;
     unsigned preferred;      // the node that answered last, as an index
@@ -90,6 +93,18 @@ struct wf_quorum_search {
 bool wf_quorum_search_ends(struct wf_client_op *op, const struct wf_policy_outcome *outcome,
                            unsigned node, bool round_over);
 
+// --- request.c -----------------------------------------------------------------------------------
+
+// The limit of a copy's arena. With SIZE_MAX, the arena would end the program when memory runs out.
+#define WF_CLIENT_COPY_MAX (SIZE_MAX / 2)
+
+// Returns a copy of the program's request that is safe to pack, with an alert's text repaired. It may
+// share strings with the original. Returns NULL if a pointer is missing, or if out of memory.
+ProtobufCMessage *wf_client_request_copy(struct wf_arena *arena, const ProtobufCMessage *request,
+                                         struct wf_err *err);
+// Fills op->body and op->request_id from such a copy, which gets a request ID if it needs one.
+int wf_client_request_pack(struct wf_client_op *op, ProtobufCMessage *copy, struct wf_err *err);
+
 // --- op.c: one call or stream over all its tries -------------------------------------------------
 
 struct wf_client_op_events {
@@ -103,6 +118,8 @@ struct wf_client_op {
     const struct wf_method *method;             // NULL: refused before the first try
     const ProtobufCMessageDescriptor *response; // type to unpack messages to, from the program
     struct wf_buf body;
+    char request_id[WF_CLIENT_REQUEST_ID_SIZE];
+    unsigned token_version; // the client's, when the last try was sent
     struct wf_policy policy;
     struct wf_quorum_search search;
     wf_mono_ns deadline; // UINT64_MAX: none

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/hash.h"
 #include "base/limits/api.h"
 #include "client/internal.h"
 #include "client/program.h"
@@ -92,7 +91,8 @@ static void finish(struct wf_client_op *op)
 {
     op->err.tries = op->policy.tries;
     retire(op);
-    op->events.done(op->ctx, &op->err);
+    if (op->events.done)
+        op->events.done(op->ctx, &op->err);
 }
 
 void wf_client_op_abort(struct wf_client_op *op, int code, const char *msg)
@@ -317,7 +317,10 @@ static void on_message(void *ctx, const uint8_t *data, size_t len)
         wf_client_op_abort(op, err.code, err.msg);
         return;
     }
-    op->events.message(op->ctx, message);
+    if (op->events.message)
+        op->events.message(op->ctx, message);
+    else
+        protobuf_c_message_free_unpacked(message, NULL);
 }
 
 // Note that an answer has begun. From now on, a stream has no deadline.
@@ -410,7 +413,7 @@ static void send_request(struct wf_client_op *op)
     uint64_t left = op->deadline > now ? op->deadline - now : 1;
     int rc = wf_client_headers(&headers, op->method->server_streaming ? UINT64_MAX : left,
                                op->client->token);
-    WF_ASSERT(rc == WF_OK); // wf_client_new() has checked the token
+    WF_ASSERT(rc == WF_OK); // replace_token() has checked the token
     wf_client_headers_add(&headers, WF_SCHEMA_HEADER, op->client->schema_version);
     if (op->client->interactive &&
         strcmp(op->method->path, "/watchfire.v1.LogService/WatchEvents") != 0)
@@ -421,6 +424,7 @@ static void send_request(struct wf_client_op *op)
     op->replying = true;
     op->phase = WF_CLIENT_OP_SENT;
     op->sent = now;
+    op->token_version = op->client->token_version;
     op->request =
         wf_http_client_request(op->channel->link->http, "POST", op->method->path, headers.h,
                                headers.n, op->body.data, op->body.len, &events, op);
@@ -453,49 +457,11 @@ static void begin_try(struct wf_client_op *op)
 
 // --- the beginning -------------------------------------------------------------------------------
 
-// Make a request id. It begins with the time, like a UUID version 7. Requests of the same time are
-// then neighbours in the cluster's table of ids, which makes writes cheaper.
-static int make_id(char out[33])
-{
-    uint8_t id[16];
-    uint64_t now = (uint64_t)wf_clock_unix_ms();
-
-    if (RAND_bytes(id, sizeof id) != 1)
-        return WF_INTERNAL;
-    for (int i = 0; i < 6; i++)
-        id[i] = (uint8_t)(now >> (40 - 8 * i));
-    wf_hex(id, sizeof id, out);
-    return WF_OK;
-}
-
-// Pack the request. If its request_id is empty, add a new one.
-static int pack(struct wf_client_op *op, const ProtobufCMessage *request, struct wf_err *err)
-{
-    const ProtobufCFieldDescriptor *f =
-        protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "request_id");
-    op->writes = f != NULL;
-    op->policy.repeatable = f || op->method->no_side_effects || op->method->server_streaming;
-    char id[33];
-    ProtobufCMessage *copy = NULL;
-    if (f && !(*(char *const *)((const char *)request + f->offset))[0]) {
-        copy = malloc(request->descriptor->sizeof_message);
-        if (!copy || make_id(id) != WF_OK) {
-            free(copy);
-            return wf_fail(err, WF_INTERNAL, "cannot create a request id");
-        }
-        memcpy(copy, request, request->descriptor->sizeof_message);
-        *(char **)((char *)copy + f->offset) = id;
-    }
-    int rc = wf_client_put(&op->body, copy ? copy : request);
-    free(copy);
-    return rc == WF_OK ? rc
-                       : wf_fail(err, WF_INVALID_ARGUMENT, "the request is longer than %d bytes",
-                                 WF_MESSAGE_MAX);
-}
-
-static int prepare(struct wf_client_op *op, const char *path, const ProtobufCMessage *request,
+static int prepare(struct wf_client_op *op, const char *path, ProtobufCMessage *request,
                    bool stream, const char *endpoint, struct wf_err *err)
 {
+    if (!path)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the method is NULL");
     const struct wf_method *m = wf_method_find(op->client->methods, path);
     if (!m)
         return wf_fail(err, WF_UNIMPLEMENTED, "there is no method %s", path);
@@ -506,8 +472,11 @@ static int prepare(struct wf_client_op *op, const char *path, const ProtobufCMes
         return wf_fail(err, WF_INVALID_ARGUMENT, "%s takes a %s, not a %s", path, m->request->name,
                        request->descriptor->name);
     op->method = m;
+    op->writes =
+        protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "request_id") != NULL;
+    op->policy.repeatable = op->writes || m->no_side_effects || m->server_streaming;
     op->response = wf_program_type(op->client->messages, m->response->name);
-    int rc = op->response ? pack(op, request, err)
+    int rc = op->response ? wf_client_request_pack(op, request, err)
                           : wf_fail(err, WF_UNIMPLEMENTED, "the program does not know a %s",
                                     m->response->name);
     if (rc == WF_OK && endpoint) {
@@ -534,11 +503,12 @@ struct wf_client_op *wf_client_op_start(struct wf_client *client, const char *me
     struct wf_client_call_options o = {0};
     struct wf_err err;
     int rc = options ? wf_program_struct(&o, sizeof o, options, &err) : WF_OK;
-    struct wf_client_op *op = client->closing ? NULL : calloc(1, sizeof *op);
+    struct wf_client_op *op = !client || client->closing ? NULL : calloc(1, sizeof *op);
     if (!op)
         return NULL;
     *op = (struct wf_client_op){
         .client = client, .err = WF_CLIENT_ERROR_INIT, .events = *events, .ctx = ctx};
+    op->token_version = client->token_version;
     wf_buf_init(&op->body, WF_MESSAGE_MAX);
     wf_policy_init(&op->policy, client->preferred, client->options.backoff_ms,
                    client->options.backoff_max_ms);
@@ -549,10 +519,12 @@ struct wf_client_op *wf_client_op_start(struct wf_client *client, const char *me
     int made = uv_timer_init(client->loop, &op->timer);
     WF_ASSERT(made == 0);
     op->timer.data = op;
-    if (rc == WF_OK)
-        rc = prepare(op, method, request, stream, o.endpoint, &err);
-    if (rc != WF_OK)
+    struct wf_arena arena;
+    wf_arena_init(&arena, WF_CLIENT_COPY_MAX);
+    ProtobufCMessage *copy = rc == WF_OK ? wf_client_request_copy(&arena, request, &err) : NULL;
+    if (!copy || prepare(op, method, copy, stream, o.endpoint, &err) != WF_OK)
         wf_client_op_refuse(op, &err);
+    wf_arena_free(&arena);
     op->phase = WF_CLIENT_OP_PAUSE; // the first try starts in the loop, after this function returns
     arm(op, 0);
     return op;

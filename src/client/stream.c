@@ -17,11 +17,11 @@ struct wf_client_stream *wf_client_stream_open(struct wf_client *client, const c
                                                const struct wf_client_stream_events *events,
                                                void *ctx)
 {
-    struct wf_client_stream_events known;
+    struct wf_client_stream_events known = {0};
     struct wf_err refusal;
-    int rc = wf_program_struct(&known, sizeof known, events, &refusal);
+    int rc = events ? wf_program_struct(&known, sizeof known, events, &refusal) : WF_OK;
     // closed() also gets the refusal of the struct that it stands in.
-    const struct wf_client_op_events theirs = {known.message, events->closed};
+    const struct wf_client_op_events theirs = {known.message, events ? events->closed : NULL};
     struct wf_client_op *op =
         wf_client_op_start(client, method, request, options, true, &theirs, ctx);
     if (op && rc != WF_OK)
@@ -31,11 +31,14 @@ struct wf_client_stream *wf_client_stream_open(struct wf_client *client, const c
 
 void wf_client_stream_pause(struct wf_client_stream *s)
 {
-    s->op.paused = true;
+    if (s)
+        s->op.paused = true;
 }
 
 void wf_client_stream_resume(struct wf_client_stream *s)
 {
+    if (!s)
+        return;
     s->op.paused = false;
     if (s->op.request && s->op.owed > 0)
         wf_http_request_consume(s->op.request, s->op.owed);
@@ -44,7 +47,8 @@ void wf_client_stream_resume(struct wf_client_stream *s)
 
 void wf_client_stream_cancel(struct wf_client_stream *s)
 {
-    wf_client_op_cancel(&s->op);
+    if (s)
+        wf_client_op_cancel(&s->op);
 }
 
 // --- reading -------------------------------------------------------------------------------------
@@ -95,6 +99,9 @@ int wf_client_read_open(struct wf_client_reader **out, struct wf_client *client,
     static const struct wf_client_stream_events events = {
         .size = sizeof events, .message = on_queued, .closed = on_ended};
     wf_client_error_clear(err);
+    if (!out || !client)
+        return wf_client_fail(err, WF_INVALID_ARGUMENT,
+                              out ? "the client is NULL" : "the pointer for the reader is NULL");
     struct wf_client_reader *r = calloc(1, sizeof *r);
     if (!r)
         return wf_client_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
@@ -160,12 +167,15 @@ int wf_client_read(struct wf_client_reader *r, ProtobufCMessage **message, unsig
                    struct wf_client_error *err)
 {
     wf_client_error_clear(err);
+    if (!message)
+        return wf_client_fail(err, WF_INVALID_ARGUMENT, "the pointer for the message is NULL");
+    *message = NULL;
+    if (!r)
+        return wf_client_fail(err, WF_INVALID_ARGUMENT, "the reader is NULL");
     if (STAILQ_EMPTY(&r->queue) && r->stream) {
         int rc = wf_client_wait_begin(r->client, err);
-        if (rc != WF_CLIENT_OK) {
-            *message = NULL;
+        if (rc != WF_CLIENT_OK)
             return rc;
-        }
         wait_for_more(r, wait_ms);
         wf_client_wait_end(r->client);
     }
@@ -187,6 +197,8 @@ int wf_client_read(struct wf_client_reader *r, ProtobufCMessage **message, unsig
 void wf_client_read_close(struct wf_client_reader *r)
 {
     ProtobufCMessage *message;
+    if (!r)
+        return;
     if (r->stream)
         wf_client_stream_cancel(r->stream);
     r->stream = NULL;

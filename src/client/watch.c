@@ -66,7 +66,8 @@ static void give_out(struct wf_client_watch *w, Wf__Event *e)
         return;
     }
     w->seq = seq;
-    w->events.event(w->ctx, (const Wf__Event *)theirs);
+    if (w->events.event)
+        w->events.event(w->ctx, (const Wf__Event *)theirs);
     protobuf_c_message_free_unpacked(theirs, NULL);
 }
 
@@ -104,10 +105,12 @@ static void on_done(void *ctx, const struct wf_client_error *err)
 {
     struct wf_client_watch *w = ctx;
     bool answered = w->op->answered;
+    bool has_new_token =
+        err->code == WF_UNAUTHENTICATED && w->op->token_version != w->client->token_version;
     w->begun = w->begun || answered;
     w->connected = false;
     w->op = NULL;
-    if (may_go_on(w, answered, err->code) && start(w)) {
+    if ((has_new_token || may_go_on(w, answered, err->code)) && start(w)) {
         w->talking = true;
         if (w->events.interrupted)
             w->events.interrupted(w->ctx, err);
@@ -115,7 +118,8 @@ static void on_done(void *ctx, const struct wf_client_error *err)
         return;
     }
     w->over = true;
-    w->events.closed(w->ctx, err);
+    if (w->events.closed)
+        w->events.closed(w->ctx, err);
     if (!w->talking)
         release(w);
 }
@@ -146,10 +150,10 @@ static int read_wishes(struct wf_client_watch *w, const struct wf_client_watch_o
                        const struct wf_client_watch_events *events, struct wf_err *err)
 {
     struct wf_client_watch_options o = {0};
-    int rc = wf_program_struct(&w->events, sizeof w->events, events, err);
+    int rc = events ? wf_program_struct(&w->events, sizeof w->events, events, err) : WF_OK;
     if (rc == WF_OK && options)
         rc = wf_program_struct(&o, sizeof o, options, err);
-    w->events.closed = events->closed; // to report the refusal
+    w->events.closed = events ? events->closed : NULL; // to report the refusal
     w->incident_id = strdup(o.incident_id ? o.incident_id : "");
     w->from_now = o.from_now;
     w->seq = o.from_now ? 0 : o.after_seq;
@@ -163,7 +167,7 @@ struct wf_client_watch *wf_client_watch_open(struct wf_client *client,
                                              const struct wf_client_watch_options *options,
                                              const struct wf_client_watch_events *events, void *ctx)
 {
-    struct wf_client_watch *w = calloc(1, sizeof *w);
+    struct wf_client_watch *w = client ? calloc(1, sizeof *w) : NULL;
     struct wf_err refusal;
     if (!w)
         return NULL;
@@ -181,12 +185,12 @@ struct wf_client_watch *wf_client_watch_open(struct wf_client *client,
 
 uint64_t wf_client_watch_seq(const struct wf_client_watch *w)
 {
-    return w->seq;
+    return w ? w->seq : 0;
 }
 
 void wf_client_watch_cancel(struct wf_client_watch *w)
 {
-    if (w->over)
+    if (!w || w->over)
         return;
     if (w->op)
         wf_client_op_cancel(w->op);

@@ -9,7 +9,7 @@
 // request_id is repeated only if the cluster certainly did not carry it out.
 //
 // Messages are protobuf-c structs, declared in <watchfire/v1/incident.pb-c.h> and the headers next
-// to it. <watchfire/calls.h> has one function for each unary method. The functions below name a
+// to it. <watchfire/calls.h> has typed functions for each unary method. The functions below name a
 // method by its path, such as "/watchfire.v1.IncidentService/AddNote".
 //
 // A program keeps working with a newer libwatchfire.so without being rebuilt. For this, the program
@@ -19,6 +19,10 @@
 //   struct wf_client_call_options soon = {.size = sizeof soon, .timeout_ms = 2000};
 //
 // Members that are 0 have their default value. The library refuses a struct without a size.
+//
+// A NULL string in a request counts as empty, and a NULL callback is not called. Another missing
+// pointer gives INVALID_ARGUMENT, or NULL from a function that starts something without a client.
+// The functions that cancel, stop or free something ignore NULL.
 //
 // A client belongs to the thread that runs its loop. Different clients are independent.
 #ifndef WATCHFIRE_H
@@ -95,7 +99,8 @@ struct wf_client_options {
     size_t size;
     // Up to 64 nodes, each "host:port". If NULL, the library reads the nodes and the credentials
     // from where watchfire(1) has them: the environment (WATCHFIRE_ENDPOINTS, ...), then the
-    // configuration file. Members that are set here take precedence.
+    // configuration file. Members that are set here take precedence. The library does not use the
+    // CLI's timeout or contexts.
     const char *const *endpoints;
     size_t n_endpoints;
     const char *config_file; // NULL: WATCHFIRE_CONFIG, or ~/.config/watchfire/config.yaml
@@ -144,6 +149,11 @@ static inline int wf_client_new(struct wf_client **client, struct uv_loop_s *loo
 // caller's, the loop must run a little longer to close its handles.
 WF_CLIENT_API void wf_client_free(struct wf_client *client);
 
+// Use this bearer token from the next try on; NULL or "": none. An open watch continues with it when
+// the cluster stops accepting the old token. After an error, the client keeps the old token.
+WF_CLIENT_API int wf_client_set_token(struct wf_client *client, const char *token,
+                                      struct wf_client_error *err);
+
 // --- calls ---------------------------------------------------------------------------------------
 
 struct wf_client_call_options {
@@ -162,6 +172,22 @@ WF_CLIENT_API int wf_client_call(struct wf_client *client, const char *method,
                                  const struct wf_client_call_options *options,
                                  struct wf_client_error *err);
 
+// Go through a list, one page for each call. *page must be NULL at first. The function frees *page,
+// waits for the following page, stores it there and returns true. After the last page, or if a call
+// fails, it sets *page to NULL and returns false; err->code tells which. A caller that leaves the
+// loop early frees *page. A page may be empty.
+WF_CLIENT_API bool wf_client_next_page(struct wf_client *client, const char *method,
+                                       const ProtobufCMessage *request, ProtobufCMessage **page,
+                                       const struct wf_client_call_options *options,
+                                       struct wf_client_error *err);
+
+// Copy the request_id of the call that has just ended to id, and return id. Use it directly after a
+// synchronous call, or inside done. If the outcome is unknown, send the same request again with
+// this ID. The ID is "" for a call that has none, such as a read.
+#define WF_CLIENT_REQUEST_ID_SIZE 256
+WF_CLIENT_API const char *wf_client_request_id(const struct wf_client *client,
+                                               char id[WF_CLIENT_REQUEST_ID_SIZE]);
+
 // Start a unary call without waiting. The library calls done once, later, on the loop. response is
 // NULL if the call failed; otherwise done must free it. err belongs to the library and is valid
 // only inside done. The caller may free the request when this function returns. Returns NULL if out
@@ -172,6 +198,18 @@ typedef void (*wf_client_done)(void *ctx, ProtobufCMessage *response,
 WF_CLIENT_API struct wf_client_request *
 wf_client_start(struct wf_client *client, const char *method, const ProtobufCMessage *request,
                 const struct wf_client_call_options *options, wf_client_done done, void *ctx);
+
+// The function behind each wf_METHOD_async() of <watchfire/calls.h>. It is like wf_client_start(),
+// except that the library frees the response when done returns. adapter casts done back to its
+// type, and calls it.
+typedef void (*wf_client_callback)(void);
+typedef void (*wf_client_adapter)(wf_client_callback done, void *ctx,
+                                  const ProtobufCMessage *response,
+                                  const struct wf_client_error *err);
+WF_CLIENT_API struct wf_client_request *
+wf_client_start_typed(struct wf_client *client, const char *method, const ProtobufCMessage *request,
+                      const struct wf_client_call_options *options, wf_client_adapter adapter,
+                      wf_client_callback done, void *ctx);
 
 // Cancel the call; done is not called. The cluster may still carry out the request. This function
 // does nothing inside done, and neither do the cancel functions of streams and watches inside
