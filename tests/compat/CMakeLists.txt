@@ -24,7 +24,7 @@ endforeach()
 
 # The label "upgrade" runs only in --full. The long timeouts include building a release once.
 wf_compat_test(differential differential ${latest} "upgrade" 2400)
-foreach(script rolling_upgrade outcomes demo)
+foreach(script rolling_upgrade outcomes demo library)
   wf_compat_test(${script} ${script} ${latest} "upgrade;real" 2400)
 endforeach()
 foreach(release ${releases})

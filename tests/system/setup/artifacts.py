@@ -80,6 +80,7 @@ def unpack_tarball(archive, prefix):
     prefix.mkdir()
     run("tar", "-C", prefix, "--strip-components=1", "-xf", archive)
     check(not (prefix / "lib/libc.so.6").exists(), "the tarball contains glibc")
+    check((prefix / "share/watchfire/proto/watchfire/v1/alert.proto").exists(), "the tarball lacks the .proto files")
     for name in "libssl*", "libcurl*", "libglib*", "libgmime*", "SOURCES", "common-licenses/LGPL-2.1":
         check(list((prefix / "share/doc/watchfire/licenses").glob(name)), f"the licences lack {name}")
 
