@@ -331,7 +331,10 @@ def fill_spools(d, keys):
 
 
 def record_raft_log(path, index, digest):
-    """The log of a real node up to that index, where the cluster had that digest. See src/cluster/replication/log/batch.h."""
+    """The log of a real node up to that index, where the cluster had that digest.
+
+    See src/cluster/replication/log/batch.h.
+    """
     with recording.Recorder() as recorder, contextlib.closing(sqlite3.connect(path)) as log:
         for term, kind, data in log.execute("SELECT term, type, data FROM log WHERE idx <= ? ORDER BY idx", [index]):
             time_ms, count = struct.unpack_from("<qI", data, 9) if kind == RAFT_COMMAND else (0, 0)
