@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "api/core/read.h"
+#include "api/core/spooling.h"
 #include "api/core/visit.h"
 #include "api/services/rules.h"
 #include "base/text/host.h"
@@ -288,10 +289,12 @@ void wf_preview_status(struct wf_api *api, struct wf_call *call, const struct wf
     struct wf_site_facts f;
     struct wf_arena a;
     struct wf_err err;
+    struct wf_state_reader *real = wf_spool_view(api, wf_spool_has_incident(api, q->incident_id));
     (void)who;
     if (check_draft(q, &err) != WF_OK ||
         wf_state_site_draft(api->reader, q, wf_api_time(api), &f, &err) != WF_OK) {
         wf_api_fail(api, call, &err);
+        wf_spool_unview(api, real);
         return;
     }
     wf_arena_init_sure(&a);
@@ -304,4 +307,5 @@ void wf_preview_status(struct wf_api *api, struct wf_call *call, const struct wf
     r.read = (Wf__ReadInfo *)(uintptr_t)info;
     if (!wf_markdown_postpone())
         wf_call_reply(call, &r.base);
+    wf_spool_unview(api, real);
 }

@@ -28,6 +28,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
 #include "cli/core/terminal_call.h"
+#include "cli/core/without_quorum.h"
 #include "client/interactive.h"
 #include "proto/fields.h"
 
@@ -165,7 +166,8 @@ int wf_cli_call_unless(struct wf_cli *cli, const char *path, const ProtobufCMess
     if (o.endpoint && wf_client_endpoint_check(o.endpoint, &wrong) != WF_OK)
         return wf_cli_report_local(cli, &wrong);
     struct wf_client_error err = WF_CLIENT_ERROR_INIT;
-    int rc = wf_cli_is_interactive(cli)
+    int rc = wf_cli_is_post(request) ? wf_cli_post(cli, path, request, response, &err)
+             : wf_cli_is_interactive(cli)
                  ? wf_cli_terminal_call(cli, path, request, response, &o, &err)
                  : wf_client_call(client, path, request, response, &o, &err);
     // An earlier try may have carried out the other request with this id.
@@ -312,6 +314,8 @@ int wf_cli_show(struct wf_cli *cli, const ProtobufCMessage *response)
         return WF_CLI_EXIT_OK;
     }
     if (cli->printer.format == WF_PRINT_HUMAN && c->done) {
+        if (wf_cli_show_pending(cli, response))
+            return WF_CLI_EXIT_OK;
         wf_cli_line(cli, c->done, response);
         wf_cli_tell_no_quorum(cli, response);
     } else {

@@ -197,13 +197,15 @@ PROBLEM(ALERT_SUSPECT, SERVICES, WARNING, OWN_ALERT, "runbooks/stolen-credential
     .listed_from_alert = true,
     ALERT("access/doubted", SELF_MONITORING))
 PROBLEM(SPOOL_REFUSED, SERVICES, WARNING, OWN_ALERT, "runbooks/refused-spool",
-    "Alerts or responses that were accepted without a quorum were refused later",
+    "Alerts, responses or posts that were accepted without a quorum were refused later",
     "find them in the event log, and then resolve this alert",
     .listed_from_alert = true,
     ALERT("spool/", SELF_MONITORING,
           TITLES(
               {"refused/*", "Spooled alerts are refused ({other_id}), and page nobody: see the event "
                             "log<. The first: {text}>"},
+              {"post/*", "A post that {user:user} sent without a quorum was rejected ({other_id}). "
+                         "People may have read it: see the event log"},
               {NULL, "Spooled answers are refused ({other_id}), and stop nothing: see the event log"})))
 PROBLEM(MAILBOX_NO_SECRET, SERVICES, CRITICAL, URGENT, "guides/mailboxes",
     "An enabled mailbox has no password or OAuth2 secret",

@@ -13,10 +13,12 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/incident_channel.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/spool/updates.h"
 
 // Kinds of rows in the queue. The numbers stand in the table.
 enum row { LINE = 1, CARD = 2, REPLY = 3, EDIT = 4, MORE = 5, GROUP = 6 };
 // A row of the kind ACTION + Wf__ChatAction has the incident in place of an alert, and an event as its n.
+// From schema 6, a LINE that announces an event has that event as its n, which is otherwise 1.
 enum { ACTION = 100 };
 enum { NAMES_SHOWN = 10, INVITED_AT_ONCE = 100 };
 
@@ -60,6 +62,8 @@ static void put_action(struct wf_op *op, const char *room, Wf__ChatAction action
     struct wf_db *db = &op->s->db;
     int64_t kind = ACTION + (int64_t)action;
 
+    if (op->s->alone && action != WF__CHAT_ACTION__EVENT)
+        return;
     if (wf_db_int(db, 0,
                   "SELECT count(*) >= ? OR max(alert = ? AND n = ? AND text = ?) FROM chat_queue"
                   " WHERE room = ? AND kind = ?",
@@ -166,7 +170,7 @@ static bool changes_brief(const Wf__Event *e)
 static void follow_incident(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 {
     static const Wf__Channel chats[] = {WF__CHANNEL__SLACK, WF__CHANNEL__MATTERMOST};
-    const Wf__Provider *creator = e->what_case == WF__EVENT__WHAT_DECLARED
+    const Wf__Provider *creator = e->what_case == WF__EVENT__WHAT_DECLARED && !op->s->alone
                                       ? wf_room_hosts(op, WF__CHANNEL__SLACK).creator
                                       : NULL;
 
@@ -402,9 +406,11 @@ void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 {
     bool declared = e->what_case == WF__EVENT__WHAT_DECLARED;
 
-    if (op->s->chat && wf_has_schema(op, WF_SCHEMA_4))
+    if (e->no_quorum ? e->no_quorum->superseded : !op->s->chat)
+        return;
+    if (wf_has_schema(op, WF_SCHEMA_4))
         follow_incident(op, incident, e);
-    if (!op->s->chat || (!declared && e->announcement[0] == '\0'))
+    if (!declared && e->announcement[0] == '\0')
         return;
     struct wf_rooms r = wf_rooms_of(op, incident, true);
     const char *text =
@@ -412,7 +418,10 @@ void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e)
                                    e->text, r.own ? ". Its channel is " : "", r.own ? r.own : "")
                  : wf_arena_printf(op->arena, "%s (%s)", e->announcement, e->incident_id);
     for (size_t i = 0; i < r.n; i++)
-        offer(op, r.name[i], LINE, 0, text);
+        if (offer(op, r.name[i], LINE, 0, text) && wf_has_schema(op, WF_SCHEMA_6))
+            wf_db_run(&op->s->db,
+                      "UPDATE chat_queue SET n = ? WHERE id = (SELECT max(id) FROM chat_queue)",
+                      "i", (int64_t)e->seq);
 }
 
 void wf_chat_say(struct wf_op *op, const char *channel, const char *text)
@@ -541,6 +550,8 @@ static bool take(struct wf_op *op, const char *room, Wf__Page *p)
                                              sqlite3_column_int64(q, 3));
     p->post->card = kind == CARD || kind == EDIT;
     p->post->group = kind == GROUP;
+    if (kind == LINE && sqlite3_column_int64(q, 3) > 1)
+        p->post->event = (uint64_t)sqlite3_column_int64(q, 3);
     if (kind > ACTION) {
         p->post->action = (Wf__ChatAction)(kind - ACTION);
         p->post->incident = p->alert;
@@ -576,6 +587,25 @@ static void aim(struct wf_op *op, const char *room, Wf__Page *p)
                   "is", alert, room);
 }
 
+void wf_chat_take_over(struct wf_db *db, struct wf_arena *a)
+{
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT doc, name FROM marks m CROSS JOIN pages ON id = n WHERE m.kind = ?",
+                    "i", (int64_t)WF_MARK_POSTING);
+
+    while (wf_db_next(db, q)) {
+        const Wf__Page *p = wf_row_doc(db, a, &wf__page__descriptor, q);
+        if (p && p->post && p->post->event != 0)
+            wf_db_run(db, "INSERT INTO chat_queue VALUES(?, ?, ?, ?, ?, ?)", "isiiis",
+                      -(int64_t)p->number, wf_db_text(q, 1),
+                      p->post->action ? ACTION + (int64_t)p->post->action : (int64_t)LINE,
+                      (int64_t)p->post->incident, (int64_t)p->post->event, p->text);
+    }
+    wf_db_run(db, "DELETE FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_POSTING);
+    wf_db_run(db, "DELETE FROM chat_queue WHERE kind NOT IN (?, ?)", "ii", (int64_t)LINE,
+              (int64_t)ACTION + WF__CHAT_ACTION__EVENT);
+}
+
 void wf_chat_fall_due(struct wf_op *op, const char *room)
 {
     Wf__Channel c = wf_room_chat(op, room);
@@ -587,8 +617,13 @@ void wf_chat_fall_due(struct wf_op *op, const char *room)
     Wf__Page *p = wf_outbox_new(op, &nobody, WF__PAGE_KIND__CHAT);
     p->post = WF_NEW(op->arena, Wf__ChatPost, wf__chat_post__init);
     p->post->address = room + strlen(wf_room_prefix(c));
-    if (!creates_channel(op, p) && !take(op, room, p))
+    bool creates = creates_channel(op, p);
+    if (creates ? op->s->alone != NULL : !take(op, room, p))
         return;
+    if (!wf_update_prepare_event(op, p, p->post->event, room)) {
+        wake(op, room);
+        return;
+    }
     if (p->post->action)
         aim_action(op, room, p);
     if (p->alert != 0)
@@ -605,6 +640,8 @@ void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, con
 
     if (wf_mark(db, WF_MARK_POSTING, room, "") != (int64_t)p->number)
         return; // a late report
+    if (*provider)
+        wf_update_arrived(op, p);
     if (!*provider && is_refused_by_channel(p))
         leave_lost_channel(op, p, room);
     wf_chat_track_refusals(op, p, room, *provider != '\0');

@@ -45,6 +45,9 @@ bool wf_chat_is_shared(struct wf_op *op, Wf__Channel chat, uint64_t incident);
 // Makes these users, with spaces between them, the members of a user group in Slack.
 void wf_chat_group(struct wf_op *op, const char *group, const char *users);
 
+// For a new private copy: keeps only the events of incidents in the queue, and adds those under way.
+void wf_chat_take_over(struct wf_db *db, struct wf_arena *a);
+
 // Makes a channel's next page.
 void wf_chat_fall_due(struct wf_op *op, const char *room);
 // True if that page gets no attempt after this pause: a channel's messages wait behind it.
