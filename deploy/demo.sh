@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Plays an outage on three regions on this machine. One region is killed during an incident, and the leader is killed
-# again while an alert escalates. A probed shop goes down. Finally two regions are killed, and the third still pages.
+# again while an alert escalates. A probed shop goes down. Finally two regions are killed, and the third still pages,
+# and lets the commander inform everybody.
 #
 #   deploy/demo.sh           build, play the story, check that nothing was lost, and leave the cluster running
 #   deploy/demo.sh --check   the same, then stop everything; the last line has the figures as KEY=VALUE
@@ -104,7 +105,7 @@ build_it() {
 }
 
 make_cluster() {
-  step "1 of 7: Three servers, one in each region"
+  step "1 of 8: Three servers, one in each region"
   note "Watchfire is a pager that must work while a cloud region is down. This demo runs three regions on this machine, and" \
     "kills them while people work. It takes a few minutes."
   if [ -d "$dir" ]; then
@@ -154,7 +155,7 @@ tell() { # NUMBER: post the n-th status post of the outage
 }
 
 run_incident() {
-  step "2 of 7: An incident, replayed from a hosting platform's outage of 30 June 2012"
+  step "2 of 8: An incident, replayed from a hosting platform's outage of 30 June 2012"
   note "One person, the incident commander (IC), coordinates. Sitreps are situation reports for colleagues, and the" \
     "status page is for customers."
   local post=$root/deploy/demo/outage-2012-06-30.json fact
@@ -209,7 +210,7 @@ wait_writes() { # COUNT: until that many more are acknowledged
 }
 
 lose_a_region() {
-  step "3 of 7: The leader is killed while people write"
+  step "3 of 8: The leader is killed while people write"
   stream=$(as blake incident declare "A stream of numbered notes, to prove that none is lost" --severity sev4 -q)
   note "A script adds numbered notes to $stream without a pause. At the end, every server must have each note exactly once."
   : >"$dir/acknowledged"
@@ -261,7 +262,7 @@ rota() { # SCHEDULE PEOPLE: shifts of 24 hours; the first of them is on call
 }
 
 set_up_pager() {
-  step "4 of 7: Nobody answers an alert, and the leader is killed again"
+  step "4 of 8: Nobody answers an alert, and the leader is killed again"
   note "The service router has an escalation policy of six steps, with waits of seconds instead of minutes. The phones" \
     "are a script that writes to a file."
   local who contact code
@@ -371,7 +372,7 @@ verdict() { # WORDS: wait until the shop's verdict begins so, and show it
 }
 
 probe_a_service() {
-  step "5 of 7: A web shop fails, first for two regions and then for all"
+  step "5 of 8: A web shop fails, first for two regions and then for all"
   note "Every region checks the shop, and the regions vote. This probe pages only when all of them agree; by default a" \
     "majority is enough."
   local shop
@@ -396,7 +397,7 @@ probe_a_service() {
 # --- without a quorum -----------------------------------------------------------------------------
 
 lose_the_quorum() {
-  step "6 of 7: Two of three regions are killed, and a page still arrives"
+  step "6 of 8: Two of three regions are killed, and a page still arrives"
   note "One server is no quorum, so it cannot change the shared log. It keeps new alerts on its own disk, and pages for them."
   local key node alert
   on_call hana database
@@ -426,6 +427,43 @@ lose_the_quorum() {
   as blake alert resolve "$alert" -q >/dev/null
 }
 
+command_alone() {
+  step "7 of 8: Two regions are killed again, and the commander informs everybody from the third"
+  note "A lone server cannot tell whether the others are dead or only cut off, so it sends a post only if its author confirms."
+  local node text="Two of our regions are unreachable. We are moving apps to the third."
+  local sitrep=(sitrep post "$incident" --broken "Two regions are down." --impact "All apps outside Frankfurt."
+    --doing "Moving apps to Frankfurt." --who "Blake (IC), Chris Stolt (comms)")
+  at fra-1 incident show "$incident" >/dev/null # fra is up to date
+  kill -KILL "$(pid_of iad-1)" "$(pid_of syd-1)"
+  say "  $(date -u +%T.%3N)  kill -9 iad-1 syd-1"
+  for _ in $(seq 300); do
+    curl -fs --cacert "$dir/ca/ca.pem" "https://127.0.0.1:${port[fra-1]}/readyz" >/dev/null || break
+    sleep 0.1
+  done
+  say "  Blake: watchfire sitrep post $incident ... --without-quorum"
+  as blake "${sitrep[@]}" --without-quorum --timeout 60s | sed -n '/^Next/,$d; s/^./    &/p'
+  say "  Chris: watchfire status post $incident update ... --without-quorum"
+  as chris status post "$incident" update "$text" --without-quorum --timeout 60s -q >/dev/null
+  shows_post fra-1 "$text"
+  say "  $(date -u +%T.%3N)  Status page: $text"
+  for node in iad-1 syd-1; do start "$node"; done
+  for node in "${nodes[@]}"; do ready "$node"; done
+  shows_post syd-1 "$text"
+  say "  iad-1 and syd-1 are back, and have both posts with their authors and original times:"
+  events syd-1 "$incident" | jq -r 'select(.noQuorum) | "    " + .description' | tee "$dir/merged" | fold -s -w "$columns"
+  [ "$(wc -l <"$dir/merged")" = 2 ] || die "syd-1 does not have each post once; see $dir/merged"
+}
+
+shows_post() { # NODE TEXT: wait until that server's status page has it
+  : >"$dir/site.html"
+  for _ in $(seq 300); do
+    curl -fs --cacert "$dir/public.pem" -o "$dir/site.html" "https://localhost:${public[$1]}/" || :
+    ! grep -qF "$2" "$dir/site.html" || return 0
+    sleep 0.2
+  done
+  die "the status page of $1 lacks the post; see $dir/site.html"
+}
+
 # --- the proof ------------------------------------------------------------------------------------
 
 events() { # NODE INCIDENT: each of its events, one JSON object a line
@@ -446,7 +484,7 @@ one_commander='reduce (.[] | .role | select(. and .role.role == "INCIDENT_ROLE_C
     holder: $r.role.holder, epoch: ($r.role.epoch | tonumber)}) | .ok and .epoch > 1'
 
 prove() {
-  step "7 of 7: Checking each server's copy"
+  step "8 of 8: Checking each server's copy"
   local node lost=0 duplicated=0 digests=equal chain=valid broken=0 total head applied a b
   cut -d' ' -f1 "$dir/acknowledged" | sort >"$dir/want"
   total=$(wc -l <"$dir/want")
@@ -528,7 +566,7 @@ sum_up() {
   say "  The leader was killed twice, and then two of the three servers at once."
   say "  - None of $(wc -l <"$dir/acknowledged") acknowledged writes was lost or stored twice. The longest pause between writes was $failover_ms ms."
   say "  - All $pages steps of an escalation reached their person, although the leader died in the middle."
-  say "  - The last server alone accepted an alert, paged for it and served the status page."
+  say "  - The last server alone accepted an alert, paged for it, and published a sitrep and a status update."
   say "  - The incident had exactly one commander at all times, and the three servers now have the same data."
 }
 
@@ -552,7 +590,7 @@ main() {
       say "stopped"
       exit 0
       ;;
-    *) sed -n '2,10s/^# \{0,1\}//p' "$0"; exit 2 ;;
+    *) sed -n '2,11s/^# \{0,1\}//p' "$0"; exit 2 ;;
   esac
   trap cleanup EXIT
   trap 'exit 130' INT TERM
@@ -564,6 +602,7 @@ main() {
   page_through_an_outage
   probe_a_service
   lose_the_quorum
+  command_alone
   try_a_link
   if prove; then ok=1; else ok=0; fi
   if [ $ok = 1 ] && [ $check = 0 ]; then keep=1; how_to_go_on; fi

@@ -446,6 +446,7 @@ static int open_prober(struct run *r, struct wf_err *err)
 static int open_press(struct run *r, struct wf_err *err)
 {
     r->crew.threads[r->crew.n++] = &r->press.thread;
+    r->press.gasp = r->lifeboat.gasp;
     return wf_press_open(&r->press, r->config, wf_consensus_hub(r->consensus), r->state, err);
 }
 

@@ -19,6 +19,7 @@
 #include "state/oncall/shifts.h"
 #include "state/oncall/time_off_cover.h"
 #include "state/outbound/fan_out.h"
+#include "state/outbound/resend.h"
 #include "state/outbound/rounds.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/answers.h"
@@ -54,7 +55,9 @@
 #include "state/paging/rules/risks.h"
 #include "state/paging/rules/silence.h"
 #include "state/paging/spool/alone.h"
+#include "state/paging/spool/posts.h"
 #include "state/paging/spool/spooled.h"
+#include "state/paging/spool/updates.h"
 #include "state/practice/actions.h"
 #include "state/practice/drill.h"
 #include "state/practice/loop.h"
@@ -69,6 +72,7 @@
 #include "state/site/maintenance.h"
 #include "state/site/news.h"
 #include "state/site/site.h"
+#include "state/site/spooled_status.h"
 #include "state/site/stories.h"
 #include "state/site/subscribers.h"
 
@@ -122,6 +126,8 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_PUBLISH] = wf_site_fall_due,
     [WF_DUE_NEWS] = wf_news_fall_due,
     [WF_DUE_OUTBOUND] = wf_outbound_fall_due,
+    [WF_DUE_RESEND] = wf_resend_fall_due,
+    [WF_DUE_RESEND_STORY] = wf_story_resend_fall_due,
     [WF_DUE_PRIMARY] = wf_primary_fall_due,
     [WF_DUE_CONFIRM] = wf_subscribers_fall_due,
     [WF_DUE_SOUNDING] = wf_sounding_fall_due,
@@ -176,6 +182,8 @@ const struct wf_hooks wf_state_hooks = {
     .notify_shift_changes = wf_notify_shift_changes,
     .clock_keep = wf_clock_keep,
     .alone_settles = wf_alone_settles,
+    .updates_wait = wf_updates_wait,
+    .declared_alert = wf_post_declared_alert,
     .spooled_alarm = wf_spooled_alarm,
     .auto_post_follow = wf_auto_post_follow,
     .news_over = wf_news_over,

@@ -90,6 +90,8 @@ struct wf_trip *sim_dark_trip(struct life *l, const char *body)
     const char *kind, *user, *title, *id = "";
     char mark[40];
 
+    if (l->sim->posts && strstr(body, "\"type\":\"incident."))
+        return sim_posts_trip(l, body);
     if (d->n == TRIPS) {
         sim_fail(l->sim, "more than %d attempts", TRIPS);
         return NULL;
@@ -165,7 +167,9 @@ bool sim_dark_arrives(struct wf_trip *t)
 
     if (d->offline[t->from->server->at])
         return false;
-    if (m->person < 0)
+    if (t->update)
+        sim_posts_arrives(t);
+    if (s->posts || m->person < 0)
         return true;
     struct person *p = &d->people[m->person];
     m->at = s->now;
@@ -191,6 +195,8 @@ static bool is_later_firing(const struct sim *s, const struct alert *a, const Wf
 
 void sim_dark_event(struct sim *s, const Wf__Event *e)
 {
+    if (s->posts)
+        sim_posts_event(s, e);
     if (e->what_case != WF__EVENT__WHAT_PAGER)
         return;
     const Wf__PagerRecord *r = e->pager;
@@ -448,6 +454,27 @@ static void check_record(struct sim *s)
     }
 }
 
+// It follows the checks of the first outage, so that a seed keeps its course until then.
+static void post_through_an_outage(struct sim *s)
+{
+    enum { PHASES = 2, POSTS_IN_PHASE = 12 };
+
+    sim_posts_begin(sim_leader(s));
+    pass(s, 2000);
+    for (int i = 0; i < PHASES * POSTS_IN_PHASE && !s->failure[0]; i++) {
+        sim_posts_act(s);
+        pass(s, LOOK_MS);
+        if (i % POSTS_IN_PHASE == 0)
+            shake(s);
+        pass(s, sim_random(s, 0, 6000));
+    }
+    heal(s);
+    settle(s);
+    pass(s, 30000);
+    settle(s);
+    sim_posts_check(s);
+}
+
 void sim_dark_try(struct sim *s)
 {
     struct sim_dark *d = s->dark;
@@ -490,4 +517,6 @@ void sim_dark_try(struct sim *s)
         continue;
     settle(s);
     check_record(s);
+    if (!s->failure[0] && sim_state_schema(sim_leader(s)) >= WF_SCHEMA_6)
+        post_through_an_outage(s);
 }

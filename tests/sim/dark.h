@@ -13,8 +13,19 @@ typedef void sim_taken_fn(struct life *l, void *ctx);
 void sim_lifeboat_submit(struct life *l, struct wf_bytes command, sim_taken_fn *taken, void *ctx);
 void sim_lifeboat_signal(struct life *l, const char *service, const Wf__Signal *s, bool resolve);
 bool sim_lifeboat_calm(const struct life *l);
+bool sim_lifeboat_cut_off(const struct life *l);
+// Gives a command to the spool at once. True if the node accepts it.
+bool sim_lifeboat_take(struct life *l, struct wf_bytes command);
 // Returns the time with which the node dates its spooled items.
 wf_unix_ms sim_lifeboat_time(const struct life *l);
+
+// posts.c
+void sim_posts_begin(struct life *leader);
+void sim_posts_act(struct sim *s);
+void sim_posts_event(struct sim *s, const Wf__Event *e);
+struct wf_trip *sim_posts_trip(struct life *l, const char *body);
+void sim_posts_arrives(const struct wf_trip *t);
+void sim_posts_check(struct sim *s);
 
 // dark.c
 void sim_dark_start(struct sim *s);

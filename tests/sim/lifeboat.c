@@ -288,6 +288,24 @@ bool sim_lifeboat_calm(const struct life *l)
     return afloat(l) && !wf_gasp_troubled(l->lifeboat->gasp) && !wf_gasp_pages(l->lifeboat->gasp);
 }
 
+bool sim_lifeboat_cut_off(const struct life *l)
+{
+    return afloat(l) && wf_gasp_cut_off(l->lifeboat->gasp);
+}
+
+bool sim_lifeboat_take(struct life *l, struct wf_bytes command)
+{
+    struct wf_bytes result;
+    struct wf_err err;
+
+    if (wf_gasp_take(l->lifeboat->gasp, command, &result, &err) != WF_OK)
+        return false;
+    Wf__Result *m = wf__result__unpack(NULL, result.len, result.data);
+    bool accepted = m && m->code == WF_OK;
+    wf__result__free_unpacked(m, NULL);
+    return accepted;
+}
+
 static void store(void *server, struct wf_bytes record)
 {
     struct wf_buf *file = &((struct server *)server)->spool;

@@ -20,6 +20,7 @@ struct wf_trip {
     // By the network and the receiver.
     struct life *from; // NULL: no request was made
     bool labelled, arrived, called_off;
+    bool update; // it belongs to posts.c
     uint64_t ends;
     struct wf_dispatch_end end;
     wf_trip_fn *done;

@@ -254,6 +254,7 @@ static void finish(struct sim *s)
     free(s->leader_of);
     free(s->pager);
     free(s->dark);
+    free(s->posts);
     free(s->misled);
     free(s->probes);
     model_free(s->model);

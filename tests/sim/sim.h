@@ -225,6 +225,7 @@ struct sim {
     struct life *lives;
     struct sim_probes *probes; // with --probes
     struct sim_dark *dark;     // with --gasp
+    struct sim_posts *posts;   // likewise, in the second outage
     struct sim_misled *misled; // with --misled
 
     bool clogged[SERVERS_MAX][SERVERS_MAX];

@@ -6,7 +6,9 @@
 #include <strings.h>
 
 #include "api/chat/slack_calls.h"
+#include "api/core/pending_posts.h"
 #include "api/core/spooled_brief.h"
+#include "api/core/spooling.h"
 #include "api/core/vitals.h"
 #include "api/core/zones.h"
 #include "base/text/span.h"
@@ -156,12 +158,21 @@ static const Wf__ChatCard *brief_card(const struct answer *a, uint64_t incident)
     ProtobufCMessage *response = NULL;
     char id[WF_ID_SIZE];
     struct wf_err err;
-    const Wf__ChatCard *card = wf_state_chat_brief(v->api->reader, v->arena, incident, a->chat);
     request.incident_id = wf_id_text("INC-", incident, id);
-    if (!card || wf_state_query(v->api->reader, &request.base, &response, &err) != WF_OK)
-        return card;
-    Wf__GetBriefResponse *brief = (Wf__GetBriefResponse *)response;
-    wf_spool_complete_brief(v->api, v->arena, "", brief);
+    struct wf_state_reader *real = wf_spool_view(v->api, wf_spool_has_incident(v->api, id));
+    Wf__GetBriefResponse *brief =
+        wf_state_query(v->api->reader, &request.base, &response, &err) == WF_OK
+            ? wf_arena_clone(v->arena, response)
+            : NULL;
+    if (brief && v->api->reader == real) {
+        wf_spool_complete_brief(v->api, v->arena, "", brief);
+        wf_pending_posts_add(v->api, v->arena, &request.base, &brief->base);
+    }
+    const Wf__ChatCard *card =
+        brief ? wf_state_chat_brief(v->api->reader, v->arena, brief, a->chat) : NULL;
+    wf_spool_unview(v->api, real);
+    if (!card)
+        return NULL;
     return wf_state_chat_responders(v->api->reader, v->arena, card, brief);
 }
 
@@ -176,7 +187,7 @@ static void read_result(struct answer *a)
     a->text = without_markdown(v, worded(a, r->text));
     if (strncasecmp(typed + strspn(typed, " "), "status", strlen("status")) == 0)
         a->text = with_health(v, a->text);
-    if (v->spooled)
+    if (v->spooled && !r->rejected)
         a->text = with_quorum_warning(v, a->text, r->stale);
     a->card = r->brief ? brief_card(a, r->brief) : r->card;
     a->form = r->form;

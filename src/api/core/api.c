@@ -208,7 +208,8 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
                    strcmp(rule->path, WF_METHOD_PATH(Cluster, SkipWork)) == 0 ||
                    strcmp(rule->path, WF_METHOD_PATH(Debug, RetryWork)) == 0;
     if (api->current || (!view.fell_back && (repairs || wf_read_at_once(api, request))) ||
-        wf_spools_call(api, rule->command_case, NULL))
+        wf_spools_call(api, rule->command_case, NULL) ||
+        wf_spools_post(api, rule->command_case, request))
         return WF_OK;
     return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_BEHIND,
                           "this server has not caught up since it started, so it cannot check "
@@ -224,9 +225,10 @@ static bool lacks_quorum(struct wf_api *api, struct wf_call *call, const struct 
     if (!interactive || strcmp(interactive, "1") != 0)
         return false;
     if (wf_read_at_once(api, wf_call_request(call)) ||
+        wf_spools_post(api, rule->command_case, wf_call_request(call)) ||
         rule->command_case == WF__COMMAND__REQUEST_LOG_OUT) // its handler deletes the cookie
         return false;
-    return rule->command_case != 0 ? !wf_gasp_takes(rule->command_case)
+    return rule->command_case != 0 ? !wf_spool_takes(api, rule->command_case)
                                    : rule->kind != WF_RULE_HANDLER;
 }
 
@@ -237,10 +239,12 @@ static bool is_long(wf_mono_ns work)
 
 // Returns the queue in which a new call must wait, or NULL. works: the front has work with it at
 // once. Calls that this node answers by itself wait only for the front, never for the cluster.
-static struct wf_turns *queue_for(struct wf_api *api, const struct wf_rule *rule, bool works)
+static struct wf_turns *queue_for(struct wf_api *api, const struct wf_rule *rule,
+                                  const ProtobufCMessage *request, bool works)
 {
-    bool local =
-        (works && rule->command_case == 0) || wf_spools_call(api, rule->command_case, NULL);
+    bool local = (works && rule->command_case == 0) ||
+                 wf_spools_call(api, rule->command_case, NULL) ||
+                 wf_spools_post(api, rule->command_case, request);
     struct wf_turns *t = local ? api->local : api->turns;
     return wf_turns_taken(t) || (works && is_long(api->worked)) ? t : NULL;
 }
@@ -267,7 +271,7 @@ static void judge(struct wf_api *api, struct wf_call *call, const struct wf_cred
     bool is_new = rc == WF_OK && round != ITS_TURN;
     bool works = is_new && rule->kind != WF_RULE_WRITE &&
                  (rule->kind == WF_RULE_HANDLER || wf_read_at_once(api, wf_call_request(call)));
-    struct wf_turns *queue = is_new ? queue_for(api, rule, works) : NULL;
+    struct wf_turns *queue = is_new ? queue_for(api, rule, wf_call_request(call), works) : NULL;
     if (queue) {
         if (wf_turns_wait(queue, call, who->share, shown, &err) == WF_OK)
             return;

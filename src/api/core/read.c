@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "api/core/context.h"
+#include "api/core/pending_posts.h"
 #include "api/core/pool_call.h"
 #include "api/core/spooled_brief.h"
 #include "api/core/spooling.h"
@@ -272,22 +273,31 @@ static bool query_copy(struct wf_api *api, const ProtobufCMessage *request,
     return found;
 }
 
-// If the scratch buffer holds a brief, adds what is spooled. The cache keeps the brief without it.
-static int add_spool_to_brief(struct wf_api *api, const ProtobufCMessage *request,
-                              struct wf_err *err)
+static bool shows_spool(const struct wf_api *api, const ProtobufCMessage *request)
+{
+    if (!options_of(request)->stale)
+        return false;
+    return (wf_spool_has_posts(api) && wf_pending_posts_response(request)) ||
+           (request->descriptor == &wf__get_brief_request__descriptor &&
+            wf_spool_adds_to_briefs(api));
+}
+
+// Adds what is spooled to the response in the scratch buffer. The cache keeps the response without it.
+static int add_spool(struct wf_api *api, const ProtobufCMessage *request, struct wf_err *err)
 {
     struct wf_buf *packed = &api->scratch;
     struct wf_arena a;
-    if (request->descriptor != &wf__get_brief_request__descriptor ||
-        !wf_spool_adds_to_briefs(api) || !wf_arena_try_sure(&a))
+    if (!shows_spool(api, request) || !wf_arena_try_sure(&a))
         return WF_OK;
-    Wf__GetBriefResponse *brief =
-        wf_arena_unpack(&a, &wf__get_brief_response__descriptor, packed->len, packed->data);
-    wf_spool_complete_brief(api, &a, options_of(request)->time_zone, brief);
+    ProtobufCMessage *response =
+        wf_arena_unpack(&a, wf_pending_posts_response(request), packed->len, packed->data);
+    if (request->descriptor == &wf__get_brief_request__descriptor)
+        wf_spool_complete_brief(api, &a, options_of(request)->time_zone, (void *)response);
+    wf_pending_posts_add(api, &a, request, response);
     wf_buf_reset(packed);
-    int rc = wf_wire_pack(packed, &brief->base);
+    int rc = wf_wire_pack(packed, response);
     wf_arena_free(&a);
-    return rc == WF_OK ? WF_OK : wf_fail(err, rc, "the server has no memory for the brief");
+    return rc == WF_OK ? WF_OK : wf_fail(err, rc, "the server has no memory for the response");
 }
 
 static int state_is_replaced(struct wf_err *err)
@@ -397,13 +407,13 @@ static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo 
         who = NULL;
     if (rc == WF_OK && !(own.stale && query_copy(api, request, who))) {
         own.lacks_spool = own.stale && wf_spool_adds_to(api, request);
-        if (!stays_on_loop(request)) {
+        if (!stays_on_loop(request) && !shows_spool(api, request)) {
             answer_on_pool(api, call, request, &own);
             return;
         }
         rc = query_at(api, request, who, view, &err);
-        if (rc == WF_OK && own.stale)
-            rc = add_spool_to_brief(api, request, &err);
+        if (rc == WF_OK)
+            rc = add_spool(api, request, &err);
     }
     if (rc == WF_OK)
         rc = wf_vitals_append(api, request, &err);
@@ -505,6 +515,8 @@ int wf_read_query(struct wf_api *api, const ProtobufCMessage *request, Wf__ReadI
     if (rc != WF_OK)
         return rc;
     rc = query_at(api, request, NULL, &seen, err);
+    if (rc == WF_OK)
+        rc = add_spool(api, request, err);
     if (rc == WF_OK)
         rc = wf_vitals_append(api, request, err);
     wf_state_reader_unpin(api->reader);

@@ -8,9 +8,11 @@
 #include "delivery/gasp/backlog.h"
 #include "domain/pager/delivery/reply.h"
 #include "proto/fields.h"
+#include "proto/names.h"
 #include "state/core/queries/page.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/spool/alone.h"
+#include "state/paging/spool/posts.h"
 #include "state/paging/spool/spooled.h"
 #include "state/paging/triage/alert_search.h"
 
@@ -48,6 +50,7 @@ bool wf_spool_passed_by(int command_case, const void *request)
     case WF__COMMAND__REQUEST_SNOOZE_ALERT:
     case WF__COMMAND__REQUEST_ESCALATE_ALERT:
     case WF__COMMAND__REQUEST_RESOLVE_ALERT:
+    case WF__COMMAND__REQUEST_CALL_COMMANDER:
         return wf_alert_number(wf_field_text(request, "alert_id")) < WF_PROVISIONAL;
     case WF__COMMAND__REQUEST_ANSWER:
         return ((const Wf__AnswerCommand *)request)->page < WF_PROVISIONAL;
@@ -63,10 +66,35 @@ bool wf_spool_passed_by(int command_case, const void *request)
     }
 }
 
+bool wf_spool_takes(const struct wf_api *api, int command_case)
+{
+    return wf_spooled_takes_at(command_case, api->o.port->board->schema);
+}
+
+bool wf_spools_post(const struct wf_api *api, int command_case, const ProtobufCMessage *request)
+{
+    const struct wf_board *board = api->o.port->board;
+    return wf_is_post(command_case) && wf_quorum_is_lost(api) && board->schema >= WF_SCHEMA_6 &&
+           wf_field_flag(request, "without_quorum") && !board->shut_out &&
+           !wf_api_fenced(api, NULL);
+}
+
+bool wf_spool_has_posts(const struct wf_api *api)
+{
+    return api->o.spool && wf_gasp_posts(api->o.gasp) != 0;
+}
+
+bool wf_spool_has_incident(const struct wf_api *api, const char *id)
+{
+    struct wf_err err;
+    return wf_id_number("INC-", id) >= WF_PROVISIONAL && wf_spool_has_posts(api) &&
+           wf_state_check_incident(api->reader, id, &err) != WF_OK;
+}
+
 bool wf_spools_call(const struct wf_api *api, int command_case, const ProtobufCMessage *request)
 {
-    return wf_spool_stranded(api) && wf_gasp_takes(command_case) && !api->o.port->board->shut_out &&
-           !wf_api_fenced(api, NULL) &&
+    return wf_spool_stranded(api) && wf_spool_takes(api, command_case) &&
+           !api->o.port->board->shut_out && !wf_api_fenced(api, NULL) &&
            !(request && wf_spool_jammed(api) && wf_spool_passed_by(command_case, request));
 }
 
@@ -107,10 +135,14 @@ static bool copy_has_page(const Wf__ListAlertsRequest *list)
 
 bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)
 {
+    if (wf_spool_has_incident(api, wf_field_text(request, "incident_id")) ||
+        (request->descriptor == &wf__get_prompt_request__descriptor && wf_spool_has_posts(api)))
+        return true;
     return wf_spool_stranded(api) &&
            (request->descriptor == &wf__get_alert_request__descriptor ||
             request->descriptor == &wf__get_alert_runbook_request__descriptor ||
-            (request->descriptor == &wf__list_changes_request__descriptor &&
+            ((request->descriptor == &wf__list_changes_request__descriptor ||
+              request->descriptor == &wf__get_recipients_request__descriptor) &&
              *wf_field_text(request, "alert_id")) ||
             (request->descriptor == &wf__list_alerts_request__descriptor &&
              copy_has_page((const void *)request)));

@@ -39,4 +39,13 @@ bool wf_spool_adds_to(const struct wf_api *api, const ProtobufCMessage *request)
 // Takes a SpoolCommand of another node. 200 means WF_GASP_WELL, and 202 WF_GASP_KEPT.
 void wf_on_spool(void *api, struct wf_request *r, const char *const *parts);
 
+// True if such a command is spooled without its caller asking for that.
+bool wf_spool_takes(const struct wf_api *api, int command_case);
+// True for a post whose caller has asked for the spool, if it goes there now.
+bool wf_spools_post(const struct wf_api *api, int command_case, const ProtobufCMessage *request);
+// True if the private copy has posts, which the real state may lack.
+bool wf_spool_has_posts(const struct wf_api *api);
+// True if only the private copy can have that incident. It frees what api->reader has returned.
+bool wf_spool_has_incident(const struct wf_api *api, const char *id);
+
 #endif

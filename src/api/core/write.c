@@ -57,6 +57,11 @@ bool wf_call_is_abandoned(const struct wf_call *call)
 static int fingerprint(struct wf_api *api, const char *path, const ProtobufCMessage *request,
                        uint8_t out[WF_HASH_SIZE])
 {
+    g_autofree ProtobufCMessage *unconfirmed = NULL;
+    if (wf_field_flag(request, "without_quorum")) { // a retry may add it
+        request = unconfirmed = g_memdup2(request, request->descriptor->sizeof_message);
+        *(protobuf_c_boolean *)wf_field_at(unconfirmed, "without_quorum") = false;
+    }
     wf_buf_reset(&api->scratch);
     int rc = wf_wire_pack(&api->scratch, request);
     if (rc == WF_OK)
@@ -193,6 +198,12 @@ static void answer(struct wf_api *api, const struct write *w, const struct wf_as
         wf_call_refuse(w->call, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME,
                        "the alert is not stored on any disk: this server pages for it unless it "
                        "restarts first");
+        return;
+    }
+    if (ask->unsynced && wf_field_flag(wf_call_request(w->call), "without_quorum")) {
+        wf_call_refuse(w->call, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME,
+                       "the post is not stored on any disk: this server sends it, but loses it if "
+                       "it restarts");
         return;
     }
     if (ask->port == api->o.spool)
@@ -471,8 +482,9 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
         free(w);
         return;
     }
-    struct wf_port *port =
-        wf_spools_call(api, rule->command_case, wf_call_request(call)) ? api->o.spool : api->o.port;
+    bool spooled = wf_spools_call(api, rule->command_case, wf_call_request(call)) ||
+                   wf_spools_post(api, rule->command_case, wf_call_request(call));
+    struct wf_port *port = spooled ? api->o.spool : api->o.port;
     if (wf_api_ask_at(api, port, call, ask) != WF_OK) {
         free(x->extra);
         free(w);
@@ -483,7 +495,8 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
                         .x = *x,
                         .cost = wf_turns_cost(call),
                         .wakes = rule->command_case == WF__COMMAND__REQUEST_TRIGGER_ALERT ||
-                                 rule->command_case == WF__COMMAND__REQUEST_CALL_PEOPLE,
+                                 rule->command_case == WF__COMMAND__REQUEST_CALL_PEOPLE ||
+                                 rule->command_case == WF__COMMAND__REQUEST_CALL_COMMANDER,
                         .settle = wf_rule_is_of(rule, "AccessService") ||
                                   wf_rule_is_of(rule, "SessionService")};
     wf_turns_begin(api->turns, w->cost);

@@ -3,6 +3,8 @@
 
 #include <glib.h>
 
+#include "api/core/pending_posts.h"
+#include "api/core/spooling.h"
 #include "api/core/zones.h"
 #include "api/http/standalone.h"
 #include "delivery/notify/outbound/update_token.h"
@@ -19,6 +21,48 @@ static wf_unix_ms expiry_of(const Wf__Event *e)
     return wf_timestamp_ms(e->at) + WF_UPDATE_LINK_DAYS * INT64_C(86400000);
 }
 
+// The private copy's results end when it is given back.
+static void keep(struct wf_arena *a, struct wf_incident_updates *u)
+{
+    u->stakeholder = wf_arena_clone(a, &u->stakeholder->base);
+    u->event = wf_arena_clone(a, &u->event->base);
+    u->incident = wf_arena_clone(a, &u->incident->base);
+}
+
+static int find_update(struct wf_visit *v, uint64_t holder, uint64_t seq,
+                       struct wf_incident_updates *u, bool *ended, struct wf_err *err)
+{
+    int rc = wf_state_update_link(v->api->reader, holder, seq, u, ended, err);
+
+    if (rc != WF_NOT_FOUND || seq < WF_PROVISIONAL)
+        return rc;
+    struct wf_state_reader *real = wf_spool_view(v->api, wf_spool_has_posts(v->api));
+    rc = wf_state_update_link(v->api->reader, holder, seq, u, ended, err);
+    if (rc == WF_OK)
+        keep(v->arena, u);
+    wf_spool_unview(v->api, real);
+    return rc;
+}
+
+static void add_pending_sitreps(struct wf_visit *v, struct wf_incident_updates *u)
+{
+    Wf__ListSitrepsRequest request = WF__LIST_SITREPS_REQUEST__INIT;
+    Wf__ListSitrepsResponse all = WF__LIST_SITREPS_RESPONSE__INIT;
+    Wf__Incident *inc = wf_arena_clone(v->arena, &u->incident->base);
+
+    request.incident_id = inc->id;
+    all.sitreps = (Wf__Sitrep **)u->sitreps;
+    all.n_sitreps = u->n_sitreps;
+    wf_pending_posts_add(v->api, v->arena, &request.base, &all.base);
+    if (all.n_sitreps == u->n_sitreps)
+        return;
+    inc->next_sitrep_due_at = all.sitreps[0]->next_due_at;
+    u->incident = inc;
+    u->n_sitreps = MIN(all.n_sitreps, WF_UPDATE_LINK_SITREPS);
+    for (size_t i = 0; i < u->n_sitreps; i++)
+        u->sitreps[i] = all.sitreps[i];
+}
+
 // NOT_FOUND: the link is wrong. FAILED_PRECONDITION: it has expired. PERMISSION_DENIED: it was ended.
 // Only a link with a valid signature gets one of the last two.
 static int look_up(struct wf_visit *v, struct wf_incident_updates *u, struct wf_err *err)
@@ -32,7 +76,7 @@ static int look_up(struct wf_visit *v, struct wf_incident_updates *u, struct wf_
         return wf_fail(err, WF_INVALID_ARGUMENT, "the link is incomplete");
     if (!key)
         return wf_fail(err, WF_UNAVAILABLE, "this server does not have the encryption key");
-    int rc = wf_state_update_link(v->api->reader, holder, seq, u, &ended, err);
+    int rc = find_update(v, holder, seq, u, &ended, err);
     if (rc != WF_OK)
         return rc;
     if (!wf_update_token_ok(v->arena, key, v->parts[0], u->stakeholder, u->event))
@@ -83,6 +127,7 @@ static int put_page(struct wf_visit *v)
         rc = wf_state_sitreps_for_link(api->reader, &u, &err);
     if (rc != WF_OK)
         return rc;
+    add_pending_sitreps(v, &u);
     g_autoptr(GTimeZone) held = wf_zone_hold(u.stakeholder->time_zone);
     const struct wf_reader_clock clock = {wf_api_time(api),
                                           wf_zone_named(held ? u.stakeholder->time_zone : NULL)};

@@ -13,7 +13,9 @@
 #define WF_COPY_ALERT_BYTES    (64 * 1024 * 1024)
 #define WF_COPY_INCIDENT_BYTES (8 * 1024 * 1024)
 // A node's spool. It is in memory, too, and each new item is compared with all.
-#define WF_SPOOL_BYTES        (16 * 1024 * 1024)
+#define WF_SPOOL_BYTES (16 * 1024 * 1024)
+// In addition, for posts and for the receipts of updates: 1,000 long sitreps, and 100,000 receipts.
+#define WF_SPOOL_POST_BYTES   (4 * 1024 * 1024)
 #define WF_SPOOL_ITEM_BYTES   256           // an item counts for so many more than it has
 #define WF_SPOOL_LENT_BYTES   (1024 * 1024) // handed over, and kept until the own log has them
 #define WF_SPOOL_OUSTED_BYTES (1024 * 1024) // of one giver: from ousted nodes, kept for the record

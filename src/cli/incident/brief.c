@@ -69,7 +69,10 @@ static void put_sitrep(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
     const Wf__Sitrep *s = b->sitrep;
     wf_print_heading(&cli->printer, "Sitrep");
     if (s) {
-        put_filled(cli, "  {sitrep.number} of {sitrep.posted_at} by {sitrep.posted_by}\n",
+        put_filled(cli,
+                   s->number == 0
+                       ? "  {sitrep.posted_at} by {sitrep.posted_by}, without a quorum\n"
+                       : "  {sitrep.number} of {sitrep.posted_at} by {sitrep.posted_by}\n",
                    &b->base);
         wf_print_section(&cli->printer, "What is broken", s->what_is_broken);
         wf_print_section(&cli->printer, "Impact", s->impact);

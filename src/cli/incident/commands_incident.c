@@ -26,7 +26,8 @@ static const struct wf_cli_command commands[] = {
          FLAG("group", 'g', "component_groups", LIST,
               "an affected status page component; may be repeated"),
          FLAG("responder", 0, "first_responder", STRING, "the first responder, when it is not you"),
-         FLAG("call", 0, "call_url", STRING, "call link to include in pages"), FILE_FLAG),
+         FLAG("call", 0, "call_url", STRING, "call link to include in pages"), FILE_FLAG,
+         WITHOUT_QUORUM_FLAG),
      VIEW("incident", "id"),
      .done = "Declared {incident.id} ({incident.severity}): {incident.title}\n"
              "IC is {incident.commander}",

@@ -2,6 +2,7 @@
 // watchfire status post: says where customers read it, and warns of groups that it does not mark.
 #include "base/buf.h"
 #include "cli/core/cli.h"
+#include "cli/core/without_quorum.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/status.pb-c.h"
 
@@ -11,8 +12,10 @@ int wf_cli_show_status_post(struct wf_cli *cli, const ProtobufCMessage *response
     const Wf__StatusPost *p = r->post;
     if (!wf_cli_for_people(cli) || !p || p->url[0] == '\0')
         return wf_cli_show(cli, response);
-    wf_cli_line(cli, cli->args.command->done, response);
-    wf_cli_line(cli, "Customers read it at {url}", &p->base);
+    if (!wf_cli_show_pending(cli, response)) {
+        wf_cli_line(cli, cli->args.command->done, response);
+        wf_cli_line(cli, "Customers read it at {url}", &p->base);
+    }
     bool recovered = p->states && p->states->n_operational > 0;
     if (p->n_component_groups == 0 && !recovered && p->kind != WF__STATUS_KIND__RESOLVED)
         wf_cli_say(cli, "Warning: ",

@@ -165,8 +165,8 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(
          ALERT_ARG, OPT_ARG("TITLE", "title", TEXT, "one line (the alert's summary)"),
          FLAG("severity", 's', "severity", ENUM, "how bad for customers (by the alert's severity)"),
-         FLAG("call", 0, "call_url", STRING, "where people talk; pages carry this link"),
-         FILE_FLAG),
+         FLAG("call", 0, "call_url", STRING, "where people talk; pages carry this link"), FILE_FLAG,
+         WITHOUT_QUORUM_FLAG),
      VIEW("incident", "id"),
      .done = "Declared {incident.id} ({incident.severity}): {incident.title}\n"
              "IC is {incident.commander}",

@@ -22,6 +22,21 @@ static void add_own_view(const struct wf_press *p, struct wf_site_facts *f)
         f->as_of = f->now - age;
 }
 
+// False if the private copy is busy, or has just been deleted.
+static bool add_pending_posts(struct wf_press *p, struct wf_site_facts *f, uint64_t *own)
+{
+    if (p->posts == 0)
+        return true;
+    struct wf_state_reader *copy = wf_gasp_borrow(p->gasp);
+    if (!copy) {
+        p->posts = 0; // so that the next beat tries again
+        return false;
+    }
+    *own = wf_state_site_add_pending(p->thread.reader, copy, p->config->node.name, f);
+    wf_gasp_give_back(p->gasp);
+    return true;
+}
+
 static struct wf_work status_page(uint64_t version)
 {
     return wf_work_of(WF_WORK_STATUS_PAGE, "", "", version);
@@ -33,6 +48,7 @@ static bool render(struct wf_press *p)
     struct wf_err err = {.msg = "out of memory"};
     struct wf_edition *e = NULL;
     struct wf_site_facts f;
+    uint64_t own_post = 0;
     const struct wf_work page = status_page(wf_state_site_version(p->thread.reader));
     if (wf_is_set_aside(&page))
         return false;
@@ -40,6 +56,8 @@ static bool render(struct wf_press *p)
     int rc = wf_state_site(p->thread.reader, &f, &err);
     if (rc == WF_OK && f.site) {
         add_own_view(p, &f);
+        if (!add_pending_posts(p, &f, &own_post))
+            return false;
         e = wf_site_render(&f);
     }
     if (rc != WF_OK || (f.site && !e)) {
@@ -52,6 +70,7 @@ static bool render(struct wf_press *p)
     }
     snprintf(p->program, sizeof p->program, "%s", f.site ? f.site->publish : "");
     p->within_ms = f.site ? wf_site_within_ms(f.site) : 0;
+    p->own_post = own_post;
     wf_stand_put(&p->stand, e);
     return true;
 }
@@ -60,6 +79,10 @@ static bool render(struct wf_press *p)
 static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
 {
     uint64_t applied = p->thread.port.board->applied;
+    uint64_t posts = p->gasp ? wf_gasp_posts(p->gasp) : 0;
+    if (posts != p->posts)
+        p->render_at = 0;
+    p->posts = posts;
     if (view->fenced || now < p->rest_until || (applied == p->applied && now < p->render_at))
         return;
     if (!wf_markdown_ready(&p->markdown))
@@ -88,7 +111,7 @@ static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
     uint64_t took = (wf_clock_mono_ns() - began) / 1000000;
     p->version = done ? version : p->version;
     p->rendered = done ? applied : p->rendered;
-    p->rest_until = now + took + (done ? REST * took : WF_SITE_FRESH_MS);
+    p->rest_until = now + took + (done || posts != p->posts ? REST * took : WF_SITE_FRESH_MS);
     p->render_at = now + WF_SITE_FRESH_MS;
 }
 
@@ -104,6 +127,11 @@ static void report(struct wf_press *p, const char *failure, uint64_t now)
         wf_log(WF_LOG_WARN, "failed to publish the status page's mirror", "why", failure, NULL);
     p->failures = *failure ? p->failures + 1 : 0;
     p->publish_at = now + (*failure && retry < usual ? retry : usual);
+    if (p->own_post !=
+        0) { // a leader may exist, so a node without a quorum publishes each post once
+        p->publish_at = *failure ? p->publish_at : UINT64_MAX;
+        return;
+    }
     said.failure = failure;
     wf_command_by_node(&c, p->config->node.name, "", WF__COMMAND__REQUEST_PUBLISHED, &said);
     // If it is lost, the next copy is reported.
@@ -125,7 +153,9 @@ static void delete_folder(struct wf_press *p, uint64_t now)
 static void publish(struct wf_press *p, const struct wf_view *view, uint64_t now)
 {
     const char *failure;
-    bool leads = view->leading && view->ready && *p->program;
+    bool alone = p->own_post != 0 && wf_gasp_pages(p->gasp);
+    bool leads = (alone || (view->leading && view->ready)) && *p->program;
+    uint64_t version = p->version + p->own_post;
     if (wf_is_set_aside(&wf_publisher_work))
         return;
     if (!leads) {
@@ -134,15 +164,19 @@ static void publish(struct wf_press *p, const struct wf_view *view, uint64_t now
         delete_folder(p, now);
         return;
     }
-    if (p->sent == p->version && p->publisher.current)
+    if (p->sent == version && p->publisher.current)
         p->thread.port.board->site_index = p->rendered;
     if (wf_publisher_ended(&p->publisher, &failure) && !p->deleting)
         report(p, failure, now);
     if (p->publisher.running || p->markdown.postponed ||
-        (p->sent == p->version && now < p->publish_at))
+        (p->sent == version && now < p->publish_at))
         return;
     struct wf_edition *e = wf_stand_take(&p->stand);
-    p->sent = p->version;
+    uint64_t mirror = wf_state_mirror_version(p->thread.reader);
+    if (mirror != p->mirror || alone)
+        wf_publisher_forget(&p->publisher);
+    p->mirror = mirror;
+    p->sent = version;
     p->deleting = false;
     if (e)
         wf_publisher_start(&p->publisher, e, p->program);

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // The thread that makes the status site: after each bulletin, and every few seconds so that pages can
 // say their age. It needs only this node's state. On the leader it has the site copied to its second
-// home. The main thread opens it. Then it runs on its own thread.
+// home, and so it has on a node that has accepted a status post without a quorum.
+// The main thread opens it. Then it runs on its own thread.
 #ifndef WF_DAEMON_PRESS_H
 #define WF_DAEMON_PRESS_H
 
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/thread.h"
 #include "daemon/threads/publisher.h"
+#include "delivery/gasp/gasp.h"
 #include "documents/markdown/wait.h"
 #include "cluster/port/port.h"
 #include "state/state.h"
@@ -17,6 +19,10 @@ struct wf_press {
     struct wf_stand stand; // the fronts read it
     struct wf_thread thread;
     const struct wf_config *config;
+    struct wf_gasp *gasp;           // set by the owner; its pending status posts are shown too
+    uint64_t posts;                 // wf_gasp_posts() at the last look
+    uint64_t own_post;              // the newest pending post of this node in the edition, or 0
+    uint64_t mirror;                // wf_state_mirror_version() at the publisher's last start
     bool ready;                     // the node was, at the last beat
     uint64_t applied, version;      // at the last look
     uint64_t rendered;              // the edition is current as of this index

@@ -18,17 +18,25 @@ enum { EIGHTH = WF_SPOOL_BYTES / 8, MODEST = 8 * 1024 };
 enum { OF_ONE_MAKER = EIGHTH / 8 };
 
 // Other nodes may be thieves. Their items of each kind leave room for the node's own.
-enum kind { ALERT, ANSWER, PAGE };
+enum kind { ALERT, ANSWER, PAGE, POST, RECEIPTS };
 static const size_t OF_OTHERS[] = {[ALERT] = 3 * EIGHTH, [ANSWER] = EIGHTH / 2, [PAGE] = EIGHTH};
 
 static enum kind kind_of(const struct wf_backlog_item *i)
 {
+    if (i->author || i->receipts)
+        return i->author ? POST : RECEIPTS;
     return i->sender ? ALERT : i->answerer ? ANSWER : PAGE;
 }
 
 static size_t bytes_of(const struct wf_backlog_item *i)
 {
     return i->len + WF_SPOOL_ITEM_BYTES;
+}
+
+// Returns what the item takes of WF_SPOOL_BYTES.
+static size_t paging_bytes(const struct wf_backlog_item *i)
+{
+    return kind_of(i) < POST ? bytes_of(i) : 0;
 }
 
 void *wf_backlog_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, const void *data,
@@ -61,7 +69,7 @@ static struct wf_backlog_item *take_listed(struct wf_backlog *b, struct wf_backl
     if (b->unmerged == i)
         b->unmerged = TAILQ_NEXT(i, others);
     TAILQ_REMOVE(&b->items, i, others);
-    b->bytes -= bytes_of(i);
+    b->bytes -= paging_bytes(i);
     b->lent -= i->lent;
     return i;
 }
@@ -116,13 +124,20 @@ static struct wf_backlog_item *of_greediest(const struct wf_backlog *b)
     return all[most].oldest;
 }
 
+static struct wf_backlog_item *oldest_aside(const struct wf_backlog *b, enum kind kind)
+{
+    struct wf_backlog_item *i = TAILQ_FIRST(&b->aside);
+    while (i && kind_of(i) != kind)
+        i = TAILQ_NEXT(i, others);
+    return i;
+}
+
 // Pages go first: a lost one is only repeated, and others can have this node make them.
 static void trim_aside(struct wf_backlog *b)
 {
     while (b->aside_bytes > WF_SPOOL_LENT_BYTES) {
-        struct wf_backlog_item *i = TAILQ_FIRST(&b->aside);
-        while (i && kind_of(i) != PAGE)
-            i = TAILQ_NEXT(i, others);
+        struct wf_backlog_item *i = oldest_aside(b, PAGE);
+        i = i ? i : oldest_aside(b, POST);
         i = i ? i : of_greediest(b);
         free(take_aside(b, i ? i : TAILQ_FIRST(&b->aside)));
     }
@@ -181,8 +196,12 @@ static void describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
                                     .words = number_of(item->command.data, item->command.len, ""),
                                     .own = wf_spooled_is_own(item),
                                     .len = wf__spool_item__get_packed_size(item)};
+    out->receipts = item->n_sent > 0;
+    out->author = item->post && what ? answerer_of(c) : 0;
+    if (out->author)
+        return;
     if (what == WF__COMMAND__REQUEST_TRIGGER_ALERT || what == WF__COMMAND__REQUEST_CALL_PEOPLE ||
-        what == WF__COMMAND__REQUEST_SIGNAL)
+        what == WF__COMMAND__REQUEST_CALL_COMMANDER || what == WF__COMMAND__REQUEST_SIGNAL)
         out->sender = number_of(&c->caller->token, sizeof c->caller->token, c->caller->name);
     else if (what == WF__COMMAND__REQUEST_HOTLINE_REPORT)
         out->sender = number_of("", 0, c->hotline_report->hotline);
@@ -259,17 +278,28 @@ static bool has_room_for_ousted(const struct wf_backlog *b, const struct wf_back
     return of_giver <= WF_SPOOL_OUSTED_BYTES && all <= WF_SPOOL_BYTES / 2;
 }
 
+// An author gets no more than is left for the others, and other nodes' items get half of the room.
+static bool has_room_for_post(const struct wf_backlog *b, const struct wf_backlog_item *new)
+{
+    size_t all = bytes_of(new), of_author = 0;
+    for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
+        all += kind_of(i) == kind_of(new) ? bytes_of(i) : 0;
+        of_author += new->author && i->author == new->author ? bytes_of(i) : 0;
+    }
+    return all + of_author <= WF_SPOOL_POST_BYTES / (new->own ? 1 : 2);
+}
+
 static bool has_room(const struct wf_backlog *b, const struct wf_backlog_item *new)
 {
     size_t own = new->len, of_maker = new->len, of_others = new->len, answers = 0, ousted = 0;
     for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
-        size_t bytes = i->ousted ? 0 : bytes_of(i);
+        size_t bytes = i->ousted ? 0 : paging_bytes(i);
         bool alike = i->own == new->own;
         own += alike && i->sender == new->sender && i->answerer == new->answerer ? bytes : 0;
         of_maker += alike && new->maker && i->maker == new->maker && i->reserved ? bytes : 0;
         of_others += !i->own && kind_of(i) == kind_of(new) ? bytes : 0;
         answers += i->answerer ? bytes : 0;
-        ousted += bytes_of(i) - bytes;
+        ousted += paging_bytes(i) - bytes;
     }
     if (b->bytes - ousted + new->len > WF_SPOOL_BYTES)
         return false;
@@ -291,6 +321,8 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
     new.ousted = ousted;
     if (new.own ? is_repeat(b, &new) : has(b, &new))
         return WF_ALREADY_EXISTS;
+    if (kind_of(&new) >= POST && !ousted)
+        return has_room_for_post(b, &new) ? WF_OK : WF_RESOURCE_EXHAUSTED;
     return (ousted ? has_room_for_ousted : has_room)(b, &new) ? WF_OK : WF_RESOURCE_EXHAUSTED;
 }
 
@@ -341,11 +373,11 @@ const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_are
     wf__spool_item__pack(item, i->packed);
     i->place = ++b->last;
     b->latest = i->at > b->latest ? i->at : b->latest;
-    if (i->sender == 0)
+    if (kind_of(i) == ANSWER || kind_of(i) == PAGE)
         b->last_deed = i->place;
     if (!b->unmerged)
         b->unmerged = i;
-    b->bytes += bytes_of(i);
+    b->bytes += paging_bytes(i);
     TAILQ_INSERT_TAIL(&b->items, i, others);
     return i;
 }
@@ -391,7 +423,9 @@ void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now,
 {
     for (struct wf_backlog_item *i; (i = b->unmerged) && i->place <= place;) {
         i->merged_at = now;
-        i->lent = holder && !i->doubtful && (i->own || kind_of(i) != PAGE);
+        if (i->own && i->author)
+            b->posts_merged_to = i->at;
+        i->lent = holder && !i->doubtful && !i->receipts && (i->own || kind_of(i) != PAGE);
         i->holder = holder ? *holder : i->holder;
         b->lent += i->lent;
         b->unmerged = TAILQ_NEXT(i, others);

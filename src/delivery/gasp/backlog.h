@@ -24,6 +24,8 @@ struct wf_backlog_item {
     uint64_t words;    // a hash of its command
     uint64_t sender;   // of an alert; 0: the item is a page or an answer
     uint64_t answerer; // who gives an answer, or the page that it is to; 0: the item is none
+    uint64_t author;   // of a post; 0: the item is none
+    bool receipts;     // it lists updates that were delivered
     uint64_t subject;  // the sender's alert or heartbeat
     uint64_t maker;    // of the routing key, if its keys have one share; else 0
     bool reserved;     // it came when only the room for senders with few alerts was left
@@ -48,8 +50,9 @@ struct wf_backlog {
     TAILQ_HEAD(wf_backlog_items, wf_backlog_item) items;
     struct wf_backlog_item *unmerged; // the first, or NULL
     uint64_t last, last_deed;         // places: of any item, and of a page or an answer
-    size_t bytes;
-    wf_unix_ms latest; // no item's time is after it
+    size_t bytes;                     // without posts and receipts
+    wf_unix_ms latest;                // no item's time is after it
+    wf_unix_ms posts_merged_to;       // the time of the node's newest own post that is merged
     // Lent items that have left the list: the newest WF_SPOOL_LENT_BYTES. Pages go first, then others' items.
     struct wf_backlog_items aside;
     size_t aside_bytes;
@@ -72,7 +75,8 @@ bool wf_backlog_fits(const Wf__SpoolItem *item);
 // last to this node.
 // RESOURCE_EXHAUSTED if there is no room for it: alerts leave a quarter for pages and answers, and a
 // sender gets no more than is left for the others. Answers share half of that quarter in the same
-// way. Other nodes' items never take all of any room. INVALID_ARGUMENT if it does not fit.
+// way. Other nodes' items never take all of any room. Posts and receipts have rooms of their own.
+// INVALID_ARGUMENT if it does not fit.
 int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__SpoolItem *item,
                      bool ousted);
 // Moves a new item's time up to that of its source's last word on the same alert. A clock may be

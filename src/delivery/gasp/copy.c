@@ -84,6 +84,9 @@ const Wf__Result *wf_copy_merge(struct wf_copy *c, struct wf_arena *a, const Wf_
     Wf__SpoolItem own = *item, *list = &own;
     if (c->o->caution == WF_CAUTION_NO_ALERTS && (!item->page || item->page->n_alerts > 0))
         return NULL;
+    if (c->o->caution != WF_CAUTION_NONE && (item->post || item->n_sent > 0))
+        return NULL;
+    c->posts += item->post && !item->post->draft ? item->id : 0;
     c->has_hearsay |= !wf_spooled_is_own(item);
     if (c->o->caution == WF_CAUTION_NO_WORDS)
         take_words_out(a, &own);
@@ -155,6 +158,7 @@ struct wf_copy *wf_copy_new(const struct wf_gasp_options *o, struct wf_alone *al
         return NULL;
     c->o = o;
     c->now = now;
+    alone->pages_only = bare || o->spool_only || o->caution != WF_CAUTION_NONE;
     wf_buf_init(&c->command, WF_COMMAND_MAX);
     if (wf_hub_init(&c->hub, 1, wake_nobody, NULL) == WF_OK &&
         wf_state_copy(&c->state, o->sender.reader, alone,

@@ -16,6 +16,7 @@ struct wf_copy {
     struct wf_state_reader *reader;
     struct wf_sender *sender;
     unsigned outcomes; // counted for the owner
+    uint64_t posts;    // the sum of the IDs of its posts
     // For copy.c only.
     struct wf_hub hub;
     struct wf_port port;

@@ -8,8 +8,10 @@
 #include "base/limits/alerts.h"
 #include "base/telemetry/log.h"
 #include "delivery/gasp/gasp_internal.h"
+#include "delivery/gasp/posts.h"
 #include "domain/pager/delivery/way.h"
 #include "state/core/db/rows.h"
+#include "state/paging/spool/posts.h"
 #include "state/paging/spool/spooled.h"
 
 // In seconds if late_ms is WF_GASP_MS.
@@ -166,6 +168,14 @@ static void keep_pages(struct wf_gasp *g)
     }
 }
 
+// Likewise, an update whose receipt finds no room may be repeated.
+static void keep_receipts(struct wf_gasp *g)
+{
+    Wf__SpoolItem item = new_item(g, NULL);
+    wf_gasp_take_receipts(g, &item);
+    (void)keep(g, &item);
+}
+
 static void take_back(struct wf_gasp *g, const Wf__SpoolItem *item)
 {
     if (!item || !wf_backlog_fits(item) || !wf_backlog_add(&g->backlog, &g->arena, item, false))
@@ -301,6 +311,9 @@ static void make_copy(struct wf_gasp *g)
 {
     struct wf_arena_mark mark = wf_arena_here(&g->arena);
     struct wf_err err;
+    if (g->alone.n_sent > 0)
+        keep_receipts(g);
+    g->alone.handed_at = g->backlog.posts_merged_to;
     struct wf_copy *c = wf_copy_new(&g->o, &g->alone, g->now, g->well, &err);
     g->copied_at = g->now;
     g->renewed = true;
@@ -334,17 +347,12 @@ static const Wf__Result *merge(struct wf_gasp *g, const Wf__SpoolItem *item, boo
 
 // --- commands ------------------------------------------------------------------------------------
 
-bool wf_gasp_takes(int request_case)
-{
-    return request_case == WF__COMMAND__REQUEST_SPOOL || wf_spooled_takes(request_case);
-}
-
 // A node that is back gives its old alerts to all at once, and every turn for them has passed. So
 // turns begin anew, but only when what has waited for the last one has left.
 static void take_turns(struct wf_gasp *g, const Wf__SpoolItem *item)
 {
     struct wf_alone *a = &g->alone;
-    if (g->pages && !item->page && ago(g, item->at_ms, FIRST) &&
+    if (g->pages && !item->page && !item->post && item->n_sent == 0 && ago(g, item->at_ms, FIRST) &&
         ago(g, (a->news > a->from ? a->news : a->from) + a->stagger_ms, ASKING))
         a->news = g->now;
 }
@@ -378,23 +386,31 @@ static bool chat_only_read(struct wf_gasp *g, const Wf__Result *r)
 }
 
 // What this node does not know, another one may. A chat tries no other node, so its user gets the refusal.
-static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, bool chat, struct wf_bytes *result)
+static int take_judged(struct wf_gasp *g, const Wf__Command *c, struct wf_bytes *result)
 {
+    bool chat = c->request_case == WF__COMMAND__REQUEST_CHAT,
+         post = wf_is_post((int)c->request_case);
+    Wf__SpoolItem item = new_item(g, c);
     Wf__SpoolItem largest = item; // it grows when the copy has judged it
     largest.person = wf_arena_printf(&g->arena, "%*s", WF_USER_NAME_MAX, "");
     largest.told = UINT32_MAX;
     largest.alert = largest.judged_at = UINT64_MAX;
-    int rc = wf_backlog_check(&g->backlog, &g->arena, &largest, false);
+    int rc = post ? WF_OK : wf_backlog_check(&g->backlog, &g->arena, &largest, false);
     if (rc != WF_OK)
         return rc;
     if (!g->copy)
         make_copy(g);
+    item.post = g->copy ? wf_gasp_draft(g, c, largest) : NULL;
+    if (post && !item.post)
+        return WF_RESOURCE_EXHAUSTED;
     const Wf__Result *r = merge(g, &item, true);
     if (!r || (r->code == WF_NOT_FOUND && !chat))
         return WF_NOT_FOUND;
     *result = wf_row_pack(&g->arena, &r->base);
-    if (chat && chat_only_read(g, r))
+    if ((chat && chat_only_read(g, r)) || (post && r->repeated))
         return WF_OK;
+    item.post = r->post;
+    g->copy->posts += r->post ? item.id : 0;
     wf_spooled_promise(g->copy->state, &item);
     note_hearsay(g, &item);
     // The first try may be a thief's. The merge drops a true twin.
@@ -418,7 +434,9 @@ static int take(struct wf_gasp *g, Wf__Command *c, struct wf_bytes *result)
             (void)take_unseen(g, *c->spool->items[i], false);
         return WF_OK;
     default:
-        return take_judged(g, new_item(g, c), c->request_case == WF__COMMAND__REQUEST_CHAT, result);
+        if (!wf_spooled_takes((int)c->request_case) && !wf_is_post((int)c->request_case))
+            return WF_INVALID_ARGUMENT;
+        return take_judged(g, c, result);
     }
 }
 
@@ -434,9 +452,7 @@ int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *re
             (uint32_t)MIN(MAX(g->now + g->skew_ms - c->said_ms, c->waited_ms), UINT32_MAX);
         c->said_ms = g->now - c->waited_ms;
     }
-    int rc = g->pulse.rank == 0                         ? WF_NOT_FOUND
-             : c && wf_gasp_takes((int)c->request_case) ? take(g, c, result)
-                                                        : WF_INVALID_ARGUMENT;
+    int rc = g->pulse.rank == 0 ? WF_NOT_FOUND : c ? take(g, c, result) : WF_INVALID_ARGUMENT;
     g->diverts = g->diverts || (g->backlog.unmerged && !g->well);
     if (rc == WF_OK)
         return WF_OK;
@@ -505,6 +521,7 @@ void wf_gasp_answered(struct wf_gasp *g, struct wf_gasp_way *way, enum wf_gasp_a
     if (way->well && !way->shares && g->backlog.unmerged) {
         wf_backlog_merged(&g->backlog, way->offered, g->now,
                           way->own ? NULL : &(struct wf_holder){way->bits, way->issued});
+        g->alone.handed_at = g->backlog.posts_merged_to;
         g->holds = g->backlog.unmerged;
         if (!g->holds && g->backlog.lent > 0)
             store_handed(g);
@@ -727,12 +744,15 @@ void wf_gasp_beat(struct wf_gasp *g, const struct wf_gasp_moment *m)
 
 void wf_gasp_turn(struct wf_gasp *g)
 {
+    g->posts = g->copy && !g->alone.pages_only ? g->copy->posts : 0;
     if (!g->copy)
         return;
     wf_arena_reset(&g->arena);
     pthread_mutex_lock(&g->lock);
     wf_copy_turn(g->copy);
     keep_pages(g);
+    if (wf_gasp_receipts_due(g))
+        keep_receipts(g);
     wf_metric_add(g->metric.outcomes, g->copy->outcomes);
     g->copy->outcomes = 0;
     pthread_mutex_unlock(&g->lock);

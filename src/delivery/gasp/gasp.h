@@ -38,9 +38,9 @@ void wf_gasp_free(struct wf_gasp *g);
 // Gives back a record that was stored before the start. Call before all else, in their order.
 void wf_gasp_load(struct wf_gasp *g, struct wf_bytes record);
 
-// Takes a packed Command for which wf_gasp_takes() is true. Answer when all that was stored is
-// synced. *result is a packed Result, valid until the next call. Fails if the spool is full.
-bool wf_gasp_takes(int request_case);
+// Takes a packed Command that may be spooled (state/paging/spool/spooled.h), a post that its author
+// has confirmed, or a part of another spool. Answer when all that was stored is synced.
+// *result is a packed Result, valid until the next call. Fails if the spool is full.
 int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *result,
                  struct wf_err *err);
 
@@ -106,6 +106,8 @@ bool wf_gasp_stranded(const struct wf_gasp *g); // it has looked for a quorum, a
 bool wf_gasp_pages(const struct wf_gasp *g);    // this node pages by itself
 // True if this node has no quorum, and an election cannot explain that. Other nodes may have one.
 bool wf_gasp_cut_off(const struct wf_gasp *g);
+// Returns a number that changes with the posts in the copy; 0: it has none.
+uint64_t wf_gasp_posts(const struct wf_gasp *g);
 
 // Returns a reader of the copy, which stands still until it is given back. NULL: there is none.
 struct wf_state_reader *wf_gasp_borrow(struct wf_gasp *g);

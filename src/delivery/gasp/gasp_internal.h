@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The state of degraded mode, for gasp.c and gasp_shared.c only.
+// The state of degraded mode, for gasp.c, gasp_shared.c and posts.c only.
 #ifndef WF_GASP_GASP_INTERNAL_H
 #define WF_GASP_GASP_INTERNAL_H
 
@@ -30,9 +30,10 @@ struct wf_gasp {
     size_t appended; // bytes of them since it was cleared
     // When it was last so.
     wf_unix_ms quorum_at, moved_at, well_at, unwell_at, calm_at, helped_at, copied_at, distress_at;
-    wf_unix_ms more_at, disputed_at, on_time_at, outage_at;
+    wf_unix_ms more_at, disputed_at, on_time_at, outage_at, receipts_at;
     bool disputed; // the owners have yet to hear that the copy leaves an alert out
     atomic_bool well, holds, diverts, stranded, pages, cut_off;
+    _Atomic uint64_t posts; // see wf_gasp_posts()
     struct wf_gasp_metrics metric;
 };
 

@@ -45,6 +45,11 @@ bool wf_gasp_pages(const struct wf_gasp *g)
     return g->pages;
 }
 
+uint64_t wf_gasp_posts(const struct wf_gasp *g)
+{
+    return g->posts;
+}
+
 bool wf_gasp_cut_off(const struct wf_gasp *g)
 {
     return g->cut_off;

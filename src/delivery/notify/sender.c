@@ -303,9 +303,12 @@ static void dispatch(struct job *j, const struct wf_dispatch *e, const struct wf
     wf_arena_reset(&j->sender->arena);
 }
 
-static void send_outbound(struct job *j, int64_t id, bool repeat, char secret[WF_SECRET_MAX + 1])
+static void send_outbound(struct job *j, int64_t id, const Wf__Attempt *a,
+                          char secret[WF_SECRET_MAX + 1])
 {
     struct wf_sender *o = j->sender;
+    g_autofree char *region = g_strdup(a->no_quorum); // the next read frees the attempt
+    bool repeat = a->repeat;
     struct wf_outbound_job delivery;
     struct wf_dispatch e = {0};
     struct wf_fate f = {.deferred = wf_is_set_aside(&wf_outbound_reading)};
@@ -320,6 +323,8 @@ static void send_outbound(struct job *j, int64_t id, bool repeat, char secret[WF
         if (delivery.provider && wf_carrier_for(delivery.provider) != j->carrier)
             delivery.provider = NULL; // it has moved to another channel
         delivery.about.repeat = repeat;
+        if (*region)
+            delivery.about.no_quorum = region;
         j->subscription = delivery.row.of.kind;
         wf_markdown_begin(&j->markdown, g_str_hash(delivery.row.lane));
         wf_outbound_request(&o->o, &o->arena, &delivery, secret, &e, &f);
@@ -412,7 +417,7 @@ static void send_page(struct job *j, int64_t ms)
     if (a->outcome || j->attempt != d->page->n_attempts)
         j->phase = OVER;
     else if (d->page->outbound)
-        send_outbound(j, d->page->outbound->id, a->repeat, secret);
+        send_outbound(j, d->page->outbound->id, a, secret);
     else if (!*d->address)
         give_back(j, WF__OUTCOME__REFUSED, "the contact was deleted");
     else if (!d->provider || d->provider->disabled || d->provider->channel != d->page->channel)

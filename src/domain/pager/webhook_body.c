@@ -52,14 +52,17 @@ static json_t *alert_json(struct wf_arena *a, const Wf__Alert *m)
 
 static json_t *incident_json(struct wf_arena *a, const Wf__Incident *inc)
 {
-    json_t *services = json_array();
+    json_t *services = json_array(),
+           *provisional = inc->n_provisional_ids > 0 ? json_array() : NULL;
 
+    for (size_t i = 0; i < inc->n_provisional_ids; i++)
+        json_array_append_new(provisional, json_string(inc->provisional_ids[i]));
     for (size_t i = 0; i < inc->n_services; i++)
         json_array_append_new(services, json_string(inc->services[i]));
-    return json_pack("{ss ss ss ss ss so}", "id", inc->id, "title", inc->title, "state",
+    return json_pack("{ss ss ss ss ss so so*}", "id", inc->id, "title", inc->title, "state",
                      lower(a, &wf__incident_state__descriptor, inc->state), "severity",
                      lower(a, &wf__severity__descriptor, inc->severity), "commander",
-                     inc->commander, "services", services);
+                     inc->commander, "services", services, "provisional_ids", provisional);
 }
 
 static json_t *sitrep_json(const Wf__Sitrep *s)
@@ -74,14 +77,15 @@ static json_t *default_body(struct wf_arena *a, const struct wf_outbound_event *
     const Wf__Event *event = e->event;
     char at[WF_RFC3339_SIZE];
 
-    return json_pack("{ss ss ss ss ss ss ss so* so* so* so*}", "id", e->id, "type", e->type, "at",
-                     wf_rfc3339(wf_timestamp_ms(event->at), at), "actor",
-                     event->actor ? event->actor->name : "", "text", event->text, "description",
-                     event->description, "url", e->url, "alert",
-                     e->alert ? alert_json(a, e->alert) : NULL, "incident",
-                     e->incident ? incident_json(a, e->incident) : NULL, "sitrep",
-                     event->what_case == WF__EVENT__WHAT_SITREP ? sitrep_json(event->sitrep) : NULL,
-                     "repeat", e->repeat ? json_true() : NULL);
+    return json_pack(
+        "{ss ss ss ss ss ss ss so* so* so* so* ss*}", "id", e->id, "type", e->type, "at",
+        wf_rfc3339(wf_timestamp_ms(event->no_quorum ? event->no_quorum->accepted_at : event->at),
+                   at),
+        "actor", event->actor ? event->actor->name : "", "text", event->text, "description",
+        event->description, "url", e->url, "alert", e->alert ? alert_json(a, e->alert) : NULL,
+        "incident", e->incident ? incident_json(a, e->incident) : NULL, "sitrep",
+        event->what_case == WF__EVENT__WHAT_SITREP ? sitrep_json(event->sitrep) : NULL, "repeat",
+        e->repeat ? json_true() : NULL, "no_quorum", e->no_quorum);
 }
 
 struct wf_outbound_event wf_outbound_example(struct wf_arena *a)

@@ -17,6 +17,7 @@ struct wf_outbound_event {
     const Wf__Event *event;       // with its description
     const Wf__Alert *alert;       // or NULL
     const Wf__Incident *incident; // or NULL
+    const char *no_quorum;        // the region that accepted or sent it without a quorum, or NULL
     bool repeat;                  // an earlier attempt may have arrived
 };
 

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "domain/pager/post_label.h"
 #include "domain/wording/rules.h"
 
 // Returns what follows the prefix, or NULL if the text does not begin with it.
@@ -54,7 +55,7 @@ void wf_describe_event(struct wf_audience *to, Wf__Event *e)
 {
     static const struct wf_phrase announcements[] = {{"* -> *", "{1} → {2}"}, {0}};
     to->seq = e->seq;
-    e->description = sentence(to, e);
+    e->description = join(to, sentence(to, e), wf_post_label(to->arena, e->no_quorum));
     const char *actor = wf_actor_name(to, e);
     const char *rest = actor ? after(e->description, actor) : NULL;
     to->seq = 0;
@@ -80,5 +81,7 @@ void wf_describe_timeline_line(struct wf_audience *to, Wf__TimelineLine *line, c
     const char *rest = e && *e->text && !*e->announcement ? after(line->text, e->text) : NULL;
     if (e && e->what_case == WF__EVENT__WHAT_NOTE && after(e->short_description, "attached ALT-"))
         rest = after(line->text, e->note->text);
-    line->description = rest ? join(to, e->description, rest) : line->text;
+    line->description = rest
+                            ? join(to, e->description, rest)
+                            : join(to, line->text, e ? wf_post_label(to->arena, e->no_quorum) : "");
 }

@@ -196,6 +196,15 @@ static const struct form notices[] = {
            .text = "Your {detail} at {starts_at:clock} does NOT count: it was sent without a "
                    "quorum and rejected later. Do it again",
            .subject = "Your response did not count", LINK("Open alerts", "/alerts")),
+    NOTICE(POSTS_SUPERSEDED, "Warning",
+           .text = "{id} has changed while a server was without a quorum. Posts that it accepted, "
+                   "now superseded: {number}. People may have read them. Check the timeline, and "
+                   "post again what still applies.",
+           .subject = "Posts to {id} are superseded", LINK("Open the incident", "/i/{id}")),
+    NOTICE(POST_REJECTED, "Warning",
+           .text = "Your post at {starts_at:clock} was sent without a quorum and rejected later. "
+                   "It is not in the incident's timeline.",
+           .subject = "Your post was rejected", LINK("Open incidents", "/incidents")),
     NOTICE(SUSPENDED_RESPONSE_REJECTED, "Warning",
            .text = WHO
            "'s {detail} does NOT count: it depends on a revoked credential. Use the console",

@@ -58,7 +58,12 @@ static void put_sitrep(struct wf_buf *out, const Wf__Sitrep *s, const struct wf_
                                        {"What is being done", s->being_done},
                                        {"Who is working on it", s->who}};
 
-    wf_buf_printf(out, "<article class=\"card body stack\"><div><h2>Sitrep %u</h2>", s->number);
+    wf_buf_puts(out, "<article class=\"card body stack\"><div><h2>Sitrep");
+    if (s->number != 0)
+        wf_buf_printf(out, " %u", s->number);
+    if (s->no_quorum)
+        wf_buf_puts(out, s->no_quorum->superseded ? " (superseded)" : " (no quorum)");
+    wf_buf_puts(out, "</h2>");
     wf_reader_time_and_distance(out, s->version > 1 ? "<small>Corrected at " : "<small>", clock,
                                 wf_timestamp_ms(s->posted_at));
     wf_buf_puts(out, "</small></div>\n");

@@ -73,6 +73,14 @@ static const char *arguments_of(const char *text, const char *verb)
     return strncasecmp(text, "INC-", 4) == 0 ? next_word(text) : text;
 }
 
+static void split_confirmation(Wf__ChatCommand *c)
+{
+    const char *text = c->text + strspn(c->text, BLANKS "-"); // also as in the CLI
+    c->without_quorum = arguments_of(text, WF_CHAT_CONFIRM) != NULL;
+    if (c->without_quorum)
+        c->text = next_word(text);
+}
+
 // Splits "update KIND [next 30m] [anyway]: TEXT" into values, so that the wording check sees exactly
 // the text that is posted. With any other word before the colon, everything is a draft without a kind.
 static void split_update(struct wf_arena *a, Wf__ChatCommand *c)
@@ -279,8 +287,10 @@ int wf_chat_input_read(struct wf_chat_input *in, struct wf_arena *a, Wf__Channel
     }
     if (!known)
         return wf_fail(err, WF_INVALID_ARGUMENT, "this is no command, button or form of Watchfire");
-    if (in->source != WF_CHAT_FORM)
+    if (in->source != WF_CHAT_FORM) {
+        split_confirmation(&in->command);
         split_update(a, &in->command);
+    }
     return WF_OK;
 }
 

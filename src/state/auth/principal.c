@@ -181,9 +181,10 @@ bool wf_need_caller(struct wf_op *op)
         op->display = c->name;
         return true;
     }
-    // A spooled alert was taken, and must not be lost because its access has run out since.
-    wf_unix_ms now =
-        op->spooled && op->s->hooks->spooled_alarm(op->arena, op->cmd) ? wf_when(op) : op->time;
+    // A spooled alert or post was taken, and must not be lost because its access has run out since.
+    bool taken =
+        wf_accepted_post(op) || (op->spooled && op->s->hooks->spooled_alarm(op->arena, op->cmd));
+    wf_unix_ms now = taken ? wf_when(op) : op->time;
     if (op->spooled && c->ends_ms != 0 && c->ends_ms <= now)
         return wf_refuse(op, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REFUSED,
                          "the certificate of %s has expired: have a new one made", c->name);

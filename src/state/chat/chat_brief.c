@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "domain/pager/delivery/chat_command.h"
+#include "domain/pager/post_label.h"
 #include "domain/pager/unreached_text.h"
 #include "proto/names.h"
 #include "proto/time.h"
@@ -159,9 +160,8 @@ static void add_services(struct draft *d)
             changes[0]->at);
 }
 
-static void add_customers(struct draft *d)
+static void add_customers(struct draft *d, const Wf__StatusPost *post)
 {
-    const Wf__StatusPost *post = wf_status_newest(d->db, d->a, wf_incident_number(d->inc->id));
     const Wf__CustomerSummary *c = wf_customer_summary(d->db, d->a, d->inc);
 
     add(d, "Status page", post ? kind_of(post) : "Nothing posted", post ? post->posted_at : NULL);
@@ -223,12 +223,12 @@ static struct draft begin(struct wf_db *db, struct wf_arena *a, uint64_t inciden
                           WF_NEW(a, Wf__ChatCard, wf__chat_card__init)};
 }
 
-static void write_brief(struct draft *d, Wf__Channel chat)
+static void write_brief(struct draft *d, Wf__Channel chat, const Wf__Sitrep *s,
+                        const Wf__StatusPost *post)
 {
     static const char *const states[] = {"", "Investigating", "Confirmed", "Major incident",
                                          "Resolved"};
     const Wf__Incident *inc = d->inc;
-    const Wf__Sitrep *s = wf_sitrep_read(d->db, d->a, wf_incident_number(inc->id), 0);
 
     d->card->path = wf_arena_printf(d->a, "/i/%s", inc->id);
     d->card->tone = inc->resolved_at                                  ? WF__CHAT_TONE__HEALTHY
@@ -243,10 +243,10 @@ static void write_brief(struct draft *d, Wf__Channel chat)
     add(d, "Declared", "", inc->declared_at);
     add_services(d);
     add(d, "Call", inc->call_url, NULL);
-    add_customers(d);
+    add_customers(d, post);
     add(d, "Next sitrep by", "", inc->next_sitrep_due_at);
     if (s) {
-        add(d, wf_arena_printf(d->a, "Sitrep %u", s->number), "", s->posted_at);
+        add(d, wf_numbered(d->a, "Sitrep", s->number), "", s->posted_at);
         add_sitrep(d, s);
     }
     add(d, "Open tasks", wf_chat_tasks(d->db, d->a, inc, TASKS_SHOWN), NULL);
@@ -262,15 +262,16 @@ static const char *write_event(struct draft *d, Wf__Event *e)
 
     if (e->what_case == WF__EVENT__WHAT_SITREP) {
         add_sitrep(d, e->sitrep);
-        return wf_arena_printf(d->a, "%s %s sitrep %u of %s", by,
-                               e->sitrep->version > 1 ? "amended" : "posted", e->sitrep->number,
-                               id);
+        return wf_arena_printf(d->a, "%s %s %s of %s", by,
+                               e->sitrep->version > 1 ? "amended" : "posted",
+                               wf_numbered(d->a, "sitrep", e->sitrep->number), id);
     }
     if (e->what_case == WF__EVENT__WHAT_STATUS) {
         add_markdown(d, kind_of(e->status), e->status->body);
         add(d, "Next update by", "", e->status->next_update_at);
         add(d, "Status page", e->status->url, NULL);
-        return wf_arena_printf(d->a, "%s posted status update %u of %s", by, e->status->number, id);
+        return wf_arena_printf(d->a, "%s posted %s of %s", by,
+                               wf_numbered(d->a, "status update", e->status->number), id);
     }
     if (e->what_case == WF__EVENT__WHAT_ROLE && e->role->action == WF__ROLE_ACTION__OFFERED)
         add_offer_buttons(d, e->role->role);
@@ -315,7 +316,8 @@ static const char *complete_action(struct draft *d, Wf__Delivery *delivery)
         return wf_arena_printf(d->a, "is the channel of %s%s.", d->inc->drill ? WF_DRILL_MARK : "",
                                d->inc->id);
     case WF__CHAT_ACTION__BRIEF:
-        write_brief(d, p->channel);
+        write_brief(d, p->channel, wf_sitrep_read(d->db, d->a, p->post->incident, 0),
+                    wf_status_newest(d->db, d->a, p->post->incident));
         return wf_arena_printf(d->a, "%s: %s", d->inc->id, d->inc->title);
     case WF__CHAT_ACTION__EVENT:
         e = wf_event_read(d->db, d->a, p->post->event);
@@ -350,17 +352,15 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delive
 }
 
 const Wf__ChatCard *wf_state_chat_brief(struct wf_state_reader *r, struct wf_arena *a,
-                                        uint64_t incident, Wf__Channel chat)
+                                        const Wf__GetBriefResponse *brief, Wf__Channel chat)
 {
     bool begun = wf_reader_begin(r);
-    struct draft d = begin(r->db, a, incident);
+    struct draft d = {r->db, a, brief->incident, WF_NEW(a, Wf__ChatCard, wf__chat_card__init)};
     struct wf_err err;
 
-    if (d.inc) {
-        write_brief(&d, chat);
-        add_unreached(&d);
-    }
-    return wf_reader_end(r, begun, WF_OK, &err) == WF_OK && d.inc ? d.card : NULL;
+    write_brief(&d, chat, brief->sitrep, brief->status);
+    add_unreached(&d);
+    return wf_reader_end(r, begun, WF_OK, &err) == WF_OK ? d.card : NULL;
 }
 
 const char *wf_state_chat_zone(struct wf_state_reader *r, struct wf_arena *a, Wf__Channel chat,

@@ -22,7 +22,7 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d);
 
 // For a reader's thread; the results are in the arena. Returns NULL if this node lacks the incident.
 const Wf__ChatCard *wf_state_chat_brief(struct wf_state_reader *r, struct wf_arena *a,
-                                        uint64_t incident, Wf__Channel chat);
+                                        const Wf__GetBriefResponse *brief, Wf__Channel chat);
 // Returns the time zone of the user who has that account, or NULL.
 const char *wf_state_chat_zone(struct wf_state_reader *r, struct wf_arena *a, Wf__Channel chat,
                                const char *member);

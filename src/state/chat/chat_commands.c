@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "base/limits/alerts.h"
+#include "domain/pager/post_label.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
@@ -264,13 +265,28 @@ static void say_sitrep(struct wf_typed *t, const Wf__Incident *inc, const Wf__Si
 
     wf_rfc3339(wf_timestamp_ms(s->posted_at) / MINUTE_MS * MINUTE_MS, at);
     if (wf_has_schema(t->op, WF_SCHEMA_4)) // the front shows it in the reader's time zone
-        wf_typed_say(t, "Sitrep %u of %s, %s: %s", s->number, inc->id, at, inc->title);
+        wf_typed_say(t, "%s of %s, %s: %s", wf_numbered(t->op->arena, "Sitrep", s->number), inc->id,
+                     at, inc->title);
     else
         wf_typed_say(t, "Sitrep %u of %s, %.5s UTC: %s", s->number, inc->id,
                      at + strlen("2012-06-30T"), inc->title);
     for (int i = 0; i < 4; i++)
         wf_typed_say(t, "%s: %s%s", labels[i], wf_arena_cut(t->op->arena, parts[i], PART_SHOWN),
                      strlen(parts[i]) > PART_SHOWN ? "…" : "");
+}
+
+// A second press of "Send without quorum" has a new ID.
+static bool was_just_confirmed(struct wf_typed *t, const Wf__PostSitrepRequest *r)
+{
+    struct wf_op *op = t->op;
+    const Wf__Sitrep *s =
+        t->command->without_quorum && !wf_accepted_post(op)
+            ? wf_sitrep_read(&op->s->db, op->arena, wf_incident_number(r->incident_id), 0)
+            : NULL;
+
+    return s && op->time - wf_timestamp_ms(s->posted_at) < 5 * MINUTE_MS &&
+           strcmp(s->what_is_broken, r->what_is_broken) == 0 && strcmp(s->impact, r->impact) == 0 &&
+           strcmp(s->being_done, r->being_done) == 0 && strcmp(s->who, r->who) == 0;
 }
 
 static void sitrep(struct wf_typed *t)
@@ -310,7 +326,9 @@ static void sitrep(struct wf_typed *t)
     r.impact = parts[1];
     r.being_done = parts[2];
     r.who = parts[3];
-    if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_POST_SITREP, &r)))
+    if (was_just_confirmed(t, &r))
+        wf_typed_say(t, "This sitrep of %s is already posted.", inc->id);
+    else if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_POST_SITREP, &r)))
         say_sitrep(t, inc, done->sitrep);
 }
 

@@ -8,6 +8,7 @@
 #include "base/text/words.h"
 #include "domain/pager/bulletin.h"
 #include "domain/pager/delivery/chat_command.h"
+#include "domain/pager/post_label.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/chat/chat_brief.h"
@@ -118,7 +119,8 @@ void wf_verb_declare(struct wf_typed *t)
         open_declaration(t, r.severity);
         return;
     }
-    if (wf_has_schema(t->op, WF_SCHEMA_5) && !*r.alert_id && declared_before(t, r.title))
+    if (wf_has_schema(t->op, WF_SCHEMA_5) && !*r.alert_id && !wf_accepted_post(t->op) &&
+        declared_before(t, r.title))
         return;
     const Wf__DeclareIncidentResponse *done =
         wf_typed_ask(t, WF__COMMAND__REQUEST_DECLARE_INCIDENT, &r);
@@ -457,8 +459,9 @@ static bool read_promise(struct wf_typed *t, Wf__PostStatusRequest *r)
     int unit = digits > 0 && digits <= DIGITS_MAX ? wf_word_among(next + digits, "m h") : 0;
 
     if (unit)
-        r->next_update_at = wf_arena_time(
-            t->op->arena, t->op->time + strtoll(next, NULL, 10) * MINUTE_MS * (unit == 1 ? 1 : 60));
+        r->next_update_at =
+            wf_arena_time(t->op->arena, wf_when(t->op) + strtoll(next, NULL, 10) * MINUTE_MS *
+                                                             (unit == 1 ? 1 : 60));
     else if (*next)
         wf_typed_refuse(t, "give the time to the next update in minutes or hours, as in: next 30m");
     return wf_fits(t->op);
@@ -496,7 +499,8 @@ static void post_update(struct wf_typed *t, const Wf__Incident *inc, Wf__PostSta
     const Wf__PostStatusResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_POST_STATUS, &c);
     if (!done)
         return;
-    wf_typed_say(t, "Status update %u of %s is posted.", done->post->number, inc->id);
+    wf_typed_say(t, "%s of %s is posted.",
+                 wf_numbered(t->op->arena, "Status update", done->post->number), inc->id);
     if (inc->drill)
         wf_typed_say(t, "This is a drill, so customers do not see it.");
     else
@@ -535,10 +539,11 @@ void wf_verb_update(struct wf_typed *t)
     else if (!read_promise(t, &r))
         return;
     // A second press of "Post anyway" has a new ID, and subscribers would be notified twice.
-    else if (last && last->kind == r.kind && strcmp(last->body, r.body) == 0 &&
+    else if (last && !wf_accepted_post(op) && last->kind == r.kind &&
+             strcmp(last->body, r.body) == 0 &&
              op->time - wf_timestamp_ms(last->posted_at) < SAME_POST_MS)
-        wf_typed_say(t, "This is already posted, as status update %u of %s.", last->number,
-                     inc->id);
+        wf_typed_say(t, "This is already posted, as %s of %s.",
+                     wf_numbered(op->arena, "status update", last->number), inc->id);
     else if (t->command->n_findings > 0 && !r.override_findings)
         show_findings(t, &r);
     else

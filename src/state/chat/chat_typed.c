@@ -7,13 +7,16 @@
 #include <strings.h>
 
 #include "domain/pager/delivery/chat_command.h"
+#include "state/chat/chat_confirm.h"
 #include "state/core/allowance.h"
 #include "state/core/hooks.h"
+#include "state/core/incident_ids.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/spool/posts.h"
 #include "state/paging/spool/spooled.h"
 
 enum { REPLY_MAX = 3500 }; // Slack splits what is longer than 4000
@@ -46,6 +49,12 @@ void wf_typed_refuse(struct wf_typed *t, const char *usage)
     wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "%s", usage);
 }
 
+// True if the command is spooled, and may be a post.
+static bool may_post(const struct wf_typed *t)
+{
+    return t->op->spooled && t->op->spooled->post;
+}
+
 static bool need_quorum(struct wf_typed *t)
 {
     return !t->op->spooled ||
@@ -64,7 +73,7 @@ bool wf_typed_brief_instead(struct wf_typed *t, const Wf__Incident *inc)
 Wf__ChatForm *wf_typed_form(struct wf_typed *t, const char *name, const Wf__Incident *inc,
                             const char *usage)
 {
-    if (!wf_need_role(t->op, WF__ROLE__RESPONDER) || !need_quorum(t))
+    if (!wf_need_role(t->op, WF__ROLE__RESPONDER) || (!may_post(t) && !need_quorum(t)))
         return NULL;
     if (t->chat != WF__CHANNEL__SLACK || t->command->from_form) {
         wf_typed_refuse(t, usage);
@@ -165,11 +174,14 @@ const void *wf_typed_ask(struct wf_typed *t, Wf__Command__RequestCase which, con
     const ProtobufCMessage *m = request;
     // Servers of earlier releases cannot merge a chat command.
     bool spoolable = wf_spooled_takes((int)which) && wf_has_schema(t->op, WF_SCHEMA_5);
+    bool posts = may_post(t) && wf_is_post((int)which);
 
-    if (!spoolable && !need_quorum(t))
+    if (!spoolable && !posts && !need_quorum(t))
         return NULL;
     t->cmd->request_case = which;
     t->cmd->add_note = wf_arena_clone(t->op->arena, m); // any member of the oneof
+    if (posts && !wf_typed_confirms_post(t))
+        return NULL;
     if (wf_need_allowance(t->op))
         t->op->s->hooks->apply_part(t->op);
     return wf_fits(t->op) ? t->op->response : NULL;
@@ -207,6 +219,8 @@ const Wf__Incident *wf_typed_incident(struct wf_typed *t)
     if (wf_typed_names_incident(t))
         return incident_at(
             t, wf_need_incident(op, wf_arena_printf(op->arena, "INC-%s", wf_typed_word(t) + 4)));
+    if (wf_accepted_post(op)) // by the merge, the channel may belong to another incident
+        return incident_at(t, wf_incident_resolve(&op->s->db, op->spooled->post->incident));
     inc = t->own_channel ? incident_at(t, t->channel) : wf_typed_incident_here(t);
     if (inc && prepared && wf_chat_is_shared(op, t->chat, t->channel)) {
         wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,

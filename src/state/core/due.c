@@ -86,8 +86,9 @@ static bool settle_first(struct wf_op *op, sqlite3_stmt *q, bool pages_last)
         wf_fail(&db->fault, WF_DATA_LOSS, "%s is due, but its kind is unknown", id);
         return false;
     }
-    wf_due_set(op, (enum wf_due)kind, id, 0);
-    if ((!op->s->alone || op->s->hooks->alone_settles((int)kind)) &&
+    wf_unix_ms postponed = op->s->hooks->updates_wait(op, (int)kind, id);
+    wf_due_set(op, (enum wf_due)kind, id, postponed);
+    if (postponed == 0 && (!op->s->alone || op->s->hooks->alone_settles((int)kind)) &&
         wf_skips_enter_timer(op, (int)kind, id)) {
         op->s->hooks->timers[kind](op, id);
         wf_skips_leave(op);

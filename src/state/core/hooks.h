@@ -102,6 +102,12 @@ struct wf_hooks {
     // state/paging/spool/alone.h, for due
     bool (*alone_settles)(int due_kind);
 
+    // state/paging/spool/updates.h, for due
+    wf_unix_ms (*updates_wait)(struct wf_op *op, int due_kind, const char *id);
+
+    // state/paging/spool/posts.h, for incident
+    int64_t (*declared_alert)(struct wf_op *op, const char *alert, uint64_t *incident);
+
     // state/paging/spool/spooled.h, for principal
     const char *(*spooled_alarm)(struct wf_arena *a, const Wf__Command *c);
 

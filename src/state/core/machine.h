@@ -145,6 +145,7 @@ struct wf_op {
     uint64_t via; // the member through which the command came
     const Wf__Command *cmd;
     const Wf__SpoolItem *spooled;   // that is being merged, or NULL
+    Wf__NoQuorumPost *no_quorum;    // marks its events: see state/incident/spooled_post.h
     Wf__Actor self;                 // the caller, as in the state at this index
     const Wf__Actor *actor;         // points to self
     const struct wf_principal *who; // the caller with scopes and token
@@ -183,6 +184,15 @@ static inline bool wf_has_schema(const struct wf_op *op, int version)
 static inline int wf_raised_limit(const struct wf_op *op, int before, int after)
 {
     return wf_has_schema(op, WF_SCHEMA_3) ? after : before;
+}
+
+// Provisional numbers have eleven digits.
+#define WF_PROVISIONAL INT64_C(10000000000)
+
+// Returns the post that is being merged, if a node has accepted it without a quorum; or NULL.
+static inline const Wf__SpooledPost *wf_accepted_post(const struct wf_op *op)
+{
+    return op->spooled && op->spooled->post && !op->spooled->post->draft ? op->spooled->post : NULL;
 }
 
 // Returns when the command was given.

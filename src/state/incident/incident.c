@@ -14,17 +14,20 @@
 #include "state/core/due.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
+#include "state/core/incident_ids.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/update.h"
 #include "state/incident/notes.h"
 #include "state/incident/roles.h"
+#include "state/incident/spooled_post.h"
 
 uint64_t wf_need_incident_at(struct wf_op *op, const char *field, const char *id)
 {
-    uint64_t n = wf_incident_number(id);
+    uint64_t n = wf_incident_resolve(&op->s->db, wf_incident_number(id));
 
-    if (n != 0 && n <= op->s->meta.incidents)
+    if (n != 0 && (op->s->alone ? wf_incident_read(&op->s->db, op->arena, n, false) != NULL
+                                : n <= op->s->meta.incidents))
         return n;
     wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_INCIDENT, field, 0, "there is no incident \"%s\"",
                  wf_arena_cut(op->arena, id, 40));
@@ -204,24 +207,89 @@ static Wf__Incident *facts_of(struct wf_op *op, const Wf__DeclareIncidentRequest
     return inc;
 }
 
+static const char *add_provisional_id(struct wf_op *op, Wf__Incident *inc)
+{
+    char *id = wf_arena_printf(op->arena, "INC-%" PRIu64, op->spooled->id);
+
+    if (inc->n_provisional_ids < WF_LIST_MAX)
+        inc->provisional_ids =
+            wf_arena_grow(op->arena, inc->provisional_ids, inc->n_provisional_ids++, id);
+    return id;
+}
+
 void wf_incident_open(struct wf_op *op, Wf__Incident *inc, const char *commander)
 {
-    inc->id = wf_arena_printf(op->arena, "INC-%" PRIu64, ++op->s->meta.incidents);
+    uint64_t number = op->s->alone ? op->spooled->id : ++op->s->meta.incidents;
+
+    inc->id = wf_arena_printf(op->arena, "INC-%" PRIu64, number);
+    if (op->spooled)
+        add_provisional_id(op, inc);
     inc->state = WF__INCIDENT_STATE__INVESTIGATING;
-    inc->declared_at = wf_arena_time(op->arena, op->time);
+    inc->declared_at = wf_arena_time(op->arena, wf_when(op));
     inc->declared_by = (Wf__Actor *)op->actor;
     inc->next_sitrep_due_at =
-        wf_arena_time(op->arena, op->time + op->s->hooks->drill_sitrep_s(op, inc) * 1000);
+        wf_arena_time(op->arena, wf_when(op) + op->s->hooks->drill_sitrep_s(op, inc) * 1000);
     wf_role_give(op, inc, wf_role_add(op, inc, WF__INCIDENT_ROLE__COMMANDER, ""), commander);
     inc->roles[0]->awaited = inc->drill || !wf_is(op, commander);
-    uint64_t number = op->s->meta.incidents;
+    inc->roles[0]->taken_at = inc->declared_at;
+    wf_post_begin(op, inc);
     Wf__Event *e =
         wf_event_new(op, WF__EVENT__WHAT_DECLARED, "%s declared %s: %s (%s)", op->display, inc->id,
                      inc->title, wf_enum_name(&wf__severity__descriptor, (int)inc->severity));
     e->declared = inc;
-    wf_event_append(op, number, e);
+    wf_post_record(op, number, wf_event_append(op, number, e));
     wf_role_event(op, inc, inc->roles[0], WF__ROLE_ACTION__TAKEN, "", commander, "declared");
     wf_incident_store(op, inc);
+}
+
+// The alert has got an incident on another server meanwhile. That incident keeps its commander.
+static void join_declaration(struct wf_op *op, Wf__Incident *inc, const char *title)
+{
+    uint64_t number = wf_incident_number(inc->id);
+    const char *text = wf_arena_printf(op->arena, "Also declared this incident, as %s: %s",
+                                       add_provisional_id(op, inc), title);
+
+    wf_post_begin(op, inc);
+    wf_post_supersede(op, inc);
+    wf_post_record(op, number, wf_note_append(op, number, text));
+    wf_incident_store(op, inc);
+}
+
+// Merges a declaration that was accepted without a quorum. Its alert and its first responder may be gone.
+// Returns NULL after refusing.
+static Wf__Incident *merge_declaration(struct wf_op *op, const Wf__DeclareIncidentRequest *r,
+                                       const char *commander)
+{
+    const Wf__SpooledPost *post = op->spooled->post;
+    Wf__Incident *inc = facts_of(op, r);
+    struct wf_op trial = *op; // takes the refusals that do not count
+    struct wf_alert from = {0};
+    uint64_t number = 0;
+
+    inc->title = post->title;
+    inc->severity = post->severity <= WF__SEVERITY__SEV4 ? (Wf__Severity)post->severity : 0;
+    inc->services = post->services;
+    inc->n_services = post->n_services;
+    check_facts(op, inc);
+    if (!wf_need_recipient(&trial, "first_responder", commander, WF__INCIDENT_ROLE__COMMANDER))
+        commander = op->actor->name;
+    if (!wf_fits(op) ||
+        !wf_need_recipient(op, "first_responder", commander, WF__INCIDENT_ROLE__COMMANDER))
+        return NULL;
+    int64_t alert = op->s->hooks->declared_alert(op, r->alert_id, &number);
+    Wf__Incident *other = wf_incident_read(&op->s->db, op->arena, number, false);
+    if (other && (!other->resolved_at || number > post->known_incidents)) {
+        join_declaration(op, other, inc->title);
+        return other;
+    }
+    trial = *op;
+    bool attaches = alert != 0 && op->s->hooks->muster_declaring(&trial, r->alert_id, inc, &from);
+    wf_incident_open(op, inc, commander);
+    wf_db_run(&op->s->db, "UPDATE spooled_posts SET alert = ? WHERE id = ?", "ii", alert,
+              (int64_t)op->spooled->id);
+    if (attaches)
+        op->s->hooks->muster_declared(op, inc, &from);
+    return inc;
 }
 
 void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
@@ -230,6 +298,13 @@ void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
 
     if (!wf_need_role(op, wf_role_to_hold(op, WF__INCIDENT_ROLE__COMMANDER)))
         return;
+    if (wf_accepted_post(op)) {
+        Wf__Incident *merged = merge_declaration(op, r, commander);
+        if (merged)
+            WF_ANSWER_INCIDENT(op, merged, Wf__DeclareIncidentResponse,
+                               wf__declare_incident_response__init);
+        return;
+    }
     Wf__Incident *inc = facts_of(op, r);
     struct wf_alert from = {0};
     if (r->alert_id[0] != '\0' && !op->s->hooks->muster_declaring(op, r->alert_id, inc, &from))
@@ -420,7 +495,7 @@ static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const
 
     if (number == 0)
         return NULL;
-    if (strcmp(into, inc->id) == 0) {
+    if (number == wf_incident_number(inc->id)) {
         wf_refuse_field(op, WF_WHY_SAME_INCIDENT, "into", 0, "%s cannot be a duplicate of itself",
                         into);
         return NULL;

@@ -14,6 +14,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/update.h"
 #include "state/incident/incident.h"
+#include "state/incident/spooled_post.h"
 
 static uint64_t append_note(struct wf_op *op, uint64_t incident, const char *text,
                             Google__Protobuf__Timestamp *written_at)
@@ -43,6 +44,7 @@ static Google__Protobuf__Timestamp *time_written(struct wf_op *op, uint64_t inci
     wf_unix_ms at =
         inc ? MAX(wf_timestamp_ms(stated), wf_timestamp_ms(inc->declared_at)) : op->time;
 
+    at = MIN(at, wf_when(op));
     return at < op->time - USUAL_DELAY_MS ? wf_arena_time(op->arena, at) : NULL;
 }
 
@@ -53,7 +55,12 @@ void wf_note_add(struct wf_op *op, const Wf__AddNoteRequest *r)
     if (incident == 0 || !wf_need_text(op, "text", r->text, 1, WF_BODY_MAX))
         return;
     Wf__AddNoteResponse *answer = WF_ANSWER(op, Wf__AddNoteResponse, wf__add_note_response__init);
-    answer->seq = append_note(op, incident, r->text, time_written(op, incident, r->written_at));
+    if (op->spooled)
+        wf_post_begin(op, wf_incident_read(&op->s->db, op->arena, incident, false));
+    uint64_t seq = append_note(op, incident, r->text, time_written(op, incident, r->written_at));
+    wf_post_record(op, incident, seq);
+    answer->seq = op->s->alone ? 0 : seq;
+    answer->no_quorum = op->no_quorum;
     answer->recorded_at = wf_arena_time(op->arena, op->time);
 }
 

@@ -10,6 +10,7 @@
 #include "state/core/due.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
+#include "state/core/incident_ids.h"
 #include "state/core/methods.h"
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
@@ -182,6 +183,9 @@ void wf_roles_heard(struct wf_op *op, uint64_t incident)
     struct wf_db *db = &op->s->db;
     bool any = false;
 
+    if (op->no_quorum) // a post from before a claim does not show that its author is there now
+        return;
+    incident = wf_incident_resolve(db, incident);
     if (incident == 0 || wf_db_int(db, 0, "SELECT contested FROM incidents WHERE id = ?", "i",
                                    (int64_t)incident) == 0)
         return;

@@ -3,6 +3,7 @@
 
 #include "base/limits.h"
 #include "base/limits/state.h"
+#include "domain/pager/post_label.h"
 #include "state/auth/access.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
@@ -11,17 +12,41 @@
 #include "state/core/resources/update.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
+#include "state/incident/spooled_post.h"
+
+// Returns the event of the newest sitrep with a number in that range, or NULL.
+static Wf__Event *newest_between(struct wf_db *db, struct wf_arena *a, uint64_t incident,
+                                 int64_t first, int64_t last)
+{
+    int64_t seq =
+        wf_db_int(db, 0,
+                  "SELECT seq FROM sitreps WHERE incident = ?1 AND number BETWEEN ?2 AND ?3"
+                  " ORDER BY number DESC, version DESC LIMIT 1",
+                  "iii", (int64_t)incident, first, last);
+    Wf__Event *e = seq != 0 ? wf_event_read(db, a, (uint64_t)seq) : NULL;
+
+    return e && e->what_case == WF__EVENT__WHAT_SITREP ? e : NULL;
+}
+
+Wf__Event *wf_sitrep_current(struct wf_db *db, struct wf_arena *a, uint64_t incident)
+{
+    int64_t last = wf_db_int(db, 0, "SELECT max(number) FROM sitreps WHERE incident = ?", "i",
+                             (int64_t)incident);
+    struct wf_arena_mark mark = wf_arena_here(a);
+    Wf__Event *e;
+
+    while ((e = newest_between(db, a, incident, 0, last--)) &&
+           wf_is_superseded(e->sitrep->no_quorum))
+        wf_arena_back(a, mark);
+    return e;
+}
 
 Wf__Sitrep *wf_sitrep_read(struct wf_db *db, struct wf_arena *a, uint64_t incident, uint32_t number)
 {
-    int64_t seq = wf_db_int(
-        db, 0,
-        "SELECT seq FROM sitreps WHERE incident = ?1 AND number BETWEEN ?2 AND ?3"
-        " ORDER BY number DESC, version DESC LIMIT 1",
-        "iii", (int64_t)incident, (int64_t)number, number != 0 ? (int64_t)number : INT64_MAX);
-    Wf__Event *e = seq != 0 ? wf_event_read(db, a, (uint64_t)seq) : NULL;
+    Wf__Event *e = number != 0 ? newest_between(db, a, incident, number, number)
+                               : wf_sitrep_current(db, a, incident);
 
-    return e && e->what_case == WF__EVENT__WHAT_SITREP ? e->sitrep : NULL;
+    return e ? e->sitrep : NULL;
 }
 
 // Checks that the caller is the commander, the scribe or an admin, and that the epoch is right.
@@ -37,19 +62,24 @@ static bool may_report(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch
 static void put(struct wf_op *op, Wf__Incident *inc, Wf__Sitrep *s)
 {
     uint64_t incident = wf_incident_number(inc->id);
+    int64_t row = s->number;
 
-    s->posted_at = wf_arena_time(op->arena, op->time);
+    if (op->s->alone) // the cluster may give this number to another sitrep
+        s->number = 0;
+    s->posted_at = wf_arena_time(op->arena, wf_when(op));
     s->posted_by = (Wf__Actor *)op->actor;
     Wf__Event *e =
         s->version == 1
-            ? wf_event_new(op, WF__EVENT__WHAT_SITREP, "Sitrep %u by %s: %s", s->number,
-                           op->display, wf_arena_cut(op->arena, s->what_is_broken, 300))
+            ? wf_event_new(op, WF__EVENT__WHAT_SITREP, "%s by %s: %s",
+                           wf_numbered(op->arena, "Sitrep", s->number), op->display,
+                           wf_arena_cut(op->arena, s->what_is_broken, 300))
             : wf_event_new(op, WF__EVENT__WHAT_SITREP, "Sitrep %u amended by %s (version %u): %s",
                            s->number, op->display, s->version,
                            wf_arena_cut(op->arena, s->what_is_broken, 300));
     e->sitrep = s;
-    wf_db_run(&op->s->db, "INSERT INTO sitreps VALUES(?, ?, ?, ?)", "iiii", (int64_t)incident,
-              (int64_t)s->number, (int64_t)s->version, (int64_t)wf_event_append(op, incident, e));
+    wf_db_run(&op->s->db, "INSERT INTO sitreps VALUES(?, ?, ?, ?)", "iiii", (int64_t)incident, row,
+              (int64_t)s->version, (int64_t)wf_event_append(op, incident, e));
+    wf_post_record(op, incident, e->seq);
 }
 
 static void check_sections(struct wf_op *op, const Wf__Sitrep *s)
@@ -58,6 +88,15 @@ static void check_sections(struct wf_op *op, const Wf__Sitrep *s)
     wf_need_text(op, "impact", s->impact, 1, WF_BODY_MAX);
     wf_need_text(op, "being_done", s->being_done, 1, WF_BODY_MAX);
     wf_need_text(op, "who", s->who, 1, WF_BODY_MAX);
+}
+
+static bool check_superseded(struct wf_op *op, const Wf__Incident *inc)
+{
+    struct wf_op trial = *op; // takes the refusal
+
+    return wf_post_check_superseded(
+        op, inc, may_report(&trial, inc, 0) && !inc->resolved_at,
+        wf_sitrep_current(&op->s->db, op->arena, wf_incident_number(inc->id)));
 }
 
 void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r)
@@ -75,15 +114,19 @@ void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r)
     check_sections(op, s);
     wf_need_duration(op, "next_due_in", r->next_due_in, op->s->hooks->drill_sitrep_s(op, inc),
                      WF_SITREP_MIN_MIN * 60, WF_SITREP_MIN_MAX * 60, &due);
-    if (!wf_fits(op) || !may_report(op, inc, r->command_epoch) ||
-        !wf_need_open(op, inc, "post a sitrep"))
+    bool accepted = wf_accepted_post(op) != NULL;
+    if (!wf_fits(op) || (!accepted && (!may_report(op, inc, r->command_epoch) ||
+                                       !wf_need_open(op, inc, "post a sitrep"))))
         return;
+    wf_post_begin(op, inc);
+    s->no_quorum = op->no_quorum;
     s->number = ++inc->last_sitrep;
     s->version = 1;
-    if (wf_has_schema(op, WF_SCHEMA_4))
+    if (wf_has_schema(op, WF_SCHEMA_4) && !op->spooled)
         s->support_tickets = op->s->hooks->support_in_words(&op->s->db, op->arena, inc);
-    s->next_due_at = wf_arena_time(op->arena, op->time + due);
-    inc->next_sitrep_due_at = s->next_due_at;
+    s->next_due_at = wf_arena_time(op->arena, wf_when(op) + due);
+    if (!accepted || !check_superseded(op, inc))
+        inc->next_sitrep_due_at = s->next_due_at;
     put(op, inc, s);
     wf_incident_store(op, inc);
     WF_ANSWER(op, Wf__PostSitrepResponse, wf__post_sitrep_response__init)->sitrep = s;

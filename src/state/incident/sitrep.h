@@ -17,6 +17,9 @@
 Wf__Sitrep *wf_sitrep_read(struct wf_db *db, struct wf_arena *a, uint64_t incident,
                            uint32_t number);
 
+// Returns the event of the newest sitrep that is not superseded, or NULL.
+Wf__Event *wf_sitrep_current(struct wf_db *db, struct wf_arena *a, uint64_t incident);
+
 void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r);
 void wf_sitrep_amend(struct wf_op *op, const Wf__AmendSitrepRequest *r);
 

@@ -32,11 +32,12 @@ void wf_outbound_event(struct wf_op *op, const Wf__Event *e)
 {
     struct wf_db *db = &op->s->db;
     int64_t first = e->what_case == WF__EVENT__WHAT_PAGER ? WF_WEBHOOK : WF_STAKEHOLDER;
+    bool sent = e->no_quorum ? !e->no_quorum->superseded : !op->s->alone;
 
-    if (!wf_has_schema(op, WF_SCHEMA_3) || op->s->alone || !wf_event_type(e) ||
+    if (!wf_has_schema(op, WF_SCHEMA_3) || !sent || !wf_event_type(e) ||
         *(const int64_t *)wf_memo_value(op, read_last_kind) < first)
         return;
-    wf_db_run(db, "INSERT INTO outbound_events VALUES(?, ?, '')", "ii", (int64_t)e->seq, first);
+    wf_db_run(db, "REPLACE INTO outbound_events VALUES(?, ?, '')", "ii", (int64_t)e->seq, first);
     wf_due_by(op, WF_DUE_OUTBOUND, "", op->time + PAUSE_MS);
 }
 

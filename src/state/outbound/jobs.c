@@ -18,6 +18,7 @@
 #include "state/outbound/update_link.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/provider.h"
+#include "state/paging/spool/updates.h"
 
 bool wf_outbound_next_lane(struct wf_state_reader *r, char lane[WF_LANE_SIZE])
 {
@@ -27,6 +28,17 @@ bool wf_outbound_next_lane(struct wf_state_reader *r, char lane[WF_LANE_SIZE])
     const char *next = wf_outbound_lane_after(r->db, &r->arena, lane);
     snprintf(lane, WF_LANE_SIZE, "%s", next ? next : "");
     return wf_reader_finish(r, WF_OK, &err) == WF_OK && next;
+}
+
+// A post without a quorum has the same ID from its node and from the cluster, whose queues differ.
+static const char *id_of_post(struct wf_arena *a, const struct wf_outbound_row *row, uint64_t post)
+{
+    enum { BYTES = 4 };
+    uint8_t hash[WF_HASH_SIZE];
+    char hex[2 * BYTES + 1];
+
+    wf_hash_pair(row->lane, strlen(row->lane) + 1, row->address, strlen(row->address), hash);
+    return wf_arena_printf(a, "evt-%llu-%s", (unsigned long long)post, wf_hex(hash, BYTES, hex));
 }
 
 static void read_event(struct wf_db *db, struct wf_arena *a, struct wf_outbound_job *job)
@@ -39,6 +51,7 @@ static void read_event(struct wf_db *db, struct wf_arena *a, struct wf_outbound_
         wf_describe_event(wf_state_audience_init(&audience, db, a), e);
         *about = (struct wf_outbound_event){.type = wf_event_type(e), .url = "", .event = e};
         about->incident = wf_incident_of_event(db, a, e);
+        about->no_quorum = e->no_quorum ? e->no_quorum->region : NULL;
         if (e->what_case == WF__EVENT__WHAT_PAGER)
             about->alert = wf_alert_read(db, a, wf_alert_number(e->pager->alert_id));
     } else {
@@ -50,6 +63,8 @@ static void read_event(struct wf_db *db, struct wf_arena *a, struct wf_outbound_
     }
     // The time keeps IDs unique after a restore.
     about->id = wf_arena_printf(a, "evt-%lld-%lld", (long long)job->row.at, (long long)job->row.id);
+    if (e && e->no_quorum && !wf_update_is_resent(db, e->seq))
+        about->id = id_of_post(a, &job->row, e->no_quorum->id);
     const Wf__User *u = about->incident ? wf_user_read(db, a, about->incident->commander) : NULL;
     job->commander = u && *u->display_name ? u->display_name : NULL;
 }

@@ -14,6 +14,7 @@
 #include "state/outbound/queue.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/failover/bulk.h"
+#include "state/paging/spool/updates.h"
 
 enum {
     ROWS = 3 * WF_OUTBOUND_REQUESTS, // that one tick considers, including those being sent
@@ -89,6 +90,17 @@ static struct lane load_lane(struct wf_op *op, const char *name)
     return l;
 }
 
+static void skip_delivered(struct wf_op *op, const struct wf_outbound_row *row)
+{
+    Wf__OutboundResultCommand result = WF__OUTBOUND_RESULT_COMMAND__INIT;
+
+    result.id = row->id;
+    result.attempts = row->attempts;
+    result.ok = true;
+    result.detail = "sent without a quorum";
+    wf_outbound_end_round(op, &result, (struct wf_round_end){0});
+}
+
 static void start_round(struct wf_op *op, struct lane *l, const struct wf_outbound_row *row)
 {
     struct wf_db *db = &op->s->db;
@@ -110,8 +122,13 @@ static void start_round(struct wf_op *op, struct lane *l, const struct wf_outbou
         p->provider = l->chat->name; // another provider would post to another channel
     else if (l->chat)
         p->first_provider = l->chat->name;
-    count_page(l, p);
     op->work += PAGE_WORK;
+    if (!wf_update_prepare_event(op, p, row->seq,
+                                 wf_arena_printf(op->arena, "%s %s", row->lane, row->address))) {
+        skip_delivered(op, row);
+        return;
+    }
+    count_page(l, p);
     if (row->of.kind == WF_STAKEHOLDER && !email && !l->chat) {
         wf_outbound_over(op, p, NULL);
         return;
@@ -232,6 +249,8 @@ void wf_outbound_over(struct wf_op *op, const Wf__Page *p, const Wf__Attempt *ar
         wf_db_query(db, "SELECT subject FROM pages WHERE id = ?", "i", (int64_t)p->number));
     const char *lane = subject ? subject + strlen(SUBJECT) : "";
 
+    if (arrived)
+        wf_update_arrived(op, p);
     result.id = p->outbound->id;
     result.attempts = p->round;
     result.ok = arrived != NULL;

@@ -9,12 +9,14 @@
 #include "domain/pager/delivery/contact.h"
 #include "domain/pager/delivery/mail_address.h"
 #include "state/auth/grants.h"
+#include "state/core/db/schema.h"
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/core/resources/update.h"
 #include "state/incident/incident.h"
+#include "state/outbound/audience.h"
 #include "state/outbound/filter.h"
 #include "state/outbound/opt_in.h"
 #include "state/outbound/update_link.h"
@@ -155,7 +157,7 @@ static void enqueue(struct wf_op *op, const Wf__Stakeholder *s, uint64_t seq)
                         chat_address(s), seq);
 }
 
-static bool wants(struct wf_db *db, const Wf__Stakeholder *s, const Wf__Incident *inc)
+bool wf_stakeholder_wants(struct wf_db *db, const Wf__Stakeholder *s, const Wf__Incident *inc)
 {
     struct wf_incident_filter filter = {subscription(s), s->min_severity, s->services,
                                         s->n_services};
@@ -169,7 +171,7 @@ void wf_stakeholder_offer(struct wf_op *op, const char *name, const Wf__Event *e
     const Wf__Stakeholder *s =
         (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_stakeholder, name);
 
-    if (!s || e->what_case == WF__EVENT__WHAT_STATUS || !wants(&op->s->db, s, inc))
+    if (!s || e->what_case == WF__EVENT__WHAT_STATUS || !wf_stakeholder_wants(&op->s->db, s, inc))
         return;
     if (is_internal_postmortem(e) && !wf_stakeholder_gets(&op->s->db, s, WF_SHARED_POSTMORTEMS))
         return;
@@ -275,10 +277,12 @@ int wf_query_recipients(struct wf_state_reader *r, const Wf__GetRecipientsReques
     answer->recipients = wf_reader_rows(r, WF_STAKEHOLDERS_MAX);
     while (wf_db_next(r->db, q)) {
         const Wf__Stakeholder *s = wf_row_doc(r->db, &r->arena, &wf__stakeholder__descriptor, q);
-        if (s && wants(r->db, s, inc ? inc : &planned))
+        if (s && wf_stakeholder_wants(r->db, s, inc ? inc : &planned))
             add_recipients(r, s, answer);
     }
     add_channels(r, number, answer);
+    if (req->post_kind && wf_schema_version(r->db) >= WF_SCHEMA_6)
+        answer->audience = wf_audience_of_post(r->db, &r->arena, req, &answer->n_audience);
     *out = &answer->base;
     return WF_OK;
 }

@@ -15,4 +15,7 @@ void wf_stakeholder_test(struct wf_op *op, const Wf__TestStakeholderRequest *r);
 int wf_query_recipients(struct wf_state_reader *r, const Wf__GetRecipientsRequest *req,
                         ProtobufCMessage **out, struct wf_err *err);
 
+// True if the stakeholder gets the incident's updates.
+bool wf_stakeholder_wants(struct wf_db *db, const Wf__Stakeholder *s, const Wf__Incident *inc);
+
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "state/auth/grants.h"
+#include "state/core/db/schema.h"
 #include "state/core/resources/display_names.h"
 #include "state/core/events/events.h"
 #include "state/core/queries/reader.h"
@@ -44,6 +45,9 @@ int wf_state_update_link(struct wf_state_reader *r, uint64_t holder, uint64_t se
     const char *slash = id ? strchr(id, '/') : NULL;
 
     *out = (struct wf_incident_updates){0};
+    if (seq >= WF_PROVISIONAL && wf_schema_version(r->db) >= WF_SCHEMA_6)
+        seq = (uint64_t)wf_db_int(r->db, 0, "SELECT seq FROM spooled_posts WHERE id = ?", "i",
+                                  (int64_t)seq);
     if (slash)
         out->stakeholder = (void *)wf_thing_find(r->db, a, &wf_kind_stakeholder, slash + 1);
     if (out->stakeholder)

@@ -284,6 +284,24 @@ static bool wants_alert(struct wf_op *op, const Wf__Webhook *w, const Wf__Event 
     return matches;
 }
 
+static bool wants_type(const Wf__Webhook *w, const char *type)
+{
+    bool wanted = w->n_events == 0;
+
+    for (size_t i = 0; !wanted && i < w->n_events; i++)
+        wanted = wf_event_type_matches(w->events[i], type);
+    return wanted;
+}
+
+bool wf_webhook_wants(struct wf_db *db, const Wf__Webhook *w, const Wf__Incident *inc,
+                      const char *type)
+{
+    struct wf_incident_filter filter = {subscription(w->name), w->min_severity, w->services,
+                                        w->n_services};
+
+    return !w->disabled && wf_filter_matches(db, &filter, inc) && wants_type(w, type);
+}
+
 void wf_webhook_offer(struct wf_op *op, const char *name, const Wf__Event *e,
                       const Wf__Alert *alert, const Wf__Incident *inc)
 {
@@ -297,9 +315,6 @@ void wf_webhook_offer(struct wf_op *op, const char *name, const Wf__Event *e,
         return;
     if (inc)
         wf_filter_follow(op, filter.of, e, inc);
-    bool wanted = w->n_events == 0;
-    for (size_t i = 0; !wanted && i < w->n_events; i++)
-        wanted = wf_event_type_matches(w->events[i], wf_event_type(e));
-    if (wanted)
+    if (wants_type(w, wf_event_type(e)))
         enqueue(op, name, e->seq);
 }

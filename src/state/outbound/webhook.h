@@ -18,4 +18,8 @@ void wf_webhook_offer(struct wf_op *op, const char *name, const Wf__Event *e,
 void wf_webhook_test(struct wf_op *op, const Wf__TestWebhookRequest *r);
 void wf_webhook_secret_set(struct wf_op *op, const Wf__SetWebhookSecretCommand *c);
 
+// True if the webhook gets the incident's events of that type.
+bool wf_webhook_wants(struct wf_db *db, const Wf__Webhook *w, const Wf__Incident *inc,
+                      const char *type);
+
 #endif

@@ -11,6 +11,7 @@
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/failover/bulk.h"
+#include "state/paging/spool/updates.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 #include "state/site/subscribers.h"
@@ -86,7 +87,7 @@ static wf_unix_ms due_since(const Wf__Subscriber *s, const Wf__Bulletin *b)
 
 // Continues from the earlier rounds of the page's message. All rounds have the same key, by which
 // receivers recognise a repeat.
-static void follow_rounds(struct wf_op *op, Wf__Page *p, wf_unix_ms since)
+static void follow_rounds(struct wf_op *op, Wf__Page *p, const Wf__Bulletin *b, wf_unix_ms since)
 {
     struct wf_db *db = &op->s->db;
     sqlite3_stmt *q = wf_db_query(
@@ -99,8 +100,9 @@ static void follow_rounds(struct wf_op *op, Wf__Page *p, wf_unix_ms since)
         return;
     wf_hash_init(&h);
     wf_hash_update(&h, wf_db_text(q, 0), strlen(wf_db_text(q, 0)));
-    wf_hash_u64(&h, p->news->bulletin);
-    wf_hash_u64(&h, (uint64_t)since);
+    bool spooled = b && b->no_quorum; // its number changes at the merge
+    wf_hash_u64(&h, spooled ? b->no_quorum->id : p->news->bulletin);
+    wf_hash_u64(&h, spooled ? (uint64_t)b->kind : (uint64_t)since);
     wf_hash_final(&h, hash);
     p->key = wf_hex(hash, strlen(p->key) / 2, wf_arena_text(op->arena, p->key));
     if (sqlite3_column_int(q, 1)) {
@@ -111,7 +113,7 @@ static void follow_rounds(struct wf_op *op, Wf__Page *p, wf_unix_ms since)
 }
 
 static void send_page(struct wf_op *op, const Wf__Site *site, Wf__Channel channel,
-                      int64_t subscriber, int64_t bulletin, wf_unix_ms since)
+                      int64_t subscriber, int64_t bulletin, const Wf__Bulletin *b, wf_unix_ms since)
 {
     struct wf_db *db = &op->s->db;
     Wf__Contact nobody = WF__CONTACT__INIT;
@@ -125,8 +127,10 @@ static void send_page(struct wf_op *op, const Wf__Site *site, Wf__Channel channe
     if (wf_has_schema(op, WF_SCHEMA_5)) {
         p->first_provider = p->provider;
         p->provider = "";
-        follow_rounds(op, p, since);
+        follow_rounds(op, p, b, since);
     }
+    if (b && !wf_update_prepare_bulletin(op, p, b, p->key)) // the key differs for each subscriber
+        return;
     wf_db_run(db, "UPDATE subscribers SET page = ? WHERE id = ?", "ii", (int64_t)p->number,
               subscriber);
     wf_outbox_send(op, p, "", wf_has_schema(op, WF_SCHEMA_5) ? since : op->time);
@@ -172,7 +176,7 @@ static bool step(struct wf_op *op, const Wf__Site *site, Wf__Channel channel)
               s->confirmed ? next : INT64_MAX, id);
     if (!s->confirmed ||
         (b && !b->same && b->at_ms > op->time - DAY_MS && concerns(op, site, b, s)))
-        send_page(op, site, channel, id, next, due_since(s, b));
+        send_page(op, site, channel, id, next, b, due_since(s, b));
     return true;
 }
 
@@ -360,6 +364,8 @@ void wf_news_over(struct wf_op *op, const Wf__Page *p, bool arrived)
 
     if (!s)
         return;
+    if (arrived)
+        wf_update_arrived(op, p);
     wf_db_run(db, "UPDATE subscribers SET page = 0 WHERE id = ?", "i", id);
     if (p->channel == WF__CHANNEL__EMAIL && p->n_attempts > 0)
         watch_mail(op, p, arrived);
@@ -382,6 +388,9 @@ void wf_news_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
 
     if (!site || !s || !key || is_withdrawn(db, d->page))
         return;
+    Wf__Bulletin *b = wf_bulletin_read(db, a, (int64_t)of->bulletin);
+    if (b && b->resends && !(b = wf_story_latest(db, a, b->story)))
+        return;
     Wf__Newsletter *n = d->newsletter = WF_NEW(a, Wf__Newsletter, wf__newsletter__init);
     d->address = s->address;
     if (d->page->channel == WF__CHANNEL__WEBHOOK)
@@ -390,7 +399,7 @@ void wf_news_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
     n->url = site->url;
     n->key = key;
     n->trusted = s->added_by[0] != '\0';
-    n->bulletin = wf_bulletin_read(db, a, (int64_t)of->bulletin);
+    n->bulletin = b;
     if (n->bulletin)
         wf_site_own_groups(site, a, n->bulletin);
 }

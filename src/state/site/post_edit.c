@@ -78,7 +78,11 @@ void wf_story_revised(struct wf_op *op, int64_t story)
         return;
     while (b && b->level < WF__STORY_LEVEL__MAINTENANCE)
         b = bulletin_after(op, b->story, b->number);
-    wf_unix_ms began = (b ? b : first)->at_ms; // decides the month in the history
+    wf_story_mark_revised(op, story, (b ? b : first)->at_ms);
+}
+
+void wf_story_mark_revised(struct wf_op *op, int64_t story, wf_unix_ms began)
+{
     wf_mark_set(&op->s->db, WF_MARK_REVISED, wf_arena_printf(op->arena, "%012" PRId64, story),
                 wf_arena_printf(op->arena, "%" PRId64, began), began);
 }

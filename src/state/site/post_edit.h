@@ -15,4 +15,7 @@ void wf_story_withdraw_post(struct wf_op *op, const Wf__Incident *inc, const Wf_
 // page no longer has them.
 void wf_story_revised(struct wf_op *op, int64_t story);
 
+// Like wf_story_revised(), also for a story without bulletins. began decides its month in the history.
+void wf_story_mark_revised(struct wf_op *op, int64_t story, wf_unix_ms began);
+
 #endif

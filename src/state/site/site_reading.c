@@ -9,6 +9,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
 #include "state/incident/incident.h"
+#include "state/incident/spooled_post.h"
 #include "state/site/components.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
@@ -25,8 +26,15 @@ uint64_t wf_state_site_version(struct wf_state_reader *r)
                                 "i", (int64_t)WF__CONFIG_CHANGED__THING_SITE);
 
     if (version != 0) // a redaction changes bulletins in place
-        version += (int64_t)wf_compaction_requested(r->db);
+        version += (int64_t)wf_compaction_requested(r->db) + wf_mark(r->db, WF_MARK_MIRROR, "", "");
     return wf_reader_finish(r, WF_OK, &err) == WF_OK ? (uint64_t)version : 0;
+}
+
+uint64_t wf_state_mirror_version(struct wf_state_reader *r)
+{
+    int64_t version = wf_mark(r->db, WF_MARK_MIRROR, "", "");
+
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? (uint64_t)version : 0;
 }
 
 const Wf__Site *wf_state_site_settings(struct wf_state_reader *r)
@@ -67,10 +75,17 @@ static struct wf_story read_story(struct wf_state_reader *r, const Wf__Site *sit
     return s;
 }
 
+static uint64_t place_of(const struct wf_story *s)
+{
+    const Wf__Bulletin *first = s->posts[s->n - 1];
+
+    return first->story < WF_PROVISIONAL_STORY ? first->story << 32
+                                               : (first->after_story << 32) + first->number;
+}
+
 static int newest_first(const void *a, const void *b)
 {
-    uint64_t x = ((const struct wf_story *)a)->posts[0]->story;
-    uint64_t y = ((const struct wf_story *)b)->posts[0]->story;
+    uint64_t x = place_of(a), y = place_of(b);
 
     return (x < y) - (x > y);
 }
@@ -115,6 +130,49 @@ int wf_state_site(struct wf_state_reader *r, struct wf_site_facts *out, struct w
         out->added = wf_components_added(r->db, &r->arena, out->site);
     }
     return wf_reader_end(r, begun, WF_OK, err);
+}
+
+// Replaces a story in f, or adds it. If f is full, the oldest story gives way.
+static void put_story(struct wf_arena *a, struct wf_site_facts *f, struct wf_story s)
+{
+    const Wf__Bulletin **posts = wf_arena_calloc(a, s.n, sizeof *posts);
+    size_t place = 0;
+
+    for (size_t i = 0; i < s.n; i++)
+        posts[i] = wf_arena_clone(a, &s.posts[i]->base);
+    while (place < f->n_stories && place < WF_SITE_STORIES - 1 &&
+           f->stories[place].posts[0]->story != posts[0]->story)
+        place++;
+    f->n_stories += place == f->n_stories;
+    f->stories[place] = (struct wf_story){posts, s.n};
+    qsort(f->stories, f->n_stories, sizeof *f->stories, newest_first);
+    if (posts[0]->at_ms > f->as_of && posts[0]->at_ms <= f->now)
+        f->as_of = posts[0]->at_ms;
+}
+
+uint64_t wf_state_site_add_pending(struct wf_state_reader *r, struct wf_state_reader *copy,
+                                   const char *node, struct wf_site_facts *f)
+{
+    bool begun = wf_reader_begin(copy);
+    int64_t bytes = WF_SITE_BYTES;
+    uint64_t own = 0;
+    sqlite3_stmt *q =
+        wf_db_query(copy->db, "SELECT newest FROM stories ORDER BY newest DESC LIMIT ?", "i",
+                    (int64_t)WF_SITE_STORIES);
+
+    while (wf_db_next(copy->db, q)) {
+        const Wf__Bulletin *b =
+            wf_bulletin_read(copy->db, &copy->arena, sqlite3_column_int64(q, 0));
+        if (!b || !wf_post_is_pending(r->db, b->no_quorum))
+            continue;
+        struct wf_story s = read_story(copy, f->site, (int64_t)b->story, NULL, &bytes);
+        if (s.n > 0)
+            put_story(&r->arena, f, s);
+        if (own == 0 && strcmp(b->no_quorum->node, node) == 0)
+            own = b->no_quorum->id;
+    }
+    (void)wf_reader_end(copy, begun, WF_OK, NULL);
+    return own;
 }
 
 static void read_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostRequest *q,

@@ -34,4 +34,11 @@ int wf_state_subscribable(struct wf_state_reader *r, const char *address, wf_uni
 int wf_state_subscriber(struct wf_state_reader *r, uint64_t number, const Wf__Subscriber **out,
                         const char **key, struct wf_err *err);
 
+// Adds the posts that only a private copy has to the facts that wf_state_site() has just read with r.
+// Returns the ID of the newest that this node has accepted, or 0.
+uint64_t wf_state_site_add_pending(struct wf_state_reader *r, struct wf_state_reader *copy,
+                                   const char *node, struct wf_site_facts *f);
+// Returns a number that changes when a node without a quorum may have written to the mirror.
+uint64_t wf_state_mirror_version(struct wf_state_reader *r);
+
 #endif

@@ -2,6 +2,7 @@
 #include "state/site/status.h"
 
 #include "base/limits.h"
+#include "domain/pager/post_label.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
@@ -11,9 +12,11 @@
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
+#include "state/incident/spooled_post.h"
 #include "state/site/components.h"
 #include "state/site/post_edit.h"
 #include "state/site/site.h"
+#include "state/site/spooled_status.h"
 #include "state/site/stories.h"
 
 Wf__StatusPost *wf_status_of(const Wf__Event *e)
@@ -25,15 +28,7 @@ Wf__StatusPost *wf_status_of(const Wf__Event *e)
 
 Wf__StatusPost *wf_status_newest(struct wf_db *db, struct wf_arena *a, uint64_t incident)
 {
-    Wf__StatusPost *post = NULL;
-    sqlite3_stmt *q =
-        wf_db_query(db, "SELECT seq FROM status_posts WHERE incident = ? ORDER BY number DESC", "i",
-                    (int64_t)incident);
-
-    while (!post && wf_db_next(db, q))
-        post = wf_status_of(wf_event_read(db, a, (uint64_t)sqlite3_column_int64(q, 0)));
-    wf_db_done(q);
-    return post;
+    return wf_status_of(wf_status_current(db, a, incident));
 }
 
 static bool may_post(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
@@ -102,7 +97,7 @@ static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatus
         post->component_groups =
             wf_components_kept(&op->s->db, op->arena, inc, &post->n_component_groups);
     post->states = r->states;
-    post->posted_at = wf_arena_time(op->arena, op->time);
+    post->posted_at = wf_arena_time(op->arena, wf_when(op));
     post->posted_by = (Wf__Actor *)op->actor;
 }
 
@@ -137,6 +132,8 @@ static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
         wf_refuse_field(op, WF_WHY_REQUIRED, "kind", 0, "kind is missing");
     wf_need_text(op, "body", r->body, 1, WF_BODY_MAX);
     wf_need_line(op, "title", r->title, 0, WF_TITLE_MAX);
+    if (wf_accepted_post(op)) // the promised time may have passed, and a component may be gone
+        return;
     if (r->next_update_at && (next <= op->time || next > op->time + WEEK_MS))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "next_update_at", 0,
                         "the next update must be within a week from now");
@@ -156,6 +153,27 @@ static void answer(struct wf_op *op, Wf__StatusPost *post)
             r->left_out[r->n_left_out++] = post->component_groups[i];
 }
 
+static bool is_allowed(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatusRequest *r)
+{
+    return may_post(op, inc, r->command_epoch) && kind_fits(op, inc, (int)r->kind);
+}
+
+static void publish_spooled(struct wf_op *op, const Wf__Incident *inc,
+                            const Wf__PostStatusRequest *r, Wf__StatusPost *post)
+{
+    struct wf_op trial = *op; // takes the refusal
+
+    wf_post_begin(op, inc);
+    post->no_quorum = op->no_quorum;
+    if (op->s->alone) // the cluster may give this number to another post
+        post->number = 0;
+    if (wf_accepted_post(op))
+        (void)wf_post_check_superseded(
+            op, inc, is_allowed(&trial, inc, r),
+            wf_status_current(&op->s->db, op->arena, wf_incident_number(inc->id)));
+    wf_story_post_spooled(op, inc, post);
+}
+
 void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
 {
     const Wf__PostStatusRequest *r = c->request;
@@ -164,7 +182,7 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     if (!wf_need_message(op, "request", r) || !(inc = wf_incident_load(op, r->incident_id)))
         return;
     check_fields(op, r);
-    if (!wf_fits(op) || !may_post(op, inc, r->command_epoch) || !kind_fits(op, inc, (int)r->kind) ||
+    if (!wf_fits(op) || (!wf_accepted_post(op) && !is_allowed(op, inc, r)) ||
         !draft_fits(op, c->findings, c->n_findings, r->override_findings))
         return;
     uint64_t incident = wf_incident_number(inc->id);
@@ -174,14 +192,19 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
         return;
     post->overridden = c->findings;
     post->n_overridden = c->n_findings;
-    wf_story_post(op, inc, post);
-    Wf__Event *e =
-        wf_event_new(op, WF__EVENT__WHAT_STATUS, "Status post %u (%s) by %s: %s", post->number,
-                     wf_enum_name(&wf__status_kind__descriptor, (int)post->kind), op->display,
-                     wf_arena_cut(op->arena, post->body, 300));
+    int64_t row = post->number;
+    if (op->spooled)
+        publish_spooled(op, inc, r, post);
+    else
+        wf_story_post(op, inc, post);
+    Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_STATUS, "%s (%s) by %s: %s",
+                                wf_numbered(op->arena, "Status post", post->number),
+                                wf_enum_name(&wf__status_kind__descriptor, (int)post->kind),
+                                op->display, wf_arena_cut(op->arena, post->body, 300));
     e->status = post;
-    wf_db_run(&op->s->db, "INSERT INTO status_posts VALUES(?, ?, ?)", "iii", (int64_t)incident,
-              (int64_t)post->number, (int64_t)wf_event_append(op, incident, e));
+    wf_db_run(&op->s->db, "INSERT INTO status_posts VALUES(?, ?, ?)", "iii", (int64_t)incident, row,
+              (int64_t)wf_event_append(op, incident, e));
+    wf_post_record(op, incident, e->seq);
     op->s->hooks->customers_look(op, inc);
     answer(op, post);
 }

@@ -26,6 +26,18 @@ Wf__Bulletin *wf_story_newest(struct wf_db *db, struct wf_arena *a, const char *
                   owner));
 }
 
+Wf__Bulletin *wf_story_latest(struct wf_db *db, struct wf_arena *a, uint64_t story)
+{
+    return wf_bulletin_read(
+        db, a, wf_db_int(db, 0, "SELECT newest FROM stories WHERE id = ?", "i", (int64_t)story));
+}
+
+uint64_t wf_story_last_number(struct wf_db *db)
+{
+    return (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM stories WHERE id < ?", "i",
+                               (int64_t)WF_PROVISIONAL_STORY);
+}
+
 Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before)
 {
     Wf__Bulletin *b = WF_NEW(a, Wf__Bulletin, wf__bulletin__init);
@@ -54,26 +66,31 @@ static bool is_same(const Wf__Bulletin *a, const Wf__Bulletin *b)
     return same;
 }
 
+void wf_story_add_groups(struct wf_db *db, const Wf__Bulletin *b, const char *const *groups,
+                         size_t n)
+{
+    for (size_t i = 0; i == 0 || i < n; i++)
+        wf_db_run(db, "INSERT OR IGNORE INTO story_groups VALUES(?, ?, ?)", "isi",
+                  (int64_t)b->story, n > 0 ? groups[i] : "", (int64_t)b->number);
+}
+
 void wf_story_add(struct wf_op *op, const char *owner, Wf__Bulletin *b)
 {
     struct wf_db *db = &op->s->db;
-    const Wf__Bulletin *before = wf_bulletin_read(
-        db, op->arena,
-        wf_db_int(db, 0, "SELECT newest FROM stories WHERE id = ?", "i", (int64_t)b->story));
+    const Wf__Bulletin *before = wf_story_latest(db, op->arena, b->story);
 
     if (b->story == 0)
-        b->story = 1 + (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM stories", "");
+        b->story = 1 + wf_story_last_number(db);
     b->number = 1 + (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM bulletins", "");
-    b->at_ms = op->time;
+    b->at_ms = op->no_quorum ? wf_when(op) : op->time;
+    b->no_quorum = op->no_quorum;
     b->same = b->same || (before && is_same(before, b));
     struct wf_bytes doc = wf_row_pack(op->arena, &b->base);
     wf_db_run(db, "INSERT INTO bulletins VALUES(?, ?, ?)", "iib", (int64_t)b->number,
               (int64_t)b->story, doc.data, doc.len);
     wf_db_run(db, "REPLACE INTO stories VALUES(?, ?, ?, ?)", "isii", (int64_t)b->story, owner,
               (int64_t)b->level, (int64_t)b->number);
-    for (size_t i = 0; i == 0 || i < b->n_groups; i++)
-        wf_db_run(db, "INSERT OR IGNORE INTO story_groups VALUES(?, ?, ?)", "isi",
-                  (int64_t)b->story, b->n_groups > 0 ? b->groups[i] : "", (int64_t)b->number);
+    wf_story_add_groups(db, b, b->groups, b->n_groups);
     wf_news_look(op);
 }
 
@@ -180,12 +197,17 @@ void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into)
                   (int64_t)last->story);
         return;
     }
-    Wf__Bulletin *b = wf_bulletin_after(op->arena, last);
+    wf_story_end_as_part(op, duplicate, wf_bulletin_after(op->arena, last), other);
+}
+
+void wf_story_end_as_part(struct wf_op *op, const char *owner, Wf__Bulletin *b,
+                          const Wf__Bulletin *other)
+{
     b->kind = WF__BULLETIN_KIND__MERGED;
     b->level = WF__STORY_LEVEL__UNSPECIFIED;
     b->body =
         wf_arena_printf(op->arena, WF_STORY_MERGED "%s", other->title, wf_story_url(op, other));
-    wf_story_add(op, duplicate, b);
+    wf_story_add(op, owner, b);
 }
 
 // Takes a post-mortem off the site, whoever owns its story by now. Its row stays, empty and in no story,

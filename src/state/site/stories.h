@@ -15,6 +15,8 @@
 #include "state/core/machine.h"
 
 #define WF_STORY_AUTOMATIC "automatic"
+// Stories that begin without a quorum have numbers from here to twice this.
+#define WF_PROVISIONAL_STORY UINT64_C(1000000000)
 // The text of the automatic post, and the text before the link of a merged story.
 #define WF_STORY_DETECTED                                                                          \
     "Our automated systems have detected potential platform errors. We are investigating."
@@ -23,11 +25,21 @@
 // Return a bulletin, and an owner's newest one, of an open story if it has one; in the arena, or NULL.
 Wf__Bulletin *wf_bulletin_read(struct wf_db *db, struct wf_arena *a, int64_t number);
 Wf__Bulletin *wf_story_newest(struct wf_db *db, struct wf_arena *a, const char *owner);
+// Likewise, the newest bulletin of the story with that number.
+Wf__Bulletin *wf_story_latest(struct wf_db *db, struct wf_arena *a, uint64_t story);
+// Returns the highest number of a story that is not provisional.
+uint64_t wf_story_last_number(struct wf_db *db);
 
 // Returns an empty bulletin; or one that goes on from before, with its story, level, title and groups.
 Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before);
 // Adds it to its story, or to a new one if it has none, and has subscribers told.
 void wf_story_add(struct wf_op *op, const char *owner, Wf__Bulletin *b);
+// Likewise, as the last bulletin of a story that continues in the story of other.
+void wf_story_end_as_part(struct wf_op *op, const char *owner, Wf__Bulletin *b,
+                          const Wf__Bulletin *other);
+// Has the subscribers of these groups get the story from that bulletin on.
+void wf_story_add_groups(struct wf_db *db, const Wf__Bulletin *b, const char *const *groups,
+                         size_t n);
 // Returns where customers read it; "": the site is off.
 const char *wf_story_url(struct wf_op *op, const Wf__Bulletin *b);
 

@@ -4,6 +4,7 @@
 #include "state/core/due.h"
 #include "state/core/queries/reader.h"
 #include "state/core/db/schema.h"
+#include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/cargo.h"
@@ -28,6 +29,25 @@ static void take_over(struct wf_db *db)
     wf_db_run(db, "DELETE FROM outbox", "");
 }
 
+// Likewise, the updates that were queued or under way are due again.
+static void take_over_updates(struct wf_state *s)
+{
+    struct wf_db *db = &s->db;
+
+    wf_chat_take_over(db, &s->arena);
+    wf_db_run(db, "UPDATE subscribers SET sent = sent - (page > 0), page = 0 WHERE page <> 0", "");
+    // A recipient's first delivery may have been about an alert, and those are not copied.
+    wf_db_run(db,
+              "UPDATE outbound SET next_at = max(at, not_before) WHERE id IN (SELECT id FROM"
+              " (SELECT id, min(seq) FROM outbound GROUP BY kind, name, address))",
+              "");
+    wf_db_run(db,
+              "INSERT INTO due(kind, id, at) SELECT t.*, time FROM meta, (SELECT ?1, '' UNION"
+              " SELECT ?1, lane FROM outbound UNION SELECT ?2, '' UNION"
+              " SELECT ?3, room FROM chat_queue) t",
+              "iii", (int64_t)WF_DUE_OUTBOUND, (int64_t)WF_DUE_NEWS, (int64_t)WF_DUE_CHAT);
+}
+
 int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_alone *alone,
                   bool bare, struct wf_err *err)
 {
@@ -41,12 +61,18 @@ int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_al
     if (wf_schema_version(r->db) > s->schema)
         wf_schema_raise(db, wf_schema_version(r->db));
     wf_db_run(db, "BEGIN", "");
-    rc = wf_cargo_copy(db, r->db, WF_CARGO_FOR_PAGING, &r->arena, err);
+    bool updates = !alone->pages_only && wf_schema_version(db) >= WF_SCHEMA_6;
+    rc = wf_cargo_copy(db, r->db, updates ? WF_CARGO_FOR_UPDATES : WF_CARGO_FOR_PAGING, &r->arena,
+                       err);
     rc = wf_reader_end(r, begun, rc, err);
     wf_db_run(db,
               "UPDATE request_callers SET bytes = (SELECT coalesce(sum(bytes), 0) FROM requests "
               "WHERE caller = id)",
               "");
+    wf_db_run(db, "DELETE FROM due WHERE kind IN (?, ?, ?)", "iii", (int64_t)WF_DUE_OUTBOUND,
+              (int64_t)WF_DUE_NEWS, (int64_t)WF_DUE_CHAT);
+    if (updates)
+        take_over_updates(s);
     take_over(db);
     if (bare)
         wf_db_run(db, "DELETE FROM due", "");
@@ -58,6 +84,7 @@ int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_al
     }
     alone->last_alert = wf_db_int(db, 0, "SELECT max(id) FROM alerts", "");
     alone->known = s->meta.applied;
+    alone->known_seq = s->meta.last_seq;
     s->alone = alone;
     s->chat = false;
     *out = s;

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // An incident's words and addresses, as all screens have them.
-import { IncidentRole, IncidentState, type GetBriefResponse, type Incident, type RoleAssignment } from '$proto/incident_pb';
+import {
+  IncidentRole,
+  IncidentState,
+  type GetBriefResponse,
+  type Incident,
+  type RoleAssignment,
+} from '$proto/incident_pb';
 import type { StatusPost } from '$proto/status_pb';
 import { incidents } from './cluster';
 import { query, type Query } from './live';
@@ -13,22 +19,30 @@ export const idOf = (name: string) => `INC-${numberOf(name)}`;
 export const isOpen = (incident: Incident) => incident.state !== IncidentState.RESOLVED;
 
 export const stateNames = ['', 'Investigating', 'Confirmed', 'Major incident', 'Resolved'];
-export const stateOf = ({ state, drill }: Incident) => (drill ? `Drill: ${stateNames[state].split(' ')[0].toLowerCase()}` : stateNames[state]);
+export const stateOf = ({ state, drill }: Incident) =>
+  drill ? `Drill: ${stateNames[state].split(' ')[0].toLowerCase()}` : stateNames[state];
 
 // The classes of the two badges. A drill is never red.
-export const severityLook = (incident: Incident) => (incident.drill || !isOpen(incident) || incident.severity > 3 ? '' : incident.severity < 3 ? 'solid' : 'warn');
+export const severityLook = (incident: Incident) =>
+  incident.drill || !isOpen(incident) || incident.severity > 3 ? '' : incident.severity < 3 ? 'solid' : 'warn';
 export const stateLook = ({ state, drill }: Incident) => (drill ? '' : ['', 'warn', 'fire', 'solid', 'ok'][state]);
 
 // When customers were last told, or 0. A post from before the incident was reopened does not count.
-export const toldAt = ({ reopenedAt }: Incident, status?: StatusPost) => (moment(status?.postedAt) > moment(reopenedAt) ? moment(status?.postedAt) : 0);
+export const toldAt = ({ reopenedAt }: Incident, status?: StatusPost) =>
+  moment(status?.postedAt) > moment(reopenedAt) ? moment(status?.postedAt) : 0;
 
-export const severities: [string, string][] = [['1', 'SEV1: most customers cannot use the product'], ['2', 'SEV2: many customers, or a core function'],
-  ['3', 'SEV3: some customers, with a way around'], ['4', 'SEV4: no customer notices']];
+export const severities: [string, string][] = [
+  ['1', 'SEV1: most customers cannot use the product'],
+  ['2', 'SEV2: many customers, or a core function'],
+  ['3', 'SEV3: some customers, with a way around'],
+  ['4', 'SEV4: no customer notices'],
+];
 
 // By IncidentRole: as announcements have it, and as the command line does.
 const roleNames = ['', 'IC', 'Ops', 'Comms', 'Scribe', 'Liaison'];
 type Post = Pick<RoleAssignment, 'role' | 'group'>;
-export const roleName = ({ role, group }: Post) => (role === IncidentRole.COMMANDER ? 'Commander' : roleNames[role]) + (group && `/${group}`);
+export const roleName = ({ role, group }: Post) =>
+  (role === IncidentRole.COMMANDER ? 'Commander' : roleNames[role]) + (group && `/${group}`);
 export const roleInWords = (post: Post) => (post.role === IncidentRole.COMMANDER ? 'command' : roleName(post));
 
 export function roleLine(verb: string, id: string, { role, group }: Post) {
@@ -44,10 +58,15 @@ export const holds = (incident: Incident, user: string, role: IncidentRole) =>
 export function briefOf(incidentId: string) {
   const brief: Query<GetBriefResponse> = query(
     () => incidents.getBrief({ incidentId }),
-    ({ incidentId: id, what }) =>
-      what.case === 'pager'
-        ? !what.value.service || !what.value.alertId || !!brief.value.data?.alerts.some((alert) => alert.id === what.value.alertId)
-        : id === incidentId && (what.case !== 'note' || what.value.text.startsWith('ALT-')), // attaching an alert adds such a note
-    15_000);
+    ({ incidentId: id, what, noQuorum }) =>
+      noQuorum
+        ? true
+        : what.case === 'pager'
+          ? !what.value.service ||
+            !what.value.alertId ||
+            !!brief.value.data?.alerts.some((alert) => alert.id === what.value.alertId)
+          : id === incidentId && (what.case !== 'note' || what.value.text.startsWith('ALT-')), // attaching an alert adds such a note
+    15_000,
+  );
   return brief;
 }

@@ -16,6 +16,7 @@ export interface Note {
   text: string;
   at: number;
   refused?: string;
+  withoutQuorum?: boolean;
 }
 
 export const outbox = new StoredList<Note>();
@@ -24,15 +25,22 @@ let busy = false;
 // Only a note that has waited carries its time, since the browser's clock may be wrong. The cluster refuses a request ID
 // with other content only if it has the note already.
 async function send(note: Note, dated = clock() - note.at > RETRY_MS): Promise<void> {
-  const { requestId, incidentId, text, at } = note;
+  const { requestId, incidentId, text, at, withoutQuorum } = note;
   try {
     await incidents.addNote(
-      { requestId, incidentId, text, writtenAt: dated ? { ...wire(at), nanos: (at % 1000) * 1e6 } : undefined },
+      {
+        requestId,
+        incidentId,
+        text,
+        withoutQuorum,
+        writtenAt: dated ? { ...wire(at), nanos: (at % 1000) * 1e6 } : undefined,
+      },
       { signal: dated ? undefined : AbortSignal.timeout(TRY_MS) },
     );
   } catch (error) {
     if (passing(error)) return pause(RETRY_MS);
-    if (dated && reasonOf(error) === 'UPGRADE_PENDING') return send(note, false);
+    if ((dated || withoutQuorum) && reasonOf(error) === 'UPGRADE_PENDING')
+      return send({ ...note, withoutQuorum: false }, dated && !!withoutQuorum);
     if (reasonOf(error) !== 'REQUEST_ID_REUSED') return outbox.put({ ...note, refused: explain(error) });
   }
   outbox.remove(requestId);
@@ -51,6 +59,13 @@ async function flush() {
 export function sendNote(incidentId: string, text: string) {
   outbox.put({ requestId: crypto.randomUUID(), incidentId, text, at: clock() });
   void flush();
+}
+
+// Lets a server without a quorum accept a queued note, ahead of the notes that keep waiting.
+export function confirmNote(id: string): void {
+  const note = { ...outbox.value.find(({ requestId }) => requestId === id)!, withoutQuorum: true };
+  outbox.put(note);
+  void send(note);
 }
 
 listen((event) => {

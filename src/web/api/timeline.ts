@@ -24,9 +24,12 @@ const worthALine = ({ what }: Event) => what.case !== 'pager' || !routine.includ
 
 // A queued note, and what a server did without a quorum, reach the log later than they happened.
 export function happenedAt(row: Event | TimelineLine) {
-  const { what } = row as Partial<Event>;
+  const { what, noQuorum } = row as Partial<Event>;
   return moment(
-    (what?.case === 'note' && what.value.writtenAt) || (what?.case === 'pager' && what.value.spooledAt) || row.at,
+    (what?.case === 'note' && what.value.writtenAt) ||
+      (what?.case === 'pager' && what.value.spooledAt) ||
+      noQuorum?.acceptedAt ||
+      row.at,
   );
 }
 
@@ -58,6 +61,10 @@ export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boo
         stop();
       };
     });
+  }
+
+  refresh(): void {
+    this.#inTurn(() => this.#catchUp());
   }
 
   // Loads so many earlier events, or all that there are.

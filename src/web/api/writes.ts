@@ -16,6 +16,7 @@ export type Call = [method: DescMethod, request: object];
 export interface Submission {
   closed: AbortSignal;
   begun?: boolean;
+  withoutQuorum?: boolean; // the user has confirmed that one server may send the post
   plan?: (write: Call) => Call[]; // see previewTogether() in forms/dryRun.ts
 }
 const submissions = new Set<Submission>();
@@ -25,8 +26,8 @@ export const currentSubmission = () => [...submissions].pop();
 const URGENT = /^(Alert|Incident|Session|Status)Service/;
 
 // Runs what one click does. Browsers carry no context across `await`, so a write belongs to the newest running submission.
-export async function submitting<T>(closed: AbortSignal, action: () => Promise<T>) {
-  const submission = { closed };
+export async function submitting<T>(closed: AbortSignal, action: () => Promise<T>, withoutQuorum = false) {
+  const submission = { closed, withoutQuorum };
   submissions.add(submission);
   try {
     return await action();
@@ -55,10 +56,13 @@ function failure(error: unknown, unknown: boolean) {
   return Object.assign(cause, { rawMessage, code: Code.Unavailable });
 }
 
+// Returns the call that failed with this error, if one server could accept it without a quorum.
+export const refusedPost = (error: unknown) => (error as { post?: Call } | undefined)?.post;
+
 // A dry run gets no journal entry. Nor does a write with its own request ID, whose caller tracks the outcome.
 export async function write<T>(
   descriptor: DescMethod,
-  message: { requestId?: string; dryRun?: boolean },
+  message: { requestId?: string; dryRun?: boolean; withoutQuorum?: boolean },
   signal: AbortSignal,
   attempt: () => Promise<T>,
 ) {
@@ -97,12 +101,17 @@ export async function write<T>(
           throw error;
         }
         unknown ||= online && mayHaveApplied(error);
+        const post = reason === 'NO_QUORUM' && 'withoutQuorum' in descriptor.input.field && !message.withoutQuorum;
+        if (post && form?.withoutQuorum && !stopped()) {
+          message.withoutQuorum = true;
+          continue;
+        }
         if (passing(error) && (reason !== 'NO_QUORUM' || tries < OTHER_SERVERS) && !stopped()) {
           await backOff(tries);
           if (!stopped()) continue;
         }
         finish(unknown ? 'unknown' : orphaned() ? 'failed' : undefined);
-        throw passing(error) ? failure(error, unknown) : error;
+        throw passing(error) ? Object.assign(failure(error, unknown), post && { post: [descriptor, message] }) : error;
       }
     }
   } finally {

@@ -5,6 +5,7 @@
   import { dialogDraft } from './dialogDraft';
   import Problem from './Problem.svelte';
   import { Sending } from './sending.svelte';
+  import WithoutQuorum from './WithoutQuorum.svelte';
 
   interface Props {
     title: string;
@@ -66,6 +67,7 @@
     <div class="body form">
       {@render children()}
       <Problem text={sending.error} />
+      <WithoutQuorum {sending} />
     </div>
     <footer>
       {#if drafted && !sending.busy}<button type="button" class="plain" onclick={discard}>Discard</button>{/if}

@@ -1,10 +1,11 @@
 <!-- One incident: what is known, what is due next, its timeline and its responders. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { briefOf, idOf, stateOf } from '../api/incident';
+  import { briefOf, idOf, roomOf, stateOf } from '../api/incident';
   import { link } from '../api/link';
   import Problem from '../parts/Problem.svelte';
   import Title from '../parts/Title.svelte';
+  import { go } from '../shell/router.svelte';
   import Incident from './room/Incident.svelte';
 
   const { name }: { name: string } = $props();
@@ -12,7 +13,12 @@
     answer = briefOf(id);
   const brief = $derived($answer.data);
 
-  // Without a quorum, no event announces a responder request or its answer.
+  // A provisional number leads to the permanent number.
+  $effect(() => {
+    if (brief?.incident && brief.incident.id !== id) go(roomOf(brief.incident.id) + location.search, true);
+  });
+
+  // Without a quorum, no event announces a post, a responder request or its answer.
   $effect(() => {
     const timer = setInterval(() => link.value.state === 'no quorum' && !document.hidden && answer.reload(), 3000);
     return () => clearInterval(timer);

@@ -25,8 +25,13 @@
   {#if offline || $link.state === 'no quorum'}
     <p class="outage">
       <b class="fire">No {offline ? 'connection' : 'quorum'}{asOf}.</b>
-      {offline ? '' : 'You can still page and respond to alerts.'}
-      {queued ? count(queued, 'note is', 'notes are') : 'Incident notes are'} queued. Other changes cannot be saved.
+      {#if offline}
+        {queued ? count(queued, 'note is', 'notes are') : 'Incident notes are'} queued. Other changes cannot be saved.
+      {:else}
+        You can page, respond to alerts, declare incidents and post updates. Other changes and logins need a quorum.
+        {#if queued}{count(queued, 'note is', 'notes are')} queued.{/if}
+        <a href="/docs/runbooks/lost-quorum.md" target="_blank">Runbook</a>
+      {/if}
       {#each offline ? otherAddresses() : [] as url, i (i)}
         {i ? ' or' : 'Try'} <a href={url + address.path + address.search}>{url.split('//')[1]}</a>
       {/each}

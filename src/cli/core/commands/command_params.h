@@ -76,6 +76,9 @@
 #define STALE_FLAG                                                                                 \
     FLAG("stale", 0, "read.stale", BOOL,                                                           \
          "read from one server without a quorum; may be out of date")
+#define WITHOUT_QUORUM_FLAG                                                                        \
+    FLAG("without-quorum", 0, "without_quorum", BOOL,                                              \
+         "if no server has a quorum, let one server accept and send this")
 #define FILE_FLAG FLAG("file", 'f', NULL, STRING, "read the text from FILE (\"-\": standard input)")
 #define PAGE_FLAGS                                                                                 \
     LIMIT_FLAG, FLAG("page", 0, "page_token", STRING, "page token from the previous output"),      \

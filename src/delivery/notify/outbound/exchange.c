@@ -9,6 +9,7 @@
 #include "delivery/notify/outbound/update_token.h"
 #include "delivery/notify/page_work.h"
 #include "cluster/port/settings.h"
+#include "state/paging/spool/page_origin.h"
 
 const struct wf_work wf_outbound_reading = {.kind = WF_WORK_PAGING_JOB, .name = "update-queue"};
 
@@ -61,6 +62,9 @@ static const char *update_link(const struct wf_sender_options *o, struct wf_aren
         job->link_holder = 0;
     if (job->link_holder == 0)
         return console_link(a, job);
+    const Wf__NoQuorumPost *post = job->about.event->no_quorum;
+    if (post && post->pending)
+        base = wf_state_link_base(o->reader, a, o->node, post->id, base);
     return wf_arena_printf(a, "%s/u/%s", base,
                            wf_update_token(a, o->key, job->link_holder, job->stakeholder,
                                            job->row.address, job->about.event));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // An incident update as an email or a chat message, which the provider's driver sends like any other
 // notice.
+#include <glib.h>
 #include <string.h>
 
 #include "base/limits/alerts.h"
@@ -11,6 +12,7 @@
 #include "domain/pager/bulletin.h"
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/match/signal.h"
+#include "domain/pager/post_label.h"
 #include "domain/pager/postmortem.h"
 #include "cluster/port/time_zones.h"
 #include "proto/names.h"
@@ -43,7 +45,7 @@ static const char *severity_name(const Wf__Incident *inc)
 static const char *headline(struct wf_arena *a, const Wf__Event *e)
 {
     if (e->what_case == WF__EVENT__WHAT_SITREP)
-        return wf_arena_printf(a, "Sitrep %u%s", e->sitrep->number,
+        return wf_arena_printf(a, "%s%s", wf_numbered(a, "Sitrep", e->sitrep->number),
                                e->sitrep->version > 1 ? " (corrected)" : "");
     if (e->what_case != WF__EVENT__WHAT_STATE_CHANGED)
         return e->what_case == WF__EVENT__WHAT_DECLARED ? "Declared" : "Updated";
@@ -67,12 +69,21 @@ static void add_sitrep(struct update *u, const Wf__Sitrep *s)
         {"Who is working on it", s->who, WF_EMAIL_MARKDOWN}};
 
     memcpy(u->email.sections, sections, sizeof sections);
-    u->email.lead = wf_arena_printf(u->l->arena, "Situation report %u, posted on %s.", s->number,
+    u->email.lead = wf_arena_printf(u->l->arena, "%s, posted on %s.",
+                                    wf_numbered(u->l->arena, "Situation report", s->number),
                                     time_of(u, s->posted_at));
     if (*s->support_tickets)
         wf_email_fact(&u->email, "Support tickets", s->support_tickets);
     if (s->next_due_at && s->version == 1)
         wf_email_fact(&u->email, "Next sitrep by", time_of(u, s->next_due_at));
+}
+
+static const char *with_provisional_ids(struct wf_arena *a, const Wf__Incident *inc)
+{
+    if (inc->n_provisional_ids == 0 || strcmp(inc->provisional_ids[0], inc->id) == 0)
+        return inc->id;
+    return wf_arena_printf(a, "%s, also announced as %s", inc->id,
+                           wf_bulletin_list(a, inc->provisional_ids, inc->n_provisional_ids));
 }
 
 static void add_incident(struct update *u, const Wf__Incident *inc, const Wf__Event *event)
@@ -94,7 +105,7 @@ static void add_incident(struct update *u, const Wf__Incident *inc, const Wf__Ev
     e->lead = event->what_case == WF__EVENT__WHAT_DECLARED && *job->actor
                   ? wf_arena_printf(a, "%s declared this incident.", job->actor)
                   : event->description;
-    wf_email_fact(e, "Incident", inc->id);
+    wf_email_fact(e, "Incident", with_provisional_ids(a, inc));
     wf_email_fact(e, "State", e->badges[1]);
     wf_email_fact(e, "Commander", job->commander ? job->commander : inc->commander);
     wf_email_fact(e, "Services", job->services);
@@ -163,6 +174,13 @@ static void compose(struct update *u)
         add_postmortem(u, inc, event->postmortem);
     else
         add_incident(u, inc, event);
+    if (job->about.no_quorum) {
+        e->badges[2] = "No quorum";
+        e->lead = wf_arena_printf(
+            u->l->arena,
+            "%s%s Region %s sent this without a quorum, and may lack newer information.", e->lead,
+            g_str_has_suffix(e->lead, ".") ? "" : ".", job->about.no_quorum);
+    }
     e->time_zone = u->to.has_time ? wf_zone_in_use(&u->to) : NULL;
 }
 

@@ -9,7 +9,7 @@
 #include "delivery/notify/outbound/request.h"
 #include "delivery/notify/provider_internal.h"
 
-_Static_assert(2 * WF_WEBHOOK_HEADERS_MAX + 5 < WF_DISPATCH_LIST, "all headers fit");
+_Static_assert(2 * WF_WEBHOOK_HEADERS_MAX + 6 < WF_DISPATCH_LIST, "all headers fit");
 
 // Encodes "Basic USER:PASSWORD". A value that is already in base64 has no colon.
 static const char *header_value(const struct wf_letter *l)
@@ -54,6 +54,8 @@ void wf_webhook_request(struct wf_letter l, const struct wf_outbound_job *job,
     wf_dispatch_header(&l, e, "Idempotency-Key:", job->about.id);
     if (job->about.repeat)
         wf_dispatch_header(&l, e, "Watchfire-Repeat:", "true");
+    if (job->about.no_quorum)
+        wf_dispatch_header(&l, e, "Watchfire-No-Quorum:", job->about.no_quorum);
     l.secret = secret;
     for (size_t i = 0; i < job->n_secrets; i++)
         if (wf_pager_key_unseal(l.key, seal, job->secrets[i].sealed, secret, &err) == WF_OK)

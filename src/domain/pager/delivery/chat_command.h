@@ -29,4 +29,7 @@ typedef const char *wf_member_name(void *ctx, const char *member);
 // Replaces each mention with the member's name, or else with its label. name_of may be NULL.
 char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_member_name *name_of, void *ctx);
 
+// Typed before a command, it lets a server without a quorum send the post.
+#define WF_CHAT_CONFIRM "without-quorum"
+
 #endif

@@ -483,7 +483,14 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
     },
     {
         // Schema 6
-        NULL,
+        // state/incident/spooled_post.h. seq: the post's event. alert: that of a declaration, or 0.
+        "CREATE TABLE spooled_posts(id INTEGER PRIMARY KEY, incident INTEGER NOT NULL,"
+        " seq INTEGER NOT NULL, alert INTEGER NOT NULL) STRICT",
+        "CREATE INDEX spooled_posts_of ON spooled_posts(incident, seq)",
+        "CREATE INDEX spooled_posts_alert ON spooled_posts(alert, incident)",
+        // state/paging/spool/updates.h
+        "CREATE TABLE spooled_receipts(key INTEGER PRIMARY KEY, at INTEGER NOT NULL) STRICT",
+        "CREATE INDEX spooled_receipts_at ON spooled_receipts(at)",
     },
 };
 

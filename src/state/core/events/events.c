@@ -92,7 +92,7 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
     char id[WF_ID_SIZE];
 
     WF_ASSERT(op->result.code == WF_OK && e->what_case != 0 && e->hash.len == 0);
-    WF_ASSERT(incident <= op->s->meta.incidents);
+    WF_ASSERT(incident <= op->s->meta.incidents || op->s->alone);
     wf_timestamp_init(&at, op->time);
     e->seq = ++op->s->meta.last_seq;
     e->incident_id = incident != 0 ? wf_id_text("INC-", incident, id) : "";
@@ -100,6 +100,7 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
     e->actor = (Wf__Actor *)op->actor;
     e->request_id = op->cmd->request_id;
     e->via = op->via;
+    e->no_quorum = incident != 0 ? op->no_quorum : NULL;
     if (incident != 0)
         op->s->hooks->drill_mark(op, incident, e);
     chain(op, incident, e);
@@ -199,8 +200,9 @@ Wf__TimelineLine *wf_event_timeline_line(struct wf_arena *a, const Wf__Event *e)
     Wf__TimelineLine *l = WF_NEW(a, Wf__TimelineLine, wf__timeline_line__init);
 
     l->seq = e->seq;
-    l->at =
-        e->what_case == WF__EVENT__WHAT_NOTE && e->note->written_at ? e->note->written_at : e->at;
+    l->at = e->no_quorum ? e->no_quorum->accepted_at : e->at;
+    if (e->what_case == WF__EVENT__WHAT_NOTE && e->note->written_at)
+        l->at = e->note->written_at;
     l->actor = e->actor ? e->actor->name : l->actor;
     l->text = wf_event_line(e);
     l->corrected_by = e->corrected_by;

@@ -10,6 +10,7 @@
 #include "base/assert.h"
 #include "state/core/events/event_store.h"
 #include "state/core/db/rows.h"
+#include "state/core/incident_ids.h"
 
 int wf_reader_finish(struct wf_state_reader *r, int rc, struct wf_err *err)
 {
@@ -26,7 +27,7 @@ int wf_reader_finish(struct wf_state_reader *r, int rc, struct wf_err *err)
 int wf_reader_need_incident(struct wf_state_reader *r, const char *id, uint64_t *number,
                             struct wf_err *err)
 {
-    *number = wf_incident_number(id);
+    *number = wf_incident_resolve(r->db, wf_incident_number(id));
     if (*number != 0 &&
         wf_db_int(r->db, 0, "SELECT id FROM incidents WHERE id = ?", "i", (int64_t)*number) != 0)
         return WF_OK;

@@ -5,6 +5,7 @@
 
 #include "state/auth/access.h"
 #include "state/core/hooks.h"
+#include "state/core/incident_ids.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
@@ -26,6 +27,10 @@ static bool names_incident(struct wf_op *op, const char *id)
 {
     uint64_t n = wf_incident_number(id);
 
+    // An accepted page still counts if the declaration of its incident was rejected.
+    if (n >= WF_PROVISIONAL && op->spooled && *op->spooled->person &&
+        wf_has_schema(op, WF_SCHEMA_6))
+        return wf_incident_resolve(&op->s->db, n) != 0;
     return id[0] != '\0' && (!op->s->alone || n == 0 || n > op->s->meta.incidents ||
                              wf_incident_read(&op->s->db, op->arena, n, false));
 }

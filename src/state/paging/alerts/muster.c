@@ -161,6 +161,20 @@ void wf_muster_attach(struct wf_op *op, const Wf__AttachAlertRequest *r)
     WF_ANSWER(op, Wf__AttachAlertResponse, wf__attach_alert_response__init)->alert = a.m;
 }
 
+void wf_muster_fill_facts(struct wf_arena *a, Wf__Alert *m, Wf__Incident *inc)
+{
+    if (inc->title[0] == '\0')
+        inc->title = wf_signal_line(a, m->signal->summary, WF_TITLE_MAX);
+    if (inc->severity == 0 && m->signal->severity == WF__ALERT_SEVERITY__CRITICAL)
+        inc->severity = WF__SEVERITY__SEV1;
+    if (inc->severity == 0 && m->signal->severity == WF__ALERT_SEVERITY__ERROR)
+        inc->severity = WF__SEVERITY__SEV2;
+    if (inc->n_services == 0) {
+        inc->services = &m->service;
+        inc->n_services = 1;
+    }
+}
+
 bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc, struct wf_alert *a)
 {
     struct wf_err why;
@@ -180,16 +194,7 @@ bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc,
                                 alert, has->id, wf_display_name(op, has->commander), has->id);
     if (!wf_need_unrestricted(op, a, op->actor, "declare an incident from"))
         return false;
-    if (inc->title[0] == '\0')
-        inc->title = wf_signal_line(op->arena, a->m->signal->summary, WF_TITLE_MAX);
-    if (inc->severity == 0 && a->m->signal->severity == WF__ALERT_SEVERITY__CRITICAL)
-        inc->severity = WF__SEVERITY__SEV1;
-    if (inc->severity == 0 && a->m->signal->severity == WF__ALERT_SEVERITY__ERROR)
-        inc->severity = WF__SEVERITY__SEV2;
-    if (inc->n_services == 0) {
-        inc->services = &a->m->service;
-        inc->n_services = 1;
-    }
+    wf_muster_fill_facts(op->arena, a->m, inc);
     return true;
 }
 

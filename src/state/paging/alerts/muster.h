@@ -53,4 +53,7 @@ void wf_muster_declared(struct wf_op *op, const Wf__Incident *inc, struct wf_ale
 void wf_muster_brief(struct wf_db *db, struct wf_arena *a, uint64_t incident,
                      Wf__GetBriefResponse *b);
 
+// Gives a new incident the alert's title, severity and service, where it has none.
+void wf_muster_fill_facts(struct wf_arena *a, Wf__Alert *m, Wf__Incident *inc);
+
 #endif

@@ -122,6 +122,9 @@ bool wf_alone_settles(int due_kind)
     case WF_DUE_DESERTED:
     case WF_DUE_OVERRUN:
     case WF_DUE_CONTACT:
+    case WF_DUE_OUTBOUND:
+    case WF_DUE_NEWS:
+    case WF_DUE_CHAT:
         return true;
     default:
         return false;
@@ -167,7 +170,8 @@ bool wf_alone_owns(struct wf_op *op, const Wf__Page *told)
 // What another node's item has changed must not become this node's word.
 void wf_alone_page_changed(struct wf_op *op, const Wf__Page *p)
 {
-    if (is_own(op, p) && !(op->spooled && (op->spooled->page || !wf_spooled_is_own(op->spooled))))
+    if (is_own(op, p) && !p->sent_update &&
+        !(op->spooled && (op->spooled->page || !wf_spooled_is_own(op->spooled))))
         wf_mark_set(&op->s->db, WF_MARK_CHANGED, p->key, "", (int64_t)p->number);
 }
 

@@ -6,14 +6,17 @@
 // - Pages are late already, so the next provider is tried after WF_HEDGE_MS without a response. Steps
 //   that are overdue together leave in order.
 // - New alerts and pages get provisional numbers (state/paging/spool/spooled.h).
-// - Only alerts and their pages fall due. No heartbeat is missed and no lease ends, since their
-//   sources may talk to other nodes. Chat channels and news of answers wait for the cluster.
+// - Only alerts, their pages and the updates of incidents (state/paging/spool/updates.h) fall due. No
+//   heartbeat is missed and no lease ends, since their sources may talk to other nodes. Alerts in chat
+//   channels and news of answers wait for the cluster.
 #ifndef WF_STATE_ALONE_H
 #define WF_STATE_ALONE_H
 
 #include "proto/arena.h"
 #include "state/paging/spool/told_oustings.h"
 #include "state/state.h"
+
+enum { WF_RECEIPTS_MAX = 500 }; // in one item of the spool
 
 // The copy's owner keeps it, and may change it between commands.
 struct wf_alone {
@@ -27,6 +30,11 @@ struct wf_alone {
     int64_t last_alert;           // set with the copy: the last that the cluster has numbered
     uint64_t known;               // set with the copy: the index of the cluster's last entry in it
     struct wf_told_oustings told; // a change needs a new copy
+    bool pages_only;              // a new copy gets nothing that it would need to send updates
+    uint64_t known_seq;           // set with the copy: the cluster's last event in it
+    wf_unix_ms handed_at;         // a quorum has the posts up to this time, and sends them
+    Wf__SentUpdate sent[WF_RECEIPTS_MAX]; // receipts that the owner has yet to spool
+    size_t n_sent;
 };
 
 // Makes a copy of what the reader sees. bare: without anything that is due.

@@ -131,6 +131,7 @@ static const struct {
     {"events", "seq = (SELECT max(seq) FROM events)"},
     {"incidents", "id IN (" INCIDENTS ") AND fits(?2, id)"},
     {"chat_incidents", "incident IN (" INCIDENTS ") AND fits(?2, incident)"},
+    {"spooled_posts", "incident IN (" INCIDENTS ")"},
     {"drills", "incident IN (" INCIDENTS ") AND fits(?2, incident)"},
     // A command whose answer was lost with the quorum comes again. Each caller's newest of the last ten
     // minutes are enough, and the few large answers would make the copy slow.
@@ -171,6 +172,7 @@ static const struct {
     {"user_groups", "0"},
     {"settings_secrets", "0"},
     {"sitreps", "0"},
+    {"spooled_receipts", "0"},
     {"staged", "0"},
     {"status_posts", "0"},
     {"stories", "0"},
@@ -223,6 +225,41 @@ static const struct {
     {"tokens", "1"},
     {"users", "1"},
     WF_KINDS(OF_KIND, )};
+
+// The newest rows of a table for each of the newest open incidents.
+#define POSTS(table, columns, limit)                                                               \
+    "SELECT " columns                                                                              \
+    " FROM (SELECT id FROM incidents WHERE state <> 4 ORDER BY id DESC LIMIT 20) i"                \
+    " CROSS JOIN " table " p ON incident = i.id AND number IN (SELECT number FROM " table          \
+    " WHERE incident = i.id ORDER BY number DESC LIMIT " #limit ") LIMIT 200"
+// The newest events of incidents that are waiting in a queue.
+#define QUEUED(table, column)                                                                      \
+    "SELECT * FROM (SELECT DISTINCT e.seq FROM " table                                             \
+    " q CROSS JOIN events e ON e.seq = q." column " WHERE e.incident IN (" INCIDENTS               \
+    ") AND fits(?2, e.incident) ORDER BY q." column " DESC LIMIT 200)"
+#define STORIES "SELECT id FROM stories ORDER BY level = 0, newest DESC LIMIT 200"
+
+// What posts and their recipients need, in addition to the rows above.
+static const char *const for_updates[][2] = {
+    {"events", "seq > (SELECT max(seq) FROM events) - 100 AND incident > 0"}, // may be under way
+    {"events", "seq IN (" POSTS("sitreps", "seq", 20) ")"},
+    {"events", "seq IN (" POSTS("status_posts", "seq", 2) ")"},
+    {"events", "seq IN (" QUEUED("outbound", "seq") ")"},
+    {"events", "seq IN (" QUEUED("outbound_events", "seq") ")"},
+    {"events", "seq IN (" QUEUED("chat_queue", "n") ")"},
+    {"sitreps", "(incident, number) IN (" POSTS("sitreps", "incident, number", 20) ")"},
+    {"status_posts", "(incident, number) IN (" POSTS("status_posts", "incident, number", 2) ")"},
+    {"outbound", "seq IN (" QUEUED("outbound", "seq") ") ORDER BY seq DESC LIMIT 20000"},
+    {"outbound_events", "seq IN (" QUEUED("outbound_events", "seq") ")"},
+    {"outbound_incidents", "incident IN (" INCIDENTS ")"},
+    {"chat_queue", "n IN (" QUEUED("chat_queue", "n") ")"},
+    {"stories", "id IN (" STORIES ")"},
+    {"story_groups", "story IN (" STORIES ")"},
+    {"bulletins", "id IN (SELECT newest FROM stories WHERE id IN (" STORIES "))"},
+    {"bulletins", "id > (SELECT max(id) FROM bulletins) - 500"},
+    {"subscribers", "confirmed"},
+    {"spooled_receipts", "at > (SELECT time FROM meta) - 3600000"},
+};
 
 const char *wf_cargo_table(size_t i)
 {
@@ -292,7 +329,7 @@ int wf_cargo_copy(struct wf_db *to, struct wf_db *from, enum wf_cargo_purpose pu
            "SELECT id, commander, 256 + length(i.doc) + coalesce(length(d.doc), 0) FROM incidents i"
            " LEFT JOIN drills d ON incident = id WHERE id IN (" INCIDENTS ")",
            WF_COPY_INCIDENT_BYTES, &incidents);
-    if (alerts.len > 0 && purpose == WF_CARGO_FOR_PAGING)
+    if (alerts.len > 0 && purpose != WF_CARGO_FOR_PLANS)
         wf_log(
             WF_LOG_WARN,
             "too many alerts are open: without a quorum, the oldest of the fullest services wait",
@@ -303,5 +340,10 @@ int wf_cargo_copy(struct wf_db *to, struct wf_db *from, enum wf_cargo_purpose pu
                         rows_of(wf_db_text(q, 0), purpose), &alerts, &incidents))
             rc = wf_fail(err, WF_UNAVAILABLE, "the table %s cannot be copied", wf_db_text(q, 0));
     wf_db_done(q);
+    size_t more = purpose == WF_CARGO_FOR_UPDATES ? sizeof for_updates / sizeof *for_updates : 0;
+    for (size_t i = 0; rc == WF_OK && i < more; i++)
+        if (!copy_table(to->conn, from->conn, a, for_updates[i][0], for_updates[i][1], &alerts,
+                        &incidents))
+            rc = wf_fail(err, WF_UNAVAILABLE, "the table %s cannot be copied", for_updates[i][0]);
     return rc;
 }

@@ -12,7 +12,8 @@
 #include "state/core/db/db.h"
 
 // A copy for plans (state/change_plan.h) also has what changes of the configuration need.
-enum wf_cargo_purpose { WF_CARGO_FOR_PAGING, WF_CARGO_FOR_PLANS };
+// A copy for updates also has what posts and their recipients need, and requires schema 6.
+enum wf_cargo_purpose { WF_CARGO_FOR_PAGING, WF_CARGO_FOR_UPDATES, WF_CARGO_FOR_PLANS };
 
 // Copies the rows. Requires that both have the same tables, and are in a transaction.
 int wf_cargo_copy(struct wf_db *to, struct wf_db *from, enum wf_cargo_purpose purpose,

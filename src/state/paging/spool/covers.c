@@ -119,8 +119,20 @@ static bool may_be_partitioned(struct wf_op *op)
         (int64_t)WF_MARK_MEMBER, op->time - PARTITION_UNTIL_MS, op->time - PARTITION_FROM_MS);
 }
 
+wf_unix_ms wf_covers_last_stall(struct wf_op *op)
+{
+    return mark(op->s, "doubt");
+}
+
+wf_unix_ms wf_covers_first_wait(struct wf_op *op)
+{
+    return mark(op->s, "began") + WF_MERGE_WAIT_MS;
+}
+
 bool wf_covers_doubt(struct wf_op *op, const Wf__Page *p)
 {
+    if (p->sent_update) // state/paging/spool/updates.h has decided
+        return false;
     if (p->kind == WF__PAGE_KIND__ALERT && may_be_partitioned(op))
         return true;
     if (!op->s->alone && wanted_before(op, p, mark(op->s, "finding")))

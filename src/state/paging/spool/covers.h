@@ -33,4 +33,9 @@ wf_unix_ms wf_covers_wait_again(struct wf_op *op, const Wf__Page *p);
 // True if another node may have sent the same.
 bool wf_covers_doubt(struct wf_op *op, const Wf__Page *p);
 
+// Returns when the cluster last saw a sign that a node was in degraded mode, or 0.
+wf_unix_ms wf_covers_last_stall(struct wf_op *op);
+// Returns until when the first spools are awaited after an outage.
+wf_unix_ms wf_covers_first_wait(struct wf_op *op);
+
 #endif

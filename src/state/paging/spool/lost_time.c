@@ -63,6 +63,11 @@ bool wf_lost_time_gave(struct wf_op *op, const char *what, uint64_t number, wf_u
     return said < ended(op) && number > (uint64_t)wf_mark(&op->s->db, WF_MARK_LOST, "", what);
 }
 
+bool wf_lost_time_exists(struct wf_db *db)
+{
+    return wf_mark(db, WF_MARK_LOST, "", "end") != 0;
+}
+
 int64_t wf_lost_time_first_code(struct wf_op *op)
 {
     return ended(op) != 0 ? wf_mark(&op->s->db, WF_MARK_LOST, "", "code") : 1;

@@ -6,6 +6,7 @@
 
 #include "state/state.h"
 
+struct wf_db;
 struct wf_op;
 
 // Marks a state from which that incarnation is restored, before its first entry. Every founder must
@@ -21,5 +22,8 @@ bool wf_lost_time_had(struct wf_op *op, const Wf__Page *p, wf_unix_ms meant);
 bool wf_lost_time_gave(struct wf_op *op, const char *what, uint64_t number, wf_unix_ms said);
 // Returns the least reply code that no page of the lost time can have.
 int64_t wf_lost_time_first_code(struct wf_op *op);
+
+// True if the cluster was ever restored or recovered.
+bool wf_lost_time_exists(struct wf_db *db);
 
 #endif

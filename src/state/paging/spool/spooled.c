@@ -34,6 +34,8 @@
 #include "state/paging/spool/covers.h"
 #include "state/paging/spool/early_answers.h"
 #include "state/paging/spool/lost_time.h"
+#include "state/paging/spool/posts.h"
+#include "state/paging/spool/updates.h"
 
 bool wf_spooled_takes(int request_case)
 {
@@ -43,6 +45,7 @@ bool wf_spooled_takes(int request_case)
     case WF__COMMAND__REQUEST_MAILBOX:
     case WF__COMMAND__REQUEST_TRIGGER_ALERT:
     case WF__COMMAND__REQUEST_CALL_PEOPLE:
+    case WF__COMMAND__REQUEST_CALL_COMMANDER:
     case WF__COMMAND__REQUEST_HOTLINE_REPORT:
     case WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT:
     case WF__COMMAND__REQUEST_SNOOZE_ALERT:
@@ -60,6 +63,12 @@ bool wf_spooled_takes(int request_case)
     }
 }
 
+bool wf_spooled_takes_at(int request_case, int schema)
+{
+    return wf_spooled_takes(request_case) &&
+           (request_case != WF__COMMAND__REQUEST_CALL_COMMANDER || schema >= WF_SCHEMA_6);
+}
+
 static bool is_provisional(uint64_t number)
 {
     return number >= WF_PROVISIONAL && number < 10 * WF_PROVISIONAL;
@@ -74,11 +83,14 @@ static bool page_fits(const Wf__Page *p)
 
 size_t wf_spooled_cost(const Wf__SpoolItem *item)
 {
+    enum { RECEIPTS_PER_ALERT = 10 };
     const Wf__Page *p = item->page ? item->page->page : NULL;
     bool fits = is_provisional(item->id) && item->at_ms > 0 && *item->region &&
                 (!item->page || (page_fits(p) && item->page->made_ms > 0));
 
-    return !fits ? WF_INTAKE_MAX + 1 : p ? p->n_attempts + item->page->n_alerts : 1;
+    if (!fits)
+        return WF_INTAKE_MAX + 1;
+    return p ? p->n_attempts + item->page->n_alerts : 1 + item->n_sent / RECEIPTS_PER_ALERT;
 }
 
 // --- for other rules ----------------------------------------------------------------------------
@@ -215,7 +227,10 @@ static Wf__Command *command_of(struct wf_op *op)
     if (wf_proto_check(&wf__command__descriptor, b->data, b->len, WF_COMMAND_MAX, &why) != WF_OK)
         return NULL;
     Wf__Command *c = wf_arena_unpack(op->arena, &wf__command__descriptor, b->len, b->data);
-    if (!wf_spooled_takes((int)c->request_case) || !c->caller ||
+    bool taken = wf_is_post((int)c->request_case)
+                     ? op->spooled->post != NULL
+                     : wf_spooled_takes_at((int)c->request_case, op->s->schema);
+    if (!taken || !c->caller ||
         (c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->n_items != 1))
         return NULL;
     if (c->request_case == WF__COMMAND__REQUEST_CHAT && !op->s->alone &&
@@ -249,8 +264,9 @@ const char *wf_spooled_alarm(struct wf_arena *a, const Wf__Command *c)
         return wf_signal_line(a, c->call_people->why, WF_SUMMARY_MAX);
     if (c->request_case == WF__COMMAND__REQUEST_CHAT && has_verb(c->chat, "page"))
         return wf_signal_line(a, c->chat->text, WF_SUMMARY_MAX);
-    if (c->request_case == WF__COMMAND__REQUEST_ANSWER && c->answer->call_commander &&
-        !c->answer->stop)
+    if (c->request_case == WF__COMMAND__REQUEST_CALL_COMMANDER ||
+        (c->request_case == WF__COMMAND__REQUEST_ANSWER && c->answer->call_commander &&
+         !c->answer->stop))
         return "A call of the incident commander";
     if (c->request_case == WF__COMMAND__REQUEST_HOTLINE_REPORT &&
         c->hotline_report->state != WF__HOTLINE_CALL_STATE__ANSWERED)
@@ -270,7 +286,8 @@ static bool rests_on_hearsay(struct wf_op *op)
 
     bool told = op->s->alone && wf_spooled_is_own(item) && item->told < op->s->alone->told.distinct;
 
-    if (item->judged_at == 0 || !(told || wf_ousted_since(&op->s->db, item->judged_at)))
+    if (item->judged_at == 0 || item->post ||
+        !(told || wf_ousted_since(&op->s->db, item->judged_at)))
         return false;
     const Wf__Command *c = item->page ? NULL : command_of(op);
 
@@ -446,6 +463,8 @@ static bool answers_the_lost(struct wf_op *op, const Wf__Command *c)
         return is_lost(op, "alert", (uint64_t)wf_alert_number(c->escalate_alert->alert_id));
     case WF__COMMAND__REQUEST_RESOLVE_ALERT:
         return is_lost(op, "alert", (uint64_t)wf_alert_number(c->resolve_alert->alert_id));
+    case WF__COMMAND__REQUEST_CALL_COMMANDER:
+        return is_lost(op, "alert", (uint64_t)wf_alert_number(c->call_commander->alert_id));
     case WF__COMMAND__REQUEST_ANSWER:
         return is_lost(op, "page", c->answer->page);
     case WF__COMMAND__REQUEST_BUTTON:
@@ -487,6 +506,10 @@ static void name_twin(struct wf_op *op, const Wf__Command *c, ProtobufCBinaryDat
         const Wf__CallPeopleResponse *r = wf_arena_unpack(
             op->arena, &wf__call_people_response__descriptor, first.len, first.data);
         m = r ? r->alert : NULL;
+    } else if (c->request_case == WF__COMMAND__REQUEST_CALL_COMMANDER) {
+        const Wf__CallCommanderResponse *r = wf_arena_unpack(
+            op->arena, &wf__call_commander_response__descriptor, first.len, first.data);
+        m = r ? r->alert : NULL;
     }
     if (m)
         wf_spooled_names(op, wf_spooled_alert(&op->s->db, wf_alert_number(m->id)));
@@ -504,8 +527,13 @@ static const Wf__Result *merge_command(struct wf_op *op)
 {
     const Wf__Command *c = command_of(op);
 
+    if (wf_accepted_post(op))
+        return wf_post_merge(op, c);
     if (c && is_over(op, c))
         return NULL;
+    if (c && c->request_case == WF__COMMAND__REQUEST_CALL_COMMANDER && *op->spooled->person &&
+        !is_owed(op))
+        return NULL; // the alert is resolved, and needs no commander
     if (c && answers_the_lost(op, c)) {
         tell_of_refusal(op, c, "a restore or a recovery has lost what it answers", false);
         return NULL;
@@ -516,7 +544,7 @@ static const Wf__Result *merge_command(struct wf_op *op)
                         r && !lacks_access(r));
     else if (!*op->s->heeded.person && is_owed(op))
         tell_of_refusal(op, c, "its person, contact or page cannot answer any more", false);
-    else if (r->repeated)
+    else if (r->repeated || c->request_case == WF__COMMAND__REQUEST_CALL_COMMANDER)
         name_twin(op, c, r->response);
     return r;
 }
@@ -530,16 +558,20 @@ static void distrust(struct wf_op *op)
                                         item->id, item->at_ms, item->alert, item->person);
     uint8_t hash[WF_HASH_SIZE];
 
-    if (item->page)
+    if (item->page || item->n_sent > 0)
         return;
     wf_hash_pair(words, strlen(words) + 1, item->command.data, item->command.len, hash);
     struct wf_reader r = wf_reader_of(hash, sizeof hash);
 
     wf_db_run(&op->s->db, "INSERT OR IGNORE INTO spooled VALUES(?, ?, 0, 0)", "ii",
               -1 - (int64_t)(wf_get_u64(&r) >> 1), op->time);
-    if (sqlite3_changes(op->s->db.conn) > 0)
-        tell_of_refusal(op, command_of(op), "it may come from a node that was removed or revoked",
-                        false);
+    if (sqlite3_changes(op->s->db.conn) == 0)
+        return;
+    const char *reason = "it may come from a node that was removed or revoked";
+    if (item->post)
+        wf_post_reject(op, command_of(op), reason);
+    else
+        tell_of_refusal(op, command_of(op), reason, false);
 }
 
 static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
@@ -567,6 +599,8 @@ static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
             distrust(op);
         else if (item.page)
             merge_page(op, item.page);
+        else if (item.n_sent > 0)
+            wf_updates_merge(op);
         else
             r = merge_command(op);
         wf_skips_leave(op);

@@ -20,11 +20,10 @@
 
 #include "state/auth/givers.h"
 
-// Provisional numbers have eleven digits.
-#define WF_PROVISIONAL INT64_C(10000000000)
-
-// True if an item may have such a command.
+// True if an item may have such a command. Posts have their own rules (state/paging/spool/posts.h).
 bool wf_spooled_takes(int request_case);
+// The same, if every member of a cluster with that schema can also merge the command.
+bool wf_spooled_takes_at(int request_case, int schema);
 // Returns what the command is to wake somebody for, in one line, or NULL.
 const char *wf_spooled_alarm(struct wf_arena *a, const Wf__Command *c);
 // Returns what a person answers with the command, or UNSPECIFIED.

@@ -16,29 +16,60 @@
   import { asCommander, type Ask } from './command';
   import type { Summary } from './waiting.svelte';
 
-  const SOON = 4 * MINUTE, REMINDED = 5 * MINUTE, SILENCE = 30 * MINUTE, LATER = 5 * MINUTE;
+  const SOON = 4 * MINUTE,
+    REMINDED = 5 * MINUTE,
+    SILENCE = 30 * MINUTE,
+    LATER = 5 * MINUTE;
 
   interface Props {
     incident: Incident;
     status?: StatusPost;
     summary: Summary;
     posts: boolean; // I may tell customers
+    reported: boolean; // the incident has a sitrep
     write: (what: 'sitrep' | 'post') => void;
     ask: Ask;
   }
-  interface Step { name: string; text: string; verb: string; key?: string; detail?: string; overdue?: boolean; run: () => unknown; prompt?: Prompt }
-  let { incident, status, summary, posts, write, ask }: Props = $props();
+  interface Step {
+    name: string;
+    text: string;
+    verb: string;
+    key?: string;
+    detail?: string;
+    overdue?: boolean;
+    run: () => unknown;
+    prompt?: Prompt;
+  }
+  let { incident, status, summary, posts, reported, write, ask }: Props = $props();
   const putOff = $state<Record<string, number>>({});
-  const incidentId = untrack(() => incident.id), sending = new Sending();
-  const prompts = query(() => incidents.getPrompt({ incidentId }), (event) => event.incidentId === incidentId && event.what.case !== 'note', 15_000);
+  const incidentId = untrack(() => incident.id),
+    sending = new Sending();
+  const prompts = query(
+    () => incidents.getPrompt({ incidentId }),
+    (event) => event.incidentId === incidentId && event.what.case !== 'note',
+    15_000,
+  );
 
   const reply = ({ kind }: Prompt, answer: string) =>
     incidents.answerPrompt({ ...asCommander(incident), kind, answer, later: !answer }).then(prompts.reload);
-  const answer = (prompt: Prompt) => ask(() => ({
-    title: prompt.text, text: prompt.detail, verb: 'Record answer',
-    fields: [{ label: 'Answer', choices: [['', 'Choose one'], ['yes', 'Yes'], ['no', 'No']] }, { label: 'What follows from it', optional: true }],
-    submit: (word, more) => reply(prompt, more ? `${word}: ${more}` : word),
-  }));
+  const answer = (prompt: Prompt) =>
+    ask(() => ({
+      title: prompt.text,
+      text: prompt.detail,
+      verb: 'Record answer',
+      fields: [
+        {
+          label: 'Answer',
+          choices: [
+            ['', 'Choose one'],
+            ['yes', 'Yes'],
+            ['no', 'No'],
+          ],
+        },
+        { label: 'What follows from it', optional: true },
+      ],
+      submit: (word, more) => reply(prompt, more ? `${word}: ${more}` : word),
+    }));
 
   function later({ name, prompt }: Step) {
     if (prompt) void sending.run(() => reply(prompt, ''));
@@ -49,40 +80,102 @@
     const leads = incident.commander === me.name;
     const comms = incident.roles.find(({ role }) => role === IncidentRole.COMMUNICATIONS)?.holder || incident.commander;
     const told = toldAt(incident, status);
-    const post = (text: string) => ({ name: 'post', text, verb: 'Post status update', key: 'P', run: () => write('post') });
-    const sitrep = (text: string) => ({ name: 'sitrep', text, verb: 'Write sitrep', key: 'S', run: () => write('sitrep') });
-    const customers = (verb: string, text: string) => ({ name: verb, text, verb, run: () => go(`${roomOf(incidentId)}?tab=customers`) });
-    const decide = (text: string, verb: string, to: IncidentState) => ({ name: verb, text, verb, run: () => ask((q) => q.changeState(incident, to)) });
+    const post = (text: string) => ({
+      name: 'post',
+      text,
+      verb: 'Post status update',
+      key: 'P',
+      run: () => write('post'),
+    });
+    const sitrep = (text: string) => ({
+      name: 'sitrep',
+      text,
+      verb: 'Write sitrep',
+      key: 'S',
+      run: () => write('sitrep'),
+    });
+    const customers = (verb: string, text: string) => ({
+      name: verb,
+      text,
+      verb,
+      run: () => go(`${roomOf(incidentId)}?tab=customers`),
+    });
+    const decide = (text: string, verb: string, to: IncidentState) => ({
+      name: verb,
+      text,
+      verb,
+      run: () => ask((q) => q.changeState(incident, to)),
+    });
     if (!isOpen(incident)) {
-      if (posts && status && status.kind !== StatusKind.RESOLVED && !incident.duplicateOf) yield post('The status page still shows this incident as open');
+      if (posts && status && status.kind !== StatusKind.RESOLVED && !incident.duplicateOf)
+        yield post('The status page still shows this incident as open');
       if (comms === me.name && summary.unansweredTickets)
-        yield customers('Answer tickets', `${count(summary.unansweredTickets, 'support ticket needs', 'support tickets need')} an answer`);
-      if (!incident.duplicateOf) yield { name: 'review', text: 'What is there to learn?', verb: 'Go to the post-mortem', run: () => go(`${roomOf(incidentId)}/review`) };
+        yield customers(
+          'Answer tickets',
+          `${count(summary.unansweredTickets, 'support ticket needs', 'support tickets need')} an answer`,
+        );
+      if (!incident.duplicateOf)
+        yield {
+          name: 'review',
+          text: 'What is there to learn?',
+          verb: 'Go to the post-mortem',
+          run: () => go(`${roomOf(incidentId)}/review`),
+        };
       return;
     }
-    const command = () => sending.run(() => incidents.claimRole({ incidentId, role: IncidentRole.COMMANDER, reason: 'first responder' }));
+    const command = () =>
+      sending.run(() => incidents.claimRole({ incidentId, role: IncidentRole.COMMANDER, reason: 'first responder' }));
     if (incident.drill && incident.roles[0].awaited && !leads && me.commands)
       yield { name: 'claim', text: 'Nobody has taken command yet', verb: 'Take command', run: command };
-    const left = moment(incident.nextSitrepDueAt) - $now, sure = incident.state !== IncidentState.INVESTIGATING;
-    const next = `Sitrep ${incident.lastSitrep + 1}`, scribes = holds(incident, me.name, IncidentRole.SCRIBE);
+    const left = moment(incident.nextSitrepDueAt) - $now,
+      sure = incident.state !== IncidentState.INVESTIGATING;
+    const next = `Sitrep ${incident.lastSitrep + 1}`,
+      scribes = holds(incident, me.name, IncidentRole.SCRIBE);
     const prompt = leads ? $prompts.data?.prompt : undefined;
     if (prompt?.kind === PromptKind.SITREP_DUE || (scribes && !leads && incident.nextSitrepDueAt && left < SOON))
-      yield { ...sitrep(left < 0 ? `${next} is ${duration(-left)} overdue` : `${next} is due in ${countdown(left)}`), detail: prompt?.detail, overdue: left < 0, prompt };
+      yield {
+        ...sitrep(left < 0 ? `${next} is ${duration(-left)} overdue` : `${next} is due in ${countdown(left)}`),
+        detail: prompt?.detail,
+        overdue: left < 0,
+        prompt,
+      };
     if (prompt?.kind === PromptKind.HAND_OVER)
-      yield { name: 'offer', text: prompt.text, verb: 'Offer command', run: () => ask((q) => q.offerRole(incident, incident.roles[0])), prompt };
+      yield {
+        name: 'offer',
+        text: prompt.text,
+        verb: 'Offer command',
+        run: () => ask((q) => q.offerRole(incident, incident.roles[0])),
+        prompt,
+      };
     if (leads && !sure) yield decide('Is this a real incident?', 'Confirm', IncidentState.CONFIRMED);
-    if ((leads || scribes) && sure && !incident.lastSitrep && left >= SOON) yield sitrep('There is no sitrep yet');
-    const promised = moment(summary.updateDueAt) || (told && moment(status?.nextUpdateAt)), owner = summary.updateOwner || comms;
+    if ((leads || scribes) && sure && !reported && left >= SOON) yield sitrep('There is no sitrep yet');
+    const promised = moment(summary.updateDueAt) || (told && moment(status?.nextUpdateAt)),
+      owner = summary.updateOwner || comms;
     const paged = summary.updateOwnerPaged ? ` ${owner === me.name ? 'You were' : `${nameOf(owner)} was`} paged.` : '';
     if (promised && (owner === me.name || comms === me.name ? promised - $now < REMINDED : leads && promised < $now))
-      yield { ...post('Customers need an update'), detail: `Promised by ${wallClock(promised)}.${paged}`, overdue: promised < $now };
+      yield {
+        ...post('Customers need an update'),
+        detail: `Promised by ${wallClock(promised)}.${paged}`,
+        overdue: promised < $now,
+      };
     else if (comms === me.name && !promised && (told ? $now - told > SILENCE : sure))
       yield post(told ? `Customers have heard nothing for ${duration($now - told)}` : 'Customers have not been told');
-    if (prompt?.kind === PromptKind.KEY_CUSTOMERS) yield { ...customers('Contact customers', prompt.text), detail: prompt.detail, prompt };
-    if (prompt && prompt.kind < PromptKind.SITREP_DUE) yield { name: 'loop', text: prompt.text, detail: prompt.detail, verb: 'Answer', run: () => answer(prompt), prompt };
+    if (prompt?.kind === PromptKind.KEY_CUSTOMERS)
+      yield { ...customers('Contact customers', prompt.text), detail: prompt.detail, prompt };
+    if (prompt && prompt.kind < PromptKind.SITREP_DUE)
+      yield {
+        name: 'loop',
+        text: prompt.text,
+        detail: prompt.detail,
+        verb: 'Answer',
+        run: () => answer(prompt),
+        prompt,
+      };
   }
 
-  const due = $derived([...steps()].filter(({ name }) => !(putOff[name] > $now)).sort((a, b) => +!a.overdue - +!b.overdue));
+  const due = $derived(
+    [...steps()].filter(({ name }) => !(putOff[name] > $now)).sort((a, b) => +!a.overdue - +!b.overdue),
+  );
   const step = $derived(due.at(0));
   const then = $derived(due.at(1));
   const mayEnd = $derived(isOpen(incident) && incident.commander === me.name);
@@ -94,30 +187,67 @@
     <Icon name={late ? 'clock' : 'arrow'} class={late ? 'fire' : 'you'} />
     <div class="grow">
       <h2>{step.text}</h2>
-      <small>{step.detail} {#if then}Then: {then.name === 'loop' ? 'a check-in question' : then.verb.toLowerCase()}.{/if}</small>
+      <small>
+        {step.detail}
+        {#if then}Then: {then.name === 'loop' ? 'a check-in question' : then.verb.toLowerCase()}.{/if}
+      </small>
       <Problem text={sending.error} />
     </div>
-    <button class="plain" aria-disabled={sending.busy} onclick={() => later(step)}>{sending.busy ? 'Sending' : 'Later'}</button>
-    <button class="go" onclick={step.run}>{step.verb} {#if step.key}<kbd>{step.key}</kbd>{/if}</button>
+    <button class="plain" aria-disabled={sending.busy} onclick={() => later(step)}>
+      {sending.busy ? 'Sending' : 'Later'}
+    </button>
+    <button class="go" onclick={step.run}>
+      {step.verb}
+      {#if step.key}<kbd>{step.key}</kbd>{/if}
+    </button>
   </section>
 {:else if mayEnd}
   <div class="row calm dim">
     <Icon name="check" class="ok" />
     <span class="grow">Nothing is due.</span>
-    <button class="compact narrow" onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED))}>Resolve</button>
+    <button class="compact narrow" onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED))}>
+      Resolve
+    </button>
   </div>
 {/if}
 
 <style>
-  section, .calm { padding: .875rem var(--s4); border: 1px solid var(--line); border-radius: var(--round-2); }
-  section { display: flex; align-items: center; gap: var(--s3); background: var(--you-wash); }
-  section > :global(.icon) { width: 1.25rem; height: 1.25rem; }
-  .late { border-color: var(--fire-line); background: var(--fire-wash); }
-  .calm { padding-block: var(--s2); }
+  section,
+  .calm {
+    padding: 0.875rem var(--s4);
+    border: 1px solid var(--line);
+    border-radius: var(--round-2);
+  }
+  section {
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+    background: var(--you-wash);
+  }
+  section > :global(.icon) {
+    width: 1.25rem;
+    height: 1.25rem;
+  }
+  .late {
+    border-color: var(--fire-line);
+    background: var(--fire-wash);
+  }
+  .calm {
+    padding-block: var(--s2);
+  }
   @media (max-width: 47.99rem) {
-    section { flex-wrap: wrap; align-items: start; }
-    div.grow { flex-basis: 80%; }
-    .go { flex: 1; }
-    .plain { order: 1; }
+    section {
+      flex-wrap: wrap;
+      align-items: start;
+    }
+    div.grow {
+      flex-basis: 80%;
+    }
+    .go {
+      flex: 1;
+    }
+    .plain {
+      order: 1;
+    }
   }
 </style>

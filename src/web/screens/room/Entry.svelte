@@ -14,6 +14,7 @@
   import { actorOf, lineOf } from '../../parts/line';
   import Markdown from '../../parts/Markdown.svelte';
   import { isEvent, postKinds, topicOf, type Row } from './feed';
+  import PostMark from './PostMark.svelte';
   import SitrepParts from './SitrepParts.svelte';
 
   interface View {
@@ -67,7 +68,7 @@
     if (what.case === 'sitrep') {
       const { number, version } = what.value;
       return {
-        lead: `Sitrep ${number}${version > 1 ? ', corrected' : ''}`,
+        lead: `Sitrep ${number || ''}${version > 1 ? ', corrected' : ''}`,
         icon: 'doc',
         did: `· ${who}`,
         sitrep: what.value,
@@ -112,6 +113,7 @@
         {view.wrote ? `Note on ${view.alertId}` : 'View alert'}
       </a>
     {/if}
+    {#if isEvent(row)}<PostMark mark={row.noQuorum} />{/if}
     {#if corrected}<span class="badge dim">Corrected later</span>{/if}
     {#if view.sitrep}
       <button class="link dim" aria-expanded={open} onclick={() => (open = !open)}>{open ? 'Hide' : 'Show'}</button>

@@ -2,8 +2,11 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { IncidentRole, IncidentState, type GetBriefResponse, type Incident } from '$proto/incident_pb';
+  import { overview } from '../../api/cluster';
   import { holds, isOpen, numberOf, roomOf, severities } from '../../api/incident';
+  import { link } from '../../api/link';
   import { Timeline } from '../../api/timeline';
+  import { draft } from '../../parts/draft.svelte';
   import Health from '../../parts/Health.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { lineOf, sentence } from '../../parts/line';
@@ -12,7 +15,7 @@
   import { offer, type Action } from '../../shell/actions.svelte';
   import { go, param } from '../../shell/router.svelte';
   import { me } from '../../shell/who.svelte';
-  import { edges, others, type Question } from './command';
+  import { edges, mayBeTwins, others, type Question } from './command';
   import Composer from './Composer.svelte';
   import Details from './Details.svelte';
   import Dock from './Dock.svelte';
@@ -56,6 +59,14 @@
   const reports = $derived(works && (leads || holds(incident, me.name, IncidentRole.SCRIBE)));
   const posts = $derived(leads || (me.responds && holds(incident, me.name, IncidentRole.COMMUNICATIONS)));
   const own = $derived(incident.roles.find(({ holder }) => holder === me.name));
+  const distinct = draft(`distinct ${id}`, { ids: '' });
+  const twin = $derived(
+    $overview.data?.open
+      .map((open) => open.incident!)
+      .find((other) => mayBeTwins(incident, other) && !distinct.fields.ids.split(' ').includes(other.id)),
+  );
+  // The events of an incident that only this server has come through no stream.
+  $effect(() => void (incident.provisionalIds.includes(id) && timeline.refresh()));
 
   async function ask(question: Question) {
     const loaded = await import('./questions').catch(() => undefined);
@@ -204,7 +215,25 @@
     <div class="page" tabindex="-1" bind:this={work}>
       {#if loadFailed}<Problem text={NOT_LOADED} />{/if}
       {#if writing}<Dock {brief} {incident} {writing} {close} />
-      {:else if me.responds}<Due {incident} status={brief.status} {summary} {posts} {write} {ask} />{/if}
+      {:else if me.responds}<Due
+          {incident}
+          status={brief.status}
+          {summary}
+          {posts}
+          reported={!!brief.sitrep}
+          {write}
+          {ask}
+        />{/if}
+      {#if leads && works && twin && $link.state === 'live'}
+        <div class="notice warn">
+          <p>
+            <b>Is this the same incident as <a href={roomOf(twin.id)}>{twin.id}: <bdi>{twin.title}</bdi></a>?</b>
+            One of them was declared without a quorum.
+          </p>
+          <button class="compact" onclick={() => ask((q) => q.merge(incident, twin.id))}>Merge into {twin.id}</button>
+          <button class="compact plain" onclick={() => (distinct.fields.ids += ` ${twin.id}`)}>Keep both</button>
+        </div>
+      {/if}
       <Unreached {brief} />
       {#if brief.sitrep}<LatestSitrep sitrep={brief.sitrep} short />{/if}
       {#if !wide}{@render health()}{/if}
@@ -231,7 +260,7 @@
                 </button>{/if}
             </Composer>
           {/if}
-          <Log {id} {timeline} lines={brief.alertTimeline} firstNew={news.at(0)?.seq} />
+          <Log {id} {timeline} lines={brief.alertTimeline} pending={brief.pendingPosts} firstNew={news.at(0)?.seq} />
         </div>
       {:else if tab === 'people'}{@render responders()}
       {:else}

@@ -14,7 +14,9 @@
     <h2>Latest sitrep</h2>
     <small class="grow">
       {wallClock(moment(sitrep.postedAt))}
-      <span class="wide">by <bdi>{nameOf(sitrep.postedBy?.name ?? '')}</bdi> · Sitrep {sitrep.number}</span>
+      <span class="wide">
+        by <bdi>{nameOf(sitrep.postedBy?.name ?? '')}</bdi> · {sitrep.number ? `Sitrep ${sitrep.number}` : 'No quorum'}
+      </span>
     </small>
     <Icon name="down" class="dim" />
   </summary>

@@ -1,9 +1,9 @@
 <!-- The timeline, newest first. It is cut into blocks, of which the browser lays out only those in sight. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { TimelineLine } from '$proto/incident_pb';
+  import type { PendingPost, TimelineLine } from '$proto/incident_pb';
   import { link } from '../../api/link';
-  import { outbox } from '../../api/outbox';
+  import { confirmNote, outbox } from '../../api/outbox';
   import { isoDate, localDate, timeOfDay, zoneName } from '../../api/time';
   import { correctedAmong, happenedAt, type Timeline } from '../../api/timeline';
   import Segments from '../../parts/Segments.svelte';
@@ -16,6 +16,7 @@
     id: string;
     timeline: Timeline;
     lines: TimelineLine[];
+    pending: PendingPost[];
     firstNew?: bigint;
   }
   interface Block {
@@ -25,11 +26,11 @@
   }
   const BLOCK = 41n,
     AT_ONCE = 5000;
-  const { id, timeline, lines, firstNew }: Props = $props();
+  const { id, timeline, lines, pending, firstNew }: Props = $props();
   const filter = param('show', 'all');
   const corrected = $derived(correctedAmong($timeline.events));
   const rows = $derived.by(() => {
-    const all = rowsOf($timeline, lines),
+    const all = rowsOf($timeline, lines, pending),
       shown = filter.value;
     return shown === 'all' ? all : all.filter((row) => passes(row, shown));
   });
@@ -70,14 +71,20 @@
 <div id="timeline" tabindex="-1">
   {#each $outbox
     .filter(({ incidentId }) => incidentId === id)
-    .reverse() as { requestId, text, at, refused } (requestId)}
+    .reverse() as { requestId, text, at, refused, withoutQuorum } (requestId)}
     <div class={['notice', { fire: refused }]}>
       <p>
         <time class="dim">{timeOfDay(at)}</time> <bdi>{text}</bdi> · {#if refused}<b role="alert">
             Not sent. {refused}
-          </b>{:else}sending{$link.state === 'no quorum' ? ' when the quorum is back' : ''}{/if}
+          </b>{:else}sending{$link.state === 'no quorum' && !withoutQuorum ? ' when the quorum is back' : ''}{/if}
       </p>
-      {#if refused}<button class="compact" onclick={() => outbox.remove(requestId)}>Discard</button>{/if}
+      {#if refused}<button class="compact" onclick={() => outbox.remove(requestId)}>Discard</button>
+      {:else if $link.state === 'no quorum' && !withoutQuorum}<button
+          class="compact"
+          onclick={() => confirmNote(requestId)}
+        >
+          Post now, for people on this server
+        </button>{/if}
     </div>
   {/each}
   {#each blocks as block (block.key)}

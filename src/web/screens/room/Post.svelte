@@ -13,6 +13,7 @@
   import Problem from '../../parts/Problem.svelte';
   import Questions from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import WithoutQuorum from '../../parts/WithoutQuorum.svelte';
   import ComponentStates, { type States } from '../status/ComponentStates.svelte';
   import { postKinds } from './feed';
   import { asCommander } from './command';
@@ -157,12 +158,7 @@
     </p>
   {/if}
   {#if isOpen(incident) && components.length}
-    <ComponentStates
-      components={affected}
-      {states}
-      continued={!!last}
-      onchange={(chosen) => (states = chosen)}
-    />
+    <ComponentStates components={affected} {states} continued={!!last} onchange={(chosen) => (states = chosen)} />
   {/if}
   {#if !last}<input dir="auto" aria-label="Heading" placeholder="Heading (optional)" bind:value={fields.title} />{/if}
   <div class="marked">
@@ -212,6 +208,7 @@
   <Problem
     text={(asked && unnamed && !noComponent ? 'Select the affected components.' : '') || sending.error || looking.error}
   />
+  <WithoutQuorum {sending} />
   <footer class="actions">
     <button type="button" class="plain" onclick={preview}>Preview</button>
     <button type="button" class="plain" onclick={close}>{sending.busy ? 'Close' : 'Keep as draft'}</button>

@@ -13,6 +13,7 @@
   import { nameOf } from '../../shell/who.svelte';
   import EditPost from './EditPost.svelte';
   import { postKinds } from './feed';
+  import PostMark from './PostMark.svelte';
   import { asCommander } from './command';
 
   interface Props {
@@ -38,16 +39,17 @@
   </header>
   <Problem text={$list.error} />
   <ul class="list">
-    {#each $list.data?.posts ?? [] as post (post.number)}
+    {#each $list.data?.posts ?? [] as post (post.number || post.noQuorum?.id)}
       <li>
         <div class="grow">
           <div class="row wrap">
-            <b>{post.number}. {postKinds[post.kind]}{post.editedAt ? ' (edited)' : ''}</b>
+            <b>{post.number ? `${post.number}. ` : ''}{postKinds[post.kind]}{post.editedAt ? ' (edited)' : ''}</b>
+            <PostMark mark={post.noQuorum} />
             <small class="grow">
               {wallClock(moment(post.postedAt))} by <bdi>{nameOf(post.postedBy?.name ?? '')}</bdi>
               {#if post.nextUpdateAt}· Next update by {wallClock(moment(post.nextUpdateAt))}{/if}
             </small>
-            {#if onpost}
+            {#if onpost && post.number}
               <span>
                 <button class="compact plain" aria-label="Edit post {post.number}" onclick={() => (editing = post)}>
                   Edit

@@ -4,10 +4,12 @@
   import type { Incident, Sitrep } from '$proto/incident_pb';
   import { incidents } from '../../api/cluster';
   import { roleName } from '../../api/incident';
+  import { link } from '../../api/link';
   import { MINUTE, wire } from '../../api/time';
   import { draft } from '../../parts/draft.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import WithoutQuorum from '../../parts/WithoutQuorum.svelte';
   import { nameOf } from '../../shell/who.svelte';
   import { asCommander } from './command';
   import { parts } from './SitrepParts.svelte';
@@ -47,7 +49,7 @@
 
 <form class="stack tight" {onsubmit}>
   <div class="row">
-    <h2>Sitrep {incident.lastSitrep + +!amending}</h2>
+    <h2>Sitrep {amending ? last?.number : $link.state === 'no quorum' ? '' : incident.lastSitrep + 1}</h2>
     <small class="end">Markdown is supported</small>
   </div>
   {#await import('./SitrepDraft.svelte') then { default: SitrepDraft }}
@@ -63,7 +65,7 @@
       </label>
     {/each}
   </div>
-  {#if last}<label class="tick">
+  {#if last?.number}<label class="tick">
       <input type="checkbox" bind:checked={amending} /> Only correct sitrep {last.number}
     </label>{/if}
   {#await import('./Recipients.svelte') then { default: Recipients }}
@@ -72,6 +74,7 @@
     <p class="dim">The recipients could not be loaded.</p>
   {/await}
   <Problem text={sending.error} />
+  <WithoutQuorum {sending} />
   <footer class="actions">
     <label>
       Next in

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The rows of an incident's timeline: its own events, and the lines about its alerts and responder requests.
+import { create } from '@bufbuild/protobuf';
 import { PagerAction } from '$proto/alert_pb';
-import type { TimelineLine } from '$proto/incident_pb';
-import type { Event } from '$proto/log_pb';
+import type { PendingPost, TimelineLine } from '$proto/incident_pb';
+import { EventSchema, type Event } from '$proto/log_pb';
 import { happenedAt } from '../../api/timeline';
 import { attachedAlert } from '../../parts/line';
 
@@ -11,14 +12,32 @@ export const isEvent = (row: Row): row is Event => 'what' in row;
 
 export const postKinds = ['', 'Investigating', 'Identified', 'Update', 'Resolved'];
 
+// The brief is read again every few seconds. A post stays the same object, so that its row stays as it is.
+const pendingEvents = new Map<bigint, Event>();
+function eventOf({ noQuorum, actor, what }: PendingPost): Event {
+  const event =
+    pendingEvents.get(noQuorum!.id) ??
+    create(EventSchema, {
+      noQuorum,
+      actor,
+      what: what.case === 'note' ? { case: 'note', value: { text: what.value } } : what,
+    });
+  pendingEvents.set(noQuorum!.id, event);
+  return event;
+}
+
 // Oldest first. While earlier events are not loaded, the lines of that time are left out too.
 // A line that is still in a server's spool has no seq.
 export function rowsOf(
   { events, cut, loaded }: { events: Event[]; cut: boolean; loaded: boolean },
   lines: TimelineLine[],
+  pending: PendingPost[] = [],
 ): Row[] {
   const shown = loaded ? lines.filter(({ seq }) => !cut || !seq || seq > (events.at(0)?.seq ?? 0n)) : [];
-  return [...events, ...shown].sort((a, b) => happenedAt(a) - happenedAt(b) || Number(a.seq - b.seq));
+  const unmerged = pending.filter((post) => !events.some(({ noQuorum }) => noQuorum?.id === post.noQuorum?.id));
+  return [...events, ...shown, ...unmerged.map(eventOf)].sort(
+    (a, b) => happenedAt(a) - happenedAt(b) || Number(a.seq - b.seq),
+  );
 }
 
 export const filters = { all: 'All', key: 'Key events', notes: 'Notes', updates: 'Updates', paging: 'Paging' };

@@ -1,7 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The room's small dialogs: what each asks, and the call that it makes. They are loaded when the first one opens.
 import { ActorKind, Role } from '$proto/common_pb';
-import { IncidentRole, IncidentState, type Incident, type RoleAssignment, type Task, type VendorTicket } from '$proto/incident_pb';
+import {
+  IncidentRole,
+  IncidentState,
+  type Incident,
+  type RoleAssignment,
+  type Task,
+  type VendorTicket,
+} from '$proto/incident_pb';
 import { incidents } from '../../api/cluster';
 import { numberOf, roleInWords, roomOf } from '../../api/incident';
 import { lines } from '../../api/words';
@@ -14,11 +21,19 @@ export { default as Questions } from '../../parts/Questions.svelte';
 
 type Choices = NonNullable<Field['choices']>;
 
-const roles: Choices = [['1', 'Commander'], ['2', 'Operations'], ['3', 'Communications'], ['4', 'Scribe'], ['5', 'Liaison']];
+const roles: Choices = [
+  ['1', 'Commander'],
+  ['2', 'Operations'],
+  ['3', 'Communications'],
+  ['4', 'Scribe'],
+  ['5', 'Liaison'],
+];
 
-export const responders = (): Choices => people()
-  .filter(({ kind, role }) => kind === ActorKind.USER && role >= Role.RESPONDER && role <= Role.ADMIN)
-  .map(({ name }): [string, string] => [name, nameOf(name)]).sort((a, b) => a[1].localeCompare(b[1]));
+export const responders = (): Choices =>
+  people()
+    .filter(({ kind, role }) => kind === ActorKind.USER && role >= Role.RESPONDER && role <= Role.ADMIN)
+    .map(({ name }): [string, string] => [name, nameOf(name)])
+    .sort((a, b) => a[1].localeCompare(b[1]));
 
 async function resolveAlerts(ids: string[]) {
   await (await import('../alerts/bulk')).resolveAll(ids);
@@ -26,10 +41,13 @@ async function resolveAlerts(ids: string[]) {
 
 export function changeState(incident: Incident, to: IncidentState): Questionnaire {
   const [, verb] = edges[incident.state].find(([state]) => state === to)!;
-  let alerts: string[] = [], changed = false; // after a failure, only the rest is repeated
+  let alerts: string[] = [],
+    changed = false; // after a failure, only the rest is repeated
   const onalerts = to === IncidentState.RESOLVED ? (ids: string[]) => void (alerts = ids) : undefined;
   return {
-    title: `${incident.id}: ${verb}`, verb, text: incident.state === IncidentState.RESOLVED ? 'You become the incident commander.' : undefined,
+    title: `${incident.id}: ${verb}`,
+    verb,
+    text: incident.state === IncidentState.RESOLVED ? 'You become the incident commander.' : undefined,
     fields: [{ label: 'Reason', optional: true }],
     extra: { load: () => import('./StateChange.svelte'), props: () => ({ incident, onalerts }) },
     async submit(reason) {
@@ -42,78 +60,158 @@ export function changeState(incident: Incident, to: IncidentState): Questionnair
 
 // The commander offers any role, a holder the own one.
 export function offerRole(incident: Incident, own?: RoleAssignment): Questionnaire {
-  const to: Field = { label: 'To', choices: [['', 'Choose somebody'], ...responders().filter(([name]) => name !== (own?.holder ?? ''))] };
-  const send = (to: string, role: number, group: string) => incidents.offerRole({ ...asCommander(incident), to, role, group });
+  const to: Field = {
+    label: 'To',
+    choices: [['', 'Choose somebody'], ...responders().filter(([name]) => name !== (own?.holder ?? ''))],
+  };
+  const send = (to: string, role: number, group: string) =>
+    incidents.offerRole({ ...asCommander(incident), to, role, group });
   const text = 'Nothing changes until they accept. The offer expires in ten minutes.';
-  if (own) return { title: `Offer ${roleInWords(own)}`, text, verb: 'Offer', fields: [to], submit: (to) => send(to, own.role, own.group) };
+  if (own)
+    return {
+      title: `Offer ${roleInWords(own)}`,
+      text,
+      verb: 'Offer',
+      fields: [to],
+      submit: (to) => send(to, own.role, own.group),
+    };
   return {
-    title: 'Offer a role', text, verb: 'Offer', fields: [to, { label: 'Role', choices: roles }, { label: 'Operations group', optional: true }],
+    title: 'Offer a role',
+    text,
+    verb: 'Offer',
+    fields: [to, { label: 'Role', choices: roles }, { label: 'Operations group', optional: true }],
     submit: (to, role, group) => send(to, +role, group),
   };
 }
 
 export const claimRole = ({ id }: Incident): Questionnaire => ({
-  title: 'Take over a role', text: 'You get a vacant role immediately, and any other role after five minutes unless its holder responds.', verb: 'Take over',
-  fields: [{ label: 'Role', choices: roles, value: String(IncidentRole.SCRIBE) }, { label: 'Reason (required if the role is taken)', optional: true }],
+  title: 'Take over a role',
+  text: 'You get a vacant role immediately, and any other role after five minutes unless its holder responds.',
+  verb: 'Take over',
+  fields: [
+    { label: 'Role', choices: roles, value: String(IncidentRole.SCRIBE) },
+    { label: 'Reason (required if the role is taken)', optional: true },
+  ],
   submit: (role, reason) => incidents.claimRole({ incidentId: id, role: +role, reason }),
 });
 
-const owner = (value = ''): Field => ({ label: 'Assignee', choices: [['', 'Unassigned'], ...responders()], value, optional: true });
+const owner = (value = ''): Field => ({
+  label: 'Assignee',
+  choices: [['', 'Unassigned'], ...responders()],
+  value,
+  optional: true,
+});
 
 export const addTask = ({ id }: Incident): Questionnaire => ({
-  title: 'Add a task', verb: 'Add task', fields: [{ label: 'Task' }, owner()],
+  title: 'Add a task',
+  verb: 'Add task',
+  fields: [{ label: 'Task' }, owner()],
   submit: (title, owner) => incidents.addTask({ incidentId: id, title, owner }),
 });
 
 export const assignTask = ({ id }: Incident, task: Task): Questionnaire => ({
-  title: `Task ${task.number}`, text: task.title, verb: 'Assign', fields: [owner(task.owner || me.name)],
-  submit: (owner) => incidents.updateTask({ incidentId: id, task: { number: task.number, owner }, updateMask: { paths: ['owner'] } }),
+  title: `Task ${task.number}`,
+  text: task.title,
+  verb: 'Assign',
+  fields: [owner(task.owner || me.name)],
+  submit: (owner) =>
+    incidents.updateTask({ incidentId: id, task: { number: task.number, owner }, updateMask: { paths: ['owner'] } }),
 });
 
 export const addTicket = ({ id }: Incident): Questionnaire => ({
-  title: 'Add a vendor ticket', verb: 'Add ticket',
-  fields: [{ label: 'Vendor' }, { label: 'Ticket' }, { label: 'State', value: 'open' }, { label: 'URL', type: 'url', optional: true }],
-  submit: (vendor, ticket, state, url) => incidents.addVendorTicket({ incidentId: id, ticket: { vendor, ticket, state, url } }),
+  title: 'Add a vendor ticket',
+  verb: 'Add ticket',
+  fields: [
+    { label: 'Vendor' },
+    { label: 'Ticket' },
+    { label: 'State', value: 'open' },
+    { label: 'URL', type: 'url', optional: true },
+  ],
+  submit: (vendor, ticket, state, url) =>
+    incidents.addVendorTicket({ incidentId: id, ticket: { vendor, ticket, state, url } }),
 });
 
 export const updateTicket = ({ id }: Incident, { vendor, ticket, state }: VendorTicket): Questionnaire => ({
-  title: `Ticket ${ticket} with ${vendor}`, verb: 'Record state', fields: [{ label: 'State, in the vendor’s words', value: state }],
-  submit: (state) => incidents.updateVendorTicket({ incidentId: id, ticket: { vendor, ticket, state }, updateMask: { paths: ['state'] } }),
+  title: `Ticket ${ticket} with ${vendor}`,
+  verb: 'Record state',
+  fields: [{ label: 'State, in the vendor’s words', value: state }],
+  submit: (state) =>
+    incidents.updateVendorTicket({
+      incidentId: id,
+      ticket: { vendor, ticket, state },
+      updateMask: { paths: ['state'] },
+    }),
 });
 
 export const addLink = ({ id }: Incident): Questionnaire => ({
-  title: 'Add a link', verb: 'Add link', fields: [{ label: 'URL', type: 'url' }, { label: 'Title', optional: true }],
+  title: 'Add a link',
+  verb: 'Add link',
+  fields: [
+    { label: 'URL', type: 'url' },
+    { label: 'Title', optional: true },
+  ],
   submit: (url, title) => incidents.addLink({ incidentId: id, url, title }),
 });
 
 export const setImpact = ({ id, impact }: Incident): Questionnaire => ({
-  title: 'Impact on customers', verb: 'Record impact',
-  fields: [{ label: 'Customers affected', type: 'number', value: `${impact?.customersAffected ?? 0}` }, { label: 'Support tickets', type: 'number', value: `${impact?.supportTickets ?? 0}` }],
-  submit: (customers, tickets) => incidents.updateImpact({ incidentId: id, impact: { customersAffected: +customers, supportTickets: +tickets },
-    updateMask: { paths: ['customers_affected', 'support_tickets'] } }),
+  title: 'Impact on customers',
+  verb: 'Record impact',
+  fields: [
+    { label: 'Customers affected', type: 'number', value: `${impact?.customersAffected ?? 0}` },
+    { label: 'Support tickets', type: 'number', value: `${impact?.supportTickets ?? 0}` },
+  ],
+  submit: (customers, tickets) =>
+    incidents.updateImpact({
+      incidentId: id,
+      impact: { customersAffected: +customers, supportTickets: +tickets },
+      updateMask: { paths: ['customers_affected', 'support_tickets'] },
+    }),
 });
 
 export const changeSeverity = (incident: Incident, severity: number): Questionnaire => ({
-  title: `Change the severity to SEV${severity}`, text: 'Stakeholders are notified of the change.', verb: 'Change severity', fields: [],
-  submit: () => incidents.updateIncident({ commandEpoch: asCommander(incident).commandEpoch, incident: { id: incident.id, severity }, updateMask: { paths: ['severity'] } }),
+  title: `Change the severity to SEV${severity}`,
+  text: 'Stakeholders are notified of the change.',
+  verb: 'Change severity',
+  fields: [],
+  submit: () =>
+    incidents.updateIncident({
+      commandEpoch: asCommander(incident).commandEpoch,
+      incident: { id: incident.id, severity },
+      updateMask: { paths: ['severity'] },
+    }),
 });
 
 export function edit(incident: Incident): Questionnaire {
   let { services } = incident;
   return {
-    title: `Edit ${incident.id}`, verb: 'Save',
-    fields: [{ label: 'Title', value: incident.title }, { label: '', type: 'groups', value: incident.componentGroups.join('\n') },
-      { label: 'Conference call URL', type: 'url', value: incident.callUrl, optional: true }],
-    extra: { load: () => import('./ServicesField.svelte'), props: () => ({ initial: services, onchange: (chosen: string[]) => (services = chosen) }) },
-    submit: (title, groups, callUrl) => incidents.updateIncident({ commandEpoch: asCommander(incident).commandEpoch,
-      incident: { id: incident.id, title, componentGroups: lines(groups), callUrl, services },
-      updateMask: { paths: ['title', 'component_groups', 'call_url', 'services'] } }),
+    title: `Edit ${incident.id}`,
+    verb: 'Save',
+    fields: [
+      { label: 'Title', value: incident.title },
+      { label: '', type: 'groups', value: incident.componentGroups.join('\n') },
+      { label: 'Conference call URL', type: 'url', value: incident.callUrl, optional: true },
+    ],
+    extra: {
+      load: () => import('./ServicesField.svelte'),
+      props: () => ({ initial: services, onchange: (chosen: string[]) => (services = chosen) }),
+    },
+    submit: (title, groups, callUrl) =>
+      incidents.updateIncident({
+        commandEpoch: asCommander(incident).commandEpoch,
+        incident: { id: incident.id, title, componentGroups: lines(groups), callUrl, services },
+        updateMask: { paths: ['title', 'component_groups', 'call_url', 'services'] },
+      }),
   };
 }
 
-export const merge = (incident: Incident): Questionnaire => ({
-  title: `Merge ${incident.id}`, text: 'This incident is closed as a duplicate, and the response continues in the other incident.', verb: 'Merge',
-  fields: [{ label: 'Into', choices: others(incident).map(({ id, title }) => [id, `${id} ${title}`]) }, typeNumber(numberOf(incident.id))],
+export const merge = (incident: Incident, suggested?: string): Questionnaire => ({
+  title: `Merge ${incident.id}`,
+  text: 'This incident is closed as a duplicate, and the response continues in the other incident.',
+  verb: 'Merge',
+  fields: [
+    { label: 'Into', value: suggested, choices: others(incident).map(({ id, title }) => [id, `${id} ${title}`]) },
+    typeNumber(numberOf(incident.id)),
+  ],
   extra: { load: () => import('./StateChange.svelte'), props: () => ({ incident }) },
   submit: (into) => incidents.mergeIncident({ ...asCommander(incident), into }).then(() => go(roomOf(into))),
 });

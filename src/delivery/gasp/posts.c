@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "delivery/gasp/posts.h"
+
+#include "base/limits/state.h"
+#include "state/paging/spool/posts.h"
+
+Wf__SpooledPost *wf_gasp_draft(struct wf_gasp *g, const Wf__Command *c, Wf__SpoolItem item)
+{
+    // The copy adds an incident's title and services at most.
+    enum { GROWTH = WF_TITLE_MAX + (WF_LIST_MAX + 4) * (WF_NAME_MAX + 2) };
+    bool may_post =
+        wf_is_post((int)c->request_case) || c->request_case == WF__COMMAND__REQUEST_CHAT;
+
+    if (!may_post || g->alone.pages_only || wf_state_schema(g->copy->state) < WF_SCHEMA_6)
+        return NULL;
+    Wf__SpooledPost *post = wf_arena_message(&g->arena, &wf__spooled_post__descriptor);
+    post->node = g->alone.node;
+    post->known_seq = g->alone.known_seq;
+    post->draft = true;
+    Wf__SpooledPost largest = *post;
+    largest.title = wf_arena_printf(&g->arena, "%*s", GROWTH, "");
+    item.post = &largest;
+    return wf_backlog_check(&g->backlog, &g->arena, &item, false) == WF_OK ? post : NULL;
+}
+
+bool wf_gasp_receipts_due(const struct wf_gasp *g)
+{
+    enum { GATHER_MS = 1000 };
+
+    return g->alone.n_sent > 0 && (g->alone.n_sent >= WF_RECEIPTS_MAX / 2 || !g->pages ||
+                                   g->receipts_at / GATHER_MS != g->now / GATHER_MS);
+}
+
+void wf_gasp_take_receipts(struct wf_gasp *g, Wf__SpoolItem *item)
+{
+    item->sent = (Wf__SentUpdate **)wf_arena_calloc(&g->arena, g->alone.n_sent, sizeof(void *));
+    for (; item->n_sent < g->alone.n_sent; item->n_sent++)
+        item->sent[item->n_sent] = &g->alone.sent[item->n_sent];
+    g->alone.n_sent = 0;
+    g->receipts_at = g->now;
+}

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/incident/spooled_post.h"
+
+#include <string.h>
+
+#include "base/limits/spool.h"
+#include "proto/time.h"
+#include "state/core/db/rows.h"
+#include "state/core/events/events.h"
+#include "state/core/queries/reader.h"
+#include "state/incident/incident.h"
+
+static void accept_draft(struct wf_op *op, const Wf__Incident *inc)
+{
+    Wf__SpooledPost *post = wf_arena_clone(op->arena, &op->spooled->post->base);
+
+    post->draft = false;
+    post->incident = wf_incident_number(inc->id);
+    post->declared_ms = wf_timestamp_ms(inc->declared_at);
+    post->commander = inc->commander;
+    post->epoch = inc->command_epoch;
+    post->resolved = inc->resolved_at != NULL;
+    if (post->incident == op->spooled->id) {
+        post->known_incidents = op->s->meta.incidents;
+        post->title = inc->title;
+        post->severity = inc->severity;
+        post->services = inc->services;
+        post->n_services = inc->n_services;
+    }
+    op->result.post = post;
+    wf_mark_set(&op->s->db, WF_MARK_UNSENT, wf_due_id(op, (int64_t)op->spooled->id), "", 1);
+}
+
+void wf_post_begin(struct wf_op *op, const Wf__Incident *inc)
+{
+    if (!op->spooled)
+        return;
+    Wf__NoQuorumPost *mark = WF_NEW(op->arena, Wf__NoQuorumPost, wf__no_quorum_post__init);
+    mark->id = op->spooled->id;
+    mark->node = wf_arena_cut(op->arena, op->spooled->post->node, WF_NODE_NAME_MAX);
+    mark->region = op->spooled->region;
+    mark->accepted_at = wf_arena_time(op->arena, wf_when(op));
+    mark->pending = op->s->alone != NULL;
+    op->no_quorum = mark;
+    if (op->spooled->post->draft)
+        accept_draft(op, inc);
+}
+
+void wf_post_record(struct wf_op *op, uint64_t incident, uint64_t seq)
+{
+    if (op->spooled)
+        wf_db_run(&op->s->db, "REPLACE INTO spooled_posts VALUES(?, ?, ?, 0)", "iii",
+                  (int64_t)op->spooled->id, (int64_t)incident, (int64_t)seq);
+}
+
+bool wf_post_is_pending(struct wf_db *db, const Wf__NoQuorumPost *mark)
+{
+    return mark && mark->pending &&
+           !wf_db_int(db, 0, "SELECT 1 FROM spooled WHERE id = ?", "i", (int64_t)mark->id);
+}
+
+size_t wf_state_pending_posts(struct wf_state_reader *r, struct wf_state_reader *copy,
+                              struct wf_arena *a, uint64_t incident, Wf__Event *out[WF_PENDING_MAX])
+{
+    int64_t newest[WF_PENDING_MAX];
+    size_t n = 0;
+    // Notes are left out of the list of all incidents, where they would crowd out declarations.
+    sqlite3_stmt *q =
+        wf_db_query(copy->db,
+                    "SELECT DISTINCT seq FROM spooled_posts p CROSS JOIN events USING(seq)"
+                    " WHERE p.incident BETWEEN ?1 AND ?2 AND (?1 OR kind <> ?3) ORDER BY seq DESC",
+                    "iii", (int64_t)incident, incident ? (int64_t)incident : INT64_MAX,
+                    (int64_t)WF__EVENT__WHAT_NOTE);
+
+    for (size_t i = wf_rows_numbers(copy->db, q, newest, WF_PENDING_MAX); i-- > 0;) {
+        Wf__Event *e = wf_event_read(copy->db, a, (uint64_t)newest[i]);
+        if (e && wf_post_is_pending(r->db, e->no_quorum))
+            out[n++] = e;
+    }
+    return wf_reader_finish(copy, WF_OK, NULL) == WF_OK ? n : 0;
+}
+
+static bool is_in_effect(const Wf__Event *e)
+{
+    bool is_status = e && (e->what_case == WF__EVENT__WHAT_STATUS ||
+                           e->what_case == WF__EVENT__WHAT_STATUS_CHANGED);
+
+    return is_status && !e->status->withdrawn_at && !wf_is_superseded(e->status->no_quorum);
+}
+
+Wf__Event *wf_status_current(struct wf_db *db, struct wf_arena *a, uint64_t incident)
+{
+    struct wf_arena_mark mark = wf_arena_here(a);
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT seq FROM status_posts WHERE incident = ? ORDER BY number DESC", "i",
+                    (int64_t)incident);
+
+    while (wf_db_next(db, q)) {
+        Wf__Event *e = wf_event_read(db, a, (uint64_t)sqlite3_column_int64(q, 0));
+        if (is_in_effect(e)) {
+            wf_db_done(q);
+            return e;
+        }
+        wf_arena_back(a, mark);
+    }
+    return NULL;
+}
+
+void wf_resend_later(struct wf_op *op, enum wf_due kind, const char *id, int64_t sent)
+{
+    int64_t earlier = wf_mark(&op->s->db, WF_MARK_RESEND, id, "");
+
+    if (earlier == 0 || sent < earlier)
+        wf_mark_set(&op->s->db, WF_MARK_RESEND, id, "", sent);
+    wf_due_set(op, kind, id, op->time + WF_MERGE_WAIT_MS); // other spools may follow
+}
+
+void wf_post_supersede(struct wf_op *op, const Wf__Incident *inc)
+{
+    struct wf_db *db = &op->s->db;
+
+    op->no_quorum->superseded = true;
+    wf_mark_set(db, WF_MARK_RESEND, inc->id, WF_RESEND_SUPERSEDED,
+                wf_mark(db, WF_MARK_RESEND, inc->id, WF_RESEND_SUPERSEDED) + 1);
+    wf_mark_set(db, WF_MARK_RESEND, inc->id,
+                wf_arena_printf(op->arena, WF_RESEND_AUTHOR "%s", op->actor->name), 1);
+    wf_resend_later(op, WF_DUE_RESEND, inc->id, WF_RESEND_ALWAYS);
+}
+
+static bool has_moved_on(const struct wf_op *op, const Wf__SpooledPost *post,
+                         const Wf__Incident *inc)
+{
+    return inc->command_epoch != post->epoch || strcmp(inc->commander, post->commander) != 0 ||
+           (inc->resolved_at != NULL) != post->resolved ||
+           wf_timestamp_ms(inc->reopened_at) > wf_when(op);
+}
+
+static wf_unix_ms time_posted(const Wf__Event *e)
+{
+    return wf_timestamp_ms(e->what_case == WF__EVENT__WHAT_SITREP ? e->sitrep->posted_at
+                                                                  : e->status->posted_at);
+}
+
+bool wf_post_check_superseded(struct wf_op *op, const Wf__Incident *inc, bool allowed,
+                              const Wf__Event *current)
+{
+    const Wf__SpooledPost *post = op->spooled->post;
+    // Clocks only decide between posts whose servers did not know of each other's.
+    bool concurrent = current && current->seq > post->known_seq &&
+                      !(current->no_quorum && strcmp(current->no_quorum->node, post->node) == 0);
+
+    if (!allowed || has_moved_on(op, post, inc) ||
+        (concurrent && time_posted(current) > wf_when(op)))
+        wf_post_supersede(op, inc);
+    else if (concurrent) // the two may have arrived in either order
+        wf_resend_later(op, WF_DUE_RESEND, inc->id, WF_RESEND_ALWAYS);
+    return op->no_quorum->superseded;
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the rules of declarations, notes, sitreps and status posts share when a node accepts them without a
+// quorum (docs/internals/spool.md#posts). Requires schema 6.
+//
+// A post is first a draft, which the node's private copy checks like any other command. Once it is accepted
+// (wf_accepted_post()), people may have read it, so a change of the incident no longer refuses it.
+#ifndef WF_STATE_INCIDENT_SPOOLED_POST_H
+#define WF_STATE_INCIDENT_SPOOLED_POST_H
+
+#include "state/core/due.h"
+
+// If the command is spooled, has its events marked from now on. Call it after the last check.
+void wf_post_begin(struct wf_op *op, const Wf__Incident *inc);
+// If the command is spooled, lets its provisional number name this incident and event.
+void wf_post_record(struct wf_op *op, uint64_t incident, uint64_t seq);
+// Marks an accepted post as superseded if the incident has moved on, and returns true then.
+// allowed: its author may still post. current: the event of the incident's newest such post, or NULL.
+bool wf_post_check_superseded(struct wf_op *op, const Wf__Incident *inc, bool allowed,
+                              const Wf__Event *current);
+// Marks the post as superseded, and has the commander and the author told.
+void wf_post_supersede(struct wf_op *op, const Wf__Incident *inc);
+
+static inline bool wf_is_superseded(const Wf__NoQuorumPost *mark)
+{
+    return mark && mark->superseded;
+}
+
+// True if a private copy's post is not yet merged into the real state db. mark may be NULL.
+bool wf_post_is_pending(struct wf_db *db, const Wf__NoQuorumPost *mark);
+// Reads the events of the newest such posts into the arena, oldest first. incident 0: of all incidents.
+enum { WF_PENDING_MAX = 100 };
+size_t wf_state_pending_posts(struct wf_state_reader *r, struct wf_state_reader *copy,
+                              struct wf_arena *a, uint64_t incident,
+                              Wf__Event *out[WF_PENDING_MAX]);
+
+// Returns the event of the newest status post that is neither superseded nor withdrawn, or NULL.
+Wf__Event *wf_status_current(struct wf_db *db, struct wf_arena *a, uint64_t incident);
+
+// Has the recipients of an incident (WF_DUE_RESEND) or a story (WF_DUE_RESEND_STORY) get its current state
+// after the merge. sent is the event or bulletin that a node has sent late: if that is the current state,
+// nothing is sent again. The timer finds the least value of sent in WF_MARK_RESEND.
+enum { WF_RESEND_ALWAYS = -1 };
+void wf_resend_later(struct wf_op *op, enum wf_due kind, const char *id, int64_t sent);
+// The other parts of an incident's WF_MARK_RESEND: how many posts are superseded, and 1 for each author.
+#define WF_RESEND_SUPERSEDED "superseded"
+#define WF_RESEND_AUTHOR     "user "
+// The other part of a story's: the incident of a post that named this story, and was not applied.
+#define WF_RESEND_INCIDENT "incident"
+
+#endif

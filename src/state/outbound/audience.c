@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/outbound/audience.h"
+
+#include "base/limits/state.h"
+#include "base/text/words.h"
+#include "domain/pager/bulletin.h"
+#include "state/auth/grants.h"
+#include "state/core/incident_ids.h"
+#include "state/core/db/rows.h"
+#include "state/incident/incident.h"
+#include "state/outbound/queue.h"
+#include "state/outbound/stakeholder.h"
+#include "state/outbound/webhook.h"
+#include "state/paging/alerts/muster.h"
+#include "state/paging/delivery/incident_channel.h"
+#include "state/paging/spool/spooled.h"
+
+enum { LINES_MAX = 6, NAMES_SHOWN = 10 };
+
+struct audience {
+    struct wf_db *db;
+    struct wf_arena *a;
+    const char **lines;
+    size_t n_lines;
+    const char *names[NAMES_SHOWN + 1]; // of the next line
+    size_t n_names;
+};
+
+static void add_name(struct audience *to, const char *name)
+{
+    if (to->n_names < NAMES_SHOWN)
+        to->names[to->n_names] = name;
+    to->n_names++;
+}
+
+static void end_line(struct audience *to, const char *label)
+{
+    if (to->n_names > NAMES_SHOWN) {
+        to->names[NAMES_SHOWN] = wf_arena_printf(to->a, "%zu more", to->n_names - NAMES_SHOWN);
+        to->n_names = NAMES_SHOWN + 1;
+    }
+    if (to->n_names > 0)
+        to->lines[to->n_lines++] = wf_arena_printf(to->a, "%s: %s", label,
+                                                   wf_bulletin_list(to->a, to->names, to->n_names));
+    to->n_names = 0;
+}
+
+static sqlite3_stmt *all_of(struct wf_db *db, int64_t kind)
+{
+    return wf_db_query(db, "SELECT doc FROM things WHERE kind = ? ORDER BY name", "i", kind);
+}
+
+static bool is_active(const struct audience *to, int64_t kind, const char *name)
+{
+    return !wf_orphaned(to->db, wf_subscription_id(to->a, (struct wf_subscription){kind, name}));
+}
+
+static void add_stakeholders(struct audience *to, const Wf__Incident *inc)
+{
+    for (sqlite3_stmt *q = all_of(to->db, WF_STAKEHOLDER); wf_db_next(to->db, q);) {
+        const Wf__Stakeholder *s = wf_row_doc(to->db, to->a, &wf__stakeholder__descriptor, q);
+        if (!s || !wf_stakeholder_wants(to->db, s, inc) || !is_active(to, WF_STAKEHOLDER, s->name))
+            continue;
+        size_t n = s->n_emails + (*s->chat_provider != '\0');
+        add_name(to, wf_arena_printf(to->a, "%s (%zu address%s)",
+                                     wf_text_or(s->display_name, s->name), n, n == 1 ? "" : "es"));
+    }
+    end_line(to, "Stakeholders");
+}
+
+static void add_webhooks(struct audience *to, const Wf__Incident *inc, const char *type)
+{
+    for (sqlite3_stmt *q = all_of(to->db, WF_WEBHOOK); wf_db_next(to->db, q);) {
+        const Wf__Webhook *w = wf_row_doc(to->db, to->a, &wf__webhook__descriptor, q);
+        if (w && wf_webhook_wants(to->db, w, inc, type) && is_active(to, WF_WEBHOOK, w->name))
+            add_name(to, wf_text_or(w->display_name, w->name));
+    }
+    end_line(to, "Outgoing webhooks");
+}
+
+static void add_chat(struct audience *to, uint64_t incident)
+{
+    struct wf_incident_channel created;
+    bool own = wf_incident_channel_read(to->db, to->a, incident, &created) && *created.id;
+    bool general = false;
+
+    for (sqlite3_stmt *q = all_of(to->db, WF__CONFIG_CHANGED__THING_PROVIDER);
+         wf_db_next(to->db, q);) {
+        const Wf__Provider *p = wf_row_doc(to->db, to->a, &wf__provider__descriptor, q);
+        own |= p && !p->disabled && p->n_incident_channels > 0;
+        general |= p && !p->disabled && *p->chat_channel;
+    }
+    if (general && incident == 0)
+        add_name(to, "the announcement channel");
+    if (own)
+        add_name(to, "the incident's channel");
+    end_line(to, "Chat");
+}
+
+static void add_customers(struct audience *to)
+{
+    const Wf__Site *site = wf_rows_doc(to->db, to->a, &wf__site__descriptor,
+                                       all_of(to->db, WF__CONFIG_CHANGED__THING_SITE));
+    long long n = wf_db_int(to->db, 0, "SELECT count(*) FROM subscribers WHERE confirmed = 1", "");
+
+    if (!site)
+        return;
+    add_name(to, "this server's status page");
+    if (*site->publish)
+        add_name(to, "the mirror");
+    if (n > 0)
+        add_name(to, wf_arena_printf(to->a, "up to %lld subscriber%s", n, n == 1 ? "" : "s"));
+    end_line(to, "Customers");
+}
+
+static const Wf__Incident *planned_incident(struct audience *to,
+                                            const Wf__GetRecipientsRequest *req)
+{
+    Wf__Incident *inc = WF_NEW(to->a, Wf__Incident, wf__incident__init);
+    Wf__Alert *m =
+        wf_alert_read(to->db, to->a, wf_spooled_alert(to->db, wf_alert_number(req->alert_id)));
+
+    inc->severity = req->severity;
+    inc->services = req->services;
+    inc->n_services = req->n_services < WF_LIST_MAX ? req->n_services : WF_LIST_MAX;
+    if (m)
+        wf_muster_fill_facts(to->a, m, inc);
+    if (inc->severity == 0)
+        inc->severity = WF__SEVERITY__SEV3;
+    return inc;
+}
+
+const char **wf_audience_of_post(struct wf_db *db, struct wf_arena *a,
+                                 const Wf__GetRecipientsRequest *req, size_t *n)
+{
+    struct audience to = {
+        .db = db, .a = a, .lines = (const char **)wf_arena_calloc(a, LINES_MAX, sizeof(char *))};
+    uint64_t number = wf_incident_resolve(db, wf_incident_number(req->incident_id));
+    const Wf__Incident *inc = wf_incident_read(db, a, number, false);
+    Wf__PostKind kind = req->post_kind;
+
+    if (!inc)
+        inc = planned_incident(&to, req);
+    if (kind == WF__POST_KIND__STATUS) {
+        if (!inc->drill)
+            add_customers(&to);
+        add_webhooks(&to, inc, "incident.status_posted");
+    } else if (kind != WF__POST_KIND__NOTE) {
+        add_stakeholders(&to, inc);
+        add_webhooks(&to, inc,
+                     kind == WF__POST_KIND__SITREP ? "incident.sitrep" : "incident.declared");
+    }
+    if (kind != WF__POST_KIND__NOTE)
+        add_chat(&to, number);
+    to.lines[to.n_lines++] = "People who open the incident on this server";
+    *n = to.n_lines;
+    return to.lines;
+}

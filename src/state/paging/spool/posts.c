@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/spool/posts.h"
+
+#include "base/limits/alerts.h"
+#include "domain/pager/match/signal.h"
+#include "proto/time.h"
+#include "state/core/events/events.h"
+#include "state/core/hooks.h"
+#include "state/core/incident_ids.h"
+#include "state/core/db/rows.h"
+#include "state/incident/incident.h"
+#include "state/incident/spooled_post.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/owners.h"
+#include "state/paging/delivery/notices.h"
+#include "state/paging/spool/lost_time.h"
+#include "state/paging/spool/spooled.h"
+#include "state/paging/spool/updates.h"
+
+bool wf_is_post(int request_case)
+{
+    return request_case == WF__COMMAND__REQUEST_DECLARE_INCIDENT ||
+           request_case == WF__COMMAND__REQUEST_ADD_NOTE ||
+           request_case == WF__COMMAND__REQUEST_POST_SITREP ||
+           request_case == WF__COMMAND__REQUEST_POST_STATUS;
+}
+
+static const char *text_of(const Wf__SpooledPost *post, const Wf__Command *c)
+{
+    switch (c ? c->request_case : WF__COMMAND__REQUEST__NOT_SET) {
+    case WF__COMMAND__REQUEST_ADD_NOTE:
+        return c->add_note->text;
+    case WF__COMMAND__REQUEST_POST_SITREP:
+        return c->post_sitrep->what_is_broken;
+    case WF__COMMAND__REQUEST_POST_STATUS:
+        return c->post_status->request ? c->post_status->request->body : "";
+    case WF__COMMAND__REQUEST_CHAT:
+        return c->chat->text;
+    default:
+        return post->title;
+    }
+}
+
+// Returns the post's incident; NULL if there is none, or if a restore gave its number to another.
+static const Wf__Incident *incident_of(struct wf_op *op, const Wf__SpooledPost *post)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Incident *inc =
+        wf_incident_read(db, op->arena, wf_incident_resolve(db, post->incident), false);
+    bool replaced = inc && post->incident < WF_PROVISIONAL && wf_lost_time_exists(db) &&
+                    wf_timestamp_ms(inc->declared_at) != post->declared_ms;
+
+    return replaced ? NULL : inc;
+}
+
+// For a post that its node has sent, and that the cluster does not apply now.
+static void resend_current_state(struct wf_op *op, const Wf__Command *c)
+{
+    const Wf__SpooledPost *post = op->spooled->post;
+    const Wf__Incident *inc = incident_of(op, post);
+    const char *story = wf_due_id(op, post->story);
+
+    if (inc && (!c || c->request_case != WF__COMMAND__REQUEST_ADD_NOTE))
+        wf_resend_later(op, WF_DUE_RESEND, inc->id, WF_RESEND_ALWAYS);
+    if (post->story == 0)
+        return;
+    wf_resend_later(op, WF_DUE_RESEND_STORY, story, WF_RESEND_ALWAYS);
+    wf_mark_set(&op->s->db, WF_MARK_RESEND, story, WF_RESEND_INCIDENT,
+                inc ? (int64_t)wf_incident_number(inc->id) : 0);
+}
+
+void wf_post_reject(struct wf_op *op, const Wf__Command *c, const char *reason)
+{
+    enum { MINUTE_MS = 60000 };
+    const Wf__SpoolItem *item = op->spooled;
+    Google__Protobuf__Timestamp *at = wf_arena_time(op->arena, wf_when(op));
+    struct wf_arena *a = op->arena;
+
+    if (op->s->alone)
+        return;
+    wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
+                  wf_arena_printf(a, "A post by %s to INC-%llu was rejected (%s): %s", item->person,
+                                  (unsigned long long)item->post->incident, reason,
+                                  wf_signal_line(a, text_of(item->post, c), WF_SUMMARY_MAX)));
+    resend_current_state(op, c);
+    op->spooled = NULL; // the messages below are the cluster's own
+    wf_notices_warn(
+        op, item->person,
+        WF_NOTICE(POST_REJECTED, "Your post without a quorum was rejected", .starts_at = at));
+    // The operators may have acknowledged an earlier alert.
+    wf_owners_raise(op, wf_arena_printf(a, "spool/post/%lld", (long long)op->time / MINUTE_MS),
+                    true,
+                    wf_arena_printf(a, "A post that %s sent without a quorum was rejected (%s)",
+                                    item->person, reason),
+                    WF_FACTS(.user = item->person, .other_id = reason));
+}
+
+// An earlier attempt with the same request ID has reached the log. The node's numbers name that post.
+static void record_retry(struct wf_op *op, const Wf__Command *c, const Wf__Result *first)
+{
+    uint64_t incident = wf_incident_resolve(&op->s->db, op->spooled->post->incident);
+    uint64_t seq = first->seq;
+
+    if (c->request_case == WF__COMMAND__REQUEST_DECLARE_INCIDENT) {
+        const Wf__DeclareIncidentResponse *r =
+            wf_arena_unpack(op->arena, &wf__declare_incident_response__descriptor,
+                            first->response.len, first->response.data);
+        if (!r || !r->incident)
+            return;
+        incident = wf_incident_number(r->incident->id);
+        seq = r->incident->last_seq;
+    }
+    wf_post_record(op, incident, seq);
+    resend_current_state(op, c);
+}
+
+const Wf__Result *wf_post_merge(struct wf_op *op, const Wf__Command *c)
+{
+    const Wf__SpooledPost *post = op->spooled->post;
+    bool declares = post->incident == op->spooled->id;
+
+    wf_updates_expect_receipts(op);
+    if (!c || (!declares && !incident_of(op, post))) {
+        wf_post_reject(op, c, c ? "its incident does not exist" : "malformed");
+        return NULL;
+    }
+    const Wf__Result *r = op->s->hooks->apply_spooled(op, c);
+    if (!r || r->code != WF_OK)
+        wf_post_reject(op, c, r && r->detail ? r->detail->reason : "malformed");
+    else if (r->repeated)
+        record_retry(op, c, r);
+    return r;
+}
+
+int64_t wf_post_declared_alert(struct wf_op *op, const char *alert, uint64_t *incident)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t number = wf_alert_number(alert);
+
+    if (number == 0 ||
+        (number < WF_PROVISIONAL && wf_lost_time_gave(op, "alert", (uint64_t)number, wf_when(op))))
+        return 0;
+    number = wf_spooled_alert(db, number);
+    const Wf__Alert *m = wf_alert_read(db, op->arena, number);
+    // An alert that was resolved before the merge cannot be attached.
+    *incident =
+        m && *m->incident_id
+            ? wf_incident_number(m->incident_id)
+            : (uint64_t)wf_db_int(db, 0, "SELECT max(incident) FROM spooled_posts WHERE alert = ?",
+                                  "i", number);
+    return number;
+}

@@ -1,0 +1,361 @@
+// SPDX-License-Identifier: Apache-2.0
+// Declarations, notes, sitreps and status posts without a quorum. chaos/scenarios/commanding.py has real receivers.
+#include <stdio.h>
+#include <string.h>
+
+#include "gasp_rig.h"
+#include "proto/time.h"
+#include "state/incident/incident.h"
+#include "state/incident/sitrep.h"
+#include "state/site/site_reading.h"
+#include "state/site/status.h"
+
+#define SITREP "'incident_id':'%s','what_is_broken':'%s','impact':'i','being_done':'d','who':'w'"
+#define OUTAGE                                                                                     \
+    "'request':{'incident_id':'%s','kind':2,'body':'Down','states':{'major_outage':['API']}}"
+#define RESOLVE "'incident_id':'INC-1','to':4"
+#define DB      (&rig.w.s->db)
+#define ARENA   (&rig.w.s->arena)
+
+static char by_cluster[8192]; // what the cluster has sent since the outage began
+
+static int64_t count(const char *sql)
+{
+    return wf_db_int(DB, 0, sql, "");
+}
+
+static void collect(void)
+{
+    for (const struct message *m; (m = next_message());) {
+        size_t n = strlen(by_cluster);
+        snprintf(by_cluster + n, sizeof by_cluster - n, "%s%s\n", m->line,
+                 strstr(m->way, "repeat") ? " (repeat)" : "");
+    }
+}
+
+static void expect_sent(const char *text, bool expected)
+{
+    if ((strstr(by_cluster, text) != NULL) != expected)
+        fail_msg("\"%s\" is %s:\n%s", text, expected ? "missing" : "unexpected", by_cluster);
+}
+
+// Counts what the nodes have sent by themselves with both passages.
+static int sent_alone(const char *text, const char *more)
+{
+    int n = 0;
+
+    for (n_seen = 0; n_seen < n_sent; n_seen++)
+        n += strstr(sent[n_seen].text, text) && strstr(sent[n_seen].text, more);
+    return n;
+}
+
+static void prepare(void)
+{
+    rig.sends_outbound = true;
+    contact("chris", "NTFY", AFTER(0));
+    ok("ada", "create_site", "'site':{'name':'s','url':'https://s.example','groups':['API']}");
+    ok("ada", "create_subscriber", "'subscriber':{'address':'https://c.example/'}");
+    ok("ada", "create_webhook",
+       "'webhook':{'name':'w','url':'https://w.example','events':['incident.*']}");
+    ok("ricardo", "declare_incident", "'title':'Outage'");
+    until(1);
+}
+
+static void isolate_all(void)
+{
+    collect();
+    *by_cluster = '\0';
+    for (int i = 0; i < NODES; i++) {
+        nodes[i].cut = true;
+        nodes[i].survivors = 1;
+    }
+    run(10);
+}
+
+static void merge(void)
+{
+    heal();
+    run(28);
+    collect();
+    n_seen = n_sent;
+}
+
+static void post_sitrep(int node, const char *incident, const char *text)
+{
+    AT(node);
+    ok("ricardo", "post_sitrep", SITREP, incident, text);
+}
+
+static void post_outage(int node)
+{
+    AT(node);
+    ok("ricardo", "post_status", OUTAGE, "INC-1");
+}
+
+static const Wf__Sitrep *sitrep(uint64_t incident, uint32_t number)
+{
+    return wf_sitrep_read(DB, ARENA, incident, number);
+}
+
+static struct wf_site_facts site(void)
+{
+    struct wf_site_facts f;
+
+    assert_int_equal(wf_state_site(rig.w.r, &f, NULL), WF_OK);
+    return f;
+}
+
+static void a_post_is_sent_and_merged_once_despite_a_restart(void **state)
+{
+    (void)state;
+    prepare();
+    isolate_all();
+    post_sitrep(SYD, "INC-1", "first");
+    run(14);
+    assert_int_equal(sent_alone("first", "\"no_quorum\":\"syd\""), 1);
+    post_sitrep(SYD, "INC-1", "second");
+    end(SYD);
+    start(SYD);
+    run(23);
+    assert_int_equal(sent_alone("first", "\"repeat\""), 0);
+    assert_int_equal(sent_alone("second", "\"repeat\""), 1);
+    merge();
+    assert_int_equal(n_sent, 2);
+    assert_string_equal(by_cluster, "");
+    assert_int_equal(sitrep(1, 0)->number, 2);
+    assert_string_equal(sitrep(1, 1)->posted_by->name, "ricardo");
+    assert_string_equal(sitrep(1, 1)->no_quorum->node, "syd");
+    assert_int_equal(wf_timestamp_ms(sitrep(1, 1)->posted_at), rig.began + 10000);
+}
+
+static void only_the_accepting_node_sends(void **state)
+{
+    (void)state;
+    prepare();
+    isolate_all();
+    nodes[SYD].cut = nodes[IAD].cut = false;
+    post_sitrep(SYD, "INC-1", "shared");
+    run(15);
+    assert_int_not_equal(wf_gasp_posts(nodes[IAD].g), 0);
+    merge();
+    assert_int_equal(n_sent, 1);
+    assert_int_equal(count("SELECT count(*) FROM sitreps"), 1);
+}
+
+static void a_queued_update_is_sent_with_a_label(void **state)
+{
+    (void)state;
+    prepare();
+    ok("ricardo", "post_sitrep", SITREP, "INC-1", "queued");
+    nodes[FRA].dead = nodes[IAD].dead = true;
+    isolate_all();
+    assert_int_equal(sent_alone("queued", "\"repeat\""), 1);
+    merge();
+    expect_sent("incident.sitrep\n", false);
+}
+
+static void what_the_node_refuses_is_not_spooled(void **state)
+{
+    (void)state;
+    prepare();
+    isolate_all();
+    AT(SYD);
+    ask("sam", "post_sitrep", SITREP, "INC-1", "not the commander");
+    AT(SYD);
+    assert_int_equal(ask("ricardo", "change_incident_state", RESOLVE), WF_UNAVAILABLE);
+    run(15);
+    assert_false(wf_gasp_holds(nodes[SYD].g));
+}
+
+static void a_handoff_supersedes_and_the_commander_is_told(void **state)
+{
+    (void)state;
+    prepare();
+    isolate_all();
+    post_sitrep(SYD, "INC-1", "old");
+    post_outage(SYD);
+    ok("ricardo", "offer_role", "'incident_id':'INC-1','role':1,'to':'chris'");
+    ok("chris", "accept_role", "'incident_id':'INC-1','role':1");
+    ok("chris", "post_sitrep", SITREP, "INC-1", "new");
+    merge();
+    assert_string_equal(sitrep(1, 0)->what_is_broken, "new");
+    assert_int_equal(sitrep(1, 0)->number, 1);
+    assert_true(sitrep(1, 2)->no_quorum->superseded);
+    assert_int_equal(wf_bulletin_impact(site().stories[0].posts[0], "API"), WF_IMPACT_NONE);
+    expect_sent("chris NTFY INC-1 has changed", true);
+    expect_sent("incident.sitrep (repeat)", true);
+}
+
+static void customers_hear_of_a_resolution_that_nobody_posted(void **state)
+{
+    (void)state;
+    prepare();
+    isolate_all();
+    post_outage(SYD);
+    ok("ricardo", "change_incident_state", RESOLVE);
+    merge();
+    assert_int_equal(count("SELECT count(*) FROM stories WHERE level = 0 AND id > 999999999"), 1);
+    assert_null(wf_status_newest(DB, ARENA, 1));
+    expect_sent("https://c.example/: This incident has been resolved.", true);
+    expect_sent("https://c.example/: Down", false);
+}
+
+static void each_public_link_leads_to_the_one_story(void **state)
+{
+    (void)state;
+    prepare();
+    isolate_all();
+    post_outage(SYD);
+    run(12);
+    post_outage(FRA);
+    merge();
+    assert_int_equal(site().n_stories, 2);
+    assert_int_equal(count("SELECT count(*) FROM stories WHERE level > 0"), 1);
+    ok("ricardo", "declare_incident", "'title':'Later'");
+    ok("ricardo", "post_status", OUTAGE, "INC-2");
+    assert_int_equal(site().stories[0].posts[0]->story, 1);
+}
+
+static void a_revoked_author_changes_nothing(void **state)
+{
+    (void)state;
+    prepare();
+    isolate_all();
+    post_outage(SYD);
+    ok("ada", "revoke_role", "'name':'ricardo'");
+    merge();
+    assert_int_equal(count("SELECT count(*) FROM status_posts"), 0);
+    assert_int_equal(site().n_stories, 0);
+    assert_int_equal(count("SELECT count(*) FROM open_alerts WHERE key LIKE 'spool/post/%'"), 1);
+    assert_int_equal(recorded("A post by ricardo to INC-1 was rejected"), 1);
+    recorded("ALT-1"); // the rig's admin has no contact method
+}
+
+static void declare_twice(bool resolved)
+{
+    char provisional[32];
+
+    prepare();
+    fire("a");
+    isolate_all();
+    AT(FRA);
+    ok("ricardo", "declare_incident", "'alert_id':'ALT-1'");
+    AT(SYD);
+    ok("chris", "declare_incident", "'alert_id':'ALT-1'");
+    run(11);
+    snprintf(provisional, sizeof provisional, "INC-%llu",
+             (unsigned long long)wf_gasp_posts(nodes[SYD].g));
+    AT(SYD);
+    ok("chris", "add_note", "'incident_id':'%s','text':'before'", provisional);
+    if (resolved)
+        act("sam", "resolve", 1);
+    merge();
+    assert_int_equal(count("SELECT count(*) FROM incidents"), 2);
+    assert_string_equal(wf_incident_read(DB, ARENA, 2, false)->commander, "ricardo");
+    assert_int_equal(count("SELECT count(*) FROM spooled_posts WHERE incident = 2"), 3);
+    ok("ricardo", "post_sitrep", SITREP, provisional, "after");
+    assert_string_equal(sitrep(2, 1)->what_is_broken, "after");
+    expect_sent("chris NTFY INC-2 has changed", true);
+}
+
+static void two_declarations_for_one_alert_become_one_incident(void **state)
+{
+    (void)state;
+    declare_twice(false);
+    assert_string_equal(alert(1)->incident_id, "INC-2");
+}
+
+static void also_if_the_alert_is_resolved_before_the_merge(void **state)
+{
+    (void)state;
+    declare_twice(true);
+}
+
+static void a_retry_of_a_committed_request_is_merged_once(void **state)
+{
+    (void)state;
+    prepare();
+    isolate_all();
+    rig.request_id = "r";
+    post_outage(SYD);
+    rig.request_id = "r";
+    ok("ricardo", "post_status", OUTAGE, "INC-1");
+    merge();
+    assert_int_equal(count("SELECT count(*) FROM status_posts"), 1);
+    assert_int_equal(site().n_stories, 2); // the provisional link leads to the real story
+}
+
+static void posts_do_not_take_the_room_of_alerts_or_other_authors(void **state)
+{
+    int accepted = 0;
+
+    (void)state;
+    prepare();
+    isolate_all();
+    while (AT(SYD), ask("sam", "add_note", "'incident_id':'INC-1','text':'%08000d'", 0) == WF_OK)
+        assert_true(++accepted < 1000);
+    assert_true(accepted > 200);
+    post_sitrep(SYD, "INC-1", "still");
+    fire_at(SYD, "a");
+    run(15);
+    assert_int_equal(sent_alone("ALT-", "no quorum"), 1);
+}
+
+static void chat_posts_only_after_a_confirmation(void **state)
+{
+    (void)state;
+    prepare();
+    ok("ada", "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'}");
+    contact("sam", "SLACK", AFTER(3000));
+    isolate_all();
+    AT(SYD);
+    ok(NULL, "chat", "'provider':'slack','member':'Us','id':'1','text':'note draft'");
+    assert_false(wf_gasp_holds(nodes[SYD].g));
+    AT(SYD);
+    ok(NULL, "chat",
+       "'provider':'slack','member':'Us','id':'2','text':'note hi','without_quorum':true");
+    ok("chris", "declare_incident", "'title':'Now the command is ambiguous'");
+    merge();
+    assert_int_equal(count("SELECT count(*) FROM spooled_posts WHERE incident = 1"), 1);
+}
+
+static int set_up_schema_5(void **state)
+{
+    world_schema = WF_SCHEMA_5;
+    int rc = set_up(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
+static void nothing_is_accepted_or_sent_before_the_migration(void **state)
+{
+    (void)state;
+    prepare();
+    ok("ricardo", "post_sitrep", SITREP, "INC-1", "queued");
+    isolate_all();
+    AT(SYD);
+    assert_int_equal(ask("ricardo", "post_sitrep", SITREP, "INC-1", "early"), WF_UNAVAILABLE);
+    assert_int_equal(n_sent, 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        CASE(a_post_is_sent_and_merged_once_despite_a_restart),
+        CASE(only_the_accepting_node_sends),
+        CASE(a_queued_update_is_sent_with_a_label),
+        CASE(what_the_node_refuses_is_not_spooled),
+        CASE(a_handoff_supersedes_and_the_commander_is_told),
+        CASE(customers_hear_of_a_resolution_that_nobody_posted),
+        CASE(each_public_link_leads_to_the_one_story),
+        CASE(a_revoked_author_changes_nothing),
+        CASE(two_declarations_for_one_alert_become_one_incident),
+        CASE(also_if_the_alert_is_resolved_before_the_merge),
+        CASE(a_retry_of_a_committed_request_is_merged_once),
+        CASE(posts_do_not_take_the_room_of_alerts_or_other_authors),
+        CASE(chat_posts_only_after_a_confirmation),
+        cmocka_unit_test_setup_teardown(nothing_is_accepted_or_sent_before_the_migration,
+                                        set_up_schema_5, tear_down),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
