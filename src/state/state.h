@@ -278,8 +278,9 @@ int wf_state_search(struct wf_state_reader *r, const ProtobufCMessage *request,
                     const struct wf_state_limit *limit, ProtobufCMessage **response,
                     struct wf_err *err);
 
-// Returns NOT_FOUND with reason UNKNOWN_INCIDENT if there is no such incident.
-int wf_state_check_incident(struct wf_state_reader *r, const char *id, struct wf_err *err);
+// Returns NOT_FOUND with reason UNKNOWN_INCIDENT if there is no such incident. id may be provisional.
+int wf_state_check_incident(struct wf_state_reader *r, const char *id, uint64_t *number,
+                            struct wf_err *err);
 
 // Checks that a client that knows the events up to seq (may be 0) can continue from there.
 // FAILED_PRECONDITION with reason OTHER_RECORD if there is no such event or its hash differs (NULL:

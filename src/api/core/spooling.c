@@ -87,8 +87,9 @@ bool wf_spool_has_posts(const struct wf_api *api)
 bool wf_spool_has_incident(const struct wf_api *api, const char *id)
 {
     struct wf_err err;
+    uint64_t number;
     return wf_id_number("INC-", id) >= WF_PROVISIONAL && wf_spool_has_posts(api) &&
-           wf_state_check_incident(api->reader, id, &err) != WF_OK;
+           wf_state_check_incident(api->reader, id, &number, &err) != WF_OK;
 }
 
 bool wf_spools_call(const struct wf_api *api, int command_case, const ProtobufCMessage *request)

@@ -142,6 +142,7 @@ static json_t *input_schema(const json_t *document, const struct wf_mcp_tool *to
     json_t *schema = flatten(document, request, 0);
     json_t *properties = json_object_get(schema, "properties");
     json_object_del(properties, "read");
+    json_object_del(properties, "withoutQuorum"); // a person must confirm that
     json_object_del(properties,
                     "requestId"); // a model might reuse it, and its write would be skipped
     if (json_object_get(properties, "pageSize"))

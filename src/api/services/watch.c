@@ -339,13 +339,15 @@ static int look_up_end(struct wf_api *api, struct wf_err *err)
     return rc;
 }
 
-static void subscribe(struct wf_api *api, struct wf_call *call, struct subscriber *s)
+static void subscribe(struct wf_api *api, struct wf_call *call, struct subscriber *s,
+                      uint64_t incident)
 {
     struct wf_watches *w = api->watches;
     const Wf__WatchEventsRequest *q = (const void *)wf_call_request(call);
     s->api = api;
     s->call = call;
-    strncpy(s->incident_id, q->incident_id, sizeof s->incident_id - 1);
+    if (incident)
+        snprintf(s->incident_id, sizeof s->incident_id, "INC-%llu", (unsigned long long)incident);
     strncpy(s->time_zone, q->time_zone, sizeof s->time_zone - 1);
     s->seen = q->from_now ? w->last_seq : q->after_seq;
     s->sent_at = wf_api_now(api);
@@ -368,7 +370,8 @@ static void on_drain(struct wf_call *call, void *user)
                    (unsigned long long)s->seen);
 }
 
-static int admit(struct wf_api *api, const Wf__WatchEventsRequest *q, struct wf_err *err)
+static int admit(struct wf_api *api, const Wf__WatchEventsRequest *q, uint64_t *incident,
+                 struct wf_err *err)
 {
     if (api->draining)
         return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_DRAINING,
@@ -377,7 +380,8 @@ static int admit(struct wf_api *api, const Wf__WatchEventsRequest *q, struct wf_
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
                               "after_hash has %zu bytes, must have none or %d", q->after_hash.len,
                               WF_HASH_SIZE);
-    if (*q->incident_id && wf_state_check_incident(api->reader, q->incident_id, err) != WF_OK)
+    if (*q->incident_id &&
+        wf_state_check_incident(api->reader, q->incident_id, incident, err) != WF_OK)
         return err->code;
     return q->from_now ? WF_OK
                        : wf_state_check_place(api->reader, q->after_seq,
@@ -391,7 +395,8 @@ void wf_watch_events(struct wf_api *api, struct wf_call *call, const struct wf_p
     struct wf_err err;
     struct subscriber *s = NULL;
     (void)info; // the stream has newer information
-    int rc = admit(api, q, &err);
+    uint64_t incident = 0;
+    int rc = admit(api, q, &incident, &err);
     if (rc == WF_OK && !(s = calloc(1, sizeof *s)))
         rc = wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK && api->watches->n == 0)
@@ -407,7 +412,7 @@ void wf_watch_events(struct wf_api *api, struct wf_call *call, const struct wf_p
         return;
     }
     wake(api); // read the newest events before "from now" is decided
-    subscribe(api, call, s);
+    subscribe(api, call, s, incident);
     sign_of_life(s); // tells the client where its watch begins, before the connection can break
     if (!s->blocked)
         pump(s);

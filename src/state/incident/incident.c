@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/limits/state.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

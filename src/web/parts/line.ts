@@ -30,7 +30,7 @@ export function lineOf(event: Event): Line {
     case 'statusChanged':
       return what.value.withdrawnAt ? { who, did: done } : { who, did: `edited status post ${what.value.number}`, wrote: `“${what.value.body}”` };
     case 'sitrep':
-      return { who, did: `${what.value.version > 1 ? 'amended' : 'posted'} sitrep ${what.value.number}:`, wrote: what.value.whatIsBroken };
+      return { who, did: `${what.value.version > 1 ? 'amended' : 'posted'} ${what.value.number ? `sitrep ${what.value.number}` : 'a sitrep'}:`, wrote: what.value.whatIsBroken };
     case 'prompt':
       return { who, did: what.value.later ? `postponed “${what.value.question}”` : `answered “${what.value.question}”`, wrote: what.value.answer };
     case 'updated':

@@ -92,7 +92,7 @@ static void post_outage(int node)
     ok("ricardo", "post_status", OUTAGE, "INC-1");
 }
 
-static const Wf__Sitrep *sitrep(uint64_t incident, uint32_t number)
+static const Wf__Sitrep *stored_sitrep(uint64_t incident, uint32_t number)
 {
     return wf_sitrep_read(DB, ARENA, incident, number);
 }
@@ -122,10 +122,10 @@ static void a_post_is_sent_and_merged_once_despite_a_restart(void **state)
     merge();
     assert_int_equal(n_sent, 2);
     assert_string_equal(by_cluster, "");
-    assert_int_equal(sitrep(1, 0)->number, 2);
-    assert_string_equal(sitrep(1, 1)->posted_by->name, "ricardo");
-    assert_string_equal(sitrep(1, 1)->no_quorum->node, "syd");
-    assert_int_equal(wf_timestamp_ms(sitrep(1, 1)->posted_at), rig.began + 10000);
+    assert_int_equal(stored_sitrep(1, 0)->number, 2);
+    assert_string_equal(stored_sitrep(1, 1)->posted_by->name, "ricardo");
+    assert_string_equal(stored_sitrep(1, 1)->no_quorum->node, "syd");
+    assert_int_equal(wf_timestamp_ms(stored_sitrep(1, 1)->posted_at), rig.began + 10000);
 }
 
 static void only_the_accepting_node_sends(void **state)
@@ -178,9 +178,9 @@ static void a_handoff_supersedes_and_the_commander_is_told(void **state)
     ok("chris", "accept_role", "'incident_id':'INC-1','role':1");
     ok("chris", "post_sitrep", SITREP, "INC-1", "new");
     merge();
-    assert_string_equal(sitrep(1, 0)->what_is_broken, "new");
-    assert_int_equal(sitrep(1, 0)->number, 1);
-    assert_true(sitrep(1, 2)->no_quorum->superseded);
+    assert_string_equal(stored_sitrep(1, 0)->what_is_broken, "new");
+    assert_int_equal(stored_sitrep(1, 0)->number, 1);
+    assert_true(stored_sitrep(1, 2)->no_quorum->superseded);
     assert_int_equal(wf_bulletin_impact(site().stories[0].posts[0], "API"), WF_IMPACT_NONE);
     expect_sent("chris NTFY INC-1 has changed", true);
     expect_sent("incident.sitrep (repeat)", true);
@@ -254,7 +254,7 @@ static void declare_twice(bool resolved)
     assert_string_equal(wf_incident_read(DB, ARENA, 2, false)->commander, "ricardo");
     assert_int_equal(count("SELECT count(*) FROM spooled_posts WHERE incident = 2"), 3);
     ok("ricardo", "post_sitrep", SITREP, provisional, "after");
-    assert_string_equal(sitrep(2, 1)->what_is_broken, "after");
+    assert_string_equal(stored_sitrep(2, 1)->what_is_broken, "after");
     expect_sent("chris NTFY INC-2 has changed", true);
 }
 

@@ -35,12 +35,11 @@ int wf_reader_need_incident(struct wf_state_reader *r, const char *id, uint64_t 
                           wf_arena_cut(&r->arena, id, 40));
 }
 
-int wf_state_check_incident(struct wf_state_reader *r, const char *id, struct wf_err *err)
+int wf_state_check_incident(struct wf_state_reader *r, const char *id, uint64_t *number,
+                            struct wf_err *err)
 {
-    uint64_t number;
-
     wf_arena_reset(&r->arena);
-    return wf_reader_finish(r, wf_reader_need_incident(r, id, &number, err), err);
+    return wf_reader_finish(r, wf_reader_need_incident(r, id, number, err), err);
 }
 
 bool wf_reader_begin(struct wf_state_reader *r)

@@ -13,6 +13,7 @@
 #include "proto/names.h"
 #include "proto/wire.h"
 #include "state/auth/access.h"
+#include "state/core/incident_ids.h"
 #include "state/core/queries/page.h"
 #include "state/core/db/rows.h"
 #include "state/core/queries/team_filter.h"
@@ -46,6 +47,7 @@ struct team_entry {
 struct search {
     struct wf_state_reader *reader;
     const Wf__ListAlertsRequest *q;
+    uint64_t incident;            // the number that q->incident_id stands for
     const char *words[WORDS_MAX]; // case-folded
     size_t n_words;
     bool ascii; // the query
@@ -174,7 +176,9 @@ static bool content_matches(struct search *s, struct wf_alert_scan *scan)
                              ? wf_row_doc(s->reader->db, a, &wf__alert__descriptor, scan->rows)
                              : NULL;
     bool matches =
-        m && (!*q->incident_id || (*m->service && strcmp(m->incident_id, q->incident_id) == 0)) &&
+        m &&
+        (!*q->incident_id ||
+         (*m->service && s->incident && wf_incident_number(m->incident_id) == s->incident)) &&
         (!*q->assignee || is_assigned(m, q->assignee)) &&
         (!s->teams || is_in_team(s, m->service)) && (s->n_words == 0 || has_words(s, m)) &&
         wf_matchers_match(s->matchers, s->n_matchers, m->service, m->signal, &steps);
@@ -385,6 +389,7 @@ static int list_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q
     if (rc != WF_OK)
         return rc;
     s.keys = wf_arena_alloc(&r->arena, (all ? WF_ALERT_SCAN_MAX : page.size + 1) * sizeof *s.keys);
+    s.incident = wf_incident_resolve(r->db, wf_incident_number(q->incident_id));
     s.counts = WF_NEW(&r->arena, Wf__AlertCounts, wf__alert_counts__init);
     struct wf_alert_scan scan =
         wf_alert_scan_begin(r->db, wf_service_current_name(r->db, &r->arena, q->service),
