@@ -6,7 +6,7 @@ import { look, PHONE, receiver, sees, step, until, withCluster } from './harness
 await withCluster(async (cluster) => {
   const hook = await receiver();
   const received = (text) => hook.messages.filter((body) => JSON.stringify(body).includes(text));
-  await cluster.cli('ricardo', 'webhook', 'create', 'tickets', '--url', hook.url);
+  await cluster.cli('ricardo', 'webhook', 'create', 'tickets', hook.url, '--event', 'incident.*');
   await cluster.cli('blake', 'incident', 'declare', 'Payments are slow');
   const [last, ...others] = cluster.nodes;
   const page = await cluster.open('blake', '/incidents', { at: last, viewport: PHONE });

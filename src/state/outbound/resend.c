@@ -66,7 +66,7 @@ static void report_superseded(struct wf_op *op, const Wf__Incident *inc, int64_t
                                             "iss", (int64_t)WF_MARK_RESEND, inc->id, part)))) {
         const char *author = part + strlen(WF_RESEND_AUTHOR);
         if (strcmp(author, commander) != 0)
-            (void)wf_notices_tell(op, author, WF__PAGE_KIND__REMINDER, notice);
+            wf_notices_warn(op, author, notice);
     }
 }
 

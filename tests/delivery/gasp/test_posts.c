@@ -306,6 +306,7 @@ static void chat_posts_only_after_a_confirmation(void **state)
     (void)state;
     prepare();
     ok("ada", "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'}");
+    collect();
     contact("sam", "SLACK", AFTER(3000));
     isolate_all();
     AT(SYD);

@@ -46,8 +46,9 @@ with SlackCluster() as c:
     c.wf("incident resolve INC-1")  # the harness has declared it
     c.connect_slack(chatChannel="#pages", incidentChannels=["#inc-a"])
     ada, bob = c.responder("ada"), c.responder("bob")
-    c.wf("policy create commanders --step bob")
-    c.wf("settings set --commander-policy commanders")
+    c.wf("schedule create ics --timezone UTC --user bob --every week --start 2024-01-01T09:00 --commanders")
+    c.wf("policy create web --step ada")
+    c.wf("service create web --policy web")
 
     step("with a quorum, the flag changes nothing")
     says(c.wf("incident declare 'Checkout fails' --without-quorum"), r"INC-2\b")
@@ -57,11 +58,11 @@ with SlackCluster() as c:
     last = c.others(c.leader())[0]
     for node in c.others(last):
         node.process.kill()
-    slack.wait_for_connections([last])
+    c.wait_for_connections([last])
 
     step("a terminal names the recipients and asks, and a script needs the flag")
     sitrep = "sitrep post 2 -i All -d Rollback -w Ada -b "
-    says(terminal(sitrep + "'Never sent'", "\n", 3), r"#inc-a.*Send without a quorum\?.*will not be sent later")
+    says(terminal(sitrep + "'Never sent'", "\n", 3), r"channel.*Send without a quorum\?.*will not be sent later")
     says(terminal(sitrep + "'Never sent' -y", "", 3), "--without-quorum")
     check(subprocess.run(command(sitrep + "'Never sent' --timeout 3s"), capture_output=True).returncode == 3, "no flag")
     says(terminal(sitrep + "Payments", "y\n"), "accepted the post to INC-2 without a quorum")
@@ -74,8 +75,8 @@ with SlackCluster() as c:
     terminal("incident resolve 2 -y", "", 3)
 
     step("the commander is called")
-    c.wf("alert ic --incident %s 'Take over'" % provisional)
-    slack.message(bob, "Take over")
+    c.wf("alert ic " + c.wf("alert trigger web 'Disk is full' -q"))
+    slack.message(bob, "Disk is full")
 
     step("Slack confirms with a word, a button or a second submission")
     says(slack.command(ada, "note INC-2 Never sent").text, "Nothing was done.*To confirm")
@@ -97,10 +98,10 @@ with SlackCluster() as c:
     c.start_node(last)
     c.wait()
     wait_for("the merge", lambda: c.metric(last, "watchfire_spool_items") == 0, 60)
-    events = c.call("LogService/ListEvents", pageSize=1000)["events"]
+    events = c.post(last, "LogService/ListEvents", dict(pageSize=1000))[1]["events"]
     posts = [(e["incidentId"], e["actor"]["name"], e[kind][field]) for e in events if "noQuorum" in e for kind, field
              in dict(declared="title", sitrep="whatIsBroken", status="body", note="text").items() if kind in e]
-    first = c.call("IncidentService/GetIncident", incidentId=provisional)["incident"]["id"]
+    first = c.post(last, "IncidentService/GetIncident", dict(incidentId=provisional))[1]["incident"]["id"]
     second = "INC-%d" % (int(first[4:]) + 1)
     check(posts == [("INC-2", "root", "Payments"), ("INC-2", "root", "Payments are failing."),
                     (first, "root", "Mail is down"), (first, "root", "By script"), ("INC-2", "ada", "By word"),
