@@ -17,6 +17,7 @@ from scenarios import incident
 from scenarios.incident import CUSTOMERS, RECIPIENTS, SITREP, STAFF, STATUS, Update, marker_of
 
 DECLARE = "IncidentService/DeclareIncident"
+SITE, PUBLIC_PORT = "status.example.test", 8443
 # As with an upload, files that are not listed as changed stay as they are.
 MIRROR = '#!/bin/sh\ncd "$1" && cut -f1 "$2" | xargs cp --parents -t "%s"\n'
 
@@ -33,10 +34,11 @@ class Company(incident.Company):
         self.pager.call("SiteService/UpdateSite", site=dict(name="status", publish="mirror"), updateMask="publish")
         self.pager.call("AccessService/GrantRole", name="ada", kind="ACTOR_KIND_USER", role="ROLE_COMMANDER")
 
-    def request(self, node: Any, path: str, body: Any = None, **headers: str) -> tuple[int, str]:
-        headers |= {"Content-Type": "application/json", "watchfire-interactive": "1"}
+    def request(self, node: Any, path: str, body: Any = None, public: bool = False) -> tuple[int, str]:
+        headers = {"Host": SITE} if public else {"Content-Type": "application/json", "watchfire-interactive": "1"}
         try:
             with contextlib.closing(self.pager.connect(node, 15)) as connection:
+                connection.port = PUBLIC_PORT if public else connection.port
                 connection.request("POST" if body else "GET", path, body and json.dumps(body), headers)
                 response = connection.getresponse()
                 return response.status, response.read().decode()
@@ -70,7 +72,7 @@ class Company(incident.Company):
         if not node:
             file = pathlib.Path(self.w.folder, "mirror" + path, "" if "." in path else "index.html")
             return file.read_text() if file.exists() else ""
-        status, text = self.request(node, path, Host="status.example.test")
+        status, text = self.request(node, path, public=True)
         return text if status == 200 else ""
 
     def wait(self, what: str, condition: Any) -> None:
@@ -230,7 +232,10 @@ def prepare(w: Any) -> None:
     (programs / "mirror").touch(0o755)
     (programs / "mirror").write_text(MIRROR % mirror)
     for node in w.nodes:
+        cert, cert_key = w.cluster.authority.issue("public-" + node.name, addresses=[node.admin.split(":")[0]],
+                                                   hosts=[SITE])
         with open(node.config, "a") as config:
+            config.write(f"public: {{name: {SITE}, cert: {cert}, key: {cert_key}, listen: '0.0.0.0:{PUBLIC_PORT}'}}\n")
             config.write(f"pager: {{key_file: {key}, programs: {programs}, public_url: 'https://pager.example.test'}}\n")
 
 

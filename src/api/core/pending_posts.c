@@ -8,7 +8,7 @@
 #include "proto/names.h"
 #include "state/core/events/events.h"
 #include "state/incident/spooled_post.h"
-#include "domain/pager/post_label.h"
+#include "proto/post_label.h"
 
 // Returns a copy of a list of *n pointers with one more at its start.
 static void *prepend(struct wf_arena *a, const void *list, size_t *n, void *first)

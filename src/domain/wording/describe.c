@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "domain/pager/post_label.h"
+#include "proto/post_label.h"
 #include "domain/wording/rules.h"
 
 // Returns what follows the prefix, or NULL if the text does not begin with it.

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "domain/pager/delivery/chat_command.h"
-#include "domain/pager/post_label.h"
+#include "proto/post_label.h"
 #include "domain/pager/unreached_text.h"
 #include "proto/names.h"
 #include "proto/time.h"
@@ -262,16 +262,19 @@ static const char *write_event(struct draft *d, Wf__Event *e)
 
     if (e->what_case == WF__EVENT__WHAT_SITREP) {
         add_sitrep(d, e->sitrep);
-        return wf_arena_printf(d->a, "%s %s %s of %s", by,
-                               e->sitrep->version > 1 ? "amended" : "posted",
-                               wf_numbered(d->a, "sitrep", e->sitrep->number), id);
+        return wf_arena_printf(
+            d->a, "%s %s %s of %s", by, e->sitrep->version > 1 ? "amended" : "posted",
+            e->sitrep->number ? wf_numbered(d->a, "sitrep", e->sitrep->number) : "a sitrep", id);
     }
     if (e->what_case == WF__EVENT__WHAT_STATUS) {
         add_markdown(d, kind_of(e->status), e->status->body);
         add(d, "Next update by", "", e->status->next_update_at);
         add(d, "Status page", e->status->url, NULL);
         return wf_arena_printf(d->a, "%s posted %s of %s", by,
-                               wf_numbered(d->a, "status update", e->status->number), id);
+                               e->status->number
+                                   ? wf_numbered(d->a, "status update", e->status->number)
+                                   : "a status update",
+                               id);
     }
     if (e->what_case == WF__EVENT__WHAT_ROLE && e->role->action == WF__ROLE_ACTION__OFFERED)
         add_offer_buttons(d, e->role->role);

@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "base/limits/alerts.h"
-#include "domain/pager/post_label.h"
+#include "proto/post_label.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

@@ -8,7 +8,7 @@
 #include "base/text/words.h"
 #include "domain/pager/bulletin.h"
 #include "domain/pager/delivery/chat_command.h"
-#include "domain/pager/post_label.h"
+#include "proto/post_label.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/chat/chat_brief.h"

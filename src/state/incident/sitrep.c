@@ -3,7 +3,7 @@
 
 #include "base/limits.h"
 #include "base/limits/state.h"
-#include "domain/pager/post_label.h"
+#include "proto/post_label.h"
 #include "state/auth/access.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"

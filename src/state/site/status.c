@@ -2,7 +2,7 @@
 #include "state/site/status.h"
 
 #include "base/limits.h"
-#include "domain/pager/post_label.h"
+#include "proto/post_label.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"

@@ -12,7 +12,7 @@
 #include "domain/pager/bulletin.h"
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/match/signal.h"
-#include "domain/pager/post_label.h"
+#include "proto/post_label.h"
 #include "domain/pager/postmortem.h"
 #include "cluster/port/time_zones.h"
 #include "proto/names.h"

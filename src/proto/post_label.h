@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How people are shown the posts that a server has accepted without a quorum.
-#ifndef WF_DOMAIN_PAGER_POST_LABEL_H
-#define WF_DOMAIN_PAGER_POST_LABEL_H
+#ifndef WF_PROTO_POST_LABEL_H
+#define WF_PROTO_POST_LABEL_H
 
 #include "proto/arena.h"
 #include "watchfire/v1/common.pb-c.h"

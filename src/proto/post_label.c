@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "domain/pager/post_label.h"
+#include "proto/post_label.h"
 
 const char *wf_numbered(struct wf_arena *a, const char *noun, uint32_t number)
 {
