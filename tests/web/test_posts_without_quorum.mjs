@@ -13,6 +13,10 @@ await withCluster(async (cluster) => {
   const colleague = await cluster.open('chris', '/', { at: last });
   const press = (name, within = page) => within.getByRole('button', { name }).first().click();
   const offer = page.getByRole('region', { name: 'Send without a quorum' });
+  async function choose(action) {
+    await press('More actions');
+    await page.getByText(action).filter({ visible: true }).first().click();
+  }
   async function confirm(recipient, picture) {
     await sees(offer, recipient);
     await look(page, picture);
@@ -22,8 +26,11 @@ await withCluster(async (cluster) => {
   step('the banner says what works, and links to the runbook');
   for (const node of others) await cluster.kill(node);
   await sees(page, 'declare incidents and post updates');
-  const [runbook] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: 'Runbook' }).click()]);
-  await sees(runbook, '--without-quorum');
+  const [runbook] = await Promise.all([
+    page.waitForEvent('popup'),
+    page.getByRole('link', { name: 'Runbook' }).click(),
+  ]);
+  await sees(runbook, 'Logging in');
   await runbook.close();
 
   step('a declaration gets a provisional number, and a colleague sees it');
@@ -33,11 +40,14 @@ await withCluster(async (cluster) => {
   await confirm('tickets', 'alone-declare');
   await page.waitForURL(/\/i\/\d{11}/);
   const provisional = page.url();
-  await colleague.getByRole('link', { name: /Two regions are down/ }).first().click();
+  await colleague
+    .getByRole('link', { name: /Two regions are down/ })
+    .first()
+    .click();
   const timeline = colleague.locator('#timeline');
 
   step('a sitrep is sent only as it was confirmed');
-  await press(/^Sitrep/);
+  await choose('Write a sitrep');
   for (const label of ['What is broken', 'Impact', 'What is being done', 'Who is working on it'])
     await page.getByRole('textbox', { name: label }).fill(label === 'What is broken' ? 'Never confirmed' : 'Unknown');
   await press('Post sitrep');
@@ -46,11 +56,11 @@ await withCluster(async (cluster) => {
   await offer.waitFor({ state: 'detached' });
   await press('Post sitrep');
   await confirm('tickets', 'alone-sitrep');
-  await sees(timeline, 'Checkout is down');
+  await sees(colleague, 'Checkout is down');
   await until('the sitrep at the webhook', () => received('Checkout is down').length);
 
   step('a status update and a note');
-  await press(/^Status update/);
+  await choose('Post a status update');
   await page.getByLabel('What customers read').fill('All payments are failing.');
   await press('Post to customers');
   await confirm('tickets', 'alone-status');

@@ -64,7 +64,8 @@ static enum fate offer(struct sending *s, const char *event)
     enum fate fate = UNSENT;
     for (unsigned asked = 1; in_time(s->cli); asked++) {
         struct wf_err said;
-        int status = wf_cli_post(s->tls, c->endpoints[s->node], "/v2/enqueue", event, ms, &said);
+        int status =
+            wf_cli_http_post(s->tls, c->endpoints[s->node], "/v2/enqueue", event, ms, &said);
         if (status == 202)
             return TAKEN;
         if (fate == UNSENT || status == 429) {

@@ -70,8 +70,8 @@ static void on_late(uv_timer_t *timer)
     wf_http_client_close(p->client);
 }
 
-int wf_cli_post(struct wf_tls *tls, const char *endpoint, const char *path, const char *json,
-                unsigned timeout_ms, struct wf_err *said)
+int wf_cli_http_post(struct wf_tls *tls, const char *endpoint, const char *path, const char *json,
+                     unsigned timeout_ms, struct wf_err *said)
 {
     static const struct wf_http_client_events events = {on_open, on_closed};
     struct posting p = {.path = path, .json = json, .why.msg = "out of memory or files"};

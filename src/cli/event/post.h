@@ -7,7 +7,7 @@
 
 // Returns the HTTP status, or 0 if there was none in time. *said gets the beginning of the answer,
 // or why there was none.
-int wf_cli_post(struct wf_tls *tls, const char *endpoint, const char *path, const char *json,
-                unsigned timeout_ms, struct wf_err *said);
+int wf_cli_http_post(struct wf_tls *tls, const char *endpoint, const char *path, const char *json,
+                     unsigned timeout_ms, struct wf_err *said);
 
 #endif

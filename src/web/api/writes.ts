@@ -41,7 +41,7 @@ const mayHaveApplied = (error: unknown) =>
   passing(error) &&
   (ConnectError.from(error).code !== Code.Unavailable || ['', 'UNKNOWN_OUTCOME'].includes(reasonOf(error)));
 
-function failure(error: unknown, unknown: boolean) {
+function failure(error: unknown, unknown: boolean, post: boolean) {
   const cause = ConnectError.from(error),
     reason = reasonOf(error);
   const why =
@@ -52,7 +52,7 @@ function failure(error: unknown, unknown: boolean) {
         : 'the cluster does not answer';
   const rawMessage = unknown
     ? `Not confirmed: ${why}. This may have been saved. It is safe to try again.`
-    : `Not sent: ${why}. Try again later.`;
+    : `Not sent: ${why}.${post ? '' : ' Try again later.'}`;
   return Object.assign(cause, { rawMessage, code: Code.Unavailable });
 }
 
@@ -111,7 +111,9 @@ export async function write<T>(
           if (!stopped()) continue;
         }
         finish(unknown ? 'unknown' : orphaned() ? 'failed' : undefined);
-        throw passing(error) ? Object.assign(failure(error, unknown), post && { post: [descriptor, message] }) : error;
+        throw passing(error)
+          ? Object.assign(failure(error, unknown, post), post && { post: [descriptor, message] })
+          : error;
       }
     }
   } finally {

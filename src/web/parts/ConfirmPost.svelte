@@ -60,6 +60,10 @@
 <style>
   ul {
     padding-left: 1.25rem;
+    color: var(--ink);
     list-style: disc;
+  }
+  section button {
+    margin-left: 0;
   }
 </style>

@@ -89,8 +89,8 @@ void wf_post_reject(struct wf_op *op, const Wf__Command *c, const char *reason)
         op, item->person,
         WF_NOTICE(POST_REJECTED, "Your post without a quorum was rejected", .starts_at = at));
     // The operators may have acknowledged an earlier alert.
-    wf_owners_raise(op, wf_arena_printf(a, "spool/post/%lld", (long long)op->time / MINUTE_MS),
-                    true,
+    const char *key = wf_arena_printf(a, "spool/post/%lld", (long long)op->time / MINUTE_MS);
+    wf_owners_raise(op, key, true,
                     wf_arena_printf(a, "A post that %s sent without a quorum was rejected (%s)",
                                     item->person, reason),
                     WF_FACTS(.user = item->person, .other_id = reason));
