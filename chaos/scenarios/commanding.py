@@ -236,7 +236,7 @@ def prepare(w: Any) -> None:
                                                    hosts=[SITE])
         with open(node.config, "a") as config:
             config.write(f"public: {{name: {SITE}, cert: {cert}, key: {cert_key}, listen: '0.0.0.0:{PUBLIC_PORT}'}}\n")
-            config.write(f"pager: {{key_file: {key}, programs: {programs}, public_url: 'https://pager.example.test'}}\n")
+            config.write(f"pager: {{key_file: {key}, programs: {programs}, public_url: 'https://wf.example.test'}}\n")
 
 
 def commanding(w: Any) -> None:
