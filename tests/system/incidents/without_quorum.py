@@ -35,6 +35,7 @@ def command(line):
 def terminal(line, code, pattern):
     """The CLI's timeout is longer than the test's, so a command that waits for the quorum fails."""
     ours, theirs = os.openpty()
+    os.write(ours, b"n\n")  # declines to send a post without a quorum
     done = subprocess.run(command(line + " --timeout 600s"), stdin=theirs, stdout=theirs, stderr=theirs, timeout=60,
                           env=dict(os.environ, XDG_STATE_HOME=str(c.home), NO_COLOR="1"))
     os.close(theirs)
@@ -85,6 +86,7 @@ with SlackCluster(socket_mode=False) as c:
     c.wf("task add 2 'Call the bank'")
     c.wf("schedule create web --timezone UTC --every week --start 2020-01-06T09:00 --user ada")
     form = slack.command(ada, "note").view
+    slack.message("#pages", "IC .* Ada")  # or else the survivor sends it, and spools a receipt
     c.rest()
     last = c.leader()
     slack.post_signed = to_survivor
