@@ -94,6 +94,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"Override", .prose = "reason", .names = "id schedule user instead_of made_by declined_by", .unstored = "time_off"},
     // erasure.c clears login_email.
     {"Page", .prose = "text", .names = "key user login_email encrypted_url provider first_provider schedule"},
+    {"ExpectedPage", .unstored = "provider problem failing_provider description"},
     {"PagedPerson", .prose = "why", .names = "user", .unstored = "why_description"},
     {"PagerRecord", .names = "alert_id service users page_key contact_id provider node no_quorum"},
     {"Policy", .prose = "display_name", .names = "name manager owner_team"},
