@@ -167,13 +167,13 @@ static int fetch(struct wf_cli *cli, struct wf_setup *s, const struct wf_section
 // --- the command -----------------------------------------------------------------------------------
 
 // The change is made, so a failure here is only reported.
-static void warn_of_risks(struct wf_cli *cli)
+static void warn_of_risks(struct wf_cli *cli, const struct wf_apply_plan *plan)
 {
     Wf__ListRisksRequest r = WF__LIST_RISKS_REQUEST__INIT;
     ProtobufCMessage *all = NULL;
     if (wf_cli_call_pages(cli, "/watchfire.v1.ScheduleService/ListRisks", &r.base, "risks", &all) ==
         WF_CLI_EXIT_OK)
-        wf_cli_warn_of_risks(cli, all);
+        wf_cli_warn_of_new_risks(cli, all, plan->preview);
     protobuf_c_message_free_unpacked(all, NULL);
 }
 
@@ -234,7 +234,7 @@ static int carry_out(struct wf_cli *cli, struct wf_apply_plan *plan)
     else if (response && !cli->quiet)
         fputs(dry_run ? "The changes are valid. Nothing was changed.\n" : "Done.\n", cli->out);
     if (response && human && !dry_run && !cli->quiet)
-        warn_of_risks(cli);
+        warn_of_risks(cli, plan);
     protobuf_c_message_free_unpacked(checked, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code == WF_CLI_EXIT_OK && dry_run ? wf_apply_check_pageable(plan, cli) : code;

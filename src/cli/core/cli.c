@@ -589,6 +589,7 @@ int wf_cli_main(int argc, char *const argv[], FILE *in, FILE *out, FILE *err)
     }
     wf_client_free(cli.client);
     wf_schema_free(cli.schema);
+    protobuf_c_message_free_unpacked(cli.preview, NULL);
     wf_client_config_free(&cli.config);
     wf_cli_args_free(&cli.args);
     return code;

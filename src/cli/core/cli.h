@@ -19,6 +19,7 @@ struct wf_cli {
     struct wf_client_config config;
     struct wf_printer printer;
     struct wf_schema *schema;
+    ProtobufCMessage *preview; // the PreviewChangesResponse of wf_cli_review(), or NULL
     struct wf_client *client;
     bool quiet, yes;
     bool repeatable; // the same command sends the same request again
