@@ -142,6 +142,8 @@ int wf_dry_run_finish(struct wf_dry_run *run, Wf__PreviewChangesResponse *out, s
     }
     out->consequences = shown;
     out->total += found->len;
+    if (run->who->n_scopes == 0)
+        out->affected = wf_affected_risks(op.arena, &run->before, &run->after, found);
     out->shift_report = run->shift_report;
     return wf_preview_check_limit(limit, err);
 }

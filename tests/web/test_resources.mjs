@@ -43,10 +43,7 @@ async function serviceAndIntegration({ server, page, call, field, press, confirm
   await field('Name').fill('Checkout');
   await pick('Escalation policy', 'default');
   await submit('Create service', '/services/checkout');
-  assert.equal(
-    (await call('ServiceService/GetService', { name: 'checkout' })).service.urgentFrom,
-    'ALERT_SEVERITY_ERROR',
-  );
+  assert.equal((await call('ServiceService/GetService', { name: 'checkout' })).service.urgentFrom, undefined);
   await add(page, 'integration', 'Monitoring tool');
   await field('Monitoring tool').selectOption('Datadog');
   const first = await call('ServiceService/ListIntegrationTypes', { pageSize: 5 });

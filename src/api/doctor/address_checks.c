@@ -6,6 +6,7 @@
 #include "api/doctor/path_results.h"
 #include "cluster/port/address.h"
 #include "state/members/acme.h"
+#include "state/members/removed_settings.h"
 #include "state/site/site_reading.h"
 
 // The gauge is for a node whose own certificate files take precedence over ACME.
@@ -67,4 +68,22 @@ void wf_doctor_check_addresses(struct wf_diagnosis *d)
                       NULL)
             ->cause = WF_CAUSE_PUBLIC_HOSTNAME;
     check_status_page(d, s);
+}
+
+// A server's own configuration may still provide what the cluster's settings have lost.
+void wf_doctor_check_removals(struct wf_diagnosis *d)
+{
+    const struct wf_settings *s = wf_settings_now();
+    const struct wf_backup_ages *b = d->api->o.backups;
+    bool no_domain = !s->public_name && wf_state_setting_was_removed(d->reader, "domain", d->now);
+
+    if (no_domain ||
+        (!s->proxy_url && wf_state_setting_was_removed(d->reader, "behind_proxy", d->now)))
+        wf_doctor_report(d, WF_PROBLEM_HOSTNAME_REMOVED, "", WF_FACTS(.number = no_domain), NULL);
+    if (!s->s3_url && wf_state_setting_was_removed(d->reader, "s3_url", d->now))
+        wf_doctor_report(d, WF_PROBLEM_BUCKET_REMOVED, "", NULL, NULL);
+    if (s->public_name && !lacks_certificate(d, s))
+        wf_doctor_works(d, WF_DOCTOR_TEXT(d, WF_SUBJECT_HOSTNAME "%s", s->public_name));
+    if (s->s3_url && b && b->bucket && b->bucket_status == WF_BUCKET_COMPLETE)
+        wf_doctor_works(d, WF_DOCTOR_TEXT(d, WF_SUBJECT_BUCKET "%s", s->s3_url));
 }

@@ -41,8 +41,9 @@ void wf_doctor_check_backups(struct wf_diagnosis *d, const char *node)
 {
     const struct wf_backup_ages *b = d->api->o.backups;
     if (!b) {
-        wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node, "it makes no backups",
-                      "add a \"backup\" section to its configuration; see docs/operate/backups.md")
+        wf_doctor_report(
+            d, WF_PROBLEM_BACKUPS_UNSAFE, node, WF_FACTS(.other_id = "none"),
+            "add a \"backup\" section to its configuration; see docs/operate/backups.md")
             ->alerting = WF__DOCTOR_ALERTING__ADVICE;
         return;
     }
@@ -54,32 +55,26 @@ void wf_doctor_check_backups(struct wf_diagnosis *d, const char *node)
     const char *bucket_error = wf_arena_text(&d->arena, b->bucket_error);
     pthread_mutex_unlock(lock);
     if (*bucket_error)
-        wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node,
-                      WF_DOCTOR_TEXT(d, "its backups are failing: %s", bucket_error),
-                      "check the S3 server, and the values in `watchfire settings`; see "
-                      "docs/runbooks/backup-failure.md");
+        wf_doctor_report(d, WF_PROBLEM_BACKUPS_UNSAFE, node, WF_FACTS(.detail = bucket_error),
+                         "check the S3 server, and the values in `watchfire settings`; see "
+                         "docs/runbooks/backup-failure.md");
     else if (b->migration_fails || b->migration_lost)
-        wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node,
-                      "its backup from before the schema migration is missing", NULL);
+        wf_doctor_report(d, WF_PROBLEM_BACKUPS_UNSAFE, node, WF_FACTS(.other_id = "migration"),
+                         NULL);
     else if (b->state_fails || b->log_fails ||
              wf_clock_unix_ms() - (log ? log : b->since) > WF_BACKUP_LATE_MS)
-        wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node, "its backups are failing", NULL);
+        wf_doctor_report(d, WF_PROBLEM_BACKUPS_UNSAFE, node, NULL, NULL);
     else if (unchecked)
         wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node, unchecked);
     if (b->own_disk && !b->bucket)
-        wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node,
-                      "its backups are on its own disk, and would be lost with it",
-                      "run `watchfire settings set --s3-url s3://BUCKET/PREFIX`; see "
-                      "docs/operate/backups.md")
+        wf_doctor_report(d, WF_PROBLEM_BACKUPS_UNSAFE, node, WF_FACTS(.other_id = "own disk"),
+                         "run `watchfire settings set --s3-url s3://BUCKET/PREFIX`; see "
+                         "docs/operate/backups.md")
             ->alerting = WF__DOCTOR_ALERTING__ADVICE;
     else if (b->bundle_fails)
-        wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node,
-                      "it cannot store the recovery bundle, which a restore on a new machine needs",
-                      NULL);
+        wf_doctor_report(d, WF_PROBLEM_BACKUPS_UNSAFE, node, WF_FACTS(.other_id = "bundle"), NULL);
     else if (b->bucket && !b->bundles)
-        wf_doctor_add(d, WF_PROBLEM_BACKUPS_UNSAFE, node,
-                      "its bucket lacks the encryption key and the CA certificate, which a restore "
-                      "needs",
-                      "give your backup key to `watchfire settings backup-key --import`")
+        wf_doctor_report(d, WF_PROBLEM_BACKUPS_UNSAFE, node, WF_FACTS(.other_id = "no bundle"),
+                         "give your backup key to `watchfire settings backup-key --import`")
             ->alerting = WF__DOCTOR_ALERTING__ADVICE;
 }

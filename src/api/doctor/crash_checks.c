@@ -34,9 +34,9 @@ void wf_doctor_check_crashes(struct wf_diagnosis *d, const char *subject)
     for (const struct wf_crash_row *row = table.rows; row < table.rows + table.n; row++) {
         if (row->state != WF_CRASH_SET_ASIDE)
             continue;
-        Wf__DoctorFinding *f = wf_doctor_add(
+        Wf__DoctorFinding *f = wf_doctor_report(
             d, row->work.kind == WF_WORK_UNKNOWN ? WF_PROBLEM_SAFE_MODE : WF_PROBLEM_WORK_SET_ASIDE,
-            subject, WF_DOCTOR_TEXT(d, "it %s", wf_crash_problem(&d->arena, row)), NULL);
+            subject, WF_FACTS(.text = wf_crash_problem(&d->arena, row)), NULL);
         if (d->api->o.port->board->schema < WF_SCHEMA_5) // older members reject unknown checks
             f->check = WF__DOCTOR_CHECK__SETTINGS;
         f->cause = WF_DOCTOR_TEXT(d, "crash/%s", wf_crash_key(&d->arena, &row->work));

@@ -35,8 +35,9 @@ struct pending_call {
     wf_doctor_reply *reply;
 };
 
-Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, enum wf_problem_code code,
-                                 const char *subject, const char *problem, const char *fix)
+static Wf__DoctorFinding *add(struct wf_diagnosis *d, enum wf_problem_code code,
+                              const char *subject, const char *problem,
+                              const Wf__MessageFacts *values, const char *fix)
 {
     const struct wf_problem *row = &wf_problems[code];
     Wf__DiagnoseResponse *r = &d->response;
@@ -50,9 +51,22 @@ Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, enum wf_problem_code co
     f->problem = wf_arena_text(&d->arena, problem);
     f->fix = fix ? wf_arena_text(&d->arena, fix)
                  : WF_DOCTOR_TEXT(d, "%s; see %s", row->step, row->runbook);
-    wf_state_describe(d->reader, &d->arena, &f->base, (struct wf_time_zone){0});
+    wf_state_describe_finding(d->reader, &d->arena, code, values, f);
     r->findings = wf_arena_grow(&d->arena, r->findings, r->n_findings++, f);
     return f;
+}
+
+Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, enum wf_problem_code code,
+                                 const char *subject, const char *problem, const char *fix)
+{
+    return add(d, code, subject, problem, NULL, fix);
+}
+
+Wf__DoctorFinding *wf_doctor_report(struct wf_diagnosis *d, enum wf_problem_code code,
+                                    const char *subject, const Wf__MessageFacts *values,
+                                    const char *fix)
+{
+    return add(d, code, subject, "", wf_facts_complete(&d->arena, values), fix);
 }
 
 Wf__DoctorFinding *wf_doctor_critical_if(bool critical, Wf__DoctorFinding *f)

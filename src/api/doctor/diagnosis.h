@@ -8,6 +8,7 @@
 #include "api/services/reports.h"
 #include "proto/arena.h"
 #include "domain/wording/problems.h"
+#include "state/core/facts.h"
 
 // A problem that begins within this time is critical.
 enum { WF_DOCTOR_HORIZON_MS = 24 * 3600 * 1000 };
@@ -38,6 +39,10 @@ struct wf_diagnosis {
 // faults are grouped by their code and resource, and other findings by their code and fix.
 Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, enum wf_problem_code code,
                                  const char *subject, const char *problem, const char *fix);
+// The same for a problem that wording/findings.c words from its code and these values, or NULL.
+Wf__DoctorFinding *wf_doctor_report(struct wf_diagnosis *d, enum wf_problem_code code,
+                                    const char *subject, const Wf__MessageFacts *values,
+                                    const char *fix);
 // Sets the finding's severity, and returns it.
 Wf__DoctorFinding *wf_doctor_critical_if(bool critical, Wf__DoctorFinding *f);
 // Notes that the subject works, or has worked. See needs_to_have_worked in domain/wording/problems.h.
@@ -45,6 +50,9 @@ void wf_doctor_works(struct wf_diagnosis *d, const char *subject);
 
 // Returns the cause of the faults with that code of a resource, of a user, or of "".
 const char *wf_doctor_cause(struct wf_diagnosis *d, enum wf_problem_code code, const char *name);
+// Returns the cause of the findings about a person who cannot be paged.
+struct wf_reachability;
+const char *wf_doctor_person_cause(struct wf_diagnosis *d, const struct wf_reachability *r);
 // Gives a cause to the finding for the self-monitoring alert with that code and ID, if there is one.
 void wf_doctor_explain_alert(struct wf_diagnosis *d, enum wf_problem_code code, const char *id,
                              const char *cause);
@@ -77,6 +85,8 @@ void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const Wf__R
 void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answer);
 // Checks the public hostname's certificate, and that the status page is served.
 void wf_doctor_check_addresses(struct wf_diagnosis *d);
+// Reports a hostname or bucket that was removed, and notes those that work.
+void wf_doctor_check_removals(struct wf_diagnosis *d);
 // Checks who holds the CA key, the rotation, and the members' renewals.
 void wf_doctor_check_ca(struct wf_diagnosis *d);
 // Checks the backups of this node, whose subject is given.

@@ -7,6 +7,7 @@
 #include "base/text/words.h"
 #include "domain/pager/finding_groups.h"
 #include "state/members/problem_alerts.h"
+#include "state/paging/rules/pageable.h"
 #include "state/wording/descriptions.h"
 
 const char *wf_subject_name(const char *subject)
@@ -128,6 +129,8 @@ static Wf__DoctorAlerting alerting_of(struct wf_diagnosis *d, const struct wf_pr
 {
     if (f->starts_at && f->severity != WF__DOCTOR_SEVERITY__CRITICAL)
         return WF__DOCTOR_ALERTING__ADVICE;
+    if (f->not_live && f->alerting == WF__DOCTOR_ALERTING__URGENT)
+        return WF__DOCTOR_ALERTING__LOW;
     if (!row->needs_to_have_worked ||
         wf_state_has_worked(d->reader,
                             *f->user ? WF_DOCTOR_TEXT(d, "user %s", f->user) : f->subject))
@@ -139,6 +142,7 @@ static Wf__DoctorAlerting alerting_of(struct wf_diagnosis *d, const struct wf_pr
 void wf_doctor_complete(struct wf_diagnosis *d, Wf__DoctorFinding *f)
 {
     const struct wf_problem *row = wf_problem_by_code(f->code); // NULL: from a newer member
+    wf_state_mark_not_live(d->reader, &d->arena, f);
     if (row)
         f->alerting = alerting_of(d, row, f);
     bool fault =

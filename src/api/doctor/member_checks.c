@@ -74,23 +74,20 @@ static void check_machine(struct wf_diagnosis *d, const struct wf_member_status 
 {
     const char *node = subject_of(d, m);
     if (m->clock_off)
-        wf_doctor_add(d, WF_PROBLEM_CLOCK_SKEW, node,
-                      WF_DOCTOR_TEXT(d, "its clock is %" PRId64 " s %s",
-                                     imaxabs(m->clock_ahead_ms) / 1000,
-                                     m->clock_ahead_ms < 0 ? "behind" : "ahead"),
-                      NULL);
+        wf_doctor_report(
+            d, WF_PROBLEM_CLOCK_SKEW, node,
+            WF_FACTS(.text = WF_DOCTOR_TEXT(d, "%" PRId64, imaxabs(m->clock_ahead_ms) / 1000),
+                     .number = m->clock_ahead_ms < 0),
+            NULL);
     if (m->disk_low && seen && (seen->conditions & WF_NODE_NO_INODES))
-        wf_doctor_add(d, WF_PROBLEM_DISK_LOW, node, "its disk has no free inodes",
-                      "delete files, and check with `df -i`; see docs/runbooks/disk-full.md");
+        wf_doctor_report(d, WF_PROBLEM_DISK_LOW, node, WF_FACTS(.other_id = "inodes"),
+                         "delete files, and check with `df -i`; see docs/runbooks/disk-full.md");
     else if (m->disk_low)
-        wf_doctor_add(d, WF_PROBLEM_DISK_LOW, node, "it is low on disk space", NULL);
+        wf_doctor_report(d, WF_PROBLEM_DISK_LOW, node, NULL, NULL);
     if (seen && seen->health == WF_HEALTH_UDP_IMPAIRED)
-        wf_doctor_add(d, WF_PROBLEM_UDP_BLOCKED, node,
-                      "it is reachable by TCP but not by UDP, so failures are detected later",
-                      NULL);
+        wf_doctor_report(d, WF_PROBLEM_UDP_BLOCKED, node, NULL, NULL);
     if (seen && seen->health == WF_HEALTH_ASYMMETRIC && m->connected)
-        wf_doctor_add(d, WF_PROBLEM_NETWORK_ASYMMETRIC, node,
-                      "it is cut off from some servers, or in one direction", NULL);
+        wf_doctor_report(d, WF_PROBLEM_NETWORK_ASYMMETRIC, node, NULL, NULL);
 }
 
 // --- differences ---

@@ -45,10 +45,9 @@ static void add_unreachable(struct wf_diagnosis *d, const struct wf_node_ask *an
 {
     unsigned conditions = wf_member_conditions(answer, m->name);
     const char *exit = wf_node_exit_text(conditions);
-    const char *problem = WF_DOCTOR_TEXT(d, "%s cannot reach it at %s", d->api->o.node, m->address);
-    Wf__DoctorFinding *f = wf_doctor_add(
+    Wf__DoctorFinding *f = wf_doctor_report(
         d, WF_PROBLEM_NODE_UNREACHABLE, WF_DOCTOR_TEXT(d, "node %s", m->name),
-        exit ? WF_DOCTOR_TEXT(d, "%s: it %s", problem, exit) : problem,
+        WF_FACTS(.id = d->api->o.node, .text = m->address, .detail = exit),
         conditions & WF_NODE_DISK_FULL ? "free space in its data directory; " RUNBOOK("disk-full")
                                        : replacement_fix(d, m));
     f->cause = wf_doctor_down_cause(d, &answer->status, m->name);
@@ -86,6 +85,7 @@ static void add_warnings(struct wf_diagnosis *d, const struct wf_node_ask *answe
             continue;
         Wf__DoctorFinding *f = wf_doctor_add(
             d, w.code[i], *node ? WF_DOCTOR_TEXT(d, "node %s", node) : "", w.text[i], NULL);
+        f->description = wf_cluster_warning_description(&d->arena, &w, i);
         if (w.code[i] == WF_PROBLEM_ACME_FAILING &&
             !wf_state_acme_valid(d->reader, wf_settings_now()->public_name, d->now)) {
             f->alerting = WF__DOCTOR_ALERTING__LOW;
@@ -101,69 +101,52 @@ static void add_warnings(struct wf_diagnosis *d, const struct wf_node_ask *answe
 }
 
 static void check_expiry(struct wf_diagnosis *d, const char *node, enum wf_problem_code code,
-                         const char *what, wf_unix_ms expires)
+                         wf_unix_ms expires)
 {
     char when[WF_RFC3339_SIZE];
     if (expires - d->now < EXPIRY_WARNING_MS)
         wf_doctor_critical_if(expires - d->now < WF_DOCTOR_HORIZON_MS,
-                              wf_doctor_add(d, code, node,
-                                            WF_DOCTOR_TEXT(d, "its %s %s at %s", what,
-                                                           expires < d->now ? "expired" : "expires",
-                                                           wf_rfc3339(expires, when)),
-                                            NULL));
+                              wf_doctor_report(d, code, node,
+                                               WF_FACTS(.text = wf_rfc3339(expires, when),
+                                                        .number = expires < d->now),
+                                               NULL));
 }
 
 static void check_certificates(struct wf_diagnosis *d, const char *node)
 {
     const struct wf_api_options *o = &d->api->o;
     double public = wf_gauge_value(o->metrics, "watchfire_public_certificate_expires_at_seconds");
-    check_expiry(d, node, WF_PROBLEM_CERTIFICATE_EXPIRING, "certificate or CA", o->expires());
+    check_expiry(d, node, WF_PROBLEM_CERTIFICATE_EXPIRING, o->expires());
     if (public > 0)
-        check_expiry(d, node, WF_PROBLEM_PUBLIC_CERTIFICATE_EXPIRING, "public certificate",
-                     (wf_unix_ms)(public * 1000));
+        check_expiry(d, node, WF_PROBLEM_PUBLIC_CERTIFICATE_EXPIRING, (wf_unix_ms)(public * 1000));
 }
 
 static void check_public_url(struct wf_diagnosis *d, const char *node)
 {
-    const char *text =
-        wf_public_url_problem(wf_settings_now()->public_url, d->api->o.pager_key != NULL);
-    if (!text)
-        return;
-    size_t n = strcspn(text, ":"); // "problem: fix"
-    wf_doctor_add(d, WF_PROBLEM_PUBLIC_URL_UNUSABLE, node, wf_arena_cut(&d->arena, text, n),
-                  text + n + strspn(text + n, ": "));
+    struct wf_url_advice advice =
+        wf_public_url_advice(wf_settings_now()->public_url, d->api->o.pager_key != NULL);
+    if (advice.problem)
+        wf_doctor_add(d, WF_PROBLEM_PUBLIC_URL_UNUSABLE, node, advice.problem, advice.fix);
 }
 
 static void check_heartbeat(struct wf_diagnosis *d, const char *node)
 {
     double failing = wf_gauge_value(d->api->o.metrics, "watchfire_outside_heartbeat_failing");
     if (isnan(failing))
-        wf_doctor_add(
-            d, WF_PROBLEM_NO_OUTSIDE_HEARTBEAT, node,
-            "it sends no external heartbeat, so nobody is told if all of Watchfire is down", NULL);
+        wf_doctor_report(d, WF_PROBLEM_NO_OUTSIDE_HEARTBEAT, node, NULL, NULL);
     else if (failing > 0)
-        wf_doctor_add(d, WF_PROBLEM_OUTSIDE_HEARTBEAT_FAILING, node,
-                      WF_DOCTOR_TEXT(d, "its last external heartbeat failed: %s",
-                                     wf_beacon_failure(&d->arena)),
-                      NULL);
+        wf_doctor_report(d, WF_PROBLEM_OUTSIDE_HEARTBEAT_FAILING, node,
+                         WF_FACTS(.detail = wf_beacon_failure(&d->arena)), NULL);
 }
 
 static void check_parser(struct wf_diagnosis *d, const char *node)
 {
     struct wf_parser_health health = wf_parser_health();
     if (health.failure)
-        wf_doctor_add(
-            d, WF_PROBLEM_PARSER_FAILING, node,
-            WF_DOCTOR_TEXT(d,
-                           "its parser process does not work (%s), so it shows Markdown as "
-                           "typed, refuses imports, and opens an alert for every email",
-                           health.failure),
-            NULL);
+        wf_doctor_report(d, WF_PROBLEM_PARSER_FAILING, node, WF_FACTS(.detail = health.failure),
+                         NULL);
     else if (health.unconfined)
-        wf_doctor_add(
-            d, WF_PROBLEM_PARSER_UNCONFINED, node,
-            "its parser process is not sandboxed, because the system refuses seccomp filters",
-            NULL);
+        wf_doctor_report(d, WF_PROBLEM_PARSER_UNCONFINED, node, NULL, NULL);
 }
 
 void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answer)
@@ -207,6 +190,7 @@ void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answ
     check_quorum(d, answer);
     add_warnings(d, answer, false);
     wf_doctor_check_self(d, answer);
+    wf_doctor_check_removals(d);
     wf_doctor_check_members(d, answer);
     for (unsigned i = 0; i < answer->status.n; i++)
         if (answer->status.members[i].disk_low)

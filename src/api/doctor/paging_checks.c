@@ -30,8 +30,8 @@ static const void *query(struct wf_diagnosis *d, const ProtobufCMessage *request
 }
 
 struct provider_health {
-    const char *problem; // NULL: none
-    bool down;           // not only from some regions
+    Wf__MessageFacts failure; // other_id says what fails; NULL: nothing
+    bool down;                // not only from some regions
     bool untested;
     const char *blocked; // the nodes that cannot reach it, if others can
 };
@@ -59,22 +59,22 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
     for (size_t i = 0; i < r->n_conditions; i++)
         if (r->conditions[i]->failing && strcmp(r->conditions[i]->provider, name) == 0)
             return (struct provider_health){
-                WF_DOCTOR_TEXT(d, "its last notification failed: %s", r->conditions[i]->failure),
-                .down = true};
+                {.other_id = "message", .detail = r->conditions[i]->failure}, .down = true};
     if (!has_node)
-        return (struct provider_health){"none of its servers is in the cluster", .down = true};
+        return (struct provider_health){{.other_id = "servers"}, .down = true};
     if (!failed)
         return (struct provider_health){.untested = !passed};
     return (struct provider_health){
-        WF_DOCTOR_TEXT(d, "its health check fails from %s: %s", regions, failed->failure),
-        .down = !passed, .blocked = passed ? nodes : NULL};
+        {.other_id = "check", .text = regions, .detail = failed->failure},
+        .down = !passed,
+        .blocked = passed ? nodes : NULL};
 }
 
 static Wf__DoctorFinding *add_failing(struct wf_diagnosis *d, const char *name,
                                       const struct provider_health *health)
 {
-    Wf__DoctorFinding *f = wf_doctor_add(
-        d, WF_PROBLEM_PROVIDER_FAILING, WF_DOCTOR_TEXT(d, "provider %s", name), health->problem,
+    Wf__DoctorFinding *f = wf_doctor_report(
+        d, WF_PROBLEM_PROVIDER_FAILING, WF_DOCTOR_TEXT(d, "provider %s", name), &health->failure,
         WF_DOCTOR_TEXT(d,
                        "check its settings with `watchfire provider show %s`, and "
                        "replace a revoked secret with `watchfire provider secret %s`; see "
@@ -121,8 +121,8 @@ static void check_buttons(struct wf_diagnosis *d, const Wf__ListProvidersRespons
                              "use a bot that has no webhook and serves nothing else, "
                              "or run `watchfire provider update %s --one-way`",
                              p->name);
-    wf_doctor_add(d, WF_PROBLEM_BUTTONS_FAILING, WF_DOCTOR_TEXT(d, "provider %s", p->name),
-                  WF_DOCTOR_TEXT(d, "its %s (on %s)", failure, nodes), fix);
+    wf_doctor_report(d, WF_PROBLEM_BUTTONS_FAILING, WF_DOCTOR_TEXT(d, "provider %s", p->name),
+                     WF_FACTS(.detail = failure, .text = nodes), fix);
 }
 
 int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct wf_err *err)
@@ -149,7 +149,7 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
                            WF_DOCTOR_TEXT(d, "provider %s", p->name),
                            "no health check has a result; send a test with `watchfire contact "
                            "test CONTACT`");
-        if (health[i].problem)
+        if (health[i].failure.other_id)
             wf_doctor_critical_if(!(working >> p->channel & 1),
                                   add_failing(d, p->name, &health[i]));
         check_buttons(d, r, p);
@@ -171,14 +171,14 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
 // Warns of a period without pages if it overlaps the next 24 hours. Either time may be absent.
 static void check_suppression(struct wf_diagnosis *d, const Google__Protobuf__Timestamp *start,
                               const Google__Protobuf__Timestamp *end, enum wf_problem_code code,
-                              bool critical, const char *subject, const char *problem,
+                              bool critical, const char *subject, const Wf__MessageFacts *values,
                               const char *fix)
 {
     wf_unix_ms from = start ? wf_timestamp_ms(start) : 0;
     if (from > d->now + WF_DOCTOR_HORIZON_MS || (end && wf_timestamp_ms(end) <= d->now))
         return;
     Wf__DoctorFinding *f =
-        wf_doctor_critical_if(critical, wf_doctor_add(d, code, subject, problem, fix));
+        wf_doctor_critical_if(critical, wf_doctor_report(d, code, subject, values, fix));
     if (from > d->now)
         f->starts_at = wf_arena_time(&d->arena, from);
 }
@@ -189,19 +189,21 @@ static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
     bool unreleased = s->stage == WF__STAGE__PROTOTYPE || s->stage == WF__STAGE__DEVELOPMENT;
     if (s->stage == WF__STAGE__DEACTIVATED || s->stage == WF__STAGE__SUNSET)
         return;
-    if (!*s->policy)
+    enum wf_routed_alerts routed =
+        *s->policy ? WF_ROUTED_NONE : wf_state_routed_alerts(d->reader, s, d->now);
+    if (!*s->policy && routed != WF_ROUTED_ALL)
         wf_doctor_critical_if(
-            !unreleased,
-            wf_doctor_add(
-                d, WF_PROBLEM_NO_POLICY, subject, "it has no escalation policy",
+            !unreleased && routed == WF_ROUTED_NONE,
+            wf_doctor_report(
+                d, WF_PROBLEM_NO_POLICY, subject, WF_FACTS(.number = routed == WF_ROUTED_SOME),
                 WF_DOCTOR_TEXT(d, "run `watchfire service update %s --policy POLICY`", s->name)));
     if (s->shadow)
-        wf_doctor_add(d, WF_PROBLEM_SHADOW_MODE, subject, "it is in shadow mode and pages nobody",
-                      WF_DOCTOR_TEXT(d, "run `watchfire service live %s`", s->name));
+        wf_doctor_report(d, WF_PROBLEM_SHADOW_MODE, subject, NULL,
+                         WF_DOCTOR_TEXT(d, "run `watchfire service live %s`", s->name));
     if (s->maintenance_ends_at)
         check_suppression(
             d, s->maintenance_starts_at, s->maintenance_ends_at, WF_PROBLEM_IN_MAINTENANCE, false,
-            subject, "it is in maintenance and pages nobody",
+            subject, NULL,
             WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire service resume %s`",
                            s->name));
 }
@@ -211,8 +213,8 @@ static int check_runbook(struct wf_diagnosis *d, const Wf__Service *s, struct wf
     bool has = s->stage != WF__STAGE__PRODUCTION || *s->runbook_url;
     int rc = has ? WF_OK : wf_state_has_runbook(d->reader, s->name, &has, err);
     if (rc == WF_OK && !has)
-        wf_doctor_add(d, WF_PROBLEM_NO_RUNBOOK, WF_DOCTOR_TEXT(d, "service %s", s->name),
-                      "it is in production and has no runbook", NULL);
+        wf_doctor_report(d, WF_PROBLEM_NO_RUNBOOK, WF_DOCTOR_TEXT(d, "service %s", s->name), NULL,
+                         NULL);
     return rc;
 }
 
@@ -242,14 +244,11 @@ static int check_silenced_monitors(struct wf_diagnosis *d, const Wf__Silence *s,
     int rc = wf_state_silenced(d->reader, s, &found, work, err);
     if (rc != WF_OK || !found)
         return rc;
-    const char *problem = found->total == 0
-                              ? "it may suppress heartbeats or probes: there are too many to check"
-                              : WF_DOCTOR_TEXT(d, "it would suppress the alerts of %s%s",
-                                               wf_silenced_list(&d->arena, found->monitors,
-                                                                found->n_monitors, found->total),
-                                               found->incomplete ? ", and possibly of others" : "");
-    Wf__DoctorFinding *f = wf_doctor_add(
-        d, WF_PROBLEM_MONITORS_SILENCED, WF_DOCTOR_TEXT(d, "silence %s", s->name), problem,
+    const char *monitors =
+        wf_silenced_list(&d->arena, found->monitors, found->n_monitors, found->total);
+    Wf__DoctorFinding *f = wf_doctor_report(
+        d, WF_PROBLEM_MONITORS_SILENCED, WF_DOCTOR_TEXT(d, "silence %s", s->name),
+        WF_FACTS(.text = monitors, .number = found->incomplete),
         WF_DOCTOR_TEXT(
             d,
             "if that is not intended, label them, as in `watchfire heartbeat update NAME "
@@ -268,16 +267,16 @@ static int check_silenced_services(struct wf_diagnosis *d, const Wf__Silence *s,
     int rc = wf_state_silenced_services(d->reader, s, &found, work, err);
     if (rc != WF_OK || found.n == 0)
         return rc;
-    const char *services =
-        found.any_name
-            ? (s->condition && s->condition->skipped ? "all unrestricted services" : "all services")
-        : found.n == 1 ? found.first
-                       : WF_DOCTOR_TEXT(d, "%s and other services", found.first);
+    const char *all =
+        s->condition && s->condition->skipped ? "all unrestricted services" : "all services";
     check_suppression(
         d, s->starts_at, s->ends_at, WF_PROBLEM_SERVICE_SILENCED, found.any_name,
         WF_DOCTOR_TEXT(d, "silence %s", s->name),
-        WF_DOCTOR_TEXT(d, "it suppresses every %salert of %s%s", s->n_matchers ? "critical " : "",
-                       services, s->n_hours || *s->monthly ? " during its hours" : ""),
+        WF_FACTS(.id = found.any_name ? NULL : found.first,
+                 .text = found.any_name ? all
+                         : found.n > 1  ? " and other services"
+                                        : NULL,
+                 .number = s->n_matchers > 0, .other_number = s->n_hours || *s->monthly),
         WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire silence delete %s`", s->name));
     return WF_OK;
 }
@@ -320,10 +319,9 @@ int wf_doctor_check_holidays(struct wf_diagnosis *d, const char **token, struct 
         const Wf__HolidayCalendar *c = r->holiday_calendars[i];
         int last = (int)c->condition->last_year;
         if (c->n_teams > 0 && last != 0 && last < needed)
-            wf_doctor_add(
+            wf_doctor_report(
                 d, WF_PROBLEM_HOLIDAYS_END, WF_DOCTOR_TEXT(d, "holiday_calendar %s", c->name),
-                WF_DOCTOR_TEXT(d, "its dates end with %d, so later holidays count as working days",
-                               last),
+                WF_FACTS(.number = last),
                 WF_DOCTOR_TEXT(d, "run `watchfire holidays import %s FILE` with the next years",
                                c->name));
     }
@@ -345,9 +343,8 @@ int wf_doctor_check_mailboxes(struct wf_diagnosis *d, const char **token, struct
         if (m->condition->polled_at)
             wf_doctor_works(d, subject);
         if (m->condition->state == WF__MAILBOX_STATE__NO_SECRET)
-            wf_doctor_add(d, WF_PROBLEM_MAILBOX_NO_SECRET, subject,
-                          "it has no password or OAuth2 secret, so its emails page nobody",
-                          WF_DOCTOR_TEXT(d, "run `watchfire mailbox secret %s`", m->name));
+            wf_doctor_report(d, WF_PROBLEM_MAILBOX_NO_SECRET, subject, NULL,
+                             WF_DOCTOR_TEXT(d, "run `watchfire mailbox secret %s`", m->name));
         else if (m->condition->state == WF__MAILBOX_STATE__FAILING)
             wf_doctor_add(d, WF_PROBLEM_MAILBOX_UNREADABLE, subject, m->condition->failure,
                           WF_DOCTOR_TEXT(d, "check `watchfire mailbox show %s`", m->name));
@@ -418,6 +415,8 @@ static const char *fix_for(struct wf_diagnosis *d, const Wf__Risk *r)
         return WF_DOCTOR_TEXT(
             d, "put someone on call, or run `watchfire policy update %s --step USER`", name);
     case WF__RISK_KIND__UNREACHABLE:
+        if (*r->provider || strcmp(r->code, wf_problems[WF_PROBLEM_NOT_A_RESPONDER].code) == 0)
+            return NULL;
         return WF_DOCTOR_TEXT(d,
                               "run `watchfire contact add CHANNEL ADDRESS --user %s` for a channel "
                               "that has a provider and verify it, or replace the user",
@@ -427,6 +426,7 @@ static const char *fix_for(struct wf_diagnosis *d, const Wf__Risk *r)
                               "add a second provider, or another channel with `watchfire contact "
                               "add CHANNEL ADDRESS --user %s`",
                               r->user);
+    case WF__RISK_KIND__ONLY_EMAIL:
     case WF__RISK_KIND__SHIFTS_END:
         return NULL;
     default:
@@ -438,6 +438,11 @@ static const char *fix_for(struct wf_diagnosis *d, const Wf__Risk *r)
 // Returns "" if the fix tells the cause.
 static const char *cause_for(struct wf_diagnosis *d, const Wf__Risk *r)
 {
+    bool email_left = strcmp(r->code, wf_problems[WF_PROBLEM_ONLY_EMAIL_LEFT].code) == 0;
+    if (r->kind == WF__RISK_KIND__UNREACHABLE && (*r->provider || email_left)) {
+        struct wf_reachability reach = wf_state_user_reach(d->reader, r->user);
+        return reach.obstacle ? wf_doctor_person_cause(d, &reach) : "";
+    }
     if (r->kind == WF__RISK_KIND__ONE_PROVIDER)
         return WF_DOCTOR_TEXT(d, WF_CAUSE_ONE_PROVIDER "%s", r->provider);
     if (r->kind == WF__RISK_KIND__MATCHER)
@@ -461,14 +466,20 @@ int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_
         const struct wf_problem *row = wf_problem_by_code(risk->code);
         Wf__DoctorFinding *f = wf_doctor_critical_if(
             row->severity == WF__DOCTOR_SEVERITY__CRITICAL && from < d->now + WF_DOCTOR_HORIZON_MS,
-            wf_doctor_add(d, (enum wf_problem_code)(row - wf_problems), risk->where, risk->text,
-                          fix_for(d, risk)));
+            wf_doctor_add(d, (enum wf_problem_code)(row - wf_problems), risk->where,
+                          risk->description, fix_for(d, risk)));
         if (*risk->user)
-            f->description = wf_arena_text(&d->arena, risk->description);
+            f->description = f->problem;
+        f->problem = wf_arena_text(&d->arena, risk->text);
+        f->provider_name = wf_state_provider_title(d->reader, &d->arena, risk->provider);
+        f->recurrence =
+            risk->recurrence ? wf_arena_clone(&d->arena, &risk->recurrence->base) : NULL;
+        f->not_live = risk->not_live;
         f->user = wf_arena_text(&d->arena, risk->user);
         f->cause = cause_for(d, risk);
-        if (row == &wf_problems[WF_PROBLEM_GAP] &&
-            wf_state_is_part_time(d->reader, wf_subject_name(risk->where)))
+        // A provider that fails has an alert of its own.
+        if (*risk->provider || (row == &wf_problems[WF_PROBLEM_GAP] &&
+                                wf_state_is_part_time(d->reader, wf_subject_name(risk->where))))
             f->alerting = WF__DOCTOR_ALERTING__ADVICE;
         if (from > d->now)
             f->starts_at = wf_arena_time(&d->arena, from);

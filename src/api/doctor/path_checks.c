@@ -172,10 +172,8 @@ static void check_connections(const struct survey *v, const char *name)
     if (!(wf_member_conditions(v->evidence.node, name) & WF_NODE_NO_DESCRIPTORS) ||
         wf_member_is_down(v->evidence.node, name))
         return;
-    Wf__DoctorFinding *f = wf_doctor_add(
-        d, WF_PROBLEM_CONNECTIONS_EXHAUSTED, WF_DOCTOR_TEXT(d, "node %s", name),
-        "it refuses connections, because it has too many open connections or file descriptors",
-        NULL);
+    Wf__DoctorFinding *f = wf_doctor_report(d, WF_PROBLEM_CONNECTIONS_EXHAUSTED,
+                                            WF_DOCTOR_TEXT(d, "node %s", name), NULL, NULL);
     f->cause = WF_DOCTOR_TEXT(d, "path/address/%s", name);
 }
 

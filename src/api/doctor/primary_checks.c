@@ -17,10 +17,8 @@ static void check(struct wf_diagnosis *d, const Wf__PrimaryPager *p)
                                      "grant adopt primary_pager/%s`",
                                      p->name));
     if (!s->has_webhook_secret)
-        wf_doctor_add(d, WF_PROBLEM_PRIMARY_NO_SECRET, subject,
-                      "it has no webhook secret, so Watchfire also pages for alerts that are "
-                      "acknowledged there",
-                      WF_DOCTOR_TEXT(d, "run `watchfire primary-pager secret %s`", p->name));
+        wf_doctor_report(d, WF_PROBLEM_PRIMARY_NO_SECRET, subject, NULL,
+                         WF_DOCTOR_TEXT(d, "run `watchfire primary-pager secret %s`", p->name));
     else if (!s->last_webhook_at)
         wf_doctor_add(d, WF_PROBLEM_PRIMARY_NO_WEBHOOK, subject,
                       "no authenticated webhook has arrived from it yet",
@@ -29,13 +27,10 @@ static void check(struct wf_diagnosis *d, const Wf__PrimaryPager *p)
                                      "hostname, and send a test event",
                                      p->name));
     if (keyless > 0)
-        wf_doctor_add(d, WF_PROBLEM_PRIMARY_NO_KEY, subject,
-                      WF_DOCTOR_TEXT(d, "it has no integration key for %zu of its services, so %s",
-                                     keyless,
-                                     p->forward ? "alerts are not forwarded"
-                                                : "acknowledgements in Watchfire do not reach it"),
-                      WF_DOCTOR_TEXT(d, "run `watchfire primary-pager secret %s --service %s`",
-                                     p->name, s->services_without_key[0]));
+        wf_doctor_report(d, WF_PROBLEM_PRIMARY_NO_KEY, subject,
+                         WF_FACTS(.number = (int32_t)keyless, .other_number = p->forward),
+                         WF_DOCTOR_TEXT(d, "run `watchfire primary-pager secret %s --service %s`",
+                                        p->name, s->services_without_key[0]));
     if (s->deliveries->failure)
         wf_doctor_add(
             d, WF_PROBLEM_PRIMARY_FAILING, subject,

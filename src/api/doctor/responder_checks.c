@@ -5,45 +5,44 @@
 #include "domain/pager/cluster_settings.h"
 #include "state/members/problem_alerts.h"
 #include "state/paging/rules/pageable.h"
+#include "state/paging/rules/risks.h"
 
-static const char *cause_of(struct wf_diagnosis *d, const struct wf_pageable *p)
+const char *wf_doctor_person_cause(struct wf_diagnosis *d, const struct wf_reachability *r)
+{
+    if (r->obstacle != WF_OBSTACLE_FAILING)
+        return wf_doctor_cause(d, wf_obstacle_problem(r->obstacle), r->user);
+    return r->only_recipient ? wf_doctor_cause(d, WF_PROBLEM_PAGE_FAILED, r->user)
+                             : wf_doctor_cause(d, WF_PROBLEM_PROVIDER_FAILING, r->failing_provider);
+}
+
+static const char *cause_of(struct wf_diagnosis *d, const struct wf_first_responder *p)
 {
     if (d->no_provider)
         return WF_CAUSE_NO_PROVIDER;
-    switch (p->level) {
-    case WF_PAGEABLE_FAILING:
-        return p->only_recipient ? wf_doctor_cause(d, WF_PROBLEM_PAGE_FAILED, p->user)
-                                 : wf_doctor_cause(d, WF_PROBLEM_PROVIDER_FAILING, p->provider);
-    case WF_PAGEABLE_NO_PROVIDER:
-        return wf_doctor_cause(d, WF_PROBLEM_NO_PROVIDER_FOR_USER, p->user);
-    case WF_PAGEABLE_NO_CONTACT:
-        return wf_doctor_cause(d, WF_PROBLEM_NO_CONTACT_METHOD, p->user);
-    default:
-        if (p->schedule)
-            return wf_doctor_cause(d, WF_PROBLEM_GAP, p->schedule);
-        return p->policy && *p->policy ? wf_doctor_cause(d, WF_PROBLEM_EMPTY_STEP, p->policy) : "";
-    }
+    if (p->reach.user)
+        return wf_doctor_person_cause(d, &p->reach);
+    if (p->schedule)
+        return wf_doctor_cause(d, WF_PROBLEM_GAP, p->schedule);
+    return p->policy && *p->policy ? wf_doctor_cause(d, WF_PROBLEM_EMPTY_STEP, p->policy) : "";
 }
 
 // A provider that fails its health check is the one critical finding, and its effects are warnings.
-static void set_cause(struct wf_diagnosis *d, Wf__DoctorFinding *f, const struct wf_pageable *p)
+static void set_cause(struct wf_diagnosis *d, Wf__DoctorFinding *f,
+                      const struct wf_first_responder *p)
 {
-    wf_doctor_critical_if(!p->provider || p->failure, f)->cause = cause_of(d, p);
+    wf_doctor_critical_if(!p->reach.failing_provider || p->reach.failure, f)->cause =
+        cause_of(d, p);
 }
 
 static void check_self_monitoring_suppressed(struct wf_diagnosis *d,
                                              const struct wf_operator_paging *reach)
 {
     if (reach->silence)
-        wf_doctor_add(d, WF_PROBLEM_OWNERS_UNREACHABLE, "",
-                      WF_DOCTOR_TEXT(d,
-                                     "the silence %s suppresses alerts about Watchfire itself, so "
-                                     "a lost server or region would page nobody",
-                                     reach->silence),
-                      WF_DOCTOR_TEXT(d,
-                                     "add the matcher service!=" WF_OWNERS_SERVICE
-                                     " to it, or run `watchfire silence delete %s`",
-                                     reach->silence))
+        wf_doctor_report(d, WF_PROBLEM_OWNERS_UNREACHABLE, "", WF_FACTS(.id = reach->silence),
+                         WF_DOCTOR_TEXT(d,
+                                        "add the matcher service!=" WF_OWNERS_SERVICE
+                                        " to it, or run `watchfire silence delete %s`",
+                                        reach->silence))
             ->alerting = WF__DOCTOR_ALERTING__ADVICE;
     else if (reach->in_maintenance)
         wf_doctor_add(d, WF_PROBLEM_OWNERS_UNREACHABLE, "",
@@ -61,9 +60,9 @@ int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf
     int rc = wf_state_operator_paging(d->reader, d->now, &p, err);
     if (rc != WF_OK)
         return rc;
-    if (p.any.level > WF_PAGEABLE_NO_CONTACT)
+    if (wf_has_contact(&p.any))
         wf_doctor_works(d, WF_SUBJECT_OPERATORS);
-    if (p.first.level >= WF_PAGEABLE_UNTESTED) {
+    if (wf_can_be_paged(&p.first)) {
         check_self_monitoring_suppressed(d, &p);
         if (!p.takes_low_urgency)
             wf_doctor_add(d, WF_PROBLEM_OPERATORS_MISS_LOW_URGENCY, "",
@@ -72,48 +71,41 @@ int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf
                           NULL);
         return WF_OK;
     }
-    Wf__DoctorFinding *f = wf_doctor_add(
+    Wf__DoctorFinding *f = wf_doctor_report(
         d, WF_PROBLEM_OWNERS_UNREACHABLE, "",
-        WF_DOCTOR_TEXT(d, "no %s can be paged, so a lost server or region would page nobody",
-                       p.by_policy ? "operator" : "admin"),
+        WF_FACTS(.text = p.by_policy ? "operator" : "admin", .number = wf_is_reached(&p.first)),
         p.by_policy
             ? "enable a provider for their contact methods, or add a person who can be paged to "
               "the operators' escalation policy; see docs/operate/monitoring.md"
             : NULL);
     if (!wf_state_has_worked(d->reader, WF_SUBJECT_OPERATORS))
         f->alerting = WF__DOCTOR_ALERTING__ADVICE;
-    if (f->alerting != WF__DOCTOR_ALERTING__ADVICE || d->no_provider || p.first.provider)
-        set_cause(d, f, &p.first);
+    if (f->alerting != WF__DOCTOR_ALERTING__ADVICE || d->no_provider || p.first.failing_provider)
+        set_cause(d, f, &(struct wf_first_responder){.reach = p.first});
     return WF_OK;
 }
 
-static const char *problem_of(struct wf_diagnosis *d, const struct wf_pageable *p)
-{
-    if (p->provider)
-        return WF_DOCTOR_TEXT(d, "it cannot page its first responder %s through provider %s%s%s",
-                              p->user, p->provider, p->failure ? ": " : "",
-                              p->failure ? p->failure : "");
-    if (p->user)
-        return "it cannot page its first responder";
-    return p->schedule ? "it has nobody on call" : "it has no escalation policy that pages anybody";
-}
-
-static void check_first_responder(void *ctx, const char *service, const struct wf_pageable *p)
+static void check_first_responder(void *ctx, const char *service,
+                                  const struct wf_first_responder *p)
 {
     struct wf_diagnosis *d = ctx;
     const char *subject = WF_DOCTOR_TEXT(d, "service %s", service);
+    const struct wf_reachability *r = &p->reach;
 
-    if (p->level == WF_PAGEABLE_YES)
+    if (wf_can_be_paged(r) && r->tested)
         wf_doctor_works(d, subject);
-    if (p->level >= WF_PAGEABLE_UNTESTED)
+    if (wf_can_be_paged(r))
         return;
     wf_doctor_explain_alert(d, WF_PROBLEM_ALERT_UNDELIVERABLE, service, cause_of(d, p));
     if (wf_state_has_worked(d->reader, subject))
         set_cause(d,
-                  wf_doctor_add(d,
-                                p->failure ? WF_PROBLEM_PAGE_FAILED
-                                           : WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE,
-                                subject, problem_of(d, p), NULL),
+                  wf_doctor_report(
+                      d,
+                      r->failure ? WF_PROBLEM_PAGE_FAILED : WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE,
+                      subject,
+                      WF_FACTS(.user = r->user, .id = r->failing_provider, .detail = r->failure,
+                               .other_id = p->schedule, .number = wf_is_reached(r)),
+                      NULL),
                   p);
 }
 

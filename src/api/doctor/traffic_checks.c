@@ -79,35 +79,26 @@ static void report_channel(struct wf_diagnosis *d, const struct wf_streak *s)
     f->cause = WF_DOCTOR_TEXT(d, "chat-channel/%s", s->name);
 }
 
-// A row has either a function, or a fixed text. Rows with the same cause share an alert.
+// A row has either a function, or a code. Rows with the same cause share an alert.
 static const struct streak_report {
     enum wf_problem_code code;
-    const char *resource, *cause, *problem;
+    const char *resource, *cause;
     void (*report)(struct wf_diagnosis *d, const struct wf_streak *s);
 } reports[WF_STREAK_KINDS] = {
     [WF_STREAK_DELETED_KEY] = {.report = report_key},
     [WF_STREAK_HOSTNAME] = {.report = report_hostname},
     [WF_STREAK_CHAT] = {.report = report_channel},
-    [WF_STREAK_HEARTBEAT] =
-        {WF_PROBLEM_HEARTBEAT_REFUSED, "heartbeat ",
-         .problem = "its pings are refused, because it was deleted or moved to another service"},
-    [WF_STREAK_HOTLINE] = {WF_PROBLEM_HOTLINE_REFUSED, "hotline ", "hotline-signature",
-                           .problem = "its calls are refused, because their signature is wrong"},
-    [WF_STREAK_HOTLINE_URL] =
-        {WF_PROBLEM_HOTLINE_WRONG_URL, "hotline ", "hotline-signature",
-         .problem = "its calls are refused, because their signature is not for the public URL"},
-    [WF_STREAK_WEBHOOK] =
-        {WF_PROBLEM_PRIMARY_WEBHOOK_REFUSED, "primary_pager ", "primary-webhook",
-         .problem = "its webhooks are refused, because their signature or secret is wrong"},
-    [WF_STREAK_TAKEOVER] =
-        {WF_PROBLEM_PRIMARY_SILENT, "primary_pager ", "primary-webhook",
-         .problem = "Watchfire has taken over an alert, because no webhook arrived from it"},
-    [WF_STREAK_MAILBOX] =
-        {WF_PROBLEM_MAILBOX_SENDER_REFUSED, "mailbox ",
-         .problem = "its latest emails were ignored, because their sender is not allowed"},
-    [WF_STREAK_OLD_CA] = {WF_PROBLEM_OLD_CA_IN_USE, "",
-                          .problem = "TLS handshakes have failed since the old CA was dropped, so "
-                                     "a sender may still depend on its certificate"},
+    [WF_STREAK_HEARTBEAT] = {WF_PROBLEM_HEARTBEAT_REFUSED, .resource = "heartbeat "},
+    [WF_STREAK_HOTLINE] = {WF_PROBLEM_HOTLINE_REFUSED, .resource = "hotline ",
+                           .cause = "hotline-signature"},
+    [WF_STREAK_HOTLINE_URL] = {WF_PROBLEM_HOTLINE_WRONG_URL, .resource = "hotline ",
+                               .cause = "hotline-signature"},
+    [WF_STREAK_WEBHOOK] = {WF_PROBLEM_PRIMARY_WEBHOOK_REFUSED, .resource = "primary_pager ",
+                           .cause = "primary-webhook"},
+    [WF_STREAK_TAKEOVER] = {WF_PROBLEM_PRIMARY_SILENT, .resource = "primary_pager ",
+                            .cause = "primary-webhook"},
+    [WF_STREAK_MAILBOX] = {WF_PROBLEM_MAILBOX_SENDER_REFUSED, .resource = "mailbox "},
+    [WF_STREAK_OLD_CA] = {WF_PROBLEM_OLD_CA_IN_USE, .resource = ""},
 };
 
 static void check_streaks(struct wf_diagnosis *d, enum wf_streak_kind kind)
@@ -120,8 +111,8 @@ static void check_streaks(struct wf_diagnosis *d, enum wf_streak_kind kind)
             row->report(d, s);
             continue;
         }
-        Wf__DoctorFinding *f = wf_doctor_add(
-            d, row->code, WF_DOCTOR_TEXT(d, "%s%s", row->resource, s->name), row->problem, NULL);
+        Wf__DoctorFinding *f = wf_doctor_report(
+            d, row->code, WF_DOCTOR_TEXT(d, "%s%s", row->resource, s->name), NULL, NULL);
         if (row->cause)
             f->cause = WF_DOCTOR_TEXT(d, "%s/%s", row->cause, s->name);
     }
@@ -137,8 +128,8 @@ static void check_probe(struct wf_diagnosis *d, const Wf__Probe *p)
     if (!why)
         return;
     Wf__DoctorFinding *f =
-        wf_doctor_add(d, WF_PROBLEM_PROBE_NOT_RUNNING, WF_DOCTOR_TEXT(d, "probe %s", p->name),
-                      WF_DOCTOR_TEXT(d, "it does not run: %s", why), NULL);
+        wf_doctor_report(d, WF_PROBLEM_PROBE_NOT_RUNNING, WF_DOCTOR_TEXT(d, "probe %s", p->name),
+                         WF_FACTS(.detail = why), NULL);
     // A fault of the servers stops all probes, and must not open an alert for each.
     f->cause = *c->alert_id ? WF_DOCTOR_TEXT(d, "probe/%s", p->name) : "probes-not-running";
     if (*c->alert_id)

@@ -204,8 +204,7 @@ static void reply_with_warnings(struct wf_call *call, Wf__GetClusterStatusRespon
         wf__cluster_warning__init(&details[i]);
         details[i].code = wf_problems[w->code[i]].code;
         details[i].node = strncmp(details[i].code, "NODE_", strlen("NODE_")) == 0 ? w->node[i] : "";
-        details[i].description =
-            wf_describe_cluster_warning(&(struct wf_audience){.arena = &arena}, w->text[i]);
+        details[i].description = wf_cluster_warning_description(&arena, w, i);
         pointers[i] = &details[i];
     }
     r->n_warnings = r->n_warning_details = w->n;

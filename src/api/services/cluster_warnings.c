@@ -125,12 +125,12 @@ static void warn_of_backups(const struct wf_node_status *s, const struct wf_back
     }
     if (b && b->own_disk && !b->bucket)
         add(w, WF_PROBLEM_BACKUPS_UNSAFE,
-            "this node's backups are on its own disk, and would be lost with it: run "
+            "this server's backups are on its own disk, and would be lost with it: run "
             "`watchfire settings set --s3-url s3://BUCKET/PREFIX`, or set a backup.folder on "
             "another disk");
     else if (b && b->bundle_fails)
         add(w, WF_PROBLEM_BACKUPS_UNSAFE,
-            "this node cannot store its recovery bundle, which a restore on a new machine needs: "
+            "this server cannot store its recovery bundle, which a restore on a new machine needs: "
             "check its log");
     else if (b && b->bucket && !b->bundles)
         add(w, WF_PROBLEM_BACKUPS_UNSAFE,
@@ -364,7 +364,7 @@ static void warn_of_ca(const struct wf_api *api, struct wf_cluster_warnings *w)
     else if (api->o.cas && api->o.cas() > 1)
         add_about(
             w, api->o.node, WF_PROBLEM_OLD_CA,
-            "this node trusts more than one CA, and each can create admins: remove the old CA "
+            "this server trusts more than one CA, and each can create admins: remove the old CA "
             "(docs/operate/certificates.md)");
     wf_arena_free(&arena);
 }
@@ -377,6 +377,7 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
     int64_t days = (api->o.expires() - wf_clock_unix_ms()) / (24 * 3600 * 1000);
     bool disk_low = false, clock_off = false; // of any member
     w->n = 0;
+    w->self = api->o.node;
     for (unsigned i = 0; i < s->n; i++) {
         disk_low |= s->members[i].disk_low;
         clock_off |= s->members[i].clock_off;
@@ -386,8 +387,8 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
     else if (s->stalled)
         add_about(
             w, api->o.node, WF_PROBLEM_STALLED,
-            "this node sees no commits, so its data may be out of date: its disk is hung, or too "
-            "few voters store entries; check /readyz on each node");
+            "this server sees no commits, so its data may be out of date: its disk is hung, or too "
+            "few voters store entries; check /readyz on each server");
     if (*s->rival)
         add(w, WF_PROBLEM_SPLIT_BRAIN,
             "quorum was recovered twice, and two clusters are running: the log names the other "
@@ -411,13 +412,13 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
     warn_of_voters(s, w);
     if (days < 14)
         add(w, WF_PROBLEM_CERTIFICATE_EXPIRING,
-            "the node's certificate expires within 14 days, or its CA does: renew it and send "
+            "the server's certificate expires within 14 days, or its CA does: renew it and send "
             "SIGHUP");
     // This passes by itself when a leader reaches the node there, unless no other one can lead.
     if (*s->self.address && strcmp(s->self.address, api->o.advertise) != 0)
         add_about(
             w, api->o.node, WF_PROBLEM_WRONG_ADDRESS,
-            "this node's \"advertise\" is not its address in the membership: correct it in the "
+            "this server's \"advertise\" is not its address in the membership: correct it in the "
             "configuration, or with watchfire cluster set-address");
     warn_of_backups(s, api->o.backups, text[1], w);
     warn_of_compaction(api, s, w);
@@ -425,4 +426,17 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
         s->leader_id != 0) // after a start, only a leader tells that it is over
         add(w, WF_PROBLEM_MEMBERSHIP_CHANGE, "a membership change is in progress");
     warn_of_links(api, w);
+}
+
+const char *wf_cluster_warning_description(struct wf_arena *a, const struct wf_cluster_warnings *w,
+                                           unsigned i)
+{
+    Wf__MessageFacts values = WF__MESSAGE_FACTS__INIT;
+
+    values.id = w->node[i];
+    values.other_id = w->self;
+    const char *text =
+        wf_describe_cluster_warning(&(struct wf_audience){.arena = a}, w->code[i], &values);
+    text = text ? text : wf_arena_text(a, w->text[i]);
+    return text ? text : w->text[i];
 }

@@ -12,6 +12,7 @@ enum { WF_WARNINGS_MAX = 22 + WF_MEMBERS_MAX, WF_WARNING_SIZE = 2 * WF_NODE_NAME
 // Must not be copied: text may point into storage.
 struct wf_cluster_warnings {
     unsigned n;
+    const char *self;                  // this node
     const char *text[WF_WARNINGS_MAX]; // the most important first
     enum wf_problem_code code[WF_WARNINGS_MAX];
     const char *node[WF_WARNINGS_MAX]; // the member that it is about, or ""
@@ -24,6 +25,10 @@ struct wf_cluster_warnings {
 // Fills *w from the answer to a WF_ASK_STATUS. The texts are valid until the reader's next query.
 void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *answer,
                          struct wf_cluster_warnings *w);
+
+// Returns warning i for people, in the arena. Its text may have words that older clients look for.
+const char *wf_cluster_warning_description(struct wf_arena *a, const struct wf_cluster_warnings *w,
+                                           unsigned i);
 
 // Returns the number of voters. *in_touch is the number that count towards this node's quorum.
 unsigned wf_count_voters(const struct wf_node_status *s, unsigned *in_touch);

@@ -20,19 +20,31 @@ static bool is_local(const char *host)
     return g_regex_match_simple("(^|\\.)localhost\\.?$", host, G_REGEX_CASELESS, 0);
 }
 
-const char *wf_public_url_problem(const char *public_url, bool has_key)
+#define ADVICE(problem, fix) ((struct wf_url_advice){problem, fix, problem ": " fix})
+
+struct wf_url_advice wf_public_url_advice(const char *public_url, bool has_key)
 {
     g_autofree char *host = NULL;
     if (!public_url)
-        return "there is no public URL, so pages have no link to acknowledge or read a runbook "
-               "without a login (buttons work in Slack's Socket Mode and in Telegram): " FIX;
+        return ADVICE(
+            "there is no public URL, so pages have no link to acknowledge or read a runbook "
+            "without a login (buttons work in Slack's Socket Mode and in Telegram)",
+            FIX);
     if (!has_key)
-        return "pages have no acknowledge link because this server has no encryption key: set "
-               "pager.key_file to a file with mode 0600, and restart the server; its log has the "
-               "cause";
+        return ADVICE(
+            "pages have no acknowledge link because this server has no encryption key",
+            "set pager.key_file to a file with mode 0600, and restart the server; its log has the "
+            "cause");
     if (!g_uri_split_network(public_url, G_URI_FLAGS_NONE, NULL, &host, NULL, NULL) ||
         is_local(host))
-        return "a phone cannot open the links in pages because the public URL works only on this "
-               "machine: " FIX;
-    return NULL;
+        return ADVICE(
+            "a phone cannot open the links in pages because the public URL works only on this "
+            "machine",
+            FIX);
+    return (struct wf_url_advice){0};
+}
+
+const char *wf_public_url_problem(const char *public_url, bool has_key)
+{
+    return wf_public_url_advice(public_url, has_key).both;
 }

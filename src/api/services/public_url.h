@@ -9,4 +9,10 @@
 // public_url may be NULL. has_key: the node has the encryption key, which signs links.
 const char *wf_public_url_problem(const char *public_url, bool has_key);
 
+// The same in parts, which are NULL if there is no problem.
+struct wf_url_advice {
+    const char *problem, *fix, *both;
+};
+struct wf_url_advice wf_public_url_advice(const char *public_url, bool has_key);
+
 #endif

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The `oncall` commands for cover, swaps, time off and conflicts.
+#include <glib.h>
+
+#include "base/arena.h"
 #include "cli/core/cli.h"
 #include "cli/core/warnings/shift_report.h"
 #include "cli/core/output/wrap.h"
@@ -139,6 +142,37 @@ int wf_cli_show_cancel_time_off(struct wf_cli *cli, const ProtobufCMessage *resp
     return code;
 }
 
+// Leaves one conflict for each person who cannot be paged: their first, with the number of the others.
+static void fold_unreachable(struct wf_arena *a, Wf__ListConflictsResponse *r)
+{
+    struct row {
+        Wf__Conflict conflict;
+        size_t shifts;
+    } *rows = wf_arena_calloc(a, r->n_conflicts + 1, sizeof *rows);
+    g_autoptr(GHashTable) by_user = g_hash_table_new(g_str_hash, g_str_equal);
+    size_t n = 0;
+
+    for (size_t i = 0; i < r->n_conflicts; i++) {
+        const Wf__Conflict *c = r->conflicts[i];
+        bool folds = c->kind == WF__CONFLICT_KIND__UNREACHABLE;
+        struct row *row = folds ? g_hash_table_lookup(by_user, c->user) : NULL;
+        row = row ? row : &rows[n++];
+        if (row->shifts++ == 0 ||
+            wf_timestamp_ms(c->starts_at) < wf_timestamp_ms(row->conflict.starts_at))
+            row->conflict = *c;
+        if (folds)
+            g_hash_table_insert(by_user, (void *)c->user, row);
+    }
+    r->conflicts = wf_arena_calloc(a, n + 1, sizeof(Wf__Conflict *));
+    r->n_conflicts = n;
+    for (size_t i = 0; i < n; i++) {
+        Wf__Conflict *c = r->conflicts[i] = &rows[i].conflict;
+        if (rows[i].shifts > 1)
+            c->description =
+                wf_arena_printf(a, "%s (%zu shifts in all)", c->description, rows[i].shifts);
+    }
+}
+
 int wf_cli_send_conflicts(struct wf_cli *cli, ProtobufCMessage *request)
 {
     ProtobufCMessage *response = NULL;
@@ -148,7 +182,12 @@ int wf_cli_send_conflicts(struct wf_cli *cli, ProtobufCMessage *request)
     if (code == WF_CLI_EXIT_OK) {
         Wf__ListConflictsResponse all = *(Wf__ListConflictsResponse *)response;
         all.next_page_token = "";
+        struct wf_arena arena;
+        wf_arena_init_sure(&arena);
+        if (wf_cli_for_people(cli))
+            fold_unreachable(&arena, &all);
         code = wf_cli_show(cli, &all.base);
+        wf_arena_free(&arena);
         for (size_t i = 0; wf_cli_for_people(cli) && i < all.n_incomplete_schedules; i++)
             wf_cli_put_clean(cli->err, "Warning: choose a shorter period to see all conflicts of ",
                              all.incomplete_schedules[i], 0);

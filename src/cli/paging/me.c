@@ -50,12 +50,10 @@ int wf_cli_show_me(struct wf_cli *cli, const ProtobufCMessage *response)
         cli, r->n_numbers ? "Calls and SMS come from {numbers}" : "No provider has a phone number",
         response);
     fputs("\nTo let pages through silent mode\n", cli->out);
-    for (size_t i = 0; i < r->n_advice; i++) {
-        char label[16];
-        int n = 0;
-        bool named = sscanf(r->advice[i], "%15[A-Za-z]: %n", label, &n) == 1 && n > 0;
-        wf_print_section(&cli->printer, named ? label : NULL, r->advice[i] + n);
-    }
+    for (size_t i = 0; i < r->n_tips; i++)
+        wf_print_section(&cli->printer, r->tips[i]->device, r->tips[i]->instructions);
+    for (size_t i = 0; r->n_tips == 0 && i < r->n_advice; i++) // from a server up to 0.4.0
+        wf_print_section(&cli->printer, NULL, r->advice[i]);
     wf_print_staleness(&cli->printer, response);
     wf_cli_hint(cli, "the card, to send to your phone: watchfire me card >watchfire.vcf", response);
     wf_cli_hint(cli, "see whether it wakes you: watchfire me test --at 03:00", response);

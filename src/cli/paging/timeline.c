@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `oncall timeline`, `oncall handoff` and `oncall note`. Times are in this machine's zone.
+#include <glib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -141,6 +142,7 @@ static bool shows_user(const struct view *v, const char *user)
 
 static void print_timeline(struct wf_cli *cli, const struct view *v)
 {
+    g_autoptr(GHashTable) unreachable = g_hash_table_new(g_str_hash, g_str_equal);
     struct wf_table t;
 
     fprintf(cli->out, "On call from %s until %s\n", WF_LOCAL_TEXT(v->from, DAY_AND_TIME " %Z"),
@@ -151,7 +153,8 @@ static void print_timeline(struct wf_cli *cli, const struct view *v)
                    WF_TABLE_ALL_LEFT);
     for (size_t i = 0; i < v->conflicts->n_conflicts; i++) {
         const Wf__Conflict *c = v->conflicts->conflicts[i];
-        if (!shows_schedule(v, c->schedule))
+        if (!shows_schedule(v, c->schedule) || (c->kind == WF__CONFLICT_KIND__UNREACHABLE &&
+                                                !g_hash_table_add(unreachable, (void *)c->user)))
             continue;
         add_time(&t, c->starts_at);
         add_time(&t, c->ends_at);

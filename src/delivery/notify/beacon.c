@@ -89,14 +89,14 @@ static bool must_withhold(struct wf_beacon *p)
     if (wf_state_operator_paging(p->o.reader, wf_board_time(p->o.port->board), &paging, &err) !=
         WF_OK)
         return true;
-    p->had_operator |= paging.any.level > WF_PAGEABLE_NO_CONTACT ||
-                       wf_state_has_worked(p->o.reader, WF_SUBJECT_OPERATORS);
-    bool withheld = p->had_operator && paging.any.level < WF_PAGEABLE_UNTESTED;
+    p->had_operator |=
+        wf_has_contact(&paging.any) || wf_state_has_worked(p->o.reader, WF_SUBJECT_OPERATORS);
+    bool withheld = p->had_operator && !wf_can_be_paged(&paging.any);
     if (withheld && !p->withheld)
         wf_log(WF_LOG_WARN, "the external heartbeat stops, because no operator can be paged", "why",
-               paging.any.level > WF_PAGEABLE_NO_CONTACT
-                   ? "no working provider sends to their contact methods"
-                   : "they have no contact method for urgent pages",
+               wf_is_reached(&paging.any)    ? "only email is left, which wakes nobody"
+               : wf_has_contact(&paging.any) ? "no working provider sends to their contact methods"
+                                             : "they have no contact method for urgent pages",
                NULL);
     else if (!withheld && p->withheld)
         wf_log(WF_LOG_INFO, "the external heartbeat resumes, because an operator can be paged",

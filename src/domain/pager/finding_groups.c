@@ -9,8 +9,6 @@
 #include "proto/arena.h"
 #include "proto/time.h"
 
-#define ON_PROVIDER " on one provider, "
-
 struct entry {
     const char *cause;
     size_t index; // in the response
@@ -102,9 +100,8 @@ static void list_effects(struct wf_arena *a, Wf__DoctorGroup *g, const struct en
     if (one_provider && g->n_effects == 1) {
         g->n_effects = 0;
     } else if (one_provider) {
-        const char *provider = strstr(g->summary, ON_PROVIDER); // with its display name
-        g->summary = wf_arena_printf(a, "%zu people depend" ON_PROVIDER "%s", g->n_effects,
-                                     provider ? provider + strlen(ON_PROVIDER) : g->cause + prefix);
+        g->summary = wf_arena_printf(a, "%zu people depend on one provider, %s", g->n_effects,
+                                     wf_text_or(g->finding->provider_name, g->cause + prefix));
         g->fix = "add a second provider with `watchfire provider create NAME CHANNEL`, or give "
                  "them contact methods on another channel";
     }

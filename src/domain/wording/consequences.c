@@ -6,12 +6,24 @@
 #include "proto/kinds.h"
 #include "domain/wording/rules.h"
 
-#define PERIOD "< from {starts_at:moment}>< until {ends_at:moment}>"
+#define PERIOD "< from {starts_at:moment}>< until {ends_at:moment}>" WF_RECURRENCE
 #define PEOPLE "< No longer paged: {before:user}.>< Newly paged: {after:user}.>"
 
 // {1} is the resource, such as "service Shop", or the ID of a user or channel.
 // clang-format off
 static const struct wf_phrase phrases[] = {
+    {NULL, "{?kind=SETTING_REMOVED}"
+           "<{?fields=domain}The public hostname will be removed: alerts that are sent to it will page nobody>"
+           "<{?fields=behind_proxy}The listener for the proxy will close: alerts that are sent through the proxy will page nobody>"
+           "<{?fields=public_url}The public URL will be removed: pages will have no link to acknowledge>"
+           "<{?fields=s3_url}The backup bucket will be removed: backups will no longer be uploaded>"
+           "<{?fields=heartbeat_url}The external heartbeat will stop: nobody will be told if all of Watchfire is down>."},
+    {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=service}Maintenance will suppress every alert of {1} for more than a week<, from {starts_at:time}><, until {ends_at:time}>."},
+    {"*", "{?kind=LONG_SUPPRESSION}The {1} will suppress every critical alert of whole services< ({services:service})> for more than a week<, from {starts_at:time}><, until {ends_at:time}>."},
+    {NULL, "{?cause=ONLY_EMAIL}{?resource_kind=settings}Alerts about Watchfire itself will wake nobody: the admins get them only by email."},
+    {"*", "{?cause=ONLY_EMAIL}{?kind=SERVICE_UNPAGEABLE}Alerts of {1} will wake nobody" PERIOD ": they arrive only by email."},
+    {"*", "{?cause=ONLY_EMAIL}{1:user} <{?added}will be a responder, but cannot><{!added}can no longer> be woken: urgent pages reach them only by email."},
+    {"*", "{?cause=NO_POLICY}{!unpageable}Alerts of {1} that match no route will reach nobody: it has no escalation policy."},
     {"*", "{?kind=SERVICE_UNPAGEABLE}{?resource_kind=settings}Alerts about Watchfire itself will reach nobody: no admin can be paged."},
     {"*", "{?kind=SERVICE_UNPAGEABLE}{?cause=NO_POLICY}Alerts of {1} will reach nobody: they have no escalation policy."},
     {"*", "{?cause=SHADOW_MODE}Alerts of {1} will reach nobody: the service is in shadow mode."},
@@ -20,6 +32,7 @@ static const struct wf_phrase phrases[] = {
           "<{?cause=DELETED}their account is removed>"
           "<{?cause=NO_ROLE}they lack the responder role>"
           "<{?cause=NO_CONTACT_METHOD}they have no contact method for urgent pages>"
+          "<{?cause=PROVIDER_FAILING}every provider for their contact methods is failing>"
           "<{?cause=NO_PROVIDER}no provider can send to their contact methods>."},
     {"*", "{?kind=GAP}Nobody will be on call in {1}<{!starts_at} from now>" PERIOD "."},
     {"*", "{?kind=IMMEDIATE_HANDOFF}{after:user} will be on call in {1} immediately<, instead of {before:user}>."},

@@ -68,9 +68,7 @@ const char *wf_describe_delivery(struct wf_audience *to, const char *result);
 // Sets the description. The first one also sets the code.
 void wf_describe_risk(struct wf_audience *to, Wf__Risk *risk);
 void wf_describe_conflict(struct wf_audience *to, Wf__Conflict *conflict);
-void wf_describe_finding(struct wf_audience *to, Wf__DoctorFinding *finding);
+void wf_describe_expected_page(struct wf_audience *to, Wf__ExpectedPage *page);
 void wf_describe_grant(struct wf_audience *to, Wf__Grant *grant);
-// Words one of GetClusterStatusResponse.warnings.
-const char *wf_describe_cluster_warning(struct wf_audience *to, const char *text);
 
 #endif

@@ -16,9 +16,8 @@ void wf_describe_risk(struct wf_audience *to, Wf__Risk *risk)
 {
     risk->description = risk->text;
     for (const struct wf_problem *t = wf_problems; t < wf_problems + WF_PROBLEM_CODES; t++) {
-        if (!t->risk.stored)
-            continue;
-        if (!*risk->code && t->risk.kind == risk->kind &&
+        // Before schema 5, the stored response of a write has only the text.
+        if (!*risk->code && t->risk.stored && t->risk.kind == risk->kind &&
             wf_phrase_apply(to, t->risk.stored, "", risk->text)) {
             const char *provider = wf_phrase_apply(to, t->risk.stored, "{2}", risk->text);
             risk->code = t->code;
@@ -48,43 +47,161 @@ void wf_describe_conflict(struct wf_audience *to, Wf__Conflict *conflict)
     conflict->description = text ? text : "";
 }
 
-void wf_describe_finding(struct wf_audience *to, Wf__DoctorFinding *finding)
+void wf_describe_expected_page(struct wf_audience *to, Wf__ExpectedPage *page)
 {
     static const struct wf_phrase phrases[] = {
-        {"it would suppress the alerts of *",
-         "{subject:where} would suppress the alerts of {1:resources}"},
-        {"it suppresses every *alert of $ *",
-         "{subject:where} suppresses every <{1}>alert of {2:service} {3}"},
-        {"it suppresses every *alert of $",
-         "{subject:where} suppresses every <{1}>alert of {2:service}"},
-        {"it *", "{subject:where} {1}"},
-        {"its *", "{subject:where}’s {1}"},
-        {"the silence $ suppresses *", "the silence {1:silence} suppresses {2}"},
-        {"step $: *", "step {1}: {2:gap}"},
-        {"$ cannot reach it at *", "{1} cannot reach {subject:where} at {2}"},
+        {NULL, "{channel:channel} through {provider:provider}<{!wakes}, which wakes nobody><; "
+               "provider {failing_provider:provider} fails>"},
+        {NULL, "provider {failing_provider:provider} fails"},
+        {NULL, "{?problem=NO_PROVIDER_FOR_USER}no provider for their contact methods"},
+        {NULL, "{?problem=NOT_A_RESPONDER}has left, or lacks the responder role"},
+        {NULL, "no contact method for this urgency"},
         {0}};
-    static const struct wf_phrase where[] = {{"*", "{1:where}"}, {0}};
-    const char *text = describe(to, phrases, &finding->base, finding->problem);
-    const char *subject = wf_phrases_reword(to, where, finding->subject), *both = NULL;
-    if (!text)
-        text = wf_describe_cluster_warning(to, finding->problem);
+    const char *text = describe(to, phrases, &page->base, "");
+    page->description = text ? text : "";
+}
+
+// The first template of a code that has all its values applies. They are fields of MessageFacts.
+static const struct {
+    enum wf_problem_code code;
+    const char *shown;
+} findings[] = {
+    {WF_PROBLEM_OWNERS_UNREACHABLE, "the silence {id:silence} suppresses alerts about Watchfire "
+                                    "itself, so a lost server or region would page nobody"},
+    {WF_PROBLEM_OWNERS_UNREACHABLE,
+     "{?number}no {text} can be woken, so a lost server or region would be reported only by email"},
+    {WF_PROBLEM_OWNERS_UNREACHABLE,
+     "no {text} can be paged, so a lost server or region would page nobody"},
+    {WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE,
+     "{?number}{it} cannot wake its first responder {user:user}< through provider {id:provider}>: "
+     "only email is left"},
+    {WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE,
+     "{it} cannot page its first responder {user:user} through provider {id:provider}"},
+    {WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE, "{?user}{it} cannot page its first responder"},
+    {WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE, "{?other_id}{it} has nobody on call"},
+    {WF_PROBLEM_FIRST_RESPONDER_UNREACHABLE, "{it} has no escalation policy that pages anybody"},
+    {WF_PROBLEM_PAGE_FAILED,
+     "{it} cannot page its first responder {user:user} through provider {id:provider}<: {detail}>"},
+    {WF_PROBLEM_NO_POLICY,
+     "{it} has no escalation policy<{?number} for alerts that match no route>"},
+    {WF_PROBLEM_SHADOW_MODE, "{it} is in shadow mode and pages nobody"},
+    {WF_PROBLEM_NO_RUNBOOK, "{it} is in production and has no runbook"},
+    {WF_PROBLEM_MAILBOX_NO_SECRET,
+     "{it} has no password or OAuth2 secret, so its emails page nobody"},
+    {WF_PROBLEM_PROVIDER_FAILING, "{?other_id=message}{its} last notification failed<: {detail}>"},
+    {WF_PROBLEM_PROVIDER_FAILING,
+     "{?other_id=check}{its} health check fails< from {text}><: {detail}>"},
+    {WF_PROBLEM_PROVIDER_FAILING, "none of its servers is in the cluster"},
+    {WF_PROBLEM_BUTTONS_FAILING, "{its} {detail} (on {text})"},
+    {WF_PROBLEM_IN_MAINTENANCE, "{it} is in maintenance and pages nobody"},
+    {WF_PROBLEM_MONITORS_SILENCED,
+     "{it} would suppress the alerts of {text:resources}<{?number}, and possibly of others>"},
+    {WF_PROBLEM_MONITORS_SILENCED,
+     "{it} may suppress heartbeats or probes: there are too many to check"},
+    {WF_PROBLEM_SERVICE_SILENCED, "{it} suppresses every <{?number}critical >alert of "
+                                  "<{id:service}><{text}><{?other_number} during its hours>"},
+    {WF_PROBLEM_HOLIDAYS_END,
+     "{its} dates end with {number}, so later holidays count as working days"},
+    {WF_PROBLEM_PRIMARY_NO_SECRET,
+     "{it} has no webhook secret, so Watchfire also pages for alerts that are acknowledged there"},
+    {WF_PROBLEM_PRIMARY_NO_KEY,
+     "{it} has no integration key for {number} of its services, so <{?other_number}alerts are not "
+     "forwarded><{!other_number}acknowledgements in Watchfire do not reach it>"},
+    {WF_PROBLEM_HEARTBEAT_REFUSED,
+     "{its} pings are refused, because it was deleted or moved to another service"},
+    {WF_PROBLEM_HOTLINE_REFUSED, "{its} calls are refused, because their signature is wrong"},
+    {WF_PROBLEM_HOTLINE_WRONG_URL,
+     "{its} calls are refused, because their signature is not for the public URL"},
+    {WF_PROBLEM_PRIMARY_WEBHOOK_REFUSED,
+     "{its} webhooks are refused, because their signature or secret is wrong"},
+    {WF_PROBLEM_PRIMARY_SILENT,
+     "Watchfire has taken over an alert, because no webhook arrived from it"},
+    {WF_PROBLEM_MAILBOX_SENDER_REFUSED,
+     "{its} latest emails were ignored, because their sender is not allowed"},
+    {WF_PROBLEM_OLD_CA_IN_USE, "TLS handshakes have failed since the old CA was dropped, so a "
+                               "sender may still depend on its certificate"},
+    {WF_PROBLEM_PROBE_NOT_RUNNING, "{it} does not run<: {detail}>"},
+    {WF_PROBLEM_BACKUPS_UNSAFE, "{?other_id=none}{it} makes no backups"},
+    {WF_PROBLEM_BACKUPS_UNSAFE,
+     "{?other_id=migration}{its} backup from before the schema migration is missing"},
+    {WF_PROBLEM_BACKUPS_UNSAFE,
+     "{?other_id=own disk}{its} backups are on its own disk, and would be lost with it"},
+    {WF_PROBLEM_BACKUPS_UNSAFE, "{?other_id=bundle}{it} cannot store the recovery bundle, which a "
+                                "restore on a new machine needs"},
+    {WF_PROBLEM_BACKUPS_UNSAFE, "{?other_id=no bundle}{its} bucket lacks the encryption key and "
+                                "the CA certificate, which a restore needs"},
+    {WF_PROBLEM_BACKUPS_UNSAFE, "{its} backups are failing<: {detail}>"},
+    {WF_PROBLEM_DISK_LOW, "{?other_id=inodes}{its} disk has no free inodes"},
+    {WF_PROBLEM_DISK_LOW, "{it} is low on disk space"},
+    {WF_PROBLEM_UDP_BLOCKED,
+     "{it} is reachable by TCP but not by UDP, so failures are detected later"},
+    {WF_PROBLEM_NETWORK_ASYMMETRIC, "{it} is cut off from some servers, or in one direction"},
+    {WF_PROBLEM_CLOCK_SKEW, "{its} clock is {text} s <{?number}behind><{!number}ahead>"},
+    {WF_PROBLEM_CONNECTIONS_EXHAUSTED,
+     "{it} refuses connections, because it has too many open connections or file descriptors"},
+    {WF_PROBLEM_WORK_SET_ASIDE, "{it} {text}"},
+    {WF_PROBLEM_SAFE_MODE, "{it} {text}"},
+    {WF_PROBLEM_NO_OUTSIDE_HEARTBEAT,
+     "{it} sends no external heartbeat, so nobody is told if all of Watchfire is down"},
+    {WF_PROBLEM_PARSER_UNCONFINED,
+     "{its} parser process is not sandboxed, because the system refuses seccomp filters"},
+    {WF_PROBLEM_NODE_UNREACHABLE, "{id} cannot reach {it}< at {text}><: it {detail}>"},
+    {WF_PROBLEM_CERTIFICATE_EXPIRING,
+     "{its} certificate or CA <{?number}expired><{!number}expires> at {text}"},
+    {WF_PROBLEM_PUBLIC_CERTIFICATE_EXPIRING,
+     "{its} public certificate <{?number}expired><{!number}expires> at {text}"},
+    {WF_PROBLEM_OUTSIDE_HEARTBEAT_FAILING, "{its} last external heartbeat failed<: {detail}>"},
+    {WF_PROBLEM_PARSER_FAILING,
+     "{its} parser process does not work< ({detail})>, so it shows Markdown as typed, refuses "
+     "imports, and opens an alert for every email"},
+    {WF_PROBLEM_HOSTNAME_REMOVED, "the <{?number}public hostname><{!number}proxy> was removed from "
+                                  "the settings, so alerts that are sent to it page nobody"},
+    {WF_PROBLEM_BUCKET_REMOVED,
+     "the backup bucket was removed from the settings, so backups are no longer uploaded"},
+};
+
+// name stands for the subject; NULL: "it".
+static const char *word_finding(struct wf_audience *to, enum wf_problem_code code,
+                                const Wf__MessageFacts *values, const char *name)
+{
+    const struct wf_wording_input in = {.stored = "", .subject = &values->base, .name = name};
+    const char *text = NULL;
+
+    for (size_t i = 0; !text && i < sizeof findings / sizeof *findings; i++)
+        if (findings[i].code == code)
+            text = wf_phrases_apply(to, (const struct wf_phrase[]){{NULL, findings[i].shown}, {0}},
+                                    &in);
+    return text ? text : wf_problems[code].cause;
+}
+
+void wf_describe_finding(struct wf_audience *to, enum wf_problem_code code,
+                         const Wf__MessageFacts *values, Wf__DoctorFinding *finding)
+{
+    const char *subject = wf_template_apply(to, "{subject:where}", &finding->base), *both = NULL;
+    const char *text = values ? word_finding(to, code, values, subject) : finding->problem;
     bool server = strncmp(finding->subject, "node ", strlen("node ")) == 0;
+
+    if (values)
+        finding->problem =
+            word_finding(&(struct wf_audience){.arena = to->arena}, code, values, NULL);
     // A client can add the subject itself, but not its display name.
-    if (!server && strcmp(subject, finding->subject) != 0 && !strstr(text, subject))
+    if (subject && !server && strcmp(subject, finding->subject) != 0 && !strstr(text, subject))
         both = wf_arena_printf(to->arena, "%s: %s", subject, text);
     finding->description = both ? both : text;
 }
 
-const char *wf_describe_cluster_warning(struct wf_audience *to, const char *text)
+const char *wf_describe_cluster_warning(struct wf_audience *to, enum wf_problem_code code,
+                                        const Wf__MessageFacts *values)
 {
-    static const struct wf_phrase phrases[] = {
-        {"$ was misled: *", "{1} is quarantined: {2}"},
-        {"$ runs apart: *", "{1} has split off: {2}"},
-        {"this node*", "this server{1:server}"},
-        {"the node's *", "the server's {1}"},
-        {"$ reports this node *", "{1} reports this server {2:server}"},
-        {0}};
-    return wf_phrases_reword(to, phrases, text);
+    static const char *const shown[WF_PROBLEM_CODES] = {
+        [WF_PROBLEM_NODE_QUARANTINED] =
+            "{id} is quarantined: it accepted data from a removed or revoked peer",
+        [WF_PROBLEM_NODE_SPLIT_OFF] = "{id} has split off: it does not list {other_id} as a "
+                                      "member: possible split brain (docs/runbooks/split-brain.md)",
+        [WF_PROBLEM_NODE_REPORTS_QUARANTINE] = "{id} reports this server as quarantined; check the "
+                                               "other servers (docs/runbooks/quarantined-node.md)",
+    };
+    return wf_template_apply(to, shown[code], &values->base);
 }
 
 void wf_describe_grant(struct wf_audience *to, Wf__Grant *grant)

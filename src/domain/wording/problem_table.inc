@@ -28,10 +28,11 @@ PROBLEM(EMPTY_STEP, SCHEDULES, CRITICAL, ADVICE, "runbooks/undeliverable",
     "put someone on call, or change the step",
     RISK(GAP, "step {step}: {cause:gap}", "step $: *"))
 PROBLEM(GAP, SCHEDULES, CRITICAL, LOW, "runbooks/undeliverable",
-    "Nobody is on call in a schedule at some time in the next four weeks",
+    "Nobody is on call in a schedule at some time in the next four weeks, or repeatedly later. It does not count "
+    "while another schedule of the step has somebody, or outside support hours",
     "extend the rotation, or create an override",
     .needs_to_have_worked = true,
-    RISK(GAP, NULL, "*"))
+    RISK(GAP, "nobody is on call" WF_RECURRENCE, "*"))
 PROBLEM(NO_CONTACT_METHOD, PEOPLE, CRITICAL, LOW, "runbooks/undeliverable",
     "A person has no contact method for urgent pages",
     "add and verify a contact method, or replace the person",
@@ -47,6 +48,19 @@ PROBLEM(NO_PROVIDER_FOR_USER, PEOPLE, CRITICAL, LOW, "runbooks/undeliverable",
     "enable a provider for one of their contact methods",
     .needs_to_have_worked = true,
     RISK(UNREACHABLE, "no provider sends to the contact methods of {user:user}", "no provider sends to the contacts of $"))
+PROBLEM(PROVIDERS_FAIL_FOR_USER, PEOPLE, WARNING, ADVICE, "runbooks/undeliverable",
+    "Every provider that sends to a person's contact methods fails",
+    "repair the provider or the address, or add a contact method on another channel",
+    RISK(UNREACHABLE, "{user:user} cannot be paged: provider {provider:provider} fails"))
+PROBLEM(ONLY_EMAIL_LEFT, PEOPLE, CRITICAL, LOW, "runbooks/undeliverable",
+    "A person has lost their last way to be woken, and urgent pages reach them only by email",
+    "restore their other contact method or its provider",
+    .needs_to_have_worked = true, .needs_network = true,
+    RISK(UNREACHABLE, "{user:user} can no longer be woken: <provider {provider:provider} fails, and >only email is left"))
+PROBLEM(ONLY_EMAIL, PEOPLE, WARNING, ADVICE, "guides/providers",
+    "A person has only ever had email for urgent pages",
+    "add a contact method that rings, such as push, SMS or voice",
+    RISK(ONLY_EMAIL, "{user:user} gets urgent pages only by email, which wakes nobody"))
 PROBLEM(ONE_PROVIDER, PEOPLE, WARNING, ADVICE, "guides/providers",
     "Only one provider can wake a person",
     "add a second provider, or a contact method on another channel",
@@ -92,7 +106,7 @@ PROBLEM(BUTTONS_FAILING, PROVIDERS, WARNING, LOW, "reference/providers",
     "check the bot's, app's or modem's settings",
     .needs_network = true)
 PROBLEM(FIRST_RESPONDER_UNREACHABLE, SERVICES, CRITICAL, URGENT, "runbooks/undeliverable",
-    "A service's alert would no longer reach its first responder",
+    "A service's alert would no longer reach its first responder, or no longer wake them",
     "correct the contact method, provider, schedule or policy",
     .needs_network = true)
 PROBLEM(PAGE_FAILED, SERVICES, CRITICAL, URGENT, "runbooks/undeliverable",
@@ -307,6 +321,9 @@ PROBLEM(PUBLIC_CERTIFICATE_INVALID, CERTIFICATES, CRITICAL, OWN_ALERT, "runbooks
 PROBLEM(PUBLIC_URL_UNUSABLE, PUBLIC_URL, WARNING, ADVICE, "operate/public-hostname",
     "Pages carry no link that a phone can open",
     "run `watchfire settings set` with --domain or --public-url")
+PROBLEM(HOSTNAME_REMOVED, PUBLIC_URL, CRITICAL, URGENT, "operate/public-hostname",
+    "A public hostname or proxy that worked was removed from the settings in the last 30 days",
+    "set it again with `watchfire settings set`, or accept this problem for 30 days if no sender needs it")
 PROBLEM(CERTIFICATE_EXPIRING, CERTIFICATES, CRITICAL, OWN_ALERT, "runbooks/certificate-expiry",
     "The server's certificate or its CA expires within 14 days",
     "run `watchfire cluster renew`",
@@ -467,6 +484,9 @@ PROBLEM(BACKUPS_UNSAFE, BACKUPS, WARNING, LOW, "runbooks/backup-failure",
     "the server's log has the error",
     .needs_network = true, .one_alert = true,
     ALERT("backup/", SELF_MONITORING, "Backups of node * are failing: check its log"))
+PROBLEM(BUCKET_REMOVED, BACKUPS, WARNING, LOW, "operate/backups",
+    "A backup bucket that worked was removed from the settings in the last 30 days",
+    "set it again with `watchfire settings set --s3-url URL`, or accept this problem for 30 days")
 PROBLEM(BACKUP_KEYS_DIFFER, BACKUPS, WARNING, LOW, "runbooks/backup-failure",
     "The servers encrypt their backups to different keys",
     "run `watchfire settings backup-key`, which sets one key on all servers")

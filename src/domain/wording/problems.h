@@ -60,6 +60,14 @@ extern const struct wf_problem wf_problems[WF_PROBLEM_CODES];
 const struct wf_problem *wf_problem_by_code(const char *code);
 const struct wf_problem *wf_problem_by_key(const char *key);
 
+// Words a finding's problem and description from its code and these values: see wording/findings.c.
+// If values is NULL, the problem is set already.
+void wf_describe_finding(struct wf_audience *to, enum wf_problem_code code,
+                         const Wf__MessageFacts *values, Wf__DoctorFinding *finding);
+// Words a warning about the member `id`, as `other_id` sees it. NULL if the warning's own text serves.
+const char *wf_describe_cluster_warning(struct wf_audience *to, enum wf_problem_code code,
+                                        const Wf__MessageFacts *values);
+
 // Returns the runbook for an alert's key, or "".
 const char *wf_self_alert_runbook(const char *key);
 // Returns the summary for that key, or fallback where the caller words it.

@@ -321,6 +321,11 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
         return put_actor(w, captures[0]);
     if (equals(name, "resource"))
         return put_resource(w);
+    if (equals(name, "it") || equals(name, "its")) {
+        wf_buf_puts(w->out, w->in->name ? w->in->name : "it");
+        wf_buf_puts(w->out, equals(name, "it") ? "" : w->in->name ? "’s" : "s");
+        return true;
+    }
     if (equals(name, "days"))
         return put_days(w);
     if (equals(name, "to_person"))

@@ -11,6 +11,7 @@
 //
 //     {1}            the first $ or * of `stored`
 //     {actor}        who did it
+//     {it}, {its}    in a finding: its subject
 //     {title}        a field of the subject, such as Event.declared; {/seq} is one of the event
 //     {owner:user}   a value through a filter: user, time, day, clock, moment, lower, or a list in
 //                    wf_phrase_lists. The values of a repeated field are joined with commas
@@ -32,6 +33,11 @@
 
 enum { WF_FIELD_SHOWN = 300 }; // bytes of a field, as in the stored sentences
 
+// For a message with the field `recurrence`: " (every day, 14 times in all)", or nothing.
+#define WF_RECURRENCE                                                                              \
+    "<{?recurrence} (><{?recurrence.daily}every day, ><{recurrence.per_week} a week, >"            \
+    "<{recurrence.count} times in all)>"
+
 struct wf_phrase {
     const char *stored, *shown; // a list ends with {0}
 };
@@ -51,6 +57,7 @@ struct wf_wording_input {
     const char *stored;
     const ProtobufCMessage *subject; // may be NULL
     const Wf__Event *event;          // may be NULL
+    const char *name;                // for {it} and {its}; NULL: those words themselves
 };
 
 // Returns the result of the first rule that applies, or NULL.

@@ -8,9 +8,12 @@
 
 Wf__MessageFacts *wf_facts_to_store(struct wf_op *op, const Wf__MessageFacts *given)
 {
-    if (!wf_has_schema(op, WF_SCHEMA_5))
-        return NULL;
-    Wf__MessageFacts *f = WF_NEW(op->arena, Wf__MessageFacts, wf__message_facts__init);
+    return wf_has_schema(op, WF_SCHEMA_5) ? wf_facts_complete(op->arena, given) : NULL;
+}
+
+Wf__MessageFacts *wf_facts_complete(struct wf_arena *a, const Wf__MessageFacts *given)
+{
+    Wf__MessageFacts *f = WF_NEW(a, Wf__MessageFacts, wf__message_facts__init);
     const ProtobufCMessage base = f->base;
     const char **texts[] = {&f->user, &f->user_label, &f->id, &f->other_id, &f->text, &f->detail};
 

@@ -17,7 +17,8 @@ struct wf_notice {
     (&(struct wf_notice){WF__NOTICE_KIND__##kind, text, {__VA_ARGS__}})
 #define WF_FACTS(...) (&(Wf__MessageFacts){__VA_ARGS__})
 
-// Returns a complete message in the arena, or NULL before schema 5. given may be NULL.
+// Each returns a complete message in the arena; the second NULL before schema 5. given may be NULL.
+Wf__MessageFacts *wf_facts_complete(struct wf_arena *a, const Wf__MessageFacts *given);
 Wf__MessageFacts *wf_facts_to_store(struct wf_op *op, const Wf__MessageFacts *given);
 // Sets user to the caller, or user_label if the command's sentences do not use their display name.
 void wf_facts_set_caller(struct wf_op *op, Wf__MessageFacts *facts);

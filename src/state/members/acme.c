@@ -106,20 +106,27 @@ const Wf__AcmeRecord *wf_state_acme(struct wf_state_reader *r, const char *hostn
     return wf_reader_finish(r, WF_OK, &err) == WF_OK ? record : NULL;
 }
 
-const Wf__AcmeRecord *wf_state_acme_valid(struct wf_state_reader *r, const char *hostname,
-                                          wf_unix_ms now)
+const Wf__AcmeRecord *wf_acme_valid(struct wf_db *db, struct wf_arena *a, const char *hostname,
+                                    wf_unix_ms now)
 {
     const Wf__AcmeRecord *best = NULL;
-    struct wf_err err;
-    wf_arena_reset(&r->arena);
     sqlite3_stmt *q =
-        wf_db_query(r->db, "SELECT part FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_ACME);
-    while (wf_db_next(r->db, q)) {
-        const Wf__AcmeRecord *record = decode(&r->arena, wf_db_text(q, 0));
+        wf_db_query(db, "SELECT part FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_ACME);
+    while (wf_db_next(db, q)) {
+        const Wf__AcmeRecord *record = decode(a, wf_db_text(q, 0));
         if ((hostname ? strcasecmp(record->hostname, hostname) == 0 : !record->status_page) &&
             record->not_after_ms > now && (!best || record->not_before_ms > best->not_before_ms))
             best = record;
     }
+    return best;
+}
+
+const Wf__AcmeRecord *wf_state_acme_valid(struct wf_state_reader *r, const char *hostname,
+                                          wf_unix_ms now)
+{
+    struct wf_err err;
+    wf_arena_reset(&r->arena);
+    const Wf__AcmeRecord *best = wf_acme_valid(r->db, &r->arena, hostname, now);
     return wf_reader_finish(r, WF_OK, &err) == WF_OK ? best : NULL;
 }
 

@@ -17,10 +17,16 @@
 
 enum { WF_ACME_ALERT_ATTEMPTS = 3 };
 
+struct wf_arena;
+struct wf_db;
 struct wf_op;
 struct wf_state_reader;
 
 void wf_acme_store(struct wf_op *op, const Wf__AcmeRecord *record);
+
+// As wf_state_acme_valid(), with the result in the arena.
+const Wf__AcmeRecord *wf_acme_valid(struct wf_db *db, struct wf_arena *a, const char *hostname,
+                                    wf_unix_ms now);
 
 // Results are valid until the reader's next query.
 

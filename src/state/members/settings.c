@@ -18,6 +18,7 @@
 #include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
 #include "state/core/resources/update.h"
+#include "state/members/removed_settings.h"
 
 enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
 
@@ -187,6 +188,7 @@ static Wf__ClusterSettings *commit(struct wf_op *op, struct edit *e)
         !wf_need_change(op, e->changed != 0 || e->new_secret || e->new_backup_key, "the cluster") ||
         (strcmp(policy, e->before.self_monitoring_policy) != 0 && !set_owners(op, policy)))
         return NULL;
+    wf_settings_note_removals(op, &e->before, s);
     if (!e->new_secret && wf_loses_secrets(&e->before.base, &s->base))
         e->sealed.len = 0;
     wf_db_run(&op->s->db, "REPLACE INTO settings_secrets VALUES(1, ?, ?)", "sb", s->heartbeat_url,

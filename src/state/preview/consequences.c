@@ -5,25 +5,16 @@
 
 #include "base/assert.h"
 #include "base/limits/alerts.h"
+#include "base/limits/previews.h"
 #include "proto/fields.h"
 #include "proto/time.h"
+#include "state/members/removed_settings.h"
 #include "state/oncall/shift_report.h"
 #include "state/paging/alerts/owners.h"
+#include "state/paging/rules/risks.h"
+#include "state/preview/comparison.h"
 
-#define CAUSE(name) WF__CONSEQUENCE_CAUSE__##name
-#define KIND(name)  WF__CONSEQUENCE_KIND__##name
-
-static const wf_unix_ms DAY_MS = 24 * 3600 * 1000LL;
-
-struct comparison {
-    struct wf_op *op;
-    const struct wf_survey *before, *after;
-    const struct wf_surveyed *was, *is; // the item being compared; one of them may be NULL
-    GHashTable *losses;                 // of struct losses, by a pair of policies
-    GPtrArray *found;
-};
-
-static Wf__Consequence *add(struct comparison *c, Wf__ConsequenceKind kind, bool warning)
+Wf__Consequence *wf_consequence_add(struct wf_comparison *c, Wf__ConsequenceKind kind, bool warning)
 {
     Wf__Consequence *m = WF_NEW(c->op->arena, Wf__Consequence, wf__consequence__init);
     const struct wf_surveyed *item = c->is ? c->is : c->was;
@@ -39,51 +30,37 @@ static Wf__Consequence *add(struct comparison *c, Wf__ConsequenceKind kind, bool
     return m;
 }
 
-static void add_field(struct comparison *c, Wf__Consequence *m, const char *field)
+static void add_field(struct wf_comparison *c, Wf__Consequence *m, const char *field)
 {
     m->fields =
         wf_arena_grow(c->op->arena, m->fields, m->n_fields++, wf_arena_text(c->op->arena, field));
 }
 
-static void set_period(struct comparison *c, Wf__Consequence *m, struct wf_period p, wf_unix_ms end)
+static void set_period(struct wf_comparison *c, Wf__Consequence *m, struct wf_period p)
 {
     m->starts_at = p.from > c->op->time ? wf_arena_time(c->op->arena, p.from) : NULL;
-    m->ends_at = p.until < end ? wf_arena_time(c->op->arena, p.until) : NULL;
+    m->ends_at = p.until < INT64_MAX ? wf_arena_time(c->op->arena, p.until) : NULL;
 }
-
-// Says whether an item has somebody at a time, and lowers *until to when that may change.
-typedef bool covered_fn(const struct wf_surveyed *item, wf_unix_ms at, wf_unix_ms *until);
-
-// The first period, and the longest if the first would understate the loss.
-struct losses {
-    struct wf_period periods[2];
-    size_t n;
-};
 
 static wf_unix_ms length_of(struct wf_period p)
 {
     return p.until - p.from;
 }
 
-// Finds the periods that only `was` covers. Without `was`, any uncovered time counts.
-static struct losses find_losses(struct comparison *c, covered_fn *covered,
-                                 const struct wf_surveyed *was, const struct wf_surveyed *is,
-                                 wf_unix_ms end)
+void wf_consequence_set_periods(struct wf_comparison *c, Wf__Consequence *m, struct wf_periods p)
 {
-    struct wf_period first = {0}, longest = {0}, latest = {0};
+    bool regular = p.recurrence && (p.recurrence->daily || p.recurrence->per_week);
+    // The end of the known shifts can cut a regular period, which then looks endless.
+    wf_unix_ms longest =
+        MIN(p.longest.until, c->after->outlook.period.until - 4 * WEEK_MS) - p.longest.from;
 
-    for (wf_unix_ms at = c->op->time, until; at < end; at = until) {
-        until = end;
-        if ((is && covered(is, at, &until)) || (was && !covered(was, at, &until)))
-            continue;
-        latest = (struct wf_period){latest.until == at ? latest.from : at, until};
-        if (first.until == 0 || first.from == latest.from)
-            first = latest;
-        if (length_of(latest) > length_of(longest))
-            longest = latest;
+    set_period(c, m, p.first);
+    if (p.n > 1 && longest / 2 > length_of(p.first) && (!regular || longest > WEEK_MS)) {
+        Wf__Consequence *second = wf_consequence_add(c, m->kind, false);
+        *second = *m;
+        set_period(c, second, p.longest);
     }
-    size_t n = length_of(longest) > 2 * length_of(first) ? 2 : first.until != 0;
-    return (struct losses){{first, longest}, n};
+    m->recurrence = p.recurrence;
 }
 
 // --- rules ---
@@ -114,7 +91,7 @@ static bool affects_paging(const ProtobufCMessage *thing, const ProtobufCFieldDe
 }
 
 // Returns NULL if no field that matters differs.
-static Wf__Consequence *compare_fields(struct comparison *c)
+static Wf__Consequence *compare_fields(struct wf_comparison *c)
 {
     const ProtobufCMessageDescriptor *d = c->is->thing->descriptor;
     Wf__Consequence *m = NULL;
@@ -122,25 +99,31 @@ static Wf__Consequence *compare_fields(struct comparison *c)
     for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++) {
         if (wf_field_equal(f, c->was->thing, c->is->thing) || !affects_paging(c->is->thing, f))
             continue;
-        m = m ? m : add(c, KIND(RULES_CHANGED), false);
+        m = m ? m : wf_consequence_add(c, KIND(RULES_CHANGED), false);
         add_field(c, m, f->name);
     }
     return m;
 }
 
 // For resources that affect existing services by being there.
-static Wf__Consequence *find_rule_change(struct comparison *c)
+static Wf__Consequence *find_rule_change(struct wf_comparison *c)
 {
-    return c->was && c->is ? compare_fields(c) : add(c, KIND(RULES_CHANGED), false);
+    return c->was && c->is ? compare_fields(c) : wf_consequence_add(c, KIND(RULES_CHANGED), false);
 }
 
-static void compare_rule(struct comparison *c)
+static void compare_rule(struct wf_comparison *c)
 {
     find_rule_change(c);
 }
 
+static void compare_silence(struct wf_comparison *c)
+{
+    if (!wf_find_long_silence(c))
+        find_rule_change(c);
+}
+
 // Only the silences of a restricted team's members apply to its services.
-static void compare_team(struct comparison *c)
+static void compare_team(struct wf_comparison *c)
 {
     if (c->was && c->is &&
         (wf_field_flag(c->was->thing, "restricted") || wf_field_flag(c->is->thing, "restricted")))
@@ -149,70 +132,85 @@ static void compare_team(struct comparison *c)
 
 // --- people ---
 
-static void find_unpageable_user(struct comparison *c)
+static void find_unpageable_user(struct wf_comparison *c)
 {
     const struct wf_surveyed *was = c->was, *is = c->is;
-    bool lost = was && !was->fault, put_on_call = is->in_use && !(was && was->in_use);
+    bool lost = was && is->reach->level < was->reach->level,
+         put_on_call = is->in_use && !(was && was->in_use);
     bool removed = is->fault == CAUSE(DELETED);
 
     if (!lost && !put_on_call)
         return;
-    Wf__Consequence *m = add(c, KIND(USER_UNPAGEABLE), lost && (is->in_use || !removed));
-    m->cause = is->fault;
+    Wf__Consequence *m =
+        wf_consequence_add(c, KIND(USER_UNPAGEABLE), lost && (is->in_use || !removed));
+    m->cause = is->fault ? is->fault : CAUSE(ONLY_EMAIL);
     m->added = !lost;
-    m->unpageable = is->in_use || (!removed && is->fault != CAUSE(NO_ROLE));
+    m->unpageable = is->fault && (is->in_use || (!removed && is->fault != CAUSE(NO_ROLE)));
 }
 
 // A removed user stays in the survey, with the fault DELETED.
-static void compare_user(struct comparison *c)
+static void compare_user(struct wf_comparison *c)
 {
     const struct wf_surveyed *was = c->was, *is = c->is;
 
     if (!is)
         return;
     if (was && was->fault == CAUSE(DELETED) && is->fault != CAUSE(DELETED))
-        add(c, KIND(USER_RECREATED), true);
+        wf_consequence_add(c, KIND(USER_RECREATED), true);
     if (was && was->sends_alerts && !is->sends_alerts)
-        add(c, KIND(SOURCE_STOPS), true)->cause = is->fault;
-    if (is->fault)
+        wf_consequence_add(c, KIND(SOURCE_STOPS), true)->cause = is->fault;
+    if (is->reach->level != WF_REACH_WOKEN)
         find_unpageable_user(c);
     if (!was || !(is->in_use || is->last_resort) || (is->fault && !was->fault))
         return;
     if (was->fault && !is->fault) {
-        Wf__Consequence *m = add(c, KIND(RESPONDERS_CHANGED), false);
+        Wf__Consequence *m = wf_consequence_add(c, KIND(RESPONDERS_CHANGED), false);
         m->after = &m->resource;
         m->n_after = 1;
     } else if (strcmp(was->rules ? was->rules : "", is->rules ? is->rules : "") != 0) {
-        add(c, KIND(RULES_CHANGED), false);
+        wf_consequence_add(c, KIND(RULES_CHANGED), false);
     }
 }
 
 // --- schedules ---
 
-static bool has_on_call(const struct wf_surveyed *schedule, wf_unix_ms at, wf_unix_ms *until)
-{
-    return wf_coverage_at(schedule->coverage, at, until) != 0;
-}
-
-// A new schedule may be meant for certain hours only, but hardly to stay empty for a week.
-static void find_gap(struct comparison *c)
+// The times at which the schedule no longer has anybody, within a timeline unless that is NULL.
+static struct wf_periods new_gaps(struct wf_comparison *c, const struct wf_timeline *within)
 {
     wf_unix_ms end = MIN(c->is->coverage->ends, c->was ? c->was->coverage->ends : INT64_MAX);
-    struct losses gaps = find_losses(c, has_on_call, c->was, c->is, end);
+    WF_SCOPED_TIMELINE(gaps);
 
-    for (size_t i = 0; i < gaps.n; i++) {
-        bool warning = c->was || length_of(gaps.periods[i]) > 7 * DAY_MS;
-        Wf__Consequence *m = add(c, KIND(GAP), warning);
-        m->unpageable = warning && c->is->in_use;
-        set_period(c, m, gaps.periods[i], end);
-    }
+    end = MIN(end, c->after->outlook.period.until);
+    for (wf_unix_ms at = c->op->time, until = end; at < end; at = until, until = end)
+        wf_timeline_set(&gaps, at,
+                        !wf_coverage_at(c->is->coverage, at, &until) &&
+                            (!c->was || wf_coverage_at(c->was->coverage, at, &until)) &&
+                            (!within || wf_value_at(within, at, &until)));
+    WF_ASSERT(!gaps.failed);
+    return wf_periods_of(c->op->arena, &gaps);
 }
 
-static void add_shift_change(struct comparison *c, const Wf__ShiftChange *change)
+static void find_gap(struct wf_comparison *c)
+{
+    struct wf_periods all =
+        c->was && c->was->coverage == c->is->coverage ? (struct wf_periods){0} : new_gaps(c, NULL);
+
+    if (all.n == 0)
+        return;
+    struct wf_periods open = new_gaps(c, wf_outlook_gaps(&c->after->outlook, c->is->name));
+    // A new schedule may be meant for certain hours only. It is hardly meant to stay empty for a week,
+    // or to get gaps after a week without any.
+    wf_unix_ms longest = MIN(open.longest.until, c->is->coverage->ends) - open.longest.from;
+    bool unintended = c->was || longest > WEEK_MS || open.first.from > c->op->time + WEEK_MS;
+    wf_consequence_set_periods(c, wf_consequence_add(c, KIND(GAP), open.n > 0 && unintended),
+                               open.n > 0 ? open : all);
+}
+
+static void add_shift_change(struct wf_comparison *c, const Wf__ShiftChange *change)
 {
     bool now = wf_timestamp_ms(change->starts_at) <= c->op->time;
-    Wf__Consequence *m =
-        add(c, now ? KIND(IMMEDIATE_HANDOFF) : KIND(SHIFTS_CHANGED), now && change->n_before > 0);
+    Wf__Consequence *m = wf_consequence_add(c, now ? KIND(IMMEDIATE_HANDOFF) : KIND(SHIFTS_CHANGED),
+                                            now && change->n_before > 0);
 
     m->starts_at = now ? NULL : change->starts_at;
     m->ends_at = change->ends_at;
@@ -222,14 +220,14 @@ static void add_shift_change(struct comparison *c, const Wf__ShiftChange *change
     m->n_after = change->n_after;
 }
 
-static void find_lost_rotation(struct comparison *c)
+static void find_lost_rotation(struct wf_comparison *c)
 {
     const Wf__TemporaryRules *t = ((Wf__Schedule *)c->was->thing)->temporary;
 
     if (!t || wf_timestamp_ms(t->ends_at) <= c->op->time ||
         (c->is && ((Wf__Schedule *)c->is->thing)->temporary))
         return;
-    Wf__Consequence *m = add(c, KIND(OVERRIDE_LOST), true);
+    Wf__Consequence *m = wf_consequence_add(c, KIND(OVERRIDE_LOST), true);
     m->starts_at = t->starts_at;
     m->ends_at = t->ends_at;
     add_field(c, m, "temporary");
@@ -240,14 +238,14 @@ static bool has_commanders(const struct wf_surveyed *schedule)
     return schedule && ((Wf__Schedule *)schedule->thing)->commanders;
 }
 
-static void compare_schedule(struct comparison *c)
+static void compare_schedule(struct wf_comparison *c)
 {
     static const struct wf_coverage none = {.ends = INT64_MAX};
 
     if (c->is)
         find_gap(c);
     if (has_commanders(c->was) != has_commanders(c->is))
-        add_field(c, add(c, KIND(RULES_CHANGED), false), "commanders");
+        add_field(c, wf_consequence_add(c, KIND(RULES_CHANGED), false), "commanders");
     if (!c->was)
         return;
     find_lost_rotation(c);
@@ -261,7 +259,7 @@ static void compare_schedule(struct comparison *c)
         }
     for (size_t i = 0; i < impact->n_overrides; i++) {
         Wf__Override *o = impact->overrides[i]->override;
-        Wf__Consequence *m = add(c, KIND(OVERRIDE_LOST), true);
+        Wf__Consequence *m = wf_consequence_add(c, KIND(OVERRIDE_LOST), true);
         m->starts_at = o->starts_at;
         m->ends_at = o->ends_at;
         m->before = &o->user;
@@ -297,7 +295,8 @@ static size_t subtract(struct wf_arena *a, GTree *of, GTree *without, const char
 }
 
 // Frees both sets.
-static void name_difference(struct comparison *c, Wf__Consequence *m, GTree *before, GTree *after)
+static void name_difference(struct wf_comparison *c, Wf__Consequence *m, GTree *before,
+                            GTree *after)
 {
     m->n_before = subtract(c->op->arena, before, after, &m->before);
     m->n_after = subtract(c->op->arena, after, before, &m->after);
@@ -315,7 +314,7 @@ static GTree *named_by(const struct wf_surveyed_step *step)
 }
 
 // Everybody whom a policy pages within the horizon. It may be NULL.
-static GTree *paged_by(const struct wf_surveyed *policy)
+static GTree *paged_by(const struct wf_survey *survey, const struct wf_surveyed *policy)
 {
     GTree *names = new_names();
 
@@ -326,16 +325,19 @@ static GTree *paged_by(const struct wf_surveyed *policy)
                 add_name(names, step->people[k]->name);
         for (size_t k = 0; k < step->n_schedules; k++) {
             const struct wf_surveyed *s = step->schedules[k];
-            for (unsigned u = 0; u < s->coverage->n_names; u++)
-                if (s->pageable & s->soon_on_call & WF_PERSON(u))
-                    add_name(names, s->coverage->names[u]);
+            for (unsigned u = 0; u < s->coverage->n_names; u++) {
+                const struct wf_surveyed *user =
+                    wf_survey_find(survey, "user", s->coverage->names[u]);
+                if (user && !user->fault && s->soon_on_call & WF_PERSON(u))
+                    add_name(names, user->name);
+            }
         }
     }
     return names;
 }
 
 // Returns NULL if step i has the same people. Their order counts only if `ordered`.
-static Wf__Consequence *compare_step(struct comparison *c, size_t i, bool ordered)
+static Wf__Consequence *compare_step(struct wf_comparison *c, size_t i, bool ordered)
 {
     static const struct wf_surveyed_step none;
     const struct wf_surveyed_step *was = i < c->was->n_steps ? &c->was->steps[i] : &none;
@@ -346,7 +348,7 @@ static Wf__Consequence *compare_step(struct comparison *c, size_t i, bool ordere
         same = strcmp(was->people[k]->name, is->people[k]->name) == 0;
     if (same)
         return NULL;
-    Wf__Consequence *m = add(c, KIND(RESPONDERS_CHANGED), false);
+    Wf__Consequence *m = wf_consequence_add(c, KIND(RESPONDERS_CHANGED), false);
     name_difference(c, m, named_by(was), named_by(is));
     if (ordered || m->n_before + m->n_after > 0)
         return m;
@@ -354,7 +356,7 @@ static Wf__Consequence *compare_step(struct comparison *c, size_t i, bool ordere
     return NULL;
 }
 
-static void compare_policy(struct comparison *c)
+static void compare_policy(struct wf_comparison *c)
 {
     Wf__Consequence *m;
 
@@ -365,96 +367,30 @@ static void compare_policy(struct comparison *c)
         if ((m = compare_step(c, i, i < p->n_steps && p->steps[i]->round_robin)))
             m->step = (uint32_t)i + 1;
     if ((m = compare_fields(c)))
-        name_difference(c, m, paged_by(c->was), paged_by(c->is));
+        name_difference(c, m, paged_by(c->before, c->was), paged_by(c->after, c->is));
 }
 
 // --- services and routes ---
 
-static bool reaches_somebody(const struct wf_surveyed *policy, wf_unix_ms at, wf_unix_ms *until)
-{
-    for (size_t i = 0; i < policy->n_steps; i++) {
-        const struct wf_surveyed_step *step = &policy->steps[i];
-        for (size_t k = 0; k < step->n_people; k++)
-            if (!step->people[k]->fault)
-                return true;
-        for (size_t k = 0; k < step->n_schedules; k++)
-            if (wf_coverage_at(step->schedules[k]->coverage, at, until) &
-                step->schedules[k]->pageable)
-                return true;
-    }
-    return false;
-}
-
-// Where alerts go: a service, and the policy that a route puts in place of the service's own.
-struct destination {
-    const char *service, *policy;
-};
-
-// Returns the policy that pages there, or NULL. *cause says why nobody would be paged.
-static const struct wf_surveyed *policy_at(const struct wf_survey *s, struct destination d,
-                                           Wf__ConsequenceCause *cause)
-{
-    const struct wf_surveyed *item = wf_survey_find(s, "service", d.service);
-    const Wf__Service *service = item ? (Wf__Service *)item->thing : NULL;
-
-    *cause = service ? CAUSE(SHADOW_MODE) : CAUSE(DELETED);
-    if (!service || service->shadow)
-        return NULL;
-    item = wf_survey_find(s, "policy", *d.policy ? d.policy : service->policy);
-    *cause = item ? CAUSE(NO_RESPONDER) : CAUSE(NO_POLICY);
-    return item;
-}
-
-// Reports if the alerts that went to `from` reach nobody at `to`, at some time. True if that is so all
-// the time, which makes other entries about them needless.
-static bool find_unpageable(struct comparison *c, struct destination from, struct destination to)
-{
-    Wf__ConsequenceCause old_cause, cause;
-    const struct wf_surveyed *was = policy_at(c->before, from, &old_cause);
-    const struct wf_surveyed *is = policy_at(c->after, to, &cause);
-    wf_unix_ms end = c->after->horizon;
-    bool added = old_cause == CAUSE(DELETED);
-
-    // Self-monitoring without a policy pages the admins: see compare_settings().
-    if ((!was && !added) || cause == CAUSE(DELETED) || (added && cause == CAUSE(SHADOW_MODE)) ||
-        ((!is || is->n_steps == 0) && strcmp(to.service, WF_OWNERS_SERVICE) == 0))
-        return false;
-    char *pair = wf_arena_printf(c->op->arena, "%s %s", was ? was->name : "", is ? is->name : "");
-    struct losses *lost = g_hash_table_lookup(c->losses, pair);
-    if (!lost) {
-        lost = wf_arena_alloc(c->op->arena, sizeof *lost);
-        *lost = find_losses(c, reaches_somebody, was, is, end);
-        g_hash_table_insert(c->losses, pair, lost);
-    }
-    // Without a policy, the description has no period, so one entry is enough.
-    for (size_t i = 0; i < lost->n && (is || i == 0); i++) {
-        Wf__Consequence *m = add(c, KIND(SERVICE_UNPAGEABLE), !added);
-        m->cause = cause;
-        m->unpageable = true;
-        set_period(c, m, lost->periods[i], end);
-    }
-    return lost->n > 0 && (!is || length_of(lost->periods[0]) == end - c->op->time);
-}
-
 // Reports a changed rule, with the people who get its alerts if their policy is another one.
-static Wf__Consequence *compare_destinations(struct comparison *c, struct destination from,
-                                             struct destination to)
+static Wf__Consequence *compare_destinations(struct wf_comparison *c, struct wf_destination from,
+                                             struct wf_destination to)
 {
     Wf__ConsequenceCause unused;
     Wf__Consequence *m = find_rule_change(c);
-    const struct wf_surveyed *was = m ? policy_at(c->before, from, &unused) : NULL;
-    const struct wf_surveyed *is = m ? policy_at(c->after, to, &unused) : NULL;
+    const struct wf_surveyed *was = m ? wf_policy_at(c->before, from, &unused) : NULL;
+    const struct wf_surveyed *is = m ? wf_policy_at(c->after, to, &unused) : NULL;
 
     if (is && (!was || strcmp(was->name, is->name) != 0))
-        name_difference(c, m, paged_by(was), paged_by(is));
+        name_difference(c, m, paged_by(c->before, was), paged_by(c->after, is));
     return m;
 }
 
-static void compare_service(struct comparison *c)
+static void compare_service(struct wf_comparison *c)
 {
-    struct destination own = {c->is ? c->is->name : c->was->name, ""};
+    struct wf_destination own = {c->is ? c->is->name : c->was->name, ""};
 
-    if (find_unpageable(c, own, own) ||
+    if (wf_find_lost_pages(c, own.service, own.service, true) || wf_find_long_maintenance(c) ||
         (!c->was && !c->after->routes_by_label && strcmp(own.service, WF_OWNERS_SERVICE) != 0))
         return;
     Wf__Consequence *m = compare_destinations(c, own, own);
@@ -465,57 +401,78 @@ static void compare_service(struct comparison *c)
     compare_step(c, 0, false);
 }
 
-static void compare_settings(struct comparison *c)
+static void find_removed_settings(struct wf_comparison *c)
 {
-    if (c->was->fault || !c->is->fault) {
+    const Wf__ClusterSettings *was = (void *)c->was->thing, *is = (void *)c->is->thing;
+    bool in_use = wf_settings_lose_hostname(c->op, was, is);
+    const struct {
+        const char *field;
+        bool removed, unpageable;
+    } settings[] = {
+        {"domain", *was->domain && !*is->domain, in_use},
+        {"behind_proxy", was->behind_proxy && !is->behind_proxy, in_use},
+        {"public_url", *was->public_url && !*is->public_url && !*is->domain, false},
+        {"s3_url", *was->s3_url && !*is->s3_url, false},
+        {"heartbeat_url", was->has_heartbeat_url && !is->has_heartbeat_url, false},
+    };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(settings); i++)
+        if (settings[i].removed) {
+            Wf__Consequence *m = wf_consequence_add(c, KIND(SETTING_REMOVED), true);
+            add_field(c, m, settings[i].field);
+            m->unpageable = settings[i].unpageable;
+        }
+}
+
+static void compare_settings(struct wf_comparison *c)
+{
+    const struct wf_reachability *was = c->was->reach, *is = c->is->reach; // NULL: a policy applies
+
+    find_removed_settings(c);
+    if (!is || wf_can_be_paged(is) || (was && was->level <= is->level)) {
         compare_step(c, 0, false);
         return;
     }
-    Wf__Consequence *m = add(c, KIND(SERVICE_UNPAGEABLE), true);
-    m->cause = c->is->fault;
+    Wf__Consequence *m = wf_consequence_add(c, KIND(SERVICE_UNPAGEABLE), true);
+    m->cause = wf_is_reached(is) ? CAUSE(ONLY_EMAIL) : CAUSE(NO_RESPONDER);
     m->unpageable = true;
 }
 
-// Without the route, its alerts stay with the service that they arrive at.
-static struct destination destination_of(const struct wf_surveyed *item, const char *service)
+static void compare_route(struct wf_comparison *c)
 {
-    const Wf__Route *r = item ? (Wf__Route *)item->thing : NULL;
+    struct wf_destination from, to;
 
-    return (struct destination){r && *r->to_service ? r->to_service : service, r ? r->policy : ""};
-}
-
-static void compare_route(struct comparison *c)
-{
-    const char *service = wf_field_text((c->is ? c->is : c->was)->thing, "service");
-    struct destination from = destination_of(c->was, service), to = destination_of(c->is, service);
-    // Otherwise the destination's own entry says it.
-    bool own_path = *from.policy || *to.policy || strcmp(from.service, to.service) != 0;
-
-    if (!own_path)
-        compare_rule(c);
-    else if (!find_unpageable(c, from, to))
+    if (!wf_find_lost_routed_pages(c, &from, &to))
         compare_destinations(c, from, to);
 }
 
 // --- ways in and out ---
 
-static void compare_source(struct comparison *c)
+static void compare_source(struct wf_comparison *c)
 {
     if (c->was && !c->was->fault && (!c->is || c->is->fault)) {
         Wf__ConsequenceCause cause = c->is ? c->is->fault : CAUSE(DELETED);
         bool broken = cause != CAUSE(DELETED) && cause != CAUSE(DISABLED);
         bool has_senders = c->was->thing->descriptor == &wf__hotline__descriptor ||
                            c->was->thing->descriptor == &wf__mailbox__descriptor;
-        Wf__Consequence *m = add(c, KIND(SOURCE_STOPS), broken || has_senders);
+        Wf__Consequence *m = wf_consequence_add(c, KIND(SOURCE_STOPS), broken || has_senders);
         m->cause = cause;
         m->unpageable = broken;
     } else if (c->was && c->is) {
-        struct destination from = {wf_field_text(c->was->thing, "service"), ""};
-        struct destination to = {wf_field_text(c->is->thing, "service"), ""};
-        if (strcmp(from.service, to.service) == 0)
-            compare_fields(c);
-        else if (!find_unpageable(c, from, to))
+        struct wf_destination from = {wf_field_text(c->was->thing, "service"), ""};
+        struct wf_destination to = {wf_field_text(c->is->thing, "service"), ""};
+        const struct wf_surveyed *service = wf_survey_find(c->after, "service", to.service);
+        bool moved = strcmp(from.service, to.service) != 0;
+        bool routed = c->is->thing->descriptor == &wf__mailbox__descriptor ||
+                      wf_field_flag(c->is->thing, "use_routes");
+        // The service's own entry leaves out the times at which a route takes every alert.
+        bool bypasses = !routed && !c->is->fault && service && service->n_routes > 0;
+        if ((moved || bypasses) && wf_find_lost_pages(c, from.service, to.service, routed))
+            return;
+        if (moved)
             compare_destinations(c, from, to);
+        else
+            compare_fields(c);
     }
 }
 
@@ -531,7 +488,7 @@ static bool loses_scope(const Wf__RoutingKey *was, const Wf__RoutingKey *is)
     return false;
 }
 
-static void compare_key(struct comparison *c)
+static void compare_key(struct wf_comparison *c)
 {
     Wf__RoutingKey *was = c->was ? (Wf__RoutingKey *)c->was->thing : NULL;
     const Wf__RoutingKey *is = c->is ? (Wf__RoutingKey *)c->is->thing : NULL;
@@ -541,13 +498,12 @@ static void compare_key(struct comparison *c)
         return;
     bool used = was->last_used_at != NULL;
     if (!is)
-        add(c, KIND(KEY_STOPS), used)->unpageable = used;
+        wf_consequence_add(c, KIND(KEY_STOPS), used)->unpageable = used;
     else if (loses_scope(was, is))
-        add_field(c, add(c, KIND(KEY_STOPS), used), "scopes");
+        add_field(c, wf_consequence_add(c, KIND(KEY_STOPS), used), "scopes");
     if (is && strcmp(was->service, is->service) != 0 &&
-        !find_unpageable(c, (struct destination){was->service, ""},
-                         (struct destination){is->service, ""}))
-        add_field(c, add(c, KIND(RULES_CHANGED), false), "service");
+        !wf_find_lost_pages(c, was->service, is->service, true))
+        add_field(c, wf_consequence_add(c, KIND(RULES_CHANGED), false), "service");
     for (unsigned i = first; i < c->found->len; i++) {
         Wf__Consequence *m = c->found->pdata[i];
         m->resource = was->id; // the item's name is the hash of the secret
@@ -555,21 +511,21 @@ static void compare_key(struct comparison *c)
     }
 }
 
-static void compare_channel(struct comparison *c)
+static void compare_channel(struct wf_comparison *c)
 {
     if (!c->is)
-        add(c, KIND(CHANNEL_LOST), true)->cause = CAUSE(NO_PROVIDER);
+        wf_consequence_add(c, KIND(CHANNEL_LOST), true)->cause = CAUSE(NO_PROVIDER);
 }
 
-static void compare_item(struct comparison *c)
+static void compare_item(struct wf_comparison *c)
 {
     static const struct {
         const char *kind;
-        void (*compare)(struct comparison *c);
+        void (*compare)(struct wf_comparison *c);
     } kinds[] = {
         {"user", compare_user},          {"schedule", compare_schedule},
         {"policy", compare_policy},      {"service", compare_service},
-        {"route", compare_route},        {"silence", compare_rule},
+        {"route", compare_route},        {"silence", compare_silence},
         {"primary_pager", compare_rule}, {"holiday_calendar", compare_rule},
         {"hotline", compare_source},     {"mailbox", compare_source},
         {"heartbeat", compare_source},   {"probe", compare_source},
@@ -579,9 +535,9 @@ static void compare_item(struct comparison *c)
     };
 
     if (c->was && c->was->secrets > (c->is ? c->is->secrets : 0))
-        add(c, KIND(SECRET_LOST), true);
+        wf_consequence_add(c, KIND(SECRET_LOST), true);
     if (c->was && c->is && c->is->suspended && !c->was->suspended)
-        add(c, KIND(SUSPENDED), true);
+        wf_consequence_add(c, KIND(SUSPENDED), true);
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         if (strcmp(kinds[i].kind, (c->is ? c->is : c->was)->kind) == 0)
             kinds[i].compare(c);
@@ -596,11 +552,11 @@ static int by_importance(const void *a, const void *b)
                                       : strcmp(x->resource, y->resource);
 }
 
-GPtrArray *wf_consequences_find(struct wf_op *op, const struct wf_survey *before,
-                                const struct wf_survey *after, const struct wf_state_limit *limit)
+GPtrArray *wf_consequences_find(struct wf_op *op, struct wf_survey *before, struct wf_survey *after,
+                                const struct wf_state_limit *limit)
 {
-    g_autoptr(GHashTable) losses = g_hash_table_new(g_str_hash, g_str_equal);
-    struct comparison c = {op, before, after, .losses = losses, .found = g_ptr_array_new()};
+    g_autoptr(GHashTable) losing = g_hash_table_new(g_str_hash, g_str_equal);
+    struct wf_comparison c = {op, before, after, .losing = losing, .found = g_ptr_array_new()};
     GTreeNode *n;
 
     for (n = g_tree_node_first(before->items); n && !limit->over(limit->ctx);
@@ -616,6 +572,73 @@ GPtrArray *wf_consequences_find(struct wf_op *op, const struct wf_survey *before
         if (!wf_survey_find(before, c.is->kind, c.is->name))
             compare_item(&c);
     }
+    for (unsigned i = 0; i < c.found->len; i++) {
+        Wf__Consequence *m = c.found->pdata[i];
+        if (m->kind == KIND(GAP) && m->severity == WF__CONSEQUENCE_SEVERITY__WARNING)
+            m->unpageable = g_hash_table_contains(losing, m->resource);
+    }
     g_ptr_array_sort(c.found, by_importance);
     return c.found;
+}
+
+// --- risks ---
+
+// Everybody whom a schedule or policy names. A policy names those of its schedules too.
+static GTree *people_in(const struct wf_surveyed *item)
+{
+    GTree *names = new_names();
+
+    for (unsigned i = 0; item && item->coverage && i < item->coverage->n_names; i++)
+        add_name(names, item->coverage->names[i]);
+    for (size_t i = 0; item && item->levels && i < item->n_steps; i++) {
+        const struct wf_surveyed_step *step = &item->steps[i];
+        for (size_t k = 0; k < step->n_people; k++)
+            add_name(names, step->people[k]->name);
+        for (size_t k = 0; k < step->n_schedules; k++)
+            for (unsigned u = 0; u < step->schedules[k]->coverage->n_names; u++)
+                add_name(names, step->schedules[k]->coverage->names[u]);
+    }
+    return names;
+}
+
+static size_t list_names(struct wf_arena *a, GTree *names, const char ***out)
+{
+    size_t n = 0;
+
+    *out = wf_arena_calloc(a, WF_CONSEQUENCES_SHOWN, sizeof **out);
+    for (GTreeNode *i = g_tree_node_first(names); i && n < WF_CONSEQUENCES_SHOWN;
+         i = g_tree_node_next(i))
+        (*out)[n++] = g_tree_node_key(i);
+    return n;
+}
+
+Wf__AffectedRisks *wf_affected_risks(struct wf_arena *a, const struct wf_survey *before,
+                                     const struct wf_survey *after, const GPtrArray *consequences)
+{
+    Wf__AffectedRisks *affected = wf_arena_message(a, &wf__affected_risks__descriptor);
+    g_autoptr(GTree) users = new_names(), resources = new_names();
+
+    for (GTreeNode *n = g_tree_node_first(after->items); n; n = g_tree_node_next(n)) {
+        const struct wf_surveyed *is = g_tree_node_value(n),
+                                 *was = wf_survey_find(before, is->kind, is->name);
+        if (strcmp(is->kind, "user") == 0 && was &&
+            wf_reach_problem(was->reach) != wf_reach_problem(is->reach))
+            add_name(users, is->name);
+        if (!is->levels && !is->coverage)
+            continue;
+        if (!was)
+            add_name(resources, wf_arena_printf(a, "%s %s", is->kind, is->name));
+        g_autoptr(GTree) old = people_in(was), now = people_in(is);
+        const char **added = NULL;
+        for (size_t i = subtract(a, now, old, &added); i-- > 0;)
+            add_name(users, added[i]);
+    }
+    for (unsigned i = 0; i < consequences->len; i++) {
+        const Wf__Consequence *m = consequences->pdata[i];
+        if (m->kind == KIND(RULES_CHANGED) || m->kind == KIND(RESPONDERS_CHANGED))
+            add_name(resources, wf_arena_printf(a, "%s %s", m->resource_kind, m->resource));
+    }
+    affected->n_users = list_names(a, users, &affected->users);
+    affected->n_resources = list_names(a, resources, &affected->resources);
+    return affected;
 }

@@ -7,7 +7,11 @@
 
 // Returns a new array of Consequence, the most severe first. The entries are in op's arena, and
 // point into the surveys. The list is incomplete if the limit is over afterwards.
-GPtrArray *wf_consequences_find(struct wf_op *op, const struct wf_survey *before,
-                                const struct wf_survey *after, const struct wf_state_limit *limit);
+GPtrArray *wf_consequences_find(struct wf_op *op, struct wf_survey *before, struct wf_survey *after,
+                                const struct wf_state_limit *limit);
+
+// The result borrows from the surveys.
+Wf__AffectedRisks *wf_affected_risks(struct wf_arena *a, const struct wf_survey *before,
+                                     const struct wf_survey *after, const GPtrArray *consequences);
 
 #endif

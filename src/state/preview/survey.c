@@ -4,20 +4,22 @@
 #include <string.h>
 
 #include "base/limits/previews.h"
-#include "domain/pager/delivery/provider_forms.h"
+#include "base/limits/schedules.h"
+#include "base/text/words.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/db/rows.h"
+#include "state/members/settings.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/low_urgency.h"
+#include "state/paging/delivery/provider.h"
 #include "state/paging/hotlines/hotline.h"
 #include "state/paging/rules/policy.h"
-#include "state/paging/rules/risks.h"
 
 #define CAUSE(name) WF__CONSEQUENCE_CAUSE__##name
 
@@ -25,8 +27,6 @@ struct surveyor {
     struct wf_survey *s;
     const struct wf_survey *earlier;
     struct wf_op *op;
-    const Wf__ListProviderKindsResponse *forms;
-    int64_t channels; // a bit for each that has a usable provider
     const struct wf_state_limit *limit;
 };
 
@@ -84,29 +84,38 @@ static void keep_thing(struct surveyor *v, struct wf_surveyed *item, const Proto
     item->thing = wf_arena_unpack(&v->s->arena, thing->descriptor, packed.len, packed.data);
 }
 
-static bool needs_secret(const struct surveyor *v, const Wf__Provider *p)
+// True if the change cannot have repaired the provider.
+static bool sends_alike(const struct wf_surveyed *was, const struct wf_surveyed *is)
 {
-    Wf__Vendor vendor = p->vendor == WF__VENDOR__TWILIO ? WF__VENDOR__UNSPECIFIED : p->vendor;
+    const ProtobufCMessageDescriptor *d = is->thing->descriptor;
 
-    for (size_t i = 0; i < v->forms->n_kinds; i++) { // a channel's default vendor comes first
-        const Wf__ProviderKind *k = v->forms->kinds[i];
-        if (k->channel == p->channel && (!vendor || k->vendor == vendor))
-            return k->n_secrets > 0 && k->secrets[0]->required;
-    }
-    return false;
+    for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++)
+        if (wf_thing_field_changes(d, f) && !wf_field_equal(f, was->thing, is->thing) &&
+            !wf_word_among(f->name,
+                           "display_name rank regions unprobed test_schedule test_service"))
+            return false;
+    return was->sealed.len == is->sealed.len &&
+           (is->sealed.len == 0 || memcmp(was->sealed.data, is->sealed.data, is->sealed.len) == 0);
 }
 
 static void survey_provider(struct surveyor *v, struct wf_surveyed *item)
 {
     const Wf__Provider *p = (Wf__Provider *)item->thing;
+    const struct wf_surveyed *was = earlier_item(v, item);
+    struct wf_forecaster *f = &v->s->outlook.forecaster;
 
     item->suspended |=
         wf_orphaned(&v->op->s->db, wf_grant_id(v->op->arena, WF_GRANT_SECRET, p->name));
-    if (!item->fault && item->secrets == 0 && needs_secret(v, p))
+    if (!item->fault && wf_provider_lacks_secret(f, p))
         item->fault = CAUSE(NO_SECRET);
+    item->sealed = wf_provider_secret(f->db, &v->s->arena, p->name);
+    if (item->fault == CAUSE(NO_SECRET))
+        wf_provider_assume(f, p->name, true);
+    else if (was && (was->fails || !sends_alike(was, item))) // any change deletes its health checks
+        wf_provider_assume(f, p->name, sends_alike(was, item));
+    item->fails = !p->disabled && wf_provider_fails(f, p);
     if (item->fault)
         return;
-    v->channels |= INT64_C(1) << p->channel;
     add(v->s, "channel", wf_enum_name(&wf__channel__descriptor, (int)p->channel));
 }
 
@@ -128,7 +137,16 @@ static void survey_monitor(struct surveyor *v, struct wf_surveyed *item)
 
 static void survey_route(struct surveyor *v, struct wf_surveyed *item)
 {
-    v->s->routes_by_label |= *((Wf__Route *)item->thing)->to_label != '\0';
+    const Wf__Route *r = (Wf__Route *)item->thing;
+    struct wf_surveyed *service = wf_survey_find(v->s, "service", r->service);
+
+    v->s->routes_by_label |= *r->to_label != '\0';
+    if (!service)
+        return;
+    service->has_routes = true;
+    if (r->n_hours > 0 || wf_route_takes_all(r))
+        service->routes =
+            wf_arena_grow(&v->s->arena, service->routes, service->n_routes++, item->thing);
 }
 
 static void survey_hotline(struct surveyor *v, struct wf_surveyed *item)
@@ -144,13 +162,10 @@ static bool same_coverage(const struct wf_coverage *a, const struct wf_coverage 
 {
     bool same = a->exists == b->exists && a->ends == b->ends &&
                 a->never_on_call == b->never_on_call && a->n_names == b->n_names &&
-                a->shifts.n == b->shifts.n && a->n_overrides == b->n_overrides;
+                wf_timelines_equal(&a->shifts, &b->shifts) && a->n_overrides == b->n_overrides;
 
     for (size_t i = 0; same && i < a->n_names; i++)
         same = strcmp(a->names[i], b->names[i]) == 0;
-    for (size_t i = 0; same && i < a->shifts.n; i++)
-        same = a->shifts.steps[i].at == b->shifts.steps[i].at &&
-               a->shifts.steps[i].who == b->shifts.steps[i].who;
     for (size_t i = 0; same && i < a->n_overrides; i++)
         same = a->overrides[i].ms == b->overrides[i].ms &&
                wf_messages_equal(&a->overrides[i].m->base, &b->overrides[i].m->base);
@@ -172,11 +187,7 @@ static void survey_schedule(struct surveyor *v, struct wf_surveyed *item)
         until = v->s->horizon;
         item->soon_on_call |= wf_coverage_at(c, at, &until);
     }
-    for (unsigned i = 0; i < c->n_names; i++) {
-        const struct wf_surveyed *user = wf_survey_find(v->s, "user", c->names[i]);
-        if (user && !user->fault)
-            item->pageable |= WF_PERSON(i);
-    }
+    wf_outlook_set_shifts(&v->s->outlook, item->name, c);
 }
 
 // Appends the items of those names that exist to a list with enough room.
@@ -202,13 +213,12 @@ static void survey_step(struct surveyor *v, Wf__PolicyStep step, struct wf_surve
 {
     struct wf_arena *keep = &v->s->arena;
     struct wf_db *db = &v->op->s->db;
-    const char *rotations[WF_COMMANDER_SCHEDULES_MAX];
-    size_t n = step.commanders ? wf_commander_schedules(db, v->op->arena, rotations) : 0;
+    const char *schedules[WF_STEP_SCHEDULES_MAX];
+    size_t n = wf_step_schedules(db, v->op->arena, &step, schedules);
     struct wf_chosen people = {0};
 
-    out->schedules = wf_arena_calloc(keep, step.n_schedules + n + 1, sizeof *out->schedules);
-    look_up(v->s, "schedule", rotations, n, out->schedules, &out->n_schedules);
-    look_up(v->s, "schedule", step.schedules, step.n_schedules, out->schedules, &out->n_schedules);
+    out->schedules = wf_arena_calloc(keep, n + 1, sizeof *out->schedules);
+    look_up(v->s, "schedule", schedules, n, out->schedules, &out->n_schedules);
     for (size_t i = 0; i < out->n_schedules; i++)
         use_schedule(v->s, out->schedules[i]);
     step.n_schedules = 0;
@@ -228,6 +238,7 @@ static void survey_policy(struct surveyor *v, struct wf_surveyed *item)
     item->n_steps = p->n_steps;
     for (size_t i = 0; i < p->n_steps; i++)
         survey_step(v, *p->steps[i], &item->steps[i]);
+    item->levels = wf_outlook_policy(&v->s->outlook, p);
 }
 
 static void set_last_resort(struct wf_survey *s, struct wf_surveyed *item, const char *const *names,
@@ -256,18 +267,18 @@ static void survey_settings(struct surveyor *v)
     struct wf_chosen admins = {0};
     size_t n = 0;
 
-    if (wf_has_schema(v->op, WF_SCHEMA_4))
-        item->secrets =
-            wf_db_int(db, 0, "SELECT length(sealed) > 0 FROM settings_secrets WHERE id = 1", "");
+    item->thing = &wf_settings_read(db, &v->s->arena, &item->sealed)->base;
+    item->secrets = item->sealed.len > 0;
     if (wf_owners(db, v->op->arena, &admins))
         return;
+    item->reach = &wf_reach_nobody;
     for (size_t i = 0; i < admins.n; i++) {
         const struct wf_surveyed *admin = wf_survey_find(v->s, "user", admins.user[i]);
+        item->reach = wf_reach_better(item->reach, admin ? admin->reach : &wf_reach_nobody);
         if (admin && !admin->fault)
             admins.user[n++] = admins.user[i];
     }
     set_last_resort(v->s, item, admins.user, n);
-    item->fault = n > 0 ? CAUSE(UNSPECIFIED) : CAUSE(NO_RESPONDER);
 }
 
 // In this order, because each kind may look up the users and the kinds before it.
@@ -324,7 +335,17 @@ static void survey_kind(struct surveyor *v, const struct surveyed_kind *k)
     }
 }
 
-// Any contact method stands in for one whose providers are gone.
+Wf__ConsequenceCause wf_survey_cause(const struct wf_reachability *r)
+{
+    static const Wf__ConsequenceCause causes[] = {[WF_OBSTACLE_NO_ROLE] = CAUSE(NO_ROLE),
+                                                  [WF_OBSTACLE_NO_CONTACT] =
+                                                      CAUSE(NO_CONTACT_METHOD),
+                                                  [WF_OBSTACLE_NO_PROVIDER] = CAUSE(NO_PROVIDER),
+                                                  [WF_OBSTACLE_FAILING] = CAUSE(PROVIDER_FAILING)};
+
+    return wf_is_reached(r) && r->level != WF_REACH_WOKEN ? CAUSE(ONLY_EMAIL) : causes[r->obstacle];
+}
+
 static void survey_responder(struct surveyor *v, struct wf_surveyed *user)
 {
     struct wf_db *db = &v->op->s->db;
@@ -339,10 +360,17 @@ static void survey_responder(struct surveyor *v, struct wf_surveyed *user)
                                    r->after ? (long long)wf_duration_ms(r->after) : 0);
         }
     user->rules = wf_arena_text(&v->s->arena, rules->str);
-    if (!wf_contacts_have_rule((const Wf__Contact *const *)contacts, n, WF__URGENCY__HIGH))
-        user->fault = CAUSE(NO_CONTACT_METHOD);
-    else if (!(wf_urgent_channels(db, v->op->arena, user->name) & v->channels))
+    user->reach = wf_reach_of(&v->s->outlook.forecaster, user->name, WF__URGENCY__HIGH);
+    user->fault = wf_can_be_paged(user->reach) ? CAUSE(UNSPECIFIED) : wf_survey_cause(user->reach);
+    const struct wf_surveyed *provider =
+        user->fault == CAUSE(PROVIDER_FAILING)
+            ? wf_survey_find(v->s, "provider", user->reach->failing_provider)
+            : NULL;
+    if (provider && provider->fault == CAUSE(NO_SECRET))
         user->fault = CAUSE(NO_PROVIDER);
+    if (user->reach->wants_waking && !v->earlier) // self-monitoring may not have noted it yet
+        wf_mark_set(db, WF_MARK_WORKED,
+                    wf_arena_printf(v->op->arena, WF_SUBJECT_WAKING " %s", user->name), "", 1);
 }
 
 static void survey_users(struct surveyor *v)
@@ -350,18 +378,18 @@ static void survey_users(struct surveyor *v)
     struct wf_db *db = &v->op->s->db;
     sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM removed_users WHERE name > ''", "");
 
-    while (wf_db_next(db, q))
-        add(v->s, "user", wf_db_text(q, 0))->fault = CAUSE(DELETED);
+    while (wf_db_next(db, q)) {
+        struct wf_surveyed *user = add(v->s, "user", wf_db_text(q, 0));
+        user->fault = CAUSE(DELETED);
+        user->reach = &wf_reach_nobody;
+    }
     q = wf_db_query(db, "SELECT name, kind, role FROM users WHERE name > ''", "");
     while (wf_db_next(db, q)) {
         struct wf_arena_mark mark = wf_arena_here(v->op->arena);
         struct wf_surveyed *user = add(v->s, "user", wf_db_text(q, 0));
         user->sends_alerts = sqlite3_column_int(q, 1) == WF__ACTOR_KIND__SERVICE &&
                              sqlite3_column_int(q, 2) != WF__ROLE__VIEWER;
-        if (wf_user_responds(db, user->name))
-            survey_responder(v, user);
-        else
-            user->fault = CAUSE(NO_ROLE);
+        survey_responder(v, user);
         wf_arena_back(v->op->arena, mark);
     }
 }
@@ -395,7 +423,7 @@ int wf_survey_take(struct wf_survey *s, const struct wf_survey *earlier, struct 
     wf_arena_init_sure(&s->arena);
     s->items = g_tree_new(by_kind_and_name);
     s->horizon = op->time + WF_PREVIEW_DAYS * (24 * 3600 * 1000LL);
-    v.forms = wf_provider_forms(&s->arena);
+    wf_outlook_open(&s->outlook, db, op->time, WF_SHIFTS_DAYS);
     survey_kind(&v, &providers);
     survey_users(&v);
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
@@ -416,6 +444,7 @@ void wf_survey_free(struct wf_survey *s)
     if (!s->items)
         return;
     g_tree_destroy(s->items);
+    wf_outlook_close(&s->outlook);
     wf_arena_free(&s->arena);
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Everything in a state's configuration that decides who is paged. A dry run surveys a scratch copy
 // before and after the changes, and compares the results (consequences.h), so no rule has to
-// predict its own effects. Providers' health is left out, because no change causes it.
+// predict its own effects. Who can be paged comes from state/paging/forecast.
 #ifndef WF_STATE_SURVEY_H
 #define WF_STATE_SURVEY_H
 
@@ -9,7 +9,7 @@
 
 #include "state/core/actors.h"
 #include "state/core/resources/things.h"
-#include "state/oncall/coverage.h"
+#include "state/paging/forecast/outlook.h"
 #include "watchfire/v1/preview.pb-c.h"
 
 struct wf_surveyed_step {
@@ -21,32 +21,44 @@ struct wf_surveyed_step {
 // A resource, a user, an integration key, a channel or the settings.
 struct wf_surveyed {
     const char *kind, *name;    // as in Consequence
-    ProtobufCMessage *thing;    // NULL for users, channels and the settings
+    ProtobufCMessage *thing;    // NULL for users and channels
     Wf__ConsequenceCause fault; // why it does not work, if it does not
     int64_t secrets;
     bool suspended;
     bool in_use; // a user or schedule that an escalation policy pages
 
-    // Of a user.
+    // Of a provider.
+    bool fails;
+    struct wf_bytes sealed;
+
+    // Of a service: its routes that have hours or take every alert, in any order.
+    const Wf__Route **routes;
+    size_t n_routes;
+    bool has_routes;
+
+    // Of a user, and of the settings for their admins.
+    const struct wf_reachability *reach;
     bool last_resort;  // is paged as a service's owner, or for self-monitoring
     bool sends_alerts; // is a service account with a role for that
     const char *rules; // their contact methods' channels and rules, for comparison
 
     // Of a schedule.
     const struct wf_coverage *coverage;
-    wf_people pageable, soon_on_call; // soon: within WF_PREVIEW_DAYS
+    wf_people soon_on_call; // soon: within WF_PREVIEW_DAYS
 
     // Of a policy. The one step of a service is its owner, and that of the settings has the admins
     // who can be paged, unless self-monitoring has a policy.
     struct wf_surveyed_step *steps;
     size_t n_steps;
+    const struct wf_timeline *levels; // of a policy: wf_outlook_policy()
 };
 
 struct wf_survey {
     struct wf_arena arena;
-    GTree *items;         // of struct wf_surveyed, by kind and name
-    wf_unix_ms horizon;   // WF_PREVIEW_DAYS ahead
-    bool routes_by_label; // so a new service can get existing senders' alerts
+    struct wf_outlook outlook; // after a change of the state, only its earlier results are valid
+    GTree *items;              // of struct wf_surveyed, by kind and name
+    wf_unix_ms horizon;        // WF_PREVIEW_DAYS ahead
+    bool routes_by_label;      // so a new service can get existing senders' alerts
 };
 
 // Fails if the dry run must stop.
@@ -60,6 +72,9 @@ void wf_survey_free(struct wf_survey *s);
 
 // An integration key is found by the hash of its secret. NULL if there is no such item.
 struct wf_surveyed *wf_survey_find(const struct wf_survey *s, const char *kind, const char *name);
+
+// Why the person is not woken; UNSPECIFIED if they are.
+Wf__ConsequenceCause wf_survey_cause(const struct wf_reachability *r);
 
 // Gives the services in before the names that they have in after.
 void wf_survey_follow_renames(struct wf_survey *before, const struct wf_survey *after);

@@ -3,8 +3,10 @@
 
 #include <string.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "state/core/methods.h"
 #include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/delivery/contacts.h"
 
 static bool may_call(const struct wf_principal *who, const char *path, Wf__Role least)
@@ -12,6 +14,21 @@ static bool may_call(const struct wf_principal *who, const char *path, Wf__Role 
     struct wf_err why;
 
     return wf_check_call(who, path, (int)least, &why) == WF_OK;
+}
+
+// Keeps only the part that selects a provider.
+static const char *hidden_address(struct wf_op *op, const Wf__Contact *c)
+{
+    size_t n = strcspn(c->address, ":");
+    const char *name = wf_arena_copy(op->arena, c->address, n);
+    const Wf__Provider *p =
+        wf_channel_of(c->channel)->per_webhook
+            ? (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, name)
+            : NULL;
+    bool selects = (p && p->channel == c->channel) ||
+                   (wf_channel_of(c->channel)->per_webhook && c->address[n]);
+
+    return selects ? wf_arena_printf(op->arena, "%s:%s", name, c->id) : c->id;
 }
 
 static void scrub_contacts(struct wf_op *op)
@@ -24,7 +41,7 @@ static void scrub_contacts(struct wf_op *op)
         Wf__Contact *c = wf_contact_read(db, op->arena, id);
         if (!c)
             return; // the database has recorded the fault
-        c->address = c->id;
+        c->address = hidden_address(op, c);
         struct wf_bytes doc = wf_row_pack(op->arena, &c->base);
         wf_db_run(db, "UPDATE contacts SET address = ?, doc = ? WHERE id = ?", "sbi", c->address,
                   doc.data, doc.len, id);
@@ -39,6 +56,16 @@ void wf_preview_scrub(struct wf_op *op, const struct wf_principal *who)
 
     if (!may_call(who, WF_METHOD_PATH(Contact, ListContacts), WF__ROLE__RESPONDER))
         scrub_contacts(op);
+    if (!may_call(who, WF_METHOD_PATH(Service, CreateRoutingKey), WF__ROLE__RESPONDER)) {
+        wf_db_run(
+            db,
+            "UPDATE routing_keys SET secret_hash = randomblob(length(secret_hash)) WHERE id > 0",
+            "");
+        wf_db_run(
+            db,
+            "UPDATE deleted_keys SET secret_hash = randomblob(length(secret_hash)) WHERE id > 0",
+            "");
+    }
     if (!may_call(who, WF_METHOD_PATH(Account, ListAccounts), WF__ROLE__RESPONDER)) {
         wf_db_run(db, "UPDATE login_emails SET email = '(hidden) ' || id WHERE id > 0", "");
         wf_db_run(db, "DELETE FROM proposed_contacts WHERE user > ''", "");
@@ -74,5 +101,7 @@ bool wf_preview_filter(const struct wf_principal *who, Wf__Consequence *c)
     // PreviewPolicy names the people of any policy.
     if (strcmp(c->resource_kind, "schedule") != 0 && !wf_preview_may_read(who, "policy"))
         c->n_before = c->n_after = 0;
+    if (!wf_preview_may_read(who, "service"))
+        c->n_services = 0;
     return wf_preview_may_read(who, c->resource_kind);
 }

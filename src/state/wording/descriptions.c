@@ -60,6 +60,8 @@ static void describe_hit(struct walk *w, Wf__SearchHit *hit)
 static void describe_person(struct walk *w, Wf__PagedPerson *person)
 {
     person->why_description = wf_describe_reason(w->to, person->why);
+    if (person->expected)
+        wf_describe_expected_page(w->to, person->expected);
     if (person->not_notified)
         person->not_notified->description = wf_describe_not_notified(w->to, person->not_notified);
 }
@@ -91,8 +93,6 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
         wf_describe_consequence(w->to, (Wf__Consequence *)m);
     else if (type == &wf__conflict__descriptor)
         wf_describe_conflict(w->to, (Wf__Conflict *)m);
-    else if (type == &wf__doctor_finding__descriptor)
-        wf_describe_finding(w->to, (Wf__DoctorFinding *)m);
     else if (type == &wf__grant__descriptor)
         wf_describe_grant(w->to, (Wf__Grant *)m);
     else
@@ -139,6 +139,21 @@ bool wf_state_describe(struct wf_state_reader *r, struct wf_arena *arena, Protob
     describe(&w, m);
     wf_archive_close(&w.archive);
     return w.to->has_time;
+}
+
+void wf_state_describe_finding(struct wf_state_reader *r, struct wf_arena *arena,
+                               enum wf_problem_code code, const Wf__MessageFacts *values,
+                               Wf__DoctorFinding *finding)
+{
+    struct wf_state_audience audience;
+
+    wf_describe_finding(wf_state_audience_init(&audience, r->db, arena), code, values, finding);
+}
+
+const char *wf_state_provider_title(struct wf_state_reader *r, struct wf_arena *arena,
+                                    const char *name)
+{
+    return *name ? wf_arena_text(arena, wf_display_name_of(r->db, arena, "provider", name)) : "";
 }
 
 void wf_state_explain_waits(struct wf_state_reader *r, struct wf_arena *arena, Wf__Alert *alert)

@@ -3,6 +3,7 @@
 #ifndef WF_STATE_DESCRIPTIONS_H
 #define WF_STATE_DESCRIPTIONS_H
 
+#include "domain/wording/problems.h"
 #include "state/state.h"
 #include "domain/wording/describe.h"
 
@@ -19,5 +20,13 @@ void wf_state_explain_waits(struct wf_state_reader *r, struct wf_arena *arena, W
 // Sorts lines by when they happened, which for a queued note is not the order of the log. Lines of the
 // same time keep their order. wf_state_describe() does this for briefs and post-mortems.
 void wf_timeline_sort(Wf__TimelineLine **lines, size_t n);
+
+// wf_describe_finding() with display names.
+void wf_state_describe_finding(struct wf_state_reader *r, struct wf_arena *arena,
+                               enum wf_problem_code code, const Wf__MessageFacts *values,
+                               Wf__DoctorFinding *finding);
+// Returns the provider's display name, in the arena.
+const char *wf_state_provider_title(struct wf_state_reader *r, struct wf_arena *arena,
+                                    const char *name);
 
 #endif

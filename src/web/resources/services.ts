@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-import { AlertSeverity } from '$proto/alert_pb';
 import { ServiceSchema, ServiceService, type Service } from '$proto/service_pb';
 import { clock, MINUTE } from '../api/time';
 import { crud, linkTo } from '../forms/resource';
@@ -33,6 +32,5 @@ export default screen<Service>({
     { label: 'Owner', wide: true, cell: ownerCell },
     { label: 'Stage', wide: true, cell: ({ stage }) => (stage ? stageName(stage) : '') },
   ],
-  initial: () => ({ urgentFrom: AlertSeverity.ERROR }),
   fields: async () => (await import('../screens/services/serviceFields')).serviceFields,
 });

@@ -24,12 +24,14 @@
   import { lackedAtFirst } from './dashboard/problems';
 
   let paging = $state(false);
-  // Only triggered alerts come before the people who cannot be paged.
-  const burning = $derived(!!$triggeredAlerts.data?.counts?.triggered);
+  // Triggered alerts and open incidents come before the people who cannot be paged.
+  const burning = $derived(!!$triggeredAlerts.data?.counts?.triggered || !!$overview.data?.open.length);
   // "My teams" hides other teams' schedules and escalation policies, unless the finding is about the viewer.
   const subjects = $derived(myTeams.on ? subjectsOf(myTeams.filter) : undefined);
-  const hide = ({ subject, user }: DoctorFinding) =>
-    !!$subjects?.data && /^(schedule|policy) /.test(subject) && user !== me.name && !$subjects.data.includes(subject);
+  const ofOtherTeam = (subject: string) =>
+    !!$subjects?.data && /^(schedule|policy) /.test(subject) && !$subjects.data.includes(subject);
+  const hide = ({ subject, user, notLive, owner }: DoctorFinding) =>
+    user !== me.name && (ofOtherTeam(subject) || (notLive && (owner ? owner !== me.name : !me.admin)));
   const unfinished = $derived(me.admin && !!$findings.data?.all.some(needsSetup));
   // What every new server lacks can wait until it has paged someone.
   const untouched = $derived(unfinished && $findings.data!.all.every((one) => needsSetup(one) || lackedAtFirst(one)));
@@ -69,8 +71,8 @@
     <div class="stack">
       {#if !burning}{@render obstacles()}{/if}
       <Alerts />
-      {#if burning}{@render obstacles()}{/if}
       {#if $overview.data}<OpenIncidents overview={$overview.data} />{/if}
+      {#if burning}{@render obstacles()}{/if}
       {#if $overview.data?.health.length}
         <section class="card">
           <header><h2>Health metrics</h2></header>

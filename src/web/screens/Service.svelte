@@ -20,6 +20,7 @@
   import { mayChange, ownerOf, teamTitle } from '../shell/teams.svelte';
   import Backup from './backup/OfService.svelte';
   import Escalation from './services/Escalation.svelte';
+  import LowUrgency from './services/LowUrgency.svelte';
   import Simulation from './services/Simulation.svelte';
   import Sources from './services/Sources.svelte';
   import { lifecyclePath, services, stageName } from './services/stages';
@@ -83,6 +84,7 @@
   {/if}
   <Problem text={$answer.error || ending.error} />
   {#if service && tab === 'overview'}
+    <LowUrgency service={name} {manages} />
     <div class="columns level"><Escalation {service} {manages} /><Simulation service={name} /></div>
     <Sources family={integrations} service={name} mayAdd={manages} />
     <Sources family={monitors} service={name} />

@@ -280,7 +280,155 @@ static void empty_requests_end_as_the_real_ones(void **state)
     }
 }
 
+// --- forecasts ---
+
+static const char *layer(const char *user, const char *starts, const char *ends)
+{
+    return TEXT("'layers':[{'users':['%s'],'unit':'TURN_UNIT_WEEK','firstHandover':'%s','hours':[{'"
+                "starts':'%s','ends':'%s'}]}]",
+                user, local_time(-2 * DAY_MS), starts, ends);
+}
+
+static const char *part_time(const char *name, const char *zone, const char *starts,
+                             const char *ends)
+{
+    return TEXT("'schedule':{'name':'%s','timeZone':'%s',%s}", name, zone,
+                layer("bo", starts, ends));
+}
+
+static void schedules_of_a_step_count_together(void **state)
+{
+    const char *shorter =
+        call("Schedule/UpdateSchedule", part_time("day", "UTC", "06:00", "17:00"));
+
+    (void)state;
+    must("Schedule/CreateSchedule", part_time("day", "UTC", "06:00", "18:00"));
+    must("Schedule/CreateSchedule", part_time("night", "UTC", "18:00", "06:00"));
+    must("Policy/UpdatePolicy", "'policy':{'name':'ops','steps':[{'schedules':['day','night']}]}");
+    must("Schedule/ListRisks", "");
+    assert_null(strstr(rig.answer, "GAP"));
+    assert_null(
+        strchr(summary(preview_both(shorter, call("Schedule/UpdateSchedule",
+                                                  part_time("night", "UTC", "17:00", "06:00")))),
+               '!'));
+
+    Wf__PreviewChangesResponse *r = preview(TEXT("'calls':[%s]", shorter));
+    expect(r, "SERVICE_UNPAGEABLE shop!*, GAP day!*");
+    assert_true(r->consequences[1]->recurrence->count > 300);
+    assert_has(r->consequences[1]->description, "(every day, ");
+
+    // In summer, this ends an hour before the night begins.
+    const char *london = part_time("day", "Europe/London", "06:00", "18:00");
+    r = preview_call("Schedule/UpdateSchedule", london);
+    assert_has(summary(r), "SERVICE_UNPAGEABLE shop!*, GAP day!*");
+    assert_true(r->consequences[1]->recurrence->daily);
+    assert_in_range(r->consequences[1]->recurrence->count, 190, 260);
+    must("Schedule/UpdateSchedule", london);
+    must("Schedule/ListRisks", "");
+    assert_has(rig.answer, "nobody is on call (every day, ");
+}
+
+static void only_urgent_hours_need_somebody(void **state)
+{
+    (void)state;
+#define WIKI(ends)                                                                                 \
+    "'service':{'name':'wiki','policy':'office','timeZone':'UTC','supportHours':[{'starts':'09:"   \
+    "00','ends':'" ends "'}]}"
+    must("Schedule/CreateSchedule", part_time("office", "UTC", "09:00", "17:00"));
+    must("Policy/CreatePolicy", "'policy':{'name':'office','steps':[{'schedules':['office']}]}");
+    expect(preview_call("Service/CreateService", WIKI("17:00")), "");
+    must("Service/CreateService", WIKI("17:00"));
+    must("Schedule/ListRisks", "");
+    assert_null(strstr(rig.answer, "GAP"));
+    expect(preview_call("Service/UpdateService", WIKI("18:00")),
+           "SERVICE_UNPAGEABLE wiki!*, RULES_CHANGED wiki");
+    expect(preview_call("Route/CreateRoute",
+                        "'route':{'name':'r','service':'shop','policy':'office','timeZone':'UTC','"
+                        "hours':[{'starts':'09:00','ends':'17:00'}]}"),
+           "RULES_CHANGED r");
+}
+
+static void routes_are_followed(void **state)
+{
+    const char *router = "'service':{'name':'router'}",
+               *route = "'route':{'name':'r','service':'router','toLabel':'to'}";
+
+    (void)state;
+    assert_false(
+        preview_both(call("Service/CreateService", router), call("Route/CreateRoute", route))
+            ->unpageable);
+    must("Service/CreateService", router);
+    must("Route/CreateRoute", route);
+    expect(preview_call("Route/DeleteRoute", "'name':'r'"), "SERVICE_UNPAGEABLE r!*");
+    expect(preview_call("Route/UpdateRoute", "'route':{'name':'r','toLabel':'typo'}"),
+           "SERVICE_UNPAGEABLE r!*");
+    expect(preview_call("Route/UpdateRoute", "'route':{'name':'r','position':3}"),
+           "RULES_CHANGED r");
+    must("Route/CreateRoute",
+         "'route':{'name':'rest','service':'router','toService':'shop','position':9}");
+    expect(preview_call("Route/DeleteRoute", "'name':'r'"), "RULES_CHANGED r");
+}
+
+static void long_suppression(void **state)
+{
+    (void)state;
+#define MAINTENANCE(days)                                                                          \
+    TEXT("'service':{'name':'shop','maintenanceEndsAt':'%s'}", timestamp((days)*DAY_MS))
+#define SILENCE(matcher, days)                                                                     \
+    TEXT("'silence':{'name':'q','matchers':['" matcher "'],%s}", period(1, days))
+    expect(preview_call("Service/UpdateService", MAINTENANCE(3)), "RULES_CHANGED shop");
+    expect(preview_call("Service/UpdateService", MAINTENANCE(365)), "LONG_SUPPRESSION shop!*");
+    expect(preview_call("Silence/CreateSilence", SILENCE("service=shop", 3)), "RULES_CHANGED q");
+    expect(preview_call("Silence/CreateSilence", SILENCE("env!=prod", 300)), "RULES_CHANGED q");
+    expect(preview_call("Silence/CreateSilence", SILENCE("service=shop", 300)),
+           "LONG_SUPPRESSION q!*");
+    must("Service/UpdateService", MAINTENANCE(365));
+    expect(preview_call("Service/UpdateService", MAINTENANCE(30)), "RULES_CHANGED shop");
+}
+
+static void removed_settings(void **state)
+{
+    const char *old_file =
+        TEXT("'changes':[%s]", change("UPDATED", "'settings':{'logLevel':'warn'}"));
+
+    (void)state;
+    must("Settings/UpdateSettings",
+         "'settings':{'domain':'page.example.org','s3Url':'s3://backups/a'}");
+    Wf__PreviewChangesResponse *r = preview(old_file); // the hostname has no certificate yet
+    expect(r, "SETTING_REMOVED settings!, SETTING_REMOVED settings!");
+    assert_has(r->consequences[0]->description, "public hostname");
+    assert_has(r->consequences[1]->description, "backup bucket");
+    const char *works = object("'caller':{'name':'fra-1','kind':'ACTOR_KIND_NODE'},'problems':{'"
+                               "working':['hostname page.example.org']}");
+    assert_int_equal(
+        world_commit(rig.w, wf_arena_pack(&rig.arena, parse(&wf__command__descriptor, works))),
+        WF_OK);
+    expect(preview(old_file), "SETTING_REMOVED settings!*, SETTING_REMOVED settings!");
+}
+
+static void only_new_risks_are_affected(void **state)
+{
+    (void)state;
+    const Wf__AffectedRisks *a =
+        preview_call("Schedule/UpdateSchedule", rotation("'bo','cy','di'", -2))->affected;
+    assert_int_equal(a->n_users, 1);
+    assert_string_equal(a->users[0], "di");
+    a = preview_call("Provider/UpdateProvider", "'provider':{'name':'push','rank':2}")->affected;
+    assert_int_equal(a->n_users + a->n_resources, 0);
+}
+
 // --- reviewers ---
+
+static void a_viewer_cannot_confirm_a_key(void **state)
+{
+    const char *create = "'service':'shop','secret':'" KEY_SECRET "'";
+
+    (void)state;
+    must("Service/CreateRoutingKey", create);
+    assert_non_null(preview_call("Service/CreateRoutingKey", create)->consequences[0]->refusal);
+    rig.token = add_token("vic", "VIEWER", "");
+    expect(preview_call("Service/CreateRoutingKey", create), "");
+}
 
 static void a_viewer_sees_what_an_admin_sees(void **state)
 {
@@ -443,6 +591,13 @@ int main(void)
         TEST(refusals),
         TEST(later_calls_see_earlier_changes),
         TEST(empty_requests_end_as_the_real_ones),
+        TEST(schedules_of_a_step_count_together),
+        TEST(only_urgent_hours_need_somebody),
+        TEST(routes_are_followed),
+        TEST(long_suppression),
+        TEST(removed_settings),
+        TEST(only_new_risks_are_affected),
+        TEST(a_viewer_cannot_confirm_a_key),
         TEST(a_viewer_sees_what_an_admin_sees),
         TEST(a_viewer_cannot_confirm_a_guess),
         TEST(tokens_keep_their_scopes),

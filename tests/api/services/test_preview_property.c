@@ -365,7 +365,8 @@ static void play(unsigned seed)
     for (int step = 0; step < STEPS; step++, was = is) {
         const char *const *write = writes[below(G_N_ELEMENTS(writes))];
         const char *method = write[0], *fields = expand(write[1]);
-        rig.token = viewer;
+        // A viewer's copy lacks the keys' secrets, and so misses a duplicate.
+        rig.token = g_strcmp0(method, "Service/CreateRoutingKey") == 0 ? NULL : viewer;
         const Wf__PreviewChangesResponse *r =
             method ? preview_call(method, fields)
                    : preview(TEXT("'asAdmin':true,'changes':[%s]", fields));

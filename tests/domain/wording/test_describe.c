@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "check.h"
+#include "domain/wording/problems.h"
 #include "net/rpc/json.h"
 
 #define ADA "'actor':{'name':'ada','kind':1,'role':2},"
@@ -159,21 +160,31 @@ static void resources_are_shown_by_their_display_names(void **state)
 
 static void findings_name_their_subject(void **state)
 {
-    static const char *const cases[][2] = {
-        {"'subject':'service s-1','problem':'it has no escalation policy'",
+    static const struct {
+        enum wf_problem_code code;
+        const char *finding, *values, *problem, *description;
+    } cases[] = {
+        {WF_PROBLEM_NO_POLICY, "'subject':'service s-1'", "", "it has no escalation policy",
          "service [service] has no escalation policy"},
-        {"'subject':'schedule s-1','problem':'nobody is on call'",
-         "schedule [schedule]: nobody is on call"},
-        {"'subject':'silence q-1','problem':'it would suppress the alerts of probe p-1 and health "
-         "metric v-1'",
+        {WF_PROBLEM_GAP, "'subject':'schedule s-1','problem':'nobody is on call'", NULL,
+         "nobody is on call", "schedule [schedule]: nobody is on call"},
+        {WF_PROBLEM_MONITORS_SILENCED, "'subject':'silence q-1'",
+         "'text':'probe p-1 and health metric v-1'",
+         "it would suppress the alerts of probe p-1 and health metric v-1",
          "silence [silence] would suppress the alerts of probe [probe] and health metric [vital]"},
-        {"'subject':'node fra-1','problem':'it is down'", "server fra-1 is down"},
+        {WF_PROBLEM_BACKUPS_UNSAFE, "'subject':'node fra-1'", "'detail':'<{it}>'",
+         "its backups are failing: <{it}>", "server fra-1’s backups are failing: <{it}>"},
+        {WF_PROBLEM_MAILBOX_UNREADABLE, "'subject':'mailbox m','problem':'it is locked'", NULL,
+         "it is locked", "mailbox [mailbox]: it is locked"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        Wf__DoctorFinding *f = parse(&wf__doctor_finding__descriptor, cases[i][0]);
-        wf_describe_finding(&to, f);
-        assert_string_equal(f->description, cases[i][1]);
+        Wf__DoctorFinding *f = parse(&wf__doctor_finding__descriptor, cases[i].finding);
+        wf_describe_finding(
+            &to, cases[i].code,
+            cases[i].values ? parse(&wf__message_facts__descriptor, cases[i].values) : NULL, f);
+        assert_string_equal(f->problem, cases[i].problem);
+        assert_string_equal(f->description, cases[i].description);
     }
 }
 

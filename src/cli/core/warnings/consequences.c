@@ -220,7 +220,8 @@ int wf_cli_review(struct wf_cli *cli, const ProtobufCMessage *request, const cha
     bool warned = (r && announce(cli, r)) || concern;
     if (!r)
         announce_failure(cli, &err);
-    wf__preview_changes_response__free_unpacked(r, NULL);
+    protobuf_c_message_free_unpacked(cli->preview, NULL);
+    cli->preview = (ProtobufCMessage *)r;
     wf_client_error_clear(&err);
     if (cli->args.command->traits & WF_CLI_CONFIRM)
         return wf_cli_confirm(cli);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/core/warnings/risks.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -10,11 +11,49 @@
 #include "cli/core/output/wrap.h"
 #include "domain/pager/silenced_text.h"
 #include "proto/fields.h"
+#include "proto/time.h"
 #include "watchfire/v1/schedule.pb-c.h"
 
 enum { SHOWN = 10 };
 
+static bool has_name(const char *const *names, size_t n, const char *name)
+{
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(names[i], name) == 0)
+            return true;
+    return false;
+}
+
+static bool is_new(const Wf__Risk *r, const Wf__PreviewChangesResponse *preview)
+{
+    const Wf__AffectedRisks *affected = preview ? preview->affected : NULL;
+
+    if (!affected)
+        return true;
+    if (!*r->user)
+        return *r->where ? has_name(affected->resources, affected->n_resources, r->where)
+                         : affected->n_resources > 0;
+    for (size_t i = 0; i < preview->n_consequences; i++) {
+        const Wf__Consequence *c = preview->consequences[i];
+        if (c->kind == WF__CONSEQUENCE_KIND__USER_UNPAGEABLE && !c->added &&
+            strcmp(c->resource, r->user) == 0)
+            return false;
+    }
+    for (size_t i = 0; preview->shift_report && i < preview->shift_report->n_conflicts; i++) {
+        const Wf__Conflict *c = preview->shift_report->conflicts[i];
+        if (c->kind == WF__CONFLICT_KIND__UNREACHABLE && strcmp(c->user, r->user) == 0)
+            return true; // they get new shifts
+    }
+    return has_name(affected->users, affected->n_users, r->user);
+}
+
 void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    wf_cli_warn_of_new_risks(cli, response, (const Wf__PreviewChangesResponse *)cli->preview);
+}
+
+void wf_cli_warn_of_new_risks(struct wf_cli *cli, const ProtobufCMessage *response,
+                              const Wf__PreviewChangesResponse *preview)
 {
     const ProtobufCFieldDescriptor *f =
         protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "risks");
@@ -22,8 +61,14 @@ void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response)
         return;
     Wf__Risk *const *risks = *(Wf__Risk *const *const *)((const char *)response + f->offset);
     size_t n = *(const size_t *)((const char *)response + f->quantifier_offset);
+    g_autoptr(GHashTable) users = g_hash_table_new(g_str_hash, g_str_equal);
+    size_t found = 0;
     fflush(cli->out);
-    for (size_t i = 0; i < n && i < SHOWN; i++) {
+    for (size_t i = 0; i < n; i++) {
+        if (!is_new(risks[i], preview) ||
+            (*risks[i]->user && !g_hash_table_add(users, (void *)risks[i]->user)) ||
+            found++ >= SHOWN)
+            continue;
         struct wf_buf line;
         wf_buf_init(&line, WF_COMMAND_MAX);
         if (response->descriptor == &wf__list_risks_response__descriptor) { // of many things
@@ -38,8 +83,8 @@ void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response)
         wf_cli_say(cli, "Warning: ", s ? s : "");
         wf_buf_free(&line);
     }
-    if (n > SHOWN)
-        fprintf(cli->err, "and %zu more: watchfire oncall check\n", n - SHOWN);
+    if (found > SHOWN)
+        fprintf(cli->err, "and %zu more: watchfire oncall check\n", found - SHOWN);
 }
 
 static void warn_of_skipped(struct wf_cli *cli, const ProtobufCMessage *response)
@@ -96,6 +141,38 @@ void wf_cli_warn_of_silenced(struct wf_cli *cli, const ProtobufCMessage *respons
     wf_arena_free(&a);
 }
 
+// Leaves one risk for each person: the one that matters first, with the number of their other duties.
+static void fold_people(struct wf_arena *a, Wf__ListRisksResponse *r)
+{
+    struct row {
+        Wf__Risk risk;
+        size_t more;
+    } *rows = wf_arena_calloc(a, r->n_risks + 1, sizeof *rows);
+    g_autoptr(GHashTable) by_user = g_hash_table_new(g_str_hash, g_str_equal);
+    size_t n = 0;
+
+    for (size_t i = 0; i < r->n_risks; i++) {
+        const Wf__Risk *risk = r->risks[i];
+        struct row *row = *risk->user ? g_hash_table_lookup(by_user, risk->user) : NULL;
+        if (!row) {
+            rows[n].risk = *risk;
+            g_hash_table_insert(by_user, (void *)risk->user, &rows[n++]);
+            continue;
+        }
+        row->more++;
+        if (wf_timestamp_ms(risk->starts_at) < wf_timestamp_ms(row->risk.starts_at))
+            row->risk = *risk;
+    }
+    r->risks = wf_arena_calloc(a, n + 1, sizeof(Wf__Risk *));
+    r->n_risks = n;
+    for (size_t i = 0; i < n; i++) {
+        r->risks[i] = &rows[i].risk;
+        if (rows[i].more > 0)
+            rows[i].risk.where =
+                wf_arena_printf(a, "%s and %zu more", rows[i].risk.where, rows[i].more);
+    }
+}
+
 int wf_cli_run_risks(struct wf_cli *cli)
 {
     ProtobufCMessage *request, *response = NULL;
@@ -107,7 +184,12 @@ int wf_cli_run_risks(struct wf_cli *cli)
     if (code == WF_CLI_EXIT_OK) {
         Wf__ListRisksResponse all = *(Wf__ListRisksResponse *)response;
         all.next_page_token = "";
+        struct wf_arena arena;
+        wf_arena_init_sure(&arena);
+        if (wf_cli_for_people(cli))
+            fold_people(&arena, &all);
         code = wf_cli_show(cli, &all.base);
+        wf_arena_free(&arena);
         if (code == WF_CLI_EXIT_OK && all.n_risks > 0)
             code = WF_CLI_EXIT_INVALID;
     }

@@ -199,3 +199,11 @@ Wf__ListProviderKindsResponse *wf_provider_forms(struct wf_arena *a)
         r->channels = wf_arena_grow(a, r->channels, r->n_channels++, describe_channel(a, c));
     return r;
 }
+
+bool wf_provider_needs_secret(Wf__Channel channel, Wf__Vendor vendor)
+{
+    for (const struct form *f = forms; f < forms + sizeof forms / sizeof *forms; f++)
+        if (f->channel == channel && (!vendor || f->vendor == vendor))
+            return f->secrets[0].label && f->secrets[0].prominence == REQUIRED;
+    return false;
+}

@@ -10,4 +10,7 @@
 // Describes all kinds of providers and contact methods. The arena must not fail.
 Wf__ListProviderKindsResponse *wf_provider_forms(struct wf_arena *a);
 
+// True if such a provider cannot send without a secret. Without a vendor: the channel's default.
+bool wf_provider_needs_secret(Wf__Channel channel, Wf__Vendor vendor);
+
 #endif

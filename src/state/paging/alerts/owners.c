@@ -227,8 +227,7 @@ Wf__Signal wf_owners_new_signal(const char *key, bool urgent, const char *summar
     return s;
 }
 
-// True if an alert with that prefix is open or accepted.
-static bool has_alert_like(struct wf_op *op, const char *prefix)
+bool wf_owners_have_alert_like(struct wf_op *op, const char *prefix)
 {
     struct wf_db *db = &op->s->db;
     int64_t open = wf_db_int(db, 0,
@@ -243,15 +242,52 @@ static bool has_alert_like(struct wf_op *op, const char *prefix)
                      "is", (int64_t)WF_MARK_ACCEPTED, prefix);
 }
 
+bool wf_service_is_live(const Wf__Service *s)
+{
+    return !s->shadow &&
+           (s->stage == WF__STAGE__UNSPECIFIED || s->stage == WF__STAGE__PRODUCTION ||
+            s->stage == WF__STAGE__DEPRECATED || strcmp(s->name, WF_OWNERS_SERVICE) == 0);
+}
+
+bool wf_service_is_trial(struct wf_db *db, struct wf_arena *a, const char *name)
+{
+    struct wf_arena_mark mark = wf_arena_here(a);
+    const Wf__Service *s = (void *)wf_thing_find(db, a, &wf_kind_service, name);
+    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM routes WHERE service = ?", "s", name);
+
+    while (s && !wf_service_is_live(s) && wf_db_next(db, q)) {
+        const Wf__Route *r = (void *)wf_thing_find(db, a, &wf_kind_route, wf_db_text(q, 0));
+        if (r && (*r->to_service || *r->to_label))
+            s = (void *)wf_thing_find(db, a, &wf_kind_service, r->to_service);
+    }
+    wf_db_done(q);
+    bool trial = s && !wf_service_is_live(s);
+    wf_arena_back(a, mark);
+    return trial;
+}
+
+static bool is_about_trial(struct wf_op *op, const char *key, const Wf__MessageFacts *facts)
+{
+    const struct wf_problem *row = wf_problem_by_key(key);
+    const char *service = NULL;
+
+    if (row && row->about && strcmp(row->about, "service") == 0)
+        service = key + strlen(row->alert.prefix);
+    else if (row == &wf_problems[WF_PROBLEM_KEY_QUOTA_EXCEEDED] && facts)
+        service = facts->other_id;
+    return service && wf_has_schema(op, WF_SCHEMA_6) &&
+           wf_service_is_trial(&op->s->db, op->arena, service);
+}
+
 void wf_owners_raise(struct wf_op *op, const char *key, bool urgent, const char *summary,
                      const Wf__MessageFacts *facts)
 {
     const struct wf_problem *row = wf_problem_by_key(key);
     const char *subject = wf_self_alert_subject(op->arena, key);
-    Wf__Signal s = wf_owners_new_signal(key, urgent, summary);
+    Wf__Signal s = wf_owners_new_signal(key, urgent && !is_about_trial(op, key, facts), summary);
 
     if (row && row->one_alert && wf_has_schema(op, WF_SCHEMA_5) &&
-        has_alert_like(op, row->alert.prefix))
+        wf_owners_have_alert_like(op, row->alert.prefix))
         return;
     if (wf_has_schema(op, WF_SCHEMA_3)) {
         s.summary = wf_self_alert_summary(op->arena, key, summary);
@@ -274,6 +310,8 @@ void wf_owners_wake(struct wf_op *op, const char *key, const char *summary,
 
     claim(op, key);
     const Wf__Alert *m = open_alert(op, key);
+    if (m && is_about_trial(op, key, facts))
+        return;
     if (m && !m->acknowledged_at && llabs(op->time - wf_timestamp_ms(m->triggered_at)) < FRESH_MS)
         return;
     wf_owners_resolve(op, key, "a newer one takes its place");

@@ -63,4 +63,13 @@ bool wf_owners_are_quiet(struct wf_op *op, const char *key);
 void wf_owners_wake(struct wf_op *op, const char *key, const char *summary,
                     const Wf__MessageFacts *facts);
 
+// True if an alert whose key has that prefix is open or accepted.
+bool wf_owners_have_alert_like(struct wf_op *op, const char *prefix);
+
+// False in shadow mode, and in the stages before and after production. The problems of such a service
+// wake no operator.
+bool wf_service_is_live(const Wf__Service *s);
+// True if the service exists and is not live, and none of its routes may lead to a live service.
+bool wf_service_is_trial(struct wf_db *db, struct wf_arena *a, const char *name);
+
 #endif

@@ -10,18 +10,19 @@
 #include "state/core/queries/reader.h"
 #include "state/core/resources/things.h"
 
-static const char *advice[] = {
-    "iPhone: save the card. Edit it, tap Ringtone, turn on Emergency Bypass. Do the same under "
-    "Text "
-    "Tone.",
-    "Android: save the card and star it. Under Do Not Disturb, People, allow calls and messages "
-    "from starred contacts. At night use Do Not Disturb, not mute.",
-    "Pushover: in its settings, allow critical alerts (iPhone), or let emergency priority override "
-    "Do Not Disturb (Android).",
-    "Bark: on an iPhone, allow Critical Alerts under Settings, Notifications, Bark.",
-    "ntfy: on Android, turn on \"Keep alerting for highest priority\" in its settings, and turn up "
-    "the alarm volume. Swipe the notification away to stop the sound.",
-    "Others: do not count on web push, ntfy on an iPhone, email or chat to wake you.",
+static const char *const tips[][2] = {
+    {"iPhone", "save the card. Edit it, tap Ringtone, turn on Emergency Bypass. Do the same under "
+               "Text Tone."},
+    {"Android", "save the card and star it. Under Do Not Disturb, People, allow calls and messages "
+                "from starred contacts. At night use Do Not Disturb, not mute."},
+    {"Pushover",
+     "in its settings, allow critical alerts (iPhone), or let emergency priority override "
+     "Do Not Disturb (Android)."},
+    {"Bark", "on an iPhone, allow Critical Alerts under Settings, Notifications, Bark."},
+    {"ntfy",
+     "on Android, turn on \"Keep alerting for highest priority\" in its settings, and turn up "
+     "the alarm volume. Swipe the notification away to stop the sound."},
+    {"Others", "do not count on web push, ntfy on an iPhone, email or chat to wake you."},
 };
 
 // Returns the senders that are addresses on that channel, each once.
@@ -56,8 +57,15 @@ int wf_query_contact_card(struct wf_state_reader *r, const Wf__GetContactCardReq
 
     (void)q;
     answer->n_numbers = senders(r, WF__CHANNEL__VOICE, &answer->numbers);
-    answer->advice = advice;
-    answer->n_advice = sizeof advice / sizeof *advice;
+    for (size_t i = 0; i < sizeof tips / sizeof *tips; i++) {
+        Wf__SilentModeTip *tip = wf_arena_message(&r->arena, &wf__silent_mode_tip__descriptor);
+        tip->device = tips[i][0];
+        tip->instructions = tips[i][1];
+        answer->tips = wf_arena_grow(&r->arena, answer->tips, answer->n_tips++, tip);
+        answer->advice =
+            wf_arena_grow(&r->arena, answer->advice, answer->n_advice++,
+                          wf_arena_printf(&r->arena, "%s: %s", tips[i][0], tips[i][1]));
+    }
     wf_buf_init(&card, WF_RESPONSE_MAX);
     wf_buf_puts(&card, "BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Watchfire\r\nN:Watchfire;;;;\r\n");
     for (size_t i = 0; i < answer->n_numbers; i++)

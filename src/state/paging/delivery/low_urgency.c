@@ -81,16 +81,22 @@ bool wf_low_is_fallback(const struct wf_op *op, const Wf__Contact *c)
     return c && wf_has_schema(op, WF_SCHEMA_5) && !wf_contacts_have_rule(&c, 1, WF__URGENCY__LOW);
 }
 
-int64_t wf_low_only_channels(struct wf_db *db, struct wf_arena *a, const char *user)
+int64_t wf_low_only_among(Wf__Contact *const *all, size_t n)
 {
-    Wf__Contact *all[WF_CONTACTS_MAX];
     int64_t owned = 0, urgent = 0;
 
-    for (size_t i = 0, n = wf_contacts_of(db, a, user, all); i < n; i++) {
+    for (size_t i = 0; i < n; i++) {
         const Wf__Contact *c = all[i];
         owned |= INT64_C(1) << c->channel;
         urgent |= (int64_t)wf_contacts_have_rule(&c, 1, WF__URGENCY__HIGH) << c->channel;
     }
-    int64_t channels = owned & ~urgent & wf_channels_quiet();
+    return owned & ~urgent & wf_channels_quiet();
+}
+
+int64_t wf_low_only_channels(struct wf_db *db, struct wf_arena *a, const char *user)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    int64_t channels = wf_low_only_among(all, wf_contacts_of(db, a, user, all));
+
     return channels != 0 && wf_schema_version(db) >= WF_SCHEMA_5 ? channels : 0;
 }

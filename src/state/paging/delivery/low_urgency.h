@@ -34,5 +34,7 @@ bool wf_low_is_fallback(const struct wf_op *op, const Wf__Contact *c);
 // Returns the user's channels, as bits, that wake nobody and have no urgent rule, such as the email address
 // of an invitation. They do not make the user reachable for urgent alerts. 0 before schema 5.
 int64_t wf_low_only_channels(struct wf_db *db, struct wf_arena *a, const char *user);
+// The same for these contact methods, in any schema.
+int64_t wf_low_only_among(Wf__Contact *const *all, size_t n);
 
 #endif

@@ -6,9 +6,9 @@
 #include "state/core/db/rows.h"
 #include "state/paging/spool/alone.h"
 
-static bool sends_pages(struct wf_op *op, const char *node)
+static bool sends_pages(struct wf_db *db, const char *node)
 {
-    return wf_db_int(&op->s->db, 0, "SELECT role FROM members WHERE name = ?", "s", node) >
+    return wf_db_int(db, 0, "SELECT role FROM members WHERE name = ?", "s", node) >
            WF__MEMBER_ROLE__SPARE;
 }
 
@@ -33,30 +33,30 @@ void wf_provider_nodes_check(struct wf_op *op, const Wf__Provider *before, const
     // A stored name passes, so that the provider can be changed after its node was removed.
     for (size_t i = 0; i < p->n_nodes && wf_fits(op); i++)
         if (!(before && before->n_nodes > 0 && wf_way_allows(before, p->nodes[i])) &&
-            !sends_pages(op, p->nodes[i]))
+            !sends_pages(&op->s->db, p->nodes[i]))
             wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "nodes", 0,
                             "%s is not a voter or standby of this cluster: see watchfire cluster "
                             "status",
                             p->nodes[i]);
 }
 
-bool wf_provider_nodes_down(struct wf_op *op, const Wf__Provider *p)
+bool wf_provider_has_server(struct wf_db *db, const Wf__Provider *p, bool running)
 {
     for (size_t i = 0; i < p->n_nodes; i++)
-        if (op->s->alone ||
-            (sends_pages(op, p->nodes[i]) && !wf_liveness_is_down(&op->s->db, p->nodes[i])))
-            return false;
-    return p->n_nodes > 0;
+        if (sends_pages(db, p->nodes[i]) && !(running && wf_liveness_is_down(db, p->nodes[i])))
+            return true;
+    return p->n_nodes == 0;
+}
+
+bool wf_provider_nodes_down(struct wf_op *op, const Wf__Provider *p)
+{
+    return !op->s->alone && !wf_provider_has_server(&op->s->db, p, true);
 }
 
 static bool is_usable(struct wf_op *op, const Wf__Provider *p)
 {
-    if (op->s->alone)
-        return wf_way_allows(p, op->s->alone->node);
-    for (size_t i = 0; i < p->n_nodes; i++)
-        if (sends_pages(op, p->nodes[i]))
-            return true;
-    return p->n_nodes == 0;
+    return op->s->alone ? wf_way_allows(p, op->s->alone->node)
+                        : wf_provider_has_server(&op->s->db, p, false);
 }
 
 size_t wf_provider_nodes_filter(struct wf_op *op, struct wf_way_provider *all, size_t n)

@@ -16,4 +16,7 @@ bool wf_provider_nodes_down(struct wf_op *op, const Wf__Provider *p);
 // left. A provider whose nodes are down stays, because the report may be wrong, but is tried last.
 size_t wf_provider_nodes_filter(struct wf_op *op, struct wf_way_provider *all, size_t n);
 
+// False if the provider lists nodes, and none of them is a member that sends pages, or a running one.
+bool wf_provider_has_server(struct wf_db *db, const Wf__Provider *p, bool running);
+
 #endif

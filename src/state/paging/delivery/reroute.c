@@ -33,6 +33,21 @@ bool wf_reroute_at_once(struct wf_op *op, const Wf__Page *page)
                       "i", (int64_t)page->number));
 }
 
+size_t wf_reroute_urgent(Wf__Contact *const *all, size_t n, int64_t contact,
+                         size_t out[WF_CONTACTS_MAX])
+{
+    size_t i = 0, found = 0;
+
+    while (i < n && wf_contact_number(all[i]->id) <= contact)
+        i++;
+    for (; found < n && wf_contact_number(all[i % n]->id) != contact; i++) {
+        out[found++] = i % n;
+        if (!wf_channel_of(all[i % n]->channel)->quiet)
+            break;
+    }
+    return found;
+}
+
 // True if the contact method's latest page for the same alert has failed too.
 static bool has_failed(struct wf_op *op, const Wf__Page *page, int64_t contact)
 {

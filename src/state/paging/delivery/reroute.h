@@ -10,6 +10,7 @@
 #ifndef WF_STATE_PAGING_DELIVERY_REROUTE_H
 #define WF_STATE_PAGING_DELIVERY_REROUTE_H
 
+#include "base/limits/delivery.h"
 #include "state/paging/alerts/owners.h"
 
 // An SQL condition on a row of `told`: its alert is for the operators (state/paging/alerts/owners.h).
@@ -23,6 +24,11 @@ int64_t wf_reroute_own_alert(struct wf_op *op, const Wf__Page *page);
 
 // True if the new page has a self-monitoring alert, and its channel is failing.
 bool wf_reroute_at_once(struct wf_op *op, const Wf__Page *page);
+
+// Lists the positions of the contact methods that take over urgent alerts from that one: those behind it,
+// after the last the first, up to one that can wake its owner.
+size_t wf_reroute_urgent(Wf__Contact *const *all, size_t n, int64_t contact,
+                         size_t out[WF_CONTACTS_MAX]);
 
 // Returns the contact method that takes over the page's low-urgency alerts, or 0.
 int64_t wf_reroute_low_urgency(struct wf_op *op, const Wf__Page *page, bool last_resort);

@@ -107,20 +107,25 @@ static size_t soundings_of(struct wf_db *db, struct wf_arena *a, const char *pro
     return n;
 }
 
+size_t wf_soundings_of_provider(struct wf_db *db, struct wf_arena *a, const Wf__Provider *p,
+                                Wf__Sounding **out)
+{
+    size_t found = wf_is_probed(p) ? soundings_of(db, a, p->name, out) : 0, n = 0;
+
+    for (size_t i = 0; i < found; i++)
+        if (wf_way_allows(p, out[i]->node))
+            out[n++] = out[i];
+    return n;
+}
+
 size_t wf_soundings_read(struct wf_state_reader *r, Wf__Provider *const *providers, size_t n,
                          Wf__Sounding ***out)
 {
     size_t rows = 0;
 
     *out = wf_reader_rows(r, n * WF_MEMBERS_MAX + 1);
-    for (size_t i = 0; i < n; i++) {
-        const Wf__Provider *p = providers[i];
-        Wf__Sounding *all[WF_MEMBERS_MAX];
-        size_t found = wf_is_probed(p) ? soundings_of(r->db, &r->arena, p->name, all) : 0;
-        for (size_t k = 0; k < found; k++)
-            if (wf_way_allows(p, all[k]->node))
-                (*out)[rows++] = all[k];
-    }
+    for (size_t i = 0; i < n; i++)
+        rows += wf_soundings_of_provider(r->db, &r->arena, providers[i], *out + rows);
     return rows;
 }
 

@@ -30,4 +30,8 @@ void wf_soundings_rank(struct wf_op *op, const char *provider, struct wf_way_nod
 size_t wf_soundings_read(struct wf_state_reader *r, Wf__Provider *const *providers, size_t n,
                          Wf__Sounding ***out);
 
+// Lists the health checks of the nodes that may use the provider: at most WF_MEMBERS_MAX.
+size_t wf_soundings_of_provider(struct wf_db *db, struct wf_arena *a, const Wf__Provider *p,
+                                Wf__Sounding **out);
+
 #endif

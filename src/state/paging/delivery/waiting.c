@@ -235,21 +235,15 @@ void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a)
 
 // --- the next contact ---------------------------------------------------------------------------
 
-// Lists the user's usable contacts behind that one, after the last the first, up to one that is no
-// mail address: a mail wakes nobody.
 static size_t next_contacts(struct wf_op *op, const char *user, int64_t contact,
                             int64_t out[WF_CONTACTS_MAX])
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
-    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0, found = 0;
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), next[WF_CONTACTS_MAX];
+    size_t found = wf_reroute_urgent(all, n, contact, next);
 
-    while (i < n && wf_contact_number(all[i]->id) <= contact)
-        i++;
-    for (; found < n && wf_contact_number(all[i % n]->id) != contact; i++) {
-        out[found++] = wf_contact_number(all[i % n]->id);
-        if (!wf_channel_of(all[i % n]->channel)->quiet)
-            break;
-    }
+    for (size_t i = 0; i < found; i++)
+        out[i] = wf_contact_number(all[next[i]]->id);
     return found;
 }
 

@@ -16,17 +16,16 @@
 
 // Narrows the n providers of a per_webhook channel to the one that the page or its address names. A
 // contact method that only has somebody to mention may use them all.
-static size_t select_webhook(struct wf_op *op, const Wf__Page *p, struct wf_way_provider *out,
-                             size_t n)
+static size_t select_webhook(struct wf_db *db, struct wf_arena *a, const Wf__Page *p,
+                             struct wf_way_provider *out, size_t n)
 {
-    const Wf__Contact *c = wf_contact_read(&op->s->db, op->arena, (int64_t)p->contact);
+    const Wf__Contact *c = wf_contact_read(db, a, (int64_t)p->contact);
     const char *address = *p->provider ? p->provider
                           : p->post    ? p->post->address
                           : c          ? c->address
                                        : "";
-    const char *name = wf_arena_copy(op->arena, address, strcspn(address, ":"));
-    const Wf__Provider *named =
-        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, name);
+    const char *name = wf_arena_copy(a, address, strcspn(address, ":"));
+    const Wf__Provider *named = (void *)wf_thing_find(db, a, &wf_kind_provider, name);
 
     if (!named || named->channel != p->channel)
         return p->post || strchr(address, ':') ? 0 : n;
@@ -34,19 +33,41 @@ static size_t select_webhook(struct wf_op *op, const Wf__Page *p, struct wf_way_
     return !named->disabled;
 }
 
-// Lists the providers that may send the page. Mattermost's bots, which have a url, reach no person,
-// and its hooks edit nothing: where there are both, each does its part.
+// Mattermost's bots, which have a url, reach no person, and its hooks edit nothing: where there are
+// both, each does its part.
+static size_t select_suitable(const Wf__Page *p, struct wf_way_provider *out, size_t all)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < all; i++)
+        if (*p->provider ? strcmp(p->provider, out[i].m->name) == 0
+                         : p->channel == WF__CHANNEL__MATTERMOST && !p->post == !*out[i].m->url)
+            out[n++] = out[i];
+    return n > 0 || *p->provider ? n : all;
+}
+
+size_t wf_candidates_for_contact(struct wf_db *db, struct wf_arena *a, const Wf__Contact *c,
+                                 struct wf_way_provider *all, size_t n)
+{
+    Wf__Page p = WF__PAGE__INIT;
+
+    p.channel = c->channel;
+    p.contact = (uint64_t)wf_contact_number(c->id);
+    return select_suitable(
+        &p, all, wf_channel_of(p.channel)->per_webhook ? select_webhook(db, a, &p, all, n) : n);
+}
+
 size_t wf_candidates(struct wf_op *op, const Wf__Page *p,
                      struct wf_way_provider out[WF_PROVIDERS_MAX])
 {
-    size_t all = wf_provider_nodes_filter(op, out, wf_providers_of(op, p->channel, out)), n = 0;
+    size_t all = wf_provider_nodes_filter(op, out, wf_providers_of(op, p->channel, out));
 
     if (wf_is_bulk(p) && p->channel == WF__CHANNEL__WEBHOOK) {
         out[0] = (struct wf_way_provider){.m = p->news ? &wf_news_webhook : &wf_outbound_webhook};
         return 1;
     }
     if (wf_channel_of(p->channel)->per_webhook)
-        all = select_webhook(op, p, out, all);
+        all = select_webhook(&op->s->db, op->arena, p, out, all);
     for (size_t i = 0; i < all; i++)
         out[i].wait_ms = wf_way_wait(p, out[i].m->name, op->time);
     for (size_t i = 0; i < all && all > 1; i++)
@@ -57,11 +78,7 @@ size_t wf_candidates(struct wf_op *op, const Wf__Page *p,
         wf_bulk_rank_providers(op, p, out, all);
         return all;
     }
-    for (size_t i = 0; i < all; i++)
-        if (*p->provider ? strcmp(p->provider, out[i].m->name) == 0
-                         : p->channel == WF__CHANNEL__MATTERMOST && !p->post == !*out[i].m->url)
-            out[n++] = out[i];
-    return n > 0 || *p->provider ? n : all;
+    return select_suitable(p, out, all);
 }
 
 bool wf_has_untried_provider(struct wf_op *op, const Wf__Page *p)

@@ -10,6 +10,10 @@
 size_t wf_candidates(struct wf_op *op, const Wf__Page *p,
                      struct wf_way_provider out[WF_PROVIDERS_MAX]);
 
+// Narrows the n providers of a contact method's channel to those that can send to its address.
+size_t wf_candidates_for_contact(struct wf_db *db, struct wf_arena *a, const Wf__Contact *c,
+                                 struct wf_way_provider *all, size_t n);
+
 // Both require that the page has an attempt.
 // True if a provider other than the newest attempt's has not had its turn.
 bool wf_has_untried_provider(struct wf_op *op, const Wf__Page *p);

@@ -437,10 +437,7 @@ static void read_step(struct wf_conflict_search *s, const Wf__PolicyStep *given,
     struct wf_chosen people = {0};
 
     *out = (struct step){.n = 0};
-    for (; out->n < given->n_schedules && out->n < WF_TARGETS_MAX; out->n++)
-        out->sources[out->n] = given->schedules[out->n];
-    if (given->commanders)
-        out->n += wf_commander_schedules(s->db, s->arena, out->sources + out->n);
+    out->n = wf_step_schedules(s->db, s->arena, given, out->sources);
     direct.n_schedules = 0;
     direct.commanders = false;
     wf_step_people(s->db, s->arena, &direct, s->period.from, &people);

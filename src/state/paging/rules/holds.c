@@ -3,23 +3,19 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "base/limits/state.h"
-#include "domain/pager/match/signal.h"
 #include "proto/time.h"
-#include "state/core/resources/display_names.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/db/rows.h"
-#include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/escalation.h"
-#include "state/paging/alerts/fan_out.h"
 #include "state/paging/alerts/primary_step.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/ingest/lease.h"
 #include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
-#include "state/paging/rules/route.h"
 #include "state/paging/rules/service.h"
 #include "state/paging/rules/silence.h"
 #include "state/paging/spool/alone.h"
@@ -57,7 +53,7 @@ Wf__Hold *wf_hold_new(struct wf_case *c, Wf__HoldKind kind, const char *name, in
     return h;
 }
 
-static const char *words_of(struct wf_arena *a, const Wf__Hold *h)
+const char *wf_hold_words(struct wf_arena *a, const Wf__Hold *h)
 {
     char end[WF_RFC3339_SIZE];
 
@@ -68,19 +64,25 @@ static const char *words_of(struct wf_arena *a, const Wf__Hold *h)
                            h->alert_id[0] != '\0' ? " at the latest" : "");
 }
 
-// Returns a hold that counts only before an alert pages.
-static Wf__Hold *early_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency)
+Wf__Hold *wf_holds_wait(struct wf_case *c, wf_unix_ms since)
 {
     const Google__Protobuf__Duration *wait = c->service->wait_before_paging;
-    wf_unix_ms ends = wf_service_pages_from(c->service, c->at);
+    wf_unix_ms ends = wait ? since + wf_duration_ms(wait) - c->waited_ms : since;
 
     // An alert from the future pages: the cluster's time was set back.
-    if (wait && ends <= c->at && since <= c->at &&
-        c->at < since + wf_duration_ms(wait) - c->waited_ms)
-        return wf_hold_new(c, WF__HOLD_KIND__WAIT, c->service->name, 0,
-                           since + wf_duration_ms(wait) - c->waited_ms);
-    return ends > c->at ? wf_hold_new(c, WF__HOLD_KIND__MAINTENANCE, c->service->name, 0, ends)
-                        : wf_leaders_hold(c, alert, since, urgency);
+    return since <= c->at && c->at < ends
+               ? wf_hold_new(c, WF__HOLD_KIND__WAIT, c->service->name, 0, ends)
+               : NULL;
+}
+
+Wf__Hold *wf_holds_early(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency)
+{
+    wf_unix_ms ends = wf_service_pages_from(c->service, c->at);
+    Wf__Hold *h = ends > c->at
+                      ? wf_hold_new(c, WF__HOLD_KIND__MAINTENANCE, c->service->name, 0, ends)
+                      : wf_holds_wait(c, since);
+
+    return h ? h : wf_leaders_hold(c, alert, since, urgency);
 }
 
 static bool has_begun(const Wf__Alert *m)
@@ -106,12 +108,12 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
         wf_alert_note(op, a, WF__PAGER_ACTION__UNMATCHED,
                       "is not silenced: the silences take too long to match");
     if (!h && (wf_suppression(op, m) || !(has_begun(m) || op->s->hooks->primary_has_begun(op, a))))
-        h = (timed ? early_hold : wf_leaders_hold)(&c, a->number, wf_timestamp_ms(m->triggered_at),
-                                                   m->urgency);
+        h = (timed ? wf_holds_early
+                   : wf_leaders_hold)(&c, a->number, wf_timestamp_ms(m->triggered_at), m->urgency);
     wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
     // Another leader is no new cause: thousands may follow one after the other.
     if (h && (!m->hold || m->hold->kind != h->kind || strcmp(m->hold->name, h->name) != 0))
-        wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, words_of(op->arena, h));
+        wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, wf_hold_words(op->arena, h));
     return h || has_begun(m) ? h : op->s->hooks->primary_hold(op, a);
 }
 
@@ -130,7 +132,7 @@ Wf__Hold *wf_holds_restart(struct wf_op *op, const struct wf_alert *a)
     Wf__Hold *h = wf_holds_maintenance(op, a, op->time);
 
     if (h)
-        wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, words_of(op->arena, h));
+        wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, wf_hold_words(op->arena, h));
     return h;
 }
 
@@ -241,113 +243,4 @@ void wf_holds_load(struct wf_state *s)
                   "SELECT 1 FROM leaders UNION ALL SELECT 1 FROM followers UNION ALL"
                   " SELECT 1 FROM named WHERE user > 'service/' AND user < 'service0' AND kind = ?",
                   "i", (int64_t)WF__CONFIG_CHANGED__THING_SERVICE);
-}
-
-// --- simulating ---------------------------------------------------------------------------------
-
-static void say(struct wf_case *c, Wf__SimulateAlertResponse *answer, const char *words)
-{
-    answer->notes = wf_arena_grow(c->arena, answer->notes, answer->n_notes,
-                                  wf_arena_printf(c->arena, "The alert %s.", words));
-    answer->n_notes++;
-}
-
-static const char *title(struct wf_case *c, const char *kind, const char *id)
-{
-    return wf_display_name_of(c->db, c->arena, kind, id);
-}
-
-// As words_of(), but with a display name in place of the ID that ends the cause.
-static const char *titled_words_of(struct wf_case *c, Wf__Hold h)
-{
-    h.cause =
-        wf_arena_printf(c->arena, "%.*s%s", (int)(strlen(h.cause) - strlen(h.name)), h.cause,
-                        title(c, h.kind == WF__HOLD_KIND__SILENCE ? "silence" : "service", h.name));
-    return words_of(c->arena, &h);
-}
-
-// Follows the first recipient, names the services of the others, and returns the first route.
-static const Wf__Route *foresee_branches(struct wf_case *c, Wf__SimulateAlertResponse *answer)
-{
-    struct wf_branches plan;
-
-    wf_fan_out_plan(c, &plan);
-    for (size_t i = 1; i < plan.n; i++)
-        say(c, answer,
-            wf_arena_printf(c->arena, "opens a separate alert in %s for %s=%s (not shown here)",
-                            title(c, "service", plan.all[i].service->name),
-                            plan.all[i].recipients.name, plan.all[i].recipients.value));
-    if (plan.doubt)
-        say(c, answer,
-            wf_arena_printf(c->arena, "is not routed to every recipient: %s", plan.doubt));
-    c->signal = wf_branch_signal(c, &plan.all[0]);
-    c->service = plan.all[0].service;
-    return plan.all[0].route;
-}
-
-static void foresee_primary_pager(struct wf_case *c, Wf__SimulateAlertResponse *answer)
-{
-    const Wf__PrimaryPager *p = wf_rows_doc(
-        c->db, c->arena, &wf__primary_pager__descriptor,
-        wf_db_query(
-            c->db,
-            "SELECT doc FROM named n CROSS JOIN things t ON t.kind = n.kind AND name = thing"
-            " WHERE user = 'service/' || ? AND n.kind = ?",
-            "si", c->service->name, (int64_t)WF__CONFIG_CHANGED__THING_PRIMARY_PAGER));
-
-    if (p && !p->disabled && !c->service->shadow)
-        say(c, answer,
-            wf_arena_printf(c->arena,
-                            "first waits for the primary pager %s, and takes these steps only if "
-                            "the backup is needed",
-                            title(c, "primary_pager", p->name)));
-}
-
-Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answer)
-{
-    enum { HOLDS_SHOWN = 8 };
-    Wf__Signal s = WF__SIGNAL__INIT;
-    wf_unix_ms since = c->at, rises;
-
-    s = c->signal ? *c->signal : s;
-    s.severity = s.severity ? s.severity : WF__ALERT_SEVERITY__CRITICAL;
-    c->signal =
-        (wf_schema_version(c->db) >= WF_SCHEMA_3 ? wf_signal_fit : wf_signal_fit_v2)(c->arena, &s);
-    c->steps = wf_route_steps(c->signal);
-    const char *cuts = wf_signal_cuts(c->arena, c->signal);
-    if (*cuts)
-        say(c, answer, wf_arena_printf(c->arena, "is cut to fit: %s", cuts));
-    const Wf__Route *r =
-        wf_fans_out(c->signal, NULL) ? foresee_branches(c, answer) : wf_route_find(c);
-    c->policy = r ? r->policy : "";
-    if (*c->policy)
-        say(c, answer,
-            wf_arena_printf(c->arena,
-                            "follows the escalation policy %s in %s, chosen by the route %s",
-                            title(c, "policy", r->policy), title(c, "service", c->service->name),
-                            title(c, "route", r->name)));
-    else if (r)
-        say(c, answer,
-            wf_arena_printf(c->arena, "goes to %s by the route %s",
-                            title(c, "service", c->service->name), title(c, "route", r->name)));
-    else if (c->steps < 0)
-        say(c, answer, "is not routed: the routes take too long to match");
-    for (int i = 0; i < HOLDS_SHOWN; i++) {
-        Wf__Urgency urgency = wf_service_urgency(c->db, c->arena, c->service, &s, c->at, &rises);
-        c->steps = WF_SILENCE_STEPS;
-        const Wf__Hold *h = wf_silence_hold(c, 0);
-        if (!h && c->steps < 0)
-            say(c, answer, "is not silenced: the silences take too long to match");
-        if (!h && !(h = early_hold(c, 0, since, urgency))) {
-            if (urgency == WF__URGENCY__LOW)
-                say(c, answer, wf_service_why_low(c->arena, rises));
-            foresee_primary_pager(c, answer);
-            return urgency;
-        }
-        say(c, answer, titled_words_of(c, *h));
-        if (!h->ends_at)
-            break;
-        c->at = wf_timestamp_ms(h->ends_at);
-    }
-    return WF__URGENCY__UNSPECIFIED;
 }

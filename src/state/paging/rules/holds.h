@@ -60,8 +60,11 @@ void wf_holds_set_back(struct wf_op *op, wf_unix_ms before);
 // Looks s->may_have up.
 void wf_holds_load(struct wf_state *s);
 
-// For a simulation: moves c->service and c->at to where and when the alert begins to page, says why
-// in the answer's notes, and returns the urgency. UNSPECIFIED: no beginning is in sight.
-Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answer);
+// Each returns a hold of an alert that has not paged yet, or NULL. The first is only the wait before
+// paging; the second also maintenance, groups and dependencies. alert is 0 for a forecast.
+Wf__Hold *wf_holds_wait(struct wf_case *c, wf_unix_ms since);
+Wf__Hold *wf_holds_early(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency);
+// Returns "is held back by ...".
+const char *wf_hold_words(struct wf_arena *a, const Wf__Hold *h);
 
 #endif

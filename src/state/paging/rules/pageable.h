@@ -1,47 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether an urgent alert would arrive now, judged by the configuration, the providers' health checks,
-// and the last page to each contact method. Any thread that has a reader. Results are valid until the
-// reader's next query.
+// What self-monitoring asks of state/paging/forecast: whether an urgent alert would arrive now. Any
+// thread that has a reader. Results are valid until the reader's next query.
 #ifndef WF_STATE_PAGEABLE_H
 #define WF_STATE_PAGEABLE_H
 
-#include <stdbool.h>
-#include <stddef.h>
-
-#include "base/clock.h"
-#include "base/result.h"
-
-struct wf_state_reader;
+#include "state/paging/forecast/reach.h"
+#include "watchfire/v1/doctor.pb-c.h"
 
 // Has worked once an operator or admin has had a contact method for urgent pages.
 #define WF_SUBJECT_OPERATORS "operators"
 
-// From worst to best.
-enum wf_pageable_level {
-    WF_PAGEABLE_NOBODY,      // there is no person to page
-    WF_PAGEABLE_NO_CONTACT,  // they have no contact method for urgent pages
-    WF_PAGEABLE_NO_PROVIDER, // no enabled provider sends to those contact methods
-    WF_PAGEABLE_FAILING,     // each such provider fails
-    WF_PAGEABLE_UNTESTED,    // a provider has no result yet
-    WF_PAGEABLE_YES,
-};
-
-// The best result for some people. The names explain it, and may be NULL.
-struct wf_pageable {
-    enum wf_pageable_level level;
-    const char *user, *provider, *schedule, *policy;
-    const char *failure; // of the last page, if only that counts against the provider
-    bool only_recipient; // that failure was not the provider's
+struct wf_first_responder {
+    struct wf_reachability reach;  // the best in the first step that has people
+    const char *policy, *schedule; // the schedule whose gap explains why there is nobody, or NULL
 };
 
 struct wf_operator_paging {
-    struct wf_pageable first; // for the people who get the alert
-    struct wf_pageable any;   // also for the admins, who are told when it reaches nobody
-    bool by_policy;           // the self-monitoring policy chooses the first people
-    bool takes_low_urgency;   // somebody would get a low-urgency alert
-    const char *silence;      // that would suppress a lost region, or NULL
+    struct wf_reachability first; // for the people who get the alert
+    struct wf_reachability any;   // also for the admins, who are told when it reaches nobody
+    bool by_policy;               // the self-monitoring policy chooses the first people
+    bool takes_low_urgency;       // somebody would get a low-urgency alert
+    const char *silence;          // that would suppress a lost region, or NULL
     bool in_maintenance;
 };
+
+// For an urgent alert to one user. Leaves the reader's last response valid.
+struct wf_reachability wf_state_user_reach(struct wf_state_reader *r, const char *user);
 
 // For an alert about the cluster itself.
 int wf_state_operator_paging(struct wf_state_reader *r, wf_unix_ms now,
@@ -49,14 +33,14 @@ int wf_state_operator_paging(struct wf_state_reader *r, wf_unix_ms now,
 
 // Calls each for one page of the services whose critical alerts are meant to page now, with the result
 // for the first step that has people. *after is a service's name or "", and becomes "" at the end.
-// A service takes one of the budget, and a person two.
+// The result is valid during the call. Each service and each person takes one of the budget.
 typedef void wf_first_responder_fn(void *ctx, const char *service,
-                                   const struct wf_pageable *result);
+                                   const struct wf_first_responder *result);
 int wf_state_first_responders(struct wf_state_reader *r, wf_unix_ms now, const char **after,
                               size_t budget, wf_first_responder_fn *each, void *ctx,
                               struct wf_err *err);
 
-// Calls each with the subjects of the users who can be paged and of the schedules without a gap, unless
+// Calls each with the subjects of the users who can be paged or woken, and of the schedules without a gap, unless
 // the state records that they have worked.
 int wf_state_newly_working(struct wf_state_reader *r, wf_unix_ms now,
                            void (*each)(void *ctx, const char *subject), void *ctx,
@@ -64,5 +48,14 @@ int wf_state_newly_working(struct wf_state_reader *r, wf_unix_ms now,
 
 // True if each layer of the schedule is limited to certain hours. Leaves the reader's last response valid.
 bool wf_state_is_part_time(struct wf_state_reader *r, const char *schedule);
+
+// Which of a service's alerts its routes send elsewhere now. Leaves the reader's last response valid.
+enum wf_routed_alerts { WF_ROUTED_NONE, WF_ROUTED_SOME, WF_ROUTED_ALL };
+enum wf_routed_alerts wf_state_routed_alerts(struct wf_state_reader *r, const Wf__Service *s,
+                                             wf_unix_ms now);
+
+// Sets not_live and owner in a finding about a service that is not live, or about its mailbox or hotline.
+// If not_live is set already, only the owner. The owner's name is in the arena.
+void wf_state_mark_not_live(struct wf_state_reader *r, struct wf_arena *a, Wf__DoctorFinding *f);
 
 #endif

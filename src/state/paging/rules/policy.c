@@ -15,9 +15,9 @@
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/forecast/forecast.h"
 #include "state/paging/rules/conflicts.h"
 #include "state/paging/rules/holds.h"
-#include "state/paging/rules/risks.h"
 #include "state/paging/rules/service.h"
 
 enum { WAIT_S = 300, WAIT_MAX_S = 86400 };
@@ -133,19 +133,50 @@ int64_t wf_step_wait_ms(const Wf__PolicyStep *step)
 
 // --- people -------------------------------------------------------------------------------------
 
+size_t wf_on_call_in(struct wf_db *db, struct wf_arena *a, struct wf_on_call_source source,
+                     const char *schedule, wf_unix_ms at, const char *const **users)
+{
+    const struct wf_shifts_asked now = {.from = at, .until = at + 1, .max = 1};
+    Wf__Shift **shifts;
+    size_t n = 0;
+
+    *users = NULL;
+    if ((source.find && source.find(source.ctx, schedule, at, users, &n)) ||
+        wf_shifts_find(db, a, schedule, &now, &shifts) == 0)
+        return n;
+    *users = shifts[0]->users;
+    return shifts[0]->n_users;
+}
+
+size_t wf_step_schedules(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *step,
+                         const char **out)
+{
+    size_t n = 0;
+
+    for (; n < step->n_schedules && n < WF_TARGETS_MAX; n++)
+        out[n] = step->schedules[n];
+    return n + (step->commanders ? wf_commander_schedules(db, a, out + n) : 0);
+}
+
 void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *s, wf_unix_ms at,
                     struct wf_chosen *c)
 {
-    const struct wf_shifts_asked now = {.from = at, .until = at + 1, .max = 1};
+    wf_step_people_from(db, a, (struct wf_on_call_source){0}, s, at, c);
+}
+
+void wf_step_people_from(struct wf_db *db, struct wf_arena *a, struct wf_on_call_source source,
+                         const Wf__PolicyStep *s, wf_unix_ms at, struct wf_chosen *c)
+{
+    const char *with_commanders[WF_STEP_SCHEDULES_MAX], *const *users;
+    const char **schedules = source.find ? with_commanders : s->schedules;
+    size_t n_schedules = source.find ? wf_step_schedules(db, a, s, schedules) : s->n_schedules;
     const Wf__Team *t;
-    Wf__Shift **shifts;
 
     if (s->n_users > 0)
         wf_choose_targets(db, a, c, s->users, s->n_users, "by name");
-    for (size_t i = 0; i < s->n_schedules; i++) {
-        bool any = wf_shifts_find(db, a, s->schedules[i], &now, &shifts) > 0;
-        wf_choose_targets(db, a, c, any ? shifts[0]->users : NULL, any ? shifts[0]->n_users : 0,
-                          wf_arena_printf(a, "on call in %s", s->schedules[i]));
+    for (size_t i = 0; i < n_schedules; i++) {
+        size_t n = wf_on_call_in(db, a, source, schedules[i], at, &users);
+        wf_choose_targets(db, a, c, users, n, wf_arena_printf(a, "on call in %s", schedules[i]));
     }
     for (size_t i = 0; i < s->n_teams; i++)
         if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->teams[i]))) {
@@ -157,7 +188,7 @@ void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *
         if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->managers_of[i])))
             wf_choose_targets(db, a, c, &t->manager, t->manager[0] != '\0',
                               wf_arena_printf(a, "manager of team %s", t->name));
-    if (s->commanders)
+    if (s->commanders && !source.find)
         wf_commanders_at(db, a, at, c);
     if (c->n == 0 && !c->lacks)
         c->lacks = "it names nobody";
@@ -175,9 +206,16 @@ void wf_step_count(struct wf_op *op, const Wf__PolicyStep *s, size_t people)
 int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
                          wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c)
 {
+    return wf_policy_people_from(db, a, (struct wf_on_call_source){0}, p, i, at, urgency, c);
+}
+
+int64_t wf_policy_people_from(struct wf_db *db, struct wf_arena *a, struct wf_on_call_source source,
+                              const Wf__Policy *p, size_t i, wf_unix_ms at, Wf__Urgency urgency,
+                              struct wf_chosen *c)
+{
     size_t turn = 0;
 
-    wf_step_people(db, a, p->steps[i], at, c);
+    wf_step_people_from(db, a, source, p->steps[i], at, c);
     if (p->steps[i]->round_robin && c->n > 0) {
         turn = (size_t)wf_mark(db, WF_MARK_TURN, p->name, wf_arena_printf(a, "%zu", i)) % c->n;
         for (size_t left = c->n; left > 0 && !wf_contacts_reach(db, a, c->user[turn], urgency);
@@ -209,27 +247,25 @@ static bool within_limits(Wf__PolicyStep *const *steps, size_t n)
     return n <= WF_STEPS_MAX;
 }
 
-// Adds the step's wait to *after, unless the step reaches nobody.
-static Wf__StepPreview *preview_step(struct wf_state_reader *r, const Wf__PolicyStep *step,
-                                     wf_unix_ms triggered, int64_t *after)
+// Lists everybody in a round-robin step.
+static Wf__StepPreview *preview_step(struct wf_state_reader *r, struct wf_forecaster *f,
+                                     const Wf__PolicyStep *step, wf_unix_ms triggered,
+                                     wf_unix_ms at)
 {
     struct wf_arena *a = &r->arena;
     Wf__StepPreview *p = WF_NEW(a, Wf__StepPreview, wf__step_preview__init);
     struct wf_chosen c = {0};
-    bool reached = false;
 
-    wf_step_people(r->db, a, step, triggered + *after, &c);
+    wf_step_people(r->db, a, step, at, &c);
     p->after = wf_arena_alloc(a, sizeof *p->after);
-    wf_duration_init(p->after, *after);
+    wf_duration_init(p->after, at - triggered);
     p->users = wf_reader_rows(r, c.n + 1);
     p->unreachable = wf_reader_rows(r, c.n + 1);
     for (size_t i = 0; i < c.n; i++) {
         p->users[p->n_users++] = c.user[i];
-        if (wf_user_unreachable(r->db, a, c.user[i]))
+        if (!wf_can_be_paged(wf_reach_of(f, c.user[i], WF__URGENCY__HIGH)))
             p->unreachable[p->n_unreachable++] = c.user[i];
-        reached = reached || wf_contacts_reach(r->db, a, c.user[i], WF__URGENCY__HIGH);
     }
-    *after += reached ? wf_step_wait_ms(step) : 0;
     return p;
 }
 
@@ -260,7 +296,8 @@ int wf_query_policy_preview(struct wf_state_reader *r, const Wf__PreviewPolicyRe
     Wf__PreviewPolicyResponse *response =
         WF_NEW(&r->arena, Wf__PreviewPolicyResponse, wf__preview_policy_response__init);
     ProtobufCMessage *saved = NULL;
-    int64_t after = 0;
+    wf_unix_ms at = wf_timestamp_ms(q->at);
+    WF_SCOPED_FORECASTER(f, r->db);
     int rc = find_previewed(r, q, response, &saved, err);
 
     if (rc != WF_OK)
@@ -273,14 +310,16 @@ int wf_query_policy_preview(struct wf_state_reader *r, const Wf__PreviewPolicyRe
     Wf__PolicyStep **steps = saved ? ((Wf__Policy *)saved)->steps : q->steps;
     response->n_steps = saved ? ((Wf__Policy *)saved)->n_steps : q->n_steps;
     response->steps = wf_reader_rows(r, WF_STEPS_MAX);
-    for (uint32_t i = 0; i < response->n_steps; i++) {
-        response->steps[i] = preview_step(r, steps[i], wf_timestamp_ms(q->at), &after);
-        response->steps[i]->step = i + 1;
-    }
     Wf__Policy shown = WF__POLICY__INIT;
     shown.name = saved ? ((Wf__Policy *)saved)->name : "";
     shown.steps = steps;
     shown.n_steps = response->n_steps;
+    struct wf_forecast_round round =
+        wf_forecast_policy(&f, &r->arena, &shown, WF__URGENCY__HIGH, at);
+    for (uint32_t i = 0; i < response->n_steps; i++) {
+        response->steps[i] = preview_step(r, &f, steps[i], at, round.step_at[i]);
+        response->steps[i]->step = i + 1;
+    }
     response->n_conflicts = wf_conflicts_of_policy(r->db, &r->arena, &shown, wf_timestamp_ms(q->at),
                                                    &response->conflicts);
     response->services = wf_reader_rows(r, SERVICES_SHOWN);
@@ -291,47 +330,5 @@ int wf_query_policy_preview(struct wf_state_reader *r, const Wf__PreviewPolicyRe
     while (wf_db_next(r->db, names))
         response->services[response->n_services++] = wf_arena_text(&r->arena, wf_db_text(names, 0));
     *out = &response->base;
-    return WF_OK;
-}
-
-int wf_query_simulation(struct wf_state_reader *r, const Wf__SimulateAlertRequest *q,
-                        ProtobufCMessage **out, struct wf_err *err)
-{
-    struct wf_arena *a = &r->arena;
-    Wf__SimulateAlertResponse *answer =
-        WF_NEW(a, Wf__SimulateAlertResponse, wf__simulate_alert_response__init);
-    ProtobufCMessage *service;
-    int rc = wf_thing_get(r, &wf_kind_service, q->service, &service, err);
-
-    if (rc != WF_OK)
-        return rc;
-    struct wf_case alert = {r->db,     a, (Wf__Service *)service, q->signal, wf_timestamp_ms(q->at),
-                            .steps = 0};
-    Wf__Urgency urgency = wf_holds_foresee(&alert, answer);
-    const Wf__Policy *p = wf_policy_of(r->db, a, urgency ? alert.service : NULL);
-    wf_unix_ms at = alert.at;
-    answer->shadow = alert.service->shadow;
-    if (answer->shadow)
-        p = wf_policy_in_shadow(a, p);
-    answer->people = wf_reader_rows(r, p->n_steps * WF_ALERT_PEOPLE_MAX);
-    for (size_t i = 0; i < p->n_steps; i++) {
-        struct wf_chosen c = {0};
-        bool reached = false;
-        wf_policy_people(r->db, a, p, i, at, urgency, &c);
-        for (size_t k = 0; k < c.n; k++) {
-            Wf__PagedPerson *one = WF_NEW(a, Wf__PagedPerson, wf__paged_person__init);
-            one->user = c.user[k];
-            one->why = c.why[k];
-            one->paged_at = wf_arena_time(a, at);
-            one->needed = p->steps[i]->everybody;
-            one->unreachable = !wf_contacts_reach(r->db, a, one->user, urgency);
-            reached = reached || !one->unreachable;
-            answer->people[answer->n_people++] = one;
-        }
-        if (reached && urgency == WF__URGENCY__LOW)
-            break;
-        at += reached ? wf_step_wait_ms(p->steps[i]) : 0;
-    }
-    *out = &answer->base;
     return WF_OK;
 }

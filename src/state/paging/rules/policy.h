@@ -16,6 +16,26 @@ int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy 
                          wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c);
 void wf_policy_turned(struct wf_op *op, const Wf__Policy *p, size_t i, int64_t turn);
 
+// Replaces the stored shifts, unless find is NULL or returns false. The names must stay valid, and the
+// list until the next call.
+struct wf_on_call_source {
+    bool (*find)(void *ctx, const char *schedule, wf_unix_ms at, const char *const **users,
+                 size_t *n);
+    void *ctx;
+};
+size_t wf_on_call_in(struct wf_db *db, struct wf_arena *a, struct wf_on_call_source source,
+                     const char *schedule, wf_unix_ms at, const char *const **users);
+void wf_step_people_from(struct wf_db *db, struct wf_arena *a, struct wf_on_call_source source,
+                         const Wf__PolicyStep *step, wf_unix_ms at, struct wf_chosen *c);
+int64_t wf_policy_people_from(struct wf_db *db, struct wf_arena *a, struct wf_on_call_source source,
+                              const Wf__Policy *p, size_t i, wf_unix_ms at, Wf__Urgency urgency,
+                              struct wf_chosen *c);
+
+// Lists the step's schedules, and then those of the commander rotation if it pages that.
+#define WF_STEP_SCHEDULES_MAX (WF_TARGETS_MAX + WF_COMMANDER_SCHEDULES_MAX)
+size_t wf_step_schedules(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *step,
+                         const char **out);
+
 // Counts the look-up of a step as work. people is the number of those who were looked at, and not paged.
 void wf_step_count(struct wf_op *op, const Wf__PolicyStep *step, size_t people);
 

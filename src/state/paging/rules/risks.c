@@ -24,6 +24,7 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/low_urgency.h"
 #include "domain/wording/problems.h"
+#include "state/paging/forecast/outlook.h"
 
 static const wf_unix_ms DAY = 86400000, AHEAD = 28 * 86400000LL;
 enum { PEOPLE_EACH = 5 }; // the work that a page of risks allows for a schedule or policy
@@ -35,10 +36,16 @@ struct survey {
     struct wf_chosen seen;        // there
     GHashTable *checked;          // the users on this page of ListRisks; NULL for other surveys
     struct wf_team_filter *teams; // of ListRisks
+    struct wf_outlook *outlook;   // likewise
+    struct wf_forecaster *forecaster;
     Wf__Risk **risks;
     size_t n;
     size_t work; // people whose contacts were read, and what takes as long
 };
+
+#define SURVEY(name, db_, arena)                                                                   \
+    WF_SCOPED_FORECASTER(forecaster, db_);                                                         \
+    struct survey name = {.db = (db_), .a = (arena), .forecaster = &forecaster}
 
 // Returns the risk, for its details. A write's response is stored, so it has those and the code only
 // from schema 5.
@@ -53,7 +60,7 @@ static Wf__Risk *add(struct survey *s, enum wf_problem_code code, const char *us
     r->starts_at = at;
     r->text = text;
     s->risks = wf_arena_grow(s->a, s->risks, s->n++, r);
-    if (wf_schema_version(s->db) < WF_SCHEMA_5)
+    if (!s->outlook && wf_schema_version(s->db) < WF_SCHEMA_5)
         return WF_NEW(s->a, Wf__Risk, wf__risk__init); // its details are dropped
     r->code = wf_problems[code].code;
     return r;
@@ -72,24 +79,75 @@ static int count_providers(struct survey *s, int64_t channels, const char **name
     return n;
 }
 
-int64_t wf_urgent_channels(struct wf_db *db, struct wf_arena *a, const char *user)
+// How schemas 2 to 5 judge a person. The responses of their writes store it, so it must not change.
+static struct wf_reachability released_reach(struct survey *s, const char *user)
 {
-    struct wf_arena_mark mark = wf_arena_here(a);
+    struct wf_reachability r = {0};
     Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_of(s->db, s->a, user, all);
     int64_t channels = 0;
 
-    for (size_t i = 0, n = wf_contacts_of(db, a, user, all); i < n; i++)
+    if (!wf_contacts_have_rule((const Wf__Contact *const *)all, n, WF__URGENCY__HIGH))
+        return (struct wf_reachability){.obstacle = wf_user_responds(s->db, user)
+                                                        ? WF_OBSTACLE_NO_CONTACT
+                                                        : WF_OBSTACLE_NO_ROLE};
+    for (size_t i = 0; i < n; i++)
         channels |= INT64_C(1) << all[i]->channel;
-    if (channels & wf_channels_quiet())
-        channels &= ~wf_low_only_channels(db, a, user);
-    wf_arena_back(a, mark);
-    return channels;
+    int providers = count_providers(s, channels & ~wf_channels_quiet(), &r.provider);
+    if (providers == 0)
+        providers =
+            count_providers(s, channels & ~wf_low_only_channels(s->db, s->a, user), &r.provider);
+    r.level = WF_REACH_WOKEN;
+    r.has_fallback = providers > 1;
+    return providers > 0 ? r : (struct wf_reachability){.obstacle = WF_OBSTACLE_NO_PROVIDER};
+}
+
+enum wf_problem_code wf_obstacle_problem(enum wf_obstacle obstacle)
+{
+    static const enum wf_problem_code codes[] = {
+        [WF_OBSTACLE_NONE] = WF_PROBLEM_CODES,
+        [WF_OBSTACLE_NO_ROLE] = WF_PROBLEM_NOT_A_RESPONDER,
+        [WF_OBSTACLE_NO_CONTACT] = WF_PROBLEM_NO_CONTACT_METHOD,
+        [WF_OBSTACLE_NO_PROVIDER] = WF_PROBLEM_NO_PROVIDER_FOR_USER,
+        [WF_OBSTACLE_FAILING] = WF_PROBLEM_PROVIDERS_FAIL_FOR_USER,
+    };
+    return codes[obstacle];
+}
+
+enum wf_problem_code wf_reach_problem(const struct wf_reachability *r)
+{
+    switch (r->level) {
+    case WF_REACH_WOKEN:
+        return r->has_fallback ? WF_PROBLEM_CODES : WF_PROBLEM_ONE_PROVIDER;
+    case WF_REACH_QUIET:
+        return WF_PROBLEM_ONLY_EMAIL;
+    case WF_REACH_EMAIL_LEFT:
+        return WF_PROBLEM_ONLY_EMAIL_LEFT;
+    default:
+        return wf_obstacle_problem(r->obstacle);
+    }
+}
+
+static const char *stored_text(struct wf_arena *a, enum wf_problem_code code, const char *user,
+                               const char *provider)
+{
+    static const char *const predicates[WF_PROBLEM_CODES] = {
+        [WF_PROBLEM_NO_CONTACT_METHOD] = "has no contact for urgent pages",
+        [WF_PROBLEM_NOT_A_RESPONDER] = "has left, or is no responder",
+        [WF_PROBLEM_PROVIDERS_FAIL_FOR_USER] = "has only providers that fail",
+        [WF_PROBLEM_ONLY_EMAIL_LEFT] = "can no longer be woken: only email is left",
+        [WF_PROBLEM_ONLY_EMAIL] = "gets urgent pages only by email",
+    };
+    if (code == WF_PROBLEM_NO_PROVIDER_FOR_USER)
+        return wf_arena_printf(a, "no provider sends to the contacts of %s", user);
+    if (code == WF_PROBLEM_ONE_PROVIDER)
+        return wf_arena_printf(a, "%s depends on one provider, %s", user, provider);
+    return wf_arena_printf(a, "%s %s", user, predicates[code]);
 }
 
 static void of_user(struct survey *s, const char *user, Google__Protobuf__Timestamp *at)
 {
     size_t known = s->seen.n;
-    const char *only = "";
 
     if (known < WF_PAGED_MAX)
         wf_choose(s->a, &s->seen, &user, 1, "");
@@ -98,25 +156,15 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
     if (s->seen.n == known && !first_time)
         return;
     s->work++;
-    if (!wf_contacts_reach(s->db, s->a, user, WF__URGENCY__HIGH)) {
-        bool responds = wf_user_responds(s->db, user);
-        add(s, responds ? WF_PROBLEM_NO_CONTACT_METHOD : WF_PROBLEM_NOT_A_RESPONDER, user, at,
-            wf_arena_printf(s->a, "%s %s", user,
-                            responds ? "has no contact for urgent pages"
-                                     : "has left, or is no responder"));
+    struct wf_reachability r = s->outlook || wf_schema_version(s->db) >= WF_SCHEMA_6
+                                   ? *wf_reach_of(s->forecaster, user, WF__URGENCY__HIGH)
+                                   : released_reach(s, user);
+    enum wf_problem_code code = wf_reach_problem(&r);
+    if (code == WF_PROBLEM_CODES || (wf_can_be_paged(&r) && s->seen.n == known))
         return;
-    }
-    int64_t channels = wf_urgent_channels(s->db, s->a, user);
-    int n = count_providers(s, channels & ~wf_channels_quiet(), &only);
-    if (n == 0)
-        n = count_providers(s, channels, &only);
-    if (n == 0)
-        add(s, WF_PROBLEM_NO_PROVIDER_FOR_USER, user, at,
-            wf_arena_printf(s->a, "no provider sends to the contacts of %s", user));
-    else if (n == 1 && s->seen.n > known)
-        add(s, WF_PROBLEM_ONE_PROVIDER, user, at,
-            wf_arena_printf(s->a, "%s depends on one provider, %s", user, only))
-            ->provider = only;
+    const char *provider = code == WF_PROBLEM_ONE_PROVIDER ? r.provider : r.failing_provider;
+    provider = provider ? wf_arena_text(s->a, provider) : "";
+    add(s, code, user, at, stored_text(s->a, code, user, provider))->provider = provider;
 }
 
 static void of_shifts(struct survey *s, Wf__Shift *const *shifts, size_t n)
@@ -149,21 +197,40 @@ bool wf_schedule_only_tests(struct wf_db *db, const char *schedule)
                      (int64_t)WF__CONFIG_CHANGED__THING_PROVIDER, schedule);
 }
 
-static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
+// A single gap that is months away can wait. One that repeats, as after a change of summer time, cannot
+// be closed with an override.
+static void of_gaps(struct survey *s, const char *name, wf_unix_ms at)
 {
     const struct wf_shifts_asked q = {
-        .from = at, .until = at + AHEAD, .max = 1, .which = WF_SHIFTS_GAPS};
+        .from = at, .until = s->outlook->period.until, .max = 1, .which = WF_SHIFTS_GAPS};
+    struct wf_arena_mark mark = wf_arena_here(s->a);
+    Wf__Shift **first;
+    wf_unix_ms began = wf_shifts_find(s->db, s->a, name, &q, &first) > 0
+                           ? wf_timestamp_ms(first[0]->starts_at)
+                           : INT64_MAX;
+
+    wf_arena_back(s->a, mark);
+    if (began == INT64_MAX)
+        return;
+    struct wf_periods gaps = wf_periods_of(s->a, wf_outlook_gaps(s->outlook, name));
+    if (gaps.n > 1 || (gaps.n == 1 && gaps.first.from < at + AHEAD))
+        add(s, WF_PROBLEM_GAP, "",
+            wf_arena_time(s->a, gaps.first.from > at ? gaps.first.from : MIN(began, at)),
+            "nobody is on call")
+            ->recurrence = gaps.recurrence;
+}
+
+static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
+{
     wf_unix_ms ends =
         wf_db_int(s->db, 0, "SELECT ends_at FROM plans WHERE schedule = ?", "s", name);
-    Wf__Shift **gaps;
 
     if (wf_schedule_only_tests(s->db, name))
         return;
-    if (wf_shifts_find(s->db, s->a, name, &q, &gaps) > 0)
-        add(s, WF_PROBLEM_GAP, "", gaps[0]->starts_at, "nobody is on call");
+    of_gaps(s, name, at);
     if (ends < at + WF_SHIFTS_DAYS_LOW * DAY)
         add(s, WF_PROBLEM_SHIFTS_END, "", wf_arena_time(s->a, ends), "no later shifts are known");
-    of_hours(s, name, at, q.until);
+    of_hours(s, name, at, at + AHEAD);
 }
 
 // Of its schedules only who is on call at that time counts. They have their own weeks ahead.
@@ -175,7 +242,9 @@ static void of_policy(struct survey *s, const Wf__Policy *p, wf_unix_ms at)
         struct wf_chosen c = {0};
         wf_step_people(s->db, s->a, p->steps[i], at, &c);
         s->work += 1 + c.n / 8;
-        if (c.n == 0) {
+        if (c.n == 0 &&
+            (!s->outlook || p->steps[i]->n_schedules == 0 ||
+             wf_value_at(wf_outlook_needed(s->outlook, p->name), at, &(wf_unix_ms){0}))) {
             Wf__Risk *r = add(s, WF_PROBLEM_EMPTY_STEP, "", NULL,
                               wf_arena_printf(s->a, "step %zu: %s", i + 1, c.lacks));
             r->step = (uint32_t)i + 1;
@@ -202,7 +271,7 @@ static void of_providers(struct survey *s)
 
 size_t wf_risks_of_user(struct wf_db *db, struct wf_arena *a, const char *user, Wf__Risk ***out)
 {
-    struct survey s = {.db = db, .a = a};
+    SURVEY(s, db, a);
 
     of_user(&s, user, NULL);
     *out = s.risks;
@@ -223,7 +292,7 @@ bool wf_user_unreachable(struct wf_db *db, struct wf_arena *a, const char *user)
 size_t wf_risks_of_shifts(struct wf_db *db, struct wf_arena *a, Wf__Shift *const *shifts, size_t n,
                           Wf__Risk ***out)
 {
-    struct survey s = {.db = db, .a = a};
+    SURVEY(s, db, a);
 
     of_shifts(&s, shifts, n);
     *out = s.risks;
@@ -232,7 +301,7 @@ size_t wf_risks_of_shifts(struct wf_db *db, struct wf_arena *a, Wf__Shift *const
 
 size_t wf_risks_of_override(struct wf_op *op, const Wf__Override *o, Wf__Risk ***out)
 {
-    struct survey s = {.db = &op->s->db, .a = op->arena};
+    SURVEY(s, &op->s->db, op->arena);
     wf_unix_ms from = wf_timestamp_ms(o->starts_at);
 
     of_hours(&s, o->schedule, from > op->time ? from : op->time, wf_timestamp_ms(o->ends_at));
@@ -248,7 +317,7 @@ void wf_risks_answer(struct wf_op *op)
 
     if (!f)
         return;
-    struct survey s = {.db = &op->s->db, .a = op->arena};
+    SURVEY(s, &op->s->db, op->arena);
     const Wf__Schedule *schedule = (const void *)wf_field_message(answer, "schedule");
     const Wf__Policy *policy = (const void *)wf_field_message(answer, "policy");
     const Wf__Contact *contact = (const void *)wf_field_message(answer, "contact");
@@ -423,7 +492,7 @@ static int of_named_users(struct survey *s, const Wf__ListRisksRequest *q, struc
     for (size_t i = 0; i < q->n_users; i++) {
         struct wf_arena_mark mark = wf_arena_here(s->a);
         if (!wf_team_filter_passes_user(s->teams, q->users[i]) ||
-            !wf_user_unreachable(s->db, s->a, q->users[i]))
+            wf_can_be_paged(wf_reach_of(s->forecaster, q->users[i], WF__URGENCY__HIGH)))
             continue;
         g_autofree char *duty = g_strdup(duty_of(s, q->users[i], wf_timestamp_ms(q->at)));
         wf_arena_back(s->a, mark);
@@ -436,6 +505,22 @@ static int of_named_users(struct survey *s, const Wf__ListRisksRequest *q, struc
     return WF_OK;
 }
 
+static void of_resource(struct survey *s, bool policy, const char *name, wf_unix_ms at)
+{
+    enum { SHIFTS_PER_PERSON = 32 }; // take as long to check
+    size_t first = s->n, work = s->outlook->work;
+
+    s->seen.n = 0;
+    if (policy)
+        of_policy(s, (void *)wf_thing_find(s->db, s->a, &wf_kind_policy, name), at);
+    else
+        of_schedule(s, name, at);
+    if (s->n > first && (policy ? wf_policy_is_trial : wf_schedule_is_trial)(s->outlook, name))
+        for (size_t i = first; i < s->n; i++)
+            s->risks[i]->not_live = true;
+    s->work += (s->outlook->work - work) / SHIFTS_PER_PERSON;
+}
+
 // A page's token is the last thing that it has looked at: "schedule/ops".
 int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, ProtobufCMessage **out,
                    struct wf_err *err)
@@ -444,7 +529,13 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
         WF_NEW(&r->arena, Wf__ListRisksResponse, wf__list_risks_response__init);
     g_autoptr(GHashTable) checked = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     WF_SCOPED_TEAM_FILTER(teams);
-    struct survey s = {.db = r->db, .a = &r->arena, .checked = checked, .teams = &teams};
+    WF_SCOPED_OUTLOOK(outlook);
+    struct survey s = {.db = r->db,
+                       .a = &r->arena,
+                       .checked = checked,
+                       .teams = &teams,
+                       .outlook = &outlook,
+                       .forecaster = &outlook.forecaster};
     const char *slash = strchr(q->page_token, '/'), *name = slash ? slash + 1 : "";
     bool policy = q->page_token[0] == 'p', rules = q->page_token[0] == 'm';
     struct wf_page page;
@@ -452,6 +543,7 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
     size_t size = q->page_size ? MIN(q->page_size, WF_RISKS_PAGE_MAX) : WF_RISKS_STEP;
     size_t budget = PEOPLE_EACH * MAX(size, WF_RISKS_STEP);
 
+    wf_outlook_open(&outlook, r->db, wf_timestamp_ms(q->at), WF_SHIFTS_DAYS);
     if (rc == WF_OK)
         rc = wf_team_filter_begin(&teams, r, &q->base, err);
     if (rc == WF_OK && q->n_users > 0)
@@ -471,12 +563,7 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
             continue;
         i++;
         s.where = wf_arena_printf(s.a, "%s %s", kind, name);
-        s.seen.n = 0;
-        if (policy)
-            of_policy(&s, (void *)wf_thing_find(s.db, s.a, &wf_kind_policy, name),
-                      wf_timestamp_ms(q->at));
-        else
-            of_schedule(&s, name, wf_timestamp_ms(q->at));
+        of_resource(&s, policy, name, wf_timestamp_ms(q->at));
     }
     if (all && (rules || !name))
         answer->next_page_token = of_rules(&s, rules ? q->page_token : "", wf_timestamp_ms(q->at));

@@ -4,12 +4,12 @@
 //
 // - Schedules are looked at for four weeks, and policies as they are. Each names a person once, and at
 //   most WF_PAGED_MAX people.
-// - All contacts of a person count, since one stands in for another. Mail counts only for who has nothing
-//   else: it wakes nobody.
+// - People and gaps are judged by state/paging/forecast.
 #ifndef WF_STATE_RISKS_H
 #define WF_STATE_RISKS_H
 
-#include "state/core/machine.h"
+#include "state/paging/forecast/reach.h"
+#include "domain/wording/problems.h"
 
 // Adds their risks to the response of a command that has changed a schedule, policy, contact or provider.
 void wf_risks_answer(struct wf_op *op);
@@ -29,10 +29,11 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
 // True if only providers name the schedule. It times their tests, and has gaps on purpose.
 bool wf_schedule_only_tests(struct wf_db *db, const char *schedule);
 
-// Returns the channels on which an urgent page can reach the user: bit 1 for channel 1.
-int64_t wf_urgent_channels(struct wf_db *db, struct wf_arena *a, const char *user);
+// Returns the risk of a person for urgent alerts, or WF_PROBLEM_CODES if they have none.
+enum wf_problem_code wf_reach_problem(const struct wf_reachability *r);
+enum wf_problem_code wf_obstacle_problem(enum wf_obstacle obstacle);
 
-// True if the user has no contact method for urgent pages, or no provider sends to any of them.
+// True if the user has a risk of the kind UNREACHABLE.
 bool wf_user_unreachable(struct wf_db *db, struct wf_arena *a, const char *user);
 
 #endif

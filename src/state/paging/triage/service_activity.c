@@ -7,11 +7,12 @@
 #include "base/limits/state.h"
 #include "proto/time.h"
 #include "proto/wire.h"
+#include "state/core/db/rows.h"
 #include "state/core/queries/team_filter.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/forecast/forecast.h"
 #include "state/paging/rules/policy.h"
-#include "state/paging/rules/risks.h"
 #include "state/paging/triage/alert_scan.h"
 
 enum { ALERTING_MAX = 100 };
@@ -22,6 +23,7 @@ struct survey {
     wf_unix_ms at;
     GHashTable *counts;  // Wf__ServiceActivity by service, with only the numbers of alerts
     GHashTable *on_call; // Wf__ServiceActivity by policy, with only what follows from the policy
+    struct wf_forecaster *forecaster;
 };
 
 // Returns the entry for that key, which is empty at first.
@@ -73,21 +75,35 @@ static const Wf__ServiceActivity *on_call_for(struct survey *s, const Wf__Servic
 {
     bool known = g_hash_table_contains(s->on_call, service->policy);
     Wf__ServiceActivity *entry = entry_of(s, s->on_call, service->policy);
-    struct wf_chosen people = {0};
 
     if (known)
         return entry;
     const Wf__Policy *policy = wf_policy_of(s->db, s->arena, service);
-    for (size_t i = 0; i < policy->n_steps && people.n == 0; i++)
-        wf_policy_people(s->db, s->arena, policy, i, s->at, WF__URGENCY__HIGH, &people);
-    entry->on_call = (const char **)wf_arena_calloc(s->arena, people.n + 1, sizeof *entry->on_call);
-    entry->unreachable = people.n > 0;
-    for (size_t i = 0; i < people.n; i++) {
-        entry->on_call[entry->n_on_call++] = people.user[i];
-        entry->unreachable =
-            entry->unreachable && wf_user_unreachable(s->db, s->arena, people.user[i]);
-    }
+    struct wf_forecast_round round =
+        wf_forecast_policy(s->forecaster, s->arena, policy, WF__URGENCY__HIGH, s->at);
+    entry->on_call =
+        (const char **)wf_arena_calloc(s->arena, round.n_people + 1, sizeof *entry->on_call);
+    entry->unreachable = round.n_people > 0 && !wf_can_be_paged(round.first);
+    for (size_t i = 0; i < round.n_people && round.people[i]->step == round.people[0]->step; i++)
+        entry->on_call[entry->n_on_call++] = wf_arena_text(s->arena, round.people[i]->reach->user);
     return entry;
+}
+
+static void count_recent(struct survey *s, Wf__ServiceActivity *activity)
+{
+    enum { RECENT_DAYS = 30, RECENT_MAX = 200 };
+    struct wf_alert_scan scan = wf_alert_scan_begin(s->db, activity->service, false, INT64_MAX);
+    struct wf_arena_mark mark = wf_arena_here(s->arena);
+
+    for (; scan.seen < RECENT_MAX && wf_alert_scan_next(s->db, &scan);
+         wf_arena_back(s->arena, mark)) {
+        const Wf__Alert *m = wf_row_doc(s->db, s->arena, &wf__alert__descriptor, scan.rows);
+        if (!m || wf_timestamp_ms(m->triggered_at) < s->at - RECENT_DAYS * INT64_C(86400000))
+            break;
+        activity->recent += !m->signal->test;
+        activity->recent_low_urgency += !m->signal->test && m->urgency == WF__URGENCY__LOW;
+    }
+    wf_db_done(scan.rows);
 }
 
 static Wf__ServiceActivity *activity_of(struct survey *s, const Wf__Service *service)
@@ -141,7 +157,8 @@ int wf_query_service_activity(struct wf_state_reader *r, const Wf__GetServiceAct
         wf_arena_message(&r->arena, &wf__get_service_activity_response__descriptor);
     g_autoptr(GHashTable) counts = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) on_call = g_hash_table_new(g_str_hash, g_str_equal);
-    struct survey s = {r->db, &r->arena, wf_timestamp_ms(q->at), counts, on_call};
+    WF_SCOPED_FORECASTER(forecaster, r->db);
+    struct survey s = {r->db, &r->arena, wf_timestamp_ms(q->at), counts, on_call, &forecaster};
     WF_SCOPED_TEAM_FILTER(teams);
 
     if (q->n_services > WF_PAGE_SIZE_MAX)
@@ -162,6 +179,8 @@ int wf_query_service_activity(struct wf_state_reader *r, const Wf__GetServiceAct
         if (service)
             answer->activities[answer->n_activities++] = activity_of(&s, service);
     }
+    if (q->count_recent && answer->n_activities > 0)
+        count_recent(&s, answer->activities[0]);
     if (q->alerting)
         list_alerting(&s, &teams, answer);
     *out = &answer->base;

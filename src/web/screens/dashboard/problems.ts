@@ -27,6 +27,8 @@ const UNREACHABLE: Record<string, string | undefined> = {
   NO_CONTACT_METHOD: 'No verified contact method for urgent pages',
   NO_PROVIDER_FOR_USER: 'No provider for any contact method',
   NOT_A_RESPONDER: 'Has left, or lacks the responder role',
+  PROVIDERS_FAIL_FOR_USER: 'Every provider for their contact methods fails',
+  ONLY_EMAIL_LEFT: 'Only email is left, which wakes nobody',
 };
 
 // Each is followed by the names of the resources.
@@ -71,6 +73,8 @@ const distinct = (list: DoctorFinding[], field: 'subject' | 'user') => [...new S
 const soonestFirst = (list: DoctorFinding[]) => list.sort((a, b) => moment(a.startsAt) - moment(b.startsAt));
 const isCritical = ({ severity }: DoctorFinding | DoctorGroup) => severity === DoctorSeverity.CRITICAL;
 const from = ({ startsAt }: DoctorFinding | DoctorGroup) => startsAt && `From ${local(moment(startsAt))}`;
+const pattern = ({ recurrence: r }: DoctorFinding) =>
+  r && capitalise(`${r.daily ? 'every day, ' : r.perWeek ? `${r.perWeek} a week, ` : ''}${r.count} times in all`);
 const joined = (...parts: unknown[]) => parts.filter(Boolean).join(' · ');
 const offered = (...actions: (Action | false | undefined)[]) => actions.filter((action) => !!action);
 
@@ -94,9 +98,10 @@ function open({ code, subject, user }: DoctorFinding, many = false): Action | un
 }
 
 // One row for each person whom a page would not reach. Without any provider, that finding speaks for all.
-export const unreachableRows = (all: DoctorFinding[]) =>
-  groupBy(
-    soonestFirst(all.filter(({ code, cause }) => UNREACHABLE[code] && cause !== 'no-provider')),
+export function unreachableRows(all: DoctorFinding[]) {
+  const noProvider = all.some(({ code }) => code === 'NO_PROVIDER');
+  return groupBy(
+    soonestFirst(all.filter(({ code, cause }) => UNREACHABLE[code] && !(noProvider && cause === 'no-provider'))),
     ({ user }) => user,
   ).map((list): Row => {
     const { user, code } = list[0],
@@ -117,6 +122,19 @@ export const unreachableRows = (all: DoctorFinding[]) =>
       ),
     };
   });
+}
+
+function onlyEmailRow(list: DoctorFinding[]): Row {
+  const users = distinct(list, 'user');
+  return {
+    key: list[0].code,
+    urgent: false,
+    icon: 'warning',
+    title: () => `Only email reaches ${some(users, nameOf)}`,
+    note: () => 'Email wakes nobody',
+    actions: offered(users.includes(me.name) && ['Add contact method', '/me?add=1']),
+  };
+}
 
 function oneProviderRow(list: DoctorFinding[]): Row {
   const users = distinct(list, 'user'),
@@ -152,6 +170,7 @@ function resourceRow(list: DoctorFinding[]): Row {
       joined(
         urgent ? 'Critical' : 'Warning',
         from(first),
+        list.length === 1 && pattern(first),
         first.user && list.length > 1 && `${list.length - 1} more`,
         list.length === 1 && TITLES[code] && /FAILING|MATCHER/.test(code) && capitalise(problem),
       ),
@@ -170,11 +189,12 @@ export const configurationRows = (all: DoctorFinding[]) =>
     ({ code }) => code,
   ).flatMap((list) => {
     if (list[0].code === 'ONE_PROVIDER') return oneProviderRow(list);
+    if (list[0].code === 'ONLY_EMAIL') return onlyEmailRow(list);
     const bySubject = groupBy(list, ({ subject }) => subject);
     return bySubject.length > NAMES_SHOWN ? resourceRow(list) : bySubject.map(resourceRow);
   });
 
-const fixedInSettings = /OUTSIDE_HEARTBEAT|^(BACKUPS_UNSAFE|PUBLIC_URL_UNUSABLE|SETTINGS_DIFFER)$/,
+const fixedInSettings = /OUTSIDE_HEARTBEAT|^(BACKUPS_UNSAFE|BUCKET_REMOVED|HOSTNAME_REMOVED|PUBLIC_URL_UNUSABLE|SETTINGS_DIFFER)$/,
   fixedInKeys = /^(CA_NOT_SHARED|CA_ROTATION_UNFINISHED|NO_CA_HOLDER|CERTIFICATE_EXPIRING)$/;
 
 export const serverRows = (groups: DoctorGroup[]) =>

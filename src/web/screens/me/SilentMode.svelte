@@ -9,7 +9,7 @@
 </script>
 
 {#if $card.data}
-  {const { numbers, vcard, advice } = $derived($card.data)}
+  {const { numbers, vcard, tips } = $derived($card.data)}
   <details class="card fold">
     <summary><b class="grow">Let pages ring in silent mode</b><Icon name="down" /></summary>
     <div class="body stack tight">
@@ -21,9 +21,8 @@
           </button>
         </p>
       {/if}
-      {#each advice as line (line)}
-        {const [, phone, how] = $derived(/^([^:]{1,30}:) (.*)/s.exec(line) ?? ['', '', line])}
-        <p><b>{phone}</b> <span class="dim">{how}</span></p>
+      {#each tips as { device, instructions } (device)}
+        <p><b>{device}:</b> <span class="dim">{instructions}</span></p>
       {/each}
     </div>
   </details>

@@ -8,13 +8,13 @@
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { me } from '../../shell/who.svelte';
-  import { availability, conflictKey, conflictNote, conflictTitle } from './availability';
+  import { availability, conflictKey, conflictNote, conflictTitle, foldUnreachable } from './availability';
   import { overlaps, turnOf } from './shifts';
 
   const { conflicts, note }: { conflicts: Conflict[]; note?: string } = $props();
   let limit = $state(3),
     chosen = $state.raw<Conflict>();
-  const sorted = $derived(conflicts.toSorted((a, b) => moment(a.startsAt) - moment(b.startsAt)));
+  const sorted = $derived(foldUnreachable(conflicts.toSorted((a, b) => moment(a.startsAt) - moment(b.startsAt))));
   const onclose = () => (chosen = undefined);
 
   // The list is cut at the edges of the period on the screen, but a row and its dialog are for the whole conflict.
@@ -45,7 +45,7 @@
 {#if conflicts.length}
   <section class="card burning" aria-label="Conflicts">
     <header>
-      <h2 class="fire row grow"><Icon name="warning" />{count(conflicts.length, 'conflict')}</h2>
+      <h2 class="fire row grow"><Icon name="warning" />{count(sorted.length, 'conflict')}</h2>
       {#if note}<small>{note}</small>{/if}
     </header>
     <ul class="list">
@@ -69,7 +69,7 @@
         </li>
       {/each}
     </ul>
-    {#if conflicts.length > limit}
+    {#if sorted.length > limit}
       <footer><button class="compact" onclick={() => (limit += 50)}>Show more</button></footer>
     {/if}
   </section>

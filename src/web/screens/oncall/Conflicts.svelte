@@ -3,7 +3,7 @@
   import { ConflictKind } from '$proto/availability_pb';
   import { count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
-  import { conflictNote, conflictsIn, conflictTitle } from './availability';
+  import { conflictNote, conflictsIn, conflictTitle, foldUnreachable } from './availability';
 
   interface Props {
     of?: { conflicts: Uint8Array[]; conflictCount?: number; conflictsIncomplete?: boolean }; // a response or a shift report
@@ -15,7 +15,7 @@
   const all = $derived(conflictsIn(of));
   // Time off comes first, because the other kinds repeat with the rotation.
   const conflicts = $derived(
-    all.filter(({ kind }) => !editor || kind !== ConflictKind.UNREACHABLE).sort((a, b) => a.kind - b.kind),
+    foldUnreachable(all).filter(({ kind }) => !editor || kind !== ConflictKind.UNREACHABLE).sort((a, b) => a.kind - b.kind),
   );
   const unlisted = $derived((of?.conflictCount ?? 0) - all.length);
   const uncovered = $derived(conflicts.some((one) => one.kind === ConflictKind.TIME_OFF && !one.coverRequested));

@@ -5,7 +5,7 @@ import { AvailabilityService, ConflictKind, ConflictSchema, type Conflict, type 
 import type { Event } from '$proto/log_pb';
 import { client } from '../../api/client';
 import { clock, isoDate, localDate, moment, startOfDay } from '../../api/time';
-import { changes, isolate } from '../../api/words';
+import { changes, count, isolate } from '../../api/words';
 import { resourceName } from '../../shell/names.svelte';
 import { me } from '../../shell/who.svelte';
 import { concernsShifts, names, periodOf } from './shifts';
@@ -21,6 +21,18 @@ export const conflictsIn = (message?: { conflicts: Uint8Array[] }) =>
 export const conflictKey = ({ kind, user, schedule, otherSchedule, endsAt }: Conflict) =>
   [kind, user, schedule, otherSchedule, moment(endsAt)].join(' ');
 
+// Keeps only the first conflict of each person who cannot be paged, with the number of their other shifts.
+export function foldUnreachable(conflicts: Conflict[]) {
+  const rows = new Map<string | Conflict, Conflict & { more: number }>();
+  for (const conflict of conflicts) {
+    const key = conflict.kind === ConflictKind.UNREACHABLE ? conflict.user : conflict,
+      row = rows.get(key);
+    if (row) row.more++;
+    else rows.set(key, { ...conflict, more: 0 });
+  }
+  return [...rows.values()];
+}
+
 const scheduleTitle = (name: string) => isolate(resourceName('schedule', name));
 
 // `unsaved`: the conflict would follow from a change that is not made yet.
@@ -34,7 +46,7 @@ export function conflictTitle({ kind, user }: Conflict, unsaved = false) {
     : `${subject} on call, but cannot be paged`;
 }
 
-export function conflictNote(conflict: Conflict) {
+export function conflictNote(conflict: Conflict & { more?: number }) {
   const { kind, schedule, otherSchedule, policy, coverRequested, gap } = conflict;
   const direct = kind === ConflictKind.OWN_BACKUP && !otherSchedule;
   return [
@@ -43,6 +55,7 @@ export function conflictNote(conflict: Conflict) {
     direct && `Also paged directly${policy && ` by ${isolate(resourceName('policy', policy))}`}`,
     coverRequested && 'Cover requested',
     gap && 'Counts as a gap',
+    conflict.more && count(conflict.more, 'more shift'),
   ]
     .filter(Boolean)
     .join(' · ');

@@ -57,19 +57,20 @@
     {#if $answer.data}
       {const { people, notes, start } = $derived($answer.data)}
       <ol class="timeline">
-        {#each people as { user, whyDescription, pagedAt, unreachable }, i (i)}
+        {#each people as { user, whyDescription, pagedAt, unreachable, expected }, i (i)}
           <li>
             <span class="when">{delay(moment(pagedAt) - start)}</span><Avatar {user} />
             <span class="grow">
               <b>
                 <bdi>{nameOf(user)}</bdi>
-                {#if unreachable}<span class="badge fire">Cannot be paged</span>{:else if user === me.name}<span
+                {#if unreachable}<span class="badge fire">Cannot be paged</span>{:else if expected?.problem}<span class="badge fire">Cannot be woken</span>{:else if user === me.name}<span
                     class="badge you"
                   >
                     You
                   </span>{/if}
               </b>
               <small>{capitalise(plainReason(whyDescription))}</small>
+              {#if expected}<small>{unreachable ? capitalise(expected.description) : `By ${expected.description}`}</small>{/if}
             </span>
           </li>
         {:else}<li class="warn">Nobody would be paged.</li>{/each}
@@ -96,6 +97,9 @@
     position: absolute;
     inset: 2.25rem auto 0.25rem 4.97rem;
     border-left: 1px solid var(--line-2);
+  }
+  .timeline small {
+    display: block;
   }
   .timeline b {
     font-weight: 500;

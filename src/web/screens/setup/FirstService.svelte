@@ -1,7 +1,6 @@
 <!-- Creates a service together with its escalation policy. -->
 <script lang="ts">
   import { Code, ConnectError } from '@connectrpc/connect';
-  import { AlertSeverity } from '$proto/alert_pb';
   import { PolicyService } from '$proto/policy_pb';
   import type { Schedule } from '$proto/schedule_pb';
   import { ServiceSchema, ServiceService, type Service } from '$proto/service_pb';
@@ -48,7 +47,7 @@
       { ...idField, kinds: ['service' as const, 'policy' as const] },
       { kind: 'section', label: 'Owner and urgency', folded: true, fields: [teamOwnerField, urgencyField] },
     ],
-    initial: { ownerTeam: defaultTeam(), urgentFrom: AlertSeverity.ERROR },
+    initial: { ownerTeam: defaultTeam() },
     save,
   });
 </script>

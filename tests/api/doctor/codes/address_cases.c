@@ -140,7 +140,33 @@ static void status_page_not_served(bool broken)
     cluster.settings.public_listen = broken ? NULL : "[::]:443";
 }
 
+static void hostname_removed(bool broken)
+{
+    cluster.settings.public_name = broken ? NULL : "page.example.test";
+    call("SettingsService/UpdateSettings", "{'settings':{'domain':'%s'},'updateMask':'domain'}",
+         broken ? "" : "page.example.test");
+}
+
+static void set_hostname(void)
+{
+    hostname_removed(false);
+}
+
+static void bucket_removed(bool broken)
+{
+    call("SettingsService/UpdateSettings", "{'settings':{'s3Url':'%s'},'updateMask':'s3Url'}",
+         broken ? "" : "s3://backups/a");
+}
+
+static void set_bucket(void)
+{
+    bucket_removed(false);
+    call("SettingsService/SetS3Secret", "{'secret':'s'}");
+}
+
 const struct problem_case address_cases[] = {
+    CASE(HOSTNAME_REMOVED, URGENT, hostname_removed, "public hostname was removed", set_hostname),
+    CASE(BUCKET_REMOVED, LOW, bucket_removed, "no longer uploaded", set_bucket),
     CASE(ADDRESS_UNREACHABLE, OWN_ALERT, address_unreachable, "connect to node iad-1", paths_work),
     CASE(PUBLIC_PORT_UNREACHABLE, OWN_ALERT, public_port_unreachable, "public port", paths_work),
     CASE(PUBLIC_URL_UNREACHABLE, OWN_ALERT, public_url_unreachable, OUTSIDE_URL, paths_work),

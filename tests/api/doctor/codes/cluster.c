@@ -210,7 +210,8 @@ static bool send_notification(const char *node)
     const char *outcome = "'OUTCOME_DELIVERED'";
     if (d->page->outbound)
         outcome = cluster.receiver_failure ? cluster.receiver_failure : outcome;
-    else if (g_strcmp0(d->provider->name, cluster.refusing_provider) == 0)
+    else if (g_strcmp0(d->provider->name, cluster.refusing_provider) == 0 ||
+             (cluster.accepts && !cluster.accepts(d)))
         outcome = "'OUTCOME_REFUSED','detail':'HTTP 401'";
     else if (d->page->post && cluster.refuses_posts)
         outcome = "'OUTCOME_REFUSED','detail':'is_archived','recipientSpecific':true";

@@ -30,8 +30,9 @@ struct cluster {
     wf_unix_ms certificate_end;
     unsigned trusted_cas;
     const char *receiver_failure; // the outcome of requests to webhooks and primary pagers, or NULL
-    const char *refusing_provider;                             // refuses all messages; or NULL
-    bool refuses_posts;                                        // chat channels do
+    const char *refusing_provider;          // refuses all messages; or NULL
+    bool (*accepts)(const Wf__Delivery *d); // if set, decides about each message to a person
+    bool refuses_posts;                     // chat channels do
     const char *ada_sms, *ada_voice, *admin_sms, *admin_email; // IDs of contact methods
     char token[64], token_id[32];                              // an admin's token
     uint64_t skipped_ms;                                       // to be added to the loop's clock

@@ -112,6 +112,29 @@ static void no_provider_for_user(bool broken)
     no_voice_provider(broken);
 }
 
+static void providers_fail_for_user(bool broken)
+{
+    disable_contact(cluster.ada_sms, broken);
+    report_health_checks("voice", broken ? "REFUSED" : "GOOD", broken ? "HTTP 401" : "");
+}
+
+static void give_ada_email(void)
+{
+    make_ada_second();
+    add_contact("ada", "EMAIL", "ada@mail.test");
+}
+
+static void only_email(bool broken)
+{
+    if (!broken) {
+        add_contact("bo", "SMS", "+15551230102");
+        return;
+    }
+    call("AccessService/GrantRole", "{'name':'bo','role':'ROLE_RESPONDER'}");
+    add_contact("bo", "EMAIL", "bo@mail.test");
+    set_steps("{'users':['bo']}");
+}
+
 static void matcher(bool broken)
 {
     call(broken ? "SilenceService/CreateSilence" : "SilenceService/UpdateSilence",
@@ -152,6 +175,10 @@ const struct problem_case people_cases[] = {
     CASE(NOT_A_RESPONDER, LOW, not_a_responder, "ada", make_ada_second),
     CASE(NO_PROVIDER_FOR_USER, LOW, no_provider_for_user, "ada", make_ada_second),
     CASE(FIRST_RESPONDER_UNREACHABLE, URGENT, no_contact_method, "service runtime"),
+    CASE(PROVIDERS_FAIL_FOR_USER, ADVICE, providers_fail_for_user, "provider voice fails",
+         make_ada_second),
+    CASE(ONLY_EMAIL_LEFT, LOW, no_contact_method, "ada can no longer be woken", give_ada_email),
+    CASE(ONLY_EMAIL, ADVICE, only_email, "bo gets urgent pages only by email"),
     CASE(ONE_PROVIDER, ADVICE, no_voice_provider, "ada depends on one provider, sms"),
     CASE(MATCHER, ADVICE, matcher, "slashes"),
     CASE(OWNERS_UNREACHABLE, LOW, owners_unreachable, "no admin can be paged"),

@@ -61,6 +61,22 @@ static void the_last_step_does_not_wait_once_it_has_somebody(void **state)
     name_failures();
 }
 
+static void a_prototype_wakes_no_operator(void **state)
+{
+    (void)state;
+    an_owner();
+    steps(STEP("sam", 86400));
+    ok("ada", "create_service", "'service':{'name':'toy','policy':'p','stage':'STAGE_PROTOTYPE'}");
+    for (int i = 1; i <= 2; i++) {
+        ok("ada", "trigger_alert", "'service':'toy','signal':{'summary':'down'}");
+        until(1000 * i);
+    }
+    assert_string_equal(alert(2)->signal->key, "deserted/toy");
+    assert_int_equal(alert(2)->urgency, WF__URGENCY__LOW);
+    assert_null(alert(4));
+    name_failures();
+}
+
 static void a_first_contact_is_paged_at_once(void **state)
 {
     (void)state;
@@ -560,6 +576,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(who_joins_after_the_last_step_is_paged),
         PAGING_TEST(the_last_step_does_not_wait_once_it_has_somebody),
+        PAGING_TEST(a_prototype_wakes_no_operator),
         PAGING_TEST(a_first_contact_is_paged_at_once),
         PAGING_TEST(who_was_paged_and_has_left_counts_no_more),
         PAGING_TEST(a_new_manager_is_paged),

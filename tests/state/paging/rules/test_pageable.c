@@ -3,15 +3,15 @@
 #include "paging_rig.h"
 #include "state/paging/rules/pageable.h"
 
-static void keep(void *out, const char *service, const struct wf_pageable *result)
+static void keep(void *out, const char *service, const struct wf_first_responder *result)
 {
     assert_string_equal(service, "web");
-    *(struct wf_pageable *)out = *result;
+    *(struct wf_reachability *)out = wf_state_user_reach(rig.w.r, result->reach.user);
 }
 
-static struct wf_pageable first_responder(void)
+static struct wf_reachability first_responder(void)
 {
-    struct wf_pageable result = {0};
+    struct wf_reachability result = {0};
     const char *after = "";
     assert_int_equal(
         wf_state_first_responders(rig.w.r, rig.w.now, &after, 100, keep, &result, &rig.w.err),
@@ -23,9 +23,10 @@ static void a_delivered_code_proves_a_new_provider(void **state)
 {
     (void)state;
     steps(STEP("sam", 600));
-    assert_int_equal(first_responder().level, WF_PAGEABLE_NO_CONTACT);
+    assert_int_equal(first_responder().obstacle, WF_OBSTACLE_NO_CONTACT);
     contact("sam", "SMS", AFTER(0));
-    assert_int_equal(first_responder().level, WF_PAGEABLE_YES);
+    assert_int_equal(first_responder().level, WF_REACH_WOKEN);
+    assert_true(first_responder().tested);
 }
 
 static const char *no_outcome(const char *node, const char *provider)
@@ -51,7 +52,7 @@ static void a_refused_recipient_is_not_the_providers_failure(void **state)
     act("sam", "resolve", 1);
     rig.outcome = NULL;
     contact("tia", "SMS", AFTER(0)); // her code gets through
-    struct wf_pageable result = first_responder();
+    struct wf_reachability result = first_responder();
     assert_true(result.only_recipient);
     assert_string_equal(result.failure, "unknown number");
     assert_true(recorded("unknown number") && recorded("no provider is left"));

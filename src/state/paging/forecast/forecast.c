@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/forecast/forecast.h"
+
+#include <string.h>
+
+#include "domain/pager/match/signal.h"
+#include "proto/time.h"
+#include "state/core/db/schema.h"
+#include "state/paging/alerts/fan_out.h"
+#include "state/paging/rules/service.h"
+#include "state/paging/rules/silence.h"
+
+// --- escalation ---
+
+struct escalation {
+    struct wf_forecaster *f;
+    struct wf_arena *arena;
+    const Wf__Policy *policy;
+    Wf__Urgency urgency;
+    wf_unix_ms at;
+    GPtrArray *people;
+    struct wf_forecast_round round;
+};
+
+static const char *schedule_of(struct escalation *e, const Wf__PolicyStep *step, const char *user)
+{
+    const char *const *users;
+
+    for (size_t i = 0; i < step->n_schedules; i++)
+        for (size_t k = wf_on_call_in(e->f->db, e->arena, e->f->on_call, step->schedules[i], e->at,
+                                      &users);
+             k-- > 0;)
+            if (strcmp(users[k], user) == 0)
+                return step->schedules[i];
+    return NULL;
+}
+
+static const struct wf_reachability *page(struct escalation *e, size_t step, const char *user,
+                                          const char *why)
+{
+    struct wf_forecast_person *p = wf_arena_alloc(e->arena, sizeof *p);
+
+    *p = (struct wf_forecast_person){wf_reach_of(e->f, user, e->urgency), step, e->at, why,
+                                     schedule_of(e, e->policy->steps[step], user)};
+    g_ptr_array_add(e->people, p);
+    if (step == ((struct wf_forecast_person *)e->people->pdata[0])->step)
+        e->round.first = wf_reach_better(e->round.first, p->reach);
+    e->round.best = wf_reach_better(e->round.best, p->reach);
+    return p->reach;
+}
+
+// True if the step waits for an acknowledgement.
+static bool take_step(struct escalation *e, size_t step)
+{
+    struct wf_chosen c = {0};
+    bool waits = false;
+
+    wf_policy_people_from(e->f->db, e->arena, e->f->on_call, e->policy, step, e->at, e->urgency,
+                          &c);
+    for (size_t i = 0; i < c.n; i++) {
+        const struct wf_reachability *r = page(e, step, c.user[i], c.why[i]);
+        // Failed pages end only the steps of an urgent alert.
+        waits |= e->f->rules_only || wf_is_reached(r) ||
+                 (e->urgency == WF__URGENCY__LOW && r->obstacle > WF_OBSTACLE_NO_CONTACT);
+    }
+    return waits;
+}
+
+// An urgent alert that has reached nobody goes to the other people of a round-robin step.
+static void take_other_turns(struct escalation *e, size_t step)
+{
+    struct wf_chosen c = {0};
+
+    wf_step_people_from(e->f->db, e->arena, e->f->on_call, e->policy->steps[step], e->at, &c);
+    for (size_t i = 0; i < c.n && !wf_is_reached(e->round.best); i++)
+        if (wf_reach_of(e->f, c.user[i], e->urgency)->level > e->round.best->level)
+            page(e, step, c.user[i], wf_arena_printf(e->arena, "step %zu, %s", step + 1, c.why[i]));
+}
+
+struct wf_forecast_round wf_forecast_policy(struct wf_forecaster *f, struct wf_arena *a,
+                                            const Wf__Policy *policy, Wf__Urgency urgency,
+                                            wf_unix_ms at)
+{
+    g_autoptr(GPtrArray) people = g_ptr_array_new();
+    struct escalation e = {
+        f, a, policy, urgency, at, people, {.first = &wf_reach_nobody, .best = &wf_reach_nobody}};
+    size_t steps = MIN(policy->n_steps, WF_STEPS_MAX);
+
+    for (size_t i = 0; i < steps; i++) {
+        e.round.step_at[i] = e.at;
+        if (!take_step(&e, i))
+            continue;
+        if (urgency == WF__URGENCY__LOW)
+            break;
+        e.at += wf_step_wait_ms(policy->steps[i]);
+    }
+    for (size_t i = 0; i < steps && urgency == WF__URGENCY__HIGH && !f->rules_only; i++)
+        if (policy->steps[i]->round_robin && !wf_is_reached(e.round.best))
+            take_other_turns(&e, i);
+    e.round.people = wf_arena_calloc(a, people->len + 1, sizeof(struct wf_forecast_person *));
+    for (; e.round.n_people < people->len; e.round.n_people++)
+        e.round.people[e.round.n_people] = people->pdata[e.round.n_people];
+    return e.round;
+}
+
+// --- suppression ---
+
+// A matcher is never certain about a label that may have been dropped.
+const Wf__Signal *wf_any_critical_alert(struct wf_arena *a, const Wf__Service *service)
+{
+    const char *const known[][2] = {{"service", service->name}, {"severity", "critical"}};
+    Wf__Signal *s = wf_arena_message(a, &wf__signal__descriptor);
+
+    s->severity = WF__ALERT_SEVERITY__CRITICAL;
+    s->dropped_labels = 1;
+    for (size_t i = 0; i < G_N_ELEMENTS(known); i++) {
+        Wf__Label *l = wf_arena_message(a, &wf__label__descriptor);
+        l->name = known[i][0];
+        l->value = known[i][1];
+        s->labels = wf_arena_grow(a, s->labels, s->n_labels++, l);
+    }
+    return s;
+}
+
+// Moves c->at to when the alert begins to page. False if no beginning is in sight.
+static bool wait_for_holds(const struct wf_forecaster *f, struct wf_case *c, struct wf_forecast *x)
+{
+    for (wf_unix_ms since = c->at; x->n_holds < WF_FORECAST_HOLDS;) {
+        x->urgency = wf_service_urgency(c->db, c->arena, c->service, c->signal, c->at, &x->rises);
+        c->steps = WF_SILENCE_STEPS;
+        const Wf__Hold *h = f->rules_only ? wf_holds_wait(c, since) : wf_silence_hold(c, 0);
+        x->silences_too_slow |= !h && c->steps < 0;
+        if (!h && (f->rules_only || !(h = wf_holds_early(c, 0, since, x->urgency))))
+            return true;
+        x->holds[x->n_holds++] = h;
+        if (!h->ends_at)
+            break;
+        c->at = wf_timestamp_ms(h->ends_at);
+    }
+    return false;
+}
+
+static struct wf_forecast *follow(struct wf_forecaster *f, struct wf_case c, const Wf__Route *route)
+{
+    struct wf_forecast *x = wf_arena_alloc(c.arena, sizeof *x);
+
+    *x = (struct wf_forecast){.service = c.service,
+                              .route = route,
+                              .signal = c.signal,
+                              .policy = wf_policy_of(c.db, c.arena, c.service),
+                              .round = {.first = &wf_reach_nobody, .best = &wf_reach_nobody},
+                              .routes_too_slow = !route && c.steps < 0};
+    c.policy = route ? route->policy : "";
+    if (wait_for_holds(f, &c, x))
+        x->round = wf_forecast_policy(
+            f, c.arena, c.service->shadow ? wf_policy_in_shadow(c.arena, x->policy) : x->policy,
+            x->urgency, c.at);
+    else
+        x->urgency = WF__URGENCY__UNSPECIFIED;
+    x->starts = c.at;
+    return x;
+}
+
+struct wf_forecast *wf_forecast_routed(struct wf_forecaster *f, struct wf_arena *a,
+                                       const Wf__Service *service, const Wf__Signal *signal,
+                                       wf_unix_ms at)
+{
+    signal = signal ? signal : wf_any_critical_alert(a, service);
+    return follow(f, (struct wf_case){f->db, a, service, signal, .at = at}, NULL);
+}
+
+// --- routing ---
+
+struct wf_forecast *wf_forecast(struct wf_forecaster *f, struct wf_arena *a,
+                                const Wf__Service *service, const Wf__Signal *signal, wf_unix_ms at)
+{
+    Wf__Signal s = WF__SIGNAL__INIT;
+    struct wf_case c = {f->db, a, service, .at = at};
+    struct wf_forecast *first = NULL;
+
+    s = signal ? *signal : s;
+    s.severity = s.severity ? s.severity : WF__ALERT_SEVERITY__CRITICAL;
+    c.signal = (wf_schema_version(c.db) >= WF_SCHEMA_3 ? wf_signal_fit : wf_signal_fit_v2)(a, &s);
+    c.steps = wf_route_steps(c.signal);
+    if (!wf_fans_out(c.signal, NULL)) {
+        const Wf__Route *route = wf_route_find(&c);
+        return follow(f, c, route);
+    }
+    struct wf_branches *plan = wf_arena_alloc(a, sizeof *plan);
+    wf_fan_out_plan(&c, plan);
+    for (size_t i = plan->n; i-- > 0;) {
+        struct wf_case branch = c;
+        branch.service = plan->all[i].service;
+        branch.signal = wf_branch_signal(&c, &plan->all[i]);
+        struct wf_forecast *x = follow(f, branch, plan->all[i].route);
+        x->recipients = &plan->all[i].recipients;
+        x->doubt = plan->doubt;
+        x->next = first;
+        first = x;
+    }
+    return first ? first : follow(f, c, NULL);
+}
