@@ -10,19 +10,34 @@ await withServer(async (server) => {
   const call = (method, request) => server.call('ricardo', method, request);
   const phones = await receiver();
   const admin = await server.login();
-  await call('ProviderService/CreateProvider', { provider: { name: 'phones', channel: 'CHANNEL_WEBHOOK', url: phones.url } });
-  for (const name of ['blake', 'dana', 'priya']) await call('AccessService/GrantRole', { name, role: 'ROLE_RESPONDER' });
-  const { contact } = await call('ContactService/CreateContact', { contact: { user: 'blake', channel: 'CHANNEL_WEBHOOK', address: 'blake' } });
-  await call('ContactService/VerifyContact', { contactId: contact.id, code: /\b\d{6}\b/.exec((await phones.take('code')).title)[0] });
+  await call('ProviderService/CreateProvider', {
+    provider: { name: 'phones', channel: 'CHANNEL_WEBHOOK', url: phones.url },
+  });
+  for (const name of ['blake', 'dana', 'priya'])
+    await call('AccessService/GrantRole', { name, role: 'ROLE_RESPONDER' });
+  const { contact } = await call('ContactService/CreateContact', {
+    contact: { user: 'blake', channel: 'CHANNEL_WEBHOOK', address: 'blake' },
+  });
+  await call('ContactService/VerifyContact', {
+    contactId: contact.id,
+    code: /\b\d{6}\b/.exec((await phones.take('code')).title)[0],
+  });
   const hours = [{ starts: '06:00', ends: '22:00' }];
   const layers = [{ users: ['dana', 'priya'], unit: 'TURN_UNIT_DAY', firstHandover: `${yesterday}T06:00`, hours }];
   await call('ScheduleService/CreateSchedule', { schedule: { name: 'imported', timeZone: 'UTC', layers } });
-  await call('PolicyService/CreatePolicy', { policy: { name: 'imported', steps: [{ schedules: ['imported'] }, { users: ['dana', 'blake'] }] } });
-  await call('ServiceService/CreateService', { service: { name: 'shop', policy: 'imported', shadow: true, urgentFrom: 'ALERT_SEVERITY_ERROR' } });
+  await call('PolicyService/CreatePolicy', {
+    policy: { name: 'imported', steps: [{ schedules: ['imported'] }, { users: ['dana', 'blake'] }] },
+  });
+  await call('ServiceService/CreateService', {
+    service: { name: 'shop', policy: 'imported', shadow: true, urgentFrom: 'ALERT_SEVERITY_ERROR' },
+  });
 
   step('the service page says how people are reached, and how many alerts were not urgent');
   for (const severity of ['WARNING', 'INFO', 'CRITICAL']) {
-    const { alert } = await call('AlertService/TriggerAlert', { service: 'shop', signal: { summary: severity, severity: `ALERT_SEVERITY_${severity}` } });
+    const { alert } = await call('AlertService/TriggerAlert', {
+      service: 'shop',
+      signal: { summary: severity, severity: `ALERT_SEVERITY_${severity}` },
+    });
     await call('AlertService/ResolveAlert', { alertId: alert.id });
   }
   await goTo(admin, '/services/shop');

@@ -9,7 +9,7 @@
 #define KIND(name)  WF__CONSEQUENCE_KIND__##name
 #define WEEK_MS     (7 * 24 * 3600 * 1000LL)
 
-struct wf_comparison {
+struct wf_survey_diff {
     struct wf_op *op;
     struct wf_survey *before, *after;
     const struct wf_surveyed *was, *is; // the item being compared; one of them may be NULL
@@ -18,10 +18,10 @@ struct wf_comparison {
 };
 
 // Adds a consequence for the item.
-Wf__Consequence *wf_consequence_add(struct wf_comparison *c, Wf__ConsequenceKind kind,
+Wf__Consequence *wf_consequence_add(struct wf_survey_diff *c, Wf__ConsequenceKind kind,
                                     bool warning);
 // Gives m the first of the periods and their pattern. Adds a copy for the longest, if that would hide it.
-void wf_consequence_set_periods(struct wf_comparison *c, Wf__Consequence *m, struct wf_periods p);
+void wf_consequence_set_periods(struct wf_survey_diff *c, Wf__Consequence *m, struct wf_periods p);
 
 // Where alerts go: a service, and the policy that a route puts in place of the service's own, or "".
 struct wf_destination {
@@ -34,13 +34,13 @@ const struct wf_surveyed *wf_policy_at(const struct wf_survey *s, struct wf_dest
 // Each reports if alerts reach or wake nobody at some time, although they did. True if that is so all the
 // time, which makes other entries about them needless.
 // For alerts that went to `from`. routed: they pass the routes of `to`.
-bool wf_find_lost_pages(struct wf_comparison *c, const char *from, const char *to, bool routed);
+bool wf_find_lost_pages(struct wf_survey_diff *c, const char *from, const char *to, bool routed);
 // For the alerts of the route that is being compared. Sets where they went, and where they go.
-bool wf_find_lost_routed_pages(struct wf_comparison *c, struct wf_destination *from,
+bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *from,
                                struct wf_destination *to);
 
 // Report a service's maintenance, or a silence, that lasts for more than a week. True if they did.
-bool wf_find_long_maintenance(struct wf_comparison *c);
-bool wf_find_long_silence(struct wf_comparison *c);
+bool wf_find_long_maintenance(struct wf_survey_diff *c);
+bool wf_find_long_silence(struct wf_survey_diff *c);
 
 #endif

@@ -14,7 +14,8 @@
 #include "state/paging/rules/risks.h"
 #include "state/preview/comparison.h"
 
-Wf__Consequence *wf_consequence_add(struct wf_comparison *c, Wf__ConsequenceKind kind, bool warning)
+Wf__Consequence *wf_consequence_add(struct wf_survey_diff *c, Wf__ConsequenceKind kind,
+                                    bool warning)
 {
     Wf__Consequence *m = WF_NEW(c->op->arena, Wf__Consequence, wf__consequence__init);
     const struct wf_surveyed *item = c->is ? c->is : c->was;
@@ -30,13 +31,13 @@ Wf__Consequence *wf_consequence_add(struct wf_comparison *c, Wf__ConsequenceKind
     return m;
 }
 
-static void add_field(struct wf_comparison *c, Wf__Consequence *m, const char *field)
+static void add_field(struct wf_survey_diff *c, Wf__Consequence *m, const char *field)
 {
     m->fields =
         wf_arena_grow(c->op->arena, m->fields, m->n_fields++, wf_arena_text(c->op->arena, field));
 }
 
-static void set_period(struct wf_comparison *c, Wf__Consequence *m, struct wf_period p)
+static void set_period(struct wf_survey_diff *c, Wf__Consequence *m, struct wf_period p)
 {
     m->starts_at = p.from > c->op->time ? wf_arena_time(c->op->arena, p.from) : NULL;
     m->ends_at = p.until < INT64_MAX ? wf_arena_time(c->op->arena, p.until) : NULL;
@@ -47,7 +48,7 @@ static wf_unix_ms length_of(struct wf_period p)
     return p.until - p.from;
 }
 
-void wf_consequence_set_periods(struct wf_comparison *c, Wf__Consequence *m, struct wf_periods p)
+void wf_consequence_set_periods(struct wf_survey_diff *c, Wf__Consequence *m, struct wf_periods p)
 {
     bool regular = p.recurrence && (p.recurrence->daily || p.recurrence->per_week);
     // The end of the known shifts can cut a regular period, which then looks endless.
@@ -91,7 +92,7 @@ static bool affects_paging(const ProtobufCMessage *thing, const ProtobufCFieldDe
 }
 
 // Returns NULL if no field that matters differs.
-static Wf__Consequence *compare_fields(struct wf_comparison *c)
+static Wf__Consequence *compare_fields(struct wf_survey_diff *c)
 {
     const ProtobufCMessageDescriptor *d = c->is->thing->descriptor;
     Wf__Consequence *m = NULL;
@@ -106,24 +107,24 @@ static Wf__Consequence *compare_fields(struct wf_comparison *c)
 }
 
 // For resources that affect existing services by being there.
-static Wf__Consequence *find_rule_change(struct wf_comparison *c)
+static Wf__Consequence *find_rule_change(struct wf_survey_diff *c)
 {
     return c->was && c->is ? compare_fields(c) : wf_consequence_add(c, KIND(RULES_CHANGED), false);
 }
 
-static void compare_rule(struct wf_comparison *c)
+static void compare_rule(struct wf_survey_diff *c)
 {
     find_rule_change(c);
 }
 
-static void compare_silence(struct wf_comparison *c)
+static void compare_silence(struct wf_survey_diff *c)
 {
     if (!wf_find_long_silence(c))
         find_rule_change(c);
 }
 
 // Only the silences of a restricted team's members apply to its services.
-static void compare_team(struct wf_comparison *c)
+static void compare_team(struct wf_survey_diff *c)
 {
     if (c->was && c->is &&
         (wf_field_flag(c->was->thing, "restricted") || wf_field_flag(c->is->thing, "restricted")))
@@ -132,7 +133,7 @@ static void compare_team(struct wf_comparison *c)
 
 // --- people ---
 
-static void find_unpageable_user(struct wf_comparison *c)
+static void find_unpageable_user(struct wf_survey_diff *c)
 {
     const struct wf_surveyed *was = c->was, *is = c->is;
     bool lost = was && is->reach->level < was->reach->level,
@@ -149,7 +150,7 @@ static void find_unpageable_user(struct wf_comparison *c)
 }
 
 // A removed user stays in the survey, with the fault DELETED.
-static void compare_user(struct wf_comparison *c)
+static void compare_user(struct wf_survey_diff *c)
 {
     const struct wf_surveyed *was = c->was, *is = c->is;
 
@@ -175,7 +176,7 @@ static void compare_user(struct wf_comparison *c)
 // --- schedules ---
 
 // The times at which the schedule no longer has anybody, within a timeline unless that is NULL.
-static struct wf_periods new_gaps(struct wf_comparison *c, const struct wf_timeline *within)
+static struct wf_periods new_gaps(struct wf_survey_diff *c, const struct wf_timeline *within)
 {
     wf_unix_ms end = MIN(c->is->coverage->ends, c->was ? c->was->coverage->ends : INT64_MAX);
     WF_SCOPED_TIMELINE(gaps);
@@ -190,7 +191,7 @@ static struct wf_periods new_gaps(struct wf_comparison *c, const struct wf_timel
     return wf_periods_of(c->op->arena, &gaps);
 }
 
-static void find_gap(struct wf_comparison *c)
+static void find_gap(struct wf_survey_diff *c)
 {
     struct wf_periods all =
         c->was && c->was->coverage == c->is->coverage ? (struct wf_periods){0} : new_gaps(c, NULL);
@@ -206,7 +207,7 @@ static void find_gap(struct wf_comparison *c)
                                open.n > 0 ? open : all);
 }
 
-static void add_shift_change(struct wf_comparison *c, const Wf__ShiftChange *change)
+static void add_shift_change(struct wf_survey_diff *c, const Wf__ShiftChange *change)
 {
     bool now = wf_timestamp_ms(change->starts_at) <= c->op->time;
     Wf__Consequence *m = wf_consequence_add(c, now ? KIND(IMMEDIATE_HANDOFF) : KIND(SHIFTS_CHANGED),
@@ -220,7 +221,7 @@ static void add_shift_change(struct wf_comparison *c, const Wf__ShiftChange *cha
     m->n_after = change->n_after;
 }
 
-static void find_lost_rotation(struct wf_comparison *c)
+static void find_lost_rotation(struct wf_survey_diff *c)
 {
     const Wf__TemporaryRules *t = ((Wf__Schedule *)c->was->thing)->temporary;
 
@@ -238,7 +239,7 @@ static bool has_commanders(const struct wf_surveyed *schedule)
     return schedule && ((Wf__Schedule *)schedule->thing)->commanders;
 }
 
-static void compare_schedule(struct wf_comparison *c)
+static void compare_schedule(struct wf_survey_diff *c)
 {
     static const struct wf_coverage none = {.ends = INT64_MAX};
 
@@ -295,7 +296,7 @@ static size_t subtract(struct wf_arena *a, GTree *of, GTree *without, const char
 }
 
 // Frees both sets.
-static void name_difference(struct wf_comparison *c, Wf__Consequence *m, GTree *before,
+static void name_difference(struct wf_survey_diff *c, Wf__Consequence *m, GTree *before,
                             GTree *after)
 {
     m->n_before = subtract(c->op->arena, before, after, &m->before);
@@ -337,7 +338,7 @@ static GTree *paged_by(const struct wf_survey *survey, const struct wf_surveyed 
 }
 
 // Returns NULL if step i has the same people. Their order counts only if `ordered`.
-static Wf__Consequence *compare_step(struct wf_comparison *c, size_t i, bool ordered)
+static Wf__Consequence *compare_step(struct wf_survey_diff *c, size_t i, bool ordered)
 {
     static const struct wf_surveyed_step none;
     const struct wf_surveyed_step *was = i < c->was->n_steps ? &c->was->steps[i] : &none;
@@ -356,7 +357,7 @@ static Wf__Consequence *compare_step(struct wf_comparison *c, size_t i, bool ord
     return NULL;
 }
 
-static void compare_policy(struct wf_comparison *c)
+static void compare_policy(struct wf_survey_diff *c)
 {
     Wf__Consequence *m;
 
@@ -373,7 +374,7 @@ static void compare_policy(struct wf_comparison *c)
 // --- services and routes ---
 
 // Reports a changed rule, with the people who get its alerts if their policy is another one.
-static Wf__Consequence *compare_destinations(struct wf_comparison *c, struct wf_destination from,
+static Wf__Consequence *compare_destinations(struct wf_survey_diff *c, struct wf_destination from,
                                              struct wf_destination to)
 {
     Wf__ConsequenceCause unused;
@@ -386,7 +387,7 @@ static Wf__Consequence *compare_destinations(struct wf_comparison *c, struct wf_
     return m;
 }
 
-static void compare_service(struct wf_comparison *c)
+static void compare_service(struct wf_survey_diff *c)
 {
     struct wf_destination own = {c->is ? c->is->name : c->was->name, ""};
 
@@ -401,7 +402,7 @@ static void compare_service(struct wf_comparison *c)
     compare_step(c, 0, false);
 }
 
-static void find_removed_settings(struct wf_comparison *c)
+static void find_removed_settings(struct wf_survey_diff *c)
 {
     const Wf__ClusterSettings *was = (void *)c->was->thing, *is = (void *)c->is->thing;
     bool in_use = wf_settings_lose_hostname(c->op, was, is);
@@ -424,7 +425,7 @@ static void find_removed_settings(struct wf_comparison *c)
         }
 }
 
-static void compare_settings(struct wf_comparison *c)
+static void compare_settings(struct wf_survey_diff *c)
 {
     const struct wf_reachability *was = c->was->reach, *is = c->is->reach; // NULL: a policy applies
 
@@ -438,7 +439,7 @@ static void compare_settings(struct wf_comparison *c)
     m->unpageable = true;
 }
 
-static void compare_route(struct wf_comparison *c)
+static void compare_route(struct wf_survey_diff *c)
 {
     struct wf_destination from, to;
 
@@ -448,7 +449,7 @@ static void compare_route(struct wf_comparison *c)
 
 // --- ways in and out ---
 
-static void compare_source(struct wf_comparison *c)
+static void compare_source(struct wf_survey_diff *c)
 {
     if (c->was && !c->was->fault && (!c->is || c->is->fault)) {
         Wf__ConsequenceCause cause = c->is ? c->is->fault : CAUSE(DELETED);
@@ -488,7 +489,7 @@ static bool loses_scope(const Wf__RoutingKey *was, const Wf__RoutingKey *is)
     return false;
 }
 
-static void compare_key(struct wf_comparison *c)
+static void compare_key(struct wf_survey_diff *c)
 {
     Wf__RoutingKey *was = c->was ? (Wf__RoutingKey *)c->was->thing : NULL;
     const Wf__RoutingKey *is = c->is ? (Wf__RoutingKey *)c->is->thing : NULL;
@@ -511,17 +512,17 @@ static void compare_key(struct wf_comparison *c)
     }
 }
 
-static void compare_channel(struct wf_comparison *c)
+static void compare_channel(struct wf_survey_diff *c)
 {
     if (!c->is)
         wf_consequence_add(c, KIND(CHANNEL_LOST), true)->cause = CAUSE(NO_PROVIDER);
 }
 
-static void compare_item(struct wf_comparison *c)
+static void compare_item(struct wf_survey_diff *c)
 {
     static const struct {
         const char *kind;
-        void (*compare)(struct wf_comparison *c);
+        void (*compare)(struct wf_survey_diff *c);
     } kinds[] = {
         {"user", compare_user},          {"schedule", compare_schedule},
         {"policy", compare_policy},      {"service", compare_service},
@@ -556,7 +557,7 @@ GPtrArray *wf_consequences_find(struct wf_op *op, struct wf_survey *before, stru
                                 const struct wf_state_limit *limit)
 {
     g_autoptr(GHashTable) losing = g_hash_table_new(g_str_hash, g_str_equal);
-    struct wf_comparison c = {op, before, after, .losing = losing, .found = g_ptr_array_new()};
+    struct wf_survey_diff c = {op, before, after, .losing = losing, .found = g_ptr_array_new()};
     GTreeNode *n;
 
     for (n = g_tree_node_first(before->items); n && !limit->over(limit->ctx);

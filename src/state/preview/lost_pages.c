@@ -34,7 +34,7 @@ const struct wf_surveyed *wf_policy_at(const struct wf_survey *s, struct wf_dest
 }
 
 // Requires that the item exists before and after.
-static bool same_field(const struct wf_comparison *c, const char *name)
+static bool same_field(const struct wf_survey_diff *c, const char *name)
 {
     return wf_field_equal(
         protobuf_c_message_descriptor_get_field_by_name(c->is->thing->descriptor, name),
@@ -52,7 +52,7 @@ struct alerts {
 };
 
 // Moves alerts->to to where they go at that time. False if a route's own entry covers them.
-static bool follow_routes(struct wf_comparison *c, struct alerts *alerts, wf_unix_ms at,
+static bool follow_routes(struct wf_survey_diff *c, struct alerts *alerts, wf_unix_ms at,
                           wf_unix_ms *until)
 {
     const struct wf_surveyed *router = alerts->router;
@@ -74,7 +74,7 @@ static bool follow_routes(struct wf_comparison *c, struct alerts *alerts, wf_uni
     return true;
 }
 
-static bool is_urgent(struct wf_comparison *c, const Wf__Service *s, wf_unix_ms at,
+static bool is_urgent(struct wf_survey_diff *c, const Wf__Service *s, wf_unix_ms at,
                       wf_unix_ms *until)
 {
     return wf_value_at(wf_outlook_urgent(&c->after->outlook, s), at, until) != 0;
@@ -88,7 +88,7 @@ struct loss {
     const struct wf_surveyed *policy;
 };
 
-static struct loss loss_at(struct wf_comparison *c, const struct alerts *alerts, wf_unix_ms at,
+static struct loss loss_at(struct wf_survey_diff *c, const struct alerts *alerts, wf_unix_ms at,
                            wf_unix_ms *until)
 {
     const Wf__Service *old = service_in(c->before, alerts->from.service),
@@ -115,7 +115,7 @@ static struct loss loss_at(struct wf_comparison *c, const struct alerts *alerts,
 }
 
 // Returns the worst loss, and fills in when there is any.
-static struct loss find_losses(struct wf_comparison *c, struct alerts *alerts,
+static struct loss find_losses(struct wf_survey_diff *c, struct alerts *alerts,
                                struct wf_timeline *times)
 {
     wf_unix_ms end = c->after->outlook.period.until;
@@ -138,7 +138,7 @@ static struct loss find_losses(struct wf_comparison *c, struct alerts *alerts,
     return worst;
 }
 
-static bool report_losses(struct wf_comparison *c, struct alerts *alerts)
+static bool report_losses(struct wf_survey_diff *c, struct alerts *alerts)
 {
     WF_SCOPED_TIMELINE(times);
     struct loss l = find_losses(c, alerts, &times);
@@ -161,7 +161,7 @@ static bool report_losses(struct wf_comparison *c, struct alerts *alerts)
 }
 
 // True if nothing has changed that decides about the alerts of a destination.
-static bool is_unchanged(struct wf_comparison *c, struct wf_destination d)
+static bool is_unchanged(struct wf_survey_diff *c, struct wf_destination d)
 {
     Wf__ConsequenceCause unused;
     const struct wf_surveyed *was = wf_policy_at(c->before, d, &unused),
@@ -171,7 +171,7 @@ static bool is_unchanged(struct wf_comparison *c, struct wf_destination d)
            wf_timelines_equal(was->levels, is->levels);
 }
 
-bool wf_find_lost_pages(struct wf_comparison *c, const char *from, const char *to, bool routed)
+bool wf_find_lost_pages(struct wf_survey_diff *c, const char *from, const char *to, bool routed)
 {
     struct alerts alerts = {
         {from, ""}, {to, ""}, .router = routed ? wf_survey_find(c->after, "service", to) : NULL};
@@ -249,7 +249,7 @@ static const Wf__Signal *sample_of(struct wf_arena *a, const Wf__Route *r, const
 }
 
 // Routing is slow among thousands of routes, so it only confirms a loss at the new route's target.
-static bool report_new_route(struct wf_comparison *c, const Wf__Route *r,
+static bool report_new_route(struct wf_survey_diff *c, const Wf__Route *r,
                              struct wf_destination from)
 {
     struct alerts alerts = {from, target_of(c->after, r), .during = r};
@@ -262,7 +262,7 @@ static bool report_new_route(struct wf_comparison *c, const Wf__Route *r,
     return report_losses(c, &alerts);
 }
 
-bool wf_find_lost_routed_pages(struct wf_comparison *c, struct wf_destination *from,
+bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *from,
                                struct wf_destination *to)
 {
     const Wf__Route *was = c->was ? (Wf__Route *)c->was->thing : NULL,
@@ -302,7 +302,7 @@ bool wf_find_lost_routed_pages(struct wf_comparison *c, struct wf_destination *f
 // --- long suppression ---
 
 // Returns how long the period is from now, without what an earlier period had already.
-static wf_unix_ms added_time(const struct wf_comparison *c, const char *starts, const char *ends,
+static wf_unix_ms added_time(const struct wf_survey_diff *c, const char *starts, const char *ends,
                              bool same_alerts, struct wf_period *p)
 {
     const ProtobufCMessage *is = c->is->thing, *was = c->was && same_alerts ? c->was->thing : NULL;
@@ -320,7 +320,7 @@ static wf_unix_ms added_time(const struct wf_comparison *c, const char *starts, 
 }
 
 // True if the service would page, but this item begins more than a week of suppression then.
-static bool is_suppressed(struct wf_comparison *c, const Wf__Service *s, wf_unix_ms at)
+static bool is_suppressed(struct wf_survey_diff *c, const Wf__Service *s, wf_unix_ms at)
 {
     struct wf_arena_mark mark = wf_arena_here(c->op->arena);
     const struct wf_forecast *x =
@@ -334,7 +334,7 @@ static bool is_suppressed(struct wf_comparison *c, const Wf__Service *s, wf_unix
     return suppressed;
 }
 
-static Wf__Consequence *add_suppression(struct wf_comparison *c, struct wf_period p)
+static Wf__Consequence *add_suppression(struct wf_survey_diff *c, struct wf_period p)
 {
     Wf__Consequence *m = wf_consequence_add(c, KIND(LONG_SUPPRESSION), true);
 
@@ -343,7 +343,7 @@ static Wf__Consequence *add_suppression(struct wf_comparison *c, struct wf_perio
     return m;
 }
 
-bool wf_find_long_maintenance(struct wf_comparison *c)
+bool wf_find_long_maintenance(struct wf_survey_diff *c)
 {
     struct wf_period p;
 
@@ -351,7 +351,7 @@ bool wf_find_long_maintenance(struct wf_comparison *c)
            is_suppressed(c, (Wf__Service *)c->is->thing, p.from) && add_suppression(c, p);
 }
 
-bool wf_find_long_silence(struct wf_comparison *c)
+bool wf_find_long_silence(struct wf_survey_diff *c)
 {
     enum { SERVICES_SHOWN = 5 };
     const Wf__Silence *silence = c->is ? (Wf__Silence *)c->is->thing : NULL;

@@ -91,8 +91,8 @@ static bool sends_alike(const struct wf_surveyed *was, const struct wf_surveyed 
 
     for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++)
         if (wf_thing_field_changes(d, f) && !wf_field_equal(f, was->thing, is->thing) &&
-            !wf_word_among(f->name,
-                           "display_name rank regions unprobed test_schedule test_service"))
+            !wf_word_among(
+                f->name, "display_name disabled rank regions unprobed test_schedule test_service"))
             return false;
     return was->sealed.len == is->sealed.len &&
            (is->sealed.len == 0 || memcmp(was->sealed.data, is->sealed.data, is->sealed.len) == 0);

@@ -56,16 +56,11 @@ void wf_preview_scrub(struct wf_op *op, const struct wf_principal *who)
 
     if (!may_call(who, WF_METHOD_PATH(Contact, ListContacts), WF__ROLE__RESPONDER))
         scrub_contacts(op);
-    if (!may_call(who, WF_METHOD_PATH(Service, CreateRoutingKey), WF__ROLE__RESPONDER)) {
+    if (!may_call(who, WF_METHOD_PATH(Service, CreateRoutingKey), WF__ROLE__RESPONDER))
         wf_db_run(
             db,
             "UPDATE routing_keys SET secret_hash = randomblob(length(secret_hash)) WHERE id > 0",
             "");
-        wf_db_run(
-            db,
-            "UPDATE deleted_keys SET secret_hash = randomblob(length(secret_hash)) WHERE id > 0",
-            "");
-    }
     if (!may_call(who, WF_METHOD_PATH(Account, ListAccounts), WF__ROLE__RESPONDER)) {
         wf_db_run(db, "UPDATE login_emails SET email = '(hidden) ' || id WHERE id > 0", "");
         wf_db_run(db, "DELETE FROM proposed_contacts WHERE user > ''", "");

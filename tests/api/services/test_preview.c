@@ -379,7 +379,8 @@ static void long_suppression(void **state)
     expect(preview_call("Service/UpdateService", MAINTENANCE(3)), "RULES_CHANGED shop");
     expect(preview_call("Service/UpdateService", MAINTENANCE(365)), "LONG_SUPPRESSION shop!*");
     expect(preview_call("Silence/CreateSilence", SILENCE("service=shop", 3)), "RULES_CHANGED q");
-    expect(preview_call("Silence/CreateSilence", SILENCE("env!=prod", 300)), "RULES_CHANGED q");
+    expect(preview_call("Silence/CreateSilence", SILENCE("service=shop','env!=prod", 300)),
+           "RULES_CHANGED q");
     expect(preview_call("Silence/CreateSilence", SILENCE("service=shop", 300)),
            "LONG_SUPPRESSION q!*");
     must("Service/UpdateService", MAINTENANCE(365));

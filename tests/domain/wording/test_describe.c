@@ -174,7 +174,7 @@ static void findings_name_their_subject(void **state)
          "silence [silence] would suppress the alerts of probe [probe] and health metric [vital]"},
         {WF_PROBLEM_BACKUPS_UNSAFE, "'subject':'node fra-1'", "'detail':'<{it}>'",
          "its backups are failing: <{it}>", "server fra-1’s backups are failing: <{it}>"},
-        {WF_PROBLEM_MAILBOX_UNREADABLE, "'subject':'mailbox m','problem':'it is locked'", NULL,
+        {WF_PROBLEM_MAILBOX_UNREADABLE, "'subject':'mailbox m-1','problem':'it is locked'", NULL,
          "it is locked", "mailbox [mailbox]: it is locked"},
     };
     (void)state;

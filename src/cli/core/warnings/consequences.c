@@ -163,6 +163,13 @@ static bool is_shown(const struct wf_cli *cli, const Wf__Consequence *c)
            !(c->added && response_has(cli, "risks"));
 }
 
+// `settings set --domain none` has a question of its own, which also works with older servers.
+static bool was_confirmed(const struct wf_cli *cli, const Wf__Consequence *c)
+{
+    return c->kind == WF__CONSEQUENCE_KIND__SETTING_REMOVED && !cli->yes && c->n_fields > 0 &&
+           g_str_equal(c->fields[0], "domain");
+}
+
 // Returns true if there is a warning.
 static bool announce(struct wf_cli *cli, const Wf__PreviewChangesResponse *r)
 {
@@ -171,6 +178,8 @@ static bool announce(struct wf_cli *cli, const Wf__PreviewChangesResponse *r)
 
     for (size_t i = 0; i < r->n_consequences; i++) {
         const Wf__Consequence *c = r->consequences[i];
+        if (was_confirmed(cli, c))
+            continue;
         warned |= c->severity == WF__CONSEQUENCE_SEVERITY__WARNING;
         if (!is_shown(cli, c))
             continue;

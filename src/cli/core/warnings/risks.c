@@ -47,6 +47,14 @@ static bool is_new(const Wf__Risk *r, const Wf__PreviewChangesResponse *preview)
     return has_name(affected->users, affected->n_users, r->user);
 }
 
+// Somebody who has only email may also depend on one provider, which matters less.
+static bool is_outweighed(Wf__Risk *const *risks, size_t n, size_t i)
+{
+    return risks[i]->kind == WF__RISK_KIND__ONE_PROVIDER && i + 1 < n &&
+           risks[i + 1]->kind == WF__RISK_KIND__ONLY_EMAIL &&
+           strcmp(risks[i]->user, risks[i + 1]->user) == 0;
+}
+
 void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     wf_cli_warn_of_new_risks(cli, response, (const Wf__PreviewChangesResponse *)cli->preview);
@@ -65,7 +73,7 @@ void wf_cli_warn_of_new_risks(struct wf_cli *cli, const ProtobufCMessage *respon
     size_t found = 0;
     fflush(cli->out);
     for (size_t i = 0; i < n; i++) {
-        if (!is_new(risks[i], preview) ||
+        if (!is_new(risks[i], preview) || is_outweighed(risks, n, i) ||
             (*risks[i]->user && !g_hash_table_add(users, (void *)risks[i]->user)) ||
             found++ >= SHOWN)
             continue;
@@ -154,6 +162,8 @@ static void fold_people(struct wf_arena *a, Wf__ListRisksResponse *r)
     for (size_t i = 0; i < r->n_risks; i++) {
         const Wf__Risk *risk = r->risks[i];
         struct row *row = *risk->user ? g_hash_table_lookup(by_user, risk->user) : NULL;
+        if (is_outweighed(r->risks, r->n_risks, i))
+            continue;
         if (!row) {
             rows[n].risk = *risk;
             g_hash_table_insert(by_user, (void *)risk->user, &rows[n++]);
@@ -190,8 +200,10 @@ int wf_cli_run_risks(struct wf_cli *cli)
             fold_people(&arena, &all);
         code = wf_cli_show(cli, &all.base);
         wf_arena_free(&arena);
-        if (code == WF_CLI_EXIT_OK && all.n_risks > 0)
-            code = WF_CLI_EXIT_INVALID;
+        const Wf__ListRisksResponse *found = (Wf__ListRisksResponse *)response;
+        for (size_t i = 0; code == WF_CLI_EXIT_OK && i < found->n_risks; i++)
+            if (found->risks[i]->kind != WF__RISK_KIND__ONLY_EMAIL) // that is only advice
+                code = WF_CLI_EXIT_INVALID;
     }
     protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(response, NULL);

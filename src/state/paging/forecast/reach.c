@@ -138,9 +138,10 @@ static const char *recent_failure(struct wf_forecaster *f, const char *provider)
     sqlite3_stmt *q = wf_db_query(
         f->db,
         "SELECT id FROM pages WHERE id > (SELECT max(id) FROM pages) - ? AND +kind IN (?, ?, ?)"
-        " AND made_at BETWEEN ? AND ? ORDER BY id DESC",
-        "iiiiii", (int64_t)RECENT_PAGES, (int64_t)WF__PAGE_KIND__ALERT,
-        (int64_t)WF__PAGE_KIND__TEST, (int64_t)WF__PAGE_KIND__SYNTHETIC, failed - DAY_MS, failed);
+        " AND made_at BETWEEN ? AND ? ORDER BY id DESC LIMIT ?",
+        "iiiiiii", (int64_t)RECENT_PAGES, (int64_t)WF__PAGE_KIND__ALERT,
+        (int64_t)WF__PAGE_KIND__TEST, (int64_t)WF__PAGE_KIND__SYNTHETIC, failed - DAY_MS, failed,
+        (int64_t)PAGES_READ);
     while ((!t || t->recipient_specific) && wf_db_next(f->db, q))
         t = failure_of(f->db, provider, read_result(f->db, &f->arena, sqlite3_column_int64(q, 0)));
     wf_db_done(q);

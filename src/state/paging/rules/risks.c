@@ -145,6 +145,15 @@ static const char *stored_text(struct wf_arena *a, enum wf_problem_code code, co
     return wf_arena_printf(a, "%s %s", user, predicates[code]);
 }
 
+static void add_for_user(struct survey *s, enum wf_problem_code code, const char *user,
+                         Google__Protobuf__Timestamp *at, const struct wf_reachability *r)
+{
+    const char *provider = code == WF_PROBLEM_ONE_PROVIDER ? r->provider : r->failing_provider;
+
+    provider = provider ? wf_arena_text(s->a, provider) : "";
+    add(s, code, user, at, stored_text(s->a, code, user, provider))->provider = provider;
+}
+
 static void of_user(struct survey *s, const char *user, Google__Protobuf__Timestamp *at)
 {
     size_t known = s->seen.n;
@@ -162,9 +171,9 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
     enum wf_problem_code code = wf_reach_problem(&r);
     if (code == WF_PROBLEM_CODES || (wf_can_be_paged(&r) && s->seen.n == known))
         return;
-    const char *provider = code == WF_PROBLEM_ONE_PROVIDER ? r.provider : r.failing_provider;
-    provider = provider ? wf_arena_text(s->a, provider) : "";
-    add(s, code, user, at, stored_text(s->a, code, user, provider))->provider = provider;
+    if (code == WF_PROBLEM_ONLY_EMAIL && !r.has_fallback)
+        add_for_user(s, WF_PROBLEM_ONE_PROVIDER, user, at, &r);
+    add_for_user(s, code, user, at, &r);
 }
 
 static void of_shifts(struct survey *s, Wf__Shift *const *shifts, size_t n)

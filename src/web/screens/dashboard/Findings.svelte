@@ -78,7 +78,9 @@
           </li>
         {:else}
           <li class="dim">
-            No {show === 'others' && unreachableRows($findings.data!.all.filter((finding) => !hide?.(finding))).length ? 'other ' : ''}problems found.
+            No {show === 'others' && unreachableRows($findings.data!.all.filter((finding) => !hide?.(finding))).length
+              ? 'other '
+              : ''}problems found.
           </li>
         {/each}
       </ul>

@@ -194,7 +194,8 @@ export const configurationRows = (all: DoctorFinding[]) =>
     return bySubject.length > NAMES_SHOWN ? resourceRow(list) : bySubject.map(resourceRow);
   });
 
-const fixedInSettings = /OUTSIDE_HEARTBEAT|^(BACKUPS_UNSAFE|BUCKET_REMOVED|HOSTNAME_REMOVED|PUBLIC_URL_UNUSABLE|SETTINGS_DIFFER)$/,
+const fixedInSettings =
+    /OUTSIDE_HEARTBEAT|^(BACKUPS_UNSAFE|BUCKET_REMOVED|HOSTNAME_REMOVED|PUBLIC_URL_UNUSABLE|SETTINGS_DIFFER)$/,
   fixedInKeys = /^(CA_NOT_SHARED|CA_ROTATION_UNFINISHED|NO_CA_HOLDER|CERTIFICATE_EXPIRING)$/;
 
 export const serverRows = (groups: DoctorGroup[]) =>

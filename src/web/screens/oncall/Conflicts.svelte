@@ -15,7 +15,9 @@
   const all = $derived(conflictsIn(of));
   // Time off comes first, because the other kinds repeat with the rotation.
   const conflicts = $derived(
-    foldUnreachable(all).filter(({ kind }) => !editor || kind !== ConflictKind.UNREACHABLE).sort((a, b) => a.kind - b.kind),
+    foldUnreachable(all)
+      .filter(({ kind }) => !editor || kind !== ConflictKind.UNREACHABLE)
+      .sort((a, b) => a.kind - b.kind),
   );
   const unlisted = $derived((of?.conflictCount ?? 0) - all.length);
   const uncovered = $derived(conflicts.some((one) => one.kind === ConflictKind.TIME_OFF && !one.coverRequested));

@@ -7,7 +7,11 @@
   import { services } from './stages';
 
   const { service, manages }: { service: string; manages: boolean } = $props();
-  const answer = query(() => services.getServiceActivity({ services: [service], countRecent: true }), changes('service'), MINUTE);
+  const answer = query(
+    () => services.getServiceActivity({ services: [service], countRecent: true }),
+    changes('service'),
+    MINUTE,
+  );
   const activity = $derived($answer.data?.activities.at(0));
 </script>
 

@@ -63,14 +63,16 @@
             <span class="grow">
               <b>
                 <bdi>{nameOf(user)}</bdi>
-                {#if unreachable}<span class="badge fire">Cannot be paged</span>{:else if expected?.problem}<span class="badge fire">Cannot be woken</span>{:else if user === me.name}<span
-                    class="badge you"
+                {#if unreachable}<span class="badge fire">Cannot be paged</span>{:else if expected?.problem}<span
+                    class="badge fire"
                   >
-                    You
-                  </span>{/if}
+                    Cannot be woken
+                  </span>{:else if user === me.name}<span class="badge you"> You </span>{/if}
               </b>
               <small>{capitalise(plainReason(whyDescription))}</small>
-              {#if expected}<small>{unreachable ? capitalise(expected.description) : `By ${expected.description}`}</small>{/if}
+              {#if expected}<small>
+                  {unreachable ? capitalise(expected.description) : `By ${expected.description}`}
+                </small>{/if}
             </span>
           </li>
         {:else}<li class="warn">Nobody would be paged.</li>{/each}

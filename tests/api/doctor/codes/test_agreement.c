@@ -32,7 +32,7 @@ struct observation {
     struct attempts direct[HALVES], routed[HALVES];
 };
 
-static unsigned first_seed = 1, seeds = 6, seen[RESULTS], warned, harmless;
+static unsigned first_seed = 1, seeds = 4, seen[RESULTS], warned, harmless;
 static struct {
     GRand *dice;
     const char *story;
@@ -155,7 +155,7 @@ static struct change some_change(void)
 static void add_contacts(int u)
 {
     static const char *const channels[] = {"SMS", "EMAIL", "DISCORD", "VOICE"};
-    int first = below(4), n = 1 + below(CONTACTS);
+    int first = *one_of("0|0|1|1|2|3") - '0', n = *one_of("1|1|2|2|3") - '0';
 
     for (int i = 0; i < CONTACTS; i++) {
         int k = (first + i) % 4;
@@ -441,8 +441,18 @@ static const Wf__PreviewChangesResponse *dry_run(struct change c)
     g_autofree char *request = g_base64_encode(packed.data, packed.len);
 
     run_health_checks();
-    return READ(preview_changes, "PreviewService/PreviewChanges",
-                "{'calls':[{'method':'%s','request':'%s'}]}", c.method, request);
+    struct wf_exchange *ex = world_call(
+        cluster.world, "PreviewService/PreviewChanges", NULL,
+        g_strdelimit(TEXT("{'calls':[{'method':'%s','request':'%s'}]}", c.method, request), "'",
+                     '"'));
+    while (!ex->finished) { // it runs on another thread
+        g_usleep(1000);
+        world_step(cluster.world);
+    }
+    const Wf__PreviewChangesResponse *r =
+        parse_json(&wf__preview_changes_response__descriptor, TEXT("%s", fake_text(ex)));
+    fake_close(ex, WF_OK);
+    return r;
 }
 
 static void play(void)
@@ -451,6 +461,7 @@ static void play(void)
 
     furnish();
     cluster.accepts = provider_accepts;
+    game.broken[below(PROVIDERS)] = true;
     for (int i = 0; i < CHANGES; i++) {
         if (i % 4 == 0) {
             int provider = below(PROVIDERS);

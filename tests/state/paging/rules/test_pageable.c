@@ -58,11 +58,51 @@ static void a_refused_recipient_is_not_the_providers_failure(void **state)
     assert_true(recorded("unknown number") && recorded("no provider is left"));
 }
 
+static const char *always_refused(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return "REFUSED";
+}
+
+static void a_failed_page_counts_for_everybody_without_a_health_check(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 600));
+    contact("sam", "SMS", AFTER(0));
+    contact("tia", "SMS", AFTER(0));
+    until(100);
+    rig.outcome = always_refused;
+    fire("a");
+    got("100 sam SMS ALT-1");
+    act("sam", "resolve", 1);
+    assert_int_equal(wf_state_user_reach(rig.w.r, "tia").level, WF_REACH_FAILING);
+    ok(NULL, "sounding", "'provider':'sms','state':'SOUNDING_STATE_GOOD'");
+    assert_int_equal(wf_state_user_reach(rig.w.r, "tia").level, WF_REACH_WOKEN);
+    assert_true(recorded("has failed") && recorded("no provider is left"));
+}
+
+static void a_contact_method_for_low_urgency_stands_in(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 600));
+    contact("sam", "SMS", AFTER(0));
+    contact("sam", "NTFY", "{'urgency':'URGENCY_LOW'}");
+    ok("ada", "delete_provider", "'name':'sms'");
+    assert_int_equal(first_responder().level, WF_REACH_WOKEN);
+    assert_string_equal(first_responder().provider, "push");
+    fire("a");
+    until(1);
+    got("0 sam NTFY ALT-1");
+    assert_true(recorded("no provider is left"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_delivered_code_proves_a_new_provider),
         PAGING_TEST(a_refused_recipient_is_not_the_providers_failure),
+        PAGING_TEST(a_failed_page_counts_for_everybody_without_a_health_check),
+        PAGING_TEST(a_contact_method_for_low_urgency_stands_in),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
