@@ -163,6 +163,13 @@ static bool is_shown(const struct wf_cli *cli, const Wf__Consequence *c)
            !(c->added && response_has(cli, "risks"));
 }
 
+// `settings set --domain none` has a question of its own, which also works with older servers.
+static bool was_confirmed(const struct wf_cli *cli, const Wf__Consequence *c)
+{
+    return c->kind == WF__CONSEQUENCE_KIND__SETTING_REMOVED && !cli->yes && c->n_fields > 0 &&
+           g_str_equal(c->fields[0], "domain");
+}
+
 // Returns true if there is a warning.
 static bool announce(struct wf_cli *cli, const Wf__PreviewChangesResponse *r)
 {
@@ -171,6 +178,8 @@ static bool announce(struct wf_cli *cli, const Wf__PreviewChangesResponse *r)
 
     for (size_t i = 0; i < r->n_consequences; i++) {
         const Wf__Consequence *c = r->consequences[i];
+        if (was_confirmed(cli, c))
+            continue;
         warned |= c->severity == WF__CONSEQUENCE_SEVERITY__WARNING;
         if (!is_shown(cli, c))
             continue;
@@ -220,7 +229,8 @@ int wf_cli_review(struct wf_cli *cli, const ProtobufCMessage *request, const cha
     bool warned = (r && announce(cli, r)) || concern;
     if (!r)
         announce_failure(cli, &err);
-    wf__preview_changes_response__free_unpacked(r, NULL);
+    protobuf_c_message_free_unpacked(cli->preview, NULL);
+    cli->preview = (ProtobufCMessage *)r;
     wf_client_error_clear(&err);
     if (cli->args.command->traits & WF_CLI_CONFIRM)
         return wf_cli_confirm(cli);
