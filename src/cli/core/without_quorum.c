@@ -4,6 +4,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "cli/core/input/typed.h"
 #include "cli/core/terminal_call.h"
 #include "client/interactive.h"
 #include "proto/fields.h"
@@ -69,7 +70,7 @@ static bool person_confirms(struct wf_cli *cli, const ProtobufCMessage *request)
 {
     if (!wf_cli_is_interactive(cli) || !show_recipients(cli, request))
         return false;
-    if (cli->terminal_in && cli->terminal_err && !cli->yes)
+    if (wf_cli_was_typed(cli) && cli->terminal_err && !cli->yes)
         return wf_cli_agree(cli, "Send without a quorum? [y/N] ");
     wf_cli_say(cli, "", "To send it, repeat the command with --without-quorum.");
     return false;

@@ -35,7 +35,6 @@ def command(line):
 def terminal(line, code, pattern):
     """The CLI's timeout is longer than the test's, so a command that waits for the quorum fails."""
     ours, theirs = os.openpty()
-    os.write(ours, b"n\n")  # declines to send a post without a quorum
     done = subprocess.run(command(line + " --timeout 600s"), stdin=theirs, stdout=theirs, stderr=theirs, timeout=60,
                           env=dict(os.environ, XDG_STATE_HOME=str(c.home), NO_COLOR="1"))
     os.close(theirs)
