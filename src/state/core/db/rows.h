@@ -101,6 +101,8 @@ enum wf_pager_mark {
 
     WF_MARK_SERVICE_ALIAS = 1741, // see state/paging/rules/service_aliases.h
 
+    WF_MARK_IMPORTED = 2300, // see state/changes/import_records.h
+
     WF_MARK_COVER = 1580, // see state/oncall/time_off_cover.c
 
     WF_MARK_SKIPPED = 1820, // see state/core/skips.c
