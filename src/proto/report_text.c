@@ -298,17 +298,17 @@ void wf_report_csv(struct wf_buf *out, const Wf__GetPagerReportResponse *report)
 // True if a spreadsheet would evaluate the cell, or read it as a number or date and lose its spelling.
 static bool needs_apostrophe(const char *text)
 {
-    return strspn(text + strspn(text, " \""), "=+-@") > 0 ||
+    return strspn(text + strspn(text, " \"\t\r\n"), "=+-@") > 0 ||
            (*text && !text[strspn(text, "0123456789.,:/-eE")] && strpbrk(text, "0123456789"));
 }
 
-// Any one-line text. Where the separator is a semicolon, a spreadsheet begins a cell after each.
-static void put_cell(struct wf_buf *out, const char *text)
+// Where the separator is a semicolon, a spreadsheet begins a cell after each.
+void wf_csv_cell(struct wf_buf *out, const char *text)
 {
-    bool quoted = strpbrk(text, ",;\"") != NULL;
+    bool quoted = strpbrk(text, ",;\"\t\r\n") != NULL;
     wf_buf_puts(out, quoted ? "\"" : "");
     for (const char *p = text; *p; p++) {
-        if ((p == text || p[-1] == ';') && needs_apostrophe(p))
+        if ((p == text || strchr(";\t\r\n", p[-1])) && needs_apostrophe(p))
             wf_buf_putc(out, '\'');
         wf_buf_printf(out, "%c%s", *p, *p == '"' ? "\"" : "");
     }
@@ -329,8 +329,8 @@ void wf_hours_csv(struct wf_buf *out, const Wf__GetOnCallHoursResponse *report)
         const Wf__PersonHours *p = report->people[i];
         const Google__Protobuf__Duration *hours[] = {p->weekday, p->night, p->weekend, p->holiday,
                                                      p->total};
-        put_cell(out, p->user);
-        put_cell(out, p->display_name);
+        wf_csv_cell(out, p->user);
+        wf_csv_cell(out, p->display_name);
         for (size_t k = 0; k < p->n_time_zones; k++)
             wf_buf_printf(out, "%s%s", k > 0 ? " " : "", p->time_zones[k]);
         wf_buf_printf(out, ",%s,%s,", report->start_date, report->end_date);

@@ -12,6 +12,9 @@ void wf_report_text(struct wf_buf *out, const ProtobufCMessage *report, size_t r
 
 void wf_report_csv(struct wf_buf *out, const Wf__GetPagerReportResponse *report);
 
+// Writes a cell and a comma, so that a spreadsheet takes the cell as text.
+void wf_csv_cell(struct wf_buf *out, const char *text);
+
 // Writes a header and a line for each person, in hours with two decimals.
 void wf_hours_csv(struct wf_buf *out, const Wf__GetOnCallHoursResponse *report);
 // Writes a duration as hours with two decimals.

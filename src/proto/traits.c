@@ -83,7 +83,7 @@ const struct wf_trait_row wf_trait_rows[] = {
     {"PostSitrepRequest", "what_is_broken impact being_done who", REQUIRED},
     {"PostStatusRequest", "kind", REQUIRED},
     {"PreviewImportRequest", "dump", REQUIRED},
-    {"PreviewImportRequest", "pager", REQUIRED, .example = "opsgenie"},
+    {"PreviewImportRequest ReplayAlertsRequest", "pager", REQUIRED, .example = "opsgenie"},
     {"PushVitalRequest", "value", REQUIRED},
     {"ReassignAlertRequest", "targets", REQUIRED},
     {"RecordOutreachRequest", "customer", REQUIRED},

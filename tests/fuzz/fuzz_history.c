@@ -1,57 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
-// The reader of histories, and the checkers: none asserts, reads past its ends or runs on.
-// links: wf_chaos_check
+// links: wf_code
+// The alert history of another pager. Every alert of a valid file is in one batch.
 #include "base/assert.h"
-#include "check/gaps.h"
-#include "check/invariants.h"
-#include "check/linear.h"
-#include "check/order.h"
-
-enum { LOOKS_MAX = 4 };
+#include "base/limits/replay.h"
+#include "config/code/history.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-static bool soon_over(void *looks)
-{
-    return ++*(int *)looks > LOOKS_MAX;
-}
-
-static void check_all(const struct history *h)
-{
-    int looks = 0;
-    const struct linear_limits limits = {soon_over, &looks, 64 * 1024 * 1024};
-
-    for (int i = 0; i < 3; i++) {
-        struct verdict v;
-        struct wf_buf b;
-        verdict_init(&v, "checker");
-        if (i == 0)
-            order_check(h, &v);
-        else if (i == 1)
-            linear_check(h, &limits, &v);
-        else
-            invariants_check(h, &v);
-        wf_buf_init(&b, 1024 * 1024);
-        report_text(&v, &b);
-        WF_ASSERT(!b.failed && b.len > 0);
-        wf_buf_free(&b);
-        verdict_free(&v);
-    }
-}
-
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct history h;
+    static const Wf__ImportReport report = WF__IMPORT_REPORT__INIT;
+    static struct wf_schema *schema;
+    const struct wf_schema_source source = wf_schema_embedded();
+    struct wf_history h;
     struct wf_err err;
 
-    history_init(&h);
-    if (history_parse(&h, "input", (const char *)data, size, &err) == WF_OK) {
-        struct gaps g = gaps_of(&h);
-        WF_ASSERT(g.acknowledged + g.refused + g.unknown == h.n_ops);
-        check_all(&h);
-    } else {
-        WF_ASSERT(err.code == WF_INVALID_ARGUMENT && err.msg[0] != '\0');
+    if (!schema && wf_schema_new(&source, &schema, NULL) != WF_OK)
+        return 0;
+    wf_history_init(&h);
+    if (wf_history_read(&h, schema, (struct wf_bytes){data, size}, &err) == WF_OK) {
+        wf_history_name(&h, &report);
+        for (size_t sent = 0, n; sent < h.alerts->len; sent += n) {
+            n = wf_history_batch(&h, sent).n_alerts;
+            WF_ASSERT(n > 0 && n <= WF_REPLAY_ALERTS_MAX && sent + n <= h.alerts->len);
+        }
     }
-    history_free(&h);
+    wf_history_free(&h);
     return 0;
 }

@@ -5,8 +5,8 @@
 
 #include "base/assert.h"
 #include "base/text/utf8.h"
-#include "config/code/diff.h"
 #include "config/code/import_backup.h"
+#include "config/code/merge/merge.h"
 #include "config/code/setup_transfer.h"
 #include "documents/parser/email.h"
 
@@ -28,13 +28,20 @@ static struct wf_setup *empty_setup(void)
     return empty;
 }
 
+static void *read_empty_list(void *ctx, const char *method, const ProtobufCMessage *request,
+                             struct wf_arena *a)
+{
+    (void)ctx, (void)method, (void)request;
+    return wf_arena_message(a, &wf__list_teams_response__descriptor);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct wf_setup *setup = wf_setup_like(empty_setup());
     struct wf_reader r = wf_reader_of(data, size);
     Wf__SetPrimaryPagerSecretRequest **keys;
     struct wf_arena arena;
-    struct wf_diff diff;
+    struct wf_merge merge = {setup, "opsgenie", .read = read_empty_list};
     struct wf_mail m;
     struct wf_err err;
     unsigned agreeing;
@@ -45,10 +52,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     wf_arena_init(&arena, WF_PARSER_FRAME_MAX);
     if (wf_parser_get_status(&r, &arena, &err) != WF_OK) {
         WF_ASSERT(err.code == WF_INVALID_ARGUMENT && is_valid(err.msg));
-    } else if (wf_setup_decode(setup, &r, &arena, &agreeing)) {
-        wf_diff_make(&diff, setup, empty_setup(), false, 0);
+    } else if (wf_report_decode(setup, &r, &arena) &&
+               wf_setup_decode(setup, &r, &arena, &agreeing)) {
+        wf_merge(&merge);
         wf_import_backup_keys(setup, NULL, &keys);
-        wf_diff_free(&diff);
+        wf_merge_free(&merge);
     }
     wf_setup_free(setup);
     wf_arena_free(&arena);

@@ -5,7 +5,8 @@
 #include "proto/fields.h"
 
 static const wf_unix_ms DAY = 24 * 3600000;
-enum { DAYS_BEFORE = 7, DAYS_AHEAD = 5 * 366 };
+// The past is for the replay of another pager's history.
+enum { DAYS_BEFORE = 60, DAYS_AHEAD = 5 * 366 };
 
 Wf__ZoneClock *wf_clock_read(const char *name, wf_unix_ms now, struct wf_zone_clock *c)
 {

@@ -12,6 +12,7 @@
 #include "config/code/diff_settings.h"
 #include "config/code/import.h"
 #include "config/code/import_backup.h"
+#include "config/code/lines.h"
 #include "config/code/runbook_files.h"
 #include "proto/fields.h"
 
@@ -116,11 +117,24 @@ int wf_cli_run_export_setup(struct wf_cli *cli)
     return code;
 }
 
+void wf_cli_put_notes(FILE *out, const struct wf_setup *s, unsigned width)
+{
+    static const char *const headings[] = {[WF__IMPORT_TOPIC__PAGING] =
+                                               "Changes in who is paged, or when",
+                                           [WF__IMPORT_TOPIC__TO_DO] = "To set up",
+                                           [WF__IMPORT_TOPIC__OTHER] = "Other differences"};
+    Wf__ImportNote *const *notes = s->report->notes;
+    fputs("Not carried over:\n", out);
+    for (size_t i = 0; i < s->report->n_notes; i++) {
+        if (i == 0 || notes[i]->topic != notes[i - 1]->topic)
+            fprintf(out, "\n%s\n", headings[notes[i]->topic]);
+        wf_cli_put_clean(out, "- ", s->remarks->pdata[i], width);
+    }
+}
+
 static void put_remarks(FILE *out, const struct wf_setup *s, unsigned agreeing, unsigned width)
 {
-    fputs("Not carried over:\n", out);
-    for (unsigned i = 0; i < s->remarks->len; i++)
-        wf_cli_put_clean(out, "- ", s->remarks->pdata[i], width);
+    wf_cli_put_notes(out, s, width);
     fprintf(out, "\n%u of %u schedules have the same people on call as the dump's timelines.\n",
             agreeing, wf_setup_section(s, &wf__schedule__descriptor)->items->len - s->derived);
 }
@@ -146,6 +160,9 @@ static int write_import(struct wf_cli *cli, struct wf_setup *s, unsigned agreein
                 "it with `watchfire primary-pager secret` and `primary-pager import-keys`.\n"
               : "All services are in shadow mode: they page nobody.\n",
           cli->out);
+    fputs("These files replace what exists. To match people by their login email, and to\n"
+          "keep live services and local changes, use `watchfire import apply` instead.\n",
+          cli->out);
     wf_cli_hint(cli, "watchfire apply {DIR}", NULL);
     return WF_OK;
 }
@@ -156,7 +173,17 @@ int wf_cli_add_keys(struct wf_cli *cli, const char *file, struct wf_buf *dump, s
     int rc = wf_file_read(file, cli->in, &text, err);
     if (rc != WF_OK)
         return rc;
-    json_auto_t *keys = json_loadb((const char *)text.data, text.len, JSON_REJECT_DUPLICATES, NULL);
+    struct wf_bytes json =
+        wf_lines_of((struct wf_bytes){(const uint8_t *)wf_buf_text(&text), text.len}).rest;
+    json_error_t why;
+    json_auto_t *keys = json_loadb((const char *)json.data, json.len, JSON_REJECT_DUPLICATES, &why);
+    if (!keys) {
+        const char *quote = strstr(why.text, " near '"); // it may be a key
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "%s, line %d: %.*s. Write each integration once, like {\"NAME\": \"KEY\"}",
+                       file, why.line, quote ? (int)(quote - why.text) : JSON_ERROR_TEXT_LENGTH,
+                       why.text);
+    }
     g_autofree char *line = json_is_object(keys) ? json_dumps(keys, JSON_COMPACT) : NULL;
     if (!line)
         return wf_fail(err, WF_INVALID_ARGUMENT,
@@ -165,29 +192,35 @@ int wf_cli_add_keys(struct wf_cli *cli, const char *file, struct wf_buf *dump, s
     return rc == WF_OK ? rc : wf_fail(err, rc, "the dump is too large with %s", file);
 }
 
+int wf_cli_read_dump(struct wf_cli *cli, const char *pager, struct wf_setup *s, unsigned *agreeing,
+                     struct wf_err *err)
+{
+    const char *file = wf_cli_args_get(&cli->args, "FILE"),
+               *keys = wf_cli_args_get(&cli->args, "keys");
+    WF_SCOPED_BUF(dump, WF_CODE_FILE_MAX);
+    struct wf_progress bar;
+    int rc = wf_file_read(file, cli->in, &dump, err);
+    if (rc != WF_OK || (keys && (rc = wf_cli_add_keys(cli, keys, &dump, err)) != WF_OK))
+        return rc;
+    wf_cli_progress(cli, &bar, "Reading the dump");
+    s->progress = &bar;
+    rc = wf_import(s, pager, (struct wf_bytes){dump.data, dump.len}, cli->printer.now, agreeing,
+                   err);
+    s->progress = NULL;
+    wf_progress_end(&bar);
+    if (rc == WF_OK && wf_cli_args_get(&cli->args, "backup"))
+        rc = wf_import_backup(s, pager, err);
+    return rc == WF_OK ? rc : wf_wrap(err, rc, "%s", file);
+}
+
 int wf_cli_run_import(struct wf_cli *cli)
 {
-    const char *file = wf_cli_args_get(&cli->args, "FILE");
     struct wf_setup *s = wf_setup_new(cli->schema);
     unsigned agreeing = 0;
-    struct wf_buf dump;
-    struct wf_progress bar;
     struct wf_err err;
-    wf_buf_init(&dump, WF_CODE_FILE_MAX);
-    int rc = wf_file_read(file, cli->in, &dump, &err);
-    if (rc == WF_OK && wf_cli_args_get(&cli->args, "keys"))
-        rc = wf_cli_add_keys(cli, wf_cli_args_get(&cli->args, "keys"), &dump, &err);
-    if (rc == WF_OK) {
-        wf_cli_progress(cli, &bar, "Importing");
-        s->progress = &bar;
-        rc = wf_import(s, cli->args.command->verb, (struct wf_bytes){dump.data, dump.len},
-                       cli->printer.now, &agreeing, &err);
-        wf_progress_end(&bar);
-        if (rc == WF_OK && wf_cli_args_get(&cli->args, "backup"))
-            rc = wf_import_backup(s, cli->args.command->verb, &err);
-        rc = rc == WF_OK ? write_import(cli, s, agreeing, &err) : wf_wrap(&err, rc, "%s", file);
-    }
-    wf_buf_free(&dump);
+    int rc = wf_cli_read_dump(cli, cli->args.command->verb, s, &agreeing, &err);
+    if (rc == WF_OK)
+        rc = write_import(cli, s, agreeing, &err);
     wf_setup_free(s);
     return rc == WF_OK ? WF_CLI_EXIT_OK : wf_cli_report_local(cli, &err);
 }

@@ -6,6 +6,7 @@
 
 #include "cli/core/cli.h"
 
+struct wf_apply_plan;
 struct wf_setup;
 struct wf_section;
 
@@ -14,6 +15,12 @@ int wf_cli_run_export_setup(struct wf_cli *cli);
 // Exports for Terraform or calls wf_cli_run_export_setup(), as --format says.
 int wf_cli_run_export_format(struct wf_cli *cli);
 int wf_cli_run_import(struct wf_cli *cli);
+// Imports the argument FILE, with --keys and --backup. Returns a wf_code and reports nothing.
+int wf_cli_read_dump(struct wf_cli *cli, const char *pager, struct wf_setup *s, unsigned *agreeing,
+                     struct wf_err *err);
+void wf_cli_put_notes(FILE *out, const struct wf_setup *s, unsigned width);
+// Shows a plan with its consequences and contacts, asks, and applies its diff.
+int wf_cli_carry_out(struct wf_cli *cli, struct wf_apply_plan *plan);
 // Adds the file of --keys to the dump, as its last line.
 int wf_cli_add_keys(struct wf_cli *cli, const char *file, struct wf_buf *dump, struct wf_err *err);
 

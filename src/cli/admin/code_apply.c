@@ -254,6 +254,12 @@ static void announce_contacts(struct wf_cli *cli, const struct wf_setup *files)
     }
 }
 
+int wf_cli_carry_out(struct wf_cli *cli, struct wf_apply_plan *plan)
+{
+    announce_contacts(cli, plan->files);
+    return carry_out(cli, plan);
+}
+
 int wf_cli_run_apply(struct wf_cli *cli)
 {
     if (wf_cli_args_get(&cli->args, "atomic") && wf_cli_args_get(&cli->args, "batches")) {
@@ -276,10 +282,8 @@ int wf_cli_run_apply(struct wf_cli *cli)
         struct wf_apply_plan plan;
         code = wf_apply_plan_make(&plan, cli, files, cluster);
         bool differs = plan.diff.text->len > 0;
-        if (code == WF_CLI_EXIT_OK) {
-            announce_contacts(cli, files);
-            code = carry_out(cli, &plan);
-        }
+        if (code == WF_CLI_EXIT_OK)
+            code = wf_cli_carry_out(cli, &plan);
         if (code == WF_CLI_EXIT_OK && !wf_cli_is_dry_run(cli) &&
             wf_setup_section(files, &wf__cluster_settings__descriptor)->given)
             wf_cli_check_overrides(cli);

@@ -49,7 +49,9 @@ int wf_cli_propose_contacts(struct wf_cli *cli, const struct wf_setup *files, bo
         if (propose(cli, (const Wf__UserContacts *)item->m, &pending, &err) == WF_CLIENT_OK)
             continue;
         g_autofree char *where =
-            g_strdup_printf("%s:%u: the entry for %s failed:", item->file, item->line, item->name);
+            item->file ? g_strdup_printf("%s:%u: the entry for %s failed:", item->file, item->line,
+                                         item->name)
+                       : g_strdup_printf("the contact details of %s were refused:", item->name);
         wf_progress_end(&bar);
         wf_cli_put_clean(cli->err, "", where, cli->width_err);
         code = wf_cli_report_call(cli, &err, NULL);

@@ -14,7 +14,9 @@
 Wf__ConfigAction wf_apply_plan_action(const struct wf_apply_plan *p, unsigned i)
 {
     const Wf__Change *c = p->diff.changes->pdata[i];
-    return c->config ? c->config->action : WF__CONFIG_ACTION__CREATED;
+    return c->config ? c->config->action
+           : c->key  ? WF__CONFIG_ACTION__CREATED
+                     : WF__CONFIG_ACTION__UNSPECIFIED;
 }
 
 // NULL unless the change renames its resource.

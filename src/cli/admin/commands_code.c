@@ -2,11 +2,14 @@
 // The table: configuration as code, and other pagers' configuration.
 #include "cli/admin/code.h"
 #include "cli/admin/code_validate.h"
+#include "cli/admin/migration.h"
 #include "cli/core/commands/command_params.h"
-#include "watchfire/v1/config.pb-c.h"
+#include "watchfire/v1/migration.pb-c.h"
 
 #define FORCE_FLAG  FLAG("force", 0, NULL, BOOL, "overwrite existing files")
 #define BACKUP_FLAG FLAG("backup", 0, NULL, BOOL, "back up that pager, instead of shadow mode")
+#define KEYS_FLAG                                                                                  \
+    FLAG("keys", 0, NULL, STRING, "a JSON file with the keys of integrations, by name or id")
 #define IMPORT_PARAMS                                                                              \
     ARG("FILE", NULL, STRING, "the dump; docs/guides/migration.md says how to make it"),           \
         ARG("DIR", NULL, STRING, "where the YAML files go"), FORCE_FLAG
@@ -52,9 +55,7 @@ static const struct wf_cli_command commands[] = {
     {.noun = "import",
      .verb = "opsgenie",
      .summary = "Turn a dump of Opsgenie into YAML files for apply",
-     .params = PARAMS(
-         IMPORT_PARAMS, BACKUP_FLAG,
-         FLAG("keys", 0, NULL, STRING, "a JSON file with the keys of integrations, by name or id")),
+     .params = PARAMS(IMPORT_PARAMS, BACKUP_FLAG, KEYS_FLAG),
      .run = wf_cli_run_import},
     {.noun = "import",
      .verb = "pagerduty",
@@ -66,6 +67,27 @@ static const struct wf_cli_command commands[] = {
      .summary = "Convert a Grafana OnCall dump to YAML files for apply",
      .params = PARAMS(IMPORT_PARAMS),
      .run = wf_cli_run_import},
+    {.noun = "import",
+     .verb = "apply",
+     .summary = "Import a dump into the cluster, or update an earlier import",
+     .service = &wf__config_service__descriptor,
+     .method = "ApplyChanges",
+     .params = PARAMS(
+         ARG("PAGER", NULL, STRING, "opsgenie, pagerduty or grafana-oncall"),
+         ARG("FILE", NULL, STRING, "the dump"), KEYS_FLAG,
+         FLAG("overwrite", 0, NULL, LIST, "also apply these skipped changes: policy/ops, or all"),
+         FLAG("dry-run", 0, NULL, BOOL, "show and validate the changes without applying them")),
+     CONFIRM("These changes are valid."),
+     .run = wf_cli_run_import_apply},
+    {.noun = "import",
+     .verb = "replay",
+     .summary = "Compare who would be paged with the old pager's history",
+     .service = &wf__migration_service__descriptor,
+     .method = "ReplayAlerts",
+     .params = PARAMS(ARG("FILE", NULL, STRING, "the dump"),
+                      ARG("HISTORY", NULL, STRING, "the file from dump-pager.sh --history"),
+                      FLAG("csv", 0, NULL, BOOL, "print a CSV table of all alerts")),
+     .run = wf_cli_run_import_replay},
     {0},
 };
 

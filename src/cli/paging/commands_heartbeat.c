@@ -25,6 +25,11 @@ static int create(struct wf_cli *cli)
         OWNER_FLAGS("heartbeat"),                                                                  \
         CLEARABLE_FLAG("label", "heartbeat.labels", LIST, "none",                                  \
                        "labels of its alert: env=prod"),                                           \
+        CLEARABLE_FLAG("tag", "heartbeat.tags", LIST, "none", "tags of its alert"),                \
+        CLEARABLE_FLAG("summary", "heartbeat.summary", STRING, "none", "summary of its alert"),    \
+        FLAG("severity", 0, "heartbeat.severity", ENUM, "severity of its alert (critical)"),       \
+        CLEARABLE_FLAG("use-routes", "heartbeat.use_routes", BOOL, "false",                        \
+                       "its alert takes the service's routes; =false undoes it"),                  \
         FLAG("display", 'd', "heartbeat.display_name", STRING, "display name")
 
 static const struct wf_cli_command commands[] = {

@@ -15,6 +15,10 @@
                        "like --match, for a \"name: value\" line of the alert's details"),         \
         CLEARABLE_FLAG("policy", "route.policy", STRING, "none",                                   \
                        "escalation policy to use instead of the service's (none)"),                \
+        CLEARABLE_FLAG("wait-before-paging", "route.wait_before_paging", MINUTES, "none",          \
+                       "wait to use instead of the service's (none)"),                             \
+        CLEARABLE_FLAG("use-target-routes", "route.use_target_routes", BOOL, "false",              \
+                       "apply the destination's routes too; =false undoes it"),                    \
         CLEARABLE_FLAG("hours", "route.hours", FORM, "always",                                     \
                        "match only in these hours: \"mon-fri 09:00-17:00\" (always)"),             \
         FLAG("zone", 'z', "route.time_zone", STRING, "time zone of the hours: \"Europe/Prague\""), \

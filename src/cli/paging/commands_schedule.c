@@ -31,6 +31,10 @@
                        "or several hours, each like \"mon-fri 09:00-17:00\"; or always")
 #define STACK_FLAGS                                                                                \
     FLAG("name", 0, "schedule.layers.name", STRING, "the layer's name: \"nights\""),               \
+        CLEARABLE_FLAG("layer-start", "schedule.layers.starts_at", WHEN, "none",                   \
+                       "when the layer starts, if later than its first handoff"),                  \
+        CLEARABLE_FLAG("layer-end", "schedule.layers.ends_at", WHEN, "none",                       \
+                       "when the layer ends: 2027-04-01T09:00, or none"),                          \
         FLAG("joins", 0, "schedule.layers.joins", BOOL,                                            \
              "on call beside the layers below, not instead")
 #define NOTICE_FLAGS                                                                               \

@@ -1,9 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: services.
+#include <glib.h>
+
 #include "cli/core/commands/command_params.h"
 #include "cli/core/input/team_flags.h"
+#include "cli/core/output/wrap.h"
 #include "cli/paging/runs.h"
+#include "watchfire/v1/migration.pb-c.h"
 #include "watchfire/v1/service.pb-c.h"
+
+// The service is live already, so a failure of this read is not reported.
+static int show_live(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    Wf__ListReadinessRequest q = WF__LIST_READINESS_REQUEST__INIT;
+    ProtobufCMessage *found = NULL;
+    int code = wf_cli_show(cli, response);
+    q.service = wf_cli_args_get(&cli->args, "SERVICE");
+    (void)wf_cli_look(cli, "/watchfire.v1.MigrationService/ListReadiness", &q.base, &found, NULL);
+    const Wf__ListReadinessResponse *r = (void *)found;
+    for (size_t i = 0; r && r->n_services > 0 && i < r->services[0]->n_shadow_targets; i++) {
+        const char *to = r->services[0]->shadow_targets[i];
+        g_autofree char *text =
+            g_strdup_printf("%s routes alerts to %s, which is in shadow mode, so they page "
+                            "nobody. Run `watchfire service live %s`.",
+                            q.service, to, to);
+        wf_cli_put_clean(cli->err, "Warning: ", text, cli->width_err);
+    }
+    protobuf_c_message_free_unpacked(found, NULL);
+    return code;
+}
 
 #define SERVICE_CALL(m) .service = &wf__service_service__descriptor, .method = m
 #define SERVICE_FLAGS                                                                              \
@@ -30,6 +55,8 @@
         CLEARABLE_FLAG(                                                                            \
             "team-holidays", "service.team_holidays", BOOL, "false",                               \
             "no support hours on its team's holidays; --team-holidays=false undoes it"),           \
+        CLEARABLE_FLAG("never-urgent", "service.never_urgent", BOOL, "false",                      \
+                       "all alerts have low urgency; =false undoes it"),                           \
         CLEARABLE_FLAG("wait-before-paging", "service.wait_before_paging", MINUTES, "none",        \
                        "page only if the alert is still open after this time (none)"),             \
         CLEARABLE_FLAG("depends-on", "service.depends_on", LIST, "none",                           \
@@ -121,6 +148,7 @@ static const struct wf_cli_command commands[] = {
      SERVICE_CALL("UpdateService"),
      .params = PARAMS(KEY_ARG("SERVICE", "service.name", STRING, "its name")),
      .presets = PRESETS({"service.shadow", "false"}),
+     .show = show_live,
      VIEW("service", "name"),
      .done = "{service.name} is live: its alerts page, also those that are open"},
     {.noun = "service",

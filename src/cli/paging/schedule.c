@@ -115,6 +115,8 @@ static void change_layer(const struct wf_cli_args *args, struct stack *s, const 
     Wf__Layer kept = *old;
     kept.n_hours = all_hours ? 0 : kept.n_hours;
     kept.time_zone = wf_cli_args_get(args, "layer-timezone") ? "" : kept.time_zone;
+    kept.starts_at = wf_cli_args_get(args, "layer-start") ? NULL : kept.starts_at;
+    kept.ends_at = wf_cli_args_get(args, "layer-end") ? NULL : kept.ends_at;
     kept.joins = kept.joins && !wf_cli_args_get(args, "no-joins");
     if (s->changed.n_hours == 1 && kept.n_hours == 1) {
         s->hours = *s->changed.hours[0];

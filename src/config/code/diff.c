@@ -19,8 +19,7 @@ enum { CELLS_MAX = 1 << 22 }; // longer texts are shown as replaced
 // Members of large teams, and layers of large schedules, that take a fraction of a second to apply.
 enum { ATOMIC_MEMBERS = 20000, ATOMIC_LAYERS = 1000 };
 
-// Appends the lines of both texts, with their longest common subsequence once.
-static void put_lines(GString *out, const char *before, const char *after)
+void wf_diff_lines(GString *out, const char *before, const char *after)
 {
     g_auto(GStrv) a = g_strsplit(before, "\n", -1);
     g_auto(GStrv) b = g_strsplit(after, "\n", -1);
@@ -198,7 +197,7 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
                                     : '-',
                            item->section->word, item->name, renamed ? ", renamed from " : "",
                            renamed ? now->name : "");
-    put_lines(d->text, before, after);
+    wf_diff_lines(d->text, before, after);
     g_string_append_c(d->text, '\n');
 }
 

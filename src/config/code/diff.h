@@ -35,4 +35,7 @@ void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_set
                   bool prune, wf_unix_ms now);
 void wf_diff_free(struct wf_diff *d);
 
+// Appends the lines of both texts, with their longest common subsequence once.
+void wf_diff_lines(GString *out, const char *before, const char *after);
+
 #endif

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/limits/delivery.h"
+#include "config/code/grafana_filter.h"
 #include "config/code/import_contacts.h"
 #include "config/code/import_routes.h"
 
@@ -69,7 +70,7 @@ static void add_default_rule(struct wf_importer *im, Wf__User *u, json_t *v, int
             return;
     }
     if (!r->channel || u->n_default_rules == WF_RULES_MAX)
-        wf_import_grouped(im, "a notification rule \"%s\" is left out", wf_dump_text(v, "type"));
+        wf_import_remark(im, "a notification rule \"%s\" is left out", wf_dump_text(v, "type"));
     else
         u->default_rules = wf_arena_grow(im->a, u->default_rules, u->n_default_rules++, r);
 }
@@ -102,8 +103,8 @@ static void replace_app(struct wf_importer *im, Wf__User *u, int64_t after)
     if (!best || delay_of(best) <= after)
         return;
     set_delay(im, best, after);
-    wf_import_grouped(im, "the first SMS, call or other notification comes earlier, to replace "
-                          "the mobile app or a notification rule that is left out");
+    wf_import_remark(im, "the first SMS, call or other notification comes earlier, to replace "
+                         "the mobile app or a notification rule that is left out");
 }
 
 // The API has no phone numbers, so the rules become defaults for contact methods added later.
@@ -137,9 +138,9 @@ static void read_user(struct wf_importer *im, json_t *v, json_t *rules)
     if (*wf_dump_text(v, "timezone"))
         u->time_zone = wf_import_zone(im, wf_dump_text(v, "timezone"));
     if (wf_dump_is(v, "role", "admin"))
-        wf_import_grouped(im, "the role admin is left out: add it if they run this cluster");
+        wf_import_detail(im, "the role admin is left out: add it if they run this cluster");
     if (wf_dump_is(v, "is_phone_number_verified", "true"))
-        wf_import_grouped(im, "the API does not reveal phone numbers: add yours in Profile");
+        wf_import_to_do(im, "the API does not reveal phone numbers: add yours in Profile");
     read_notification_rules(im, u, rules);
     struct wf_imported_person p = wf_person_begin(im, u, email);
     if (*email)
@@ -175,11 +176,6 @@ static void add_targets(struct wf_importer *im, Wf__PolicyStep *s, json_t *v)
                   wf_dump_at(v, rotates ? "persons_to_notify_next_each_time" : "persons_to_notify"))
         if (wf_import_has_room(im, s))
             wf_import_list(im, &s->users, &s->n_users, wf_import_responder(im, wf_dump_string(id)));
-}
-
-static char *wait_key(struct wf_importer *im, const char *policy)
-{
-    return wf_arena_printf(im->a, "wait/%s", policy);
 }
 
 // Returns the seconds that a step waits; 0 for other steps.
@@ -232,11 +228,10 @@ static void add_wait(struct chain *c, int64_t seconds)
     if (seconds == 0)
         return;
     c->waited += seconds;
-    Google__Protobuf__Duration *wait = wf_import_seconds(c->im, "wait", c->waited, 1, DAY_S);
     if (c->last)
-        c->last->wait = wait;
+        c->last->wait = wf_import_seconds(c->im, "wait", c->waited, 1, DAY_S);
     else
-        g_hash_table_insert(c->im->things, wait_key(c->im, c->policy->name), wait);
+        wf_import_set_delay(c->im, c->policy->name, c->waited);
 }
 
 // The notifications between two waits form one step.
@@ -269,7 +264,7 @@ static void unroll_repeat(struct chain *c, size_t repeat, size_t end)
         add_steps(c, 0, repeat, !fits);
     }
     add_steps(c, repeat, end, false);
-    wf_import_remark(c->im, "steps follow its repeat, so each round has steps of its own");
+    wf_import_detail(c->im, "steps follow its repeat, so each round has steps of its own");
     if (skipped > 0)
         wf_import_remark(c->im,
                          "its last %d repeats notify nobody, because a policy has at most %d "
@@ -285,6 +280,7 @@ static void read_chain(struct wf_importer *im, json_t *chain, json_t *steps)
                       .policy =
                           wf_import_new(im, &wf__policy__descriptor, wf_dump_text(chain, "id"),
                                         wf_dump_text(chain, "name"))};
+    c.policy->owner_team = wf_import_team(im, chain, "team_id");
     size_t end = find_step(steps, "resolve"); // OnCall goes no further
     size_t repeat = MIN(end, find_step(steps, "repeat_escalation"));
     for (size_t i = 0; i < json_array_size(steps); i++) {
@@ -297,99 +293,37 @@ static void read_chain(struct wf_importer *im, json_t *chain, json_t *steps)
     if (count_steps(&c, repeat, end) > 0) {
         unroll_repeat(&c, repeat, end);
     } else if (repeat < end && c.last) {
-        const Google__Protobuf__Duration *leading =
-            g_hash_table_lookup(im->things, wait_key(im, c.policy->name));
         c.policy->repeats = REPEATS;
-        add_wait(&c, leading ? leading->seconds : 0); // it is part of every round
+        add_wait(&c, wf_import_delay(im, c.policy->name)); // it is part of every round
     }
 }
 
 // --- integrations and routes ---------------------------------------------------------------------
 
-#define LABEL                                                                                      \
-    "payload\\.(?:commonLabels|groupLabels|labels|alerts\\[0\\]\\.labels)(?|\\.(\\w+)|\\[[\"']("   \
-    "\\w+)[\"']\\])"
-#define STRING "(?|\"([^\"\\\\]*)\"|'([^'\\\\]*)')"
-
-static struct wf_import_condition read_equals(struct wf_importer *im, const char *const *groups,
-                                              bool negated)
-{
-    return wf_when_label(im, (struct wf_label_test){groups[1], groups[3],
-                                                    .negated = negated != (*groups[2] == '!')});
-}
-
-static struct wf_import_condition read_contains(struct wf_importer *im, const char *const *groups,
-                                                bool negated)
-{
-    return wf_when_label(im, (struct wf_label_test){groups[3], groups[1], WF_COMPARE_CONTAINS,
-                                                    .negated = negated != (*groups[2] != '\0')});
-}
-
-static struct wf_import_condition read_json_pair(struct wf_importer *im, const char *const *groups,
-                                                 bool negated)
-{
-    wf_import_grouped(im,
-                      "a route searched the whole payload for \"%s\", and now tests only the label",
-                      groups[1]);
-    struct wf_import_condition when =
-        wf_when_label(im, (struct wf_label_test){groups[1], groups[2], WF_COMPARE_REGEX,
-                                                 .negated = negated, .partial = true});
-    if (when.unsupported ||
-        !g_regex_match_simple(wf_arena_printf(im->a, "\\A(?:%s)\\z", groups[2]), "", 0, 0))
-        return when;
-    // A matcher takes a missing label for an empty one, but the member had to exist.
-    return wf_when_combine(
-        im, !negated, when,
-        wf_when_label(im, (struct wf_label_test){groups[1], "", .negated = !negated}));
-}
-
-// Understands Jinja2 comparisons of labels, and regular expressions for one JSON member.
-static struct wf_import_condition read_filter(struct wf_importer *im, json_t *route)
-{
-    static const struct wf_comparison_syntax jinja[] = {
-        {LABEL "\\s*([=!])=\\s*" STRING, read_equals},
-        {STRING "\\s+(not )?in\\s+" LABEL, read_contains},
-        {0}};
-    static const struct wf_comparison_syntax regex[] = {
-        {"(?:\\.\\*)?\\\\?\"(\\w+)\\\\?\" ?:(?: |\\\\s)[*?]?\\\\?\"([^\"]*?)\\\\?\"(?:\\.\\*)?\\z",
-         read_json_pair},
-        {0}};
-    char *text = g_strstrip(wf_arena_text(im->a, wf_dump_text(route, "routing_regex")));
-    if (!wf_dump_is(route, "routing_type", "jinja2"))
-        return wf_when_expression(im, text, regex);
-    if (!g_str_has_prefix(text, "{{") || !g_str_has_suffix(text, "}}"))
-        return wf_when_unsupported(im, "the template", text);
-    text[strlen(text) - 2] = '\0';
-    return wf_when_expression(im, text + 2, jinja);
-}
-
 static struct wf_rule_action action_of(struct wf_importer *im, json_t *route)
 {
     const char *chain = wf_dump_text(route, "escalation_chain_id");
     const char *policy = *chain ? wf_import_name(im, &wf__policy__descriptor, chain) : "";
-    const Google__Protobuf__Duration *wait = g_hash_table_lookup(im->things, wait_key(im, policy));
     return (struct wf_rule_action){
-        .policy = policy, .suppress = !*chain, .wait_s = wait ? wait->seconds : 0};
+        .policy = policy, .suppress = !*chain, .wait_s = wf_import_delay(im, policy)};
 }
 
 static void read_integration(struct wf_importer *im, json_t *v, json_t *routes)
 {
-    const Wf__Team *team = wf_import_find(im, &wf__team__descriptor, wf_dump_text(v, "team_id"));
     Wf__Service *s = wf_import_service(im, wf_dump_text(v, "id"), wf_dump_text(v, "name"));
     struct wf_rule_list rules = {.im = im, .service = s};
     struct wf_rule_action rest = action_of(im, wf_dump_at(v, "default_route"));
-    s->team = team ? team->name : "";
+    s->team = s->owner_team = wf_import_team(im, v, "team_id");
     s->policy = rest.policy;
     s->ack_timeout = wf_import_seconds(im, "ack_timeout", WEEK_S, 1, WEEK_S);
     rest.policy = NULL;
     WF_DUMP_EACH (route, routes)
         if (!wf_dump_is(route, "is_the_last_route", "true"))
-            wf_rule_list_add(&rules, wf_dump_text(route, "id"), read_filter(im, route),
+            wf_rule_list_add(&rules, wf_dump_text(route, "id"), wf_grafana_filter(im, route),
                              action_of(im, route));
     wf_rule_list_finish(&rules, rest);
     if (!wf_dump_is(v, "type", "direct_paging"))
-        wf_import_grouped(im, "create an integration, and give its URL to the sender (%s)",
-                          wf_dump_text(v, "type"));
+        wf_import_to_do(im, "create an integration, and give its URL to the sender");
 }
 
 // With role-based access control, a Grafana viewer can be on call. The others stay read-only.
@@ -406,7 +340,7 @@ static void restrict_viewer(struct wf_importer *im, json_t *v)
     u->role = WF__ROLE__VIEWER;
     im->about = wf_arena_printf(im->a, "user %s", u->name);
     if (json_array_size(wf_dump_at(v, "teams")) > 0)
-        wf_import_grouped(im, "a viewer is not paged with their team");
+        wf_import_remark(im, "a viewer is not paged with their team");
     if (contacts)
         ((Wf__UserContacts *)contacts->m)->n_methods = 0;
 }
@@ -418,8 +352,8 @@ void wf_import_grafana(struct wf_importer *im)
     json_auto_t *steps = group_by(im, "escalation_policies", "escalation_chain_id");
     json_auto_t *routes = group_by(im, "routes", "integration_id");
     json_t *users = wf_dump_all(im, "results", "/api/v1/users/");
-    wf_import_remark(im, "every step uses a person's important notification rules if there are "
-                         "any, and an acknowledgement lasts at most 7 days");
+    wf_import_remark(im,
+                     "every step uses a person's important notification rules if there are any");
     if (!wf_dump_optional(im, "results", "/api/v1/personal_notification_rules/"))
         wf_import_remark(im, "notification rules are left out. OnCall does not show them to a "
                              "service account: create the dump with an OnCall API token");

@@ -161,6 +161,7 @@ void wf_grafana_schedule(struct wf_importer *im, json_t *v, json_t *shifts_by_id
     json_t *shifts = wf_dump_sorted(im, recurring, "level"), *lowest = json_array_get(shifts, 0);
     wf_old_begin(im, &s, v,
                  *wf_dump_text(lowest, "time_zone") ? wf_dump_text(lowest, "time_zone") : zone);
+    s.m->owner_team = wf_import_team(im, v, "team_id");
     WF_DUMP_EACH (shift, shifts)
         read_shift(im, &s, shift, zone,
                    wf_dump_number(shift, "level") == wf_dump_number(lowest, "level"));
@@ -170,8 +171,8 @@ void wf_grafana_schedule(struct wf_importer *im, json_t *v, json_t *shifts_by_id
     read_final_shifts(im, &s, wf_dump_text(v, "id"));
     wf_old_finish(im, &s);
     if (overrides->len > before)
-        wf_import_remark(im,
-                         "overrides that make it match the final shifts: %u. If you expect fewer, "
-                         "check its layers",
-                         overrides->len - before);
+        wf_import_note(
+            im, WF__IMPORT_TOPIC__OTHER,
+            wf_arena_printf(im->a, "%s (%u)", im->about, overrides->len - before),
+            "overrides make it match OnCall's final shifts. If you expect fewer, check its layers");
 }

@@ -9,11 +9,14 @@
 #include "base/limits/alerts.h"
 #include "base/limits/resources.h"
 #include "base/text/utf8.h"
+#include "config/code/import_notes.h"
 #include "config/code/importer.h"
+#include "config/code/lines.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 
 enum { SUFFIX = 8 }; // room for the number that makes a name free
+enum { TITLE_MAX = WF_NAME_MAX - SUFFIX };
 
 // --- the dump --------------------------------------------------------------------------------------
 
@@ -73,9 +76,8 @@ json_t *wf_dump_all(struct wf_importer *im, const char *key, const char *path, .
                       *wf_dump_text(last, "paging.next") || *wf_dump_text(last, "next");
     WF_DUMP_EACH (page, pages)
         incomplete |= !wf_dump_at(page, key);
-    if (incomplete && g_hash_table_add(im->things, wf_arena_printf(im->a, "incomplete/%s", whole)))
-        g_ptr_array_add(im->s->remarks,
-                        g_strdup_printf("%s: the dump lacks it, or its last pages", whole));
+    if (incomplete)
+        wf_import_note(im, WF__IMPORT_TOPIC__OTHER, whole, "the dump lacks it, or its last pages");
     WF_DUMP_EACH (page, pages) {
         json_t *v = wf_dump_at(page, key);
         if (v && (json_is_array(v) ? json_array_extend(all, v) : json_array_append(all, v)) != 0)
@@ -118,12 +120,8 @@ json_t *wf_dump_sorted(struct wf_importer *im, json_t *list, const char *key)
 
 static int load(struct wf_importer *im, struct wf_bytes dump, struct wf_err *err)
 {
-    for (size_t at = 0, line = 1, n; at < dump.len; at += n + 1, line++) {
-        const char *text = (const char *)dump.data + at, *end = memchr(text, '\n', dump.len - at);
-        json_error_t why;
-        if ((n = end ? (size_t)(end - text) : dump.len - at) == 0)
-            continue;
-        json_auto_t *v = json_loadb(text, n, 0, &why);
+    for (struct wf_lines lines = wf_lines_of(dump); wf_lines_next(&lines);) {
+        json_auto_t *v = json_loadb(lines.text, lines.len, 0, NULL);
         const char *path = wf_dump_text(v, "path");
         if (!json_object_get(im->answers, path))
             json_object_set_new(im->answers, path, json_array());
@@ -133,7 +131,7 @@ static int load(struct wf_importer *im, struct wf_bytes dump, struct wf_err *err
                 err, WF_INVALID_ARGUMENT,
                 "line %zu is no JSON with \"path\" and \"answer\": docs/guides/migration.md says "
                 "how to make a dump",
-                line);
+                lines.number);
     }
     return WF_OK;
 }
@@ -158,16 +156,27 @@ static int check_dump(struct wf_importer *im, const char *pager, const struct wf
     return WF_OK;
 }
 
-static void add_grouped_remarks(struct wf_importer *im)
+static void make_report(struct wf_importer *im)
 {
-    for (void *i = json_object_iter(im->grouped); i; i = json_object_iter_next(im->grouped, i)) {
-        json_t *subjects = json_object_iter_value(i);
-        GString *line = g_string_new("");
-        for (void *k = json_object_iter(subjects); k; k = json_object_iter_next(subjects, k))
-            g_string_append_printf(line, "%s%s", line->len ? ", " : "", json_object_iter_key(k));
-        g_string_append_printf(line, ": %s", json_object_iter_key(i));
-        g_ptr_array_add(im->s->remarks, g_string_free(line, false));
+    Wf__ImportReport *r = im->s->report = wf_arena_message(im->a, &wf__import_report__descriptor);
+    g_autoptr(GPtrArray) notes = g_ptr_array_new();
+    for (unsigned topic = 0; topic < G_N_ELEMENTS(im->notes); topic++) {
+        json_auto_t *texts = im->notes[topic];
+        for (void *i = json_object_iter(texts); i; i = json_object_iter_next(texts, i)) {
+            Wf__ImportNote *note = wf_arena_message(im->a, &wf__import_note__descriptor);
+            json_t *subjects = json_object_iter_value(i);
+            note->topic = (Wf__ImportTopic)topic;
+            note->text = wf_arena_text(im->a, json_object_iter_key(i));
+            note->subjects = wf_arena_calloc(im->a, json_object_size(subjects) + 1, sizeof(char *));
+            for (void *k = json_object_iter(subjects); k; k = json_object_iter_next(subjects, k))
+                note->subjects[note->n_subjects++] = wf_arena_text(im->a, json_object_iter_key(k));
+            g_ptr_array_add(notes, note);
+        }
     }
+    r->notes = wf_setup_list(im->s, notes, &r->n_notes);
+    r->names = wf_setup_list(im->s, im->names, &r->n_names);
+    r->timelines = wf_setup_list(im->s, im->timelines, &r->n_timelines);
+    wf_import_notes_finish(im->s);
 }
 
 static const struct vendor {
@@ -175,10 +184,17 @@ static const struct vendor {
     const struct wf_dump_kind *kinds;
     void (*read)(struct wf_importer *im);
     bool empty_steps_wait;
+    const char *not_covered;
 } VENDORS[] = {
-    {"opsgenie", wf_opsgenie_kinds, wf_import_opsgenie, true},
-    {"grafana-oncall", wf_grafana_kinds, wf_import_grafana, true},
-    {"pagerduty", wf_pagerduty_kinds, wf_import_pagerduty, false},
+    {"opsgenie", wf_opsgenie_kinds, wf_import_opsgenie, true,
+     "Slack and Teams channels, the filters and templates of integrations, incident rules, or "
+     "descriptions"},
+    {"grafana-oncall", wf_grafana_kinds, wf_import_grafana, true,
+     "Slack, Teams and Telegram channels, the URLs and templates of integrations, their "
+     "heartbeats, or descriptions"},
+    {"pagerduty", wf_pagerduty_kinds, wf_import_pagerduty, false,
+     "Slack and Teams connections, vendor-specific integration URLs, service dependencies, "
+     "descriptions, or tags"},
 };
 
 // Estimates how many resources the import creates.
@@ -200,9 +216,10 @@ int wf_import(struct wf_setup *s, const char *pager, struct wf_bytes dump, wf_un
                              .answers = json_object(),
                              .lists = json_array(),
                              .things = g_hash_table_new(g_str_hash, g_str_equal),
-                             .grouped = json_object(),
+                             .names = g_ptr_array_new(),
+                             .timelines = g_ptr_array_new(),
                              .with_gaps = g_hash_table_new(g_str_hash, g_str_equal),
-                             .about = "everybody"};
+                             .about = ""};
     const struct vendor *vendor = VENDORS;
     while (vendor < VENDORS + G_N_ELEMENTS(VENDORS) - 1 && strcmp(vendor->name, pager) != 0)
         vendor++;
@@ -217,22 +234,22 @@ int wf_import(struct wf_setup *s, const char *pager, struct wf_bytes dump, wf_un
                      "command line, as the migration guide describes",
                      im.total, s->import_max);
     if (rc == WF_OK) {
-        im.about = "every service";
-        wf_import_remark(&im,
-                         "its owner is paged when nobody has acknowledged after the last step: the "
-                         "owner of its team, or else the user who applies services.yaml");
-        im.about = "everything";
-        wf_import_remark(&im, "descriptions, tags, past alerts, and the filters and templates of "
-                              "integrations are left out");
+        wf_import_remark(
+            &im, "if nobody acknowledges after the last step, the service's owner is paged: "
+                 "the owner of its team, or else the person who imports. An "
+                 "acknowledgement lasts at most 7 days");
+        wf_import_to_do(&im, "the import does not cover %s. Set up again what you still need",
+                        vendor->not_covered);
         vendor->read(&im);
         wf_import_review(&im, vendor->empty_steps_wait);
         wf_import_audit(&im, kinds);
-        add_grouped_remarks(&im);
+        make_report(&im);
     }
     *agreeing = im.agreeing;
     json_decref(im.answers);
     json_decref(im.lists);
-    json_decref(im.grouped);
+    g_ptr_array_unref(im.names);
+    g_ptr_array_unref(im.timelines);
     g_hash_table_unref(im.with_gaps);
     g_hash_table_unref(im.things);
     return rc;
@@ -240,33 +257,50 @@ int wf_import(struct wf_setup *s, const char *pager, struct wf_bytes dump, wf_un
 
 // --- the setup -------------------------------------------------------------------------------------
 
-void wf_import_remark(struct wf_importer *im, const char *fmt, ...)
-{
-    GPtrArray *all = im->s->remarks;
-    va_list ap;
-    va_start(ap, fmt);
-    g_autofree char *text = g_strdup_vprintf(fmt, ap);
-    va_end(ap);
-    g_ptr_array_add(all, g_strdup_printf("%s: %s", im->about, text));
-    if (all->len > 1 && strcmp(all->pdata[all->len - 1], all->pdata[all->len - 2]) == 0)
-        g_ptr_array_remove_index(all, all->len - 1);
-}
-
-void wf_import_grouped(struct wf_importer *im, const char *fmt, ...)
+void wf_import_note(struct wf_importer *im, Wf__ImportTopic topic, const char *subject,
+                    const char *fmt, ...)
 {
     va_list ap;
     va_start(ap, fmt);
     g_autofree char *text = g_strdup_vprintf(fmt, ap);
     va_end(ap);
-    if (!json_object_get(im->grouped, text))
-        json_object_set_new_nocheck(im->grouped, text, json_object());
-    if (json_object_set_new_nocheck(json_object_get(im->grouped, text), im->about, json_true()) !=
-        0)
+    json_t *texts = im->notes[topic] = im->notes[topic] ? im->notes[topic] : json_object();
+    if (!json_object_get(texts, text))
+        json_object_set_new_nocheck(texts, text, json_object());
+    if (*subject &&
+        json_object_set_new_nocheck(json_object_get(texts, text), subject, json_true()) != 0)
         g_error("out of memory");
 }
 
+void wf_import_old_id(struct wf_importer *im, const char *kind, const char *id, const char *name)
+{
+    Wf__ImportedName *n = wf_arena_message(im->a, &wf__imported_name__descriptor);
+    n->kind = kind;
+    n->old_id = wf_arena_text(im->a, id);
+    n->name = name;
+    g_ptr_array_add(im->names, n);
+}
+
+const char *wf_import_team(struct wf_importer *im, json_t *v, const char *key)
+{
+    const Wf__Team *t = wf_import_find(im, &wf__team__descriptor, wf_dump_text(v, key));
+    return t ? t->name : "";
+}
+
+void wf_import_set_delay(struct wf_importer *im, const char *policy, int64_t seconds)
+{
+    g_hash_table_insert(im->things, wf_arena_printf(im->a, "delay/%s", policy),
+                        GINT_TO_POINTER((int)MIN(seconds, INT32_MAX)));
+}
+
+int64_t wf_import_delay(struct wf_importer *im, const char *policy)
+{
+    return GPOINTER_TO_INT(
+        g_hash_table_lookup(im->things, wf_arena_printf(im->a, "delay/%s", policy)));
+}
+
 // Returns one line with single blanks, without those characters.
-static char *line_of(struct wf_importer *im, const char *text, const char *without)
+static char *line_of(struct wf_importer *im, const char *text, const char *without, size_t max)
 {
     g_autoptr(GString) out = g_string_new("");
     for (const char *p = text; *p; p = g_utf8_next_char(p)) {
@@ -276,7 +310,12 @@ static char *line_of(struct wf_importer *im, const char *text, const char *witho
         else if (out->len > 0 && out->str[out->len - 1] != ' ')
             g_string_append_c(out, ' ');
     }
-    return g_strchomp(wf_arena_cut(im->a, out->str, WF_NAME_MAX - SUFFIX));
+    return g_strchomp(wf_arena_cut(im->a, out->str, max));
+}
+
+const char *wf_import_line(struct wf_importer *im, const char *text, size_t max)
+{
+    return line_of(im, text, "", max);
 }
 
 // "Zoë's Team" becomes "zoe-s-team".
@@ -311,13 +350,15 @@ void *wf_import_new(struct wf_importer *im, const ProtobufCMessageDescriptor *ty
     ProtobufCMessage *m = wf_arena_message(im->a, type);
     const char *name = *(const char **)wf_field_at(m, "name") = free_name(im, section, title);
     if (strcmp(name, title) != 0)
-        *(const char **)wf_field_at(m, "display_name") = line_of(im, title, "");
+        *(const char **)wf_field_at(m, "display_name") = line_of(im, title, "", TITLE_MAX);
     wf_setup_add(im->s, m);
     im->done += *id && im->done < im->total;
     if (im->s->progress)
         wf_progress_step(im->s->progress, im->done, im->total, wf_clock_mono_ns());
-    if (*id)
+    if (*id) {
         g_hash_table_insert(im->things, id_of(im, type, id), m);
+        wf_import_old_id(im, section->word, id, name);
+    }
     im->about = wf_arena_printf(im->a, "%s %s", section->word, name);
     return m;
 }
@@ -326,10 +367,10 @@ Wf__User *wf_import_user(struct wf_importer *im, const char *id, const char *mai
 {
     Wf__User *u = wf_import_new(im, &wf__user__descriptor, id,
                                 wf_arena_copy(im->a, mail, strcspn(mail, "@")));
-    u->display_name = line_of(im, name, "()");
+    u->display_name = line_of(im, name, "()", TITLE_MAX);
     g_autofree char *lower = g_ascii_strdown(u->display_name, -1);
     if (*lower && !g_hash_table_add(im->things, wf_arena_printf(im->a, "shown/%s", lower))) {
-        wf_import_remark(im, "display_name is left out: somebody else is called %s",
+        wf_import_detail(im, "the display name is left out: somebody else is called %s",
                          u->display_name);
         u->display_name = "";
     }
@@ -343,24 +384,24 @@ Wf__Service *wf_import_service(struct wf_importer *im, const char *id, const cha
     return s;
 }
 
-void wf_import_key(struct wf_importer *im, const char *service, const char *title,
-                   const char *secret)
+Wf__HashedKey *wf_import_key(struct wf_importer *im, const char *service, const char *title,
+                             const char *secret)
 {
     Wf__HashedKey *k = wf_arena_message(im->a, &wf__hashed_key__descriptor);
-    const char *name = k->name = line_of(im, title, "");
+    const char *name = k->name = line_of(im, title, "", TITLE_MAX);
     char *count = wf_arena_printf(im->a, "keys/%s", service);
     unsigned n = GPOINTER_TO_UINT(g_hash_table_lookup(im->things, count));
     if (!g_regex_match_simple("\\A[0-9A-Za-z_-]{32,64}\\z", secret, 0, 0)) {
-        wf_import_remark(im,
-                         "the dump has no key of \"%s\": if it sends alerts, use watchfire key "
-                         "create %s --import",
-                         name, service);
-        return;
+        wf_import_note(
+            im, WF__IMPORT_TOPIC__TO_DO,
+            wf_arena_printf(im->a, "integration \"%s\" of %s", name, service),
+            "the dump has no valid key for it: if it sends alerts, create an integration");
+        return NULL;
     }
     if (n == WF_KEYS_MAX) {
         wf_import_remark(im, "the key \"%s\" is left out: a service has at most %d", name,
                          WF_KEYS_MAX);
-        return;
+        return NULL;
     }
     g_hash_table_insert(im->things, count, GUINT_TO_POINTER(n + 1));
     k->service = service;
@@ -369,6 +410,7 @@ void wf_import_key(struct wf_importer *im, const char *service, const char *titl
     for (unsigned i = 2; wf_setup_add(im->s, &k->base)->m != &k->base; i++)
         k->name = wf_arena_printf(im->a, "%s %u", name, i);
     wf_setup_add(im->s, &k->base)->secret = wf_arena_text(&im->s->arena, secret);
+    return k;
 }
 
 void *wf_import_find(struct wf_importer *im, const ProtobufCMessageDescriptor *type, const char *id)
@@ -392,7 +434,7 @@ const char *wf_import_responder(struct wf_importer *im, const char *id)
     g_hash_table_add(im->things, wf_arena_printf(im->a, "paged/%s", id));
     if (!u || u->role != WF__ROLE__VIEWER)
         return wf_import_name(im, &wf__user__descriptor, id);
-    wf_import_grouped(im, "%s is left out: a read-only user cannot be paged", u->name);
+    wf_import_remark(im, "%s is left out: a read-only user cannot be paged", u->name);
     return "";
 }
 
@@ -416,7 +458,9 @@ void wf_import_member(struct wf_importer *im, Wf__Team *team, const char *id, bo
     if (!wf_import_list(im, &team->members, &team->n_members, name) || !manages)
         return;
     if (*team->manager)
-        wf_import_remark(im, "%s is only a member: the team's owner is %s", name, team->manager);
+        wf_import_note(im, WF__IMPORT_TOPIC__OTHER,
+                       wf_arena_printf(im->a, "%s (%s is only a member)", im->about, name),
+                       "a team has one owner, who is the first of its former admins");
     else
         team->manager = name;
 }

@@ -8,7 +8,7 @@
 #include "base/buf.h"
 #include "config/code/setup.h"
 
-// Fills an empty setup. Its remarks are what was not carried over. pager is "opsgenie",
+// Fills an empty setup. Its remarks and its report say what was not carried over. pager is "opsgenie",
 // "pagerduty" or "grafana-oncall".
 // *agreeing counts the schedules that have the same people on call as the dump's timelines.
 // INVALID_ARGUMENT if this is no dump of that pager.

@@ -64,11 +64,11 @@ static void check_value(struct wf_importer *im, const char *path, const char *ru
                             : json_is_boolean(v) ? g_strdup(json_is_true(v) ? "true" : "false")
                                                  : g_strdup("...");
     if (!follows(rule, text))
-        wf_import_grouped(im, "%s is \"%s\", which is %s", path + 1,
-                          wf_arena_cut(im->a, text, SHOWN_MAX),
-                          *rule == '#'   ? "not a valid number: check the imported value"
-                          : *rule == '@' ? "not a valid time: check the imported value"
-                                         : "not imported");
+        wf_import_remark(im, "%s is \"%s\", which is %s", path + 1,
+                         wf_arena_cut(im->a, text, SHOWN_MAX),
+                         *rule == '#'   ? "not a valid number: check the imported value"
+                         : *rule == '@' ? "not a valid time: check the imported value"
+                                        : "not imported");
 }
 
 // Both vendors put these on most objects. None of them affects paging.
@@ -100,9 +100,9 @@ static void check(const struct audit *a, const char *path, json_t *v)
                 check(a, member, json_object_iter_value(i));
         }
     } else if (*path) {
-        wf_import_grouped(a->im, "the field %s is not imported", path + (*path == '.'));
+        wf_import_remark(a->im, "the field %s is not imported", path + (*path == '.'));
     } else {
-        wf_import_grouped(a->im, "left out: it is not a JSON object");
+        wf_import_remark(a->im, "left out: it is not a JSON object");
     }
 }
 
@@ -169,6 +169,6 @@ void wf_import_audit(struct wf_importer *im, const struct wf_dump_kind *kinds)
     }
     for (void *i = json_object_iter(unknown); i; i = json_object_iter_next(unknown, i)) {
         im->about = wf_arena_printf(im->a, "path %s", json_object_iter_key(i));
-        wf_import_grouped(im, "left out: the importer does not know this part of the API");
+        wf_import_detail(im, "left out: the importer does not know this part of the API");
     }
 }

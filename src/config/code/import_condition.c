@@ -71,6 +71,16 @@ struct wf_import_condition wf_when_label(struct wf_importer *im, struct wf_label
                                         .wider = test.partial && test.negated};
 }
 
+struct wf_import_condition wf_when_either(struct wf_importer *im, const char *label, const char *a,
+                                          const char *b)
+{
+    const char *pattern =
+        wf_arena_printf(im->a, "%s|%s", pattern_of(im->a, (struct wf_label_test){.value = a}),
+                        pattern_of(im->a, (struct wf_label_test){.value = b}));
+    return wf_when_label(
+        im, (struct wf_label_test){label, pattern, WF_COMPARE_REGEX, .any_case = true});
+}
+
 struct wf_import_condition wf_when_time(struct wf_importer *im, const bool *minutes,
                                         const char *zone, bool negated)
 {

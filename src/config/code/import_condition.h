@@ -42,6 +42,9 @@ struct wf_import_condition wf_when_constant(bool matches);
 struct wf_import_condition wf_when_unsupported(struct wf_importer *im, const char *what,
                                                const char *text);
 struct wf_import_condition wf_when_label(struct wf_importer *im, struct wf_label_test test);
+// One matcher for a label that has either value, in any case.
+struct wf_import_condition wf_when_either(struct wf_importer *im, const char *label, const char *a,
+                                          const char *b);
 // minutes: as wf_old_hours() sets them; NULL: always.
 struct wf_import_condition wf_when_time(struct wf_importer *im, const bool *minutes,
                                         const char *zone, bool negated);

@@ -46,7 +46,7 @@ Wf__Contact *wf_person_contact(struct wf_imported_person *p, Wf__Channel channel
                       : m->n_methods == WF_CONTACTS_MAX ? "the user has too many"
                                                         : NULL;
     if (why) {
-        wf_import_grouped(p->im, "a contact method is left out: %s", why);
+        wf_import_to_do(p->im, "a contact method is left out: %s", why);
         return NULL;
     }
     Wf__Contact *c = wf_arena_message(a, &wf__contact__descriptor);
@@ -78,8 +78,8 @@ void wf_person_rule(struct wf_imported_person *p, Wf__Contact *c, Wf__Urgency ur
         if (c->rules[i]->urgency == urgency && delay_of(c->rules[i]) == MIN(after_s, DAY_S))
             return;
     if (c->n_rules == WF_RULES_MAX) {
-        wf_import_grouped(p->im, "a contact method keeps only its first %d notification rules",
-                          WF_RULES_MAX);
+        wf_import_remark(p->im, "a contact method keeps only its first %d notification rules",
+                         WF_RULES_MAX);
         return;
     }
     Wf__ContactRule *r = wf_arena_message(p->im->a, &wf__contact_rule__descriptor);
@@ -109,7 +109,7 @@ void wf_person_finish(struct wf_imported_person *p)
     bool lost = p->lost_page_s != INT64_MAX;
     if (first && delay_of(first) > p->lost_page_s) {
         set_delay(p->im, first, p->lost_page_s);
-        wf_import_grouped(
+        wf_import_remark(
             p->im,
             "the first SMS or call comes earlier, to replace a contact method that is left out");
     }

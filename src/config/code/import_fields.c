@@ -79,7 +79,7 @@ const struct wf_dump_kind wf_pagerduty_kinds[] = {
      &wf__service__descriptor, .fields = PAGERDUTY_ORCHESTRATION},
     {.path = "/event_orchestrations/services/*/active"},
     {"/maintenance_windows", "maintenance_windows", "maintenance",
-     .advice = "use watchfire service maintenance"},
+     .advice = "schedule a maintenance for its services"},
     {"/event_orchestrations", "orchestrations", "orchestration",
      .fields = "team routes integrations version"},
     {"/event_orchestrations/*/router", "orchestration_path", "router",
@@ -93,9 +93,10 @@ const struct wf_dump_kind wf_pagerduty_kinds[] = {
      .advice = "each alert pages separately unless you set the service's group_by"},
     {"/incident_workflows", "incident_workflows", "incident workflow",
      .advice = "the responders that it adds are not paged"},
-    {"/extensions", "extensions", "extension", .advice = "see docs/guides/providers.md"},
+    {"/extensions", "extensions", "extension",
+     .advice = "create an outgoing webhook or a chat provider"},
     {"/webhook_subscriptions", "webhook_subscriptions", "webhook",
-     .advice = "see docs/guides/providers.md"},
+     .advice = "create an outgoing webhook or a chat provider"},
     {0},
 };
 
@@ -149,8 +150,8 @@ const struct wf_dump_kind wf_opsgenie_kinds[] = {
     {"/v2/integrations/*/actions", "data", "integration actions", .fields = OPSGENIE_ACTIONS},
     {"/v2/heartbeats", "data.heartbeats", "heartbeat",
      .fields = "interval# intervalUnit=minutes|hours|days enabled" BOOLEAN " expired lastPingTime "
-               "ownerTeam alertMessage alertPriority=P3"},
-    {"/v1/maintenance", "data", "maintenance", .advice = "use watchfire service maintenance"},
+               "ownerTeam alertMessage alertTags alertPriority=P1|P2|P3|P4|P5"},
+    {"/v1/maintenance", "data", "maintenance", .advice = "schedule a maintenance for its services"},
     {"/v2/policies/alert", "data", "alert policy", .advice = RULES},
     {"/v2/policies/alert?teamId=*", "data", "alert policy", &wf__team__descriptor, .advice = RULES},
     {.path = "/v2/policies/*"},

@@ -38,7 +38,7 @@ static void review_policy(struct wf_importer *im, const Wf__Policy *p, bool empt
     else if (empty == p->n_steps)
         wf_import_remark(im, "when no step has anybody on call, an urgent alert pages the "
                              "service's owner, and the cluster's admins if that fails; before, "
-                             "it paged nobody. Set the service's support_hours to prevent this");
+                             "it paged nobody. Set the service's support hours to prevent this");
 }
 
 void wf_import_review(struct wf_importer *im, bool empty_steps_waited)
@@ -50,10 +50,11 @@ void wf_import_review(struct wf_importer *im, bool empty_steps_waited)
     }
     for (const struct wf_section *c = im->s->sections; c < im->s->sections + im->s->n; c++) {
         unsigned max = (unsigned)wf_capacity_of((Wf__ConfigChanged__ThingCase)c->number);
-        im->about = wf_arena_printf(im->a, "%s.yaml", c->name);
+        im->about = "";
         if (c->list_method && c->items->len > max)
-            wf_import_remark(
-                im, "it has %u %s, but a cluster holds at most %u: remove some before you apply it",
-                c->items->len, c->name, max);
+            wf_import_to_do(im,
+                            "the dump has %u %s, but a cluster holds at most %u: remove some "
+                            "before you apply it",
+                            c->items->len, c->name, max);
     }
 }

@@ -5,46 +5,33 @@
 
 enum { DAY_S = 86400, POSITION_STEP = 10 };
 
-static Wf__Service *derived_service(struct wf_importer *im, const Wf__Service *from,
-                                    const char *suffix)
+const Wf__Service *wf_import_suppressed(struct wf_importer *im, const Wf__Service *owner)
 {
-    const char *id = wf_arena_printf(im->a, "%s-%s", from->name, suffix), *about = im->about;
+    const char *id = wf_arena_printf(im->a, "%s-suppressed", owner->name), *about = im->about;
     Wf__Service *s = wf_import_find(im, &wf__service__descriptor, id);
     if (!s)
         s = wf_import_service(im, id, id);
-    s->team = from->team;
-    s->owner_team = from->owner_team;
+    s->team = owner->team;
+    s->owner_team = owner->owner_team;
     im->about = about;
-    return s;
-}
-
-const Wf__Service *wf_import_suppressed(struct wf_importer *im, const Wf__Service *owner)
-{
-    return derived_service(im, owner, "suppressed");
-}
-
-// A wait belongs to a service, so alerts that wait go to a copy of theirs.
-static const Wf__Service *paused(struct wf_importer *im, const Wf__Service *from, int64_t seconds)
-{
-    Wf__Service *s =
-        derived_service(im, from, wf_arena_printf(im->a, "wait-%llds", (long long)seconds));
-    Wf__Service copy = *from;
-    copy.name = s->name;
-    copy.display_name = s->display_name;
-    copy.wait_before_paging = wf_import_seconds(im, "wait_before_paging", seconds, 1, DAY_S);
-    *s = copy;
     return s;
 }
 
 static void set_target(struct wf_rule_list *l, Wf__Route *r, struct wf_rule_action action)
 {
-    const Wf__Service *to = action.to ? action.to : l->service;
-    if (action.suppress)
-        to = wf_import_suppressed(l->im, l->service);
-    else if (action.wait_s > 0)
-        to = paused(l->im, to, action.wait_s);
-    r->policy = action.policy && !action.suppress ? action.policy : "";
-    r->to_service = to == l->service && *r->policy ? "" : to->name;
+    if (action.suppress) {
+        r->to_service = wf_import_suppressed(l->im, l->service)->name;
+        return;
+    }
+    if (action.wait_s > 0)
+        r->wait_before_paging =
+            wf_import_seconds(l->im, "the wait before paging", action.wait_s, 1, DAY_S);
+    r->policy = action.policy ? action.policy : "";
+    r->use_target_routes = action.to != NULL;
+    if (action.to)
+        r->to_service = action.to->name;
+    else if (!*r->policy && !r->wait_before_paging)
+        r->to_service = l->service->name;
 }
 
 // Returns NULL if the alternative exceeds a route's limits.
@@ -119,9 +106,9 @@ void wf_rule_list_finish(struct wf_rule_list *l, struct wf_rule_action rest)
     const char *about = im->about;
     if (!*s->policy && rest.to)
         s->policy = rest.to->policy;
-    if (!*s->policy && l->first_policy)
+    if (!*s->policy && l->first_policy && (!l->only_routes || l->incomplete))
         s->policy = l->first_policy;
-    if (l->n == 0 && rest.wait_s > 0 && !rest.to) {
+    if (l->n == 0 && rest.wait_s > 0 && !rest.to && !rest.suppress) {
         s->wait_before_paging = wf_import_seconds(im, "wait_before_paging", rest.wait_s, 1, DAY_S);
         rest.wait_s = 0;
     }

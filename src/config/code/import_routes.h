@@ -11,7 +11,7 @@
 
 // All zero: the alerts stay in the service, with its policy.
 struct wf_rule_action {
-    const Wf__Service *to;
+    const Wf__Service *to; // whose own routes apply next; not with policy
     const char *policy;
     bool suppress;
     int64_t wait_s; // before paging
@@ -25,6 +25,7 @@ struct wf_rule_list {
     size_t n;
     const char *first_policy;
     bool incomplete;
+    bool only_routes; // the service needs no policy, unless a rule is left out
 };
 
 void wf_rule_list_add(struct wf_rule_list *l, const char *title, struct wf_import_condition when,

@@ -18,7 +18,7 @@ const char *wf_import_zone(struct wf_importer *im, const char *name)
     bool place = g_regex_match_simple("\\A(UTC|[A-Z][A-Za-z]+(/[\\w+-]+)+)\\z", name, 0, 0);
     g_autoptr(GTimeZone) tz = place ? g_time_zone_new_identifier(name) : NULL;
     if (!tz)
-        wf_import_remark(im, "time_zone is UTC: this machine knows no \"%s\"", name);
+        wf_import_remark(im, "its time zone is UTC: this machine knows no \"%s\"", name);
     return tz ? wf_arena_text(im->a, name) : "UTC";
 }
 
@@ -65,7 +65,7 @@ void wf_old_turn(struct wf_importer *im, struct wf_old_layer *l, const char *use
     }
     l->m->users = wf_arena_grow(im->a, l->m->users, l->m->n_users++, wf_arena_text(im->a, user));
     if (!*user)
-        wf_import_remark(im, "layer \"%s\" has turns of nobody", l->m->name);
+        wf_import_detail(im, "a layer has turns of nobody");
 }
 
 void wf_old_hours(struct wf_importer *im, struct wf_old_layer *l, int day, int64_t from,
@@ -83,8 +83,7 @@ void wf_old_hours(struct wf_importer *im, struct wf_old_layer *l, int day, int64
 struct moving {
     struct wf_importer *im;
     struct wf_old_schedule *s;
-    wf_unix_ms until;  // nothing later is looked at
-    wf_unix_ms change; // of the set of layers; 0: none
+    wf_unix_ms until; // nothing later is looked at
     const char *people[WF_PEOPLE_MAX];
     unsigned n_people, n_overrides;
 };
@@ -171,8 +170,8 @@ static void put_hours(struct wf_importer *im, const struct wf_old_layer *l)
                      l->m->name, WF_HOURS_MAX);
 }
 
-// The layer begins with the turn that runs now, or when it starts. True if that is before its start.
-static bool put_turns(struct moving *m, const struct wf_old_layer *l)
+// The layer begins with the turn that runs now, or when it starts.
+static void put_turns(struct moving *m, const struct wf_old_layer *l)
 {
     struct wf_importer *im = m->im;
     int64_t hours = MAX(l->turn_s / 3600, 1), unit = hours % 168 == 0  ? 168
@@ -198,7 +197,8 @@ static bool put_turns(struct moving *m, const struct wf_old_layer *l)
     l->m->length = length > 1 ? (uint32_t)length : 0;
     l->m->first_handover =
         wf_arena_copy(im->a, wf_rfc3339(anchor + k * turn, text), strlen("2026-12-07T09:00"));
-    return l->starts > im->now && since % turn != 0;
+    l->m->starts_at = l->starts > im->now ? wf_arena_time(im->a, l->starts) : NULL;
+    l->m->ends_at = l->ends ? wf_arena_time(im->a, l->ends) : NULL;
 }
 
 static void add_layer(struct wf_importer *im, Wf__Layer ***list, size_t *n, Wf__Layer *l)
@@ -215,43 +215,16 @@ static void add_layer(struct wf_importer *im, Wf__Layer ***list, size_t *n, Wf__
     *list = wf_arena_grow(im->a, *list, (*n)++, l);
 }
 
-// Our layers have no end, and start with a turn. Temporary rules last until the first such change.
 static void put_layers(struct moving *m)
 {
-    struct wf_importer *im = m->im;
-    struct wf_old_layer *l, *end = m->s->layers + m->s->n_layers;
-    Wf__Schedule *s = m->s->m;
-    char text[WF_RFC3339_SIZE];
-    for (l = m->s->layers; l < end; l++) {
-        if (!wf_rota_has_people(l->m))
+    for (struct wf_old_layer *l = m->s->layers; l < m->s->layers + m->s->n_layers; l++) {
+        if (!wf_rota_has_people(l->m) || (l->ends && l->ends <= l->starts)) {
             l->m->n_users = 0;
-        if (l->m->n_users == 0)
             continue;
-        put_hours(im, l);
-        l->starts = put_turns(m, l) ? l->starts : 0;
-        wf_unix_ms next = l->starts ? l->starts : l->ends;
-        m->change = next && (!m->change || next < m->change) ? next : m->change;
-    }
-    if (m->change) {
-        s->temporary = wf_arena_message(im->a, &wf__temporary_rules__descriptor);
-        s->temporary->starts_at = wf_arena_time(im->a, im->now / DAY * DAY);
-        s->temporary->ends_at = wf_arena_time(im->a, m->change);
-        wf_import_remark(im, "a layer starts or ends on %s: until then the temporary layers count",
-                         wf_rfc3339(m->change, text));
-    }
-    for (l = m->s->layers; l < end; l++) {
-        if (l->m->n_users == 0)
-            continue;
-        if (m->change && !l->starts)
-            add_layer(im, &s->temporary->layers, &s->temporary->n_layers, l->m);
-        if (!l->ends || l->ends > m->change)
-            add_layer(im, &s->layers, &s->n_layers, l->m);
-        if (l->starts > m->change)
-            wf_import_remark(im, "layer \"%s\" starts with its turn, before %s", l->m->name,
-                             wf_rfc3339(l->starts, text));
-        if (l->ends > m->change)
-            wf_import_remark(im, "layer \"%s\" does not end: take it out on %s", l->m->name,
-                             wf_rfc3339(l->ends, text));
+        }
+        put_hours(m->im, l);
+        put_turns(m, l);
+        add_layer(m->im, &m->s->m->layers, &m->s->m->n_layers, l->m);
     }
 }
 
@@ -332,12 +305,10 @@ static bool is_exception(struct moving *m, wf_unix_ms at, wf_unix_ms *until)
     return any;
 }
 
-static bool counts(const struct moving *m, const Wf__Layer *l, wf_unix_ms at)
+static bool is_kept(const Wf__Schedule *s, const Wf__Layer *l)
 {
-    const Wf__Schedule *s = m->s->m;
-    bool temporary = at < m->change;
-    for (size_t i = 0; i < (temporary ? s->temporary->n_layers : s->n_layers); i++)
-        if ((temporary ? s->temporary->layers : s->layers)[i] == l)
+    for (size_t i = 0; i < s->n_layers; i++)
+        if (s->layers[i] == l)
             return true;
     return false;
 }
@@ -356,11 +327,11 @@ static void work_out(struct moving *m, struct wf_timeline *rules, struct wf_time
     }
     for (wf_unix_ms at = m->im->now, until; at < m->until; at = until) {
         wf_people ruled = 0, all = 0;
-        until = at < m->change ? m->change : m->until;
+        until = m->until;
         for (size_t i = 0; i < m->s->n_layers; i++) {
             const Wf__Layer *l = layers[i].m;
             wf_people turn = who_at(&turns[i], at, &until);
-            if (!turn || !counts(m, l, at))
+            if (!turn || !is_kept(m->s->m, l))
                 continue;
             wf_people who = person(m, take(l->users, &turn));
             ruled = (l->joins ? ruled : 0) | who;
@@ -437,16 +408,44 @@ static const char *names_of(struct moving *m, wf_people who)
     return text;
 }
 
-// True if the dump's timeline has the same people, as far as it goes.
-static bool agrees(struct moving *m, const struct wf_timeline *ours)
+static wf_unix_ms timeline_end(const struct moving *m)
 {
     const struct wf_old_shift *theirs = (void *)m->s->timeline->data;
-    char text[WF_RFC3339_SIZE];
     wf_unix_ms end = 0;
     for (unsigned i = 0; i < m->s->timeline->len; i++)
         end = MAX(end, MIN(theirs[i].ends, m->until));
+    return end;
+}
+
+static void report_timeline(struct moving *m, bool agreeing)
+{
+    struct wf_arena *a = m->im->a;
+    Wf__ImportTimeline *t = wf_arena_message(a, &wf__import_timeline__descriptor);
+    g_autoptr(GPtrArray) shifts = g_ptr_array_new();
+    for (wf_unix_ms at = m->im->now, end = timeline_end(m), until; at < end; at = until) {
+        Wf__Shift *s = wf_arena_message(a, &wf__shift__descriptor);
+        until = end;
+        for (wf_people who = in_timeline(m, at, &until); who; s->n_users++)
+            s->users =
+                wf_arena_grow(a, s->users, s->n_users, wf_arena_text(a, take(m->people, &who)));
+        s->starts_at = wf_arena_time(a, at);
+        s->ends_at = wf_arena_time(a, until);
+        g_ptr_array_add(shifts, s);
+    }
+    t->schedule = m->s->m->name;
+    t->shifts = wf_setup_list(m->im->s, shifts, &t->n_shifts);
+    t->agrees = agreeing;
+    m->im->agreeing += agreeing;
+    g_ptr_array_add(m->im->timelines, t);
+}
+
+// True if the dump's timeline has the same people, as far as it goes.
+static bool agrees(struct moving *m, const struct wf_timeline *ours)
+{
+    char text[WF_RFC3339_SIZE];
+    wf_unix_ms end = timeline_end(m);
     if (end <= m->im->now)
-        wf_import_remark(m->im, "the dump's timeline has nobody to compare it with");
+        wf_import_detail(m->im, "the dump's timeline has nobody to compare it with");
     for (wf_unix_ms at = m->im->now, until; at < end; at = until) {
         until = end;
         wf_people here = who_at(ours, at, &until), there = in_timeline(m, at, &until);
@@ -473,7 +472,7 @@ void wf_old_finish(struct wf_importer *im, struct wf_old_schedule *s)
             im, "it has more than %d users, which is the limit for a schedule's layers: split it",
             WF_LIST_MAX);
     bool whole = put_overrides(&m, &rules, &wanted);
-    im->agreeing += agrees(&m, &wanted) && whole;
+    report_timeline(&m, agrees(&m, &wanted) && whole);
     wf_timeline_free(&rules);
     wf_timeline_free(&wanted);
     g_array_unref(s->overrides);

@@ -14,11 +14,12 @@ struct wf_importer {
     struct wf_setup *s;
     struct wf_arena *a;
     wf_unix_ms now;
-    json_t *answers;       // by path, a list of pages
-    json_t *lists;         // owns what wf_dump_all() returns
-    GHashTable *things;    // by type and the old pager's id
-    const char *about;     // begins each remark: "schedule ops"
-    json_t *grouped;       // by text, the subjects of wf_import_grouped() as keys
+    json_t *answers;                            // by path, a list of pages
+    json_t *lists;                              // owns what wf_dump_all() returns
+    GHashTable *things;                         // by type and the old pager's id
+    const char *about;                          // begins each remark: "schedule ops"
+    json_t *notes[WF__IMPORT_TOPIC__OTHER + 1]; // by topic and text, the subjects as keys
+    GPtrArray *names, *timelines;               // for the report
     GHashTable *with_gaps; // names of the schedules in which at times nobody is on call
     unsigned agreeing;
     size_t done, total; // resources, for the progress bar
@@ -79,11 +80,27 @@ void wf_import_review(struct wf_importer *im, bool empty_steps_waited);
 
 // --- the setup -------------------------------------------------------------------------------------
 
-void wf_import_remark(struct wf_importer *im, const char *fmt, ...)
-    __attribute__((format(printf, 2, 3)));
-// Like wf_import_remark(), but all subjects with the same text share one line at the report's end.
-void wf_import_grouped(struct wf_importer *im, const char *fmt, ...)
-    __attribute__((format(printf, 2, 3)));
+// Adds a subject, or none for "", to the note with that text. Keep names out of a text that can apply
+// to many subjects. The console shows notes too, so they name no commands.
+void wf_import_note(struct wf_importer *im, Wf__ImportTopic topic, const char *subject,
+                    const char *fmt, ...) __attribute__((format(printf, 4, 5)));
+// Notes about im->about: a change in who is paged or when, work for the user, and anything else.
+#define wf_import_remark(im, ...)                                                                  \
+    wf_import_note(im, WF__IMPORT_TOPIC__PAGING, (im)->about, __VA_ARGS__)
+#define wf_import_to_do(im, ...)                                                                   \
+    wf_import_note(im, WF__IMPORT_TOPIC__TO_DO, (im)->about, __VA_ARGS__)
+#define wf_import_detail(im, ...)                                                                  \
+    wf_import_note(im, WF__IMPORT_TOPIC__OTHER, (im)->about, __VA_ARGS__)
+
+// Records what an ID of the old pager stands for.
+void wf_import_old_id(struct wf_importer *im, const char *kind, const char *id, const char *name);
+// Returns the name of the team with the ID at that key, or "".
+const char *wf_import_team(struct wf_importer *im, json_t *v, const char *key);
+// Returns the text as one line, cut to max bytes.
+const char *wf_import_line(struct wf_importer *im, const char *text, size_t max);
+// The seconds before a policy's first step, which become the wait of its services and routes.
+void wf_import_set_delay(struct wf_importer *im, const char *policy, int64_t seconds);
+int64_t wf_import_delay(struct wf_importer *im, const char *policy);
 
 // Adds a thing with a free name that is made of its title. Remarks are about it from now on.
 void *wf_import_new(struct wf_importer *im, const ProtobufCMessageDescriptor *type, const char *id,
@@ -91,8 +108,9 @@ void *wf_import_new(struct wf_importer *im, const ProtobufCMessageDescriptor *ty
 Wf__User *wf_import_user(struct wf_importer *im, const char *id, const char *mail,
                          const char *name);
 Wf__Service *wf_import_service(struct wf_importer *im, const char *id, const char *title);
-void wf_import_key(struct wf_importer *im, const char *service, const char *title,
-                   const char *secret);
+// Returns NULL if the key is left out.
+Wf__HashedKey *wf_import_key(struct wf_importer *im, const char *service, const char *title,
+                             const char *secret);
 
 // Find a thing by its old id. wf_import_find() returns NULL if it is missing, wf_import_name() "" with a
 // remark.
@@ -167,12 +185,14 @@ bool wf_import_hours(struct wf_arena *a, const bool *minutes, Wf__Hours ***hours
 // --- parts of one vendor's reader --------------------------------------------------------------------
 
 int64_t wf_opsgenie_seconds(json_t *v, const char *amount, const char *unit);
-// Sets l->minutes from v's timeRestriction.
+// Sets l->minutes from a time restriction.
 void wf_opsgenie_restriction(struct wf_importer *im, struct wf_old_layer *l, json_t *v);
 void wf_opsgenie_contacts(struct wf_importer *im, const Wf__User *u, json_t *user);
-// These complete the service of the team with that ID.
+// Completes the service of the team with that ID.
 void wf_opsgenie_routing(struct wf_importer *im, Wf__Service *s, const char *team);
-void wf_opsgenie_notification_policies(struct wf_importer *im, Wf__Service *s, const char *team);
+// Returns the service for integrations without a team. It passes each alert to the teams that the alert
+// names, or else to fallback, which may be NULL.
+const Wf__Service *wf_opsgenie_inbox(struct wf_importer *im, const Wf__Service *fallback);
 
 void wf_pagerduty_service_rules(struct wf_importer *im, Wf__Service *s, const char *id);
 // Call it after all services are read.

@@ -2,16 +2,11 @@
 // Reads the answers of Opsgenie's API. Its alerts go to teams, so each team becomes a service, too.
 #include <string.h>
 
+#include "base/text/words.h"
 #include "config/code/import_routes.h"
 #include "proto/time.h"
 
-enum { DAY_S = 86400 };
-
-static const char *owner_team_of(struct wf_importer *im, json_t *v)
-{
-    const Wf__Team *t = wf_import_find(im, &wf__team__descriptor, wf_dump_text(v, "ownerTeam.id"));
-    return t ? t->name : "";
-}
+enum { DAY_S = 86400, TEAM_DEPTH_MAX = 4 };
 
 static bool is_off(json_t *v)
 {
@@ -30,7 +25,7 @@ static void read_user(struct wf_importer *im, json_t *v)
 {
     if (wf_dump_is(v, "blocked", "true")) {
         im->about = wf_arena_printf(im->a, "user \"%s\"", wf_dump_text(v, "username"));
-        wf_import_remark(im, "left out: they are blocked");
+        wf_import_detail(im, "left out: they are blocked");
         return;
     }
     Wf__User *u = wf_import_user(im, wf_dump_text(v, "id"), wf_dump_text(v, "username"),
@@ -39,7 +34,7 @@ static void read_user(struct wf_importer *im, json_t *v)
     if (wf_dump_is(v, "role.name", "stakeholder"))
         u->role = WF__ROLE__VIEWER;
     else if (!wf_dump_is(v, "role.name", "user"))
-        wf_import_remark(im, "the role %s is left out: a new user is a responder",
+        wf_import_detail(im, "the role %s is left out: a new user is a responder",
                          wf_dump_text(v, "role.name"));
     wf_opsgenie_contacts(im, u, v);
 }
@@ -117,15 +112,14 @@ static void read_rotation(struct wf_importer *im, struct wf_old_schedule *s, jso
                                                                                 : 7 * DAY_S);
     WF_DUMP_EACH (p, wf_dump_at(v, "participants"))
         read_participant(im, l, p);
-    wf_opsgenie_restriction(im, l, v);
+    wf_opsgenie_restriction(im, l, wf_dump_at(v, "timeRestriction"));
 }
 
 void wf_opsgenie_restriction(struct wf_importer *im, struct wf_old_layer *l, json_t *v)
 {
-    json_t *daily = wf_dump_at(v, "timeRestriction.restriction");
-    json_t *days = wf_dump_at(v, "timeRestriction.restrictions");
-    bool weekly =
-        json_array_size(days) > 0 && !wf_dump_is(v, "timeRestriction.type", "time-of-day");
+    json_t *daily = wf_dump_at(v, "restriction");
+    json_t *days = wf_dump_at(v, "restrictions");
+    bool weekly = json_array_size(days) > 0 && !wf_dump_is(v, "type", "time-of-day");
     if (json_object_size(daily) > 0 && !weekly) {
         read_hours(im, l, daily);
         return;
@@ -158,7 +152,7 @@ static void read_schedule(struct wf_importer *im, json_t *v)
     const char *id = wf_dump_text(v, "id");
     struct wf_old_schedule s;
     wf_old_begin(im, &s, v, wf_dump_text(v, "timezone"));
-    s.m->owner_team = owner_team_of(im, v);
+    s.m->owner_team = wf_import_team(im, v, "ownerTeam.id");
     if (is_off(v))
         wf_import_remark(im, "it was disabled, and counts here: take it out of its policies");
     WF_DUMP_EACH (rotation, wf_dump_at(v, "rotations"))
@@ -201,10 +195,9 @@ static const char *neighbour_of(struct wf_importer *im, const Wf__Schedule *of, 
     if (g_hash_table_contains(im->with_gaps, of->name))
         g_hash_table_add(im->with_gaps, wf_arena_text(im->a, s->name));
     move_turns(im->a, s->layers, s->n_layers, ahead);
-    if (s->temporary)
-        move_turns(im->a, s->temporary->layers, s->temporary->n_layers, ahead);
-    wf_import_remark(im, "it has the %s person of %s, without overrides: change both together", how,
-                     of->name);
+    wf_import_note(im, WF__IMPORT_TOPIC__OTHER,
+                   wf_arena_printf(im->a, "%s (the %s person of %s)", im->about, how, of->name),
+                   "it copies another schedule, without overrides: change both together");
     im->s->derived++;
     im->about = about;
     return s->name;
@@ -227,12 +220,13 @@ static void read_target(struct wf_importer *im, Wf__PolicyStep *s, json_t *rule)
     } else if (strcmp(how, "admins") == 0) {
         const char *name = wf_import_name(im, &wf__team__descriptor, id);
         if (wf_import_list(im, &s->managers_of, &s->n_managers_of, name))
-            wf_import_remark(im, "a step pages the owner of %s instead of the team's admins", name);
+            wf_import_remark(im, "a step pages a team's owner instead of its admins");
     } else {
         const char *name = wf_import_name(im, &wf__team__descriptor, id);
         wf_import_list(im, &s->teams, &s->n_teams, name);
         if (strcmp(how, "all") != 0)
-            wf_import_remark(im, "a step pages all members of %s, instead of \"%s\"", name, how);
+            wf_import_remark(im, "a step wakes all members of a team, where Opsgenie chose \"%s\"",
+                             how);
     }
 }
 
@@ -251,6 +245,79 @@ static int64_t next_delay(json_t *rules, int64_t after)
     return next;
 }
 
+// The rules of an escalation, with those of the teams to which it hands the alert.
+struct expansion {
+    struct wf_importer *im;
+    json_t *rules;
+    const char *escalations[TEAM_DEPTH_MAX]; // the IDs of those that are being expanded
+    size_t depth;
+};
+
+static void add_rule(struct expansion *e, json_t *rule, json_t *recipient, int64_t delay)
+{
+    json_t *copy = json_copy(rule);
+    json_object_set(copy, "recipient", recipient);
+    json_object_set_new(
+        copy, "delay",
+        json_pack("{sI ss}", "timeAmount", (json_int_t)delay, "timeUnit", "seconds"));
+    json_array_append_new(e->rules, copy);
+}
+
+static json_t *find_by(json_t *list, const char *key, const char *value)
+{
+    WF_DUMP_EACH (v, list)
+        if (wf_dump_is(v, key, value))
+            return v;
+    return NULL;
+}
+
+static bool hands_to_team(json_t *rule)
+{
+    return wf_dump_is(rule, "recipient.type", "team") && wf_dump_is(rule, "notifyType", "default");
+}
+
+static void expand(struct expansion *e, json_t *escalation, int64_t offset);
+
+// Adds whom the team's default routing rule notifies.
+static void expand_team(struct expansion *e, json_t *rule, int64_t delay)
+{
+    json_t *routing = wf_dump_optional(e->im, "data", "/v2/teams/%s/routing-rules",
+                                       wf_dump_text(rule, "recipient.id"));
+    json_t *notify = wf_dump_at(find_by(routing, "isDefault", "true"), "notify");
+    if (json_array_size(routing) > 1)
+        wf_import_remark(
+            e->im, "a step that escalates to a team follows only that team's default routing rule");
+    if (wf_dump_is(notify, "type", "schedule"))
+        add_rule(e, rule, notify, delay);
+    else if (wf_dump_is(notify, "type", "escalation"))
+        expand(e,
+               find_by(wf_dump_all(e->im, "data", "/v2/escalations"), "id",
+                       wf_dump_text(notify, "id")),
+               delay);
+}
+
+// An escalation that leads back to itself pages its first step again.
+static void expand(struct expansion *e, json_t *escalation, int64_t offset)
+{
+    json_t *rules = wf_dump_at(escalation, "rules");
+    int64_t first = next_delay(rules, -1);
+    bool cycle = e->depth == TEAM_DEPTH_MAX;
+    for (size_t i = 0; i < e->depth; i++)
+        cycle |= wf_dump_is(escalation, "id", e->escalations[i]);
+    if (!cycle)
+        e->escalations[e->depth++] = wf_dump_text(escalation, "id");
+    WF_DUMP_EACH (rule, rules) {
+        size_t before = json_array_size(e->rules);
+        if (cycle && (delay_of(rule) > first || hands_to_team(rule)))
+            continue;
+        if (hands_to_team(rule) && before < (size_t)WF_STEPS_MAX * WF_TARGETS_MAX)
+            expand_team(e, rule, offset + delay_of(rule));
+        if (json_array_size(e->rules) == before)
+            add_rule(e, rule, wf_dump_at(rule, "recipient"), offset + delay_of(rule));
+    }
+    e->depth -= !cycle;
+}
+
 static char *ack_timeout_key(struct wf_importer *im, const char *policy)
 {
     return wf_arena_printf(im->a, "ack_timeout/%s", policy);
@@ -265,8 +332,9 @@ static void read_ack_reset(struct wf_importer *im, const Wf__Policy *p)
         round += p->steps[i]->wait ? wf_duration_ms(p->steps[i]->wait) / 1000 : 0;
     g_hash_table_insert(im->things, ack_timeout_key(im, p->name),
                         wf_import_seconds(im, "ack_timeout", round, 1, 7 * DAY_S));
-    wf_import_remark(im, "resetRecipientStates becomes the ack_timeout of its services, which "
-                         "counts from each acknowledgement and also applies after the last repeat");
+    wf_import_remark(
+        im, "reverting acknowledgements becomes its services' acknowledgement timeout, which "
+            "counts from each acknowledgement and also applies after the last repeat");
 }
 
 // Delays count from the alert on. Rules with the same delay are one step.
@@ -274,10 +342,11 @@ static void read_escalation(struct wf_importer *im, json_t *v)
 {
     Wf__Policy *p =
         wf_import_new(im, &wf__policy__descriptor, wf_dump_text(v, "id"), wf_dump_text(v, "name"));
-    json_t *rules = wf_dump_at(v, "rules");
+    json_auto_t *rules = json_array();
+    expand(&(struct expansion){.im = im, .rules = rules}, v, 0);
     int64_t delay = next_delay(rules, -1), again = 60 * wf_dump_number(v, "repeat.waitInterval");
     Wf__PolicyStep *step;
-    p->owner_team = owner_team_of(im, v);
+    p->owner_team = wf_import_team(im, v, "ownerTeam.id");
     if (again)
         p->repeats = (uint32_t)wf_import_within(im, "repeats", wf_dump_number(v, "repeat.count"), 0,
                                                 WF_REPEATS_MAX);
@@ -285,11 +354,10 @@ static void read_escalation(struct wf_importer *im, json_t *v)
         wf_import_remark(im, "it does not repeat: repeat.count comes without a waitInterval");
     if (again && p->repeats == 0)
         wf_import_remark(im, "it does not repeat: repeat.waitInterval comes without a count");
-    if (delay > 0)
-        wf_import_remark(im, "the first step pages at once, not after %lld s", (long long)delay);
+    wf_import_set_delay(im, p->name, MAX(delay, 0));
     if (wf_dump_is(v, "repeat.closeAlertAfterAll", "true"))
         wf_import_remark(im, "alerts stay open after the last repeat");
-    for (int64_t at = 0; delay >= 0 && (step = wf_import_step(im, p)); at = delay) {
+    for (int64_t at = delay; delay >= 0 && (step = wf_import_step(im, p)); at = delay) {
         WF_DUMP_EACH (rule, rules)
             if (delay_of(rule) == delay && wf_import_has_room(im, step))
                 read_target(im, step, rule);
@@ -317,8 +385,7 @@ static void read_routing(struct wf_importer *im, json_t *team)
     if (!s->ack_timeout)
         s->ack_timeout = wf_import_seconds(im, "ack_timeout", 7 * DAY_S, 1, 7 * DAY_S);
     if (!*s->policy)
-        wf_import_remark(im, "it has no policy, since its default routing rule pages nobody");
-    wf_opsgenie_notification_policies(im, s, id);
+        wf_import_detail(im, "it has no policy, since its default routing rule pages nobody");
 }
 
 // Returns the service of the team that owns something, or NULL with a remark.
@@ -342,6 +409,7 @@ static void read_service(struct wf_importer *im, json_t *v)
     s->owner_team = owner->owner_team;
     s->policy = owner->policy;
     s->ack_timeout = owner->ack_timeout;
+    s->wait_before_paging = owner->wait_before_paging;
 }
 
 static json_t *given_keys(struct wf_importer *im)
@@ -365,10 +433,10 @@ static const char *key_of(struct wf_importer *im, json_t *v, json_t *details)
 static void remark_on_keys_left(struct wf_importer *im)
 {
     json_t *keys = given_keys(im);
-    im->about = "--keys";
+    im->about = "integration keys";
     for (void *i = json_object_iter(keys); i; i = json_object_iter_next(keys, i))
-        wf_import_remark(im, "\"%s\" is left out: no such integration was imported",
-                         wf_arena_cut(im->a, json_object_iter_key(i), 20)); // it may be a key
+        wf_import_to_do(im, "\"%s\" is left out: no such integration was imported",
+                        wf_arena_cut(im->a, json_object_iter_key(i), 20)); // it may be a key
 }
 
 // An integration with suppressNotifications records alerts and notifies nobody, as a service without
@@ -376,33 +444,72 @@ static void remark_on_keys_left(struct wf_importer *im)
 static const Wf__Service *suppressed_service(struct wf_importer *im, const Wf__Service *owner)
 {
     const Wf__Service *s = wf_import_suppressed(im, owner);
-    wf_import_remark(im,
-                     "it has suppressNotifications, so its key belongs to the service %s, which "
-                     "has no policy and pages nobody",
-                     s->name);
+    wf_import_detail(
+        im, "it suppresses notifications, so its key belongs to a service that pages nobody");
+    return s;
+}
+
+// Returns the service of the team that an integration names as its only responder, or NULL.
+static const Wf__Service *take_responder(struct wf_importer *im, json_t *details)
+{
+    json_t *responders = wf_dump_at(details, "responders");
+    const Wf__Service *s = wf_import_find(im, &wf__service__descriptor,
+                                          wf_dump_text(json_array_get(responders, 0), "id"));
+    if (!s || json_array_size(responders) > 1)
+        return NULL;
+    json_object_del(details, "responders"); // the audit reports those that are left
     return s;
 }
 
 static void read_integration(struct wf_importer *im, json_t *v)
 {
-    const Wf__Service *owner = owner_of(im, "integration", v, "teamId");
-    if (owner && is_off(v))
-        wf_import_remark(im, "left out: it is disabled");
-    if (!owner || is_off(v))
+    static const char *any_heartbeat[] = {"heartbeats:ping"};
+    const Wf__Service *team =
+        wf_import_find(im, &wf__service__descriptor, wf_dump_text(v, "teamId"));
+    const Wf__Service *owner = team;
+    im->about = wf_arena_printf(im->a, "integration \"%s\"", wf_dump_text(v, "name"));
+    if (is_off(v)) {
+        wf_import_detail(im, "left out: it is disabled");
         return;
+    }
     json_t *details =
         json_array_get(wf_dump_all(im, "data", "/v2/integrations/%s", wf_dump_text(v, "id")), 0);
+    if (!team) {
+        owner = take_responder(im, details);
+        if (!owner || !wf_dump_is(details, "ignoreRespondersFromPayload", "true"))
+            owner = wf_opsgenie_inbox(im, owner);
+    }
     if (wf_dump_is(details, "suppressNotifications", "true") ||
         wf_dump_is(v, "suppressNotifications", "true"))
         owner = suppressed_service(im, owner);
-    const char *key = key_of(im, v, details);
-    if (*key)
-        wf_import_key(im, owner->name, wf_dump_text(v, "name"), key);
-    else
-        wf_import_remark(im, "Opsgenie does not show its key: give it with --keys");
+    wf_import_old_id(im, "integration", wf_dump_text(v, "id"), owner->name);
+    const char *secret = key_of(im, v, details);
+    Wf__HashedKey *key =
+        *secret ? wf_import_key(im, owner->name, wf_dump_text(v, "name"), secret) : NULL;
+    if (key && !team) {
+        key->scopes = any_heartbeat;
+        key->n_scopes = 1;
+    }
+    if (!*secret)
+        wf_import_to_do(im,
+                        "Opsgenie does not show its key: add it to the file of integration keys");
     if (!wf_dump_is(v, "type", "API") && !wf_dump_is(v, "type", "Prometheus"))
-        wf_import_remark(im, "its type is %s: find its way in docs/guides/integrations.md",
-                         wf_dump_text(v, "type"));
+        wf_import_to_do(im, "it uses a vendor-specific URL or an email address: connect that tool "
+                            "again under Integrations");
+}
+
+static void read_heartbeat_alert(struct wf_importer *im, Wf__Heartbeat *h, json_t *v)
+{
+    static const Wf__AlertSeverity by_priority[] = {
+        WF__ALERT_SEVERITY__WARNING, // the default is P3
+        WF__ALERT_SEVERITY__CRITICAL, WF__ALERT_SEVERITY__ERROR, WF__ALERT_SEVERITY__WARNING,
+        WF__ALERT_SEVERITY__INFO,     WF__ALERT_SEVERITY__INFO};
+    h->use_routes = true;
+    h->severity = by_priority[wf_word_among(wf_dump_text(v, "alertPriority"), "p1 p2 p3 p4 p5")];
+    h->summary = wf_import_line(im, wf_dump_text(v, "alertMessage"), WF_SUMMARY_MAX);
+    WF_DUMP_EACH (tag, wf_dump_at(v, "alertTags"))
+        wf_import_list(im, &h->tags, &h->n_tags,
+                       wf_import_line(im, wf_dump_string(tag), WF_NAME_MAX));
 }
 
 static void read_heartbeat(struct wf_importer *im, json_t *v)
@@ -414,20 +521,16 @@ static void read_heartbeat(struct wf_importer *im, json_t *v)
     h->service = owner->name;
     h->owner_team = owner->owner_team;
     h->paused = is_off(v);
+    read_heartbeat_alert(im, h, v);
     h->every = wf_import_seconds(im, "every", wf_opsgenie_seconds(v, "interval", "intervalUnit"), 1,
                                  366 * DAY_S);
     if (*h->display_name && strcmp(h->display_name, wf_dump_text(v, "name")) != 0)
-        wf_import_remark(im, "ping it by this name, not by \"%s\"", wf_dump_text(v, "name"));
+        wf_import_to_do(im, "ping it by this name, not by \"%s\"", wf_dump_text(v, "name"));
 }
 
 void wf_import_opsgenie(struct wf_importer *im)
 {
     json_t *teams = wf_dump_all(im, "data", "/v2/teams");
-    wf_import_remark(im, "alert policies are left out, and an "
-                         "acknowledgement lasts at most 7 days");
-    im->about = "every service";
-    wf_import_remark(im, "alerts of all priorities, P1 to P5, are urgent unless you set "
-                         "urgent_from, and the responders that an alert names need routes");
     WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v2/users"))
         read_user(im, v);
     WF_DUMP_EACH (v, teams)

@@ -21,8 +21,7 @@ static struct wf_import_condition read_priority(struct wf_importer *im, json_t *
                               : i == given) != wf_dump_is(v, "not", "true");
     if (matches[3] != matches[4]) {
         matches[3] = !suppresses;
-        wf_import_grouped(
-            im, "a routing rule tells P4 from P5, but both are the severity info and page");
+        wf_import_remark(im, "a rule tells P4 from P5, but both are the severity info and page");
     }
     for (size_t i = 0; i < G_N_ELEMENTS(severities); i++)
         if (matches[i])
@@ -67,8 +66,8 @@ static struct wf_import_condition read_condition(struct wf_importer *im, json_t 
     if (!*t.label)
         return wf_when_unsupported(im, "the field", wf_dump_text(v, "field"));
     if (strcmp(t.label, "source") == 0)
-        wf_import_grouped(im, "a routing rule tests source or entity. Routes see the entity, or "
-                              "the source of an alert without one");
+        wf_import_remark(im, "a routing rule tests source or entity. Routes see the entity, or "
+                             "the source of an alert without one");
     // An entity hides the source, and a source hides that there is no entity.
     t.partial = wf_dump_is(v, "field", "source") ||
                 (wf_dump_is(v, "field", "entity") && wf_dump_is(v, "operation", "is-empty"));
@@ -92,21 +91,20 @@ static struct wf_import_condition read_condition(struct wf_importer *im, json_t 
     return wf_when_combine(im, t.negated, when, wf_when_label(im, t));
 }
 
-static struct wf_import_condition read_criteria(struct wf_importer *im, json_t *rule,
-                                                bool suppresses)
+static struct wf_import_condition read_filter(struct wf_importer *im, json_t *filter,
+                                              json_t *restriction, const char *zone,
+                                              bool suppresses)
 {
-    bool any = wf_dump_is(rule, "criteria.type", "match-any-condition");
+    bool any = wf_dump_is(filter, "type", "match-any-condition");
     struct wf_import_condition when = wf_when_constant(!any);
     struct wf_old_layer hours = {0};
-    if (!wf_dump_is(rule, "criteria.type", "match-all"))
-        WF_DUMP_EACH (v, wf_dump_at(rule, "criteria.conditions"))
+    if (!wf_dump_is(filter, "type", "match-all"))
+        WF_DUMP_EACH (v, wf_dump_at(filter, "conditions"))
             when = wf_when_combine(im, !any, when, read_condition(im, v, suppresses));
-    if (!*wf_dump_text(rule, "criteria.type") && !wf_dump_is(rule, "isDefault", "true") &&
-        suppresses)
+    if (!*wf_dump_text(filter, "type") && suppresses)
         return wf_when_unsupported(im, "a rule without", "criteria");
-    wf_opsgenie_restriction(im, &hours, rule);
-    return wf_when_combine(im, true, when,
-                           wf_when_time(im, hours.minutes, wf_dump_text(rule, "timezone"), false));
+    wf_opsgenie_restriction(im, &hours, restriction);
+    return wf_when_combine(im, true, when, wf_when_time(im, hours.minutes, zone, false));
 }
 
 // Returns the policy that notifies whom the rule notifies, or "".
@@ -129,54 +127,168 @@ static const char *policy_of(struct wf_importer *im, const Wf__Service *s, json_
     return p->name;
 }
 
-void wf_opsgenie_routing(struct wf_importer *im, Wf__Service *s, const char *team)
+// A routing rule or a notification policy.
+struct rule {
+    const char *title;
+    struct wf_import_condition when;
+    struct wf_rule_action action;
+};
+
+struct routing {
+    struct wf_rule_list list;
+    GArray *rules;              // struct rule, without the default rule
+    struct wf_rule_action rest; // of the default rule
+    size_t routes;              // that the rules need
+    const char *zone;
+};
+
+static void read_rules(struct wf_importer *im, struct routing *r, const char *team)
 {
-    struct wf_rule_list rules = {.im = im, .service = s};
-    WF_DUMP_EACH (
-        rule,
-        wf_dump_sorted(im, wf_dump_all(im, "data", "/v2/teams/%s/routing-rules", team), "order")) {
-        struct wf_rule_action action = {.policy = policy_of(im, s, rule),
-                                        .suppress = wf_dump_is(rule, "notify.type", "none")};
-        if (!wf_dump_is(rule, "isDefault", "true")) {
-            wf_rule_list_add(&rules, wf_dump_text(rule, "name"),
-                             read_criteria(im, rule, action.suppress), action);
+    WF_DUMP_EACH (v, wf_dump_sorted(im, wf_dump_all(im, "data", "/v2/teams/%s/routing-rules", team),
+                                    "order")) {
+        const char *policy = policy_of(im, r->list.service, v), *zone = wf_dump_text(v, "timezone");
+        struct rule rule = {wf_dump_text(v, "name"), .action = {.policy = policy}};
+        rule.action.suppress = wf_dump_is(v, "notify.type", "none");
+        rule.action.wait_s = wf_import_delay(im, policy);
+        r->zone = *zone ? zone : r->zone;
+        if (!wf_dump_is(v, "isDefault", "true")) {
+            rule.when = read_filter(im, wf_dump_at(v, "criteria"), wf_dump_at(v, "timeRestriction"),
+                                    zone, rule.action.suppress);
+            r->routes += rule.when.n;
+            g_array_append_val(r->rules, rule);
             continue;
         }
-        s->policy = action.policy;
-        if (*wf_dump_text(rule, "timeRestriction.type") ||
-            json_array_size(wf_dump_at(rule, "criteria.conditions")) > 0)
+        r->list.service->policy = policy;
+        r->rest = (struct wf_rule_action){.suppress = !*policy, .wait_s = rule.action.wait_s};
+        if (*wf_dump_text(v, "timeRestriction.type") ||
+            json_array_size(wf_dump_at(v, "criteria.conditions")) > 0)
             wf_import_remark(
                 im, "its default routing rule applies to all remaining alerts, at all hours");
     }
-    wf_rule_list_finish(&rules, (struct wf_rule_action){.suppress = !*s->policy});
 }
 
-// Only the first matching policy applies, so only the first can delay all of a team's alerts.
-void wf_opsgenie_notification_policies(struct wf_importer *im, Wf__Service *s, const char *team)
+static struct rule read_notification_policy(struct wf_importer *im, json_t *v, const char *zone)
 {
-    const char *path = wf_arena_printf(im->a, "/v2/policies/notification?teamId=%s", team);
-    bool first = true;
-    WF_DUMP_EACH (listed, wf_dump_sorted(im, wf_dump_optional(im, "data", "%s", path), "order")) {
+    static const char *const actions[] = {"autoCloseAction", "autoRestartAction",
+                                          "deduplicationAction"};
+    json_t *hours = wf_dump_at(v, "timeRestrictions");
+    struct rule p = {wf_dump_text(v, "name"), .action.suppress = wf_dump_is(v, "suppress", "true")};
+    if (wf_dump_is(v, "delayAction.delayOption", "for-duration"))
+        p.action.wait_s = wf_opsgenie_seconds(v, "delayAction.duration.timeAmount",
+                                              "delayAction.duration.timeUnit");
+    else if (*wf_dump_text(v, "delayAction.delayOption"))
+        wf_import_remark(im, "alerts that it delayed until a time of day page at once: set the "
+                             "service's support hours");
+    for (size_t i = 0; i < G_N_ELEMENTS(actions); i++)
+        if (json_object_size(wf_dump_at(v, actions[i])) > 0)
+            wf_import_remark(im, "its auto-close, auto-restart or deduplication is left out");
+    if (json_object_size(hours) > 0)
+        wf_import_remark(im, "the dump has no time zone for its hours, so they are in %s", zone);
+    p.when = v ? read_filter(im, wf_dump_at(v, "filter"), hours, zone,
+                             p.action.suppress || p.action.wait_s > 0)
+               : (struct wf_import_condition){.unsupported = "a policy that the dump lacks"};
+    return p;
+}
+
+// Only the first matching policy applies. So after a policy that is left out or narrowed, a later one
+// could suppress or delay alerts that used to page.
+static GArray *read_notification_policies(struct wf_importer *im, const struct routing *r,
+                                          const char *team)
+{
+    json_t *all = wf_dump_optional(im, "data", "/v2/policies/notification?teamId=%s", team);
+    GArray *policies = g_array_new(false, false, sizeof(struct rule));
+    const char *about = im->about;
+    size_t routes = r->routes;
+    unsigned needed = 0;
+    bool doubt = false;
+    WF_DUMP_EACH (listed, wf_dump_sorted(im, all, "order")) {
         if (wf_dump_is(listed, "enabled", "false"))
             continue;
-        json_t *v = json_array_get(wf_dump_optional(im, "data", "/v2/policies/%s?teamId=%s",
-                                                    wf_dump_text(listed, "id"), team),
-                                   0);
+        json_t *pages = wf_dump_optional(im, "data", "/v2/policies/%s?teamId=%s",
+                                         wf_dump_text(listed, "id"), team);
         im->about = wf_arena_printf(im->a, "notification policy \"%s\" of %s",
-                                    wf_dump_text(listed, "name"), s->name);
-        if (first && wf_dump_is(v, "filter.type", "match-all") &&
-            !*wf_dump_text(v, "timeRestrictions.type") &&
-            wf_dump_is(v, "delayAction.delayOption", "for-duration")) {
-            int64_t seconds = wf_opsgenie_seconds(v, "delayAction.duration.timeAmount",
-                                                  "delayAction.duration.timeUnit");
-            s->wait_before_paging = wf_import_seconds(im, "wait_before_paging", seconds, 1, 86400);
-            wf_import_remark(im, "only its delay is imported, as wait_before_paging");
-        } else {
-            wf_import_remark(im, "left out: alerts that it delayed or suppressed page at once; use "
-                                 "support hours or silences");
+                                    wf_dump_text(listed, "name"), r->list.service->name);
+        struct rule p = read_notification_policy(im, json_array_get(pages, 0), r->zone);
+        size_t more = p.when.n * (p.action.suppress ? 1 : r->routes);
+        bool fits =
+            !doubt && !p.when.unsupported && !p.when.wider && routes + more <= WF_ROUTES_MAX;
+        doubt |= (!fits || p.when.narrower) && !p.action.suppress;
+        p.when.narrower = false; // the routing rules that follow still page those alerts
+        if (!fits) {
+            wf_import_remark(im, "left out, because routes cannot express it or an earlier policy: "
+                                 "alerts that it delayed or suppressed page at once");
+            continue;
         }
-        first = false;
+        routes += more;
+        g_array_append_val(policies, p);
+        if (p.action.suppress || p.action.wait_s > 0)
+            needed = policies->len;
     }
+    im->about = about;
+    return g_array_set_size(policies, needed);
+}
+
+// Adds the routing rules for the alerts that match a policy, and returns the default rule's action.
+static struct wf_rule_action add_rules(struct routing *r, const struct rule *policy)
+{
+    struct wf_importer *im = r->list.im;
+    struct wf_rule_action rest = r->rest;
+    for (unsigned i = 0; i < r->rules->len; i++) {
+        struct rule rule = g_array_index(r->rules, struct rule, i);
+        if (policy->title)
+            rule.title = wf_arena_printf(im->a, "%s, %s", rule.title, policy->title);
+        rule.action.wait_s += policy->action.wait_s;
+        wf_rule_list_add(&r->list, rule.title, wf_when_combine(im, true, policy->when, rule.when),
+                         rule.action);
+    }
+    rest.wait_s += policy->action.wait_s;
+    return rest;
+}
+
+// Opsgenie applies a notification policy and a routing rule, so each pair of them is a route.
+void wf_opsgenie_routing(struct wf_importer *im, Wf__Service *s, const char *team)
+{
+    g_autoptr(GArray) rules = g_array_new(false, false, sizeof(struct rule));
+    struct routing r = {{.im = im, .service = s}, rules, {.suppress = true}, 1, "UTC"};
+    struct rule remaining = {.when = wf_when_constant(true)};
+    read_rules(im, &r, team);
+    g_autoptr(GArray) policies = read_notification_policies(im, &r, team);
+    for (unsigned i = 0; i < policies->len; i++) {
+        const struct rule *p = &g_array_index(policies, struct rule, i);
+        if (!p->action.suppress && p->when.n == 1 && p->when.any->n == 0 && !p->when.any->minutes) {
+            remaining.action = p->action;
+            break;
+        }
+        wf_rule_list_add(&r.list, p->title, p->when,
+                         p->action.suppress ? p->action : add_rules(&r, p));
+    }
+    wf_rule_list_finish(&r.list, add_rules(&r, &remaining));
+}
+
+const Wf__Service *wf_opsgenie_inbox(struct wf_importer *im, const Wf__Service *fallback)
+{
+    const char *title = fallback ? wf_arena_printf(im->a, "Inbox of %s", fallback->name) : "Inbox";
+    struct wf_rule_list l = {im, wf_import_find(im, &wf__service__descriptor, title),
+                             .only_routes = true};
+    const char *about = im->about;
+    if (l.service)
+        return l.service;
+    l.service = wf_import_service(im, title, title);
+    wf_import_remark(im,
+                     "it has the keys without a team, and passes each alert to the teams that the "
+                     "alert names. %s",
+                     fallback ? "The integration's own responder gets only the other alerts"
+                              : "Other alerts page nobody, even if they name a user, schedule or "
+                                "escalation: add routes for those");
+    WF_DUMP_EACH (team, wf_dump_all(im, "data", "/v2/teams")) {
+        const char *id = wf_dump_text(team, "id"), *name = wf_dump_text(team, "name");
+        struct wf_rule_action action = {.to = wf_import_find(im, &wf__service__descriptor, id)};
+        if (action.to)
+            wf_rule_list_add(&l, name, wf_when_either(im, "responder", name, id), action);
+    }
+    wf_rule_list_finish(&l, (struct wf_rule_action){.to = fallback});
+    im->about = about;
+    return l.service;
 }
 
 static Wf__Contact *read_contact(struct wf_imported_person *p, json_t *v, json_t *known)
@@ -200,7 +312,7 @@ void wf_opsgenie_contacts(struct wf_importer *im, const Wf__User *u, json_t *use
     const char *id = wf_dump_text(user, "id");
     json_t *contacts = wf_dump_optional(im, "data", "/v2/users/%s/contacts", id);
     if (!contacts)
-        wf_import_grouped(im, "the dump has no contact methods");
+        wf_import_to_do(im, "the dump has no contact methods");
     WF_DUMP_EACH (v, contacts)
         read_contact(&p, v, contacts);
     WF_DUMP_EACH (listed, wf_dump_optional(im, "data", "/v2/users/%s/notification-rules", id)) {
@@ -212,10 +324,10 @@ void wf_opsgenie_contacts(struct wf_importer *im, const Wf__User *u, json_t *use
                                       0);
         if (*wf_dump_text(rule, "timeRestriction.type") ||
             json_array_size(wf_dump_at(rule, "criteria.conditions")) > 0)
-            wf_import_grouped(im, "a notification rule loses its conditions and hours, and applies "
-                                  "to every urgent alert");
+            wf_import_remark(im, "a notification rule loses its conditions and hours, and applies "
+                                 "to every urgent alert");
         if (wf_dump_is(rule, "repeat.enabled", "true"))
-            wf_import_grouped(im, "a notification rule does not repeat");
+            wf_import_remark(im, "a notification rule does not repeat");
         WF_DUMP_EACH (step, wf_dump_at(rule, "steps"))
             if (!wf_dump_is(step, "enabled", "false"))
                 wf_person_rule(

@@ -37,11 +37,11 @@ static void read_contacts(struct wf_importer *im, const Wf__User *u, json_t *use
             address = wf_arena_printf(im->a, "%lld%s", (long long)wf_dump_number(v, "country_code"),
                                       address);
         if (g_str_has_suffix(wf_dump_text(v, "type"), "_reference"))
-            wf_import_grouped(
+            wf_import_remark(
                 im, "the dump has no contact methods: create it with the current dump-pager.sh");
         else if (wf_dump_is(v, "blacklisted", "true") ||
                  (channel == WF__CHANNEL__SMS && wf_dump_is(v, "enabled", "false")))
-            wf_import_grouped(im, "a contact method is left out: it is disabled");
+            wf_import_detail(im, "a contact method is left out: it is disabled");
         else
             g_hash_table_insert(by_id, wf_arena_text(im->a, wf_dump_text(v, "id")),
                                 wf_person_contact(&p, channel, address));
@@ -61,7 +61,7 @@ static void read_user(struct wf_importer *im, json_t *v)
     if (g_str_has_prefix(wf_dump_text(v, "role"), "read_only"))
         u->role = WF__ROLE__VIEWER;
     if (wf_dump_is(v, "role", "admin") || wf_dump_is(v, "role", "owner"))
-        wf_import_remark(im, "the role admin is left out: add it if they run this cluster");
+        wf_import_detail(im, "the role admin is left out: add it if they run this cluster");
     read_contacts(im, u, v);
 }
 
@@ -73,7 +73,7 @@ static void read_team(struct wf_importer *im, json_t *v)
         wf_import_member(im, t, wf_dump_text(member, "user.id"),
                          wf_dump_is(member, "role", "manager"));
     if (*wf_dump_text(v, "parent.id"))
-        wf_import_remark(im, "its parent team is left out");
+        wf_import_detail(im, "its parent team is left out");
 }
 
 // "09:00:00" becomes "09:00".
@@ -196,8 +196,11 @@ static void read_urgency(struct wf_importer *im, Wf__Service *s, json_t *v)
 {
     json_t *rule = wf_dump_at(v, "incident_urgency_rule");
     bool hours = wf_dump_is(rule, "type", "use_support_hours");
-    if (hours && (wf_dump_is(rule, "outside_support_hours.urgency", "high") ||
-                  wf_dump_is(rule, "during_support_hours.urgency", "low"))) {
+    if (hours && wf_dump_is(rule, "outside_support_hours.urgency",
+                            wf_dump_text(rule, "during_support_hours.urgency"))) {
+        rule = wf_dump_at(rule, "during_support_hours");
+    } else if (hours && (wf_dump_is(rule, "outside_support_hours.urgency", "high") ||
+                         wf_dump_is(rule, "during_support_hours.urgency", "low"))) {
         wf_import_remark(im, "support hours are left out: all its alerts are urgent");
     } else if (hours) {
         read_support_hours(im, s, v);
@@ -205,10 +208,7 @@ static void read_urgency(struct wf_importer *im, Wf__Service *s, json_t *v)
     }
     if (wf_dump_is(rule, "urgency", "severity_based"))
         s->urgent_from = WF__ALERT_SEVERITY__ERROR;
-    else if (wf_dump_is(rule, "urgency", "low"))
-        s->urgent_from = WF__ALERT_SEVERITY__CRITICAL;
-    if (s->urgent_from == WF__ALERT_SEVERITY__CRITICAL)
-        wf_import_remark(im, "its critical alerts are urgent, though none was");
+    s->never_urgent = wf_dump_is(rule, "urgency", "low");
 }
 
 // A timeout of 0 means the recommended one. PagerDuty's shortest is two minutes.
@@ -220,8 +220,8 @@ static void read_auto_pause(struct wf_importer *im, Wf__Service *s, json_t *v)
         return;
     s->wait_before_paging =
         wf_import_seconds(im, "wait_before_paging", seconds ? seconds : 120, 1, DAY_S);
-    wf_import_grouped(im, "auto-pause becomes wait_before_paging, which delays every new alert. "
-                          "PagerDuty delayed only those that it predicted to be transient");
+    wf_import_remark(im, "auto-pause becomes a wait before paging, which delays every new alert. "
+                         "PagerDuty delayed only those that it predicted to be transient");
 }
 
 static void read_service(struct wf_importer *im, json_t *v)
@@ -231,16 +231,17 @@ static void read_service(struct wf_importer *im, json_t *v)
     int64_t idle = wf_dump_number(v, "auto_resolve_timeout");
     s->team = team_of(im, v)->name;
     s->owner_team = s->team;
+    wf_import_old_id(im, "integration", wf_dump_text(v, "id"), s->name); // a history names services
     s->policy =
         wf_import_name(im, &wf__policy__descriptor, wf_dump_text(v, "escalation_policy.id"));
     s->ack_timeout = wf_import_seconds(im, "ack_timeout", ack ? ack : 7 * DAY_S, 1, 7 * DAY_S);
     if (idle) {
         s->idle_timeout = wf_import_seconds(im, "idle_timeout", idle, 60, 365 * DAY_S);
-        wf_import_remark(im, "idle_timeout counts from an alert's last repetition, not its first");
+        wf_import_detail(im, "auto-resolve counts from an alert's last repetition, not its first");
     }
     read_urgency(im, s, v);
     if (json_array_size(wf_dump_at(v, "teams")) > 1)
-        wf_import_grouped(im, "only the first of its teams is imported");
+        wf_import_detail(im, "only the first of its teams is imported");
     read_auto_pause(im, s, wf_dump_at(v, "auto_pause_notifications_parameters"));
     wf_pagerduty_service_rules(im, s, wf_dump_text(v, "id"));
     if (wf_dump_is(v, "status", "disabled")) {
@@ -248,21 +249,21 @@ static void read_service(struct wf_importer *im, json_t *v)
         wf_setup_add(im->s, &s->base)->disabled = true;
     }
     if (*wf_dump_text(v, "alert_grouping") || *wf_dump_text(v, "alert_grouping_parameters.type"))
-        wf_import_remark(im, "its grouping of alerts is left out: set group_by");
+        wf_import_remark(im, "its grouping of alerts is left out: choose the labels to group by");
     WF_DUMP_EACH (i, wf_dump_at(v, "integrations")) {
         const char *name = wf_dump_text(i, "summary"), *type = wf_dump_text(i, "type");
         if (!*wf_dump_text(i, "integration_email"))
             wf_import_key(im, s->name, name, wf_dump_text(i, "integration_key"));
         if (!g_str_has_prefix(type, "events_api_v2"))
-            wf_import_remark(im, "\"%s\" is a %s: find its way in docs/guides/integrations.md",
-                             name, type);
+            wf_import_note(im, WF__IMPORT_TOPIC__TO_DO,
+                           wf_arena_printf(im->a, "integration \"%s\" of %s", name, s->name),
+                           "it uses a vendor-specific URL or an email address: connect that tool "
+                           "again under Integrations");
     }
 }
 
 void wf_import_pagerduty(struct wf_importer *im)
 {
-    wf_import_remark(im, "dependencies of services are left out, and an "
-                         "acknowledgement lasts at most 7 days");
     WF_DUMP_EACH (v, wf_dump_all(im, "users", "/users"))
         read_user(im, v);
     WF_DUMP_EACH (v, wf_dump_all(im, "teams", "/teams"))

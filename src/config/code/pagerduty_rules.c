@@ -152,9 +152,7 @@ static struct wf_rule_action route_to(struct wf_importer *im, const char *id)
 {
     if (!*id || strcmp(id, "unrouted") == 0)
         return (struct wf_rule_action){.suppress = true};
-    const char *name = wf_import_name(im, &wf__service__descriptor, id);
-    if (g_hash_table_contains(im->things, wf_arena_printf(im->a, "routed/%s", name)))
-        wf_import_grouped(im, "alerts that it routes to %s skip that service's own routes", name);
+    (void)wf_import_name(im, &wf__service__descriptor, id); // reports a missing service
     return (struct wf_rule_action){.to = wf_import_find(im, &wf__service__descriptor, id)};
 }
 
@@ -236,17 +234,16 @@ void wf_pagerduty_service_rules(struct wf_importer *im, Wf__Service *s, const ch
         read_set(&l, path, "start", wf_when_constant(true), none, &sets_left);
         wf_rule_list_finish(&l, add_actions(im, none, wf_dump_at(path, "catch_all")));
     }
-    if (l.n > 0)
-        g_hash_table_add(im->things, wf_arena_printf(im->a, "routed/%s", s->name));
 }
 
 // A global orchestration or ruleset becomes a service that has its keys and routes.
 static Wf__Service *inbox_of(struct wf_importer *im, const char *word, json_t *v)
 {
-    Wf__Service *s = wf_import_service(im, "", wf_dump_text(v, "name"));
+    Wf__Service *s = wf_import_service(im, wf_dump_text(v, "id"), wf_dump_text(v, "name"));
+    s->team = s->owner_team = wf_import_team(im, v, "team.id");
     s->ack_timeout = wf_import_seconds(im, "ack_timeout", WEEK_S, 1, WEEK_S);
     im->about = wf_arena_printf(im->a, "%s \"%s\"", word, wf_dump_text(v, "name"));
-    wf_import_remark(im, "its keys and routing rules belong to the service %s", s->name);
+    wf_import_detail(im, "it becomes a service with its keys and routing rules");
     return s;
 }
 

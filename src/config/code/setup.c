@@ -141,6 +141,21 @@ struct wf_item *wf_setup_add(struct wf_setup *s, ProtobufCMessage *m)
     return item;
 }
 
+void *wf_setup_list(struct wf_setup *s, const GPtrArray *list, size_t *n)
+{
+    void **copy = wf_arena_calloc(&s->arena, list->len + 1, sizeof *copy);
+    for (*n = 0; *n < list->len; ++*n)
+        copy[*n] = list->pdata[*n];
+    return copy;
+}
+
+void *wf_setup_find(const struct wf_setup *s, const ProtobufCMessageDescriptor *type,
+                    const char *name)
+{
+    const struct wf_item *item = g_hash_table_lookup(wf_setup_section(s, type)->named, name);
+    return item ? item->m : NULL;
+}
+
 // True if field is that path, in which it may leave out places in lists.
 static bool is_path(const char *path, const char *field)
 {

@@ -10,6 +10,7 @@
 #include "base/progress.h"
 #include "proto/arena.h"
 #include "net/rpc/schema.h"
+#include "watchfire/internal/v1/import.pb-c.h"
 #include "watchfire/v1/config.pb-c.h"
 
 struct wf_section {
@@ -48,6 +49,7 @@ struct wf_setup {
     struct wf_section *sections; // in the same order in each setup, users first
     size_t n;
     GPtrArray *remarks;           // what is wrong with the files, or was not imported
+    Wf__ImportReport *report;     // of an import, or NULL
     unsigned derived;             // schedules of an import that the old pager does not have
     size_t import_max;            // an import refuses a dump with more resources; 0: no limit
     size_t values, bytes;         // read so far
@@ -69,6 +71,12 @@ struct wf_section *wf_setup_section(const struct wf_setup *s,
 
 // Adds a message that lives as long as the setup. If its name is taken, returns the item that has it.
 struct wf_item *wf_setup_add(struct wf_setup *s, ProtobufCMessage *m);
+
+// Copies a list into the setup's arena, for a repeated field with the length *n.
+void *wf_setup_list(struct wf_setup *s, const GPtrArray *list, size_t *n);
+// Returns the message of that type with that wf_item.name, or NULL.
+void *wf_setup_find(const struct wf_setup *s, const ProtobufCMessageDescriptor *type,
+                    const char *name);
 
 // Returns the line that a violation is about. field is like "policy.steps.users", and the message may
 // quote the value.

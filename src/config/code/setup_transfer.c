@@ -35,17 +35,36 @@ static const ProtobufCMessageDescriptor *type_of(const struct wf_setup *s, const
     return NULL;
 }
 
-static bool decode_item(struct wf_setup *s, struct wf_reader *r, struct wf_arena *a)
+static void *decode_message(const ProtobufCMessageDescriptor *type, struct wf_reader *r,
+                            struct wf_arena *a)
 {
-    const ProtobufCMessageDescriptor *type = type_of(s, wf_parser_get_text(r, a));
-    const char *secret = wf_parser_get_text(r, a);
     struct wf_bytes packed = wf_parser_get_field(r);
     struct wf_err err;
 
     if (r->failed || !type ||
         wf_proto_check(type, packed.data, packed.len, WF_PARSER_FRAME_MAX, &err) != WF_OK)
-        return false;
-    ProtobufCMessage *m = wf_arena_unpack(a, type, packed.len, packed.data);
+        return NULL;
+    return wf_arena_unpack(a, type, packed.len, packed.data);
+}
+
+void wf_report_encode(const struct wf_setup *s, struct wf_buf *out)
+{
+    wf_buf_put_u32(out, (uint32_t)wf__import_report__get_packed_size(s->report));
+    wf_wire_pack(out, &s->report->base);
+}
+
+bool wf_report_decode(struct wf_setup *s, struct wf_reader *r, struct wf_arena *a)
+{
+    s->report = decode_message(&wf__import_report__descriptor, r, a);
+    return s->report != NULL;
+}
+
+static bool decode_item(struct wf_setup *s, struct wf_reader *r, struct wf_arena *a)
+{
+    const ProtobufCMessageDescriptor *type = type_of(s, wf_parser_get_text(r, a));
+    const char *secret = wf_parser_get_text(r, a);
+    ProtobufCMessage *m = decode_message(type, r, a);
+
     if (m)
         wf_setup_add(s, m)->secret = *secret ? secret : NULL;
     return m != NULL;

@@ -13,4 +13,8 @@ void wf_setup_encode(const struct wf_setup *s, unsigned agreeing, struct wf_buf 
 bool wf_setup_decode(struct wf_setup *s, struct wf_reader *r, struct wf_arena *a,
                      unsigned *agreeing);
 
+// The same for s->report, which comes before the setup.
+void wf_report_encode(const struct wf_setup *s, struct wf_buf *out);
+bool wf_report_decode(struct wf_setup *s, struct wf_reader *r, struct wf_arena *a);
+
 #endif

@@ -10,6 +10,7 @@
 #include "proto/fields.h"
 #include "proto/older_client.h"
 #include "state/auth/access.h"
+#include "state/changes/import_records.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
@@ -141,6 +142,7 @@ struct part {
     Wf__Command cmd;
     const Wf__HashedKey *key;
     const Wf__UserContacts *contacts;
+    const Wf__ImportRecord *record;
     Wf__ConfigAction action;
     ProtobufCMessage *thing;    // may be NULL
     const char *renamed_from;   // "": the name stays
@@ -154,6 +156,7 @@ static void begin(struct part *p, const struct wf_op *op, const Wf__StagedChange
 
     *p = (struct part){.op = *op, .cmd = *op->cmd, .key = s->change ? s->change->key : NULL};
     p->contacts = s->change ? s->change->contacts : NULL;
+    p->record = s->change ? s->change->import_record : NULL;
     p->op.cmd = &p->cmd;
     p->cmd.plan = s->plan;
     p->cmd.clock = s->clock;
@@ -206,6 +209,10 @@ static void compare(struct part *p)
     bool created = p->action == WF__CONFIG_ACTION__CREATED;
     bool user = is_a(p, &wf__user__descriptor) && p->action != WF__CONFIG_ACTION__DELETED;
 
+    if (p->record && !wf_need_import_record(op, p->record))
+        return;
+    if (p->record && !p->contacts && !p->key && !p->thing)
+        return;
     if (*p->renamed_from &&
         (p->action != WF__CONFIG_ACTION__UPDATED || !is_a(p, &wf__service__descriptor))) {
         wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOT_CHANGEABLE,
@@ -343,7 +350,7 @@ static void change_contacts(struct part *p)
     }
 }
 
-static void change(struct part *p)
+static void change_resource(struct part *p)
 {
     if (p->contacts) {
         change_contacts(p);
@@ -372,6 +379,14 @@ static void change(struct part *p)
             wf_field_text(p->thing, "name");
         p->op.s->hooks->apply_part(&p->op);
     }
+}
+
+static void change(struct part *p)
+{
+    if (p->key || p->contacts || p->action)
+        change_resource(p);
+    if (p->record && wf_fits(&p->op))
+        wf_import_record_store(&p->op, p->record);
 }
 
 // --- all of them --------------------------------------------------------------------------------
@@ -439,7 +454,7 @@ static void try_one(struct set *s, const Wf__StagedChange *c, uint32_t place,
 
     begin(&p, op, c);
     step(&p);
-    bool fits = wf_fits(&p.op), only_compared = !p.key && !p.contacts && !p.action;
+    bool fits = wf_fits(&p.op), only_compared = !p.key && !p.contacts && !p.action && !p.record;
     bool follows = wf_reason_is(p.op.detail.reason, WF_WHY_UNKNOWN_NAME) ||
                    wf_reason_is(p.op.detail.reason, WF_WHY_STILL_USED);
     s->fates[place] = fits && (step == change || only_compared) ? DONE : follows ? FOLLOWS : OPEN;

@@ -210,6 +210,9 @@
     LOOK(Config, PlanChanges, ADMIN, wf_plan_changes, NO_QUERY) \
     LOOK(Preview, PreviewChanges, VIEWER, wf_preview_changes, NO_QUERY) \
     LOOK(Config, PreviewImport, ADMIN, wf_preview_import, NO_QUERY) \
+    LOOK(Migration, ReplayAlerts, ADMIN, wf_replay_alerts, NO_QUERY) \
+    READ(Migration, ListReadiness, VIEWER, NULL, wf_query_readiness) \
+    READ(Migration, ListImportRecords, ADMIN, NULL, wf_query_import_records) \
     READ(Config, ListDependents, VIEWER, NULL, wf_query_dependents_and_keys) \
     READ(Name, GetDisplayNames, VIEWER, NULL, wf_query_display_names) \
     WF_KINDS(WF_KIND_METHODS, WRITE, READ) \

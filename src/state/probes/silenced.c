@@ -139,7 +139,7 @@ static bool load(struct survey *s, const struct monitor_kind *kind, const void *
     *m = (struct monitor){.kind = kind, .name = wf_field_text(thing, "name")};
     m->service = (const Wf__Service *)wf_thing_find(s->db, s->arena, &wf_kind_service,
                                                     build_signals(s->arena, thing, m));
-    if (m->service && kind->routed) {
+    if (m->service && (kind->routed || wf_field_flag(thing, "use_routes"))) {
         struct wf_case c = {s->db,      s->arena, m->service,
                             m->signals, s->now,   .steps = WF_ROUTE_STEPS};
         (void)wf_route_find(&c);

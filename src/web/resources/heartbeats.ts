@@ -9,6 +9,7 @@ import { screen } from '../forms/screen';
 import { services } from '../forms/sources';
 import Detail from '../screens/monitoring/Heartbeat.svelte';
 import { heartbeatStatus, lastPing, problemsFirst, schedule } from '../screens/monitoring/status';
+import { severities } from '../screens/services/status';
 import { ownerColumn } from '../shell/teams.svelte';
 import { monitors } from './families';
 
@@ -72,6 +73,27 @@ export default screen<Heartbeat>({
       hint: "How late a ping may be. Allow for the job's longest run.",
     },
     labelsField,
+    {
+      kind: 'section',
+      label: 'Alert and routing',
+      folded: true,
+      fields: [
+        {
+          kind: 'toggle',
+          key: 'useRoutes',
+          label: 'Apply routes',
+          hint: "Otherwise its alert skips the service's routes.",
+        },
+        { kind: 'text', key: 'summary', label: 'Summary', hint: 'By default, it says that the heartbeat is missing.' },
+        {
+          kind: 'choice',
+          key: 'severity',
+          label: 'Severity',
+          choices: [{ value: 0, label: 'Default (critical)' }, ...severities],
+        },
+        { kind: 'list', key: 'tags', label: 'Tags' },
+      ],
+    },
     teamOwnerField,
   ],
   order: problemsFirst(heartbeatStatus),

@@ -83,6 +83,13 @@ export default [
     title: 'Import',
     needs: 'admin',
   },
+  {
+    path: '/settings/go-live',
+    load: () => import('../screens/import/GoLive.svelte'),
+    tab: 'Data',
+    title: 'Go live',
+    needs: 'admin',
+  },
   // Only listed here. It opens by the route in dashboard.ts, without these tabs.
   { path: '/setup', load: () => import('../screens/Setup.svelte'), title: 'Setup', more: 'always', needs: 'admin' },
 ] satisfies Screen[];

@@ -280,6 +280,72 @@ static void layers_keep_their_time_zones(void **state)
     assert_has(text, "starts: '09:00' ends: '17:00' time_zone: America/New_York");
 }
 
+static void simple_oncall_routes_survive(void **state)
+{
+#define FILTER(type, text) GO_ROUTE(text "','routing_type':'" type, "c", "c")
+    static const char *const cases[][2] = {
+        {FILTER("regex", "\\'cluster\\' *: *\\'eu-.*\\'"), "cluster=~\\'eu-.*"},
+        {FILTER("regex", "\\'a\\':\\'1\\'|\\'b\\':\\\\s+\\'2\\'"), "b=~\\'2"},
+        {FILTER("regex", "(?i)\\'env\\': \\'prod"), "(?i)(prod).*"},
+        {FILTER("regex", "critical"), "is left out"},
+        {FILTER("jinja2", "{{ payload.severity == \\'critical\\' }}"), "severity=\\'critical"},
+        {FILTER("jinja2", "{{ payload[\\'commonLabels\\'].get(\\'env\\') | lower != \\'dev\\' }}"),
+         "env!~\\'(?i)dev"},
+        {FILTER("jinja2", "{{ payload.alerts[0].labels.team in [\\'a\\', \\'b\\'] }}"),
+         "team=\\'b"},
+        {FILTER("jinja2", "{% if \\'disk\\' in payload.title %}True{% endif %}"),
+         "summary=~\\'.*disk.*"},
+        {FILTER("jinja2", "{{ payload.labels.host | regex_match(\\'db\\') }}"), "^(db)"},
+        {FILTER("jinja2", "{{ payload.labels.team is defined }}"), "team!="},
+        {FILTER("jinja2", "{{ \\'team\\' in payload.labels }}"), "is left out"},
+        {FILTER("jinja2", "{{ payload.value > 3 }}"), "is left out"},
+        {FILTER("jinja2", "{% if payload.a == \\'b\\' %}False{% endif %}"), "is left out"},
+    };
+    (void)state;
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+        assert_has(imported(cases[i][0]), cases[i][1]);
+}
+
+static void a_policy_after_a_lost_exception_suppresses_nothing(void **state)
+{
+#define POLICIES(field)                                                                            \
+    OG_TEAM OG_POLICY("")                                                                          \
+        LINE("/v2/policies/notification?teamId=x", "data", "[{'id':'a'},{'id':'b'}]")              \
+            OG("policies/a?teamId=x",                                                              \
+               "'filter':{'type':'match-all-conditions','conditions':[{'field':'" field            \
+               "','operation':'is-empty'}]}")                                                      \
+                OG("policies/b?teamId=x", "'filter':{'type':'match-all'},'suppress':true")
+    (void)state;
+    assert_has(flat(POLICIES("tags")), "to_service: x position: 10");
+    assert_has(flat(POLICIES("tags")), "to_service: x-suppressed position: 20");
+    assert_has(imported(POLICIES("actions")), "routes: []");
+}
+
+static void an_escalation_to_its_own_team_pages_the_first_step(void **state)
+{
+    (void)state;
+    assert_has(flat(OG_TEAM OG("escalations", "'rules':[{'recipient':{'type':'user','id':'x'}},"
+                                              "{'notifyType':'default','recipient':{'type':'team','"
+                                              "id':'x'},'delay':{'timeAmount':5}}]")),
+               "steps: - users: [ann] wait: 5m - users: [ann]");
+}
+
+static void a_repeated_note_appears_once(void **state)
+{
+    g_autoptr(GString) dump = g_string_new(PD_USER PD("escalation_policies", "'num_loops':0"));
+    (void)state;
+    for (int i = 0; i < 60; i++)
+        g_string_append_printf(dump,
+                               PD("services",
+                                  "'escalation_policy':{'id':'x'},'auto_resolve_timeout':600,"
+                                  "'integrations':[{'summary':'i%d','type':'t%d'}]"),
+                               i, i);
+    g_auto(GStrv) parts = g_strsplit(imported(dump->str), "\nusers:", 2);
+    g_auto(GStrv) notes = g_strsplit(parts[0], "\n", -1);
+    assert_in_range(g_strv_length(notes), 4, 10);
+    assert_has(parts[0], "Slack and Teams connections");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -293,6 +359,10 @@ int main(void)
         cmocka_unit_test(the_phone_replaces_the_app_of_oncall),
         cmocka_unit_test(steps_after_a_repeat_keep_their_time),
         cmocka_unit_test(layers_keep_their_time_zones),
+        cmocka_unit_test(simple_oncall_routes_survive),
+        cmocka_unit_test(a_policy_after_a_lost_exception_suppresses_nothing),
+        cmocka_unit_test(an_escalation_to_its_own_team_pages_the_first_step),
+        cmocka_unit_test(a_repeated_note_appears_once),
     };
     struct wf_schema_source source = wf_schema_embedded();
     struct wf_schema *schema;

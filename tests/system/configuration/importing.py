@@ -82,7 +82,7 @@ with Cluster(1) as c:
         said = cli.ok("import", pager, str(dump), folder, *["--keys", str(keys)] * (pager == "opsgenie"))
         n = len(timelines)
         print(said)
-        for text in SAID[pager] + ["%d of %d schedules" % (n, n), "the temporary layers count"]:
+        for text in SAID[pager] + ["%d of %d schedules" % (n, n)]:
             check(text in said, "the import does not say: " + text)
         check(all(old_pagers.KEYS[pager] not in f.read_text() for f in pathlib.Path(folder).iterdir()), "a key is in a file")
         node = http.client.HTTPSConnection(c.nodes[0].address, context=tls)

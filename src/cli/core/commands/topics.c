@@ -166,7 +166,9 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"schema", "", NULL},
         {"dependents", "policy default", "dependants"},
         {"export", "config/", NULL},
-        {"import", "grafana-oncall dump.jsonl pager/\n"
+        {"import", "apply opsgenie dump.jsonl --keys keys.json\n"
+                   "replay dump.jsonl history.jsonl\n"
+                   "grafana-oncall dump.jsonl pager/\n"
                    "pagerduty dump.json config/", NULL},
     ),
     GROUP("Cluster",

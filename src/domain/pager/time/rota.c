@@ -8,8 +8,9 @@
 #include "base/assert.h"
 #include "base/result.h"
 #include "domain/pager/time/hours.h"
+#include "proto/time.h"
 
-static const int64_t HOUR = 3600000, DAY = 24 * 3600000;
+static const int64_t MINUTE = 60000, HOUR = 3600000, DAY = 24 * 3600000;
 
 const char *wf_rota_fault(const Wf__Layer *layer, const char **field)
 {
@@ -21,6 +22,9 @@ const char *wf_rota_fault(const Wf__Layer *layer, const char **field)
     *field = "unit";
     if (layer->unit < WF__TURN_UNIT__HOUR || layer->unit > WF__TURN_UNIT__MONTH)
         return "must be HOUR, DAY, WEEK or MONTH";
+    *field = "ends_at";
+    if (layer->ends_at && wf_timestamp_ms(layer->ends_at) <= wf_timestamp_ms(layer->starts_at))
+        return "must be later than the layer's start";
     *field = "hours";
     return wf_hours_fault(layer->hours, layer->n_hours);
 }
@@ -154,6 +158,27 @@ static void limit(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms
     *t = within;
 }
 
+// Leaves of *t what is between the layer's start and end.
+static void limit_to_period(const Wf__Layer *layer, wf_unix_ms from, wf_unix_ms until,
+                            struct wf_timeline *t)
+{
+    wf_unix_ms starts = wf_timestamp_ms(layer->starts_at) / MINUTE * MINUTE;
+    wf_unix_ms ends = layer->ends_at ? wf_timestamp_ms(layer->ends_at) / MINUTE * MINUTE : until;
+    struct wf_timeline period = {0}, within = {0};
+
+    starts = starts > from ? starts : from;
+    wf_timeline_set(&period, from, 0);
+    if (starts < ends && starts < until) {
+        wf_timeline_set(&period, starts, WF_PERSON(0));
+        if (ends < until)
+            wf_timeline_set(&period, ends, 0);
+    }
+    wf_timeline_stack(&within, t, &period, WF_WITHIN);
+    wf_timeline_free(&period);
+    wf_timeline_free(t);
+    *t = within;
+}
+
 // --- turns --------------------------------------------------------------------------------------
 
 void wf_rota_turns(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms from,
@@ -169,6 +194,8 @@ void wf_rota_turns(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_m
         wf_timeline_set(out, at, who_has(layer, k));
     if (layer->n_hours > 0)
         limit(layer, zone, from, until, out);
+    if (layer->starts_at || layer->ends_at)
+        limit_to_period(layer, from, until, out);
 }
 
 // Returns the place in after's list that stands for that one in before's; -1: none.
@@ -215,13 +242,37 @@ static bool restarts(const struct turns *was, wf_local_ms first, bool users_chan
            (users_change && llabs(first - was->first) >= was->months * 28 * DAY);
 }
 
+bool wf_rota_restarts(const Wf__Layer *before, const Wf__Layer *after)
+{
+    struct turns was = turns_of(before, NULL);
+
+    return restarts(&was, turns_of(after, NULL).first, !same_users(before, after));
+}
+
+void wf_rota_rebase(struct wf_arena *a, Wf__Layer *layer, wf_local_ms at)
+{
+    struct turns t = turns_of(layer, NULL);
+    char text[WF_RFC3339_SIZE];
+
+    if (t.ms == 0)
+        return;
+    int64_t n = (int64_t)layer->n_users, k = (at - t.first) / t.ms - ((at - t.first) % t.ms < 0);
+    const char **users = wf_arena_calloc(a, layer->n_users, sizeof *users);
+    for (int64_t i = 0; i < n; i++)
+        users[i] = layer->users[user_of(layer, k % n + n + i)];
+    layer->users = users;
+    layer->moved = 0;
+    layer->first_handover =
+        wf_arena_copy(a, wf_rfc3339(t.first + k * t.ms, text), strlen("2026-12-07T09:00"));
+}
+
 uint32_t wf_rota_moved(const Wf__Layer *before, const struct wf_zone *zone_before,
                        const Wf__Layer *after, const struct wf_zone *zone, wf_unix_ms now)
 {
     struct turns was = turns_of(before, zone_before), is = turns_of(after, zone);
     int64_t old = turn_at(&was, now), turn = turn_at(&is, now), n = (int64_t)after->n_users;
 
-    if (old < 0 || turn < 0 || restarts(&was, is.first, !same_users(before, after)))
+    if (old < 0 || turn < 0 || wf_rota_restarts(before, after))
         return 0;
     for (size_t i = 0; i < before->n_users; i++) {
         int64_t at = same_place(before, user_of(before, old + (int64_t)i), after);

@@ -7,6 +7,7 @@
 #ifndef WF_PAGER_ROTA_H
 #define WF_PAGER_ROTA_H
 
+#include "base/arena.h"
 #include "domain/pager/time/timeline.h"
 #include "domain/pager/time/zone.h"
 #include "watchfire/v1/schedule.pb-c.h"
@@ -31,5 +32,10 @@ void wf_rota_turns(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_m
 // if it moves by a shift or more and comes with a different list of users.
 uint32_t wf_rota_moved(const Wf__Layer *before, const struct wf_zone *zone_before,
                        const Wf__Layer *after, const struct wf_zone *zone, wf_unix_ms now);
+// True if the change restarts the rotation whenever it is made.
+bool wf_rota_restarts(const Wf__Layer *before, const Wf__Layer *after);
+
+// Rewrites the same rotation so that its first shift is the one at that time. Monthly rotations stay.
+void wf_rota_rebase(struct wf_arena *a, Wf__Layer *layer, wf_local_ms at);
 
 #endif

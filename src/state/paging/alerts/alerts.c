@@ -87,6 +87,7 @@ void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *servic
     m->signal = s;
     m->shadow = service && service->shadow;
     m->policy = wf_service_routed_policy(op, service);
+    m->wait_before_paging = wf_service_routed_wait(op, service);
     m->state = WF__ALERT_STATE__TRIGGERED;
     m->urgency = WF__URGENCY__HIGH;
     m->count = 1;
@@ -138,8 +139,7 @@ bool wf_alert_load(struct wf_op *op, int64_t number, struct wf_alert *out)
 {
     if (number == 0 || !read_row(&op->s->db, op->arena, number, out))
         return false;
-    out->service = wf_service_with_policy(&op->s->db, op->arena,
-                                          wf_memo_service(op, out->m->service), out->m->policy);
+    out->service = wf_service_as_routed(op, wf_memo_service(op, out->m->service), out->m);
     return true;
 }
 

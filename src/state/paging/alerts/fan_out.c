@@ -6,6 +6,7 @@
 #include "domain/pager/match/labels.h"
 #include "state/core/db/rows.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/ledger.h"
 #include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service.h"
 #include "state/paging/spool/spooled.h"
@@ -60,6 +61,18 @@ static struct wf_branch *branch_at(struct wf_branches *plan, const Wf__Service *
     return NULL;
 }
 
+// Like branch_at(). Recipients who share an alert get the shortest of their waits.
+static struct wf_branch *join_branch(struct wf_branches *plan, const struct wf_branch *b)
+{
+    struct wf_branch *same = branch_at(plan, b->service);
+
+    if (same && wf_service_wait_ms(b->service) < wf_service_wait_ms(same->service)) {
+        same->service = b->service;
+        same->route = b->route ? b->route : same->route;
+    }
+    return same;
+}
+
 static bool is_full(const struct wf_case *c, const Wf__Service *service)
 {
     return wf_room_for(c->db, c->arena, service, c->service->name, c->by, c->signal) <= 0;
@@ -95,7 +108,7 @@ static const char *route_branch(struct wf_case *c, const Wf__Label *list, struct
     c->steps = one.steps;
     if (c->steps < 0)
         return "the routes take too long to match";
-    if (!r || wf_route_same_target(one.service, c->service))
+    if (!r || (wf_route_same_target(one.service, c->service) && !r->wait_before_paging))
         return NULL;
     if (is_full(c, one.service))
         return wf_arena_printf(c->arena, "%s has too many open alerts", one.service->name);
@@ -137,7 +150,7 @@ static void plan_further(struct wf_case *c, const Wf__Label *list, const struct 
         const char *doubt = route_branch(&narrowed, list, &b);
         plan->doubt = doubt ? doubt : plan->doubt;
         b.recipients.cut = list->cut;
-        if (branch_at(plan, b.service) || (!b.route && n_open > 0))
+        if (join_branch(plan, &b) || (!b.route && n_open > 0))
             continue;
         if (n_open + plan->n < WF_RECIPIENTS_MAX)
             plan->all[plan->n++] = b;
@@ -165,7 +178,7 @@ static void make_plan(struct wf_case *c, const struct open_alerts *open, struct 
         plan->doubt = doubt ? doubt : plan->doubt;
         b.service = served ? served : b.service;
         b.recipients.cut = l->cut;
-        struct wf_branch *same = branch_at(plan, b.service);
+        struct wf_branch *same = join_branch(plan, &b);
         if (same) {
             same->recipients.more_values[same->recipients.n_more_values++] = b.recipients.value;
         } else if (plan->n <= WF_RECIPIENTS_MAX) {
@@ -249,15 +262,23 @@ static void record_new(struct wf_op *op, const struct wf_case *c, const struct w
             wf_arena_printf(op->arena, "is not routed to every recipient: %s", plan->doubt));
 }
 
-// Takes the service's alert out of the list, and returns its number; 0 if there is none.
-static int64_t take_open(struct open_alerts *open, const Wf__Service *service)
+// Takes the service's alert out of the list, and returns its number; 0 if there is none. An open
+// alert keeps its wait, or ends in favour of a new alert that waits less.
+static int64_t take_open(struct wf_op *op, struct open_alerts *open, const Wf__Service **service)
 {
     for (size_t i = 0; i < open->n; i++) {
-        int64_t number = open->all[i].number;
-        if (wf_route_same_target(open->all[i].service, service)) {
-            open->all[i] = open->all[--open->n];
-            return number;
+        struct wf_alert a = open->all[i];
+        if (!wf_route_same_target(a.service, *service))
+            continue;
+        open->all[i] = open->all[--open->n];
+        if (wf_route_shortens_wait(&a, *service) && wf_alert_load(op, a.number, &a)) {
+            wf_alert_end(
+                op, &a, &wf_the_pager,
+                wf_arena_printf(op->arena, "it is worse now, and goes to %s", a.service->name));
+            return 0;
         }
+        *service = a.service;
+        return a.number;
     }
     return 0;
 }
@@ -278,8 +299,8 @@ Wf__Alert *wf_fan_out(struct wf_op *op, const Wf__Actor *by, struct wf_case *c,
     }
     make_plan(c, &open, &plan);
     wf_holds_count(op, steps - c->steps);
-    for (const struct wf_branch *b = plan.all; b < plan.all + plan.n; b++) {
-        int64_t number = take_open(&open, b->service);
+    for (struct wf_branch *b = plan.all; b < plan.all + plan.n; b++) {
+        int64_t number = take_open(op, &open, &b->service);
         Wf__Alert *m = (first ? signal_further : wf_alert_signal_to)(
             op, by, b->service, wf_branch_signal(c, b), number);
         if (number == 0)

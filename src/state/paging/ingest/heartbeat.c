@@ -23,9 +23,10 @@
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/late.h"
 #include "state/paging/rules/monitor_labels.h"
+#include "state/paging/rules/route.h"
 #include "state/paging/spool/spooled.h"
 
-enum { GRACE_S = 60, LONGEST_S = 366 * 86400, AGAIN_MS = 60000 };
+enum { GRACE_S = 60, LONGEST_S = 366 * 86400, AGAIN_MS = 60000, TAGS_MAX = 32 };
 
 // A ping this shortly before a scheduled run counts for that run: the job's clock may be ahead.
 enum { EARLY_MS = 5000 };
@@ -71,12 +72,40 @@ static const char *key_of(struct wf_op *op, const Wf__Heartbeat *h)
     return wf_arena_printf(op->arena, "heartbeat/%s", h->name);
 }
 
+// A routed alert stays the heartbeat's, also after use_routes is turned off.
+static struct wf_keyed_alerts open_alerts(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    struct wf_keyed_alerts open = {.n = 0};
+
+    if (wf_has_schema(op, WF_SCHEMA_6)) {
+        wf_route_alerts(op, h->service, key_of(op, h), &open);
+    } else {
+        open.number[0] = wf_alert_open(&op->s->db, h->service, key_of(op, h));
+        open.n = open.number[0] != 0;
+    }
+    return open;
+}
+
 static void resolve(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h)
 {
+    struct wf_keyed_alerts open = open_alerts(op, h);
     struct wf_alert a;
 
-    if (wf_alert_load(op, wf_alert_open(&op->s->db, h->service, key_of(op, h)), &a))
-        wf_alert_answer(op, &a, by, WF__ANSWER__RESOLVE, 0);
+    for (size_t i = 0; i < open.n; i++)
+        if (wf_alert_load(op, open.number[i], &a) && a.m->state != WF__ALERT_STATE__RESOLVED)
+            wf_alert_answer(op, &a, by, WF__ANSWER__RESOLVE, 0);
+}
+
+// Returns its n_labels + n_tags labels, as "name=value".
+static const char **labels_of(struct wf_arena *a, const Wf__Heartbeat *h)
+{
+    const char **all = wf_arena_calloc(a, h->n_labels + h->n_tags + 1, sizeof *all);
+
+    for (size_t i = 0; i < h->n_labels; i++)
+        all[i] = h->labels[i];
+    for (size_t i = 0; i < h->n_tags; i++)
+        all[h->n_labels + i] = wf_arena_printf(a, "tags=%s", h->tags[i]);
+    return all;
 }
 
 Wf__Signal wf_heartbeat_signal(struct wf_arena *a, const Wf__Heartbeat *h, const char *what)
@@ -85,8 +114,16 @@ Wf__Signal wf_heartbeat_signal(struct wf_arena *a, const Wf__Heartbeat *h, const
 
     s.summary = wf_arena_printf(a, "Heartbeat %s %s",
                                 h->display_name[0] != '\0' ? h->display_name : h->name, what);
-    s.severity = WF__ALERT_SEVERITY__CRITICAL;
-    wf_monitor_labels_set(a, &s, "heartbeat", h->name, h->labels, h->n_labels);
+    if (*h->summary) {
+        s.details = s.summary;
+        s.summary = h->summary;
+    }
+    s.severity = h->severity ? h->severity : WF__ALERT_SEVERITY__CRITICAL;
+    wf_monitor_labels_set(a, &s, "heartbeat", h->name, labels_of(a, h), h->n_labels + h->n_tags);
+    if (h->n_tags > 0) { // they become one label
+        const Wf__Signal separate = s;
+        wf_labels_fit(a, &separate, &s);
+    }
     return s;
 }
 
@@ -99,8 +136,14 @@ static void trigger(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *
     s.key = key_of(op, h);
     if (!wf_has_schema(op, WF_SCHEMA_4))
         s.n_labels = 0;
-    s.details = details;
-    if (service)
+    s.details = wf_arena_printf(op->arena, "%s%s%s", s.details, *s.details && *details ? "\n" : "",
+                                details);
+    if (!service)
+        return;
+    if (h->use_routes ||
+        open_alerts(op, h).number[0] != wf_alert_open(&op->s->db, h->service, s.key))
+        wf_route_signal(op, by, service, &s);
+    else
         wf_alert_signal(op, by, service, &s);
 }
 
@@ -241,7 +284,7 @@ int64_t wf_heartbeat_alert(struct wf_op *op, const char *name)
     const Wf__Heartbeat *h =
         (Wf__Heartbeat *)wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
 
-    return h ? wf_alert_open(&op->s->db, h->service, key_of(op, h)) : 0;
+    return h ? open_alerts(op, h).number[0] : 0;
 }
 
 void wf_heartbeat_fall_due(struct wf_op *op, const char *name)
@@ -283,6 +326,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
 
     wf_need_line(op, "service", h->service, 1, WF_USER_NAME_MAX);
     wf_need_monitor_labels(op, "heartbeat", h->labels, h->n_labels);
+    wf_need_names_up_to(op, "tags", h->tags, h->n_tags, TAGS_MAX);
+    wf_need_line(op, "summary", h->summary, 0, WF_SUMMARY_MAX);
     wf_need_hours(op, "cron", NULL, 0, h->time_zone);
     if (*h->cron)
         check_cron(op, h);
@@ -291,26 +336,34 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_duration(op, "grace", h->grace, GRACE_S, *h->cron ? 1 : 0, LONGEST_S, &ms);
 }
 
+// A person's answer would resolve the alert's group and its merged alerts, too.
+static void update_alerts(struct wf_op *op, const Wf__Heartbeat *old, bool stay_open)
+{
+    struct wf_keyed_alerts open = open_alerts(op, old);
+    struct wf_alert a;
+
+    for (size_t i = 0; i < open.n; i++)
+        if (stay_open)
+            wf_decoy_source_changed(op, open.number[i]);
+        else if (wf_alert_load(op, open.number[i], &a))
+            wf_alert_end(op, &a, &wf_the_pager,
+                         wf_arena_printf(op->arena, "%s has paused, moved or deleted its heartbeat",
+                                         op->display));
+}
+
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Heartbeat *old = before, *h = after;
     bool runs = h && !h->paused;
-    struct wf_alert a;
 
     if (h && *h->time_zone)
         wf_clock_keep(op, h->time_zone);
     wf_grant_source(op, WF_GRANT_HEARTBEAT, (h ? h : old)->name, h ? h->service : NULL);
-    // A person's answer would resolve the alert's group and its merged alerts, too.
-    if (old && (!runs || strcmp(old->service, h->service) != 0) &&
-        wf_alert_load(op, wf_alert_open(&op->s->db, old->service, key_of(op, old)), &a))
-        wf_alert_end(op, &a, &wf_the_pager,
-                     wf_arena_printf(op->arena, "%s has paused, moved or deleted its heartbeat",
-                                     op->display));
     if (old)
-        wf_decoy_source_changed(op, wf_alert_open(&op->s->db, old->service, key_of(op, old)));
+        update_alerts(op, old, runs && strcmp(old->service, h->service) == 0);
     if (old && runs)
-        wf_monitor_relabel(op, wf_heartbeat_alert(op, h->name), "heartbeat", h->name, h->labels,
-                           h->n_labels);
+        wf_monitor_relabel(op, wf_heartbeat_alert(op, h->name), "heartbeat", h->name,
+                           labels_of(op->arena, h), h->n_labels + h->n_tags);
     if (!runs) {
         wf_due_set(op, WF_DUE_PING, (h ? h : old)->name, 0);
         wf_due_set(op, WF_DUE_HEARTBEAT, (h ? h : old)->name, 0);

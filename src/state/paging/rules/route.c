@@ -2,6 +2,7 @@
 #include "state/paging/rules/route.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "domain/pager/match/labels.h"
 #include "domain/pager/match/matcher.h"
@@ -42,6 +43,33 @@ static const char *team_of(const Wf__Route *r, const Wf__Service *service)
     return *r->owner_team ? r->owner_team : service->team;
 }
 
+static bool overrides_service(const Wf__Route *r)
+{
+    return *r->policy || r->wait_before_paging;
+}
+
+static void check_destination(struct wf_op *op, const Wf__Route *r)
+{
+    int64_t ms;
+
+    if (*r->policy && *r->to_label)
+        wf_refuse_field(op, WF_WHY_BAD_RULE, "policy", 0,
+                        "a route with to_label uses each service's own escalation policy: remove "
+                        "policy or to_label");
+    if (!overrides_service(r) && (r->to_service[0] == '\0') == (r->to_label[0] == '\0'))
+        wf_refuse_field(op, WF_WHY_REQUIRED, "to_service", 0,
+                        "a route needs either a service to go to, or a label that names one");
+    wf_need_duration(op, "wait_before_paging", r->wait_before_paging, 1, 1, WF_WAIT_MAX_S, &ms);
+    if (r->wait_before_paging && *r->to_label)
+        wf_refuse_field(op, WF_WHY_BAD_RULE, "wait_before_paging", 0,
+                        "a route with to_label uses each service's own wait: remove "
+                        "wait_before_paging or to_label");
+    if (r->use_target_routes && (*r->policy || !(*r->to_service || *r->to_label)))
+        wf_refuse_field(op, WF_WHY_BAD_RULE, "use_target_routes", 0,
+                        "use_target_routes lets another service choose the escalation policy: "
+                        "set to_service or to_label, and no policy");
+}
+
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     Wf__Route *r = (Wf__Route *)thing;
@@ -62,17 +90,11 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     }
     if (r->outside_hours && r->n_hours == 0)
         wf_refuse_field(op, WF_WHY_REQUIRED, "hours", 0, "outside_hours requires hours");
-    if (*r->policy && *r->to_label)
-        wf_refuse_field(op, WF_WHY_BAD_RULE, "policy", 0,
-                        "a route with to_label uses each service's own escalation policy: remove "
-                        "policy or to_label");
-    if (!*r->policy && (r->to_service[0] == '\0') == (r->to_label[0] == '\0'))
-        wf_refuse_field(op, WF_WHY_REQUIRED, "to_service", 0,
-                        "a route needs either a service to go to, or a label that names one");
+    check_destination(op, r);
     if (!wf_fits(op) || !wf_need_own_thing(op, &wf_kind_service, "service", r->service))
         return;
     // An alert that pages other people can still suppress the alerts that depend on its service.
-    if (*r->policy && *r->to_service &&
+    if (overrides_service(r) && *r->to_service &&
         !wf_need_own_thing(op, &wf_kind_service, "to_service", r->to_service))
         return;
     int64_t others =
@@ -131,6 +153,12 @@ bool wf_route_can_page(const struct wf_case *c, const Wf__Service *service)
 bool wf_route_same_target(const Wf__Service *a, const Wf__Service *b)
 {
     return strcmp(a->name, b->name) == 0 && strcmp(a->policy, b->policy) == 0;
+}
+
+bool wf_route_shortens_wait(const struct wf_alert *a, const Wf__Service *to)
+{
+    return a->m->hold && strcmp(a->service->name, to->name) == 0 &&
+           wf_service_wait_ms(to) < wf_service_wait_ms(a->service);
 }
 
 // A spooled alert is routed by its time of arrival, so the cluster agrees with degraded mode.
@@ -225,7 +253,8 @@ static const Wf__Service *target_of(struct wf_case *c, const Wf__Route *r)
 {
     const Wf__Label *l = *r->to_label ? wf_label_find(c->signal, r->to_label) : NULL;
     const char *name = *r->to_label ? wf_label_of("", c->signal, r->to_label) : r->to_service;
-    const void *to = *r->policy && !*name ? (const void *)c->service : service_named(c, name);
+    const void *to =
+        overrides_service(r) && !*name ? (const void *)c->service : service_named(c, name);
 
     for (size_t i = 0; !to && l && i < l->n_more_values && (c->steps -= WF_ROW_STEPS) >= 0; i++)
         to = service_named(c, l->more_values[i]);
@@ -247,7 +276,7 @@ static const Wf__Route *next_route(struct wf_case *c, sqlite3_stmt *q, int posit
     return r;
 }
 
-static sqlite3_stmt *routes_of(struct wf_db *db, const char *service)
+sqlite3_stmt *wf_routes_of(struct wf_db *db, const char *service)
 {
     return wf_db_query(
         db,
@@ -256,21 +285,36 @@ static sqlite3_stmt *routes_of(struct wf_db *db, const char *service)
         "is", (int64_t)WF__CONFIG_CHANGED__THING_ROUTE, service);
 }
 
-const Wf__Route *wf_route_find(struct wf_case *c)
+// The services that an alert has left.
+struct trail {
+    const char *left[WF_ROUTE_HOPS_MAX];
+    size_t n;
+    bool doubt; // an earlier route may have matched
+};
+
+static bool has_left(const struct trail *t, const Wf__Service *service)
+{
+    for (size_t i = 0; i < t->n; i++)
+        if (strcmp(t->left[i], service->name) == 0)
+            return true;
+    return false;
+}
+
+// Takes one route of c->service.
+static const Wf__Route *take_route(struct wf_case *c, struct trail *t)
 {
     const Wf__Route *r, *fallback = NULL;
     const Wf__Service *fallback_to = NULL;
-    bool doubt = false;
     enum wf_match match;
-    sqlite3_stmt *q = routes_of(c->db, c->service->name);
+    sqlite3_stmt *q = wf_routes_of(c->db, c->service->name);
 
     for (int i = 0; (r = next_route(c, q, i, &match)); i++) {
         if (match == WF_MATCH_NO)
             continue;
         const Wf__Service *to = target_of(c, r);
-        doubt =
-            doubt || match == WF_MATCH_UNKNOWN || (!to && wf_label_is_cut(c->signal, r->to_label));
-        if (!to || (doubt && !wf_route_can_page(c, to)))
+        t->doubt = t->doubt || match == WF_MATCH_UNKNOWN ||
+                   (!to && wf_label_is_cut(c->signal, r->to_label));
+        if (!to || has_left(t, to) || (t->doubt && !wf_route_can_page(c, to)))
             continue;
         if (match == WF_MATCH_YES) {
             c->service = to;
@@ -286,6 +330,31 @@ const Wf__Route *wf_route_find(struct wf_case *c)
         return NULL;
     c->service = fallback_to;
     return fallback;
+}
+
+const Wf__Route *wf_route_find(struct wf_case *c)
+{
+    const char *from = c->service->name;
+    struct trail t = {.n = 0};
+    const Wf__Route *last = take_route(c, &t);
+    Google__Protobuf__Duration *wait = last ? last->wait_before_paging : NULL;
+
+    while (last && last->use_target_routes && t.n + 1 < WF_ROUTE_HOPS_MAX && c->steps >= 0 &&
+           strcmp(from, c->service->name) != 0) {
+        // Each service brings its own steps. If they run out, the alert stays in that service.
+        int64_t steps = c->steps;
+        t.left[t.n++] = from;
+        from = c->service->name;
+        c->steps += WF_ROUTE_STEPS;
+        const Wf__Route *next = take_route(c, &t);
+        c->steps = MIN(MAX(c->steps, 0), steps);
+        if (!next)
+            break;
+        last = next;
+        wait = next->wait_before_paging ? next->wait_before_paging : wait;
+    }
+    c->service = wf_service_with_wait(c->arena, c->service, wait);
+    return last;
 }
 
 #define KEYED_ALERTS                                                                               \
@@ -335,11 +404,12 @@ bool wf_route_reaches_restricted(struct wf_op *op, const Wf__Service *service)
         !wf_restrictions_exist(db))
         return false;
     bool reaches = wf_is_outsider(db, service, op->actor);
-    sqlite3_stmt *q = routes_of(db, service->name);
+    sqlite3_stmt *q = wf_routes_of(db, service->name);
     while (!reaches && wf_db_next(db, q)) {
         const Wf__Route *r = wf_row_doc(db, op->arena, &wf__route__descriptor, q);
         const void *to = r ? wf_thing_find(db, op->arena, &wf_kind_service, r->to_service) : NULL;
-        reaches = to ? wf_is_outsider(db, to, op->actor)
+        reaches = to ? wf_is_outsider(db, to, op->actor) ||
+                           (r->use_target_routes && !wf_caller_owns(op, to))
                      : r && *r->to_label && !wf_caller_owns(op, &service->base);
     }
     wf_db_done(q);
@@ -370,7 +440,9 @@ bool wf_route_spares(struct wf_op *op, const Wf__Actor *by, const Wf__Service *s
 // True if the routes have chosen another service for an open alert, and that one can page.
 static bool takes_over(const struct wf_case *c, const struct wf_alert *a)
 {
-    return c->steps >= 0 && !wf_route_same_target(c->service, a->service) &&
+    return c->steps >= 0 &&
+           (!wf_route_same_target(c->service, a->service) ||
+            wf_route_shortens_wait(a, c->service)) &&
            (a->m->shadow || !c->service->shadow) &&
            wf_policy_of(c->db, c->arena, c->service)->n_steps > 0;
 }
@@ -381,6 +453,15 @@ static bool needs_fan_out(const struct wf_case *c, const Wf__Alert *open)
     return wf_fans_out(c->signal, open) &&
            ((open && strcmp(open->service, c->service->name) != 0) ||
             wf_db_int(c->db, 0, "SELECT 1 FROM routes WHERE service = ?", "s", c->service->name));
+}
+
+static const char *routed_text(struct wf_arena *a, const Wf__Route *r, const Wf__Alert *m,
+                               const char *from)
+{
+    if (strcmp(m->service, from) == 0 && *m->policy)
+        return wf_arena_printf(a, "follows the escalation policy %s, chosen by the route %s",
+                               r->policy, r->name);
+    return wf_arena_printf(a, "came from %s by the route %s", from, r->name);
 }
 
 Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
@@ -426,14 +507,9 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
                           ? wf_arena_printf(op->arena, "is not routed: %s has too many open alerts",
                                             c.service->name)
                           : "is not routed: the routes take too long to match");
-    } else if (leaves || (r && *a.m->policy)) {
-        wf_alert_note(
-            op, &a, WF__PAGER_ACTION__ROUTED,
-            leaves
-                ? wf_arena_printf(op->arena, "came from %s by the route %s", service->name, r->name)
-                : wf_arena_printf(op->arena,
-                                  "follows the escalation policy %s, chosen by the route %s",
-                                  r->policy, r->name));
+    } else if (leaves || (r && (*a.m->policy || a.m->wait_before_paging))) {
+        wf_alert_note(op, &a, WF__PAGER_ACTION__ROUTED,
+                      routed_text(op->arena, r, a.m, service->name));
         wf_db_run(db, "UPDATE open_alerts SET key = '' WHERE id = ?", "i", a.number);
         if (s->key[0] != '\0')
             wf_db_run(db, "REPLACE INTO routed VALUES(?, ?, ?)", "ssi", service->name, s->key,

@@ -9,6 +9,8 @@
 #include "base/limits/alerts.h"
 #include "state/paging/rules/holds.h"
 
+enum { WF_ROUTE_HOPS_MAX = 5 }; // routes that one alert takes
+
 // Returns the steps that matching routes may take. A large signal gets more.
 int64_t wf_route_steps(const Wf__Signal *s);
 // True if the service has a policy with steps, and is not in shadow mode.
@@ -17,9 +19,16 @@ bool wf_route_can_page(const struct wf_case *c, const Wf__Service *service);
 // True if both are the same service with the same escalation policy.
 bool wf_route_same_target(const Wf__Service *a, const Wf__Service *b);
 
-// Returns the first route that matches, and makes c->service its target. NULL: none does.
+// True if the alert is suppressed, and routes have now chosen a shorter wait in its service.
+bool wf_route_shortens_wait(const struct wf_alert *a, const Wf__Service *to);
+
+// Takes the first route that matches, and the routes that follow by use_target_routes. Returns the
+// last one, and makes c->service its target, with the chosen policy and wait. NULL: none matches.
 // A route that depends on something that was cut is the last resort of a service that cannot page.
 const Wf__Route *wf_route_find(struct wf_case *c);
+
+// Returns a query for the documents of a service's routes, in order.
+sqlite3_stmt *wf_routes_of(struct wf_db *db, const char *service);
 
 // Like wf_alert_open(), also for an alert that was routed away from the service. The second one is
 // for a command.

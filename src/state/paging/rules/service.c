@@ -20,7 +20,7 @@
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/service_names.h"
 
-enum { ACK_S = 1800, WAIT_MAX_S = 86400, IDLE_MIN_S = 60, IDLE_MAX_S = 365 * 86400 };
+enum { ACK_S = 1800, IDLE_MIN_S = 60, IDLE_MAX_S = 365 * 86400 };
 
 // True if the command says what `team` is to be. A change set gives the whole service.
 static bool states_team(const struct wf_op *op)
@@ -64,7 +64,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_holidays(op, s->holidays, s->n_holidays, s->n_support_hours);
     if (s->team_holidays)
         wf_need_team_holidays(op, s->n_support_hours, s->team);
-    wf_need_duration(op, "wait_before_paging", s->wait_before_paging, 1, 1, WAIT_MAX_S, &ms);
+    wf_need_duration(op, "wait_before_paging", s->wait_before_paging, 1, 1, WF_WAIT_MAX_S, &ms);
     wf_leaders_check(op, s);
     if (s->maintenance_starts_at &&
         wf_timestamp_ms(s->maintenance_ends_at) <= wf_timestamp_ms(s->maintenance_starts_at))
@@ -156,6 +156,38 @@ const char *wf_service_routed_policy(struct wf_op *op, const Wf__Service *s)
     return stored && strcmp(stored->policy, s->policy) != 0 ? s->policy : "";
 }
 
+const Wf__Service *wf_service_with_wait(struct wf_arena *a, const Wf__Service *s,
+                                        Google__Protobuf__Duration *wait)
+{
+    if (!s || !wait)
+        return s;
+    Wf__Service *copy = wf_arena_alloc(a, sizeof *copy);
+    *copy = *s;
+    copy->wait_before_paging = wait;
+    return copy;
+}
+
+Google__Protobuf__Duration *wf_service_routed_wait(struct wf_op *op, const Wf__Service *s)
+{
+    if (!s || !s->wait_before_paging || !wf_has_schema(op, WF_SCHEMA_6))
+        return NULL;
+    const Wf__Service *stored = wf_memo_service(op, s->name);
+    return stored && wf_service_wait_ms(stored) != wf_service_wait_ms(s) ? s->wait_before_paging
+                                                                         : NULL;
+}
+
+const Wf__Service *wf_service_as_routed(struct wf_op *op, const Wf__Service *s, const Wf__Alert *m)
+{
+    return wf_service_with_wait(op->arena,
+                                wf_service_with_policy(&op->s->db, op->arena, s, m->policy),
+                                m->wait_before_paging);
+}
+
+int64_t wf_service_wait_ms(const Wf__Service *s)
+{
+    return s->wait_before_paging ? wf_duration_ms(s->wait_before_paging) : 0;
+}
+
 wf_unix_ms wf_service_pages_from(const Wf__Service *s, wf_unix_ms at)
 {
     wf_unix_ms ends = wf_timestamp_ms(s->maintenance_ends_at);
@@ -170,7 +202,7 @@ Wf__Urgency wf_service_urgency(struct wf_db *db, struct wf_arena *a, const Wf__S
     wf_unix_ms until;
 
     *rises = INT64_MAX;
-    if (signal->ticket || (s->urgent_from && signal->severity > s->urgent_from))
+    if (signal->ticket || s->never_urgent || (s->urgent_from && signal->severity > s->urgent_from))
         return WF__URGENCY__LOW;
     if (s->n_support_hours == 0 || signal->severity <= s->always_urgent_from ||
         !wf_clock_find(db, a, s->time_zone, &zone))

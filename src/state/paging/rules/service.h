@@ -5,7 +5,7 @@
 
 #include "state/core/machine.h"
 
-enum { WF_ACK_MAX_S = 7 * 86400 };
+enum { WF_ACK_MAX_S = 7 * 86400, WF_WAIT_MAX_S = 86400 };
 
 // Returns when an alert that comes at that time begins to page: then, or after the maintenance.
 wf_unix_ms wf_service_pages_from(const Wf__Service *s, wf_unix_ms at);
@@ -25,5 +25,13 @@ const Wf__Service *wf_service_with_policy(struct wf_db *db, struct wf_arena *a,
                                           const Wf__Service *s, const char *policy);
 // Returns the policy of such a copy, or "" for a service as it is stored.
 const char *wf_service_routed_policy(struct wf_op *op, const Wf__Service *s);
+// The same for a route's wait before paging. NULL stands for the service's own wait.
+const Wf__Service *wf_service_with_wait(struct wf_arena *a, const Wf__Service *s,
+                                        Google__Protobuf__Duration *wait);
+Google__Protobuf__Duration *wf_service_routed_wait(struct wf_op *op, const Wf__Service *s);
+// Returns s with the policy and the wait that routes chose for the alert.
+const Wf__Service *wf_service_as_routed(struct wf_op *op, const Wf__Service *s, const Wf__Alert *m);
+// 0: it pages at once.
+int64_t wf_service_wait_ms(const Wf__Service *s);
 
 #endif

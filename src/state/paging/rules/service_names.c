@@ -197,7 +197,7 @@ static void move_alert(struct wf_op *op, int64_t number, const char *from, const
     if (!wf_alert_load(op, number, &a))
         return;
     a.m->service = to->name;
-    a.service = wf_service_with_policy(&op->s->db, op->arena, to, a.m->policy);
+    a.service = wf_service_as_routed(op, to, a.m);
     wf_alert_store(op, &a, op->time);
 }
 

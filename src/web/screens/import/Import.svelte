@@ -1,5 +1,6 @@
 <!-- Imports the configuration of Opsgenie, PagerDuty or Grafana OnCall from a dump. -->
 <script lang="ts">
+  import { ImportStatus, type ImportedResource } from '$proto/config_pb';
   import { count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import PageHead from '../../parts/PageHead.svelte';
@@ -8,7 +9,8 @@
   import { Sending } from '../../parts/sending.svelte';
   import Snippet from '../monitoring/Snippet.svelte';
   import Confirmations from './Confirmations.svelte';
-  import { apply, PAGERS, preview, type Preview } from './importer';
+  import { apply, contactsOf, PAGERS, preview, problemOf, type Preview } from './importer';
+  import { migration } from './migration.svelte';
   import Summary from './Summary.svelte';
 
   const HINTS: Record<string, string> = {
@@ -17,17 +19,20 @@
     pagerduty: 'Create a read-only API key. For an EU account, also set API_URL to https://api.eu.pagerduty.com.',
     'grafana-oncall': "Create an API token in OnCall's settings, and set API_URL to the API URL that is shown there.",
   };
-  let pager = $state('opsgenie');
+  let pager = $state(migration.pager);
   let dump = $state<FileList | null>(),
     keys = $state<FileList | null>();
   let previewed = $state.raw<Preview>(),
     failures = $state.raw<string[]>(); // set once the import has finished
+  let chosen = $state.raw<ImportedResource[]>([]),
+    problem = $state('');
   let done = $state(0);
   let wantsBackup = $state(false);
   const backup = $derived(wantsBackup && pager !== 'grafana-oncall');
   const reading = new Sending(),
     importing = new Sending();
-  const steps = $derived(previewed ? previewed.changes.length + previewed.contacts.length : 0);
+  const changing = $derived(chosen.filter(({ status }) => status !== ImportStatus.SAME).length);
+  const people = $derived(previewed ? contactsOf(previewed, chosen).length : 0);
 
   function reset() {
     previewed = failures = undefined;
@@ -37,9 +42,18 @@
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
     reset();
-    void reading.run(
-      async () => (previewed = await preview(pager, dump![0], pager === 'opsgenie' ? keys?.[0] : undefined, backup)),
-    );
+    void reading.run(async () => {
+      const response = await preview(pager, dump![0], pager === 'opsgenie' ? keys?.[0] : undefined, backup);
+      await choose(response.resources.filter(({ change, recommended }) => change && recommended));
+      previewed = response;
+      Object.assign(migration, { pager, dump: dump![0], keys: pager === 'opsgenie' ? keys?.[0] : undefined });
+    });
+  }
+
+  async function choose(resources: ImportedResource[]) {
+    chosen = resources;
+    const found = await problemOf(resources);
+    if (chosen === resources) problem = found;
   }
 
   function reveal(section: HTMLElement) {
@@ -50,7 +64,7 @@
   async function run() {
     await importing.run(async () => {
       done = 0;
-      failures = await apply(previewed!, (finished) => (done = finished));
+      failures = await apply(previewed!, chosen, (finished) => (done = finished));
     });
     previewed = undefined; // after an error, a new preview shows what is left
   }
@@ -132,19 +146,22 @@
           <h2>Review and import</h2>
         </header>
         <div class="body stack">
-          <Summary preview={previewed} />
-          <Problem text={previewed.problem && `This cannot be imported. ${previewed.problem}`} />
+          <Summary preview={previewed} {chosen} onchoose={choose} />
+          <Problem text={problem && `This cannot be imported. ${problem}`} />
         </div>
         <footer>
           {#if importing.busy}
-            <progress max={steps} value={done} aria-label="Importing"></progress> Importing. Keep this tab open.
-          {:else if !steps}
-            Everything in this dump is already here.
-          {:else if !previewed.problem}
+            <progress max={chosen.length + people} value={done} aria-label="Importing"></progress> Importing. Keep this tab
+            open.
+          {:else if !changing && !people}
+            {previewed.resources.every(({ status }) => status === ImportStatus.SAME)
+              ? 'Everything in this dump is already here.'
+              : 'No change is selected.'}
+          {:else if !problem}
             <button class="go" onclick={run}>
-              Import {previewed.changes.length ? count(previewed.changes.length, 'resource') : 'contact methods'}
+              Import {changing ? count(changing, 'resource') : 'contact methods'}
             </button>
-            Nothing has been changed yet. The import only adds.
+            Nothing has been changed yet. Live services stay live.
           {/if}
         </footer>
       </section>
@@ -167,8 +184,8 @@
               <li><p>Connect the <a href="/backup-pager/{pager}">webhook of {PAGERS[pager]}</a>.</p></li>
               <li><p>Send your alerts to both pagers.</p></li>
             {:else}
-              <li><p>Send your alerts to both pagers, and compare who would be paged.</p></li>
-              <li><p>Turn off shadow mode for one <a href="/services">service</a> at a time.</p></li>
+              <li><p>Send your alerts to both pagers.</p></li>
+              <li><p><a href="/settings/go-live">Check each service and go live</a>.</p></li>
             {/if}
           </ol>
         </div>

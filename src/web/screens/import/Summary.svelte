@@ -1,11 +1,19 @@
-<!-- What an import would create, keep and leave out. -->
+<!-- What an import would create, update, keep and leave out. -->
 <script lang="ts">
-  import type { ImportedResource } from '$proto/config_pb';
-  import { capitalise, count } from '../../api/words';
+  import { ImportStatus, type ImportedResource } from '$proto/config_pb';
+  import { count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
-  import type { Preview } from './importer';
+  import { differenceOf } from './checks';
+  import { contactsOf, type Preview } from './importer';
+  import Notes from './Notes.svelte';
+  import Updates from './Updates.svelte';
 
-  const { preview }: { preview: Preview } = $props();
+  interface Props {
+    preview: Preview;
+    chosen: ImportedResource[];
+    onchoose: (chosen: ImportedResource[]) => void;
+  }
+  const { preview, chosen, onchoose }: Props = $props();
   const NAMES_SHOWN = 12;
   const KINDS: Record<string, string | undefined> = {
     user: 'People',
@@ -19,17 +27,13 @@
     heartbeat: 'Heartbeats',
     primary_pager: 'Primary pagers',
   };
-  const { resources, contacts, remarks, schedulesAgreeing: agreeing, schedulesCompared: compared } = $derived(preview);
+  const { resources, schedulesAgreeing: agreeing, schedulesCompared: compared } = $derived(preview);
+  const contacts = $derived(contactsOf(preview, chosen));
+  const differing = $derived(preview.schedules.filter(({ differsAt }) => differsAt));
   const kinds = $derived([...new Set([...Object.keys(KINDS), ...resources.map(({ kind }) => kind)])]);
   const titles = $derived(new Map(resources.map(({ kind, name, displayName }) => [`${kind}/${name}`, displayName])));
   const titleOf = (kind: string, name: string) =>
     titles.get(`${kind === 'override' ? 'schedule' : kind}/${name}`) || name;
-
-  // Remarks begin with their subjects: "user ann, user bob: ...".
-  const withNames = (remark: string) =>
-    capitalise(
-      remark.replace(/(?<=^|, )(\w+) ([\w.-]+)(?=[:,])/g, (_, kind, name) => `${kind} ${titleOf(kind, name)}`),
-    );
 
   function namesOf(some: ImportedResource[]) {
     const names = [...new Set(some.map(({ kind, name }) => titleOf(kind, name)))];
@@ -43,21 +47,24 @@
     <Icon name={agreeing === compared ? 'check' : 'warning'} />
     <p>
       Schedules with the same people on call as in your old pager: {agreeing} of {compared}.
-      {#if agreeing < compared}The notes below explain why.{/if}
+      {#if agreeing + differing.length < compared}The notes below explain why.{/if}
+      {#each differing as one (one.schedule)}<br /><bdi>{differenceOf(one)}</bdi>.{/each}
     </p>
   </div>
 {/if}
 
+<Updates {resources} {chosen} {titleOf} {onchoose} />
+
 <ul class="boxed list" aria-label="Resources">
   {#each kinds as kind (kind)}
-    {const created = $derived(resources.filter((item) => item.kind === kind && !item.exists))}
-    {const kept = $derived(resources.filter((item) => item.kind === kind && item.exists))}
+    {const created = $derived(resources.filter((item) => item.kind === kind && !item.exists && item.recommended))}
+    {const kept = $derived(resources.filter((item) => item.kind === kind && item.status === ImportStatus.SAME))}
     {#if created.length + kept.length}
       <li>
         <span class="grow">
           <b>{KINDS[kind] ?? kind}</b>
           {#if created.length}<small><bdi>{namesOf(created)}</bdi></small>{/if}
-          {#if kept.length}<small class="warn">Already here, and not changed: <bdi>{namesOf(kept)}</bdi></small>{/if}
+          {#if kept.length}<small>Already here, and not changed: <bdi>{namesOf(kept)}</bdi></small>{/if}
         </span>
         {#if created.length}<span class="badge ok">{created.length} new</span>{/if}
       </li>
@@ -85,23 +92,9 @@
   </details>
 {/if}
 
-<details class="fold card" open>
-  <summary>
-    <b class="grow">Not carried over, or different <span class="count">{remarks.length}</span></b><Icon name="down" />
-  </summary>
-  <ul class="body remarks" data-technical>
-    {#each remarks as remark, i (i)}<li><bdi>{withNames(remark)}</bdi></li>{/each}
-  </ul>
-</details>
+<Notes {preview} open />
 
 <style>
-  .remarks {
-    display: grid;
-    gap: 0.375rem;
-    padding-left: calc(var(--pad) + 1rem);
-    font-size: var(--small);
-    list-style: disc;
-  }
   .facts {
     grid-template-columns: fit-content(40%) minmax(0, 1fr);
   }

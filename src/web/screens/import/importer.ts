@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Imports another pager's dump. The server converts it to changes, which are applied in batches that delay no page.
 import { Code, ConnectError } from '@connectrpc/connect';
-import type { Account } from '$proto/account_pb';
-import { Role } from '$proto/common_pb';
-import { ConfigService, type Change, type UserContacts } from '$proto/config_pb';
+import {
+  ConfigService,
+  type Change,
+  type ImportedResource,
+  type PreviewImportResponse,
+  type UserContacts,
+} from '$proto/config_pb';
+import { ScheduleService } from '$proto/schedule_pb';
 import { all, client, explain, reasonOf } from '../../api/client';
 import { pause } from '../../api/link';
 import { MINUTE } from '../../api/time';
@@ -11,6 +16,9 @@ import { confirmChanges, previewTogether } from '../../forms/dryRun';
 import { nameOf } from '../../shell/who.svelte';
 import { primaryPagers } from '../backup/status';
 import { accounts } from '../people/accounts';
+import { parseKeys } from './keys';
+
+export type Preview = PreviewImportResponse;
 
 export const PAGERS: Record<string, string> = {
   opsgenie: 'Opsgenie',
@@ -24,19 +32,21 @@ const STAGED_AT_ONCE = 50,
   BATCH = 1000,
   BUSY_MS = 2000,
   BUSY_TRIES = 30;
-const patient = { timeoutMs: 2 * MINUTE };
+export const patient = { timeoutMs: 2 * MINUTE };
 const config = client(ConfigService);
 
-const refusal = (message: string) => new ConnectError(message, Code.InvalidArgument);
+export const refusal = (message: string) => new ConnectError(message, Code.InvalidArgument);
 const tooLarge = () =>
   refusal(
     'This dump is too large to import in the browser. The migration guide shows how to import it from a terminal.',
   );
 
 async function keysLine(file: File) {
-  const keys: unknown = await new Response(file).json().catch(() => undefined);
-  if (!keys || typeof keys !== 'object' || Array.isArray(keys))
-    throw refusal(`${file.name} must be a JSON object with a key for each integration, such as {"Prometheus": "KEY"}.`);
+  const keys = parseKeys(await file.text());
+  if (typeof keys === 'string')
+    throw refusal(
+      `${file.name}, ${keys}. It must be a JSON object with a key for each integration, such as {"Prometheus": "KEY"}.`,
+    );
   return `\n${JSON.stringify({ path: '/keys', answer: keys })}`;
 }
 
@@ -48,24 +58,11 @@ async function compress(dump: File, keys?: File) {
   return new Uint8Array(bytes);
 }
 
-// The importer's remarks are written for its command line.
-const reword = (remark: string) =>
-  remark
-    .replace(/use watchfire key create .*/, 'create an integration for it')
-    .replace('use watchfire service maintenance', "set it on the service's page")
-    .replace('applies services.yaml', 'imports')
-    .replace('give it with --keys', 'add it to the file of integration keys')
-    .replace(/^--keys/, 'integration keys')
-    .replace(/^(\w+)\.yaml/, '$1');
-
 export const allAccounts = () =>
   all(
     (pageToken) => accounts.listAccounts({ pageToken }),
     (page) => page.accounts,
   );
-
-// A login email grants access to an account, so the import leaves admins and accounts that are in use alone.
-const isInUse = ({ user, email, contacts }: Account) => user!.role === Role.ADMIN || !!email || contacts.length > 0;
 
 // Stages the changes, and validates them on a copy of the state. A staged set expires after ten minutes.
 async function plan(changes: Change[]) {
@@ -76,18 +73,23 @@ async function plan(changes: Change[]) {
   return { name, staged, order: staged ? (await config.planChanges({ name, staged }, patient)).order : [] };
 }
 
-// Changes nothing. `problem` says why the cluster would refuse the import.
-export async function preview(pager: string, dump: File, keys?: File, backup = false) {
-  const response = await config.previewImport({ pager, backup, dump: await compress(dump, keys) }, patient);
-  const inUse = new Set((await allAccounts()).filter(isInUse).map(({ user }) => user!.name));
-  return {
-    ...response,
-    remarks: response.remarks.map(reword),
-    contacts: response.contacts.filter(({ name }) => !inUse.has(name)),
-    problem: await plan(response.changes).then(() => '', explain),
-  };
+// Compares the dump with the cluster, and changes nothing.
+export async function preview(pager: string, dump: File, keys?: File, backup = false): Promise<Preview> {
+  return config.previewImport({ pager, backup, itemize: true, dump: await compress(dump, keys) }, patient);
 }
-export type Preview = Awaited<ReturnType<typeof preview>>;
+
+const changesOf = (resources: ImportedResource[]): Change[] => resources.flatMap(({ change }) => change ?? []);
+
+// Returns why the cluster would refuse these changes, or ''.
+export const problemOf = (chosen: ImportedResource[]): Promise<string> =>
+  plan(changesOf(chosen)).then(() => '', explain);
+
+// Leaves out the people who were removed here, unless they are restored.
+export function contactsOf({ resources, contacts }: Preview, chosen: ImportedResource[]): UserContacts[] {
+  const present = [...resources.filter(({ exists }) => exists), ...chosen];
+  const users = new Set(present.filter(({ kind }) => kind === 'user').map(({ name }) => name));
+  return contacts.filter(({ name }) => users.has(name));
+}
 
 // The cluster limits the rate of configuration changes.
 async function whenAllowed<T>(change: () => Promise<T>) {
@@ -106,10 +108,11 @@ async function propose({ name: user, loginEmail: email, methods: contacts }: Use
 }
 
 // Reports the number of finished changes and people. Returns a sentence for each person whose contacts were refused.
-export async function apply({ changes, contacts, primaryPagerKeys }: Preview, onprogress: (done: number) => void) {
-  const { name, staged, order } = await plan(changes);
+export async function apply(previewed: Preview, chosen: ImportedResource[], onprogress: (done: number) => void) {
+  const { name, staged, order } = await plan(changesOf(chosen));
   if (order.length) await confirmChanges({ changeSet: name, staged });
-  previewTogether(() => []); // the rest only adds keys and proposes contact methods
+  previewTogether(() => []); // the rest only cancels overrides, adds keys and proposes contact methods
+  for (const { overrideId: id } of chosen) if (id) await client(ScheduleService).deleteOverride({ id });
   const failures: string[] = [];
   let done = 0;
   while (done < order.length) {
@@ -118,9 +121,9 @@ export async function apply({ changes, contacts, primaryPagerKeys }: Preview, on
     done += (await whenAllowed(() => config.applyChanges({ name, staged, batch, lastBatch }))).applied;
     onprogress(done);
   }
-  for (const { name, service, secret } of primaryPagerKeys)
+  for (const { name, service, secret } of previewed.primaryPagerKeys)
     await whenAllowed(() => primaryPagers.setPrimaryPagerSecret({ name, service, secret }));
-  for (const person of contacts) {
+  for (const person of contactsOf(previewed, chosen)) {
     await propose(person).catch((error) => failures.push(`${nameOf(person.name)}: ${explain(error)}`));
     onprogress(++done);
   }

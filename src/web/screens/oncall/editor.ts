@@ -54,6 +54,15 @@ const layerFields: Field<Layer>[] = [
   { kind: 'hours', key: 'hours', label: 'Active hours', hint: 'Without hours, the layer is always active.' },
   {
     kind: 'section',
+    label: 'Limit to a period',
+    folded: true,
+    fields: [
+      { kind: 'time', key: 'startsAt', label: 'Active from', hint: 'Leave empty to begin at the first handoff.' },
+      { kind: 'time', key: 'endsAt', label: 'Active until', hint: 'Leave empty to continue indefinitely.' },
+    ],
+  },
+  {
+    kind: 'section',
     label: 'Layer name and overlap',
     folded: true,
     fields: [

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Route } from '$proto/route_pb';
+import { duration, span } from '../../api/time';
 import type { Column } from '../../forms/resource';
 import { resourceName } from '../../shell/names.svelte';
 
@@ -10,11 +11,13 @@ function conditions({ matchers, detailMatchers, hours, outsideHours }: Route) {
   };
 }
 
-const destination = ({ toService, toLabel, policy }: Route) =>
+const destination = ({ toService, toLabel, policy, useTargetRoutes, waitBeforePaging }: Route) =>
   [
     resourceName('service', toService),
     toLabel && `the service in label ${toLabel}`,
     policy && `policy ${resourceName('policy', policy)}`,
+    useTargetRoutes && 'then its routes',
+    waitBeforePaging && `after ${duration(span(waitBeforePaging))}`,
   ]
     .filter(Boolean)
     .join(', ');

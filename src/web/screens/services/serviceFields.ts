@@ -56,6 +56,7 @@ export const serviceFields: Field<Service>[] = [
     label: 'Urgency and support hours',
     folded: true,
     fields: [
+      { kind: 'toggle', key: 'neverUrgent', label: 'Never urgent', hint: 'Even critical alerts wake nobody.' },
       ...hoursFields(
         'supportHours',
         'Support hours',

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+// watchfire import apply: sends the changes that an import recommends, and those of --overwrite.
+#include <string.h>
+
+#include "cli/admin/code.h"
+#include "cli/admin/code_plan.h"
+#include "cli/admin/migration.h"
+#include "cli/core/output/wrap.h"
+#include "proto/time.h"
+
+struct calls {
+    struct wf_cli *cli;
+    int code;
+};
+
+static void *call_cluster(void *ctx, const char *method, const ProtobufCMessage *request,
+                          struct wf_arena *a)
+{
+    struct calls *r = ctx;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    struct wf_client *client = wf_cli_client(r->cli, &r->code);
+    ProtobufCMessage *response = NULL;
+
+    if (client && wf_client_call(client, method, request, &response, NULL, &err) != WF_CLIENT_OK)
+        r->code = wf_cli_report_call(r->cli, &err, NULL);
+    void *copy = response ? wf_arena_clone(a, response) : NULL;
+    protobuf_c_message_free_unpacked(response, NULL);
+    wf_client_error_clear(&err);
+    return copy;
+}
+
+int wf_cli_with_merge(struct wf_cli *cli, const char *pager,
+                      int (*then)(struct wf_cli *cli, struct wf_merge *m, void *ctx), void *ctx)
+{
+    struct calls r = {cli, WF_CLI_EXIT_OK};
+    struct wf_merge m = {wf_setup_new(cli->schema), pager, cli->printer.now, .read = call_cluster,
+                         .ctx = &r};
+    struct wf_err err;
+
+    if (wf_cli_read_dump(cli, pager, m.dump, &(unsigned){0}, &err) != WF_OK) {
+        r.code = wf_cli_report_local(cli, &err);
+    } else {
+        if (wf_merge(&m))
+            r.code = then(cli, &m, ctx);
+        wf_merge_free(&m);
+    }
+    wf_setup_free(m.dump);
+    return r.code;
+}
+
+static void append_users(GString *text, const char *const *users, size_t n, const char *end)
+{
+    for (size_t i = 0; i < n; i++)
+        g_string_append_printf(text, "%s%s", i ? " and " : "", users[i]);
+    g_string_append_printf(text, "%s%s", n ? "" : "nobody", end);
+}
+
+void wf_cli_put_schedule_comparison(struct wf_cli *cli, const struct wf_merge *m)
+{
+    char time[WF_RFC3339_SIZE];
+    unsigned agreeing = 0;
+
+    for (unsigned i = 0; i < m->schedules->len; i++)
+        agreeing += ((Wf__ScheduleComparison *)m->schedules->pdata[i])->agrees != 0;
+    fprintf(cli->out,
+            "\n%u of %u schedules have the same people on call as the dump's timelines.\n",
+            agreeing, m->schedules->len);
+    for (unsigned i = 0; i < m->schedules->len; i++) {
+        const Wf__ScheduleComparison *c = m->schedules->pdata[i];
+        if (!c->differs_at)
+            continue;
+        g_autoptr(GString) text = g_string_new("");
+        g_string_printf(text, "schedule %s differs from %s: ", c->schedule,
+                        wf_rfc3339(wf_timestamp_ms(c->differs_at), time));
+        append_users(text, c->users, c->n_users, " here, ");
+        append_users(text, c->old_users, c->n_old_users, " in the old pager");
+        wf_cli_put_clean(cli->out, "- ", text->str, cli->printer.width);
+    }
+}
+
+static bool is_named(const Wf__ImportedResource *r, const char *given)
+{
+    g_autofree char *name = g_strconcat(r->kind, "/", r->name, NULL);
+    return strcmp(given, "all") == 0 || strcmp(given, name) == 0;
+}
+
+// Recommends the resources of --overwrite.
+static int overwrite(struct wf_cli *cli, const struct wf_merge *m)
+{
+    const char *given;
+    struct wf_err err;
+
+    for (size_t i = 0; (given = wf_cli_args_at(&cli->args, "overwrite", i)); i++) {
+        bool found = false;
+        for (unsigned k = 0; k < m->resources->len; k++)
+            if (is_named(m->resources->pdata[k], given))
+                ((Wf__ImportedResource *)m->resources->pdata[k])->recommended = found = true;
+        if (found)
+            continue;
+        wf_fail(&err, WF_INVALID_ARGUMENT,
+                "--overwrite: the import has no \"%s\": write it like policy/ops", given);
+        return wf_cli_report_local(cli, &err);
+    }
+    return WF_CLI_EXIT_OK;
+}
+
+static void skip(struct wf_apply_plan *plan, const Wf__ImportedResource *r)
+{
+    struct wf_section *contacts = wf_setup_section(plan->files, &wf__user_contacts__descriptor);
+    const char *why = r->status == WF__IMPORT_STATUS__REMOVED_HERE   ? "was removed here"
+                      : r->status == WF__IMPORT_STATUS__CHANGED_HERE ? "was changed here"
+                      : r->live ? "differs, but its service is live"
+                                : "differs, and may have been changed here";
+
+    json_array_append_new(plan->kept,
+                          json_sprintf("%s/%s %s (see --overwrite)", r->kind, r->name, why));
+    if (strcmp(r->kind, "user") == 0)
+        g_ptr_array_remove(contacts->items, g_hash_table_lookup(contacts->named, r->name));
+}
+
+static void add_change(struct wf_diff *d, const Wf__ImportedResource *r, struct wf_item *item)
+{
+    bool deleted = r->status == WF__IMPORT_STATUS__REMOVED_THERE;
+
+    g_ptr_array_add(d->changes, r->change);
+    g_ptr_array_add(d->items, item);
+    if (r->status == WF__IMPORT_STATUS__SAME)
+        return;
+    d->made += !r->exists;
+    d->deleted += deleted;
+    d->changed += r->exists && !deleted;
+    g_string_append_printf(d->text, "%c %s %s\n%s",
+                           deleted     ? '-'
+                           : r->exists ? '~'
+                                       : '+',
+                           r->kind, item->name, r->diff);
+}
+
+// A change set cannot delete an override.
+static int delete_overrides(struct wf_cli *cli, const struct wf_merge *m)
+{
+    Wf__DeleteOverrideRequest q = WF__DELETE_OVERRIDE_REQUEST__INIT;
+    struct calls call = {cli, WF_CLI_EXIT_OK};
+
+    for (unsigned i = 0; i < m->resources->len; i++) {
+        const Wf__ImportedResource *r = m->resources->pdata[i];
+        q.id = r->override_id;
+        if (r->recommended && *q.id)
+            call_cluster(&call, "/watchfire.v1.ScheduleService/DeleteOverride", &q.base,
+                         &m->dump->arena);
+    }
+    return call.code;
+}
+
+static int apply_merge(struct wf_cli *cli, struct wf_merge *m, void *unused)
+{
+    int code = overwrite(cli, m);
+    (void)unused;
+
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    struct wf_apply_plan plan = {m->dump, m->cluster, .warnings = json_array(),
+                                 .kept = json_array()};
+    plan.diff =
+        (struct wf_diff){g_ptr_array_new(), g_ptr_array_new(), g_string_new(""), .oversized = true};
+    for (unsigned i = 0; i < m->resources->len; i++) {
+        const Wf__ImportedResource *r = m->resources->pdata[i];
+        if (!r->recommended)
+            skip(&plan, r);
+        else if (r->change)
+            add_change(&plan.diff, r, m->items->pdata[i]);
+    }
+    if (wf_cli_for_people(cli)) {
+        wf_cli_put_notes(cli->out, m->dump, cli->printer.width);
+        wf_cli_put_schedule_comparison(cli, m);
+        fputc('\n', cli->out);
+    }
+    code = wf_cli_carry_out(cli, &plan);
+    if (code == WF_CLI_EXIT_OK && !wf_cli_args_get(&cli->args, "dry-run") &&
+        (code = delete_overrides(cli, m)) == WF_CLI_EXIT_OK)
+        code = wf_cli_propose_contacts(cli, m->dump, cli->yes || plan.diff.text->len > 0);
+    wf_apply_plan_free(&plan);
+    return code;
+}
+
+int wf_cli_run_import_apply(struct wf_cli *cli)
+{
+    static const char *const pagers[] = {"opsgenie", "pagerduty", "grafana-oncall", NULL};
+    const char *pager = wf_cli_args_get(&cli->args, "PAGER");
+
+    if (g_strv_contains(pagers, pager))
+        return wf_cli_with_merge(cli, pager, apply_merge, NULL);
+    wf_cli_say(cli, "watchfire: ", "PAGER must be opsgenie, pagerduty or grafana-oncall");
+    return WF_CLI_EXIT_USAGE;
+}

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+// watchfire import replay: sends a history in batches, and groups the differences by cause.
+#include "base/file_write.h"
+#include "base/limits/replay.h"
+#include "cli/admin/code.h"
+#include "cli/admin/migration.h"
+#include "cli/core/output/json_output.h"
+#include "cli/core/output/wrap.h"
+#include "config/code/history.h"
+#include "proto/time.h"
+
+#define OUTCOME(name) WF__REPLAY_OUTCOME__##name
+
+struct group {
+    unsigned alerts;
+    const char *rules;
+    const Wf__ReplayedAlert *example;
+};
+
+struct tally {
+    struct wf_arena *a;
+    unsigned total, outcomes[OUTCOME(UNKNOWN) + 1];
+    GHashTable *by_cause;
+    GPtrArray *groups;
+};
+
+static void count(struct tally *t, const Wf__ReplayedAlert *r)
+{
+    g_autoptr(GString) rules = g_string_new("");
+
+    t->total++;
+    t->outcomes[MIN(r->outcome, OUTCOME(UNKNOWN))]++;
+    if (r->outcome == OUTCOME(SAME))
+        return;
+    for (size_t i = 0; i < r->n_rules; i++) {
+        g_string_append_printf(rules, "%s%s %s", i ? ", " : "", r->rules[i]->kind,
+                               r->rules[i]->name);
+        if (r->step > 0 && g_str_equal(r->rules[i]->kind, "policy"))
+            g_string_append_printf(rules, " (step %u)", r->step);
+    }
+    char *key = wf_arena_printf(t->a, "%s %s", r->cause, rules->str);
+    struct group *g = g_hash_table_lookup(t->by_cause, key);
+    if (!g) {
+        g = wf_arena_alloc(t->a, sizeof *g);
+        *g = (struct group){0, wf_arena_text(t->a, rules->str), wf_arena_clone(t->a, &r->base)};
+        g_hash_table_insert(t->by_cause, key, g);
+        g_ptr_array_add(t->groups, g);
+    }
+    g->alerts++;
+}
+
+// Lost pages come first.
+static int rank_of(const struct group *g)
+{
+    return g->example->outcome == OUTCOME(NOBODY) ? 0 : (int)g->example->outcome;
+}
+
+static int by_importance(const void *a, const void *b)
+{
+    const struct group *x = *(struct group *const *)a, *y = *(struct group *const *)b;
+    return rank_of(x) != rank_of(y) ? rank_of(x) - rank_of(y) : (int)y->alerts - (int)x->alerts;
+}
+
+static void put_pages(struct wf_cli *cli, const char *title, wf_unix_ms triggered,
+                      Wf__PastPage *const *pages, size_t n)
+{
+    g_autoptr(GString) text = g_string_new(n ? "" : "nobody");
+
+    for (size_t i = 0; i < n; i++) {
+        long long minutes = (wf_timestamp_ms(pages[i]->at) - triggered + 30000) / 60000;
+        g_string_append_printf(text, "%s%s", i ? ", " : "",
+                               *pages[i]->user ? pages[i]->user : pages[i]->old_name);
+        if (minutes > 0)
+            g_string_append_printf(text, " after %lld min", minutes);
+    }
+    wf_cli_put_clean(cli->out, title, text->str, cli->printer.width);
+}
+
+static void put_group(struct wf_cli *cli, const struct group *g)
+{
+    const Wf__ReplayedAlert *r = g->example;
+    wf_unix_ms at = wf_timestamp_ms(r->triggered_at);
+    char time[WF_RFC3339_SIZE];
+    g_autofree char *title =
+        g_strdup_printf("%u alert%s: %s", g->alerts, g->alerts == 1 ? "" : "s", r->description);
+    g_autofree char *example =
+        g_strdup_printf("%s, %s", wf_rfc3339(at / 1000 * 1000, time), r->summary);
+
+    fputc('\n', cli->out);
+    wf_cli_put_clean(cli->out, "", title, cli->printer.width);
+    if (*g->rules)
+        wf_cli_put_clean(cli->out, "  Check:      ", g->rules, cli->printer.width);
+    wf_cli_put_clean(cli->out, "  Example:    ", example, cli->printer.width);
+    put_pages(cli, "  Old pager:  ", at, r->old_pages, r->n_old_pages);
+    if (r->outcome != OUTCOME(UNKNOWN))
+        put_pages(cli, "  Watchfire:  ", at, r->pages, r->n_pages);
+}
+
+static void put_report(struct wf_cli *cli, const struct tally *t, const struct wf_merge *m)
+{
+    const unsigned *n = t->outcomes;
+
+    fprintf(cli->out, "%u alert%s: %u would page the same person, %u somebody else, %u nobody",
+            t->total, t->total == 1 ? "" : "s", n[OUTCOME(SAME)], n[OUTCOME(SOMEBODY_ELSE)],
+            n[OUTCOME(NOBODY)]);
+    if (n[OUTCOME(OTHER_TIME)] > 0)
+        fprintf(cli->out, ", %u at another time or urgency", n[OUTCOME(OTHER_TIME)]);
+    fprintf(cli->out, "; %u cannot be compared\n", n[OUTCOME(UNKNOWN)]);
+    if (cli->quiet)
+        return;
+    for (unsigned i = 0; i < t->groups->len; i++)
+        put_group(cli, t->groups->pdata[i]);
+    wf_cli_put_schedule_comparison(cli, m);
+}
+
+static json_t *report_json(struct wf_cli *cli, const struct tally *t, const struct wf_merge *m)
+{
+    json_t *groups = json_array(), *schedules = json_array();
+    const unsigned *n = t->outcomes;
+
+    for (unsigned i = 0; i < t->groups->len; i++) {
+        const struct group *g = t->groups->pdata[i];
+        json_array_append_new(groups, json_pack("{si so}", "alerts", g->alerts, "example",
+                                                wf_cli_json_of(cli, &g->example->base)));
+    }
+    for (unsigned i = 0; i < m->schedules->len; i++)
+        json_array_append_new(schedules, wf_cli_json_of(cli, m->schedules->pdata[i]));
+    return json_pack("{si si si si si si so so}", "alerts", t->total, "same", n[OUTCOME(SAME)],
+                     "somebodyElse", n[OUTCOME(SOMEBODY_ELSE)], "nobody", n[OUTCOME(NOBODY)],
+                     "otherTime", n[OUTCOME(OTHER_TIME)], "unknown", n[OUTCOME(UNKNOWN)],
+                     "differences", groups, "schedules", schedules);
+}
+
+static int replay(struct wf_cli *cli, struct wf_merge *m, void *history)
+{
+    struct wf_history *h = history;
+    g_autoptr(GHashTable) by_cause = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GPtrArray) groups = g_ptr_array_new();
+    struct tally t = {&m->dump->arena, .by_cause = by_cause, .groups = groups};
+    bool csv = wf_cli_args_get(&cli->args, "csv") != NULL;
+    int code = WF_CLI_EXIT_OK;
+    struct wf_progress bar;
+
+    wf_history_name(h, m->dump->report);
+    wf_cli_progress(cli, &bar, "Replaying");
+    for (size_t sent = 0; sent < h->alerts->len && code == WF_CLI_EXIT_OK;) {
+        struct wf_arena_mark mark = wf_arena_here(&h->arena);
+        Wf__ReplayAlertsRequest q = wf_history_batch(h, sent);
+        ProtobufCMessage *response = NULL;
+        code = wf_cli_call(cli, &q.base, &response);
+        const Wf__ReplayAlertsResponse *r = (void *)response;
+        for (size_t i = 0; r && i < r->n_alerts; i++)
+            count(&t, r->alerts[i]);
+        if (r && csv)
+            fprintf(cli->out, "%s%s", sent == 0 ? r->csv_header : "", r->csv_rows);
+        protobuf_c_message_free_unpacked(response, NULL);
+        wf_arena_back(&h->arena, mark);
+        sent += q.n_alerts;
+        wf_progress_step(&bar, sent, h->alerts->len, wf_clock_mono_ns());
+    }
+    wf_progress_end(&bar);
+    if (code != WF_CLI_EXIT_OK || csv)
+        return code;
+    g_ptr_array_sort(groups, by_importance);
+    if (cli->printer.format != WF_PRINT_HUMAN)
+        return wf_cli_print_json(cli, report_json(cli, &t, m));
+    put_report(cli, &t, m);
+    return code;
+}
+
+int wf_cli_run_import_replay(struct wf_cli *cli)
+{
+    const char *file = wf_cli_args_get(&cli->args, "HISTORY");
+    WF_SCOPED_BUF(text, WF_HISTORY_FILE_MAX);
+    struct wf_history h;
+    struct wf_err err;
+
+    wf_history_init(&h);
+    int rc = wf_file_read(file, cli->in, &text, &err);
+    if (text.failed)
+        rc = wf_fail(&err, WF_INVALID_ARGUMENT,
+                     "%s is larger than %u MiB: export fewer days with HISTORY_DAYS", file,
+                     WF_HISTORY_FILE_MAX >> 20);
+    if (rc == WF_OK &&
+        (rc = wf_history_read(&h, cli->schema, (struct wf_bytes){text.data, text.len}, &err)) !=
+            WF_OK)
+        wf_wrap(&err, rc, "%s", file);
+    int code =
+        rc == WF_OK ? wf_cli_with_merge(cli, h.pager, replay, &h) : wf_cli_report_local(cli, &err);
+    wf_history_free(&h);
+    return code;
+}

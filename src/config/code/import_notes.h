@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// The notes of an import as text. One thread.
+#ifndef WF_CODE_IMPORT_NOTES_H
+#define WF_CODE_IMPORT_NOTES_H
+
+#include "config/code/setup.h"
+
+// Sorts the notes of s->report by topic, and replaces the setup's remarks with a line for each:
+// "user ann, user bob: text".
+void wf_import_notes_finish(struct wf_setup *s);
+
+#endif

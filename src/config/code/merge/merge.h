@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Compares an imported setup with a cluster, and offers a change for each difference. The server and
+// the CLI share it. One thread.
+//
+// Each import leaves a record with a fingerprint of what it stored. The side that no longer has that
+// fingerprint has changed the resource. Without a record, no update is recommended.
+#ifndef WF_CODE_MERGE_MERGE_H
+#define WF_CODE_MERGE_MERGE_H
+
+#include "config/code/setup.h"
+
+struct wf_merge {
+    struct wf_setup *dump; // with a report. Its resources get the cluster's names
+    const char *pager;
+    wf_unix_ms now;
+    // Reads from the cluster, and returns the response in the arena; NULL after an error.
+    void *(*read)(void *ctx, const char *method, const ProtobufCMessage *request,
+                  struct wf_arena *a);
+    void *ctx;
+
+    // Results, in the arenas of the two setups.
+    struct wf_setup *cluster;
+    GPtrArray *resources; // Wf__ImportedResource
+    GPtrArray *items;     // the struct wf_item of each
+    GPtrArray *schedules; // Wf__ScheduleComparison
+
+    // For this folder.
+    GHashTable *accounts; // Wf__Account by name
+    GHashTable *records;  // Wf__ImportRecord by source
+    GHashTable *old_ids;  // by wf_merge_subject()
+};
+
+// False if a read has failed. Always call wf_merge_free().
+bool wf_merge(struct wf_merge *m);
+void wf_merge_free(struct wf_merge *m);
+
+// --- for this folder -----------------------------------------------------------------------------
+
+// Returns "service web", as in notes.
+char *wf_merge_subject(const struct wf_merge *m, const struct wf_item *item);
+// Returns ImportRecord.source.
+const char *wf_merge_source(const struct wf_merge *m, const struct wf_item *item);
+
+// cluster.c: reads the resources, accounts and records.
+bool wf_merge_read_cluster(struct wf_merge *m);
+// cluster.c: reads the overrides of the dump's schedules, and compares their shifts.
+bool wf_merge_read_schedules(struct wf_merge *m);
+// names.c: renames the dump's resources, and drops the contacts of accounts that are in use.
+void wf_merge_names(struct wf_merge *m);
+
+#endif

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+// From the setup checklist through two imports and a replay to a live page. A mock ntfy server plays the phone.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import { acceptWarnings } from './forms.mjs';
+import { goTo, look, receiver, sees, step, withServer } from './harness.mjs';
+import { DAY } from './setups.mjs';
+
+const KEY = 'eb243592-faa2-4ba2-a551-1afdf565c889';
+const TODAY = Math.floor(Date.now() / DAY) * DAY;
+const day = (n, minutes = 0) => new Date(TODAY + n * DAY + minutes * 60_000).toISOString();
+const jsonLines = (lines) => lines.map((line) => JSON.stringify(line)).join('\n\n');
+const person = (id, fullName) => ({
+  type: 'user',
+  id,
+  username: `${id}@example.org`,
+  fullName,
+  timeZone: 'UTC',
+  role: { name: 'User' },
+});
+const maria = person('maria', 'Maria Keller'),
+  bob = person('bob', 'Bob Okafor');
+
+function dump(order) {
+  const periods = Array.from({ length: 50 }, (_, i) => ({
+    startDate: day(7 * i),
+    endDate: day(7 * i + 7),
+    recipient: order[i % 2],
+  }));
+  const rotation = { id: 'r', name: 'Weekly', startDate: day(0), type: 'weekly', participants: order };
+  const answers = {
+    '/v2/users': [maria, bob],
+    '/v2/teams': [{ id: 't', name: 'Payments' }],
+    '/v2/teams/t': { members: [{ user: maria }, { user: bob }] },
+    '/v2/teams/t/routing-rules': [{ isDefault: true, notify: { type: 'escalation', id: 'e' } }],
+    '/v2/schedules': [{ id: 's', name: 'Primary', timezone: 'UTC', rotations: [rotation] }],
+    '/v2/schedules/s/timeline': { finalTimeline: { rotations: [{ periods }] } },
+    '/v2/escalations': [
+      { id: 'e', name: 'Standard', rules: [{ notifyType: 'default', recipient: { type: 'schedule', id: 's' } }] },
+    ],
+    '/v2/integrations': [{ id: 'i', name: 'Default API', type: 'API' }],
+  };
+  return jsonLines(Object.entries(answers).map(([path, data]) => ({ path, answer: { data } })));
+}
+
+const bodyOf = (message) => JSON.stringify({ message, responders: [{ type: 'team', name: 'Payments' }] });
+const pastAlert = (n, user, message) => ({
+  alert: {
+    id: `a${n}`,
+    service: 'i',
+    body: bodyOf(message),
+    triggeredAt: day(n),
+    stoppedAt: day(n, 4),
+    pages: [{ user, at: day(n) }],
+  },
+});
+const history = [
+  { pager: 'opsgenie', until: day(0) },
+  {
+    timeline: {
+      schedule: 's',
+      shifts: [
+        { user: 'maria', startsAt: day(-14), endsAt: day(-7) },
+        { user: 'bob', startsAt: day(-7), endsAt: day(0) },
+      ],
+    },
+  },
+  pastAlert(-10, 'maria', '=1+1 <b>refunds</b> fail'),
+  pastAlert(-3, 'bob', 'Cards are declined'),
+  { lines: 4 },
+];
+
+await withServer(async (server) => {
+  const ntfy = await receiver(),
+    page = await server.stranger();
+  const click = (role, name, within = page) =>
+    within.getByRole(role, { name }).filter({ visible: true }).first().click();
+  const region = (name) => page.getByRole('region', { name });
+  const choose = (label, text) =>
+    page.getByLabel(label).setInputFiles({ name: 'file.json', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  const setStep = (first) =>
+    server.call('ricardo', 'PolicyService/UpdatePolicy', { policy: { name: 'standard', steps: [first] } });
+  async function preview(order, keys = JSON.stringify({ 'Default API': KEY })) {
+    await choose('Dump of Opsgenie', dump(order));
+    await choose('Integration keys (optional)', keys);
+    await click('button', 'Preview import');
+  }
+
+  step('the checklist: name, provider and contact method');
+  await page.goto(server.loginLink);
+  await click('button', 'Log in as');
+  await click('link', 'Set up Watchfire');
+  await page.getByLabel('Full name').fill('Maria Keller');
+  await page.getByLabel('Email address').fill('maria@example.org');
+  await click('button', 'Save and continue');
+  await click('link', 'Use ntfy', region('Checklist'));
+  await page.getByLabel('URL').fill(ntfy.url);
+  await click('button', 'Create provider');
+  await page.getByLabel('Topic').fill('my-phone');
+  await click('button', 'Send code');
+  await page.getByRole('textbox', { name: /code/i }).fill((await ntfy.take(() => true)).message.match(/\b\d{6}\b/)[0]);
+  await click('button', 'Verify');
+  await sees(page, '3 of 5 steps done');
+
+  step('the first import recognises the admin');
+  await acceptWarnings(page);
+  await click('link', 'Import from another pager');
+  await preview([bob, maria], '{"a": "1",\n"b": "2"\n"c": "3"}');
+  await sees(page, 'line 3: expected a comma');
+  await preview([bob, maria]);
+  await sees(region('Preview'), 'Already here, and not changed: Maria Keller');
+  await click('button', /^Import \d+ resources/);
+  await sees(page, 'The import is complete');
+
+  step('the second import follows the old pager, and keeps a local change');
+  await setStep({ users: ['bob'] });
+  await preview([maria, bob]);
+  await sees(region('Preview'), 'as in your old pager: 0 of 1');
+  assert.ok(await page.getByRole('checkbox', { name: 'Update schedule Primary' }).isChecked());
+  assert.ok(!(await page.getByRole('checkbox', { name: 'Overwrite policy Standard' }).isChecked()));
+  await page.getByText('Show the difference').first().click();
+  await look(page, 'migration-again');
+  await click('button', 'Import 1 resource');
+
+  step('the replay finds that change, and leads to the policy');
+  await click('link', 'Check each service and go live');
+  await sees(region('Payments'), 'None needed');
+  await page.locator('button:enabled', { hasText: 'Compare again' }).waitFor();
+  await choose('Alert history', jsonLines(history.slice(0, -1)));
+  await click('button', 'Compare');
+  await sees(page, 'is incomplete');
+  await choose('Alert history', jsonLines(history));
+  await click('button', 'Compare');
+  await sees(
+    region('Replay'),
+    '2 alerts: 1 would page the same person, 1 somebody else, 0 nobody; 0 cannot be compared',
+  );
+  await sees(region('Replay'), '<b>refunds</b>');
+  await sees(region('Payments'), 'Never used: Default API');
+  await look(page, 'migration-replay');
+  const [saved] = await Promise.all([page.waitForEvent('download'), click('button', 'Save as CSV')]);
+  assert.match(fs.readFileSync(await saved.path(), 'utf8'), /^id,.*\n.*,'=1\+1 .*SOMEBODY_ELSE\n.*SAME\n$/);
+  await click('link', 'Policy Standard, step 1');
+  await page.waitForURL('**/policies/standard');
+
+  step('after the repair everything agrees, and the service goes live');
+  await setStep({ schedules: ['primary'] });
+  assert.equal(
+    (await server.ask('ricardo', server.nodes[0], `/v2/alerts?apiKey=${KEY}`, bodyOf('Checkout is down'))).status,
+    202,
+  );
+  await page.goBack();
+  for (const text of ['1 schedule agrees', '2 alerts agree', 'Bob Okafor cannot be woken', '1 key in use'])
+    await sees(region('Payments'), text);
+  await click('button', 'Go live', region('Payments'));
+  await look(page, 'migration-go-live');
+  await click('button', 'Go live', page.getByRole('dialog'));
+  await region('Payments').getByText('Live', { exact: true }).waitFor();
+  await ntfy.take((push) => JSON.stringify(push).includes('Checkout is down'));
+
+  step("the inbox's route is editable");
+  await goTo(page, '/routes/inbox-payments');
+  assert.ok(await page.getByLabel("Apply that service's routes too").isChecked());
+  await look(page, 'migration-route');
+});
