@@ -127,10 +127,14 @@ class Deployment:
     def cli(self, *args, **options):
         return self.run("watchfire", *args, **options).stdout
 
+    def launch(self, node, *flags):
+        self.processes[node] = procs.Process(self.argv("watchfired", "--config", self.config(node), *flags),
+                                             self.home / f"{node}.log")
+        return self.processes[node]
+
     def start(self, *flags):
         for node in self.nodes:
-            self.processes[node] = procs.Process(self.argv("watchfired", "--config", self.config(node), *flags),
-                                                 self.home / f"{node}.log")
+            self.launch(node, *flags)
         for node, process in self.processes.items():
             wait_for(node + " to be ready",
                      lambda: not process.alive() or self.http("/readyz", node=node).status == 200, PATIENCE_S)

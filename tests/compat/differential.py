@@ -12,12 +12,15 @@ import recording
 import workloads
 import workloads_schema3
 import workloads_schema4
+import workloads_schema5
 
 WORKLOADS = [workloads.paging, workloads.any_commands]
 if common.RELEASE.schema >= 3:
     WORKLOADS.append(workloads_schema3.features)
 if common.RELEASE.schema >= 4:
     WORKLOADS.append(workloads_schema4.schema4)
+if common.RELEASE.schema >= 5:
+    WORKLOADS.append(workloads_schema5.schema5)
 
 for seed in [int(word) for word in sys.argv[1:]] or random.sample(range(1 << 30), 6):
     for workload in WORKLOADS:

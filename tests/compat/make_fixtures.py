@@ -5,6 +5,7 @@ import contextlib
 import gzip
 import re
 import shutil
+import signal
 import sqlite3
 import struct
 import subprocess
@@ -17,6 +18,7 @@ import recording
 import workloads
 import workloads_schema3
 import workloads_schema4
+import workloads_schema5
 from deployment import NODES, PATIENCE_S, PUBLIC_URL, WEBHOOK_SECRET, Deployment, enter_private_network
 from harness.lib import check, covered, step, wait_for
 from harness import providers
@@ -90,7 +92,16 @@ def add_resources(d):
             for service in ("web", "db", "queue", "mail", "billing")}
 
 
-def add_secrets(d):
+def add_swap(d):
+    """Returns the ID of its first half."""
+    first, second = [dict(startsAt=f"2024-06-{day}T08:00:00Z", endsAt=f"2024-06-{day}T12:00:00Z") for day in (25, 26)]
+    for user, period in ("ada", first), ("cat", second):
+        d.write("Schedule/CreateOverride", override=dict(period, schedule="primary", user=user))
+    offer = d.write("Schedule/OfferShift", by="ada", schedule="primary", to="cat", inReturn=second, **first)
+    return d.write("Schedule/AcceptShift", by="cat", id=offer["override"]["id"])["override"]["id"]
+
+
+def add_secrets(d, backup_key):
     """Stores the remaining kinds of secrets, and encrypts all of them with a second key."""
     d.write("Provider/SetProviderSecret", name="chat", secret="xoxb-fixture")
     d.write("Provider/SetProviderSecret", name="twilio", secret=providers.SECRET)
@@ -98,6 +109,7 @@ def add_secrets(d):
     d.write("PrimaryPager/SetPrimaryPagerSecret", name="opsgenie", secret=WEBHOOK_SECRET)
     d.write("PrimaryPager/SetPrimaryPagerSecret", name="opsgenie", key=True, secret="fixture-opsgenie-key")
     d.write("Settings/SetS3Secret", secret="fixture-s3-secret")
+    d.cli("settings", "backup-key", "--import", "-y", stdin=backup_key + "\n")
     wait_for("a holder of the CA key", lambda: d.call("Cluster/GetCa", {}).get("holders"), PATIENCE_S)
     d.cli("ca", "share", "-y")
     d.rotate_key()
@@ -149,7 +161,7 @@ def add_incident(d, title):
           nextDueIn="7200s")
     write("Incident/AmendSitrep", sitrep=dict(number=1, impact="All orders"), updateMask="impact")
     write("Status/PostStatus", kind="STATUS_KIND_ISSUE", body="Orders are failing.", componentGroups=["Shop"],
-          states=dict(partialOutage=["Shop"]))
+          states=dict(partialOutage=["Shop"], operational=["API"]))
     write("Customer/RecordOutreach", customer="globex", outreach="OUTREACH_CALLED", note="Spoke to Pat")
     for number in "1", "2":
         write("Support/ReportSupportTicket", ticket=dict(id=f"{incident}-{number}", subject="Cannot pay"))
@@ -190,6 +202,8 @@ def add_alerts(d, keys):
     for name, labels in dict(silenced=dict(env="staging", **many), routed=dict(app="shop")).items():
         d.write("Alert/TriggerAlert", service="db", signal=dict(key=name, summary=name, labels=[
             dict(name=label, value=value) for label, value in labels.items()]))
+    test = d.write("Alert/TriggerAlert", service="shop", signal=dict(summary="A test", test=True))
+    d.write("Alert/ResolveAlert", alertId=test["alert"]["id"])
     d.write("Alert/ResolveAlert", alertId=d.alert("routed")["id"], noAction=True)
     d.write("Alert/AddAlertNote", by="ada", alertId=d.alert("acknowledged")["id"], text="Freed 10 GB")
     for suffix in "/start", "/fail", "":
@@ -201,15 +215,43 @@ def add_alerts(d, keys):
     return d.page("ada", "escalating")["link"].removeprefix(PUBLIC_URL)
 
 
+def wait_for_redactions(d):
+    wait_for("the redactions", lambda: all(
+        "finishedAt" in job for job in d.call("Redaction/ListRedactions", {})["jobs"]), PATIENCE_S)
+
+
 def add_redactions(d):
     """Redacts a note and erases a user. Every node then compacts its files."""
     note = d.write("Alert/AddAlertNote", alertId=d.alert("snoozed")["id"], text="The password is hunter2")["note"]
     d.write("Redaction/RedactText", seq=note["seq"], reason="Leaked password")
+    wait_for_redactions(d)
     d.write("Account/InviteUser", name="gus", displayName="Gus Erased", role="ROLE_VIEWER", email="gus@example.org")
     d.write("Access/RevokeRole", name="gus")
     d.write("Redaction/EraseUser", name="gus")
-    wait_for("the redactions", lambda: all(
-        "finishedAt" in job for job in d.call("Redaction/ListRedactions", {})["jobs"]), PATIENCE_S)
+    wait_for_redactions(d)
+
+
+def add_skipped_work(d):
+    """Leaves a crash record, a committed skip order, and an accepted problem, whose alert's ID it returns."""
+    order = dict(index=d.settle()[0] + 20, work=[dict(key=4711, description="a request")])
+    d.stop()
+    for node in NODES:
+        for phase in "PREPARE", "COMMIT":  # a node restarts after each
+            process = d.launch(node)
+            d.call("Cluster/SkipWork", dict(step="SKIP_STEP_" + phase, order=order), node)
+            process.stop(PATIENCE_S)
+    process = d.launch("iad-1")
+    d.call("Cluster/GetSkipStatus", {}, "iad-1")
+    process.child.send_signal(signal.SIGABRT)
+    process.child.wait(PATIENCE_S)
+    d.start()
+    while d.settle()[0] < order["index"]:
+        d.write("Vital/PushVital", name="orders", value="120")
+    alert = d.alert(f"skipped/{4711:016x}")["id"]
+    d.write("Doctor/AcceptProblem", alertId=alert, duration="864000s")
+    d.call("Incident/AddNote", dict(requestId="queued", incidentId="INC-2", text="Written during the outage",
+                                    writtenAt="2024-06-14T10:00:00Z"))
+    return alert
 
 
 def with_unset_fields(value, descriptor):
@@ -255,7 +297,8 @@ def read_contents(d):
               for method in ("Service/ListRoutingKeys", "Alert/ListAlerts")]
     reads += [(method, dict(alertId=alert["id"])) for alert in d.call("Alert/ListAlerts", {})["alerts"]
               for method in ("Alert/GetAlert", "Alert/ListAlertNotes")]
-    reads.append(("Schedule/ListCoverRequests", dict(user="ada")))
+    reads += [("Schedule/ListCoverRequests", dict(user="ada")), ("User/ListUsers", dict(removed=True)),
+              ("Log/GetRequestOutcome", dict(id="queued"))]
     for incident in "INC-1", "INC-2", "INC-3":
         reads += [(method, dict(incidentId=incident))
                   for method in ("Incident/GetIncident", "Incident/GetBrief", "Status/ListStatusPosts",
@@ -267,8 +310,9 @@ def read_contents(d):
 
 
 def is_quiet(d):
-    """True if no notification is waiting or in flight."""
-    return not common.query_state(d.data("fra-1"), "SELECT 1 FROM outbox UNION SELECT 1 FROM waiting")
+    """True if no notification or stakeholder's update is waiting or in flight."""
+    return not (common.query_state(d.data("fra-1"), "SELECT 1 FROM outbox UNION SELECT 1 FROM waiting") or
+                "pending" in d.call("Stakeholder/GetStakeholder", dict(name="support"))["stakeholder"]["condition"])
 
 
 def fill_spools(d, keys):
@@ -326,9 +370,10 @@ def main(d, out):
     d.start("--bootstrap")
     add_history(d)
     keys = add_resources(d)
+    facts["swap"] = add_swap(d)
     d.cli("cluster", "snapshot", "--node", NODES["syd-1"])
     facts.update(add_credentials(d), keys=keys)
-    add_secrets(d)
+    add_secrets(d, facts["backup_key"])
     facts["stakeholder_link"] = add_incidents(d)
     facts["page_link"] = add_alerts(d, keys)
     wait_for("all notifications to be sent", lambda: is_quiet(d), 400)
@@ -338,6 +383,8 @@ def main(d, out):
     for path in d.data("iad-1").glob("log.db*"):
         shutil.copy(path, d.home)
     add_redactions(d)
+    facts["accepted_problem"] = add_skipped_work(d)
+    wait_for("the operators' notifications", lambda: is_quiet(d), 400)
 
     step("export and back up")
     facts["contents"] = read_contents(d)
@@ -360,9 +407,12 @@ def main(d, out):
     logs = {
         "cluster": record_raft_log(d.home / "log.db", *log_end),
         "any-commands": workloads.any_commands(1), "edge-cases": workloads.edge_cases(1),
-        **{f"paging-{seed}": workloads.paging(seed) for seed in range(1, 4)},
-        **{f"features-{seed}": workloads_schema3.features(seed) for seed in range(1, 4)},
-        **{f"schema4-{seed}": workloads_schema4.schema4(seed) for seed in range(1, 6)}}
+        **{f"paging-{seed}": workloads.paging(seed) for seed in (1, 3)},
+        **{f"features-{seed}": workloads_schema3.features(seed) for seed in (1, 3)},
+        **{f"schema4-{seed}": workloads_schema4.schema4(seed) for seed in range(1, 4)},
+        **{f"schema5-{seed}": workloads_schema5.schema5(seed) for seed in range(1, 7)},
+        "schema5-rare-cases": workloads_schema5.rare_cases(1),
+        **{f"migration-from-{old.schema}": workloads_schema5.migration(old) for old in common.RELEASES[:-1]}}
     missing = commands_of(common.RELEASE) - commands_of(common.RELEASES[-2]) - accepted_commands(logs)
     check(not missing, f"no log has a successful {', '.join(sorted(missing))}: add them to a workload")
     recording.save(out / "logs.json.xz", logs)

@@ -53,8 +53,8 @@ def release_driver(release):
     subprocess.run(["cc", "-D_GNU_SOURCE", "-o", program, *includes, common.HERE / "state_driver.c",
                     *sources.glob("tests/state/generate*.c"),
                     "-Wl,--start-group", *build.glob("libwf_*.a"), *build.glob("proto/*.a"), "-Wl,--end-group",
-                    "-lprotobuf-c", "-lsqlite3", "-ljansson", "-lssl", "-lcrypto", "-lzstd", "-lglib-2.0", "-lm"],
-                   check=True)
+                    "-lprotobuf-c", "-lsqlite3", "-ljansson", "-lssl", "-lcrypto", "-lzstd", "-lglib-2.0",
+                    "-lidn2", "-lm"], check=True)
     return program
 
 

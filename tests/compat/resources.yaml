@@ -3,7 +3,7 @@ users:
   - {name: ada, display_name: Ada Lovelace, role: commander, time_zone: Europe/London, no_reports: true}
   - {name: bob, display_name: Bob Müller, default_rules: [{channel: voice, urgency: high, after: 2m}]}
   - {name: cat, shift_reminders: [1h]}
-  - {name: dan}
+  - {name: dan, no_low_urgency_fallback: true}
   - {name: eve}
   - {name: fay}
   - {name: deploy, kind: service, role: viewer}
@@ -85,7 +85,7 @@ providers:
   - {name: chat, channel: slack, url: "http://127.0.0.1:7400/slack", unprobed: true}
   - {name: twilio, channel: voice, url: *closed, account: AC1, sender: "+15550000000", unprobed: true}
   - {name: pbx, channel: voice, vendor: sip, url: "sip:127.0.0.1:7460", account: pager, sender: "+15550000000",
-     sip_domain: example.org, sip_register: true, disabled: true}
+     sip_domain: example.org, sip_register: true, sip_extension: "100", disabled: true}
   - {name: modem, channel: sms, vendor: gammu, nodes: [fra-1], disabled: true}
   - {name: bark, channel: bark, url: *closed, disabled: true}
   - {name: mattermost, channel: mattermost, url: *closed, disabled: true}
@@ -107,7 +107,7 @@ overrides:
   - {schedule: primary, user: dan, starts_at: "2024-06-16T08:00:00Z", ends_at: "2024-06-17T08:00:00Z", reason: Dentist}
 stakeholders:
   - {name: leadership, emails: [cto@example.org], min_severity: sev1, services: [shop], manager: ada, no_links: true}
-  - {name: support, chat_provider: chat, chat_channel: "#support", time_zone: Asia/Tokyo}
+  - {name: support, chat_provider: chat, chat_channel: "#support", time_zone: Asia/Tokyo, no_internal_postmortems: true}
 webhooks:
   - name: tickets
     url: "http://127.0.0.1:7400/tickets"

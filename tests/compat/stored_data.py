@@ -91,6 +91,15 @@ def check_schema4(d, facts):
     d.rotate_key()
 
 
+def check_schema5(d, facts):
+    step("the crash record, the skipped work, the accepted problem and the swap are still known")
+    check("signal: 6" in d.call("Debug/GetDebugInfo", {}, "iad-1").get("crashes", ""), "the crash record is gone")
+    check(d.call("Cluster/GetSkipStatus", {}).get("committed"), "the skip order is gone")
+    d.write("Doctor/AcceptProblem", alertId=facts["accepted_problem"])  # refused if its acceptance were lost
+    check(d.write("Cluster/UnskipWork").get("count") == 1, "nothing was being skipped")
+    check("alsoCancelled" in d.write("Schedule/DeleteOverride", id=facts["swap"]), "half of the swap remains")
+
+
 def test_contents(release, facts):
     with unpacked(release, facts["stopped_at"] + 10) as d:
         step("the configuration and the data directories verify")
@@ -123,6 +132,8 @@ def test_contents(release, facts):
             check_stored_matchers(d)
         if release.schema >= 4:
             check_schema4(d, facts)
+        if release.schema >= 5:
+            check_schema5(d, facts)
 
         step("the migrated data directories open again")
         d.stop()

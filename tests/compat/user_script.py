@@ -204,6 +204,28 @@ def since_schema4(s):
     """)
 
 
+def since_schema5(s):
+    s.run("""
+        provider disable hook --dry-run
+        ! policy delete web --dry-run
+        apply small.yaml --batches --fail-on-unpageable
+        stakeholder update leads --no-links --no-internal-postmortems
+        incident declare "Search fails" --severity sev3
+        ic quiet INC-2
+        status post INC-2 issue "Search fails." --major-outage API
+        status post INC-2 update "The shop is slow too." --degraded Shop
+        status post INC-2 update "Search works again." --operational API
+        status show INC-2 2
+        task show INC-1 1
+        contact show $eve
+        cluster retry
+        cluster unskip
+        ! cluster skip
+        ! cluster accept-problem ALT-1
+    """)
+    s.run("! settings backup-key --import", stdin="not a key")
+
+
 def operate(s):
     """Runs after configure(), on the same server or after its upgrade."""
     for part in alerts, schedules, incident, administration:
@@ -212,3 +234,5 @@ def operate(s):
         since_schema3(s)
     if s.schema >= 4:
         since_schema4(s)
+    if s.schema >= 5:
+        since_schema5(s)

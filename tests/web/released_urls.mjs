@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The console's URLs in releases 0.1.0 to 0.3.0, each with text that it must show for the data of populate().
+// The console's URLs in releases 0.1.0 to 0.4.0, each with text that it must show for the data of populate().
 // People have bookmarked them, and old messages link to them. Add the URLs of each release; never remove a URL.
 
 // A list, its form for a new item, and an item's page and form.
@@ -33,6 +33,7 @@ export const releasedUrls = (names) => ({
 
   '/incidents': 'Git pushes time out',
   '/incidents?show=open': 'Logins fail',
+  '/incidents?show=drills': 'Director',
   ...incident('/i/1'),
   '/i/1?tab=tasks': 'Alert on disk usage',
   '/i/2?tab=customers': 'Key customers',
@@ -73,6 +74,8 @@ export const releasedUrls = (names) => ({
   ...resource('/integrations', names['/integrations'], 'prometheus', 'Create integration'),
   ...resource('/mailboxes', 'ups', 'UPS alarms', 'Create mailbox'),
   ...resource('/hotlines', 'emergencies', 'emergencies', 'Create hotline'),
+  '/monitors': 'drains',
+  '/monitors?type=heartbeats': 'backup',
   ...resource('/probes', 'drains', 'drains', 'Create probe'),
   ...resource('/heartbeats', 'backup', 'backup', 'Create heartbeat'),
   ...resource('/health-metrics', 'deploys', 'Time to deploy', 'Create health metric'),
