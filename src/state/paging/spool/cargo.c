@@ -121,7 +121,7 @@ static const struct {
      "ELSE kind NOT IN (1, 2, 30, 31, 80, 81, 82, 83, 1520, 1521, 1522) END"}, // of incidents
     {"marks",
      "CASE WHEN kind IN (31, 32, 33) THEN n IN (" OPEN ") WHEN kind = 21 THEN fits(?1, name)"
-     " ELSE kind NOT IN (78, 80, 1520, 1521, 1522, 1523) END"},
+     " ELSE kind NOT IN (78, 80, 1520, 1521, 1522, 1523, 2300) END"},
     {"time_off", "ends_at > (SELECT time FROM meta)"},
     {"told", "alert IN (" OPEN ")"},
     {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
