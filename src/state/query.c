@@ -64,7 +64,7 @@
 #include "state/redaction/redaction.h"
 #include "state/reports/brief.h"
 #include "state/reports/overview.h"
-#include "state/reports/readiness.h"
+#include "state/reports/go_live.h"
 #include "state/reports/retention.h"
 #include "state/reports/team_timeline.h"
 #include "state/site/status.h"

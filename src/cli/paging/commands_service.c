@@ -12,12 +12,13 @@
 // The service is live already, so a failure of this read is not reported.
 static int show_live(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    Wf__ListReadinessRequest q = WF__LIST_READINESS_REQUEST__INIT;
+    Wf__ListGoLiveChecksRequest q = WF__LIST_GO_LIVE_CHECKS_REQUEST__INIT;
     ProtobufCMessage *found = NULL;
     int code = wf_cli_show(cli, response);
     q.service = wf_cli_args_get(&cli->args, "SERVICE");
-    (void)wf_cli_look(cli, "/watchfire.v1.MigrationService/ListReadiness", &q.base, &found, NULL);
-    const Wf__ListReadinessResponse *r = (void *)found;
+    (void)wf_cli_look(cli, "/watchfire.v1.MigrationService/ListGoLiveChecks", &q.base, &found,
+                      NULL);
+    const Wf__ListGoLiveChecksResponse *r = (void *)found;
     for (size_t i = 0; r && r->n_services > 0 && i < r->services[0]->n_shadow_targets; i++) {
         const char *to = r->services[0]->shadow_targets[i];
         g_autofree char *text =

@@ -2,6 +2,7 @@
 // Reads the answers of Opsgenie's API. Its alerts go to teams, so each team becomes a service, too.
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "base/text/words.h"
 #include "config/code/import_routes.h"
 #include "proto/time.h"

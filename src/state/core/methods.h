@@ -211,7 +211,7 @@
     LOOK(Preview, PreviewChanges, VIEWER, wf_preview_changes, NO_QUERY) \
     LOOK(Config, PreviewImport, ADMIN, wf_preview_import, NO_QUERY) \
     LOOK(Migration, ReplayAlerts, ADMIN, wf_replay_alerts, NO_QUERY) \
-    READ(Migration, ListReadiness, VIEWER, NULL, wf_query_readiness) \
+    READ(Migration, ListGoLiveChecks, VIEWER, NULL, wf_query_go_live_checks) \
     READ(Migration, ListImportRecords, ADMIN, NULL, wf_query_import_records) \
     READ(Config, ListDependents, VIEWER, NULL, wf_query_dependents_and_keys) \
     READ(Name, GetDisplayNames, VIEWER, NULL, wf_query_display_names) \

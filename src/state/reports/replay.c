@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/things.h"

@@ -64,10 +64,11 @@ def interrupted_export():
     check("run the same command" in opsgenie.export(dump, "--history", history).stderr, "no advice to continue")
     refused(history.read_text(), "incomplete")
     history.write_text(history.read_text()[:-20])
+    saved = [json.loads(line)["alert"]["id"] for line in history.read_text().splitlines()[3:-1]]
     opsgenie.requests.clear()
     export(opsgenie)
-    fetched = [request.path for request in opsgenie.requests if re.search(r"alert-\d+$", request.path)]
-    check(fetched == [f"/v2/alerts/alert-{i}" for i in range(6, 20)], fetched)
+    fetched = [found for request in opsgenie.requests for found in re.findall(r"alert-\d+$", request.path)]
+    check(saved and sorted(saved + fetched) == sorted(opsgenie.alerts), fetched)
     check(opsgenie.export(c.home + "/unused", "--history", dump).returncode == 2, "another file is taken for a history")
 
 

@@ -2,7 +2,8 @@
 // Reads the part of a cluster that an import is compared with.
 #include <string.h>
 
-#include "base/limits.h"
+#include "base/limits/schedules.h"
+#include "base/limits/state.h"
 #include "config/code/merge/fields.h"
 #include "config/code/merge/merge.h"
 #include "proto/fields.h"

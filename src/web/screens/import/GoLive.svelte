@@ -1,7 +1,7 @@
 <!-- Checks each service against the old pager, and ends its shadow mode. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { MigrationService, type ServiceReadiness } from '$proto/migration_pb';
+  import { MigrationService, type GoLiveCheck } from '$proto/migration_pb';
   import { ServiceService } from '$proto/service_pb';
   import { all, client } from '../../api/client';
   import { query } from '../../api/live';
@@ -26,7 +26,7 @@
   const answer = query(
     async () => ({
       services: await all(
-        (pageToken) => client(MigrationService).listReadiness({ pageToken }),
+        (pageToken) => client(MigrationService).listGoLiveChecks({ pageToken }),
         (page) => page.services,
       ),
       keys: await all(
@@ -41,19 +41,22 @@
   const comparing = new Sending();
   let progress = $state<number>(),
     shown = $state(PAGE),
-    leaving = $state.raw<ServiceReadiness>();
+    leaving = $state.raw<GoLiveCheck>();
 
   const imported = $derived(
     new Set(migration.compared?.resources.filter(({ kind }) => kind === 'service').map(({ name }) => name)),
   );
-  // A service without a policy only routes or records alerts, which shadow mode does not affect.
+  const known = $derived($answer.data?.services ?? []);
+  const routing = $derived(new Set(known.flatMap(({ policies, routedFrom }) => (policies.length ? routedFrom : []))));
+  // Services that only record suppressed alerts never page, so they are left out.
   const rows = $derived(
-    ($answer.data?.services ?? []).filter(
-      (row) => row.policies.length && (row.shadow || row.shadowTargets.length || imported.has(row.service)),
-    ),
+    known
+      .filter(({ service, policies }) => policies.length || routing.has(service))
+      .filter(({ service, shadow, shadowTargets }) => shadow || shadowTargets.length || imported.has(service))
+      .sort((a, b) => Number(!a.policies.length) - Number(!b.policies.length)),
   );
   const hasHistory = $derived(migration.pager !== 'grafana-oncall');
-  const checks = (row: ServiceReadiness): Check[] =>
+  const checks = (row: GoLiveCheck): Check[] =>
     checksOf(row, $answer.data!.keys, migration.compared?.schedules, migration.replay?.alerts).filter(
       ({ label }) => hasHistory || label !== 'Replay',
     );
@@ -85,7 +88,7 @@
   onMount(() => migration.dump && compare()); // rules may have changed since the last visit
 </script>
 
-{#snippet shadowTargets({ shadowTargets }: ServiceReadiness)}
+{#snippet shadowTargets({ shadowTargets }: GoLiveCheck)}
   {#if shadowTargets.length}
     <p class="warn">
       Alerts that it routes to <bdi>{some(shadowTargets.map((name) => resourceName('service', name)))}</bdi> page nobody until

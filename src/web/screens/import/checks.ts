@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The checks of one service before it goes live. What has not been checked never counts as passed.
 import type { ScheduleComparison } from '$proto/config_pb';
-import { ReplayOutcome, type ReplayedAlert, type ServiceReadiness } from '$proto/migration_pb';
+import { ReplayOutcome, type ReplayedAlert, type GoLiveCheck } from '$proto/migration_pb';
 import type { RoutingKey } from '$proto/service_pb';
 import { local, moment } from '../../api/time';
 import { count } from '../../api/words';
@@ -28,7 +28,7 @@ export const differenceOf = ({ schedule, differsAt, users, oldUsers }: ScheduleC
   `${resourceName('schedule', schedule)} differs from ${local(moment(differsAt))}: ` +
   `${people(users)} here, ${people(oldUsers)} in your old pager`;
 
-function checkSchedules({ schedules }: ServiceReadiness, compared?: ScheduleComparison[]): Result {
+function checkSchedules({ schedules }: GoLiveCheck, compared?: ScheduleComparison[]): Result {
   if (!schedules.length) return { tone: 'ok', text: 'None needed' };
   if (!compared) return NOT_CHECKED;
   const own = compared.filter(({ schedule }) => schedules.includes(schedule));
@@ -39,7 +39,7 @@ function checkSchedules({ schedules }: ServiceReadiness, compared?: ScheduleComp
   return { tone: 'ok', text: count(own.length, 'schedule agrees', 'schedules agree') };
 }
 
-function checkReplay({ service }: ServiceReadiness, replayed?: ReplayedAlert[]): Result {
+function checkReplay({ service }: GoLiveCheck, replayed?: ReplayedAlert[]): Result {
   if (!replayed) return NOT_CHECKED;
   const own = replayed.filter(({ services }) => services.includes(service));
   const same = countOf(own, ReplayOutcome.SAME),
@@ -53,14 +53,15 @@ function checkReplay({ service }: ServiceReadiness, replayed?: ReplayedAlert[]):
     : { tone: '', text: 'No past alerts' };
 }
 
-function checkPeople({ notWoken, people: total }: ServiceReadiness): Result {
+function checkPeople({ policies, notWoken, people: total }: GoLiveCheck): Result {
+  if (!policies.length) return { tone: 'ok', text: 'None needed: it only routes' };
   if (notWoken.length) return { tone: 'warn', text: `${people(notWoken)} cannot be woken`, href: '/people' };
   return total
     ? { tone: 'ok', text: `${count(total, 'person', 'people')} can be woken` }
     : { tone: 'warn', text: 'Nobody to page' };
 }
 
-function checkKeys({ service, routedFrom }: ServiceReadiness, keys: RoutingKey[]): Result {
+function checkKeys({ service, routedFrom }: GoLiveCheck, keys: RoutingKey[]): Result {
   const own = keys.filter((key) => key.service === service || routedFrom.includes(key.service));
   const unused = own.filter(({ lastUsedAt }) => !lastUsedAt).map(({ name }) => name);
   if (own.length && !unused.length) return { tone: 'ok', text: `${count(own.length, 'key')} in use` };
@@ -68,7 +69,7 @@ function checkKeys({ service, routedFrom }: ServiceReadiness, keys: RoutingKey[]
 }
 
 export const checksOf = (
-  service: ServiceReadiness,
+  service: GoLiveCheck,
   keys: RoutingKey[],
   compared?: ScheduleComparison[],
   replayed?: ReplayedAlert[],

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/reports/readiness.h"
+#include "state/reports/go_live.h"
 
 #include <string.h>
 
+#include "base/limits/schedules.h"
 #include "state/core/db/rows.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/read_time.h"
@@ -27,7 +28,7 @@ static bool add_name(struct wf_arena *a, const char ***list, size_t *n, const ch
 }
 
 // Adds the services that route to this one, and the policies that their routes choose.
-static void read_inbound_routes(struct wf_state_reader *r, Wf__ServiceReadiness *s)
+static void read_inbound_routes(struct wf_state_reader *r, Wf__GoLiveCheck *s)
 {
     sqlite3_stmt *q = wf_db_query(
         r->db,
@@ -48,7 +49,7 @@ static void read_inbound_routes(struct wf_state_reader *r, Wf__ServiceReadiness 
 // A service without a policy is meant to page nobody, so its shadow mode loses no page.
 const char *wf_state_live_source(struct wf_state_reader *r, const Wf__Service *service)
 {
-    Wf__ServiceReadiness s = WF__SERVICE_READINESS__INIT;
+    Wf__GoLiveCheck s = WF__GO_LIVE_CHECK__INIT;
 
     s.service = service->name;
     read_inbound_routes(r, &s);
@@ -61,7 +62,7 @@ const char *wf_state_live_source(struct wf_state_reader *r, const Wf__Service *s
     return NULL;
 }
 
-static void read_shadow_targets(struct wf_state_reader *r, Wf__ServiceReadiness *s)
+static void read_shadow_targets(struct wf_state_reader *r, Wf__GoLiveCheck *s)
 {
     sqlite3_stmt *q = wf_routes_of(r->db, s->service);
 
@@ -76,8 +77,8 @@ static void read_shadow_targets(struct wf_state_reader *r, Wf__ServiceReadiness 
     }
 }
 
-static void read_step(struct wf_state_reader *r, const Wf__PolicyStep *step,
-                      Wf__ServiceReadiness *s, struct wf_chosen *people)
+static void read_step(struct wf_state_reader *r, const Wf__PolicyStep *step, Wf__GoLiveCheck *s,
+                      struct wf_chosen *people)
 {
     wf_unix_ms now = wf_reader_now(r);
     const struct wf_shifts_asked ahead = {now, now + AHEAD_MS, .max = WF_SHIFTS_SHOWN_MAX};
@@ -93,10 +94,10 @@ static void read_step(struct wf_state_reader *r, const Wf__PolicyStep *step,
     }
 }
 
-static Wf__ServiceReadiness *readiness_of(struct wf_state_reader *r, struct wf_forecaster *f,
-                                          const Wf__Service *service)
+static Wf__GoLiveCheck *check_service(struct wf_state_reader *r, struct wf_forecaster *f,
+                                      const Wf__Service *service)
 {
-    Wf__ServiceReadiness *s = WF_NEW(&r->arena, Wf__ServiceReadiness, wf__service_readiness__init);
+    Wf__GoLiveCheck *s = WF_NEW(&r->arena, Wf__GoLiveCheck, wf__go_live_check__init);
     struct wf_chosen people = {0};
 
     s->service = service->name;
@@ -118,11 +119,11 @@ static Wf__ServiceReadiness *readiness_of(struct wf_state_reader *r, struct wf_f
     return s;
 }
 
-int wf_query_readiness(struct wf_state_reader *r, const Wf__ListReadinessRequest *q,
-                       ProtobufCMessage **out, struct wf_err *err)
+int wf_query_go_live_checks(struct wf_state_reader *r, const Wf__ListGoLiveChecksRequest *q,
+                            ProtobufCMessage **out, struct wf_err *err)
 {
-    Wf__ListReadinessResponse *response =
-        WF_NEW(&r->arena, Wf__ListReadinessResponse, wf__list_readiness_response__init);
+    Wf__ListGoLiveChecksResponse *response =
+        WF_NEW(&r->arena, Wf__ListGoLiveChecksResponse, wf__list_go_live_checks_response__init);
     const char *name = *q->service
                            ? q->service
                            : wf_thing_after(r->db, &r->arena, &wf_kind_service, q->page_token);
@@ -134,9 +135,9 @@ int wf_query_readiness(struct wf_state_reader *r, const Wf__ListReadinessRequest
     if (rc != WF_OK)
         return rc;
     page.size = MIN(page.size, SERVICES_MAX);
-    response->services = (Wf__ServiceReadiness **)wf_reader_rows(r, page.size);
+    response->services = (Wf__GoLiveCheck **)wf_reader_rows(r, page.size);
     while (name && (rc = wf_thing_get(r, &wf_kind_service, name, &service, err)) == WF_OK) {
-        Wf__ServiceReadiness *s = readiness_of(r, &f, (Wf__Service *)service);
+        Wf__GoLiveCheck *s = check_service(r, &f, (Wf__Service *)service);
         if (!wf_page_take(&page, &s->base, 0))
             break;
         response->services[response->n_services++] = s;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a service needs in order to page after shadow mode. Any thread that has a reader.
-#ifndef WF_STATE_REPORTS_READINESS_H
-#define WF_STATE_REPORTS_READINESS_H
+#ifndef WF_STATE_REPORTS_GO_LIVE_H
+#define WF_STATE_REPORTS_GO_LIVE_H
 
 #include "state/state.h"
 #include "watchfire/v1/migration.pb-c.h"
 
-int wf_query_readiness(struct wf_state_reader *r, const Wf__ListReadinessRequest *q,
-                       ProtobufCMessage **out, struct wf_err *err);
+int wf_query_go_live_checks(struct wf_state_reader *r, const Wf__ListGoLiveChecksRequest *q,
+                            ProtobufCMessage **out, struct wf_err *err);
 
 // Returns a live service that routes alerts to this service, or NULL. Leaves the reader's last response valid.
 const char *wf_state_live_source(struct wf_state_reader *r, const Wf__Service *service);
