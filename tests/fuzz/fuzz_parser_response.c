@@ -41,7 +41,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct wf_reader r = wf_reader_of(data, size);
     Wf__SetPrimaryPagerSecretRequest **keys;
     struct wf_arena arena;
-    struct wf_merge merge = {setup, "opsgenie", .read = read_empty_list};
+    struct wf_import_merge merge = {setup, "opsgenie", .read = read_empty_list};
     struct wf_mail m;
     struct wf_err err;
     unsigned agreeing;
@@ -54,9 +54,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         WF_ASSERT(err.code == WF_INVALID_ARGUMENT && is_valid(err.msg));
     } else if (wf_report_decode(setup, &r, &arena) &&
                wf_setup_decode(setup, &r, &arena, &agreeing)) {
-        wf_merge(&merge);
+        wf_import_merge(&merge);
         wf_import_backup_keys(setup, NULL, &keys);
-        wf_merge_free(&merge);
+        wf_import_merge_free(&merge);
     }
     wf_setup_free(setup);
     wf_arena_free(&arena);

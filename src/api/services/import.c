@@ -29,8 +29,9 @@ static void *read_state(void *ctx, const char *method, const ProtobufCMessage *r
 }
 
 // Lists the resources and changes, and adds the items that the cluster lacks to missing.
-static void put_resources(const struct import_call *call, const struct wf_merge *m, bool itemize,
-                          struct wf_setup *missing, Wf__PreviewImportResponse *response)
+static void put_resources(const struct import_call *call, const struct wf_import_merge *m,
+                          bool itemize, struct wf_setup *missing,
+                          Wf__PreviewImportResponse *response)
 {
     g_autoptr(GPtrArray) resources = g_ptr_array_new();
     g_autoptr(GPtrArray) changes = g_ptr_array_new();
@@ -55,7 +56,7 @@ static void put_resources(const struct import_call *call, const struct wf_merge 
     response->changes = (Wf__Change **)wf_setup_list(m->dump, changes, &response->n_changes);
 }
 
-static void respond(struct import_call *call, const struct wf_merge *m, bool itemize)
+static void respond(struct import_call *call, const struct wf_import_merge *m, bool itemize)
 {
     Wf__PreviewImportResponse response = WF__PREVIEW_IMPORT_RESPONSE__INIT;
     struct wf_setup *s = m->dump, *missing = wf_setup_like(s);
@@ -87,12 +88,12 @@ static void respond(struct import_call *call, const struct wf_merge *m, bool ite
 static int compare_with_state(struct import_call *call, struct wf_setup *dump)
 {
     const Wf__PreviewImportRequest *request = (const void *)wf_call_request(call->c.call);
-    struct wf_merge m = {dump, request->pager, call->now, .read = read_state, .ctx = call};
-    bool merged = wf_merge(&m);
+    struct wf_import_merge m = {dump, request->pager, call->now, .read = read_state, .ctx = call};
+    bool merged = wf_import_merge(&m);
 
     if (merged)
         respond(call, &m, request->itemize);
-    wf_merge_free(&m);
+    wf_import_merge_free(&m);
     return merged ? WF_OK : (int)call->c.job.err.code;
 }
 

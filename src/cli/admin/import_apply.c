@@ -30,19 +30,20 @@ static void *call_cluster(void *ctx, const char *method, const ProtobufCMessage 
 }
 
 int wf_cli_with_merge(struct wf_cli *cli, const char *pager,
-                      int (*then)(struct wf_cli *cli, struct wf_merge *m, void *ctx), void *ctx)
+                      int (*then)(struct wf_cli *cli, struct wf_import_merge *m, void *ctx),
+                      void *ctx)
 {
     struct calls r = {cli, WF_CLI_EXIT_OK};
-    struct wf_merge m = {wf_setup_new(cli->schema), pager, cli->printer.now, .read = call_cluster,
-                         .ctx = &r};
+    struct wf_import_merge m = {wf_setup_new(cli->schema), pager, cli->printer.now,
+                                .read = call_cluster, .ctx = &r};
     struct wf_err err;
 
     if (wf_cli_read_dump(cli, pager, m.dump, &(unsigned){0}, &err) != WF_OK) {
         r.code = wf_cli_report_local(cli, &err);
     } else {
-        if (wf_merge(&m))
+        if (wf_import_merge(&m))
             r.code = then(cli, &m, ctx);
-        wf_merge_free(&m);
+        wf_import_merge_free(&m);
     }
     wf_setup_free(m.dump);
     return r.code;
@@ -55,7 +56,7 @@ static void append_users(GString *text, const char *const *users, size_t n, cons
     g_string_append_printf(text, "%s%s", n ? "" : "nobody", end);
 }
 
-void wf_cli_put_schedule_comparison(struct wf_cli *cli, const struct wf_merge *m)
+void wf_cli_put_schedule_comparison(struct wf_cli *cli, const struct wf_import_merge *m)
 {
     char time[WF_RFC3339_SIZE];
     unsigned agreeing = 0;
@@ -85,7 +86,7 @@ static bool is_named(const Wf__ImportedResource *r, const char *given)
 }
 
 // Recommends the resources of --overwrite.
-static int overwrite(struct wf_cli *cli, const struct wf_merge *m)
+static int overwrite(struct wf_cli *cli, const struct wf_import_merge *m)
 {
     const char *given;
     struct wf_err err;
@@ -137,7 +138,7 @@ static void add_change(struct wf_diff *d, const Wf__ImportedResource *r, struct 
 }
 
 // A change set cannot delete an override.
-static int delete_overrides(struct wf_cli *cli, const struct wf_merge *m)
+static int delete_overrides(struct wf_cli *cli, const struct wf_import_merge *m)
 {
     Wf__DeleteOverrideRequest q = WF__DELETE_OVERRIDE_REQUEST__INIT;
     struct calls call = {cli, WF_CLI_EXIT_OK};
@@ -152,7 +153,7 @@ static int delete_overrides(struct wf_cli *cli, const struct wf_merge *m)
     return call.code;
 }
 
-static int apply_merge(struct wf_cli *cli, struct wf_merge *m, void *unused)
+static int apply_merge(struct wf_cli *cli, struct wf_import_merge *m, void *unused)
 {
     int code = overwrite(cli, m);
     (void)unused;

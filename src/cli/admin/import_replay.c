@@ -96,7 +96,7 @@ static void put_group(struct wf_cli *cli, const struct group *g)
         put_pages(cli, "  Watchfire:  ", at, r->pages, r->n_pages);
 }
 
-static void put_report(struct wf_cli *cli, const struct tally *t, const struct wf_merge *m)
+static void put_report(struct wf_cli *cli, const struct tally *t, const struct wf_import_merge *m)
 {
     const unsigned *n = t->outcomes;
 
@@ -113,7 +113,8 @@ static void put_report(struct wf_cli *cli, const struct tally *t, const struct w
     wf_cli_put_schedule_comparison(cli, m);
 }
 
-static json_t *report_json(struct wf_cli *cli, const struct tally *t, const struct wf_merge *m)
+static json_t *report_json(struct wf_cli *cli, const struct tally *t,
+                           const struct wf_import_merge *m)
 {
     json_t *groups = json_array(), *schedules = json_array();
     const unsigned *n = t->outcomes;
@@ -131,9 +132,9 @@ static json_t *report_json(struct wf_cli *cli, const struct tally *t, const stru
                      "differences", groups, "schedules", schedules);
 }
 
-static int replay(struct wf_cli *cli, struct wf_merge *m, void *history)
+static int replay(struct wf_cli *cli, struct wf_import_merge *m, void *history)
 {
-    struct wf_history *h = history;
+    struct wf_old_history *h = history;
     g_autoptr(GHashTable) by_cause = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GPtrArray) groups = g_ptr_array_new();
     struct tally t = {&m->dump->arena, .by_cause = by_cause, .groups = groups};
@@ -141,11 +142,11 @@ static int replay(struct wf_cli *cli, struct wf_merge *m, void *history)
     int code = WF_CLI_EXIT_OK;
     struct wf_progress bar;
 
-    wf_history_name(h, m->dump->report);
+    wf_old_history_name(h, m->dump->report);
     wf_cli_progress(cli, &bar, "Replaying");
     for (size_t sent = 0; sent < h->alerts->len && code == WF_CLI_EXIT_OK;) {
         struct wf_arena_mark mark = wf_arena_here(&h->arena);
-        Wf__ReplayAlertsRequest q = wf_history_batch(h, sent);
+        Wf__ReplayAlertsRequest q = wf_old_history_batch(h, sent);
         ProtobufCMessage *response = NULL;
         code = wf_cli_call(cli, &q.base, &response);
         const Wf__ReplayAlertsResponse *r = (void *)response;
@@ -172,21 +173,21 @@ int wf_cli_run_import_replay(struct wf_cli *cli)
 {
     const char *file = wf_cli_args_get(&cli->args, "HISTORY");
     WF_SCOPED_BUF(text, WF_HISTORY_FILE_MAX);
-    struct wf_history h;
+    struct wf_old_history h;
     struct wf_err err;
 
-    wf_history_init(&h);
+    wf_old_history_init(&h);
     int rc = wf_file_read(file, cli->in, &text, &err);
     if (text.failed)
         rc = wf_fail(&err, WF_INVALID_ARGUMENT,
                      "%s is larger than %u MiB: export fewer days with HISTORY_DAYS", file,
                      WF_HISTORY_FILE_MAX >> 20);
     if (rc == WF_OK &&
-        (rc = wf_history_read(&h, cli->schema, (struct wf_bytes){text.data, text.len}, &err)) !=
+        (rc = wf_old_history_read(&h, cli->schema, (struct wf_bytes){text.data, text.len}, &err)) !=
             WF_OK)
         wf_wrap(&err, rc, "%s", file);
     int code =
         rc == WF_OK ? wf_cli_with_merge(cli, h.pager, replay, &h) : wf_cli_report_local(cli, &err);
-    wf_history_free(&h);
+    wf_old_history_free(&h);
     return code;
 }

@@ -12,7 +12,8 @@ int wf_cli_run_import_replay(struct wf_cli *cli);
 
 // Reads the dump in the argument FILE, compares it with the cluster, and returns the result of then().
 int wf_cli_with_merge(struct wf_cli *cli, const char *pager,
-                      int (*then)(struct wf_cli *cli, struct wf_merge *m, void *ctx), void *ctx);
-void wf_cli_put_schedule_comparison(struct wf_cli *cli, const struct wf_merge *m);
+                      int (*then)(struct wf_cli *cli, struct wf_import_merge *m, void *ctx),
+                      void *ctx);
+void wf_cli_put_schedule_comparison(struct wf_cli *cli, const struct wf_import_merge *m);
 
 #endif

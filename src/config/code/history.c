@@ -10,14 +10,14 @@
 
 enum { DAY_MS = 86400000 };
 
-void wf_history_init(struct wf_history *h)
+void wf_old_history_init(struct wf_old_history *h)
 {
-    *h = (struct wf_history){
+    *h = (struct wf_old_history){
         .pager = "", .alerts = g_ptr_array_new(), .timelines = g_ptr_array_new()};
     wf_arena_init_sure(&h->arena);
 }
 
-void wf_history_free(struct wf_history *h)
+void wf_old_history_free(struct wf_old_history *h)
 {
     g_ptr_array_unref(h->alerts);
     g_ptr_array_unref(h->timelines);
@@ -35,8 +35,8 @@ static int by_time(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-int wf_history_read(struct wf_history *h, const struct wf_schema *schema, struct wf_bytes text,
-                    struct wf_err *err)
+int wf_old_history_read(struct wf_old_history *h, const struct wf_schema *schema,
+                        struct wf_bytes text, struct wf_err *err)
 {
     struct wf_lines lines = wf_lines_of(text);
     size_t read = 0;
@@ -82,7 +82,7 @@ static void replace_id(GHashTable *names, const char *kind, const char **id)
     *id = found ? found->name : "";
 }
 
-void wf_history_name(struct wf_history *h, const Wf__ImportReport *report)
+void wf_old_history_name(struct wf_old_history *h, const Wf__ImportReport *report)
 {
     g_autoptr(GHashTable) names = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
 
@@ -105,7 +105,7 @@ void wf_history_name(struct wf_history *h, const Wf__ImportReport *report)
 }
 
 // A batch has the alerts of at most a day, and the shifts of three days for their escalation.
-Wf__ReplayAlertsRequest wf_history_batch(struct wf_history *h, size_t from)
+Wf__ReplayAlertsRequest wf_old_history_batch(struct wf_old_history *h, size_t from)
 {
     Wf__ReplayAlertsRequest q = WF__REPLAY_ALERTS_REQUEST__INIT;
     size_t most = MIN(h->alerts->len - from, WF_REPLAY_ALERTS_MAX), bytes = 0;

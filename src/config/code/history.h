@@ -6,22 +6,22 @@
 #include "config/code/setup.h"
 #include "watchfire/v1/migration.pb-c.h"
 
-struct wf_history {
+struct wf_old_history {
     struct wf_arena arena;
     const char *pager;
     GPtrArray *alerts;    // Wf__PastAlert, oldest first
     GPtrArray *timelines; // Wf__PastTimeline
 };
 
-void wf_history_init(struct wf_history *h);
-void wf_history_free(struct wf_history *h);
+void wf_old_history_init(struct wf_old_history *h);
+void wf_old_history_free(struct wf_old_history *h);
 
 // INVALID_ARGUMENT if the file is damaged or incomplete.
-int wf_history_read(struct wf_history *h, const struct wf_schema *schema, struct wf_bytes text,
-                    struct wf_err *err);
+int wf_old_history_read(struct wf_old_history *h, const struct wf_schema *schema,
+                        struct wf_bytes text, struct wf_err *err);
 // Replaces the old pager's IDs with the names in the report.
-void wf_history_name(struct wf_history *h, const Wf__ImportReport *report);
+void wf_old_history_name(struct wf_old_history *h, const Wf__ImportReport *report);
 // Returns a request for at least one alert from that position on. Its lists are in h's arena.
-Wf__ReplayAlertsRequest wf_history_batch(struct wf_history *h, size_t from);
+Wf__ReplayAlertsRequest wf_old_history_batch(struct wf_old_history *h, size_t from);
 
 #endif

@@ -13,7 +13,7 @@
 
 enum { MINUTE_MS = 60000, DAY_MS = 86400000 };
 
-static void keep(struct wf_merge *m, ProtobufCMessage *row)
+static void keep(struct wf_import_merge *m, ProtobufCMessage *row)
 {
     struct wf_arena *a = &m->cluster->arena;
 
@@ -33,7 +33,7 @@ static void keep(struct wf_merge *m, ProtobufCMessage *row)
     }
 }
 
-static bool read_list(struct wf_merge *m, const char *method,
+static bool read_list(struct wf_import_merge *m, const char *method,
                       const ProtobufCMessageDescriptor *type)
 {
     ProtobufCMessage *request = wf_arena_message(&m->cluster->arena, type);
@@ -52,7 +52,7 @@ static bool read_list(struct wf_merge *m, const char *method,
     return true;
 }
 
-bool wf_merge_read_cluster(struct wf_merge *m)
+bool wf_import_merge_read_cluster(struct wf_import_merge *m)
 {
     bool ok = read_list(m, "/watchfire.v1.MigrationService/ListImportRecords",
                         &wf__list_import_records_request__descriptor) &&
@@ -99,7 +99,7 @@ static void compare_shifts(struct wf_arena *a, const Wf__GetShiftsResponse *stor
     }
 }
 
-static bool read_schedule(struct wf_merge *m, const Wf__ImportTimeline *old,
+static bool read_schedule(struct wf_import_merge *m, const Wf__ImportTimeline *old,
                           Wf__ScheduleComparison *c)
 {
     struct wf_arena *a = &m->cluster->arena, *scratch = &m->dump->arena;
@@ -128,7 +128,7 @@ static bool read_schedule(struct wf_merge *m, const Wf__ImportTimeline *old,
     return true;
 }
 
-bool wf_merge_read_schedules(struct wf_merge *m)
+bool wf_import_merge_read_schedules(struct wf_import_merge *m)
 {
     for (size_t i = 0; i < m->dump->report->n_timelines; i++) {
         const Wf__ImportTimeline *old = m->dump->report->timelines[i];

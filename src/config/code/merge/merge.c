@@ -9,15 +9,15 @@
 
 #define STATUS(name) WF__IMPORT_STATUS__##name
 
-char *wf_merge_subject(const struct wf_merge *m, const struct wf_item *item)
+char *wf_import_merge_subject(const struct wf_import_merge *m, const struct wf_item *item)
 {
     return wf_arena_printf(&m->dump->arena, "%s %s", item->section->word, item->name);
 }
 
 // A key is known by its secret, and a resource without an old ID by its name.
-const char *wf_merge_source(const struct wf_merge *m, const struct wf_item *item)
+const char *wf_import_merge_source(const struct wf_import_merge *m, const struct wf_item *item)
 {
-    const char *id = g_hash_table_lookup(m->old_ids, wf_merge_subject(m, item));
+    const char *id = g_hash_table_lookup(m->old_ids, wf_import_merge_subject(m, item));
     const char *text = item->secret ? item->secret : id ? id : item->name;
     g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA512, text, -1);
 
@@ -31,8 +31,8 @@ static const char *parent_of(const struct wf_item *item)
                          item->section->type == &wf__override__descriptor ? "schedule" : "service");
 }
 
-static Wf__ImportedResource *add_resource(struct wf_merge *m, struct wf_item *item, Wf__Change *c,
-                                          int64_t fingerprint)
+static Wf__ImportedResource *add_resource(struct wf_import_merge *m, struct wf_item *item,
+                                          Wf__Change *c, int64_t fingerprint)
 {
     Wf__ImportedResource *r = wf_arena_message(&m->dump->arena, &wf__imported_resource__descriptor);
 
@@ -42,7 +42,7 @@ static Wf__ImportedResource *add_resource(struct wf_merge *m, struct wf_item *it
     r->display_name = wf_field_text(item->m, "display_name");
     r->change = c;
     c->import_record = wf_arena_message(&m->dump->arena, &wf__import_record__descriptor);
-    c->import_record->source = wf_merge_source(m, item);
+    c->import_record->source = wf_import_merge_source(m, item);
     c->import_record->name = item->section->list_method ? item->name : parent_of(item);
     c->import_record->fingerprint = fingerprint;
     g_ptr_array_add(m->resources, r);
@@ -50,7 +50,7 @@ static Wf__ImportedResource *add_resource(struct wf_merge *m, struct wf_item *it
     return r;
 }
 
-static const char *text_of(struct wf_merge *m, const ProtobufCMessage *resource)
+static const char *text_of(struct wf_import_merge *m, const ProtobufCMessage *resource)
 {
     if (resource && wf_imported_fields(resource->descriptor))
         return wf_imported_text(m->dump, resource, m->now, m->now);
@@ -58,7 +58,7 @@ static const char *text_of(struct wf_merge *m, const ProtobufCMessage *resource)
     return wf_arena_text(&m->dump->arena, text);
 }
 
-static const char *diff_of(struct wf_merge *m, const ProtobufCMessage *stored,
+static const char *diff_of(struct wf_import_merge *m, const ProtobufCMessage *stored,
                            const ProtobufCMessage *imported)
 {
     g_autoptr(GString) text = g_string_new("");
@@ -67,7 +67,7 @@ static const char *diff_of(struct wf_merge *m, const ProtobufCMessage *stored,
     return wf_arena_text(&m->dump->arena, text->str);
 }
 
-static void set_config(struct wf_merge *m, Wf__Change *c, const struct wf_item *item,
+static void set_config(struct wf_import_merge *m, Wf__Change *c, const struct wf_item *item,
                        Wf__ConfigAction action)
 {
     c->config = wf_arena_message(&m->dump->arena, &wf__config_changed__descriptor);
@@ -77,7 +77,7 @@ static void set_config(struct wf_merge *m, Wf__Change *c, const struct wf_item *
 }
 
 // c creates the item, and becomes the change that it needs.
-static void compare(struct wf_merge *m, struct wf_item *item, Wf__Change *c)
+static void compare(struct wf_import_merge *m, struct wf_item *item, Wf__Change *c)
 {
     ProtobufCMessage *stored = wf_setup_find(m->cluster, item->section->type, item->name);
     int64_t there = wf_imported_fingerprint(m->dump, item->m, m->now);
@@ -111,14 +111,15 @@ static void compare(struct wf_merge *m, struct wf_item *item, Wf__Change *c)
 }
 
 // Offers to delete the imported resources that the dump lacks, although it has their parent.
-static void find_removed(struct wf_merge *m, const ProtobufCMessageDescriptor *type,
+static void find_removed(struct wf_import_merge *m, const ProtobufCMessageDescriptor *type,
                          const ProtobufCMessageDescriptor *parent)
 {
     const GPtrArray *stored = wf_setup_section(m->cluster, type)->items;
 
     for (unsigned i = 0; i < stored->len; i++) {
         struct wf_item *item = stored->pdata[i];
-        const Wf__ImportRecord *record = g_hash_table_lookup(m->records, wf_merge_source(m, item));
+        const Wf__ImportRecord *record =
+            g_hash_table_lookup(m->records, wf_import_merge_source(m, item));
         if (!record || wf_setup_find(m->dump, type, item->name) ||
             !wf_setup_find(m->dump, parent, parent_of(item)))
             continue;
@@ -136,7 +137,7 @@ static void find_removed(struct wf_merge *m, const ProtobufCMessageDescriptor *t
 }
 
 // A team that has gone live silences its old pager, which must not silence the live service.
-static bool needs_consent(const struct wf_merge *m, const Wf__ImportedResource *r,
+static bool needs_consent(const struct wf_import_merge *m, const Wf__ImportedResource *r,
                           const struct wf_item *item)
 {
     bool is_service = item->section->type == &wf__service__descriptor;
@@ -149,7 +150,7 @@ static bool needs_consent(const struct wf_merge *m, const Wf__ImportedResource *
     return s && !s->shadow && !harmless;
 }
 
-bool wf_merge(struct wf_merge *m)
+bool wf_import_merge(struct wf_import_merge *m)
 {
     struct wf_diff creations;
 
@@ -160,10 +161,10 @@ bool wf_merge(struct wf_merge *m)
     m->accounts = g_hash_table_new(g_str_hash, g_str_equal);
     m->records = g_hash_table_new(g_str_hash, g_str_equal);
     m->old_ids = g_hash_table_new(g_str_hash, g_str_equal);
-    if (!wf_merge_read_cluster(m))
+    if (!wf_import_merge_read_cluster(m))
         return false;
-    wf_merge_names(m);
-    if (!wf_merge_read_schedules(m))
+    wf_import_merge_names(m);
+    if (!wf_import_merge_read_schedules(m))
         return false;
     struct wf_setup *empty = wf_setup_like(m->dump);
     wf_diff_make(&creations, m->dump, empty, false, m->now);
@@ -182,7 +183,7 @@ bool wf_merge(struct wf_merge *m)
     return true;
 }
 
-void wf_merge_free(struct wf_merge *m)
+void wf_import_merge_free(struct wf_import_merge *m)
 {
     g_hash_table_unref(m->old_ids);
     g_hash_table_unref(m->records);

@@ -9,7 +9,7 @@
 
 #include "config/code/setup.h"
 
-struct wf_merge {
+struct wf_import_merge {
     struct wf_setup *dump; // with a report. Its resources get the cluster's names
     const char *pager;
     wf_unix_ms now;
@@ -27,25 +27,25 @@ struct wf_merge {
     // For this folder.
     GHashTable *accounts; // Wf__Account by name
     GHashTable *records;  // Wf__ImportRecord by source
-    GHashTable *old_ids;  // by wf_merge_subject()
+    GHashTable *old_ids;  // by wf_import_merge_subject()
 };
 
-// False if a read has failed. Always call wf_merge_free().
-bool wf_merge(struct wf_merge *m);
-void wf_merge_free(struct wf_merge *m);
+// False if a read has failed. Always call wf_import_merge_free().
+bool wf_import_merge(struct wf_import_merge *m);
+void wf_import_merge_free(struct wf_import_merge *m);
 
 // --- for this folder -----------------------------------------------------------------------------
 
 // Returns "service web", as in notes.
-char *wf_merge_subject(const struct wf_merge *m, const struct wf_item *item);
+char *wf_import_merge_subject(const struct wf_import_merge *m, const struct wf_item *item);
 // Returns ImportRecord.source.
-const char *wf_merge_source(const struct wf_merge *m, const struct wf_item *item);
+const char *wf_import_merge_source(const struct wf_import_merge *m, const struct wf_item *item);
 
 // cluster.c: reads the resources, accounts and records.
-bool wf_merge_read_cluster(struct wf_merge *m);
+bool wf_import_merge_read_cluster(struct wf_import_merge *m);
 // cluster.c: reads the overrides of the dump's schedules, and compares their shifts.
-bool wf_merge_read_schedules(struct wf_merge *m);
+bool wf_import_merge_read_schedules(struct wf_import_merge *m);
 // names.c: renames the dump's resources, and drops the contacts of accounts that are in use.
-void wf_merge_names(struct wf_merge *m);
+void wf_import_merge_names(struct wf_import_merge *m);
 
 #endif

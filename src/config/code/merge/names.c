@@ -10,7 +10,7 @@
 #include "watchfire/v1/account.pb-c.h"
 
 struct naming {
-    struct wf_merge *m;
+    struct wf_import_merge *m;
     struct wf_arena *a;
     GHashTable *chosen;  // the name for each subject of the dump
     GHashTable *claimed; // the subjects that those names result in
@@ -70,7 +70,7 @@ static const char *by_email(const struct naming *n, const struct wf_item *item)
 static const char *by_record(const struct naming *n, const struct wf_item *item)
 {
     const Wf__ImportRecord *record =
-        g_hash_table_lookup(n->m->records, wf_merge_source(n->m, item));
+        g_hash_table_lookup(n->m->records, wf_import_merge_source(n->m, item));
     return record ? record->name : NULL;
 }
 
@@ -105,7 +105,7 @@ static void choose_names(const struct naming *n, const struct wf_section *sectio
     for (size_t way = 0; way < G_N_ELEMENTS(ways); way++)
         for (unsigned i = 0; i < section->items->len; i++) {
             const struct wf_item *item = section->items->pdata[i];
-            char *subject = wf_merge_subject(n->m, item);
+            char *subject = wf_import_merge_subject(n->m, item);
             const char *name =
                 g_hash_table_contains(n->chosen, subject) ? NULL : ways[way](n, item);
             if (name && alias(n, section->word, name))
@@ -223,7 +223,7 @@ static void rename_report(const struct naming *n, Wf__ImportReport *r)
         }
 }
 
-void wf_merge_names(struct wf_merge *m)
+void wf_import_merge_names(struct wf_import_merge *m)
 {
     g_autoptr(GHashTable) chosen = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) claimed = g_hash_table_new(g_str_hash, g_str_equal);
