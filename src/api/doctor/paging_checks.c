@@ -13,6 +13,7 @@
 #include "state/paging/rules/pageable.h"
 #include "state/paging/rules/runbook.h"
 #include "state/probes/silenced.h"
+#include "state/reports/go_live.h"
 #include "watchfire/v1/provider.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/service.pb-c.h"
@@ -199,6 +200,11 @@ static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
                 WF_DOCTOR_TEXT(d, "run `watchfire service update %s --policy POLICY`", s->name)));
     if (s->shadow)
         wf_doctor_report(d, WF_PROBLEM_SHADOW_MODE, subject, NULL,
+                         WF_DOCTOR_TEXT(d, "run `watchfire service live %s`", s->name));
+    const char *live = s->shadow ? wf_state_live_source(d->reader, s) : NULL;
+    if (live)
+        wf_doctor_report(d, WF_PROBLEM_ROUTED_TO_SHADOW, WF_DOCTOR_TEXT(d, "service %s", live),
+                         WF_FACTS(.id = s->name),
                          WF_DOCTOR_TEXT(d, "run `watchfire service live %s`", s->name));
     if (s->maintenance_ends_at)
         check_suppression(

@@ -85,6 +85,8 @@ static const struct {
     {WF_PROBLEM_NO_POLICY,
      "{it} has no escalation policy<{?number} for alerts that match no route>"},
     {WF_PROBLEM_SHADOW_MODE, "{it} is in shadow mode and pages nobody"},
+    {WF_PROBLEM_ROUTED_TO_SHADOW,
+     "{it} routes alerts to {id:service}, which is in shadow mode and pages nobody"},
     {WF_PROBLEM_NO_RUNBOOK, "{it} is in production and has no runbook"},
     {WF_PROBLEM_MAILBOX_NO_SECRET,
      "{it} has no password or OAuth2 secret, so its emails page nobody"},

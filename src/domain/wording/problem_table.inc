@@ -171,6 +171,9 @@ PROBLEM(NO_RUNBOOK, SERVICES, WARNING, ADVICE, "guides/runbooks",
 PROBLEM(SHADOW_MODE, SERVICES, WARNING, ADVICE, "guides/shadow-mode",
     "A service is in shadow mode",
     "make the service live")
+PROBLEM(ROUTED_TO_SHADOW, SERVICES, CRITICAL, ADVICE, "guides/migration",
+    "A live service routes alerts to a service in shadow mode, where they page nobody",
+    "make that service live too, or change the route")
 PROBLEM(IN_MAINTENANCE, SERVICES, WARNING, ADVICE, "guides/alert-rules",
     "A service is in maintenance within the next 24 hours",
     "if that is not intended, end the maintenance")

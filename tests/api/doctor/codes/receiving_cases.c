@@ -36,6 +36,17 @@ static void shadow_mode(bool broken)
     update_service("shadow", json_bool(broken));
 }
 
+static void routed_to_shadow(bool broken)
+{
+    if (!broken) {
+        call("RouteService/DeleteRoute", "{'name':'db'}");
+        return;
+    }
+    call("ServiceService/CreateService", "{'service':{'name':'db','policy':'p','shadow':true}}");
+    call("RouteService/CreateRoute",
+         "{'route':{'name':'db','service':'runtime','matchers':['team=db'],'toService':'db'}}");
+}
+
 static void in_maintenance(bool broken)
 {
     update_service("maintenanceEndsAt", broken ? TEXT("'%s'", time_in(DAY_MS)) : "null");
@@ -350,6 +361,7 @@ const struct problem_case receiving_cases[] = {
     CASE(NO_POLICY, ADVICE, no_policy, "service runtime"),
     CASE(NO_RUNBOOK, ADVICE, no_runbook, "service db"),
     CASE(SHADOW_MODE, ADVICE, shadow_mode, "service runtime"),
+    CASE(ROUTED_TO_SHADOW, ADVICE, routed_to_shadow, "routes alerts to db"),
     CASE(IN_MAINTENANCE, ADVICE, in_maintenance, "service runtime"),
     CASE(SERVICE_SILENCED, ADVICE, silenced, "every alert of runtime"),
     CASE(MONITORS_SILENCED, ADVICE, silenced, "nightly", add_heartbeat),
