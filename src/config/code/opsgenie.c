@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/limits/alerts.h"
+#include "base/limits.h"
 #include "base/text/words.h"
 #include "config/code/import_routes.h"
 #include "proto/time.h"

@@ -4,6 +4,7 @@
 #ifndef WF_STATE_REPORTS_REPLAY_H
 #define WF_STATE_REPORTS_REPLAY_H
 
+#include "base/arena.h"
 #include "state/state.h"
 #include "watchfire/v1/migration.pb-c.h"
 
