@@ -85,22 +85,31 @@ static bool is_named(const Wf__ImportedResource *r, const char *given)
     return strcmp(given, "all") == 0 || strcmp(given, name) == 0;
 }
 
-// Recommends the resources of --overwrite.
+// False if the import has no such resource.
+static bool recommend(const struct wf_import_merge *m, const char *given)
+{
+    bool found = false;
+
+    for (unsigned i = 0; i < m->resources->len; i++)
+        if (is_named(m->resources->pdata[i], given))
+            ((Wf__ImportedResource *)m->resources->pdata[i])->recommended = found = true;
+    return found;
+}
+
 static int overwrite(struct wf_cli *cli, const struct wf_import_merge *m)
 {
     const char *given;
     struct wf_err err;
 
     for (size_t i = 0; (given = wf_cli_args_at(&cli->args, "overwrite", i)); i++) {
-        bool found = false;
-        for (unsigned k = 0; k < m->resources->len; k++)
-            if (is_named(m->resources->pdata[k], given))
-                ((Wf__ImportedResource *)m->resources->pdata[k])->recommended = found = true;
-        if (found)
-            continue;
-        wf_fail(&err, WF_INVALID_ARGUMENT,
-                "--overwrite: the import has no \"%s\": write it like policy/ops", given);
-        return wf_cli_report_local(cli, &err);
+        g_auto(GStrv) names = g_strsplit(given, ",", -1);
+        for (char **name = names; *name; name++) {
+            if (recommend(m, *name))
+                continue;
+            wf_fail(&err, WF_INVALID_ARGUMENT,
+                    "--overwrite: the import has no \"%s\": write it like policy/ops", *name);
+            return wf_cli_report_local(cli, &err);
+        }
     }
     return WF_CLI_EXIT_OK;
 }

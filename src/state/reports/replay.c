@@ -259,6 +259,7 @@ static void check_old_page(struct replay *r, const Wf__PastPage *old, const stru
 {
     wf_unix_ms at = wf_timestamp_ms(old->at), round_ends = INT64_MAX;
     const struct page here = {.branch = b};
+    const struct page *own = new_page(r, old->user);
     size_t steps = b->policy->n_steps;
 
     if (b->policy->repeats > 0 && steps > 0 && b->urgency == WF__URGENCY__HIGH)
@@ -267,8 +268,8 @@ static void check_old_page(struct replay *r, const Wf__PastPage *old, const stru
         differ(r, NO_PEOPLE, at, here);
     else if (!*old->user)
         differ(r, UNKNOWN_PERSON, at - SLACK_MS, here);
-    else if (!new_page(r, old->user))
-        differ(r, at >= round_ends ? REPEATED : MISSING_PERSON, at + SLACK_MS, here);
+    else if (!own || (b->round.n_people == 0 && own->at > r->stopped + SLACK_MS))
+        differ(r, at >= round_ends ? REPEATED : MISSING_PERSON, at + SLACK_MS - 1, here);
 }
 
 static void replay_alert(struct replay *r, struct wf_forecaster *f, const Wf__Signal *signal)

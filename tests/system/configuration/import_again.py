@@ -35,10 +35,10 @@ def people():
             pager.call("AccountService/SetLoginEmail", user=name, email=email)
     pager.person("cyd")
     imports("ann (here: boss)", "user bob-2, user dee: they get a new account")
-    check(get("Team", "app")["members"] == ["boss", "bob-2", "cyd"], get("Team", "app"))
+    check(get("Team", "app")["members"] == ["boss", "bob-2", "cyd"], str(get("Team", "app")))
     emails = {one["user"]["name"]: one.get("email") for one in pager.all("AccountService/ListAccounts", "accounts")}
     check([emails.get(name) for name in ("ann", "bob", "bob-2", "cyd", "deirdre")] ==
-          [None, "bob@example.net", "bob@example.org", None, None], emails)
+          [None, "bob@example.net", "bob@example.org", None, None], str(emails))
     old.people["eli"] = "elias@example.net"
     imports("Nothing to change", "2 of 2 schedules")
 
@@ -48,7 +48,7 @@ def schedules():
     for _ in range(2):
         old.rotations["db"].reverse()
         imports("1 of 2 schedules", "schedule db differs", "0 to create, 1 to change")
-        check(on_call("db", 3) == [old.on_call("db", NOW + 3 * DAY)], on_call("db", 3))
+        check(on_call("db", 3) == [old.on_call("db", NOW + 3 * DAY)], str(on_call("db", 3)))
         imports("Nothing to change", "2 of 2 schedules")
     step("an override comes and goes")
     old.overrides = [{"user": ref("user", "fay"), "startDate": iso(NOW + 3 * DAY), "endDate": iso(NOW + 4 * DAY)}]
@@ -68,7 +68,7 @@ def local_changes():
     imports("~ policy app", "policy/db differs, and may have been changed here")
     check(get("Policy", "db")["steps"][0]["users"] == ["cyd"], "the local change is lost")
     imports("1 to create, 1 to change", flags=("--overwrite", "policy/db,route/app-low"))
-    check(get("Policy", "db")["steps"][0]["wait"] == "1500s", get("Policy", "db"))
+    check(get("Policy", "db")["steps"][0]["wait"] == "1500s", str(get("Policy", "db")))
     step("renames on both sides create no copies")
     cli.ok("service", "rename", "app", "shop", "-y")
     imports("Nothing to change")
@@ -89,7 +89,7 @@ def live_service():
     old.team_names["app"] = "APP"
     imports("route/app-off differs, but its service is live", "0 to create")
     imports("~ service shop", flags=("--overwrite", "all"))
-    check("shadow" not in get("Service", "shop") and get("Service", "shop")["runbookUrl"], get("Service", "shop"))
+    check("shadow" not in get("Service", "shop") and get("Service", "shop")["runbookUrl"], str(get("Service", "shop")))
 
 
 def many_teams():

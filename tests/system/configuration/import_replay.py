@@ -68,7 +68,7 @@ def interrupted_export():
     opsgenie.requests.clear()
     export(opsgenie)
     fetched = [found for request in opsgenie.requests for found in re.findall(r"alert-\d+$", request.path)]
-    check(saved and sorted(saved + fetched) == sorted(opsgenie.alerts), fetched)
+    check(saved and sorted(saved + fetched) == sorted(opsgenie.alerts), str(fetched))
     check(opsgenie.export(c.home + "/unused", "--history", dump).returncode == 2, "another file is taken for a history")
 
 
@@ -80,9 +80,9 @@ def correct_import():
     check(said.startswith("20 alerts: 20 would page the same person, 0 somebody else, 0 nobody; 0 cannot be"), said)
     check(cli.ok("export") == before and "Disk" not in cli.ok("alert", "list") and not pager.pages(), "it left traces")
     rows = list(csv.DictReader(io.StringIO(cli.ok("import", "replay", dump, str(history), "--csv"))))
-    check(len(rows) == 20 and rows[0]["summary"].startswith("'=HYPERLINK(\"x\"),"), rows[0])
+    check(len(rows) == 20 and rows[0]["summary"].startswith("'=HYPERLINK(\"x\"),"), str(rows[0]))
     check(json.loads(rows[2]["alert"])["tags"] == ["sql", "eu"] and "fay after 1201 s" in rows[2]["old_pager_paged"],
-          rows[2])
+          str(rows[2]))
 
 
 def planted_mistakes():
@@ -91,7 +91,7 @@ def planted_mistakes():
         plant(resource, fields)
         found = {(group["example"]["cause"], f"{one['kind']}/{one['name']}")
                  for group in replay()["differences"] for one in group["example"]["rules"]}
-        check((cause, rule) in found, found)
+        check((cause, rule) in found, str(found))
         cli.ok("import", "apply", "opsgenie", dump, "--overwrite", resource, "-y")
         check(replay()["same"] == 20, "the repair has not helped")
     step("a wrong rotation is found by the timeline")
@@ -107,9 +107,10 @@ def doubts():
     opsgenie.alert(NOW - DAY, 5, {}, priority="P5")
     opsgenie.faults = {"alert-23/recipients": 403}
     export(opsgenie)
-    check(causes() == ["INCOMPLETE", "NO_SERVICE", "TOO_SHORT", "UNKNOWN_PERSON"] and replay()["same"] == 20, replay())
+    check(causes() == ["INCOMPLETE", "NO_SERVICE", "TOO_SHORT", "UNKNOWN_PERSON"] and replay()["same"] == 20,
+          str(replay()))
     history.write_text(history.read_text().replace("schedule-db", "schedule-deleted"))
-    check("NO_TIMELINE" in causes() and replay()["somebodyElse"] == 0, replay())
+    check("NO_TIMELINE" in causes() and replay()["somebodyElse"] == 0, str(replay()))
     print(cli.ok("import", "replay", dump, str(history)))
 
 
@@ -142,7 +143,7 @@ with Cluster(1) as c, Opsgenie() as opsgenie, PagerDuty() as pagerduty:
     history.unlink()
     export(pagerduty)
     cli.ok("import", "apply", "pagerduty", dump, "-y")
-    check(replay()["same"] == 5 and causes() == ["ROUND_ROBIN"], replay())
+    check(replay()["same"] == 5 and causes() == ["ROUND_ROBIN"], str(replay()))
     plant("service/tickets", {"neverUrgent": False})
     plant("service/shop", {"waitBeforePaging": "300s"})
-    check(set(causes()) == {"MORE_URGENT", "ROUND_ROBIN", "WAIT_UNKNOWN"} and replay()["same"] == 0, replay())
+    check(set(causes()) == {"MORE_URGENT", "ROUND_ROBIN", "WAIT_UNKNOWN"} and replay()["same"] == 0, str(replay()))

@@ -7,6 +7,7 @@
 #include "base/limits/alerts.h"
 #include "base/limits/probes.h"
 #include "domain/pager/match/labels.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "domain/pager/time/cron.h"
 #include "state/core/streaks.h"
@@ -120,11 +121,7 @@ Wf__Signal wf_heartbeat_signal(struct wf_arena *a, const Wf__Heartbeat *h, const
     }
     s.severity = h->severity ? h->severity : WF__ALERT_SEVERITY__CRITICAL;
     wf_monitor_labels_set(a, &s, "heartbeat", h->name, labels_of(a, h), h->n_labels + h->n_tags);
-    if (h->n_tags > 0) { // they become one label
-        const Wf__Signal separate = s;
-        wf_labels_fit(a, &separate, &s);
-    }
-    return s;
+    return h->n_tags > 0 ? *wf_signal_fit(a, &s) : s; // the tags become one label
 }
 
 static void trigger(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h, const char *what,

@@ -42,6 +42,9 @@
 {/each}
 
 <style>
+  li summary {
+    text-decoration: underline;
+  }
   ul {
     display: grid;
     gap: 0.375rem;

@@ -57,6 +57,9 @@
 {/if}
 
 <style>
+  li summary {
+    text-decoration: underline;
+  }
   details {
     font-size: var(--small);
   }

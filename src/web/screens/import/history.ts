@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Replays the file of `dump-pager.sh --history` in batches, as config/code/history.c does for the CLI.
-import { fromJsonString, toBinary } from '@bufbuild/protobuf';
+import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import type { ImportedName } from '$proto/config_pb';
 import {
   HistoryLineSchema,
@@ -13,7 +13,7 @@ import {
   type ReplayedAlert,
 } from '$proto/migration_pb';
 import { client } from '../../api/client';
-import { DAY, moment } from '../../api/time';
+import { DAY, moment, wire } from '../../api/time';
 import { count } from '../../api/words';
 import { PAGERS, patient, refusal } from './importer';
 
@@ -26,9 +26,16 @@ export interface Replay {
   csv: string;
 }
 
+const TIMES = new Set(['until', 'at', 'startsAt', 'endsAt', 'triggeredAt', 'stoppedAt']);
+const withTimes = (key: string, value: string | null): unknown =>
+  value !== null && TIMES.has(key) ? wire(Date.parse(value)) : value;
+
+// The console's descriptors cannot read JSON. Encoding the line checks its types instead.
 function parseLine(text: string): HistoryLine | undefined {
   try {
-    return text.length > BATCH_BYTES ? undefined : fromJsonString(HistoryLineSchema, text);
+    if (text.length > BATCH_BYTES) return undefined;
+    const line = create(HistoryLineSchema, JSON.parse(text, withTimes));
+    return fromBinary(HistoryLineSchema, toBinary(HistoryLineSchema, line));
   } catch {
     return undefined;
   }
