@@ -75,5 +75,5 @@ with InitCluster() as cluster:
     wait_for("the lost quorum", lambda: ("QUORUM", "") in findings("CRITICAL"), 60, 0.3)
     code, out, _ = cli("doctor")
     print(out)
-    check(code == 8 and "may be out of date" in out and out.count("depends on one provider") == 1,
+    check(code == 8 and "may be out of date" in out and out.count("cannot be paged: provider phone") == 1,
           "exit code %d" % code)

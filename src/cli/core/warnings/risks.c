@@ -170,7 +170,8 @@ static void fold_people(struct wf_arena *a, Wf__ListRisksResponse *r)
             continue;
         }
         row->more++;
-        if (wf_timestamp_ms(risk->starts_at) < wf_timestamp_ms(row->risk.starts_at))
+        if (MAX(wf_timestamp_ms(risk->starts_at), wf_clock_unix_ms()) <
+            wf_timestamp_ms(row->risk.starts_at))
             row->risk = *risk;
     }
     r->risks = wf_arena_calloc(a, n + 1, sizeof(Wf__Risk *));

@@ -157,6 +157,8 @@ static void add_contacts(int u)
     static const char *const channels[] = {"SMS", "EMAIL", "DISCORD", "VOICE"};
     int first = *one_of("0|0|1|1|2|3") - '0', n = *one_of("1|1|2|2|3") - '0';
 
+    if (u == USERS - 1) // has only email
+        first = n = 1;
     for (int i = 0; i < CONTACTS; i++) {
         int k = (first + i) % 4;
         const char *address = k == 1   ? TEXT("u%d@mail.test", u)
@@ -318,7 +320,8 @@ static Wf__RiskKind risk_of(const char *user)
         READ(list_risks, "ScheduleService/ListRisks", "{'pageSize':100}");
 
     for (size_t i = 0; i < r->n_risks; i++)
-        if (strcmp(r->risks[i]->user, user) == 0)
+        if (strcmp(r->risks[i]->user, user) == 0 &&
+            r->risks[i]->kind != WF__RISK_KIND__ONE_PROVIDER)
             return r->risks[i]->kind;
     return WF__RISK_KIND__UNSPECIFIED;
 }
