@@ -263,7 +263,7 @@ const struct wf_cli_part wf_cli_alert = {
                  {.header = "SUMMARY", .path = "latest.summary", .otherwise = {"signal.summary"}})},
         {&wf__paged_person__descriptor,
          COLUMNS(UTC("WHEN", "paged_at"), TEXT("WHO", "user"), TEXT("UNREACHABLE", "unreachable"),
-                 TEXT("HOW", "expected.description"), DESCRIBED("WHY", "why_description", "why"))},
+                 DESCRIBED("WHY", "why_description", "why"), TEXT("HOW", "expected.description"))},
         {&wf__alert_note__descriptor, COLUMNS(AGO("ADDED", "created_at"), TEXT("BY", "author"),
                                               TEXT("FOR", "on_behalf_of"), TEXT("NOTE", "text"))},
         {&wf__alert_occurrence__descriptor,
