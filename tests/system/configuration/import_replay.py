@@ -103,7 +103,7 @@ def doubts():
     step("what cannot be compared does not agree")
     opsgenie.alert(NOW - DAY, 5, {"ann": 0}, "deleted")
     opsgenie.alert(NOW - DAY, 5, {"gone": 0})
-    opsgenie.alert(NOW - DAY, 0, {})
+    opsgenie.alert(NOW - DAY, 1, {})
     opsgenie.alert(NOW - DAY, 5, {}, priority="P5")
     opsgenie.faults = {"alert-23/recipients": 403}
     export(opsgenie)

@@ -106,6 +106,7 @@ static void a_chain_has_five_routes(void **state)
     route("first", "web", "'toService':'s1','useTargetRoutes':true");
     fire("k");
     assert_string_equal(alert(1)->service, "s5");
+    assert_int_equal(recorded("its service has no policy"), 1);
 }
 
 static void contradictory_routes_are_refused(void **state)
