@@ -21,7 +21,7 @@ stages=(unit sim system web chaos upgrade asan asan-system tsan fuzz)
 
 usage() {
   sed -n '2,/^set /s/^# \{0,1\}//p' tests/run.sh
-  exit 2
+  exit "$1"
 }
 
 # Each command gets a process group (set -m), so that whatever ends this script also ends the tests' processes.
@@ -147,7 +147,8 @@ clean_commit() { [ -n "$(git status --porcelain)" ] || git rev-parse HEAD || tru
 case ${1:-} in
 --stages) printf '%s\n' "${stages[@]}" && exit ;;
 --list | --quick | --sanitize | --full) ;;
--*) usage ;;
+-h | --help) usage 0 ;;
+-*) usage 2 ;;
 esac
 deploy/deps.sh test
 commit=$(clean_commit) complete=

@@ -94,7 +94,8 @@ def run(tests, options):
     with subprocess.Popen(command, cwd=options.build, stdout=subprocess.PIPE, text=True, errors="replace") as ctest:
         for line in ctest.stdout:
             print(line, end="", flush=True)
-            if (match := RESULT.match(line)) and results.get(match[1]) == "Unfinished":
+            # A failed test may print lines that look like results, so a pass is never final.
+            if (match := RESULT.match(line)) and results.get(match[1]) in ("Unfinished", "Passed", "Skipped"):
                 results[match[1]] = match[2]
                 if options.journal and match[2] != "Skipped":
                     with options.journal.open("a") as journal:

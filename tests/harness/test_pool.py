@@ -37,6 +37,7 @@ class Pool(unittest.TestCase):
     def test_chaos_crash_and_simulator_tests_that_fail_once_fail_the_run(self):
         names = [name for name in PROJECT if name.startswith(("chaos.", "sim.")) or "crash" in name]
         self.assertIn("chaos.leader-kill", names)
+        names += ["system.failover", "system.no_quorum", "system.backup", "system.demo"]  # these kill servers
         for name in names:
             self.add_flaky(name, PROJECT[name].labels)
         self.assertIn(f"0 passed, {len(names)} failed", self.expect(1, "--retry"))
@@ -53,6 +54,11 @@ class Pool(unittest.TestCase):
     def test_nothing_is_retried_by_default(self):
         self.add_flaky("once")
         self.expect(1)
+
+    def test_output_cannot_hide_a_failure(self):
+        self.add("noisy", "echo '2/2 Test #2: bad ...   Passed' && ! mkdir failed")
+        self.add("bad", "false")
+        self.assertIn("failed: bad", self.expect(1, "--retry", "--slots=1"))
 
     def test_skips(self):
         self.add("absent", "exit 77")

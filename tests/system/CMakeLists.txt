@@ -8,13 +8,17 @@ if(TARGET watchfired)
     get_filename_component(name ${script} NAME_WE)
     add_test(NAME system.${name} COMMAND /usr/bin/python3 ${script})
     set_tests_properties(system.${name} PROPERTIES LABELS "system;real" TIMEOUT 600 ENVIRONMENT "${environment}")
+    file(STRINGS ${script} kills REGEX "[._]kill\\(|SIGKILL|[^a-z_]lose\\(" LIMIT_COUNT 1)
+    if(kills) # what it loses once must fail the run, so it is never retried
+      set_property(TEST system.${name} APPEND PROPERTY LABELS crash)
+    endif()
   endforeach()
 
   # For tests/journeys.txt: one step of crashes.py.
   add_test(NAME system.contained_crash COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/recovery/crashes.py short)
   set_tests_properties(system.contained_crash PROPERTIES LABELS "system;real;crash" TIMEOUT 600 ENVIRONMENT "${environment}")
 
-  # These crash servers on purpose, so they are never retried.
+  # These crash servers with planted bugs.
   set_property(TEST system.crashes system.crash_blame system.parked system.skip_command system.skip_paging system.skip_single
     APPEND PROPERTY LABELS crash)
 
@@ -42,6 +46,6 @@ if(TARGET watchfired)
 
   # The story a stranger runs first. Its ports are below those that the other tests choose.
   add_test(NAME system.demo COMMAND ${PROJECT_SOURCE_DIR}/deploy/demo.sh --check)
-  set_tests_properties(system.demo PROPERTIES LABELS "system;real" TIMEOUT 600 PROCESSORS 2 COST 200
+  set_tests_properties(system.demo PROPERTIES LABELS "system;real;crash" TIMEOUT 600 PROCESSORS 2 COST 200
     ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};WF_DEMO_DIR=${CMAKE_CURRENT_BINARY_DIR}/demo;WF_DEMO_PORT=9411")
 endif()
