@@ -299,7 +299,8 @@ WF_CLIENT_API void wf_client_watch_cancel(struct wf_client_watch *watch);
 
 // --- the client's own loop -----------------------------------------------------------------------
 
-// Run the client's own loop until a callback calls wf_client_stop() or until nothing is left to do.
+// Run the client's own loop until a callback calls wf_client_stop(). An open connection keeps it
+// running after the last call has ended.
 WF_CLIENT_API void wf_client_run(struct wf_client *client);
 WF_CLIENT_API void wf_client_stop(struct wf_client *client);
 
