@@ -385,6 +385,13 @@ static bool chat_only_read(struct wf_gasp *g, const Wf__Result *r)
     return reply && reply->stale;
 }
 
+// Another node's spool may have an incident or an alert, but no component or user.
+static bool may_be_spooled_elsewhere(const Wf__Result *r)
+{
+    return !r->detail || wf_reason_is(r->detail->reason, WF_WHY_UNKNOWN_INCIDENT) ||
+           wf_reason_is(r->detail->reason, WF_WHY_UNKNOWN_ALERT);
+}
+
 // What this node does not know, another one may. A chat tries no other node, so its user gets the refusal.
 static int take_judged(struct wf_gasp *g, const Wf__Command *c, struct wf_bytes *result)
 {
@@ -404,7 +411,7 @@ static int take_judged(struct wf_gasp *g, const Wf__Command *c, struct wf_bytes 
     if (post && !item.post)
         return WF_RESOURCE_EXHAUSTED;
     const Wf__Result *r = merge(g, &item, true);
-    if (!r || (r->code == WF_NOT_FOUND && !chat))
+    if (!r || (r->code == WF_NOT_FOUND && !chat && (!post || may_be_spooled_elsewhere(r))))
         return WF_NOT_FOUND;
     *result = wf_row_pack(&g->arena, &r->base);
     if ((chat && chat_only_read(g, r)) || (post && r->repeated))

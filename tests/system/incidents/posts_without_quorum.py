@@ -49,6 +49,7 @@ with SlackCluster() as c:
     c.wf("schedule create ics --timezone UTC --user bob --every week --start 2024-01-01T09:00 --commanders")
     c.wf("policy create web --step ada")
     c.wf("service create web --policy web")
+    c.call("SiteService/CreateSite", site=dict(name="status", url="https://status.example.test", groups=["API"]))
 
     step("with a quorum, the flag changes nothing")
     says(c.wf("incident declare 'Checkout fails' --without-quorum"), r"INC-2\b")
@@ -68,6 +69,8 @@ with SlackCluster() as c:
     says(terminal(sitrep + "Payments", "y\n"), "accepted the post to INC-2 without a quorum")
     says(slack.message("#inc-a", "Payments").content, "quorum")
     says(c.wf("status post 2 investigating 'Payments are failing.' --without-quorum"), "without a quorum")
+    typo = command("status post 2 update 'Never sent.' --degraded Nope --without-quorum --timeout 20s")
+    says(subprocess.run(typo, capture_output=True, text=True).stderr, 'no component "Nope"')
     provisional = says(c.wf("incident declare 'Mail is down' --without-quorum"), r"INC-\d{11}")[0]
     c.wf("note add %s 'By script' --without-quorum" % provisional)
     says(terminal("brief 2", ""), "Payments.*Payments are failing")
