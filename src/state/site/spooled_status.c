@@ -49,6 +49,26 @@ static void lead_to(struct wf_op *op, uint64_t given, const Wf__Bulletin *curren
     resend_later(op, current->story);
 }
 
+static void add_resolution(struct wf_op *op, const Wf__Incident *inc, Wf__Bulletin *b)
+{
+    struct wf_op now = *op;
+
+    now.no_quorum = NULL;
+    b->kind = WF__BULLETIN_KIND__RESOLVED;
+    b->level = WF__STORY_LEVEL__UNSPECIFIED;
+    b->body = RESOLVED_TEXT;
+    wf_story_add(&now, inc->id, b);
+}
+
+void wf_story_resolve_superseded(struct wf_op *op, const Wf__Incident *inc)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_6) || !inc->resolved_at || *inc->duplicate_of)
+        return;
+    const Wf__Bulletin *last = wf_story_newest(&op->s->db, op->arena, inc->id);
+    if (last && last->level != 0 && wf_is_superseded(last->no_quorum))
+        add_resolution(op, inc, wf_bulletin_after(op->arena, last));
+}
+
 // The cluster has told customers nothing about this incident. Subscribers get the result as a repeat.
 static const Wf__Bulletin *show_superseded(struct wf_op *op, const Wf__Incident *inc,
                                            const Wf__StatusPost *post, uint64_t story)
@@ -61,13 +81,8 @@ static const Wf__Bulletin *show_superseded(struct wf_op *op, const Wf__Incident 
     b->next_ms = 0;
     b->same = true;
     wf_story_add(op, inc->id, b);
-    if (inc->resolved_at && b->kind != WF__BULLETIN_KIND__RESOLVED) {
-        struct wf_op now = *op;
-        now.no_quorum = NULL;
-        b->kind = WF__BULLETIN_KIND__RESOLVED;
-        b->body = RESOLVED_TEXT;
-        wf_story_add(&now, inc->id, b);
-    }
+    if (inc->resolved_at && b->kind != WF__BULLETIN_KIND__RESOLVED)
+        add_resolution(op, inc, b);
     return b;
 }
 

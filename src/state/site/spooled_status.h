@@ -12,6 +12,9 @@
 
 // Like wf_story_post(), for a post with the mark op->no_quorum.
 void wf_story_post_spooled(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post);
+// Ends a resolved incident's story if it shows only a superseded post. The brief omits that post, so
+// the commander believes that customers were told nothing.
+void wf_story_resolve_superseded(struct wf_op *op, const Wf__Incident *inc);
 // The handler of WF_DUE_RESEND_STORY.
 void wf_story_resend_fall_due(struct wf_op *op, const char *story);
 

@@ -301,13 +301,18 @@ static void posts_do_not_take_the_room_of_alerts_or_other_authors(void **state)
     assert_int_equal(sent_alone("ALT-", "no quorum"), 1);
 }
 
-static void chat_posts_only_after_a_confirmation(void **state)
+static void prepare_chat(void)
 {
-    (void)state;
     prepare();
     ok("ada", "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'}");
     collect();
     contact("sam", "SLACK", AFTER(3000));
+}
+
+static void chat_posts_only_after_a_confirmation(void **state)
+{
+    (void)state;
+    prepare_chat();
     isolate_all();
     AT(SYD);
     ok(NULL, "chat", "'provider':'slack','member':'Us','id':'1','text':'note draft'");
@@ -318,6 +323,92 @@ static void chat_posts_only_after_a_confirmation(void **state)
     ok("chris", "declare_incident", "'title':'Now the command is ambiguous'");
     merge();
     assert_int_equal(count("SELECT count(*) FROM spooled_posts WHERE incident = 1"), 1);
+}
+
+static void submit_declaration(void)
+{
+    ok(NULL, "chat",
+       "'provider':'slack','member':'Us','id':'f','text':'declare','from_form':true,"
+       "'values':[{'name':'title','value':'Mail is down'}]");
+}
+
+static void a_form_that_also_reached_the_log_keeps_its_provisional_number(void **state)
+{
+    (void)state;
+    prepare_chat();
+    ok("ada", "grant_role", "'name':'sam','role':'ROLE_COMMANDER'");
+    isolate_all();
+    for (int i = 0; i < 2; i++) { // the second submission confirms
+        AT(SYD);
+        submit_declaration();
+    }
+    run(11);
+    AT(SYD);
+    ok("sam", "add_note", "'incident_id':'INC-%llu','text':'kept'",
+       (unsigned long long)wf_gasp_posts(nodes[SYD].g));
+    submit_declaration();
+    merge();
+    assert_int_equal(count("SELECT count(*) FROM incidents"), 2);
+    assert_int_equal(count("SELECT count(*) FROM spooled_posts WHERE incident = 2"), 2);
+}
+
+static void a_superseded_outage_ends_with_a_later_resolution(void **state)
+{
+    (void)state;
+    prepare();
+    isolate_all();
+    post_outage(SYD);
+    ok("ricardo", "offer_role", "'incident_id':'INC-1','role':1,'to':'chris'");
+    ok("chris", "accept_role", "'incident_id':'INC-1','role':1");
+    merge();
+    assert_int_equal(count("SELECT count(*) FROM stories WHERE level > 0"), 1);
+    ok("chris", "change_incident_state", RESOLVE);
+    run(35);
+    collect();
+    assert_int_equal(count("SELECT count(*) FROM stories WHERE level > 0"), 0);
+    expect_sent("https://c.example/: This incident has been resolved.", true);
+}
+
+static void a_drill_reaches_no_customer(void **state)
+{
+    (void)state;
+    prepare();
+    ok("ricardo", "start_drill",
+       "'scenario':{'name':'f','title':'Practice','cues':[{'at':'9000s','fact':'More'}]},"
+       "'participants':['ricardo']");
+    isolate_all();
+    AT(SYD);
+    ok("ricardo", "post_status", OUTAGE, "INC-2");
+    post_sitrep(SYD, "INC-2", "pretended");
+    run(15);
+    ok("ricardo", "stop_drill", "'incident_id':'INC-2'");
+    merge();
+    assert_int_equal(n_sent, 0);
+    expect_sent(".example", false);
+    assert_int_equal(site().n_stories, 0);
+    assert_int_equal(count("SELECT count(*) FROM spooled_posts WHERE incident = 2"), 2);
+}
+
+static void posts_are_merged_after_a_redaction_and_the_deletion_of_the_page(void **state)
+{
+    (void)state;
+    prepare();
+    isolate_all();
+    post_outage(SYD);
+    post_sitrep(SYD, "INC-1", "old");
+    run(12);
+    ok("ricardo", "post_sitrep", SITREP, "INC-1", "secret");
+    ok("ada", "redact_text", "'seq':%d", (int)count("SELECT seq FROM sitreps"));
+    ok("ada", "delete_site", "'name':'s'");
+    merge();
+    assert_int_equal(count("SELECT count(*) FROM spooled_posts"), 2);
+    ok("ada", "redact_text", "'seq':%d", (int)count("SELECT seq FROM status_posts"));
+    run(35);
+    collect();
+    assert_null(strstr(stored_sitrep(1, 0)->what_is_broken, "secret"));
+    assert_null(strstr(wf_status_newest(DB, ARENA, 1)->body, "Down"));
+    assert_int_equal(count("SELECT count(*) FROM bulletins WHERE instr(doc, CAST('Down' AS BLOB))"),
+                     0);
 }
 
 static int set_up_schema_5(void **state)
@@ -355,6 +446,10 @@ int main(void)
         CASE(a_retry_of_a_committed_request_is_merged_once),
         CASE(posts_do_not_take_the_room_of_alerts_or_other_authors),
         CASE(chat_posts_only_after_a_confirmation),
+        CASE(a_form_that_also_reached_the_log_keeps_its_provisional_number),
+        CASE(a_superseded_outage_ends_with_a_later_resolution),
+        CASE(a_drill_reaches_no_customer),
+        CASE(posts_are_merged_after_a_redaction_and_the_deletion_of_the_page),
         cmocka_unit_test_setup_teardown(nothing_is_accepted_or_sent_before_the_migration,
                                         set_up_schema_5, tear_down),
     };

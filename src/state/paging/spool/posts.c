@@ -115,6 +115,26 @@ static void record_retry(struct wf_op *op, const Wf__Command *c, const Wf__Resul
     resend_current_state(op, c);
 }
 
+// Likewise for a chat form that was submitted again. Its reply names no incident, so the title finds a declaration's.
+static void record_chat_retry(struct wf_op *op, const Wf__Command *c)
+{
+    const Wf__SpooledPost *post = op->spooled->post;
+    struct wf_db *db = &op->s->db;
+    uint64_t incident = wf_incident_resolve(db, post->incident);
+
+    if (incident == 0)
+        incident =
+            (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM incidents WHERE id > ? AND title = ?",
+                                "is", (int64_t)post->known_incidents, post->title);
+    const Wf__Incident *inc = wf_incident_read(db, op->arena, incident, true);
+    if (!inc) {
+        wf_post_reject(op, c, "it was already submitted");
+        return;
+    }
+    wf_post_record(op, incident, inc->last_seq);
+    resend_current_state(op, c);
+}
+
 const Wf__Result *wf_post_merge(struct wf_op *op, const Wf__Command *c)
 {
     const Wf__SpooledPost *post = op->spooled->post;
@@ -130,6 +150,8 @@ const Wf__Result *wf_post_merge(struct wf_op *op, const Wf__Command *c)
         wf_post_reject(op, c, r && r->detail ? r->detail->reason : "malformed");
     else if (r->repeated)
         record_retry(op, c, r);
+    else if (wf_incident_resolve(&op->s->db, op->spooled->id) == 0) // nothing was recorded
+        record_chat_retry(op, c);
     return r;
 }
 
