@@ -19,7 +19,8 @@ enum { OF_ONE_MAKER = EIGHTH / 8 };
 
 // Other nodes may be thieves. Their items of each kind leave room for the node's own.
 enum kind { ALERT, ANSWER, PAGE, POST, RECEIPTS };
-static const size_t OF_OTHERS[] = {[ALERT] = 3 * EIGHTH, [ANSWER] = EIGHTH / 2, [PAGE] = EIGHTH};
+static const size_t OF_OTHERS[RECEIPTS + 1] = {
+    [ALERT] = 3 * EIGHTH, [ANSWER] = EIGHTH / 2, [PAGE] = EIGHTH};
 
 static enum kind kind_of(const struct wf_backlog_item *i)
 {
