@@ -10,7 +10,7 @@ import subprocess
 
 from harness.lib import RESPONDER, InitCluster, check, wait_for, watchfire
 from harness.slack import APP_TOKEN, BOT_TOKEN, SIGNING_SECRET, Slack
-from paging.providers import PUBLIC, Pager
+from harness.pager_cluster import PUBLIC, Pager
 
 
 class SlackCluster(Pager):

@@ -7,7 +7,7 @@ import re
 
 from harness.lib import Cli, check, step
 from harness.browser import Browser
-from paging.providers import PUBLIC, Pager
+from harness.pager_cluster import PUBLIC, Pager
 
 
 def emailed_link():

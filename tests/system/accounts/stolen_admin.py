@@ -6,7 +6,7 @@ import socket
 
 from harness.lib import ADMIN, Cli, check, step, wait_for
 from harness.browser import Browser
-from paging.providers import Pager
+from harness.pager_cluster import Pager
 
 
 def ok(browser, method, **request):

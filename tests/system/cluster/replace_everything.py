@@ -26,7 +26,7 @@ import uuid
 from harness.lib import check, procs, step, wait_for
 from harness.pebble import Pebble
 from harness.sealed_values import fingerprint, tables_with
-from setup.local_server import Server
+from harness.local_server import Server
 
 if sys.argv[1:2] != ["inside"]:
     os.execvp("unshare", ["unshare", "--map-root-user", "--net", "--mount", sys.executable, __file__, "inside"])

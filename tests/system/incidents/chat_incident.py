@@ -10,7 +10,7 @@ import uuid
 from harness.lib import check, step, wait_for
 from harness.providers import SECRET
 from harness.slack import Message
-from paging.providers import PUBLIC
+from harness.pager_cluster import PUBLIC
 from harness.slack_cluster import SlackCluster
 
 HOSTILE = "<!channel> @all [x](https://a.example) *down*"

@@ -14,7 +14,7 @@ import uuid
 
 from harness.lib import check, step, wait_for, watchfire
 from harness.providers import SECRET
-from paging.providers import Pager
+from harness.pager_cluster import Pager
 
 
 def wf(line, given=""):

@@ -17,7 +17,7 @@ import uuid
 
 from harness.lib import check, step, wait_for, watchfire
 from harness.providers import SECRET
-from paging.providers import PUBLIC
+from harness.pager_cluster import PUBLIC
 from harness.slack_cluster import SlackCluster
 
 
