@@ -218,6 +218,34 @@ static struct wf_destination default_of(const struct wf_survey *s, const char *s
     return first ? target_of(s, first) : (struct wf_destination){service, ""};
 }
 
+// A service without a policy can still page through its own routes. Returns the first destination
+// with a policy that they lead to, or else d.
+static struct wf_destination beyond_routes(const struct wf_survey *s, struct wf_destination d)
+{
+    const char *service = d.service;
+    Wf__ConsequenceCause unused;
+
+    for (int hop = 1; service && hop < WF_ROUTE_HOPS_MAX && !wf_policy_at(s, d, &unused); hop++) {
+        const char *next = NULL;
+        for (GTreeNode *n =
+                 g_tree_lower_bound(s->items, &(struct wf_surveyed){.kind = "route", .name = ""});
+             n; n = g_tree_node_next(n)) {
+            const struct wf_surveyed *item = g_tree_node_value(n);
+            if (strcmp(item->kind, "route") != 0)
+                break;
+            const Wf__Route *r = (Wf__Route *)item->thing;
+            if (strcmp(r->service, service) != 0)
+                continue;
+            struct wf_destination to = target_of(s, r);
+            if (wf_policy_at(s, to, &unused))
+                return to;
+            next = r->use_target_routes ? to.service : next;
+        }
+        service = next;
+    }
+    return d;
+}
+
 static void add_label(struct wf_arena *a, Wf__Signal *s, const char *name, const char *value)
 {
     Wf__Label *l = wf_arena_message(a, &wf__label__descriptor);
@@ -274,6 +302,9 @@ bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *
     struct alerts alerts = {
         was ? target_of(c->before, was) : default_of(c->before, either->service),
         is ? target_of(c->after, is) : default_of(c->after, either->service), .during = was};
+    if (was && was->use_target_routes &&
+        !(is && is->use_target_routes && same_field(c, "to_service")))
+        alerts.from = beyond_routes(c->before, alerts.from);
     *from = alerts.from;
     *to = alerts.to;
     if (*either->to_label || (is && *is->to_label)) // the people of one service would mislead

@@ -369,6 +369,35 @@ static void routes_are_followed(void **state)
     expect(preview_call("Route/DeleteRoute", "'name':'r'"), "RULES_CHANGED r");
 }
 
+// Only the last of three services has an escalation policy.
+static void chained_routes_are_followed(void **state)
+{
+    const char *conditions[] = {"", "'env=prod'"};
+    const char *targets[] = {"'toService':'team'", "'toLabel':'to'"};
+
+    (void)state;
+    must("Service/CreateService", "'service':{'name':'inbox'}");
+    must("Service/CreateService", "'service':{'name':'team'}");
+    for (int i = 0; i < 4; i++) {
+        must("Route/CreateRoute",
+             TEXT("'route':{'name':'next','service':'team','toService':'shop','matchers':[%s]}",
+                  conditions[i % 2]));
+        must("Route/CreateRoute", TEXT("'route':{'name':'r','service':'inbox','matchers':['a=b'],'"
+                                       "useTargetRoutes':true,%s}",
+                                       targets[i / 2]));
+        assert_true(preview_call("Route/DeleteRoute", "'name':'r'")->unpageable);
+        assert_true(preview_call("Route/DeleteRoute", "'name':'next'")->unpageable);
+        assert_false(
+            preview_call("Route/UpdateRoute", "'route':{'name':'r','position':3}")->unpageable);
+        if (i < 2)
+            assert_true(preview_call("Route/UpdateRoute",
+                                     "'route':{'name':'r'},'updateMask':'useTargetRoutes'")
+                            ->unpageable);
+        must("Route/DeleteRoute", "'name':'r'");
+        must("Route/DeleteRoute", "'name':'next'");
+    }
+}
+
 static void long_suppression(void **state)
 {
     (void)state;
@@ -595,6 +624,7 @@ int main(void)
         TEST(schedules_of_a_step_count_together),
         TEST(only_urgent_hours_need_somebody),
         TEST(routes_are_followed),
+        TEST(chained_routes_are_followed),
         TEST(long_suppression),
         TEST(removed_settings),
         TEST(only_new_risks_are_affected),
