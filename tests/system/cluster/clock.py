@@ -3,8 +3,9 @@
 """A clock that is twelve hours ahead moves nothing, even the leader's; where a majority is ahead, the
 cluster's time goes back by itself once the clocks are right; one that is behind keeps no node out."""
 import os
+import time
 
-from harness.lib import COMMANDER, Cli, Cluster, check, pb, refusal, rpc, step, time, wait_for, watchfire
+from harness.lib import COMMANDER, Cli, Cluster, check, pb, refusal, rpc, step, wait_for, watchfire
 
 FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1"
 AHEAD_S, COMMAND = 12 * 3600, 1

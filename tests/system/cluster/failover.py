@@ -6,8 +6,9 @@ import collections
 import contextlib
 import socket
 import threading
+import time
 
-from harness.lib import Cli, Cluster, check, pb, refusal, rpc, step, time, wait_for, watchfire
+from harness.lib import Cli, Cluster, check, pb, refusal, rpc, step, wait_for, watchfire
 
 
 def write(cluster, nodes, text):

@@ -3,8 +3,9 @@
 """A node whose data directory is removed while it runs ends with a line and an exit code: what it would
 write to files without a name is not kept. The others go on, and it does not come back by itself."""
 import shutil
+import time
 
-from harness.lib import Cluster, check, rpc, step, time, wait_for, watchfire
+from harness.lib import Cluster, check, rpc, step, wait_for, watchfire
 
 DISK_FAILED, NO_DATA = 69, 66
 
