@@ -369,6 +369,42 @@ static void routes_are_followed(void **state)
     expect(preview_call("Route/DeleteRoute", "'name':'r'"), "RULES_CHANGED r");
 }
 
+static void add_email(const char *user)
+{
+    must("Provider/CreateProvider", "'provider':{'name':'mail','channel':'CHANNEL_EMAIL',"
+                                    "'url':'smtp://mail.test','sender':'pager@mail.test'}");
+    must("Access/GrantRole", TEXT("'name':'%s','role':'ROLE_RESPONDER'", user));
+    add_contact(user, "EMAIL", TEXT("%s@mail.test", user));
+}
+
+static void every_turn_of_a_round_robin_counts(void **state)
+{
+    (void)state;
+#define TURNS(users) "'policy':{'name':'ops','steps':[{'roundRobin':true,'users':[" users "]}]}"
+    add_email("mo");
+    assert_has(summary(preview_call("Policy/UpdatePolicy", TURNS("'mo','bo'"))),
+               "SERVICE_UNPAGEABLE shop!");
+    assert_has(summary(preview_call("Policy/UpdatePolicy", TURNS("'bo','mo'"))),
+               "SERVICE_UNPAGEABLE shop!");
+    must("Policy/UpdatePolicy", TURNS("'bo','mo'"));
+    assert_null(strchr(summary(preview_call("Policy/UpdatePolicy", TURNS("'mo','bo'"))), '!'));
+}
+
+static void a_new_account_has_lost_no_way_to_be_woken(void **state)
+{
+    const char *works = object("'caller':{'name':'fra-1','kind':'ACTOR_KIND_NODE'},"
+                               "'problems':{'working':['waking di']}");
+
+    (void)state;
+    assert_int_equal(
+        world_commit(rig.w, wf_arena_pack(&rig.arena, parse(&wf__command__descriptor, works))),
+        WF_OK);
+    must("Access/RevokeRole", "'name':'di'");
+    add_email("di");
+    must("Policy/UpdatePolicy", "'policy':{'name':'ops','steps':[{'users':['di']}]}");
+    assert_has(rig.answer, "RISK_KIND_ONLY_EMAIL");
+}
+
 static void long_suppression(void **state)
 {
     (void)state;
@@ -595,6 +631,8 @@ int main(void)
         TEST(schedules_of_a_step_count_together),
         TEST(only_urgent_hours_need_somebody),
         TEST(routes_are_followed),
+        TEST(every_turn_of_a_round_robin_counts),
+        TEST(a_new_account_has_lost_no_way_to_be_woken),
         TEST(long_suppression),
         TEST(removed_settings),
         TEST(only_new_risks_are_affected),

@@ -29,6 +29,7 @@
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/delivery/waiting.h"
+#include "state/paging/forecast/reach.h"
 #include "state/paging/rules/risks.h"
 #include "state/paging/spool/spooled.h"
 
@@ -183,6 +184,9 @@ void wf_contacts_drop(struct wf_op *op, const char *user)
 
     for (size_t i = 0; i < n; i++)
         erase(op, all[i]);
+    if (wf_has_schema(op, WF_SCHEMA_6)) // a new account with this name has lost nothing
+        wf_marks_drop(&op->s->db, WF_MARK_WORKED,
+                      wf_arena_printf(op->arena, WF_SUBJECT_WAKING " %s", user));
 }
 
 static void changed(struct wf_op *op, Wf__Contact *c, const char *what)

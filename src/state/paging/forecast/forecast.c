@@ -49,6 +49,29 @@ static const struct wf_reachability *page(struct escalation *e, size_t step, con
     return p->reach;
 }
 
+// An email is worse than a failed page, after which somebody else is paged at once.
+static int turn_rank(const struct wf_reachability *r)
+{
+    return r->level == WF_REACH_EMAIL_LEFT ? -1 : (int)r->level;
+}
+
+// Replaces the person whose turn it is. People without a contact method never get a turn.
+static void choose_worst_turn(struct escalation *e, size_t step, struct wf_chosen *turn)
+{
+    const struct wf_reachability *worst = NULL;
+    struct wf_chosen c = {0};
+
+    wf_step_people_from(e->f->db, e->arena, e->f->on_call, e->policy->steps[step], e->at, &c);
+    for (size_t i = 0; i < c.n; i++) {
+        const struct wf_reachability *r = wf_reach_of(e->f, c.user[i], e->urgency);
+        if (!wf_has_contact(r) || (worst && turn_rank(r) >= turn_rank(worst)))
+            continue;
+        worst = r;
+        turn->user[0] = c.user[i];
+        turn->why[0] = wf_arena_printf(e->arena, "step %zu, %s", step + 1, c.why[i]);
+    }
+}
+
 // True if the step waits for an acknowledgement.
 static bool take_step(struct escalation *e, size_t step)
 {
@@ -57,6 +80,8 @@ static bool take_step(struct escalation *e, size_t step)
 
     wf_policy_people_from(e->f->db, e->arena, e->f->on_call, e->policy, step, e->at, e->urgency,
                           &c);
+    if (e->f->worst_turn && e->policy->steps[step]->round_robin)
+        choose_worst_turn(e, step, &c);
     for (size_t i = 0; i < c.n; i++) {
         const struct wf_reachability *r = page(e, step, c.user[i], c.why[i]);
         // Failed pages end only the steps of an urgent alert.

@@ -25,7 +25,7 @@ static void free_timeline(void *t)
 
 void wf_outlook_open(struct wf_outlook *o, struct wf_db *db, wf_unix_ms from, int days)
 {
-    *o = (struct wf_outlook){.forecaster = {.db = db},
+    *o = (struct wf_outlook){.forecaster = {.db = db, .worst_turn = true},
                              .period = {from, from + days * DAY_MS},
                              .cache = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
                              .timelines = g_ptr_array_new_with_free_func(free_timeline)};

@@ -20,6 +20,7 @@ struct wf_forecaster {
     struct wf_on_call_source on_call; // optional: replaces the stored shifts
     bool
         rules_only; // ignores silences, maintenance and open alerts; a step with people always waits
+    bool worst_turn; // a round-robin step has its worst turn instead of its next one
 
     // Private.
     struct wf_arena arena;

@@ -168,6 +168,7 @@ int wf_state_first_responders(struct wf_state_reader *r, wf_unix_ms now, const c
     bool begun = wf_reader_begin(r);
     const char *name = *after;
 
+    f.worst_turn = true; // or a problem would end and return with the turns
     for (size_t work = 0;
          work < budget && (name = wf_thing_after(r->db, &r->arena, &wf_kind_service, name));
          work++) {

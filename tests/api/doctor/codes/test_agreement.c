@@ -288,6 +288,19 @@ static struct attempts trigger(const char *service, int *first)
     return game.attempts;
 }
 
+// Triggers an alert for each turn of the round-robin steps, and returns the worst results.
+static struct attempts trigger_each_turn(const char *service, int *first)
+{
+    struct attempts one = trigger(service, first);
+    int other_first;
+
+    if (!game.round_robin)
+        return one;
+    struct attempts other = trigger(service, &other_first);
+    *first = MIN(*first, other_first);
+    return other.best < one.best ? other : one;
+}
+
 // --- the views ---
 
 static void note_contacts(int u)
@@ -376,7 +389,7 @@ static struct observation observe(void)
         run_health_checks();
         settle();
         bool alarm = wakes_operators("runtime");
-        o.direct[half] = trigger("runtime", &first);
+        o.direct[half] = trigger_each_turn("runtime", &first);
         bool urgent = o.direct[half].urgent;
         game.worked |= urgent && first >= ONLY_EMAIL;
         // A gap wakes the operators only in a schedule that once had none.
@@ -410,7 +423,7 @@ static int deserved(enum result was, enum result is)
 static void check_dry_run(const Wf__PreviewChangesResponse *r, const struct observation *was,
                           const struct observation *is)
 {
-    bool depends_on_turn = false, misrouted = false;
+    bool misrouted = false;
     int expected = 0;
 
     for (int u = 0; u < USERS; u++) {
@@ -418,9 +431,6 @@ static void check_dry_run(const Wf__PreviewChangesResponse *r, const struct obse
         CHECK(verdict(r, WF__CONSEQUENCE_KIND__USER_UNPAGEABLE, users[u]) == loss &&
                   verdict(r, WF__CONSEQUENCE_KIND__SERVICE_UNPAGEABLE, users[u]) == loss,
               "%s went from result %d to %d", users[u], was->people[u], is->people[u]);
-        for (enum result email = EMAIL_LEFT; email <= ONLY_EMAIL; email++)
-            depends_on_turn |=
-                game.round_robin && (was->people[u] == email || is->people[u] == email);
     }
     for (int half = 0; half < HALVES; half++) {
         const struct attempts *old = &was->direct[half], *now = &is->direct[half];
@@ -429,8 +439,7 @@ static void check_dry_run(const Wf__PreviewChangesResponse *r, const struct obse
         misrouted |= was->routed[half].best == WOKEN && is->routed[half].best == NOTHING &&
                      now->best == WOKEN;
     }
-    CHECK(depends_on_turn ||
-              verdict(r, WF__CONSEQUENCE_KIND__SERVICE_UNPAGEABLE, "runtime") == expected,
+    CHECK(verdict(r, WF__CONSEQUENCE_KIND__SERVICE_UNPAGEABLE, "runtime") == expected,
           "the service deserves verdict %d", expected);
     CHECK(!misrouted || verdict(r, WF__CONSEQUENCE_KIND__SERVICE_UNPAGEABLE, "r") == 2,
           "the route lost its alerts");

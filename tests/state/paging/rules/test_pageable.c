@@ -96,6 +96,18 @@ static void a_contact_method_for_low_urgency_stands_in(void **state)
     assert_true(recorded("no provider is left"));
 }
 
+// Otherwise the problem would end with each turn, and wake the operators again in the next round.
+static void a_round_robin_problem_lasts_between_turns(void **state)
+{
+    (void)state;
+    steps("{'users':['tia','sam'],'round_robin':true}," STEP("tia", 600));
+    contact("tia", "NTFY", AFTER(0));
+    contact("sam", "SMS", AFTER(0));
+    ok("ada", "delete_provider", "'name':'sms'");
+    assert_string_equal(first_responder().user, "sam");
+    assert_int_equal(first_responder().obstacle, WF_OBSTACLE_NO_PROVIDER);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -103,6 +115,7 @@ int main(void)
         PAGING_TEST(a_refused_recipient_is_not_the_providers_failure),
         PAGING_TEST(a_failed_page_counts_for_everybody_without_a_health_check),
         PAGING_TEST(a_contact_method_for_low_urgency_stands_in),
+        PAGING_TEST(a_round_robin_problem_lasts_between_turns),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
