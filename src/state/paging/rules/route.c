@@ -305,6 +305,7 @@ static const Wf__Route *take_route(struct wf_case *c, struct trail *t)
 {
     const Wf__Route *r, *fallback = NULL;
     const Wf__Service *fallback_to = NULL;
+    bool fallback_unsafe = false;
     enum wf_match match;
     sqlite3_stmt *q = wf_routes_of(c->db, c->service->name);
 
@@ -314,14 +315,19 @@ static const Wf__Route *take_route(struct wf_case *c, struct trail *t)
         const Wf__Service *to = target_of(c, r);
         t->doubt = t->doubt || match == WF_MATCH_UNKNOWN ||
                    (!to && wf_label_is_cut(c->signal, r->to_label));
-        if (!to || has_left(t, to) || (t->doubt && !wf_route_can_page(c, to)))
+        if (!to || has_left(t, to))
             continue;
-        if (match == WF_MATCH_YES) {
+        // In doubt, a target that can only page through its own routes is the very last resort.
+        bool unsafe = t->doubt && !wf_route_can_page(c, to);
+        if (unsafe && (!r->use_target_routes || to->shadow))
+            continue;
+        if (match == WF_MATCH_YES && !unsafe) {
             c->service = to;
             wf_db_done(q);
             return r;
         }
-        if (!fallback) {
+        if (!fallback || (fallback_unsafe && !unsafe)) {
+            fallback_unsafe = unsafe;
             fallback = r;
             fallback_to = to;
         }
@@ -342,12 +348,13 @@ const Wf__Route *wf_route_find(struct wf_case *c)
     while (last && last->use_target_routes && t.n + 1 < WF_ROUTE_HOPS_MAX && c->steps >= 0 &&
            strcmp(from, c->service->name) != 0) {
         // Each service brings its own steps. If they run out, the alert stays in that service.
+        // A quarter of the used ones counts, which bounds the work for many recipients.
         int64_t steps = c->steps;
         t.left[t.n++] = from;
         from = c->service->name;
         c->steps += WF_ROUTE_STEPS;
         const Wf__Route *next = take_route(c, &t);
-        c->steps = MIN(MAX(c->steps, 0), steps);
+        c->steps = MAX(steps - (steps + WF_ROUTE_STEPS - c->steps) / 4, 0);
         if (!next)
             break;
         last = next;
