@@ -9,6 +9,7 @@
 #include "base/file_write.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
+#include "cli/admin/migration.h"
 #include "config/code/diff_settings.h"
 #include "config/code/import.h"
 #include "config/code/import_backup.h"
@@ -143,7 +144,7 @@ static int write_import(struct wf_cli *cli, struct wf_setup *s, unsigned agreein
                         struct wf_err *err)
 {
     const char *dir = wf_cli_args_get(&cli->args, "DIR");
-    g_autofree char *list = g_build_filename(dir, "not-carried-over.txt", NULL);
+    g_autofree char *list = g_build_filename(dir, WF_IMPORT_NOTES_FILE, NULL);
     struct wf_file_draft draft;
     for (size_t i = 0; i < s->n; i++)
         s->sections[i].given = s->sections[i].items->len > 0 || !s->sections[i].list_method;

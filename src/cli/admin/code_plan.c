@@ -2,6 +2,7 @@
 #include "cli/admin/code_plan.h"
 
 #include "base/limits/state.h"
+#include "cli/admin/migration.h"
 #include "cli/core/output/json_output.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
@@ -110,6 +111,37 @@ static int keep_removals(struct wf_apply_plan *p, struct wf_cli *cli,
     return WF_CLI_EXIT_OK;
 }
 
+// Imported files match people by ID alone, so their login emails may be those of other people.
+static int keep_logins(struct wf_apply_plan *p, struct wf_cli *cli)
+{
+    g_autofree char *notes =
+        g_build_filename(wf_cli_args_get(&cli->args, "DIR"), WF_IMPORT_NOTES_FILE, NULL);
+    Wf__ListAccountsRequest q = WF__LIST_ACCOUNTS_REQUEST__INIT;
+    ProtobufCMessage *response = NULL;
+    if (wf_setup_section(p->files, &wf__user_contacts__descriptor)->items->len == 0 ||
+        !g_file_test(notes, G_FILE_TEST_EXISTS))
+        return WF_CLI_EXIT_OK;
+    q.page_size = WF_PAGE_SIZE_MAX;
+    int code = wf_cli_call_pages(cli, "/watchfire.v1.AccountService/ListAccounts", &q.base,
+                                 "accounts", &response);
+    const Wf__ListAccountsResponse *all = (void *)response;
+    for (size_t i = 0; all && i < all->n_accounts; i++) {
+        const Wf__Account *account = all->accounts[i];
+        Wf__UserContacts *c =
+            wf_setup_find(p->files, &wf__user_contacts__descriptor, account->user->name);
+        if (!c || !*c->login_email || !wf_import_account_in_use(account) ||
+            g_ascii_strcasecmp(c->login_email, account->email) == 0)
+            continue;
+        wf_apply_plan_warn(p, "LOGIN_KEPT",
+                           "%s does not get the imported login email %s, because the account is in "
+                           "use. If it is their address, set it on their account.",
+                           c->name, c->login_email);
+        c->login_email = "";
+    }
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
 int wf_apply_plan_make(struct wf_apply_plan *p, struct wf_cli *cli, struct wf_setup *files,
                        struct wf_setup *cluster)
 {
@@ -122,6 +154,8 @@ int wf_apply_plan_make(struct wf_apply_plan *p, struct wf_cli *cli, struct wf_se
     *p = (struct wf_apply_plan){
         .files = files, .cluster = cluster, .warnings = json_array(), .kept = json_array()};
     int code = keep && creates_users(p) ? keep_removals(p, cli, &o) : WF_CLI_EXIT_OK;
+    if (code == WF_CLI_EXIT_OK)
+        code = keep_logins(p, cli);
     wf_manual_changes(files, cluster, &o);
     wf_diff_make(&p->diff, files, cluster, o.prune, o.now);
     warn_of_losses(p);

@@ -16,4 +16,7 @@ int wf_cli_with_merge(struct wf_cli *cli, const char *pager,
                       void *ctx);
 void wf_cli_put_schedule_comparison(struct wf_cli *cli, const struct wf_import_merge *m);
 
+// The file with an import's notes. It also tells `apply` that the folder came from a dump.
+#define WF_IMPORT_NOTES_FILE "not-carried-over.txt"
+
 #endif

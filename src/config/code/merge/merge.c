@@ -3,8 +3,10 @@
 
 #include <string.h>
 
+#include "config/code/check.h"
 #include "config/code/diff.h"
 #include "config/code/merge/fields.h"
+#include "base/text/words.h"
 #include "proto/fields.h"
 
 #define STATUS(name) WF__IMPORT_STATUS__##name
@@ -136,18 +138,79 @@ static void find_removed(struct wf_import_merge *m, const ProtobufCMessageDescri
     }
 }
 
+// Adds the stored policies, schedules and teams that a resource names, and those that they name.
+static void add_used(const struct wf_import_merge *m, const ProtobufCMessage *resource,
+                     GHashTable *used)
+{
+    for (struct wf_field_iter it = wf_fields_of(resource); wf_field_next(&it);) {
+        const char *kind = wf_reference_kind(it.field->name);
+        if (it.nested) {
+            add_used(m, it.nested, used);
+        } else if (kind && wf_word_among(kind, "policy schedule team")) {
+            void *named =
+                wf_setup_find(m->cluster, wf_setup_kind(m->cluster, kind)->type, *it.text);
+            if (named && g_hash_table_add(used, named))
+                add_used(m, named, used);
+        }
+    }
+}
+
+static bool is_live(const struct wf_import_merge *m, const char *service)
+{
+    const Wf__Service *s = wf_setup_find(m->cluster, &wf__service__descriptor, service);
+    return s && !s->shadow;
+}
+
+// Returns the set of stored resources through which live services page.
+static GHashTable *used_by_live_services(const struct wf_import_merge *m)
+{
+    const GPtrArray *services = wf_setup_section(m->cluster, &wf__service__descriptor)->items;
+    const GPtrArray *routes = wf_setup_section(m->cluster, &wf__route__descriptor)->items;
+    GHashTable *used = g_hash_table_new(NULL, NULL);
+
+    for (unsigned i = 0; i < services->len; i++) {
+        const struct wf_item *item = services->pdata[i];
+        if (is_live(m, item->name))
+            add_used(m, item->m, used);
+    }
+    for (unsigned i = 0; i < routes->len; i++) {
+        const Wf__Route *r = (void *)((struct wf_item *)routes->pdata[i])->m;
+        if (is_live(m, *r->to_service ? r->to_service : r->service))
+            add_used(m, &r->base, used);
+    }
+    return used;
+}
+
+// True for a team without members, and for a schedule whose layers all end.
+static bool runs_out_of_people(const ProtobufCMessage *resource)
+{
+    if (resource->descriptor == &wf__team__descriptor)
+        return ((const Wf__Team *)resource)->n_members == 0;
+    if (resource->descriptor != &wf__schedule__descriptor)
+        return false;
+    const Wf__Schedule *s = (const void *)resource;
+    for (size_t i = 0; i < s->n_layers; i++)
+        if (!s->layers[i]->ends_at)
+            return false;
+    return true;
+}
+
 // A team that has gone live silences its old pager, which must not silence the live service.
 static bool needs_consent(const struct wf_import_merge *m, const Wf__ImportedResource *r,
-                          const struct wf_item *item)
+                          const struct wf_item *item, GHashTable *used)
 {
     bool is_service = item->section->type == &wf__service__descriptor;
-    const Wf__Service *s =
-        wf_setup_find(m->cluster, &wf__service__descriptor,
-                      is_service ? item->name : wf_field_text(item->m, "service"));
+    const void *stored = wf_setup_find(m->cluster, item->section->type, item->name);
     bool harmless =
         r->status == STATUS(SAME) || (!r->exists && item->section->type != &wf__route__descriptor);
 
-    return s && !s->shadow && !harmless;
+    if (harmless)
+        return false;
+    if (g_hash_table_contains(used, stored))
+        return item->section->type == &wf__policy__descriptor || runs_out_of_people(item->m);
+    if (stored && is_live(m, wf_field_text(stored, "to_service")))
+        return true;
+    return is_live(m, is_service ? item->name : wf_field_text(item->m, "service"));
 }
 
 bool wf_import_merge(struct wf_import_merge *m)
@@ -175,9 +238,10 @@ bool wf_import_merge(struct wf_import_merge *m)
     find_removed(m, &wf__route__descriptor, &wf__service__descriptor);
     find_removed(m, &wf__heartbeat__descriptor, &wf__service__descriptor);
     find_removed(m, &wf__override__descriptor, &wf__schedule__descriptor);
+    g_autoptr(GHashTable) used = used_by_live_services(m);
     for (unsigned i = 0; i < m->resources->len; i++) {
         Wf__ImportedResource *r = m->resources->pdata[i];
-        r->live = needs_consent(m, r, m->items->pdata[i]);
+        r->live = needs_consent(m, r, m->items->pdata[i], used);
         r->recommended = r->recommended && !r->live;
     }
     return true;

@@ -8,6 +8,7 @@
 #define WF_CODE_MERGE_MERGE_H
 
 #include "config/code/setup.h"
+#include "watchfire/v1/account.pb-c.h"
 
 struct wf_import_merge {
     struct wf_setup *dump; // with a report. Its resources get the cluster's names
@@ -33,6 +34,9 @@ struct wf_import_merge {
 // False if a read has failed. Always call wf_import_merge_free().
 bool wf_import_merge(struct wf_import_merge *m);
 void wf_import_merge_free(struct wf_import_merge *m);
+
+// True if a dump must not set the account's login email, which grants access to it. False for NULL.
+bool wf_import_account_in_use(const Wf__Account *account);
 
 // --- for this folder -----------------------------------------------------------------------------
 

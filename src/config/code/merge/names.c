@@ -7,7 +7,6 @@
 #include "config/code/import_notes.h"
 #include "config/code/merge/merge.h"
 #include "proto/fields.h"
-#include "watchfire/v1/account.pb-c.h"
 
 struct naming {
     struct wf_import_merge *m;
@@ -169,11 +168,22 @@ static void review_user(const struct naming *n, Wf__User *u, const char *old_nam
     }
 }
 
-// A login email grants access to an account, and a contact method gets its pages.
-static bool is_in_use(const Wf__Account *account)
+bool wf_import_account_in_use(const Wf__Account *account)
 {
     return account &&
            (account->user->role == WF__ROLE__ADMIN || *account->email || account->n_contacts > 0);
+}
+
+// The same ID with another display name may be another person. The users must have their new names.
+static bool gets_contacts(const struct naming *n, const char *user)
+{
+    const Wf__Account *account = g_hash_table_lookup(n->m->accounts, user);
+    const Wf__User *imported = wf_setup_find(n->m->dump, &wf__user__descriptor, user);
+    const char *shown = account ? account->user->display_name : "";
+
+    return !wf_import_account_in_use(account) &&
+           (!*shown || g_ascii_strcasecmp(shown, user) == 0 ||
+            (imported && g_ascii_strcasecmp(shown, imported->display_name) == 0));
 }
 
 static void rename_section(const struct naming *n, struct wf_section *section)
@@ -191,7 +201,7 @@ static void rename_section(const struct naming *n, struct wf_section *section)
         if (is_user(item))
             review_user(n, (Wf__User *)copy, item->name);
         if (section->type != &wf__user_contacts__descriptor ||
-            !is_in_use(g_hash_table_lookup(n->m->accounts, wf_field_text(copy, "name"))))
+            gets_contacts(n, wf_field_text(copy, "name")))
             wf_setup_add(n->m->dump, copy)->secret = item->secret;
     }
 }
