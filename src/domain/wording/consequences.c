@@ -19,6 +19,7 @@ static const struct wf_phrase phrases[] = {
            "<{?fields=s3_url}The backup bucket will be removed: backups will no longer be uploaded>"
            "<{?fields=heartbeat_url}The external heartbeat will stop: nobody will be told if all of Watchfire is down>."},
     {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=service}Maintenance will suppress every alert of {1} for more than a week<, from {starts_at:time}><, until {ends_at:time}>."},
+    {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=route}Alerts of {1} will go to a service that is suppressed for more than a week<, until {ends_at:time}>."},
     {"*", "{?kind=LONG_SUPPRESSION}The {1} will suppress every critical alert of whole services< ({services:service})> for more than a week<, from {starts_at:time}><, until {ends_at:time}>."},
     {NULL, "{?cause=ONLY_EMAIL}{?resource_kind=settings}Alerts about Watchfire itself will wake nobody: the admins get them only by email."},
     {"*", "{?cause=ONLY_EMAIL}{?kind=SERVICE_UNPAGEABLE}Alerts of {1} will wake nobody" PERIOD ": they arrive only by email."},

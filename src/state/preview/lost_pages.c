@@ -290,6 +290,32 @@ static bool report_new_route(struct wf_survey_diff *c, const Wf__Route *r,
     return report_losses(c, &alerts);
 }
 
+static Wf__Consequence *add_suppression(struct wf_survey_diff *c, struct wf_period p)
+{
+    Wf__Consequence *m = wf_consequence_add(c, KIND(LONG_SUPPRESSION), true);
+
+    m->unpageable = true;
+    wf_consequence_set_periods(c, m, (struct wf_periods){1, .first = p, .longest = p});
+    return m;
+}
+
+// Reports a route that begins to send alerts to a service that is suppressed for more than a week.
+static bool report_suppressed_target(struct wf_survey_diff *c, struct wf_destination from,
+                                     struct wf_destination to)
+{
+    const Wf__Service *s = service_in(c->after, to.service);
+    struct wf_period p = {.from = c->op->time};
+    Wf__ConsequenceCause unused;
+
+    if (strcmp(from.service, to.service) == 0 || !wf_policy_at(c->after, to, &unused))
+        return false;
+    struct wf_arena_mark mark = wf_arena_here(c->op->arena);
+    p.until =
+        wf_forecast_routed(&c->after->outlook.forecaster, c->op->arena, s, NULL, p.from)->starts;
+    wf_arena_back(c->op->arena, mark);
+    return p.until - p.from > WEEK_MS && add_suppression(c, p);
+}
+
 bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *from,
                                struct wf_destination *to)
 {
@@ -309,6 +335,8 @@ bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *
     *to = alerts.to;
     if (*either->to_label || (is && *is->to_label)) // the people of one service would mislead
         *from = *to = (struct wf_destination){"", ""};
+    if (was != is && report_suppressed_target(c, *from, *to))
+        return true;
     if (!was)
         return report_new_route(c, either, alerts.from);
     if (was ==
@@ -363,15 +391,6 @@ static bool is_suppressed(struct wf_survey_diff *c, const Wf__Service *s, wf_uni
     suppressed &= x->starts - at > WEEK_MS && !s->shadow && x->policy->n_steps > 0;
     wf_arena_back(c->op->arena, mark);
     return suppressed;
-}
-
-static Wf__Consequence *add_suppression(struct wf_survey_diff *c, struct wf_period p)
-{
-    Wf__Consequence *m = wf_consequence_add(c, KIND(LONG_SUPPRESSION), true);
-
-    m->unpageable = true;
-    wf_consequence_set_periods(c, m, (struct wf_periods){1, .first = p, .longest = p});
-    return m;
 }
 
 bool wf_find_long_maintenance(struct wf_survey_diff *c)

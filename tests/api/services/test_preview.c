@@ -450,6 +450,21 @@ static void long_suppression(void **state)
            "LONG_SUPPRESSION q!*");
     must("Service/UpdateService", MAINTENANCE(365));
     expect(preview_call("Service/UpdateService", MAINTENANCE(30)), "RULES_CHANGED shop");
+
+    must("Policy/CreatePolicy", "'policy':{'name':'own','steps':[{'users':['ricardo']}]}");
+    must("Service/CreateService", "'service':{'name':'wiki','policy':'own'}");
+    expect(preview_call("Route/CreateRoute",
+                        "'route':{'name':'r','service':'wiki','toService':'shop'}"),
+           "LONG_SUPPRESSION r!*");
+}
+
+static void a_route_within_a_service_matches_an_alert_once(void **state)
+{
+    (void)state;
+    must("Route/CreateRoute", "'route':{'name':'r','service':'shop','waitBeforePaging':'60s'}");
+    must("Alert/TriggerAlert", "'service':'shop','signal':{'key':'k','summary':'Flaky'}");
+    must("Alert/MatchAlerts", "'service':'shop','route':true");
+    assert_non_null(strstr(rig.answer, "\"matched\":1"));
 }
 
 static void removed_settings(void **state)
@@ -664,6 +679,7 @@ int main(void)
         TEST(a_new_account_has_lost_no_way_to_be_woken),
         TEST(chained_routes_are_followed),
         TEST(long_suppression),
+        TEST(a_route_within_a_service_matches_an_alert_once),
         TEST(removed_settings),
         TEST(only_new_risks_are_affected),
         TEST(a_viewer_cannot_confirm_a_key),

@@ -34,8 +34,8 @@ static sqlite3_stmt *select_open(struct wf_db *db, const Wf__MatchAlertsRequest 
             "");
     return wf_db_query(db,
                        "SELECT id FROM open_alerts WHERE owner = ?1"
-                       " UNION ALL SELECT alert FROM routed WHERE ?2 AND service = ?1"
-                       " UNION ALL SELECT alert FROM routed WHERE ?2 AND service > ?1 || '/'"
+                       " UNION SELECT alert FROM routed WHERE ?2 AND service = ?1"
+                       " UNION SELECT alert FROM routed WHERE ?2 AND service > ?1 || '/'"
                        " AND service < ?1 || '0' ORDER BY 1 DESC",
                        "si", q->service, (int64_t)q->route);
 }
