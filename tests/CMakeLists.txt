@@ -191,6 +191,10 @@ set_tests_properties(lint.new_files PROPERTIES COST 1000)
 add_test(NAME harness.sanitized COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/test_sanitized.py)
 set_tests_properties(harness.sanitized PROPERTIES LABELS full TIMEOUT 300 ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1")
 
+# The longest unit tests start first, so that no core idles at the end of a run.
+set_property(TEST api.agreement api.problem_codes cli.run probe.lookout replication.node_real state.allowance state.cost
+  state.decoys state.image state.twin PROPERTY COST 20)
+
 # Exhaustive tests that take a large part of a minute each. Only tests/run.sh --full runs them.
 set_property(TEST chaos.check_damage replication.node_memory state.sums cli.completion APPEND PROPERTY LABELS full)
 

@@ -18,6 +18,7 @@ list(TRANSFORM releases REPLACE " .*" "")
 list(POP_BACK releases latest)
 
 wf_compat_test(replay replay ${latest} "compat" 600) # covers every release
+set_tests_properties(compat.replay PROPERTIES COST 100)
 foreach(script stored_data redaction)
   wf_compat_test(${script} ${script} ${latest} "compat;real" 600)
 endforeach()

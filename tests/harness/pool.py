@@ -35,7 +35,7 @@ class Test:
         """True for its name, a glob of it, its module, and its script or a folder above it."""
         path = "tests/" + re.sub(r"^(tests|src)/", "", name).rstrip("/")
         places = [*self.labels, *(word.removeprefix(f"{ROOT}/") for word in self.command)]
-        return (fnmatch.fnmatchcase(self.name, name) or self.name.startswith(name + ".")
+        return (fnmatch.fnmatchcase(self.name, name) or self.name.split(".")[0] == name
                 or any(f"{place}/".startswith(path + "/") for place in places))
 
 

@@ -34,6 +34,9 @@ if(TARGET watchfired)
     system.packaged_unit system.mailboxes system.breakages_backups system.breakages_senders
     PROPERTIES SKIP_RETURN_CODE 77)
 
+  # These journeys mostly wait, so they start early, beside the unit tests.
+  set_tests_properties(system.probes system.parser_process system.backup system.sip_outage PROPERTIES COST 50)
+
   # Each of these runs several clusters at once.
   set_tests_properties(system.breakages_servers system.breakages_network PROPERTIES PROCESSORS 3)
 
