@@ -63,12 +63,12 @@ async function findings(admin, dana, viewer) {
   assert.match(await single(dana).innerText(), /3 people depend on one provider[^]*Pager relay/);
   assert.deepEqual(await actions(single(dana)), ['Add contact method']);
   assert.deepEqual(await actions(single(admin)), ['Add provider']);
-  await sees(rows(dana), /No escalation policy for .*and 2 more/);
+  await sees(rows(admin), /No escalation policy for .*and 2 more/);
   assert.deepEqual(await actions(region(viewer, 'Problems')), []);
 
-  step('only admins see findings about the servers');
+  step('only admins see findings about the servers, and only the owner about prototypes');
   await sees(rows(admin), 'Prepare for the loss of a region');
-  assert.deepEqual([await rows(dana).count(), await rows(viewer).count()], [2, 2]);
+  assert.deepEqual([await rows(dana).count(), await rows(viewer).count()], [1, 1]);
   await look(admin, 'dashboard-admin');
 }
 
