@@ -13,3 +13,9 @@ find src -name '*.[ch]' -print0 | xargs -0 ctags -x --c-kinds=gsu --_xformat='%N
     for (tag in shared) if (n[tag] > 1) { print tag " is defined more than once:" where[tag]; bad = 1 }
     exit bad
   }'
+
+# Marks of all kinds share one table.
+for number in $(sed -nE 's/^ *WF_MARK_\w+ = ([0-9]+).*/\1/p' src/state/core/db/rows.h | sort | uniq -d); do
+  echo "src/state/core/db/rows.h gives the number $number to two kinds of marks"
+  exit 1
+done

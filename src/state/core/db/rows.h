@@ -106,8 +106,8 @@ enum wf_pager_mark {
     WF_MARK_COVER = 1580, // see state/oncall/time_off_cover.c
 
     // For posts without a quorum.
-    WF_MARK_RESEND = 2300, // by incident or story: see state/incident/spooled_post.h
-    WF_MARK_RESENT = 2301, // 1 for an event that was sent again
+    WF_MARK_RESEND = 2305, // by incident or story: see state/incident/spooled_post.h
+    WF_MARK_RESENT = 2301, // see state/paging/spool/updates.h
     WF_MARK_MIRROR = 2302, // counts the posts with which a node may have overwritten the mirror
     WF_MARK_UNSENT = 2303, // in a private copy: 1 for a post that no earlier copy can have sent
     WF_MARK_WARNED = 2304, // in a private copy: 1 for a chat form whose user saw its recipients
