@@ -9,6 +9,7 @@
 #include "domain/pager/event_type.h"
 #include "state/auth/grants.h"
 #include "state/auth/access.h"
+#include "proto/time.h"
 #include "state/core/queries/audience.h"
 #include "state/core/events/events.h"
 #include "state/core/queries/reader.h"
@@ -30,15 +31,18 @@ bool wf_outbound_next_lane(struct wf_state_reader *r, char lane[WF_LANE_SIZE])
     return wf_reader_finish(r, WF_OK, &err) == WF_OK && next;
 }
 
-// A post without a quorum has the same ID from its node and from the cluster, whose queues differ.
-static const char *id_of_post(struct wf_arena *a, const struct wf_outbound_row *row, uint64_t post)
+// An incident's event has the same ID whenever it is queued, by the cluster or by a node without a quorum.
+static const char *stable_id(struct wf_arena *a, const struct wf_outbound_row *row,
+                             const Wf__Event *e)
 {
-    enum { BYTES = 4 };
+    const char *delivery =
+        wf_arena_printf(a, "%s %llu", row->lane, e->no_quorum ? 0 : (unsigned long long)e->seq);
+    uint64_t origin = e->no_quorum ? e->no_quorum->id : (uint64_t)wf_timestamp_ms(e->at);
     uint8_t hash[WF_HASH_SIZE];
-    char hex[2 * BYTES + 1];
 
-    wf_hash_pair(row->lane, strlen(row->lane) + 1, row->address, strlen(row->address), hash);
-    return wf_arena_printf(a, "evt-%llu-%s", (unsigned long long)post, wf_hex(hash, BYTES, hex));
+    wf_hash_pair(delivery, strlen(delivery) + 1, row->address, strlen(row->address), hash);
+    struct wf_reader r = wf_reader_of(hash, sizeof hash);
+    return wf_arena_printf(a, "evt-%llu-%u", (unsigned long long)origin, wf_get_u32(&r));
 }
 
 static void read_event(struct wf_db *db, struct wf_arena *a, struct wf_outbound_job *job)
@@ -63,8 +67,10 @@ static void read_event(struct wf_db *db, struct wf_arena *a, struct wf_outbound_
     }
     // The time keeps IDs unique after a restore.
     about->id = wf_arena_printf(a, "evt-%lld-%lld", (long long)job->row.at, (long long)job->row.id);
-    if (e && e->no_quorum && !wf_update_is_resent(db, e->seq))
-        about->id = id_of_post(a, &job->row, e->no_quorum->id);
+    int64_t first_stable = wf_mark(db, WF_MARK_OUTBOUND, WF_FIRST_STABLE_ID, "");
+    if (e && *e->incident_id && first_stable > 0 && job->row.id >= first_stable &&
+        wf_update_resent(db, e->seq) != WF_RESENT_AS_NEWS)
+        about->id = stable_id(a, &job->row, e);
     const Wf__User *u = about->incident ? wf_user_read(db, a, about->incident->commander) : NULL;
     job->commander = u && *u->display_name ? u->display_name : NULL;
 }

@@ -182,6 +182,9 @@ void wf_outbound_add(struct wf_op *op, struct wf_subscription s, const char *lan
         int64_t id = wf_mark(db, WF_MARK_OUTBOUND, "", "") + 1;
         bool waits = seq != 0 && oldest(db, s, address) != 0;
         wf_mark_set(db, WF_MARK_OUTBOUND, "", "", id);
+        if (wf_has_schema(op, WF_SCHEMA_6) &&
+            !wf_mark(db, WF_MARK_OUTBOUND, WF_FIRST_STABLE_ID, ""))
+            wf_mark_set(db, WF_MARK_OUTBOUND, WF_FIRST_STABLE_ID, "", id);
         wf_db_run(db,
                   "INSERT INTO outbound(id, kind, name, lane, address, seq, at, attempts, next_at)"
                   " VALUES(?, ?, ?, ?, ?, ?, ?, 0, ?)",

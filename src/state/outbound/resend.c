@@ -14,6 +14,7 @@
 #include "state/outbound/fan_out.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/notices.h"
+#include "state/paging/spool/updates.h"
 
 // Returns the declaration, change of state or sitrep that stakeholders should have received last.
 static int64_t current_update(struct wf_op *op, const Wf__Incident *inc)
@@ -39,13 +40,14 @@ static int64_t current_status(struct wf_op *op, const Wf__Incident *inc)
     return e ? (int64_t)e->seq : 0;
 }
 
-static void resend(struct wf_op *op, int64_t seq)
+static void resend(struct wf_op *op, int64_t seq, enum wf_resent why)
 {
     const Wf__Event *e = seq != 0 ? wf_event_read(&op->s->db, op->arena, (uint64_t)seq) : NULL;
 
     if (!e)
         return;
-    wf_mark_set(&op->s->db, WF_MARK_RESENT, wf_due_id(op, seq), "", 1);
+    if (why > wf_update_resent(&op->s->db, e->seq))
+        wf_mark_set(&op->s->db, WF_MARK_RESENT, wf_due_id(op, seq), "", why);
     wf_outbound_event(op, e);
 }
 
@@ -95,12 +97,13 @@ void wf_resend_fall_due(struct wf_op *op, const char *incident)
     if (!inc)
         return;
     int64_t update = current_update(op, inc), status = current_status(op, inc);
+    enum wf_resent why = sent == WF_RESEND_ALWAYS ? WF_RESENT_AS_NEWS : WF_RESENT_FOR_ORDER;
     if (sent < update) {
-        resend(op, update);
+        resend(op, update, why);
         tell_channels(op, inc);
     }
     if (sent < status)
-        resend(op, status);
+        resend(op, status, why);
     if (superseded > 0)
         report_superseded(op, inc, superseded);
     wf_marks_drop(db, WF_MARK_RESEND, incident);

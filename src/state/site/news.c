@@ -85,11 +85,22 @@ static wf_unix_ms due_since(const Wf__Subscriber *s, const Wf__Bulletin *b)
     return planned != 0 ? MIN(planned, b->at_ms) : b->at_ms;
 }
 
+// Returns the bulletin whose key a resent bulletin keeps, or NULL.
+static const Wf__Bulletin *original_of(struct wf_op *op, const Wf__Bulletin *b)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t number =
+        wf_mark(db, WF_MARK_RESENT, wf_due_id(op, (int64_t)b->number), WF_RESENT_BULLETIN);
+
+    return wf_bulletin_read(db, op->arena, number);
+}
+
 // Continues from the earlier rounds of the page's message. All rounds have the same key, by which
 // receivers recognise a repeat.
 static void follow_rounds(struct wf_op *op, Wf__Page *p, const Wf__Bulletin *b, wf_unix_ms since)
 {
     struct wf_db *db = &op->s->db;
+    const Wf__Bulletin *original = b && b->resends ? original_of(op, b) : NULL;
     sqlite3_stmt *q = wf_db_query(
         db, "SELECT key, retried = ?2, rounds, may_repeat FROM subscribers WHERE id = ?1", "ii",
         (int64_t)p->news->subscriber, (int64_t)p->news->bulletin);
@@ -100,8 +111,14 @@ static void follow_rounds(struct wf_op *op, Wf__Page *p, const Wf__Bulletin *b, 
         return;
     wf_hash_init(&h);
     wf_hash_update(&h, wf_db_text(q, 0), strlen(wf_db_text(q, 0)));
+    uint64_t number = p->news->bulletin;
+    if (original) {
+        b = original;
+        number = original->number;
+        since = due_since(NULL, original);
+    }
     bool spooled = b && b->no_quorum; // its number changes at the merge
-    wf_hash_u64(&h, spooled ? b->no_quorum->id : p->news->bulletin);
+    wf_hash_u64(&h, spooled ? b->no_quorum->id : number);
     wf_hash_u64(&h, spooled ? (uint64_t)b->kind : (uint64_t)since);
     wf_hash_final(&h, hash);
     p->key = wf_hex(hash, strlen(p->key) / 2, wf_arena_text(op->arena, p->key));

@@ -9,6 +9,7 @@
 #include "state/site/news.h"
 #include "state/site/post_edit.h"
 #include "state/site/stories.h"
+#include "state/paging/spool/updates.h"
 
 #define RESOLVED_TEXT "This incident has been resolved."
 #define LINK_OWNER    "link" // of a story that only leads to another
@@ -130,7 +131,7 @@ void wf_story_post_spooled(struct wf_op *op, const Wf__Incident *inc, Wf__Status
 }
 
 // The new row has no text of its own, so an edit or a withdrawal before its turn still counts.
-static void resend(struct wf_op *op, const Wf__Bulletin *current)
+static void resend(struct wf_op *op, const Wf__Bulletin *current, bool same_key)
 {
     Wf__Bulletin b = WF__BULLETIN__INIT;
 
@@ -140,6 +141,9 @@ static void resend(struct wf_op *op, const Wf__Bulletin *current)
     b.n_groups = current->n_groups;
     b.at_ms = op->time;
     b.resends = true;
+    if (same_key)
+        wf_mark_set(&op->s->db, WF_MARK_RESENT, wf_due_id(op, (int64_t)b.number),
+                    WF_RESENT_BULLETIN, (int64_t)current->number);
     struct wf_bytes doc = wf_row_pack(op->arena, &b.base);
     wf_db_run(&op->s->db, "INSERT INTO bulletins VALUES(?, -1, ?)", "ib", (int64_t)b.number,
               doc.data, doc.len);
@@ -159,7 +163,7 @@ void wf_story_resend_fall_due(struct wf_op *op, const char *story)
     wf_marks_drop(db, WF_MARK_RESEND, story);
     renew_mirror(db);
     if (current && sent < (int64_t)current->number)
-        resend(op, current);
+        resend(op, current, sent != WF_RESEND_ALWAYS);
     else if (!current && other)
         lead_to(op, (uint64_t)number, other);
     else if (!current) // the mirror must lose the page of a rejected post

@@ -154,6 +154,29 @@ static void a_queued_update_is_sent_with_a_label(void **state)
     expect_sent("incident.sitrep\n", false);
 }
 
+static void a_repeat_that_restores_the_order_keeps_its_key(void **state)
+{
+    const struct message *m;
+    char keys[1024] = "";
+    int repeats = 0;
+
+    (void)state;
+    prepare();
+    ok("ricardo", "post_status", OUTAGE, "INC-1");
+    isolate_all();
+    ok("ricardo", "post_status", OUTAGE, "INC-1");
+    run(15);
+    until(15);
+    while ((m = next_message()))
+        snprintf(keys + strlen(keys), sizeof keys - strlen(keys), "%s ", m->key);
+    heal();
+    run(38);
+    for (n_seen = n_sent; (m = next_message()); repeats++)
+        if (!strstr(m->line, "incident.")) // an outgoing webhook's key is its event's ID instead
+            assert_non_null(strstr(keys, m->key));
+    assert_int_equal(repeats, 2);
+}
+
 static void what_the_node_refuses_is_not_spooled(void **state)
 {
     (void)state;
@@ -436,6 +459,7 @@ int main(void)
         CASE(a_post_is_sent_and_merged_once_despite_a_restart),
         CASE(only_the_accepting_node_sends),
         CASE(a_queued_update_is_sent_with_a_label),
+        CASE(a_repeat_that_restores_the_order_keeps_its_key),
         CASE(what_the_node_refuses_is_not_spooled),
         CASE(a_handoff_supersedes_and_the_commander_is_told),
         CASE(customers_hear_of_a_resolution_that_nobody_posted),

@@ -71,11 +71,11 @@ static bool prepare(struct wf_op *op, Wf__Page *p, const struct update *u, const
     return true;
 }
 
-bool wf_update_is_resent(struct wf_db *db, uint64_t seq)
+enum wf_resent wf_update_resent(struct wf_db *db, uint64_t seq)
 {
     char name[WF_ID_SIZE];
 
-    return wf_mark(db, WF_MARK_RESENT, wf_id_text("", seq, name), "") != 0;
+    return (enum wf_resent)wf_mark(db, WF_MARK_RESENT, wf_id_text("", seq, name), "");
 }
 
 bool wf_update_prepare_event(struct wf_op *op, Wf__Page *p, uint64_t seq, const char *recipient)
@@ -89,7 +89,8 @@ bool wf_update_prepare_event(struct wf_op *op, Wf__Page *p, uint64_t seq, const 
                              .event = seq,
                              .kind = (int)e->what_case,
                              .at = wf_timestamp_ms(e->at),
-                             .resent = p->outbound && wf_update_is_resent(&op->s->db, seq)};
+                             .resent =
+                                 p->outbound && wf_update_resent(&op->s->db, seq) != WF_NOT_RESENT};
     return prepare(op, p, &u, recipient);
 }
 

@@ -17,8 +17,16 @@ bool wf_update_prepare_bulletin(struct wf_op *op, Wf__Page *p, const Wf__Bulleti
 // Call when such a page has arrived.
 void wf_update_arrived(struct wf_op *op, const Wf__Page *p);
 
-// True if an event is being sent again, as the current state of its incident.
-bool wf_update_is_resent(struct wf_db *db, uint64_t seq);
+// Why an event is being sent again, as the current state of its incident.
+enum wf_resent {
+    WF_NOT_RESENT,
+    WF_RESENT_FOR_ORDER, // after a repeat of an older update. It keeps its idempotency key
+    WF_RESENT_AS_NEWS, // after a post that it overrules. It gets a new key, so that nobody ignores it
+};
+// Reads WF_MARK_RESENT of the event. With the name WF_RESENT_BULLETIN, that mark instead holds the bulletin
+// which another bulletin repeats under the same key.
+enum wf_resent wf_update_resent(struct wf_db *db, uint64_t seq);
+#define WF_RESENT_BULLETIN "bulletin"
 
 // Merges the receipts of op->spooled.
 void wf_updates_merge(struct wf_op *op);
