@@ -34,7 +34,8 @@ for path, source in SOURCES.items():
             found = [prefix for prefix in PREFIXES if key.startswith(prefix)]
             used.update(found)
             if not found:
-                problems.append("%s: add the alert %s to src/domain/wording/problem_table.inc" % (path.relative_to(ROOT), key))
+                problems.append("%s: add the alert %s to src/domain/wording/problem_table.inc"
+                                % (path.relative_to(ROOT), key))
 problems += ["no code raises the alert " + prefix for prefix in PREFIXES if prefix not in used]
 problems += ["docs/runbooks/README.md lacks the alert " + prefix for prefix in PREFIXES if "`" + prefix not in INDEX]
 problems += ["docs/%s.md does not exist" % name for name in re.findall(r'^PROBLEM\([^"]*"([^"]+)"', TABLE, re.M)

@@ -106,7 +106,10 @@ bool wf_cli_show_pending(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const char *view = cli->args.command->view;
     const ProtobufCMessage *post = view ? wf_field_message(response, view) : response;
-    const Wf__NoQuorumPost *mark = post ? (const void *)wf_field_message(post, "no_quorum") : NULL;
+
+    if (!post)
+        return false;
+    const Wf__NoQuorumPost *mark = (const void *)wf_field_message(post, "no_quorum");
     const Wf__Incident *inc = response->descriptor == &wf__declare_incident_response__descriptor
                                   ? (const void *)post
                                   : NULL;
