@@ -3,7 +3,7 @@
 #
 #   tests/run.sh                    the everyday tier: unit tests, compatibility, fixed simulator seeds, and the
 #                                   real-process and browser tests of tests/journeys.txt
-#   tests/run.sh NAME...            tests, globs or folders: state.outbox, 'chaos.*-kill', net, system/paging
+#   tests/run.sh NAME...            tests, globs or folders: state.outbound, 'chaos.*-kill', net, system/paging
 #   tests/run.sh --list [NAME...]   only print the names of the tests
 #   tests/run.sh --quick [NAME...]  only unit tests
 #   tests/run.sh --sanitize [NAME...]
