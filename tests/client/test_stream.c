@@ -118,7 +118,6 @@ static void on_call(void *ctx, struct wf_call *call)
         script->each && after + script->each < script->last ? after + script->each : script->last;
     wf_call_set_user(call, s, NULL, free);
     wf_call_on_writable(call, send_more);
-    wf_call_on_drain(call, on_drain);
     if (script->name) {
         Wf__WatchEventsResponse m = WF__WATCH_EVENTS_RESPONSE__INIT;
         m.last_seq = script->last;
@@ -126,6 +125,8 @@ static void on_call(void *ctx, struct wf_call *call)
         assert_true(wf_call_send(call, &m.base));
     }
     send_more(call, s);
+    // Last, because it ends the call at once if the connection is already old.
+    wf_call_on_drain(call, on_drain);
 }
 
 static void start(struct log_script *s, uint64_t last, unsigned each, int code)
