@@ -50,12 +50,11 @@ def measure(address, process, keys, number):
     return n / (time.monotonic() - began), (cpu_us(process) - used) / n
 
 
-def main():
-    folder = procs.directory("watchfire-prometheus.")
+def start_node(folder, wrapper=()):
+    """Returns the process, its HTTP address, and an integration key for each service."""
     listen, address = ("127.0.0.1:%d" % port for port in procs.free_ports(2))
-    node = procs.Process([watchfire.binary("watchfired"), "serve", "--dir", folder + "/node", "--listen", listen,
-                          "--http-listen", address], folder + "/node.log")
-    manager, its_process = start_alertmanager(folder, None)
+    node = procs.Process([*wrapper, watchfire.binary("watchfired"), "serve", "--dir", folder + "/node",
+                          "--listen", listen, "--http-listen", address], folder + "/node.log")
 
     def cli(*args):
         return subprocess.run([watchfire.binary("watchfire"), "--config", folder + "/node/admin/config.yaml", *args],
@@ -69,6 +68,13 @@ def main():
     for service in range(SERVICES):
         cli("service", "create", "s%d" % service, "--policy", "p").check_returncode()
         keys.append(cli("key", "create", "s%d" % service, "-q").stdout.strip())
+    return node, address, keys
+
+
+def main():
+    folder = procs.directory("watchfire-prometheus.")
+    node, address, keys = start_node(folder)
+    manager, its_process = start_alertmanager(folder, None)
     ratios = {"new": [], "repeat": []}
     for number in range(ROUNDS):
         for kind in ratios:
