@@ -160,12 +160,13 @@ struct wf_op {
     size_t shifts;                  // worked out so far
     struct wf_bulk *bulk;           // not NULL in a change set, where nobody reads the response
     struct wf_impacts
-        *impacts;           // state/oncall/shift_report.h; NULL: the response has no shift report
-    int64_t changes_work;   // see wf_changes_charge()
-    wf_unix_ms defer_until; // not 0: wf_alert_go_on() leaves the alert to a tick at this time
-    wf_unix_ms due_at;      // when the thing that is being settled was due
-    Wf__Incident *incident; // loaded by the rule, or NULL
-    int64_t request_caller; // id in table request_callers; 0: not there yet
+        *impacts;             // state/oncall/shift_report.h; NULL: the response has no shift report
+    int64_t changes_work;     // see wf_changes_charge()
+    wf_unix_ms defer_until;   // not 0: wf_alert_go_on() leaves the alert to a tick at this time
+    const Wf__Actor *leasing; // the alerts that this sender opens get a lease afterwards
+    wf_unix_ms due_at;        // when the thing that is being settled was due
+    Wf__Incident *incident;   // loaded by the rule, or NULL
+    int64_t request_caller;   // id in table request_callers; 0: not there yet
     Wf__Result result;
     Wf__ErrorDetail detail;
     const ProtobufCMessage *response; // response of a successful command

@@ -496,8 +496,10 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     struct wf_alert a;
     bool known = wf_alert_load(op, number, &a);
 
-    if (!known)
+    if (!known) {
         wf_alert_new(op, service->name, service, s, &a);
+        a.m->leased = by == op->leasing;
+    }
     a.service = wf_service_with_policy(&op->s->db, op->arena, service, a.m->policy);
     a.m->count += known;
     wf_unix_ms fired = wf_taken(op);

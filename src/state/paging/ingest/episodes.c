@@ -155,6 +155,11 @@ bool wf_episode_has_moved(struct wf_op *op, int64_t alert, const Wf__IntakeItem 
            start > wf_mark(&op->s->db, WF_MARK_UNENDED, wf_alert_id(op->arena, alert), START);
 }
 
+void wf_episode_first(struct wf_op *op, const Wf__Alert *m, const Wf__IntakeItem *item)
+{
+    wf_mark_set(&op->s->db, WF_MARK_UNENDED, m->id, START, wf_episode_start(item, wf_when(op)));
+}
+
 // A Prometheus that restarts says that its alerts begin anew. So that counts only where a spool had a part.
 bool wf_episode_begins(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
 {

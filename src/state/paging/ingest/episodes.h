@@ -39,6 +39,8 @@ wf_unix_ms wf_episode_start(const Wf__IntakeItem *item, wf_unix_ms now);
 bool wf_episode_has_moved(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item);
 // Notes that start for the open alert. True if it is later than any before, and a resolve may be lost.
 bool wf_episode_begins(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item);
+// Records the start of an alert that the item has just opened.
+void wf_episode_first(struct wf_op *op, const Wf__Alert *m, const Wf__IntakeItem *item);
 // Says what a trigger of that open alert may be. A start that has moved must be noted before a spool brings it.
 enum wf_episode_news { WF_REPEATS, WF_START_MOVED, WF_FIRES_ANEW };
 enum wf_episode_news wf_episode_news(struct wf_state_reader *r, int64_t alert,

@@ -40,15 +40,14 @@ bool wf_late_firing_postpones(struct wf_op *op, const char *service, const Wf__I
     if (item->began_ms <= 0 || !*key || !wf_has_schema(op, WF_SCHEMA_5) ||
         (!resolves && item->action != WF__INTAKE_ACTION__TRIGGER))
         return false;
-    int64_t open = wf_route_alert(op, service, key);
+    int64_t open = resolves ? wf_route_alert(op, service, key) : 0;
     if (open != 0) {
-        if (resolves)
-            wf_ended_firing_note(op, service, key,
-                                 (struct wf_ended_firing){open, item->began_ms, op->time});
+        wf_ended_firing_note(op, service, key,
+                             (struct wf_ended_firing){open, item->began_ms, op->time});
         return false;
     }
     struct wf_ended_firing last = wf_ended_firing_of(&op->s->db, service, key);
-    if (last.alert == 0)
+    if (last.alert == 0 || (!resolves && wf_route_alert(op, service, key) != 0))
         return false;
     const char *timer = timer_of(op, last.alert, service);
     if (!is_late_copy(op, item, last) || !wf_alert_load(op, last.alert, &a) || a.m->redacted ||

@@ -31,9 +31,21 @@ static void set(struct wf_op *op, const char *id, int64_t mark, wf_unix_ms due)
     wf_due_set(op, WF_DUE_LEASE, id, due);
 }
 
+static int64_t length_ms(uint32_t seconds)
+{
+    return (int64_t)(seconds < WF_LEASE_MAX_S ? seconds : WF_LEASE_MAX_S) * 1000;
+}
+
+void wf_lease_begin(struct wf_op *op, int64_t alert, uint32_t seconds)
+{
+    int64_t ms = length_ms(seconds);
+
+    set(op, wf_due_id(op, alert), ms, op->time + ms + half_reserve(ms));
+}
+
 void wf_lease_renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, uint32_t seconds)
 {
-    int64_t ms = (int64_t)(seconds < WF_LEASE_MAX_S ? seconds : WF_LEASE_MAX_S) * 1000;
+    int64_t ms = length_ms(seconds);
     struct wf_alert a;
 
     if (alert == 0 || ms == 0)

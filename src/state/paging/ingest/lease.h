@@ -12,6 +12,9 @@
 // Gives an open alert a lease, or renews it. Never shortens it. Does nothing if a number is 0,
 // or the alert is doubted.
 void wf_lease_renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, uint32_t seconds);
+
+// Starts the lease of a new alert that was stored as leased (wf_op.leasing), without storing it again.
+void wf_lease_begin(struct wf_op *op, int64_t alert, uint32_t seconds);
 // True if the alert has a lease whose tick should have come.
 bool wf_lease_is_overdue(struct wf_op *op, int64_t alert);
 void wf_lease_drop(struct wf_op *op, int64_t alert);

@@ -311,6 +311,13 @@ static bool need_items(struct wf_op *op, const Wf__Service *to, const Wf__Intake
     return wf_need_alert_room(op, service, more);
 }
 
+static uint32_t lease_seconds(const struct wf_op *op, const Wf__IntakeItem *item)
+{
+    int64_t left = item->ends_ms > op->time ? (item->ends_ms - op->time) / 1000 : 0;
+
+    return MAX(item->lease_seconds, (uint32_t)MIN(left, WF_LEASE_MAX_S));
+}
+
 // The source says that the alert fires.
 static void goes_on(struct wf_op *op, const Wf__Actor *by, int64_t alert,
                     const Wf__IntakeItem *item)
@@ -321,8 +328,7 @@ static void goes_on(struct wf_op *op, const Wf__Actor *by, int64_t alert,
         wf_episode_unheard(op, a.m);
     if (wf_episode_begins(op, alert, item) && wf_alert_load(op, alert, &a))
         wf_alert_fire_anew(op, &a, MIN(item->began_ms, wf_when(op)));
-    int64_t left = item->ends_ms > op->time ? (item->ends_ms - op->time) / 1000 : 0;
-    wf_lease_renew(op, by, alert, MAX(item->lease_seconds, (uint32_t)MIN(left, WF_LEASE_MAX_S)));
+    wf_lease_renew(op, by, alert, lease_seconds(op, item));
 }
 
 // An older resolve then does not end the alert.
@@ -346,13 +352,12 @@ static void renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, const Wf
     goes_on(op, by, alert, item);
 }
 
-// Calls goes_on() for the alert, and for those that its other recipients have.
-static void all_go_on(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
-                      int64_t alert, const Wf__IntakeItem *item)
+// Calls goes_on() for the alerts that this alert's other recipients have.
+static void others_go_on(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                         int64_t alert, const Wf__IntakeItem *item)
 {
     struct wf_keyed_alerts keyed;
 
-    goes_on(op, by, alert, item);
     if (!op->s->may_have.routes || !wf_has_schema(op, WF_SCHEMA_3) ||
         (item->lease_seconds == 0 && item->began_ms == 0))
         return;
@@ -360,6 +365,25 @@ static void all_go_on(struct wf_op *op, const Wf__Actor *by, const Wf__Service *
     for (size_t i = 0; i < keyed.n; i++)
         if (keyed.number[i] != alert)
             goes_on(op, by, keyed.number[i], item);
+}
+
+// From schema 6 an alert with a lease is stored once. Older schemas add the lease in a second write.
+static void fire(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                 const Wf__IntakeItem *item)
+{
+    bool leases = item->lease_seconds > 0 && *item->signal->key && wf_has_schema(op, WF_SCHEMA_6);
+
+    op->leasing = leases ? by : NULL;
+    const Wf__Alert *m = wf_route_signal(op, by, service, item->signal);
+    int64_t alert = wf_alert_number(m->id);
+    op->leasing = NULL;
+    if (leases && m->leased && m->count == 1) {
+        wf_episode_first(op, m, item);
+        wf_lease_begin(op, alert, lease_seconds(op, item));
+    } else {
+        goes_on(op, by, alert, item);
+    }
+    others_go_on(op, by, service, alert, item);
 }
 
 // It opens the alert as a firing would, and the next firing pages as after a resolve. Either way the alert has
@@ -374,7 +398,8 @@ static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Servi
     if (!wf_alert_load(op, alert, &a) || a.m->doubted)
         alert = wf_alert_number(wf_route_signal(op, by, service, item->signal)->id);
     wf_spooled_names(op, alert);
-    all_go_on(op, by, service, alert, item);
+    goes_on(op, by, alert, item);
+    others_go_on(op, by, service, alert, item);
     if (!wf_alert_load(op, alert, &a))
         return;
     wf_episode_may_be_over(op, &a);
@@ -437,7 +462,7 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
         item->ends_ms <= op->time)
         fire_in_doubt(op, by, service, item);
     else if (item->action == WF__INTAKE_ACTION__TRIGGER)
-        all_go_on(op, by, service, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
+        fire(op, by, service, item);
     else if (is_raising_update(op, service->name, item))
         wf_route_signal(op, by, service, s);
     else if (item->action == WF__INTAKE_ACTION__CHANGE)
